@@ -7,11 +7,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestAdmissionOnIdleCPU runs three transactions that arrive together at one CPU. Each is three
-// jobs of 1 ms: its start and two reads.
+// TestAdmissionOnIdleCPU runs three transactions, A, B and C, that arrive together at one CPU. Each transaction
+// consists of three CPU jobs of 1 ms: its start and two reads.
 //
-//	immediate  A B C A B C A B C   they end at 7, 8 and 9 ms
-//	idle-cpu   A A A B B B C C C   they end at 3, 6 and 9 ms, after 0, 3 and 6 ms in the queue
+//	Admission  Order of the jobs  End times (ms)  Waits for admission (ms)
+//	immediate  A B C A B C A B C  7, 8, 9         0, 0, 0
+//	idle-cpu   A A A B B B C C C  3, 6, 9         0, 3, 6
 func TestAdmissionOnIdleCPU(t *testing.T) {
 	for _, c := range []struct {
 		admission       string

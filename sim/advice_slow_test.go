@@ -9,7 +9,8 @@ import (
 	"interleave/internal/base/note"
 )
 
-// Not every seed triggers the advice, but following it must help whenever it is given.
+// This test tries each piece of advice in more runs and with several seeds. Not every run gives the advice, but
+// whenever a run does, following the advice must help.
 func TestAdviceHelpsInOtherRuns(t *testing.T) {
 	for _, a := range allAdvice {
 		for _, settings := range append(a.more, a.quick) {
@@ -29,8 +30,8 @@ func TestAdviceHelpsInOtherRuns(t *testing.T) {
 	}
 }
 
-// In these runs most attempts abort, and the backoff is shorter than a round trip. A longer backoff does
-// not raise their throughput, so it must not be advised.
+// In these runs most attempts abort, and the backoff is shorter than a round trip. A longer backoff does not raise
+// their throughput, so the runs must not advise a longer backoff.
 func TestBackoffIsNotAdvisedInVain(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=spanner pipeline=true workload-param=txn-shards=2 workload-param=remote=0.1 theta=0.6 clients=400 requests=4000 warmup=5s",

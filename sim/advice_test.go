@@ -17,15 +17,16 @@ import (
 // advice is one piece of advice that a run can give.
 type advice struct {
 	kind note.Kind // the kind of note that gives the advice, if it comes from a note
-	// phrase identifies the advice in a verdict or a hint, or selects among the notes of its kind.
+	// phrase is a substring of the advice. It finds the advice in a verdict's explanation or in a starvation hint
+	// or, if kind is set, among the notes of that kind.
 	phrase string
 	// helped reports whether the run that followed the advice is better in the way that the advice claims.
 	helped func(before, after *reports.Result) bool
-	// relaxed has a better value for each setting that the note names without proposing a value. The test
-	// tries each of them separately.
+	// relaxed holds a better value for each setting that the note names without proposing a value. The test tries
+	// each entry in a separate run.
 	relaxed map[string]string
-	// quick and more are the settings of runs that trigger the advice. The slow tests try all of them,
-	// with several seeds.
+	// quick and more are the settings of runs that trigger the advice. The quick tests use only quick. The slow
+	// tests use both, with several seeds.
 	quick string
 	more  []string
 }
@@ -34,12 +35,14 @@ func hasNote(r *reports.Result, kinds ...note.Kind) bool {
 	return slices.ContainsFunc(r.TypedNotes(), func(n note.Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
-// gone returns a check that the second run has no notes of these kinds.
+// gone returns a function for advice.helped. The function checks that the run that followed the advice has no notes
+// of these kinds.
 func gone(kinds ...note.Kind) func(_, after *reports.Result) bool {
 	return func(_, after *reports.Result) bool { return !hasNote(after, kinds...) }
 }
 
-// raisesThroughput reports whether throughput rose by a fifth, and by more than both confidence intervals.
+// raisesThroughput reports whether throughput rose by more than a fifth, and by more than the sum of the half-widths
+// of the two confidence intervals.
 func raisesThroughput(before, after *reports.Result) bool {
 	noise := max(before.Confidence.Throughput.Half, 0) + max(after.Confidence.Throughput.Half, 0)
 	return after.Throughput > 1.2*before.Throughput && after.Throughput-before.Throughput > noise
@@ -254,7 +257,7 @@ var allAdvice = []advice{{
 // statements are the kinds of note that name a flag without advising a change.
 var statements = []note.Kind{
 	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
-	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only older results have these
+	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only results of earlier releases have these kinds
 }
 
 func TestAllAdviceHasACase(t *testing.T) {
@@ -275,7 +278,8 @@ func TestAdviceHelps(t *testing.T) {
 	}
 }
 
-// try runs the settings, follows the advice and checks its claim. It reports whether the run gave the advice.
+// try runs the settings, follows the advice that the run gives, and checks that the advice helped. It reports
+// whether the run gave the advice.
 func (a advice) try(t *testing.T, settings string) (prompted bool) {
 	t.Helper()
 	flags := append([]string{"protocol=2pl", "check=false"}, strings.Fields(settings)...)
@@ -342,7 +346,8 @@ func assigned(flag string) string {
 	return strings.Replace(flag[:strings.LastIndex(flag, "=")], "2pl.", "", 1)
 }
 
-// runFlags runs settings as the command line does, except that a repeated one replaces its earlier value.
+// runFlags executes a run with these flags as the command line does, except that a repeated flag replaces its
+// earlier value.
 func runFlags(t *testing.T, flags []string) *reports.Result {
 	t.Helper()
 	s := spec.New()

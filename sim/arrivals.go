@@ -5,8 +5,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// divideArrivals assigns the arrivals of an open loop to zones, nodes and clocks in fixed proportions.
-// Otherwise their load would depend on which sessions happen to be idle.
+// divideArrivals assigns the arrivals of an open loop to zones, nodes and clocks in fixed proportions. Otherwise the
+// load on each zone, node or clock would depend on which sessions happen to be idle.
 func divideArrivals(r *run, cfg *client.Config) {
 	clocks := r.stamping.Clocks
 	skewed := clocks != nil && clocks.Bound() > 0 && (r.protocol.Draws != 0 || r.protocol.System != nil)

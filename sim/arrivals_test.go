@@ -11,7 +11,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// In farAndNear, a request of zone a takes 2 ms, one of b 100 ms, and one of c 300 ms.
+// farAndNear has the settings of a run with three zones. A request takes 2 ms from zone a, 100 ms from zone b, and
+// 300 ms from zone c.
 const farAndNear = onlyLinks + "protocol=2pl replication=none shards=1 ops=1 update=1 network=rtt:a=1/50/150;b=50/1/100;c=150/100/1 "
 
 // wantShares checks the groups' shares of the commits, within four standard deviations of a binomial distribution.
@@ -72,9 +73,9 @@ func TestSharesOfArrivals(t *testing.T) {
 	}
 }
 
-// A blind write and its commit take two round trips. The round trips from the five regions to Dallas take
-// about 0, 32, 113, 142 and 144 ms. The regions have equal shares, so the median request comes from the
-// third.
+// A blind write and its commit take two round trips. The round trips from the five regions to the leader in Dallas
+// take about 0, 32, 113, 142 and 144 ms. The regions have equal shares of the arrivals, so the median request comes
+// from the region at 113 ms.
 func TestMedianLatencyOfFiveRegions(t *testing.T) {
 	r := runFaulty(t, onlyLinks+"protocol=2pl replication=none shards=1 ops=1 update=1 network=five-regions rate=5 requests=500")
 	wantShares(t, r, r.Zones.Clients, 0.2, 0.2, 0.2, 0.2, 0.2)
@@ -96,8 +97,9 @@ func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	}
 }
 
-// Zone i leads shard i, which is the home shard of its clients, so no message leaves its zone, except perhaps
-// for the unused item number of a TPC-C order that rolls back.
+// Zone i has the leader of shard i, which is also the home shard of the clients in zone i. No message should
+// therefore leave its zone. The possible exception is the read of a nonexistent item, with which a TPC-C order
+// causes its rollback.
 func TestArrivalsUseTheHomeShardOfTheirZone(t *testing.T) {
 	const settings = "protocol=2pl replication=none network=rtt:a=1/50/150;b=50/1/100;c=150/100/1 rate=10 requests=30 "
 	for _, workload := range []string{
@@ -122,7 +124,8 @@ func TestZonesInsertDistinctKeys(t *testing.T) {
 	}
 }
 
-// A single client could serve nearly all of these arrivals.
+// The load is so light that a single client could serve nearly all arrivals. The arrivals must still be spread over
+// all clocks and nodes.
 func TestLightLoadUsesAllClocksAndNodes(t *testing.T) {
 	const settings = "replication=none distribution=uniform ops=4 rate=10 requests=400 "
 	r := runFaulty(t, settings+"protocol=to timestamps=clock clock-skew=5ms")
@@ -132,8 +135,8 @@ func TestLightLoadUsesAllClocksAndNodes(t *testing.T) {
 	}
 	wantShares(t, r, quarters, 0.25, 0.25, 0.25, 0.25)
 
-	// The nodes are in one zone, and only the first has a shard. It executes a third of the requests, which then
-	// take one round trip instead of six.
+	// The three nodes are in one zone, and only the first node has a shard. That node must execute a third of the
+	// requests, which then take one round trip instead of six.
 	r = runFaulty(t, onlyLinks+settings+"protocol=2pl update=1 shards=1 machines=3 logic=node")
 	if mean := time.Duration(r.Latency.MeanNS); math.Abs(float64(mean)/float64(r.Latency.MaxNS)-(1+2*6.0)/3/6) > 0.05 {
 		t.Errorf("latency %+v, want a third of the requests at the first node", r.Latency)

@@ -30,21 +30,22 @@ import (
 // rowCPU is the CPU time that a scan takes for each row.
 const rowCPU = time.Microsecond
 
-// run holds the simulated system and the components that control it. The package comment describes the
-// phases that it goes through.
+// run holds the simulated system and the components that control the simulation. The package comment describes the
+// phases of a run.
 type run struct {
 	ctx     context.Context
 	spec    spec.Run
 	opt     Options
 	library bool          // hashicorp/raft replicates the logs
-	bubble  *vtime.Bubble // nil unless library is set
+	bubble  *vtime.Bubble // the testing/synctest bubble that the run executes in; nil unless library is set
 	trace   *bufio.Writer // nil unless Options.Trace is set
 
-	loop       *event.Loop
-	net        *netsim.Net
-	zones      *zones.Layout
-	workload   txnproto.Workload
-	indexed    indexedWorkload      // the same workload if it maintains an index; otherwise nil
+	loop     *event.Loop
+	net      *netsim.Net
+	zones    *zones.Layout
+	workload txnproto.Workload
+	// indexed is the workload if that maintains an index of the committed rows, and nil otherwise.
+	indexed    indexedWorkload
 	priorities txnproto.Prioritized // nil if every transaction has priority 0
 	protocol   *txnproto.Protocol
 	params     txnproto.Params
@@ -58,17 +59,20 @@ type run struct {
 	values     *valueDigest
 	stamping   client.Stamping
 	recorder   *recording.Recorder // nil if the history is neither checked nor written
-	retain     int                 // number of transactions that a replay retains; 0 unless this is a replay (see checkHistory)
+	// retain is the number of transactions that the online isolation check retains in a replay. It is 0 unless this
+	// run is a replay (see checkHistory).
+	retain int
 
 	createdFiles bool // this run has created the files in the data directory
 
-	ledger *audit.Ledger // nil in a pilot run or a replay
+	// ledger records the programs' reads and writes for the data checks. It is nil in a pilot run or a replay.
+	ledger *audit.Ledger
 
-	pilot              *pilot          // nil unless this is a pilot run
+	pilot              *pilot          // nil unless this is a pilot run (see measureUncontended)
 	uncontended        []time.Duration // mean latency with a single client, by class
 	slowestUncontended time.Duration
 
-	// These components control and observe the run. connect initializes them.
+	// The remaining fields are the components that control and observe the run. The method connect initializes them.
 	reporter
 	driver   driver
 	window   window
@@ -217,8 +221,8 @@ func (r *run) assemble() error {
 	return nil
 }
 
-// generators returns the number of request generators: one for each client of a closed loop, or a single
-// one for an open loop. A pilot run uses the number of the run that it belongs to.
+// generators returns the number of request generators: one for each client of a closed loop, or a single generator
+// for an open loop. A pilot run uses as many generators as the main run.
 func (r *run) generators() int {
 	switch {
 	case r.pilot != nil:
@@ -230,7 +234,7 @@ func (r *run) generators() int {
 	}
 }
 
-// replicate creates the cluster's replicated logs, on hashicorp/raft or on a model of it.
+// replicate creates the cluster's replicated logs, which run on hashicorp/raft or on a model of that library.
 func (r *run) replicate() error {
 	s := &r.spec
 	switch {
@@ -293,8 +297,8 @@ func (r *run) makeClients(info workloads.Info) {
 	r.cluster.SetClients(r.clientsOfCluster())
 }
 
-// Installed implements nodes.InstallRecorder. It passes the installed versions to both digests, the
-// history, the workload's index and the ledger.
+// Installed implements nodes.InstallRecorder. It passes the installed versions to the run's digest, the value
+// digest, the history, the workload's index and the audit.Ledger.
 func (r *run) Installed(shard txnproto.ShardID, index uint64, txn txnproto.TxnID, puts []txnproto.Put) {
 	for i := range puts {
 		r.collector.Installed(shard, index, txn, puts[i].Key, puts[i].Version)
@@ -321,9 +325,9 @@ func (r *run) TakenBack(shard txnproto.ShardID, txn txnproto.TxnID, puts []txnpr
 	}
 }
 
-// Superseded tells the ledger about an uncommitted write that other transactions could read, but that may
-// never be installed. The history needs no record of it: if a committed transaction has read such a
-// version, the checker reports the history as inconsistent.
+// Superseded tells the audit.Ledger about an uncommitted write that other transactions could read, but that may
+// never be installed. The history needs no record of the write: if a committed transaction has read a version that
+// was never installed, the isolation checker reports the history as inconsistent.
 func (r *run) Superseded(txn txnproto.TxnID, p txnproto.Put) {
 	if l := r.ledger; l != nil {
 		l.TakenBack(txn, []txnproto.Put{p})
@@ -338,8 +342,8 @@ func (r *run) tracer() func([]byte) {
 	return func(line []byte) { _, _ = r.trace.Write(line) } // runOn reports a write error when it flushes
 }
 
-// homeOf returns a function that gives a key in a client's home partition, or nil if the workload defines
-// none. A client sends its stored procedures to the shard of that key.
+// homeOf returns a function that gives a key in a client's home partition. It returns nil if the workload defines no
+// home partitions. A client sends its stored procedures to the shard of that key.
 func homeOf(w txnproto.Workload) func(txnproto.ClientID) (txnproto.Key, bool) {
 	if h, ok := w.(interface {
 		Home(txnproto.ClientID) (txnproto.Key, bool)

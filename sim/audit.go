@@ -14,8 +14,8 @@ import (
 	"interleave/txnproto/history"
 )
 
-// startAudit makes the clients report to a ledger for the data checks. In a run with faults, they also
-// report to an auditor.
+// startAudit makes the clients report their reads and writes to an audit.Ledger, for the data checks. In a run with
+// faults, the clients also report to an auditor.
 func (r *run) startAudit(cfg *client.Config) {
 	if r.pilot == nil && r.retain == 0 {
 		r.ledger = audit.NewLedger(ledgerConfig(r))
@@ -31,7 +31,7 @@ func (r *run) startAudit(cfg *client.Config) {
 	r.faults.auditor, cfg.Observer, cfg.Watcher = a, a, a
 }
 
-// ledgerConfig returns the configuration of the run's ledger.
+// ledgerConfig returns the configuration of the run's audit.Ledger.
 func ledgerConfig(r *run) audit.Config {
 	cfg := audit.Config{
 		Workload: r.workload, Clients: r.spec.Clients, ShardOf: r.placement.ShardOf, Now: r.loop.Now,
@@ -81,12 +81,12 @@ func (r *run) keyName(k txnproto.Key) string {
 	return fmt.Sprint("key ", k)
 }
 
-// checkedProtocol returns the protocol, with its isolation levels adjusted to those that the run is
-// checked against.
+// checkedProtocol returns the protocol with the isolation levels that the run is checked against. These can differ
+// from the levels that the protocol declares.
 //
-// In a run with faults, serializable becomes strict serializable if the protocol preserves real-time
-// order. That detects stale reads at a deposed leader, which are still serializable. With follower reads,
-// which do not preserve real-time order, strict serializable becomes serializable.
+// In a run with faults, serializable becomes strict serializable if the protocol preserves real-time order. The
+// stricter check detects stale reads at a deposed leader, which are still serializable. With follower reads, which
+// do not preserve real-time order, strict serializable becomes serializable.
 func (r *run) checkedProtocol() *txnproto.Protocol {
 	p := r.protocol
 	from, to := history.Serializable, history.StrictSerializable
@@ -108,14 +108,14 @@ func (r *run) checkedProtocol() *txnproto.Protocol {
 	return &checked
 }
 
-// ordersInRealTime reports whether the protocol preserves real-time order in this run. It does not if it
-// takes its begin timestamps from the clients' clocks.
+// ordersInRealTime reports whether the protocol preserves real-time order in this run. A protocol that takes its
+// begin timestamps from the clients' clocks does not preserve that order.
 func (r *run) ordersInRealTime() bool {
 	return r.protocol.RealTime && (r.protocol.Draws&txnproto.DrawsBegin == 0 || r.spec.Timestamps != client.FromClock)
 }
 
-// explainPanic adds the first failed data check to the message of a panic. A program that has read a wrong
-// row can panic before the checks are reported. The caller must defer explainPanic.
+// explainPanic adds the first failed data check to the message of a panic. A program that has read a wrong row can
+// panic before the checks are reported, which would hide the cause. The caller must defer explainPanic.
 func explainPanic(l *audit.Ledger) {
 	if l == nil {
 		return

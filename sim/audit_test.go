@@ -29,7 +29,8 @@ func statuses(r *reports.Result) string {
 	return strings.Join(all, ", ")
 }
 
-// TestChecksPassOnEveryWritePath covers the ways in which a write reaches the audit.
+// TestChecksPassOnEveryWritePath runs the data checks with each of the ways in which a write is reported to the
+// audit.Ledger.
 func TestChecksPassOnEveryWritePath(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl-ordered workload=bank",
@@ -60,7 +61,7 @@ func TestRealTimeOrderIsCheckedWhereItHolds(t *testing.T) {
 		"protocol=silo":                "strict-serializable",
 		"protocol=to":                  "strict-serializable",
 		"protocol=to timestamps=clock": "serializable",
-		"protocol=tictoc":              "serializable", // a reader may commit in the past
+		"protocol=tictoc":              "serializable", // not strict: a reader's commit timestamp may be in the past
 	} {
 		r := runFaulty(t, fastFailover+settings)
 		if mustBeOK(t, r); r.Isolation.Promised != want || r.Isolation.Found != want {
@@ -69,7 +70,7 @@ func TestRealTimeOrderIsCheckedWhereItHolds(t *testing.T) {
 	}
 }
 
-// amnesic is no-wait 2PL with a deliberate bug, selected by name, that appears after a failover.
+// amnesic is no-wait 2PL with a deliberate bug that appears after a failover. The field bug names the bug.
 type amnesic struct {
 	txnproto.Controller
 	bug string
@@ -160,8 +161,9 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	}
 }
 
-// A clock jump violates the assumption behind leases, so that two nodes serve reads. A brief partition
-// between the clients and the old leader sends some clients to the new leader.
+// A clock jump violates the assumption behind leases, so that the old and the new leader both serve reads. A brief
+// partition between the clients and the old leader sends some clients to the new leader, while others keep reading
+// at the old leader.
 func TestStaleReadAtDeposedLeader(t *testing.T) {
 	const settings = "protocol=2pl shards=1 clients=24 think=40ms distribution=uniform keys=20 ops=1 update=0.1 warmup=0s duration=1s " +
 		"election-timeout=100ms rpc-timeout=20ms fault=partition:leader0/nodes@200ms+700ms,partition:n1/clients@380ms+25ms"

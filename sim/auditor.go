@@ -9,9 +9,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// auditor records the clients' operations and their outcomes in an audit.Service, which finds outages and
-// checks progress. It forwards the events to the next observer and watcher. Only a run with a fault plan
-// has an auditor.
+// auditor records the clients' operations and their outcomes in an audit.Service, which finds outages and checks
+// progress. The auditor also forwards each event to the client.Observer and client.Watcher that it wraps. Only a run
+// with a fault plan has an auditor.
 type auditor struct {
 	client.Observer
 	watcher client.Watcher // nil unless a timeline is recorded
@@ -28,7 +28,8 @@ func (a *auditor) Sent(m *wire.Message, now, reaches event.Time) {
 		a.service.Asked(&m.Tx, m.Shard, m.Op.Key, now)
 	case m.Kind == wire.MsgRequest:
 		a.service.Submitted(&m.Tx, now)
-	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client: // to the oracle or a service, which timelines do not show
+	// Timelines do not show messages to the oracle or to a service, so the watcher is not told of them.
+	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client:
 		a.service.Submitted(&m.Tx, now)
 		return
 	}
@@ -63,8 +64,8 @@ func (a *auditor) RequestEnded(r *client.RequestRecord) {
 	a.Observer.RequestEnded(r)
 }
 
-// auditedClients reports to the auditor which shards a deterministically executed program has used. Such a
-// program runs at the shards, so the auditor sees no messages for its operations.
+// auditedClients wraps the clients, and tells the auditor which shards a program has used under deterministic
+// execution. The program then runs at the shards, so the auditor sees no messages for the program's operations.
 type auditedClients struct {
 	*client.Clients
 	auditor *auditor

@@ -30,14 +30,14 @@ type leaderRecorder struct {
 	active  []event.Time      // by shard: when that leader was elected or last committed an entry
 	changes []leaderChange
 
-	successors   map[txnproto.ShardID]txnproto.NodeID // the targets of the leadership transfers in progress
+	successors   map[txnproto.ShardID]txnproto.NodeID // the target node of each leadership transfer in progress
 	lastTransfer event.Time                           // when the latest transfer began; 0 if there was none
 }
 
 type leaderChange struct {
 	of       string // the name of the shard or service
 	from, to string
-	gap      audit.Interval // from the old leader's last commit to the election
+	gap      audit.Interval // the time from the old leader's last commit to the election
 	transfer bool           // a leadership transfer, as opposed to a failover
 }
 
@@ -127,7 +127,7 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 	return a
 }
 
-// disruptions returns the faults and the elections since the clients began.
+// disruptions returns the periods of the faults, and the times of the elections since the clients started.
 func disruptions(log []fault.Record, changes []leaderChange, began event.Time) (d audit.Disruptions) {
 	for _, f := range log {
 		period := audit.Interval{From: began.Add(f.Start), To: began.Add(f.End)}
@@ -141,7 +141,7 @@ func disruptions(log []fault.Record, changes []leaderChange, began event.Time) (
 	return d
 }
 
-// interrupts reports whether a fault can stop service, and not just slow it down.
+// interrupts reports whether a fault can stop the cluster from serving requests, as opposed to only slowing it down.
 func interrupts(f fault.Fault) bool {
 	switch f.Kind.Name {
 	case "slow-disk", "delay", "duplicate":
@@ -153,8 +153,8 @@ func interrupts(f fault.Fault) bool {
 	}
 }
 
-// displaced describes how failovers have made the placement of leaders worse than at the start: more of
-// them share one node, or one has moved to another zone. It returns "" if neither is the case.
+// displaced describes how failovers have made the placement of leaders worse than at the start. Either more leaders
+// share one node, or a leader has moved to another zone. It returns "" if neither is the case.
 func (l *leaderRecorder) displaced() string {
 	const cause = "leaders did not move back: "
 	cfg := l.Config()
@@ -182,9 +182,10 @@ func (l *leaderRecorder) displaced() string {
 	return ""
 }
 
-// leaderChanges returns the failovers since the clients started or, if transfers is set, the leadership
-// transfers. A failover is timed from the first fault after the old leader's last commit, because that
-// leader may have been idle until then. Without such a fault, it is timed from the last commit.
+// leaderChanges returns the failovers since the clients started or, if transfers is set, the leadership transfers. A
+// failover's duration is measured from the first fault after the old leader's last commit, because the old leader
+// may merely have been idle until that fault. If no fault started between that commit and the election, the duration
+// is measured from the commit.
 func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Failover {
 	all := []reports.Failover{}
 	for _, c := range f.leaders.allChanges() {

@@ -20,8 +20,8 @@ func availabilityOf(t *testing.T, settings string) (*reports.Result, *reports.Av
 	return r, r.Availability
 }
 
-// The snapshot at entry 32,768 covers 65,536 uniform writes to 100,000 keys, so it has
-// 100,000 × (1 − e^−0.655) = 48,000 rows of 20 kB. The log disk writes them in 1.9 s.
+// The snapshot at log entry 32,768 covers 65,536 uniform writes to 100,000 keys. It therefore has 100,000 × (1 −
+// e^−0.655) = 48,000 rows of 20 kB each. The restarted follower's log disk needs 1.9 s to write those rows.
 func TestSnapshotCostsItsSize(t *testing.T) {
 	_, a := availabilityOf(t, "protocol=2pl distribution=uniform shards=1 ops=2 update=1 clients=16 workload-param=value-bytes=20000 "+
 		"fault=crash:n3@100ms+8s,crash:n2@8700ms+3s duration=12s")
@@ -35,8 +35,9 @@ func TestSnapshotCostsItsSize(t *testing.T) {
 	}
 }
 
-// Each sync of the only follower commits 64 entries. On the slowed disk it takes 50 times the usual time,
-// which is 523 µs on average plus the transfer of 64 entries of 1.1 kB at 500 MB/s.
+// One follower has crashed, so every commit needs the other follower, whose disk is slowed by a factor of 50. Each
+// sync at that follower commits 64 entries. At normal speed, a sync takes 523 µs on average, plus the time to
+// transfer 64 entries of 1.1 kB at 500 MB/s.
 func TestSlowFollowerLimitsThroughput(t *testing.T) {
 	for bandwidth, sync := range map[string]float64{"0": 523e-6, "500MB": 523e-6 + 64*1100/500e6} {
 		r, a := availabilityOf(t, "protocol=2pl distribution=uniform clients=600 ops=1 update=1 shards=1 "+
@@ -104,7 +105,8 @@ func TestLastingLossNamesDisplacedLeaders(t *testing.T) {
 	}
 }
 
-// Deadlocks stall all clients for a second, a few times in a run.
+// A few times in each run, a deadlock stalls all clients until a timer of one second expires. These stalls must not
+// be reported as outages.
 func TestTimerStallsAreNoOutages(t *testing.T) {
 	const contended = " distribution=uniform keys=8 ops=2 update=1 shards=1 clients=4 think=exp:20ms duration=6s "
 	for _, protocol := range []string{"postgres", "2pl-timeout param=lock-timeout=1s", "2pl param=detect=interval param=detect-interval=1s"} {
@@ -128,8 +130,8 @@ func TestTimerStallsAreNoOutages(t *testing.T) {
 	}
 }
 
-// Nothing commits for 786 ms. This fault only slows the service down, so such a short gap is not an
-// outage.
+// Nothing commits for 786 ms. Message loss below 50% counts as slowing the service rather than interrupting it, so a
+// gap this short is not an outage. The reported minimum length of an outage must be at least as long as the gap.
 func TestBoundCoversGapsThatAreNoOutages(t *testing.T) {
 	_, a := availabilityOf(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms fault=loss=0.45:all@500ms+800ms duration=2s")
 	if a.UnavailableNS > 0 || a.MinOutageNS < 786e6 || a.MinOutageNS > 1e9 {

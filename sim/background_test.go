@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// A commit needs a sync at the leader and one at a follower, and each may have to wait for a sync of
-// closed timestamps. The leader would close 1,000 timestamps per second, but the log accepts only 640
-// entries per second.
+// For follower reads, the leader would log 1,000 closed timestamps per second here, but the log accepts only 640
+// entries per second. The closed timestamps must not queue up ahead of commits. A commit then takes at most four
+// syncs: one at the leader and one at a follower, each of which may have to wait for a sync of closed timestamps.
 func TestClosedTimestampsDoNotPileUp(t *testing.T) {
 	const settings = "protocol=si clients=1 shards=1 read-path=follower staleness=5ms fsync=100ms requests=100 replication="
 	library, model := runSettings(t, settings+"raft"), runSettings(t, settings+"quorum")
@@ -20,8 +20,8 @@ func TestClosedTimestampsDoNotPileUp(t *testing.T) {
 	}
 }
 
-// In each case, a periodic message is due more often than a link or a CPU can handle it. Latency must stay
-// within a small factor of that of a reference run, in which the message is rare.
+// In each case, a periodic message is due more often than a link or a CPU can handle it. The latency must stay
+// within a small factor of the latency of a reference run, in which the message is rare.
 func TestPeriodicMessagesDoNotPileUp(t *testing.T) {
 	const (
 		load      = "keys=30 ops=3 read=0.5 rmw=0.5 clients=8 per-client=5 max-virtual-time=300s "

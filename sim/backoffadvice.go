@@ -19,21 +19,24 @@ import (
 // retriesInterfere reports whether retries abort other transactions so often that throughput suffers. A
 // longer backoff raises throughput only in that case.
 //
-// Under timestamp ordering, the reads of a retry abort older writers. Under no-wait locking, the locks
-// that a retry acquires abort other transactions. Under the other protocols, a failed attempt does little
-// harm, and a backoff only replaces it with idle time.
+// Under timestamp ordering, the reads of a retry abort older writers. Under no-wait locking, the locks that a retry
+// acquires abort other transactions. Under the other protocols, a failed attempt does little harm, so a backoff only
+// replaces failed attempts with idle time.
 func retriesInterfere(res *reports.Result) bool {
 	const (
-		timestampAborts, noWaitAborts, wasted = 0.8, 0.97, 0.2 // below these ratios, a longer backoff had no measurable benefit
-		severalOps                            = 3              // a retry on a single row has little chance to interfere before it fails
+		// Below these two abort ratios and this share of wasted work, a longer backoff had no measurable benefit.
+		timestampAborts, noWaitAborts, wasted = 0.8, 0.97, 0.2
+		// Some class must have this many operations on average. A retry that accesses a single row has little chance
+		// to interfere with other transactions before it fails.
+		severalOps = 3
 	)
 	mostly := func(reason txnproto.AbortReason) bool { return 2*res.Aborts[reason.String()] > tally.Sum(res.Aborts) }
 	return (mostly(txnproto.TSOrder) && res.AbortRatio >= timestampAborts || mostly(txnproto.NoWait) && res.AbortRatio >= noWaitAborts) &&
 		res.WastedWork >= wasted && slices.ContainsFunc(res.Classes, func(k reports.Class) bool { return k.OpsMean >= severalOps })
 }
 
-// shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs
-// into the same conflict again. args names the responsible setting and the advised changes.
+// shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs into the
+// same conflict again. The result args names the setting that limits the backoff, and the advised changes.
 func shortBackoff(s *spec.Run, net *netsim.Config) (args note.Args, short bool) {
 	const trips = 10 // a transaction takes about this many round trips
 	trip := units.ThreeDigits(net.LongestRoundTrip())
@@ -68,9 +71,10 @@ func oneDigit(d time.Duration) string {
 	return units.Duration(d.Round(unit))
 }
 
-// livelockAdvice advises settings that end a livelock: a lower multiprogramming level and, if the backoff
-// is short, a longer one. Neither is enough alone. Even two transactions can abort each other forever if
-// they retry immediately, and many transactions would need a backoff of minutes.
+// livelockAdvice advises settings that end a livelock: a lower multiprogramming level (MPL) and, if the backoff is
+// short, a longer backoff. Neither change is enough alone. A low MPL is not enough, because even two transactions
+// can abort each other forever if they retry immediately. A longer backoff is not enough, because many concurrent
+// transactions would need a backoff of minutes.
 func livelockAdvice(s *spec.Run, net *netsim.Config) message.Message {
 	args, short := shortBackoff(s, net)
 	switch concurrent := min(s.Clients, cmp.Or(s.MPL, s.Clients)); {

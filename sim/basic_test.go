@@ -8,9 +8,9 @@ import (
 	"interleave/reports"
 )
 
-// Transactions roll back after others have read their writes. With recoverable=true, a reader's commit
-// waits for the writer, so no committed transaction has read an aborted write. Without it some have, and
-// both the protocol's counter and the checker must report them (G1a).
+// Transactions roll back after others have read their writes. With recoverable=true, a reader's commit waits for the
+// writer, so no committed transaction has read an aborted write. With recoverable=false, some committed transactions
+// have read aborted writes (G1a). Both the protocol's counter and the isolation checker must report those reads.
 func TestCascades(t *testing.T) {
 	for _, replication := range []string{"none", "quorum", "raft"} {
 		for _, recoverable := range []bool{true, false} {
@@ -24,7 +24,9 @@ func TestCascades(t *testing.T) {
 				if res.Aborts["cascade"] == 0 || cascades == 0 || res.RolledBack == 0 {
 					t.Errorf("%d aborts by cascade, %d counted, %d rolled back", res.Aborts["cascade"], cascades, res.RolledBack)
 				}
-				if cascades < res.Aborts["cascade"] { // every cascading abort is counted at one shard at least
+				// The counter cascades counts branches, and every cascading abort of an attempt aborts at least one
+				// branch.
+				if cascades < res.Aborts["cascade"] {
 					t.Errorf("%d branches lost to cascades, %d attempts aborted by them", cascades, res.Aborts["cascade"])
 				}
 				g1a := false
@@ -46,8 +48,8 @@ func TestCascades(t *testing.T) {
 	}
 }
 
-// A leader crashes after other transactions have read its uncommitted writes. Their transfers are then
-// based on balances that were never committed.
+// A leader crashes after transactions have read uncommitted writes of other transactions. The readers' transfers are
+// then based on balances that were never committed.
 func TestUnrecoverableLosesMoney(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20",
 		"clients=12", "requests=800", "warmup=10ms", "crash=n1@50ms+1s")[0])

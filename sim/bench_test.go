@@ -12,8 +12,8 @@ import (
 	"interleave/workloads"
 )
 
-// benchRun simulates the given number of requests, but at least a few thousand. It reports the requests
-// per second of real time, including setup and checks.
+// benchRun simulates the given number of requests. It reports the requests per second of real time, including setup
+// and checks.
 func benchRun(b *testing.B, requests int, settings ...string) *reports.Result {
 	b.Helper()
 	s := spec.New()
@@ -67,7 +67,7 @@ func BenchmarkQuorum(b *testing.B) {
 func BenchmarkGrid(b *testing.B) {
 	runs := specOf(b, "replication=quorum", "protocol=2pl,to,occ,si,mvto,silo", "distribution=zipfian",
 		"theta=0..1.2:0.1", "clients=4,8,16,32,64,128,256", "requests=2000", "warmup=100ms")
-	const step = 5 // coprime with the number of runs, 546
+	const step = 5 // coprime with 546, the number of runs, so that the iterations visit every run
 	b.ResetTimer()
 	for i := range b.N {
 		if _, err := sim.Run(context.Background(), runs[i*step%len(runs)], sim.Options{}); err != nil {

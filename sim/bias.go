@@ -16,7 +16,7 @@ import (
 // biases returns a note for each combination of settings that distorts the run's result.
 func biases(r *run) (notes []note.Note) {
 	s, net := &r.spec, r.net.Config()
-	// More nodes help only if there are replicas to put on them.
+	// Advise one node for each zone only if there are enough replicas to use the additional nodes.
 	if n := len(net.Zones); s.Machines < min(n, s.Shards*s.CopiesOfShard()) && r.zones.Clients == nil {
 		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(n), Changes: note.Changes{}.Set("nodes", strconv.Itoa(n))}))
 	}
@@ -27,7 +27,7 @@ func biases(r *run) (notes []note.Note) {
 	if r.protocol.AwaitsRetries && retriesAreLate(r.result, s) {
 		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
 	}
-	// In a failed run, the verdict's explanation already gives this advice.
+	// A failed run gets no note on its backoff, because the verdict's explanation already gives that advice.
 	if res := r.result; retriesInterfere(res) && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
 		if args, short := shortBackoff(s, net); short {
 			notes = append(notes, note.ShortBackoff.With(args))
@@ -36,28 +36,28 @@ func biases(r *run) (notes []note.Note) {
 	return notes
 }
 
-// clientsForAllZones returns the least number of clients with which every client zone has one.
+// clientsForAllZones returns the smallest number of clients that gives every client zone at least one client.
 func clientsForAllZones(l *zones.Layout) int {
 	all := len(l.ClientZones(l.Cycle()))
 	return sort.Search(l.Cycle(), func(n int) bool { return len(l.ClientZones(n)) == all })
 }
 
-// retriesAreLate reports whether backoffs slow down a protocol that waits for every aborted request to be
-// retried. That is the case if a request has reached the retry limit, and so is never retried, or if
-// backoffs take a fifth of the window.
+// retriesAreLate reports whether late retries slow down a protocol that waits for every aborted request to be
+// retried. Retries count as late if backoffs take a fifth of the measurement window. They also count as late if a
+// request has reached the retry limit, because that request is never retried.
 func retriesAreLate(res *reports.Result, s *spec.Run) bool {
 	if res.AbortedAttempts == 0 {
 		return false
 	}
 	backoffs := float64(res.Breakdown.Share(wire.PartBackoff) * float64(res.Latency.SumNS))
-	// The backoffs within a batch overlap, so their sum is not enough. The mean backoff must also be a
-	// large part of the mean latency.
+	// The requests of one batch back off at the same time, so a large sum of backoffs does not prove a long delay.
+	// The mean backoff must also be a large part of the mean latency.
 	return s.MaxAttempts > 0 && res.GivenUp > 0 ||
 		backoffs >= float64(res.WindowNS)/5 && backoffs/float64(res.AbortedAttempts) >= float64(0.4*float64(res.Latency.MeanNS))
 }
 
-// immediateRetries returns the changes that make clients retry immediately and without limit. They remove
-// the backoff settings, which a run with immediate retries would reject.
+// immediateRetries returns the changes of settings that make clients retry immediately and without limit. The
+// changes also remove the backoff settings, which are invalid with immediate retries.
 func immediateRetries(s *spec.Run) note.Changes {
 	c := note.Changes{}.Set("retry", "immediate")
 	for _, name := range []string{"backoff", "backoff-max", "jitter", "max-attempts"} {

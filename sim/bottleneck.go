@@ -41,7 +41,7 @@ func loadOf(r *run) load {
 	return l
 }
 
-// bottlenecks returns a note for each saturated resource, with the settings that control it.
+// bottlenecks returns a note for each saturated resource. The note names the settings that control the resource.
 func (l load) bottlenecks() (notes []note.Note) {
 	if l.result.FinishedAttempts() < minAttempts {
 		return nil
@@ -54,23 +54,25 @@ func (l load) bottlenecks() (notes []note.Note) {
 	logBusy := l.saturated(result.StationLogDisk)
 	add(l.saturated(result.StationCPU), note.CPUSaturated.With(note.Args{Setting: l.mainCPUCost()}))
 	add(logBusy && l.logTransfer >= 0.5, note.LogDiskSaturated.Note())
-	// Background writes can fill a data disk without delaying any request.
+	// Background writes can saturate a data disk without delaying any request, so requests must also wait for the
+	// disk.
 	add(l.saturated(result.StationDataDisk) && l.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
 	add(l.net.BusiestLink() >= note.Saturated, note.LinkSaturated.Note())
 	add(l.saturated(result.StationOracle), note.OracleSaturated.Note())
 	if notes != nil {
-		return notes // saturation would also cause the queueing that is tested below
+		// A saturated resource would also cause the waits that are tested below, so skip those tests.
+		return notes
 	}
-	// With group commit, a log disk is busy even at moderate load, and handles more load with larger
-	// batches. It is a bottleneck only if requests spend almost all their time waiting for it.
+	// With group commit, a log disk is busy even at moderate load, and handles more load with larger batches. The
+	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
 		note.FsyncBound.Note())
-	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two
-	// epochs, that wait comes from the epoch and not from conflicts.
+	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two epochs, the lock
+	// waits are caused by the epoch and not by conflicts.
 	add(l.share(wire.PartLockWait) >= 1.0/3 && time.Duration(l.result.Latency.MeanNS) <= 2*l.epoch,
 		note.EpochBound.With(note.Args{Protocol: l.spec.Protocol}))
-	// A long admission queue is a bottleneck only if the admitted requests rarely conflict. Otherwise,
-	// admitting more of them would not help.
+	// A long admission queue is a bottleneck only if the admitted requests rarely conflict. Otherwise, admitting
+	// more requests would not help.
 	queued := l.share(wire.PartAdmission)
 	if queued >= 0.5 && l.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/4 && !l.result.Faulted() {
 		limited := l.spec.MPL > 0 && l.spec.MPL < l.spec.Clients
@@ -80,9 +82,9 @@ func (l load) bottlenecks() (notes []note.Note) {
 	return notes
 }
 
-// busyZone finds the zones in which arrivals queue for a client. It names the slowest of them, and advises
-// a number of clients that is sufficient for it. It returns empty arguments if arrivals queue in all zones
-// or in none.
+// busyZone finds the zones in which arrivals queue for a free client. Of those zones, it names the one whose
+// requests take longest to serve, and advises enough clients for that zone. It returns empty arguments if arrivals
+// queue in all zones or in none.
 func (l load) busyZone() (args note.Args) {
 	if l.result.Zones == nil {
 		return args
@@ -99,8 +101,9 @@ func (l load) busyZone() (args note.Args) {
 	if all || args.Subject == "" {
 		return note.Args{}
 	}
-	// A zone has the same share of the clients as of the arrivals, so Little's law applies to the totals.
-	// The advice grows by doubling, so that similar runs in a comparison get the same note.
+	// By Little's law, the zone needs its arrival rate times its service time in clients. A zone's share of the
+	// clients equals its share of the arrivals, so the same formula gives the total number of clients from the total
+	// rate. The advised number grows by doubling, so that similar runs in a comparison get the same note.
 	const headroom = 1.5
 	clients := 2 * l.spec.Clients
 	for float64(clients) < headroom*l.spec.Rate*longest {
@@ -110,8 +113,8 @@ func (l load) busyZone() (args note.Args) {
 	return args
 }
 
-// mainCPUCost returns the setting that accounts for the most CPU time. It estimates one check for each operation,
-// and one commit for each attempt.
+// mainCPUCost returns the name of the setting that accounts for the most CPU time. It assumes that each operation
+// costs one cpu-check, and each attempt one cpu-commit.
 func (l load) mainCPUCost() string {
 	s, opsPerAttempt := l.spec, time.Duration(l.result.Operations/l.result.FinishedAttempts())
 	switch perOp := max(s.CPUOp.Mean(), s.CPUCheck); {
@@ -126,14 +129,14 @@ func (l load) mainCPUCost() string {
 	}
 }
 
-// saturated reports whether a station of the kind is saturated.
+// saturated reports whether any station of the given kind is saturated.
 func (l load) saturated(kind result.StationKind) bool {
 	return slices.ContainsFunc(l.result.Resources.Stations, func(s reports.Station) bool {
 		return s.Kind == kind && s.Utilisation >= note.Saturated
 	})
 }
 
-// share returns the fraction of the committed requests' latency that the given parts account for.
+// share returns the fraction of the committed requests' latency that the given components of latency account for.
 func (l load) share(parts ...wire.Part) (sum float64) {
 	for _, p := range parts {
 		sum += l.result.Breakdown.Share(p)
@@ -141,8 +144,9 @@ func (l load) share(parts ...wire.Part) (sum float64) {
 	return sum
 }
 
-// fallingBehind names the kind of device whose queue of background work has grown throughout the run, or returns nil.
-// No request waits for that work, so the measured throughput can be far higher than the device can sustain.
+// fallingBehind names the kind of device whose queue of background work has grown throughout the run. It returns nil
+// if no device is that far behind. No request waits for background work, so the measured throughput can be far
+// higher than the device can sustain.
 func fallingBehind(r *run) message.Message {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for n := range txnproto.NodeID(r.spec.Machines) {

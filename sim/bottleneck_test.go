@@ -27,8 +27,8 @@ func notesOf(r *reports.Result, category note.Category) []string {
 	return note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Category != category }))
 }
 
-// wantNote checks that the run has exactly one note of the category, and that it contains want. If want is
-// "", the run must have no such note.
+// wantNote checks that the run has exactly one note of the category, and that the note contains want. If want is "",
+// the run must have no note of the category.
 func wantNote(t *testing.T, settings string, category note.Category, want string) {
 	t.Helper()
 	notes := notesOf(shortUncontendedRun(t, settings), category)
@@ -47,13 +47,13 @@ func TestBottleneckIsNamed(t *testing.T) {
 		{"fsync=20ms", "--fsync"},
 		{"cpus=1 cpu-op=200us", "--cpus"},
 		{"page-io=5ms", "--data-disks"},
-		{"page-io=5ms buffer-hits=1", ""}, // only background writes
+		{"page-io=5ms buffer-hits=1", ""}, // the data disks serve only background writes
 		{"bandwidth=1MB", "--bandwidth"},
 		{"protocol=to timestamps=oracle oracle-service=1ms", "--oracle-service"},
 		{"protocol=calvin", "calvin.epoch"},
 		{"mpl=2", "--mpl"},
 		{"mpl=23", ""},
-		{"mpl=8 keys=20", ""}, // conflicts are the limit
+		{"mpl=8 keys=20", ""}, // conflicts limit the throughput, not the MPL
 		{"rate=3000 clients=4", "--clients"},
 		{"rate=100", ""},
 	} {

@@ -11,9 +11,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The expected latency of an uncontended request is calculated by hand. The request waits for the end of
-// its epoch, which takes half an epoch on average, and then for its batch to be logged. After that, it
-// takes as long as under any other protocol.
+// The expected latency of an uncontended request is calculated by hand. The request waits for the end of its epoch,
+// which takes half an epoch on average, and then for its batch to be logged. The rest of the request takes as long
+// as under any other protocol.
 func TestCalvinUncontendedLatency(t *testing.T) {
 	const epoch, requests = 10 * time.Millisecond, 2000
 	settings := func(protocol string) []string {
@@ -116,8 +116,8 @@ func TestCalvinCommits(t *testing.T) {
 		}
 		entries[commit] = float64(r.Resources.LogEntries) / float64(r.Committed)
 	}
-	// A commit at n shards takes n entries instead of 2n-1. With six rows, nearly every transaction
-	// touches all three shards.
+	// A commit at n shards takes n log entries under coordinator-log, and 2n-1 under two-phase commit. With six
+	// rows, nearly every transaction touches all three shards, so the difference is almost 2.
 	if d := entries["two-phase"] - entries["coordinator-log"]; d < 1.5 || d > 2 {
 		t.Errorf("entries a commit: %v", entries)
 	}
@@ -142,9 +142,9 @@ func TestCalvinSurvivesCrashes(t *testing.T) {
 	}
 }
 
-// Each epoch has 200 transactions, and acquiring the locks of one takes 30 µs of CPU time. A transaction
-// waits for its own locks and for those of the transactions before it, which are half of the batch on
-// average. Only its own locks count as its CPU service time.
+// Each epoch has 200 transactions, and acquiring one transaction's locks takes 30 µs of CPU time. Locks are acquired
+// in batch order, so a transaction also waits while the transactions before it acquire their locks. On average,
+// those are half of the batch. Only the time for a transaction's own locks counts as its CPU service time.
 func TestCalvinLocksInTurn(t *testing.T) {
 	const ops, batch, locks = 10, 200, 30 * time.Microsecond
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=10000000", "shards=1", "cpus=64", "clients=2000", "rate=20000",
@@ -184,7 +184,7 @@ func TestCalvinAtNodes(t *testing.T) {
 	}
 }
 
-// The number of message delays does not depend on the number of operations. The request goes to a node and
+// A request takes four message delays, whatever its number of operations. The request goes to a node, the node sends
 // its batch to the shards, the shards exchange their rows, and the result returns to the client.
 func TestCalvinMessageDelays(t *testing.T) {
 	const oneWay = 20 * time.Millisecond

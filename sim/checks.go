@@ -25,14 +25,16 @@ type finalChecks struct {
 	report    *reporter
 	cluster   *nodes.Cluster
 	workload  txnproto.Workload
-	ledger    *audit.Ledger // nil in a pilot run or a replay
+	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	guarantee string        // the guaranteed isolation level
 
-	replicated       bool  // each row is in several state machines: on hashicorp/raft, or with full replication
-	stateChecked     bool  // the final state was checked
-	stalenessChecked bool  // staleness was checked
-	invariantSkipped skip  // why a violated invariant does not fail the run
-	violation        error // the violation of the workload's invariant, if that fails the run
+	// replicated is set if there are copies of each row to compare: on hashicorp/raft, or with full replication.
+	replicated       bool
+	stateChecked     bool // the final state was checked
+	stalenessChecked bool // staleness was checked
+	invariantSkipped skip // why a violated invariant does not fail the run
+	// violation is the error from the workload's invariant. It is set only if the broken invariant fails the run.
+	violation error
 }
 
 // checkState runs the checks that need every commit to have finished. An error means that the
@@ -54,7 +56,8 @@ func (c *finalChecks) checkState() error {
 	}
 	if err := c.workload.Check(c.cluster.View()); err != nil {
 		if e, ok := errors.AsType[*sql.Error](err); ok && (e.Code == sql.LimitExceeded || e.Code == sql.NotSupported) {
-			return err // a limit of the simulator says nothing about the protocol
+			// The invariant's query has hit a limit of the simulator, which says nothing about the protocol.
+			return err
 		}
 		if c.guarantee == history.NoLevel.String() && !errors.Is(err, workloads.ErrProgram) {
 			iso := &c.report.result.Isolation
@@ -72,8 +75,8 @@ func (c *finalChecks) checkState() error {
 	return nil
 }
 
-// checkMeasurements runs the checks that do not need a final state. It reports the violations that the
-// ledger found during the run, and checks the operational laws.
+// checkMeasurements runs the checks that do not need a final state. It reports the violations that the audit.Ledger
+// found during the run, and checks the operational laws of queueing theory, such as the utilization law.
 func (c *finalChecks) checkMeasurements() {
 	c.failFindings(c.ledger.Findings())
 	c.stalenessChecked = c.ledger.MaxStaleness != nil
@@ -85,8 +88,8 @@ func (c *finalChecks) checkMeasurements() {
 	}
 }
 
-// failFindings fails the run for each of the ledger's findings. It reports the most likely root cause
-// first: a wrong write, for example, also leads to wrong reads.
+// failFindings fails the run for each violation that the audit.Ledger has found. It reports the most likely root
+// cause first: a wrong write, for example, also leads to wrong reads.
 func (c *finalChecks) failFindings(f audit.Findings) {
 	report := func(v reports.Verdict, why audit.Violation) {
 		if why != "" {
@@ -113,8 +116,8 @@ func (s skip) of(check string) reports.Check {
 	return reports.Check{Name: check, Status: reports.CheckSkipped, Reason: s.reason, Detail: s.detail}
 }
 
-// list adds the outcome of each check to the result. progressSkipped is the reason why the progress check
-// was skipped, if it was.
+// list adds the outcome of each check to the result. progressSkipped is the reason why the progress check was
+// skipped, or the zero value if that check ran.
 func (c *finalChecks) list(progressSkipped skip) {
 	add := func(name string, skipped skip, verdicts ...reports.Verdict) {
 		check := reports.Check{Name: name, Status: reports.CheckPassed}
@@ -148,14 +151,16 @@ func (c *finalChecks) list(progressSkipped skip) {
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())
 	if c.report.hasFaults {
 		verdicts := []reports.Verdict{reports.VerdictUnrecovered, reports.VerdictLivelocked}
-		if progressSkipped.reason == "" { // a stall during the measurement fails the check, even if the cluster recovered later
+		// A stall during the measurement fails the progress check, even if the cluster recovered later.
+		if progressSkipped.reason == "" {
 			verdicts = append(verdicts, reports.VerdictStalled, reports.VerdictDeadlocked)
 		}
 		add(result.ProgressCheck, progressSkipped, verdicts...)
 	}
 }
 
-// isolationAdvice explains a broken invariant under a level below serializable.
+// isolationAdvice returns text that blames a broken invariant on the isolation level, or "" if the level is at least
+// serializable.
 func isolationAdvice(protocol, level string) string {
 	if level == history.Serializable.String() || level == history.StrictSerializable.String() {
 		return ""

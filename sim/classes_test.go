@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Giving every class the same time must produce the same run as the global setting does. This holds for
-// every code path that charges for an operation.
+// Setting the same op-think and cpu-op in every class must produce the same run as setting them globally. The
+// variants cover every code path that charges CPU time for an operation.
 func TestClassTimesEqualGlobalOnes(t *testing.T) {
 	const times = "op-think=uniform:0s,1ms,cpu-op=exp:300us"
 	for _, variant := range []string{
@@ -22,8 +22,8 @@ func TestClassTimesEqualGlobalOnes(t *testing.T) {
 	}
 }
 
-// With all other costs at zero, a class's latency and starvation threshold follow from its own times. A
-// class that sets none uses the global ones.
+// With all other costs at zero, a class's latency and starvation threshold follow from the class's op-think and
+// cpu-op. A class that does not set these uses the global values.
 func TestClassTimes(t *testing.T) {
 	const free = "protocol=2pl replication=none shards=1 machines=1 network=0s cpus=0 cpu-commit=0s cpu-check=0s cpu-step=0s " +
 		"distribution=uniform read=1 ops=4 cpu-op=1ms workload-param=op-think=2ms clients=3 requests=100 warmup=0s " +

@@ -14,8 +14,9 @@ import (
 	"interleave/txnproto/history"
 )
 
-// explainClockBound reports a clock whose offset from true time exceeded the bound that the protocol
-// assumes. If a check has failed, it adds this to the explanation, but does not change the verdict.
+// explainClockBound reports a clock whose offset from true time exceeded the bound that the protocol assumes. If the
+// run has failed a check that a wrong clock can explain, the report is appended to the verdict's explanation.
+// Otherwise it becomes a note. The verdict itself does not change.
 func (r *run) explainClockBound() {
 	bound, ok := r.spec.ClockBound()
 	if !ok || r.stamping.NodeClocks == nil {

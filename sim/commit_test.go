@@ -26,7 +26,8 @@ func TestMessageDelaysOfParts(t *testing.T) {
 		if run.WritePath == "buffered" {
 			write = 0
 		}
-		commit := roundTrip + roundTrip + consensusRounds[run.Commit]*roundTrip // request, votes, logs
+		// The commit consists of the client's commit request, the round of votes, and the sequential log writes.
+		commit := roundTrip + roundTrip + consensusRounds[run.Commit]*roundTrip
 		want := 2*(read+write) + commit
 		r := runOne(t, run)
 		mustBeOK(t, r)

@@ -5,8 +5,8 @@ import (
 	"interleave/reports/result"
 )
 
-// connect initializes the components that control and observe the run. Each gets only the parts of the run
-// that it uses.
+// connect initializes the components that control and observe the run. Each component gets only those fields of the
+// run that it uses.
 //
 // REQUIRES: the cluster and the clients exist.
 func (r *run) connect() {

@@ -19,8 +19,8 @@ import (
 	"interleave/txnproto"
 )
 
-// costMeter accumulates the work of the devices since the start of the run. The devices' own statistics
-// are reset whenever a measurement window opens.
+// costMeter accumulates the work of the CPUs and disks since the start of the run, for the cost check. It is needed
+// because the devices' own statistics are reset whenever a measurement window opens.
 type costMeter struct {
 	cluster       *nodes.Cluster
 	logs          nodes.Replication
@@ -28,8 +28,8 @@ type costMeter struct {
 	leaderChanges uint64
 }
 
-// collect adds the devices' current statistics to the totals. It must be called before they are reset, and
-// once at the end of the run.
+// collect adds the devices' current statistics to the totals. It must be called before each reset of those
+// statistics, and once at the end of the run.
 func (m *costMeter) collect() {
 	add := func(cpu *station.CPU, disk *station.Disk) {
 		d := disk.Stats()
@@ -50,7 +50,8 @@ func (m *costMeter) collect() {
 	m.leaderChanges += m.logs.Stats().Elections
 }
 
-// costBounds returns the work that the devices were charged for, together with its lower bounds.
+// costBounds returns, for each kind of work, the amount that the devices were charged and a lower bound on that
+// amount.
 //
 // REQUIRES: the run has reached its final state.
 func costBounds(r *run) (bounds []result.CostBound) {
@@ -61,7 +62,8 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
-	if s.FullyReplicated() { // the log holds a declared key (a claim) instead of each written row
+	// Under full replication, the log holds a declared key (a txnproto.Claim) instead of each written row.
+	if s.FullyReplicated() {
 		h.ValueBytes = min(h.ValueBytes, txnproto.ClaimBytes)
 	}
 	for class := range txnproto.ClassID(len(r.workload.Classes())) {
@@ -76,8 +78,8 @@ func costBounds(r *run) (bounds []result.CostBound) {
 	return bounds
 }
 
-// operationTime returns the distribution of the CPU time of an operation in a transaction class: the
-// class's own if the workload defines one, and otherwise byDefault.
+// operationTime returns the distribution of the CPU time of an operation in a transaction class. It returns
+// byDefault unless the workload defines a distribution for the class.
 func operationTime(w txnproto.Workload, class txnproto.ClassID, byDefault rng.Dist) rng.Dist {
 	if w, ok := w.(interface {
 		CPUOp(txnproto.ClassID) (rng.Dist, bool)
@@ -89,9 +91,9 @@ func operationTime(w txnproto.Workload, class txnproto.ClassID, byDefault rng.Di
 	return byDefault
 }
 
-// quorumLink returns the one-way latencies between a leader and the follower that completes its quorum,
-// for the shard where that round trip is shortest. If anyLeader is set, it considers every replica as the
-// leader, since any of them may have led after a leader change.
+// quorumLink returns the two one-way latencies between a leader and the follower whose acknowledgement completes a
+// majority. It uses the shard for which that round trip is shortest. If anyLeader is set, it considers every replica
+// as a possible leader, because any replica may have led after a leader change.
 func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 	net, shortest := cfg.Net.Config(), time.Duration(-1)
 	for shard := 0; shard < cfg.Shards && cfg.Replicas > 1; shard++ {
@@ -111,8 +113,9 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 	return link
 }
 
-// costCheck returns the outcome of the cost check. A violated bound fails the run. If the run uses a
-// protocol or workload from another module, which may predate the check, it is only a warning.
+// costCheck returns the outcome of the cost check, which compares the work charged to the devices with lower bounds.
+// A violated bound fails the run. The violation is only a warning if the run uses a protocol or workload from
+// another module, because that code may have been written before the check existed.
 func (c *finalChecks) costCheck() reports.Check {
 	check := reports.Check{Name: result.CostCheck, Status: reports.CheckPassed}
 	if !c.stateChecked {

@@ -65,8 +65,8 @@ func TestEveryProtocolChargesTheCPUTimeOfAClass(t *testing.T) {
 	}
 }
 
-// These protocols apply writes before the shards have logged them. After the loss of the majority, the
-// logs never commit those writes.
+// These protocols apply writes before the shards have logged them. After a majority of the nodes has crashed, the
+// logs never commit those writes. The verdict must be a lack of progress, and not a failed data check.
 func TestLostMajorityIsAStall(t *testing.T) {
 	for _, protocol := range []string{"foundationdb", "calvin"} {
 		r := runFaulty(t, "protocol="+protocol+" keys=100 clients=8 duration=2s think=20ms fault=crash:n1+n2@300ms")
@@ -76,14 +76,14 @@ func TestLostMajorityIsAStall(t *testing.T) {
 	}
 }
 
-// freeLocks is a controller that counts none of its work.
+// freeLocks is a controller that grants everything, and reports no work to be charged to the CPU.
 type freeLocks struct{}
 
 func (freeLocks) Access(*txnproto.Txn, *txnproto.Op) txnproto.Answer { return txnproto.Granted }
 func (freeLocks) Prepare(*txnproto.Txn) txnproto.Answer              { return txnproto.Granted }
 func (freeLocks) Finish(*txnproto.Txn, txnproto.Outcome)             {}
 
-// replaceController gives a registered protocol a controller that counts no work, for one test.
+// replaceController replaces the controller of a registered protocol with freeLocks until the test ends.
 func replaceController(t *testing.T, name string) *txnproto.Protocol {
 	p := txnproto.MustProtocol(name)
 	original := *p
@@ -118,7 +118,8 @@ func TestUnchargedChecks(t *testing.T) {
 	}
 }
 
-// Four rows on one shard cost four checks, whether their operations are sent separately or in one message.
+// Accessing four rows on one shard is charged cpu-check four times, whether the operations are sent separately or in
+// one message.
 func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 	for _, settings := range []string{"protocol=2pl", "protocol=2pl pipeline=true", "protocol=2pl write-path=buffered", "protocol=2pl-ordered", "protocol=spanner"} {
 		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=none shards=1 clients=1 ops=4 update=1 cpu-check=100ms requests=5")...)[0])

@@ -87,7 +87,8 @@ func TestWrongDataFailsEveryRun(t *testing.T) {
 	}
 }
 
-// TPC-C's programs rely on the rows that the broken protocol omits from their scans.
+// The broken protocol omits rows from scans. A TPC-C program relies on those rows, and panics. The panic's message
+// must name the failed data check.
 func TestPanicNamesTheWrongDataBeforeIt(t *testing.T) {
 	defer func() {
 		if p := fmt.Sprint(recover()); !strings.Contains(p, "after a failed data check: a scan of T") {

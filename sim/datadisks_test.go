@@ -41,8 +41,8 @@ func TestDataDisks(t *testing.T) {
 	}
 }
 
-// Each of four rows is read and written on one disk that takes 10 ms per page. That allows 12.5
-// transactions per second, whether they execute at the client or at a node.
+// A transaction reads and writes four rows, on one disk that takes 10 ms per page. The disk therefore allows 12.5
+// transactions per second, whether the transactions execute at the client or at a node.
 func TestCalvinWritesPages(t *testing.T) {
 	for _, logic := range []string{"client", "node"} {
 		res := runOne(t, specOf(t, strings.Fields("protocol=calvin replication=none shards=1 machines=1 clients=4 distribution=uniform "+
@@ -53,8 +53,8 @@ func TestCalvinWritesPages(t *testing.T) {
 	}
 }
 
-// With serve=granted, an operation is charged only after it is granted, so one that is denied its lock
-// costs nothing.
+// With serve=granted, an operation uses the CPU and the data disk only after it is granted. An operation that is
+// denied its lock therefore costs nothing.
 func TestServeWhenGranted(t *testing.T) {
 	run := func(serve string) *reports.Result {
 		r := runOne(t, specOf(t, "protocol=2pl-nowait", "replication=none", "distribution=uniform", "keys=1", "ops=1", "rmw=1", "clients=10",
@@ -104,8 +104,8 @@ func TestDataDisksAndCrashes(t *testing.T) {
 	}
 }
 
-// Page writes delay a commit by a varying time after its validation, so transactions reach the log in a
-// different order than they were validated in.
+// Page writes delay a commit by a varying time after its validation. Transactions therefore reach the log in an
+// order that differs from their validation order. The isolation level must still hold.
 func TestPageWritesAtCommitKeepIsolation(t *testing.T) { pageWritesKeepIsolation(t, mainProtocols) }
 
 func pageWritesKeepIsolation(t *testing.T, protocols []string) {

@@ -5,8 +5,8 @@ import (
 	"interleave/txnproto"
 )
 
-// departureNotes returns a note for each difference from the protocol's published design that affected
-// this run.
+// departureNotes returns a note for each way in which the simulated protocol differs from its published design, if
+// the difference affected this run.
 func departureNotes(r *run) (notes []note.Note) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{

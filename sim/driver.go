@@ -12,14 +12,14 @@ type stopReason uint8
 
 const (
 	notStopped       stopReason = iota
-	stopDone                    // it reached its planned end, or the clients finished their work
+	stopDone                    // the run reached its planned end, or the clients finished their work
 	stopNoEvents                // requests are open, and no event can advance them
 	stopStalled                 // requests are open, and none has completed for a long time
 	stopLivelock                // attempts abort, and almost no request completes
-	stopTimeLimit               // it reached --max-virtual-time
+	stopTimeLimit               // the run reached --max-virtual-time
 	stopNoLeader                // a shard elected no initial leader
 	stopZeroTimeLoop            // events keep firing without advancing time
-	stopInterrupted             // by the caller
+	stopInterrupted             // the caller interrupted the run
 )
 
 const (
@@ -48,8 +48,8 @@ func (d *driver) elapsed() time.Duration { return d.loop.Now().Sub(d.began) }
 
 func (d *driver) ended() bool { return d.stop != notStopped }
 
-// allDone reports whether a finite workload is complete. The window ends with its last request,
-// so that the think time after it does not count as time without a commit.
+// allDone reports whether all requests of a finite workload have ended. The measurement window ends with the last
+// request, so that the think time after that request does not count as time without a commit.
 func (d *driver) allDone() bool { return d.total > 0 && d.clients.Ended() >= d.total }
 
 // end stops the run at the current event.
@@ -60,8 +60,8 @@ func (d *driver) end(why stopReason) {
 	}
 }
 
-// drive runs events in batches until done returns true, and reports whether it did. A batch ends early if
-// the loop is stopped. drive gives up if no event is left, if timeout is not 0 and has passed, if virtual
+// drive runs events, batch events at a time, until done returns true. It reports whether done returned true. A batch
+// ends early if the loop is stopped. drive gives up if no event is left, if a nonzero timeout has passed, if virtual
 // time stops advancing, or if the run is interrupted.
 func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool {
 	limit := event.Never
@@ -89,7 +89,7 @@ func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool 
 	}
 }
 
-// interrupt ends the run with stopInterrupted. If the run has already ended, this replaces the earlier
+// interrupt ends the run with stopInterrupted. If the run has already ended, stopInterrupted replaces the earlier
 // reason.
 func (d *driver) interrupt() {
 	if !d.ended() {

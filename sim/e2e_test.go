@@ -57,7 +57,7 @@ func mustBeOK(t *testing.T, res *reports.Result) {
 	}
 }
 
-// mustRepeat runs s again, and fails unless it has the digest of first.
+// mustRepeat runs s again, and fails the test unless the new result has the same digest as first.
 func mustRepeat(t *testing.T, s spec.Run, first *reports.Result) {
 	t.Helper()
 	if again := runOne(t, s); again.Digest != first.Digest {
@@ -184,8 +184,8 @@ func TestSlowIsNotStalled(t *testing.T) {
 	}
 }
 
-// The time of CPUs and clients is accounted for exactly, even if single commits and pauses take many times
-// the mean, and if leaders crash with work in progress.
+// All CPU time and all client time must be accounted for exactly, so that the operational laws hold. The cases
+// include commits and think times that last many times their mean, and leaders that crash with work in progress.
 func TestTimeIsAccountedFor(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl replication=quorum keys=1000 ops=1 clients=2 cpu-commit=lognormal:640µs,2 requests=400 seed=13",
@@ -210,8 +210,8 @@ func TestLateCrashIsNoted(t *testing.T) {
 	}
 }
 
-// Transfers read balances without locking them, which read committed does not protect. The verdict must
-// explain the broken invariant by the isolation level.
+// Transfers read balances without locking them, so read committed allows lost updates. The verdict's explanation
+// must name the isolation level as the cause of the broken invariant.
 func TestBrokenInvariantIsExplained(t *testing.T) {
 	for protocol, want := range map[string]string{"rc": "rc guarantees only read-committed", "2pl": ""} {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "workload=bank", "workload-param=access=read", "distribution=uniform", "keys=20", "requests=500")[0])
@@ -223,8 +223,8 @@ func TestBrokenInvariantIsExplained(t *testing.T) {
 	}
 }
 
-// The cluster has no majority for longer than the stall timeout, during the run or at its end. The run
-// must wait for the planned restart.
+// The cluster has no majority for longer than the stall timeout, during the run or at its end. The run must wait for
+// the planned restart of the nodes, and not report a stall.
 func TestPlannedRestartIsWaitedFor(t *testing.T) {
 	for _, settings := range []string{
 		"requests=500 crash=n1@200ms+3m,n2@200ms+3m",
@@ -234,8 +234,8 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 	}
 }
 
-// The cluster loses its majority permanently, or never elects a leader. Both cases must give a result that
-// can be compared with others, and not an error.
+// The cluster loses its majority permanently, or never elects a leader. In both cases, Run must return a result with
+// a verdict rather than an error, so that the run can be compared with other runs.
 func TestLeaderlessRunHasAVerdict(t *testing.T) {
 	for setting, want := range map[string]string{
 		"crash=n1@110ms,n2@120ms": "; s1, s2, s3 without a leader",
@@ -271,7 +271,7 @@ func TestEmptyRunHasEmptyLists(t *testing.T) {
 	}
 }
 
-// Messages are so slow that a restarted replica lacks more entries than fit in one message. It must catch
+// Messages are so slow that a restarted replica lacks more entries than fit in one message. The replica must catch
 // up although the client adds no further entries.
 func TestRestartedReplicaGetsAll(t *testing.T) {
 	for _, seed := range []string{"14", "390294"} {
@@ -290,8 +290,8 @@ func TestRollingBackIsNoWaste(t *testing.T) {
 	}
 }
 
-// Two transactions time out on each other forever. They begin to wait at the same time, and the jitter of
-// their retries is shorter than a message delay.
+// Two transactions keep blocking each other until both reach the lock timeout. The cycle repeats forever, because
+// they begin to wait at the same time, and the jitter of their retries is shorter than a message delay.
 func TestLivelockIsReported(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl-timeout", "replication=quorum", "network=three-zones", "distribution=zipfian", "keys=50", "shards=2",
 		"clients=2", "rate=400", "max-open=50", "retry=fixed", "workload-param=undo=0.2", "warmup=10ms", "requests=200", "cpus=1", "cpu-op=300µs")[0])
@@ -306,7 +306,8 @@ func TestPrepareOfAbortedAttemptIsWastedWork(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, "protocol=occ-forward", "workload=bank", "keys=2", "distribution=uniform", "clients=2", "requests=600", "replication=quorum", "network=five-regions")[0]))
 }
 
-// The operational laws hold even if the clients run out of requests long before the end of the window.
+// The operational laws (see reports.Result.Laws) hold even if the clients run out of requests long before the end of
+// the window.
 func TestLawsHoldForFiniteWorkloads(t *testing.T) {
 	for _, setting := range []string{"warmup=10ms", "duration=500ms"} {
 		for _, protocol := range []string{"2pl", "calvin"} {
@@ -405,8 +406,8 @@ func TestNoCommitNoStarvation(t *testing.T) {
 	}
 }
 
-// The metrics of a result are consistent with each other. The window opens while the disk is working for
-// attempts that commit inside it.
+// The metrics of a result are consistent with each other. This must hold although some attempts use the disk before
+// the window opens, and commit inside the window.
 func TestMetricsAreConsistent(t *testing.T) {
 	for _, protocol := range []string{"2pl", "to", "occ"} {
 		r := runOne(t, specOf(t, "protocol="+protocol, "distribution=zipfian", "shards=4", "replicas=1", "machines=1", "replication=quorum", "requests=400")[0])
@@ -442,8 +443,8 @@ func messages(res *reports.Result, kind string) uint64 {
 	return 0
 }
 
-// A single client without replication is compared with a calculation by hand. With constant service times,
-// every request has the same latency.
+// The CPU and disk time of a single client without replication are compared with a calculation by hand. Constant
+// service times make the calculation exact.
 func TestSingleClientLatency(t *testing.T) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
@@ -480,8 +481,8 @@ func TestSingleClientLatency(t *testing.T) {
 	}
 }
 
-// A single client rolls back, fully and to savepoints, on a few rows. Even if its messages overtake each
-// other, it must never wait or abort because of its own earlier attempts.
+// A single client accesses a few rows, and rolls back both whole transactions and to savepoints. The client must
+// never wait or abort because of its own earlier attempts, even if its messages overtake each other.
 func TestSingleClientNeverConflicts(t *testing.T) { singleClientNeverConflicts(t, mainProtocols) }
 
 func singleClientNeverConflicts(t *testing.T, protocols []string) {
@@ -525,7 +526,8 @@ func TestThresholdOutOfReach(t *testing.T) {
 	}
 }
 
-// A single client that locks a range in advance must not wait for its own locks either.
+// Under 2pl-ordered, the bank workload's audit transaction locks a range in advance. Even then, a single client must
+// never wait for its own locks.
 func TestSingleClientAfterAnAudit(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-ordered", "workload=bank", "workload-param=audit=0.3", "keys=10", "distribution=uniform", "clients=1", "requests=400", "replication=quorum")[0])
 	mustBeOK(t, res)
@@ -575,7 +577,9 @@ func crashesLoseNothing(t *testing.T, protocols []string) {
 					"protocol=" + protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
 					"workload-param=audit-keys=5", "clients=8", "requests=800", "warmup=10ms", "crash=" + plan, fmt.Sprintf("seed=%d", i+1),
 				}
-				if protocol == "2pl-basic" { // otherwise it loses money: see TestUnrecoverableLosesMoney
+				// By default, 2pl-basic is not recoverable and loses money in a crash (see
+				// TestUnrecoverableLosesMoney).
+				if protocol == "2pl-basic" {
 					settings = append(settings, "param=2pl-basic.recoverable=true")
 				}
 				spec := specOf(t, settings...)[0]
@@ -584,7 +588,8 @@ func crashesLoseNothing(t *testing.T, protocols []string) {
 				if res.Resources.Elections == 0 {
 					t.Error("a node crashed, and nobody was elected")
 				}
-				if i == 1 { // two nodes crash and restart
+				// Check determinism only for the plan in which two nodes crash and restart.
+				if i == 1 {
 					mustRepeat(t, spec, res)
 				}
 			})

@@ -9,8 +9,8 @@ import (
 	"interleave/reports/result"
 )
 
-// execution describes how the run executed its transactions, as far as that follows from the protocol and
-// not from the settings.
+// execution describes how the run executed its transactions, for example whether their read/write sets were
+// predeclared. It covers only what follows from the protocol, and so cannot be read from the settings.
 func (r *run) execution() *result.Execution {
 	s, p := &r.spec, r.protocol
 	e := &result.Execution{Predeclared: execmode.Of(p).NeedsAccessSet(), Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}

@@ -19,25 +19,26 @@ import (
 )
 
 const (
-	// The cluster is idle before and after the request, for idleTime plus idleRoundTrips of its longest
-	// round trips. That is enough for the traffic of the elections, and for unforced log writes, to
+	// The cluster is idle before and after the request. Each idle period is idleTime plus idleRoundTrips times the
+	// longest round trip. That is long enough for the messages of the elections, and for unforced log writes, to
 	// finish.
 	idleTime, idleRoundTrips = 500 * time.Millisecond, 10
-	// startSpread randomizes the request's start, so that it is not aligned with periodic timers.
+	// startSpread is the upper bound of a random delay before the request, which keeps the request from being
+	// aligned with periodic timers.
 	startSpread = 100 * time.Millisecond
-	// maxExplainedEvents bounds the memory of the recording.
+	// maxExplainedEvents limits the number of events, and thus the memory needed to record them.
 	maxExplainedEvents = 1_000_000
 )
 
-// ExplainCounts summarizes one transaction: its latency, the round trips, log writes and waits on its
-// critical path, and how long it holds locks.
+// ExplainCounts summarizes one transaction. It has the latency, the numbers of round trips, log writes and waits on
+// the critical path, and the time for which the transaction holds locks.
 type ExplainCounts = sequence.Counts
 
 // Explain runs the first request of s.Uncontended() on an idle cluster, and returns its counts.
 // The network, CPUs and disks take their mean times, so that one sample is enough to compare
 // protocols. The run is not checked. See spec.Examples for a short request.
 //
-// On hashicorp/raft, it has the same requirements as Run.
+// If the run uses hashicorp/raft, Explain has the same requirements of its caller as Run.
 func Explain(ctx context.Context, s spec.Run) (ExplainCounts, error) {
 	chart, err := sequenceChart(ctx, s)
 	if err != nil {
@@ -73,7 +74,8 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	return e.chart, err
 }
 
-// ExplainAll is Explain for simulate explain. It returns each run's sequence chart, with a distinct title.
+// ExplainAll is like Explain for several runs, and serves the command "simulate explain". It returns each run's
+// sequence chart, with a distinct title.
 func ExplainAll(ctx context.Context, runs []spec.Run) ([]*sequence.Chart, error) {
 	charts := make([]*sequence.Chart, len(runs))
 	for i, title := range spec.Titles(runs) {
@@ -102,7 +104,8 @@ func (e *explanation) execute() (err error) {
 	defer r.closeWorkload()
 	r.net.RemoveJitter()
 	r.stats.Observer, r.clients.OnRequestEnd = e, nil
-	r.window.byClass = make([]uint64, len(r.workload.Classes())) // connect sized it from the pilot run, which Explain omits
+	// connect takes the number of classes from the pilot run, which Explain omits, so allocate byClass again.
+	r.window.byClass = make([]uint64, len(r.workload.Classes()))
 	if err := r.repl.Start(); err != nil {
 		return err
 	}
@@ -130,8 +133,8 @@ func (e *explanation) execute() (err error) {
 	return nil
 }
 
-// runUntil runs events until done returns true. If that never happens, it returns an error with the text
-// failure.
+// runUntil runs events until done returns true. If that never happens, it returns an error whose message begins with
+// the argument failure.
 func (e *explanation) runUntil(done func() bool, failure string) error {
 	r := e.run
 	full := func() bool { return r.loop.Processed() >= maxExplainedEvents }

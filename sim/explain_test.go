@@ -49,7 +49,7 @@ func textOf(c *sequence.Chart) string {
 	return text.String()
 }
 
-// The expected values are the two tables of docs/model.md, "Commit protocols".
+// The expected values come from the two tables in the section "Commit protocols" of docs/model.md.
 func TestExplainCountsOfParts(t *testing.T) {
 	delays := map[string][3]int{
 		"immediate lease": {16, 14, 14}, "immediate read-index": {20, 18, 18},
@@ -79,8 +79,9 @@ func TestExplainCountsOfParts(t *testing.T) {
 	}
 }
 
-// Under two-phase commit, the coordinator decides at 15 message delays. It gets the read for update at 1,
-// the write at 3 and the commit request at 9.
+// Times are in message delays from the start. The coordinator receives the read for update at 1, the write at 3 and
+// the commit request at 9. Under two-phase commit, it decides at 15. Locks are held from the read under 2pl, from
+// the write under timestamp ordering, and from the commit request under OCC.
 func TestExplainLockTimes(t *testing.T) {
 	want := map[string]time.Duration{"2pl": 14 * delay, "to": 12 * delay, "occ": 6 * delay}
 	runs, charts := explain(t, onlyLinks+"replication=raft protocol=2pl,to,occ")
@@ -96,14 +97,16 @@ func TestExplainFollowsTimers(t *testing.T) {
 	if n := charts[0].Counts(); n.Waits == 0 || n.Wait != time.Duration(n.Waits)*7*time.Millisecond || n.Latency != 16*delay+n.Wait {
 		t.Errorf("want 16 message delays, and waits of 7 ms:\n%s", textOf(charts[0]))
 	}
-	// The epoch's timer is the only wait, although the sequencers go on closing epochs.
+	// The only wait on the critical path is for the end of the request's epoch. The chart must omit the other
+	// epochs, which the sequencers keep closing in the background.
 	_, charts = explain(t, "replication=quorum protocol=calvin logic=node")
 	if n := charts[0].Counts(); n.Waits != 1 || n.LogWrites != 1 || n.Messages > 10 {
 		t.Errorf("want 1 wait, 1 log write and no background messages:\n%s", textOf(charts[0]))
 	}
 }
 
-// The client is in Dallas with shard 1. Shard 2 is in Washington, 32 ms away, and shard 3 in Tokyo, 142 ms.
+// The client and shard 1 are in Dallas. Shard 2 is in Washington, a round trip of 32 ms away. Shard 3 is in Tokyo, a
+// round trip of 142 ms away.
 func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	_, charts := explain(t, "replication=none protocol=occ network=five-regions machines=5 "+
 		"workload-param=txn-shards=3 update=1 write-path=buffered")
@@ -112,8 +115,9 @@ func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	}
 }
 
-// The expected values are counted from the sources; see docs/systems.md. Each is the round trips, log
-// writes and waits on the critical path, and the log writes until the last lock is released.
+// The expected values are counted from the published descriptions of the systems; see docs/systems.md. The first
+// three numbers of a case are the round trips, log writes and waits on the critical path. The fourth is the number
+// of log writes until the last lock is released.
 func TestExplainCountsOfSystems(t *testing.T) {
 	const reads = 2
 	for settings, want := range map[string][4]float64{

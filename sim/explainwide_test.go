@@ -9,7 +9,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// The coordinator logs one entry, and each of the other 39 shards two.
+// The chart folds most of the 40 shards into one, but the counts must include them all. The coordinator logs one
+// entry, and each of the other 39 shards logs two.
 func TestExplainFoldsManyShards(t *testing.T) {
 	_, charts := explain(t, "protocol=2pl replication=quorum shards=40 ops=40 workload-param=txn-shards=40")
 	if n := charts[0].Counts(); n.LogEntries != 1+2*39 || n.LogWrites != 2 {

@@ -17,7 +17,7 @@ func TestEquivalentPlansHaveOneDigest(t *testing.T) {
 	for _, plans := range [][]string{
 		{"seed=1", "fault=none"},
 		{"crash=n1@200ms+1s", "fault=crash:n1@200ms+1s", "fault=crash:leader0@200ms+1s"},
-		// The shard has no leader at 300ms, so leader1 is still n2.
+		// The shard has no leader at 300ms, so the target leader1 still means its last leader, n2.
 		{"fault=crash:n2@200ms+200ms,crash:n2@300ms+200ms", "fault=crash:leader1@200ms+200ms,crash:leader1@300ms+200ms"},
 	} {
 		var first string

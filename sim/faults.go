@@ -17,8 +17,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// faults injects the planned faults into a run. In a run without a plan, conditions, leaders, injector and
-// auditor are nil.
+// faults injects the planned faults into a run. In a run without a fault plan, the fields conditions, leaders,
+// injector and auditor are nil.
 type faults struct {
 	spec     *spec.Run
 	timeouts spec.Timeouts
@@ -32,7 +32,7 @@ type faults struct {
 	injector   *fault.Injector
 	auditor    *auditor
 
-	falseTimeouts int // attempts that timed out although no fault explains it
+	falseTimeouts int // number of attempts that timed out although no fault explains the timeout
 }
 
 // planFaults parses the run's fault plan.
@@ -65,7 +65,8 @@ func (f *faults) start(clients *client.Clients) (err error) {
 	if len(f.plan) == 0 {
 		return nil
 	}
-	if webcore.Enabled { // faults need Raft, which the web UI's core build omits
+	// Faults need hashicorp/raft, which the web UI's smaller WebAssembly build omits (see package webcore).
+	if webcore.Enabled {
 		return webcore.Exit()
 	}
 	f.cluster.DetectFailures()
@@ -86,7 +87,7 @@ func (f *faults) start(clients *client.Clients) (err error) {
 // faultTarget implements fault.Cluster.
 type faultTarget struct {
 	cluster    *nodes.Cluster
-	lastLeader []txnproto.NodeID // by shard
+	lastLeader []txnproto.NodeID // the most recent leader of each shard
 }
 
 func (t *faultTarget) Leader(shard int) int {
@@ -117,7 +118,7 @@ func (t *faultTarget) Crash(node int) {
 	t.cluster.Crash(txnproto.NodeID(node))
 }
 
-// service returns the service at a site, or nil.
+// service returns the service's machine at a network site, or nil if the site has no service.
 func (t *faultTarget) service(site int) servicenode.Machine {
 	for _, s := range t.cluster.Services() {
 		if int(s.Site()) == site {
@@ -160,8 +161,8 @@ func (c faultClients) Revive(id int) {
 	c.clients.Revive(txnproto.ClientID(id))
 }
 
-// recoveryTime returns how long a lack of progress is tolerated after a fault. It is generous, because
-// exceeding it fails the run.
+// recoveryTime returns how long a lack of progress is tolerated after a fault. The limit is generous, because a run
+// that exceeds it fails.
 func (f *faults) recoveryTime() time.Duration {
 	var catchUp time.Duration
 	if logs, ok := f.logs.(interface{ CatchUpTime() time.Duration }); ok {
@@ -173,8 +174,8 @@ func (f *faults) recoveryTime() time.Duration {
 // recovering reports whether a planned fault explains a lack of progress.
 func (f *faults) recovering() bool { return f.plan.Disrupts(f.driver.elapsed(), f.recoveryTime()) }
 
-// countTimeout counts a timed-out attempt as a false timeout, unless a fault or a leadership transfer
-// explains it.
+// countTimeout counts a timed-out attempt in falseTimeouts, unless a fault or a leadership transfer explains the
+// timeout.
 func (f *faults) countTimeout() {
 	if plan := f.plan; !plan.Disrupts(f.driver.elapsed(), f.timeouts.Recovery()+plan.Lag()) && !f.leaders.transferredWithin(f.timeouts.Recovery()) {
 		f.falseTimeouts++
@@ -204,9 +205,9 @@ func (f *faults) describeActive() string {
 	return ""
 }
 
-// longerTimeout advises a longer RPC timeout, at least the default, for a run in which attempts timed out
-// without a fault. On a lossy network it gives no advice, because a retry can be faster than waiting for
-// the retransmission.
+// longerTimeout advises a longer RPC timeout for a run in which attempts timed out without a fault. The advised
+// timeout is never below the default. On a lossy network, longerTimeout gives no advice, because timing out and
+// retrying can be faster than waiting for a lost message to be retransmitted.
 func (f *faults) longerTimeout() (c note.Changes) {
 	const factor = 10
 	if f.spec.Loss > 0 {
@@ -233,7 +234,9 @@ func (f *faults) note(report *reporter) {
 		case applied.NoEffect:
 			report.note(note.FaultWithoutEffect, note.Args{Subject: applied.Fault.String(), Detail: applied.Targets})
 		case applied.Start < f.spec.Warmup && f.spec.Fault != "":
-			before := note.Changes{}.Set("warmup", oneDigit(log[0].Start/2)) // the window needs some time before the first fault
+			// Advise a warm-up that ends well before the first fault, so that the window includes some time without
+			// faults.
+			before := note.Changes{}.Set("warmup", oneDigit(log[0].Start/2))
 			report.note(note.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: f.spec.Warmup, Changes: before})
 		}
 	}

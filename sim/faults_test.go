@@ -73,7 +73,8 @@ func TestRecoveryRaces(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			timeout := ""
 			if strings.Contains(c.settings, "loss=") {
-				timeout = "rpc-timeout=200ms " // as long as a retransmission, so that the two race
+				// The timeout equals the retransmission delay, so that timeouts race with retransmissions.
+				timeout = "rpc-timeout=200ms "
 			}
 			r := runOne(t, specOf(t, strings.Fields("replication=raft warmup=0s "+timeout+c.settings)...)[0])
 			mustBeOK(t, r)
@@ -94,7 +95,8 @@ func TestServiceResumesWithTheElection(t *testing.T) {
 	if len(a.Failovers) != 1 || a.RecoveryNS == nil {
 		t.Fatalf("%+v", a)
 	}
-	// A client searches for the leader every quarter of the RPC timeout; expiry takes two timeouts.
+	// A client searches for the leader every quarter of the RPC timeout, so it finds the new leader well within 100
+	// ms. Waiting for locks to expire would take two RPC timeouts.
 	if lag := time.Duration(*a.RecoveryNS - a.Failovers[0].DurationNS); lag > 100*time.Millisecond {
 		t.Errorf("throughput recovered %v after the election", lag)
 	}
@@ -104,8 +106,8 @@ func runSettings(t *testing.T, settings string) *reports.Result {
 	return runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform clients=4 warmup=0s "+settings)...)[0])
 }
 
-// Each partition lasts 100 ms, and a client retries within its timeout plus its backoff. The run must
-// therefore recover from each one separately.
+// Each of two partitions lasts 100 ms, and a client retries within its RPC timeout plus its backoff. The run must
+// therefore recover from the first partition before the second begins, and report two outages.
 func TestSeparateFaultsRecoverSeparately(t *testing.T) {
 	r := runSettings(t, "duration=1500ms election-timeout=100ms rpc-timeout=20ms backoff-max=10ms fault=partition:clients@200ms+100ms,partition:clients@1s+100ms")
 	a := r.Availability

@@ -73,8 +73,8 @@ func TestWorkDoneBeforeTheWindow(t *testing.T) {
 	}
 }
 
-// With per-client, all clients start at the same time, wait for admission, make their number of requests,
-// and stop.
+// With the setting per-client, all clients start at the same time. Each client waits for admission, makes the given
+// number of requests, and stops.
 func TestRequestsPerClient(t *testing.T) {
 	r := specOf(t, "protocol=2pl", "replication=none", "distribution=uniform", "clients=30", "per-client=4", "mpl=3", "mpl-keep=true", "think=5ms")[0]
 	res := runOne(t, r)
@@ -82,14 +82,15 @@ func TestRequestsPerClient(t *testing.T) {
 	if res.Committed != 120 || res.Fairness.Clients == nil || *res.Fairness.Clients != 1 || res.Unfinished != 0 {
 		t.Errorf("%d committed, %d unfinished, fairness %v; want 4 for each of 30 clients", res.Committed, res.Unfinished, *res.Fairness.Clients)
 	}
-	// Thirty clients share three slots, so the last one to be admitted waits for nine others.
+	// Thirty clients share three admission slots, so the last client to be admitted waits for nine clients before it
+	// in its slot.
 	if waited, longest := res.Breakdown.Share(wire.PartAdmission), time.Duration(res.Latency.MaxNS); waited < 0.6 || longest < 5*time.Duration(res.AttemptLatency.MeanNS) {
 		t.Errorf("%v of the time is spent on waiting for connections, and the longest request takes %v", waited, longest)
 	}
 }
 
-// The number of messages per job does not depend on the length of the queue. Protocols that declare their
-// rows take every job without an abort.
+// The message traffic per job does not depend on the length of the queue. Protocols that predeclare their read/write
+// sets process every job without an abort.
 func TestQueueCostPerJob(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl", "protocol=2pl workload-param=wait=block", "protocol=2pl workload-param=wait=nowait",

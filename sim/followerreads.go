@@ -9,9 +9,9 @@ import (
 	"interleave/txnproto/history"
 )
 
-// maxStaleness returns a function that gives the largest staleness allowed for a transaction's reads, or
-// false if there is no limit. It returns nil if no transaction has a limit. clockJumps is the total size
-// of the run's clock jumps.
+// maxStaleness returns a function that gives the largest staleness allowed for a transaction's reads. The function's
+// second result is false if the transaction has no limit. If no transaction of the run has a limit, maxStaleness
+// returns nil. clockJumps is the sum of the sizes of the run's clock jumps.
 func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.Duration, bool) {
 	bound, fresh := r.spec.MaxStaleness(), r.protocol.FreshReads
 	if bound == 0 && !fresh {
@@ -21,7 +21,9 @@ func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.
 		// With follower reads, the isolation check ignores real-time order (see checkedProtocol). The
 		// staleness check must therefore verify that the read-write transactions read fresh data.
 		fresh = fresh || r.ordersInRealTime() && r.protocol.Promised(r.params) == history.Serializable.String()
-		if r.stamping.NodeClocks != nil { // a fast clock gives later commit timestamps, which snapshots include later
+		// A node whose clock has jumped ahead assigns commit timestamps in the future. Snapshots miss those commits
+		// for correspondingly longer.
+		if r.stamping.NodeClocks != nil {
 			bound += clockJumps
 		}
 	}

@@ -23,9 +23,9 @@ func TestFollowerReadsStayInTheRegion(t *testing.T) {
 	}
 }
 
-// A follower learns of a closed timestamp at least three message delays after it was closed, and a read
-// takes one delay to arrive. With a staleness bound below two delays, the read is therefore redirected,
-// and takes two round trips.
+// A follower learns of a closed timestamp at least three message delays after the leader closed it. A read takes one
+// delay to reach the follower. If the staleness bound is below two delays, the read's snapshot is thus newer than
+// the follower's closed timestamp. The follower then redirects the read, which takes two round trips in total.
 func TestLaggingFollowerRedirects(t *testing.T) {
 	for staleness, slowest := range map[string]time.Duration{"15ms": 4 * delay, "40ms": 2 * delay} {
 		r := runSettings(t, followerPath+onlyLinks+"protocol=si timestamps=clock replication=quorum initial-leaders=preset shards=1 clients=3 read=1 ops=1 duration=400ms staleness="+staleness)
@@ -36,9 +36,9 @@ func TestLaggingFollowerRedirects(t *testing.T) {
 	}
 }
 
-// Audits sum all accounts while transfers keep writing them. Each audit must see a consistent snapshot.
-// The oldest write that it misses must be nearly as old as the staleness bound, minus the margin for clock
-// skew.
+// Audit transactions sum all accounts while transfers keep writing the accounts. Each audit must see a consistent
+// snapshot. The oldest write that an audit misses must be nearly as old as the staleness bound, minus the margin for
+// clock skew.
 func TestFollowerReadsAreConsistentAndBounded(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=mv2pl replication=raft",
@@ -57,8 +57,8 @@ func TestFollowerReadsAreConsistentAndBounded(t *testing.T) {
 
 func TestFollowerReadsUnderFaults(t *testing.T) {
 	const base = followerPath + "protocol=mv2pl shards=1 clients=3 think=5ms keys=10 ops=1 update=0.2 staleness=30ms election-timeout=50ms rpc-timeout=10ms warmup=0s duration=300ms fault="
-	// A follower that is cut off from its leader falls behind, and redirects reads. A follower that is
-	// down costs its client one timeout, and is then avoided until it answers a keepalive.
+	// A follower that is cut off from its leader falls behind, and redirects reads. If a follower is down, its
+	// client times out once, and then avoids the follower until the follower answers a keepalive.
 	for fault, holds := range map[string]func(*reports.Result) bool{
 		"partition:follower0/nodes@50ms+150ms": func(r *reports.Result) bool { return r.FollowerReads.Redirected > 10 && r.Aborts["rpc-timeout"] == 0 },
 		"crash:follower0@50ms+150ms":           func(r *reports.Result) bool { return r.Aborts["rpc-timeout"] == 1 },

@@ -12,9 +12,9 @@ import (
 
 // homes holds the home regions of a run.
 type homes struct {
-	*txnproto.Homes                  // nil if the run has none
+	*txnproto.Homes                  // nil if the run has no home regions
 	chosen          bool             // the workload chooses its rows by their home region
-	tracker         *localityTracker // nil unless the result reports localities
+	tracker         *localityTracker // nil unless results are reported by locality
 }
 
 // place determines the run's home regions, and passes them to the workload.
@@ -34,7 +34,8 @@ func (h *homes) place(r *run) (err error) {
 // homeOfRow returns the home region of the row with key k.
 func (h *homes) homeOfRow(k txnproto.Key) int { return h.OfShard[h.ShardOf(k)] }
 
-// classifier returns the classifier of requests by locality, or nil if the run does not report localities.
+// classifier returns the classifier of requests by locality (local, foreign or multi-home), or nil if the run does
+// not report localities.
 func (h *homes) classifier() collect.Classifier {
 	if h.tracker == nil {
 		return nil
@@ -42,17 +43,17 @@ func (h *homes) classifier() collect.Classifier {
 	return h.tracker
 }
 
-// observe adds the tracker to the observers of the clients' programs.
+// observe adds the localityTracker, if there is one, to the observers of the clients' programs.
 func (h *homes) observe(cfg *client.Config) {
 	if h.tracker != nil {
 		h.tracker.next, cfg.Programs = cfg.Programs, h.tracker
 	}
 }
 
-// makePilotForeign changes a pilot run so that its single-home transactions access a foreign region
-// instead of the client's own. It does nothing if the workload has only local transactions. These can be a
-// hundred times as fast as the others, so a starvation threshold derived from them would count all others
-// as starved.
+// makePilotForeign changes a pilot run so that its single-home transactions access a foreign region instead of the
+// client's own region. The reason is that local transactions can be a hundred times as fast as foreign and
+// multi-home ones. A starvation threshold derived from local transactions would count all the others as starved.
+// makePilotForeign does nothing if the workload has only local transactions.
 func makePilotForeign(p *spec.Run) {
 	params := p.WorkloadParam
 	positive := func(name string) bool { return params[name] != "" && params[name] != "0" }

@@ -12,7 +12,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// regionalRun has three regions that are 40 ms apart, and no replication.
+// regionalRun returns the spec of a run without replication in three regions. The round trip between any two regions
+// is 40 ms.
 func regionalRun(t *testing.T, settings string) spec.Run {
 	t.Helper()
 	const common = "regions=rtt:a=0.1/40/40;b=40/0.1/40;c=40/40/0.1 protocol=2pl replication=none fsync=0s warmup=0s requests=300 "
@@ -28,8 +29,8 @@ func measureOf(t *testing.T, r *reports.Result, class, metric string) float64 {
 	return v
 }
 
-// Each write to another region takes a round trip. So does a commit in another region, and the vote of a
-// participant there.
+// Each of these takes one round trip between regions: a write to another region, a commit request to a coordinator
+// in another region, and the vote of a participant in another region.
 func TestLatencyByLocality(t *testing.T) {
 	r := runOne(t, regionalRun(t, "ops=2 update=1 workload-param=multi-home=0.3 workload-param=foreign-home=0.2"))
 	mustBeOK(t, r)
@@ -47,7 +48,8 @@ func TestLatencyByLocality(t *testing.T) {
 	}
 }
 
-// The workload and the classification must agree on the client's region, however requests reach the shards.
+// The workload generates each request for a locality, and the result classifies the request by the rows that it
+// accessed. The two must agree on the client's region, whichever way requests reach the shards.
 func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	const local, onlyLocalOrders = "workload-param=multi-home=0 ", "workload=tpcc workload-param=remote-lines=0 workload-param=remote-payments=0 "
 	for settings, want := range map[string]string{ // order: the cases are independent
@@ -72,8 +74,8 @@ func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	}
 }
 
-// An attempt may abort before it reaches its second home region. It still counts under the locality of its
-// request.
+// An attempt of a multi-home request may abort before it reaches its second home region. The abort must still be
+// counted as multi-home.
 func TestAbortsCountWithTheirRequests(t *testing.T) {
 	r := runOne(t, regionalRun(t, "protocol=2pl-nowait keys=30 ops=2 rmw=1 workload-param=multi-home=1 requests=60"))
 	if local, multi := measureOf(t, r, "local", "aborted_attempts"), measureOf(t, r, "multi-home", "aborted_attempts"); local != 0 || multi == 0 || multi > float64(r.AbortedAttempts) {
@@ -81,7 +83,7 @@ func TestAbortsCountWithTheirRequests(t *testing.T) {
 	}
 }
 
-// The regions get equal shares, although the clients cannot be divided equally.
+// The two regions get equal shares of the arrivals, although three clients cannot be divided equally between them.
 func TestArrivalsAreSpreadOverRegions(t *testing.T) {
 	r := runOne(t, regionalRun(t, "ops=2 rate=1 client-zones=a+b clients=3"))
 	if share := measureOf(t, r, "zone:a", "share"); math.Abs(share-0.5) > 0.08 {
@@ -89,7 +91,8 @@ func TestArrivalsAreSpreadOverRegions(t *testing.T) {
 	}
 }
 
-// Spanner reads two rows one after the other. It then commits at one shard, or at two with a vote.
+// Under spanner, the transaction reads two rows one after the other. It then commits at one shard, or at two shards
+// with two-phase commit.
 func TestExplainEachLocality(t *testing.T) {
 	for params, roundTrips := range map[string]int{"multi-home=0": 0, "foreign-home=1": 3, "multi-home=1": 2} { // order: the cases are independent
 		counts, err := sim.Explain(context.Background(), regionalRun(t, "protocol=spanner clock-skew=0s ops=2 rmw=1 workload-param="+params))

@@ -19,11 +19,11 @@ import (
 // Package spec rejects settings that can never have an effect. The rules in this file find the settings
 // that had no effect with this protocol, or in this particular run.
 
-// ignoreRules explain why a setting had no effect. A rule returns the text that follows "has no effect" in
-// the note, or "" if the setting did have an effect. It is evaluated only if the run sets one of its
-// settings to a value other than the default.
+// ignoreRules explain why a setting had no effect. A rule's function why returns the text that follows "has no
+// effect" in the note, or "" if the setting did have an effect. A rule is evaluated only if the run gives one of the
+// rule's settings a value other than the default.
 var ignoreRules = []struct {
-	settings string // separated by spaces
+	settings string // the names of the settings, separated by spaces
 	why      func(*run) string
 }{
 	{"timestamps clock-skew clock-drift clock-catch-up oracle-service", func(r *run) string {
@@ -87,7 +87,8 @@ func ignoredSettings(r *run) (notes []note.Note) {
 	return notes
 }
 
-// whyLogicNode returns the reason for a setting that has no effect under --logic node.
+// whyLogicNode returns the explanation for a setting that has no effect under --logic node. The argument property
+// completes the sentence "--logic node ...".
 func whyLogicNode(r *run, property string) string {
 	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
 }
@@ -111,7 +112,8 @@ func whyNotPipelined(r *run) string {
 
 func whyNoCommitProtocol(r *run) string {
 	_, builtin := commit.Named(r.spec.Commit)
-	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0 // an external commit protocol may log differently even on one shard
+	// A commit protocol from another module may log differently even on one shard, so it may have had an effect.
+	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0
 	return cmp.Or(when(r.cluster.Config().InOrder, whyLogicNode(r, "needs no commit protocol")),
 		when(r.spec.Shards == 1 && builtin, "(there is one shard)"))
 }
@@ -123,8 +125,8 @@ func whyNoReadPath(r *run) string {
 	return when(r.spec.LeaderReads() == nodes.ReadIndex && r.spec.CopiesOfShard() == 1, "(a single replica needs no confirmation)")
 }
 
-// whyReplicasDoNotMatter explains why the replicas had no effect on commits. They still use the network
-// and the disks.
+// whyReplicasDoNotMatter explains why the replicas had no effect on commits. The explanation is limited to commits,
+// because the replicas still use the network and the disks.
 func whyReplicasDoNotMatter(r *run) string {
 	reason := r.spec.Avoids(txnproto.CostReplication)
 	return when(reason != "", "on commits (it "+reason+")")
@@ -132,7 +134,7 @@ func whyReplicasDoNotMatter(r *run) string {
 
 func whyNodesAreIdle(r *run) string {
 	used := slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.cluster.Config().ReplicaNodes...))))
-	// Any node can execute a stored procedure.
+	// Under --logic node, even a node without a replica is not idle, because it can execute stored procedures.
 	return when(len(used) < r.spec.Machines && r.spec.Logic != "node", "beyond the nodes that hold a replica")
 }
 

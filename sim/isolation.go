@@ -16,13 +16,14 @@ import (
 )
 
 const (
-	// historyBytesPerRequest converts --check-window to bytes of recorded history: the size of a
-	// request of ten operations.
+	// historyBytesPerRequest converts --check-window to bytes of recorded history. It is the size of the history of
+	// a request with ten operations.
 	historyBytesPerRequest = 100
-	// Finding the oldest attempt visits every client. It is repeated only so often that it visits at most
-	// this many clients per commit, on average.
+	// clientsPerCommit limits the cost of oldestBegin, whose search for the oldest attempt visits every client. The
+	// search is repeated so rarely that it visits at most this many clients per commit, on average.
 	clientsPerCommit = 16
-	// largeRun is the memory estimate from which the cluster's memory is released before the check.
+	// largeRun is a threshold on a run's estimated memory. At or above it, the cluster's memory is returned to the
+	// operating system before the isolation check.
 	largeRun = 8 * memlimit.MB
 )
 
@@ -44,9 +45,9 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 	return recording.New(opt, r.checkedProtocol(), params)
 }
 
-// oldestBegin returns a function that gives a lower bound on the begin time of every attempt in progress.
-// The function caches its result, which remains a valid bound as time passes. A follower read is taken to
-// begin at its snapshot time.
+// oldestBegin returns a function that gives a lower bound on the begin time of every attempt in progress. The
+// function caches its result, which remains a valid bound as time passes. A follower read counts as beginning at the
+// time of its snapshot, so the bound is lowered by the maximum staleness.
 func (r *run) oldestBegin() func() history.Time {
 	var oldest history.Time
 	due := 0
@@ -58,8 +59,9 @@ func (r *run) oldestBegin() func() history.Time {
 	}
 }
 
-// checkHistory returns the result of the isolation check. If the online check has discarded a
-// transaction too early, it replays the run and retains more.
+// checkHistory returns the result of the isolation check. The check runs online, during the simulation, and discards
+// old transactions. If it has discarded a transaction that it needed later, checkHistory simulates the run again and
+// retains more transactions. The repeated run is called a replay.
 func (r *run) checkHistory() (*history.Result, error) {
 	res, online := r.recorder.Check(), history.Online{Retain: r.spec.CheckWindow}
 	for online.Retry(res) {
@@ -83,7 +85,8 @@ func (r *run) checkHistory() (*history.Result, error) {
 	return res, nil
 }
 
-// replayFailed reports whether the run is a replay that cannot decide the isolation check.
+// replayFailed reports whether the run is a replay (see checkHistory) that still retains too few transactions to
+// decide the isolation check.
 func (r *run) replayFailed() bool { return r.retain > 0 && r.recorder.Undecided() }
 
 // reportIsolation adds the checker's findings to the result.
@@ -121,12 +124,12 @@ func (r *run) reportIsolation(h *history.Result) {
 		iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind]), Cycle: lines, AtLeast: more[a.Kind]})
 	}
 	if counts[history.Inconsistent] > 0 {
-		// An inconsistent history has lost writes, or versions that nobody wrote. A stronger isolation
-		// level would not prevent that, so remove the advice to use one.
+		// An inconsistent history has lost writes, or versions that nobody wrote. A stronger isolation level would
+		// not prevent either, so remove the advice on isolation levels that checkState added to a broken invariant.
 		if r.verdict() == reports.VerdictInvariant {
-			r.result.Why = r.checks.violation.Error() // without the advice on isolation levels
+			r.result.Why = r.checks.violation.Error() // the violation alone, without the advice
 		}
-		h.OK = false // this fails even a protocol that guarantees no isolation
+		h.OK = false // an inconsistent history fails the run even if the protocol guarantees no isolation
 	}
 	if !h.OK {
 		r.fail(reports.VerdictIsolation, "%s violated its isolation level (%v): %s", r.spec.Protocol, h.Broken(), h.Verdict())
@@ -142,7 +145,9 @@ func (r *run) checkIsolation() error {
 	r.cluster.Forget()
 	r.repl, r.net, r.faults.logs = nil, nil, nil
 	if footprint.Of(&r.spec).Bytes >= largeRun {
-		process.ReleaseMemory() // the freed pages are too scattered for the checker's arrays
+		// Return the freed pages to the operating system. They are too scattered to be reused for the checker's
+		// arrays.
+		process.ReleaseMemory()
 	}
 	if r.spec.Check {
 		res, err := r.checkHistory()

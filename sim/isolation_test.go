@@ -15,8 +15,9 @@ import (
 	"interleave/txnproto"
 )
 
-// sameIsolation compares the online check of s with the check of its complete history, which writing a
-// history file forces. It returns the result of the online check, and whether that check needed a replay.
+// sameIsolation runs s twice, and compares the online isolation check with a check of the complete history. Setting
+// Options.History forces the complete check. sameIsolation returns the result of the run with the online check, and
+// whether that check needed a replay of the run.
 func sameIsolation(t *testing.T, s spec.Run) (res *reports.Result, replayed bool) {
 	t.Helper()
 	want, err := sim.Run(t.Context(), s, sim.Options{History: io.Discard})
@@ -36,8 +37,8 @@ func sameIsolation(t *testing.T, s spec.Run) (res *reports.Result, replayed bool
 	return res, restarted.Load()
 }
 
-// onRestart returns a progress callback that calls f when the count decreases, which shows that a replay
-// has begun.
+// onRestart returns a callback for Options.Progress that calls f when the count of work done decreases. A decrease
+// shows that a replay of the run has begun.
 func onRestart(f func()) func(done, total int64) {
 	last := int64(0)
 	return func(done, _ int64) {
@@ -48,11 +49,13 @@ func onRestart(f func()) func(done, total int64) {
 	}
 }
 
-// compareOnlineCheck covers all protocols, the deliberately broken ones included.
+// compareOnlineCheck calls sameIsolation for each protocol on each workload. It includes the protocols that
+// deliberately violate isolation.
 func compareOnlineCheck(t *testing.T, workloads ...[]string) {
 	violations := 0
 	for _, p := range txnproto.Protocols() {
-		if strings.HasPrefix(p.Name, "broken-data-") { // wrong rows make programs panic
+		// These protocols return wrong rows, which make programs panic.
+		if strings.HasPrefix(p.Name, "broken-data-") {
 			continue
 		}
 		for _, w := range workloads {
@@ -67,8 +70,8 @@ func compareOnlineCheck(t *testing.T, workloads ...[]string) {
 	}
 }
 
-// staleSnapshots returns a run with slow clocks and rare conflicts. Its first stale read occurs after the
-// online check has discarded the version that it reads.
+// staleSnapshots returns a run with slow clocks and rare conflicts. The run's first stale read returns a version
+// that the online isolation check has already discarded.
 func staleSnapshots(t *testing.T) spec.Run {
 	return specOf(t, "protocol=mvto", "timestamps=clock", "clock-skew=1s", "replication=quorum", "distribution=uniform",
 		"keys=5000", "ops=2", "clients=4", "warmup=0s", "duration=2s", "check-window=1")[0]

@@ -12,7 +12,8 @@ import (
 const (
 	onlyMessageDelays = "replication=raft distribution=uniform warmup=0s clients=1 retry=immediate election-timeout=200ms rpc-timeout=1s " +
 		"network=10ms bandwidth=0 fsync=0s cpu-op=0s cpu-commit=0s cpu-check=0s cpu-step=0s "
-	// A request is one round trip: the sixth leaves at 100 ms, and would arrive at 110 ms.
+	// In singleReads, a request takes one round trip. The sixth request leaves the client at 100 ms, and would reach
+	// the leader at 110 ms.
 	singleReads = onlyMessageDelays + "shards=1 ops=1 read=1 duration=1300ms "
 )
 
@@ -34,8 +35,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		search, read = 20, 20
 		timeout      = 1000 + search + read
 	)
-	// The client polls its leader cache every 5 ms, and the reply to its leader search can arrive just
-	// after a poll.
+	// The gap may be 5 ms longer than expected. The client polls its leader cache every 5 ms, and the reply to its
+	// search for the leader can arrive just after a poll.
 	check := func(plan string, gap, want int) {
 		t.Helper()
 		if gap != want && gap != want+5 {
@@ -53,14 +54,16 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		// No connection reset reaches the client, because the host is down or the resets are lost.
 		"crash:n1@105ms,kill:n1@106ms":           timeout,
 		"kill:n1@105ms,one-way:n1/clients@104ms": timeout,
-		// The first keepalive after the healing leaves at 750 ms, and is refused at 770 ms.
+		// The partition heals at 604 ms. The client's next keepalive leaves at 750 ms, and the killed node's refusal
+		// arrives at 770 ms.
 		"kill:n1@105ms,partition:n1/clients@104ms+500ms": 770 - 100 + search + read,
 	} {
 		check(plan, millis(run(plan).LongestWaitNS), want)
 	}
 
 	afterCrash := time.Duration(run("crash:n1@105ms").Availability.Failovers[0].ElectedNS)
-	// The reset arrives at 115 ms. The client searches then and every 50 ms, until a search reaches the new leader.
+	// The kill at 105 ms causes a connection reset, which reaches the client at 115 ms. The client then searches for
+	// the leader, and repeats the search every 50 ms until it reaches the new leader.
 	for _, plan := range []string{"kill:n1@105ms", "pause:n1@104ms,kill:n1@105ms"} {
 		r := run(plan)
 		elected := time.Duration(r.Availability.Failovers[0].ElectedNS)
@@ -69,9 +72,10 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 			searches++
 		}
 		check(plan, millis(r.LongestWaitNS), at-100+search+read)
-		// The kill sends three resets: to the client and to two nodes. The dead process also refuses the
-		// end of the fifth request, the sixth request and its abort, the searches, and the new leader's
-		// announcement.
+		// The kill causes three connection resets: one to the client and one to each of the other two nodes. Each
+		// later message to the dead process causes another reset. Three of these messages are the one that ends the
+		// fifth request, the sixth request, and the sixth request's abort. The others are the searches for the
+		// leader and the new leader's announcement.
 		if got, want := resets(r), uint64(3+3+searches+1); got != want || r.AbortedAttempts != 1 {
 			t.Errorf("%s: %d resets and %d aborts, want %d and 1", plan, got, r.AbortedAttempts, want)
 		}
@@ -81,17 +85,20 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 	}
 }
 
-// While every node refuses connections, a client tries one node every 50 ms. That makes 20 tries in the
-// second after the first reset.
+// While every node refuses connections, a client tries one node every 50 ms. That makes 20 tries in the second that
+// follows the first connection reset.
 func TestRefusedClientDoesNotSpin(t *testing.T) {
 	r := runFaulty(t, singleReads+"protocol=2pl logic=node duration=1105ms fault=kill:nodes@105ms+1s")
-	const atKill = 3*3 + 1 // each node resets the client and the other two nodes, and one request is in flight
+	// At the kill, each of three nodes resets its connections to the client and to the other two nodes. The request
+	// that is in flight causes one more reset.
+	const atKill = 3*3 + 1
 	if got := resets(r) - atKill; got != 20 {
 		t.Errorf("%d refusals, want 20", got)
 	}
 }
 
-// The client reads from n1. When the reset arrives at 115 ms, it retries at n2.
+// The client reads from n1, which is killed at 105 ms. When the connection reset arrives at 115 ms, the client
+// retries at n2.
 func TestFollowerReadsAvoidKilledNode(t *testing.T) {
 	r := runFaulty(t, singleReads+"protocol=si read-path=follower duration=300ms fault=kill:n1@105ms")
 	if got := millis(r.LongestWaitNS); got != 15+20 || r.AbortedAttempts != 1 {
@@ -99,8 +106,9 @@ func TestFollowerReadsAvoidKilledNode(t *testing.T) {
 	}
 }
 
-// Two writes take 40 ms, and the participant gets its prepare at 60 ms. Its reset reaches the coordinator at
-// 75 ms, and the abort reaches the client at 85 ms.
+// The two writes take 40 ms, so the participant receives the prepare at 60 ms. The participant is killed at 65 ms.
+// The resulting connection reset reaches the coordinator at 75 ms, and the coordinator's abort reaches the client at
+// 85 ms. A crash sends no reset, so it causes no early abort.
 func TestCoordinatorAbortsOnReset(t *testing.T) {
 	const twoWrites = onlyMessageDelays + "protocol=2pl shards=2 ops=2 read=0 update=1 workload-param=txn-shards=2 "
 	for settings, want := range map[string]uint64{

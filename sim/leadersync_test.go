@@ -8,12 +8,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// A log write takes a round trip of 20 ms, plus one or two syncs of 100 ms each.
+// With slowSyncs, a log write takes a round trip of 20 ms plus its syncs of 100 ms each. It waits for two
+// consecutive syncs under leader-sync=serial, and for one under leader-sync=parallel.
 const slowSyncs = "fsync=100ms protocol=2pl "
 
 var syncsPerWrite = map[string]time.Duration{"serial": 2, "parallel": 1}
 
-// Two-phase commit has two log writes on its critical path, however the leaders sync.
+// Two-phase commit has two log writes on its critical path, with either value of leader-sync.
 func TestExplainCountsOverlappedSyncOnce(t *testing.T) {
 	runs, charts := explain(t, strings.Replace(onlyLinks, "fsync=0s ", slowSyncs, 1)+"replication=raft,quorum leader-sync=serial,parallel")
 	for i, run := range runs {
@@ -24,7 +25,8 @@ func TestExplainCountsOverlappedSyncOnce(t *testing.T) {
 	}
 }
 
-// The leader's sync counts as log disk, and only the remaining wait as replication.
+// In the latency breakdown, the leader's sync counts as time at the log disk. Only the rest of the wait for a log
+// write counts as replication.
 func TestBreakdownCountsOverlappedSyncOnce(t *testing.T) {
 	settings := strings.Replace(onlyLinks, "fsync=0s ", slowSyncs, 1) +
 		"shards=1 clients=1 ops=1 update=1 requests=10 extend=none replication=raft,quorum leader-sync=serial,parallel"

@@ -12,14 +12,15 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// This file has the rules that end the warm-up and the measurement window. docs/measurement.md describes
-// them, and scripts/validity measures the coverage of the resulting confidence intervals. The rules do not
-// affect the simulation: a run has the same digest if its warm-up and its number of requests are given
-// explicitly.
+// This file has the rules that end the warm-up and the measurement window. docs/measurement.md describes the rules,
+// and scripts/validity measures the coverage of the resulting confidence intervals. The rules do not affect the
+// simulated events: a run has the same digest if the warm-up and the number of requests that the rules chose are
+// given explicitly.
 
 const (
-	// These lengths are multiples of requestStats.meanAge. The first of each pair is the target of an
-	// automatically extended run. The second is the length below which any run gets a warning.
+	// These are lengths of the warm-up and of the window, in multiples of requestStats.meanAge. An automatically
+	// extended run aims for warmupAges and windowAges. Any run gets a warning if it is below shortWarmupAges or
+	// shortWindowAges.
 	warmupAges, shortWarmupAges = 8, 3
 	windowAges, shortWindowAges = 24, 12
 
@@ -28,23 +29,25 @@ const (
 	// rateTolerance is the relative change of the completion rate that counts as a trend.
 	rateTolerance = 0.25
 
-	// windowPrecision is the relative half-width of the throughput's interval at which a window may end.
+	// windowPrecision is the half-width of the throughput's confidence interval, relative to the mean, at which a
+	// window may end.
 	windowPrecision = 0.1
-	// If requests lose more than contendedShare of their time to conflicts, the latency has a heavy tail.
-	// The window then needs tailRequests even if it looks steady, because a short run that has not yet
-	// sampled the tail has a narrow confidence interval around the wrong value.
+	// If requests lose more than contendedShare of their time to conflicts, the latency has a heavy tail. The window
+	// then needs tailRequests requests even if the run looks steady. A shorter run may not have sampled the tail,
+	// and would then have a narrow confidence interval around the wrong value.
 	contendedShare, tailRequests = 0.03, 6000
-	// If there are restarts, but conflicts take less than occasionalShare of the time, the restarts come
-	// in rare bursts. The window then needs burstRequests.
+	// If restarts take more than contendedShare of the requests' time, but all conflicts together take less than
+	// occasionalShare, the restarts come in rare bursts. The window then needs burstRequests requests.
 	occasionalShare, burstRequests = 0.3, 20_000
-	// Two kinds of run can look steady for a long time and then collapse: one in which a request needs
-	// longRestartChain attempts, and an open loop whose requests queue. They need metastableRequests.
+	// Two kinds of run can look steady for a long time before their throughput collapses: a run in which a request
+	// needs longRestartChain attempts, and an open loop whose requests queue. The window of either kind needs
+	// metastableRequests requests.
 	longRestartChain, metastableRequests = 100, 30_000
 	// classSamples is how many requests of each class a window needs.
 	classSamples = 10
 
-	// These bound the automatic extension, in requests and in units of requestStats.work. The bounds in
-	// requests are raised for a run whose minimum number of requests is large.
+	// These constants bound the automatic extension of the warm-up and of the window, in requests and in units of
+	// requestStats.work. The bounds in requests are raised if the run's --requests is large.
 	maxWarmupRequests, maxWarmupWork = 20_000, 1_500_000
 	maxWindowRequests, maxWindowWork = 40_000, 3_000_000
 
@@ -70,12 +73,15 @@ type runLength struct {
 	checkedEnd  uint64     // number of requests that had ended by checkedAt
 	checkedRate float64    // requests per second between the last two checks
 
-	extensible bool   // the window may grow beyond the spec's requests
-	requests   uint64 // number of requests at which the window ends or is checked again; 0 if it ends by time
+	extensible bool // the window may grow beyond spec.Run.Requests
+	// requests is the number of requests after which the window ends or is checked again. It is 0 if the window ends
+	// by time instead.
+	requests   uint64
 	workBefore uint64 // requestStats.work when the window opened
 }
 
-// planWarmup schedules the end of the warm-up, or its first check.
+// planWarmup schedules the end of the warm-up. If the warm-up can be extended, it schedules the first check of
+// whether the warm-up can end.
 func (l *runLength) planWarmup() {
 	l.checkedAt, l.extensible = l.driver.began, l.spec.ExtendsRequests()
 	l.check = l.loop.Handle("run.window", func(uint64) {
@@ -90,7 +96,8 @@ func (l *runLength) planWarmup() {
 	l.loop.At(l.driver.began.Add(l.spec.Warmup), l.check, 0)
 }
 
-// checkWarmupAt schedules a check for the first whole millisecond after elapsed.
+// checkWarmupAt schedules a check of the warm-up for the first whole millisecond after elapsed, which is a time
+// since the clients started.
 func (l *runLength) checkWarmupAt(elapsed time.Duration) {
 	next := min(elapsed.Truncate(time.Millisecond)+time.Millisecond, l.longestWarmup())
 	l.loop.At(l.driver.began.Add(next), l.check, 0)
@@ -105,9 +112,9 @@ func (l *runLength) longestWarmup() time.Duration {
 	return l.spec.MaxVirtualTime / 10
 }
 
-// warmupExhausted reports whether the warm-up has reached an upper bound in time, requests or work. If the
-// run has a fixed number of requests, the bound in requests is twice that number, so that a short run
-// stays short.
+// warmupExhausted reports whether the warm-up has reached an upper bound in time, requests or operations. If the
+// window has a fixed number of requests, the warm-up is limited to twice that number, so that a short run stays
+// short.
 func (l *runLength) warmupExhausted() bool {
 	most := 2 * uint64(l.spec.Requests)
 	if l.spec.ExtendsRequests() || l.spec.Duration > 0 {
@@ -130,8 +137,8 @@ func (l *runLength) warmupComplete() bool {
 		level && turnedOver && ended >= uint64(warmupRounds*population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
 }
 
-// rateIsStable reports whether the completion rate since the last check is about the same as in the
-// interval before it, allowing for Poisson noise. It also records the current check.
+// rateIsStable reports whether the completion rate since the last check is about the same as the rate between the
+// two checks before, allowing for Poisson noise. It also records the current check for the next call.
 func (l *runLength) rateIsStable(now event.Time, ended uint64) bool {
 	seconds, n := now.Sub(l.checkedAt).Seconds(), float64(ended-l.checkedEnd)
 	if seconds == 0 {
@@ -161,8 +168,8 @@ func (l *runLength) openWindow() {
 	}
 }
 
-// requestEnded is called after each request, with the number of requests ended so far. After the window's
-// last request, it ends the run or extends the window.
+// requestEnded is called after each request, with the number of requests ended so far. If the window has reached its
+// planned number of requests, requestEnded ends the run or extends the window.
 func (l *runLength) requestEnded(ended uint64) {
 	n := ended - l.window.endedBefore
 	switch {
@@ -184,7 +191,8 @@ func (l *runLength) windowExhausted(n uint64) bool {
 		l.stats.work-l.workBefore >= maxWindowWork || l.driver.elapsed() >= l.spec.MaxVirtualTime/2
 }
 
-// checkWindow decides whether to end an extensible window of n requests, extend it, or resume the warm-up.
+// checkWindow is called when an extensible window has reached n requests. It ends the window, extends the window, or
+// resumes the warm-up.
 func (l *runLength) checkWindow(n uint64) {
 	now, open := l.loop.Now(), l.clients.Open()
 	age := l.stats.meanAge(now, open)
@@ -205,14 +213,15 @@ func (l *runLength) checkWindow(n uint64) {
 	}
 }
 
-// sampled reports whether a window of n requests is a large enough sample. A run that is pooled with other
-// seeds needs only its share of the sample, and no confidence interval of its own.
+// sampled reports whether a window of n requests is a large enough sample. If the run's result is pooled with the
+// results of other seeds, the run needs only a fraction of the sample, and no confidence interval of its own.
 func (l *runLength) sampled(n uint64) bool {
 	least := l.minRequests()
 	if !l.spec.PoolsSeeds() {
 		return n >= least && l.collector.Precise(l.loop.Now(), windowPrecision)
 	}
-	if least < metastableRequests { // pooling does not help to see a collapse, which needs a long run
+	// A collapse of throughput appears only in a long run, so pooling does not reduce metastableRequests.
+	if least < metastableRequests {
 		least /= spec.PooledSeeds
 	}
 	return n >= least && !l.collector.HasTransient(l.loop.Now())
@@ -234,7 +243,8 @@ func (l *runLength) minRequests() uint64 {
 	}
 }
 
-// rareClass returns a class that occurs but has too few samples in the window, or -1.
+// rareClass returns the index of a class that has too few samples in the window, or -1 if there is none. It ignores
+// classes that occur neither in the window nor in the pilot run.
 func (l *runLength) rareClass() int {
 	for class, n := range l.window.byClass {
 		if n < classSamples && (n > 0 || l.uncontended[class] > 0) {
@@ -244,19 +254,21 @@ func (l *runLength) rareClass() int {
 	return -1
 }
 
-// warmupTooShort reports whether the initial transient extends into the window, and the window is too
-// short to make its effect negligible.
+// warmupTooShort reports whether the initial transient extends into the window, and the window is too short to make
+// the transient's effect negligible. The argument age is requestStats.meanAge.
 func (l *runLength) warmupTooShort(age time.Duration) bool {
 	const dilutingAges = 100
 	return l.window.from.Sub(l.driver.began)/shortWarmupAges < age && l.loop.Now().Sub(l.window.from)/dilutingAges < age
 }
 
-// endWhenPrecise ends the run at the first check that finds the requested precision.
+// endWhenPrecise schedules repeated checks of the confidence interval. The run ends at the first check that finds
+// the requested precision.
 func (l *runLength) endWhenPrecise() {
 	window := firstPrecisionCheck
 	var h event.HandlerID
 	h = l.loop.Handle("run.precision", func(uint64) {
-		// With a fixed warm-up, the precision alone decides, as in runs stored by earlier releases.
+		// With a fixed warm-up, the window has no minimum length and only the precision decides. This reproduces the
+		// runs that earlier releases have stored.
 		long := !l.spec.ExtendsWarmup() || window/windowAges >= l.stats.meanAge(l.loop.Now(), l.clients.Open())
 		if long && l.collector.Precise(l.loop.Now(), l.spec.Precision) {
 			l.driver.end(stopDone)
@@ -268,7 +280,7 @@ func (l *runLength) endWhenPrecise() {
 	l.loop.At(l.window.from.Add(window), h, 0)
 }
 
-// advisor returns the advisor for a run with this result, whose window has just closed.
+// advisor returns a lengthAdvisor for a run whose window has just closed with the result res.
 func (l *runLength) advisor(res *reports.Result, open []client.OpenRequest) lengthAdvisor {
 	return lengthAdvisor{l.spec, time.Duration(res.WarmupNS), time.Duration(res.WindowNS), l.collector.Ended(), l.stats.meanAge(l.loop.Now(), open)}
 }
@@ -279,11 +291,12 @@ func (l *runLength) advisor(res *reports.Result, open []client.OpenRequest) leng
 func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	res := report.result
 	args := note.Args{Detail: res.Unsteady}
-	a.age = max(a.age, time.Duration(res.OldestNS)) // the ages are still growing, so their mean is an underestimate
+	a.age = max(a.age, time.Duration(res.OldestNS)) // the open requests are still getting older, so meanAge is an underestimate
 	switch {
 	case res.Unstable, len(res.NeverCommitted()) > 0, l.spec.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case l.collector.HasTransient(l.loop.Now()):
-		args.Changes = a.steady(a.warmup + a.window) // the transient was found in the window's first half
+		// The transient was found in the window's first half, so a warm-up that includes the whole window covers it.
+		args.Changes = a.steady(a.warmup + a.window)
 	case l.spec.Rate == 0:
 		args.Changes = a.steady(0)
 	}

@@ -16,7 +16,7 @@ func skewed(t *testing.T, settings string) *reports.Result {
 	return runWith(t, strings.Fields("distribution=zipfian check=false "+settings)...)
 }
 
-// The expected values are those of 600,000 requests after a warm-up of 30 s.
+// The expected values were measured in a long run, with 600,000 requests after a warm-up of 30 s.
 func TestDefaultRunReachesSteadyState(t *testing.T) {
 	r := skewed(t, "protocol=to")
 	c := r.Confidence
@@ -59,8 +59,8 @@ func TestExtensionIsBounded(t *testing.T) {
 	if r := skewed(t, "protocol=to theta=0"); r.WarmupNS != 100e6 || r.Committed != 2000 {
 		t.Errorf("an uncontended run was extended to %d ns and %d requests", r.WarmupNS, r.Committed)
 	}
-	// The minimum number of requests fits in this time, so the extension must stop before it reaches the
-	// time limit.
+	// Two seconds of virtual time are enough for the minimum number of requests. The automatic extension of the
+	// window must therefore stop early, instead of failing the run at max-virtual-time.
 	mustBeOK(t, skewed(t, "protocol=to max-virtual-time=2s"))
 }
 

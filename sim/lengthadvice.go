@@ -14,7 +14,7 @@ import (
 // lengthAdvisor advises settings that lengthen a run that was too short.
 type lengthAdvisor struct {
 	spec           *spec.Run
-	warmup, window time.Duration // their lengths in the finished run
+	warmup, window time.Duration // the lengths of the finished run's warm-up and window
 	requests       uint64        // number of requests that ended in the window
 	age            time.Duration // see requestStats.meanAge
 }
@@ -53,14 +53,15 @@ func roundedUp(seconds float64) string {
 	return units.Duration((d + unit - 1) / unit * unit)
 }
 
-// longerBy returns the settings for a window that is longer by the given factor. They remove --precision,
-// which would end the window early again.
+// longerBy returns the settings for a window that is longer by the given factor. The advice also removes
+// --precision, which would end the window early again.
 func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 	return a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds())))
 }
 
-// steady returns the settings for a run that can reach a steady state. Its warm-up and window are long
-// enough for the mean age of the requests, and its warm-up lasts at least the given time.
+// steady returns the settings for a run that can reach a steady state. The advised warm-up and window last at least
+// warmupAges and windowAges times the mean age of the requests. The advised warm-up is also no shorter than the
+// argument warmup.
 func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
 	return a.withoutPrecision(a.atLeast(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
@@ -72,11 +73,11 @@ func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {
 	return c
 }
 
-// precise returns the settings for a run that reaches the requested precision. The width of a confidence
-// interval is inversely proportional to the square root of the length. A generous margin costs nothing,
-// because the run stops as soon as it is precise enough.
+// precise returns the settings for a run that reaches the requested precision. The width of a confidence interval is
+// inversely proportional to the square root of the window's length. A generous margin costs nothing, because the run
+// stops as soon as it is precise enough.
 func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
-	const margin, minCommits = 4, 1000 // see Collector.Precise
+	const margin, minCommits = 4, 1000 // Collector.Precise requires minCommits commits
 	factor := max(1, minCommits/float64(max(res.Committed, 1)))
 	if i := res.Confidence.Throughput; i.Known() {
 		excess := i.Half / float64(i.Mean*a.spec.Precision)
@@ -85,8 +86,8 @@ func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
 	return a.atLeast(0, float64(margin*factor*a.window.Seconds()))
 }
 
-// firstCommits advises a longer window for a run in which no request has ended. uncontended is the latency
-// of the slowest class.
+// firstCommits advises a longer window for a run in which no request has ended. The argument uncontended is the
+// uncontended latency of the slowest class.
 func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
 	gap := max(uncontended, a.age, a.spec.Think.Mean(), a.window/2).Seconds()
 	if a.spec.Rate > 0 {

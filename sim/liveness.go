@@ -19,9 +19,9 @@ import (
 	"interleave/txnproto/client"
 )
 
-// liveness is the progress check of a run with faults. It requires progress whenever the active faults
-// allow it. It checks at three stages: during the measurement, after the temporary faults have healed, and
-// after the remaining faults have healed too. docs/faults.md states the conditions.
+// liveness is the progress check of a run with faults. Requests must make progress unless the active faults prevent
+// it; docs/faults.md states the conditions. Progress is checked at three stages: during the measurement, after the
+// temporary faults have healed, and after the remaining faults have healed too.
 type liveness struct {
 	spec    *spec.Run
 	loop    *event.Loop
@@ -43,12 +43,13 @@ type liveness struct {
 const (
 	// progressCheckEvery is how often an undecided progress check is repeated.
 	progressCheckEvery = 50 * time.Millisecond
-	// A message delay is harmless up to this fraction of the RPC timeout and of the lease.
+	// A fault that delays messages is no excuse for a lack of progress if the delay is at most
+	// 1/harmlessDelayDivisor of both the RPC timeout and the lease.
 	harmlessDelayDivisor = 8
 )
 
-// checkPeriod records the first request that has been stuck since a fault last started or healed. The
-// watchdog calls it periodically during the measurement.
+// checkPeriod records the first request that has been stuck since a fault last started or healed. The watchdog (see
+// progressMonitor.start) calls checkPeriod periodically during the measurement.
 func (l *liveness) checkPeriod() {
 	if l.faults.injector == nil || l.stuck != "" {
 		return
@@ -80,8 +81,9 @@ func (l *liveness) checkAndHeal() {
 	l.skipped = skipped
 }
 
-// check verifies progress under the active faults, or returns the reason for skipping the check. If the
-// measurement ended too early for a decision, the clients continue, unmeasured, until there is one.
+// check verifies progress under the active faults, or returns the reason for skipping the check. If the measurement
+// ended too early to tell whether the cluster has recovered, the clients continue, unmeasured, until the outcome is
+// clear.
 func (l *liveness) check() (skipped skip) {
 	if skipped = l.whyNotRequired(); skipped.reason != "" {
 		return skipped
@@ -157,9 +159,9 @@ func (l *liveness) lastChange() event.Time {
 	return l.driver.began.Add(last)
 }
 
-// requiredFrom returns the time after which requests must advance. Commits just after the start of a fault
-// do not show that the cluster tolerates it, so this time allows for an election and for the expiry of
-// locks.
+// requiredFrom returns the time after which requests must advance. Commits just after the start of a fault do not
+// show that the cluster tolerates the fault. For a fault that is still active, the returned time is therefore late
+// enough for an election and for the expiry of locks.
 func (l *liveness) requiredFrom() event.Time {
 	from := l.lastChange()
 	if l.driver.allDone() {
@@ -173,7 +175,7 @@ func (l *liveness) requiredFrom() event.Time {
 
 func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progress, audit.Violation) {
 	service := l.faults.auditor.service
-	// A request that waits for admission counts as stuck only if no other request has been admitted.
+	// Requests that wait for admission are checked only if no admitted request is open.
 	var running, queued []audit.OpenRequest
 	for _, o := range l.clients.Open() {
 		request := audit.OpenRequest{Client: o.Client, Request: o.Request, Arrival: o.Arrival, State: o.Doing}
@@ -195,8 +197,8 @@ func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progres
 	return progress, why
 }
 
-// explain describes a lack of progress, with the time since a fault last started or healed, and the active
-// faults.
+// explain describes a lack of progress. The text includes the time since a fault last started or healed, and lists
+// the active faults.
 func (l *liveness) explain(why audit.Violation, details string) string {
 	active, change := l.faults.describeActive(), "healed"
 	if active != "" {

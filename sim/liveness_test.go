@@ -12,7 +12,8 @@ import (
 
 const fastTimeouts = "replication=raft distribution=uniform warmup=0s election-timeout=100ms rpc-timeout=20ms "
 
-// lapsing is no-wait 2PL that redirects every operation from 300 ms to 16 s, whatever the faults.
+// lapsing is no-wait 2PL with a deliberate stall. From 300 ms to 16 s of virtual time it redirects every operation,
+// whether or not a fault is active.
 type lapsing struct {
 	txnproto.Controller
 	host txnproto.Host
@@ -37,10 +38,11 @@ func (l lapsing) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 
 func TestProgressIsRequiredUnderFaults(t *testing.T) {
 	for plan, want := range map[string]reports.Verdict{
-		// Transactions commit just after the fault starts, and the measurement ends before they stop.
+		// Transactions still commit just after the fault starts, and the measurement ends before the stall begins.
+		// The check after the measurement must find the stall.
 		"client-death:c0@100ms duration=200ms": reports.VerdictUnrecovered,
-		// The run recovers by the time the fault heals, but the fault does not explain the stall before
-		// that.
+		// The stall is over when the fault heals. The run must still fail, because the partition of one node does
+		// not explain the stall.
 		"partition:n1@0s+17s duration=18s": reports.VerdictUnrecovered,
 		// If the fault leaves no majority, the same stall is not a failure.
 		"partition:nodes/nodes@0s+17s duration=18s": reports.VerdictOK,
@@ -71,8 +73,9 @@ func TestProgressUnderUnhealedFaults(t *testing.T) {
 	}
 }
 
-// TestDeadClientDoesNotBlockNewLeader kills clients that spend most of their time committing. These
-// protocols serve again only once every attempt from before the failover has ended.
+// TestDeadClientDoesNotBlockNewLeader kills clients that spend most of their time committing, and then crashes a
+// leader. Under these protocols, a new leader serves requests only once every attempt from before the failover has
+// ended. The attempts of the dead clients must not delay the new leader.
 func TestDeadClientDoesNotBlockNewLeader(t *testing.T) {
 	for _, protocol := range []string{"ssi", "mv2pl", "innodb", "postgres param=default_transaction_isolation=serializable"} {
 		r := runFaulty(t, fastTimeouts+"clients=6 keys=30 ops=2 update=0.7 fsync=5ms duration=900ms "+
@@ -101,7 +104,8 @@ func TestDeathOfAllClientsIsDegradedTime(t *testing.T) {
 	}
 }
 
-// The disks are fast again after the measurement, so the cluster does recover.
+// Slow disks stall the run during the measurement. The progress check must fail, although the cluster recovers when
+// the disks become fast again after the measurement.
 func TestStalledRunDoesNotPassProgress(t *testing.T) {
 	r := runFaulty(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms fault=slow-disk=10000:nodes@500ms duration=15s warmup=600ms")
 	if r.Verdict != reports.VerdictStalled || statuses(r) != "progress failed" {
@@ -109,8 +113,8 @@ func TestStalledRunDoesNotPassProgress(t *testing.T) {
 	}
 }
 
-// A node is cut off while it executes stored procedures. Once there is a new leader, they must do as well
-// as interactive transactions, which do not depend on a particular node.
+// A node is cut off while it executes stored procedures. Once there is a new leader, the run must commit about as
+// many transactions as a run with interactive transactions, which do not depend on a particular node.
 func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	const settings = fastTimeouts + "protocol=2pl ops=2 clients=6 think=15ms duration=1500ms fault=partition:n1/nodes@100ms+2s "
 	for _, variant := range []string{"", "max-attempts=1", "protocol=calvin logic=client"} {
@@ -121,8 +125,9 @@ func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	}
 }
 
-// Shard 1's leader sequences one request from each client, and fails before shard 2 learns of these
-// epochs. All clients then wait at shard 2, so no later request closes an epoch there.
+// Shard 1's leader sequences one request from each client, and fails before shard 2 learns of the epochs with those
+// requests. All clients then wait at shard 2, so no later request closes an epoch there. The waiting attempts must
+// abort because of the leader change.
 func TestLostBatchEndsItsWaits(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "param=calvin.epoch=20ms", "workload=queue", "keys=8", "clients=3", "think=exp:77ms",
 		"shards=2", "network=exp:1ms", "fault=bridge:n3@166ms,one-way:leader0/n3@809ms+100ms", "election-timeout=200ms",
@@ -132,24 +137,25 @@ func TestLostBatchEndsItsWaits(t *testing.T) {
 	}
 }
 
-// With two replicas, lost heartbeats make a lease expire just as the run waits for its replicas to catch
-// up.
+// At the end of the run, just as the simulator waits for the replicas to catch up, lost heartbeats make a leader's
+// lease expire. The run must still reach a final state. It has only two replicas, so one follower's silence is
+// enough.
 func TestLeaderLostWhileSettling(t *testing.T) {
 	mustBeOK(t, runSettings(t, "protocol=foundationdb distribution=sequential keys=30 ops=2 clients=7 think=exp:170ms mpl=1 backoff-max=500ms "+
 		"replicas=2 network=exp:20ms loss=0.1 fsync=0s disk-bandwidth=50MB fault=loss=0.03:service=commit-proxy1@7.256s+1ms "+
 		"lease=250ms rpc-timeout=200ms duration=12.257s warmup=0s seed=7"))
 }
 
-// n4 is cut off from the leader. Several keepalives to n4 are in flight when the client moves its request
-// to another node. Their replies must not make the client return to n4.
+// Node n4 is cut off from the leader. Several of the client's keepalives to n4 are in flight when the client moves
+// its request to another node. The replies to those keepalives must not make the client return to n4.
 func TestLateKeepaliveDoesNotRestoreCutOffNode(t *testing.T) {
 	mustBeOK(t, runSettings(t, "protocol=2pl shards=1 distribution=uniform keys=100 ops=1 clients=4 logic=node rate=1416 max-open=20 "+
 		"backoff-max=20ms machines=5 network=three-zones client-zones=tokyo-3 fault=one-way:leader0/zone=tokyo-1@112ms "+
 		"election-timeout=20ms rpc-timeout=4ms duration=212ms warmup=0s seed=955247"))
 }
 
-// The leader of shard 1 aborts a prepared transaction whose write another transaction has read, and fails
-// before it has logged the abort.
+// The leader of shard 1 aborts a prepared transaction whose write another transaction has read. The leader fails
+// before it has logged the abort, so the next leader undoes the same write again.
 func TestWriteUndoneByTwoLeaders(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, strings.Fields("protocol=bamboo workload=bank distribution=uniform keys=8 clients=12 think=exp:68ms backoff-max=25ms shards=2 "+
 		"read-path=read-index network=rtt:a=0.1/1;b=1/0.1 client-zones=a fsync=uniform:0s,7.5ms fault=crash:leader1@280ms+83ms,crash:zone=a@388ms+1ms "+

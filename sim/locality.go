@@ -7,9 +7,9 @@ import (
 	"interleave/txnproto/client"
 )
 
-// localityTracker classifies each request by the home regions of the rows that its program accesses. It
-// observes the programs rather than their messages, so the result is the same under every protocol. It
-// forwards all events to next.
+// localityTracker classifies each request as local, foreign or multi-home, by the home regions of the rows that the
+// request's program accesses. The tracker observes the programs rather than their messages, so the classification is
+// the same under every protocol. It forwards all events to the observer in next.
 type localityTracker struct {
 	next    clienthook.ProgramObserver // nil if there is no other observer
 	homes   *homes
@@ -19,12 +19,12 @@ type localityTracker struct {
 // accessedHomes records the home regions that a client's current request has accessed.
 type accessedHomes struct {
 	attempt  homeSet
-	finished homeSet // in the attempts that have committed or rolled back
-	aborted  homeSet // in the other attempts
+	finished homeSet // regions accessed by the attempts that committed or rolled back
+	aborted  homeSet // regions accessed by the attempts that aborted
 }
 
-// homeSet represents a set of regions: the empty set, one particular region, or several unspecified
-// regions.
+// homeSet is an approximate set of regions. Its value is noHome for the empty set, onlyHome(r) for the single region
+// r, or severalHomes for any larger set.
 type homeSet int32
 
 const noHome, severalHomes homeSet = 0, -1
@@ -59,7 +59,7 @@ func (t *localityTracker) Stepped(tx *txnproto.Info, step txnproto.Step, act *tx
 	}
 }
 
-// Returned implements clienthook.ProgramObserver. A scan accesses the rows that it returns.
+// Returned implements clienthook.ProgramObserver. A scan counts as accessing only the rows that it returns.
 func (t *localityTracker) Returned(tx *txnproto.Info, step txnproto.Step, act *txnproto.Action, res *txnproto.Result) {
 	switch {
 	case step == txnproto.StepOps:

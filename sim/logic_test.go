@@ -8,8 +8,8 @@ import (
 	"interleave/reports"
 )
 
-// With logic=node, one message carries a transaction to its node, and one returns the result. Operations
-// on shards whose leader is on that node take almost no time.
+// With logic=node, one message carries a transaction to the node that executes it, and one message returns the
+// result. Operations on shards whose leader is on that node take almost no time.
 func TestLogicAtNodes(t *testing.T) {
 	const oneWay = 10 * time.Millisecond
 	alone := func(settings ...string) *reports.Result {
@@ -56,8 +56,8 @@ func TestPipelinePreservesIsolation(t *testing.T) {
 	}
 }
 
-// A pipelined New-Order reads its rows together, and sends its writes together. It takes much less time,
-// and TPC-C's consistency conditions still hold.
+// A pipelined New-Order reads its rows together, and sends its writes together. It must take much less time than
+// without pipelining, and TPC-C's consistency conditions must still hold.
 func TestPipelineOfTPCC(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "calvin"} {
 		mean := map[string]int64{}

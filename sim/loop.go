@@ -13,8 +13,8 @@ const (
 	// drainTimeout is the minimum time that in-flight commits are given to finish after the measurement.
 	// drain allows more in a run with slow requests, slow links or faults.
 	drainTimeout = time.Minute
-	// drainBatch is the number of events between checks for the end of the drain. A check visits
-	// every client.
+	// drainBatch is the number of events between checks for the end of the drain. Checks are spaced out because each
+	// one visits every client.
 	drainBatch = 64
 )
 
@@ -59,7 +59,7 @@ func (r *run) execute() (err error) {
 	return r.finish()
 }
 
-// closeWorkload stops the workload's coroutines, which must not outlive the bubble.
+// closeWorkload stops the workload's coroutines, which must not outlive the run's testing/synctest bubble.
 func (r *run) closeWorkload() {
 	if w, ok := r.workload.(interface{ Close() }); ok {
 		w.Close()
@@ -105,7 +105,8 @@ func (r *run) finish() error {
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
 	r.measure(now, open, waiting)
-	if r.hasFaults && !webcore.Enabled { // see faults.start
+	// The web UI's smaller WebAssembly build cannot run faults (see faults.start).
+	if r.hasFaults && !webcore.Enabled {
 		r.result.SetAvailability(r.faults.availability(now, r.progress.lockTimer))
 	}
 	if err := r.describe(); err != nil {
@@ -140,7 +141,8 @@ func (r *run) finish() error {
 	if !r.awaitReplicas() {
 		if r.driver.stop != stopInterrupted {
 			r.fail(r.liveness.drainVerdict(), "the replicas did not converge after the run")
-			if r.recorder != nil { // a leader may have served writes that its log never committed
+			// Mark the history as unfinished, because a leader may have served writes that its log never committed.
+			if r.recorder != nil {
 				r.recorder.MarkUnfinished()
 			}
 		}
@@ -159,9 +161,9 @@ func (r *run) finish() error {
 	return nil
 }
 
-// awaitReplicas runs events until all replicas have applied their logs and every shard has a leader, from
-// which the final state can be read. It reports whether that succeeded. It retries because a lossy network
-// can depose a leader during the wait, even without a fault.
+// awaitReplicas runs events until all replicas have applied their logs and every shard has a leader. The leaders are
+// needed because the final state is read from them. awaitReplicas reports whether it succeeded. It tries several
+// times, because a lossy network can depose a leader during the wait, even without a fault.
 func (r *run) awaitReplicas() bool {
 	const attempts = 20
 	for range attempts {

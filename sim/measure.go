@@ -32,7 +32,9 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 		res.SetZoneBytes(r.zones.Names, r.net.ZoneBytes())
 		res.Zones.Placement = placementOf(r.cluster)
 	}
-	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 { // the law needs a constant number of active clients
+	// ClientsLaw holds only if the number of active clients is constant, as in a closed loop with unlimited
+	// requests.
+	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 {
 		res.Laws = append(res.Laws, reports.ClientsLaw(r.spec.Clients, time.Duration(res.WindowNS), r.collector.OpenTime()+r.clients.Paused()-r.window.pausedBefore))
 	}
 	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
@@ -51,9 +53,10 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 	r.result = res
 }
 
-// openRecords describes the unfinished requests. waiting is the number of operations that are blocked at
-// the nodes. A client cannot tell whether its pending operation is one of them, so each pending time is
-// counted as blocked in proportion to their share of all pending operations.
+// openRecords describes the unfinished requests. The argument waiting is the number of operations that are blocked
+// at the nodes. A client cannot tell whether its own pending operation is blocked. So the same fraction of every
+// pending operation's time counts as blocked: the number of blocked operations divided by the number of pending
+// ones.
 func openRecords(open []client.OpenRequest, waiting int) []reports.Open {
 	pending := 0
 	for i := range open {
@@ -115,9 +118,8 @@ func (r *run) resources() reports.Resources {
 	return res
 }
 
-// usefulPart returns useful as a fraction of whole, but at most the station's utilization. The limit is
-// needed because an attempt's work is counted when the attempt ends, including any work that it did before
-// the window opened.
+// usefulPart returns useful/whole, but at most the station's utilization. The limit is needed because all the work
+// of an attempt is counted when the attempt ends, including work done before the window opened.
 func usefulPart(useful, whole time.Duration, utilisation float64) float64 {
 	return min(share(useful, whole), utilisation)
 }

@@ -7,8 +7,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// With mpl-keep, a request keeps its admission slot during its backoff. Throughput is therefore higher
-// without it, for the same number of slots.
+// With mpl-keep=true, a request keeps its admission slot during its backoff, so the slot is idle. For the same
+// number of slots, throughput is therefore higher with mpl-keep=false.
 func TestBackoffKeepsTheAdmissionSlot(t *testing.T) {
 	run := func(keep string) *reports.Result {
 		r := runOne(t, specOf(t, "protocol=occ", "distribution=uniform", "replication=none", "keys=10", "clients=12", "mpl=3", "mpl-keep="+keep,

@@ -30,7 +30,9 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 		res.MarkUnsteady("the run ended with the verdict " + string(res.Verdict))
 		res.Overloaded = res.Overloaded && res.Committed > 0
 	case r.driver.total > 0, len(r.faults.injector.Log()) > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
-		res.Unsteady, res.Unstable = "", false // finite work, faults and failovers are transients by design
+		// These runs are unsteady by design, because of a finite workload, a fault or a failover, so do not flag
+		// them.
+		res.Unsteady, res.Unstable = "", false
 	case fallingBehind(r) != nil:
 		res.MarkUnsteady(r.text(message.Sprintf("unstable: background writes fall ever further behind, so the %v cannot sustain this throughput", fallingBehind(r))))
 		res.Unstable = true
@@ -54,7 +56,8 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 	}
 	if p := r.spec.Precision; p > 0 && longerHelps && !r.collector.Precise(r.loop.Now(), p) {
 		args := note.Args{Share: p}
-		if r.result.Unsteady == "" { // an unsteady run has its own advice, which takes precedence
+		// An unsteady run is already advised to run longer by noteUnsteady, and that advice takes precedence.
+		if r.result.Unsteady == "" {
 			args.Changes = advisor.precise(r.result)
 		}
 		r.note(note.PrecisionMissed, args)
@@ -64,7 +67,7 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 	}
 }
 
-// noteServer notes which database server the protocol models, if it can model several.
+// noteServer adds a note that names the modelled database server, if the protocol can model several servers.
 func (r *run) noteServer() {
 	server := r.text(innodbserver.Describe(r.protocol, r.params))
 	if w, ok := r.workload.(sqlWorkload); ok {
@@ -75,9 +78,9 @@ func (r *run) noteServer() {
 	}
 }
 
-// noteWorkload adds the workload's notes on the final state. Notes returns typed notes, and the older
-// method Left returns only their text. Left takes precedence, because another module may have overridden
-// it.
+// noteWorkload adds the workload's notes on the final state. A workload provides typed notes through its method
+// Notes, or only their text through the older method Left. The text from Left takes precedence, because a workload
+// in another module may embed a built-in workload and override only Left.
 func (r *run) noteWorkload() {
 	var notes []note.Note
 	if w, ok := r.workload.(interface {
@@ -95,7 +98,7 @@ func (r *run) noteWorkload() {
 		notes = note.Match(texts, notes, r.spec.Protocol)
 	}
 	if w, ok := r.workload.(interface{ Messages() message.Catalog }); ok {
-		for _, m := range w.Messages() { // order: each has its own key
+		for _, m := range w.Messages() { // order: each message has its own key
 			r.result.Messages().Add(m)
 		}
 	}
@@ -120,8 +123,8 @@ func (r *run) noteUnused() {
 	r.result.AddNotes(ignoredSettings(r)...)
 }
 
-// replacementNotes returns a note for each protocol, workload or other part of the run that another module
-// has registered in place of a built-in one.
+// replacementNotes returns a note for each extension, such as a protocol or a workload, that the run uses and that
+// another module has registered in place of a built-in one.
 func replacementNotes(s *spec.Run) (notes []note.Note) {
 	for _, e := range registry.Selected(s.Get) {
 		if e.Replaces {

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// A run without a steady state gets no confidence interval. An overloaded run also gets a note, whereas a
-// run with crashes does not, since it is unsteady by design.
+// A run without a steady state gets no confidence interval. An overloaded run also gets a note. A run with crashes
+// gets no note, because it is unsteady by design.
 func TestUnsteadyRunIsNoted(t *testing.T) {
 	const (
 		crowd   = "replication=quorum distribution=zipfian clients=2000 ops=1 requests=4000"

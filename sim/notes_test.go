@@ -27,8 +27,8 @@ func TestShortWarmupIsNoted(t *testing.T) {
 	}
 }
 
-// An adaptive backoff follows the latency of requests only up to backoff-max. A run in which that limit
-// applies gets a note.
+// An adaptive backoff grows with the latency of requests, but only up to backoff-max. A run whose mean latency
+// exceeds that limit gets a note.
 func TestCappedBackoffIsNoted(t *testing.T) {
 	for settings, want := range map[string]bool{
 		"retry=adaptive backoff-max=2ms":                 true,

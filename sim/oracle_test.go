@@ -10,8 +10,9 @@ import (
 
 const failingOracle = "timestamps=oracle think=10ms duration=700ms election-timeout=100ms rpc-timeout=20ms "
 
-// Under wound-wait only clients ask the oracle, and under si coordinators do too. Service resumes with
-// the first repeated request after the oracle has logged a new range.
+// The timestamp oracle crashes and restarts. After the restart, it must log a new range of timestamps before it
+// issues any. Service resumes with the first timestamp request that is retransmitted after that. The protocols
+// differ in who asks the oracle: only clients under wound-wait, and also coordinators under si.
 func TestOracleCrash(t *testing.T) {
 	const down, fsync, timeout = 200 * time.Millisecond, 10 * time.Millisecond, 20 * time.Millisecond
 	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
@@ -36,7 +37,8 @@ func TestOracleIsNotPartOfAll(t *testing.T) {
 	}
 }
 
-// n1 has no replica, but executes the client's requests under --logic node.
+// Node n1 has no replica, but executes the client's requests under --logic node. In that mode, progress is therefore
+// not required if n1 cannot reach a service.
 func TestProgressNeedsServicesAtExecutingNodes(t *testing.T) {
 	const settings = "workload=bank keys=8 clients=1 leaders=b shards=1 replicas=1 machines=2 network=rtt:a=0.1/1;b=1/0.1 " +
 		"think=10ms duration=400ms election-timeout=100ms rpc-timeout=20ms "

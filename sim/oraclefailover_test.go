@@ -24,7 +24,8 @@ func progressStatus(r *reports.Result) string {
 	return string(r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == "progress" })].Status)
 }
 
-// Both protocols must elect a leader within 1 to 2 election timeouts, and then find it within an RPC
+// After a zone crashes, percolator must recover as fast as cockroach, although it also loses its timestamp oracle.
+// Under both protocols, new leaders are elected within 1 to 2 election timeouts, and clients find them within an RPC
 // timeout.
 func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
 	for _, protocol := range []string{"percolator", "cockroach"} {
@@ -36,8 +37,9 @@ func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
 	}
 }
 
-// Under wound-wait only clients ask the oracle, under si coordinators do too, and percolator's clients ask
-// while they commit. No fault heals during the measurement.
+// A standby must take over from the failed oracle, because no fault heals during the measurement. The protocols
+// differ in who asks the oracle: only clients under wound-wait, also coordinators under si, and committing clients
+// under percolator.
 func TestOracleFailsOver(t *testing.T) {
 	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
 		for _, fault := range []string{"crash:service=oracle", "pause:service=oracle", "partition:service=oracle", "crash:zone=a", "pause:zone=a", "partition:zone=a"} {
@@ -47,7 +49,9 @@ func TestOracleFailsOver(t *testing.T) {
 			if len(failovers) != 1 || failovers[0].From != "oracle" || !strings.HasPrefix(failovers[0].To, "oracle standby ") {
 				t.Fatalf("%s, %s: failovers %+v, want one to a standby", protocol, fault, failovers)
 			}
-			// The last heartbeat is up to a tenth of the timeout old. The client and a coordinator each repeat a request.
+			// The lower bound allows for the last heartbeat, which precedes the fault by up to a tenth of the
+			// election timeout. The upper bound allows for the client and a coordinator each to repeat a timestamp
+			// request.
 			if outage < standbyElection*9/10 || outage > 2*standbyElection+3*standbyRPC || progressStatus(r) != "passed" {
 				t.Errorf("%s, %s: unavailable for %v, progress %s", protocol, fault, outage, progressStatus(r))
 			}
@@ -55,8 +59,8 @@ func TestOracleFailsOver(t *testing.T) {
 	}
 }
 
-// Before it issues a timestamp, the new leader must sync on a majority, which includes the slow disk in
-// zone c.
+// Before the oracle's new leader issues a timestamp, it must make a new range of timestamps durable on a majority.
+// After the crash, that majority includes the slow disk in zone c.
 func TestOracleReplicatesItsRange(t *testing.T) {
 	const slowSync = 300 * time.Millisecond
 	r := runSettings(t, withStandbys+"protocol=to read=1 fsync=3ms fault=slow-disk=100:zone=c@150ms,crash:service=oracle@200ms")
@@ -90,7 +94,8 @@ func TestOracleNeedsMajority(t *testing.T) {
 	}
 }
 
-// A caller that has found the new leader stops asking all three members.
+// Once a client or coordinator has found the oracle's new leader, it must stop sending each timestamp request to all
+// three of the oracle's machines.
 func TestOracleCallersKeepTheNewLeader(t *testing.T) {
 	r := runSettings(t, withStandbys+"protocol=si update=1 warmup=400ms fault=crash:service=oracle@50ms")
 	sent := map[string]uint64{}

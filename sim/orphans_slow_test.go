@@ -7,8 +7,9 @@ import (
 	"testing"
 )
 
-// Pipelined attempts abort at one shard, and retry faster than the other shards can serve their abandoned
-// operations. The queue lengths must stay proportional to the number of clients.
+// A pipelined attempt aborts at one shard, and abandons its operations at the other shards. Retries arrive faster
+// than those shards can serve the abandoned operations. The queue lengths must nevertheless stay proportional to the
+// number of clients.
 func TestRetriesDoNotPileUpWork(t *testing.T) {
 	const (
 		base = `protocol=2pl-waitdie param=2pl-waitdie.update-lock=u seed=988194472 distribution=scrambled-zipfian keys=50 ops=3

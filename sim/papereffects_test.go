@@ -8,7 +8,8 @@ import (
 	"interleave/reports"
 )
 
-// inMemory runs on one many-core server without a network or a log, as the papers' testbed does.
+// inMemory executes a run on one many-core server without a network or a log, like the testbeds of the Polaris and
+// Bamboo papers.
 func inMemory(t *testing.T, settings string) *reports.Result {
 	t.Helper()
 	const server = "shards=1 machines=1 replication=none network=0s fsync=0s disk-bandwidth=0 cpus=0 cpu-op=4us cpu-commit=1us "
@@ -17,8 +18,8 @@ func inMemory(t *testing.T, settings string) *reports.Result {
 	return r
 }
 
-// TestPolarisCutsTheTail: the paper reports a far lower p99.9 than Silo's under high contention. With
-// fixed and equal priorities, Polaris is Silo.
+// The Polaris paper reports a far lower p99.9 latency than Silo's under high contention. If all priorities are equal
+// and are never raised, Polaris must behave exactly like Silo.
 func TestPolarisCutsTheTail(t *testing.T) {
 	const skewed = "distribution=zipfian theta=0.99 keys=10000 ops=8 clients=32 retry=immediate warmup=5ms duration=35ms protocol="
 	silo, polaris := inMemory(t, skewed+"silo"), inMemory(t, skewed+"polaris")
@@ -30,8 +31,8 @@ func TestPolarisCutsTheTail(t *testing.T) {
 	}
 }
 
-// TestBambooGainsWithAnEarlyHotRow: in the paper, the gain over wound-wait grows with the part of a
-// transaction that follows its hot row.
+// In the Bamboo paper, the gain over wound-wait grows with the fraction of a transaction that follows its access to
+// the hot row.
 func TestBambooGainsWithAnEarlyHotRow(t *testing.T) {
 	gain := func(position string) float64 {
 		settings := "workload=hot-row clients=8 retry=immediate warmup=1ms duration=6ms workload-param=position=" + position
@@ -42,7 +43,8 @@ func TestBambooGainsWithAnEarlyHotRow(t *testing.T) {
 	}
 }
 
-// Reading a version that is later rolled back does not fail the check of reads.
+// Under bamboo, a transaction can read an uncommitted version that its writer later rolls back. That must cause a
+// cascading abort, and must not fail the data check of reads.
 func TestBambooRollsBackExposedWrites(t *testing.T) {
 	r := inMemory(t, "protocol=bamboo distribution=uniform keys=6 ops=2 clients=4 workload-param=undo=0.5 warmup=0s requests=200")
 	if r.Aborts["cascade"] == 0 {
@@ -50,8 +52,8 @@ func TestBambooRollsBackExposedWrites(t *testing.T) {
 	}
 }
 
-// The protocol none loses money without failing the run. Reports show it as an upper bound, and do not use
-// it as the reference for other protocols.
+// The protocol named "none" has no concurrency control, so it loses money, but that does not fail the run. Reports
+// show this protocol as an upper bound, and do not use it as the reference for other protocols.
 func TestNoneIsAnUpperBound(t *testing.T) {
 	const bank = "workload=bank distribution=uniform keys=40 clients=8 retry=immediate warmup=1ms requests=2000 protocol="
 	none, si := inMemory(t, bank+"none"), inMemory(t, bank+"si")

@@ -5,14 +5,16 @@ import (
 	"testing"
 )
 
-// TestPipelinePreparesOnlyWriters: under snapshot isolation and timestamp ordering, only written
-// shards prepare, and each acknowledges the decision. Uneven distances reorder the replies.
+// Under snapshot isolation and timestamp ordering, only the shards that a transaction has written are prepared. Each
+// of those shards acknowledges the decision, so prepares and acknowledgements must be equal in number. The shards
+// are at different distances, so the replies to pipelined operations arrive out of order.
 func TestPipelinePreparesOnlyWriters(t *testing.T) {
 	for _, protocol := range []string{"si", "to"} {
 		r := runWith(t, "protocol="+protocol, "pipeline=true", "distribution=uniform", "update=0.2", "read=0.8", "ops=4",
 			"network=five-regions", "machines=5", "clients=1", "per-client=150", "warmup=0s")
 		mustBeOK(t, r)
-		if prepares, acks := messages(r, "prepare"), messages(r, "ack"); acks == 0 || prepares > acks+2 { // the last may be in flight
+		// The last transaction's two acknowledgements may still be in flight.
+		if prepares, acks := messages(r, "prepare"), messages(r, "ack"); acks == 0 || prepares > acks+2 {
 			t.Errorf("%s: %d prepares for %d written participants", protocol, prepares, acks)
 		}
 	}

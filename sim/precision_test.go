@@ -17,8 +17,8 @@ func runPassing(t *testing.T, settings ...string) *reports.Result {
 	return r
 }
 
-// A run ends as soon as its confidence interval is narrow enough, and at the same event each time. A run
-// that ends for another reason first gets a note.
+// With --precision, a run ends as soon as its confidence interval is narrow enough, and a repeated run ends at the
+// same event. A run that ends for another reason before it reaches the precision gets a note.
 func TestPrecisionEndsARun(t *testing.T) {
 	wide, narrow := runPassing(t, "precision=10%"), runPassing(t, "precision=0.02")
 	for _, r := range []*reports.Result{wide, narrow} {

@@ -18,7 +18,7 @@ func TestPriorityFavoursItsClass(t *testing.T) {
 	}
 }
 
-// A run has the note if and only if priorities do not change it.
+// A run gets the note "priorities have no effect" if and only if its digest is the same with and without priorities.
 func TestIgnoredPrioritiesAreNoted(t *testing.T) {
 	const common = "replication=none distribution=uniform keys=10 clients=6 requests=40 warmup=0s classes=a:1:ops=3,rmw=1;b:1:ops=3,rmw=1"
 	for _, variant := range []string{"protocol=rc", "protocol=occ", "protocol=si param=si.conflict=first-committer"} {

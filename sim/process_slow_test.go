@@ -10,7 +10,7 @@ import (
 	"interleave/sim"
 )
 
-// The heap size covers the cluster, although its memory is released before the isolation check.
+// The reported heap size includes the cluster, although the cluster's memory is released before the isolation check.
 func TestWallReportsTheHeapOfTheSimulation(t *testing.T) {
 	s := specOf(t, "protocol=2pl", "distribution=uniform", "keys=100000000", "clients=8000", "cpus=0",
 		"replication=quorum", "duration=20ms", "warmup=1ms")[0]

@@ -19,36 +19,38 @@ import (
 )
 
 const (
-	// stallTimeout is how long a run may go without a completion, or timeoutFactor times its
+	// A run is stalled if no request completes for stallTimeout, or for timeoutFactor times the latency of the
 	// slowest request if that is longer.
 	stallTimeout  = 2 * time.Minute
 	timeoutFactor = 10
-	// watchdogInterval is the time between checks for a stall. The watchdog restarts its count towards
-	// stallTimeout if it finds a reason for the lack of completions: a think time, message, station or
-	// clock wait that lasts a whole interval, a fault that has yet to heal, or an attempt that has
-	// executed more operations than any other since the last completion.
+	// watchdogInterval is the time between checks for a stall. The watchdog, which is the periodic event that
+	// makes these checks, resets progressMonitor.stalledFor if one of these explains the lack of completions:
+	//
+	//   - A think time, a message, a job at a station or a wait for a clock lasts a whole interval.
+	//   - A fault has yet to heal.
+	//   - An attempt has executed more operations than any other attempt since the last completion.
 	watchdogInterval = 5 * time.Second
-	// Completions do not count as progress if each takes maxAttemptsPerCommit attempts or more. Even in a
-	// livelock, a request succeeds occasionally.
+	// Completions do not count as progress if there are maxAttemptsPerCommit or more attempts for each completion,
+	// because a request occasionally succeeds even in a livelock.
 	maxAttemptsPerCommit = 10_000
 
-	// A round ends after roundAborts aborted attempts, or roundAbortsPerClient for each client if that is
-	// more. It lasts at least progressMonitor.longWait.
+	// A round (see the type round) ends after roundAborts aborted attempts, or after roundAbortsPerClient aborts for
+	// each client if that is more. A round lasts at least progressMonitor.longWait.
 	roundAborts, roundAbortsPerClient = 25_000, 20
 	// A round is futile if all of these hold:
 	//
 	//   - It has at least futileAborts aborts for each completion.
-	//   - Its throughput is at most 1/futileSlowdown of that of a single uncontended client.
+	//   - Its throughput is at most 1/futileSlowdown of the throughput of a single uncontended client.
 	//   - Successful attempts take less than 1/futileSlowdown of its time.
 	//
-	// The last two conditions exclude clients that spin on a lock while its holders, fast or slow, commit
-	// one after another.
+	// The last two conditions exclude a run in which clients keep aborting on one lock while successive holders of
+	// the lock commit, whether quickly or slowly.
 	futileAborts, futileSlowdown = 1000, 10
 	// futileRounds is the number of consecutive futile rounds that constitute a livelock.
 	futileRounds = 2
 
-	// A run that has stopped completing requests is livelocked, as opposed to stalled, if it has had
-	// livelockAborts aborts for each open request since the last completion.
+	// A run that has stopped completing requests is livelocked if, since the last completion, there have been
+	// livelockAborts aborts for each open request. With fewer aborts, the run is stalled.
 	livelockAborts = 10
 )
 
@@ -79,10 +81,12 @@ type progressMonitor struct {
 	// A request counts as completed if it commits, rolls back or violates a constraint.
 	lastCompleted event.Time    // time of the last completion; initially, when the clients started
 	longestGap    time.Duration // longest time between two completions
-	abortsSince   tally.Aborts  // since lastCompleted
+	abortsSince   tally.Aborts  // the aborts since lastCompleted
 	abortsEver    tally.Aborts
 	round         round
-	stalledFor    time.Duration // time without a completion, and without a delay that explains it
+	// stalledFor is how long no request has completed, without a reason that the watchdog accepts (see
+	// watchdogInterval).
+	stalledFor time.Duration
 }
 
 // longWait returns the time without a completion that is too long to be explained by one slow request.
@@ -92,7 +96,8 @@ func (p *progressMonitor) longWait() time.Duration {
 
 // requestEnded records a completion.
 func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
-	// Giving up after conflicts is not progress. A constraint violation is the program's outcome.
+	// A request that is given up after conflicts does not count as completed. A request that ends with a constraint
+	// violation does count, because the violation is the program's own outcome.
 	if r.Ending == client.EndGivenUp && r.Reason != txnproto.Constraint && r.Reason != txnproto.NoReason {
 		return
 	}
@@ -103,8 +108,8 @@ func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
 	p.abortsSince.Reset()
 }
 
-// attemptAborted counts an abort. If that completes a round, it evaluates the round, and ends the run if
-// it is livelocked.
+// attemptAborted counts an abort. If the abort ends the current round, attemptAborted decides whether the round was
+// futile. It ends the run as livelocked after futileRounds consecutive futile rounds.
 func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	p.abortsSince.Add(reason, 1)
 	p.abortsEver.Add(reason, 1)
@@ -127,14 +132,15 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 		return
 	}
 	if next.futile > 0 && !p.window.open {
-		p.window.reset() // so that the result, if the run ends soon, covers only the livelock
+		// Discard the statistics so far. If the run ends soon, its result then covers only the livelock.
+		p.window.reset()
 	}
 	*k = next
 }
 
-// failLivelocked fails a run that has completed almost nothing since from, while its attempts kept
-// aborting. The verdict is a livelock, unless some operations were blocked all that time and were not
-// merely starved; then it is a stall.
+// failLivelocked fails a run that has completed almost no requests since the time from, while its attempts kept
+// aborting. The verdict is normally a livelock. It is a stall if no request completed and some operations were
+// blocked for the whole time, unless wereStarved finds that those operations were only starved.
 func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, aborts tally.Aborts) {
 	if who := p.cluster.WhoWaits(from); who != "" && completed == 0 {
 		lasted := p.since(from)
@@ -159,8 +165,9 @@ func (p *progressMonitor) advice() message.Message {
 	return livelockAdvice(p.spec, p.cluster.Config().Net.Config())
 }
 
-// explainAborts names the main abort reason. If exactly one of several classes never commits, it names
-// that class too. It adds advice on reducing contention if contention can be the cause.
+// explainAborts returns text that names the main abort reason. If the workload has several classes and exactly one
+// never commits, the text names that class too. If contention can be the cause, the text advises how to reduce
+// contention.
 func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Message {
 	text, own := "(main reason: "+reason.String(), reason >= txnproto.NumReasons
 	if own {
@@ -172,18 +179,21 @@ func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Mes
 	switch {
 	case p.spec.Clients == 1, p.spec.MPL == 1, reason == txnproto.RPCTimeout, reason == txnproto.LeaderChange:
 		return message.Text(text + ")")
-	case own: // a protocol's own reason, such as a limit on the age of a transaction
+	// The protocol has registered this reason itself. An example is a limit on the age of a transaction.
+	case own:
 		return message.Sprintf("%s); if contention causes that, %v", text, p.advice())
 	default:
 		return message.Sprintf("%s): %v", text, p.advice())
 	}
 }
 
-// wereStarved distinguishes starvation from deadlock. It stops all retries, and reports whether the
-// operations that have been blocked since from then proceed. In a run with faults it returns false,
-// because the progress check still needs the clients.
+// wereStarved distinguishes starvation from deadlock. It stops all retries, and reports whether that lets the
+// operations proceed that have been blocked since the time from. In a run with faults it returns false without
+// stopping the retries, because the progress check (see liveness) still needs the clients.
 func (p *progressMonitor) wereStarved(from event.Time) bool {
-	if len(p.faults.plan) > 0 || p.loop.Now().Sub(from) < 2*p.lockTimer { // a timer may yet break a deadlock
+	// If the wait has been short, a lock timeout or a deadlock detector may yet break a deadlock, which would then
+	// be mistaken for starvation.
+	if len(p.faults.plan) > 0 || p.loop.Now().Sub(from) < 2*p.lockTimer {
 		return false
 	}
 	p.clients.StopAttempts()
@@ -218,10 +228,10 @@ func (p *progressMonitor) checkAtEnd(open []client.OpenRequest, waiting int) {
 		if len(open) == 0 {
 			return
 		}
-		gap = min(gap, now.Sub(open[0].Arrival)) // before that, the clients were thinking
+		gap = min(gap, now.Sub(open[0].Arrival)) // before the oldest open request arrived, the clients were in their think time
 	}
-	// A gap that is similar to earlier ones, such as a wait for a lock timeout, is expected to end too.
-	// Only a much longer gap shows that the run has stopped.
+	// The gap is the time without a completion. If it is similar to earlier gaps, such as waits for a lock timeout,
+	// it can be expected to end as they did. Only a much longer gap shows that the run has stopped.
 	stopped := gap >= window/4 && (restarting && gap > p.longestGap || gap > max(3*p.longestGap, watchdogInterval))
 	nothing := p.report.result.Committed+p.report.result.RolledBack == 0 && p.lastCompleted <= p.window.from
 	allGivenUp := nothing && restarting && p.report.result.GivenUp > 0
@@ -247,8 +257,8 @@ func (p *progressMonitor) adviseLongerDuration() message.Message {
 	return message.Sprintf(" (%v shows whether a timeout or a restart ends the stall)", message.SettingValue("duration", units.Duration(longer)))
 }
 
-// start schedules the watchdog, which calls onTick at each check. It must be called when the clients
-// start.
+// start schedules the watchdog, a periodic event that checks for a stall and calls onTick. start must be called when
+// the clients start.
 func (p *progressMonitor) start(onTick func()) {
 	p.lastCompleted, p.round.from = p.loop.Now(), p.loop.Now()
 	var seen, attempts uint64
@@ -288,9 +298,10 @@ func (p *progressMonitor) start(onTick func()) {
 	p.loop.After(watchdogInterval, h, 0)
 }
 
-// deadlocked detects a deadlock in a run with faults or follower reads, where periodic messages keep
-// the event queue from ever becoming empty. It reports whether operations are blocked, no active or future
-// fault explains that, and nothing has advanced for longer than any timer that could end the wait.
+// deadlocked detects a deadlock in a run with faults or follower reads. Other runs detect a deadlock by an empty
+// event queue, but in these runs periodic messages keep the queue from becoming empty. deadlocked reports whether
+// operations are blocked, no active or future fault explains the blocking, and the argument still is longer than any
+// timer that could end the wait. still is the time since an attempt last started or advanced.
 func (p *progressMonitor) deadlocked(still time.Duration) bool {
 	f := p.faults
 	if len(f.plan) == 0 && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
@@ -303,7 +314,7 @@ func (p *progressMonitor) deadlocked(still time.Duration) bool {
 // controlEvents returns the number of pending events that control the run, and are not part of the simulated
 // system.
 func (p *progressMonitor) controlEvents() int {
-	own := 1 // the time limit
+	own := 1 // the event for --max-virtual-time
 	if p.spec.Duration > 0 {
 		own++
 	}
@@ -358,7 +369,7 @@ func (p *progressMonitor) nearLivelock() message.Message {
 	return message.Sprintf("; near livelock, with at least 95%% of attempts aborted %v", p.explainAborts(p.abortsEver.Commonest()))
 }
 
-// explainStop sets the verdict and its explanation according to why the run ended.
+// explainStop sets the verdict and its explanation according to the reason why the run ended.
 func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 	switch p.driver.stop {
 	case stopDone:

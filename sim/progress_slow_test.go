@@ -20,7 +20,7 @@ func TestLoadJustAboveCapacity(t *testing.T) {
 	}
 }
 
-// Lock conversions overtake the queue for as long as retries arrive. That is starvation and not a
+// Lock upgrades overtake the waiters in a lock's queue for as long as retries arrive. That is starvation and not a
 // deadlock: the blocked operations proceed once the retries stop.
 func TestStarvationIsALivelock(t *testing.T) {
 	s := specOf(t, strings.Fields(`protocol=mv2pl param=detect=wait param=detect-after=15ms param=detect-interval=15ms param=granularity=table

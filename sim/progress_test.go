@@ -11,10 +11,12 @@ import (
 
 func TestNoProgressIsAVerdict(t *testing.T) {
 	for settings, want := range map[string]reports.Verdict{
-		"protocol=to retry=immediate":                                                        reports.VerdictLivelocked,
-		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20":              reports.VerdictLivelocked,
-		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset": reports.VerdictLivelocked, // ends before two livelock rounds have passed
-		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked, // with rare commits
+		"protocol=to retry=immediate":                                           reports.VerdictLivelocked,
+		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20": reports.VerdictLivelocked,
+		// This run ends before the livelock detector has completed two rounds (see the type round).
+		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset": reports.VerdictLivelocked,
+		// This run is livelocked although a few requests commit.
+		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked,
 		"protocol=2pl theta=1 param=detect=wait param=detect-after=1m duration=4s warmup=2s": reports.VerdictStalled,
 	} {
 		t.Run(settings, func(t *testing.T) {
@@ -27,8 +29,8 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	}
 }
 
-// With 24 sessions, the protocol 2pl commits about 900 requests per second, and timestamp ordering about
-// 1,450.
+// With 24 sessions, 2pl can commit about 900 requests per second, and timestamp ordering about 1,450. At 1,200
+// arrivals per second, only 2pl is therefore unstable.
 func TestUnstableIsNeverBest(t *testing.T) {
 	over, under := skewed(t, "protocol=2pl rate=1200 requests=3000"), skewed(t, "protocol=to rate=1200 requests=3000")
 	if !over.Unstable || under.Unstable {
@@ -59,7 +61,8 @@ func TestOutageIsNotReportedAsLivelock(t *testing.T) {
 	}
 }
 
-// A wait clause sets no timer, so it must not delay the test that distinguishes starvation from a stall.
+// A wait clause, here SKIP LOCKED, sets no timer. It must therefore not delay progressMonitor.wereStarved, which
+// waits for lock timers before it distinguishes starvation from a stall.
 func TestStarvationWithAWaitClause(t *testing.T) {
 	s := specOf(t, strings.Fields(`protocol=ssi param=conflict=first-committer param=detect=wait param=detect-after=50ms param=detect-interval=5ms
 		timestamps=oracle workload-param=op-think=lognormal:250µs,2 workload-param=scan-length-min=2 workload-param=scan-lengths=uniform

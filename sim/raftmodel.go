@@ -7,7 +7,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// errInexactModel stops a run on the quorum model if hashicorp/raft would have executed it differently.
+// errInexactModel stops a run that uses the quorum model if hashicorp/raft would have executed the run differently.
 var errInexactModel = message.Errorf("the quorum model cannot follow hashicorp/raft in this run, because a follower "+
 	"needs a snapshot after the first election: %v", message.Use("replication", "raft"))
 
@@ -27,8 +27,8 @@ func needsLibrary(s *spec.Run, opt *Options) bool {
 	return s.Replication == "raft" && !(opt.RaftModel && opt.canRepeat() && HasExactModel(s))
 }
 
-// canRepeat reports whether a run can be restarted from the beginning, which requires that it writes no
-// output before it ends.
+// canRepeat reports whether a run can be restarted from the beginning. A run that writes a trace or a timeline
+// cannot, because it has already produced output.
 func (o *Options) canRepeat() bool { return o.Trace == nil && o.Timeline == nil }
 
 // checkModel returns errInexactModel if the run has reached a state that the quorum model does not

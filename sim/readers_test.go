@@ -24,7 +24,7 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 	}
 }
 
-// A read-only transaction needs no prepare, however many shards it has read. At most it sends one message
+// A read-only transaction needs no prepare, however many shards it has read. To commit, it sends at most one message
 // to each shard, in parallel. The exception is bamboo, whose readers depend on uncommitted writers.
 func TestReadersAreNotVotedOn(t *testing.T) {
 	for _, protocol := range protocols {

@@ -19,8 +19,10 @@ const (
 // write take two message delays each.
 func TestReadPathMessageDelays(t *testing.T) {
 	for _, c := range []struct {
-		settings                string
-		lease, index, heartbeat int // message delays; heartbeat is the part of index spent on heartbeats
+		settings string
+		// lease and index are the expected latencies under read-path=lease and read-path=read-index, in message
+		// delays. heartbeat is the part of index that is spent on heartbeats.
+		lease, index, heartbeat int
 	}{
 		{"protocol=2pl shards=1 read=1", 2 + 2, 4 + 4, 4},
 		{"protocol=2pl shards=1 read=1 replication=raft", 2 + 2, 4 + 4, 4},
@@ -28,7 +30,7 @@ func TestReadPathMessageDelays(t *testing.T) {
 		{"protocol=2pl shards=1 read=1 machines=5 replicas=5", 2 + 2, 4 + 4, 4},
 		{"protocol=2pl shards=1 read=1 pipeline=true", 2, 4, 2},     // one message has both reads
 		{"protocol=2pl shards=1 update=1", 2 + 2 + 4, 2 + 2 + 4, 0}, // blind writes, and a logged commit
-		{"protocol=2pl shards=1 rmw=1", 4 + 4 + 4, 6 + 6 + 4, 4},    // each is a read and a write
+		{"protocol=2pl shards=1 rmw=1", 4 + 4 + 4, 6 + 6 + 4, 4},    // each rmw is a read and a write
 		{"protocol=occ shards=1 rmw=1 write-path=buffered", 2 + 2 + 4, 4 + 4 + 4, 4},
 		{twoShards + "protocol=occ update=1 write-path=buffered", 8, 8, 0},
 		{twoShards + "protocol=2pl rmw=1 commit=parallel", 4 + 4 + 6, 6 + 6 + 6, 4},
@@ -52,9 +54,9 @@ func TestReadPathMessageDelays(t *testing.T) {
 	}
 }
 
-// The slowest transaction reads at one shard (4 delays) and writes at another (2). Its commit takes
-// a round trip (2), a prepare (2) with a round of heartbeats (2), and a log write (2). Two reads or
-// two writes take 12.
+// The slowest kind of transaction reads at one shard (4 message delays) and writes at another (2). Its commit takes
+// a round trip from the client (2), a prepare (2) with a round of heartbeats (2), and a log write (2). The total is
+// 14 delays. A transaction with two reads or two writes takes only 12.
 func TestUnloggedVoteWaitsForHeartbeats(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields(onlyLinks+twoShards+"protocol=2pl replication=quorum read-path=read-index clients=1 ops=2 read=0.5 update=0.5 requests=20")...)[0])
 	if got := time.Duration(r.Latency.MaxNS).Round(time.Millisecond); got != 14*delay {
@@ -75,7 +77,8 @@ func TestConcurrentReadsShareRounds(t *testing.T) {
 	}
 }
 
-// The clock of n1 jumps back while it is cut off, so its lease outlasts its successor's election.
+// The clock of the leader n1 jumps back while n1 is cut off, so n1 still trusts its lease after a successor has been
+// elected. Lease reads are then stale, but reads under read-index must not be.
 func TestReadIndexSurvivesABrokenLease(t *testing.T) {
 	const plan = "shards=1 keys=20 ops=1 update=0.1 clients=24 think=40ms duration=700ms election-timeout=100ms rpc-timeout=20ms seed=3 warmup=100ms " +
 		"fault=partition:n1/nodes@200ms,clock-jump=-300ms:n1@210ms,partition:n1/clients@380ms+25ms"

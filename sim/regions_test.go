@@ -10,7 +10,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// The round trips are 40 ms between a and b, 60 ms between a and c, and 80 ms between b and c.
+// threeRegions has the settings of a run in regions a, b and c. The round trips are 40 ms between a and b, 60 ms
+// between a and c, and 80 ms between b and c.
 const threeRegions = "regions=rtt:a=0.1/40/60;b=40/0.1/80;c=60/80/0.1 replication=quorum fsync=0s warmup=0s extend=none "
 
 func fullyReplicated(t *testing.T, settings string) *reports.Result {
@@ -20,8 +21,8 @@ func fullyReplicated(t *testing.T, settings string) *reports.Result {
 	return r
 }
 
-// The expected delays follow from the message flows in the papers, for a client in region b. The second
-// home of its transactions is region a or c, with equal probability.
+// The expected latencies follow from the message flows in the SLOG, Detock and Calvin papers, for a client in region
+// b. A foreign or multi-home transaction accesses region a or region c, with equal probability.
 func TestMessageDelaysUnderFullReplication(t *testing.T) {
 	const local, foreign, multi = "workload-param=multi-home=0", "workload-param=foreign-home=1", "workload-param=multi-home=1"
 	for _, c := range []struct {
@@ -35,7 +36,7 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 		{"protocol=detock param=overshoot=0s " + multi, (40 + 80) / 2},
 		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2}, // ordered in region a
 		{"protocol=slog param=multi-home-epoch=1us ordering-zone=b " + multi, (40 + 80) / 2},
-		{"protocol=slog full-replication=sync " + local, 40},    // the nearer of two followers
+		{"protocol=slog full-replication=sync " + local, 40},    // a round trip to the nearer follower
 		{"protocol=calvin full-replication=async " + local, 40}, // a round trip to region a
 		{"protocol=calvin full-replication=async ordering-zone=b " + multi, 0},
 		{"protocol=calvin full-replication=sync ordering-zone=c " + local, 80 + 60},
@@ -47,7 +48,8 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 	}
 }
 
-// Every run checks strict serializability, and that the regions end with the same rows.
+// The test checks only aborts and deadlocks. Every run already checks strict serializability, and that all regions end
+// with the same rows.
 func TestDetockResolvesDeadlocksWithoutAborts(t *testing.T) {
 	deadlocks := func(ordering string) uint64 {
 		r := fullyReplicated(t, "protocol=detock shards=6 keys=60 ops=4 requests=400 distribution=uniform workload-param=multi-home=0.5 param=ordering="+ordering)

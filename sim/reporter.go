@@ -8,7 +8,7 @@ import (
 	"interleave/reports"
 )
 
-// reporter collects the verdict and the notes of a run in its result.
+// reporter records a run's verdict and notes in the run's result.
 type reporter struct {
 	result    *reports.Result            // nil until the measurement window has closed
 	failures  map[reports.Verdict]string // the first explanation given for each verdict
@@ -18,8 +18,8 @@ type reporter struct {
 // note adds a note to the result. A note does not fail the run.
 func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
-// text returns m as a string for a field of the result. It also stores m in the result, so that its
-// references to settings can be rendered later.
+// text returns m as a string for a field of the result. It also stores m in the result, so that each user interface
+// can later render the message's references to settings in its own way.
 func (r *reporter) text(m message.Message) string { return r.result.Messages().Add(m) }
 
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
@@ -37,7 +37,8 @@ func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
 // overrides reports whether v is more serious than the current verdict. A safety violation, such as a lost
 // write, overrides a failure to recover, which in turn overrides a livelock.
 func (r *reporter) overrides(v reports.Verdict) bool {
-	if !r.hasFaults { // a broken invariant then stays the verdict, even if an anomaly is found later
+	// Without faults, a broken invariant stays the verdict even if an isolation anomaly is found later.
+	if !r.hasFaults {
 		return severity(v) == safetyViolation && severity(r.verdict()) == 0
 	}
 	return severity(v) > severity(r.verdict())

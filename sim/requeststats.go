@@ -9,9 +9,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// requestStats collects the statistics from which runLength decides the length of the run. They cover the
-// whole run, including the warm-up. It forwards every record to the next observer, and reports aborts and
-// completions to the progressMonitor.
+// requestStats collects the statistics from which runLength decides the length of the run. The statistics cover the
+// whole run, including the warm-up. requestStats also forwards every record to the embedded Observer, and reports
+// aborts and completions to the progressMonitor.
 type requestStats struct {
 	client.Observer
 	window   *window
@@ -20,8 +20,8 @@ type requestStats struct {
 	work         uint64 // operations of finished attempts, plus one for each attempt
 	mostAttempts int    // the largest number of attempts of any request
 
-	// These are sums over the ended requests, in seconds: the response time, its square, and three of its
-	// components.
+	// These fields are sums over the ended requests, with times in seconds. They sum the response time, its square,
+	// and the time spent blocked, restarting and queueing.
 	response, responseSquared    float64
 	blocking, restarts, queueing float64
 }
@@ -49,9 +49,9 @@ func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.progress.requestEnded(r)
 }
 
-// meanAge returns the mean age of the open requests, averaged over time. That is E[R²] / 2E[R] for
-// response times R, where an open request counts with its current age. It estimates how long the run's
-// state stays correlated, and far exceeds the mean latency if a few requests restart many times.
+// meanAge returns the mean age of the open requests, averaged over time. That is E[R²] / 2E[R] for response times R,
+// where the current age of an open request stands in for its response time. The mean age estimates the
+// autocorrelation time of the run. It far exceeds the mean latency if a few requests restart many times.
 func (s *requestStats) meanAge(now event.Time, open []client.OpenRequest) time.Duration {
 	sum, squares := s.response, s.responseSquared
 	for i := range open {

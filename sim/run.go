@@ -21,14 +21,14 @@ import (
 // ErrInterrupted is returned, with a partial result, when a run's context is cancelled.
 var ErrInterrupted = errors.New("the run was interrupted")
 
-// TuneProcess lets later runs adjust the Go runtime of the whole process, as they do in the simulate
-// command. The results are the same. Runs on hashicorp/raft take little more than half the CPU time, and
-// others gain a few percent. It suits a program that does little besides simulating, and cannot be undone.
+// TuneProcess lets later runs adjust the Go runtime of the whole process, as runs do in the simulate command. Their
+// results do not change. Runs on hashicorp/raft then take little more than half the CPU time, and other runs become
+// a few percent faster. TuneProcess suits a program that does little besides simulating. It cannot be undone.
 //
-// While any run is in progress, GOGC is 40. While a run on hashicorp/raft is the only one, GOMAXPROCS
-// is 1, the memory limit is off, and garbage is collected only between simulation steps. These settings
-// are restored when the last run ends. A heap ballast of 64 MB and a reservation of huge pages remain,
-// but take only address space.
+// While any run is in progress, GOGC is 40. While the only run in progress uses hashicorp/raft, GOMAXPROCS is 1, the
+// memory limit is off, and garbage is collected only between simulation steps. The previous settings are restored
+// when the last run ends. A heap ballast of 64 MB and a reservation of huge pages remain, but take only address
+// space.
 func TuneProcess() { process.Tune() }
 
 // Run simulates s and checks the outcome. A failed check, stall or livelock is reported in
@@ -84,7 +84,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 	}
 	var heap uint64
 	if opt.Wall {
-		heap = process.HeapBytes() // before the check releases the cluster's memory
+		heap = process.HeapBytes() // measured now, because checkIsolation releases the cluster's memory
 	}
 	checkBegan := time.Now()
 	r.checks.checkMeasurements()
@@ -102,7 +102,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 	return r.result, nil
 }
 
-// simulate calls execute, inside a virtual-time bubble if the run uses hashicorp/raft.
+// simulate calls execute, inside a testing/synctest bubble if the run uses hashicorp/raft.
 func (r *run) simulate() error {
 	if !r.library {
 		return r.execute()
@@ -119,8 +119,9 @@ func (r *run) simulate() error {
 	})
 }
 
-// forwardProgress calls progress on a goroutine outside the bubble, where the clock is real.
-// Updates are dropped while progress is running.
+// forwardProgress returns a function, forward, that has progress called on a goroutine outside the testing/synctest
+// bubble, where the clock is real. Updates may be dropped while progress is running. The function stop ends the
+// goroutine.
 func forwardProgress(progress func(done, total int64)) (forward func(done, total int64), stop func()) {
 	updates, ended := make(chan [2]int64, 1), make(chan struct{})
 	go func() {
@@ -138,8 +139,8 @@ func forwardProgress(progress func(done, total int64)) (forward func(done, total
 	return forward, func() { close(updates); <-ended }
 }
 
-// removeData removes the data files of a run that was interrupted or returned an error. They are
-// incomplete, and would prevent the next run from using the directory.
+// removeData removes the data files of a run that was interrupted or returned an error. The files are incomplete,
+// and would prevent the next run from using the directory.
 func (r *run) removeData() error {
 	if !r.createdFiles {
 		return nil

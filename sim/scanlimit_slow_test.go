@@ -8,9 +8,8 @@ import (
 	"interleave/reports"
 )
 
-// TestLimitScansWithOneClient: a single client conflicts with nobody. Under any protocol and
-// shard count it must commit each request at the first attempt, and LIMIT must select the first
-// matching rows in key order.
+// A single client has no conflicts. Under any protocol and number of shards, the client must therefore commit each
+// request at the first attempt. LIMIT must select the first matching rows in key order.
 func TestLimitScansWithOneClient(t *testing.T) {
 	const (
 		schema    = "create table t (id int primary key, n int not null);\ninsert into t select i, 0 from generate_series(1, 100) i;"

@@ -4,8 +4,8 @@ import (
 	"testing"
 )
 
-// TestLimitScansUnderContention: when another client deletes the predicted row, the attempt
-// must restart, not conclude that the table is empty.
+// These protocols predict by reconnaissance which row a scan with LIMIT returns. If another client deletes the
+// predicted row, the attempt must restart, and not conclude that the table is empty.
 func TestLimitScansUnderContention(t *testing.T) {
 	withFiles(t, map[string]string{
 		"schema.sql": "create table t (id int primary key);\ncreate table done (n serial primary key);\ninsert into t select i from generate_series(1, 100) i;",

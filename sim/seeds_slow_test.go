@@ -12,10 +12,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The test gives each setting in turn an exponential distribution, and measures a single client's mean
-// time in it under many seeds. These means must be centred on the setting's mean, with the variance of
-// independent draws. The variance is zero if the time does not depend on the seed, and too small if seeds
-// share some of their draws.
+// The test gives each duration setting in turn an exponential distribution. For each of many seeds, it measures the
+// mean time that a single client's requests spend on that activity. These means must be centred on the setting's
+// mean, with the variance of independent draws. The variance would be zero if the time did not depend on the seed,
+// and too small if seeds shared some of their draws.
 func TestSeedsAreIndependent(t *testing.T) {
 	const (
 		seeds, requests = 40, 200

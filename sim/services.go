@@ -12,8 +12,9 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// placeServices adds a machine to the network for each instance of the commit protocol's services, for
-// each spare, and for each standby of a service that elects its leader.
+// placeServices adds machines to the network for the commit protocol's services, such as FoundationDB's resolvers.
+// Each instance of a service gets a machine. So does each spare (see commit.Spare), and each standby of a service
+// that elects its leader (see commit.Elected).
 func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
 	types, placer := r.spec.Services(), newServicePlacer(r, n)
 	names := commit.ServiceNames(types)
@@ -48,12 +49,16 @@ func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
 type servicePlacer struct {
 	net            *netsim.Config
 	primary, zones int // the primary zone, and the number of zones that have nodes
-	members        int // number of machines of an elected service; 1 if the run has no standbys
-	timeouts       servicenode.Timeouts
+	// members is the number of machines of a service that elects its leader, counting the leader and its standbys.
+	// It is 1 if the run has no standbys.
+	members  int
+	timeouts servicenode.Timeouts
 }
 
-// newServicePlacer gives an elected service enough members to survive as many failures as a shard does,
-// and at least one. Standbys are added only if the run's faults can make them necessary.
+// newServicePlacer returns a servicePlacer for the network n. A service that elects its leader gets as many machines
+// as a shard has replicas, so that it tolerates as many failures as a shard. The minimum is three machines, which
+// tolerate one failure. If service failover is off, or if the run's faults cannot make a standby necessary, the
+// service gets a single machine.
 func newServicePlacer(r *run, n *netsim.Config) servicePlacer {
 	t := r.faults.timeouts
 	p := servicePlacer{
@@ -66,13 +71,15 @@ func newServicePlacer(r *run, n *netsim.Config) servicePlacer {
 	return p
 }
 
-// add adds a machine in the zone that is turn places after the primary zone, in round-robin order.
+// add adds a machine to the network, and returns its site. The machine is in the primary zone if turn is 0, in the
+// next zone if turn is 1, and so on, in round-robin order.
 func (p servicePlacer) add(turn int) netsim.Site {
 	p.net.Sites = append(p.net.Sites, netsim.Zone((p.primary+turn)%p.zones))
 	return netsim.Site(len(p.net.Sites) - 1)
 }
 
-// addStandbys adds the standby machines of an elected service. It returns nil if the run has no standbys.
+// addStandbys adds the standby machines of a service that elects its leader. It returns nil if the run has no
+// standbys.
 func (p servicePlacer) addStandbys() *servicenode.Standbys {
 	if p.members == 1 {
 		return nil
@@ -103,8 +110,8 @@ func namesBySite(services []servicenode.Machine) (names []string) {
 	return names
 }
 
-// addServices adds the statistics of the services' CPUs to res, and those of their disks if they were
-// used.
+// addServices adds the statistics of the services' CPUs to res. It also adds the statistics of each service's disk
+// that was used.
 func addServices(res *reports.Resources, services []servicenode.Machine) {
 	for _, s := range services {
 		cpu, disk := s.CPU().Stats(), s.Disk().Stats()
@@ -121,8 +128,8 @@ func addServices(res *reports.Resources, services []servicenode.Machine) {
 	}
 }
 
-// addServiceStation adds a service's station to res. A standby has the same name as its service, and their
-// loads are summed, because only one of them is active at a time.
+// addServiceStation adds a service's station to res. The stations of a service and of its standbys have the same
+// name, and are merged by summing their loads, because only one of the machines is active at a time.
 func addServiceStation(res *reports.Resources, s reports.Station) {
 	s.Service = true
 	i := slices.IndexFunc(res.Stations, func(first reports.Station) bool { return first.Name == s.Name })

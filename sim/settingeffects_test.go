@@ -24,7 +24,7 @@ type probe struct {
 	effect            effect
 }
 
-// An effect says whether a change did what it should.
+// An effect is the expected consequence of a probe's change, with a function that tests for it.
 type effect struct {
 	name  string
 	holds func(before, after *reports.Result) bool
@@ -51,8 +51,8 @@ var (
 )
 
 const (
-	// idle is one client without conflicts. Its random think time keeps it from synchronizing with epochs
-	// and batches.
+	// idle has the settings of a run with one client, and so without conflicts. The random think time keeps the
+	// client from synchronizing with epochs and batches.
 	idle      = "distribution=uniform replication=quorum clients=1 ops=4 think=exp:20ms requests=20 warmup=0s extend=none "
 	busy      = "clients=8 think=0s requests=60 "
 	conflicts = busy + "keys=6 ops=2 read=0.4 rmw=0.6 "
@@ -62,8 +62,8 @@ const (
 	crashing  = "fault=crash:leader0" + faultTime + " "
 )
 
-// probes returns the expected effect of each setting. A setting that is not listed here only has to change
-// the run.
+// probes returns the probes of all settings, each with its expected effect. For a setting that is not listed here,
+// the expected effect is only that the run changes in some way.
 func probes() []probe {
 	all := []probe{
 		{"cpu-op", "20us", "5ms", "", slower},
@@ -149,10 +149,12 @@ func probes() []probe {
 		case "client-death":
 			p.effect = falls("the number of commits", completions)
 		case "delay":
-			p.to = "delay=5ms:all" + faultTime // a majority need not wait for one node
+			// Delay all nodes, because a majority need not wait for a single delayed node.
+			p.to = "delay=5ms:all" + faultTime
 		case "duplicate":
 			p.effect = changes
-		case "bridge", "clock-jump": // a majority and the leases survive these
+		// These faults leave a majority connected and the leases valid, so they need not affect the clients.
+		case "bridge", "clock-jump":
 			p.effect = effect{"the fault to start", func(_, after *reports.Result) bool { return len(after.Availability.Faults) == 1 }}
 		}
 		all = append(all, p)
@@ -160,8 +162,8 @@ func probes() []probe {
 	return append(all, derivedProbes(all)...)
 }
 
-// derivedProbes returns a probe for each setting, and for each choice of a setting, that listed does not
-// cover.
+// derivedProbes returns a probe for each setting, and for each choice of a setting, that the probes in the argument
+// listed do not cover.
 func derivedProbes(listed []probe) (derived []probe) {
 	for _, f := range spec.Fields() {
 		if slices.Contains([]string{"Protocol", "Workload", "Retry", "Measurement", "Files"}, f.Group) || f.Group == "Clients" && f.ShapesLoad() {
@@ -175,7 +177,7 @@ func derivedProbes(listed []probe) (derived []probe) {
 			context = failing + crashing
 		}
 		switch {
-		case f.Name == "regions": // it has the same choices as network
+		case f.Name == "regions": // skipped, because regions has the same choices as network
 		case f.Kind == spec.KindChoice:
 			for _, choice := range f.Choices() {
 				if _, external := registry.Extended(registry.Kind(f.Name), choice); !has(choice) && choice != f.Default && !external {
@@ -193,7 +195,8 @@ func derivedProbes(listed []probe) (derived []probe) {
 	return derived
 }
 
-// expand returns the runs of some protocols with one value of the probe's setting.
+// expand returns the runs of the given protocols with the probe's setting at the given value, and the notes from
+// expanding the spec.
 func (p probe) expand(protocols, value string) ([]spec.Run, []string, error) {
 	settings := p.context + " protocol=" + protocols
 	if !strings.Contains(settings, "duration=") {
@@ -263,7 +266,8 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 		return "fixed at that value"
 	}
 	if !runs || !to.Uses(p.setting) {
-		if !new.names(protocol) && fixed == "" { // a report lists the fixed settings
+		// A setting that the protocol fixes needs no note, because reports list the fixed settings.
+		if !new.names(protocol) && fixed == "" {
 			t.Errorf("%s: does not use it, but a comparison says nothing: %q", protocol, new.notes)
 		}
 		_, notes, err := p.expand(protocol, p.to)
@@ -299,8 +303,9 @@ func TestNoSettingIsIgnoredSilently(t *testing.T) {
 	checkSettingEffects(t, []string{"2pl", "to", "occ", "calvin", "spanner"})
 }
 
-// checkSettingEffects requires that every setting for costs, parts, placement and faults has its effect under each
-// protocol, is refused, or is reported as not applying. New settings are included without a change here.
+// checkSettingEffects checks every setting for costs, commit and read/write paths, placement and faults under each
+// protocol. The setting must have its expected effect, be rejected, or be reported as having no effect. A new
+// setting is covered automatically (see derivedProbes).
 func checkSettingEffects(t *testing.T, protocols []string) {
 	outcomes, cache, settings := map[string]int{}, resultCache{}, map[string]bool{}
 	for _, p := range probes() {

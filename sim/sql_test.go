@@ -81,7 +81,8 @@ delete from orders where customer = :c;
 delete from customers where id = :c;
 commit;`,
 	})
-	// The invariant counts both through an index and by a full scan, which "+ 0" forces.
+	// The invariant counts the customers of a city twice: through the index, and by a full scan, which "city + 0"
+	// forces.
 	const holds = `select (select count(*) from orders o left join customers c on c.id = o.customer where c.id is null) = 0
  and (select count(*) from customers where city = 1) = (select count(*) from customers where city + 0 = 1)
  and (select count(distinct email) from customers) = (select count(*) from customers)
@@ -92,7 +93,9 @@ commit;`,
 		"2pl", "occ", "si", "rc", "ssi", "calvin", "to", "tictoc", "2pl-waitdie", "postgres", "si" + firstCommitter, "ssi" + firstCommitter,
 	} {
 		shards := "shards=3"
-		if protocol == "si" || protocol == "postgres" { // with several shards, these release the lock on a referenced row before the commit
+		// With several shards, these two protocols release the lock on a row that a foreign key references before
+		// the commit, so test them on one shard.
+		if protocol == "si" || protocol == "postgres" {
 			shards = "shards=1"
 		}
 		r := runWith(t, append(strings.Fields("protocol="+protocol), shards, "sql=order.sql@2+move.sql+leave.sql", "schema=shop.sql",

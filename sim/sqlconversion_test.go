@@ -7,7 +7,8 @@ import (
 	"interleave/sim"
 )
 
-// Whether InnoDB can search a string index for a script variable depends on the variable's value.
+// A script compares an indexed string column with a variable. Whether InnoDB can use the index depends on whether
+// the variable holds a string or a number.
 func TestSQLStringComparedWithVariable(t *testing.T) {
 	const schema = "create table c (code varchar(9) primary key, n int); insert into c values ('07', 0), ('7', 0), ('8', 0);" +
 		"create table o (id int primary key); insert into o values (7);"
@@ -41,7 +42,8 @@ func TestSQLStringComparedWithVariable(t *testing.T) {
 	}
 }
 
-// MySQL compares a number with an enum's position or a date's digits, which is not modelled.
+// MySQL compares a number with an enum value's position, or with a date's digits. The simulator does not model these
+// comparisons, and must reject them.
 func TestSQLEnumComparedWithVariable(t *testing.T) {
 	const schema = "create table t (id int primary key, e enum('2', '1'), indexed enum('2', '1'), d date, b varbinary(4), key (indexed));" +
 		"insert into t values (1, '1', '1', '2024-01-02', '1');"

@@ -7,8 +7,8 @@ import (
 	"interleave/reports"
 )
 
-// Concurrent clients claim jobs through a composite index. An entry of a non-unique index is never a
-// duplicate, and a range of it protects against phantoms under every serializable protocol.
+// Concurrent clients claim jobs through a non-unique composite index. Inserting into that index must never fail as a
+// duplicate. Under every serializable protocol, a scan of a range of the index must be protected against phantoms.
 func TestQueueOnACompositeIndex(t *testing.T) {
 	withFiles(t, map[string]string{
 		"schema.sql": `create table jobs (id bigserial primary key, state text not null);

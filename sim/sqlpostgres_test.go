@@ -12,8 +12,9 @@ func warnsOfScans(r *reports.Result) bool {
 	return slices.ContainsFunc(r.Notes, func(n string) bool { return strings.Contains(n, "index scans are assumed") })
 }
 
-// TestSequentialScansAtSerializable compares with pgbench on an unreplicated PostgreSQL 15, which runs this script
-// on ten rows at 96/s with index scans and at 19/s after ANALYZE.
+// TestSequentialScansAtSerializable compares the simulator with pgbench on a real, unreplicated PostgreSQL 15. On a
+// table of ten rows, the real server commits this script 96 times per second with index scans. After ANALYZE, it
+// uses sequential scans, and commits 19 times per second.
 func TestSequentialScansAtSerializable(t *testing.T) {
 	const script = `\set a random(1, 10)
 \set b random(1, 10)
@@ -55,8 +56,8 @@ insert into accounts select i, 1000 from generate_series(1, 10 * :scale) i;`,
 	}
 }
 
-// TestRecheckIsNoLostUpdate: at read committed, an update reads a row again after it has locked it.
-// Only a read by an earlier statement can be stale.
+// At read committed, an UPDATE reads a row again after it has locked the row. The checker must not report the first
+// of these reads as a lost update. Only a read by an earlier statement can be stale.
 func TestRecheckIsNoLostUpdate(t *testing.T) {
 	const draw = "\\set a random(1, 3)\n"
 	withFiles(t, map[string]string{
@@ -77,8 +78,8 @@ commit;`,
 	}
 }
 
-// TestPostgresRowsUnderLoad changes keys, reuses them and splits pages. Each level must pass the
-// isolation check, and the final state must satisfy the constraints.
+// TestPostgresRowsUnderLoad runs scripts that change keys, reuse keys and split index pages. Each isolation level
+// must pass the isolation check, and the final state must satisfy the constraints.
 func TestPostgresRowsUnderLoad(t *testing.T) {
 	const draw = "\\set a random(1, 12)\n\\set b random(1, 12)\n\\set k random(100, 100000)\n"
 	withFiles(t, map[string]string{
@@ -112,8 +113,8 @@ commit;`,
 	}
 }
 
-// TestSessionDeadlockTimeoutInRuns: a script's SET has the effect of the parameter, and soft deadlocks
-// are resolved without an abort.
+// Setting deadlock_timeout with SET in a script has the same effect as the protocol's parameter. Soft deadlocks are
+// resolved without an abort.
 func TestSessionDeadlockTimeoutInRuns(t *testing.T) {
 	const script = `\set k random(0, 1)
 begin;

@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// One client takes the jobs in order, including a job that it has reinserted among purged rows.
+// One client must take the jobs in key order. That includes a job that the client has reinserted in a range whose
+// deleted rows have been purged.
 func TestJobsAreTakenInOrder(t *testing.T) {
 	for order, holds := range map[string]string{"id": "min(id) = 121", "id desc": "max(id) = 880"} {
 		script := "begin;\nselect id as last from jobs order by " + order + " limit 1 \\gset\n" +

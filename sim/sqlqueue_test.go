@@ -47,7 +47,8 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 				if !r.Isolation.Exact {
 					t.Errorf("the check is not exact: %s", r.Isolation.Note)
 				}
-				// Reading all rows, or all deleted ones, takes over 10 ms of CPU time or 15 kB.
+				// A request that read all rows, or all deleted rows, would take over 10 ms of CPU time or 15 kB of
+				// messages, and so would violate these limits.
 				if bytes := float64(r.Resources.MessageBytes) / 300; r.Committed < 300 || r.Throughput < 1000 || bytes > 12_000 {
 					t.Errorf("%d commits, %.0f a second, %.0f bytes each\nrepeat it: %s", r.Committed, r.Throughput, bytes, r.Command)
 				}
@@ -56,7 +57,8 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 	}
 }
 
-// Timestamp ordering checks deleted rows, and Calvin reads them, only until they are purged.
+// Timestamp ordering checks deleted rows, and Calvin reads deleted rows, but only until the rows are purged. The
+// cost of a job must therefore not grow with the number of finished jobs.
 func TestFinishedJobsAreForgotten(t *testing.T) {
 	for _, protocol := range []string{"protocol=to", "protocol=calvin"} {
 		r := jobQueue(t, "", claimJob("true", "id", "delete from jobs"), "true", protocol, "clients=1", "requests=300,900")

@@ -9,8 +9,8 @@ import (
 	"interleave/reports"
 )
 
-// TestPostgresFindsEveryDeadlock mixes all kinds of waits on three rows. Each wait is checked only once,
-// so a blocker that the central detector does not learn of leaves the run deadlocked.
+// TestPostgresFindsEveryDeadlock mixes all kinds of waits on three rows. Each wait is checked for deadlock only
+// once. If the central detector missed an edge of the waits-for graph, the run would therefore stay deadlocked.
 func TestPostgresFindsEveryDeadlock(t *testing.T) {
 	withFiles(t, map[string]string{
 		"schema.sql": "create table t (id int primary key, v int); insert into t values (0, 0), (1, 0), (2, 0);",

@@ -14,8 +14,9 @@ func init() {
 	txnproto.Register(&p)
 }
 
-// A snapshot from a counter has all acknowledged commits. One from a slow clock does not (Du,
-// Elnikety and Zwaenepoel 2013), although it satisfies snapshot isolation.
+// A snapshot whose timestamp comes from a counter includes all acknowledged commits. A snapshot whose timestamp
+// comes from a slow clock can miss some (Du, Elnikety and Zwaenepoel 2013), although it satisfies snapshot
+// isolation.
 func TestFreshReadsAreChecked(t *testing.T) {
 	for timestamps, want := range map[string]reports.Verdict{"counter": reports.VerdictOK, "clock clock-skew=15ms": reports.VerdictStaleRead} {
 		r := runFaulty(t, "protocol=broken-fresh-si distribution=uniform keys=100 ops=2 read=0.7 update=0.2 scan=0.1 clients=16 requests=200 warmup=0s replication=quorum timestamps="+timestamps)

@@ -22,7 +22,8 @@ func testbedFile(t *testing.T, name string) string {
 	return string(data)
 }
 
-// convertTestbed returns the run and the notes of a configuration. flags are written as on the command line.
+// convertTestbed converts the configuration file of a benchmark tool, such as BenchBase or Deneva, and returns the
+// resulting run and notes. The argument flags has further settings, written as on the command line.
 func convertTestbed(t *testing.T, text, flags string) (spec.Run, []string) {
 	t.Helper()
 	s := spec.New()
@@ -50,7 +51,8 @@ func convertTestbed(t *testing.T, text, flags string) (spec.Run, []string) {
 
 const shortRun = "--requests 300 --warmup 5ms --extend none "
 
-// New-Orders still conflict on stock rows, which they lock in any order.
+// Some attempts abort even if terminals share no district, because New-Order transactions still conflict on stock
+// rows, which they lock in any order.
 func TestBenchBaseTerminalsShareNoDistrict(t *testing.T) {
 	abortRatio := func(flags string) float64 {
 		run, _ := convertTestbed(t, testbedFile(t, "benchbase-tpcc-districts.xml"), shortRun+flags)
@@ -70,8 +72,8 @@ func TestBenchBaseRetriesDrawNewKeys(t *testing.T) {
 	}
 }
 
-// At read committed, BenchBase rolls back a Delivery whose order has already been delivered. With twelve
-// terminals, the first one is assigned no district to deliver.
+// At read committed, BenchBase rolls back a Delivery whose order has already been delivered. The test also covers a
+// terminal without work: with twelve terminals, the first terminal is assigned no district to deliver.
 func TestBenchBaseDeliversOnce(t *testing.T) {
 	text := strings.NewReplacer("REPEATABLE_READ", "READ_COMMITTED", "<name>NewOrder", "<name>Delivery", ">10<", ">12<").
 		Replace(testbedFile(t, "benchbase-tpcc-districts.xml"))
@@ -81,8 +83,8 @@ func TestBenchBaseDeliversOnce(t *testing.T) {
 	}
 }
 
-// followAdvice converts a Deneva header, and applies the flags that the note containing topic advises.
-// That note must then disappear.
+// followAdvice converts a Deneva configuration header with the given macros, and finds the note that contains topic.
+// It converts the header again with the flags that the note advises. The note must then disappear.
 func followAdvice(t *testing.T, macros, topic string) spec.Run {
 	t.Helper()
 	text := testbedFile(t, "deneva-fork.h") + "#define " + strings.ReplaceAll(macros, ", ", "\n#define ") + "\n"
@@ -160,7 +162,8 @@ func TestAdviceOnDenevaForks(t *testing.T) {
 	if run := followAdvice(t, orders+"TPCC_ALL true", "TPCC_ALL"); !strings.HasSuffix(run.WorkloadParam["transactions"], "delivery=4,stock-level=4") {
 		t.Errorf("TPCC_ALL gives the mix %s", run.WorkloadParam["transactions"])
 	}
-	// Other nodes would keep the writer's CPUs busy, so that it never admitted its own clients.
+	// The advice is a single node. With several nodes, the others would keep the CPUs of the only writing node busy,
+	// so that this node would never admit its own clients.
 	single := followAdvice(t, "SINGLE_WRITE_NODE true, MAX_TXN_IN_FLIGHT 8, WARMUP_TIMER 20000000, DONE_TIMER 60000000", "SINGLE_WRITE_NODE")
 	if r := runOne(t, single); single.Machines != 1 || single.Clients != 32 || r.Unstable {
 		t.Errorf("SINGLE_WRITE_NODE gives %d nodes, %d clients and the notes %q, want a stable run with 1 and 32", single.Machines, single.Clients, r.Notes)

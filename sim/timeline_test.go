@@ -130,7 +130,8 @@ func TestStretchEndsTheRun(t *testing.T) {
 	}
 }
 
-// In the picture of a request's life, time only moves forward, and the keys are the same as in the text.
+// timeline.Life draws the attempts of one request as a picture and as text. In the picture, time must only move
+// forward, and the keys must be the same as in the text.
 func TestLifeAsPictureAndText(t *testing.T) {
 	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=2000")[0]
 	worst := &timeline.Worst{From: run.Warmup}

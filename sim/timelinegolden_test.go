@@ -52,7 +52,8 @@ func TestTimelineGolden(t *testing.T) {
 		switch d.Cmd {
 		case "follow":
 			return worstRequest(t, d.Input).Text("test", false)
-		case "follow-labels": // the schedule package tests the geometry
+		// Only the labels are compared, because package schedule tests the geometry.
+		case "follow-labels":
 			for _, m := range regexp.MustCompile(`>([^<]+)</text>`).FindAllStringSubmatch(worstRequest(t, d.Input).SVG("test"), -1) {
 				out.WriteString(m[1] + "\n")
 			}

@@ -11,8 +11,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// newStamping configures the source of the clients' timestamps, and creates the clocks if they are that
-// source.
+// newStamping configures the source of the clients' timestamps. If timestamps come from clocks, it also creates the
+// clocks.
 func (r *run) newStamping() client.Stamping {
 	s := &r.spec
 	st := client.Stamping{Source: s.Timestamps, OracleMayFail: r.faults.plan.MayReachOracle()}
@@ -27,8 +27,8 @@ func (r *run) newStamping() client.Stamping {
 	return st
 }
 
-// clockGroups divides the clients into quartiles by their initial clock offset. With fewer than four
-// clients, each is a group of its own. It returns nil if the clocks have no skew.
+// clockGroups divides the clients into quartiles by their initial clock offset. With fewer than four clients, each
+// client is a group of its own. clockGroups returns nil if the clocks have no skew.
 func clockGroups(c *clock.Clocks) (ranges []reports.ClockRange, groupOf []uint8) {
 	n := c.Len()
 	if c.Bound() == 0 {
@@ -51,8 +51,8 @@ func clockGroups(c *clock.Clocks) (ranges []reports.ClockRange, groupOf []uint8)
 	return ranges, groupOf
 }
 
-// placeOracle adds the oracle's machines to the network, if the run has one. The first is in the
-// primary zone.
+// placeOracle adds the timestamp oracle's machines to the network, if the run has an oracle. The first machine is in
+// the primary zone.
 func (r *run) placeOracle(n *netsim.Config) *nodes.OracleConfig {
 	if !r.spec.HasOracle() {
 		return nil

@@ -18,8 +18,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// timestampProtocols returns those of the protocols that draw timestamps. Unless inOrder is set, it omits
-// the ones that cannot take them from clocks.
+// timestampProtocols filters protocols down to those that use timestamps. inOrder says that the source issues
+// timestamps in real-time order, as the oracle does. If inOrder is false, the protocols that cannot take their
+// timestamps from clocks are omitted too.
 func timestampProtocols(t *testing.T, protocols []string, inOrder bool) []string {
 	t.Helper()
 	var names []string
@@ -59,8 +60,8 @@ func skewedClocksPreserveIsolation(t *testing.T, protocols []string) {
 	}
 }
 
-// The isolation level holds with a slow oracle, under which commits are decided long before they get their
-// timestamps, and overtake each other.
+// With a slow oracle, commits are decided long before they get their timestamps, and overtake each other. The
+// isolation level must still hold.
 func TestOraclePreservesIsolation(t *testing.T) { oraclePreservesIsolation(t, mainProtocols) }
 
 func oraclePreservesIsolation(t *testing.T, protocols []string) {
@@ -71,7 +72,7 @@ func oraclePreservesIsolation(t *testing.T, protocols []string) {
 	}
 }
 
-// mixedWorkloads runs two workloads under each protocol. It repeats the first, to check that it is
+// mixedWorkloads runs two workloads under each protocol. It runs the first workload twice, to check that the run is
 // deterministic.
 func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	t.Helper()
@@ -97,7 +98,7 @@ func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 					"workload-param=audit-keys=5", "clients=8", "requests=600", "warmup=10ms", "crash=n1@50ms+1s,n2@3s+1s", "timestamps="+source)[0]
 				if source == "clock" {
 					spec.ClockSkew = 5 * time.Millisecond
-				} else if err := spec.Set("oracle-service", "exp:1ms"); err != nil { // so that crashes hit commits that are waiting for the oracle
+				} else if err := spec.Set("oracle-service", "exp:1ms"); err != nil { // the oracle is slow so that crashes hit commits that are waiting for it
 					t.Fatal(err)
 				}
 				res := runOne(t, spec)
@@ -125,9 +126,10 @@ func TestExactClocksAreNearlyACounter(t *testing.T) {
 	}
 }
 
-// If the clock skew exceeds the duration of a transaction, clients with slow clocks abort more under
-// timestamp ordering. Under wait-die and wound-wait, their transactions count as older and win. A client
-// that advances its clock after such an abort does as well as the others.
+// If the clock skew exceeds the duration of a transaction, clients with slow clocks abort more under timestamp
+// ordering. Under wait-die and wound-wait, the transactions of those clients count as older, and so win their
+// conflicts. With clock-catch-up, a client advances its clock after an abort that a slow clock caused, and then does
+// as well as the other clients.
 func TestSlowClocksStarve(t *testing.T) {
 	ratios := func(protocol string, settings ...string) (slow, fast, all float64) {
 		base := []string{"protocol=" + protocol, "replication=quorum", "distribution=uniform", "keys=500", "update=0.5", "requests=2000", "timestamps=clock"}
@@ -156,8 +158,8 @@ func TestSlowClocksStarve(t *testing.T) {
 	}
 }
 
-// Under si, an operation waits until its node's clock has reached the snapshot timestamp. That never
-// happens with exact clocks. With skew, it delays the clients whose clocks are fast.
+// Under si, an operation waits until its node's clock has reached the snapshot timestamp. With exact clocks, no
+// operation has to wait. With skew, the wait delays the clients whose clocks are fast.
 func TestSnapshotsWaitForClocks(t *testing.T) {
 	run := func(skew string) *reports.Result {
 		res := runOne(t, specOf(t, "protocol=si", "replication=quorum", "distribution=uniform", "keys=10000", "requests=2000", "timestamps=clock", "clock-skew="+skew)[0])
@@ -243,8 +245,8 @@ func traffic(r *reports.Result, kind string) uint64 {
 // wrote returns how many of a single client's requests wrote anything. Each of them made one log entry.
 func wrote(r *reports.Result) uint64 { return r.Resources.LogEntries }
 
-// With any number of clients, attempts cannot begin faster than the oracle serves them. The limit has a
-// margin for attempts that got their timestamp before the window opened.
+// With any number of clients, attempts cannot begin faster than the oracle issues timestamps. The test's upper limit
+// has a margin for attempts that got their timestamp before the window opened.
 func TestOracleIsABottleneck(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=to", "replication=none", "distribution=uniform", "keys=1000000", "clients=64", "ops=2", "requests=2000",
 		"timestamps=oracle", "oracle-service=constant:1ms")[0])
@@ -264,7 +266,8 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 		{"protocol=si", "timestamps=clock", "clock-skew=3m"},
 		{"protocol=to", "timestamps=oracle", "oracle-service=3m"},
 		{"protocol=si", "timestamps=oracle", "oracle-service=3m", "clients=4"},
-		{"protocol=2pl", "fsync=3m", "initial-leaders=preset"}, // an election would exceed its time limit
+		// Leaders are preset, because an election with syncs this slow would exceed its time limit.
+		{"protocol=2pl", "fsync=3m", "initial-leaders=preset"},
 		{"protocol=2pl", "cpu-op=3m"},
 		{"protocol=2pl", "loss=0.9", "initial-leaders=preset"},
 		{"protocol=2pl", "bandwidth=30B"},
@@ -352,8 +355,8 @@ func TestSettingsWithoutEffectAreNoted(t *testing.T) {
 	}
 }
 
-// An operation with NOWAIT fails immediately on a locked row if and only if the protocol declares
-// WaitClauses. Other protocols note that the clause has no effect.
+// An operation with NOWAIT fails immediately on a locked row if and only if the protocol declares WaitClauses. Under
+// the other protocols, the run gets a note that the clause has no effect.
 func TestWaitClausesMatchTheDeclaration(t *testing.T) {
 	for _, p := range txnproto.Protocols() {
 		if strings.HasPrefix(p.Name, "broken-") { // these may implement the clauses only in part

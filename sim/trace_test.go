@@ -29,8 +29,9 @@ type traceEvent struct {
 func (e *traceEvent) ns() int64  { return int64(math.Round(*e.At * 1000)) }
 func (e *traceEvent) end() int64 { return e.ns() + int64(math.Round(*e.Lasts*1000)) }
 
-// A trace must conform strictly to its format. It has all required fields and no unknown ones, the slices
-// of a thread are nested or disjoint, and both ends of each flow arrow lie in a slice.
+// A trace must conform strictly to Chrome's trace format. Every event has all required fields and no unknown ones.
+// The slices (events with a duration) of a thread are nested or disjoint. Both ends of each flow arrow lie in a
+// slice.
 func TestTraceIsWellFormed(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "occ-forward", "tictoc", "calvin"} {
 		t.Run(protocol, func(t *testing.T) {

@@ -15,16 +15,19 @@ import (
 	"interleave/txnproto/client"
 )
 
-// The uncontended latency of each transaction class is measured in a short pilot run with one
-// client. The pilot has the run's workload and hardware but a fixed protocol and seed, so the
-// starvation threshold is the same for every protocol in one execution mode, and depends on no other run.
+// The uncontended latency of each transaction class is measured in a pilot run, which is a short run with one
+// client. The pilot run has the main run's workload and hardware, but a fixed protocol and seed. The starvation
+// threshold is derived from these latencies. It is therefore the same for every protocol in one execution mode, and
+// does not depend on any other run.
 
 const (
 	pilotProtocol = "2pl"
-	pilotSamples  = 200     // a class has enough samples after this many requests
-	pilotOps      = 20_000  // a class also has enough samples after this many operations
-	pilotDraws    = 100_000 // the search for rare classes ends after skipping this many programs
-	pilotDrawOps  = 1e6     // the search also ends after skipping this many operations
+	pilotSamples  = 200    // a class has enough samples after this many requests
+	pilotOps      = 20_000 // a class also has enough samples after this many operations
+	// pilotDraws and pilotDrawOps limit the search for rare classes (see the type pilot). The search ends after
+	// skipping pilotDraws programs, or programs with a total of pilotDrawOps operations.
+	pilotDraws   = 100_000
+	pilotDrawOps = 1e6
 )
 
 // pilotSpec returns the spec of the pilot run for s.
@@ -56,7 +59,7 @@ func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, e
 		params, err := txnproto.NewParams(p.Name, p.Params, nil)
 		return p, params, err
 	}
-	p, _ := txnproto.ProtocolNamed(s.Protocol) // ProtocolParams reports an unknown name
+	p, _ := txnproto.ProtocolNamed(s.Protocol) // ProtocolParams, below, returns the error for an unknown name
 	params, err := s.ProtocolParams()
 	return p, params, err
 }
@@ -67,7 +70,7 @@ type pilotKey struct {
 	generators int
 }
 
-// pilotCache holds the results of pilot runs, so that runs that differ only in protocol or seed share one.
+// pilotCache holds the results of pilot runs, so that runs that differ only in protocol or seed share a pilot run.
 type pilotCache struct {
 	mu        sync.Mutex
 	latencies map[pilotKey][]time.Duration
@@ -145,8 +148,8 @@ func (r *run) thresholds() []reports.Threshold {
 	return all
 }
 
-// pilot is the workload, the generator and the observer of the pilot run's client. It skips the
-// programs of classes that have enough samples, so that rare classes are measured too.
+// pilot acts as the workload, the request generator and the observer for the client of a pilot run. It skips the
+// programs of classes that already have enough samples, so that rare classes are measured too.
 type pilot struct {
 	txnproto.Workload
 	generators int // number of generators in the real run; the workload's data may depend on it
@@ -163,8 +166,8 @@ type pilotClass struct {
 
 func (c *pilotClass) enough() bool { return c.ended >= pilotSamples || c.ops >= pilotOps }
 
-// mean returns the mean latency of the committed requests, or of all requests if none committed. Rollbacks
-// are otherwise left out because they skip the cost of a commit.
+// mean returns the mean latency of the committed requests. It leaves out the requests that rolled back, because they
+// skip the cost of a commit. If no request committed, it returns the mean latency of all requests.
 func (c *pilotClass) mean() time.Duration {
 	if c.committed > 0 {
 		return c.committedTime / time.Duration(c.committed)

@@ -21,8 +21,8 @@ type valueDigest struct {
 	trace *bufio.Writer // nil unless Options.Trace is set
 }
 
-// rowFormatter is a workload whose values are references to rows that it stores itself.
-// Hashing the reference would miss a change to the columns.
+// rowFormatter is a workload whose values are references to rows that the workload stores itself. The value digest
+// hashes the row's text, because a hash of the reference would miss a change to the columns.
 type rowFormatter interface {
 	// AppendRow appends the row as one line of text, without the newline.
 	AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte
@@ -36,8 +36,8 @@ func newValueDigest(w txnproto.Workload, trace *bufio.Writer) *valueDigest {
 	return &valueDigest{hash: sha256.New(), rows: rows, trace: trace}
 }
 
-// add hashes one write. Records are self-delimiting, so distinct sequences of writes have
-// distinct encodings.
+// add hashes one write. The encoding of a write is self-delimiting, so distinct sequences of writes have distinct
+// encodings.
 func (d *valueDigest) add(p *txnproto.Put) {
 	b := binary.LittleEndian.AppendUint64(d.buf, uint64(p.Key))
 	switch {
@@ -52,7 +52,7 @@ func (d *valueDigest) add(p *txnproto.Put) {
 		d.flush()
 	}
 	if d.trace != nil {
-		fmt.Fprintf(d.trace, "write key %d value %s\n", p.Key, d.format(p)) // Run checks for errors when it flushes
+		fmt.Fprintf(d.trace, "write key %d value %s\n", p.Key, d.format(p)) // runOn reports a write error when it flushes
 	}
 }
 

@@ -16,7 +16,7 @@ type window struct {
 	clients   *client.Clients
 	cluster   *nodes.Cluster
 	collector *reports.Collector
-	ledger    *audit.Ledger // nil in a pilot run or a replay
+	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	costs     costMeter
 
 	open         bool // the warm-up is over

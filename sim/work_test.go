@@ -47,8 +47,9 @@ func TestDeadlockDetectionIsPaid(t *testing.T) {
 	}
 }
 
-// Transactions that do not conflict take as long as a single one does, even if constant service times make
-// many of them reach their checks at the same instant.
+// Concurrent transactions that do not conflict take as long as a transaction that runs alone. Constant service times
+// make many transactions reach their concurrency control checks at the same instant, but each must be charged only
+// for its own checks.
 func TestChecksAreChargedToTheirTransaction(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "silo", "tictoc"} {
 		mean := func(clients string) float64 {

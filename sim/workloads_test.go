@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto/history"
 )
 
-// runWith executes one run with the given settings. It uses the quorum model unless they choose another
-// replication.
+// runWith executes one run with the given settings. It uses the quorum model unless the settings include another
+// value of replication.
 func runWith(t *testing.T, settings ...string) *reports.Result {
 	t.Helper()
 	return runOne(t, specOf(t, append([]string{"replication=quorum"}, settings...)...)[0])

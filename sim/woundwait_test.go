@@ -8,7 +8,8 @@ import (
 
 const oneHotRow = "replication=quorum clients=16 requests=600 warmup=100ms keys=1 ops=1 read=0 update=1 "
 
-// Requests for one row reach it nearly in order of age. A holder has prepared, so it cannot be wounded.
+// With a single hot row, wound-wait must abort almost nothing. Requests reach the row nearly in order of age, so a
+// requester is rarely older than the lock's holder. A holder that has prepared cannot be wounded in any case.
 func TestWoundWaitOnOneRow(t *testing.T) {
 	detection := runSettings(t, oneHotRow+"protocol=2pl")
 	age, fifo := runSettings(t, oneHotRow+"protocol=2pl-woundwait"), runSettings(t, oneHotRow+"protocol=2pl-woundwait param=queue=fifo")

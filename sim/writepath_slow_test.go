@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// A transaction waits for a write lock at one shard while it is prepared at another. Each of these
-// protocols must handle that case, or it would deadlock or commit a cycle.
+// With buffered writes, a transaction can wait for a write lock at one shard while it is prepared at another. A
+// protocol that mishandled that case would deadlock, or commit transactions that form a dependency cycle.
 func TestBufferedWritesUnderContention(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl param=detect=probe", "2pl-woundwait", "si", "ssi", "rc"} {
 		r := runWith(t, strings.Fields("protocol="+protocol+" write-path=buffered clients=8 keys=12 ops=3 read=0.4 update=0.3 rmw=0.3 "+
@@ -20,8 +20,8 @@ func TestBufferedWritesUnderContention(t *testing.T) {
 	}
 }
 
-// TestSlowAttemptOpensItsCoordinatorsBranch: an attempt that outlasts the RPC timeout must keep its
-// timestamp valid until its blind writes have arrived.
+// With buffered writes, an attempt's blind writes reach the shards only at commit. The attempt's timestamp must stay
+// valid until then, even if the attempt lasts longer than the RPC timeout.
 func TestSlowAttemptOpensItsCoordinatorsBranch(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("protocol=mvto write-path=buffered clients=4 ops=2 read=0 update=1 distribution=uniform "+
 		"workload-param=op-think=uniform:30ms,60ms network=2ms fault=slow-disk=2:n1@0s+1s election-timeout=100ms rpc-timeout=20ms duration=3s")...)[0])

@@ -12,8 +12,8 @@ import (
 	"interleave/workloads"
 )
 
-// TestWritePathLatency counts message delays. A transaction accesses four rows. An operation at a
-// shard costs 2, the commit request and its outcome 2, and a round of votes 2. No log is replicated.
+// TestWritePathLatency counts the message delays of a transaction that accesses four rows. An operation at a shard
+// takes 2 delays, the commit request with its reply takes 2, and a round of votes takes 2. No log is replicated.
 func TestWritePathLatency(t *testing.T) {
 	const (
 		delay     = 10 * time.Millisecond
@@ -94,14 +94,15 @@ func randomRowOp(random *rng.Stream, k txnproto.Key) txnproto.Op {
 	return txnproto.Op{Kind: kinds[random.Uint64n(uint64(len(kinds)))], Key: k, Value: txnproto.Value(random.Uint64n(100))}
 }
 
-// TestBufferedWritesAreInvisible: a single client's programs get the same results on both paths.
+// A single client's programs get the same results with immediate and with buffered writes.
 func TestBufferedWritesAreInvisible(t *testing.T) {
 	for _, settings := range []string{"protocol=occ shards=1", "protocol=2pl pipeline=true", "protocol=rc timestamps=oracle logic=node"} {
 		var seen [2][]string
 		for i, path := range writePaths {
 			seenByPrograms = nil
 			mustBeOK(t, runWith(t, strings.Fields(settings+" workload=random-programs clients=1 per-client=100 write-path="+path)...))
-			seen[i] = seenByPrograms[len(seenByPrograms)-500:] // a pilot run may come first
+			// Compare only the last results, because the first may come from a pilot run.
+			seen[i] = seenByPrograms[len(seenByPrograms)-500:]
 		}
 		for i := range seen[0] {
 			if seen[0][i] != seen[1][i] {

@@ -27,22 +27,23 @@ func replicaNodes(l *zones.Layout, s *spec.Run) [][]txnproto.NodeID {
 	return byShard
 }
 
-// weightedZones maps each client to the index of its zone among the zones that have clients. It returns
-// nil unless the zones have weights.
+// weightedZones returns, for each client, the index of the client's zone in the list of zones that have clients. It
+// returns nil unless the zones have weights.
 func weightedZones(l *zones.Layout, clients int) []uint8 {
 	if l.Weighted == nil {
 		return nil
 	}
 	indexes, withClients := make([]uint8, clients), l.ClientZones(clients)
 	for c := range indexes {
-		indexes[c] = uint8(slices.Index(withClients, l.OfClient(c))) // a matrix has at most 100 zones
+		// The index fits in a uint8, because a network has at most 100 zones.
+		indexes[c] = uint8(slices.Index(withClients, l.OfClient(c)))
 	}
 	return indexes
 }
 
-// zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should
-// have clients if client-zones lists it. Without that setting, an open loop should have clients in every
-// zone, so that its arrivals are divided equally.
+// zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should have
+// clients if the setting client-zones lists the zone. Without that setting, an open loop should have clients in
+// every zone, so that the arrivals are divided equally among the zones.
 func zonesWithoutClients(l *zones.Layout, s *spec.Run) (names []string) {
 	if l.Clients == nil && s.Rate == 0 {
 		return nil
@@ -75,10 +76,11 @@ func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 	return all
 }
 
-// pilotZone returns the value of client-zones for the pilot run. Usually that is the run's own value. It
-// is the client zone farthest from the leaders if the run places its leaders or clients explicitly, or is
-// an open loop without home regions. A client next to the leaders can be a hundred times as fast as the
-// others, so a starvation threshold derived from it would count them all as starved.
+// pilotZone returns the value of the setting client-zones for the pilot run. Usually that is the main run's value.
+// In two cases, it is instead the client zone that is farthest from the leaders: if the run places its leaders or
+// clients explicitly, and if the run is an open loop without home regions. The reason is that a client next to the
+// leaders can be a hundred times as fast as the other clients. A starvation threshold derived from that client would
+// count all the others as starved.
 func pilotZone(s *spec.Run) string {
 	l, err := s.Zones()
 	if err != nil || len(l.Names) == 1 || l.Leaders == nil && l.Clients == nil && (s.Rate == 0 || s.ReportedLocalities() != nil) {

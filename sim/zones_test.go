@@ -20,8 +20,8 @@ func TestMatrixOfPresetGivesItsRun(t *testing.T) {
 	}
 }
 
-// A transaction is one blind write and its commit: two round trips from the client to the leader, and
-// one from the leader to its nearer follower.
+// A transaction is one blind write and its commit. It takes two round trips from the client to the leader, and one
+// round trip from the leader to its nearer follower.
 func TestLatencyByClientZone(t *testing.T) {
 	const settings = onlyLinks + "protocol=2pl shards=1 ops=1 update=1 clients=2 requests=60 client-zones=c+a network=rtt:a=1/20/50;b=20/1/36;c=50/36/1 "
 	for placement, want := range map[string][2]float64{ // latency in ms, for zones c and a
@@ -68,7 +68,8 @@ func TestLeadersReturnToTheirZone(t *testing.T) {
 		a := r.Availability
 		var to []string
 		for _, transfer := range a.Transfers {
-			// TimeoutNow, a vote and a first entry take 2.5 round trips and three fsyncs.
+			// A leadership transfer consists of Raft's TimeoutNow message, a vote and the new leader's first log
+			// entry. Together they take 2.5 round trips and three fsyncs.
 			if to = append(to, transfer.To); time.Duration(transfer.DurationNS) > 15*time.Millisecond {
 				t.Errorf("%s: %+v waited for an election timeout", c.settings, transfer)
 			}
@@ -79,7 +80,8 @@ func TestLeadersReturnToTheirZone(t *testing.T) {
 	}
 }
 
-// The preferred replica reaches only one other, so it cannot win an election of five.
+// The replica in the preferred zone reaches only one other replica, so it cannot get a majority of the five votes.
+// Leadership transfers to that replica must back off.
 func TestTransfersToAnUnelectableReplicaBackOff(t *testing.T) {
 	r := runFaulty(t, fastTimeouts+"protocol=2pl shards=1 ops=1 clients=1 think=30ms network=rtt:a=0/1/1/1/1;b=1/0/1/1/1;c=1/1/0/1/1;d=1/1/1/0/1;e=1/1/1/1/0 "+
 		"machines=5 replicas=5 leaders=a+b duration=4s fault=partition:n1/n3+n4+n5@50ms")
@@ -91,7 +93,9 @@ func TestTransfersToAnUnelectableReplicaBackOff(t *testing.T) {
 	}
 }
 
-// The fault makes the digest depend on the default timeouts, and the starvation threshold comes from the pilot run.
+// A run with region-delay must equal a run in which the delay is added to the round trips between regions. The test
+// has a fault so that the digest depends on the default timeouts too. It compares the starvation thresholds to cover
+// the pilot run.
 func TestRegionDelayEqualsALongerMatrix(t *testing.T) {
 	const settings = "protocol=2pl distribution=uniform shards=1 clients=3 ops=1 duration=15s fault=crash:leader0@1s+1s "
 	got := runFaulty(t, settings+"network=rtt:a=1/20/50;b=21/2/36;c=50/36/3 region-delay=100ms")
