@@ -22,7 +22,7 @@
 //
 //  1. [Cluster.FromClient] calls transport.send. That computes the size of the message (costModel.bytes), applies
 //     link faults, and has the simulated network schedule its arrival.
-//  2. Cluster.arrive passes it to Node.receive, which drops it if the node is down, and announces it to the host.
+//  2. Cluster.arrive passes it to Node.receive, which drops it if the node is down, and announces an operation to the host.
 //  3. Node.admit and Node.enqueue read its pages, if the node has data disks. Node.submitToCPU then queues it for
 //     its service time (costModel.service).
 //  4. Node.onServed passes it to the host, whose package comment continues from here. If the node does not lead
@@ -31,9 +31,10 @@
 //     when the CPU has done the controller's work; see hardware.Server.SendDelay.
 //  6. Cluster.deliver passes it to the clients.
 //
-// Messages between shards take the same steps, but begin at Node.toNode. So every message is
-// sent by transport.send, and received by either Cluster.arrive or Cluster.deliver. A delay or a cost for each
-// message belongs there.
+// Messages between shards take the same steps, but begin at Node.toNode. Those between controllers, such as the
+// reports for deadlock detection, also pass a coalescer at each end. So every message is sent by transport.send,
+// and received by either Cluster.arrive or Cluster.deliver. A delay or a cost for each message belongs there: add a
+// delay to the Parcel.Delay in transport.send, and pass its setting in through [Config].
 //
 // Replication is the exception. Its appends, votes, heartbeats and snapshots are not wire.Messages: package
 // replication puts them on the simulated network itself.

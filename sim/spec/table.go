@@ -91,12 +91,14 @@ func Fields() []Field {
 //     behaviour, and set omitDefault, so that the results of existing commands do not change. If the setting has an
 //     effect only beside others, say so in requires: a spec in which no run uses it is then refused.
 //  2. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
-//     add a rule to ignoreRules in sim/ignored.go, which gives the run a note.
+//     add a rule to ignoreRules in sim/ignored.go, which gives the run a note. A delay that can be as long as a
+//     round trip must also lengthen the default timeouts, in timeouts.go, or runs with faults may time out on it.
 //  3. Test it. TestNoSettingIsIgnoredSilently in package sim tries a new cost or delay under several protocols; add
 //     a probe there to state its effect. If a default run does not meet its requirements, give the probe, and
 //     TestCSVTellsRunsApart in package cli, the settings that do.
 //  4. Run go generate ./internal/base/settingtable, which copies the row for the packages that read results, and
-//     regenerate the golden files and the reference (see CONTRIBUTING.md).
+//     regenerate the reference: go test -tags slow ./cmd/simulate/cli -run TestReference -rewrite. If a golden
+//     file lists all settings, regenerate it too (see CONTRIBUTING.md).
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // table is a list of settings.

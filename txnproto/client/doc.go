@@ -24,10 +24,14 @@
 //	   │
 //	Cluster                 the network and the nodes             package nodes
 //
-// A transaction under the protocols 2pl, to, occ or si passes through only these files. The other implementations
-// of the execution interface wrap the interactive type; newExecution lists them. Three components work with every
-// implementation: remote executes a request at a node, detector handles faults, and timestamper obtains timestamps
-// and snapshots.
+// That is the path of a transaction under the protocols 2pl, to, occ and si. Along it, a branchSet (branches.go)
+// tracks the shards that the attempt has accessed and sends them its abort, and a readSet (readset.go) records its
+// reads for the checker. coordinated.go and readonly.go build the commit requests.
+//
+// The other implementations of the execution interface wrap the interactive type; newExecution lists them. Four
+// features work with every implementation, and so appear on this path as tests that a default run does not meet:
+// remote executes a request at a node, detector handles faults, timestamper asks the oracle for timestamps, and
+// session.readsStale marks follower reads.
 //
 // # The path of a request
 //

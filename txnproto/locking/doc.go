@@ -69,7 +69,8 @@
 //     detect=probe. Both use messages, so they can find a deadlock that no longer exists.
 //   - Under wait-die, queues are FIFO, so a requester also dies for an older waiter. DBx1000 (Row_lock in
 //     github.com/ScarletGuo/Bamboo-Public) compares it only with the holders, and queues the youngest first.
-//   - A retry that meets the locks of its own previous attempt waits for their release.
+//   - A retry that meets the locks of its own previous attempt waits for their release. The host holds its
+//     operation back, so the controller never sees that conflict.
 //   - Of SQL's four row lock strengths, FOR KEY SHARE is FOR SHARE, and FOR NO KEY UPDATE is FOR
 //     UPDATE.
 //   - NOWAIT and lock timeouts fail only the operation, so a program can catch the error and continue.

@@ -9,20 +9,21 @@
 //
 // # The exchange for one request
 //
-// A transaction that reads a row of shard 1 and writes a row of shard 2 exchanges these messages. The shard of
-// its first write coordinates the commit.
+// A transaction that writes a row of shard 1 and then one of shard 2 exchanges these messages under two-phase
+// commit. Shard 1 coordinates, because it is the written shard that was accessed first.
 //
 //	client                            shard 1                      shard 2
 //
-//	MsgOp (read, Slot -1) ──────────► opens a branch
-//	◄────────── MsgReply (row, Slot)
+//	MsgOp (write, Slot -1) ─────────► opens a branch
+//	◄─────────────── MsgReply (Slot)
 //	MsgOp (write, Slot -1) ──────────────────────────────────────► opens a branch
 //	◄───────────────────────────────────────────── MsgReply (Slot)
-//	MsgCommit (Participants) ────────────────────────────────────► coordinates
-//	                                  ◄──────────────── MsgPrepare
-//	                                  MsgVote ───────────────────►
-//	◄─────────────────────────────────────── MsgOutcome (Committed)
-//	                                  ◄───────────────── MsgDecide
+//	MsgCommit (Participants) ───────► coordinates
+//	                                  MsgPrepare ────────────────►
+//	                                  ◄─────────────────── MsgVote
+//	◄──────── MsgOutcome (Committed)
+//	                                  MsgDecide ─────────────────►
+//	                                  ◄──────────────────── MsgAck
 //
 // A shard that aborts the attempt sets Reason in its reply, or sends MsgKilled if it has no operation to reply to.
 // The client then sends MsgAbort to the attempt's other shards.

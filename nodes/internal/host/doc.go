@@ -29,7 +29,8 @@
 //
 // # The path of a commit
 //
-// The client sends MsgCommit to the shard of its first write. The commit protocol's role at that shard makes the
+// The client sends MsgCommit to the coordinator: of the shards where the attempt has written, the one that it
+// accessed first. The commit protocol's role at that shard makes the
 // decisions, and acts through commitEnv, coordination and branchHandle. Under two-phase commit:
 //
 //  1. coordinationTable.onCommit opens a coordination, and calls Role.Commit.
@@ -68,6 +69,10 @@
 // its branch, so there is nothing to undo. Had T2's own operation closed the cycle, Controller.Access would have
 // returned the abort, and onAnswer would have called fail at once. If a cycle spans shards, the controllers find it
 // by exchanging MsgControl ([Host.Send], onControl), and the victim's controller calls Host.Resolve in the same way.
+//
+// An operation of T2's retry can overtake the MsgAbort for its old branch at another shard. onOp then defers it until
+// that branch has ended (branchTable.deferBehindOlder). The controller does not see this wait, and the client counts
+// it as network time.
 //
 // # Invariants
 //
