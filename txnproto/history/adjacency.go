@@ -3,21 +3,24 @@ package history
 import "slices"
 
 // adjacency stores the edges of part of a dsg, in compressed sparse row format. It numbers its own
-// vertices from 0. In this package a node always belongs to the dsg, and a vertex to an adjacency.
+// vertices from 0. In this package, "node" always means the number of a transaction in the dsg, and
+// "vertex" a number in an adjacency.
 type adjacency struct {
 	node  []uint32 // by vertex: its node
 	first []uint32 // by vertex: the index of its first arc; the last element is len(arcs)
 	arcs  []arc
 }
 
-// arc is an outgoing edge of a vertex: its target in the high bits, and its kind in the low ones.
+// arc is an outgoing edge of a vertex. The high bits hold the target vertex, and the low bits the
+// EdgeKind.
 type arc uint32
 
 const (
 	kindBits = 3
 	kindMask = 1<<kindBits - 1
-	// maxNodes leaves one bit of an arc spare, because a layered view and a graph with time vertices
-	// have two vertices for each node.
+	// maxNodes is the largest number of transactions in a graph. It leaves one bit of an arc spare,
+	// because two kinds of graph have two vertices for each node: a layered view (see view), and the
+	// result of timeline.addTimeVertices.
 	maxNodes = 1<<(32-kindBits-1) - 1
 )
 
@@ -48,7 +51,8 @@ func (g *adjacency) sortAndDeduplicate() {
 	g.arcs = g.arcs[:kept]
 }
 
-// filter returns a copy with the same vertices, and the edges that keep accepts. keep is given nodes.
+// filter returns a copy of g with the same vertices, and only the edges that keep accepts. The arguments
+// of keep are nodes, not vertices.
 func (g *adjacency) filter(keep func(from, to uint32, k EdgeKind) bool) *adjacency {
 	out := &adjacency{node: g.node, first: make([]uint32, 1, len(g.first))}
 	for u, from := range g.node {
@@ -62,16 +66,17 @@ func (g *adjacency) filter(keep func(from, to uint32, k EdgeKind) bool) *adjacen
 	return out
 }
 
-// selection chooses the nodes of an adjacency. It divides them into groups such that no cycle
-// leaves its group, and omits the edges between groups.
+// selection is the set of nodes from which an adjacency is built. The nodes are divided into groups such
+// that every cycle lies within one group. The adjacency can therefore omit the edges between groups.
 type selection struct {
 	vertex   []uint32 // by node: its vertex, or none
-	selected []uint64 // by node, one bit each: it has a vertex
+	selected []uint64 // a bitmap of the nodes that have a vertex
 	node     []uint32 // by vertex
 	group    []uint32 // by vertex
 }
 
-// newSelection returns an empty selection from that many nodes, with capacity for some vertices.
+// newSelection returns an empty selection for a graph with the given number of nodes. It preallocates
+// room for capacity vertices.
 func newSelection(nodes, capacity uint32) *selection {
 	s := &selection{
 		vertex: make([]uint32, nodes), selected: make([]uint64, nodes/64+1),
@@ -91,8 +96,9 @@ func (s *selection) add(node, group uint32) {
 	s.group = append(s.group, group)
 }
 
-// vertices returns the endpoints of an edge, and whether both are selected and in one group. Most
-// edges are not selected, so it first tests the bitmap, which is small enough to stay in the cache.
+// vertices returns the endpoints of an edge, and whether both are selected and in one group. Most edges
+// are not selected, so the method first tests the bitmap s.selected, which is small enough to stay in the
+// cache.
 func (s *selection) vertices(e *edge) (from, to uint32, ok bool) {
 	if (s.selected[e.from/64]>>(e.from%64))&(s.selected[e.to/64]>>(e.to%64))&1 == 0 {
 		return 0, 0, false
@@ -101,7 +107,8 @@ func (s *selection) vertices(e *edge) (from, to uint32, ok bool) {
 	return from, to, s.group[from] == s.group[to]
 }
 
-// build stores the selected edges. It calls eachEdge twice: to count them, and to place them.
+// build returns the adjacency of the edges between selected nodes of the same group. It calls eachEdge
+// twice: first to count the edges, and then to store them.
 func (s *selection) build(eachEdge func(yield func(e edge))) *adjacency {
 	g := &adjacency{node: s.node, first: make([]uint32, len(s.node)+1)}
 	eachEdge(func(e edge) {
@@ -123,8 +130,8 @@ func (s *selection) build(eachEdge func(yield func(e edge))) *adjacency {
 	return g
 }
 
-// selectComponents selects the nodes that lie on a cycle, with one group for each strongly
-// connected component. component is indexed by the vertices of s.
+// selectComponents selects the nodes that lie on a cycle, with one group for each strongly connected
+// component. component holds the component of each vertex of s, as view.components returns it.
 func (s *selection) selectComponents(component []uint32) *selection {
 	out := newSelection(uint32(len(s.vertex)), 0)
 	for u, node := range s.node {
@@ -137,10 +144,11 @@ func (s *selection) selectComponents(component []uint32) *selection {
 
 // view restricts an adjacency to some kinds of edges, without copying it.
 //
-// A layered view also excludes paths with two consecutive anti-dependencies, so its cycles are
-// those that snapshot isolation prohibits. It has each of the n vertices twice. An anti-dependency
-// leads from the lower copy u to an upper copy n+v, and a dependency leads from either copy to a
-// lower one. No anti-dependency leaves an upper copy.
+// A layered view also excludes paths with two consecutive anti-dependencies, so its cycles are those that
+// snapshot isolation prohibits. It has two copies of each of the n vertices: a lower copy u and an upper
+// copy n+u. An anti-dependency from u to v leads from the lower copy of u to the upper copy of v. A
+// dependency leads from either copy of u to the lower copy of v. No anti-dependency leaves an upper copy,
+// so a path cannot take two in a row.
 type view struct {
 	*adjacency
 	kinds   edgeKinds
@@ -155,7 +163,8 @@ func (v *view) size() int {
 	return len(v.node)
 }
 
-// lower returns the lower copy of a vertex, which is its number in the adjacency.
+// lower converts a vertex of the view to its number in the adjacency. The two differ only for the upper
+// copies of a layered view.
 func (v *view) lower(u uint32) uint32 {
 	if n := uint32(len(v.node)); u >= n {
 		return u - n

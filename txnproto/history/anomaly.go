@@ -23,9 +23,9 @@ const (
 	// LostUpdate is a cycle of one rw edge and otherwise ww edges, in which the reader later
 	// overwrote the key that it had read. Its write was computed from a stale version.
 	LostUpdate
-	// OTV is "observed transaction vanishes": T1 read a write of T2, and later read a
-	// version that another write of T2 had overwritten (Bailis et al., "Highly
-	// Available Transactions", VLDB 2013; here for two transactions).
+	// OTV is "observed transaction vanishes": T1 read a write of T2, and later read a version that
+	// another write of T2 had overwritten (Bailis et al., "Highly Available Transactions", VLDB 2013).
+	// The checker uses this name only for cycles of two transactions.
 	OTV
 	GSingle      // read skew or a phantom: any other cycle with exactly one anti-dependency
 	GNonadjacent // a cycle with several anti-dependencies, no two of them consecutive
@@ -53,7 +53,8 @@ var kindText = [numKinds]struct{ name, title string }{
 	GRealTime:    {"G-realtime", "order of real time broken"},
 }
 
-// kindLabels replace titles in explanations. Titles are JSON values and cannot change.
+// kindLabels holds the text that Anomaly.Explain prints instead of the title for some kinds. The titles
+// themselves appear in JSON output, so they cannot be reworded.
 var kindLabels = [numKinds]string{
 	Inconsistent: "invalid history",
 	GNonadjacent: "non-adjacent rw-antidependencies",
@@ -104,16 +105,18 @@ type Anomaly struct {
 	Txns    []TxnID // the transactions involved, in the order of the cycle if there is one
 	Cycle   []Edge  // empty for Inconsistent, G1a and G1b
 	Because string  // the explanation if Cycle is empty
-	Breaks  []Level // the levels that prohibit it, weakest first
-	// Against lists the transactions whose own level it violates, if transactions have their own
-	// levels. If it is then empty, their levels allow the anomaly, unless it is Inconsistent.
+	Breaks  []Level // the levels that prohibit the anomaly, weakest first
+	// Against lists the transactions whose own isolation level the anomaly violates. It is set only if
+	// transactions have their own levels (Commit.Level). In such a history, an empty list means that the
+	// levels of the transactions allow the anomaly. The exception is Inconsistent, which has no list and
+	// violates every level.
 	Against []Party
 
 	txnName func(TxnID) string // Options.TxnName
 }
 
-// Title returns the common name of the anomaly. It is Kind.Title, except that a G-single with a
-// predicate anti-dependency is a phantom.
+// Title returns the common name of the anomaly. It is Kind.Title, except that a G-single with a predicate
+// anti-dependency has the title "phantom".
 func (a *Anomaly) Title() string {
 	if a.Kind == GSingle && slices.ContainsFunc(a.Cycle, func(e Edge) bool { return e.Kind == PredicateRW }) {
 		return G2.Title()

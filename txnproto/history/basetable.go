@@ -6,16 +6,19 @@ import (
 	"interleave/internal/base/memory"
 )
 
-// baseTable maps each key to its latest discarded version, packed as by Write.packed, or to 0.
-// Small keys index an array while it is dense enough, and the others are hashed.
+// baseTable maps each key to its base, which is the latest version that the online check has discarded.
+// Values are in the format of Write.packed, and 0 means that the key has no base yet. Small keys index an
+// array, provided that enough of its slots are used (see denseEnough). The other keys are in a hash
+// table.
 type baseTable struct {
 	dense  []uint64
 	sparse wordMap
 	byBits [65]int // the number of keys of each bit length
 }
 
-// denseEnough reports whether an array of 2^width slots is worth its memory for that many keys. At
-// four slots per key it takes about as much as the hash table; up to 16 MB, speed matters more.
+// denseEnough reports whether an array of 2^width slots is worth its memory for the given number of keys.
+// At four slots per key, the array takes about as much memory as the hash table. Up to 16 MB, speed
+// matters more than memory, so 16 slots per key are accepted.
 func denseEnough(width, keys int) bool {
 	if width <= 21 {
 		return 1<<width/16 <= keys
@@ -38,7 +41,7 @@ func (t *baseTable) prefetch(k Key) {
 	}
 }
 
-// set changes the version of k from old to ver, which is not 0.
+// set changes the version of k from old to ver. ver must not be 0.
 func (t *baseTable) set(k Key, old, ver uint64) {
 	if old == 0 {
 		t.byBits[bits.Len64(uint64(k))]++
@@ -53,7 +56,8 @@ func (t *baseTable) set(k Key, old, ver uint64) {
 	}
 }
 
-// growDense extends the array as far as it stays dense enough.
+// growDense extends t.dense to the largest size that denseEnough accepts, and moves the keys that now fit
+// out of t.sparse.
 func (t *baseTable) growDense() {
 	size, keys, inside := 0, 0, 0
 	for b, n := range t.byBits {
@@ -66,7 +70,9 @@ func (t *baseTable) growDense() {
 	}
 	old := *t
 	t.dense, t.sparse = make([]uint64, size), wordMap{}
-	t.sparse.reserve(keys - inside) // growing while keys arrive in hash order would be quadratic
+	// The loop below inserts keys in hash order. If the table had to grow meanwhile, the keys would
+	// cluster and the insertions would take quadratic time.
+	t.sparse.reserve(keys - inside)
 	copy(t.dense, old.dense)
 	for _, s := range old.sparse.slots {
 		switch {

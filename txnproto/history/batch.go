@@ -8,8 +8,9 @@ import (
 
 // checkBatch checks a whole recording at once, and adds its anomalies to f.
 func checkBatch(rec *recording, opt *Options, sc scope, f *findings) {
-	// Whether Options.Promised is a broken promise depends on the levels of this window's
-	// transactions, so set aside the levels that earlier windows broke.
+	// blameSharedLevel must see only the levels that this window breaks, because the transactions of an
+	// earlier window may have had their own levels instead of Options.Promised. Set the earlier windows'
+	// broken levels aside until it has run.
 	earlier := f.broken
 	f.broken = 0
 	g := loadBatch(rec, opt, sc, f)
@@ -18,25 +19,25 @@ func checkBatch(rec *recording, opt *Options, sc scope, f *findings) {
 	f.broken |= earlier
 }
 
-// batch builds the serialization graph of a recording. It decodes the recording once for each
-// table instead of keeping a decoded copy, which would be about ten times as large. Scans, often
-// the bulk of a history, stay encoded: batch is the graph's recordSource.
+// batch builds the serialization graph of a recording. It decodes the recording once for each table
+// instead of keeping a decoded copy, which would be about ten times as large. Scans are often the bulk of
+// a history, so they stay encoded. The graph obtains them from the batch, which implements recordSource.
 type batch struct {
 	graph dsg
 	rec   *recording
 	stats recordStats
 
-	// The position in the keyTable of each write's and read's key, in recorded order. Each slice
-	// is consumed and then released.
+	// writePositions and readPositions hold the keyTable position of the key of each write and each read,
+	// in recorded order. partitionWrites and partitionReads consume them and set them to nil.
 	writePositions, readPositions []uint32
 	writeBuckets, readBuckets     partition
-	accesses                      []access // the partitioned writes, and later the reads
+	accesses                      []access // the writes grouped by bucket; later reused for the reads
 
 	scans   []scanRef
 	scanBuf Scan
 }
 
-// scanRef locates an encoded scan of a node.
+// scanRef locates an encoded scan in the recording. node is the transaction that performed the scan.
 type scanRef struct {
 	node  uint32
 	chunk uint32
@@ -47,7 +48,7 @@ type scanRef struct {
 func loadBatch(rec *recording, opt *Options, sc scope, f *findings) *dsg {
 	b := &batch{rec: rec, stats: rec.stats()}
 	b.graph = dsg{opt: opt, scope: sc, source: b}
-	if 3*uint64(b.stats.writes)+uint64(b.stats.reads) >= 1<<31 { // entries and slots have 31 bits
+	if 3*uint64(b.stats.writes)+uint64(b.stats.reads) >= 1<<31 { // an index into versionOrder has 31 bits
 		panic(fmt.Sprintf("history: %d reads and %d writes in one window; the limit is reached: set a smaller WindowBytes",
 			b.stats.reads, b.stats.writes))
 	}
@@ -88,8 +89,8 @@ func (b *batch) eachWrittenKey(visit func(Key)) {
 	})
 }
 
-// loadTxns numbers the committed and aborted transactions. In the same pass it looks up the
-// positions of all keys.
+// loadTxns numbers the committed and aborted transactions. In the same pass it fills b.writePositions and
+// b.readPositions.
 func (b *batch) loadTxns(f *findings) {
 	st, opt, txns, keys := &b.stats, b.graph.opt, &b.graph.txns, &b.graph.versions.keys
 	txns.nodes.reset(uint64(st.minTxn), uint64(st.maxTxn), st.commits+st.others)
@@ -141,7 +142,7 @@ func (b *batch) partitionWrites() {
 	b.writePositions = nil
 }
 
-// placeWrites builds the chains, one bucket at a time.
+// placeWrites builds the version chain of each key (see versionOrder), one bucket of keys at a time.
 func (b *batch) placeWrites() {
 	versions, buckets := &b.graph.versions, &b.writeBuckets
 	keys := uint32(versions.keys.n)
@@ -157,8 +158,9 @@ func (b *batch) placeWrites() {
 	versions.start[keys] = next
 }
 
-// placeBucket builds the chains of the keys with lo ≤ id < hi by a counting sort. They begin at the
-// entry next, and it returns the entry after them. scratch must have an element for each key.
+// placeBucket builds the version chains of the keys with lo ≤ id < hi by a counting sort. The first chain
+// begins at index next of the versionOrder. placeBucket returns the index after the last chain. scratch
+// must have an element for each key.
 func (b *batch) placeBucket(writes []access, lo, hi, next uint32, scratch []uint32) uint32 {
 	versions := &b.graph.versions
 	fill := scratch[:hi-lo] // by key: first its number of writes, then its next free entry
@@ -183,7 +185,8 @@ func (b *batch) placeBucket(writes []access, lo, hi, next uint32, scratch []uint
 	return next
 }
 
-// checkWriteCounts reports lost and extra writes, and releases the counts.
+// checkWriteCounts reports the transactions that installed fewer or more versions than their commit
+// records state. It then frees txnTable.missing.
 func (b *batch) checkWriteCounts(f *findings) {
 	txns := &b.graph.txns
 	if b.graph.scope.complete() {
@@ -196,8 +199,8 @@ func (b *batch) checkWriteCounts(f *findings) {
 	txns.missing = nil
 }
 
-// partitionReads decodes the item reads into b.accesses, grouped by bucket of keys. In the same
-// pass it checks and locates the scans.
+// partitionReads decodes the item reads into b.accesses, grouped by bucket of keys. In the same pass it
+// checks each scan and records its location in b.scans.
 func (b *batch) partitionReads(f *findings) {
 	all := b.accesses
 	b.scans = make([]scanRef, 0, b.stats.scans)
@@ -226,7 +229,8 @@ func (b *batch) partitionReads(f *findings) {
 	b.readPositions = nil
 }
 
-// resolveReads resolves the item reads to slots, in place.
+// resolveReads finds the version that each item read saw (its slot; see dsg), and stores the results in
+// dsg.reads. That slice reuses the memory of b.accesses.
 func (b *batch) resolveReads(f *findings) {
 	g, keys := &b.graph, &b.graph.versions.keys
 	reads, kept := b.accesses[:b.readBuckets.total], 0
@@ -259,8 +263,9 @@ func (b *batch) checkScan(node uint32, s *Scan, f *findings) {
 	}
 }
 
-// checkUnwrittenRead checks a read of a key that was never written, which must see version 0 unless an install may
-// be absent from the graph.
+// checkUnwrittenRead checks a read of a key that was never written according to the recording. Such a
+// read must have seen version 0. The check is skipped if the recording may lack some installs (see
+// scope).
 func (b *batch) checkUnwrittenRead(node uint32, r Read, f *findings) {
 	if r.Version != 0 && b.graph.scope.complete() {
 		f.unknownVersion(b.graph.txns.ids[node], r)
@@ -275,12 +280,12 @@ func (b *batch) eachScannedKey(visit func(node, slot uint32, key Key)) {
 	}
 }
 
-// eachKeyOfScan merges the written keys in the range of a scan with the keys that it lists. The scan
-// saw each unlisted key at its base.
+// eachKeyOfScan visits each written key in the range of s, with the slot of the version that s saw. A key
+// that s.Seen does not list was seen at its initial version, which is the base of its chain.
 func (b *batch) eachKeyOfScan(node uint32, s *Scan, visit func(node, slot uint32, key Key)) {
 	g, versions := &b.graph, &b.graph.versions
 	if s.Shard != AllShards && g.opt.ShardOf == nil {
-		return // checkScan has reported it
+		return // checkScan has reported the missing ShardOf
 	}
 	if !slices.IsSortedFunc(s.Seen, byKey) {
 		slices.SortFunc(s.Seen, byKey)
@@ -309,7 +314,8 @@ func (b *batch) eachKeyOfScan(node uint32, s *Scan, visit func(node, slot uint32
 	}
 }
 
-// fillReadSlots decodes the reads again, because partitioning them has lost their program order.
+// fillReadSlots implements recordSource. It decodes the reads again, because dsg.reads is grouped by key
+// and no longer in program order.
 func (b *batch) fillReadSlots(readers map[uint32][]uint32) {
 	node := uint32(0)
 	b.rec.visit(recordVisitor{

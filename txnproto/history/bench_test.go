@@ -15,11 +15,11 @@ const (
 )
 
 // benchHistory generates a serial history of n requests. Up to hold commit records are delayed, and
-// delivered in random order. If ids is set, transaction IDs are assigned out of order to the same degree.
-// If hot is not 0, half of the accesses go to that many hot keys.
+// delivered in random order. If ids is set, transaction IDs are shuffled too: each is drawn at random
+// from the hold+1 smallest unused IDs. If hot is not 0, half of the accesses go to that many hot keys.
 type benchHistory struct {
 	n    int
-	keys int // 0: benchKeys
+	keys int // the number of keys; 0 means benchKeys
 	hold int
 	ids  bool
 	hot  int

@@ -112,7 +112,8 @@ func (o *oracle) row(k Key, v Version) bool {
 	return false
 }
 
-// order searches for a serial order. may says whether a transaction may come next.
+// order searches for a serial order. The callback may reports whether transaction i can come next, given
+// the transactions that are marked in done.
 func (o *oracle) order(may func(i int, done []bool) bool) bool {
 	done := make([]bool, len(o.txns))
 	var place func(n int) bool
@@ -195,7 +196,7 @@ func (o *oracle) repeatableRead() bool {
 				}
 			}
 			if o.owner[r.Key][next] == o.txns[i].id {
-				return false // a concurrent transaction's version cannot precede this one's own write
+				return false // the next version is this transaction's own, so no later one may be applied yet
 			}
 			if o.row(r.Key, r.Version) && o.row(r.Key, next) {
 				return false
@@ -222,7 +223,8 @@ func (o *oracle) serializable(strict bool) bool {
 }
 
 // snapshot searches for an order of starts and commits in which each transaction sees the state at its
-// start. A transaction may commit only if no other has written its keys since then.
+// start. A transaction may commit only if no other transaction has written a key of its write set since
+// that start.
 func (o *oracle) snapshot() bool {
 	if o.bad {
 		return false
@@ -284,7 +286,8 @@ func (o *oracle) unchanged(i int, at map[Key]Version) bool {
 }
 
 // verdicts returns which levels the history satisfies according to the brute-force checker, in the order
-// of Levels. Snapshot isolation is checked only for up to five transactions.
+// of Levels. Snapshot isolation is checked only for up to five transactions, and the result snapshot
+// reports whether it was checked.
 func (o *oracle) verdicts() (kept []bool, snapshot bool) {
 	snapshot = len(o.txns) <= 5
 	return []bool{
@@ -334,8 +337,9 @@ func (g generator) serial(txns, keys int) *testHistory {
 	return h
 }
 
-// mutate makes a random change to a history. It changes the version of a read, swaps versions, aborts a
-// transaction, or moves a begin or end time.
+// mutate makes several random changes to a history. It may change the versions that reads and scans saw,
+// swap installed versions, leave transactions aborted or without an outcome, and move begin and end
+// times.
 func (g generator) mutate(h *testHistory) {
 	installed := map[Key][]*Write{}
 	for i := range h.txns {
@@ -411,8 +415,8 @@ func (g generator) shuffled(h *testHistory, s Sink) {
 	}
 }
 
-// compareWithBruteForce draws n histories and compares every verdict. It returns
-// how often each level was broken.
+// compareWithBruteForce generates n histories, and compares the checker's verdict on each level with the
+// brute-force verdict. It returns how often each level was broken.
 func compareWithBruteForce(t *testing.T, seed uint64, n int) []int {
 	broken := make([]int, len(Levels()))
 	for i := range n {

@@ -20,7 +20,8 @@ func checkGraph(g *dsg, f *findings) {
 
 // checkDependencyCycles reports the cycles without real-time edges, and returns whether there are any.
 func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
-	// Step 1: find the intervals of a candidate serial order that may contain a cycle.
+	// Step 1: choose a candidate serial order, and find the ranges of it that may contain a cycle (see
+	// serialOrder).
 	order, edges := bestSerialOrder(g)
 	f.edges += edges
 	if order.valid() {
@@ -28,7 +29,7 @@ func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
 	}
 	candidates := order.selectIntervals()
 
-	// Step 2: reduce them to their strongly connected components.
+	// Step 2: reduce the transactions in those ranges to their strongly connected components.
 	whole := view{adjacency: candidates.build(g.eachEdge), kinds: dsgEdges}
 	component, cyclic := whole.components()
 	if !cyclic {
@@ -57,9 +58,9 @@ func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
 	return true
 }
 
-// checkRealTimeCycles reports the cycles that real-time edges add to a graph that has no others.
-// In the order of end times every real-time edge points forward, so a cycle still needs a
-// dependency edge that points backward.
+// checkRealTimeCycles reports the cycles that real-time edges add to an otherwise acyclic graph. It sorts
+// the transactions by end time. In that order every real-time edge points forward, so a cycle needs a
+// dependency edge that points backward. Only the ranges that such edges span are searched.
 func checkRealTimeCycles(g *dsg, f *findings) {
 	t := newTimeline(g)
 	order, _ := trySerialOrder(g, t.rank)

@@ -8,7 +8,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestHistories checks the hand-written histories. The verdict is the output.
+// TestHistories checks the hand-written histories in testdata/histories; testTxn describes their
+// notation. The expected output of each is the checker's report. The command is:
 //
 //	check promised=LEVEL [real-time] [unfinished]
 func TestHistories(t *testing.T) {

@@ -5,20 +5,21 @@ import (
 	"slices"
 )
 
-// classifier determines the phenomenon of each cycle of a search, and chooses the edges that
-// demonstrate it. The search knows only nodes and kinds, so the classifier recovers the keys and
-// versions, in one pass over the graph for all cycles.
+// classifier determines the phenomenon of each cycle of a search, and chooses the edges that demonstrate
+// it. The search records only the endpoints and the kind of each edge. The classifier recovers the keys
+// and versions, in one pass over the graph for all cycles.
 type classifier struct {
 	graph    *dsg
 	evidence map[link]*evidence
-	// readOrder holds the slots of the item reads, in program order, of each node that may have
-	// observed a transaction vanish.
+	// readOrder has an element for each node that may be the reader in an OTV anomaly. The element lists
+	// the versions that the node's item reads saw, as slots (see dsg) in program order.
 	readOrder map[uint32][]uint32
 }
 
-// evidence holds edges that cause a link. Two transactions may conflict on several keys.
+// evidence holds the conflicts that can explain one link of a cycle. There may be a choice, because two
+// transactions may conflict on several keys.
 type evidence struct {
-	first      edge // the first in the order of dsg.eachEdge
+	first      edge // the first matching edge in the order of dsg.eachEdge
 	lostUpdate edge // the first rw edge whose reader later overwrote the key
 
 	hasFirst, hasLostUpdate bool
@@ -50,8 +51,8 @@ func newClassifier(g *dsg, sel *selection, cycles []cycle) *classifier {
 	return c
 }
 
-// readerOverwrites reports whether the reader of an rw edge wrote a version of the key after the
-// version that it missed.
+// readerOverwrites reports whether the reader of the rw edge e also wrote the key, in a version later
+// than e.next, which is the version that the reader missed.
 func (c *classifier) readerOverwrites(e edge) bool {
 	g := c.graph
 	for p, ok := g.nextVersion(e.next); ok; p, ok = g.nextVersion(p) {
@@ -75,8 +76,8 @@ func (c *classifier) loadReadOrder(cycles []cycle) {
 	}
 }
 
-// classify returns the phenomenon of a cycle with shape s, and an edge for each of its links. The
-// edge of a real-time link is zero.
+// classify returns the phenomenon of a cycle with shape s, and for each link the edge value that explains
+// it. For a real-time link, that is the zero value.
 func (c *classifier) classify(cy cycle, s shape) (Kind, []edge) {
 	edges := make([]edge, len(cy))
 	for i, l := range cy {
@@ -119,8 +120,8 @@ func otvCandidate(cy cycle) (reader uint32, ok bool) {
 	return 0, false
 }
 
-// findOTV looks for a read that observed a write of writer, followed in program order by a read
-// that missed one. It returns their wr and rw edges.
+// findOTV looks for two reads by reader: one that saw a write of writer, and a later one in program order
+// that missed a write of writer. It returns the wr edge of the first read and the rw edge of the second.
 func (c *classifier) findOTV(reader, writer uint32) (observed, missed edge, ok bool) {
 	hasObserved, hasMissed := false, false
 	for _, slot := range c.readOrder[reader] {

@@ -39,7 +39,8 @@ func putSigned(b []byte, v int64) []byte {
 	return binary.AppendUvarint(b, zigzag(v))
 }
 
-// Upper bounds of encoded sizes, so that a record never has to grow its chunk.
+// These are upper bounds of encoded sizes. The Recorder reserves that much room before it appends a
+// record, so that a chunk is never reallocated.
 const (
 	maxVarint      = binary.MaxVarintLen64
 	maxCommitHead  = 2 + 9*maxVarint
@@ -167,8 +168,8 @@ func (c *cursor) txn() TxnID {
 	return TxnID(c.d.txn)
 }
 
-// commitHead is a commit record without its body. Commit.Reads and Commit.Scans are nil, and reads
-// and scans say how many of each follow in the chunk.
+// commitHead is a commit record without its body. Commit.Reads and Commit.Scans are nil. The fields reads
+// and scans give the number of reads and scans that follow in the chunk.
 type commitHead struct {
 	Commit
 	reads, scans int
@@ -219,13 +220,13 @@ func (c *cursor) skipCommitBody(h *commitHead) {
 	c.skipScans(h.scans)
 }
 
-// read decodes the next (key, version) after key prev.
+// read decodes the next read. prev is the key of the previous read, to which the stored key is relative.
 func (c *cursor) read(prev Key) Read {
 	k := Key(uint64(prev) + uint64(c.signed()))
 	return Read{Key: k, Version: Version(c.uvarint())}
 }
 
-// eachKey consumes n reads or writes of that many varints each, and visits their keys.
+// eachKey consumes n reads or n writes, and visits their keys. varints is the number of varints in each.
 func (c *cursor) eachKey(n, varints int, visit func(Key)) {
 	var key Key
 	for range n {
@@ -268,7 +269,8 @@ func (c *cursor) installHead() (txn TxnID, shard ShardID, writes int) {
 	return txn, shard, int(c.uvarint())
 }
 
-// write decodes the next write after key prev.
+// write decodes the next write. prev is the key of the previous write, to which the stored key is
+// relative.
 func (c *cursor) write(prev Key) Write {
 	k := Key(uint64(prev) + uint64(c.signed()))
 	v := c.uvarint()

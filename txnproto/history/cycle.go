@@ -9,13 +9,15 @@ import (
 // the last ends where the first starts.
 type cycle []link
 
-// link is an edge of a cycle. Unlike an edge, it does not say which key causes it.
+// link is one step of a cycle. Unlike the edge type, it does not record the versions that cause the
+// dependency.
 type link struct {
-	from, to uint32 // committed nodes
+	from, to uint32 // nodes of committed transactions
 	kind     EdgeKind
 }
 
-// normalize returns the rotation that starts at the smallest node, so that equal cycles have equal keys.
+// normalize returns the rotation that starts at the smallest node, so that cycle.key returns the same
+// string for all rotations of a cycle.
 func (c cycle) normalize() cycle {
 	first := 0
 	for i := range c {
@@ -35,12 +37,14 @@ func (c cycle) key() string {
 	return signature('c', parts...)
 }
 
-// simplify reduces a cycle of a layered view, which may visit a node once in each layer, to a simple
-// cycle that also has no consecutive anti-dependencies.
+// simplify returns a cycle that visits no node twice and, like c, has no two consecutive
+// anti-dependencies. c comes from a layered view (see view), which has two copies of each node, so c may
+// visit a node twice.
 //
-// A repeated node divides the cycle into two shorter ones, and at least one of them qualifies. If
-// both had consecutive anti-dependencies at that node, then all four edges there would be
-// anti-dependencies, and the original cycle would have had consecutive ones too.
+// A repeated node divides c into two shorter cycles, and at least one of them has no consecutive
+// anti-dependencies. Only the edges at the repeated node become newly consecutive. If both shorter cycles
+// had two anti-dependencies there, all four edges at that node would be anti-dependencies, and c would
+// have had consecutive ones too.
 func (c cycle) simplify() cycle {
 	for i := range c {
 		for j := i + 1; j < len(c); j++ {
@@ -132,6 +136,6 @@ func (s shape) breaks() levelSet {
 	return broken
 }
 
-// breaksSnapshot reports whether snapshot isolation prohibits the cycle. It allows only cycles with
-// two consecutive anti-dependencies.
+// breaksSnapshot reports whether snapshot isolation prohibits the cycle. Snapshot isolation allows only
+// cycles with two consecutive anti-dependencies.
 func (s shape) breaksSnapshot() bool { return s.anti == 1 || !s.adjacent }

@@ -50,7 +50,7 @@ type databaseRun struct {
 type storedVersion struct {
 	version Version
 	at      Time
-	hidden  bool // aborted or intermediate
+	hidden  bool // the version is aborted or intermediate
 }
 
 func (d *database) feed(s Sink) {
@@ -83,7 +83,8 @@ func (r *databaseRun) later(f func()) {
 	r.delayed[at] = append(r.delayed[at], f)
 }
 
-// visible returns the latest version of k at a time.
+// visible returns the latest version of k at the given time. It skips aborted and intermediate versions
+// unless hidden is set.
 func (r *databaseRun) visible(k Key, at Time, hidden bool) Version {
 	for _, v := range slices.Backward(r.versions[k]) {
 		if v.at <= at && (hidden || !v.hidden) {
@@ -193,7 +194,7 @@ func (r *databaseRun) read(c *Commit, fault string) (valid bool) {
 }
 
 func (r *databaseRun) write(c *Commit, k Key, hidden bool, fault string) {
-	const stride = 4 // leaves room for overtaken writes
+	const stride = 4 // leaves unused version numbers for the fault "overtaken write"
 	w := Write{Key: k, Version: r.visible(k, r.now, true) + stride, Tombstone: r.IntN(5) == 0}
 	if fault == "overtaken write" {
 		w.Version = Version(r.IntN(int(w.Version/stride))*stride + 1 + r.IntN(stride-1))

@@ -10,8 +10,8 @@ type discardedState struct {
 	writtenKeys *orderedKeys
 }
 
-// indexWrittenKeys creates writtenKeys from the bases, unless it exists. Each round adds the keys
-// of its window.
+// indexWrittenKeys creates d.writtenKeys from the keys in d.bases, unless it already exists. From then
+// on, round.loadKeys adds the keys that each round writes.
 func (d *discardedState) indexWrittenKeys() {
 	if d.writtenKeys == nil {
 		d.writtenKeys = &orderedKeys{}
@@ -19,9 +19,12 @@ func (d *discardedState) indexWrittenKeys() {
 	}
 }
 
-// advanceBases makes the last committed version of each key whose writer is not kept the new base,
-// and sets r.floor to it. It also sets keep for the uncommitted writers of later versions, because a
-// future read of such a version must be reported as G1a.
+// advanceBases updates the base (the latest discarded version) of each key that the round wrote. The new
+// base is the last committed version whose writer is not marked in keep. advanceBases also stores that
+// version in r.floor.
+//
+// It marks in keep the uncommitted writers of versions after the new base, because a future read of such
+// a version must be reported as G1a.
 func (d *discardedState) advanceBases(r *round, keep []bool) {
 	versions, committed := &r.graph.versions, r.graph.txns.committed
 	for id, key := range versions.keys.listed {
@@ -42,7 +45,7 @@ func (d *discardedState) advanceBases(r *round, keep []bool) {
 	}
 }
 
-// addTxns remembers the transactions that are not kept. Both slices are indexed by node.
+// addTxns adds to d.txns the transactions that are not marked in keep. Both slices are indexed by node.
 func (d *discardedState) addTxns(ids []TxnID, keep []bool) {
 	for node, txn := range ids {
 		if !keep[node] {

@@ -5,10 +5,13 @@
 // Distributed Transactions", MIT 1999; Adya, Liskov and O'Neil, ICDE 2000): it builds the direct
 // serialization graph of the history, and looks for the phenomena that each level prohibits.
 //
-// The checker must not share a mistake with what it checks. It therefore imports no protocol, no
-// node and not even the types of package txnproto, and the caller converts its ids.
+// The checker must not share a bug with the code that it checks. It therefore imports no protocol, no
+// cluster code and not even the types of package txnproto. The caller converts ids to the types of this
+// package.
 //
 // # The path of a transaction
+//
+// The diagram shows the types through which the records pass. The left column names the stages.
 //
 //	                Commit, Abort, Install
 //	                          ▼
@@ -32,25 +35,27 @@
 // Take write skew as an example. T1 and T2 both read the initial versions of a and b. T1 then writes
 // a, and T2 writes b.
 //
-//  1. Recording (recorder.go). The stores report version 1 of a by T1 and version 1 of b by T2. Each
+//  1. Recording (recorder.go). The shards report version 1 of a by T1 and version 1 of b by T2. Each
 //     commit record lists the reads of a and b at version 0. The Recorder appends the records to its
 //     recording.
-//  2. The graph (batch.go, dsg.go). Recorder.Check numbers the transactions, sorts the versions of
-//     each key, and resolves each read to the version that it saw. The version after the b that T1
-//     read is that of T2, so dsg.itemReadEdges yields T1 -rw-> T2. Likewise, a yields T2 -rw-> T1.
-//  3. The search (check.go, search.go). If all edges pointed forward in commit order, that would be
-//     a serial order and the check would end. T2 -rw-> T1 points backward, so the transactions that
-//     it spans are searched, and they form a strongly connected component. Each level has a
-//     cycleClass, which is a view of that component. The views of read uncommitted and read committed
-//     have no rw edges, and that of snapshot isolation has no two in a row, so they are acyclic. The
-//     view of repeatable read has the cycle, so that level is broken, and a breadth-first search from
-//     T2 back to T1 produces the example.
+//  2. The graph (batch.go, dsg.go). Recorder.Check numbers the transactions, sorts the versions of each
+//     key, and resolves each read to the version that it saw. T1 read version 0 of b and T2 wrote the
+//     next version, so dsg.itemReadEdges yields T1 -rw-> T2. Likewise, a yields T2 -rw-> T1.
+//  3. The search (check.go, search.go). If all edges pointed forward in commit order, that would be a
+//     serial order and the check would end. T2 -rw-> T1 points backward, so the transactions from T1 to
+//     T2 in commit order are searched. They form a strongly connected component. Each level has a
+//     cycleClass, which restricts that component to the edges that matter to the level (see the view
+//     type). The views of read uncommitted and read committed have no rw edges, and the view of snapshot
+//     isolation has no path with two rw edges in a row. These three views are therefore acyclic. The view
+//     of repeatable read has the cycle, so that level is broken. A breadth-first search from T2 back to
+//     T1 produces the example cycle for the report.
 //  4. Classification (cycle.go, classify.go). The cycle has two consecutive anti-dependencies and no
-//     predicate, so shape.phenomenon names it G2-item. The classifier finds the key and versions of
-//     each edge, and the explainer puts them into words.
+//     predicate rw edge, so shape.phenomenon names it G2-item. The classifier finds the key and versions
+//     of each edge, and the explainer puts them into words.
 //
-// A long history takes the right branch of the diagram, which applies steps 2 to 4 to a window of
-// recent records. "The online check" below describes it.
+// A long history takes the right branch of the diagram if Options.Online is set, as it is in ordinary
+// simulations. By default, the switch happens at about 40,000 transactions. The right branch applies
+// steps 2 to 4 to a window of recent records, as "The online check" below describes.
 //
 // # What is recorded
 //
@@ -58,15 +63,15 @@
 //
 //   - Every write is reported as a version of its key, and the numeric order of a key's versions is
 //     its version order. Version 0 is the initial state, in which the row is present or absent.
-//   - That includes a write that Thomas's write rule skips, whose version precedes the one that made
-//     it obsolete. A commit record can therefore state its number of versions, and the checker reports
-//     a lost write if fewer were installed.
+//   - A write that the Thomas write rule skips is reported too, with a version that precedes the version
+//     that made it obsolete. A commit record can therefore state how many versions its transaction
+//     writes, and the checker reports a lost write if fewer were installed.
 //   - A commit record has the version that each read saw. For a scan it lists all keys of the range
 //     that were past version 0, including tombstones. The scan saw the other keys at version 0.
 //   - An abort is reported if the attempt had installed versions that others could read.
 //
-// Installs may arrive in several parts, before or after the commit record. Reads of a transaction's
-// own writes need not be reported, and are ignored.
+// The versions of a transaction may arrive in several calls of Install, before or after its commit
+// record. Reads of a transaction's own writes need not be reported, and are ignored.
 //
 // # The serialization graph
 //
@@ -74,7 +79,8 @@
 // of each committed writer, and omits aborted and intermediate versions. There is an edge from T1
 // to T2 in these cases:
 //
-//	ww            T2 installed the version that follows that of T1.
+//	Kind          Condition
+//	ww            T2 installed the next version of a key after a version of T1.
 //	wr            T2 read or scanned a version of T1.
 //	rw            T1 read a version, and T2 installed the next one.
 //	predicate rw  T1 scanned a version, and the next one, by T2, inserts or deletes the row.
@@ -85,9 +91,9 @@
 //
 // # Phenomena
 //
-// In the histories below, r(a,0) reads version 0 of the key a, and w(a,1) installs version 1.
-// s(a..d:) scans the keys from a up to d and finds nothing, and [0,10] gives the begin and end of a
-// transaction. The last line has the anomaly that the checker reports, and the strongest level that
+// In the histories below, r(a,0) reads version 0 of the key a, and w(a,1) installs version 1. s(a..d:)
+// scans the keys from a up to d and finds nothing, and [0,10] gives the begin and end of a transaction.
+// The last line of each history has the anomaly that the checker reports, and the strongest level that
 // the history satisfies. TestDocumentedHistories runs them all.
 //
 // G0, dirty write. The two transactions wrote a and b in opposite orders.
@@ -127,7 +133,8 @@
 //	T2: r(b,1) r(a,0) commit
 //	=> OTV: T1 -wr-> T2 -rw-> T1; satisfies read-committed
 //
-// G-single, read skew. With its reads in the other order, T2 saw a before T1 committed and b after.
+// G-single, read skew. With its reads in the other order, T2 read key a before T1 committed, and key b
+// afterwards.
 //
 //	T1: w(a,1) w(b,1) commit
 //	T2: r(a,0) r(b,1) commit
@@ -147,8 +154,8 @@
 //	T2: r(a,0) r(b,0) w(b,1) commit
 //	=> G2-item: T1 -rw-> T2 -rw-> T1; satisfies snapshot
 //
-// G2, phantom. Each transaction found the range empty and inserted a row into it. Repeatable read
-// allows this too.
+// G2, phantom. Each transaction found the range empty and inserted a row into it. Both snapshot isolation
+// and repeatable read allow this history.
 //
 //	T1: s(a..d:) w(a,1) commit
 //	T2: s(a..d:) w(b,1) commit
@@ -169,103 +176,110 @@
 //
 // A history satisfies a level if it is consistent and has nothing that the level prohibits:
 //
+//	Level                Prohibits
 //	read-uncommitted     G0
 //	read-committed       G0, G1a, G1b, G1c
-//	snapshot             those four, and any cycle without two consecutive anti-dependencies
-//	repeatable-read      those four, and any cycle without a predicate rw edge
-//	serializable         those four, and any cycle
-//	strict-serializable  the same, in the graph with real-time edges
+//	snapshot             G0, G1a, G1b, G1c, and any cycle without two consecutive anti-dependencies
+//	repeatable-read      G0, G1a, G1b, G1c, and any cycle without a predicate rw edge
+//	serializable         G0, G1a, G1b, G1c, and any cycle
+//	strict-serializable  G0, G1a, G1b, G1c, and any cycle in the graph with real-time edges
 //
-// Apart from G1a and G1b, each row asks whether one view of the graph is acyclic, which its strongly
-// connected components decide exactly. Only the search for examples has limits, and Result.Counts
-// says what it counts.
+// Apart from G1a and G1b, each row of the table asks whether one view of the graph is acyclic. The
+// strongly connected components of the view decide that exactly. Only the search for example cycles has
+// limits, which affect Result.Counts but not the verdict.
 //
 // # Transactions with their own levels
 //
-// If the transactions of a history have different levels, each is checked against its own
-// (Result.Promises, Anomaly.Against). Adya's mixed serialization graph omits the edges that a reader's
-// level does not constrain, and he calls a history mixing-correct if that graph is acyclic. Systems
-// based on locks guarantee that, but systems based on snapshots do not. PostgreSQL looks for dangerous
-// structures only among serializable transactions, so if T2 runs at read committed it allows
+// If the transactions of a history have different levels, each transaction is checked against its own
+// level, which is called its promise (Result.Promises, Anomaly.Against). Adya's mixed serialization graph
+// omits the edges that a reader's level does not constrain, and he calls a history mixing-correct if that
+// graph is acyclic. Systems based on locks guarantee that, but systems based on snapshots do not.
+// PostgreSQL looks for dangerous structures only among serializable transactions, so it allows this
+// non-serializable schedule if T2 runs at read committed:
 //
 //	T1 reads x, T2 writes x, T3 reads x and then y, T1 writes y
 //
-// Vandevoort, Ketsman and Neven ("Allocating Isolation Levels to Transactions in a Multiversion
-// Setting", PODS 2023) define mixed levels in that way. The checker requires what both kinds of
-// system guarantee (mixed.go):
+// Vandevoort, Ketsman and Neven ("Allocating Isolation Levels to Transactions in a Multiversion Setting",
+// PODS 2023) define mixed levels as PostgreSQL implements them. The checker requires only what both
+// lock-based and snapshot-based systems guarantee (mixed.go):
 //
 //   - In the mixed graph, every cycle has two consecutive anti-dependencies.
 //   - Among the transactions at repeatable read or above, every cycle has a predicate rw edge.
-//   - Among those at serializable or above, there is no cycle.
-//   - Among those at strict serializable, there is no cycle even with real-time edges.
+//   - Among the transactions at serializable or above, there is no cycle.
+//   - Among the transactions at strict serializable, there is no cycle even with real-time edges.
 //
 // If all transactions have the same level, these rules reduce to the table above.
 //
 // # Departures from Adya
 //
-//   - Snapshot isolation is checked by the theorem of Cerone and Gotsman ("Analysing Snapshot
-//     Isolation", JACM 2018): snapshots can produce a graph if and only if each of its cycles has two
-//     consecutive anti-dependencies. Adya's G-SIa, which compares start and commit times, is not
-//     checked. A snapshot that is older than the transaction's begin is therefore accepted, as in
-//     generalized snapshot isolation.
+//   - Snapshot isolation is checked by the theorem of Cerone and Gotsman ("Analysing Snapshot Isolation",
+//     JACM 2018): a graph can arise under snapshot isolation if and only if each of its cycles has two
+//     consecutive anti-dependencies. Adya's G-SIa, which compares start and commit times, is not checked.
+//     A snapshot that is older than the transaction's begin is therefore accepted, as in generalized
+//     snapshot isolation.
 //   - Adya's phenomena overlap: a G-single is also a G2. Here each cycle has only its most specific
 //     name. Lost update and OTV refine G-single, G-nonadjacent refines G2, and G-realtime is added.
 //   - Repeatable read allows a cycle that has both item and predicate anti-dependencies.
-//   - The only predicates are key ranges. A scan counts as a read of every key in its range, so an
-//     update of a row that it returned is an item anti-dependency. A delete of an absent row is a
-//     write, as it is in the store, and gives a predicate anti-dependency.
-//   - Histories with mixed levels follow the weaker rules above.
+//   - The only predicates are key ranges. A scan counts as a read of every key in its range, so an update
+//     of a row that the scan returned is an item anti-dependency. A delete of an absent row is a write,
+//     as it is in the store, and gives a predicate anti-dependency.
+//   - Histories with mixed levels follow the rules of the previous section, which are weaker than Adya's.
 //
 // # The online check
 //
-// With Options.Online, a long history is checked in rounds of about a thousand transactions
-// (online.go). Each round builds the graph of the retained records, and divides its transactions in
-// two. A transaction is held if it is recent, or if it or one of its edges still depends on a record
+// With Options.Online, a long history is checked in rounds of about a thousand transactions (online.go).
+// Each round builds the graph of the retained records, and divides the transactions into held and settled
+// ones. A transaction is held if it is recent, or if it or one of its edges still depends on a record
 // that has not arrived (heldSet). All others are settled, and they stay settled.
 //
 // Invariant: a settled transaction never gains an incoming edge.
 //
-// The round keeps every transaction that is reachable from a held one. Let D be the rest. It reports
-// the cycles within D, and then discards D. No anomaly is lost, for these reasons:
+// The round keeps every transaction that is reachable from a held one. Let D be the set of the other
+// transactions. The round reports the cycles within D, and then discards D. No anomaly is lost, for these
+// reasons:
 //
-//  1. No edge leads from a kept transaction into D, because its target would be reachable too.
+//  1. No edge leads from a kept transaction into D, because the target of the edge would be reachable
+//     from a held transaction too.
 //  2. No edge into D is added later, by the invariant, because all of D is settled.
-//  3. A cycle with transactions both inside and outside D would need such an edge. Every cycle that
-//     touches D, now or in the future, thus lies within D and already has all its edges, so this
-//     round finds it. The edges that leave D lie on no cycle, and can be dropped.
-//  4. By 1, applied to ww edges, the discarded versions of a key are a prefix of its version order. The
-//     last of them is kept as the key's base. A later read of the base, or of any later version,
-//     therefore still gets its rw edge to the right transaction.
-//  5. G1a and G1b are reported in the first round that has both the read and the writer's abort or
-//     later version. Until that is decided the reader is held. An aborted or intermediate version is
-//     retained for as long as it is above the base.
+//  3. A cycle with transactions both inside and outside D would need an edge into D. Every cycle that
+//     touches D, now or in the future, thus lies within D and already has all its edges, so this round
+//     finds it. The edges that leave D lie on no cycle, and can be dropped.
+//  4. By reason 1, applied to ww edges, the discarded versions of a key are a prefix of its version
+//     order. The last of them is kept as the key's base. A later read of the base, or of any later
+//     version, therefore still gets its rw edge to the right transaction.
+//  5. G1a and G1b are reported in the first round that has both the read and the writer's abort or later
+//     version. The reader is held until the writer's outcome and all its versions have arrived. An
+//     aborted or intermediate version is retained for as long as it is later than the base of its key.
 //
 // Which transactions are recent is only an estimate (horizon), so every round verifies the invariant.
 // These are all the ways in which a settled transaction T could gain an incoming edge:
 //
 //   - wr: T read a version that is installed or committed only later. This cannot happen, because the
-//     reads of T are all in its commit record, and T is held until their writers are complete.
-//   - ww or rw, through a new version: T installs another version, or another transaction installs one
-//     before a version of T. round.noteArrivals and round.placeWrites reject these. If that earlier
-//     version was installed in time and only its outcome was unknown, T was held.
-//   - rw, through a new read: a new commit read the version before that of T. round.listEdges rejects
-//     this if T is retained. If T is discarded, the version is below the base, and round.resolveRead
-//     rejects it.
+//     reads of T are all in its commit record, and T is held until the writers of those versions have an
+//     outcome and have installed all their versions.
+//   - ww or rw, through a new version: T installs another version, or another transaction installs a
+//     version that precedes a version of T. round.noteArrivals and round.placeWrites reject these
+//     records. If the preceding version was installed in time and only its writer's outcome was unknown,
+//     T was held and not settled.
+//   - rw, through a new read: a new commit read the version that precedes a version of T. round.listEdges
+//     rejects this if T is retained. If T is discarded, the version read is older than the base, and
+//     round.resolveRead rejects the read.
 //   - real-time: a new commit ended before T began. round.checkEndTimes rejects this.
 //
-// Under a weak level, cycles can overlap without end, so that held transactions reach all others. If
-// that happens, or a count reaches its limit, the check stops counting cycles (retention). It then
-// applies the same argument separately to the view of each level that is not yet broken, and keeps
-// what is reachable in any of them, together with the writers of all later versions, which preserves 4.
-// The verdict on every level remains exact.
+// Under a weak level, cycles can overlap without end, so that every transaction is reachable from a held
+// one and nothing could be discarded. If that happens, or a count of anomalies reaches its limit, the
+// check stops counting cycles (see retention). It then applies the argument above separately to the view
+// of each level that is not yet broken, and keeps the transactions that are reachable in any of these
+// views. It also keeps the writers of all versions that follow a kept transaction's version, so that
+// reason 4 still holds. The verdict on every level remains exact.
 //
 // # When the result is not exact
 //
 // Result.Exact is false in exactly two cases. In both, a violation may have been missed.
 //
 // The first is that Options.Online is nil and the recording outgrew Options.WindowBytes. The history is
-// then checked in overlapping windows (slidingwindow.go). That misses an anomaly whose records never
-// share a window, as well as lost writes and reads of versions that were never installed.
+// then checked in overlapping windows (slidingwindow.go). This method misses an anomaly whose records
+// never share a window. It also misses lost writes and reads of versions that were never installed.
 //
 // The second is that the online check is Undecided. The caller should then record the history again
 // with a larger Online.Retain (Online.Retry). This happens if
@@ -273,18 +287,20 @@
 //   - a round rejects a record, as described above;
 //   - a settled transaction would have to be held again;
 //   - a transaction or request id is too old to tell whether it has occurred before (recentIDs); or
-//   - a commit has its own level after the check has stopped because every level was broken, although
-//     no promise was.
+//   - a commit with its own level arrives after the check has stopped early, and no promise has been
+//     broken so far. (The check stops early once the history as a whole breaks every level.)
 //
 // Exact describes the verdict, not the counts. A count is a lower bound if Count.AtLeast is set. After
 // MarkUnfinished, the verdict covers only the versions and outcomes that were recorded.
 //
 // # Cost
 //
-// The recording takes about 100 bytes for a transaction of ten operations. If commit order is a
-// serial order, the check takes one pass over the edges and never stores them. Otherwise it may also try
-// the order of TxnIDs, and it stores only the edges within the intervals that backward edges span.
+// The recording takes about 100 bytes for a transaction of ten operations. If commit order is a serial
+// order, the check takes one pass over the edges and never stores them. Otherwise it may also try the
+// order of TxnIDs. It then stores only the edges between transactions that lie in a range spanned by
+// backward edges (see serialOrder).
 //
 // The memory of the online check is proportional to the number of keys written and of transactions
-// retained. A transaction that stays pending, as after a lost write, retains all that depend on it.
+// retained. If a version of a transaction never arrives, as after a lost write, the check retains that
+// transaction and all transactions that depend on it.
 package history

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// TestDocumentedHistories checks each history of the package comment against the result that is
-// stated below it, and that every phenomenon has such a history.
+// TestDocumentedHistories checks each history of the package comment against the result on its last line.
+// It also checks that the package comment has a history for every phenomenon.
 func TestDocumentedHistories(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "doc.go", nil, parser.ParseComments)
 	if err != nil {
@@ -51,8 +51,8 @@ func TestDocumentedHistories(t *testing.T) {
 	}
 }
 
-// docNotation returns the cycle of an anomaly, or else its transactions, as the package comment
-// writes them.
+// docNotation returns the cycle of an anomaly, in the notation of the package comment. If the anomaly is
+// not a cycle, it returns the list of its transactions.
 func docNotation(a *Anomaly) string {
 	text := a.Txns[0].String()
 	for _, e := range a.Cycle {

@@ -1,11 +1,13 @@
 package history
 
-// dsg is Adya's direct serialization graph of a history, or of a window of one. It does not store
-// its edges: eachEdge derives them from the version order and the reads, so an acyclic history
-// needs no memory for them. A batch or a round fills the tables.
+// dsg is Adya's direct serialization graph of a history, or of a window of one. It does not store its
+// edges: eachEdge derives them from the version order and the reads, so an acyclic history needs no
+// memory for them. The batch type fills its tables for a whole recording, and the round type for the
+// online check.
 //
-// Each read is resolved to a slot: the entry of the version order that holds the version it saw.
-// With T1 → T3 as the version order of a key, a read by T2 of the version of T1 gives:
+// Each read is resolved to a slot. A slot is the index of the entry in versionOrder that holds the
+// version that the read saw, possibly with the flag outside. For example, if T1 and then T3 wrote a key,
+// and T2 read the version of T1, the edges are:
 //
 //	T1 ──────ww──────▶ T3
 //	 └─wr─▶ T2 ─rw─────┘
@@ -18,30 +20,36 @@ type dsg struct {
 	reads    []access // the item reads that can have edges; access.at is the slot
 	source   recordSource
 
-	// includes, if not nil, restricts the graph to the committed nodes that it accepts.
+	// includes, if not nil, restricts the graph to the committed nodes for which it returns true.
 	includes func(node uint32) bool
 }
 
 // scope says which records of the history may be absent from a graph.
 type scope struct {
-	partial    bool // the graph covers a window: earlier records were discarded, or later ones will follow
-	unfinished bool // the last installs and outcomes were never recorded; see Sink.MarkUnfinished
+	// partial is set if the graph covers only a window of the history, so that earlier or later records
+	// are absent.
+	partial bool
+	// unfinished is set if the last installs and outcomes were never recorded; see Sink.MarkUnfinished.
+	unfinished bool
 }
 
-// complete reports whether an absent record is an anomaly.
+// complete reports whether the graph has every record of the history. Only then is a missing record an
+// anomaly.
 func (s scope) complete() bool { return !s.partial && !s.unfinished }
 
-// outside is a flag of a slot. It says that the version read, or the outcome of its writer, is
-// outside the window. The slot's entry is then the last one at or before that version. Such a read
-// has no wr edge, but it still precedes the writer of the next version.
+// outside is a flag bit of a slot (see dsg). It is set if the window lacks the install of the version
+// that was read, or the outcome of that version's writer. The slot then refers to the last entry whose
+// version is at most the version read. Such a read has no wr edge, but it still has an rw edge to the
+// writer of the next version.
 const outside = 1 << 31
 
 // recordSource supplies what a dsg does not store, because it is large or rarely needed.
 type recordSource interface {
-	// eachScannedKey visits every written key that a scan covers, with the slot that the scan saw.
+	// eachScannedKey visits every written key that a scan covers, with the scanning node and the slot
+	// (see dsg) of the version that the scan saw.
 	eachScannedKey(visit func(node, slot uint32, key Key))
-	// fillReadSlots sets the value of each node in readers to the slots of its item reads, in
-	// program order.
+	// fillReadSlots sets readers[node], for each node that is a key of readers, to the slots of that
+	// node's item reads in program order.
 	fillReadSlots(readers map[uint32][]uint32)
 	// times returns when each committed node began and ended.
 	times() (begin, end []Time)
@@ -57,9 +65,9 @@ func (g *dsg) restrict(keep func(node uint32) bool) *dsg {
 	return &sub
 }
 
-// resolveRead returns the slot of a read by node of version v of a key. ok is false if the read has
-// no edges, because it saw the node's own write or is an anomaly by itself: a read of an aborted
-// (G1a), intermediate (G1b) or unknown version. Those are reported to f unless f is nil.
+// resolveRead returns the slot of a read by node of version v of a key. ok is false if the read has no
+// edges. That is the case if it saw the node's own write, or an aborted (G1a), intermediate (G1b) or
+// unknown version. The last three are anomalies, and are reported to f unless f is nil.
 func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint32, ok bool) {
 	txns, versions := &g.txns, &g.versions
 	entry, exact := versions.find(keyID, v)
@@ -67,8 +75,8 @@ func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint
 		if g.scope.partial {
 			return entry | outside, true
 		}
-		// An unfinished run may lack the install: a leader can serve a committed version before
-		// its log contains it.
+		// If the run is unfinished, the install may simply not have been recorded yet: a leader can serve
+		// a committed version before its log contains that version.
 		if f != nil && !g.scope.unfinished {
 			f.unknownVersion(txns.ids[node], Read{versions.keys.key(keyID), v})
 		}
@@ -145,9 +153,10 @@ func (g *dsg) itemReadEdges(node, slot uint32, yield func(e edge)) {
 	}
 }
 
-// predicateReadEdges yields the edges of one key of a scan. They are those of an item read, except
-// that the anti-dependency is a predicate one unless the next version updates a row that the scan
-// returned. A lock on the row prevents such an update, so it is no phantom.
+// predicateReadEdges yields the edges of one key of a scan. They are the same as for an item read, except
+// for the kind of the anti-dependency. That kind is RW if the next version updates a row that the scan
+// returned: a row lock would prevent the update, so it is not a phantom. In all other cases the kind is
+// PredicateRW.
 func (g *dsg) predicateReadEdges(node, slot uint32, key Key, yield func(e edge)) {
 	entry := slot &^ outside
 	if w, ok := g.readsFrom(node, slot); ok {
@@ -166,13 +175,14 @@ func (g *dsg) predicateReadEdges(node, slot uint32, key Key, yield func(e edge))
 	yield(edge{from: node, to: g.versions.writer[next], kind: kind, seen: slot, next: next})
 }
 
-// readsFrom returns the writer of the version in a slot, if that is another node of the graph.
+// readsFrom returns the writer of the version in a slot, and whether the writer is a committed
+// transaction in the graph other than node.
 func (g *dsg) readsFrom(node, slot uint32) (writer uint32, ok bool) {
 	w := g.versions.writer[slot&^outside]
 	return w, w < g.txns.committed && slot&outside == 0 && w != node
 }
 
-// nextVersion returns the successor of an entry in the version order, which skips intermediate and
+// nextVersion returns the entry of the next version of the same key, skipping intermediate and
 // uncommitted versions.
 func (g *dsg) nextVersion(entry uint32) (next uint32, ok bool) {
 	writer := g.versions.writer

@@ -52,8 +52,8 @@ const (
 
 // edge is an edge of the serialization graph, with the versions that cause it.
 type edge struct {
-	from, to uint32 // committed nodes
+	from, to uint32 // nodes of committed transactions
 	kind     EdgeKind
-	seen     uint32 // the slot that was read; for ww, the entry that was overwritten
-	next     uint32 // the entry that overwrote it; for wr, the same as seen
+	seen     uint32 // the version that was read (a slot; see dsg); for ww, the overwritten version
+	next     uint32 // the versionOrder entry that overwrote seen; for wr, equal to seen
 }

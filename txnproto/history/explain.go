@@ -8,7 +8,7 @@ type explainer struct {
 	timeline *timeline // needed only for cycles with real-time edges
 }
 
-// anomaly returns the Anomaly of a cycle. edges holds the edge that demonstrates each link.
+// anomaly returns the Anomaly of a cycle. edges[i] has the versions that explain cy[i].
 func (x explainer) anomaly(kind Kind, cy cycle, edges []edge) Anomaly {
 	ids := x.graph.txns.ids
 	a := Anomaly{Kind: kind, Txns: make([]TxnID, len(cy)), Cycle: make([]Edge, len(cy))}

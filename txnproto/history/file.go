@@ -11,9 +11,9 @@ import (
 // FormatVersion is the version of the history file that Writer writes and Reader
 // reads.
 //
-// A history file is text, with one JSON object on each line: the Header, the records in the order
-// in which they were recorded, and a trailer with their number, which reveals a truncated file.
-// docs/result-json.md has every field and an example.
+// A history file is text, with one JSON object on each line: the Header, the records in the order in
+// which they were recorded, and a trailer with the number of records. The trailer lets a reader detect a
+// truncated file. docs/result-json.md has every field and an example.
 const FormatVersion = 1
 
 // Header is the first line of a history file.
@@ -44,8 +44,7 @@ type Writer struct {
 
 var _ Sink = (*Writer)(nil)
 
-// NewWriter writes the header, whose Format it sets, and returns the writer of the
-// records.
+// NewWriter writes h to w, with Format set to FormatVersion, and returns a Writer for the records.
 func NewWriter(w io.Writer, h Header) (*Writer, error) {
 	h.Format = FormatVersion
 	text, err := json.Marshal(&h)
@@ -70,7 +69,7 @@ func (w *Writer) flushLine() error {
 	return nil
 }
 
-// record ends a record's line. An error stays in the buffer until Close.
+// record ends a record's line. A write error is not reported until Close.
 func (w *Writer) record() {
 	w.line = append(w.line, "}\n"...)
 	_, _ = w.w.Write(w.line) // bufio keeps the first error, and Close returns it

@@ -17,7 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// log keeps what a Sink was given.
+// log is a Sink that stores a copy of each record.
 type log struct {
 	records []any
 	cut     bool
@@ -68,7 +68,8 @@ func extremes(s Sink) {
 	s.MarkUnfinished()
 }
 
-// TestRoundTrips sends records through a recorder and a file and compares.
+// TestRoundTrips checks that records are unchanged after they pass through a Recorder, and through a
+// Writer and a Reader.
 func TestRoundTrips(t *testing.T) {
 	feeds := []func(Sink){extremes, func(s Sink) { benchHistory{n: 3000, hold: 5, ids: true}.feed(s) }}
 	for seed := range uint64(20) {
@@ -153,11 +154,11 @@ func TestGoldenFile(t *testing.T) {
 	}
 }
 
-// TestReader reads hand-written files:
+// TestReader reads the hand-written files in testdata/reader. The only command is:
 //
 //	read
 //
-// prints the records as the writer writes them, or the error.
+// Its output is the records as a Writer writes them, or the error.
 func TestReader(t *testing.T) {
 	datadriven.RunTest(t, "testdata/reader", func(t *testing.T, d *datadriven.TestData) string {
 		if d.Cmd != "read" || len(d.CmdArgs) != 0 {
@@ -213,7 +214,7 @@ func TestReaderGivesUpEarly(t *testing.T) {
 	}
 }
 
-// broken is a writer or reader that fails after n bytes.
+// broken is a writer that fails after n bytes, or a reader that fails after n calls of Read.
 type broken struct{ n int }
 
 var errBroken = errors.New("device full")
@@ -278,7 +279,7 @@ func FuzzReader(f *testing.F) {
 			Promised: r.Header.Level, RealTime: true, Present: r.Header.Present(),
 			ShardOf: func(k Key) ShardID { return ShardID(k % 2) },
 		})
-		_ = r.ReadAll(rec) // most mutations break a line: check the records before it
+		_ = r.ReadAll(rec) // most fuzzed inputs have an invalid line; check the records before that line
 		if rec.Check().String() == "" {
 			t.Error("no verdict")
 		}

@@ -111,11 +111,12 @@ func (r *Reader) header() error {
 }
 
 // split is bufio.ScanLines, except that it does not wait for the end of a line that cannot be valid.
-// It returns the prefix for the parser to reject, because input such as /dev/zero has no line ends.
+// Input such as /dev/zero has no line ends, so the wait could be endless. split returns the start of such
+// a line instead, and the parser rejects it.
 func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	advance, line, err = bufio.ScanLines(data, atEOF)
 	if failed := r.in.Err(); failed != nil && bytes.IndexByte(data, '\n') < 0 {
-		return 0, nil, failed // rather than a syntax error in the truncated line
+		return 0, nil, failed // report the read error, not a syntax error in the truncated line
 	}
 	if advance > 0 || err != nil || len(data) < minPrefixBytes {
 		return advance, line, err
@@ -131,8 +132,8 @@ func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err e
 	return len(data), data, nil
 }
 
-// next advances to the next line that is not blank. Endless white space counts as a line, which
-// the caller then refuses.
+// next advances to the next line that is not blank. After maxBlankBytes of blank lines it stops at a
+// blank line, which the caller rejects. Endless white space therefore cannot hang the reader.
 func (r *Reader) next() bool {
 	const maxBlankBytes = 1 << 16
 	blank := 0
@@ -144,8 +145,9 @@ func (r *Reader) next() bool {
 	return false
 }
 
-// filling reads until the buffer is full. A Scanner searches the whole line again after each
-// read, which takes quadratic time if a long line arrives in small pieces.
+// filling is a reader whose Read fills the whole buffer unless an error occurs. A bufio.Scanner searches
+// the whole line again after each Read, which would take quadratic time if a long line arrived in small
+// pieces.
 type filling struct{ io.Reader }
 
 func (f filling) Read(p []byte) (n int, err error) {
@@ -188,7 +190,7 @@ func (r *Reader) readError() error {
 	case errors.Is(err, bufio.ErrTooLong):
 		return r.fail(fmt.Errorf("the line is longer than %d bytes", r.longest))
 	case err != nil:
-		return fmt.Errorf("history file: %w", err) // a decoding error names its line
+		return fmt.Errorf("history file: %w", err) // an error from decoding the text already has the line number
 	}
 	return nil
 }
@@ -219,12 +221,12 @@ const (
 
 // rawRecord holds the fields of a line until all are parsed and the type of the record is known.
 type rawRecord struct {
-	has        int // the fields that are present
+	has        int // the fields that are present, as a set of the field bits above
 	txn        uint64
 	records    uint64
 	shard      int64
-	count      int64 // the field writes of a commit
-	counted    bool  // the field writes is a number, not a list
+	count      int64 // the value of "writes" in a commit
+	counted    bool  // "writes" is a number, not a list
 	unfinished bool
 }
 

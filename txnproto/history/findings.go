@@ -12,16 +12,17 @@ type findings struct {
 	opt *Options
 	// broken holds the levels that prohibit some anomaly of the history.
 	broken levelSet
-	// brokenPromises holds each level that was violated for a transaction that was promised it. It
-	// decides the verdict if transactions have their own levels.
+	// brokenPromises holds each level L for which an anomaly violates the isolation of a transaction that
+	// runs at L. If transactions have their own levels, the verdict is based on this set instead of
+	// broken.
 	brokenPromises levelSet
 
 	edges     int // the number of edges examined
 	counts    [numKinds]int
-	truncated [numKinds]bool      // the count is only a lower bound
-	witnesses [numKinds][]Anomaly // the examples that are kept, best first
-	// counted holds the signatures of the anomalies counted so far, so that one that lies in several
-	// windows counts once.
+	truncated [numKinds]bool      // by kind: the count is only a lower bound
+	witnesses [numKinds][]Anomaly // by kind: the examples to report, sorted by betterWitness
+	// counted holds the signatures of the anomalies counted so far, so that an anomaly that lies in
+	// several windows counts once.
 	counted map[string]struct{}
 }
 
@@ -48,10 +49,12 @@ func (f *findings) overflows(k Kind) bool {
 	return true
 }
 
-// add counts an anomaly unless its signature is known, and keeps it if it is among the best
-// witnesses of its kind. Severity ranks before size, even after the count has overflowed, so that
-// every broken level has a witness: a hundred phantoms must not displace the one cycle that breaks
-// repeatable read.
+// add counts an anomaly, unless one with the same signature has been counted. It keeps the anomaly as a
+// witness (an example for the report) if it is among the best of its kind.
+//
+// A more severe anomaly ranks before a shorter one, and is accepted even after the count has reached its
+// limit. Every broken level thus has a witness: a hundred phantoms must not displace the one cycle that
+// breaks repeatable read.
 func (f *findings) add(a Anomaly, breaks levelSet, signature string) {
 	f.broken |= breaks
 	a.Breaks = breaks.list()
@@ -79,8 +82,8 @@ func (f *findings) add(a Anomaly, breaks levelSet, signature string) {
 	f.witnesses[a.Kind] = witnesses[:min(len(witnesses), f.opt.Witnesses)]
 }
 
-// moreSevere reports whether a breaks a transaction's own level and b does not. If they are alike
-// in that, it reports whether a breaks more levels.
+// moreSevere reports whether a breaks a transaction's own level and b does not. If both or neither do, it
+// reports whether a breaks more levels.
 func (a *Anomaly) moreSevere(b *Anomaly) bool {
 	if x, y := len(a.Against) > 0, len(b.Against) > 0; x != y {
 		return x
@@ -102,8 +105,9 @@ func (f *findings) addCycle(a Anomaly, breaks levelSet) {
 	f.add(a, breaks, signature('c', parts...))
 }
 
-// blameSharedLevel records Options.Promised as a broken promise if it is broken and applies to all
-// of txns. The verdict needs that if a later window has transactions with their own levels.
+// blameSharedLevel adds Options.Promised to f.brokenPromises if that level is broken and no transaction
+// in txns has its own level. A later window may contain transactions with their own levels. The verdict
+// is then based on f.brokenPromises alone, and would otherwise miss this violation.
 func (f *findings) blameSharedLevel(txns *txnTable) {
 	if txns.levels == nil && f.broken.has(f.opt.Promised) {
 		f.brokenPromises |= levels(f.opt.Promised)
@@ -154,7 +158,7 @@ func (f *findings) inconsistent(t TxnID, text string) {
 func (f *findings) unknownVersion(reader TxnID, r Read) {
 	f.broken |= allLevels
 	if f.overflows(Inconsistent) {
-		return // every read of a history may be such a read, so avoid formatting the text
+		return // this can happen for every read of a history, so skip formatting the text
 	}
 	f.inconsistent(reader, fmt.Sprintf("%s read %s at version %d, which was never installed",
 		f.opt.txnName(reader), f.opt.keyName(r.Key), r.Version))
@@ -193,8 +197,8 @@ func (f *findings) committedAndAborted(t TxnID) {
 	f.inconsistent(t, fmt.Sprintf("%s both committed and aborted", f.opt.txnName(t)))
 }
 
-// checkCommit reports the errors that a commit record shows by itself. repeated says that its
-// request has committed before.
+// checkCommit reports the errors that a commit record shows by itself. repeated is true if another
+// attempt of the same request has already committed.
 func (f *findings) checkCommit(c *Commit, repeated bool) {
 	if repeated {
 		f.inconsistent(c.Txn, fmt.Sprintf("request %d committed again as %s", c.Request, f.opt.txnName(c.Txn)))
@@ -204,7 +208,8 @@ func (f *findings) checkCommit(c *Commit, repeated bool) {
 	}
 }
 
-// signature returns a map key for a sequence of numbers. The tag separates different uses.
+// signature returns a map key for a sequence of numbers. Each kind of caller passes its own tag, so that
+// their keys do not collide.
 func signature(tag byte, parts ...uint64) string {
 	b := []byte{tag}
 	for _, p := range parts {

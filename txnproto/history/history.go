@@ -26,8 +26,8 @@ type Version uint64
 // ShardID identifies the shard that answered a scan or installed versions.
 type ShardID int32
 
-// AllShards is the shard of a scan that covers its whole range, and of an install whose shard is not
-// specified.
+// AllShards is the ShardID of a scan that covers the keys of all shards in its range. It is also the
+// ShardID of an install whose shard is not specified.
 const AllShards ShardID = -1
 
 // Time is a point in virtual time, in nanoseconds since the start of the run.
@@ -39,8 +39,8 @@ type Read struct {
 	Version Version
 }
 
-// Scan is a predicate read of the keys Lo ≤ k < Hi. If several shards answered a scan, it is recorded
-// as one Scan for each shard, which covers only the keys of that shard.
+// Scan is a predicate read of the keys Lo ≤ k < Hi. If several shards answered a scan, it is recorded as
+// one Scan for each shard. Each of these covers only the keys of its shard.
 type Scan struct {
 	Lo, Hi Key
 	Shard  ShardID // AllShards when Seen is complete for the whole range

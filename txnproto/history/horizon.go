@@ -2,21 +2,23 @@ package history
 
 import "slices"
 
-// maxWaitCommits bounds how many commits are retained for the sake of one old attempt, which may
-// never commit.
+// maxWaitCommits limits how many commits the online check retains because one old attempt is still
+// running. Without a limit, an attempt that never commits would keep the whole history in memory.
 const maxWaitCommits = 1 << 18
 
-// horizon estimates how far into the past a future record can reach. It is only a heuristic: if it
-// is too optimistic, a round rejects a late record and the result is Undecided.
+// horizon estimates which transactions are recent, that is, which ones may still gain an incoming edge
+// from a future record. It is only a heuristic. If it considers too few transactions recent, a round
+// rejects the late record and the result is Undecided.
 type horizon struct {
 	retain      int         // Online.Retain
 	oldestBegin func() Time // Online.OldestBegin
-	// catchingUp is set while recorded commits are replayed. oldestBegin describes the present, so it
-	// is then not a lower bound for the commits that are still to be replayed.
+	// catchingUp is set while onlineChecker.catchUp replays the commits that were recorded before the
+	// online check began. oldestBegin describes the transactions that are running now, so it is not a
+	// lower bound for the commits that are still to be replayed.
 	catchingUp bool
 
 	lastEnd         Time // the largest Commit.End
-	longestDuration Time // of a committed transaction
+	longestDuration Time // the longest duration of a committed transaction
 	staleness       Time // the largest round.staleness
 }
 
@@ -25,9 +27,9 @@ func (h *horizon) observeCommit(c *Commit) {
 	h.longestDuration = max(h.longestDuration, c.End-c.Begin)
 }
 
-// cutoff returns the smallest seq of a recent record. A transaction with a recent record may yet be
-// preceded by one that is still running or still installing its versions. pending is indexed by node,
-// and commits is the number of commits received.
+// cutoff returns the sequence number (see window) from which records count as recent. A transaction with
+// a recent record may still gain an edge from a transaction that is running or installing its versions.
+// pending is heldSet.pending, and commits is the number of commits received.
 func (h *horizon) cutoff(w *window, pending []bool, commits int) int {
 	earliest := h.lastEnd - 2*h.longestDuration
 	if h.oldestBegin != nil {

@@ -16,8 +16,7 @@ func (t *idTable) reset(lo, hi uint64, n int) {
 	*t = idTable{hashed: make(map[uint64]uint32, n)}
 }
 
-// put sets the value of an id and reports whether the id was new; if not, the old
-// value stays.
+// put maps id to v and returns true if id is new. Otherwise it keeps the old value and returns false.
 func (t *idTable) put(id uint64, v uint32) bool {
 	if t.direct != nil {
 		p := &t.direct[id-t.base]
@@ -43,8 +42,8 @@ func (t *idTable) get(id uint64) (uint32, bool) {
 	return v, ok
 }
 
-// bitset is a set of numbers. Those below limit are stored in a bitmap and the others in a hash
-// table, so that memory stays proportional to the size of the set.
+// bitset is a set of numbers. Numbers below limit are stored in a bitmap and the others in a hash table,
+// so that memory stays proportional to the size of the set.
 type bitset struct {
 	words []uint64
 	limit uint64

@@ -8,8 +8,9 @@ import (
 	"unicode/utf8"
 )
 
-// lineParser parses a line of JSON made of objects, arrays, integers, strings and literals. It
-// builds no intermediate values, because a history file has millions of lines.
+// lineParser parses a line of JSON made of objects, arrays, integers, strings and literals. It builds no
+// intermediate values, because a history file has millions of lines. A method that "accepts" a token
+// consumes it from the line.
 type lineParser struct {
 	b   []byte
 	off int
@@ -202,7 +203,7 @@ func (p *lineParser) array(item func() error) error {
 	}
 }
 
-// readPair accepts [key, version] and appends it.
+// readPair accepts [key, version] and appends the pair to *out.
 func (p *lineParser) readPair(out *[]Read) error {
 	if err := p.want('['); err != nil {
 		return err

@@ -7,16 +7,18 @@ import (
 	"interleave/internal/base/memory"
 )
 
-// keyTable gives the written keys dense ids from 0, in key order. Its memory is proportional to the
-// number of writes, not to the size of the key space. It has three forms:
+// keyTable gives the written keys dense ids from 0. The ids are in key order, except in the online check,
+// which calls add in order of appearance. Its memory is proportional to the number of writes, not to the
+// size of the key space. It has three forms:
 //
 //   - interval: every key between the smallest and the largest has an id, whether written or not;
 //   - bitmap: a bit for each key of that interval says whether it has an id;
 //   - hashed: a list of the keys, with a hash index.
 //
-// A lookup has two steps, from the key to its position and from there to its id. In the hashed form
-// the position is the id, and in the others it is the distance from the smallest key. A caller with
-// many keys can sort them by position between the steps, which avoids cache misses in the bitmap.
+// A lookup has two steps, from the key to an intermediate number called its position, and from there to
+// its id. In the hashed form the position is the id. In the other forms it is the distance from the
+// smallest key. A caller with many keys can sort them by position between the steps, which avoids cache
+// misses in the bitmap.
 type keyTable struct {
 	n    int // the number of ids
 	span int // the number of positions
@@ -29,7 +31,7 @@ type keyTable struct {
 	// The hashed form, which uses linear probing.
 	listed []Key    // by id
 	slots  []uint32 // 1 + an id, or 0 if the slot is free
-	shift  uint     // the argument of fibonacci for len(slots)
+	shift  uint     // 64 − log2(len(slots)): the shift for Fibonacci hashing; see fibonacci
 }
 
 // tryInterval chooses the interval form if the interval is not much larger than the number of
@@ -44,7 +46,7 @@ func (t *keyTable) tryInterval(lo, hi Key, writes int) bool {
 }
 
 // tryBits chooses the bitmap form if that takes at most about 16 bytes for each write, and reports
-// whether it did. The caller must then mark each key and call numberMarked.
+// whether it chose that form. If so, the caller must call mark for each key, and then numberMarked.
 func (t *keyTable) tryBits(lo, hi Key, writes int) bool {
 	if uint64(hi-lo) >= min(128*uint64(writes)+1<<16, 1<<32-64) {
 		return false
@@ -76,15 +78,15 @@ func (t *keyTable) list(sorted []Key) {
 	}
 }
 
-// startList empties the table and prepares for add, with at least that many hash slots. It
-// overwrites the capacity of buffer.
+// startList empties the table and chooses the hashed form, so that keys can be inserted with add. The
+// hash index gets at least the given number of slots. The list of keys reuses the memory of buffer.
 func (t *keyTable) startList(buffer []Key, slots int) {
 	width := bits.Len(uint(max(slots, 2) - 1))
 	*t = keyTable{listed: buffer[:0], slots: zeroed(t.slots, 1<<width), shift: uint(64 - width)}
 }
 
-// add returns the id of k, which is the next one if k is new. Unless keys are added in
-// order, lowerBound must not be used.
+// add returns the id of k. If k is new, it gets the next unused id. lowerBound may be used only if the
+// keys were added in ascending order.
 func (t *keyTable) add(k Key) uint32 {
 	h := fibonacci(uint64(k), t.shift)
 	for ; t.slots[h] != 0; h = (h + 1) & (len(t.slots) - 1) {
@@ -97,8 +99,8 @@ func (t *keyTable) add(k Key) uint32 {
 	return uint32(t.n - 1)
 }
 
-// fibonacci hashes to 64 - shift bits, by multiplication with 2^64 over the golden ratio (Knuth,
-// The Art of Computer Programming, volume 3, 6.4).
+// fibonacci returns a hash of key with 64 − shift bits. It uses Fibonacci hashing, which multiplies by
+// 2^64 divided by the golden ratio (Knuth, The Art of Computer Programming, volume 3, 6.4).
 func fibonacci(key uint64, shift uint) int { return int(key * 0x9e3779b97f4a7c15 >> (shift & 63)) }
 
 // position returns the position of a key, if it has one. In the bitmap form, a key with a position
@@ -116,12 +118,12 @@ func (t *keyTable) position(k Key) (uint32, bool) {
 	return 0, false
 }
 
-// positionList collects the positions of a sequence of keys. It looks them up in batches, so that their
-// cache misses overlap.
+// positionList collects the keyTable positions of a sequence of keys. It looks the keys up in batches and
+// prefetches their hash slots, so that the cache misses overlap.
 type positionList struct {
 	keys      *keyTable
 	batch     []Key
-	positions []uint32 // none for a key without a position
+	positions []uint32 // the constant none for a key without a position
 }
 
 func (t *keyTable) newPositionList(n int) positionList {
@@ -155,7 +157,8 @@ func (l *positionList) flush() []uint32 {
 	return l.positions
 }
 
-// idAt returns the id of the key at a position and true, or the next id and false if that key has none.
+// idAt returns the id of the key at a position, and true. If that key has no id, it returns the id of the
+// next key that has one, and false.
 func (t *keyTable) idAt(position uint32) (uint32, bool) {
 	if t.words == nil {
 		return position, true

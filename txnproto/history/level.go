@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Level is an isolation level. A level implies those with lower values, except that
-// Snapshot and RepeatableRead are incomparable.
+// Level is an isolation level. A level implies all levels with lower values, except that Snapshot and
+// RepeatableRead are incomparable.
 type Level uint8
 
 // The levels; the package comment says what each prohibits.
@@ -86,7 +86,8 @@ func (s levelSet) list() []Level {
 	return out
 }
 
-// Each set holds a level and all that imply it. An anomaly that breaks the level breaks them all.
+// Each set holds one level and all stronger levels that imply it. An anomaly that breaks the weakest
+// level of a set breaks every level in the set.
 var (
 	allLevels             = levels(Levels()...)
 	atLeastReadCommitted  = levels(ReadCommitted, Snapshot, RepeatableRead, Serializable, StrictSerializable)

@@ -21,7 +21,7 @@ import (
 type operation struct {
 	key        Key
 	write      bool
-	version    Version // the version written or read; if the version order is unknown, it only identifies the write
+	version    Version // the version written or read; just a label for the write if the version order is unknown
 	begin, end Time
 }
 
@@ -66,7 +66,7 @@ func (g generator) spoil(h []operation, stride Version) {
 	a, b := &h[g.IntN(len(h))], &h[g.IntN(len(h))]
 	switch {
 	case !a.write:
-		a.version = stride * Version(g.IntN(1+len(h)/2)) // perhaps one that nobody wrote
+		a.version = stride * Version(g.IntN(1+len(h)/2)) // possibly a version that no operation wrote
 	case b.write && a.key == b.key:
 		a.version, b.version = b.version, a.version
 	default:
@@ -74,7 +74,7 @@ func (g generator) spoil(h []operation, stride Version) {
 	}
 }
 
-// strictlySerializable asks the checker.
+// strictlySerializable reports whether this package's checker finds h strictly serializable.
 func (g generator) strictlySerializable(h []operation) bool {
 	r := NewRecorder(Options{Promised: StrictSerializable})
 	for i, a := range h {
@@ -103,7 +103,7 @@ func (g generator) strictlySerializable(h []operation) bool {
 }
 
 // linearizable returns porcupine's verdict. The state of a key is its version. If ordered is set, a write
-// may only increase it.
+// may only increase the version.
 func linearizable(h []operation, ordered bool) bool {
 	m := porcupine.Model{
 		Partition: func(ops []porcupine.Operation) [][]porcupine.Operation {
@@ -135,7 +135,8 @@ func linearizable(h []operation, ordered bool) bool {
 }
 
 // someOrder reports whether the checker accepts a single-key history under at least one version order.
-// That is equivalent to the linearizability of a register without versions.
+// The checker should do so if and only if the history is linearizable for a plain register, whose writes
+// have no prescribed order.
 func (g generator) someOrder(h []operation) bool {
 	var writes []Version
 	for _, a := range h {
@@ -161,8 +162,8 @@ func (g generator) someOrder(h []operation) bool {
 	return try(0)
 }
 
-// renumbered returns the history with each version replaced by its position in order. A version that was
-// never written is mapped to another such version.
+// renumbered returns the history with each version replaced by its position in the slice order, counted
+// from 1. A read of a version that was never written gets len(order)+1, which is not written either.
 func renumbered(h []operation, order []Version) []operation {
 	out := slices.Clone(h)
 	for i := range out {
@@ -187,8 +188,9 @@ func disagree(t *testing.T, h []operation, checker, other bool) {
 		checker, other, strings.Join(lines, "\n"))
 }
 
-// compareWithPorcupine generates n histories, and compares the verdicts of the two checkers given the
-// version order. For small single-key histories, it also compares them without that order.
+// compareWithPorcupine generates n histories, and compares the verdicts of the two checkers when both are
+// given the version order. For small single-key histories, it also compares the verdicts when any version
+// order is allowed.
 func compareWithPorcupine(t *testing.T, seed uint64, n int) {
 	t.Helper()
 	kept, keptByValue, byValue := 0, 0, 0

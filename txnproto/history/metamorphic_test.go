@@ -25,8 +25,9 @@ func TestSerialHistoriesPass(t *testing.T) {
 	}
 }
 
-// Histories of transactions that read snapshots, where the first committer wins, must satisfy snapshot
-// isolation. Many of them must not be serializable.
+// If transactions read from snapshots and the first committer wins, the history must satisfy snapshot
+// isolation. Many of the generated histories must also be non-serializable, or the test would prove
+// little.
 func TestSnapshotHistoriesKeepSnapshot(t *testing.T) {
 	skews := 0
 	for seed := range uint64(200) {

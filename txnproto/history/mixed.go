@@ -8,8 +8,8 @@ import (
 // edgeFilter selects edges by their kind and by the levels of the two transactions.
 type edgeFilter func(from, to Level, k EdgeKind) bool
 
-// mixedRule is a condition on a history whose transactions have their own levels: the edges that it
-// includes must form no cycle of its classes. The package comment justifies the rules.
+// mixedRule is a condition on a history whose transactions have their own levels. The edges that pass its
+// filter must not form a cycle of any of its classes. The package comment justifies the rules.
 type mixedRule struct {
 	includes edgeFilter
 	classes  []*cycleClass
@@ -22,9 +22,10 @@ var mixedRules = []mixedRule{
 	{includes: bothSerializable, classes: []*cycleClass{allCycles}},
 }
 
-// inMixedGraph reports whether an edge belongs to Adya's mixed serialization graph, which has the
-// edge of a read only if the reader's level constrains that read. Read uncommitted has no wr edges,
-// read committed has no anti-dependencies, and repeatable read has no predicate anti-dependencies.
+// inMixedGraph reports whether an edge belongs to Adya's mixed serialization graph, which has the edge of
+// a read only if the reader's level constrains that read. A reader at read uncommitted has no edges for
+// its reads. A reader at read committed has wr edges but no anti-dependencies. A reader at repeatable
+// read has all edges except predicate anti-dependencies.
 func inMixedGraph(from, to Level, k EdgeKind) bool {
 	switch k {
 	case WW:
@@ -52,7 +53,8 @@ func bothStrict(from, to Level, _ EdgeKind) bool {
 	return from == StrictSerializable && to == StrictSerializable
 }
 
-// cycleParties returns the transactions of a cycle with shape s whose own level it violates.
+// cycleParties returns the transactions of cy whose own isolation level the cycle violates. s is the
+// shape of cy.
 //
 // REQUIRES: txns.levels is not nil.
 func cycleParties(txns *txnTable, cy cycle, s shape) []Party {
@@ -66,7 +68,8 @@ func cycleParties(txns *txnTable, cy cycle, s shape) []Party {
 	case s.realTime > 0 && !allLinks(bothStrict):
 		// Only strictly serializable transactions are promised the real-time order.
 	case s.realTime == 0 && allLinks(inMixedGraph) && s.breaksSnapshot():
-		// The violation concerns the readers whose edges determine the phenomenon, or for G0, all writers.
+		// Blame the reader of each anti-dependency. If there is none (G1c), blame the reader of each wr
+		// edge. If there are only ww edges (G0), blame every writer.
 		for _, l := range cy {
 			switch {
 			case l.kind.isAntiDependency(), s.anti == 0 && s.wr == 0:

@@ -10,7 +10,8 @@ import (
 // level. It searches for an order of starts and commits in which each transaction sees what its level
 // allows, and for a serial order of the transactions whose level requires one.
 
-// each reports whether every transaction i gets the isolation of level[i].
+// each reports whether the history satisfies the level of every transaction. level[i] is the level of
+// transaction i.
 func (o *oracle) each(level []Level) bool {
 	return o.moments(level) &&
 		o.among(level, func(l Level) bool { return l >= RepeatableRead }, true, false) &&
@@ -18,8 +19,8 @@ func (o *oracle) each(level []Level) bool {
 		o.among(level, func(l Level) bool { return l == StrictSerializable }, false, true)
 }
 
-// moments searches for an order of starts and commits. A transaction below snapshot isolation has only a
-// commit in that order.
+// moments searches for an order of starts and commits. A transaction at a level below snapshot isolation
+// takes no snapshot, so only its commit is placed in that order.
 func (o *oracle) moments(level []Level) bool {
 	n := len(o.txns)
 	phase := make([]int, n)
@@ -100,7 +101,7 @@ func (o *oracle) starts(i int, l Level) bool {
 	return true
 }
 
-// after returns the version that follows the one read, 0 if there is none.
+// after returns the committed version that follows the version that r read, or 0 if there is none.
 func (o *oracle) after(r Read) Version {
 	for _, w := range o.chains[r.Key] {
 		if w.Version > r.Version {
@@ -110,10 +111,10 @@ func (o *oracle) after(r Read) Version {
 	return 0
 }
 
-// among searches for a serial order of the transactions whose level satisfies in. Each must follow the
-// writers of the versions that it read or overwrote, and precede the transactions that overwrote what it
-// read. If items is set, inserts and deletes in a scanned range are ignored. If realTime is set, the order
-// must also respect real time.
+// among searches for a serial order of the transactions whose level the predicate in accepts. Each
+// transaction must follow the writers of the versions that it read or overwrote, and precede the
+// transactions that overwrote what it read. If items is set, inserts and deletes in a scanned range are
+// ignored. If realTime is set, the order must also respect real time.
 func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool) bool {
 	owner := func(k Key, v Version) int {
 		return slices.IndexFunc(o.txns, func(t *testTxn) bool { return t.id == o.owner[k][v] })

@@ -15,9 +15,9 @@ import (
 //	T2 [10,20]: s(a..d: b@1 c@2) d(b,2) abort
 //
 // Keys are letters. r(key,version) reads a version, w installs one, and d installs a deletion. s(lo..hi:
-// key@version …) scans lo ≤ k < hi, and lists the versions other than 0 that it saw. s0(…) is the part of
-// a scan on shard 0. [begin,end] gives a transaction's times; if they are omitted, all transactions are
-// concurrent. A line without commit or abort leaves its transaction unfinished.
+// key@version …) scans lo ≤ k < hi, and lists the versions other than 0 that it saw. s0(…) is a scan that
+// covers only the keys of shard 0. [begin,end] gives a transaction's times; if they are omitted, all
+// transactions are concurrent. A line without commit or abort leaves its transaction unfinished.
 //
 // "later" before commit puts the commit record before the installs. "writes=N" overrides the number of
 // writes in the commit record. "level=LEVEL" gives the transaction its own isolation level.

@@ -5,19 +5,19 @@ import "fmt"
 // Online makes a Recorder check a long history while it is recorded, and discard the
 // transactions that can no longer join a cycle. The package comment describes the method.
 //
-// Its fields only decide how much is retained. If that turns out to be too little, the result
-// is Undecided; it is never wrong.
+// The fields decide only how many transactions are retained. If too few are retained, the result is
+// Undecided, but never wrong.
 type Online struct {
 	// Retain is the minimum number of recent commits retained (default 64).
 	Retain int
-	// OldestBegin, if not nil, returns a lower bound on the Begin of all future commits.
-	// Without it, no transaction is expected to take more than twice as long as the longest so far.
+	// OldestBegin, if not nil, returns a lower bound on the Begin of all future commits. If it is nil,
+	// the check assumes that no transaction takes more than twice as long as the longest one so far.
 	OldestBegin func() Time
 }
 
-// Retry reports whether the history of res should be recorded again, and raises Retain for that.
-// If an undecided result already shows a violation, it stops retrying at about a million retained
-// commits, because the check has failed in any case.
+// Retry reports whether the caller should record and check the history again, because res is Undecided.
+// It raises Retain for the next try. If res already shows a violation, Retry returns false once Retain
+// exceeds about a million commits, because the check has failed in any case.
 func (o *Online) Retry(res *Result) bool {
 	if !res.Undecided {
 		return false
@@ -37,11 +37,13 @@ const (
 	// 40,000 transactions of ten operations. Shorter histories are checked as a whole.
 	onlineAfterBytes = 4 << 20
 	// A round begins after maxRoundItems new items (records, reads and writes), so that its tables fit
-	// the L2 cache. A small WindowBytes lowers that to one item for every bytesPerRoundItem.
+	// the L2 cache. If Options.WindowBytes/bytesPerRoundItem is smaller, that number of items applies
+	// instead.
 	maxRoundItems     = 1 << 14
 	bytesPerRoundItem = 32
-	// Each round examines the retained items again. To make that a small part of its work, it waits
-	// for newPerRetained times as many new ones, up to maxNewFactor times the usual number.
+	// Each round examines the retained items again. To keep that a small share of the work, the next
+	// round waits for newPerRetained new items for each retained item. This rule raises the number of new
+	// items to at most maxNewFactor times the usual number.
 	newPerRetained = 6
 	maxNewFactor   = 16
 )
@@ -54,7 +56,7 @@ const (
 //  2. horizon and heldSet determine the held transactions, which may still gain such an edge.
 //     All others become settled.
 //  3. retention chooses the transactions to keep, and reports the cycles among the rest.
-//  4. discardedState summarizes the rest, and the window drops their records.
+//  4. discardedState summarizes the transactions that are not kept, and the window drops their records.
 //
 // The package comment argues why step 4 loses no anomaly.
 type onlineChecker struct {
@@ -62,7 +64,7 @@ type onlineChecker struct {
 	findings *findings
 
 	window    window
-	round     round // kept between rounds only for its buffers
+	round     round // kept between rounds only to reuse its buffers
 	horizon   horizon
 	retention retention
 	discarded discardedState
@@ -71,7 +73,7 @@ type onlineChecker struct {
 
 	roundItems int // the minimum number of new items in a round
 	nextRound  int // the size of the window at which the next round begins
-	largest    int // the size of the largest window that the buffers have held
+	largest    int // the largest size of the window since the buffers were last shrunk
 
 	// Records are ignored once either of these is set.
 	stopped   bool   // every level is broken, so no record can change the verdict
@@ -105,7 +107,8 @@ func (o *onlineChecker) catchUp(rec *recording) {
 
 func (o *onlineChecker) active() bool { return !o.stopped && o.undecided == "" }
 
-// giveUp makes the check undecided because of a record of txn. The first reason is kept.
+// giveUp makes the check undecided because of a record of txn. If it is called several times, only the
+// first reason is kept.
 func (o *onlineChecker) giveUp(txn TxnID, reason string) {
 	if o.undecided == "" {
 		o.undecided = fmt.Sprintf("%s %s", o.opt.txnName(txn), reason)
@@ -116,7 +119,9 @@ func (o *onlineChecker) giveUp(txn TxnID, reason string) {
 func (o *onlineChecker) Commit(c *Commit) {
 	ownLevel := c.Level != NoLevel && !o.opt.OneLevel
 	if !o.active() {
-		// With no promise broken so far, the verdict would depend on the records that were ignored.
+		// The check has stopped and ignores records. A commit with its own level makes the verdict depend
+		// on each transaction's own level. Unless one of those is already known to be violated, the
+		// ignored records could change that verdict.
 		if ownLevel && o.findings.brokenPromises == 0 {
 			o.giveUp(c.Txn, "has a level of its own, but the check had stopped")
 		}
@@ -156,10 +161,10 @@ func (o *onlineChecker) Install(txn TxnID, _ ShardID, writes []Write) {
 	}
 }
 
-// MarkUnfinished implements Sink. It matters only to checkRetained, which takes it as an argument.
+// MarkUnfinished implements Sink. It does nothing, because the Recorder passes the flag to checkRetained.
 func (o *onlineChecker) MarkUnfinished() {}
 
-// loadRound builds the graph of the window, and reports whether the check is still decided.
+// loadRound builds the graph of the window, and returns false if the check has become undecided.
 func (o *onlineChecker) loadRound(sc scope, f *findings) bool {
 	r := &o.round
 	r.load(&o.window, &o.discarded, o.opt, sc, f)
@@ -182,7 +187,7 @@ func (o *onlineChecker) runRound() {
 	o.findings.blameSharedLevel(&o.round.graph.txns)
 }
 
-// checkAndDiscard performs steps 2 to 4 of a round.
+// checkAndDiscard performs steps 2 to 4 of a round, as listed at onlineChecker.
 func (o *onlineChecker) checkAndDiscard(r *round) {
 	cutoff := o.horizon.cutoff(&o.window, r.holds.pending, o.commits)
 	r.holds.complete(&r.graph, &o.window, cutoff)

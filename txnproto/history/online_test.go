@@ -39,7 +39,7 @@ func checkWhole(opt Options, feed func(Sink)) *Result {
 	return r.Check()
 }
 
-// sameVerdict compares an online result with that of the whole history.
+// sameVerdict compares an online result with the result of checking the same history as a whole.
 func sameVerdict(got, want *Result) error {
 	if got.OK != want.OK || got.Found != want.Found || got.broken != want.broken || !got.Exact || got.Transactions != want.Transactions {
 		return fmt.Errorf("online:\n%vwhole:\n%v", got, want)
@@ -64,7 +64,7 @@ func sameVerdict(got, want *Result) error {
 	return witnessed(got)
 }
 
-// The records arrive in random order, so nearly every one refers to a transaction that could have been
+// The records arrive in random order, so nearly every record refers to a transaction that could have been
 // discarded.
 func TestOnlineOnShuffledHistories(t *testing.T) {
 	for seed := range uint64(4000) {
@@ -94,7 +94,9 @@ func randomDatabase(seed uint64) (*database, Options) {
 		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 10 << g.IntN(5),
 		delay: g.IntN(3) * g.IntN(6), mixed: Level(g.IntN(2) * g.IntN(int(numLevels))), unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
 	}
-	d.cut = d.cut && d.fault != "second commit" // the offline check does not detect extra writes in a truncated history
+	// A second commit record can cause extra writes, which the check of the whole history does not detect
+	// after MarkUnfinished. The two checks would disagree, so avoid that combination.
+	d.cut = d.cut && d.fault != "second commit"
 	opt := d.options(Level(g.IntN(int(numLevels))))
 	opt.RealTime = g.IntN(3) == 0
 	opt.MaxCount = []int{1, 1, 1000}[g.IntN(3)]
@@ -121,8 +123,8 @@ func compareOnline(t *testing.T, from, to uint64) {
 	}
 }
 
-// A history that satisfies its level needs no replay and only a bounded window, even if the level allows
-// cycles.
+// A history that satisfies its level is decided online without a retry, and the number of retained
+// transactions stays bounded. This holds even if the level allows cycles.
 func TestOnlineWindowIsBounded(t *testing.T) {
 	for i, want := range []Level{StrictSerializable, StrictSerializable, Snapshot, ReadCommitted} {
 		for _, keys := range []int{12, 3000} {
@@ -139,7 +141,7 @@ func TestOnlineWindowIsBounded(t *testing.T) {
 	}
 }
 
-// If cycles are rare, the online check counts and explains them as the offline check does.
+// If cycles are rare, the online check counts and explains them as the check of the whole history does.
 func TestOnlineCountsRareCycles(t *testing.T) {
 	feed := func(s Sink) { feedWithAnomalies(s, 20_000, 500, 1000) }
 	opt := Options{Promised: Serializable}
@@ -155,7 +157,8 @@ func TestOnlineCountsRareCycles(t *testing.T) {
 	}
 }
 
-// A record that refers to a discarded transaction is never accepted silently.
+// A record that refers to a discarded transaction makes the result Undecided. A retry that retains more
+// transactions then finds the anomaly.
 func TestOnlineDetectsLateRecords(t *testing.T) {
 	const n, old, fresh = 2000, Key(1_000_000), TxnID(5000)
 	commit := func(c Commit) func(Sink) {
@@ -199,8 +202,8 @@ func TestOnlineDetectsLateRecords(t *testing.T) {
 	}
 }
 
-// If a transaction's outcome arrives late, the transactions that depend on it are retained, so no replay
-// is needed.
+// If a transaction's outcome arrives late, the transactions that depend on it are retained, so the check
+// does not become Undecided.
 func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 	const n, slow, key = 3000, TxnID(9000), Key(1_000_000)
 	write := func(s Sink, txn TxnID, versions ...Version) {
@@ -244,8 +247,8 @@ func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 	}
 }
 
-// OldestBegin makes the check retain the versions that a long transaction has read, so no replay is
-// needed.
+// Online.OldestBegin makes the check retain the versions that a long transaction has read, so the check
+// does not become Undecided.
 func TestOnlineWaitsForOpenTransactions(t *testing.T) {
 	const n = 5000
 	oldest := Time(0)
@@ -280,7 +283,8 @@ func TestRecentIDsKnowWhatTheyForgot(t *testing.T) {
 
 func TestOrderedKeysAgreeWithSortedList(t *testing.T) {
 	g := rand.New(rand.NewPCG(1, 8))
-	draw := func() Key { return Key(g.IntN(3)-1)*500 + Key(g.IntN(500)) } // also the largest keys
+	// Negative values wrap around, so the largest keys are tested too.
+	draw := func() Key { return Key(g.IntN(3)-1)*500 + Key(g.IntN(500)) }
 	var set orderedKeys
 	var all []Key
 	for range 400 {
@@ -311,8 +315,8 @@ func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
 	}
 }
 
-// The check stops counting cycles after many among read-committed transactions. A single write skew
-// between serializable transactions must still fail it.
+// Many write skews between read-committed transactions make the online check stop counting cycles. After
+// that, a single write skew between serializable transactions must still fail the check.
 func TestOnlineChecksOwnLevelsAfterCountingStops(t *testing.T) {
 	const pairs = 1000
 	for _, level := range []Level{NoLevel, Serializable} {
@@ -354,8 +358,8 @@ func TestBaseTableAgreesWithMap(t *testing.T) {
 	}
 }
 
-// A recording that has reached its size limit discards nothing as long as it spans only a few transaction
-// durations.
+// The online check does not start at the default size limit if the history spans only a few transaction
+// durations, as it does with many clients (see Recorder.shortForConcurrency).
 func TestOnlineCheckWaitsForALongHistory(t *testing.T) {
 	for _, c := range []struct {
 		clients int

@@ -1,28 +1,31 @@
 package history
 
-// access is a read or a write of a node.
+// access is a read or a write of one key by the transaction node.
 type access struct {
 	version uint64 // the Version of a read, or the packed version of a write
-	at      uint32 // the position of the key in the keyTable; once a read is resolved, its slot
+	at      uint32 // the position of the key in the keyTable; for a resolved read, its slot (see dsg)
 	node    uint32
 }
 
-// The keys of a bucket and their chains should fit the L2 cache, and the pages of all buckets that
-// are being filled should fit the TLB.
+// These constants size the buckets of a partition. A bucket covers few enough keys that they and their
+// versions fit the L2 cache. There are few enough buckets that the TLB can hold the page that is being
+// filled in each.
 const (
 	bucketPositions = 4096
 	maxBuckets      = 1024
 )
 
-// partition groups accesses into buckets of neighbouring keys, by a stable counting sort. Looking up
-// a million keys in the order of the requests would miss the cache every time.
+// partition groups accesses into buckets of neighbouring keys, by a stable counting sort. Processing one
+// bucket at a time keeps its keys in the cache. In recorded order, nearly every lookup among a million
+// keys would miss the cache.
 type partition struct {
 	shift uint
 	fill  []uint32 // by bucket: the index of its next access
 	total uint32
 }
 
-// newPartition sizes the buckets for accesses to those positions. Each is below span, or none.
+// newPartition returns a partition with room for one access at each element of positions. The elements
+// are keyTable positions below span. Elements equal to the constant none are skipped.
 func newPartition(span int, positions []uint32) partition {
 	shift := uint(0)
 	for 1<<shift < bucketPositions || span>>shift >= maxBuckets {
@@ -41,7 +44,7 @@ func newPartition(span int, positions []uint32) partition {
 	return p
 }
 
-// put stores an access in its bucket of all.
+// put stores a in the part of the slice all that belongs to its bucket.
 func (p *partition) put(all []access, a access) {
 	b := a.at >> p.shift
 	i := p.fill[b]
@@ -49,7 +52,8 @@ func (p *partition) put(all []access, a access) {
 	all[i] = a
 }
 
-// bucket returns the accesses of bucket b once all have been stored.
+// bucket returns the accesses of bucket b from the slice all. It must be called only after every access
+// has been stored with put.
 func (p *partition) bucket(all []access, b int) []access {
 	lo := uint32(0)
 	if b > 0 {

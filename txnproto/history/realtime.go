@@ -23,19 +23,19 @@ func newTimeline(g *dsg) *timeline {
 }
 
 // addTimeVertices returns g with the real-time order added. An edge for each ordered pair would take
-// quadratic space. Instead, each of the n vertices u gets a time vertex n+u, which stands for its
-// end time. u has an edge to its time vertex, and that has one to the next time vertex. The last
-// time vertex before a transaction began has an edge to that transaction.
+// quadratic space. Instead, each of the n vertices u gets a time vertex n+u, which stands for the end
+// time of u. There is an edge from u to its time vertex, and from each time vertex to the next one. Each
+// transaction also has an incoming edge from the last time vertex before its begin.
 //
 //	T1          T2    ┌───▶ T3      T1 and T2 overlap, and T3 began after both had ended.
 //	▼           ▼     │     ▼
 //	end(T1) ──▶ end(T2) ──▶ end(T3)
 //
-// There is a path of these edges from one transaction to another in its group if and only if the
-// first ended before the second began.
+// For two transactions in the same group of sel, these edges form a path from the first to the second if
+// and only if the first ended before the second began.
 //
-// REQUIRES: sel built g, and the vertices of each group are consecutive and in the order of their
-// end times.
+// REQUIRES: g was built from sel, and the vertices of each group are consecutive and in the order of
+// their end times.
 func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	n := uint32(len(g.node))
 	beginsAfter := make([][]uint32, n) // by vertex: the transactions to which its time vertex leads
@@ -74,11 +74,11 @@ func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	return out
 }
 
-// txnVertices returns how many vertices of a graph with time vertices stand for transactions.
+// txnVertices returns how many vertices of a graph from addTimeVertices stand for transactions.
 func txnVertices(g *adjacency) uint32 { return uint32(len(g.node) / 2) }
 
-// closeRealTimeCycle is closeCycle for a graph with time vertices. It omits those, and merges
-// consecutive real-time edges into one, since the real-time order is transitive.
+// closeRealTimeCycle is closeCycle for a graph with time vertices. It omits the time vertices from the
+// cycle, and merges consecutive real-time edges into one, since the real-time order is transitive.
 func closeRealTimeCycle(g *adjacency, from, firstArc uint32, pathBack []uint32) cycle {
 	var c cycle
 	previous := from // the last vertex that is a transaction

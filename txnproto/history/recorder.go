@@ -5,21 +5,27 @@ import (
 	"fmt"
 )
 
-// DefaultWindowBytes is the size up to which a recorded history is kept whole: about two and a
-// half million transactions of ten operations.
+// DefaultWindowBytes is the default of Options.WindowBytes if Options.Online is nil. It holds about 2.5
+// million transactions of ten operations.
+//
+// A simulation sets Options.Online unless it writes a history file, and so keeps far less of its history
+// whole. By default, it switches to the online check at 4 MiB, or about 40,000 such transactions. Under
+// very high concurrency the switch is postponed, but at most until the recording reaches
+// DefaultWindowBytes.
 const DefaultWindowBytes = 256 << 20
 
 // Recorder is a Sink that keeps a history in memory and checks it. It is not safe for concurrent
 // use. Recording allocates only when it needs a new chunk.
 //
-// When the recording reaches Options.WindowBytes, the online check takes over if Options.Online
-// is set. Otherwise the recording is checked and its older half is discarded, so a longer history
-// is checked in windows that overlap by about half, and the result says so.
+// When the recording reaches Options.WindowBytes, the online check takes over if Options.Online is set.
+// Otherwise the recording is checked and its older half is discarded. A longer history is thus checked in
+// windows that overlap by about half, and Result.Exact is false.
 type Recorder struct {
 	opt           Options
 	defaultWindow bool // the caller did not set Options.WindowBytes
 
-	// Records go to recording until the online check takes over, which sets online.
+	// Records are appended to the field recording while online is nil, and are passed to online
+	// afterwards.
 	recording recording
 	sliding   slidingWindows
 	online    *onlineChecker
@@ -27,8 +33,8 @@ type Recorder struct {
 	findings findings
 
 	unfinished bool           // MarkUnfinished was called
-	commits    int            // in the whole history
-	ownLevels  [numLevels]int // by level: the commits whose Commit.Level is set
+	commits    int            // the number of commits in the whole history
+	ownLevels  [numLevels]int // by level: the number of commits with that Commit.Level
 }
 
 var _ Sink = (*Recorder)(nil)
@@ -97,8 +103,9 @@ func (r *Recorder) Install(txn TxnID, shard ShardID, writes []Write) {
 // whose versions were installed and read. Neither is reported as an anomaly.
 func (r *Recorder) MarkUnfinished() { r.unfinished = true }
 
-// reserve makes room in the recording for a record of at most n bytes. The window slides only
-// between chunks, so that its size need not be tested for every record.
+// reserve makes room in the recording for a record of at most n bytes. Without Options.Online, it also
+// checks and halves a full recording. It does so only when a new chunk is needed, so that the size need
+// not be tested for every record.
 func (r *Recorder) reserve(n int) {
 	if r.recording.fits(n) {
 		return
@@ -111,7 +118,7 @@ func (r *Recorder) reserve(n int) {
 
 func (r *Recorder) full() bool { return r.recording.bytes >= r.opt.WindowBytes }
 
-// useOnline reports whether the next record goes to the online check, which it starts when the
+// useOnline reports whether the next record goes to the online check. It starts that check if the
 // recording is full.
 func (r *Recorder) useOnline() bool {
 	if r.online == nil && r.opt.Online != nil && r.full() && !r.shortForConcurrency() {
@@ -120,18 +127,20 @@ func (r *Recorder) useOnline() bool {
 	return r.online != nil
 }
 
-// shortForConcurrency reports whether the history spans only a few transaction durations. The
-// online check would retain much of such a history, in a form ten times the size of the recording,
-// so it is postponed unless the caller chose the size of the window.
+// shortForConcurrency reports whether the online check should be postponed because the history spans only
+// a few times the mean duration of a transaction. The online check would have to retain much of such a
+// history, and its records take ten times as much memory as the recording. The check is not postponed if
+// the caller set Options.WindowBytes, or once the recording has reached DefaultWindowBytes.
 func (r *Recorder) shortForConcurrency() bool {
-	const durations = 40 // more than a usual warm-up and measurement window
+	// A usual warm-up and measurement window together span fewer transaction durations than this.
+	const durations = 40
 	rec := &r.recording
 	return r.defaultWindow && rec.bytes < DefaultWindowBytes &&
 		float64(r.commits)*float64(rec.lastEnd) < durations*rec.totalDuration
 }
 
-// startOnline replays the recording into an online check, and then releases it. While the
-// recording is still available, an undecided check can be repeated here with a larger Retain.
+// startOnline replays the recording into an online check, and then frees the recording. If the replay
+// leaves the check undecided, startOnline repeats it with a larger Retain.
 func (r *Recorder) startOnline() {
 	for online := *r.opt.Online; r.online == nil || r.Undecided(); online.widen() {
 		r.findings = newFindings(&r.opt)

@@ -2,8 +2,8 @@ package history
 
 import "fmt"
 
-// Chunk sizes double from minChunkBytes to maxChunkBytes. A chunk is larger if one record needs
-// it, and smaller if the window would otherwise have fewer than chunksPerWindow chunks.
+// Chunk sizes double from minChunkBytes to maxChunkBytes. A chunk is larger if a single record needs more
+// room. It is smaller if Options.WindowBytes would otherwise hold fewer than chunksPerWindow chunks.
 const (
 	minChunkBytes = 4 << 10
 	maxChunkBytes = 1 << 20
@@ -21,8 +21,8 @@ type recording struct {
 
 	nextChunkBytes, maxChunkBytes int
 
-	longestDuration Time    // of a committed transaction
-	totalDuration   float64 // of all committed transactions
+	longestDuration Time    // the longest duration of a committed transaction
+	totalDuration   float64 // the sum of the durations of all committed transactions
 	lastEnd         Time    // the largest Commit.End
 }
 
@@ -36,13 +36,13 @@ type chunk struct {
 type recordStats struct {
 	ownLevels bool // some commit has its own level
 	commits   int
-	others    int // aborts and installs, each of which may name another transaction
+	others    int // abort and install records; each may add a transaction that has no commit record
 	reads     int // item reads, excluding the keys that scans saw
 	scans     int
 	writes    int
 
 	minTxn, maxTxn TxnID
-	minKey, maxKey Key // of writes
+	minKey, maxKey Key // the smallest and largest written key
 }
 
 func emptyStats() recordStats { return recordStats{minTxn: ^TxnID(0), minKey: ^Key(0)} }
@@ -58,8 +58,8 @@ func newRecording(windowBytes int64) recording {
 
 func (r *recording) lastChunk() *chunk { return &r.chunks[len(r.chunks)-1] }
 
-// fits reports whether the last chunk has room for n more bytes. The methods that add a record
-// require that it has room for that record.
+// fits reports whether the last chunk has room for n more bytes. addCommit, addAbort and addInstall
+// require that the last chunk has room for their record.
 func (r *recording) fits(n int) bool {
 	if len(r.chunks) == 0 {
 		return false
@@ -107,7 +107,7 @@ func (r *recording) addInstall(txn TxnID, shard ShardID, writes []Write) {
 	ch.addTxn(txn)
 }
 
-// extend replaces the data of ch by the same data with one more record.
+// extend sets ch.data to data, which is ch.data with one record appended, and updates r.bytes.
 func (r *recording) extend(ch *chunk, data []byte) {
 	r.bytes += int64(len(data) - len(ch.data))
 	ch.data = data

@@ -13,36 +13,40 @@ import (
 // Result is the verdict on a history.
 type Result struct {
 	Promised Level
-	// Found is the strongest level that the history satisfies, or NoLevel. Snapshot and
-	// RepeatableRead are incomparable: if both are the strongest, Found is RepeatableRead
-	// if that was promised, and otherwise Snapshot. It is StrictSerializable only if real
-	// time was checked.
+	// Found is the strongest level that the history satisfies, or NoLevel. Snapshot and RepeatableRead
+	// are incomparable: if the history satisfies both but is not serializable, Found is RepeatableRead if
+	// that level was promised, and otherwise Snapshot. Found is StrictSerializable only if real time was
+	// checked.
 	Found Level
-	// OK says that the history satisfies the promised level, or, if transactions have their own
-	// levels, that of each transaction. It cannot be derived by comparing Promised with Found.
+	// OK is true if the history satisfies the promised level. If transactions have their own levels, it
+	// is true if no transaction's own level was violated. OK cannot be derived by comparing Promised with
+	// Found.
 	OK bool
-	// Promises lists the promised levels, weakest first, if transactions have their own.
+	// Promises has a verdict for each level at which transactions ran, weakest first. It is nil unless
+	// transactions have their own levels.
 	Promises []Promise
-	// Anomalies holds examples of each kind, in the order of the kinds. Within a kind, those that
-	// break more levels come first, and among those the shortest cycles.
+	// Anomalies holds examples of each kind, in the order of the kinds. Within a kind, anomalies that
+	// violate a transaction's own level come first, then those that break more levels. Ties go to the
+	// shorter cycle.
 	Anomalies []Anomaly
-	// Counts has an element for each kind that was found. G1a and G1b count reads. The cyclic
-	// phenomena count distinct cycles, of which the search takes only the shortest through each
-	// edge: each ww edge for G0, each wr edge for G1c, and each anti-dependency for the others.
+	// Counts has an element for each kind that was found. G1a and G1b count reads, and the cyclic
+	// phenomena count distinct cycles. Not every cycle is counted: the search takes only the shortest
+	// cycle through each starting edge. The starting edges are the ww edges for G0, the wr edges for G1c,
+	// and the anti-dependencies for the other phenomena.
 	Counts []Count
 	// Transactions is the number of committed transactions.
 	Transactions int
 	// Edges is the number of edges examined. An edge counts once for each window that contains it.
 	Edges int
-	// Exact says that no violation can have been missed. It is false if the result is Undecided,
-	// or if the history was checked in overlapping windows. Windows is their number, and Note
-	// explains the limitation.
+	// Exact says that no violation can have been missed. It is false if the result is Undecided, or if
+	// the history was checked in overlapping windows. Windows is the number of windows, and Note explains
+	// the limitation.
 	Exact   bool
 	Windows int
 	Note    string
-	// Undecided says that an online check stopped at a record that refers to a discarded
-	// transaction, which Note names. The result covers only the history before it. To decide,
-	// record the history again; see Online.Retry.
+	// Undecided is true if the online check stopped at a record that it could not check, usually because
+	// the record affects a discarded transaction. Note describes the record. The result covers only the
+	// history before that record. To get a verdict, record the history again; see Online.Retry.
 	Undecided bool
 
 	broken          levelSet
@@ -73,7 +77,7 @@ func (r *Result) Verdict() string {
 	return "not " + r.Broken().String()
 }
 
-// Broken returns the weakest promised level that was violated.
+// Broken returns the weakest promised level that was violated. It is meaningful only if OK is false.
 func (r *Result) Broken() Level {
 	for _, p := range r.Promises {
 		if p.Broken {
@@ -86,8 +90,8 @@ func (r *Result) Broken() Level {
 // String returns the verdict, the isolation levels and the anomalies, in several lines.
 func (r *Result) String() string { return r.Against(r.Promised) }
 
-// Against is String for a history that was checked against a level other than promised, the
-// one that its protocol guarantees.
+// Against is like String, but also names the level that the protocol guarantees, which is the argument
+// promised. Use it if the history was checked against a different level, r.Promised.
 func (r *Result) Against(promised Level) string { return r.report(promised, layout.Styler{}) }
 
 // WriteReport writes Against(promised) to w.
@@ -149,8 +153,9 @@ type Promise struct {
 	Broken       bool
 }
 
-// setPromises replaces the verdict by one for each promised level, if any transaction has its own
-// level. ownLevels counts those transactions by level.
+// setPromises does nothing unless some transaction has its own level. In that case it fills r.Promises
+// with a verdict for each level, and derives r.OK from those verdicts. ownLevels counts the transactions
+// that have their own level, by level. broken is findings.brokenPromises.
 func (r *Result) setPromises(ownLevels [numLevels]int, broken levelSet) {
 	rest := r.Transactions
 	for _, n := range ownLevels {

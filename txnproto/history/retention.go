@@ -2,22 +2,24 @@ package history
 
 import "slices"
 
-// retention decides which committed transactions a round keeps, and reports the cycles that are
-// complete before their transactions are discarded.
+// retention decides which committed transactions a round of the online check keeps. It also reports the
+// cycles among the other transactions, before the round discards them.
 //
-// At first it counts all cycles, and keeps every transaction that is reachable from a held one.
-// Under a weak level, overlapping cycles can make that the whole history. It then stops counting for
-// good, and keeps only what is needed to detect the first violation of each level that still holds.
+// At first, retention counts all cycles, and keeps every transaction that is reachable from a held one
+// (see heldSet). Under a weak level, overlapping cycles can make the whole history reachable. retention
+// then stops counting permanently, and keeps only what is needed to detect the first violation of each
+// level that is not yet broken.
 type retention struct {
 	// maxSettled is how many settled transactions may be kept in order to count cycles.
 	maxSettled int
-	// acyclic holds the subgraphs in which no cycle has been found. It is nil while cycles are counted.
+	// acyclic holds the subgraphs in which no cycle has been found. It is nil until counting stops.
 	acyclic []subgraph
 }
 
 func (p *retention) counting() bool { return p.acyclic == nil }
 
-// choose returns, for each node, whether it must be kept. It adds the complete cycles to f.
+// choose returns, for each node, whether it must be kept. It adds to f the anomalies of the cycles among
+// settled nodes that keepForCounting or keepForVerdict finds.
 func (p *retention) choose(r *round, f *findings) (keep []bool) {
 	g := newRoundGraph(&r.graph, r.edges)
 	keep = make([]bool, len(r.graph.txns.ids))
@@ -32,9 +34,10 @@ func (p *retention) choose(r *round, f *findings) (keep []bool) {
 	return keep
 }
 
-// keepForCounting keeps every node that is reachable from a held one, and reports the cycles among
-// the rest. It reports nothing and returns false if counting should stop, because a count has
-// reached its limit or too many settled nodes would be kept.
+// keepForCounting marks in keep every node that is reachable from a held one, and reports the cycles
+// among the other nodes. It returns false and reports nothing if counting should stop. That is the case
+// if the settled nodes have a cycle, and either a count has reached its limit or more than maxSettled
+// settled nodes would be kept.
 func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *findings) bool {
 	whole := subgraph{kinds: dsgEdges, realTime: true}
 	g.markReachable(whole, held, keep)
@@ -54,8 +57,9 @@ func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *finding
 	return true
 }
 
-// keepForVerdict reports the subgraphs that have a cycle of settled nodes, and stops tracking them.
-// It keeps every node that is reachable from a held one within one of the remaining subgraphs.
+// keepForVerdict replaces keepForCounting after counting has stopped. It removes from p.acyclic each
+// subgraph that now has a cycle of settled nodes, and reports the cycles. It then marks in keep every
+// node that is reachable from a held node within one of the remaining subgraphs.
 func (p *retention) keepForVerdict(g *roundGraph, held, keep []bool, f *findings) {
 	before := len(p.acyclic)
 	p.acyclic = slices.DeleteFunc(p.acyclic, func(s subgraph) bool { return g.hasCycle(s, held) })
@@ -65,7 +69,7 @@ func (p *retention) keepForVerdict(g *roundGraph, held, keep []bool, f *findings
 	for _, s := range p.acyclic {
 		g.markReachable(s, held, keep)
 	}
-	// The discarded versions of a key must be a prefix of its version order, so that the base can
-	// stand for all of them. Keep the writers of all versions that follow a kept one.
+	// The discarded versions of a key must be a prefix of its version order, because only the last of
+	// them is remembered, as the key's base. Keep the writers of all versions that follow a kept one.
 	g.markReachable(subgraph{kinds: onlyWW}, keep, keep)
 }

@@ -6,11 +6,12 @@ import (
 	"slices"
 )
 
-// round builds the serialization graph of the window of an online check. Committed node n is
-// window.commits[n], and the base of each chain is the latest discarded version of its key.
+// round builds the serialization graph of the window of an online check. The transaction of
+// window.commits[n] is node n. The first entry of each version chain (see versionOrder) is the latest
+// discarded version of its key.
 //
-// It also verifies that earlier rounds were right to settle what they did. Every call of reject is
-// a way in which a settled transaction could gain an incoming edge.
+// A round also verifies the invariant that a settled transaction never gains an incoming edge (see the
+// package comment). Each call of round.reject handles one way in which a late record could violate it.
 type round struct {
 	window    *window
 	discarded *discardedState
@@ -18,10 +19,11 @@ type round struct {
 	// The results of load.
 	graph dsg
 	edges []edge     // all edges of graph, which a round needs several times
-	holds heldSet    // what is still incomplete about each node
-	late  lateRecord // if it is set, the other results are invalid
-	// staleness is the longest time by which a transaction began after the end of one that it
-	// precedes in the graph, as a reader of an old snapshot does.
+	holds heldSet    // which nodes may still gain an incoming edge
+	late  lateRecord // if late.reason is set, the other results are invalid
+	// staleness is the largest value of T1.Begin − T2.End over the edges T1 → T2. It is positive if a
+	// transaction is serialized before one that had already ended when it began, as a reader of an old
+	// snapshot is.
 	staleness Time
 
 	floor       []Version // by key id: the latest version whose writer is discarded or settled
@@ -34,16 +36,17 @@ type round struct {
 // lateRecord is a record that arrived after a transaction that it affects was settled.
 type lateRecord struct {
 	txn    TxnID
-	reason string // completes a sentence about txn; empty if there is no such record
+	reason string // the text that follows the name of txn in Result.Note; empty if no record is late
 }
 
-// scannedKey is a written key of the window that a scan of node covered.
+// scannedKey is a key that a scan by the transaction node covered, and that some record in the window
+// wrote. slot identifies the version that the scan saw (see dsg).
 type scannedKey struct {
 	node, slot uint32
 	key        Key
 }
 
-// prefetchAhead is how many lookups ahead the table of discarded versions is prefetched.
+// prefetchAhead is the prefetch distance for discardedState.bases, in lookups.
 const prefetchAhead = 16
 
 // zeroed returns n zero elements, in the memory of s if they fit.
@@ -79,7 +82,7 @@ func (r *round) load(w *window, discarded *discardedState, opt *Options, sc scop
 	f.edges += len(r.edges)
 }
 
-// reject notes a late record of txn. The first one is kept.
+// reject records in r.late that a record of txn arrived too late. Only the first rejection is kept.
 func (r *round) reject(txn TxnID, reason string) {
 	if r.late.reason == "" {
 		r.late = lateRecord{txn, reason}
@@ -133,11 +136,12 @@ func (r *round) noteArrivals() {
 	}
 }
 
-// loadKeys numbers the written keys in order of appearance, and starts the chain of each at its base.
+// loadKeys numbers the written keys in order of appearance, and allocates the version chain of each key.
+// The first entry of a chain is the key's latest discarded version.
 func (r *round) loadKeys() {
 	w, versions, bases := r.window, &r.graph.versions, &r.discarded.bases
 	keys := &versions.keys
-	keys.startList(keys.listed, 4*len(w.writes)) // many lookups miss, which needs a low load factor
+	keys.startList(keys.listed, 4*len(w.writes)) // a low load factor keeps the many failing lookups fast
 	r.fill, r.writeKeyID = zeroed(r.fill, len(w.writes)), r.writeKeyID[:0]
 	for _, write := range w.writes {
 		id := keys.add(write.key)
@@ -171,9 +175,10 @@ func (r *round) loadKeys() {
 	versions.start = append(versions.start, next)
 }
 
-// placeWrites puts the writes into their chains in order of arrival. It rejects a new version that
-// does not follow all settled versions of its key. The records of settled transactions precede
-// all new ones, so the floor is complete by then.
+// placeWrites puts the writes into their chains in order of arrival. It rejects a new version that is not
+// later than every version of its key by a settled or discarded transaction. r.floor holds the latest
+// such version. The installs of settled transactions precede all new installs in the window, so r.floor
+// is up to date when the first new install is reached.
 func (r *round) placeWrites() {
 	w, versions := r.window, &r.graph.versions
 	i := 0
@@ -198,8 +203,9 @@ func (r *round) placeWrites() {
 	}
 }
 
-// checkWriteCounts compares the installed versions with the commit records, and marks the pending
-// nodes. A missing version is a lost write only at the end of the history.
+// checkWriteCounts compares the installed versions with the commit records, and sets heldSet.pending for
+// the transactions that still lack versions or an outcome. A missing version is a lost write only at the
+// end of the history.
 func (r *round) checkWriteCounts(f *findings) {
 	txns, sc := &r.graph.txns, r.graph.scope
 	for node, missing := range txns.missing {
@@ -215,7 +221,8 @@ func (r *round) checkWriteCounts(f *findings) {
 	}
 }
 
-// resolveReads resolves the item reads and the scans of all commits to slots.
+// resolveReads resolves the item reads and the scans of all commits to the versions that they saw (slots;
+// see dsg).
 func (r *round) resolveReads(f *findings) {
 	w, g := r.window, &r.graph
 	g.reads, r.scanned = g.reads[:0], r.scanned[:0]
@@ -257,8 +264,9 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 	}
 	switch {
 	case read.Version < base:
-		// The read has an rw edge to a discarded transaction. If the commit is not new, the round
-		// that discarded that transaction has taken the edge into account.
+		// The version after the one read has been discarded, so the read has an rw edge to a discarded
+		// transaction. For a commit that an earlier round has seen, that round has already accounted for
+		// the edge. A new commit must be rejected.
 		if int(node) >= r.window.newCommits {
 			r.reject(g.txns.ids[node], fmt.Sprintf("read %s at version %d, long after version %d was written",
 				g.opt.keyName(read.Key), read.Version, base))
@@ -280,8 +288,9 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 	return 0, false
 }
 
-// resolveScan resolves the keys that a scan lists, and the written keys of its range that it
-// omits and so saw at version 0. The list is at the start of reads.
+// resolveScan resolves the reads of the scan s, and appends them to r.scanned. These are the keys that s
+// lists, which are the first s.seen elements of reads. They also include the written keys in the range of
+// s that s does not list, which it saw at version 0.
 func (r *round) resolveScan(node uint32, s liveScan, reads []Read, f *findings) {
 	seen, shardOf := reads[:s.seen], r.graph.opt.ShardOf
 	if s.shard != AllShards && shardOf == nil {
@@ -311,8 +320,9 @@ func (r *round) resolveScan(node uint32, s liveScan, reads []Read, f *findings) 
 	})
 }
 
-// listEdges fills r.edges, and rejects an edge from a new commit to a settled transaction. New
-// commits have the highest nodes, so such an edge points backward.
+// listEdges fills r.edges, and rejects an edge from a new commit to a settled transaction. New commits
+// have the highest node numbers, so only edges from a higher to a lower node need that test. listEdges
+// also computes r.staleness.
 func (r *round) listEdges() {
 	w := r.window
 	r.edges = r.edges[:0]

@@ -1,12 +1,13 @@
 package history
 
-// cycleClass is the set of cycles that an isolation level prohibits, expressed as a view of the
-// graph. The level is broken if and only if that view has a cycle.
+// cycleClass is the set of cycles that an isolation level prohibits, expressed as a restriction of the
+// graph (see the view type). The level is broken if and only if that view has a cycle.
 type cycleClass struct {
-	kinds   edgeKinds // the edges of the view
+	kinds   edgeKinds // the kinds of edges in the view
 	layered bool      // whether the view excludes consecutive anti-dependencies
-	// through are the edges at which the search for examples starts. Every cycle of the class that
-	// belongs to no earlier class has such an edge.
+	// through holds the kinds of edges from which the search for example cycles starts. The classes are
+	// searched in the order of cycleClasses. A cycle of this class that has no edge of these kinds also
+	// belongs to a class earlier in that list, whose search covers it.
 	through   edgeKinds
 	breaks    levelSet // the levels that every cycle of the class breaks
 	phenomena []Kind   // the phenomena that the search can find
@@ -38,13 +39,13 @@ var (
 	cycleClasses = []*cycleClass{writeCycles, dependencyCycles, nonadjacentCycles, itemCycles, allCycles}
 )
 
-// cycleSearch collects example cycles. A graph can have exponentially many cycles, so it takes only
-// the shortest one through each edge, and stops at the limits of Options. The limits never affect
-// the verdict, because no search stops before it has found a cycle, if there is one.
+// cycleSearch collects example cycles. A graph can have exponentially many cycles, so it takes only the
+// shortest one through each edge, and stops at the limits of Options. The limits never affect the
+// verdict, because a search in a cyclic graph does not stop before it has found one cycle.
 type cycleSearch struct {
 	opt       *Options
 	cycles    []cycle             // distinct, in the order in which they were found
-	known     map[string]struct{} // the keys of cycles
+	known     map[string]struct{} // cycle.key of each element of cycles
 	truncated [numKinds]bool      // a search for this phenomenon stopped at a limit
 }
 
@@ -86,9 +87,9 @@ func (s *cycleSearch) findCycles(g *adjacency, class *cycleClass) (cyclic bool) 
 	return true
 }
 
-// findBrokenPromises collects the cycles that mixedRules prohibit. levels holds the level of each
-// node. It runs before the other searches, so that cycles that the weaker transactions are allowed
-// to have cannot use up the limits and hide a violation.
+// findBrokenPromises collects the cycles that mixedRules prohibit. levels holds the level of each node.
+// It must run before the other searches. Otherwise, cycles that are allowed for transactions at weak
+// levels could use up the search limits and hide a violation.
 func (s *cycleSearch) findBrokenPromises(g *adjacency, levels []Level) {
 	for _, rule := range mixedRules {
 		part := g.filter(func(from, to uint32, k EdgeKind) bool { return rule.includes(levels[from], levels[to], k) })
@@ -98,10 +99,10 @@ func (s *cycleSearch) findBrokenPromises(g *adjacency, levels []Level) {
 	}
 }
 
-// findRealTimeCycles collects cycles with real-time edges. Those of two transactions are the easiest
-// to find and to read, so it looks for longer ones only if there are none.
+// findRealTimeCycles collects cycles with real-time edges. Cycles of two transactions are the easiest to
+// find and to read, so longer cycles are searched for only if there are none.
 //
-// REQUIRES: sel built g, and its vertices are in the order of their end times.
+// REQUIRES: g was built from sel, and its vertices are in the order of their end times.
 func (s *cycleSearch) findRealTimeCycles(g *adjacency, sel *selection, t *timeline) {
 	s.findRealTimePairs(g, t)
 	if len(s.cycles) == 0 {
@@ -109,8 +110,9 @@ func (s *cycleSearch) findRealTimeCycles(g *adjacency, sel *selection, t *timeli
 	}
 }
 
-// findRealTimePairs collects the edges whose target ended before their source began, at most one
-// for each run of edges between the same two nodes.
+// findRealTimePairs collects the cycles of two transactions that consist of a dependency T1 → T2 and a
+// real-time edge back, because T2 ended before T1 began. If consecutive matching arcs connect the same
+// two nodes, only the first yields a cycle.
 func (s *cycleSearch) findRealTimePairs(g *adjacency, t *timeline) {
 	last := link{from: none}
 	for u, from := range g.node {
@@ -130,7 +132,7 @@ func (s *cycleSearch) findRealTimePairs(g *adjacency, t *timeline) {
 }
 
 // findLongRealTimeCycles collects the shortest cycle through each dependency edge of a graph that
-// has time vertices.
+// timeline.addTimeVertices has returned.
 func (s *cycleSearch) findLongRealTimeCycles(g *adjacency) {
 	v := &view{adjacency: g, kinds: dsgEdges | 1<<RealTime}
 	component, cyclic := v.components()
@@ -153,8 +155,8 @@ func (s *cycleSearch) findLongRealTimeCycles(g *adjacency) {
 	}
 }
 
-// limitReached reports whether a search that has found that many cycles must stop. It is false
-// before the first one, so that every broken level has an example.
+// limitReached reports whether a search must stop, given the number of cycles that it has found. It is
+// false until the first cycle is found, so that every broken level has an example.
 func (s *cycleSearch) limitReached(found int, paths *pathFinder) bool {
 	return found >= s.opt.MaxCount || found > 0 && paths.examined > s.opt.SearchEdges
 }

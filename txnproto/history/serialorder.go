@@ -8,9 +8,9 @@ import (
 // serialOrder is a candidate serial order of the committed nodes, with the edges that contradict
 // it. If every edge points forward, the order is a topological sort and the graph is acyclic.
 //
-// Otherwise a cycle can lie only where edges point backward. To return from its last position to
-// its first, a cycle must cross every position in between by a backward edge. It therefore lies
-// within one interval: a maximal range of positions that overlapping backward edges cover.
+// Otherwise a cycle can lie only where edges point backward. A cycle must get from its latest position
+// back to its earliest, so its backward edges together span every position in between. The cycle
+// therefore lies within one interval: a maximal range of positions that overlapping backward edges cover.
 //
 //	position   0   1   2   3   4   5   6   7
 //	backward       ◀───────┘           ◀───┘
@@ -24,16 +24,17 @@ type serialOrder struct {
 	backFrom []uint32
 }
 
-// bestSerialOrder returns the order of commit records or that of TxnIDs, whichever leaves less to
-// search. It also returns the number of edges.
+// bestSerialOrder tries two candidate orders: commit order and TxnID order. It returns the one whose
+// intervals contain fewer transactions, and the number of edges in the graph. It skips TxnID order if the
+// intervals of commit order are short.
 func bestSerialOrder(g *dsg) (order serialOrder, edges int) {
 	byCommit, edges := trySerialOrder(g, nil)
 	// Searching short intervals is cheaper than another pass over all edges.
 	if byCommit.covered() <= g.txns.committed/8 {
 		return byCommit, edges
 	}
-	// Timestamp protocols serialize transactions in the order in which they began, which is usually
-	// that of their ids.
+	// Timestamp protocols serialize transactions in the order in which they began, which is usually the
+	// order of their ids.
 	byID, _ := trySerialOrder(g, rankBy(g.txns.ids[:g.txns.committed]))
 	if byID.covered() < byCommit.covered() {
 		return byID, edges
@@ -87,7 +88,7 @@ func (o serialOrder) covered() (n uint32) {
 
 // selectIntervals selects the nodes of the intervals in order, with one group for each interval.
 //
-// REQUIRES: the order is not valid.
+// REQUIRES: o.valid() is false, that is, some edge points backward.
 func (o serialOrder) selectIntervals() *selection {
 	s := newSelection(uint32(len(o.backFrom)), o.covered())
 	var nodeAt []uint32

@@ -8,7 +8,8 @@ type pathFinder struct {
 	*view
 	component []uint32
 
-	// Searches are numbered, so that the tables need not be cleared between them.
+	// search is the number of the current search. Searches are numbered so that the slices below need not
+	// be cleared between them.
 	search    uint32
 	reachedBy []uint32 // by vertex: the last search that reached it
 	parent    []uint32 // by vertex: its predecessor in that search

@@ -6,8 +6,8 @@ import "fmt"
 // on its own, so an anomaly is missed unless all its records lie in one window.
 type slidingWindows struct {
 	checked int // the number of windows before the current one
-	commits int // the sum of their commits
-	overlap int // the sum of the commits that each of them shares with the next
+	commits int // the total number of commits in those windows
+	overlap int // the total number of commits that each of those windows shares with the next
 }
 
 // slide checks the recording as one window, and discards its older half.
@@ -21,7 +21,7 @@ func (s *slidingWindows) slide(rec *recording, opt *Options, f *findings) {
 
 // caveat returns the note that explains why the result is not exact. current is the last window.
 //
-// REQUIRES: the window has slid at least once.
+// REQUIRES: slide has been called at least once.
 func (s *slidingWindows) caveat(current *recording) string {
 	windows := s.checked + 1
 	return fmt.Sprintf("checked in %d windows of about %d transactions, overlapping by about %d; "+

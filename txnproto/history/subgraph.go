@@ -5,14 +5,14 @@ import "slices"
 // subgraph selects edges of a roundGraph.
 type subgraph struct {
 	kinds    edgeKinds
-	layered  bool       // as in a view
-	realTime bool       // it has the real-time edges, if the round checks real time at all
-	includes edgeFilter // if not nil, it has only the edges that this accepts
+	layered  bool       // paths with two consecutive anti-dependencies are excluded; see view
+	realTime bool       // real-time edges are included, if the roundGraph has a timeline
+	includes edgeFilter // if not nil, only the edges that this filter accepts are included
 }
 
-// levelSubgraphs returns the subgraphs that decide the verdict: one for each level, and one for
-// each condition on transactions with their own levels. Each condition holds if and only if its
-// subgraph is acyclic.
+// levelSubgraphs returns the subgraphs that decide the verdict: one for each level, and one for each rule
+// for transactions with their own levels (see mixedRules). A level or a rule is satisfied if and only if
+// its subgraph is acyclic.
 func levelSubgraphs(opt *Options) []subgraph {
 	var all []subgraph
 	for _, class := range cycleClasses {
@@ -71,7 +71,8 @@ func (g *roundGraph) without(omit []bool) *dsg {
 	return g.dsg.restrict(func(node uint32) bool { return !omit[node] })
 }
 
-// view returns a subgraph without the dependency edges of the nodes in omit, which may be nil.
+// view returns the view of the edges that s selects, without the dependency edges that touch a node
+// marked in omit. omit may be nil.
 func (g *roundGraph) view(s subgraph, omit []bool) *view {
 	v := &view{adjacency: g.adjacency, kinds: s.kinds, layered: s.layered}
 	if s.includes != nil || omit != nil {
@@ -102,8 +103,9 @@ func (g *roundGraph) hasCycle(s subgraph, omit []bool) bool {
 	return cyclic
 }
 
-// markReachable sets reached for the roots, and for every node that is reachable from them in a
-// subgraph. In a layered subgraph it starts in the lower layer, where any edge may follow.
+// markReachable sets reached for each node marked in roots, and for every node that is reachable from
+// those nodes in the subgraph s. If s is layered (see view), the search starts at the lower copies of the
+// roots, so that its first edge may be of any kind.
 func (g *roundGraph) markReachable(s subgraph, roots, reached []bool) {
 	v, nodes := g.view(s, nil), g.adjacency.node
 	visited := make([]bool, v.size())

@@ -5,9 +5,10 @@ import (
 	"math"
 )
 
-// txnTable numbers the transactions of a graph densely from 0. The number of a transaction is its
-// node. Committed transactions come first, in the order of their commit records; they are the
-// nodes of the serialization graph. The others follow, because a read may have seen their versions.
+// txnTable numbers the transactions of a graph densely from 0. The number of a transaction is its node.
+// Committed transactions come first, in the order of their commit records; they are the nodes of the
+// serialization graph. Aborted transactions and those without an outcome follow. They need numbers
+// because a read may have seen their versions.
 type txnTable struct {
 	nodes     idTable // by TxnID
 	ids       []TxnID // by node
@@ -37,8 +38,9 @@ func expectedWrites(writes int) int32 {
 // writesKnown reports whether the commit record of a node states how many versions it installs.
 func (t *txnTable) writesKnown(node uint32) bool { return t.missing[node] > unknownWrites/2 }
 
-// addCommitted adds the node of a commit record. A second record of one transaction is reported,
-// but it also gets a node, so that the nth commit record is always node n.
+// addCommitted adds the node of a commit record. A second commit record of the same transaction is
+// reported to f as an inconsistency. It still gets its own node, so that the nth commit record is always
+// node n.
 //
 // REQUIRES: no uncommitted transaction has been added yet.
 func (t *txnTable) addCommitted(txn TxnID, writes int32, f *findings) {

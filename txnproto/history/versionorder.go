@@ -3,8 +3,8 @@ package history
 import "sort"
 
 // versionOrder holds the version order of every written key. The versions of a key form its chain:
-// consecutive entries in two parallel arrays, in ascending order. The first entry of a chain is its
-// base, which is the initial version or, in an online check, the latest discarded one.
+// consecutive entries in two parallel arrays, in ascending order. The first entry of a chain is its base,
+// which is the initial version or, in an online check, the latest discarded version.
 //
 // If T1 (node 0) wrote a and b, and T2 (node 1) wrote b twice, the entries are:
 //
@@ -13,14 +13,15 @@ import "sort"
 //	version  0     1    0     1    2               3
 //	writer   base  0    base  0    1|intermediate  1
 //
-// A chain also contains intermediate and uncommitted versions, so that reads of them can be
-// reported. Adya's version order consists of the base and the entries whose writer is below
-// txnTable.committed, which one comparison decides.
+// A chain also contains intermediate and uncommitted versions, so that reads of them can be reported.
+// Adya's version order consists only of the base and the final versions of committed transactions. An
+// entry is such a final version if and only if its writer is below txnTable.committed, because
+// uncommitted nodes, baseWriter and flagged nodes all have larger values.
 type versionOrder struct {
 	keys   keyTable
 	start  []uint32 // by key id: the first entry of its chain; the last element ends the last chain
 	packed []uint64 // by entry: the version and its tombstone bit, as Write.packed returns them
-	writer []uint32 // by entry: baseWriter, or a node that may have the flag intermediate
+	writer []uint32 // by entry: baseWriter, or the writer's node, possibly with the flag bit intermediate
 }
 
 // Special values of versionOrder.writer.
@@ -66,8 +67,9 @@ func (o *versionOrder) find(id uint32, v Version) (entry uint32, exact bool) {
 	return p, o.version(p) == v
 }
 
-// sortChains completes the chains after their entries were placed in order of arrival. It sorts
-// them, flags the intermediate versions, and reports duplicate ones. ids holds the TxnID of each node.
+// sortChains completes the chains after their entries were placed in order of arrival. It sorts each
+// chain by version, flags the intermediate versions, and reports duplicate versions to f. ids holds the
+// TxnID of each node.
 func (o *versionOrder) sortChains(ids []TxnID, f *findings) {
 	lastKey := make([]uint32, len(ids)) // by node: 1 + the id of the last key that it was seen to write
 	for id := range uint32(o.keys.n) {

@@ -2,10 +2,11 @@ package history
 
 import "slices"
 
-// window holds the records that an online check has not discarded, in order of arrival. The reads,
-// scans and writes of each record follow those of the previous record.
+// window holds the records that an online check has not discarded, in order of arrival. The slices reads,
+// scans and writes are shared by all records: the elements of each record follow the elements of the
+// previous record.
 //
-// Every record has a seq, which is the number of commits that arrived before it.
+// Every record has a sequence number, seq, which is the number of commits that arrived before it.
 type window struct {
 	commits  []liveCommit
 	reads    []Read // for each commit: its item reads, then the keys that each of its scans saw
@@ -14,10 +15,11 @@ type window struct {
 	writes   []liveWrite
 	aborts   []liveAbort
 
-	// The records from these indexes on are new: they arrived after the last round.
+	// These are the indexes of the first new record in commits, installs and aborts. A record is new if
+	// it arrived after the last round.
 	newCommits, newInstalls, newAborts int
 
-	// These describe all commits so far, including the discarded ones.
+	// The following fields describe all commits so far, including the discarded ones.
 	ownLevels    bool // some commit is checked against its own level
 	anySettled   bool // some transaction is settled
 	settledBegin Time // the latest Begin of a settled transaction
@@ -28,15 +30,15 @@ type liveCommit struct {
 	begin, end   Time
 	seq          int
 	reads, scans uint32
-	writes       int32 // the versions expected in the window, or unknownWrites
+	writes       int32 // Commit.Writes minus the versions already discarded, or unknownWrites
 	level        Level
-	settled      bool // it must not gain another incoming edge
+	settled      bool // the transaction must not gain another incoming edge
 }
 
 type liveScan struct {
 	lo, hi Key
 	shard  ShardID
-	seen   uint32 // its number of elements in window.reads
+	seen   uint32 // the number of elements of window.reads that belong to this scan
 }
 
 type liveInstall struct {
@@ -121,8 +123,9 @@ func (w *window) settleExcept(held []bool) {
 	}
 }
 
-// compact ends a round. It removes the records of the nodes that are not kept, and the versions that
-// are not above the new base of their key. No remaining record is new.
+// compact ends a round. It removes the records of the nodes that are not marked in keep. It also removes
+// each version that is not later than the new base (the latest discarded version) of its key. Afterwards,
+// no record in the window counts as new.
 func (w *window) compact(r *round, keep []bool) {
 	w.compactInstalls(r, keep)
 	w.aborts = slices.DeleteFunc(w.aborts, func(a liveAbort) bool { return !keep[r.graph.txns.node(a.txn)] })
@@ -144,7 +147,7 @@ func (w *window) compactInstalls(r *round, keep []bool) {
 			if w.writes[i].version() > r.floor[r.writeKeyID[i]] {
 				writes = append(writes, w.writes[i])
 			} else if int(node) < len(w.commits) {
-				w.commits[node].writes-- // so that the next round does not take it for a lost write
+				w.commits[node].writes-- // otherwise the next round would count the removed version as missing
 			}
 		}
 		in.writes = len(writes) - before

@@ -63,7 +63,8 @@ func feedWithAnomalies(s Sink, n, gap, keys int) {
 }
 
 // Anomalies between nearby transactions are all found, with equal counts, whether the history is checked
-// as a whole or in windows of any size. With many keys, they fall in several key partitions.
+// as a whole or in windows of any size. The case with many keys spreads the anomalies over several
+// buckets of the partition type.
 func TestWindowsFindWhatIsLocal(t *testing.T) {
 	for _, keys := range []int{500, 100_000} {
 		const n, gap = 20_000, 97
@@ -134,7 +135,8 @@ func (o offset) Commit(c *Commit) {
 
 func (o offset) Install(txn TxnID, shard ShardID, w []Write) { o.Sink.Install(txn+o.by, shard, w) }
 
-// TestCheckMayBeRepeated checks in the middle of a recording and at its end.
+// TestCheckMayBeRepeated checks that two consecutive calls of Check give the same result, with and
+// without sliding windows.
 func TestCheckMayBeRepeated(t *testing.T) {
 	for _, window := range []int64{0, 8 << 10} {
 		r := NewRecorder(Options{Promised: Serializable, WindowBytes: window})
@@ -146,8 +148,8 @@ func TestCheckMayBeRepeated(t *testing.T) {
 	}
 }
 
-// Counting and searching stop at their limits, and the result says so. The reported witnesses are the
-// smallest ones.
+// Counts stop at Options.MaxCount and are marked as lower bounds, and Options.Witnesses limits the
+// examples. Even with the smallest Options.SearchEdges, every broken level has an example.
 func TestBounds(t *testing.T) {
 	r := NewRecorder(Options{Promised: Serializable, MaxCount: 10, Witnesses: 2})
 	feedWithAnomalies(r, 10_000, 20, 500)
@@ -179,7 +181,8 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// TestRecorderAllocatesChunksOnly measures the allocations of a recording.
+// TestRecorderAllocatesChunksOnly checks that recording a transaction allocates nothing, apart from an
+// occasional new chunk.
 func TestRecorderAllocatesChunksOnly(t *testing.T) {
 	r := NewRecorder(Options{})
 	c := Commit{Reads: make([]Read, 5), Scans: []Scan{{Lo: 1, Hi: 9, Seen: make([]Read, 3)}}}

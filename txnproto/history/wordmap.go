@@ -8,8 +8,8 @@ import (
 	"interleave/internal/base/memory"
 )
 
-// wordMap is an open-addressing hash table of 64-bit words. A key that is absent has the value
-// 0. Unlike a Go map, it can prefetch.
+// wordMap is an open-addressing hash table of 64-bit words. A key that is absent has the value 0. Unlike
+// a Go map, it lets the caller prefetch the slot of a key into the CPU cache.
 type wordMap struct {
 	slots []wordSlot
 	shift uint
@@ -48,8 +48,8 @@ func (m *wordMap) prefetch(key uint64) {
 	}
 }
 
-// ref returns a pointer to the value of key. If that is 0, the caller must set it to a nonzero value
-// before the next call.
+// ref returns a pointer to the value of key. If the value is 0, the key is new, and the caller must store
+// a nonzero value before it uses the map again.
 func (m *wordMap) ref(key uint64) *uint64 {
 	if m.full() {
 		m.reserve(m.n + 1)
@@ -82,12 +82,13 @@ func (m *wordMap) clear() {
 	m.n = 0
 }
 
-// recentIDs is a set of ids in bounded memory. It keeps two generations of bitmap words, and evicts
-// the older one when the younger is full. A lookup says whether an eviction may have affected it.
+// recentIDs is a set of ids in bounded memory. It is a sparse bitmap: each wordMap maps id/64 to a word
+// with one bit for each of 64 ids. New ids go into young. When young is full, the ids in old are evicted
+// and young takes its place. A lookup also reports whether the id may have been evicted.
 type recentIDs struct {
-	words      int // the capacity of a generation
+	words      int // the number of words at which young is full
 	young, old wordMap
-	forgotten  uint64 // words with a lower index may have been evicted
+	forgotten  uint64 // an id may have been evicted if id/64 is below this value
 }
 
 // newRecentIDs returns a set that remembers at least 64·retain consecutive ids, and at least a million.
@@ -119,7 +120,7 @@ func (s *recentIDs) add(id uint64) {
 // block of 64 consecutive keys that has a member.
 type orderedKeys struct {
 	words wordMap
-	order btree.Set[uint64] // the keys of words
+	order btree.Set[uint64] // the block numbers that are present in words, sorted
 }
 
 func (s *orderedKeys) add(k Key) {
