@@ -16,7 +16,8 @@ func skewed(t *testing.T, settings string) *reports.Result {
 	return runWith(t, strings.Fields("distribution=zipfian check=false "+settings)...)
 }
 
-// The expected values were measured in a long run, with 600,000 requests after a warm-up of 30 s.
+// A run of the default length must estimate the steady-state metrics: each confidence interval must contain the
+// expected value. The expected values were measured in a long run, with 600,000 requests after a warm-up of 30 s.
 func TestDefaultRunReachesSteadyState(t *testing.T) {
 	r := skewed(t, "protocol=to")
 	c := r.Confidence

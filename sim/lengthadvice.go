@@ -16,7 +16,7 @@ type lengthAdvisor struct {
 	spec           *spec.Run
 	warmup, window time.Duration // the lengths of the finished run's warm-up and window
 	requests       uint64        // number of requests that ended in the window
-	age            time.Duration // see requestStats.meanAge
+	age            time.Duration // the mean age of the open requests; see requestStats.meanAge
 }
 
 // atLeast returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
@@ -59,9 +59,9 @@ func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 	return a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds())))
 }
 
-// steady returns the settings for a run that can reach a steady state. The advised warm-up and window last at least
-// warmupAges and windowAges times the mean age of the requests. The advised warm-up is also no shorter than the
-// argument warmup.
+// steady returns the settings for a run that can reach a steady state. The advised warm-up is at least warmupAges
+// times the mean age of the requests, and no shorter than the warmup parameter. The advised window is at least
+// windowAges times the mean age.
 func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
 	return a.withoutPrecision(a.atLeast(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
@@ -86,8 +86,8 @@ func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
 	return a.atLeast(0, float64(margin*factor*a.window.Seconds()))
 }
 
-// firstCommits advises a longer window for a run in which no request has ended. The argument uncontended is the
-// uncontended latency of the slowest class.
+// firstCommits advises a longer window for a run in which no request has ended. The uncontended parameter is the
+// latency of the slowest class in the absence of contention.
 func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
 	gap := max(uncontended, a.age, a.spec.Think.Mean(), a.window/2).Seconds()
 	if a.spec.Rate > 0 {

@@ -43,8 +43,8 @@ type liveness struct {
 const (
 	// progressCheckEvery is how often an undecided progress check is repeated.
 	progressCheckEvery = 50 * time.Millisecond
-	// A fault that delays messages is no excuse for a lack of progress if the delay is at most
-	// 1/harmlessDelayDivisor of both the RPC timeout and the lease.
+	// The progress check still requires progress during a fault that delays messages, provided that the delay is at
+	// most min(RPC timeout, lease) / harmlessDelayDivisor.
 	harmlessDelayDivisor = 8
 )
 

@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// The runs use the default timeouts. With this seed, the election takes 1.01 s.
+// After a leader crashes or is cut off, the cluster must recover within 1.3 s, which is enough for one election. The
+// runs use the default timeouts and the default seed, with which the election takes 1.01 s.
 func TestRecoveryTakesOneElection(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=ssi clients=4 fault=client-death:c0@1s,crash:leader0@2s+1s duration=8s",

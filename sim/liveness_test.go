@@ -12,8 +12,8 @@ import (
 
 const fastTimeouts = "replication=raft distribution=uniform warmup=0s election-timeout=100ms rpc-timeout=20ms "
 
-// lapsing is no-wait 2PL with a deliberate stall. From 300 ms to 16 s of virtual time it redirects every operation,
-// whether or not a fault is active.
+// lapsing is no-wait 2PL with a deliberate stall. From 300 ms to 16 s of virtual time it rejects every operation with
+// the abort reason LeaderChange, whether or not a fault is active.
 type lapsing struct {
 	txnproto.Controller
 	host txnproto.Host
@@ -125,9 +125,9 @@ func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	}
 }
 
-// Shard 1's leader sequences one request from each client, and fails before shard 2 learns of the epochs with those
-// requests. All clients then wait at shard 2, so no later request closes an epoch there. The waiting attempts must
-// abort because of the leader change.
+// Under calvin, attempts that wait for a lost batch must abort with the reason "leader-change". Shard 1's leader
+// sequences one request from each client, and fails before shard 2 receives the batches with those requests. All
+// clients then wait at shard 2, so no new request arrives that would close an epoch there and end the waits.
 func TestLostBatchEndsItsWaits(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "param=calvin.epoch=20ms", "workload=queue", "keys=8", "clients=3", "think=exp:77ms",
 		"shards=2", "network=exp:1ms", "fault=bridge:n3@166ms,one-way:leader0/n3@809ms+100ms", "election-timeout=200ms",
@@ -137,9 +137,9 @@ func TestLostBatchEndsItsWaits(t *testing.T) {
 	}
 }
 
-// At the end of the run, just as the simulator waits for the replicas to catch up, lost heartbeats make a leader's
-// lease expire. The run must still reach a final state. It has only two replicas, so one follower's silence is
-// enough.
+// A run must reach a final state even if it loses a leader at the end, while the simulator waits for the replicas to
+// catch up. Here lost heartbeats make the leader's lease expire. Each shard has only two replicas, so the lease
+// expires as soon as the single follower stops responding.
 func TestLeaderLostWhileSettling(t *testing.T) {
 	mustBeOK(t, runSettings(t, "protocol=foundationdb distribution=sequential keys=30 ops=2 clients=7 think=exp:170ms mpl=1 backoff-max=500ms "+
 		"replicas=2 network=exp:20ms loss=0.1 fsync=0s disk-bandwidth=50MB fault=loss=0.03:service=commit-proxy1@7.256s+1ms "+
@@ -154,8 +154,9 @@ func TestLateKeepaliveDoesNotRestoreCutOffNode(t *testing.T) {
 		"election-timeout=20ms rpc-timeout=4ms duration=212ms warmup=0s seed=955247"))
 }
 
-// The leader of shard 1 aborts a prepared transaction whose write another transaction has read. The leader fails
-// before it has logged the abort, so the next leader undoes the same write again.
+// The run must pass its checks even if the same write is undone twice. The leader of shard 1 aborts a prepared
+// transaction whose write another transaction has read. The leader fails before it has logged the abort, so the next
+// leader undoes the write again.
 func TestWriteUndoneByTwoLeaders(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, strings.Fields("protocol=bamboo workload=bank distribution=uniform keys=8 clients=12 think=exp:68ms backoff-max=25ms shards=2 "+
 		"read-path=read-index network=rtt:a=0.1/1;b=1/0.1 client-zones=a fsync=uniform:0s,7.5ms fault=crash:leader1@280ms+83ms,crash:zone=a@388ms+1ms "+

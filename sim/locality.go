@@ -9,7 +9,7 @@ import (
 
 // localityTracker classifies each request as local, foreign or multi-home, by the home regions of the rows that the
 // request's program accesses. The tracker observes the programs rather than their messages, so the classification is
-// the same under every protocol. It forwards all events to the observer in next.
+// the same under every protocol. The tracker forwards all events to the observer in its field "next".
 type localityTracker struct {
 	next    clienthook.ProgramObserver // nil if there is no other observer
 	homes   *homes

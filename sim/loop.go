@@ -105,7 +105,8 @@ func (r *run) finish() error {
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
 	r.measure(now, open, waiting)
-	// The web UI's smaller WebAssembly build cannot run faults (see faults.start).
+	// Availability is computed only for a run with faults. The web UI's smaller WebAssembly build (webcore.Enabled)
+	// cannot run faults; see faults.start.
 	if r.hasFaults && !webcore.Enabled {
 		r.result.SetAvailability(r.faults.availability(now, r.progress.lockTimer))
 	}

@@ -32,8 +32,8 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 		res.SetZoneBytes(r.zones.Names, r.net.ZoneBytes())
 		res.Zones.Placement = placementOf(r.cluster)
 	}
-	// ClientsLaw holds only if the number of active clients is constant, as in a closed loop with unlimited
-	// requests.
+	// Check Little's law only if the number of active clients is constant, as in a closed loop with unlimited
+	// requests. Otherwise the form of the law that ClientsLaw checks does not hold.
 	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 {
 		res.Laws = append(res.Laws, reports.ClientsLaw(r.spec.Clients, time.Duration(res.WindowNS), r.collector.OpenTime()+r.clients.Paused()-r.window.pausedBefore))
 	}
@@ -53,10 +53,10 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 	r.result = res
 }
 
-// openRecords describes the unfinished requests. The argument waiting is the number of operations that are blocked
-// at the nodes. A client cannot tell whether its own pending operation is blocked. So the same fraction of every
-// pending operation's time counts as blocked: the number of blocked operations divided by the number of pending
-// ones.
+// openRecords describes the unfinished requests. The waiting parameter is the number of operations that are blocked at
+// the nodes. A client cannot tell whether its own pending operation is blocked, so the blocked time is an estimate. It
+// is the time for which the operation has been pending, multiplied by the fraction of all pending operations that are
+// blocked.
 func openRecords(open []client.OpenRequest, waiting int) []reports.Open {
 	pending := 0
 	for i := range open {

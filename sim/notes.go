@@ -18,8 +18,9 @@ import (
 	"interleave/txnproto/client"
 )
 
-// noteRunLength adds notes on lengths and limits that were too small for the run's requests, such as the
-// warm-up, the window and the longest backoff. It also decides whether the run is reported as unsteady.
+// noteRunLength adds a note for each setting that was too small for the run's requests, such as the warm-up, the
+// length of the measurement window or the maximum backoff. It also decides whether the run is reported as unsteady
+// (not in a steady state).
 func (r *run) noteRunLength(open []client.OpenRequest) {
 	mean := units.ThreeDigits(time.Duration(r.result.Latency.MeanNS))
 	longerHelps := len(r.result.NeverCommitted()) == 0
@@ -56,7 +57,8 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 	}
 	if p := r.spec.Precision; p > 0 && longerHelps && !r.collector.Precise(r.loop.Now(), p) {
 		args := note.Args{Share: p}
-		// An unsteady run is already advised to run longer by noteUnsteady, and that advice takes precedence.
+		// Advise a longer run only if this run was steady. For an unsteady run, noteUnsteady has already advised a
+		// length, and that advice takes precedence.
 		if r.result.Unsteady == "" {
 			args.Changes = advisor.precise(r.result)
 		}

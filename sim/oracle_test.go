@@ -10,9 +10,9 @@ import (
 
 const failingOracle = "timestamps=oracle think=10ms duration=700ms election-timeout=100ms rpc-timeout=20ms "
 
-// The timestamp oracle crashes and restarts. After the restart, it must log a new range of timestamps before it
-// issues any. Service resumes with the first timestamp request that is retransmitted after that. The protocols
-// differ in who asks the oracle: only clients under wound-wait, and also coordinators under si.
+// When the timestamp oracle crashes and restarts, the outage must end soon after the restart. The oracle first has to
+// log a new range of timestamps. It then serves the next timestamp request that is retransmitted. The protocols differ
+// in who asks the oracle: only clients under wound-wait, and also coordinators under si.
 func TestOracleCrash(t *testing.T) {
 	const down, fsync, timeout = 200 * time.Millisecond, 10 * time.Millisecond, 20 * time.Millisecond
 	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
@@ -22,7 +22,7 @@ func TestOracleCrash(t *testing.T) {
 		if len(outages) != 1 {
 			t.Fatalf("%s: outages %+v, want one", protocol, outages)
 		}
-		// The first commit also needs up to two log writes.
+		// The upper bound also allows for the first commit after the restart, which needs up to two log writes.
 		if end, back := time.Duration(outages[0].ToNS), 200*time.Millisecond+down+fsync; end < back || end > back+timeout+5*fsync {
 			t.Errorf("%s: the outage ends at %v, and the oracle is back at %v", protocol, end, back)
 		}

@@ -49,9 +49,9 @@ func TestOracleFailsOver(t *testing.T) {
 			if len(failovers) != 1 || failovers[0].From != "oracle" || !strings.HasPrefix(failovers[0].To, "oracle standby ") {
 				t.Fatalf("%s, %s: failovers %+v, want one to a standby", protocol, fault, failovers)
 			}
-			// The lower bound allows for the last heartbeat, which precedes the fault by up to a tenth of the
-			// election timeout. The upper bound allows for the client and a coordinator each to repeat a timestamp
-			// request.
+			// The outage can be shorter than the election timeout, because the timeout runs from the last heartbeat.
+			// That heartbeat precedes the fault by up to a tenth of the timeout. The upper bound leaves time for two
+			// retransmitted timestamp requests: one by the client and one by a coordinator.
 			if outage < standbyElection*9/10 || outage > 2*standbyElection+3*standbyRPC || progressStatus(r) != "passed" {
 				t.Errorf("%s, %s: unavailable for %v, progress %s", protocol, fault, outage, progressStatus(r))
 			}

@@ -31,8 +31,8 @@ func TestPolarisCutsTheTail(t *testing.T) {
 	}
 }
 
-// In the Bamboo paper, the gain over wound-wait grows with the fraction of a transaction that follows its access to
-// the hot row.
+// Bamboo must be much faster than wound-wait if transactions access the hot row first, and about as fast if they
+// access it last. The Bamboo paper reports this effect: the earlier the access, the greater the gain.
 func TestBambooGainsWithAnEarlyHotRow(t *testing.T) {
 	gain := func(position string) float64 {
 		settings := "workload=hot-row clients=8 retry=immediate warmup=1ms duration=6ms workload-param=position=" + position
@@ -52,8 +52,9 @@ func TestBambooRollsBackExposedWrites(t *testing.T) {
 	}
 }
 
-// The protocol named "none" has no concurrency control, so it loses money, but that does not fail the run. Reports
-// show this protocol as an upper bound, and do not use it as the reference for other protocols.
+// The protocol named "none" has no concurrency control, so it violates the bank workload's invariant on the total
+// balance. The violation must not fail the run. Reports must show "none" as an upper bound, and must not use it as the
+// reference for other protocols.
 func TestNoneIsAnUpperBound(t *testing.T) {
 	const bank = "workload=bank distribution=uniform keys=40 clients=8 retry=immediate warmup=1ms requests=2000 protocol="
 	none, si := inMemory(t, bank+"none"), inMemory(t, bank+"si")

@@ -10,9 +10,8 @@ import (
 	"interleave/reports"
 )
 
-// The test counts how often the confidence interval of a run that is ended by --precision contains the true
-// throughput. It compares that count with the count for runs whose length is fixed in advance at the same value. The
-// true throughput is taken to be the mean of long runs with other seeds.
+// At least 85% of the runs that are ended by --precision must have a confidence interval that contains the true
+// throughput. The true throughput is taken to be the mean of long runs with other seeds.
 func TestPrecisionCovers(t *testing.T) {
 	const seeds = 100
 	for _, c := range []struct{ protocol, distribution, precision string }{

@@ -23,8 +23,9 @@ const (
 	// slowest request if that is longer.
 	stallTimeout  = 2 * time.Minute
 	timeoutFactor = 10
-	// watchdogInterval is the time between checks for a stall. The watchdog, which is the periodic event that
-	// makes these checks, resets progressMonitor.stalledFor if one of these explains the lack of completions:
+	// watchdogInterval is the time between checks for a stall. The watchdog is the periodic event that makes these
+	// checks. It does not count an interval without completions as a stall, and resets progressMonitor.stalledFor, in
+	// any of these cases:
 	//
 	//   - A think time, a message, a job at a station or a wait for a clock lasts a whole interval.
 	//   - A fault has yet to heal.
@@ -34,10 +35,10 @@ const (
 	// because a request occasionally succeeds even in a livelock.
 	maxAttemptsPerCommit = 10_000
 
-	// A round (see the type round) ends after roundAborts aborted attempts, or after roundAbortsPerClient aborts for
-	// each client if that is more. A round lasts at least progressMonitor.longWait.
+	// Livelock detection divides the run into periods called rounds (see the type round). A round ends after
+	// max(roundAborts, roundAbortsPerClient × clients) aborted attempts, but lasts at least progressMonitor.longWait.
 	roundAborts, roundAbortsPerClient = 25_000, 20
-	// A round is futile if all of these hold:
+	// A livelock detection round (see the type round) is called futile if all of these conditions hold:
 	//
 	//   - It has at least futileAborts aborts for each completion.
 	//   - Its throughput is at most 1/futileSlowdown of the throughput of a single uncontended client.
@@ -46,7 +47,8 @@ const (
 	// The last two conditions exclude a run in which clients keep aborting on one lock while successive holders of
 	// the lock commit, whether quickly or slowly.
 	futileAborts, futileSlowdown = 1000, 10
-	// futileRounds is the number of consecutive futile rounds that constitute a livelock.
+	// futileRounds is the number of consecutive rounds (see the type round) with almost only aborts that constitute a
+	// livelock. See futileAborts for the exact conditions.
 	futileRounds = 2
 
 	// A run that has stopped completing requests is livelocked if, since the last completion, there have been
@@ -60,7 +62,7 @@ type round struct {
 	aborts    tally.Aborts
 	completed uint64
 	useful    time.Duration // time spent in the attempts that completed a request
-	futile    int           // number of consecutive futile rounds just before this one
+	futile    int           // number of consecutive futile rounds (see futileAborts) just before this round
 }
 
 // progressMonitor ends a run that has deadlocked, stalled or livelocked, and explains why.
@@ -84,8 +86,8 @@ type progressMonitor struct {
 	abortsSince   tally.Aborts  // the aborts since lastCompleted
 	abortsEver    tally.Aborts
 	round         round
-	// stalledFor is how long no request has completed, without a reason that the watchdog accepts (see
-	// watchdogInterval).
+	// stalledFor is how long the run has been stalled: no request has completed, and nothing has explained the lack of
+	// completions. The comment on watchdogInterval lists the accepted explanations.
 	stalledFor time.Duration
 }
 
@@ -108,8 +110,9 @@ func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
 	p.abortsSince.Reset()
 }
 
-// attemptAborted counts an abort. If the abort ends the current round, attemptAborted decides whether the round was
-// futile. It ends the run as livelocked after futileRounds consecutive futile rounds.
+// attemptAborted counts an abort for livelock detection. If the abort ends the current round (see the type round),
+// attemptAborted decides whether the round was futile, that is, had almost only aborts (see futileAborts). After
+// futileRounds consecutive futile rounds, attemptAborted ends the run as livelocked.
 func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	p.abortsSince.Add(reason, 1)
 	p.abortsEver.Add(reason, 1)
@@ -132,15 +135,16 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 		return
 	}
 	if next.futile > 0 && !p.window.open {
-		// Discard the statistics so far. If the run ends soon, its result then covers only the livelock.
+		// A livelock may have begun during the warm-up. Discard the statistics so far, so that the result covers only
+		// the livelock if the run ends soon.
 		p.window.reset()
 	}
 	*k = next
 }
 
-// failLivelocked fails a run that has completed almost no requests since the time from, while its attempts kept
-// aborting. The verdict is normally a livelock. It is a stall if no request completed and some operations were
-// blocked for the whole time, unless wereStarved finds that those operations were only starved.
+// failLivelocked fails a run that has completed almost no requests since the given time, while its attempts kept
+// aborting. The verdict is normally "livelocked". The verdict is "stalled" if no request completed and some operations
+// were blocked for the whole time, unless wereStarved finds that the blocking was starvation.
 func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, aborts tally.Aborts) {
 	if who := p.cluster.WhoWaits(from); who != "" && completed == 0 {
 		lasted := p.since(from)
@@ -187,12 +191,12 @@ func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Mes
 	}
 }
 
-// wereStarved distinguishes starvation from deadlock. It stops all retries, and reports whether that lets the
-// operations proceed that have been blocked since the time from. In a run with faults it returns false without
-// stopping the retries, because the progress check (see liveness) still needs the clients.
+// wereStarved reports whether the operations that have been blocked since the given time are starved rather than
+// deadlocked. To find out, it stops all retries and checks whether the operations then proceed. In a run with faults
+// it returns false without stopping the retries, because the progress check (see liveness) still needs the clients.
 func (p *progressMonitor) wereStarved(from event.Time) bool {
-	// If the wait has been short, a lock timeout or a deadlock detector may yet break a deadlock, which would then
-	// be mistaken for starvation.
+	// Skip the check if the wait has been short. A lock timeout or a deadlock detector could still break a deadlock
+	// during the check, and the deadlock would be mistaken for starvation.
 	if len(p.faults.plan) > 0 || p.loop.Now().Sub(from) < 2*p.lockTimer {
 		return false
 	}
@@ -298,10 +302,11 @@ func (p *progressMonitor) start(onTick func()) {
 	p.loop.After(watchdogInterval, h, 0)
 }
 
-// deadlocked detects a deadlock in a run with faults or follower reads. Other runs detect a deadlock by an empty
-// event queue, but in these runs periodic messages keep the queue from becoming empty. deadlocked reports whether
-// operations are blocked, no active or future fault explains the blocking, and the argument still is longer than any
-// timer that could end the wait. still is the time since an attempt last started or advanced.
+// deadlocked reports whether a run with faults or follower reads is deadlocked. Other runs detect a deadlock by an
+// empty event queue, but with faults or follower reads, periodic messages keep the queue from becoming empty.
+//
+// The parameter "still" is the time since an attempt last started or advanced. The run is deadlocked if operations are
+// blocked, no active or future fault explains the blocking, and that time exceeds every timer that could end the wait.
 func (p *progressMonitor) deadlocked(still time.Duration) bool {
 	f := p.faults
 	if len(f.plan) == 0 && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {

@@ -10,7 +10,8 @@ import (
 	"interleave/sim"
 )
 
-// The capacity on uniform keys is about 3,620 requests a second.
+// A run with an arrival rate just above capacity must be reported as unstable. The capacity on uniform keys is about
+// 3,620 requests a second. With max-open, excess arrivals are rejected, so even a much higher rate must be stable.
 func TestLoadJustAboveCapacity(t *testing.T) {
 	if r := skewed(t, "protocol=2pl theta=0 rate=3750"); !r.Unstable || r.Confidence.P99NS.Known() {
 		t.Errorf("unstable %v, p99 %+v", r.Unstable, r.Confidence.P99NS)
@@ -20,8 +21,8 @@ func TestLoadJustAboveCapacity(t *testing.T) {
 	}
 }
 
-// Lock upgrades overtake the waiters in a lock's queue for as long as retries arrive. That is starvation and not a
-// deadlock: the blocked operations proceed once the retries stop.
+// Starvation must be reported as a livelock, and not as a deadlock. Here lock upgrades overtake the waiters in a
+// lock's queue for as long as retries arrive. The blocked operations proceed once the retries stop.
 func TestStarvationIsALivelock(t *testing.T) {
 	s := specOf(t, strings.Fields(`protocol=mv2pl param=detect=wait param=detect-after=15ms param=detect-interval=15ms param=granularity=table
 		param=update-lock=u param=victim=fewest-locks timestamps=oracle oracle-service=exp:500µs workload=tpcc workload-param=remote-lines=0.1

@@ -13,7 +13,8 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	for settings, want := range map[string]reports.Verdict{
 		"protocol=to retry=immediate":                                           reports.VerdictLivelocked,
 		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20": reports.VerdictLivelocked,
-		// This run ends before the livelock detector has completed two rounds (see the type round).
+		// The livelock must be reported although the run ends before the detector has observed two full periods (see
+		// the type round).
 		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset": reports.VerdictLivelocked,
 		// This run is livelocked although a few requests commit.
 		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked,

@@ -15,13 +15,13 @@ const (
 	onlyLinks = "network=10ms bandwidth=0 fsync=0s disk-bandwidth=0 cpu-op=0s cpu-commit=0s cpu-check=0s cpu-step=0s distribution=uniform warmup=0s "
 )
 
-// Each transaction has two operations. A round trip to a leader, a round of heartbeats and a log
-// write take two message delays each.
+// TestReadPathMessageDelays checks the latency of a transaction with two operations under each read path, in one-way
+// message delays. A round trip to a leader, a round of heartbeats and a log write take two delays each.
 func TestReadPathMessageDelays(t *testing.T) {
 	for _, c := range []struct {
 		settings string
-		// lease and index are the expected latencies under read-path=lease and read-path=read-index, in message
-		// delays. heartbeat is the part of index that is spent on heartbeats.
+		// The fields lease and index are the expected latencies under read-path=lease and read-path=read-index, in
+		// message delays. The field heartbeat is the number of delays that read-index spends on heartbeats.
 		lease, index, heartbeat int
 	}{
 		{"protocol=2pl shards=1 read=1", 2 + 2, 4 + 4, 4},
@@ -54,9 +54,11 @@ func TestReadPathMessageDelays(t *testing.T) {
 	}
 }
 
-// The slowest kind of transaction reads at one shard (4 message delays) and writes at another (2). Its commit takes
-// a round trip from the client (2), a prepare (2) with a round of heartbeats (2), and a log write (2). The total is
-// 14 delays. A transaction with two reads or two writes takes only 12.
+// Under read-index, a read-only participant does not log its vote, so it must confirm its leadership with a round of
+// heartbeats. The test checks this through the maximum latency, in message delays. The slowest kind of transaction
+// reads at one shard (4 delays) and writes at another (2). Its commit takes a round trip from the client (2), a
+// prepare (2) with a round of heartbeats (2), and a log write (2). The total is 14 delays. A transaction with two
+// reads or two writes takes only 12.
 func TestUnloggedVoteWaitsForHeartbeats(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields(onlyLinks+twoShards+"protocol=2pl replication=quorum read-path=read-index clients=1 ops=2 read=0.5 update=0.5 requests=20")...)[0])
 	if got := time.Duration(r.Latency.MaxNS).Round(time.Millisecond); got != 14*delay {
@@ -64,9 +66,9 @@ func TestUnloggedVoteWaitsForHeartbeats(t *testing.T) {
 	}
 }
 
-// A busy leader always has one round of heartbeats in progress, which takes four messages and 20 ms
-// whatever the number of reads. A read cannot use the round that is in progress when it arrives, so it
-// waits for more than one round.
+// Under read-index, concurrent reads must share rounds of heartbeats. A busy leader always has one round in progress,
+// which takes four messages and 20 ms whatever the number of reads. A read cannot use the round that is in progress
+// when the read arrives, so it waits for one and a half rounds on average.
 func TestConcurrentReadsShareRounds(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields(onlyLinks+"protocol=2pl replication=quorum read-path=read-index shards=1 ops=1 read=1 rate=1000 clients=200 duration=1s")...)[0])
 	if n := messages(r, "heartbeat"); n < 196 || n > 200 {

@@ -48,8 +48,9 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 	}
 }
 
-// The test checks only aborts and deadlocks. Every run already checks strict serializability, and that all regions end
-// with the same rows.
+// Detock must resolve deadlocks without aborts, and opportunistic ordering must at least halve their number. The test
+// need not check correctness: every run already checks strict serializability, and that all regions end with the same
+// rows.
 func TestDetockResolvesDeadlocksWithoutAborts(t *testing.T) {
 	deadlocks := func(ordering string) uint64 {
 		r := fullyReplicated(t, "protocol=detock shards=6 keys=60 ops=4 requests=400 distribution=uniform workload-param=multi-home=0.5 param=ordering="+ordering)
@@ -63,7 +64,8 @@ func TestDetockResolvesDeadlocksWithoutAborts(t *testing.T) {
 	}
 }
 
-// A region that is cut off keeps committing its local transactions, which no other region receives.
+// TestRegionLoss checks how many commits the failure of a region could lose. A region that is cut off keeps committing
+// its local transactions, which no other region receives, so the possible loss grows during a partition.
 func TestRegionLoss(t *testing.T) {
 	const oneClient = "protocol=slog client-zones=b clients=1 update=1 distribution=uniform workload-param=multi-home=0 "
 	healthy := fullyReplicated(t, oneClient+"requests=100").RegionLoss

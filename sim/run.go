@@ -119,9 +119,9 @@ func (r *run) simulate() error {
 	})
 }
 
-// forwardProgress returns a function, forward, that has progress called on a goroutine outside the testing/synctest
-// bubble, where the clock is real. Updates may be dropped while progress is running. The function stop ends the
-// goroutine.
+// forwardProgress moves calls of the progress callback to a goroutine outside the testing/synctest bubble, so that the
+// callback sees the real clock. The returned forward function sends an update to that goroutine. Updates may be
+// dropped while the callback is running. The returned stop function ends the goroutine.
 func forwardProgress(progress func(done, total int64)) (forward func(done, total int64), stop func()) {
 	updates, ended := make(chan [2]int64, 1), make(chan struct{})
 	go func() {

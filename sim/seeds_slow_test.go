@@ -28,7 +28,7 @@ func TestSeedsAreIndependent(t *testing.T) {
 		setting string
 		draws   float64 // number of draws per request
 		spent   func(r *reports.Result) float64
-		besides float64 // the part of the time that is constant, or nearly so
+		besides float64 // the (nearly) constant part of the measured time, which the test subtracts
 		more    []string
 	}{
 		{setting: "cpu-op=exp:1ms", draws: 2, spent: part(wire.PartCPUService)},

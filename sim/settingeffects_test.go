@@ -162,8 +162,8 @@ func probes() []probe {
 	return append(all, derivedProbes(all)...)
 }
 
-// derivedProbes returns a probe for each setting, and for each choice of a setting, that the probes in the argument
-// listed do not cover.
+// derivedProbes generates a probe for each setting, and for each choice of a setting, that the given probes do not
+// cover.
 func derivedProbes(listed []probe) (derived []probe) {
 	for _, f := range spec.Fields() {
 		if slices.Contains([]string{"Protocol", "Workload", "Retry", "Measurement", "Files"}, f.Group) || f.Group == "Clients" && f.ShapesLoad() {
@@ -237,7 +237,7 @@ func reportsIgnored(r *reports.Result, setting string) bool {
 
 // comparison holds the runs of all protocols with one value of a probe's setting.
 type comparison struct {
-	runs  map[string]spec.Run // by protocol; omits those that reject the value
+	runs  map[string]spec.Run // indexed by protocol; omits the protocols that reject the value
 	notes []string
 }
 

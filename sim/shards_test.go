@@ -2,8 +2,8 @@ package sim_test
 
 import "testing"
 
-// Under both placements, a transaction that touches one shard needs no two-phase commit, and one that
-// touches two shards sends one prepare.
+// Under both hash and range placement, a transaction that touches one shard needs no two-phase commit, and a
+// transaction that touches two shards sends one prepare.
 func TestTransactionsStayInTheirShards(t *testing.T) {
 	for _, placement := range []string{"hash", "range"} {
 		for shards, want := range map[string]int{"1": 0, "2": 200} { // order: the cases are independent

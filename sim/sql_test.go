@@ -81,8 +81,8 @@ delete from orders where customer = :c;
 delete from customers where id = :c;
 commit;`,
 	})
-	// The invariant counts the customers of a city twice: through the index, and by a full scan, which "city + 0"
-	// forces.
+	// The invariant compares two counts of a city's customers. One count uses the index. The other uses a full scan,
+	// because the expression "city + 0" cannot use the index.
 	const holds = `select (select count(*) from orders o left join customers c on c.id = o.customer where c.id is null) = 0
  and (select count(*) from customers where city = 1) = (select count(*) from customers where city + 0 = 1)
  and (select count(distinct email) from customers) = (select count(*) from customers)
@@ -93,8 +93,8 @@ commit;`,
 		"2pl", "occ", "si", "rc", "ssi", "calvin", "to", "tictoc", "2pl-waitdie", "postgres", "si" + firstCommitter, "ssi" + firstCommitter,
 	} {
 		shards := "shards=3"
-		// With several shards, these two protocols release the lock on a row that a foreign key references before
-		// the commit, so test them on one shard.
+		// Test si and postgres on one shard only. With several shards, they release the lock on a foreign key's parent
+		// row before the transaction commits.
 		if protocol == "si" || protocol == "postgres" {
 			shards = "shards=1"
 		}

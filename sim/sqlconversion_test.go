@@ -25,7 +25,7 @@ func TestSQLStringComparedWithVariable(t *testing.T) {
 	} {
 		for _, query := range []string{"update c set n = n + 1 where ", "select n from o left join c on "} {
 			withFiles(t, map[string]string{"s.sql": schema, "w.sql": "\\set k 7\nselect '7' as text \\gset\n" + query + condition + ";"})
-			// A number matches both '07' and '7'.
+			// A comparison with the number 7 matches both of the strings '07' and '7'.
 			invariant := "select (select n from c where code = '07') = 0"
 			if scans {
 				invariant = "select count(distinct n) = 1 from c where code < '8'"

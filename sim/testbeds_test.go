@@ -51,8 +51,8 @@ func convertTestbed(t *testing.T, text, flags string) (spec.Run, []string) {
 
 const shortRun = "--requests 300 --warmup 5ms --extend none "
 
-// Some attempts abort even if terminals share no district, because New-Order transactions still conflict on stock
-// rows, which they lock in any order.
+// The abort ratio must be much lower if each BenchBase terminal has its own TPC-C districts. Some attempts still
+// abort, because New-Order transactions conflict on stock rows, which they lock in arbitrary order.
 func TestBenchBaseTerminalsShareNoDistrict(t *testing.T) {
 	abortRatio := func(flags string) float64 {
 		run, _ := convertTestbed(t, testbedFile(t, "benchbase-tpcc-districts.xml"), shortRun+flags)
@@ -162,8 +162,8 @@ func TestAdviceOnDenevaForks(t *testing.T) {
 	if run := followAdvice(t, orders+"TPCC_ALL true", "TPCC_ALL"); !strings.HasSuffix(run.WorkloadParam["transactions"], "delivery=4,stock-level=4") {
 		t.Errorf("TPCC_ALL gives the mix %s", run.WorkloadParam["transactions"])
 	}
-	// The advice is a single node. With several nodes, the others would keep the CPUs of the only writing node busy,
-	// so that this node would never admit its own clients.
+	// For Deneva's SINGLE_WRITE_NODE, the note must advise a cluster of one node. In a larger cluster, the other nodes
+	// would keep the CPUs of the only writing node so busy that it would never admit its own clients.
 	single := followAdvice(t, "SINGLE_WRITE_NODE true, MAX_TXN_IN_FLIGHT 8, WARMUP_TIMER 20000000, DONE_TIMER 60000000", "SINGLE_WRITE_NODE")
 	if r := runOne(t, single); single.Machines != 1 || single.Clients != 32 || r.Unstable {
 		t.Errorf("SINGLE_WRITE_NODE gives %d nodes, %d clients and the notes %q, want a stable run with 1 and 32", single.Machines, single.Clients, r.Notes)

@@ -65,7 +65,7 @@ func TestTimelineChangesNothing(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ", "occ-forward", "calvin"} {
 		for _, replication := range []string{"quorum", "raft"} {
 			if replication == "raft" && protocol != "2pl" {
-				continue // the timeline does not depend on the replication layer
+				continue // the timeline does not depend on the replication layer, so one protocol on raft is enough
 			}
 			t.Run(protocol+"/"+replication, func(t *testing.T) {
 				run := specOf(t, "protocol="+protocol, "logic=client", "replication="+replication, "distribution=zipfian", "keys=300", "requests=500", "warmup=0s")[0]

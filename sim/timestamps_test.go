@@ -18,9 +18,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// timestampProtocols filters protocols down to those that use timestamps. inOrder says that the source issues
-// timestamps in real-time order, as the oracle does. If inOrder is false, the protocols that cannot take their
-// timestamps from clocks are omitted too.
+// timestampProtocols returns the given protocols that use timestamps. The inOrder parameter says that the timestamp
+// source issues timestamps in real-time order, as the oracle does. If inOrder is false, the result also omits the
+// protocols that cannot take their timestamps from clocks.
 func timestampProtocols(t *testing.T, protocols []string, inOrder bool) []string {
 	t.Helper()
 	var names []string
@@ -87,7 +87,7 @@ func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	}
 }
 
-// Leaders crash while timestamps come from clocks, and while they come from an oracle.
+// Runs must pass their checks when leaders crash, whether timestamps come from clocks or from an oracle.
 func TestTimestampsSurviveCrashes(t *testing.T) { timestampsSurviveCrashes(t, mainProtocols) }
 
 func timestampsSurviveCrashes(t *testing.T, protocols []string) {
@@ -111,7 +111,8 @@ func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 	}
 }
 
-// Without skew, clocks order attempts by their start time, as the counter does.
+// Without skew, clocks order attempts by their start time, as timestamps=counter does. The two timestamp sources must
+// therefore give about the same abort rate.
 func TestExactClocksAreNearlyACounter(t *testing.T) {
 	for _, protocol := range []string{"to", "2pl-waitdie"} {
 		var rates []reports.Interval
@@ -272,7 +273,7 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 		{"protocol=2pl", "loss=0.9", "initial-leaders=preset"},
 		{"protocol=2pl", "bandwidth=30B"},
 		{"protocol=2pl", "cpu-op=4s", "cpu-commit=40s", "distribution=zipfian", "requests=60"}, // few attempts get beyond their first operations
-		{"protocol=2pl", "workload-param=op-think=4s", "ops=60", "clients=1"},                  // the request is slow, but no single step is
+		{"protocol=2pl", "workload-param=op-think=4s", "ops=60", "clients=1"},                  // the whole request is slow, although each of its steps is short
 		{"protocol=rc", "timestamps=oracle", "oracle-service=4s", "ops=60", "read=1", "update=0", "clients=1"},
 	} {
 		all := append([]string{"replication=quorum", "distribution=uniform", "requests=5", "max-virtual-time=100h"}, settings...)

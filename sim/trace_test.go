@@ -71,10 +71,10 @@ func checkTrace(t *testing.T, file []byte) (arrows int) {
 	if err := d.Decode(&trace); err != nil {
 		t.Fatal(err)
 	}
-	slices := map[int][]*traceEvent{}  // the clients' slices, by thread
-	around := map[int][]*traceEvent{}  // the enclosing slices, by thread
-	open := map[int]*traceEvent{}      // unfinished arrows and shard activities, by ID
-	var ends []*traceEvent             // the ends of the arrows
+	slices := map[int][]*traceEvent{}  // the clients' slices (events with a duration), indexed by thread
+	around := map[int][]*traceEvent{}  // for each thread, the stack of slices that enclose the current event
+	open := map[int]*traceEvent{}      // unfinished flow arrows and shard activities, indexed by event ID
+	var ends []*traceEvent             // the start and finish events of the flow arrows
 	named := map[string]map[int]bool{} // the threads and processes that have a name
 	for i := range trace.Events {
 		e := &trace.Events[i]

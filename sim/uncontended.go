@@ -148,11 +148,12 @@ func (r *run) thresholds() []reports.Threshold {
 	return all
 }
 
-// pilot acts as the workload, the request generator and the observer for the client of a pilot run. It skips the
-// programs of classes that already have enough samples, so that rare classes are measured too.
+// pilot acts as the workload, the request generator and the observer for the client of a pilot run, which measures
+// uncontended latency. It skips the programs of classes that already have enough samples, so that rare classes are
+// measured too.
 type pilot struct {
 	txnproto.Workload
-	generators int // number of generators in the real run; the workload's data may depend on it
+	generators int // number of generators in the main run; the workload's data may depend on this number
 	source     txnproto.Generator
 	classes    []pilotClass
 	skipped    int

@@ -19,11 +19,11 @@ type window struct {
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	costs     costMeter
 
-	open         bool // the warm-up is over
+	open         bool // whether the window has opened, which happens at the end of the warm-up
 	from         event.Time
 	endedBefore  uint64        // number of requests that ended before the window opened
 	pausedBefore time.Duration // total think time before the window opened
-	byClass      []uint64      // number of requests that ended in the window, by class
+	byClass      []uint64      // number of requests that ended in the window, indexed by class
 }
 
 // reset discards what has been measured so far.

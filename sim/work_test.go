@@ -29,8 +29,8 @@ func TestProtocolsPayForTheirWork(t *testing.T) {
 	}
 }
 
-// A message between controllers is charged the same CPU time as a commit message, and that time is
-// accounted for.
+// A message between controllers, here for deadlock detection, must be charged the same CPU time as a commit message.
+// The result's total CPU time must include these charges.
 func TestDeadlockDetectionIsPaid(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "cpu-op=0s", "cpu-check=0s", "cpu-step=0s",
 		"cpu-commit=constant:100us", "requests=300", "warmup=0s")[0])

@@ -7,8 +7,9 @@ import (
 	"testing"
 )
 
-// With buffered writes, a transaction can wait for a write lock at one shard while it is prepared at another. A
-// protocol that mishandled that case would deadlock, or commit transactions that form a dependency cycle.
+// Runs with buffered writes must keep committing under contention, and must pass the isolation check. With buffered
+// writes, a transaction can wait for a write lock at one shard while it is prepared at another. A protocol that
+// mishandled that case would deadlock, or commit transactions that form a dependency cycle.
 func TestBufferedWritesUnderContention(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl param=detect=probe", "2pl-woundwait", "si", "ssi", "rc"} {
 		r := runWith(t, strings.Fields("protocol="+protocol+" write-path=buffered clients=8 keys=12 ops=3 read=0.4 update=0.3 rmw=0.3 "+
@@ -20,8 +21,10 @@ func TestBufferedWritesUnderContention(t *testing.T) {
 	}
 }
 
-// With buffered writes, an attempt's blind writes reach the shards only at commit. The attempt's timestamp must stay
-// valid until then, even if the attempt lasts longer than the RPC timeout.
+// An attempt that lasts longer than the RPC timeout must still commit its buffered blind writes. The garbage
+// collection watermark (client.Clients.OldestTS) ignores such an attempt once it is committing and its branch at the
+// coordinator has ended. But buffered blind writes open that branch only when the commit request arrives. If the
+// watermark ignored the attempt before then, the shard would reject the attempt's timestamp as too old.
 func TestSlowAttemptOpensItsCoordinatorsBranch(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("protocol=mvto write-path=buffered clients=4 ops=2 read=0 update=1 distribution=uniform "+
 		"workload-param=op-think=uniform:30ms,60ms network=2ms fault=slow-disk=2:n1@0s+1s election-timeout=100ms rpc-timeout=20ms duration=3s")...)[0])

@@ -101,7 +101,7 @@ func TestBufferedWritesAreInvisible(t *testing.T) {
 		for i, path := range writePaths {
 			seenByPrograms = nil
 			mustBeOK(t, runWith(t, strings.Fields(settings+" workload=random-programs clients=1 per-client=100 write-path="+path)...))
-			// Compare only the last results, because the first may come from a pilot run.
+			// Compare only the last 500 results, because earlier results may come from the pilot run.
 			seen[i] = seenByPrograms[len(seenByPrograms)-500:]
 		}
 		for i := range seen[0] {

@@ -20,8 +20,9 @@ func TestMatrixOfPresetGivesItsRun(t *testing.T) {
 	}
 }
 
-// A transaction is one blind write and its commit. It takes two round trips from the client to the leader, and one
-// round trip from the leader to its nearer follower.
+// TestLatencyByClientZone checks the mean latency in each client zone, for several placements of the leader. A
+// transaction is one blind write and its commit. It takes two round trips from the client to the leader, and one round
+// trip from the leader to its nearer follower.
 func TestLatencyByClientZone(t *testing.T) {
 	const settings = onlyLinks + "protocol=2pl shards=1 ops=1 update=1 clients=2 requests=60 client-zones=c+a network=rtt:a=1/20/50;b=20/1/36;c=50/36/1 "
 	for placement, want := range map[string][2]float64{ // latency in ms, for zones c and a
@@ -93,9 +94,9 @@ func TestTransfersToAnUnelectableReplicaBackOff(t *testing.T) {
 	}
 }
 
-// A run with region-delay must equal a run in which the delay is added to the round trips between regions. The test
-// has a fault so that the digest depends on the default timeouts too. It compares the starvation thresholds to cover
-// the pilot run.
+// A run with region-delay must equal a run in which the delay is added to the round trips between regions. The runs
+// include a fault so that the digest depends on the default timeouts too. The test also compares the starvation
+// thresholds, which come from the pilot run, to check that region-delay applies there as well.
 func TestRegionDelayEqualsALongerMatrix(t *testing.T) {
 	const settings = "protocol=2pl distribution=uniform shards=1 clients=3 ops=1 duration=15s fault=crash:leader0@1s+1s "
 	got := runFaulty(t, settings+"network=rtt:a=1/20/50;b=21/2/36;c=50/36/3 region-delay=100ms")
@@ -113,7 +114,8 @@ func TestRequestsFollowZoneWeights(t *testing.T) {
 		share, tolerance float64 // zone c's share of the commits
 	}{
 		{"clients=8 per-client=5", 0.75, 0},
-		// One session could serve nearly all of these arrivals. The tolerance is four standard deviations.
+		// The arrivals must follow the zones' weights even at a rate so low that one session could serve nearly all of
+		// them. The tolerance is four standard deviations.
 		{"clients=8 rate=1 requests=1000 max-virtual-time=1h", 0.75, 4 * math.Sqrt(0.75*0.25/1000)},
 	} {
 		r := runFaulty(t, settings+"client-zones=b+c:3 "+c.load)
@@ -134,7 +136,8 @@ func TestRequestsFollowZoneWeights(t *testing.T) {
 	}
 }
 
-// Zone b receives 3/4 of 100 arrivals per second for 4 seconds, while the queue of zone a is full.
+// The clients of zone a die, so its arrival queue fills up. Zone b must still commit its share of the arrivals: 3/4 of
+// 100 per second for 4 seconds.
 func TestFailedZoneDoesNotBlockOtherArrivals(t *testing.T) {
 	r := runFaulty(t, onlyLinks+"protocol=2pl replication=raft shards=1 ops=1 network=rtt:a=1/2;b=2/1 client-zones=a:1+b:3 "+
 		"clients=8 rate=100 max-open=10 warmup=0s duration=4s fault=client-death:zone=a@100ms")
