@@ -17,16 +17,16 @@ import (
 // advice is one piece of advice that a run can give.
 type advice struct {
 	kind note.Kind // the kind of note that gives the advice, if it comes from a note
-	// phrase is a substring of the advice. It finds the advice in a verdict's explanation or in a starvation hint
-	// or, if kind is set, among the notes of that kind.
+	// phrase is a substring that identifies the advice. If kind is set, the test searches the notes of that kind for
+	// the phrase. Otherwise, the test searches the verdict's explanation and the starvation hints.
 	phrase string
 	// helped reports whether the run that followed the advice is better in the way that the advice claims.
 	helped func(before, after *reports.Result) bool
-	// relaxed holds a better value for each setting that the note names without proposing a value. The test tries
-	// each entry in a separate run.
+	// The map relaxed is for a note that names settings without proposing values. It gives a better value for each
+	// named setting. The test tries each entry in a separate run.
 	relaxed map[string]string
-	// quick and more are the settings of runs that trigger the advice. The quick tests use only quick. The slow
-	// tests use both, with several seeds.
+	// The fields quick and more hold the settings of runs that trigger the advice. The quick tests use only the first
+	// field. The slow tests use both fields, with several seeds.
 	quick string
 	more  []string
 }
@@ -254,7 +254,7 @@ var allAdvice = []advice{{
 	},
 }}
 
-// statements are the kinds of note that name a flag without advising a change.
+// statements lists the kinds of note that mention a flag but do not advise changing it.
 var statements = []note.Kind{
 	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
 	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only results of earlier releases have these kinds
@@ -341,7 +341,7 @@ func (a advice) follow(t *testing.T, flags []string, text string) (runs [][]stri
 	return runs
 }
 
-// assigned returns the name of what a flag sets, such as "clients" or "param=victim".
+// assigned returns the name of the setting or parameter that a flag assigns, such as "clients" or "param=victim".
 func assigned(flag string) string {
 	return strings.Replace(flag[:strings.LastIndex(flag, "=")], "2pl.", "", 1)
 }

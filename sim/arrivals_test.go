@@ -15,7 +15,8 @@ import (
 // 300 ms from zone c.
 const farAndNear = onlyLinks + "protocol=2pl replication=none shards=1 ops=1 update=1 network=rtt:a=1/50/150;b=50/1/100;c=150/100/1 "
 
-// wantShares checks the groups' shares of the commits, within four standard deviations of a binomial distribution.
+// wantShares checks that the fraction of all commits that belongs to groups[i] is want[i]. The tolerance is four
+// standard deviations of a binomial distribution.
 func wantShares(t *testing.T, r *reports.Result, groups []reports.Class, want ...float64) {
 	t.Helper()
 	mustBeOK(t, r)
@@ -84,8 +85,8 @@ func TestMedianLatencyOfFiveRegions(t *testing.T) {
 	}
 }
 
-// Each zone receives 20 arrivals per second. The two clients in zone c can complete only 2 requests every
-// 300 ms.
+// The arrivals of an overloaded zone must not move to the idle clients of another zone. Zones a and c each receive 20
+// arrivals per second, but the two clients in zone c can complete only 2 requests every 300 ms.
 func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	r := runFaulty(t, farAndNear+"client-zones=a+c clients=4 rate=40 duration=30s")
 	a, c := r.Zones.Clients[0], r.Zones.Clients[1]
@@ -97,9 +98,9 @@ func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	}
 }
 
-// Zone i has the leader of shard i, which is also the home shard of the clients in zone i. No message should
-// therefore leave its zone. The possible exception is the read of a nonexistent item, with which a TPC-C order
-// causes its rollback.
+// Almost no traffic may cross zones when each request stays on its client's home shard. Zone i has the leader of shard
+// i, which is the home shard of the clients in zone i. The test tolerates a little traffic, because a TPC-C order that
+// rolls back reads a nonexistent item, possibly in another zone.
 func TestArrivalsUseTheHomeShardOfTheirZone(t *testing.T) {
 	const settings = "protocol=2pl replication=none network=rtt:a=1/50/150;b=50/1/100;c=150/100/1 rate=10 requests=30 "
 	for _, workload := range []string{
@@ -136,7 +137,7 @@ func TestLightLoadUsesAllClocksAndNodes(t *testing.T) {
 	wantShares(t, r, quarters, 0.25, 0.25, 0.25, 0.25)
 
 	// The three nodes are in one zone, and only the first node has a shard. That node must execute a third of the
-	// requests, which then take one round trip instead of six.
+	// requests. Those requests take one round trip, whereas the requests that another node executes take six.
 	r = runFaulty(t, onlyLinks+settings+"protocol=2pl update=1 shards=1 machines=3 logic=node")
 	if mean := time.Duration(r.Latency.MeanNS); math.Abs(float64(mean)/float64(r.Latency.MaxNS)-(1+2*6.0)/3/6) > 0.05 {
 		t.Errorf("latency %+v, want a third of the requests at the first node", r.Latency)

@@ -36,7 +36,7 @@ type run struct {
 	ctx     context.Context
 	spec    spec.Run
 	opt     Options
-	library bool          // hashicorp/raft replicates the logs
+	library bool          // whether the logs are replicated by the hashicorp/raft library
 	bubble  *vtime.Bubble // the testing/synctest bubble that the run executes in; nil unless library is set
 	trace   *bufio.Writer // nil unless Options.Trace is set
 
@@ -44,7 +44,7 @@ type run struct {
 	net      *netsim.Net
 	zones    *zones.Layout
 	workload txnproto.Workload
-	// indexed is the workload if that maintains an index of the committed rows, and nil otherwise.
+	// indexed is the run's workload if the workload maintains an index of the committed rows. Otherwise it is nil.
 	indexed    indexedWorkload
 	priorities txnproto.Prioritized // nil if every transaction has priority 0
 	protocol   *txnproto.Protocol
@@ -69,7 +69,7 @@ type run struct {
 	ledger *audit.Ledger
 
 	pilot              *pilot          // nil unless this is a pilot run (see measureUncontended)
-	uncontended        []time.Duration // mean latency with a single client, by class
+	uncontended        []time.Duration // mean latency with a single client, indexed by class
 	slowestUncontended time.Duration
 
 	// The remaining fields are the components that control and observe the run. The method connect initializes them.

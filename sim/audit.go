@@ -65,8 +65,8 @@ func valueNamer(w txnproto.Workload) func(txnproto.Key, txnproto.Value) string {
 	}
 }
 
-// clientsOfCluster returns the interface through which the cluster calls the clients. In a run with
-// faults, the auditor intercepts these calls.
+// clientsOfCluster returns the interface through which the cluster calls the clients. In a run with faults, the result
+// is an auditedClients, which also reports to the auditor.
 func (r *run) clientsOfCluster() nodes.Clients {
 	if a := r.faults.auditor; a != nil {
 		return auditedClients{r.clients, a}

@@ -70,7 +70,7 @@ func TestRealTimeOrderIsCheckedWhereItHolds(t *testing.T) {
 	}
 }
 
-// amnesic is no-wait 2PL with a deliberate bug that appears after a failover. The field bug names the bug.
+// amnesic is no-wait 2PL with a deliberate bug that appears after a failover. Its "bug" field selects which bug.
 type amnesic struct {
 	txnproto.Controller
 	bug string
@@ -138,8 +138,9 @@ func TestProgressIsNotCheckedWithoutQuorum(t *testing.T) {
 	}
 }
 
-// A follower starts an election 1 to 2 election timeouts after the last heartbeat. That heartbeat precedes
-// the crash by at most a tenth of an election timeout.
+// The reported failover, outage and recovery times must agree with the election timeout. A follower starts an election
+// 1 to 2 election timeouts after the last heartbeat. That heartbeat precedes the crash by at most a tenth of an
+// election timeout.
 func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	r := runFaulty(t, "protocol=2pl distribution=uniform clients=4 warmup=0s election-timeout=300ms rpc-timeout=20ms fault=crash:leader0@200ms duration=1200ms")
 	mustBeOK(t, r)
@@ -161,9 +162,9 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	}
 }
 
-// A clock jump violates the assumption behind leases, so that the old and the new leader both serve reads. A brief
-// partition between the clients and the old leader sends some clients to the new leader, while others keep reading
-// at the old leader.
+// The isolation check must detect a stale read at a deposed leader. The old leader's clock jumps back, so its lease
+// lasts too long, and the old and the new leader both serve reads. A brief partition between the clients and the old
+// leader sends some clients to the new leader, while other clients keep reading at the old leader.
 func TestStaleReadAtDeposedLeader(t *testing.T) {
 	const settings = "protocol=2pl shards=1 clients=24 think=40ms distribution=uniform keys=20 ops=1 update=0.1 warmup=0s duration=1s " +
 		"election-timeout=100ms rpc-timeout=20ms fault=partition:leader0/nodes@200ms+700ms,partition:n1/clients@380ms+25ms"

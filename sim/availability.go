@@ -25,9 +25,11 @@ func minOutage(slowestUncontended time.Duration) time.Duration {
 // leaderRecorder sits between the replication layer and the cluster, and records every leader change.
 type leaderRecorder struct {
 	*nodes.Cluster
-	loop    *event.Loop
-	last    []txnproto.NodeID // by shard: the most recent leader, even if it no longer leads
-	active  []event.Time      // by shard: when that leader was elected or last committed an entry
+	loop *event.Loop
+	// last holds each shard's most recent leader, even if that node no longer leads.
+	last []txnproto.NodeID
+	// active holds, for each shard, the time at which its most recent leader was elected or last committed an entry.
+	active  []event.Time
 	changes []leaderChange
 
 	successors   map[txnproto.ShardID]txnproto.NodeID // the target node of each leadership transfer in progress
@@ -153,8 +155,8 @@ func interrupts(f fault.Fault) bool {
 	}
 }
 
-// displaced describes how failovers have made the placement of leaders worse than at the start. Either more leaders
-// share one node, or a leader has moved to another zone. It returns "" if neither is the case.
+// displaced returns a message if failovers have left the leaders worse placed than at the start, and "" otherwise. The
+// placement is worse if more leaders share one node, or if a leader has moved to another zone.
 func (l *leaderRecorder) displaced() string {
 	const cause = "leaders did not move back: "
 	cfg := l.Config()
@@ -182,10 +184,10 @@ func (l *leaderRecorder) displaced() string {
 	return ""
 }
 
-// leaderChanges returns the failovers since the clients started or, if transfers is set, the leadership transfers. A
-// failover's duration is measured from the first fault after the old leader's last commit, because the old leader
-// may merely have been idle until that fault. If no fault started between that commit and the election, the duration
-// is measured from the commit.
+// leaderChanges returns the failovers since the clients started. If the argument transfers is true, it returns the
+// leadership transfers instead. A failover's duration is measured from the first fault after the old leader's last
+// commit, because the old leader may merely have been idle until that fault. If no fault started between that commit
+// and the election, the duration is measured from the commit.
 func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Failover {
 	all := []reports.Failover{}
 	for _, c := range f.leaders.allChanges() {

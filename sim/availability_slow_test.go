@@ -20,8 +20,9 @@ func availabilityOf(t *testing.T, settings string) (*reports.Result, *reports.Av
 	return r, r.Availability
 }
 
-// The snapshot at log entry 32,768 covers 65,536 uniform writes to 100,000 keys. It therefore has 100,000 × (1 −
-// e^−0.655) = 48,000 rows of 20 kB each. The restarted follower's log disk needs 1.9 s to write those rows.
+// The time that a follower needs to install a Raft snapshot must reflect the snapshot's size. The snapshot at log
+// entry 32,768 covers 65,536 uniform writes to 100,000 keys. It therefore has 100,000 × (1 − e^−0.655) = 48,000 rows
+// of 20 kB each. The restarted follower's log disk needs 1.9 s to write those rows.
 func TestSnapshotCostsItsSize(t *testing.T) {
 	_, a := availabilityOf(t, "protocol=2pl distribution=uniform shards=1 ops=2 update=1 clients=16 workload-param=value-bytes=20000 "+
 		"fault=crash:n3@100ms+8s,crash:n2@8700ms+3s duration=12s")
@@ -35,9 +36,10 @@ func TestSnapshotCostsItsSize(t *testing.T) {
 	}
 }
 
-// One follower has crashed, so every commit needs the other follower, whose disk is slowed by a factor of 50. Each
-// sync at that follower commits 64 entries. At normal speed, a sync takes 523 µs on average, plus the time to
-// transfer 64 entries of 1.1 kB at 500 MB/s.
+// Throughput must be limited by the disk of a slow follower that every majority includes. One follower has crashed, so
+// every commit needs the other follower, whose disk is slowed by a factor of 50. Each sync at that follower commits 64
+// entries. At normal speed, a sync takes 523 µs on average, plus the time to transfer 64 entries of 1.1 kB at 500
+// MB/s.
 func TestSlowFollowerLimitsThroughput(t *testing.T) {
 	for bandwidth, sync := range map[string]float64{"0": 523e-6, "500MB": 523e-6 + 64*1100/500e6} {
 		r, a := availabilityOf(t, "protocol=2pl distribution=uniform clients=600 ops=1 update=1 shards=1 "+
@@ -130,8 +132,9 @@ func TestTimerStallsAreNoOutages(t *testing.T) {
 	}
 }
 
-// Nothing commits for 786 ms. Message loss below 50% counts as slowing the service rather than interrupting it, so a
-// gap this short is not an outage. The reported minimum length of an outage must be at least as long as the gap.
+// A result reports the minimum length of an outage (MinOutageNS). That minimum must be at least as long as any gap
+// between commits that was not counted as an outage. In this run, nothing commits for 786 ms. The gap is not an
+// outage, because message loss below 50% counts as slowing the service rather than interrupting it.
 func TestBoundCoversGapsThatAreNoOutages(t *testing.T) {
 	_, a := availabilityOf(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms fault=loss=0.45:all@500ms+800ms duration=2s")
 	if a.UnavailableNS > 0 || a.MinOutageNS < 786e6 || a.MinOutageNS > 1e9 {

@@ -24,10 +24,12 @@ import (
 // replaces failed attempts with idle time.
 func retriesInterfere(res *reports.Result) bool {
 	const (
-		// Below these two abort ratios and this share of wasted work, a longer backoff had no measurable benefit.
+		// These are the minimum abort ratio under timestamp ordering, the minimum abort ratio under no-wait locking,
+		// and the minimum share of wasted work. In runs below these thresholds, a longer backoff had no measurable
+		// benefit.
 		timestampAborts, noWaitAborts, wasted = 0.8, 0.97, 0.2
-		// Some class must have this many operations on average. A retry that accesses a single row has little chance
-		// to interfere with other transactions before it fails.
+		// Retries count as interfering only if some class averages at least severalOps operations. A retry that
+		// accesses a single row has little chance to interfere with other transactions before it fails.
 		severalOps = 3
 	)
 	mostly := func(reason txnproto.AbortReason) bool { return 2*res.Aborts[reason.String()] > tally.Sum(res.Aborts) }
@@ -36,7 +38,8 @@ func retriesInterfere(res *reports.Result) bool {
 }
 
 // shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs into the
-// same conflict again. The result args names the setting that limits the backoff, and the advised changes.
+// same conflict again. If so, the returned note.Args hold the setting that limits the backoff, and the advised
+// changes.
 func shortBackoff(s *spec.Run, net *netsim.Config) (args note.Args, short bool) {
 	const trips = 10 // a transaction takes about this many round trips
 	trip := units.ThreeDigits(net.LongestRoundTrip())

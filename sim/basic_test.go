@@ -24,8 +24,9 @@ func TestCascades(t *testing.T) {
 				if res.Aborts["cascade"] == 0 || cascades == 0 || res.RolledBack == 0 {
 					t.Errorf("%d aborts by cascade, %d counted, %d rolled back", res.Aborts["cascade"], cascades, res.RolledBack)
 				}
-				// The counter cascades counts branches, and every cascading abort of an attempt aborts at least one
-				// branch.
+				// The "cascades" counter is the number of branches that cascading aborts have aborted. It cannot be
+				// less than the number of attempts aborted that way, because each such attempt has at least one
+				// aborted branch.
 				if cascades < res.Aborts["cascade"] {
 					t.Errorf("%d branches lost to cascades, %d attempts aborted by them", cascades, res.Aborts["cascade"])
 				}
@@ -48,8 +49,9 @@ func TestCascades(t *testing.T) {
 	}
 }
 
-// A leader crashes after transactions have read uncommitted writes of other transactions. The readers' transfers are
-// then based on balances that were never committed.
+// The total balance must come out wrong when a leader crashes under 2pl-basic, which by default is not recoverable.
+// Transactions read uncommitted writes that the crash then loses, so their transfers are based on balances that were
+// never committed.
 func TestUnrecoverableLosesMoney(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20",
 		"clients=12", "requests=800", "warmup=10ms", "crash=n1@50ms+1s")[0])
@@ -61,8 +63,9 @@ func TestUnrecoverableLosesMoney(t *testing.T) {
 	}
 }
 
-// The runs end in the middle of transfers by near and distant clients. An attempt whose writes others may
-// have read must be allowed to commit. Otherwise, ending the run would itself lose money.
+// Ending a run in the middle of bank transfers must not change the total balance. Under 2pl-basic, other transactions
+// may already have read an attempt's uncommitted writes, so that attempt must be allowed to commit after the
+// measurement ends. The clients are at different distances from the shards.
 func TestDrainCommitsExposedWrites(t *testing.T) {
 	for seed := range 30 {
 		mustBeOK(t, runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20", "network=three-zones",

@@ -16,7 +16,8 @@ import (
 // biases returns a note for each combination of settings that distorts the run's result.
 func biases(r *run) (notes []note.Note) {
 	s, net := &r.spec, r.net.Config()
-	// Advise one node for each zone only if there are enough replicas to use the additional nodes.
+	// Advise as many nodes as there are zones, but only if the shards have more replicas in total than there are nodes
+	// now. Otherwise the additional nodes would hold no replica.
 	if n := len(net.Zones); s.Machines < min(n, s.Shards*s.CopiesOfShard()) && r.zones.Clients == nil {
 		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(n), Changes: note.Changes{}.Set("nodes", strconv.Itoa(n))}))
 	}
@@ -27,7 +28,8 @@ func biases(r *run) (notes []note.Note) {
 	if r.protocol.AwaitsRetries && retriesAreLate(r.result, s) {
 		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
 	}
-	// A failed run gets no note on its backoff, because the verdict's explanation already gives that advice.
+	// A failed run gets no note that advises a longer backoff, because the verdict's explanation already gives that
+	// advice.
 	if res := r.result; retriesInterfere(res) && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
 		if args, short := shortBackoff(s, net); short {
 			notes = append(notes, note.ShortBackoff.With(args))

@@ -101,9 +101,10 @@ func (l load) busyZone() (args note.Args) {
 	if all || args.Subject == "" {
 		return note.Args{}
 	}
-	// By Little's law, the zone needs its arrival rate times its service time in clients. A zone's share of the
-	// clients equals its share of the arrivals, so the same formula gives the total number of clients from the total
-	// rate. The advised number grows by doubling, so that similar runs in a comparison get the same note.
+	// By Little's law, the number of clients that the zone needs is its arrival rate times its service time. A zone's
+	// share of the clients equals its share of the arrivals, so the total number of clients needed is the total
+	// arrival rate times that service time. The advice doubles the current number of clients until it is enough, so
+	// that similar runs in a comparison get the same note.
 	const headroom = 1.5
 	clients := 2 * l.spec.Clients
 	for float64(clients) < headroom*l.spec.Rate*longest {
@@ -113,8 +114,8 @@ func (l load) busyZone() (args note.Args) {
 	return args
 }
 
-// mainCPUCost returns the name of the setting that accounts for the most CPU time. It assumes that each operation
-// costs one cpu-check, and each attempt one cpu-commit.
+// mainCPUCost returns the name of the setting that accounts for the most CPU time. It assumes that the cpu-check time
+// is charged once per operation, and the cpu-commit time once per attempt.
 func (l load) mainCPUCost() string {
 	s, opsPerAttempt := l.spec, time.Duration(l.result.Operations/l.result.FinishedAttempts())
 	switch perOp := max(s.CPUOp.Mean(), s.CPUCheck); {

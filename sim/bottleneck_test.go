@@ -71,8 +71,9 @@ func TestBiasIsNamed(t *testing.T) {
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true retry=immediate", ""},
 		{"network=five-regions ops=2", "--nodes 5"},
 		{"network=three-zones ops=2", ""},
-		{"network=five-regions ops=2 shards=1", ""},            // more nodes would stay empty
-		{wide + "protocol=occ write-path=buffered keys=4", ""}, // most attempts abort, but they do not slow down the others
+		{"network=five-regions ops=2 shards=1", ""}, // no note: one shard has too few replicas for more nodes
+		// No note is expected: most attempts abort, but they do not slow down other transactions.
+		{wide + "protocol=occ write-path=buffered keys=4", ""},
 		{thrashing, "the backoff (--backoff-max 100ms) is below a network round trip (286ms): try --backoff-max 3s"},
 		{thrashing + "retry=fixed backoff=100ms", "(--backoff 100ms) is below a network round trip (286ms): try --retry exponential --backoff-max 3s"},
 		{thrashing + "backoff-max=1s", ""},

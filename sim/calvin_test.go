@@ -28,7 +28,8 @@ func TestCalvinUncontendedLatency(t *testing.T) {
 	mustBeOK(t, r)
 	mustBeOK(t, other)
 	each := func(p wire.Part) time.Duration { return time.Duration(r.Breakdown[p]) / time.Duration(r.Committed) }
-	// The think time ends at a random point in an epoch, so the wait is uniformly distributed.
+	// The think time ends at a random point in an epoch, so the wait for the end of the epoch is uniformly
+	// distributed. The tolerance is four standard errors of the mean wait.
 	off := 4 * float64(epoch) / math.Sqrt(12*requests)
 	if wait := each(wire.PartLockWait); math.Abs(float64(wait-epoch/2)) > off {
 		t.Errorf("waits %v for its place on average, want %v within %v", wait, epoch/2, time.Duration(off))
@@ -123,8 +124,8 @@ func TestCalvinCommits(t *testing.T) {
 	}
 }
 
-// Leaders crash while transactions scan, insert and delete. The cluster has more nodes than each shard has
-// replicas.
+// Calvin must pass all checks when leaders crash while transactions scan, insert and delete. The cluster has five
+// nodes, so no shard has a replica on every node.
 func TestCalvinSurvivesCrashes(t *testing.T) {
 	for i, plan := range []string{"n1@40ms+400ms,n2@900ms+500ms", "n1@31ms+1s,n4@32ms+2s", "n3@25ms+200ms,n5@33ms+300ms", "n2@27ms+300ms,n1@600ms+1s"} {
 		commit := []string{"coordinator-log", "two-phase"}[i%2]
@@ -142,9 +143,10 @@ func TestCalvinSurvivesCrashes(t *testing.T) {
 	}
 }
 
-// Each epoch has 200 transactions, and acquiring one transaction's locks takes 30 µs of CPU time. Locks are acquired
-// in batch order, so a transaction also waits while the transactions before it acquire their locks. On average,
-// those are half of the batch. Only the time for a transaction's own locks counts as its CPU service time.
+// Under Calvin, transactions acquire their locks one after another, in batch order. Only the time for a transaction's
+// own locks must count as its CPU service time. The wait for the earlier transactions, half of the batch on average,
+// must count as CPU queueing. Here each batch has 200 transactions, and acquiring one transaction's locks takes 30 µs
+// of CPU time.
 func TestCalvinLocksInTurn(t *testing.T) {
 	const ops, batch, locks = 10, 200, 30 * time.Microsecond
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=10000000", "shards=1", "cpus=64", "clients=2000", "rate=20000",

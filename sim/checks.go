@@ -28,11 +28,12 @@ type finalChecks struct {
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	guarantee string        // the guaranteed isolation level
 
-	// replicated is set if there are copies of each row to compare: on hashicorp/raft, or with full replication.
+	// replicated is set if each row has copies that can be compared. That is the case in a run that uses
+	// hashicorp/raft or full replication.
 	replicated       bool
 	stateChecked     bool // the final state was checked
 	stalenessChecked bool // staleness was checked
-	invariantSkipped skip // why a violated invariant does not fail the run
+	invariantSkipped skip // set if a violated invariant does not fail the run, and gives the reason
 	// violation is the error from the workload's invariant. It is set only if the broken invariant fails the run.
 	violation error
 }

@@ -39,11 +39,12 @@ func (r *run) explainClockBound() {
 	}
 }
 
-// worstClock returns the client or node whose clock was furthest from true time, and by how much.
+// worstClock returns the client or node whose clock was furthest from true time, and the size of that clock's offset.
 func (r *run) worstClock() (owner string, worst time.Duration) {
 	consider := func(name string, clocks *clock.Clocks, i int, jump time.Duration) {
 		offset := (clocks.Offset(i, r.loop.Now()) + jump).Abs()
-		if r.spec.ClockDrift > 0 { // a drifting clock may have had any offset within the bound
+		// With drift, the offset varies over time. Assume the worst case: the bound on clock skew, plus the jump.
+		if r.spec.ClockDrift > 0 {
 			offset = clocks.Bound() + jump.Abs()
 		}
 		if offset > worst {

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// A transaction reads and writes one row at each of two shards. The expected numbers of message delays are
-// those in docs/model.md.
+// The latency of a transaction must be the number of message delays that docs/model.md gives, for each combination of
+// commit protocol, write path and read path. The transaction reads and writes one row at each of two shards.
 func TestMessageDelaysOfParts(t *testing.T) {
 	const roundTrip = 2
 	consensusRounds := map[string]int{"two-phase": 2, "coordinator-log": 1, "parallel": 1}
@@ -40,8 +40,8 @@ func TestMessageDelaysOfParts(t *testing.T) {
 	}
 }
 
-// Processing a prepare takes longer than its retransmission interval, so the retransmissions alone could
-// keep the CPUs busy forever.
+// The run must succeed although processing a prepare takes longer than its retransmission interval. If every
+// retransmitted prepare were processed in full, the retransmissions alone could keep the CPUs busy forever.
 func TestRepeatedMessagesDoNotOverloadTheCPU(t *testing.T) {
 	mustBeOK(t, runWith(t, strings.Fields("replication=raft protocol=2pl-basic param=recoverable=true param=detect-after=100ms param=detect-interval=100ms "+
 		"workload=bank distribution=uniform keys=16 clients=7 think=exp:14ms backoff-max=20ms placement=range network=500us cpus=2 cpu-op=0s "+

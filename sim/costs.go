@@ -62,7 +62,8 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
-	// Under full replication, the log holds a declared key (a txnproto.Claim) instead of each written row.
+	// Under full replication, the log holds a transaction's input rather than the rows that it writes. A written row
+	// therefore takes only the bytes of its entry in the read/write set (a txnproto.Claim).
 	if s.FullyReplicated() {
 		h.ValueBytes = min(h.ValueBytes, txnproto.ClaimBytes)
 	}

@@ -18,7 +18,8 @@ func costCheck(r *reports.Result) reports.Check {
 	return r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == result.CostCheck })]
 }
 
-// Three disks can transfer 3,000 pages per second, and each transaction needs ten pages.
+// The data disks must limit every protocol to about 300 transactions per second. Three disks can transfer 3,000 pages
+// per second, and each transaction needs ten pages.
 func TestDisksLimitEveryProtocol(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl read=1", "protocol=2pl-ordered read=1", "protocol=calvin read=1", "protocol=foundationdb read=1",
@@ -118,8 +119,8 @@ func TestUnchargedChecks(t *testing.T) {
 	}
 }
 
-// Accessing four rows on one shard is charged cpu-check four times, whether the operations are sent separately or in
-// one message.
+// Accessing four rows on one shard must cost four times the CPU time of the setting cpu-check, whether the operations
+// are sent separately or in one message.
 func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 	for _, settings := range []string{"protocol=2pl", "protocol=2pl pipeline=true", "protocol=2pl write-path=buffered", "protocol=2pl-ordered", "protocol=spanner"} {
 		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=none shards=1 clients=1 ops=4 update=1 cpu-check=100ms requests=5")...)[0])

@@ -25,8 +25,8 @@ const (
 const (
 	// pollEvery is the number of events between checks for an interrupt.
 	pollEvery = 512
-	// A run stops after this many events without an advance of virtual time. That happens if all costs are
-	// zero, and an attempt keeps aborting and retrying immediately.
+	// A run stops if virtual time has not advanced for zeroTimeEvents events, plus zeroTimeEventsPerClient for each
+	// client. Time stops advancing if all costs are zero, and an attempt keeps aborting and retrying immediately.
 	zeroTimeEvents, zeroTimeEventsPerClient = 1_000_000, 100
 )
 
@@ -60,9 +60,10 @@ func (d *driver) end(why stopReason) {
 	}
 }
 
-// drive runs events, batch events at a time, until done returns true. It reports whether done returned true. A batch
-// ends early if the loop is stopped. drive gives up if no event is left, if a nonzero timeout has passed, if virtual
-// time stops advancing, or if the run is interrupted.
+// drive runs the event loop until the function done returns true, and reports whether that happened. It calls done
+// after each batch of events; the argument batch is the size of a batch. A batch ends early if the loop is stopped.
+// drive gives up if no event is left, if a nonzero timeout has passed, if virtual time stops advancing, or if the run
+// is interrupted.
 func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool {
 	limit := event.Never
 	if timeout > 0 {

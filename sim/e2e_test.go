@@ -251,8 +251,8 @@ func TestLeaderlessRunHasAVerdict(t *testing.T) {
 	}
 }
 
-// Transactions roll back to savepoints on a few keys. An undone write must not hide the concurrent changes
-// of other transactions to the same row.
+// Isolation must hold when transactions contend for a few keys and roll back to savepoints. An undone write must not
+// hide the concurrent changes of other transactions to the same row.
 func TestSavepointsPreserveIsolation(t *testing.T) {
 	for _, protocol := range protocols {
 		for seed := range 8 {
@@ -290,8 +290,9 @@ func TestRollingBackIsNoWaste(t *testing.T) {
 	}
 }
 
-// Two transactions keep blocking each other until both reach the lock timeout. The cycle repeats forever, because
-// they begin to wait at the same time, and the jitter of their retries is shorter than a message delay.
+// The run must be reported as a livelock. Two transactions keep blocking each other until both reach the lock timeout.
+// The cycle repeats forever, because they begin to wait at the same time, and the jitter of their retries is shorter
+// than a message delay.
 func TestLivelockIsReported(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl-timeout", "replication=quorum", "network=three-zones", "distribution=zipfian", "keys=50", "shards=2",
 		"clients=2", "rate=400", "max-open=50", "retry=fixed", "workload-param=undo=0.2", "warmup=10ms", "requests=200", "cpus=1", "cpu-op=300µs")[0])
@@ -300,7 +301,7 @@ func TestLivelockIsReported(t *testing.T) {
 	}
 }
 
-// The CPU time of a prepare that finds its transaction already aborted counts as that attempt's wasted
+// A prepare message may arrive after its attempt has aborted. The CPU time spent on that message must count as wasted
 // work.
 func TestPrepareOfAbortedAttemptIsWastedWork(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, "protocol=occ-forward", "workload=bank", "keys=2", "distribution=uniform", "clients=2", "requests=600", "replication=quorum", "network=five-regions")[0]))
@@ -316,7 +317,8 @@ func TestLawsHoldForFiniteWorkloads(t *testing.T) {
 	}
 }
 
-// The run is cancelled after its duration has passed, while commits are still in flight.
+// A run that is cancelled after its duration has passed, while commits are still in flight, must return ErrInterrupted
+// and be reported as cut short.
 func TestInterruptedInTheDrain(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	spec := specOf(t, "protocol=2pl", "replication=quorum", "initial-leaders=preset", "distribution=uniform", "duration=200ms")[0]
@@ -443,8 +445,8 @@ func messages(res *reports.Result, kind string) uint64 {
 	return 0
 }
 
-// The CPU and disk time of a single client without replication are compared with a calculation by hand. Constant
-// service times make the calculation exact.
+// The CPU and disk time of a single client without replication must match values calculated by hand. Constant service
+// times make the calculation exact.
 func TestSingleClientLatency(t *testing.T) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
@@ -481,8 +483,8 @@ func TestSingleClientLatency(t *testing.T) {
 	}
 }
 
-// A single client accesses a few rows, and rolls back both whole transactions and to savepoints. The client must
-// never wait or abort because of its own earlier attempts, even if its messages overtake each other.
+// A single client must never wait or abort because of its own earlier attempts, even if its messages overtake each
+// other. The client accesses only a few rows. It rolls back some transactions completely, and others to a savepoint.
 func TestSingleClientNeverConflicts(t *testing.T) { singleClientNeverConflicts(t, mainProtocols) }
 
 func singleClientNeverConflicts(t *testing.T, protocols []string) {

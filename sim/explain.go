@@ -88,7 +88,7 @@ func ExplainAll(ctx context.Context, runs []spec.Run) ([]*sequence.Chart, error)
 	return charts, nil
 }
 
-// explanation executes a run of a single request, and records its sequence chart.
+// An explanation executes a run that has a single request, and records the request's sequence chart.
 type explanation struct {
 	run      *run
 	recorder *causality.Recorder
@@ -104,7 +104,8 @@ func (e *explanation) execute() (err error) {
 	defer r.closeWorkload()
 	r.net.RemoveJitter()
 	r.stats.Observer, r.clients.OnRequestEnd = e, nil
-	// connect takes the number of classes from the pilot run, which Explain omits, so allocate byClass again.
+	// The method connect sizes window.byClass from the results of the pilot run. Explain has no pilot run, so allocate
+	// the slice here.
 	r.window.byClass = make([]uint64, len(r.workload.Classes()))
 	if err := r.repl.Start(); err != nil {
 		return err
@@ -133,8 +134,8 @@ func (e *explanation) execute() (err error) {
 	return nil
 }
 
-// runUntil runs events until done returns true. If that never happens, it returns an error whose message begins with
-// the argument failure.
+// runUntil runs events until done returns true. If that never happens, it returns an error, with the given failure
+// text as the prefix of its message.
 func (e *explanation) runUntil(done func() bool, failure string) error {
 	r := e.run
 	full := func() bool { return r.loop.Processed() >= maxExplainedEvents }

@@ -49,7 +49,8 @@ func textOf(c *sequence.Chart) string {
 	return text.String()
 }
 
-// The expected values come from the two tables in the section "Commit protocols" of docs/model.md.
+// Explain must count the critical path of each commit protocol correctly. The expected values come from the two tables
+// in the section "Commit protocols" of docs/model.md.
 func TestExplainCountsOfParts(t *testing.T) {
 	delays := map[string][3]int{
 		"immediate lease": {16, 14, 14}, "immediate read-index": {20, 18, 18},
@@ -79,9 +80,10 @@ func TestExplainCountsOfParts(t *testing.T) {
 	}
 }
 
-// Times are in message delays from the start. The coordinator receives the read for update at 1, the write at 3 and
-// the commit request at 9. Under two-phase commit, it decides at 15. Locks are held from the read under 2pl, from
-// the write under timestamp ordering, and from the commit request under OCC.
+// Explain must report how long each protocol holds its locks. The following times are in message delays from the
+// start. The coordinator receives the read for update at 1, the write at 3 and the commit request at 9. Under
+// two-phase commit, it decides at 15. Locks are held from the read under 2pl, from the write under timestamp ordering,
+// and from the commit request under OCC.
 func TestExplainLockTimes(t *testing.T) {
 	want := map[string]time.Duration{"2pl": 14 * delay, "to": 12 * delay, "occ": 6 * delay}
 	runs, charts := explain(t, onlyLinks+"replication=raft protocol=2pl,to,occ")
@@ -105,8 +107,8 @@ func TestExplainFollowsTimers(t *testing.T) {
 	}
 }
 
-// The client and shard 1 are in Dallas. Shard 2 is in Washington, a round trip of 32 ms away. Shard 3 is in Tokyo, a
-// round trip of 142 ms away.
+// The critical path must go through the most distant shard. The client and shard 1 are in Dallas. Shard 2 is in
+// Washington, a round trip of 32 ms away. Shard 3 is in Tokyo, a round trip of 142 ms away.
 func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	_, charts := explain(t, "replication=none protocol=occ network=five-regions machines=5 "+
 		"workload-param=txn-shards=3 update=1 write-path=buffered")
@@ -137,7 +139,7 @@ func TestExplainCountsOfSystems(t *testing.T) {
 	}
 }
 
-// The charts use the systems' own terms.
+// The sequence chart of a system must name its steps in that system's own terminology.
 func TestExplainNamesSteps(t *testing.T) {
 	_, charts := explain(t, "replication=quorum protocol=spanner,cockroach,foundationdb")
 	for i, want := range []string{"wait: commit wait", "log: staging record", "wait: batching"} {

@@ -9,8 +9,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// The chart folds most of the 40 shards into one, but the counts must include them all. The coordinator logs one
-// entry, and each of the other 39 shards logs two.
+// The sequence chart draws most of the 40 shards as one, but its counts must include every shard. The coordinator logs
+// one entry, and each of the other 39 shards logs two.
 func TestExplainFoldsManyShards(t *testing.T) {
 	_, charts := explain(t, "protocol=2pl replication=quorum shards=40 ops=40 workload-param=txn-shards=40")
 	if n := charts[0].Counts(); n.LogEntries != 1+2*39 || n.LogWrites != 2 {
@@ -30,8 +30,8 @@ func TestExplainFoldsManyShards(t *testing.T) {
 	}
 }
 
-// BenchmarkExplain includes the start of the cluster, during which each leader sets up state for every
-// other shard.
+// BenchmarkExplain measures Explain. The time includes the start of the cluster, during which each leader sets up
+// state for every other shard.
 func BenchmarkExplain(b *testing.B) {
 	for _, size := range []string{"100", "1000"} {
 		b.Run(size, func(b *testing.B) {

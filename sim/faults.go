@@ -17,8 +17,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// faults injects the planned faults into a run. In a run without a fault plan, the fields conditions, leaders,
-// injector and auditor are nil.
+// The type faults injects the planned faults into a run. Its fields "conditions", "leaders", "injector" and "auditor"
+// are nil in a run without a fault plan.
 type faults struct {
 	spec     *spec.Run
 	timeouts spec.Timeouts
@@ -218,8 +218,8 @@ func (f *faults) longerTimeout() (c note.Changes) {
 	return c.Set("rpc-timeout", oneDigit(max(factor*f.timeouts.RPC, byDefault.Timeouts().RPC)))
 }
 
-// note adds notes on faults that did not act as planned, on timeouts that no fault explains, and on clock
-// jumps that are large enough to make leases unsafe.
+// The method note adds notes to the result for three cases: faults that did not act as planned, timeouts that no fault
+// explains, and clock jumps that are large enough to make leases unsafe.
 func (f *faults) note(report *reporter) {
 	in := f.injector
 	for _, late := range in.NotStarted() {

@@ -82,8 +82,8 @@ func TestRequestsPerClient(t *testing.T) {
 	if res.Committed != 120 || res.Fairness.Clients == nil || *res.Fairness.Clients != 1 || res.Unfinished != 0 {
 		t.Errorf("%d committed, %d unfinished, fairness %v; want 4 for each of 30 clients", res.Committed, res.Unfinished, *res.Fairness.Clients)
 	}
-	// Thirty clients share three admission slots, so the last client to be admitted waits for nine clients before it
-	// in its slot.
+	// Thirty clients share three admission slots, and each client keeps its slot until it has finished. Each slot thus
+	// serves ten clients in turn, and the last of them waits for the other nine.
 	if waited, longest := res.Breakdown.Share(wire.PartAdmission), time.Duration(res.Latency.MaxNS); waited < 0.6 || longest < 5*time.Duration(res.AttemptLatency.MeanNS) {
 		t.Errorf("%v of the time is spent on waiting for connections, and the longest request takes %v", waited, longest)
 	}

@@ -21,8 +21,8 @@ func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.
 		// With follower reads, the isolation check ignores real-time order (see checkedProtocol). The
 		// staleness check must therefore verify that the read-write transactions read fresh data.
 		fresh = fresh || r.ordersInRealTime() && r.protocol.Promised(r.params) == history.Serializable.String()
-		// A node whose clock has jumped ahead assigns commit timestamps in the future. Snapshots miss those commits
-		// for correspondingly longer.
+		// A node whose clock has jumped ahead assigns commit timestamps in the future. Such a commit stays invisible
+		// to snapshots for longer, by the size of the jump, so add the jumps to the bound.
 		if r.stamping.NodeClocks != nil {
 			bound += clockJumps
 		}

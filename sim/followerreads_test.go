@@ -10,9 +10,9 @@ import (
 
 const followerPath = "read-path=follower distribution=uniform "
 
-// Every region has a client and a replica of each shard, so a read takes one round trip within a region.
-// That is about 0.1 ms, compared with 32 ms to the nearest other region. One client in five is in the
-// leader's region.
+// Follower reads must stay within the client's region, because every region has a client and a replica of each shard.
+// A round trip within a region takes about 0.1 ms, compared with 32 ms to the nearest other region. One client in five
+// is in the leader's region, so followers must serve four fifths of the reads.
 func TestFollowerReadsStayInTheRegion(t *testing.T) {
 	r := runSettings(t, followerPath+"protocol=mv2pl timestamps=oracle replication=quorum network=five-regions machines=5 replicas=5 shards=1 "+
 		"clients=5 think=10ms read=1 ops=2 warmup=1100ms duration=1500ms")
@@ -23,9 +23,9 @@ func TestFollowerReadsStayInTheRegion(t *testing.T) {
 	}
 }
 
-// A follower learns of a closed timestamp at least three message delays after the leader closed it. A read takes one
-// delay to reach the follower. If the staleness bound is below two delays, the read's snapshot is thus newer than
-// the follower's closed timestamp. The follower then redirects the read, which takes two round trips in total.
+// A follower must redirect a read to the leader if the read's snapshot is newer than the follower's closed timestamp.
+// The read then takes two round trips in total. This happens if the staleness bound is below two message delays: a
+// closed timestamp takes at least three delays to reach the follower, whereas the read takes only one.
 func TestLaggingFollowerRedirects(t *testing.T) {
 	for staleness, slowest := range map[string]time.Duration{"15ms": 4 * delay, "40ms": 2 * delay} {
 		r := runSettings(t, followerPath+onlyLinks+"protocol=si timestamps=clock replication=quorum initial-leaders=preset shards=1 clients=3 read=1 ops=1 duration=400ms staleness="+staleness)

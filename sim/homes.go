@@ -10,7 +10,7 @@ import (
 	"interleave/workloads"
 )
 
-// homes holds the home regions of a run.
+// The type homes holds the home regions of a run.
 type homes struct {
 	*txnproto.Homes                  // nil if the run has no home regions
 	chosen          bool             // the workload chooses its rows by their home region

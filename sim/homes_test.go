@@ -29,8 +29,9 @@ func measureOf(t *testing.T, r *reports.Result, class, metric string) float64 {
 	return v
 }
 
-// Each of these takes one round trip between regions: a write to another region, a commit request to a coordinator
-// in another region, and the vote of a participant in another region.
+// Local, foreign and multi-home transactions must take 0, 3 and 2 round trips between regions, respectively. Each of
+// these steps takes one such round trip: a write to another region, a commit request to a coordinator in another
+// region, and the vote of a participant in another region.
 func TestLatencyByLocality(t *testing.T) {
 	r := runOne(t, regionalRun(t, "ops=2 update=1 workload-param=multi-home=0.3 workload-param=foreign-home=0.2"))
 	mustBeOK(t, r)
@@ -48,8 +49,9 @@ func TestLatencyByLocality(t *testing.T) {
 	}
 }
 
-// The workload generates each request for a locality, and the result classifies the request by the rows that it
-// accessed. The two must agree on the client's region, whichever way requests reach the shards.
+// The workload generates each request as local, foreign or multi-home. The result classifies the request
+// independently, by the rows that it accessed. The workload and the result must agree on the client's region,
+// whichever way requests reach the shards.
 func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	const local, onlyLocalOrders = "workload-param=multi-home=0 ", "workload=tpcc workload-param=remote-lines=0 workload-param=remote-payments=0 "
 	for settings, want := range map[string]string{ // order: the cases are independent
@@ -91,8 +93,9 @@ func TestArrivalsAreSpreadOverRegions(t *testing.T) {
 	}
 }
 
-// Under spanner, the transaction reads two rows one after the other. It then commits at one shard, or at two shards
-// with two-phase commit.
+// Explain must report the round trips between regions of a local, a foreign and a multi-home transaction. Under
+// spanner, the transaction reads two rows one after the other. It then commits at one shard, or at two shards with
+// two-phase commit.
 func TestExplainEachLocality(t *testing.T) {
 	for params, roundTrips := range map[string]int{"multi-home=0": 0, "foreign-home=1": 3, "multi-home=1": 2} { // order: the cases are independent
 		counts, err := sim.Explain(context.Background(), regionalRun(t, "protocol=spanner clock-skew=0s ops=2 rmw=1 workload-param="+params))

@@ -19,9 +19,9 @@ import (
 // Package spec rejects settings that can never have an effect. The rules in this file find the settings
 // that had no effect with this protocol, or in this particular run.
 
-// ignoreRules explain why a setting had no effect. A rule's function why returns the text that follows "has no
-// effect" in the note, or "" if the setting did have an effect. A rule is evaluated only if the run gives one of the
-// rule's settings a value other than the default.
+// ignoreRules lists the rules that explain why a setting had no effect. Each rule has a function that returns the text
+// that follows "has no effect" in the note, or "" if the setting did have an effect. A rule is evaluated only if the
+// run gives one of the rule's settings a value other than the default.
 var ignoreRules = []struct {
 	settings string // the names of the settings, separated by spaces
 	why      func(*run) string
@@ -87,7 +87,7 @@ func ignoredSettings(r *run) (notes []note.Note) {
 	return notes
 }
 
-// whyLogicNode returns the explanation for a setting that has no effect under --logic node. The argument property
+// whyLogicNode returns the explanation for a setting that has no effect under --logic node. The last argument
 // completes the sentence "--logic node ...".
 func whyLogicNode(r *run, property string) string {
 	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
@@ -112,7 +112,8 @@ func whyNotPipelined(r *run) string {
 
 func whyNoCommitProtocol(r *run) string {
 	_, builtin := commit.Named(r.spec.Commit)
-	// A commit protocol from another module may log differently even on one shard, so it may have had an effect.
+	// With one shard, the choice among the built-in commit protocols has no effect. A commit protocol from another
+	// module may log differently even on one shard, so it is not reported as having no effect.
 	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0
 	return cmp.Or(when(r.cluster.Config().InOrder, whyLogicNode(r, "needs no commit protocol")),
 		when(r.spec.Shards == 1 && builtin, "(there is one shard)"))

@@ -45,9 +45,9 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 	return recording.New(opt, r.checkedProtocol(), params)
 }
 
-// oldestBegin returns a function that gives a lower bound on the begin time of every attempt in progress. The
-// function caches its result, which remains a valid bound as time passes. A follower read counts as beginning at the
-// time of its snapshot, so the bound is lowered by the maximum staleness.
+// oldestBegin returns a function that gives a lower bound on the begin time of every attempt in progress. The function
+// may return a cached result, which is still a lower bound because new attempts begin later. A follower read counts as
+// beginning at the time of its snapshot, so the bound is lowered by the maximum staleness.
 func (r *run) oldestBegin() func() history.Time {
 	var oldest history.Time
 	due := 0

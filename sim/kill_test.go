@@ -7,8 +7,8 @@ import (
 	"interleave/reports"
 )
 
-// In these runs a message takes 10 ms and nothing else takes time. The client starts within the first
-// millisecond, so times are rounded to 5 ms.
+// With these settings, a message takes 10 ms and nothing else takes time. The client starts at a random time within
+// the first millisecond, so the tests round measured times to a multiple of 5 ms.
 const (
 	onlyMessageDelays = "replication=raft distribution=uniform warmup=0s clients=1 retry=immediate election-timeout=200ms rpc-timeout=1s " +
 		"network=10ms bandwidth=0 fsync=0s cpu-op=0s cpu-commit=0s cpu-check=0s cpu-step=0s "
@@ -35,8 +35,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		search, read = 20, 20
 		timeout      = 1000 + search + read
 	)
-	// The gap may be 5 ms longer than expected. The client polls its leader cache every 5 ms, and the reply to its
-	// search for the leader can arrive just after a poll.
+	// The longest gap between commits may be 5 ms longer than expected. The client polls its leader cache every 5 ms,
+	// and the reply to its search for the leader can arrive just after a poll.
 	check := func(plan string, gap, want int) {
 		t.Helper()
 		if gap != want && gap != want+5 {
@@ -51,7 +51,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 	for plan, want := range map[string]int{
 		"crash:n1@105ms": timeout,
 		"pause:n1@105ms": timeout,
-		// No connection reset reaches the client, because the host is down or the resets are lost.
+		// In the next two cases no connection reset reaches the client, so the client waits for its timeout. Either
+		// the machine has already crashed when the process is killed, or the network drops the resets.
 		"crash:n1@105ms,kill:n1@106ms":           timeout,
 		"kill:n1@105ms,one-way:n1/clients@104ms": timeout,
 		// The partition heals at 604 ms. The client's next keepalive leaves at 750 ms, and the killed node's refusal
@@ -73,9 +74,9 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		}
 		check(plan, millis(r.LongestWaitNS), at-100+search+read)
 		// The kill causes three connection resets: one to the client and one to each of the other two nodes. Each
-		// later message to the dead process causes another reset. Three of these messages are the one that ends the
-		// fifth request, the sixth request, and the sixth request's abort. The others are the searches for the
-		// leader and the new leader's announcement.
+		// later message to the dead process causes another reset. The client sends three such messages: the end of the
+		// fifth request, the read of the sixth request, and the abort of the sixth request. In addition, the dead
+		// process is sent each search for the leader, and the new leader's announcement.
 		if got, want := resets(r), uint64(3+3+searches+1); got != want || r.AbortedAttempts != 1 {
 			t.Errorf("%s: %d resets and %d aborts, want %d and 1", plan, got, r.AbortedAttempts, want)
 		}
@@ -97,8 +98,8 @@ func TestRefusedClientDoesNotSpin(t *testing.T) {
 	}
 }
 
-// The client reads from n1, which is killed at 105 ms. When the connection reset arrives at 115 ms, the client
-// retries at n2.
+// A connection reset must make a client move its follower reads to another node. The client reads from n1, which is
+// killed at 105 ms. When the reset arrives at 115 ms, the client retries at n2.
 func TestFollowerReadsAvoidKilledNode(t *testing.T) {
 	r := runFaulty(t, singleReads+"protocol=si read-path=follower duration=300ms fault=kill:n1@105ms")
 	if got := millis(r.LongestWaitNS); got != 15+20 || r.AbortedAttempts != 1 {
@@ -106,9 +107,10 @@ func TestFollowerReadsAvoidKilledNode(t *testing.T) {
 	}
 }
 
-// The two writes take 40 ms, so the participant receives the prepare at 60 ms. The participant is killed at 65 ms.
-// The resulting connection reset reaches the coordinator at 75 ms, and the coordinator's abort reaches the client at
-// 85 ms. A crash sends no reset, so it causes no early abort.
+// A coordinator must abort as soon as its connection to a participant is reset. The two writes take 40 ms, so the
+// participant receives the prepare at 60 ms. The participant is killed at 65 ms. The resulting connection reset
+// reaches the coordinator at 75 ms, and the coordinator's abort reaches the client at 85 ms. A crash sends no reset,
+// so it causes no early abort.
 func TestCoordinatorAbortsOnReset(t *testing.T) {
 	const twoWrites = onlyMessageDelays + "protocol=2pl shards=2 ops=2 read=0 update=1 workload-param=txn-shards=2 "
 	for settings, want := range map[string]uint64{

@@ -18,8 +18,9 @@ import (
 // given explicitly.
 
 const (
-	// These are lengths of the warm-up and of the window, in multiples of requestStats.meanAge. An automatically
-	// extended run aims for warmupAges and windowAges. Any run gets a warning if it is below shortWarmupAges or
+	// These constants are lengths of the warm-up and of the window, in multiples of the mean age of the requests
+	// (requestStats.meanAge). An automatically extended run aims for a warm-up of warmupAges and a window of
+	// windowAges. Any run gets a warning if its warm-up is below shortWarmupAges, or its window is below
 	// shortWindowAges.
 	warmupAges, shortWarmupAges = 8, 3
 	windowAges, shortWindowAges = 24, 12
@@ -29,8 +30,8 @@ const (
 	// rateTolerance is the relative change of the completion rate that counts as a trend.
 	rateTolerance = 0.25
 
-	// windowPrecision is the half-width of the throughput's confidence interval, relative to the mean, at which a
-	// window may end.
+	// windowPrecision is the largest half-width of the throughput's confidence interval, relative to the mean, that
+	// allows the measurement window to end.
 	windowPrecision = 0.1
 	// If requests lose more than contendedShare of their time to conflicts, the latency has a heavy tail. The window
 	// then needs tailRequests requests even if the run looks steady. A shorter run may not have sampled the tail,
@@ -46,8 +47,9 @@ const (
 	// classSamples is how many requests of each class a window needs.
 	classSamples = 10
 
-	// These constants bound the automatic extension of the warm-up and of the window, in requests and in units of
-	// requestStats.work. The bounds in requests are raised if the run's --requests is large.
+	// These constants limit the automatic extension of the warm-up and of the window. Each phase has a limit in
+	// requests, and a limit on requestStats.work, which counts operations plus one for each attempt. The limits in
+	// requests are raised if the run's --requests is large.
 	maxWarmupRequests, maxWarmupWork = 20_000, 1_500_000
 	maxWindowRequests, maxWindowWork = 40_000, 3_000_000
 
@@ -66,7 +68,7 @@ type runLength struct {
 	stats       *requestStats
 	clients     *client.Clients
 	collector   *reports.Collector
-	uncontended []time.Duration // by class
+	uncontended []time.Duration // mean latency with a single client, indexed by class
 
 	check       event.HandlerID
 	checkedAt   event.Time // when the warm-up was last checked
@@ -77,7 +79,7 @@ type runLength struct {
 	// requests is the number of requests after which the window ends or is checked again. It is 0 if the window ends
 	// by time instead.
 	requests   uint64
-	workBefore uint64 // requestStats.work when the window opened
+	workBefore uint64 // the value of requestStats.work when the window opened
 }
 
 // planWarmup schedules the end of the warm-up. If the warm-up can be extended, it schedules the first check of
@@ -96,8 +98,8 @@ func (l *runLength) planWarmup() {
 	l.loop.At(l.driver.began.Add(l.spec.Warmup), l.check, 0)
 }
 
-// checkWarmupAt schedules a check of the warm-up for the first whole millisecond after elapsed, which is a time
-// since the clients started.
+// checkWarmupAt schedules a check of whether the warm-up can end. The argument is a time since the clients started,
+// and the check runs at the first whole millisecond after that time.
 func (l *runLength) checkWarmupAt(elapsed time.Duration) {
 	next := min(elapsed.Truncate(time.Millisecond)+time.Millisecond, l.longestWarmup())
 	l.loop.At(l.driver.began.Add(next), l.check, 0)
@@ -137,8 +139,8 @@ func (l *runLength) warmupComplete() bool {
 		level && turnedOver && ended >= uint64(warmupRounds*population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
 }
 
-// rateIsStable reports whether the completion rate since the last check is about the same as the rate between the
-// two checks before, allowing for Poisson noise. It also records the current check for the next call.
+// rateIsStable reports whether the completion rate is about the same in the last two intervals between checks of the
+// warm-up, allowing for Poisson noise. It also records the current time, count and rate for the next call.
 func (l *runLength) rateIsStable(now event.Time, ended uint64) bool {
 	seconds, n := now.Sub(l.checkedAt).Seconds(), float64(ended-l.checkedEnd)
 	if seconds == 0 {
@@ -220,7 +222,8 @@ func (l *runLength) sampled(n uint64) bool {
 	if !l.spec.PoolsSeeds() {
 		return n >= least && l.collector.Precise(l.loop.Now(), windowPrecision)
 	}
-	// A collapse of throughput appears only in a long run, so pooling does not reduce metastableRequests.
+	// A run whose result is pooled needs fewer requests, unless its minimum is metastableRequests. That minimum guards
+	// against a collapse of throughput, which appears only in a long run.
 	if least < metastableRequests {
 		least /= spec.PooledSeeds
 	}
@@ -295,7 +298,8 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	switch {
 	case res.Unstable, len(res.NeverCommitted()) > 0, l.spec.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case l.collector.HasTransient(l.loop.Now()):
-		// The transient was found in the window's first half, so a warm-up that includes the whole window covers it.
+		// An initial transient was found in the first half of the measurement window. Advise a warm-up as long as the
+		// current warm-up and window together, which is enough to cover the transient.
 		args.Changes = a.steady(a.warmup + a.window)
 	case l.spec.Rate == 0:
 		args.Changes = a.steady(0)

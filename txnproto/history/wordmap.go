@@ -82,11 +82,12 @@ func (m *wordMap) clear() {
 	m.n = 0
 }
 
-// recentIDs is a set of ids in bounded memory. It is a sparse bitmap: each wordMap maps id/64 to a word
-// with one bit for each of 64 ids. New ids go into young. When young is full, the ids in old are evicted
-// and young takes its place. A lookup also reports whether the id may have been evicted.
+// recentIDs is a set of ids in bounded memory. It is a sparse bitmap in two generations, the fields young and old.
+// Each generation maps id/64 to a word with one bit for each of 64 ids. New ids go into the young generation. When the
+// young generation is full, it replaces the old generation, whose ids are evicted. A lookup also reports whether the
+// id may have been evicted.
 type recentIDs struct {
-	words      int // the number of words at which young is full
+	words      int // the capacity of the young generation, in 64-bit words
 	young, old wordMap
 	forgotten  uint64 // an id may have been evicted if id/64 is below this value
 }
@@ -97,7 +98,7 @@ func newRecentIDs(retain int) recentIDs {
 	return recentIDs{words: max(minWords, retain)}
 }
 
-// has reports whether the set has id; certain is false if id may have been evicted.
+// has reports whether id is in the set. The second result is false if id may have been evicted.
 func (s *recentIDs) has(id uint64) (in, certain bool) {
 	in = (s.young.get(id/64)|s.old.get(id/64))>>(id%64)&1 != 0
 	return in, in || id/64 >= s.forgotten
@@ -120,7 +121,7 @@ func (s *recentIDs) add(id uint64) {
 // block of 64 consecutive keys that has a member.
 type orderedKeys struct {
 	words wordMap
-	order btree.Set[uint64] // the block numbers that are present in words, sorted
+	order btree.Set[uint64] // the sorted numbers (key/64) of the blocks that have a member
 }
 
 func (s *orderedKeys) add(k Key) {
