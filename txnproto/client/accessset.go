@@ -7,13 +7,13 @@ type accessSetHandler interface {
 	onAccessSet(ops []txnproto.Op)
 }
 
-// accessSet is the code that the predeclared, sequenced and deterministic types share. It finds the program's read
-// and write set, from the program's declaration or else from a dry run (see dryRun).
+// accessSet finds the program's read/write set, from the program's declaration or else from a dry run (see dryRun).
+// The types named predeclared, sequenced and deterministic all use it.
 //
-// If a scan has a limit, a dry run declares its range only up to the last row that the dry run needed. The real
-// scan must stay within the declared range on every shard, or the shards would refuse the scan in every attempt.
-// accessSet therefore narrows the real scan to the declared range. If that range no longer holds enough rows to
-// reach the limit, accessSet aborts the attempt.
+// If a scan has a limit, a dry run declares the scan's range only up to the last row that the dry run needed. The
+// real scan must stay within the declared range on every shard, or the shards would refuse the scan in every attempt.
+// accessSet therefore narrows the real scan to the declared range. If that range no longer holds enough rows to reach
+// the limit, accessSet aborts the attempt.
 type accessSet struct {
 	execution
 	s      *session
@@ -62,7 +62,7 @@ func (a *accessSet) onResult(r *txnproto.Result) {
 	if r.Refused == txnproto.NoReason {
 		var enough bool
 		if r.Rows, enough = firstRows(r.Rows, a.limit); a.narrowed && !enough {
-			a.s.attempt.countOps(-1) // the scan has not completed after all
+			a.s.attempt.countOps(-1) // the scan was counted as completed, so undo that
 			a.s.attempt.abort(a.mispredicted)
 			return
 		}

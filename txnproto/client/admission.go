@@ -3,11 +3,11 @@ package client
 // admission enforces the multiprogramming limit (Config.MPL) across all sessions.
 type admission struct {
 	c       *Clients
-	running int // requests that hold a slot
+	running int // the number of requests that hold one of the Config.MPL slots
 	queue   fifo[*session]
 }
 
-// acquire starts the session's next attempt as soon as a slot is free.
+// acquire starts the session's next attempt as soon as one of the Config.MPL slots is free.
 func (a *admission) acquire(s *session) {
 	if limit := a.c.cfg.MPL; limit > 0 && a.running >= limit {
 		s.state = stateAdmission

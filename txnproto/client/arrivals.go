@@ -13,8 +13,8 @@ import (
 // arrivalPool is a group of open-loop sessions that serve the same arrivals. Under Config.ArrivalRegions, each
 // region has a pool. Otherwise one pool holds all sessions.
 type arrivalPool struct {
-	source txnproto.Generator // nil if the region has no session
-	// members are the pool's sessions whose IDs are below Clients.cycle. It is nil without regions.
+	source txnproto.Generator // generates the pool's requests; nil if the region has no session
+	// members lists the client IDs below Clients.cycle that belong to the pool's region. It is nil without regions.
 	members []txnproto.ClientID
 	backlog fifo[event.Time]        // arrivals waiting for a free session
 	idle    fifo[txnproto.ClientID] // sessions without a request, in the order in which they were freed
@@ -50,7 +50,8 @@ func (c *Clients) arrivalSource(w txnproto.Workload, id txnproto.ClientID) txnpr
 	return p.source
 }
 
-// fillPools makes all sessions idle. The first arrival of each pool goes to its first session.
+// fillPools adds every session to its pool's idle list. The lists are ordered so that a pool's first arrival goes to
+// the session with the lowest ID.
 func (c *Clients) fillPools() {
 	for i := range c.sessions {
 		if !c.cfg.Arrivals.Rotate {
@@ -67,8 +68,9 @@ func (c *Clients) fillPools() {
 }
 
 // drawPool chooses the pool of an arrival, regardless of which sessions are busy. It draws a random client ID and
-// returns the pool of that client's region. The range of IDs is a whole number of cycles (see Clients.cycle). With
-// fewer clients than one cycle, the drawn region may have no session, and drawPool then draws again.
+// returns the pool of that client's region. The number of possible IDs is a multiple of Clients.cycle, the period of
+// the assignment of clients to regions. If there are fewer clients than that period, the drawn region may have no
+// session, and drawPool then draws again.
 func (c *Clients) drawPool() *arrivalPool {
 	if c.cfg.ArrivalRegions == nil {
 		return &c.pools[0]
@@ -89,13 +91,13 @@ func (c *Clients) takeIdle(p *arrivalPool) txnproto.ClientID {
 	return p.idle.popNewest()
 }
 
-// serve starts the request of an arrival on session id of p.
+// serve starts the request of an arrival on the given session, which belongs to pool p.
 //
-// If the regions share a generator, serve tells it the request's origin: the client ID from which the workload
-// derives, for example, the home shard. The origin is drawn from all client IDs that belong to the region,
+// If the regions share a generator, serve tells the generator the request's origin. The origin is the client ID from
+// which the workload derives, for example, the home shard. It is drawn from all client IDs that belong to the region,
 // including IDs that have no session. Using the session's own ID would skew the load. A slow home shard would get
-// fewer requests, because its sessions are busy for longer. With more shards than sessions, some shards would get
-// no requests.
+// fewer requests, because its sessions are busy for longer. With more shards than sessions, some shards would get no
+// requests.
 func (c *Clients) serve(p *arrivalPool, id txnproto.ClientID, arrival event.Time) {
 	if c.cfg.Arrivals.OneGenerator {
 		if g, ok := p.source.(clienthook.OriginSetter); ok {

@@ -8,13 +8,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// attempt runs the request's program once, up to its commit or abort. It is a loop that is driven
-// by events: advance asks the program for its next step and passes the step to the session's
-// execution, whose result leads to the next call of advance. The package comment follows one
-// attempt from start to end.
+// attempt runs the request's program once, up to its commit or abort. It is a loop that is driven by events. The
+// advance method asks the program for its next step, and passes the step to session.execution. The step's result
+// leads to the next call of advance. The package comment follows one attempt from start to end.
 //
-// Invariant: at most one step of the program is in progress, and the attempt ends exactly once,
-// in request.onFinished or in abort.
+// Invariant: at most one step of the program is in progress, and the attempt ends exactly once, in request.onFinished
+// or in attempt.abort.
 type attempt struct {
 	s *session
 
@@ -23,7 +22,7 @@ type attempt struct {
 	opsDone int        // operations of the program that have completed
 
 	step txnproto.Step   // the program's latest step; maintained only for Config.Programs
-	act  txnproto.Action // the arguments of that step
+	act  txnproto.Action // the arguments of the program's latest step
 
 	// op is the current operation. It comes from the program, unless session.execution has issued an operation of
 	// its own, such as a rollback to a savepoint.
@@ -63,7 +62,7 @@ func (a *attempt) start() {
 	s.execution.begin()
 }
 
-// onTimestamp continues start with the oracle's timestamp.
+// onTimestamp receives the timestamp that attempt.start requested from the oracle, and begins to execute the attempt.
 func (a *attempt) onTimestamp(ts txnproto.Timestamp) {
 	a.s.timestamps.assign(ts)
 	a.s.execution.begin()
@@ -98,8 +97,8 @@ func (a *attempt) declaresReadOnly() bool {
 	return true
 }
 
-// advance performs the program's next step. last is the result of the previous step, or nil if the previous step
-// was not an operation.
+// advance performs the program's next step. The parameter last is the result of the previous step, or nil if the
+// previous step was not an operation.
 func (a *attempt) advance(last *txnproto.Result) {
 	s := a.s
 	a.blame = blameKey
@@ -134,7 +133,7 @@ func (a *attempt) advance(last *txnproto.Result) {
 	}
 }
 
-// nextStep asks the program for its next step, and leaves the step's arguments in act.
+// nextStep asks the program for its next step, and stores the step's arguments in a.act.
 func (a *attempt) nextStep(last *txnproto.Result) txnproto.Step {
 	s, o := a.s, a.s.c.cfg.Programs
 	if o == nil {
@@ -149,7 +148,7 @@ func (a *attempt) nextStep(last *txnproto.Result) txnproto.Step {
 	return a.step
 }
 
-// run makes op, an operation of the program, the current operation, and passes it to session.execution.
+// run records the program's operation op as the current operation, and passes it to session.execution.
 func (a *attempt) run(op *txnproto.Op, then resultHandler) {
 	a.setOp(op, blameKey)
 	a.s.execution.run(&a.op, then)
@@ -161,7 +160,7 @@ func (a *attempt) onResult(r *txnproto.Result) { a.advance(r) }
 // setOp replaces the current operation.
 func (a *attempt) setOp(op *txnproto.Op, b blame) { a.op, a.blame = *op, b }
 
-// setBlame changes how an abort during the current operation is attributed.
+// setBlame sets whether an abort during the current operation is attributed to that operation's key.
 func (a *attempt) setBlame(b blame) { a.blame = b }
 
 // setMustFinish keeps the end of the run from cancelling the attempt.
@@ -187,10 +186,14 @@ func (a *attempt) onKilled(reason txnproto.AbortReason) {
 		return // the attempt has ended, or the outcome of its commit will report the abort
 	}
 	if s.state == stateStatement {
-		s.remote.detach() // between two statements, the client learns of the abort, not the executing node
+		// Between two statements, control is at the client. The client therefore handles the abort, and the request
+		// leaves the node that was executing it.
+		s.remote.detach()
 	}
 	s.router.cancelTimer()
-	s.request.chargeLostWait(s.router.pending()) // no reply will report the victim's lock wait
+	// If a call is pending, count its duration as lock wait. The aborted attempt gets no reply that would report the
+	// wait.
+	s.request.chargeLostWait(s.router.pending())
 	a.abort(reason)
 }
 
@@ -209,24 +212,24 @@ func (a *attempt) abort(reason txnproto.AbortReason) {
 // charge adds d to one component of the attempt's latency.
 func (a *attempt) charge(p wire.Part, d time.Duration) { a.parts[p] += d }
 
-// chargeCall adds the latency of the call that m answers.
+// chargeCall charges the attempt with the latency of the call that m answers.
 func (a *attempt) chargeCall(m *wire.Message) { a.s.router.addLatency(&a.parts, m) }
 
-// chargeRemainder makes the latency components of a finished attempt sum to its duration. Without faults there is
-// no difference. Any difference, such as time lost on a crashed node, is charged to wire.PartReplication.
+// chargeRemainder makes the latency components of a finished attempt sum to the attempt's duration. Without faults,
+// they already do. Any missing time, such as time lost on a crashed node, is charged to wire.PartReplication.
 func (a *attempt) chargeRemainder() {
 	a.parts[wire.PartReplication] += a.s.now().Sub(a.begin) - a.parts.Sum()
 }
 
-// report passes the ended attempt to the observers. more says that its request continues with
-// another transaction.
+// report passes the ended attempt to the observers. The parameter more is true if the request continues with another
+// transaction, as a SQL script can.
 func (a *attempt) report(o txnproto.Outcome, reason txnproto.AbortReason, more bool) {
 	s := a.s
 	if p := s.c.cfg.Programs; p != nil {
 		p.Ended(&s.tx, o, more)
 	}
 	if s.c.closing && o != txnproto.Committed {
-		return // cancelled by the end of the run, not aborted
+		return // the end of the run has cancelled the attempt, which does not count as an abort
 	}
 	rec := &s.c.attemptRecord
 	*rec = AttemptRecord{

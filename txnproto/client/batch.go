@@ -15,14 +15,14 @@ type shardBatch struct {
 	then    resultHandler
 	ops     []txnproto.Op
 	rows    []txnproto.Row // the results, parallel to ops
-	unsent  []int32        // indexes into ops
+	unsent  []int32        // the indexes in ops of the operations that have not been sent yet
 	message []txnproto.Op  // the operations of the latest message
-	// locksFirst orders the parallel messages: the first message goes to the shard of the first operation that
-	// writes or locks.
+	// If locksFirst is set, the first of the parallel messages goes to the shard of the first operation that writes
+	// or locks.
 	locksFirst bool
 }
 
-// start runs ops.
+// start runs ops, and passes their rows to the given handler.
 func (b *shardBatch) start(ops []txnproto.Op, then resultHandler) {
 	b.then, b.ops = then, append(b.ops[:0], ops...)
 	b.s.timestamps.setBatchSnapshot(b.ops)
@@ -30,8 +30,8 @@ func (b *shardBatch) start(ops []txnproto.Op, then resultHandler) {
 	for i := range ops {
 		b.rows, b.unsent = append(b.rows, txnproto.Row{}), append(b.unsent, int32(i))
 	}
-	// An operation with Try can be refused without an abort. The operations after it must then not run, so they
-	// cannot be sent in parallel with it.
+	// An operation with Op.Try set can fail without aborting the attempt. The later operations of the batch must not
+	// run after such a failure, so a batch with Op.Try cannot be sent in parallel.
 	if b.s.c.cfg.Pipeline && !anyTry(ops) {
 		b.sendParallel()
 		return
@@ -87,7 +87,7 @@ func (b *shardBatch) sendShardOf(index int32) {
 	b.s.ops.sendParallel(shard, b.message, blameKey, b)
 }
 
-// Pipelined reports whether Config.Pipeline has sent several operations together.
+// Pipelined reports whether, under Config.Pipeline, any client has sent several operations at the same time.
 func (c *Clients) Pipelined() bool { return c.pipelined }
 
 // spansShards reports whether the operations are on more than one shard.

@@ -66,7 +66,7 @@ func TestSeveralRefused(t *testing.T) {
 	}
 }
 
-// plain is a program that does not declare what it accesses.
+// plain wraps a stepProgram as a program that does not declare its read/write set.
 type plain struct{ of *stepProgram }
 
 func (p plain) Class() txnproto.ClassID { return 0 }
@@ -87,8 +87,9 @@ func (g plainGen) Next(txnproto.Program) txnproto.Program {
 	return plain{&stepProgram{steps: g.steps(0, 0)}}
 }
 
-// TestRehearsal checks the dry run of a program that declares nothing. The dry run must read its own writes and
-// skip think times. The locks requested afterwards must include the rows of operations that were rolled back.
+// TestRehearsal checks the dry run that finds the read/write set of a program that does not declare one. The dry run
+// must read its own writes and skip think times. The locks requested afterwards must include the rows of operations
+// that were rolled back to a savepoint.
 func TestRehearsal(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(plainSteps{always(
@@ -154,7 +155,7 @@ func TestPipelineRefused(t *testing.T) {
 	}
 }
 
-// TestSeveralWithoutLeader checks that a batch waits until its shard has a leader, and is then sent whole.
+// TestSeveralWithoutLeader checks that a batch waits until its shard has a leader, and is then sent in one message.
 func TestSeveralWithoutLeader(t *testing.T) {
 	for _, pipeline := range []bool{false, true} {
 		f := newFake(t, 2)

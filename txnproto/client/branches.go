@@ -9,12 +9,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// branch is the part of an attempt at one shard. The shard opens it with the first operation there.
+// branch is the part of an attempt at one shard. The shard opens the branch when the attempt's first operation
+// arrives.
 type branch struct {
 	wire.Participant
-	node     txnproto.NodeID // the leader at the latest operation; noNode if none has been sent
+	node     txnproto.NodeID // the node to which the latest operation was sent; noNode before the first
 	arriveAt event.Time      // arrival time of the latest operation
-	locked   bool            // it holds a lock from a locking read, or from an explicit lock request
+	locked   bool            // the branch holds a lock from a locking read or an explicit lock request
 }
 
 // noteOp records a successful operation and the row that it returned.
@@ -30,7 +31,8 @@ func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
 type branchSet struct {
 	s    *session
 	list []branch
-	// hints[shard%8] is the likely index in list of the shard's branch. A correct hint avoids a search.
+	// hints[shard%8] caches the index of the shard's branch in branchSet.list, to avoid a linear search. An entry may
+	// be stale, or belong to another shard.
 	hints [8]uint8
 }
 
@@ -64,7 +66,7 @@ func (bs *branchSet) remove(shard txnproto.ShardID) {
 	bs.list = slices.DeleteFunc(bs.list, func(b branch) bool { return b.Shard == shard })
 }
 
-// anyAt reports whether a branch is at node.
+// anyAt reports whether the attempt has a branch on the given node.
 func (bs *branchSet) anyAt(node txnproto.NodeID) bool {
 	return slices.ContainsFunc(bs.list, func(b branch) bool { return b.node == node })
 }
@@ -74,7 +76,7 @@ func (bs *branchSet) firstWriter() int {
 	return slices.IndexFunc(bs.list, func(b branch) bool { return b.Wrote })
 }
 
-// callOp sends the operation m within the branch at its shard.
+// callOp sends the operation message m to its shard, and adds a branch for that shard if there is none.
 func (bs *branchSet) callOp(m *wire.Message) {
 	b := bs.add(m.Shard)
 	b.node, m.Slot = m.Node, b.Slot
@@ -94,9 +96,9 @@ func (bs *branchSet) locate(b *branch) bool {
 	return ok
 }
 
-// noteReply records the slot (see wire.Message.Slot) that the shard has assigned to the branch, and the operations
-// that the shard has performed. The operations are taken from m, because the replies to parallel calls arrive in
-// any order.
+// noteReply updates a branch from the reply m. It records the slot that the shard has assigned (see
+// wire.Message.Slot), and whether the operations have written or locked a row. It takes the operations from m rather
+// than from the session, because the replies to parallel calls arrive in any order.
 func (bs *branchSet) noteReply(m *wire.Message) {
 	b := bs.find(m.Shard)
 	b.Slot = m.Slot
@@ -117,7 +119,7 @@ func (bs *branchSet) newMessage(k wire.MsgKind, b *branch) *wire.Message {
 	return m
 }
 
-// attachParticipants lists all branches in m.
+// attachParticipants lists all branches in m.Participants.
 func (bs *branchSet) attachParticipants(m *wire.Message) {
 	for i := range bs.list {
 		m.Participants = append(m.Participants, bs.list[i].Participant)
@@ -143,8 +145,8 @@ func (bs *branchSet) endAll() {
 	bs.clear()
 }
 
-// endReadOnly ends and removes the branches that have neither written nor locked. A branch
-// with locks must keep them until it is prepared.
+// endReadOnly sends MsgEnd to the branches that have neither written nor locked, and removes them. A branch with
+// locks must keep its locks until it is prepared.
 func (bs *branchSet) endReadOnly() {
 	kept := bs.list[:0]
 	for i := range bs.list {
@@ -159,7 +161,7 @@ func (bs *branchSet) endReadOnly() {
 
 // abortAll aborts every branch. NoReason means a rollback by the program.
 func (bs *branchSet) abortAll(reason txnproto.AbortReason) {
-	if bs.s.readsStale() { // the shards keep no state for follower reads
+	if bs.s.readsStale() { // follower reads leave no state at the shards, so no abort message is needed
 		bs.clear()
 	}
 	for i := range bs.list {
@@ -175,8 +177,8 @@ func (bs *branchSet) abortAll(reason txnproto.AbortReason) {
 	bs.clear()
 }
 
-// releaseUnvisited removes the branches to which no operation has been sent. They take no part in
-// the commit.
+// releaseUnvisited aborts and removes the branches to which no operation has been sent. They take no part in the
+// commit.
 func (bs *branchSet) releaseUnvisited() {
 	kept := bs.list[:0]
 	for i := range bs.list {
@@ -189,9 +191,9 @@ func (bs *branchSet) releaseUnvisited() {
 	bs.list = kept
 }
 
-// abortUnvisited aborts a branch to which no operation has been sent. Its shard may still expect the attempt, for
-// example because a sequencer has announced it. A shard without a leader needs no message, because its next leader
-// does not expect the attempt.
+// abortUnvisited aborts a branch to which no operation has been sent. The shard may still be waiting for the attempt,
+// for example because the attempt was in a sequencer's batch. A shard without a leader needs no message, because its
+// next leader will not wait for the attempt.
 func (bs *branchSet) abortUnvisited(shard txnproto.ShardID, reason txnproto.AbortReason) {
 	rt := &bs.s.router
 	if node, ok := rt.leader(shard); ok {
@@ -201,7 +203,7 @@ func (bs *branchSet) abortUnvisited(shard txnproto.ShardID, reason txnproto.Abor
 	}
 }
 
-// replaceWith replaces all branches by one at the given shard and node.
+// replaceWith replaces all branches with a single branch at the given shard and node.
 func (bs *branchSet) replaceWith(shard txnproto.ShardID, node txnproto.NodeID) {
 	bs.clear()
 	bs.add(shard).node = node

@@ -14,12 +14,12 @@ import (
 func TestBranchesWritten(t *testing.T) {
 	read, write := txnproto.Read, txnproto.Write
 	try := func(o txnproto.Op) txnproto.Op { o.Try = true; return o }
-	const refused, skipped = 30, 60 // keys on shard 0
+	const refused, skipped = 30, 60 // keys on shard 0 whose operations the shard refuses or skips
 	for _, c := range []struct {
 		name    string
 		first   step
 		slowest txnproto.ShardID
-		want    []txnproto.ShardID // besides shard 2, which every program writes
+		want    []txnproto.ShardID // the shards with Wrote set, apart from shard 2, which every program writes
 	}{
 		{"the reader replies last", together(op(read, 0), op(write, 1)), 0, []txnproto.ShardID{1}},
 		{"the writer replies last", together(op(read, 0), op(write, 1)), 1, []txnproto.ShardID{1}},

@@ -6,8 +6,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// buffered is the execution that keeps an attempt's writes at the client, and sends them with the commit request
-// (Config.BufferWrites). The first row of this table that matches an operation applies:
+// buffered implements the execution interface under Config.BufferWrites. It keeps an attempt's writes at the
+// client, and sends them with the commit request.
+//
+// The first row of this table that matches an operation applies:
 //
 //	Operation                                        Message sent at once
 //	any access to one row that is in the buffer      none
@@ -20,7 +22,7 @@ import (
 //	any other operation                              the operation itself
 //
 // A blind Write or Delete needs a lock at once in two cases; see needsShard. Either a commit.Locker asks for the
-// lock, or the protocol has WaitClauses and the operation has Try or WaitSkip.
+// lock, or the protocol declares WaitClauses and the operation has Op.Try or WaitSkip set.
 //
 // At the commit, each written row is sent as a Write or Delete, never as an Insert or Modify. Those two operations
 // read the row, and an optimistic controller may block a read. Such a wait could deadlock once another branch of
@@ -31,18 +33,19 @@ type buffered struct {
 	buffer *writeBuffer
 	batch  bufferedBatch
 
-	// driver is the commit.Driver, or nil if there is none. cache and locker are the same value as driver if it
-	// implements their interfaces, and nil otherwise.
+	// driver is the commit.Driver, or nil if there is none. The field cache holds the driver if the driver implements
+	// commit.Cache, and is nil otherwise. Likewise, locker holds the driver if the driver implements commit.Locker.
 	driver commit.Driver
 	cache  commit.Cache
 	locker commit.Locker
 
-	// write is the write operation that is waiting for its shard to return the row. Its result goes to then.
+	// write is the write operation that is waiting for its shard to return the row. The handler buffered.then
+	// receives the write's result.
 	write txnproto.Op
 	then  resultHandler
 }
 
-// newBuffered wraps inner so that writes are kept in buffer. driver may be nil.
+// newBuffered wraps the execution inner so that writes are kept in the given buffer. driver may be nil.
 func newBuffered(s *session, inner execution, buffer *writeBuffer, driver commit.Driver) *buffered {
 	e := &buffered{execution: inner, s: s, buffer: buffer, driver: driver}
 	e.batch.e = e
@@ -82,7 +85,7 @@ func (e *buffered) onResult(r *txnproto.Result) {
 	e.complete(&e.write, r.Row, e.then)
 }
 
-// complete performs a single operation in the buffer, and passes its result on.
+// complete applies a single operation to the write buffer, and passes the result to the given handler.
 func (e *buffered) complete(op *txnproto.Op, fetched txnproto.Row, then resultHandler) {
 	s := e.s
 	switch row, ok := e.buffer.apply(op, fetched); {
@@ -104,7 +107,9 @@ func (e *buffered) needsShard(op *txnproto.Op) bool {
 		return false
 	case op.Kind.Reads(), e.locker != nil && e.locker.NeedsLock(op.Key):
 		return true
-	default: // a blind write; with Try or WaitSkip, the program must learn now whether the lock is granted
+	default:
+		// A blind write needs the shard only with Op.Try or WaitSkip, because the program must then learn at once whether
+		// the lock is granted.
 		return e.s.c.cfg.Protocol.WaitClauses && (op.Try || op.Wait == txnproto.WaitSkip)
 	}
 }
@@ -125,7 +130,7 @@ func (e *buffered) fetchLocally(op *txnproto.Op) (row txnproto.Row, ok bool) {
 	return row, ok
 }
 
-// asRead turns a write into the read that precedes it.
+// asRead changes op, if it is a write, into the ReadForUpdate that fetches the row to be written.
 func asRead(op *txnproto.Op) {
 	if op.Kind.Writes() {
 		op.Kind, op.Value = txnproto.ReadForUpdate, 0
@@ -133,7 +138,7 @@ func asRead(op *txnproto.Op) {
 }
 
 func (e *buffered) runBatch(ops []txnproto.Op, then resultHandler) {
-	if anyTry(ops) { // the operations after a refused one must not run
+	if anyTry(ops) { // run serially, because the operations after a refused operation must not run
 		e.s.serial.start(ops, &e.s.attempt, then)
 		return
 	}
@@ -156,7 +161,9 @@ func (e *buffered) beforeSend(m *wire.Message) {
 		if m.Op.Limit > 0 {
 			e.buffer.widenScan(m)
 		}
-	case e.driver != nil: // the driver sends the other shards' writes; see commit.Round.Submit
+	case e.driver != nil:
+		// Attach only this shard's writes. The commit.Driver sends the writes of the other shards; see
+		// commit.Round.Submit.
 		e.buffer.attachShard(m)
 	default:
 		e.buffer.attachAll(m)
@@ -167,19 +174,21 @@ func (e *buffered) afterReceive(m *wire.Message) {
 	switch op := &e.s.attempt.op; {
 	case m.Kind == wire.MsgReply && op.Kind == txnproto.Scan && !m.Refused:
 		e.buffer.overlayScan(m, op.Key)
-	case m.Kind == wire.MsgOutcome && m.Outcome == txnproto.Aborted: // a shard may have rejected a write as too old
+	case m.Kind == wire.MsgOutcome && m.Outcome == txnproto.Aborted:
+		// A shard may have rejected a buffered write because the attempt's timestamp was too old. The client may then
+		// have to advance its clock for the retry.
 		e.s.timestamps.catchUp(m)
 	}
 }
 
-// bufferedBatch runs a batch in two steps. It sends the reads that the operations need as one
-// batch, and then performs all operations in the buffer, in order.
+// bufferedBatch runs a batch in two steps. First it sends, as one batch, the reads that the operations need. Then it
+// applies all operations to the write buffer, in order.
 type bufferedBatch struct {
 	e      *buffered
 	then   resultHandler
 	ops    []txnproto.Op
 	rows   []txnproto.Row // parallel to ops
-	source []int32        // parallel to ops: the index in reads of the operation's read, or -1 if it needs none
+	source []int32        // for each of ops, the index of its read in bufferedBatch.reads; -1 if it needs no read
 	reads  []txnproto.Op
 }
 

@@ -8,24 +8,26 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// claimsHandler continues an attempt whose claims are complete.
+// claimsHandler continues an attempt once claimSet has determined the attempt's whole read/write set.
 type claimsHandler interface {
-	// onClaims receives the shard of the first declared operation, or noShard if there is none.
+	// onClaims is called when the read/write set is complete. Its argument is the shard of the first declared
+	// operation, or noShard if the program declares no operation.
 	onClaims(first txnproto.ShardID)
 }
 
-// claimSet is an attempt's read and write set in the form that a sequencer needs: a list of txnproto.Claim values.
-// The claims must name every row, so claimSet first reads each declared range, without concurrency control, to
-// find its rows (reconnaissance).
+// claimSet is an attempt's read/write set in the form that a sequencer needs: a list of txnproto.Claim values, each
+// of which names a row or a range to lock. The list must name every row, so claimSet first reads each declared range,
+// without concurrency control, to find the rows in that range (reconnaissance).
 type claimSet struct {
 	s        *session
 	handler  claimsHandler
 	list     []txnproto.Claim // sorted by shard and key, once complete
-	declared int              // the number of claims from the program; the reconnaissance appends the others
-	next     int              // the index of the range that is being read
+	declared int              // the number of entries that the program declared; reconnaissance appends more
+	next     int              // the index in claimSet.list of the range that is being read
 }
 
-// onAccessSet turns the declared operations into claims, and starts the reconnaissance of their ranges.
+// onAccessSet converts the declared operations to txnproto.Claim values, and starts the reconnaissance of the
+// declared ranges.
 func (cs *claimSet) onAccessSet(declared []txnproto.Op) {
 	cs.list = txnproto.Claims(cs.list, declared, cs.s.c.cluster)
 	if len(cs.list) == 0 {
@@ -36,7 +38,8 @@ func (cs *claimSet) onAccessSet(declared []txnproto.Op) {
 	cs.readNextRange()
 }
 
-// readNextRange reads the next declared range or, after the last, completes the claims.
+// readNextRange reads the next declared range. After the last range, it sorts the read/write set and calls the
+// handler.
 func (cs *claimSet) readNextRange() {
 	for ; cs.next < cs.declared; cs.next++ {
 		if c := &cs.list[cs.next]; c.Ranged() {
@@ -49,7 +52,7 @@ func (cs *claimSet) readNextRange() {
 	cs.handler.onClaims(first)
 }
 
-// onReply claims the rows found in a range.
+// onReply adds the rows that reconnaissance has found in a range to the read/write set.
 func (cs *claimSet) onReply(m *wire.Message) {
 	shard, rows := cs.list[cs.next].Shard, int32(0)
 	for i := range m.Result.Rows {
@@ -68,12 +71,13 @@ func (cs *claimSet) sequenceOp() txnproto.Op {
 	return txnproto.Op{Kind: txnproto.Sequence, Key: cs.list[0].Key}
 }
 
-// attachTo adds the claims to m, the message that carries the Sequence operation.
+// attachTo adds the read/write set to m, the message that carries the txnproto.Sequence operation.
 func (cs *claimSet) attachTo(m *wire.Message) {
 	m.OwnBatch().Add(txnproto.BatchTxn{ID: cs.s.tx.ID}, cs.list)
 }
 
-// claimOf returns the claim on row k or on a range that contains it, or nil.
+// claimOf returns the entry of the read/write set for row k, or else for a range that contains k. It returns nil if
+// there is neither.
 func (cs *claimSet) claimOf(k txnproto.Key) *txnproto.Claim {
 	shard := cs.s.c.cluster.ShardOf(k)
 	at, _ := slices.BinarySearchFunc(cs.list, k, func(c txnproto.Claim, k txnproto.Key) int {
@@ -85,7 +89,8 @@ func (cs *claimSet) claimOf(k txnproto.Key) *txnproto.Claim {
 	return cs.rangeOver(k)
 }
 
-// rangeOver returns the claimed range that contains k and extends furthest, or nil.
+// rangeOver returns the range in the read/write set that contains k and has the highest end key. It returns nil if no
+// range contains k.
 func (cs *claimSet) rangeOver(k txnproto.Key) (best *txnproto.Claim) {
 	for i := range cs.list {
 		if c := &cs.list[i]; c.Ranged() && c.Key <= k && k < c.End && (best == nil || c.End > best.End) {

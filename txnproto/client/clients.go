@@ -26,9 +26,9 @@ type Clients struct {
 
 	hThought, hRetry, hAdmitted, hStart, hArrive, hNoLeader, hSendLate, hTimeout, hOracle, hCutOff, hTick, hDriverTimer event.HandlerID
 
-	txns   uint64             // the counter that attempt IDs and timestamps share
+	txns   uint64             // the counter from which both attempt IDs and logical timestamps are drawn
 	newest txnproto.Timestamp // the newest timestamp drawn from a clock
-	stale  staleSnapshots     // under Config.Staleness
+	stale  staleSnapshots     // chooses the snapshots of follower reads, under Config.Staleness
 
 	admission  admission
 	requests   uint64 // the number of requests opened so far
@@ -40,7 +40,7 @@ type Clients struct {
 	slowest    time.Duration // the highest latency of a request that has ended
 
 	// Closed loop.
-	wakes    []event.Time  // by client: when its latest think time between requests ends
+	wakes    []event.Time  // indexed by client ID: when the client's latest think time between requests ends
 	pauses   time.Duration // the sum of all think times drawn so far
 	thinkKey uint64
 
@@ -138,7 +138,7 @@ func (c *Clients) Start() {
 			continue
 		}
 		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(startSpread))
-		// A client begins with a think time. Otherwise all of them would have a request open at once.
+		// A client begins with a think time. Otherwise all clients would start their first requests at once.
 		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
 		c.pause(c.sessions[i], at)
 	}
@@ -214,17 +214,17 @@ func (c *Clients) Deliver(m *wire.Message) {
 	c.pool.Free(m)
 }
 
-// NodeDown reports that node has crashed. The requests that the node was executing under Config.AtNodes return to
-// their clients. Without DetectFailures, the calls to the node also time out.
+// NodeDown tells the clients that the given node has crashed. The requests that the node was executing under
+// Config.AtNodes return to their clients. Unless DetectFailures has been called, the calls to the node also time out.
 func (c *Clients) NodeDown(node txnproto.NodeID) {
 	for _, s := range c.sessions {
 		s.router.onNodeDown(node)
 	}
 }
 
-// Unanswered reports that m, a client's call or the reply to a call, has been lost. If the client is still waiting
-// for the reply, the call times out. The caller keeps ownership of m. Unanswered has no effect after
-// DetectFailures.
+// Unanswered tells the clients that m has been lost. m is a client's call or the reply to a call. If the client is
+// still waiting for the reply, the call times out. The caller keeps ownership of m. Unanswered has no effect once
+// DetectFailures has been called.
 func (c *Clients) Unanswered(m *wire.Message) { c.sessions[m.Tx.Client].router.onLost(m) }
 
 // Wake ends a think time that a client's program is spending inside its transaction. It reports false if the

@@ -240,7 +240,9 @@ func TestOnRequestEnd(t *testing.T) {
 		}
 	}
 	f.loop.Run()
-	if n := f.clients.Ended(); n != 10 { // the other client's attempt had not asked to commit, so Close cancelled it
+	// Only the 10 requests before Close may count. The other client's attempt had not asked to commit, so Close
+	// cancelled that attempt.
+	if n := f.clients.Ended(); n != 10 {
 		t.Errorf("%d requests ended", n)
 	}
 	f.finish()

@@ -6,7 +6,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// commitStrategy is one way of obtaining an attempt's outcome. Interactive execution has three:
+// commitStrategy is one way of obtaining an attempt's outcome. Interactive execution has three strategies:
 //
 //	Type                Used for                                            Cost
 //	localCommit         a read-only attempt whose reads need no check       no round trip
@@ -21,11 +21,13 @@ type commitStrategy interface {
 	start(s *session)
 	// onReply handles a reply that belongs to the attempt.
 	onReply(s *session, m *wire.Message)
-	// resolve continues when no outcome has arrived, after a timeout or a leader poll.
+	// resolve is called when the outcome is still unknown after a timeout, or after the session has waited for a
+	// leader. It tries again to determine the outcome.
 	resolve(s *session)
 }
 
-// rejectable is a commitStrategy that sends its request as an operation, which a shard can reject.
+// rejectable is implemented by a commitStrategy that sends its commit request as a MsgOp. A shard can reject such a
+// request with a MsgReply.
 type rejectable interface {
 	onRejected(s *session, m *wire.Message)
 }
@@ -52,11 +54,11 @@ func (c *committer) choosePath() commitpath.Path {
 	}
 }
 
-// start commits an attempt whose program has finished. It uses the strategy oneRound for commitpath.OneRound,
-// coordinated for commitpath.Coordinated, and localCommit for commitpath.Local.
+// start commits an attempt whose program has finished. The path selects the strategy: the argument oneRound for
+// commitpath.OneRound, the argument coordinated for commitpath.Coordinated, and localCommit for commitpath.Local.
 func (c *committer) start(path commitpath.Path, oneRound, coordinated commitStrategy) {
 	s, protocol := c.s, c.s.c.cfg.Protocol
-	if s.readsStale() { // the shards keep no state for follower reads
+	if s.readsStale() { // follower reads leave no state at the shards, so there is no branch to end
 		s.branches.clear()
 	} else if protocol.ComputesCommitTS {
 		s.tx.CommitTS = max(s.reads.validAt, 1)
@@ -89,8 +91,8 @@ func (c *committer) restart() {
 	c.strategy.start(c.s)
 }
 
-// awaitLeader postpones the commit because a shard that it needs has no leader. No commit request has been sent,
-// so the attempt leaves stateCommit and can still abort.
+// awaitLeader postpones the commit because one of the attempt's shards has no leader. No commit request has been
+// sent, so the attempt leaves stateCommit and can still abort.
 func (c *committer) awaitLeader() {
 	c.s.attempt.setBlame(blameNone)
 	c.s.router.awaitLeader(c.restart)
@@ -98,8 +100,8 @@ func (c *committer) awaitLeader() {
 
 func (c *committer) onReply(m *wire.Message) { c.strategy.onReply(c.s, m) }
 
-// onOpReply handles a MsgReply that arrives during the commit. Unless the strategy is rejectable, the reply can
-// only be a duplicate, and is ignored.
+// onOpReply handles a MsgReply that arrives during the commit. If the strategy implements the rejectable interface,
+// the reply is passed to the strategy. Otherwise the reply can only be a duplicate, and is ignored.
 func (c *committer) onOpReply(m *wire.Message) {
 	if r, ok := c.strategy.(rejectable); ok {
 		r.onRejected(c.s, m)

@@ -36,8 +36,8 @@ type Cluster interface {
 	// ToClient sends m to client c from the node that executes its request. The client then sends and receives its
 	// own messages again; see Place.
 	ToClient(c txnproto.ClientID, m *wire.Message)
-	// AskOracle sends m to the timestamp oracle, which replies with Tx.TS set. If the oracle has
-	// several machines, m.Node is the one that replied last, or negative if a reply is overdue.
+	// AskOracle sends m to the timestamp oracle, which replies with Tx.TS set. If the oracle has several machines,
+	// m.Node is the machine that replied last, or is negative if a reply is overdue.
 	AskOracle(c txnproto.ClientID, m *wire.Message)
 }
 
@@ -48,14 +48,14 @@ type Config struct {
 	Rate       float64  // the arrivals per second of an open loop; 0 selects a closed loop
 	MaxOpen    int      // open loop: arrivals are rejected once this many requests are open or queued; 0 is unlimited
 	MPL        int      // the multiprogramming limit: how many requests may execute at once; 0 is unlimited
-	KeepPlace  bool     // a request keeps its slot under MPL during a backoff
+	KeepPlace  bool     // a request keeps its slot under the MPL limit while it backs off
 	Retry      Retry
 	RPCTimeout time.Duration // how long a client waits for a node that does not reply
 	PerClient  int           // closed loop: each client stops after this many requests; 0 is unlimited
 	AtOnce     bool          // closed loop: all clients start at the same time, without an initial think time
 	Total      int           // closed loop: the clients stop after this many requests in total; 0 is unlimited
-	// OneByOne gives each operation its own message, even if its row is cached, so that every operation appears in
-	// a schedule.
+	// OneByOne sends each operation in a separate message, even if the operation's row is cached. Every operation
+	// then appears in the recorded schedule.
 	OneByOne   bool
 	AtNodes    bool // requests execute at the nodes, as stored procedures
 	Regions    int  // under full replication, the number of regions; otherwise 0
@@ -63,11 +63,11 @@ type Config struct {
 	Protocol   *txnproto.Protocol
 	Stamping   Stamping
 	Observer   Observer
-	Recorder   Recorder                   // optional
-	Watcher    Watcher                    // optional
-	Programs   clienthook.ProgramObserver // optional
+	Recorder   Recorder                   // optional; records the history for the isolation checker
+	Watcher    Watcher                    // optional; observes each call to a shard and its reply
+	Programs   clienthook.ProgramObserver // optional; observes the steps and results of each program
 	Priorities txnproto.Prioritized       // if nil, all priorities are 0
-	Stamper    clienthook.Stamper         // optional
+	Stamper    clienthook.Stamper         // optional; overrides the timestamps that attempts draw
 
 	// ArrivalRegions, if set, maps the clients of an open loop to regions. Each region then has its own arrivals,
 	// which only the sessions of that region serve.
@@ -77,9 +77,9 @@ type Config struct {
 	// BufferWrites sends an attempt's writes with its commit request. The nodes need the same setting,
 	// and Protocol must allow it; see txnproto.WriteRule.
 	BufferWrites bool
-	// Staleness, if positive, runs declared read-only transactions as follower reads that are at most
-	// this stale. The nodes need nodes.ReadFollower. With timestamps from clocks, it must exceed twice
-	// the clock skew.
+	// Staleness, if positive, runs declared read-only transactions as follower reads, whose snapshots are at most
+	// this old. The nodes must be configured with nodes.ReadFollower. If timestamps come from clocks, Staleness must
+	// exceed twice the clock skew.
 	Staleness time.Duration
 	// Commit is the nodes' commit protocol. It may be nil if that protocol has no commit.Driver.
 	Commit *commit.Protocol

@@ -5,8 +5,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// coordinatedCommit asks one branch's shard to coordinate the commit. The client's side is the
-// same for single-shard commit, two-phase commit and coordinator log: the coordinator chooses.
+// coordinatedCommit asks one branch's shard to coordinate the commit. The coordinator chooses between single-shard
+// commit, two-phase commit and coordinator log. The client does the same in all three cases.
 type coordinatedCommit struct{}
 
 func (coordinatedCommit) start(s *session) {
@@ -24,11 +24,11 @@ func (coordinatedCommit) start(s *session) {
 
 // onReply handles the answer to the commit request or to a status query.
 func (coordinatedCommit) onReply(s *session, m *wire.Message) {
-	if s.router.waiting() && s.router.isCurrent(m) { // a duplicate adds no latency
+	if s.router.waiting() && s.router.isCurrent(m) { // charge the call's latency only once, not for a duplicate reply
 		s.attempt.chargeCall(m)
 	}
 	s.router.stopWaiting()
-	s.router.cancelTimer() // a status query may be waiting for a leader
+	s.router.cancelTimer() // cancel any status query that is waiting for a leader
 	s.hooks.afterReceive(m)
 	switch m.Outcome {
 	case txnproto.Committed:
@@ -36,7 +36,7 @@ func (coordinatedCommit) onReply(s *session, m *wire.Message) {
 	case txnproto.Aborted:
 		s.branches.clear() // the coordinator notifies the participants
 		if m.Reason == txnproto.NoReason {
-			s.request.onFinished(EndRolledBack) // by a program that ran at the shards
+			s.request.onFinished(EndRolledBack) // the program ran at the shards, and rolled back there
 			return
 		}
 		s.attempt.abort(m.Reason)

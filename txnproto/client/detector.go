@@ -31,29 +31,29 @@ type detector struct {
 
 	calls      []pendingCall // the unanswered messages of the current call
 	ticking    bool
-	tickAt     event.Time // the time of the pending tick; a tick at any other time is stale
-	resetAt    event.Time // the earliest time at which a reset may fail a call
-	keepalives uint64     // the number of keepalives sent so far, from which their Message.Key is derived
+	tickAt     event.Time // the time of the pending tick (timer event); ticks at other times are ignored
+	resetAt    event.Time // the earliest time at which a connection reset may make a call time out
+	keepalives uint64     // counts the keepalives sent; each keepalive's Message.Key is derived from the count
 	orphaned   bool       // the node that executed the attempt is gone, so no keepalives are sent
 
 	host         txnproto.NodeID  // the latest node chosen to execute a request
-	hostDeadline event.Time       // the deadline for a keepalive reply from host
-	diverted     bool             // the preferred node (see preferredHost) has failed, so host is another node
+	hostDeadline event.Time       // the deadline for a keepalive reply from detector.host
+	diverted     bool             // the preferred node (see preferredHost) has failed, so another node is in use
 	missed       txnproto.ShardID // the shard that the preferred node could not reach, or noShard
 
 	dead bool // the client's process is down
 }
 
-// pendingCall is an unanswered message. shard is noShard if the reply is due from the node that executes the
-// request, or from the timestamp oracle.
+// pendingCall is an unanswered message. Its shard field is noShard if the reply is due from the node that executes
+// the request, or from the timestamp oracle.
 type pendingCall struct {
 	shard    txnproto.ShardID
 	node     txnproto.NodeID
 	deadline event.Time
 }
 
-// DetectFailures makes the clients rely on messages and timeouts instead of Cluster.Leader,
-// Cluster.HostOf and Unanswered. A nodes.Cluster calls it.
+// DetectFailures makes the clients detect failures and find leaders through messages and timeouts. They then no
+// longer use Cluster.Leader, Cluster.HostOf or Clients.Unanswered. A nodes.Cluster calls this method.
 func (c *Clients) DetectFailures(t topology.Cluster) {
 	c.topology = t
 	c.hTick = c.loop.Handle("client.tick", func(i uint64) { c.sessions[i].detector.tick() })
@@ -135,8 +135,8 @@ func (d *detector) expectReplyTo(m *wire.Message) {
 	}
 }
 
-// address sets m.LeaderTerm to the term of the shard's cached leader. If m would be sent by a dead client, address
-// frees m and reports false.
+// address sets m.LeaderTerm to the term of the shard's cached leader. If the sender of m is a dead client, the method
+// frees m instead and reports false.
 func (d *detector) address(m *wire.Message) bool {
 	toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
 	if d.isDown() || d.dead && toHost {
@@ -167,7 +167,8 @@ func (d *detector) cancelCalls() {
 // isDown reports whether the client is dead and no node is executing its request. d may be nil.
 func (d *detector) isDown() bool { return d != nil && d.dead && !d.s.remote.active() }
 
-// wake schedules a tick, unless one is pending or the session needs none.
+// wake schedules the detector's next timer event (tick), unless one is already pending or the session has nothing to
+// monitor.
 func (d *detector) wake() {
 	s := d.s
 	active := s.state.inAttempt() || s.state == stateInTransit || s.state != stateIdle && s.remote.active()
@@ -187,14 +188,14 @@ func (d *detector) tick() {
 	if !d.ticking || s.now() != d.tickAt {
 		return
 	}
-	// A dead client receives no keepalive replies, but the executing node continues its request, so hostDeadline
-	// is extended here. If that node is paused, the deadline must expire instead. Otherwise the stalled attempt
-	// would keep OldestTS from advancing.
+	// A dead client receives no keepalive replies, but the node that executes its request carries on. So extend
+	// hostDeadline here, as a reply would. If that node is paused, let the deadline expire instead. Otherwise the
+	// stalled attempt would hold back the garbage collection watermark, Clients.OldestTS.
 	if d.dead && !(s.remote.active() && s.c.topology.Faults.Paused(int(s.remote.node))) {
 		d.hostDeadline = d.deadline()
 	}
 	if d.isDown() {
-		s.c.admission.release(s) // a dead client must not keep its slot from the others
+		s.c.admission.release(s) // a dead client must not occupy one of the Config.MPL slots
 	}
 	switch {
 	case s.state == stateIdle:
@@ -217,8 +218,8 @@ func (d *detector) expire() {
 	case stateStatement:
 		d.takeOver()
 	case stateInTransit:
-		// The request is resent with the same sequence number. The copy that arrives first is executed, and
-		// a later one fetches the result.
+		// Resend the request to the next node, with the same sequence number. The copy that arrives first is
+		// executed, and a later copy only fetches the result.
 		d.nextHost()
 		d.cancelCalls()
 		d.expect(noShard, d.host)
@@ -246,7 +247,7 @@ func (d *detector) takeOver() {
 	d.s.router.giveUp()
 }
 
-// orphan handles the loss of host, the node that was executing the attempt. It stops the attempt's keepalives, and
+// orphan handles the loss of the given node, which was executing the attempt. It stops the attempt's keepalives, and
 // arms a deadline after which the client times out.
 func (d *detector) orphan(host txnproto.NodeID) {
 	d.expect(noShard, host)
@@ -266,7 +267,8 @@ func (d *detector) sendKeepalives() {
 		d.keepAlive(s.branches.list[i].Shard)
 	}
 	for _, c := range d.calls {
-		if c.shard != noShard && s.branches.find(c.shard) == nil { // a read that bypasses concurrency control has no branch
+		// Also send a keepalive for a call that has no branch, such as a read that bypasses concurrency control.
+		if c.shard != noShard && s.branches.find(c.shard) == nil {
 			d.keepAlive(c.shard)
 		}
 	}
@@ -284,17 +286,20 @@ func (d *detector) newKeepalive(shard txnproto.ShardID, node txnproto.NodeID) *w
 	return m
 }
 
-// accept updates the leader cache and the deadlines from m, and reports whether the router should dispatch it.
+// accept updates the leader cache and the deadlines from the received message m. It reports whether the router should
+// dispatch m.
 func (d *detector) accept(m *wire.Message) bool {
 	s := d.s
 	fromHost := m.Kind == wire.MsgResult || (m.Kind == wire.MsgKeepaliveReply || m.Kind == wire.MsgReset) && m.Shard == noShard
 	switch {
-	case m.Kind == wire.MsgRequest: // arrives at a node
+	case m.Kind == wire.MsgRequest: // a MsgRequest arrives at the executing node, so the client's state is irrelevant
 		return true
 	case d.isDown() || d.dead && fromHost:
 		return false
 	case m.Kind == wire.MsgReset:
-		if !fromHost || !s.remote.active() { // while a node executes the request, only resets sent to that node count
+		// While a node executes the request, ignore the connection resets that are sent to the client. Only those
+		// sent to the executing node count.
+		if !fromHost || !s.remote.active() {
 			d.onReset(m.Node)
 		}
 		return false
@@ -342,9 +347,10 @@ func reconnectInterval(rpcTimeout time.Duration) time.Duration {
 	return min(topology.Tick(rpcTimeout), 50*time.Millisecond)
 }
 
-// onHostReply handles a node's reply to a keepalive that names no shard. If the client left its preferred node
-// because that node could not reach a leader, the client returns only when reachedLeader is set. Any other reply
-// may answer an earlier keepalive, and shows only that the node is up.
+// onHostReply handles a node's reply to a keepalive that was addressed to the node itself, not to a shard. A reply
+// from the client's preferred node (see preferredHost) can make the client use that node again. If the client had
+// left that node because the node could not reach a leader, reachedLeader must also be true. A reply without
+// reachedLeader may answer an earlier keepalive, and shows only that the node is up.
 func (d *detector) onHostReply(node txnproto.NodeID, reachedLeader bool) {
 	switch {
 	case !d.s.remote.runsAt(node):
@@ -368,11 +374,12 @@ func (d *detector) preferredHost() txnproto.NodeID {
 	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
 }
 
-// chooseHost returns the node to submit a request to. While the client avoids its preferred node, chooseHost also
-// sends the preferred node a keepalive. The reply shows that the node is up again and, if d.missed is set, that it
-// can reach that shard's leader.
+// chooseHost returns the node to submit a request to. While the client avoids its preferred node (see preferredHost),
+// chooseHost also sends that node a keepalive. A reply shows that the node is up again. If the node had failed to
+// reach the leader of shard d.missed, the keepalive also tests whether the node can now reach that leader.
 func (d *detector) chooseHost() txnproto.NodeID {
-	if d.leaders.unreachable != noShard { // the executing node reported the unreachable shard with its last result
+	// The executing node's last result reported a shard that the node could not reach, so switch to another node.
+	if d.leaders.unreachable != noShard {
 		d.nextHost()
 	}
 	preferred := d.preferredHost()
@@ -397,7 +404,8 @@ func (d *detector) nextHost() {
 	d.host, d.diverted = (d.host+1)%txnproto.NodeID(d.s.c.topology.Nodes), true
 }
 
-// onHosted is called when the request or a statement has reached its executing node.
+// onHosted restarts the deadline for the executing node's keepalive reply. It is called when the request or a
+// statement has reached that node.
 func (d *detector) onHosted() {
 	if d != nil {
 		d.hostDeadline = d.deadline()

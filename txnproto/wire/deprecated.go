@@ -2,10 +2,10 @@ package wire
 
 import "interleave/txnproto"
 
-// The engine no longer uses the fields Met and Coord. It also no longer stores Target and Leader.Node in Peer, or
-// Leader.Term in LeaderTerm. Code in another module may still rely on the old fields, if it implements or wraps
-// client.Cluster, client.Watcher or nodes.Clients. The clients and the nodes therefore translate each message that
-// crosses one of those interfaces.
+// The engine no longer uses the fields Message.Met and Message.Coord. Two other fields have lost a second purpose:
+// Message.Peer used to hold Extra.Target and Leader.Node, and Message.LeaderTerm used to hold Leader.Term. Code in
+// another module may still rely on the old fields, if it implements or wraps client.Cluster, client.Watcher or
+// nodes.Clients. The clients and the nodes therefore translate each message that crosses one of those interfaces.
 
 // deprecatedValues are the fields that WriteDeprecated sets.
 type deprecatedValues struct {
@@ -23,15 +23,16 @@ func (m *Message) WriteDeprecated() {
 	}
 }
 
-// ReadDeprecated copies each deprecated field that has changed since WriteDeprecated to the field that replaces
-// it. The clients and the nodes call it when they are given m. Other code need not call it.
+// ReadDeprecated copies each deprecated field that has changed since WriteDeprecated to the field that replaces it.
+// The clients and the nodes call ReadDeprecated when they receive m. Other code need not call it.
 func (m *Message) ReadDeprecated() {
 	if m.hasDeprecated() {
 		m.readDeprecated()
 	}
 }
 
-// hasDeprecated is false for most operations and replies, which have nothing to translate.
+// hasDeprecated reports whether m may have deprecated fields to translate. Most MsgOp and MsgReply messages have
+// none.
 func (m *Message) hasDeprecated() bool {
 	return m.Kind > MsgReply || m.Reason != txnproto.NoReason || m.Met|m.ReadsAt != 0
 }
@@ -71,7 +72,8 @@ func (m *Message) readDeprecated() {
 	}
 }
 
-// replacementOfMet returns the field that Met stands for in m.
+// replacementOfMet returns the field that replaces the deprecated field m.Met. The choice depends on the kind of
+// message.
 func (m *Message) replacementOfMet() *txnproto.Timestamp {
 	switch {
 	case m.Kind == MsgOutcome, m.Kind == MsgReply && m.Reason != txnproto.NoReason && !m.Refused:

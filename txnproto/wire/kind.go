@@ -19,9 +19,9 @@ const (
 	MsgStatus                        // client → coordinator: query the outcome after a timeout
 	MsgKilled                        // leader → client: the controller has aborted the attempt between operations
 	MsgPrepare                       // coordinator → participant: prepare to commit
-	MsgVote                          // participant → coordinator: its vote
+	MsgVote                          // participant → coordinator: the participant's vote
 	MsgDecide                        // coordinator → participant: the decision
-	MsgAck                           // participant → coordinator: it has applied the decision
+	MsgAck                           // participant → coordinator: the participant has applied the decision
 	MsgInquire                       // in-doubt participant → coordinator: query the decision
 	MsgControl                       // controller → controller: a txnproto.PeerMessage
 	MsgAppend                        // replication: log entries, leader → follower
@@ -37,18 +37,18 @@ const (
 	MsgEnd                           // client → leader: the attempt has committed, and has no writes at this shard
 	MsgRequest                       // client → node: execute a whole request as a stored procedure
 	MsgResult                        // node → client: the result of a MsgRequest
-	MsgRows                          // shard → shard: rows read for a deterministic transaction; see Extra.Execution
+	MsgRows                          // shard → shard: rows read under a deterministic protocol; see also Extra.Execution
 	NumMsgKinds
 )
 
-// Further kinds, mostly for failure detection. They are numbered from NumMsgKinds, whose value is part of the
-// released API and cannot change.
+// These are further message kinds, mostly for failure detection. Their values start at NumMsgKinds. They cannot be
+// added to the list above, because the value of NumMsgKinds is part of the released API.
 const (
 	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: keep the attempt from expiring, and ask who leads Shard
-	MsgKeepaliveReply                              // node → client
+	MsgKeepaliveReply                              // node → client: the reply to a MsgKeepalive
 	MsgProbe                                       // leader → another shard: announce the sender, ask who leads that shard
-	MsgProbeReply                                  // leader → leader
-	MsgHeartbeat                                   // replication, or a service with elections: a heartbeat or its reply
+	MsgProbeReply                                  // leader → leader: the reply to a MsgProbe
+	MsgHeartbeat                                   // replication, or between a service's machines: a heartbeat or its reply
 	MsgWound                                       // participant → coordinator: abort this commit if possible
 	MsgReset                                       // OS of a killed node → client or node: connection reset or refused
 )
@@ -58,7 +58,8 @@ const FirstProtocolKind MsgKind = 64
 
 var laterKindNames = []string{"keepalive", "keepalive-reply", "probe", "probe-reply", "heartbeat", "wound", "reset"}
 
-// AllKindNames returns MsgKindNames followed by the names of the engine's other messages.
+// AllKindNames returns the names of all message kinds that this package defines: MsgKindNames, followed by the names
+// of the kinds from NumMsgKinds on.
 func AllKindNames() []string { return slices.Concat(MsgKindNames[:], laterKindNames) }
 
 // MsgKindNames are the kinds' names in reports, indexed by MsgKind.

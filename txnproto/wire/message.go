@@ -27,8 +27,8 @@ type Message struct {
 	// From is the shard or service that sends the message, or commit.Client. It is set in messages between
 	// shards or services, in commit messages, and in a MsgOutcome from a coordinator.
 	From txnproto.ShardID
-	// LeaderTerm, unless 0, is the term of the leader to which the message is addressed. Any other leader rejects
-	// it, so a delayed or duplicated message never takes effect in a later term.
+	// LeaderTerm, unless 0, is the term of the leader to which the message is addressed. Any other leader rejects the
+	// message, so a delayed or duplicated message never takes effect in a later term.
 	LeaderTerm uint32
 
 	// Identity.
@@ -36,8 +36,8 @@ type Message struct {
 	// Slot is the index of the attempt's branch at Shard. The shard's host assigns the slot at the branch's first
 	// operation, and the client repeats it in later messages. Slot is -1 until the client knows it.
 	Slot int32
-	// OpSeq numbers a client's calls within an attempt, from 1. A reply has the number of its call, so that the
-	// client can discard stale replies. Parallel calls share a number.
+	// OpSeq is the sequence number of a client's call (RPC) within an attempt, starting at 1. A reply has the OpSeq
+	// of its call, so that the client can discard stale replies. Parallel calls share one OpSeq.
 	OpSeq int32
 	// Tx describes the attempt that the message is about. In a MsgTimestampReply the oracle has filled in Tx.TS
 	// for a client, or Tx.CommitTS for a coordinator.
@@ -48,31 +48,32 @@ type Message struct {
 
 	// Operations and their replies.
 
-	// Op is the operation of a MsgOp. If Several is set, Op is the current operation among Extra.Ops. The reply
-	// returns Op as it was executed; txnproto.Op says which fields the controller and the host may change.
+	// Op is the operation of a MsgOp. If the Several flag is set, Op is the current operation among Extra.Ops. The
+	// reply returns Op as it was executed; txnproto.Op says which fields the controller and the host may change.
 	Op txnproto.Op
 	// Result is the result of Op. The host sets it once Op is granted.
 	Result txnproto.Result
-	// ReadsAt is the earliest timestamp at which the reads are valid; see txnproto.Txn.ReadsAt. In a successful
-	// MsgReply, it applies to the reads of the replying branch. In the MsgCommit that validates a read-only
-	// attempt, it is the maximum over all branches.
+	// ReadsAt is the earliest timestamp at which the attempt can be serialized, given the versions that it has read;
+	// see txnproto.Txn.ReadsAt. In a successful MsgReply, ReadsAt covers the reads of the replying branch. In the
+	// MsgCommit that validates a read-only attempt, ReadsAt is the maximum over all branches.
 	ReadsAt txnproto.Timestamp
 	// Save is the number of savepoints that the attempt had set when the client sent the message.
 	Save int32
-	// Several says that Extra.Ops are executed in turn, with Op as the current one. Carry sets it.
+	// Several is set if the message carries a list of operations in Extra.Ops. The shard executes them in order, and
+	// Op is the current operation. Message.Carry sets this flag.
 	Several bool
 	// LockPoint says that the attempt needs no further lock once this MsgOp is granted; see Extra.Ahead.
 	LockPoint bool
 	// Annotated says that a MsgOp or MsgReply has an Extra.Payload. SetPayload sets it.
 	Annotated bool
-	// Refused says that the operation of a MsgReply has failed for Reason, but that the attempt continues.
-	// Invariant: Refused implies Op.Try.
+	// Refused is set in a MsgReply if the operation has failed but the attempt continues. The Reason field holds the
+	// cause. Invariant: Refused implies Op.Try.
 	Refused bool
 
 	// Outcomes.
 
-	// Reason is the cause of an abort, or of a Refused operation. It is NoReason after a success, and if the
-	// program itself has rolled back.
+	// Reason is the cause of an abort, or of an operation's failure if the Refused flag is set. Reason is NoReason
+	// after a success, and also after a rollback by the program.
 	Reason txnproto.AbortReason
 	// Outcome is the state of the attempt in a MsgOutcome, a MsgPending or a commit message. A client that
 	// receives Undecided must query the outcome again.
@@ -85,17 +86,19 @@ type Message struct {
 
 	// Failure detection.
 
-	// Redirect marks a reply from a node that does not lead Shard in the term addressed; see Extra.Leader.
+	// Redirect is set in a reply from a node that does not lead Shard, or not in the term that the request named in
+	// LeaderTerm. Extra.Leader then holds the newest leader that the node knows of.
 	Redirect bool
-	// Busy says, in a MsgKeepaliveReply, that the leader is still processing the client's call OpSeq.
+	// Busy is set in a MsgKeepaliveReply if the leader is still processing the client's call that OpSeq identifies.
 	Busy bool
 
 	// Bookkeeping of the receiving node, which a real message would not carry.
 
-	// Granted says that a MsgOp has been executed, and only waits for its CPU time; see nodes.Config.ServeGranted.
+	// Granted is set in a MsgOp that has been executed and is now only waiting for its CPU service. Operations are
+	// executed before their CPU service only under nodes.Config.ServeGranted.
 	Granted bool
-	// Epoch is the node's number of crashes when the message arrived. If that has changed by the time the message
-	// is served, it was lost in the crash.
+	// Epoch is the number of times that the node had crashed when the message arrived. If the node's crash count has
+	// changed by the time the message is served, the message was lost in a crash.
 	Epoch uint32
 	// Served is when the CPU finishes serving the message.
 	Served event.Time
@@ -109,36 +112,37 @@ type Message struct {
 	//
 	// Deprecated: Use ReadsAt, MaxSeenTS or PrepareTS.
 	Met txnproto.Timestamp
-	// Coord is -1 in a client's MsgTimestamp, and the hop of a keepalive.
+	// Coord is -1 in a client's MsgTimestamp. In a keepalive, Coord has the value of Extra.Hop.
 	//
 	// Deprecated: Use Hop. A MsgTimestamp that is passed to client.Cluster.AskOracle is always a client's.
 	Coord int32
 
-	index  uint32 // in its Pool
+	index  uint32 // the message's index in its Pool
 	*Extra        // never nil in a message from a Pool
 }
 
 // Extra holds the rarely used fields of a Message, so that operations and their replies stay small.
 //
-// Pool.Free must clear every field, and Pool.Clone must copy it. TestPoolHandlesEveryField checks both.
+// Pool.Free must clear every field, and Pool.Clone must copy every field. TestPoolHandlesEveryField checks both.
 type Extra struct {
 	// Operations and their replies.
 
-	// Ops are all operations of a message that has Several. In a MsgCommit or a commit message, they are the
-	// writes that the client has buffered.
+	// Ops holds all operations of a message whose Several flag is set. In a MsgCommit or a commit protocol's message,
+	// Ops holds the writes that the client has buffered.
 	Ops []txnproto.Op
 	// Results holds the result of each of Ops that has been executed, in order. Message.Turn appends to it.
 	Results []txnproto.Result
-	// Ahead are the attempt's remaining operations, whose locks the shard must keep. They are set in a MsgOp with
-	// LockPoint, and in a MsgRelease.
+	// Ahead lists the operations that the attempt may still perform after its lock point. The shard must keep the
+	// locks that these operations need. Ahead is set in a MsgOp with the LockPoint flag, and in a MsgRelease.
 	Ahead []txnproto.Op
-	// Batch holds the claims of a Sequence operation, or the batch to which Control.Batch points. Once allocated,
-	// it is kept for reuse, so an empty batch means the same as nil.
+	// Batch holds the read/write set that accompanies a txnproto.Sequence operation. In a MsgControl, it holds the
+	// batch to which Control.Batch points. An allocated batch is kept for reuse, so an empty batch means the same as
+	// nil.
 	Batch *txnproto.Batch
-	// Payload is the commit protocol's or the executor's own content; see commit.Payload.
+	// Payload is content that the commit protocol or its commit.Executor defines; see commit.Payload.
 	Payload interface{ Bytes() int }
-	// MaxSeenTS is the highest timestamp that the shard has seen. It is set in a MsgReply that aborts the attempt
-	// and in a MsgOutcome, so that a client whose clock is behind can advance it.
+	// MaxSeenTS is the highest timestamp that the shard has seen. It is set in a MsgReply that aborts the attempt and
+	// in a MsgOutcome, so that a client whose clock is behind can advance its clock.
 	MaxSeenTS txnproto.Timestamp
 
 	// Commit.
@@ -146,8 +150,8 @@ type Extra struct {
 	// Participants are the attempt's branches, starting with the coordinator's branch. They are set in MsgCommit
 	// and MsgStatus.
 	Participants []Participant
-	// Vote and PrepareTS are fields of a commit message's commit.Ballot. A vote carries the ballot of one branch.
-	// A decision carries the result of merging all ballots.
+	// Vote and PrepareTS hold the fields of a commit.Ballot, in a commit protocol's message. A participant's vote
+	// carries the ballot of that participant's branch. A decision carries the result of merging all ballots.
 	Vote      txnproto.Vote
 	PrepareTS txnproto.Timestamp
 	// Puts are the writes in a commit message or a MsgPending.
@@ -155,28 +159,28 @@ type Extra struct {
 	// Shards and Presumed are set in a commit message; see the fields with these names in commit.Message.
 	Shards   []txnproto.ShardID
 	Presumed bool
-	// OpenTerm is the term of the only leader that may open a branch for the buffered writes in Ops. A
-	// coordinator sets it for a participant that the attempt has not accessed.
+	// OpenTerm is set by a coordinator for a participant that the attempt has not accessed. That participant must
+	// open a new branch for the buffered writes in Ops, and may do so only if its leader's term equals OpenTerm.
 	OpenTerm uint32
 
-	// Controllers and executors.
+	// Messages between controllers, and deterministic execution.
 
 	// Control is the content of a MsgControl. Invariant: Control.Batch is nil or equal to Extra.Batch.
 	Control txnproto.PeerMessage
-	// Execution is set in a MsgRows that a host schedules for itself. It is the index of the deterministic
-	// execution whose next step the message triggers.
+	// Execution is set in a MsgRows that a host schedules for itself, to trigger the next step of a transaction under
+	// a deterministic protocol. It is the index of that transaction in the host's table of executing transactions.
 	Execution int32
 
 	// Failure detection and recovery.
 
-	// Hop is the position of a MsgKeepalive on its route. The reply keeps it.
+	// Hop is the position of a MsgKeepalive on its route. The MsgKeepaliveReply keeps the value.
 	Hop Hop
-	// Target is the node to which a MsgKeepalive is forwarded at HopOut.
+	// Target is the node to which the receiver forwards a MsgKeepalive whose Hop is HopOut.
 	Target txnproto.NodeID
 	// Leader is the newest leader of Shard that the sender knows of. It is set in a reply with Redirect, and in
 	// the MsgKeepaliveReply for a shard.
 	Leader Leader
-	// Query numbers a leader's MsgProbe or MsgRecover. The replies have the same number.
+	// Query identifies a leader's MsgProbe or MsgRecover. The replies carry the same value.
 	Query int32
 	// Commits is set in a MsgRecovered. It is the number of MsgPending messages sent in answer to the same
 	// MsgRecover.
@@ -185,8 +189,9 @@ type Extra struct {
 	Term uint64
 	// Link is the header of MsgProbe, MsgProbeReply and, under failure detection, MsgControl.
 	Link Link
-	// Series, unless 0, identifies a message that is repeated; see commit.Message.Series. Keepalives and probes
-	// also set Series.
+	// Series, unless 0, is shared by all repetitions of a periodic or retransmitted message. It lets the engine drop
+	// a repetition while an earlier one is still queued; see commit.Message.Series. Keepalives and probes also set
+	// Series.
 	Series uint64
 
 	written deprecatedValues // the values that the latest WriteDeprecated has set
@@ -210,7 +215,7 @@ type Leader struct {
 // to the client.
 type Hop uint8
 
-// The hops.
+// These are the positions on a keepalive's route. A and B are the nodes in the comment on Hop.
 const (
 	HopDirect Hop = iota // client → A: A replies at once, without contacting another node
 	HopOut               // client → A: A forwards the keepalive to B
@@ -222,17 +227,18 @@ const (
 type Link struct {
 	Term    uint32 // the sender's term
 	Serving bool   // the sender has finished taking over its shard, and serves requests
-	Greeted bool   // in a probe reply: the sender knows that the receiver is Serving
-	// Seq numbers the MsgControl messages from 1. A probe carries the highest Seq sent so far, and the probe's
-	// reply echoes that value.
+	// Greeted is set in a probe reply. It confirms that the replying leader knows that the probing leader is serving.
+	Greeted bool
+	// Seq is the sequence number of a MsgControl, starting at 1. A probe carries the highest Seq sent so far, and the
+	// probe's reply echoes that value.
 	Seq uint64
 	Ack uint64 // in a probe reply: every MsgControl with a Seq up to Ack has arrived
 }
 
-// Index identifies the message in its pool, for the argument of an event.
+// Index returns the message's index in its pool. An event refers to the message by this index; see Pool.At.
 func (m *Message) Index() uint64 { return uint64(m.index) }
 
-// Bill returns Service and resets it, so that the CPU time of m is charged only once.
+// Bill returns the CPU time in m.Service and resets that field, so that the time is charged only once.
 func (m *Message) Bill() time.Duration {
 	d := m.Service
 	m.Service = 0
@@ -243,15 +249,16 @@ func (m *Message) Bill() time.Duration {
 func (m *Message) SetPayload(p interface{ Bytes() int }) { m.Payload, m.Annotated = p, p != nil }
 
 // Carry puts several operations in m. The shard executes them in order and sends one reply, so an operation that
-// blocks delays the rest. If an operation fails, it is the Op of the reply. REQUIRES: ops is not empty.
+// blocks delays the rest. If an operation fails, the reply's Op field holds that operation.
+// REQUIRES: ops is not empty.
 func (m *Message) Carry(ops []txnproto.Op) {
 	m.Several = true
 	m.Ops = append(m.Ops[:0], ops...)
 	m.Op = ops[0]
 }
 
-// Turn appends Result to Results, and sets Op to the next operation in Ops. It reports false if no operation
-// remains.
+// Turn advances m to its next operation: it appends m.Result to m.Results, and sets m.Op to the next element of
+// m.Ops. It reports false if no operation remains.
 // REQUIRES: m.Several.
 func (m *Message) Turn() bool {
 	n := len(m.Results)

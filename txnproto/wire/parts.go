@@ -14,7 +14,7 @@ const (
 	PartLockWait                 // any wait that a controller imposed
 	PartDisk                     // the leader's own log write of the commit record
 	PartReplication              // the further wait until a majority has the commit record, and delays due to failover
-	PartCommit                   // two-phase commit: from the coordinator's start to the last vote
+	PartCommit                   // any time in the commit protocol that no other Part counts
 	PartBackoff                  // between attempts
 	PartAdmission                // waiting for a free session or for admission
 	PartThink                    // pauses of the program inside the transaction

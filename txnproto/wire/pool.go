@@ -6,7 +6,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Pool allocates and reuses messages. Each has a fixed index, so that an event can refer to it.
+// Pool allocates and reuses messages. Each message has a fixed index, by which an event can refer to the message.
 type Pool struct {
 	all  []*Message
 	free []*Message
@@ -28,10 +28,12 @@ func (p *Pool) New(k MsgKind) *Message {
 // At returns the message with the given index.
 func (p *Pool) At(index uint64) *Message { return p.all[index] }
 
-// Free clears every field of m, whatever its kind, and returns it to the pool. Its slices keep their capacity.
+// Free clears every field of m, whatever its kind, and returns m to the pool. The slices of m keep their capacity.
 func (p *Pool) Free(m *Message) {
 	index, rows, extra := m.index, m.Result.Rows[:0], m.Extra
-	*m = Message{} // in place: a literal with these fields would be built elsewhere and copied
+	// Clear m in place, and then restore the three fields. A composite literal that set them would be built in a
+	// temporary and copied.
+	*m = Message{}
 	m.index, m.Result.Rows, m.Extra = index, rows, extra
 	extra.reset()
 	p.free = append(p.free, m)
@@ -54,14 +56,14 @@ func (x *Extra) reset() {
 	x.written = deprecatedValues{}
 }
 
-// Clone returns a copy of m, for retransmission and duplication. The two share only their immutable Payload.
+// Clone returns a copy of m, for retransmission and duplication. The copy shares only the immutable Payload with m.
 func (p *Pool) Clone(m *Message) *Message {
 	c := p.New(m.Kind)
 	index, rows, extra := c.index, c.Result.Rows, c.Extra
 	*c = *m
 	c.index, c.Result.Rows, c.Extra = index, append(rows, m.Result.Rows...), extra
 
-	empty := *extra // its slices and its batch are reused
+	empty := *extra // saves the slices and the batch of the new message, to reuse their memory
 	*extra = *m.Extra
 	c.Ops = append(empty.Ops, m.Ops...)
 	c.Ahead = append(empty.Ahead, m.Ahead...)

@@ -80,7 +80,7 @@ func TestPool(t *testing.T) {
 
 // fill gives v, and everything that it contains, a value other than zero.
 func fill(v reflect.Value) {
-	v = reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem() // unexported fields too
+	v = reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem() // makes v settable even if it is an unexported field
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
@@ -105,7 +105,8 @@ func fill(v reflect.Value) {
 	}
 }
 
-// walk calls leaf with the path of each slice, interface and scalar in v, and of the elements of its slices.
+// walk traverses v recursively, including the elements of slices. For each slice, interface and scalar that it finds,
+// it calls the function leaf with the field path and the value.
 func walk(path string, v reflect.Value, leaf func(string, reflect.Value)) {
 	switch v.Kind() {
 	case reflect.Struct:

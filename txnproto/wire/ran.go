@@ -6,7 +6,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Ran is the result of a program that a shard has executed on rows read in advance.
+// Ran is the result of running a transaction's program at a shard under a deterministic protocol, on rows that were
+// read in advance.
 type Ran struct {
 	Outcome txnproto.Outcome     // Aborted with NoReason if the program rolled back
 	Reason  txnproto.AbortReason // the cause of an abort
