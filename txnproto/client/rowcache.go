@@ -2,12 +2,12 @@ package client
 
 import "interleave/txnproto"
 
-// rowCache holds locked rows, on which the program runs without messages. Writes are applied in
-// place and logged for rollbacks to savepoints.
+// rowCache holds copies of rows that the attempt has locked, so that the program can access them without sending
+// messages. Writes are applied in place. Each write is also recorded in an undo log, for rollbacks to savepoints.
 type rowCache struct {
 	s    *session
 	rows []txnproto.Row
-	undo []undoRecord // oldest first
+	undo []undoRecord // the undo log, oldest record first
 }
 
 // undoRecord is the before-image of rows[at].
@@ -23,7 +23,7 @@ func (c *rowCache) active() bool { return len(c.rows) > 0 }
 // dirty reports whether the program has written a cached row.
 func (c *rowCache) dirty() bool { return len(c.undo) > 0 }
 
-// load replaces the contents with rows, which are not copied.
+// load replaces the contents of the cache with the given rows. It does not copy the slice.
 func (c *rowCache) load(rows []txnproto.Row) { c.rows, c.undo = rows, c.undo[:0] }
 
 func (c *rowCache) clear()                        { c.load(c.rows[:0]) }
@@ -33,7 +33,7 @@ func (c *rowCache) set(at int, row *txnproto.Row) { c.rows[at] = *row }
 // search returns the index of key k. REQUIRES: the rows are sorted by key.
 func (c *rowCache) search(k txnproto.Key) (int, bool) { return searchRows(c.rows, k) }
 
-// rollBackTo undoes the writes since a savepoint.
+// rollBackTo undoes the writes that were made since the given savepoint was set.
 func (c *rowCache) rollBackTo(target savepointID) {
 	n := len(c.undo)
 	for ; n > 0 && c.undo[n-1].savepoint >= target; n-- {

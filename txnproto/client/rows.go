@@ -18,8 +18,8 @@ func sortRows(rows []txnproto.Row) {
 	sort.Slice(rows, func(i, j int) bool { return rows[i].Key < rows[j].Key })
 }
 
-// firstRows returns the shortest prefix of rows that contains limit rows with Exists set, and true. If there are
-// fewer such rows, or limit is 0, it returns all rows and false.
+// firstRows applies a scan's limit, counting only the rows that have Exists set. It returns the shortest prefix of
+// rows that reaches the limit, and true. If the limit is not reached, or is 0, it returns all rows and false.
 func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached bool) {
 	n := uint32(0)
 	for i := range rows {
@@ -33,7 +33,8 @@ func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached boo
 	return rows, false
 }
 
-// afterWrite returns the row that results from applying the write op to a row whose value is before.
+// afterWrite returns the row that results from the write operation op. The argument before is the row's previous
+// value.
 func afterWrite(op *txnproto.Op, before txnproto.Value) txnproto.Row {
 	r := txnproto.Row{Key: op.Key, Value: op.Value, Exists: true, Own: true}
 	switch op.Kind {

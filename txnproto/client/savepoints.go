@@ -23,21 +23,23 @@ type savepoint struct {
 
 // savepoints holds an attempt's savepoints.
 type savepoints struct {
-	s      *session
-	stack  []savepoint
-	latest savepointID // the ID of the latest savepoint, or 0 if none has been set; every message carries it
+	s     *session
+	stack []savepoint
+	// latest is the ID of the latest savepoint, or 0 if none has been set. Every message carries this ID.
+	latest savepointID
 }
 
 func (sp *savepoints) reset() { sp.stack, sp.latest = sp.stack[:0], 0 }
 
-// clear drops the savepoints but continues their numbering.
+// clear drops all savepoints. Unlike reset, it does not restart the savepoint IDs from 1.
 func (sp *savepoints) clear() { sp.stack = sp.stack[:0] }
 
 func (sp *savepoints) index(name int) int {
 	return slices.IndexFunc(sp.stack, func(p savepoint) bool { return p.name == name })
 }
 
-// set sets or moves a savepoint. The branches learn of it with their next operation.
+// set creates the named savepoint, replacing any earlier savepoint of that name. It sends no message: each branch
+// learns of the savepoint with its next operation.
 func (sp *savepoints) set(name int) {
 	if i := sp.index(name); i >= 0 {
 		sp.stack = slices.Delete(sp.stack, i, i+1)
@@ -64,7 +66,7 @@ func (sp *savepoints) rewind(name int) savepointID {
 // rollback rolls the attempt's branches back to a savepoint, one after another.
 type rollback struct {
 	s    *session
-	next int // the index of the next branch
+	next int // the index in branchSet.list of the next branch to roll back
 }
 
 func (r *rollback) start(target savepointID) {

@@ -15,7 +15,7 @@ import (
 type scan struct {
 	s    *session
 	then resultHandler
-	rows []txnproto.Row // from the shards visited so far
+	rows []txnproto.Row // the rows returned by the shards visited so far
 }
 
 func (sc *scan) start(then resultHandler) {
@@ -24,8 +24,8 @@ func (sc *scan) start(then resultHandler) {
 	sc.continueAfter(noShard)
 }
 
-// continueAfter continues the scan at the next relevant shard after visited. If no shard remains, it passes the
-// merged rows to sc.then.
+// continueAfter sends the scan to the next shard after the given one that may hold keys of the range. If no shard
+// remains, it passes the merged rows to sc.then.
 func (sc *scan) continueAfter(visited txnproto.ShardID) {
 	s, op := sc.s, &sc.s.attempt.op
 	if shard := nextShard(s.c.cluster, op, visited); shard != noShard {

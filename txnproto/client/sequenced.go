@@ -5,14 +5,14 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// sequenced is the execution that obtains the attempt's position in a global order before the program runs. The
-// shards grant the claimed locks in that order. The program then runs interactively, at the client. The phases
-// are:
+// sequenced implements the execution interface. It obtains the attempt's position in a global order before the
+// program runs. The shards grant the locks on the attempt's read/write set in that order. The program then runs
+// interactively, at the client. The phases are:
 //
 //	claim     find the read and write set; see claimSet
-//	sequence  call the sequencer of the first declared shard, which returns the position
+//	sequence  call the sequencer of the first shard that the program declares, which returns the position
 //	execute   run the program interactively
-//	commit    commit at the shards that were accessed, and release the other claimed shards
+//	commit    commit at the shards that were accessed, and release the locks on the other shards of the set
 type sequenced struct {
 	accessSet
 	claims claimSet
@@ -32,14 +32,16 @@ func (q *sequenced) reset() {
 
 func (q *sequenced) begin() { q.find(&q.claims) }
 
-// onClaims asks the sequencer for the attempt's position in the global order.
+// onClaims is called once the read/write set is known. It asks the sequencer for the attempt's position in the
+// global order.
 func (q *sequenced) onClaims(first txnproto.ShardID) {
 	s := q.s
 	if first == noShard {
 		q.execution.begin()
 		return
 	}
-	// Every claimed shard must learn of the attempt's end, even if no operation goes there.
+	// Add a branch for every shard of the read/write set. Each of these shards must learn that the attempt has
+	// ended, even if the program sends it no operation.
 	s.branches.add(first)
 	for i := range q.claims.list {
 		s.branches.add(q.claims.list[i].Shard)

@@ -2,13 +2,14 @@ package client
 
 import "interleave/txnproto"
 
-// opRunner performs one operation and passes its result to the handler then.
+// opRunner performs one operation and passes the result to the given handler.
 type opRunner interface {
 	run(op *txnproto.Op, then resultHandler)
 }
 
-// serialBatch runs the operations of a batch one at a time, as if the program had issued them separately. It
-// serves the implementations of execution that must handle each operation individually, such as earlyRelease.
+// serialBatch runs the operations of a batch one at a time, as if the program had issued them separately. It is
+// used by types such as earlyRelease, which implement the execution interface and must handle each operation
+// individually.
 type serialBatch struct {
 	s      *session
 	runner opRunner
@@ -24,7 +25,7 @@ func (b *serialBatch) reset() { b.next = len(b.ops) }
 // remaining returns the operations that have not begun.
 func (b *serialBatch) remaining() []txnproto.Op { return b.ops[b.next:] }
 
-// start runs each of ops with runner, and passes their rows to the handler then.
+// start runs the operations one at a time through runner, and passes the resulting rows to the given handler.
 func (b *serialBatch) start(ops []txnproto.Op, runner opRunner, then resultHandler) {
 	b.runner, b.then, b.next = runner, then, 0
 	b.ops = append(b.ops[:0], ops...)
@@ -45,7 +46,8 @@ func (b *serialBatch) runNext() {
 	b.runner.run(&b.ops[b.next-1], b)
 }
 
-// onResult handles the result of one operation. A refusal ends the batch.
+// onResult handles the result of one operation. If the operation was refused (Result.Refused), the remaining
+// operations are not run.
 func (b *serialBatch) onResult(r *txnproto.Result) {
 	if r.Refused != txnproto.NoReason {
 		b.reset()

@@ -6,7 +6,7 @@ import (
 )
 
 // sessionState is the state of a session's state machine. The diagram shows the main transitions, and omits the
-// prefix "state" from the names. States in brackets occur only under Config.AtNodes.
+// prefix "state" from the names. States in brackets occur only if programs run at the nodes (Config.AtNodes).
 //
 //	                                 ┌─────────── one attempt ────────────┐
 //	idle → admission → [inTransit] → │ timestamp, op, think, [statement]  │ → [inTransit] → idle
@@ -14,20 +14,22 @@ import (
 //	           │                     └─────────────────┬──────────────────┘
 //	           └────────── backoff ←───── aborted ─────┘
 //
-// After a backoff, a request skips admission if it has kept its slot (Config.KeepPlace), and skips inTransit if
-// it is still at its executing node. A request that gives up goes on to idle instead of backoff.
+// After a backoff, a request skips admission if it has kept its MPL slot (Config.KeepPlace), and skips inTransit
+// if it is still at its executing node. A request that gives up goes on to idle instead of backoff.
 type sessionState uint8
 
 const (
 	stateIdle      sessionState = iota // no request is open
-	stateAdmission                     // waiting for a slot under the multiprogramming limit
-	stateTimestamp                     // waiting for the timestamp oracle, or for a commit.Interceptor to call Proceed
-	stateOp                            // an operation is in flight, or an operation or commit is waiting for a leader
-	stateThink                         // think time inside the transaction
-	stateCommit                        // commit requested, outcome unknown
-	stateBackoff                       // waiting to retry after an abort
-	stateStatement                     // between two statements: a round trip from the executing node to the client
-	stateInTransit                     // the request is travelling to its executing node, or the result back
+	stateAdmission                     // waiting for a slot under the multiprogramming level (MPL)
+	// stateTimestamp means that the session is waiting for the timestamp oracle, or for the commit protocol to let
+	// a new attempt proceed (see commit.Interceptor.Begin).
+	stateTimestamp
+	stateOp        // an operation is in flight, or an operation or commit is waiting for a leader
+	stateThink     // think time inside the transaction
+	stateCommit    // commit requested, outcome unknown
+	stateBackoff   // waiting to retry after an abort
+	stateStatement // between two statements: a round trip from the executing node to the client
+	stateInTransit // the request is travelling to its executing node, or the result is travelling back
 )
 
 // inAttempt reports whether an attempt has begun and not ended.
@@ -50,17 +52,17 @@ const noShard txnproto.ShardID = -1
 
 // session runs one client's requests, one at a time, each as one or more attempts.
 //
-// The session's components share the fields state and tx. A component may read the fields of another component,
-// but changes only its own.
+// The session's components (its fields router, attempt and so on) share session.state and session.tx. A component
+// may read the fields of another component, but changes only its own.
 type session struct {
 	c        *Clients
 	id       txnproto.ClientID
 	state    sessionState
-	admitted bool          // the request holds a slot; see admission
-	tx       txnproto.Info // the current attempt, as its messages describe it
+	admitted bool          // the request holds an MPL slot; see the admission type
+	tx       txnproto.Info // the description of the current attempt that is sent in its messages
 
 	// The fields that every operation uses come first, so that they share cache lines.
-	execution   execution // chosen once, by newExecution
+	execution   execution // how attempts run their operations; chosen once, by newExecution
 	hooks       messageHooks
 	detector    *detector // nil without failure detection
 	router      router
@@ -69,17 +71,20 @@ type session struct {
 	reads       readSet
 	attempt     attempt
 	savepoints  savepoints
-	interactive interactive // the innermost execution
+	interactive interactive // the basic implementation of the execution interface, which the others wrap
 	commit      committer
 	request     request
 
 	remote     remote
 	timestamps timestamper
 	serial     serialBatch
-	driver     *drivenCommit // receives the commit protocol's own messages; nil without a commit.Driver
+	// driver receives the messages of a commit protocol that the client coordinates (a commit.Driver). It is nil
+	// under other commit protocols.
+	driver *drivenCommit
 }
 
-// init connects the components. The session must not be copied afterwards.
+// init initializes the session and its components. The components point back to the session, so the session must
+// not be copied afterwards.
 func (s *session) init(c *Clients, id txnproto.ClientID, gen txnproto.Generator) {
 	*s = session{
 		c:           c,

@@ -176,8 +176,8 @@ func TestKilled(t *testing.T) {
 		f.clients.Deliver(m)
 	})
 	f.start(always(readKey(0), pause(20*ms), readKey(1), toCommit), Config{Clients: 1, PerClient: 1, Retry: Retry{Policy: RetryFixed, Base: ms}})
-	f.loop.After(10*ms, kill, 0) // during the first attempt's think time
-	f.loop.After(12*ms, kill, 0) // a duplicate, after the attempt has ended
+	f.loop.After(10*ms, kill, 0) // this kill arrives during the first attempt's think time
+	f.loop.After(12*ms, kill, 0) // this duplicate kill arrives after the attempt has ended
 	f.run(time.Second)
 	f.finish()
 	if len(f.attempts) != 2 || f.attempts[0].Reason != txnproto.Wounded || f.attempts[0].End != event.Time(10*ms) || f.attempts[1].Outcome != txnproto.Committed {
@@ -324,8 +324,9 @@ func TestStatus(t *testing.T) {
 	}
 }
 
-// TestOutcomeWhileAsking delivers the reply to a commit request after the request has timed out, while a status
-// query is waiting for a leader. The query must be cancelled, and must not disturb the next request.
+// TestOutcomeWhileAsking delivers the reply to a commit message after that message has timed out, while the
+// client's status query is waiting for a leader. The query must be cancelled, and must not disturb the client's
+// next request.
 func TestOutcomeWhileAsking(t *testing.T) {
 	f := newFake(t, 1)
 	held := true

@@ -14,11 +14,12 @@ func (c *Clients) Close() {
 	c.cutOff(0)
 }
 
-// StopAttempts is the first step of Close: no attempt begins any more, but those in progress continue.
+// StopAttempts prevents new attempts from beginning, but lets the attempts in progress continue. Close also does
+// this, as its first step.
 func (c *Clients) StopAttempts() { c.closing = true }
 
-// Sessions are closed in groups of closeAtOnce, one group every closeEvery. The abort messages of
-// 100,000 sessions at once would take more memory than the rest of the run.
+// Sessions are closed in groups of closeAtOnce sessions, with an interval of closeEvery between groups. If 100,000
+// sessions were closed at once, their abort messages would take more memory than the rest of the run.
 const (
 	closeAtOnce = 1000
 	closeEvery  = 5 * time.Millisecond
@@ -54,7 +55,7 @@ func (s *session) mustFinish() bool {
 		s.attempt.mustFinish && (s.state == stateOp || s.state == stateThink)
 }
 
-// close cancels the open request at the end of the run, unless it must finish.
+// close cancels the session's open request at the end of the run, unless mustFinish reports true.
 func (s *session) close() {
 	if s.mustFinish() {
 		return

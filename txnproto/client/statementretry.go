@@ -5,9 +5,10 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// statementRetry lets a commit.Locker retry a statement at a new timestamp, without the program noticing. Here a
-// statement is an operation on one row, or a batch of such operations. The buffered type wraps statementRetry and
-// keeps all writes, so statementRetry sees only reads, which are safe to repeat.
+// statementRetry lets a commit protocol that implements commit.Locker retry a statement at a new timestamp, without
+// the program noticing. Here a statement is an operation on one row, or a batch of such operations. The type named
+// buffered wraps statementRetry and holds back all writes. statementRetry therefore sees only reads, which are safe
+// to repeat.
 type statementRetry struct {
 	execution
 	s      *session
@@ -37,7 +38,7 @@ func (e *statementRetry) runBatch(ops []txnproto.Op, then resultHandler) {
 	e.execution.runBatch(ops, &e.batch)
 }
 
-// statement is a statement in progress.
+// statement holds the state that is needed to finish or retry the current statement; see statementRetry.
 type statement struct {
 	s      *session
 	locker commit.Locker
@@ -45,8 +46,8 @@ type statement struct {
 	result txnproto.Result // the statement's result, kept while a new timestamp is requested from the oracle
 }
 
-// end passes r to st.then, unless the locker asks for a retry. In that case, end requests a new timestamp from the
-// oracle, which h will receive.
+// end finishes the statement by passing its result r to st.then, unless st.locker asks for a retry. In that case,
+// end requests a new timestamp from the oracle, which h will receive.
 func (st *statement) end(r *txnproto.Result, h timestampHandler) {
 	if r.Refused != txnproto.NoReason || !st.locker.EndStatement() {
 		st.then.onResult(r)
@@ -57,7 +58,8 @@ func (st *statement) end(r *txnproto.Result, h timestampHandler) {
 	st.s.timestamps.askOracle(h)
 }
 
-// retriedOp is a statement on one row. A retry keeps the statement's result, and changes only its timestamp.
+// retriedOp is a statement on one row. A retry does not repeat the operation: it passes the new timestamp to the
+// commit.Locker, and the program gets the original result.
 type retriedOp struct{ statement }
 
 func (o *retriedOp) onResult(r *txnproto.Result) { o.end(r, o) }
@@ -68,8 +70,8 @@ func (o *retriedOp) onTimestamp(ts txnproto.Timestamp) {
 	o.then.onResult(&o.result)
 }
 
-// retriedBatch is a statement on several rows. On a retry, the locker decides whether the operations are sent
-// again.
+// retriedBatch is a statement on several rows. On a retry, commit.Locker.Retry decides whether the operations are
+// sent again.
 type retriedBatch struct {
 	statement
 	inner execution

@@ -11,14 +11,15 @@ type timestampHandler interface {
 	onTimestamp(ts txnproto.Timestamp)
 }
 
-// timestamper gives a session's attempts their timestamps, and statements their snapshots.
+// timestamper assigns a timestamp to each attempt of a session, and a snapshot to each statement.
 type timestamper struct {
 	s              *session
 	lastReading    event.Time       // the clock reading in the client's latest timestamp
 	waiter         timestampHandler // receives the timestamp that has been requested from the oracle
 	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
-	// statement is the snapshot of the current statement of a txnproto.Conductor, or 0 if there is none. In an
-	// attempt that makes follower reads, it is the snapshot of the whole attempt.
+	// statement is the snapshot of the current statement, or 0 if there is none. It is used for programs that mark
+	// statement boundaries, such as SQL scripts (see txnproto.Conductor). In an attempt that makes follower reads,
+	// this field instead holds the snapshot of the whole attempt.
 	statement txnproto.Version
 }
 
@@ -58,7 +59,9 @@ func (t *timestamper) stampAttempt() bool {
 func (t *timestamper) assign(ts txnproto.Timestamp) {
 	tx := &t.s.tx
 	tx.TS = ts
-	if tx.FirstTS == 0 { // can be a retry, if the first attempt aborted while it waited for the oracle
+	// FirstTS is normally set in the first attempt. A retry sets it if the first attempt aborted while waiting for
+	// the oracle.
+	if tx.FirstTS == 0 {
 		tx.FirstTS = ts
 	}
 	if stamper := t.s.c.cfg.Stamper; stamper != nil {
@@ -113,9 +116,10 @@ func (t *timestamper) setBatchSnapshot(ops []txnproto.Op) {
 	}
 }
 
-// beginStatement takes the snapshot of a txnproto.Conductor's statement at the statement's first operation, if the
-// protocol uses a snapshot per statement. The snapshot applies to all shards. The first statement's snapshot is
-// also the transaction's snapshot, because BEGIN takes no snapshot, as in PostgreSQL.
+// beginStatement takes the current statement's snapshot, unless the statement already has one. It applies only if
+// the program marks statement boundaries (see txnproto.Conductor), the protocol uses a snapshot per statement, and
+// timestamps come from the counter. The snapshot is used on all shards. The first statement's snapshot is also the
+// transaction's snapshot, because BEGIN takes no snapshot, as in PostgreSQL.
 func (t *timestamper) beginStatement() {
 	s, c := t.s, t.s.c
 	if s.request.conductor == nil || t.statement != 0 || c.cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || c.cfg.Stamping.Source != FromCounter {
@@ -147,7 +151,7 @@ func (t *timestamper) beforeTableLock(op *txnproto.Op) {
 	t.statement = open
 }
 
-// askOracle requests a timestamp for h.
+// askOracle requests a timestamp from the oracle. The handler h receives the reply.
 func (t *timestamper) askOracle(h timestampHandler) {
 	t.s.state, t.waiter = stateTimestamp, h
 	t.s.router.callOracle()
@@ -159,8 +163,9 @@ func (t *timestamper) onReply(ts txnproto.Timestamp) {
 	t.waiter.onTimestamp(ts)
 }
 
-// observeCommit makes the session's next clock timestamp greater than ts, its latest commit timestamp. It does
-// nothing under Protocol.ComputesCommitTS, because a computed commit timestamp is not a clock reading.
+// observeCommit ensures that the session's next timestamp from its clock is greater than ts, the session's latest
+// commit timestamp. It does nothing under Protocol.ComputesCommitTS, because a computed commit timestamp is not a
+// clock reading.
 func (t *timestamper) observeCommit(ts txnproto.Timestamp) {
 	if c := t.s.c; c.fromClock() && ts != 0 && !c.cfg.Protocol.ComputesCommitTS {
 		t.lastReading = max(t.lastReading, c.readingOf(ts))

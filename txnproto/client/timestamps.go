@@ -15,7 +15,7 @@ import (
 // TimestampSource is where timestamps come from.
 type TimestampSource uint8
 
-// The sources.
+// The sources of timestamps.
 const (
 	// FromCounter is a global counter that clients read without any delay.
 	FromCounter TimestampSource = iota
@@ -55,10 +55,10 @@ type Stamping struct {
 }
 
 // A timestamp from a clock has the clock's reading in its high bits and the client's number in its low bits
-// (Bernstein and Goodman 1981, section 4, after Lamport). Each reading of a client exceeds its previous reading by
-// at least a nanosecond, so the client's timestamps are unique and increasing. With n clients, all nodes put n in
-// the low bits. No client has that number, so a node's commit timestamp never equals a client's snapshot
-// timestamp.
+// (Bernstein and Goodman 1981, section 4, after Lamport). Each reading of a client's clock exceeds the previous
+// reading by at least a nanosecond, so the client's timestamps are unique and increasing. Nodes draw timestamps
+// too. If the clients are numbered 0 to n-1, every node puts n in the low bits. A node's commit timestamp
+// therefore never equals a client's snapshot timestamp.
 
 // clientBits returns the number of low bits needed for the client numbers 0 to n-1, and for n, which the nodes
 // use.
@@ -106,7 +106,7 @@ func (c *Clients) nodeClock(n txnproto.NodeID) event.Time {
 	return max(reading, event.Time(-clocks.Bound()))
 }
 
-// NodeStamp draws a timestamp from node n's clock. The result is greater than the timestamp after.
+// NodeStamp draws a timestamp from node n's clock. The result is always greater than the timestamp argument.
 func (c *Clients) NodeStamp(n txnproto.NodeID, after txnproto.Timestamp) txnproto.Timestamp {
 	reading := c.nodeClock(n)
 	if after != 0 {
@@ -115,8 +115,8 @@ func (c *Clients) NodeStamp(n txnproto.NodeID, after txnproto.Timestamp) txnprot
 	return c.clockStamp(reading) + txnproto.Timestamp(len(c.sessions))
 }
 
-// Behind returns approximately how long node n's clock will take to reach the reading in ts, or 0 if
-// it already has.
+// Behind returns approximately how long node n's clock will take to reach the clock reading that ts contains. It
+// returns 0 if the clock has already reached that reading.
 func (c *Clients) Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration {
 	return max(c.readingOf(ts).Sub(c.nodeClock(n)), 0)
 }

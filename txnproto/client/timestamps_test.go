@@ -14,8 +14,10 @@ import (
 // the oracle for a timestamp. Under DrawsFirst, only the first attempt does.
 func TestOracleIsAskedAtBegin(t *testing.T) {
 	for _, c := range []struct {
-		draws     txnproto.Draws
-		ts, first []txnproto.Timestamp // each attempt's TS and FirstTS; attempt IDs use up values of the same counter
+		draws txnproto.Draws
+		// ts and first are the expected TS and FirstTS of each attempt. The timestamps skip values because attempt
+		// IDs are drawn from the same counter.
+		ts, first []txnproto.Timestamp
 		lost      time.Duration
 	}{
 		{txnproto.DrawsBegin, []txnproto.Timestamp{2, 4}, []txnproto.Timestamp{2, 2}, 2 * fakeOneWay},
@@ -79,8 +81,8 @@ func TestOracleIsAskedPerStatement(t *testing.T) {
 	}
 }
 
-// TestAbortedWhileAsking aborts an attempt while its statement's timestamp is in flight. The late reply
-// must be discarded.
+// TestAbortedWhileAsking aborts an attempt while it is waiting for the oracle to return a statement's timestamp.
+// The oracle's late reply must be discarded.
 func TestAbortedWhileAsking(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {

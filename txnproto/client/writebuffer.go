@@ -8,13 +8,15 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// writeBuffer holds the writes that an attempt has not sent yet; see buffered.
+// writeBuffer holds the writes that an attempt has not sent yet; see the type named buffered.
 type writeBuffer struct {
-	s      *session
-	writes []txnproto.Op          // one Write or Delete per key, in order of first write; seal sorts them by key
-	index  map[txnproto.Key]int32 // by key: 1 + the index in writes
+	s *session
+	// writes holds one Write or Delete for each key, in the order in which the keys were first written. The seal
+	// method sorts them by key.
+	writes []txnproto.Op
+	index  map[txnproto.Key]int32 // maps each key to 1 + its index in w.writes
 	undo   []bufferUndo           // the changes since the first savepoint, oldest first
-	// usedCache says that the attempt has read a row from the commit driver's commit.Cache.
+	// usedCache is set if the attempt has read a row from the commit protocol's client-side cache (commit.Cache).
 	usedCache bool
 }
 
@@ -40,7 +42,7 @@ func (w *writeBuffer) has(k txnproto.Key) bool { return w.index[k] != 0 }
 
 func (w *writeBuffer) noteCachedRead() { w.usedCache = true }
 
-// rollBackTo undoes the writes since a savepoint.
+// rollBackTo undoes the writes that were made since the given savepoint was set.
 func (w *writeBuffer) rollBackTo(target savepointID) {
 	n := len(w.undo)
 	for ; n > 0 && w.undo[n-1].savepoint >= target; n-- {
@@ -67,7 +69,7 @@ func onOneRow(op *txnproto.Op) bool { return op.Kind <= txnproto.Delete }
 // ownRow returns the row that results from a buffered write.
 func ownRow(write *txnproto.Op) txnproto.Row { return afterWrite(write, 0) }
 
-// set stores row, the result of the write op, in the buffer.
+// set buffers a write. The argument row is the state of the row after the write operation op.
 func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
 	write := txnproto.Op{Kind: txnproto.Write, Key: row.Key, Value: row.Value, Timeout: op.Timeout}
 	if !row.Exists {
@@ -88,8 +90,8 @@ func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
 	w.writes[at] = write
 }
 
-// apply performs op on the buffer. fetched is the row that was read for op, if op needed a read. apply reports
-// false for an insert of a row that exists.
+// apply performs op on the buffer. If op needed a read from a shard, the argument fetched is the row that the shard
+// returned. apply reports false for an insert of a row that exists.
 func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.Row, ok bool) {
 	row := fetched
 	if at := w.index[op.Key]; at != 0 && onOneRow(op) {
@@ -108,8 +110,9 @@ func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.R
 	return row, true
 }
 
-// widenScan raises the limit of the scan m by the number of buffered deletes in its range. The shard may still
-// return those rows, and overlayScan will mark them as deleted.
+// widenScan raises the row limit of the scan request m by the number of buffered deletes in the scan's range. The
+// shard does not know of these deletes, so it may return the deleted rows and count them towards the limit.
+// overlayScan later marks those rows as deleted.
 func (w *writeBuffer) widenScan(m *wire.Message) {
 	for i := range w.writes {
 		if write := &w.writes[i]; write.Kind == txnproto.Delete && w.covers(m, m.Op.Key, write.Key) {
@@ -118,7 +121,8 @@ func (w *writeBuffer) widenScan(m *wire.Message) {
 	}
 }
 
-// overlayScan applies the buffered writes to m, a shard's reply to a scan from lo.
+// overlayScan applies the buffered writes to the rows in m, which is a shard's reply to a scan. lo is the first key
+// of the scan's range.
 func (w *writeBuffer) overlayScan(m *wire.Message, lo txnproto.Key) {
 	rows := m.Result.Rows
 	for i := range w.writes {
@@ -135,7 +139,8 @@ func (w *writeBuffer) overlayScan(m *wire.Message, lo txnproto.Key) {
 	m.Result.Rows = rows
 }
 
-// covers reports whether k is in the part of a scan that m requests or answers.
+// covers reports whether key k belongs to m.Shard and lies in the range [lo, m.Op.End). m is a scan request or its
+// reply.
 func (w *writeBuffer) covers(m *wire.Message, lo, k txnproto.Key) bool {
 	return lo <= k && k < m.Op.End && w.s.c.cluster.ShardOf(k) == m.Shard
 }

@@ -2,12 +2,12 @@ package history
 
 import "slices"
 
-// adjacency stores the edges of part of a dsg, in compressed sparse row format. It numbers its own
-// vertices from 0. In this package, "node" always means the number of a transaction in the dsg, and
-// "vertex" a number in an adjacency.
+// adjacency stores the edges of a subgraph of the serialization graph (dsg), in compressed sparse row format. Its
+// vertices have their own indexes, starting at 0. In this package, "node" always means the index of a transaction
+// in the dsg, and "vertex" means an index in an adjacency.
 type adjacency struct {
-	node  []uint32 // by vertex: its node
-	first []uint32 // by vertex: the index of its first arc; the last element is len(arcs)
+	node  []uint32 // node[u] is the transaction (its dsg node) that vertex u represents
+	first []uint32 // first[u] is the index of vertex u's first arc; the last element is len(arcs)
 	arcs  []arc
 }
 
@@ -18,9 +18,9 @@ type arc uint32
 const (
 	kindBits = 3
 	kindMask = 1<<kindBits - 1
-	// maxNodes is the largest number of transactions in a graph. It leaves one bit of an arc spare,
-	// because two kinds of graph have two vertices for each node: a layered view (see view), and the
-	// result of timeline.addTimeVertices.
+	// maxNodes is the largest number of transactions in a graph. The limit is half the number of vertices that an
+	// arc can address, because two kinds of graph have two vertices for each transaction: a layered view (see the
+	// view type), and the result of timeline.addTimeVertices.
 	maxNodes = 1<<(32-kindBits-1) - 1
 )
 
@@ -31,8 +31,8 @@ func (a arc) kind() EdgeKind { return EdgeKind(a & kindMask) }
 
 func (g *adjacency) arcsOf(u uint32) []arc { return g.arcs[g.first[u]:g.first[u+1]] }
 
-// sortAndDeduplicate sorts the arcs of each vertex by kind and then by target, and removes
-// duplicates. A search then tries dependencies before anti-dependencies.
+// sortAndDeduplicate sorts the arcs of each vertex by kind and then by target, and removes duplicates. Because of
+// this order, a cycle search tries ww and wr edges before anti-dependencies.
 func (g *adjacency) sortAndDeduplicate() {
 	kept, lo := uint32(0), uint32(0)
 	for u := range g.node {
@@ -51,8 +51,8 @@ func (g *adjacency) sortAndDeduplicate() {
 	g.arcs = g.arcs[:kept]
 }
 
-// filter returns a copy of g with the same vertices, and only the edges that keep accepts. The arguments
-// of keep are nodes, not vertices.
+// filter returns a copy of g with the same vertices, and only the edges for which the function keep returns true.
+// That function receives the endpoints as dsg nodes, not as vertices of g.
 func (g *adjacency) filter(keep func(from, to uint32, k EdgeKind) bool) *adjacency {
 	out := &adjacency{node: g.node, first: make([]uint32, 1, len(g.first))}
 	for u, from := range g.node {
@@ -66,17 +66,18 @@ func (g *adjacency) filter(keep func(from, to uint32, k EdgeKind) bool) *adjacen
 	return out
 }
 
-// selection is the set of nodes from which an adjacency is built. The nodes are divided into groups such
-// that every cycle lies within one group. The adjacency can therefore omit the edges between groups.
+// selection is the set of transactions (dsg nodes) from which an adjacency is built. The transactions are divided
+// into groups such that every cycle lies within one group. The adjacency can therefore omit the edges between
+// groups.
 type selection struct {
-	vertex   []uint32 // by node: its vertex, or none
-	selected []uint64 // a bitmap of the nodes that have a vertex
-	node     []uint32 // by vertex
-	group    []uint32 // by vertex
+	vertex   []uint32 // maps each dsg node to its vertex, or to the constant none if it is not selected
+	selected []uint64 // a bitmap of the selected dsg nodes
+	node     []uint32 // maps each vertex to its dsg node
+	group    []uint32 // maps each vertex to its group
 }
 
-// newSelection returns an empty selection for a graph with the given number of nodes. It preallocates
-// room for capacity vertices.
+// newSelection returns an empty selection for a graph with the given number of nodes. The argument capacity is the
+// number of vertices to preallocate.
 func newSelection(nodes, capacity uint32) *selection {
 	s := &selection{
 		vertex: make([]uint32, nodes), selected: make([]uint64, nodes/64+1),
@@ -88,7 +89,7 @@ func newSelection(nodes, capacity uint32) *selection {
 	return s
 }
 
-// add gives a node the next vertex.
+// add selects a graph node, puts it in the given group, and assigns it the next unused vertex index.
 func (s *selection) add(node, group uint32) {
 	s.vertex[node] = uint32(len(s.node))
 	s.selected[node/64] |= 1 << (node % 64)
@@ -96,8 +97,8 @@ func (s *selection) add(node, group uint32) {
 	s.group = append(s.group, group)
 }
 
-// vertices returns the endpoints of an edge, and whether both are selected and in one group. Most edges
-// are not selected, so the method first tests the bitmap s.selected, which is small enough to stay in the
+// vertices returns the endpoints of an edge as vertices, and whether both are selected and in the same group. Most
+// edges are not selected, so the method first tests the bitmap s.selected, which is small enough to stay in the CPU
 // cache.
 func (s *selection) vertices(e *edge) (from, to uint32, ok bool) {
 	if (s.selected[e.from/64]>>(e.from%64))&(s.selected[e.to/64]>>(e.to%64))&1 == 0 {
@@ -130,8 +131,9 @@ func (s *selection) build(eachEdge func(yield func(e edge))) *adjacency {
 	return g
 }
 
-// selectComponents selects the nodes that lie on a cycle, with one group for each strongly connected
-// component. component holds the component of each vertex of s, as view.components returns it.
+// selectComponents returns a new selection of the transactions that lie on a cycle, with one group for each
+// strongly connected component. The argument is the result of view.components: component[u] is the component of
+// vertex u of s.
 func (s *selection) selectComponents(component []uint32) *selection {
 	out := newSelection(uint32(len(s.vertex)), 0)
 	for u, node := range s.node {
@@ -155,7 +157,7 @@ type view struct {
 	layered bool
 }
 
-// size returns the number of vertices in all layers.
+// size returns the number of vertices of the view, counting both copies of each vertex if the view is layered.
 func (v *view) size() int {
 	if v.layered {
 		return 2 * len(v.node)
@@ -163,8 +165,8 @@ func (v *view) size() int {
 	return len(v.node)
 }
 
-// lower converts a vertex of the view to its number in the adjacency. The two differ only for the upper
-// copies of a layered view.
+// lower returns the vertex of the adjacency that vertex u of the view represents. The result differs from u only if
+// u is an upper copy in a layered view (see the view type).
 func (v *view) lower(u uint32) uint32 {
 	if n := uint32(len(v.node)); u >= n {
 		return u - n
@@ -172,8 +174,8 @@ func (v *view) lower(u uint32) uint32 {
 	return u
 }
 
-// follow returns the vertex to which the arc with index i leads from u, and whether the view has
-// that edge.
+// follow returns the vertex that is reached from vertex u along v.arcs[i]. ok is false if the view excludes that
+// arc.
 func (v *view) follow(u, i uint32) (to uint32, ok bool) {
 	a := v.arcs[i]
 	to, kind := a.to(), a.kind()

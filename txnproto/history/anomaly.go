@@ -53,8 +53,8 @@ var kindText = [numKinds]struct{ name, title string }{
 	GRealTime:    {"G-realtime", "order of real time broken"},
 }
 
-// kindLabels holds the text that Anomaly.Explain prints instead of the title for some kinds. The titles
-// themselves appear in JSON output, so they cannot be reworded.
+// kindLabels holds, for some kinds, a label that Anomaly.Explain prints instead of the title in kindText. The
+// labels are separate because the titles appear in JSON output, and so cannot be reworded.
 var kindLabels = [numKinds]string{
 	Inconsistent: "invalid history",
 	GNonadjacent: "non-adjacent rw-antidependencies",
@@ -96,7 +96,7 @@ type Edge struct {
 	From, To TxnID
 	Kind     EdgeKind
 	Because  string // the explanation, in one sentence
-	Key      Key    `json:"-"` // the key of the conflict; not set for RealTime
+	Key      Key    `json:"-"` // the key of the conflict; not set for a real-time edge
 }
 
 // Anomaly is one occurrence of a phenomenon, with its explanation.
@@ -105,14 +105,14 @@ type Anomaly struct {
 	Txns    []TxnID // the transactions involved, in the order of the cycle if there is one
 	Cycle   []Edge  // empty for Inconsistent, G1a and G1b
 	Because string  // the explanation if Cycle is empty
-	Breaks  []Level // the levels that prohibit the anomaly, weakest first
+	Breaks  []Level // the levels that prohibit the anomaly, in the order of Levels
 	// Against lists the transactions whose own isolation level the anomaly violates. It is set only if
 	// transactions have their own levels (Commit.Level). In such a history, an empty list means that the
 	// levels of the transactions allow the anomaly. The exception is Inconsistent, which has no list and
 	// violates every level.
 	Against []Party
 
-	txnName func(TxnID) string // Options.TxnName
+	txnName func(TxnID) string // names transactions in explanations; copied from Options.TxnName
 }
 
 // Title returns the common name of the anomaly. It is Kind.Title, except that a G-single with a predicate
@@ -152,7 +152,7 @@ func (a *Anomaly) Explain() string {
 	return b.String()
 }
 
-// Party is a transaction with the level that it was promised.
+// Party identifies a transaction involved in an anomaly, and the isolation level at which that transaction ran.
 type Party struct {
 	Txn   TxnID
 	Level Level

@@ -6,19 +6,19 @@ import (
 	"interleave/internal/base/memory"
 )
 
-// baseTable maps each key to its base, which is the latest version that the online check has discarded.
-// Values are in the format of Write.packed, and 0 means that the key has no base yet. Small keys index an
-// array, provided that enough of its slots are used (see denseEnough). The other keys are in a hash
-// table.
+// baseTable maps each key to its base, which is the latest version that the online check has discarded. Values are
+// in the format of Write.packed, and 0 means that the key has no base yet. Numerically small keys are stored in an
+// array indexed by key, provided that enough of the array's elements are used (see denseEnough). The other keys are
+// stored in a hash table.
 type baseTable struct {
 	dense  []uint64
 	sparse wordMap
 	byBits [65]int // the number of keys of each bit length
 }
 
-// denseEnough reports whether an array of 2^width slots is worth its memory for the given number of keys.
-// At four slots per key, the array takes about as much memory as the hash table. Up to 16 MB, speed
-// matters more than memory, so 16 slots per key are accepted.
+// denseEnough reports whether an array of 2^width elements is worth its memory for the given number of keys. It
+// normally accepts up to four elements per key, at which the array takes about as much memory as the hash table.
+// For an array of up to 16 MB, speed matters more than memory, so it accepts 16 elements per key.
 func denseEnough(width, keys int) bool {
 	if width <= 21 {
 		return 1<<width/16 <= keys
@@ -41,7 +41,7 @@ func (t *baseTable) prefetch(k Key) {
 	}
 }
 
-// set changes the version of k from old to ver. ver must not be 0.
+// set stores ver, which must not be 0, as the base of key k. The argument old is the key's previous base.
 func (t *baseTable) set(k Key, old, ver uint64) {
 	if old == 0 {
 		t.byBits[bits.Len64(uint64(k))]++
@@ -56,8 +56,8 @@ func (t *baseTable) set(k Key, old, ver uint64) {
 	}
 }
 
-// growDense extends t.dense to the largest size that denseEnough accepts, and moves the keys that now fit
-// out of t.sparse.
+// growDense extends t.dense to the largest size that denseEnough accepts. It moves the keys that now fit in t.dense
+// there from t.sparse.
 func (t *baseTable) growDense() {
 	size, keys, inside := 0, 0, 0
 	for b, n := range t.byBits {
@@ -70,8 +70,8 @@ func (t *baseTable) growDense() {
 	}
 	old := *t
 	t.dense, t.sparse = make([]uint64, size), wordMap{}
-	// The loop below inserts keys in hash order. If the table had to grow meanwhile, the keys would
-	// cluster and the insertions would take quadratic time.
+	// Allocate the hash table at its final size, because the loop below inserts keys in hash order. If the table
+	// had to grow during the loop, the keys would cluster and the insertions would take quadratic time.
 	t.sparse.reserve(keys - inside)
 	copy(t.dense, old.dense)
 	for _, s := range old.sparse.slots {

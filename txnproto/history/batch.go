@@ -8,9 +8,10 @@ import (
 
 // checkBatch checks a whole recording at once, and adds its anomalies to f.
 func checkBatch(rec *recording, opt *Options, sc scope, f *findings) {
-	// blameSharedLevel must see only the levels that this window breaks, because the transactions of an
-	// earlier window may have had their own levels instead of Options.Promised. Set the earlier windows'
-	// broken levels aside until it has run.
+	// A long history may be checked in several windows, with one call of checkBatch for each. Clear f.broken for
+	// now, and restore the earlier windows' levels at the end. blameSharedLevel must see only the levels that this
+	// window violates, because the transactions of an earlier window may have had their own levels instead of
+	// Options.Promised.
 	earlier := f.broken
 	f.broken = 0
 	g := loadBatch(rec, opt, sc, f)
@@ -19,19 +20,21 @@ func checkBatch(rec *recording, opt *Options, sc scope, f *findings) {
 	f.broken |= earlier
 }
 
-// batch builds the serialization graph of a recording. It decodes the recording once for each table
-// instead of keeping a decoded copy, which would be about ten times as large. Scans are often the bulk of
-// a history, so they stay encoded. The graph obtains them from the batch, which implements recordSource.
+// batch builds the serialization graph of a recording. It decodes the recording again for each table of the graph,
+// because a decoded copy would be about ten times as large as the recording. Scans are often the bulk of a history,
+// so they stay encoded. The graph decodes them on demand through the recordSource interface, which batch
+// implements.
 type batch struct {
 	graph dsg
 	rec   *recording
 	stats recordStats
 
-	// writePositions and readPositions hold the keyTable position of the key of each write and each read,
-	// in recorded order. partitionWrites and partitionReads consume them and set them to nil.
+	// writePositions has an element for each write, and readPositions for each read, in recorded order. The element
+	// is the result of the first step of looking up the accessed key, which keyTable calls the key's position.
+	// partitionWrites and partitionReads consume these slices and set them to nil.
 	writePositions, readPositions []uint32
 	writeBuckets, readBuckets     partition
-	accesses                      []access // the writes grouped by bucket; later reused for the reads
+	accesses                      []access // the writes, grouped by key range; later reused for the reads
 
 	scans   []scanRef
 	scanBuf Scan
@@ -63,7 +66,8 @@ func loadBatch(rec *recording, opt *Options, sc scope, f *findings) *dsg {
 	return &b.graph
 }
 
-// loadKeys numbers the written keys in key order, with the cheapest form of keyTable that fits.
+// loadKeys assigns dense ids to the written keys, in key order. It chooses the cheapest representation of keyTable
+// that suits the range of the keys.
 func (b *batch) loadKeys() {
 	st, keys := &b.stats, &b.graph.versions.keys
 	if st.writes == 0 {
@@ -89,8 +93,8 @@ func (b *batch) eachWrittenKey(visit func(Key)) {
 	})
 }
 
-// loadTxns numbers the committed and aborted transactions. In the same pass it fills b.writePositions and
-// b.readPositions.
+// loadTxns assigns a graph node index to each committed or aborted transaction (see txnTable). In the same pass it
+// fills b.writePositions and b.readPositions.
 func (b *batch) loadTxns(f *findings) {
 	st, opt, txns, keys := &b.stats, b.graph.opt, &b.graph.txns, &b.graph.versions.keys
 	txns.nodes.reset(uint64(st.minTxn), uint64(st.maxTxn), st.commits+st.others)
@@ -122,7 +126,7 @@ func (b *batch) loadTxns(f *findings) {
 	}
 }
 
-// partitionWrites decodes the writes into b.accesses, grouped by bucket of keys.
+// partitionWrites decodes the writes into b.accesses, grouped into buckets by key range (see the partition type).
 func (b *batch) partitionWrites() {
 	txns, span := &b.graph.txns, b.graph.versions.keys.span
 	b.writeBuckets, b.readBuckets = newPartition(span, b.writePositions), newPartition(span, b.readPositions)
@@ -133,7 +137,7 @@ func (b *batch) partitionWrites() {
 			node := txns.node(txn)
 			txns.countInstalled(node, n)
 			for _, at := range b.writePositions[:n] {
-				w := cur.write(0) // the key is not needed
+				w := cur.write(0) // pass 0 as the previous key, because the decoded key is not used
 				b.writeBuckets.put(all, access{version: w.packed(), at: at, node: node})
 			}
 			b.writePositions = b.writePositions[n:]
@@ -158,12 +162,14 @@ func (b *batch) placeWrites() {
 	versions.start[keys] = next
 }
 
-// placeBucket builds the version chains of the keys with lo ≤ id < hi by a counting sort. The first chain
-// begins at index next of the versionOrder. placeBucket returns the index after the last chain. scratch
-// must have an element for each key.
+// placeBucket builds the version chains of the keys with lo ≤ id < hi by a counting sort. The argument next is the
+// index in the versionOrder at which the first chain begins. placeBucket returns the index after the last chain.
+// The scratch slice must have an element for each key.
 func (b *batch) placeBucket(writes []access, lo, hi, next uint32, scratch []uint32) uint32 {
 	versions := &b.graph.versions
-	fill := scratch[:hi-lo] // by key: first its number of writes, then its next free entry
+	// fill has an element for each key. The element first counts the key's writes, and later holds the index of the
+	// next free entry in the key's chain.
+	fill := scratch[:hi-lo]
 	clear(fill)
 	for i := range writes {
 		id, _ := versions.keys.idAt(writes[i].at)
@@ -199,8 +205,8 @@ func (b *batch) checkWriteCounts(f *findings) {
 	txns.missing = nil
 }
 
-// partitionReads decodes the item reads into b.accesses, grouped by bucket of keys. In the same pass it
-// checks each scan and records its location in b.scans.
+// partitionReads decodes the item reads into b.accesses, grouped into buckets by key range. In the same pass it
+// checks each scan and records the scan's location in b.scans.
 func (b *batch) partitionReads(f *findings) {
 	all := b.accesses
 	b.scans = make([]scanRef, 0, b.stats.scans)
@@ -229,8 +235,8 @@ func (b *batch) partitionReads(f *findings) {
 	b.readPositions = nil
 }
 
-// resolveReads finds the version that each item read saw (its slot; see dsg), and stores the results in
-// dsg.reads. That slice reuses the memory of b.accesses.
+// resolveReads finds the version that each item read saw, and stores that version's slot (see dsg) in dsg.reads.
+// The slice dsg.reads reuses the memory of b.accesses.
 func (b *batch) resolveReads(f *findings) {
 	g, keys := &b.graph, &b.graph.versions.keys
 	reads, kept := b.accesses[:b.readBuckets.total], 0
@@ -263,9 +269,8 @@ func (b *batch) checkScan(node uint32, s *Scan, f *findings) {
 	}
 }
 
-// checkUnwrittenRead checks a read of a key that was never written according to the recording. Such a
-// read must have seen version 0. The check is skipped if the recording may lack some installs (see
-// scope).
+// checkUnwrittenRead checks a read of a key that was never written according to the recording. Such a read must
+// have seen version 0. The check is skipped if the recording may lack some installs (see the scope type).
 func (b *batch) checkUnwrittenRead(node uint32, r Read, f *findings) {
 	if r.Version != 0 && b.graph.scope.complete() {
 		f.unknownVersion(b.graph.txns.ids[node], r)
@@ -280,8 +285,9 @@ func (b *batch) eachScannedKey(visit func(node, slot uint32, key Key)) {
 	}
 }
 
-// eachKeyOfScan visits each written key in the range of s, with the slot of the version that s saw. A key
-// that s.Seen does not list was seen at its initial version, which is the base of its chain.
+// eachKeyOfScan visits each written key in the range of s, with the slot (see dsg) of the version that s saw. If
+// s.Seen does not list a key, the scan saw the key's initial version, which is the first entry of its version
+// chain.
 func (b *batch) eachKeyOfScan(node uint32, s *Scan, visit func(node, slot uint32, key Key)) {
 	g, versions := &b.graph, &b.graph.versions
 	if s.Shard != AllShards && g.opt.ShardOf == nil {
@@ -330,7 +336,8 @@ func (b *batch) fillReadSlots(readers map[uint32][]uint32) {
 	})
 }
 
-// decodeReadSlots consumes the body of a commit record, and returns the slots of its item reads.
+// decodeReadSlots consumes the body of a commit record. It returns the slots (see dsg) of the versions that the
+// transaction's item reads saw.
 func (b *batch) decodeReadSlots(cur *cursor, h *commitHead, node uint32) (slots []uint32) {
 	var key Key
 	for range h.reads {

@@ -14,9 +14,10 @@ const (
 	benchOverlap  = 32 // transactions in flight
 )
 
-// benchHistory generates a serial history of n requests. Up to hold commit records are delayed, and
-// delivered in random order. If ids is set, transaction IDs are shuffled too: each is drawn at random
-// from the hold+1 smallest unused IDs. If hot is not 0, half of the accesses go to that many hot keys.
+// benchHistory generates a serial history of n requests. The field hold is the maximum number of commit records
+// that are held back, and delivered in random order. If the field ids is set, transaction IDs are shuffled too:
+// each is drawn at random from the hold+1 smallest unused IDs. The field hot, if not 0, is the number of hot keys,
+// which receive half of the accesses.
 type benchHistory struct {
 	n    int
 	keys int // the number of keys; 0 means benchKeys
@@ -86,7 +87,7 @@ func (b benchHistory) feed(s Sink) {
 	}
 }
 
-// nothing is a sink that discards its records, to measure the cost of generating the history.
+// The type nothing is a Sink that discards its records. It serves to measure the cost of generating the history.
 type nothing struct{}
 
 func (nothing) Commit(*Commit)                  {}
@@ -105,7 +106,8 @@ func perRequest(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/benchRequests, "ns/request")
 }
 
-// BenchmarkRecord includes the cost of generating the history, which BenchmarkMakeHistory measures alone.
+// BenchmarkRecord measures the recording of a history. The time includes generating the history, which
+// BenchmarkMakeHistory measures alone.
 func BenchmarkRecord(b *testing.B) {
 	var bytes int64
 	for b.Loop() {
@@ -117,7 +119,7 @@ func BenchmarkRecord(b *testing.B) {
 	b.ReportMetric(float64(bytes)/benchRequests, "B/request")
 }
 
-// BenchmarkOnline records and checks online. It includes generating the history.
+// BenchmarkOnline measures recording a history with the online check. The time includes generating the history.
 func BenchmarkOnline(b *testing.B) {
 	for range b.N {
 		r := NewRecorder(Options{Promised: Serializable, Online: &Online{}})

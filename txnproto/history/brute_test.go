@@ -17,8 +17,8 @@ import (
 type oracle struct {
 	h      *testHistory
 	txns   []*testTxn
-	final  [][]Write                 // by txn: its last version of each key, in key order
-	chains map[Key][]Write           // by key: the final versions of committed transactions, ascending
+	final  [][]Write                 // final[i] holds txns[i]'s last version of each key, in key order
+	chains map[Key][]Write           // each key's final versions from committed transactions, ascending
 	state  map[Key]Version           // the current version of each key during a search
 	bad    bool                      // the history has an aborted or intermediate read (G1a or G1b)
 	owner  map[Key]map[Version]TxnID // the writer of every installed version
@@ -112,8 +112,8 @@ func (o *oracle) row(k Key, v Version) bool {
 	return false
 }
 
-// order searches for a serial order. The callback may reports whether transaction i can come next, given
-// the transactions that are marked in done.
+// order reports whether a valid serial order exists. The callback reports whether transaction i can come next. Its
+// second argument marks the transactions that are already in the order.
 func (o *oracle) order(may func(i int, done []bool) bool) bool {
 	done := make([]bool, len(o.txns))
 	var place func(n int) bool
@@ -173,7 +173,8 @@ func (o *oracle) readCommitted() bool {
 	})
 }
 
-// repeatableRead allows a scan to miss inserts and deletes, but not updates of the rows that it found.
+// repeatableRead reports whether the history satisfies repeatable read. That level allows a scan to miss inserts
+// and deletes, but not updates of the rows that the scan found.
 func (o *oracle) repeatableRead() bool {
 	return !o.bad && o.order(func(i int, _ []bool) bool {
 		item := map[Read]bool{}
@@ -285,9 +286,8 @@ func (o *oracle) unchanged(i int, at map[Key]Version) bool {
 	return true
 }
 
-// verdicts returns which levels the history satisfies according to the brute-force checker, in the order
-// of Levels. Snapshot isolation is checked only for up to five transactions, and the result snapshot
-// reports whether it was checked.
+// verdicts returns which levels the history satisfies according to the brute-force checker, in the order of Levels.
+// Snapshot isolation is checked only for up to five transactions. The second result reports whether it was checked.
 func (o *oracle) verdicts() (kept []bool, snapshot bool) {
 	snapshot = len(o.txns) <= 5
 	return []bool{

@@ -12,7 +12,7 @@ func checkGraph(g *dsg, f *findings) {
 	if slices.Contains(levels, StrictSerializable) && !f.brokenPromises.has(StrictSerializable) {
 		checkRealTimeCycles(g.restrict(func(node uint32) bool { return levels[node] == StrictSerializable }), f)
 	}
-	// A cyclic graph already breaks strict serializability, so real time would add nothing.
+	// Check real-time order only if the graph is acyclic. A cyclic graph already violates strict serializability.
 	if g.opt.RealTime && !cyclic {
 		checkRealTimeCycles(g, f)
 	}
@@ -20,7 +20,7 @@ func checkGraph(g *dsg, f *findings) {
 
 // checkDependencyCycles reports the cycles without real-time edges, and returns whether there are any.
 func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
-	// Step 1: choose a candidate serial order, and find the ranges of it that may contain a cycle (see
+	// Step 1: choose a candidate serial order, and find the ranges of that order that may contain a cycle (see
 	// serialOrder).
 	order, edges := bestSerialOrder(g)
 	f.edges += edges
@@ -51,7 +51,7 @@ func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
 		}
 	}
 
-	// Step 4: name and explain each cycle.
+	// Step 4: classify and explain each cycle.
 	c := newClassifier(g, onCycles, search.cycles)
 	c.loadReadOrder(search.cycles)
 	reportCycles(search, c, explainer{graph: g}, f)

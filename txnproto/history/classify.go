@@ -5,27 +5,27 @@ import (
 	"slices"
 )
 
-// classifier determines the phenomenon of each cycle of a search, and chooses the edges that demonstrate
-// it. The search records only the endpoints and the kind of each edge. The classifier recovers the keys
-// and versions, in one pass over the graph for all cycles.
+// classifier determines the phenomenon of each cycle that a cycleSearch has found, and chooses the edges that
+// demonstrate the phenomenon. The search records only the endpoints and the kind of each edge. The classifier
+// recovers the keys and versions, in one pass over the graph for all cycles.
 type classifier struct {
 	graph    *dsg
 	evidence map[link]*evidence
-	// readOrder has an element for each node that may be the reader in an OTV anomaly. The element lists
-	// the versions that the node's item reads saw, as slots (see dsg) in program order.
+	// readOrder has an element for each transaction (graph node) that may be the reader in an OTV anomaly. The
+	// element lists the versions that the transaction's item reads saw, as slots (see dsg) in program order.
 	readOrder map[uint32][]uint32
 }
 
 // evidence holds the conflicts that can explain one link of a cycle. There may be a choice, because two
 // transactions may conflict on several keys.
 type evidence struct {
-	first      edge // the first matching edge in the order of dsg.eachEdge
-	lostUpdate edge // the first rw edge whose reader later overwrote the key
+	first      edge // the first edge from dsg.eachEdge that has the link's endpoints and kind
+	lostUpdate edge // the first such edge that is rw and whose reader later overwrote the key
 
 	hasFirst, hasLostUpdate bool
 }
 
-// newClassifier returns a classifier for cycles that lie within a selection.
+// newClassifier returns a classifier for the given cycles. All transactions of the cycles must be in sel.
 func newClassifier(g *dsg, sel *selection, cycles []cycle) *classifier {
 	c := &classifier{graph: g, evidence: make(map[link]*evidence)}
 	for _, cy := range cycles {
@@ -35,7 +35,7 @@ func newClassifier(g *dsg, sel *selection, cycles []cycle) *classifier {
 	}
 	g.eachEdge(func(e edge) {
 		if _, _, ok := sel.vertices(&e); !ok {
-			return // rejects most edges without a map lookup
+			return // e is on no cycle; this test rejects most edges without a map lookup
 		}
 		ev := c.evidence[link{e.from, e.to, e.kind}]
 		if ev == nil {
@@ -63,7 +63,7 @@ func (c *classifier) readerOverwrites(e edge) bool {
 	return false
 }
 
-// loadReadOrder fetches the reads that classify needs to recognize OTV.
+// loadReadOrder fills c.readOrder, which the classify method needs in order to recognize OTV.
 func (c *classifier) loadReadOrder(cycles []cycle) {
 	c.readOrder = make(map[uint32][]uint32)
 	for _, cy := range cycles {
@@ -76,8 +76,8 @@ func (c *classifier) loadReadOrder(cycles []cycle) {
 	}
 }
 
-// classify returns the phenomenon of a cycle with shape s, and for each link the edge value that explains
-// it. For a real-time link, that is the zero value.
+// classify returns the phenomenon of the cycle cy, whose shape is s. For each link of the cycle, it also returns an
+// edge struct with the versions that cause the dependency. The struct is zero for a real-time link.
 func (c *classifier) classify(cy cycle, s shape) (Kind, []edge) {
 	edges := make([]edge, len(cy))
 	for i, l := range cy {
@@ -107,7 +107,8 @@ func (c *classifier) classify(cy cycle, s shape) (Kind, []edge) {
 	return GSingle, edges
 }
 
-// otvCandidate returns the reader of a cycle that consists of one wr edge and one rw edge.
+// otvCandidate reports whether a cycle consists of one wr edge and one rw edge, as an OTV anomaly does. If so, it
+// returns the transaction that made the two reads.
 func otvCandidate(cy cycle) (reader uint32, ok bool) {
 	if len(cy) != 2 {
 		return 0, false
@@ -120,8 +121,9 @@ func otvCandidate(cy cycle) (reader uint32, ok bool) {
 	return 0, false
 }
 
-// findOTV looks for two reads by reader: one that saw a write of writer, and a later one in program order
-// that missed a write of writer. It returns the wr edge of the first read and the rw edge of the second.
+// findOTV looks for two reads by the given reader. The first must have seen a write of the given writer. The second
+// must come later in program order, and must have missed a write of that writer. findOTV returns the wr edge of the
+// first read and the rw edge of the second.
 func (c *classifier) findOTV(reader, writer uint32) (observed, missed edge, ok bool) {
 	hasObserved, hasMissed := false, false
 	for _, slot := range c.readOrder[reader] {

@@ -168,8 +168,8 @@ func (c *cursor) txn() TxnID {
 	return TxnID(c.d.txn)
 }
 
-// commitHead is a commit record without its body. Commit.Reads and Commit.Scans are nil. The fields reads
-// and scans give the number of reads and scans that follow in the chunk.
+// commitHead is a commit record without its body, so Commit.Reads and Commit.Scans are nil. commitHead.reads and
+// commitHead.scans give the number of reads and scans that follow in the chunk.
 type commitHead struct {
 	Commit
 	reads, scans int
@@ -193,8 +193,8 @@ func (c *cursor) commitHead(tag byte, h *commitHead) {
 	h.scans = int(c.uvarint())
 }
 
-// commitBody decodes the body of the commit with head h. It stores the whole record in out, and
-// reuses the slices of out.
+// commitBody decodes the body of the commit record whose head is h. It stores the whole record in *out, reusing the
+// slices that *out already has.
 func (c *cursor) commitBody(h *commitHead, out *Commit) {
 	reads, scans := out.Reads[:0], out.Scans[:0]
 	var key Key
@@ -226,7 +226,8 @@ func (c *cursor) read(prev Key) Read {
 	return Read{Key: k, Version: Version(c.uvarint())}
 }
 
-// eachKey consumes n reads or n writes, and visits their keys. varints is the number of varints in each.
+// eachKey consumes n reads or n writes, and visits their keys. The argument varints is the number of varints that
+// encode one read or write.
 func (c *cursor) eachKey(n, varints int, visit func(Key)) {
 	var key Key
 	for range n {
@@ -236,7 +237,7 @@ func (c *cursor) eachKey(n, varints int, visit func(Key)) {
 	}
 }
 
-// scanHead decodes a scan except for Seen, and returns the length of Seen.
+// scanHead decodes all fields of a scan except Scan.Seen, and returns the number of elements of Scan.Seen.
 func (c *cursor) scanHead(s *Scan) int {
 	s.Lo = Key(c.uvarint())
 	s.Hi = s.Lo + Key(c.uvarint())
@@ -277,7 +278,7 @@ func (c *cursor) write(prev Key) Write {
 	return Write{Key: k, Version: Version(v >> 1), Tombstone: v&1 != 0, Value: c.signed()}
 }
 
-// appendWrites decodes the body of an install of n writes, and appends them to out.
+// appendWrites decodes the body of an install record with n writes, and appends the writes to the given slice.
 func (c *cursor) appendWrites(out []Write, n int) []Write {
 	var key Key
 	for range n {

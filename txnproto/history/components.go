@@ -3,14 +3,14 @@ package history
 // trivial is the component number that view.components gives to every vertex that lies on no cycle.
 const trivial = none - 1
 
-// components returns the strongly connected component of each vertex, and whether the view has a cycle. A
-// vertex that lies on no cycle gets the value trivial. It uses Tarjan's algorithm ("Depth-first search
-// and linear graph algorithms", SIAM J. Computing 1972) with an explicit call stack, because a path can
-// have millions of vertices.
+// components returns the strongly connected component of each vertex, and whether the view has a cycle. The
+// component number of a vertex that lies on no cycle is the constant trivial. The method uses Tarjan's algorithm
+// ("Depth-first search and linear graph algorithms", SIAM J. Computing 1972) with an explicit call stack, because a
+// path can have millions of vertices.
 func (v *view) components() (component []uint32, cyclic bool) {
 	type frame struct{ vertex, nextArc uint32 }
 	n := v.size()
-	component = make([]uint32, n) // the constant none until the vertex is popped from stack
+	component = make([]uint32, n) // an element holds the constant none until its vertex is popped from the stack
 	for i := range component {
 		component[i] = none
 	}

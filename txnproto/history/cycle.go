@@ -12,12 +12,12 @@ type cycle []link
 // link is one step of a cycle. Unlike the edge type, it does not record the versions that cause the
 // dependency.
 type link struct {
-	from, to uint32 // nodes of committed transactions
+	from, to uint32 // committed transactions, as graph node indexes
 	kind     EdgeKind
 }
 
-// normalize returns the rotation that starts at the smallest node, so that cycle.key returns the same
-// string for all rotations of a cycle.
+// normalize rotates the cycle so that it starts at the smallest node index. cycle.key then returns the same string
+// for all rotations of a cycle.
 func (c cycle) normalize() cycle {
 	first := 0
 	for i := range c {
@@ -28,7 +28,7 @@ func (c cycle) normalize() cycle {
 	return append(slices.Clone(c[first:]), c[:first]...)
 }
 
-// key identifies a normalized cycle within one graph.
+// key returns a map key that identifies a normalized cycle within one graph.
 func (c cycle) key() string {
 	parts := make([]uint64, len(c))
 	for i, l := range c {
@@ -38,8 +38,8 @@ func (c cycle) key() string {
 }
 
 // simplify returns a cycle that visits no node twice and, like c, has no two consecutive
-// anti-dependencies. c comes from a layered view (see view), which has two copies of each node, so c may
-// visit a node twice.
+// anti-dependencies. c comes from a layered view (see the view type), which has two copies of each node,
+// so c may visit a node twice.
 //
 // A repeated node divides c into two shorter cycles, and at least one of them has no consecutive
 // anti-dependencies. Only the edges at the repeated node become newly consecutive. If both shorter cycles
@@ -64,10 +64,10 @@ func (c cycle) simplify() cycle {
 
 // shape holds the properties of a cycle that determine its phenomenon and the levels that it breaks.
 type shape struct {
-	anti      int  // anti-dependencies, on items or on predicates
-	predicate int  // predicate anti-dependencies
-	wr        int  // read dependencies
-	realTime  int  // real-time edges
+	anti      int  // the number of anti-dependencies, on items or on predicates
+	predicate int  // the number of predicate anti-dependencies
+	wr        int  // the number of read dependencies
+	realTime  int  // the number of real-time edges
 	adjacent  bool // two anti-dependencies are consecutive
 }
 

@@ -10,9 +10,9 @@ import (
 type database struct {
 	seed                uint64
 	txns, keys, clients int
-	control             string // serial, occ, snapshot, committed or none
+	control             string // the concurrency control: "serial", "occ", "snapshot", "committed" or "none"
 	fault               string
-	faultRate           int   // one in this many transactions of the second half is faulty
+	faultRate           int   // in the second half of the history, 1 in faultRate transactions is faulty
 	stragglers          int   // number of records per thousand that arrive very late
 	delay               int   // installs and commit records arrive up to this many steps late
 	mixed               Level // the isolation level of half of the transactions
@@ -43,7 +43,7 @@ type databaseRun struct {
 	*rand.Rand
 	sink     Sink
 	now      Time
-	versions [][]storedVersion // by key, ascending
+	versions [][]storedVersion // indexed by key: the key's versions, in ascending order
 	delayed  map[Time][]func()
 }
 
@@ -83,8 +83,8 @@ func (r *databaseRun) later(f func()) {
 	r.delayed[at] = append(r.delayed[at], f)
 }
 
-// visible returns the latest version of k at the given time. It skips aborted and intermediate versions
-// unless hidden is set.
+// visible returns the latest version of k at the given time. It skips aborted and intermediate versions unless the
+// argument hidden is true.
 func (r *databaseRun) visible(k Key, at Time, hidden bool) Version {
 	for _, v := range slices.Backward(r.versions[k]) {
 		if v.at <= at && (hidden || !v.hidden) {
@@ -94,7 +94,7 @@ func (r *databaseRun) visible(k Key, at Time, hidden bool) Version {
 	return 0
 }
 
-// execute runs a transaction that began at begin and ends now.
+// execute runs a transaction that began at the given time and ends at r.now.
 func (r *databaseRun) execute(id TxnID, begin Time) {
 	fault := ""
 	if int(id) > r.txns/2 && r.IntN(r.faultRate) == 0 {

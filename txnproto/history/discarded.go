@@ -1,17 +1,17 @@
 package history
 
-// discardedState is all that an online check remembers of discarded transactions. It is enough to
-// resolve a read of the latest discarded version, and to detect a record that needs anything older.
+// discardedState is all that an online check remembers of discarded transactions. It is enough to resolve a read of
+// a key's latest discarded version, and to detect a record that depends on older, discarded history.
 type discardedState struct {
 	bases baseTable // the latest discarded version of each key
 	txns  recentIDs // the discarded TxnIDs
-	// writtenKeys holds every key that was ever written, so that a scan can find the keys that it
-	// missed. It is nil until the first scan.
+	// writtenKeys holds every key that was ever written, so that the checker can find the keys in a scan's range
+	// that the scan did not return. It is nil until the first scan.
 	writtenKeys *orderedKeys
 }
 
-// indexWrittenKeys creates d.writtenKeys from the keys in d.bases, unless it already exists. From then
-// on, round.loadKeys adds the keys that each round writes.
+// indexWrittenKeys creates d.writtenKeys from the keys in d.bases, unless d.writtenKeys already exists. From then
+// on, round.loadKeys adds the keys that are written in each round of the online check.
 func (d *discardedState) indexWrittenKeys() {
 	if d.writtenKeys == nil {
 		d.writtenKeys = &orderedKeys{}
@@ -19,12 +19,12 @@ func (d *discardedState) indexWrittenKeys() {
 	}
 }
 
-// advanceBases updates the base (the latest discarded version) of each key that the round wrote. The new
-// base is the last committed version whose writer is not marked in keep. advanceBases also stores that
-// version in r.floor.
+// advanceBases updates the base (the latest discarded version) of each key that was written in round r of the
+// online check. keep[node] is true for the transactions that the check retains. The new base is the last committed
+// version whose writer is not retained. advanceBases also stores that version in r.floor.
 //
-// It marks in keep the uncommitted writers of versions after the new base, because a future read of such
-// a version must be reported as G1a.
+// It sets keep[node] for the uncommitted writers of versions after the new base, because a future read of
+// such a version must be reported as G1a.
 func (d *discardedState) advanceBases(r *round, keep []bool) {
 	versions, committed := &r.graph.versions, r.graph.txns.committed
 	for id, key := range versions.keys.listed {
@@ -45,7 +45,8 @@ func (d *discardedState) advanceBases(r *round, keep []bool) {
 	}
 }
 
-// addTxns adds to d.txns the transactions that are not marked in keep. Both slices are indexed by node.
+// addTxns adds the discarded transactions to d.txns: it adds ids[i] if keep[i] is false. Both slices are indexed by
+// graph node.
 func (d *discardedState) addTxns(ids []TxnID, keep []bool) {
 	for node, txn := range ids {
 		if !keep[node] {

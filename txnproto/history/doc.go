@@ -38,9 +38,9 @@
 //  1. Recording (recorder.go). The shards report version 1 of a by T1 and version 1 of b by T2. Each
 //     commit record lists the reads of a and b at version 0. The Recorder appends the records to its
 //     recording.
-//  2. The graph (batch.go, dsg.go). Recorder.Check numbers the transactions, sorts the versions of each
-//     key, and resolves each read to the version that it saw. T1 read version 0 of b and T2 wrote the
-//     next version, so dsg.itemReadEdges yields T1 -rw-> T2. Likewise, a yields T2 -rw-> T1.
+//  2. The graph (batch.go, dsg.go). Recorder.Check makes each transaction a graph node, sorts the versions
+//     of each key, and resolves each read to the version that it saw. T1 read version 0 of b and T2 wrote
+//     the next version, so dsg.itemReadEdges yields T1 -rw-> T2. Likewise, key a yields T2 -rw-> T1.
 //  3. The search (check.go, search.go). If all edges pointed forward in commit order, that would be a
 //     serial order and the check would end. T2 -rw-> T1 points backward, so the transactions from T1 to
 //     T2 in commit order are searched. They form a strongly connected component. Each level has a

@@ -1,13 +1,14 @@
 package history
 
-// dsg is Adya's direct serialization graph of a history, or of a window of one. It does not store its
-// edges: eachEdge derives them from the version order and the reads, so an acyclic history needs no
-// memory for them. The batch type fills its tables for a whole recording, and the round type for the
-// online check.
+// dsg is Adya's direct serialization graph of a history, or of a contiguous part of a history. Its nodes are
+// transactions (see txnTable). It does not store its edges: eachEdge derives them from the version order and
+// the reads, so an acyclic history needs no memory for them. The batch type builds the dsg of a whole
+// recording. The round type builds a dsg for each round of the online check.
 //
 // Each read is resolved to a slot. A slot is the index of the entry in versionOrder that holds the
-// version that the read saw, possibly with the flag outside. For example, if T1 and then T3 wrote a key,
-// and T2 read the version of T1, the edges are:
+// version that the read saw, possibly with a flag bit (the constant outside).
+//
+// For example, if T1 and then T3 wrote a key, and T2 read the version of T1, the edges are:
 //
 //	T1 ──────ww──────▶ T3
 //	 └─wr─▶ T2 ─rw─────┘
@@ -17,17 +18,18 @@ type dsg struct {
 
 	txns     txnTable
 	versions versionOrder
-	reads    []access // the item reads that can have edges; access.at is the slot
+	reads    []access // the item reads that can have edges; access.at holds the slot of the version read
 	source   recordSource
 
-	// includes, if not nil, restricts the graph to the committed nodes for which it returns true.
+	// includes is an optional filter. If it is not nil, the graph contains only the committed transactions for
+	// which the filter returns true.
 	includes func(node uint32) bool
 }
 
 // scope says which records of the history may be absent from a graph.
 type scope struct {
-	// partial is set if the graph covers only a window of the history, so that earlier or later records
-	// are absent.
+	// partial is set if the graph covers only a window (a contiguous part) of the history, so that earlier or later
+	// records are absent.
 	partial bool
 	// unfinished is set if the last installs and outcomes were never recorded; see Sink.MarkUnfinished.
 	unfinished bool
@@ -37,25 +39,25 @@ type scope struct {
 // anomaly.
 func (s scope) complete() bool { return !s.partial && !s.unfinished }
 
-// outside is a flag bit of a slot (see dsg). It is set if the window lacks the install of the version
-// that was read, or the outcome of that version's writer. The slot then refers to the last entry whose
-// version is at most the version read. Such a read has no wr edge, but it still has an rw edge to the
-// writer of the next version.
+// outside is a flag bit of a slot (see dsg). It is set if the graph's part of the history lacks the install record
+// of the version that was read, or the outcome of that version's writer. The slot then refers to the last
+// versionOrder entry whose version is at most the version read. Such a read has no wr edge, but it still has an rw
+// edge to the writer of the next version.
 const outside = 1 << 31
 
-// recordSource supplies what a dsg does not store, because it is large or rarely needed.
+// recordSource supplies the data that is too large, or too rarely needed, for a dsg to store.
 type recordSource interface {
-	// eachScannedKey visits every written key that a scan covers, with the scanning node and the slot
-	// (see dsg) of the version that the scan saw.
+	// eachScannedKey visits every written key in the range of every scan. It passes the graph node of the scanning
+	// transaction, and the slot (see dsg) of the version that the scan saw.
 	eachScannedKey(visit func(node, slot uint32, key Key))
-	// fillReadSlots sets readers[node], for each node that is a key of readers, to the slots of that
-	// node's item reads in program order.
+	// fillReadSlots fills in the values of the given map, whose keys are transactions (graph nodes). Each value
+	// lists the slots (see dsg) of the versions that the transaction's item reads saw, in program order.
 	fillReadSlots(readers map[uint32][]uint32)
-	// times returns when each committed node began and ended.
+	// times returns when each committed transaction began and ended. Both slices are indexed by graph node.
 	times() (begin, end []Time)
 }
 
-// restrict returns the subgraph that is induced by the nodes that keep accepts.
+// restrict returns the subgraph induced by the transactions for which the given function returns true.
 func (g *dsg) restrict(keep func(node uint32) bool) *dsg {
 	sub := *g
 	sub.includes = keep
@@ -65,9 +67,10 @@ func (g *dsg) restrict(keep func(node uint32) bool) *dsg {
 	return &sub
 }
 
-// resolveRead returns the slot of a read by node of version v of a key. ok is false if the read has no
-// edges. That is the case if it saw the node's own write, or an aborted (G1a), intermediate (G1b) or
-// unknown version. The last three are anomalies, and are reported to f unless f is nil.
+// resolveRead returns the slot (see dsg) for a read of version v of a key. The argument node is the reading
+// transaction. ok is false if the read has no edges. That is the case if the transaction read its own write, or an
+// aborted (G1a), intermediate (G1b) or unknown version. The last three are anomalies, and are reported to f unless
+// f is nil.
 func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint32, ok bool) {
 	txns, versions := &g.txns, &g.versions
 	entry, exact := versions.find(keyID, v)
@@ -94,7 +97,7 @@ func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint
 	committed := writer < txns.committed
 	aborted := !committed && txns.aborted[writer-txns.committed]
 	if !committed && !aborted && !g.scope.complete() {
-		return entry | outside, true // the writer may have committed outside the window
+		return entry | outside, true // the writer's commit record may be missing from this part of the history
 	}
 	if f != nil {
 		reader, read := txns.ids[node], Read{versions.keys.key(keyID), v}
@@ -107,8 +110,8 @@ func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint
 	return 0, false
 }
 
-// eachEdge yields every edge, in an order that depends only on the history. Two nodes have one edge
-// for each key on which they conflict.
+// eachEdge yields every edge, in an order that depends only on the history. Two transactions have one edge for each
+// key on which they conflict.
 func (g *dsg) eachEdge(yield func(e edge)) {
 	if g.includes != nil {
 		unfiltered := yield
@@ -167,23 +170,23 @@ func (g *dsg) predicateReadEdges(node, slot uint32, key Key, yield func(e edge))
 		return
 	}
 	kind := RW
-	// A version outside the window may have been a row or a tombstone. Treat the edge as a
-	// predicate anti-dependency, so that it cannot cause a false violation of repeatable read.
+	// If the slot has the outside flag, the version that was read may have been a row or a tombstone. Treat the
+	// edge as a predicate anti-dependency, so that it cannot cause a false violation of repeatable read.
 	if slot&outside != 0 || !g.rowExists(entry, key) || !g.rowExists(next, key) {
 		kind = PredicateRW
 	}
 	yield(edge{from: node, to: g.versions.writer[next], kind: kind, seen: slot, next: next})
 }
 
-// readsFrom returns the writer of the version in a slot, and whether the writer is a committed
-// transaction in the graph other than node.
+// readsFrom returns the writer of the version in a slot (see dsg). ok is true if the writer is a committed
+// transaction in the graph, and is not the reader, which the argument node identifies.
 func (g *dsg) readsFrom(node, slot uint32) (writer uint32, ok bool) {
 	w := g.versions.writer[slot&^outside]
 	return w, w < g.txns.committed && slot&outside == 0 && w != node
 }
 
-// nextVersion returns the entry of the next version of the same key, skipping intermediate and
-// uncommitted versions.
+// nextVersion returns the versionOrder entry that follows the given entry for the same key, skipping intermediate
+// and uncommitted versions.
 func (g *dsg) nextVersion(entry uint32) (next uint32, ok bool) {
 	writer := g.versions.writer
 	for p := entry + 1; p < uint32(len(writer)); p++ {
@@ -198,8 +201,8 @@ func (g *dsg) nextVersion(entry uint32) (next uint32, ok bool) {
 	return 0, false
 }
 
-// rowExists reports whether the version at an entry is a row, rather than a tombstone or the
-// initial state of an absent key.
+// rowExists reports whether the version in a versionOrder entry is a row, rather than a tombstone or the initial
+// state of an absent key.
 func (g *dsg) rowExists(entry uint32, key Key) bool {
 	if g.versions.writer[entry] == baseWriter && g.versions.packed[entry] == 0 {
 		return g.opt.Present != nil && g.opt.Present(key)

@@ -14,10 +14,10 @@ const (
 	RealTime                    // real-time order: T1 ended before T2 began
 )
 
-// MarshalText writes the kind as explanations print it.
+// MarshalText returns the same name as String.
 func (k EdgeKind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// String returns the kind as explanations print it.
+// String returns the name of the edge kind, as it appears in the explanation of an anomaly.
 func (k EdgeKind) String() string {
 	switch k {
 	case WW:
@@ -52,8 +52,8 @@ const (
 
 // edge is an edge of the serialization graph, with the versions that cause it.
 type edge struct {
-	from, to uint32 // nodes of committed transactions
+	from, to uint32 // committed transactions, as graph node indexes
 	kind     EdgeKind
 	seen     uint32 // the version that was read (a slot; see dsg); for ww, the overwritten version
-	next     uint32 // the versionOrder entry that overwrote seen; for wr, equal to seen
+	next     uint32 // the versionOrder entry of the version that overwrote edge.seen; for wr, equal to edge.seen
 }

@@ -56,7 +56,7 @@ func (x explainer) explainDependency(e edge, k Key) string {
 	}
 }
 
-// describeSlot describes the version that a read saw.
+// describeSlot describes the version that a read saw, given its slot (see dsg).
 func (x explainer) describeSlot(slot uint32) string {
 	if slot&outside != 0 {
 		return "a version from outside the window"

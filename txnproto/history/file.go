@@ -20,7 +20,7 @@ const FormatVersion = 1
 type Header struct {
 	Format   int    `json:"history"` // FormatVersion
 	Protocol string `json:"protocol,omitempty"`
-	Level    Level  `json:"level"` // the promised level
+	Level    Level  `json:"level"` // the isolation level that the run is expected to satisfy
 	Seed     uint64 `json:"seed,omitempty"`
 	// BaseKeys describes the initial database: it has a row for exactly the keys below BaseKeys.
 	BaseKeys uint64 `json:"base_keys,omitempty"`
@@ -28,7 +28,7 @@ type Header struct {
 	Spec string `json:"spec,omitempty"`
 }
 
-// Present returns the Options.Present that BaseKeys implies.
+// Present returns a function for Options.Present, which reports whether a key is below h.BaseKeys.
 func (h *Header) Present() func(Key) bool {
 	return func(k Key) bool { return uint64(k) < h.BaseKeys }
 }
@@ -69,7 +69,7 @@ func (w *Writer) flushLine() error {
 	return nil
 }
 
-// record ends a record's line. A write error is not reported until Close.
+// record terminates and writes the line of the current record. A write error is not reported until Close.
 func (w *Writer) record() {
 	w.line = append(w.line, "}\n"...)
 	_, _ = w.w.Write(w.line) // bufio keeps the first error, and Close returns it

@@ -16,8 +16,8 @@ const (
 	maxLineBytes = 1 << 28
 	// maxHeaderBytes limits the length of the header, which contains a spec.
 	maxHeaderBytes = 1 << 23
-	// minPrefixBytes is the length from which an unterminated line is rejected if it does not
-	// begin like a JSON object.
+	// minPrefixBytes is the number of bytes after which the Reader stops waiting for the end of a line, and rejects
+	// the line, if the line does not begin like a JSON object.
 	minPrefixBytes = 1 << 10
 )
 
@@ -110,9 +110,9 @@ func (r *Reader) header() error {
 	return nil
 }
 
-// split is bufio.ScanLines, except that it does not wait for the end of a line that cannot be valid.
-// Input such as /dev/zero has no line ends, so the wait could be endless. split returns the start of such
-// a line instead, and the parser rejects it.
+// split is like bufio.ScanLines, except that it does not wait for the end of a line that cannot be valid. Input
+// such as /dev/zero has no line ends, so the wait could be endless. Instead, split returns the part of the line
+// that has arrived, and the parser rejects that part.
 func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	advance, line, err = bufio.ScanLines(data, atEOF)
 	if failed := r.in.Err(); failed != nil && bytes.IndexByte(data, '\n') < 0 {
@@ -195,7 +195,7 @@ func (r *Reader) readError() error {
 	return nil
 }
 
-// The fields of a record's line, as bits.
+// These bits stand for the JSON fields of a record's line; see rawRecord.has.
 const (
 	fieldCommit = 1 << iota
 	fieldAbort
@@ -230,7 +230,7 @@ type rawRecord struct {
 	unfinished bool
 }
 
-// record parses the current line and passes it to sink. last is true for the trailer.
+// record parses the current line and passes the record to sink. The result last is true if the line is the trailer.
 func (r *Reader) record(sink Sink) (last bool, err error) {
 	raw := rawRecord{count: WritesUnknown, shard: int64(AllShards)}
 	r.c = Commit{Reads: r.c.Reads[:0], Scans: r.c.Scans[:0]}

@@ -7,22 +7,22 @@ import (
 	"slices"
 )
 
-// findings accumulates the anomalies of all windows or rounds of a check.
+// findings accumulates the anomalies of a whole history, which may be checked in several pieces (sliding windows,
+// or rounds of the online check).
 type findings struct {
 	opt *Options
 	// broken holds the levels that prohibit some anomaly of the history.
 	broken levelSet
-	// brokenPromises holds each level L for which an anomaly violates the isolation of a transaction that
-	// runs at L. If transactions have their own levels, the verdict is based on this set instead of
-	// broken.
+	// brokenPromises holds each level L for which an anomaly violates the isolation of a transaction that runs at
+	// L. If transactions have their own levels, the verdict is based on this set instead of findings.broken.
 	brokenPromises levelSet
 
 	edges     int // the number of edges examined
 	counts    [numKinds]int
-	truncated [numKinds]bool      // by kind: the count is only a lower bound
-	witnesses [numKinds][]Anomaly // by kind: the examples to report, sorted by betterWitness
-	// counted holds the signatures of the anomalies counted so far, so that an anomaly that lies in
-	// several windows counts once.
+	truncated [numKinds]bool      // indexed by Kind: whether the count is only a lower bound
+	witnesses [numKinds][]Anomaly // indexed by Kind: the examples to report, sorted by Anomaly.betterWitness
+	// counted holds an identifying string (see signature) for each anomaly counted so far. An anomaly that is found
+	// in several overlapping windows of the history thus counts only once.
 	counted map[string]struct{}
 }
 
@@ -39,8 +39,8 @@ func (f *findings) clone() findings {
 	return c
 }
 
-// overflows is called for each new anomaly. It reports whether the count of its kind has reached
-// Options.MaxCount, and if so marks that count as truncated.
+// overflows reports whether the number of anomalies of kind k has reached Options.MaxCount, and if so marks that
+// count as truncated. It is called for each new anomaly.
 func (f *findings) overflows(k Kind) bool {
 	if f.counts[k] < f.opt.MaxCount {
 		return false
@@ -52,9 +52,9 @@ func (f *findings) overflows(k Kind) bool {
 // add counts an anomaly, unless one with the same signature has been counted. It keeps the anomaly as a
 // witness (an example for the report) if it is among the best of its kind.
 //
-// A more severe anomaly ranks before a shorter one, and is accepted even after the count has reached its
-// limit. Every broken level thus has a witness: a hundred phantoms must not displace the one cycle that
-// breaks repeatable read.
+// Witnesses are ranked by severity, and then by cycle length. An anomaly that is more severe than all
+// witnesses of its kind is accepted even after the count has reached its limit. Every violated level thus has
+// a witness: a hundred phantoms must not displace the one cycle that violates repeatable read.
 func (f *findings) add(a Anomaly, breaks levelSet, signature string) {
 	f.broken |= breaks
 	a.Breaks = breaks.list()
@@ -82,8 +82,9 @@ func (f *findings) add(a Anomaly, breaks levelSet, signature string) {
 	f.witnesses[a.Kind] = witnesses[:min(len(witnesses), f.opt.Witnesses)]
 }
 
-// moreSevere reports whether a breaks a transaction's own level and b does not. If both or neither do, it
-// reports whether a breaks more levels.
+// moreSevere reports whether anomaly a is more severe than anomaly b. An anomaly that violates a transaction's own
+// level is more severe than one that does not. If both or neither do, the anomaly that violates more levels is more
+// severe.
 func (a *Anomaly) moreSevere(b *Anomaly) bool {
 	if x, y := len(a.Against) > 0, len(b.Against) > 0; x != y {
 		return x
@@ -91,7 +92,8 @@ func (a *Anomaly) moreSevere(b *Anomaly) bool {
 	return len(a.Breaks) > len(b.Breaks)
 }
 
-// betterWitness reports whether a is more severe than b, or as severe and shorter.
+// betterWitness reports whether anomaly a is a better example for the report than anomaly b: it is more severe, or
+// is equally severe and has a shorter cycle.
 func (a *Anomaly) betterWitness(b *Anomaly) bool {
 	return a.moreSevere(b) || !b.moreSevere(a) && len(a.Cycle) < len(b.Cycle)
 }
@@ -105,16 +107,17 @@ func (f *findings) addCycle(a Anomaly, breaks levelSet) {
 	f.add(a, breaks, signature('c', parts...))
 }
 
-// blameSharedLevel adds Options.Promised to f.brokenPromises if that level is broken and no transaction
-// in txns has its own level. A later window may contain transactions with their own levels. The verdict
-// is then based on f.brokenPromises alone, and would otherwise miss this violation.
+// blameSharedLevel adds Options.Promised to f.brokenPromises if that level is violated and no transaction in txns
+// has its own level. This is needed because a later part of the history may contain transactions with their own
+// levels. The verdict is then based on f.brokenPromises alone, and would otherwise miss this violation.
 func (f *findings) blameSharedLevel(txns *txnTable) {
 	if txns.levels == nil && f.broken.has(f.opt.Promised) {
 		f.brokenPromises |= levels(f.opt.Promised)
 	}
 }
 
-// abortedRead reports a G1a. If aborted is false, the writer has no recorded outcome.
+// abortedRead reports a G1a. The argument aborted is true if the writer aborted, and false if the writer has no
+// recorded outcome.
 func (f *findings) abortedRead(reader TxnID, r Read, writer TxnID, aborted bool, against []Party) {
 	f.broken |= atLeastReadCommitted
 	if f.overflows(G1a) && against == nil {
@@ -158,7 +161,7 @@ func (f *findings) inconsistent(t TxnID, text string) {
 func (f *findings) unknownVersion(reader TxnID, r Read) {
 	f.broken |= allLevels
 	if f.overflows(Inconsistent) {
-		return // this can happen for every read of a history, so skip formatting the text
+		return // skip formatting the message, because every read of a history can have this error
 	}
 	f.inconsistent(reader, fmt.Sprintf("%s read %s at version %d, which was never installed",
 		f.opt.txnName(reader), f.opt.keyName(r.Key), r.Version))
@@ -173,13 +176,13 @@ func (f *findings) duplicateVersion(t TxnID, k Key, v Version) {
 	f.inconsistent(t, fmt.Sprintf("%s installed %s at version %d, %s", f.opt.txnName(t), f.opt.keyName(k), v, problem))
 }
 
-// unknownPlacement reports a scan of a single shard, which cannot be checked without Options.ShardOf.
+// unknownPlacement reports that a scan of a single shard cannot be checked, because Options.ShardOf is nil.
 func (f *findings) unknownPlacement(t TxnID) {
 	f.inconsistent(t, fmt.Sprintf("%s scanned a single shard, but the key placement is unknown", f.opt.txnName(t)))
 }
 
-// wrongWriteCount reports a committed transaction that installed fewer versions than its
-// commit record says, or more if missing is negative.
+// wrongWriteCount reports a committed transaction that installed a different number of versions than its commit
+// record states. The argument missing is the shortfall, and is negative if there are extra versions.
 func (f *findings) wrongWriteCount(t TxnID, missing int32) {
 	name := f.opt.txnName(t)
 	text := fmt.Sprintf("%s has lost writes: installed versions are %d short of the count in its commit record", name, missing)
@@ -197,8 +200,8 @@ func (f *findings) committedAndAborted(t TxnID) {
 	f.inconsistent(t, fmt.Sprintf("%s both committed and aborted", f.opt.txnName(t)))
 }
 
-// checkCommit reports the errors that a commit record shows by itself. repeated is true if another
-// attempt of the same request has already committed.
+// checkCommit reports a commit record that ends before it begins, or that commits a request for the second time.
+// The argument repeated is true if another attempt of the same request has already committed.
 func (f *findings) checkCommit(c *Commit, repeated bool) {
 	if repeated {
 		f.inconsistent(c.Txn, fmt.Sprintf("request %d committed again as %s", c.Request, f.opt.txnName(c.Txn)))
@@ -208,8 +211,8 @@ func (f *findings) checkCommit(c *Commit, repeated bool) {
 	}
 }
 
-// signature returns a map key for a sequence of numbers. Each kind of caller passes its own tag, so that
-// their keys do not collide.
+// signature encodes a sequence of numbers as a map key that identifies an anomaly. Cycles, aborted reads and
+// intermediate reads use different tags, so that their keys do not collide.
 func signature(tag byte, parts ...uint64) string {
 	b := []byte{tag}
 	for _, p := range parts {
