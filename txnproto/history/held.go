@@ -1,7 +1,8 @@
 package history
 
-// heldSet determines which transactions of a round are held: those that may still gain an incoming
-// edge. A committed transaction is held if
+// heldSet determines which transactions are held in one round of the online check (see onlineChecker). A held
+// transaction is one that may still gain an incoming edge in the serialization graph. A committed transaction is
+// held if
 //
 //   - it is recent (see horizon), because a transaction that is still running may have read a version
 //     that the recent one overwrote;
@@ -13,22 +14,27 @@ package history
 // The first condition is an estimate, and the others follow from the records. round.load sets the flags
 // that follow directly from single records, and heldSet.complete derives the rest.
 type heldSet struct {
-	held    []bool // by node
-	pending []bool // by node: the transaction's outcome or some of its versions may still arrive
-	lastSeq []int  // by node: the sequence number of its last record (see window)
+	// held reports whether each transaction is held. It is indexed by graph node (see txnTable).
+	held []bool
+	// pending is set for each transaction whose outcome, or some of whose versions, may still arrive. It is
+	// indexed by graph node (see txnTable).
+	pending []bool
+	// lastSeq holds the sequence number (see window) of each transaction's last record. It is indexed by graph
+	// node (see txnTable).
+	lastSeq []int
 	// gapAfter is indexed by the entries of the versionOrder. gapAfter[e] is set if a read saw a version
 	// for which the install, or the writer's outcome, has not arrived. That version is either the one in
 	// entry e, or lies between e and the next entry.
 	gapAfter []bool
 }
 
-// reset prepares the set for a round with the given number of nodes.
+// reset clears the per-transaction slices, and sizes them for a graph with the given number of nodes.
 func (h *heldSet) reset(nodes int) {
 	h.held, h.pending, h.lastSeq = zeroed(h.held, nodes), zeroed(h.pending, nodes), zeroed(h.lastSeq, nodes)
 }
 
-// complete marks all held nodes. A record is recent if its sequence number (see window) is at least
-// cutoff.
+// complete sets h.held for the held transactions that round.load has not already marked. A record counts as recent
+// if its sequence number (see window) is at least cutoff.
 func (h *heldSet) complete(g *dsg, w *window, cutoff int) {
 	h.holdRecentAndPending(&g.txns, w, cutoff)
 	h.holdLaterWriters(&g.versions)
@@ -40,15 +46,16 @@ func (h *heldSet) holdRecentAndPending(txns *txnTable, w *window, cutoff int) {
 		recent := h.lastSeq[node] >= cutoff && !w.isSettled(node)
 		if recent || h.pending[node] {
 			h.held[node] = true
-			// If the commit record has no count of writes, assume that the transaction may install more
-			// versions for as long as it is recent.
+			// If the commit record does not state the number of writes, assume that the transaction may install
+			// more versions for as long as the transaction is recent (see horizon).
 			h.pending[node] = h.pending[node] || !txns.writesKnown(node)
 		}
 	}
 }
 
 func (h *heldSet) holdLaterWriters(versions *versionOrder) {
-	uncertain := false // an earlier version in this chain is pending or missing
+	// uncertain is set once an earlier version of the current key is missing, or has a pending writer.
+	uncertain := false
 	for entry, writer := range versions.writer {
 		if writer == baseWriter {
 			uncertain = h.gapAfter[entry]
@@ -60,9 +67,9 @@ func (h *heldSet) holdLaterWriters(versions *versionOrder) {
 	}
 }
 
-// holdReadersOfPending holds each transaction that read a version of a committed writer whose installs
-// are incomplete. That writer may still install a later version of the key, which would turn the read
-// into a G1b.
+// holdReadersOfPending marks as held each transaction that read a version of a committed writer whose installs are
+// incomplete. That writer may still install a later version of the key, which would turn the read into an
+// intermediate read (G1b).
 func (h *heldSet) holdReadersOfPending(g *dsg) {
 	holdIfPending := func(node, slot uint32, _ Key) {
 		if writer := g.versions.writer[slot&^outside]; writer < g.txns.committed && h.pending[writer] {
@@ -75,8 +82,8 @@ func (h *heldSet) holdReadersOfPending(g *dsg) {
 	g.source.eachScannedKey(holdIfPending)
 }
 
-// keepUncommitted sets keep for the transactions that have no outcome yet or aborted recently. They
-// are not part of the graph, but more of their records may arrive.
+// keepUncommitted sets keep[node] for each transaction that has no outcome yet or aborted recently. These
+// transactions are not part of the serialization graph, but more of their records may arrive.
 func (h *heldSet) keepUncommitted(txns *txnTable, cutoff int, keep []bool) {
 	for node := int(txns.committed); node < len(keep); node++ {
 		keep[node] = keep[node] || h.pending[node] || h.lastSeq[node] >= cutoff

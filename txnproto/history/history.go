@@ -43,7 +43,8 @@ type Read struct {
 // one Scan for each shard. Each of these covers only the keys of its shard.
 type Scan struct {
 	Lo, Hi Key
-	Shard  ShardID // AllShards when Seen is complete for the whole range
+	// Shard is the shard that answered the scan, or AllShards if Seen covers the keys of all shards in the range.
+	Shard ShardID
 	// Seen lists the keys whose version was not 0, tombstones included, in key
 	// order. A key in the range that is not listed was seen at version 0.
 	Seen []Read
@@ -53,8 +54,9 @@ type Scan struct {
 type Write struct {
 	Key       Key
 	Version   Version
-	Tombstone bool  // the version is a deletion
-	Value     int64 // not checked; kept for the history file
+	Tombstone bool // the version is a deletion
+	// Value is the value written. The checker ignores it; it is recorded only for the history file.
+	Value int64
 }
 
 // WritesUnknown is the value of Commit.Writes when the number of versions is not known.

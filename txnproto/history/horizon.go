@@ -2,13 +2,13 @@ package history
 
 import "slices"
 
-// maxWaitCommits limits how many commits the online check retains because one old attempt is still
+// maxWaitCommits limits how many commits the online check retains on account of an old attempt that is still
 // running. Without a limit, an attempt that never commits would keep the whole history in memory.
 const maxWaitCommits = 1 << 18
 
-// horizon estimates which transactions are recent, that is, which ones may still gain an incoming edge
-// from a future record. It is only a heuristic. If it considers too few transactions recent, a round
-// rejects the late record and the result is Undecided.
+// horizon estimates which transactions are recent, that is, which ones may still gain an incoming edge from a
+// future record. It is only a heuristic. If it considers too few transactions recent, a later record may add an
+// edge that the online check assumed impossible. The check detects that record, and the result is Undecided.
 type horizon struct {
 	retain      int         // Online.Retain
 	oldestBegin func() Time // Online.OldestBegin
@@ -19,7 +19,7 @@ type horizon struct {
 
 	lastEnd         Time // the largest Commit.End
 	longestDuration Time // the longest duration of a committed transaction
-	staleness       Time // the largest round.staleness
+	staleness       Time // the largest value of round.staleness so far
 }
 
 func (h *horizon) observeCommit(c *Commit) {

@@ -1,9 +1,11 @@
 package history
 
-// idTable maps ids to nodes. It is an array if the ids are dense, and a hash table otherwise.
+// idTable maps transaction ids to graph nodes (see txnTable). It is an array if the ids are dense, and a hash
+// table otherwise.
 type idTable struct {
-	base   uint64
-	direct []uint32 // by id − base: the node + 1, or 0 if the id is absent
+	base uint64
+	// direct is the array form of the table. direct[id−base] is the value for id plus 1, or 0 if id is absent.
+	direct []uint32
 	hashed map[uint64]uint32
 }
 

@@ -9,8 +9,7 @@ import (
 )
 
 // lineParser parses a line of JSON made of objects, arrays, integers, strings and literals. It builds no
-// intermediate values, because a history file has millions of lines. A method that "accepts" a token
-// consumes it from the line.
+// intermediate values, because a history file has millions of lines.
 type lineParser struct {
 	b   []byte
 	off int
@@ -31,7 +30,7 @@ func (p *lineParser) peek() byte {
 	return 0
 }
 
-// got describes the next character, for error messages.
+// got returns a description of the next character, for use in error messages.
 func (p *lineParser) got() string {
 	if p.peek() == 0 && p.off == len(p.b) {
 		return "the end of the line"
@@ -51,7 +50,7 @@ func (p *lineParser) want(c byte) error {
 	return nil
 }
 
-// end accepts only white space until the end of the line.
+// end returns an error unless the rest of the line is white space.
 func (p *lineParser) end() error {
 	if p.peek() != 0 || p.off < len(p.b) {
 		return fmt.Errorf("column %d: want the end of the line, got %s", p.off+1, p.got())
@@ -59,7 +58,7 @@ func (p *lineParser) end() error {
 	return nil
 }
 
-// word accepts a literal such as null and reports whether it was present.
+// word consumes the literal w, such as null, if it comes next in the line, and reports whether it did.
 func (p *lineParser) word(w string) bool {
 	p.peek()
 	if len(p.b)-p.off < len(w) || string(p.b[p.off:p.off+len(w)]) != w {
@@ -69,7 +68,7 @@ func (p *lineParser) word(w string) bool {
 	return true
 }
 
-// number accepts an integer from 0 to limit.
+// number consumes and returns an integer in the range from 0 to limit.
 func (p *lineParser) number(limit uint64) (uint64, error) {
 	p.peek()
 	start := p.off
@@ -93,7 +92,7 @@ func (p *lineParser) number(limit uint64) (uint64, error) {
 	return v, nil
 }
 
-// signed accepts a signed 64-bit integer.
+// signed consumes and returns a signed 64-bit integer.
 func (p *lineParser) signed() (int64, error) {
 	if p.peek() != '-' {
 		v, err := p.number(math.MaxInt64)
@@ -107,13 +106,13 @@ func (p *lineParser) signed() (int64, error) {
 	return -int64(v), err
 }
 
-// time accepts a Time in nanoseconds.
+// time consumes a number of nanoseconds, and returns it as a Time.
 func (p *lineParser) time() (Time, error) {
 	v, err := p.signed()
 	return Time(v), err
 }
 
-// object accepts an object, and calls field to parse each value.
+// object consumes a JSON object. It calls the function field to parse the value of each member.
 func (p *lineParser) object(field func(name string) error) error {
 	if err := p.want('{'); err != nil {
 		return err
@@ -140,7 +139,7 @@ func (p *lineParser) object(field func(name string) error) error {
 	}
 }
 
-// name accepts a field's name and the colon after it. Names have no escapes.
+// name consumes the name of an object member and the colon after the name. It does not decode escape sequences.
 func (p *lineParser) name() (string, error) {
 	if err := p.want('"'); err != nil {
 		return "", err
@@ -156,7 +155,7 @@ func (p *lineParser) name() (string, error) {
 	return name, p.want(':')
 }
 
-// text accepts a string and decodes its escapes.
+// text consumes a JSON string, and returns it with its escape sequences decoded.
 func (p *lineParser) text() (string, error) {
 	p.peek()
 	start := p.off
@@ -180,7 +179,7 @@ func (p *lineParser) text() (string, error) {
 	return s, nil
 }
 
-// array accepts an array, and calls item to parse each element.
+// array consumes a JSON array. It calls the function item to parse each element.
 func (p *lineParser) array(item func() error) error {
 	if err := p.want('['); err != nil {
 		return err
@@ -203,7 +202,7 @@ func (p *lineParser) array(item func() error) error {
 	}
 }
 
-// readPair accepts [key, version] and appends the pair to *out.
+// readPair consumes a JSON array of the form [key, version], and appends the pair to *out.
 func (p *lineParser) readPair(out *[]Read) error {
 	if err := p.want('['); err != nil {
 		return err

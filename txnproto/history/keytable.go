@@ -7,35 +7,35 @@ import (
 	"interleave/internal/base/memory"
 )
 
-// keyTable gives the written keys dense ids from 0. The ids are in key order, except in the online check,
-// which calls add in order of appearance. Its memory is proportional to the number of writes, not to the
-// size of the key space. It has three forms:
+// keyTable assigns dense ids, starting at 0, to the written keys. The ids are in key order, except in the online
+// check, which assigns them in the order in which the keys appear. The table's memory is proportional to the
+// number of writes, not to the size of the key space. The table has three forms:
 //
 //   - interval: every key between the smallest and the largest has an id, whether written or not;
 //   - bitmap: a bit for each key of that interval says whether it has an id;
 //   - hashed: a list of the keys, with a hash index.
 //
-// A lookup has two steps, from the key to an intermediate number called its position, and from there to
-// its id. In the hashed form the position is the id. In the other forms it is the distance from the
-// smallest key. A caller with many keys can sort them by position between the steps, which avoids cache
-// misses in the bitmap.
+// A lookup has two steps. The first maps the key to an intermediate number, called the key's position, and the
+// second maps the position to the id. In the hashed form, the position is the id. In the other forms, the position
+// is the key minus the smallest key. A caller with many keys can sort them by position between the steps, which
+// avoids cache misses in the bitmap.
 type keyTable struct {
 	n    int // the number of ids
-	span int // the number of positions
-	base Key // the key at position 0, unless the form is hashed
+	span int // the number of key positions, as defined above
+	base Key // the smallest key; unused in the hashed form
 
-	// The bitmap form.
-	words  []uint64 // one bit for each position
-	before []uint32 // by word: the number of bits set in all earlier words
+	// These fields are used only in the bitmap form.
+	words  []uint64 // bit i is set if the key base+i has an id
+	before []uint32 // before[i] is the number of bits set in words[:i]
 
-	// The hashed form, which uses linear probing.
-	listed []Key    // by id
-	slots  []uint32 // 1 + an id, or 0 if the slot is free
+	// These fields are used only in the hashed form, which uses linear probing.
+	listed []Key    // the keys, indexed by key id
+	slots  []uint32 // the hash index: each slot holds a key id plus 1, or 0 if the slot is free
 	shift  uint     // 64 − log2(len(slots)): the shift for Fibonacci hashing; see fibonacci
 }
 
-// tryInterval chooses the interval form if the interval is not much larger than the number of
-// writes, and reports whether it did.
+// tryInterval switches the table to the interval form if the key range from lo to hi is not much larger than the
+// number of writes. It reports whether it switched.
 func (t *keyTable) tryInterval(lo, hi Key, writes int) bool {
 	if uint64(hi-lo) >= uint64(writes)+1024 {
 		return false
@@ -45,8 +45,8 @@ func (t *keyTable) tryInterval(lo, hi Key, writes int) bool {
 	return true
 }
 
-// tryBits chooses the bitmap form if that takes at most about 16 bytes for each write, and reports
-// whether it chose that form. If so, the caller must call mark for each key, and then numberMarked.
+// tryBits switches the table to the bitmap form if the bitmap takes at most about 16 bytes for each write. It
+// reports whether it switched. If so, the caller must call t.mark for each key, and then t.numberMarked.
 func (t *keyTable) tryBits(lo, hi Key, writes int) bool {
 	if uint64(hi-lo) >= min(128*uint64(writes)+1<<16, 1<<32-64) {
 		return false
@@ -61,7 +61,7 @@ func (t *keyTable) mark(k Key) {
 	t.words[d/64] |= 1 << (d % 64)
 }
 
-// numberMarked gives the marked keys their ids.
+// numberMarked assigns consecutive ids, in key order, to the keys that were passed to t.mark.
 func (t *keyTable) numberMarked() {
 	t.before = make([]uint32, len(t.words))
 	for i, w := range t.words {
@@ -70,7 +70,8 @@ func (t *keyTable) numberMarked() {
 	}
 }
 
-// list chooses the hashed form for a sorted list of distinct keys. It takes ownership of the slice.
+// list switches the table to the hashed form, and fills it from a sorted slice of distinct keys. It takes
+// ownership of the slice.
 func (t *keyTable) list(sorted []Key) {
 	t.startList(sorted[:0], 2*len(sorted))
 	for _, k := range sorted {
@@ -78,8 +79,8 @@ func (t *keyTable) list(sorted []Key) {
 	}
 }
 
-// startList empties the table and chooses the hashed form, so that keys can be inserted with add. The
-// hash index gets at least the given number of slots. The list of keys reuses the memory of buffer.
+// startList empties the table and switches it to the hashed form, so that keys can be inserted with t.add. The
+// hash index gets at least the given number of slots. t.listed reuses the memory of the buffer argument.
 func (t *keyTable) startList(buffer []Key, slots int) {
 	width := bits.Len(uint(max(slots, 2) - 1))
 	*t = keyTable{listed: buffer[:0], slots: zeroed(t.slots, 1<<width), shift: uint(64 - width)}
@@ -103,8 +104,8 @@ func (t *keyTable) add(k Key) uint32 {
 // 2^64 divided by the golden ratio (Knuth, The Art of Computer Programming, volume 3, 6.4).
 func fibonacci(key uint64, shift uint) int { return int(key * 0x9e3779b97f4a7c15 >> (shift & 63)) }
 
-// position returns the position of a key, if it has one. In the bitmap form, a key with a position
-// may still have no id.
+// position performs the first step of a lookup (see keyTable): it returns the position of k, and whether k has a
+// position. In the bitmap form, a key with a position may still have no id.
 func (t *keyTable) position(k Key) (uint32, bool) {
 	if t.slots == nil {
 		d := uint64(k - t.base)
@@ -121,9 +122,11 @@ func (t *keyTable) position(k Key) (uint32, bool) {
 // positionList collects the keyTable positions of a sequence of keys. It looks the keys up in batches and
 // prefetches their hash slots, so that the cache misses overlap.
 type positionList struct {
-	keys      *keyTable
-	batch     []Key
-	positions []uint32 // the constant none for a key without a position
+	keys  *keyTable
+	batch []Key
+	// positions holds the position of each key that has been looked up, in the order in which the keys were added.
+	// A key that has no position gets the constant none.
+	positions []uint32
 }
 
 func (t *keyTable) newPositionList(n int) positionList {
@@ -136,7 +139,7 @@ func (l *positionList) add(k Key) {
 	}
 }
 
-// flush returns the positions of all keys added so far.
+// flush looks up the keys of the current batch, and returns the keyTable positions of all keys added so far.
 func (l *positionList) flush() []uint32 {
 	if t := l.keys; t.slots != nil {
 		for _, k := range l.batch {
@@ -157,8 +160,8 @@ func (l *positionList) flush() []uint32 {
 	return l.positions
 }
 
-// idAt returns the id of the key at a position, and true. If that key has no id, it returns the id of the
-// next key that has one, and false.
+// idAt performs the second step of a lookup (see keyTable): it returns the id of the key at a position, and true.
+// If that key has no id, idAt returns the id of the next key that has an id, and false.
 func (t *keyTable) idAt(position uint32) (uint32, bool) {
 	if t.words == nil {
 		return position, true
@@ -193,7 +196,7 @@ func (t *keyTable) key(id uint32) Key {
 	}
 }
 
-// lowerBound returns the smallest id whose key is at least k, or n if there is none.
+// lowerBound returns the smallest id whose key is at least k, or t.n if there is no such id.
 func (t *keyTable) lowerBound(k Key) uint32 {
 	if t.slots != nil {
 		return uint32(sort.Search(t.n, func(i int) bool { return t.listed[i] >= k }))
@@ -204,7 +207,8 @@ func (t *keyTable) lowerBound(k Key) uint32 {
 	return t.firstIDFrom(min(uint64(k-t.base), uint64(t.span)))
 }
 
-// firstIDFrom returns the smallest id at or after a position, or n if there is none.
+// firstIDFrom returns the smallest id whose key is at or after the given position (see keyTable), or t.n if there
+// is no such id.
 func (t *keyTable) firstIDFrom(position uint64) uint32 {
 	if position >= uint64(t.span) {
 		return uint32(t.n)

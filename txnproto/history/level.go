@@ -9,9 +9,9 @@ import (
 // RepeatableRead are incomparable.
 type Level uint8
 
-// The levels; the package comment says what each prohibits.
+// These are the isolation levels. The package comment says which phenomena each level prohibits.
 const (
-	NoLevel Level = iota // not even read-uncommitted, or no level was promised
+	NoLevel Level = iota // a history that violates even read-uncommitted, or the absence of a promised level
 	ReadUncommitted
 	ReadCommitted
 	Snapshot
@@ -34,7 +34,7 @@ func (l Level) String() string {
 	return levelNames[l]
 }
 
-// ParseLevel returns the level of that name. The error lists the names.
+// ParseLevel returns the level with the given name. If the name is unknown, the error lists the valid names.
 func ParseLevel(name string) (Level, error) {
 	for i, n := range levelNames {
 		if n == name {
@@ -44,7 +44,8 @@ func ParseLevel(name string) (Level, error) {
 	return NoLevel, fmt.Errorf("isolation level %.60q: want one of %s", name, strings.Join(levelNames[:], ", "))
 }
 
-// Levels returns the levels that a history can be checked against, weakest first.
+// Levels returns the levels that a history can be checked against. They are ordered from weakest to strongest,
+// except that Snapshot and RepeatableRead are incomparable.
 func Levels() []Level {
 	return []Level{ReadUncommitted, ReadCommitted, Snapshot, RepeatableRead, Serializable, StrictSerializable}
 }
@@ -75,7 +76,7 @@ func levels(ls ...Level) levelSet {
 	return s
 }
 
-// list returns the members, weakest first.
+// list returns the levels in the set, in the same order as Levels.
 func (s levelSet) list() []Level {
 	var out []Level
 	for _, l := range Levels() {

@@ -19,9 +19,11 @@ import (
 // operation is a transaction of one operation. Both checkers treat its interval as closed, so an operation
 // that begins exactly when another ends is concurrent with it.
 type operation struct {
-	key        Key
-	write      bool
-	version    Version // the version written or read; just a label for the write if the version order is unknown
+	key   Key
+	write bool
+	// version is the version that the operation wrote or read. In tests that leave the version order open, the
+	// number only identifies the write.
+	version    Version
 	begin, end Time
 }
 
@@ -102,8 +104,8 @@ func (g generator) strictlySerializable(h []operation) bool {
 	return res.OK
 }
 
-// linearizable returns porcupine's verdict. The state of a key is its version. If ordered is set, a write
-// may only increase the version.
+// linearizable reports whether the porcupine checker finds h linearizable. The model's state for a key is the
+// key's current version. If the argument ordered is true, a write may only increase the version.
 func linearizable(h []operation, ordered bool) bool {
 	m := porcupine.Model{
 		Partition: func(ops []porcupine.Operation) [][]porcupine.Operation {
@@ -162,8 +164,8 @@ func (g generator) someOrder(h []operation) bool {
 	return try(0)
 }
 
-// renumbered returns the history with each version replaced by its position in the slice order, counted
-// from 1. A read of a version that was never written gets len(order)+1, which is not written either.
+// renumbered returns a copy of h in which each version v is replaced by 1 + the index of v in the order argument.
+// A read of a version that was never written gets the version len(order)+1, which no operation writes either.
 func renumbered(h []operation, order []Version) []operation {
 	out := slices.Clone(h)
 	for i := range out {

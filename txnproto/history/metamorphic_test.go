@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// A serial history has no anomalies, in whatever order its records arrive, and whether it is checked as a
-// whole or in windows.
+// The checker finds no anomalies in a serial history. This holds in whatever order the records arrive, and whether
+// the history is checked as a whole or in sliding windows.
 func TestSerialHistoriesPass(t *testing.T) {
 	for seed := range uint64(60) {
 		g := generator{rand.New(rand.NewPCG(seed, 0))}
@@ -106,7 +106,8 @@ func (g generator) onSnapshots(txns, keys int) *testHistory {
 // order, and keys and versions are sparse.
 func (g generator) disguise(h *testHistory) *testHistory {
 	const spread = 1 << 40
-	apart := []Key{1, 50, spread}[g.IntN(3)] // one spacing for each representation of the key table
+	// apart is the distance between consecutive keys. The three choices exercise the three forms of keyTable.
+	apart := []Key{1, 50, spread}[g.IntN(3)]
 	key := func(k Key) Key { return k*apart + 7 }
 	version := func(v Version) Version { return v * (spread + 1) }
 	reads := func(rs []Read) (out []Read) {
@@ -188,7 +189,8 @@ func (h *testHistory) spoil(g generator, n int) {
 	}
 }
 
-// verdictOf records the history in a random order, and describes the levels that it satisfies.
+// verdictOf records the history in a random order, checks it, and returns a description of the isolation levels
+// that the history satisfies.
 func verdictOf(g generator, h *testHistory) string {
 	r := NewRecorder(h.options(StrictSerializable))
 	g.shuffled(h, r)

@@ -5,27 +5,30 @@ import (
 	"slices"
 )
 
-// edgeFilter selects edges by their kind and by the levels of the two transactions.
+// edgeFilter reports whether to include an edge of the serialization graph, given the isolation levels of the
+// edge's two transactions and the kind of the edge.
 type edgeFilter func(from, to Level, k EdgeKind) bool
 
-// mixedRule is a condition on a history whose transactions have their own levels. The edges that pass its
-// filter must not form a cycle of any of its classes. The package comment justifies the rules.
+// mixedRule is a condition on a history whose transactions have their own isolation levels. The edges that the
+// rule's edgeFilter accepts must not form a cycle that belongs to any cycleClass of the rule. The package comment
+// justifies the rules.
 type mixedRule struct {
 	includes edgeFilter
 	classes  []*cycleClass
 }
 
-// mixedRules are the conditions that do not involve real time.
+// mixedRules lists the rules for histories with per-transaction isolation levels, except for the rule on real-time
+// order.
 var mixedRules = []mixedRule{
 	{includes: inMixedGraph, classes: []*cycleClass{writeCycles, dependencyCycles, nonadjacentCycles}},
 	{includes: bothRepeatableRead, classes: []*cycleClass{itemCycles}},
 	{includes: bothSerializable, classes: []*cycleClass{allCycles}},
 }
 
-// inMixedGraph reports whether an edge belongs to Adya's mixed serialization graph, which has the edge of
-// a read only if the reader's level constrains that read. A reader at read uncommitted has no edges for
-// its reads. A reader at read committed has wr edges but no anti-dependencies. A reader at repeatable
-// read has all edges except predicate anti-dependencies.
+// inMixedGraph reports whether an edge belongs to Adya's mixed serialization graph. That graph includes an edge
+// that arises from a read only if the reader's isolation level constrains the read. A reader at read uncommitted
+// has no edges for its reads. A reader at read committed has wr edges but no anti-dependencies. A reader at
+// repeatable read has all edges except predicate anti-dependencies.
 func inMixedGraph(from, to Level, k EdgeKind) bool {
 	switch k {
 	case WW:
@@ -66,7 +69,8 @@ func cycleParties(txns *txnTable, cy cycle, s shape) []Party {
 
 	switch {
 	case s.realTime > 0 && !allLinks(bothStrict):
-		// Only strictly serializable transactions are promised the real-time order.
+		// A cycle with real-time edges violates no transaction's level unless all its transactions are strictly
+		// serializable, because no other level guarantees the real-time order.
 	case s.realTime == 0 && allLinks(inMixedGraph) && s.breaksSnapshot():
 		// Blame the reader of each anti-dependency. If there is none (G1c), blame the reader of each wr
 		// edge. If there are only ww edges (G0), blame every writer.

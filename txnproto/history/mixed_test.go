@@ -19,8 +19,9 @@ func (o *oracle) each(level []Level) bool {
 		o.among(level, func(l Level) bool { return l == StrictSerializable }, false, true)
 }
 
-// moments searches for an order of starts and commits. A transaction at a level below snapshot isolation
-// takes no snapshot, so only its commit is placed in that order.
+// moments reports whether the starts and commits of the transactions can be ordered so that each transaction sees
+// only what its isolation level allows. A transaction at a level below snapshot isolation takes no snapshot, so
+// only its commit is placed in that order.
 func (o *oracle) moments(level []Level) bool {
 	n := len(o.txns)
 	phase := make([]int, n)
@@ -83,8 +84,9 @@ func (o *oracle) mayCommit(i int, l Level, atStart map[Key]Version) bool {
 	}
 }
 
-// starts reports whether transaction i can start now, which requires that its reads match the current
-// state. At repeatable read, its scanned ranges may have gained or lost rows.
+// starts reports whether transaction i can start now, which requires that its reads match the current database
+// state. At repeatable read, phantoms are allowed: rows may have been inserted into or deleted from the ranges
+// that the transaction scanned.
 func (o *oracle) starts(i int, l Level) bool {
 	for _, r := range o.allReads(i) {
 		now := o.state[r.Key]
@@ -101,7 +103,7 @@ func (o *oracle) starts(i int, l Level) bool {
 	return true
 }
 
-// after returns the committed version that follows the version that r read, or 0 if there is none.
+// after returns the next committed version of r.Key after r.Version, or 0 if there is none.
 func (o *oracle) after(r Read) Version {
 	for _, w := range o.chains[r.Key] {
 		if w.Version > r.Version {
@@ -111,10 +113,10 @@ func (o *oracle) after(r Read) Version {
 	return 0
 }
 
-// among searches for a serial order of the transactions whose level the predicate in accepts. Each
-// transaction must follow the writers of the versions that it read or overwrote, and precede the
-// transactions that overwrote what it read. If items is set, inserts and deletes in a scanned range are
-// ignored. If realTime is set, the order must also respect real time.
+// among reports whether there is a serial order of the transactions i for which in(level[i]) is true. Each
+// transaction must follow the writers of the versions that it read or overwrote, and precede the transactions that
+// overwrote what it read. If the argument items is true, inserts and deletes in a scanned range are ignored. If
+// realTime is true, the order must also respect real time.
 func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool) bool {
 	owner := func(k Key, v Version) int {
 		return slices.IndexFunc(o.txns, func(t *testTxn) bool { return t.id == o.owner[k][v] })
@@ -195,7 +197,7 @@ func TestOwnLevelsAgainstBruteForce(t *testing.T) {
 			continue
 		}
 		if res.Promises == nil {
-			continue // all transactions have the run's level
+			continue // no transaction has its own level, so the anomalies blame no transaction
 		}
 		named := false
 		for j := range res.Anomalies {

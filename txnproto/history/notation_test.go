@@ -53,7 +53,7 @@ func (h *testHistory) options(promised Level) Options {
 	return o
 }
 
-// feed records the transaction.
+// feed passes the records of the transaction to s.
 func (t *testTxn) feed(s Sink) {
 	if len(t.writes) > 0 && !t.later {
 		s.Install(t.id, AllShards, t.writes)
@@ -153,7 +153,7 @@ func (h *testHistory) parseLine(line string) error {
 	return nil
 }
 
-// parseOp parses an operation without its closing bracket.
+// parseOp parses one operation, such as "r(a,0", from which the closing parenthesis has been removed.
 func (t *testTxn) parseOp(op string) error {
 	name, args, _ := strings.Cut(op, "(")
 	switch {
@@ -236,7 +236,7 @@ func parseKey(s string) (Key, error) {
 	return Key(s[0] - 'a'), nil
 }
 
-// String writes the history in the notation.
+// String returns the history in the notation that the comment on testTxn describes.
 func (h *testHistory) String() string {
 	var b strings.Builder
 	b.WriteString("base")

@@ -15,9 +15,9 @@ type Online struct {
 	OldestBegin func() Time
 }
 
-// Retry reports whether the caller should record and check the history again, because res is Undecided.
-// It raises Retain for the next try. If res already shows a violation, Retry returns false once Retain
-// exceeds about a million commits, because the check has failed in any case.
+// Retry reports whether the caller should record and check the history again, because res is Undecided. It raises
+// o.Retain for the next try. If res already shows a violation, the check has failed in any case, so Retry gives up
+// and returns false once o.Retain exceeds about a million commits.
 func (o *Online) Retry(res *Result) bool {
 	if !res.Undecided {
 		return false
@@ -36,14 +36,14 @@ const (
 	// onlineAfterBytes is the default size of the recording at which the online check begins: about
 	// 40,000 transactions of ten operations. Shorter histories are checked as a whole.
 	onlineAfterBytes = 4 << 20
-	// A round begins after maxRoundItems new items (records, reads and writes), so that its tables fit
-	// the L2 cache. If Options.WindowBytes/bytesPerRoundItem is smaller, that number of items applies
-	// instead.
+	// maxRoundItems is the usual number of new items (records, reads, scans and writes) that start a round of the
+	// online check. It is small enough that the tables of a round fit the L2 cache. If
+	// Options.WindowBytes/bytesPerRoundItem is smaller, that quotient is used instead.
 	maxRoundItems     = 1 << 14
 	bytesPerRoundItem = 32
-	// Each round examines the retained items again. To keep that a small share of the work, the next
-	// round waits for newPerRetained new items for each retained item. This rule raises the number of new
-	// items to at most maxNewFactor times the usual number.
+	// Each round of the online check examines the retained items again. To keep this repeated work a small share
+	// of the total, the next round waits until there are newPerRetained new items for each retained item. This
+	// rule raises the number of new items to at most maxNewFactor times onlineChecker.roundItems.
 	newPerRetained = 6
 	maxNewFactor   = 16
 )
@@ -63,20 +63,22 @@ type onlineChecker struct {
 	opt      *Options
 	findings *findings
 
-	window    window
-	round     round // kept between rounds only to reuse its buffers
+	window window
+	// round is a field, and not a local variable, only so that each round reuses the buffers of the previous
+	// round.
+	round     round
 	horizon   horizon
 	retention retention
 	discarded discardedState
 	requests  recentIDs // the RequestIDs of all commits
 	commits   int       // the number of commits received
 
-	roundItems int // the minimum number of new items in a round
-	nextRound  int // the size of the window at which the next round begins
-	largest    int // the largest size of the window since the buffers were last shrunk
+	roundItems int // the minimum number of new items (see window.size) that start a round
+	nextRound  int // the value of window.size at which the next round begins
+	largest    int // the largest value of window.size since the buffers were last shrunk
 
-	// Records are ignored once either of these is set.
-	stopped   bool   // every level is broken, so no record can change the verdict
+	// The checker ignores all further records once either of the following two fields is set.
+	stopped   bool   // every isolation level is violated, so no record can change the verdict
 	undecided string // the reason why the check is undecided
 }
 
@@ -119,9 +121,9 @@ func (o *onlineChecker) giveUp(txn TxnID, reason string) {
 func (o *onlineChecker) Commit(c *Commit) {
 	ownLevel := c.Level != NoLevel && !o.opt.OneLevel
 	if !o.active() {
-		// The check has stopped and ignores records. A commit with its own level makes the verdict depend
-		// on each transaction's own level. Unless one of those is already known to be violated, the
-		// ignored records could change that verdict.
+		// The check has stopped and ignores records. If c has its own isolation level, the verdict now depends on
+		// whether any transaction's own level was violated. Unless such a violation is already known, one could be
+		// among the ignored records, so the result must be Undecided.
 		if ownLevel && o.findings.brokenPromises == 0 {
 			o.giveUp(c.Txn, "has a level of its own, but the check had stopped")
 		}
@@ -161,10 +163,12 @@ func (o *onlineChecker) Install(txn TxnID, _ ShardID, writes []Write) {
 	}
 }
 
-// MarkUnfinished implements Sink. It does nothing, because the Recorder passes the flag to checkRetained.
+// MarkUnfinished implements Sink. It does nothing, because the Recorder remembers the call itself, and passes it
+// to checkRetained as the argument unfinished.
 func (o *onlineChecker) MarkUnfinished() {}
 
-// loadRound builds the graph of the window, and returns false if the check has become undecided.
+// loadRound builds the serialization graph of the records in o.window. It returns false if the check has become
+// undecided.
 func (o *onlineChecker) loadRound(sc scope, f *findings) bool {
 	r := &o.round
 	r.load(&o.window, &o.discarded, o.opt, sc, f)
@@ -208,9 +212,9 @@ func (o *onlineChecker) checkAndDiscard(r *round) {
 	o.window.compact(r, keep)
 }
 
-// scheduleRound sets when the next round begins, and releases the memory that is no longer needed.
-// lastSize is the size of the window before the last round. At least half of the items of each
-// round are new, so the total cost is linear in the length of the history.
+// scheduleRound sets o.nextRound, and releases the memory that is no longer needed. lastSize is the value that
+// window.size had before the last round. At least half of the items of each round are new, so the total cost of
+// all rounds is linear in the length of the history.
 func (o *onlineChecker) scheduleRound(lastSize int) {
 	if !o.active() {
 		o.window, o.round, o.discarded = window{}, round{}, discardedState{}

@@ -9,11 +9,11 @@ import (
 	"testing"
 )
 
-// onlineStats describes the course of an online check.
+// onlineStats holds statistics about how an online check ran.
 type onlineStats struct {
 	replays  int
-	retained int  // commits in the window at the end
-	reduced  bool // the check stopped counting cycles
+	retained int  // the number of commits that the check still retained at the end
+	reduced  bool // the check stopped counting cycles (see retention)
 }
 
 // checkOnline checks a history online. It repeats the check, retaining more transactions each time, until
@@ -64,8 +64,9 @@ func sameVerdict(got, want *Result) error {
 	return witnessed(got)
 }
 
-// The records arrive in random order, so nearly every record refers to a transaction that could have been
-// discarded.
+// The online check reaches the same verdict as the check of the whole history, even if the records arrive in
+// random order. In such an order, nearly every record refers to a transaction that the online check could already
+// have discarded.
 func TestOnlineOnShuffledHistories(t *testing.T) {
 	for seed := range uint64(4000) {
 		g := generator{rand.New(rand.NewPCG(seed, 4))}
@@ -94,8 +95,9 @@ func randomDatabase(seed uint64) (*database, Options) {
 		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 10 << g.IntN(5),
 		delay: g.IntN(3) * g.IntN(6), mixed: Level(g.IntN(2) * g.IntN(int(numLevels))), unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
 	}
-	// A second commit record can cause extra writes, which the check of the whole history does not detect
-	// after MarkUnfinished. The two checks would disagree, so avoid that combination.
+	// Do not combine the fault "second commit" with a history that is cut short (d.cut). A second commit record
+	// can cause extra writes. The check of the whole history does not detect those writes after MarkUnfinished, so
+	// it would disagree with the online check.
 	d.cut = d.cut && d.fault != "second commit"
 	opt := d.options(Level(g.IntN(int(numLevels))))
 	opt.RealTime = g.IntN(3) == 0
@@ -123,8 +125,8 @@ func compareOnline(t *testing.T, from, to uint64) {
 	}
 }
 
-// A history that satisfies its level is decided online without a retry, and the number of retained
-// transactions stays bounded. This holds even if the level allows cycles.
+// If a history satisfies its isolation level, the online check reaches a verdict without a retry, and the number
+// of retained transactions stays bounded. This holds even if the level allows cycles.
 func TestOnlineWindowIsBounded(t *testing.T) {
 	for i, want := range []Level{StrictSerializable, StrictSerializable, Snapshot, ReadCommitted} {
 		for _, keys := range []int{12, 3000} {
@@ -247,8 +249,8 @@ func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 	}
 }
 
-// Online.OldestBegin makes the check retain the versions that a long transaction has read, so the check
-// does not become Undecided.
+// While Online.OldestBegin reports that a long transaction is still running, the check retains the transactions
+// that may have overwritten its reads. The long transaction's commit therefore does not make the result Undecided.
 func TestOnlineWaitsForOpenTransactions(t *testing.T) {
 	const n = 5000
 	oldest := Time(0)
@@ -303,7 +305,8 @@ func TestOrderedKeysAgreeWithSortedList(t *testing.T) {
 	}
 }
 
-// A transaction that read an unknown version is retained until the end, when the check reports that read.
+// The online check reports a read of a version that was never installed as an inconsistency. It retains the reader
+// until the end of the history in order to do so.
 func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
 	r := NewRecorder(Options{Promised: ReadCommitted, WindowBytes: 1 << 10, Online: &Online{}})
 	r.Commit(&Commit{Txn: 1, Reads: []Read{{7, 1}}})
@@ -340,7 +343,7 @@ func TestBaseTableAgreesWithMap(t *testing.T) {
 	var table baseTable
 	want := map[Key]uint64{}
 	for ver := uint64(1); ver <= 20_000; ver++ {
-		k := Key(g.Uint64() >> (48 * g.IntN(2))) // half of them below 2^16
+		k := Key(g.Uint64() >> (48 * g.IntN(2))) // about half of the keys are below 2^16
 		table.set(k, table.get(k), ver)
 		want[k] = ver
 	}
@@ -358,8 +361,9 @@ func TestBaseTableAgreesWithMap(t *testing.T) {
 	}
 }
 
-// The online check does not start at the default size limit if the history spans only a few transaction
-// durations, as it does with many clients (see Recorder.shortForConcurrency).
+// The Recorder postpones the online check past the default size limit if the elapsed virtual time is only a small
+// multiple of the mean transaction duration. That is the case with many clients (see
+// Recorder.shortForConcurrency).
 func TestOnlineCheckWaitsForALongHistory(t *testing.T) {
 	for _, c := range []struct {
 		clients int

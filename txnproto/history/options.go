@@ -8,15 +8,14 @@ type Options struct {
 	Promised Level
 	// OneLevel checks all transactions against Promised, and ignores Commit.Level.
 	OneLevel bool
-	// RealTime makes the check also look for cycles with real-time edges, which follow from Commit.Begin
-	// and Commit.End. It is implied if Promised is StrictSerializable. Without it, a history is never
+	// RealTime makes the check also look for cycles with real-time edges, which follow from Commit.Begin and
+	// Commit.End. RealTime is implied if Promised is StrictSerializable. Without RealTime, a history is never
 	// found to be StrictSerializable.
 	RealTime bool
 	// ShardOf returns the shard of a key. It is required if any Scan names a shard.
 	ShardOf func(Key) ShardID
-	// Present reports whether a key has a row in the initial database. If it is nil, the database starts
-	// empty. The checker uses it only to decide whether a write that a scan missed is an insert or an
-	// update.
+	// Present reports whether a key has a row in the initial database. If Present is nil, the database starts
+	// empty. The checker uses Present only to decide whether a write that a scan missed is an insert or an update.
 	Present func(Key) bool
 	// KeyName returns the name of a key in explanations. The default is "key 7".
 	KeyName func(Key) string
@@ -31,9 +30,9 @@ type Options struct {
 	SearchEdges int
 	// WindowBytes is the size in bytes up to which the history is kept and checked as a whole.
 	//
-	// If Online is set, the online check takes over at this size. The default is then 4 MiB, or about
-	// 40,000 transactions of ten operations. With the default, the switch is postponed while the history
-	// spans only a few transaction durations, as under very high concurrency.
+	// If Online is set, the online check takes over at this size. The default is then 4 MiB, or about 40,000
+	// transactions of ten operations. With the default, the switch is postponed while the elapsed virtual time is
+	// only a small multiple of the mean transaction duration, as under very high concurrency.
 	//
 	// If Online is nil, a longer history is checked in overlapping windows of this size. The default is
 	// then DefaultWindowBytes.

@@ -7,9 +7,10 @@ import (
 
 // timeline defines the real-time order: T1 precedes T2 if T1 ended before T2 began.
 type timeline struct {
-	begin, end []Time // by committed node
-	// rank holds the position of each node in the order of end times. It is nil if the nodes are
-	// already in that order.
+	// begin and end hold the times of each committed transaction, indexed by graph node (see txnTable).
+	begin, end []Time
+	// rank[n] is the index that the transaction with graph node n has when the transactions are sorted by end
+	// time. rank is nil if the transactions are already in that order.
 	rank []uint32
 }
 
@@ -38,7 +39,8 @@ func newTimeline(g *dsg) *timeline {
 // their end times.
 func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	n := uint32(len(g.node))
-	beginsAfter := make([][]uint32, n) // by vertex: the transactions to which its time vertex leads
+	// beginsAfter[u] lists the transaction vertices that get an incoming edge from the time vertex of u.
+	beginsAfter := make([][]uint32, n)
 	for lo := uint32(0); lo < n; {
 		hi := lo + 1
 		for hi < n && sel.group[hi] == sel.group[lo] {
@@ -74,11 +76,13 @@ func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	return out
 }
 
-// txnVertices returns how many vertices of a graph from addTimeVertices stand for transactions.
+// txnVertices returns the number of transaction vertices in g, which must be a result of addTimeVertices. The
+// other vertices of g are time vertices.
 func txnVertices(g *adjacency) uint32 { return uint32(len(g.node) / 2) }
 
-// closeRealTimeCycle is closeCycle for a graph with time vertices. It omits the time vertices from the
-// cycle, and merges consecutive real-time edges into one, since the real-time order is transitive.
+// closeRealTimeCycle is like closeCycle, but for a graph with time vertices (see addTimeVertices). It omits the
+// time vertices from the cycle, and merges consecutive real-time edges into one, since the real-time order is
+// transitive.
 func closeRealTimeCycle(g *adjacency, from, firstArc uint32, pathBack []uint32) cycle {
 	var c cycle
 	previous := from // the last vertex that is a transaction

@@ -5,13 +5,12 @@ import (
 	"fmt"
 )
 
-// DefaultWindowBytes is the default of Options.WindowBytes if Options.Online is nil. It holds about 2.5
-// million transactions of ten operations.
+// DefaultWindowBytes is the default of Options.WindowBytes if Options.Online is nil. A recording of this size
+// holds about 2.5 million transactions of ten operations.
 //
-// A simulation sets Options.Online unless it writes a history file, and so keeps far less of its history
-// whole. By default, it switches to the online check at 4 MiB, or about 40,000 such transactions. Under
-// very high concurrency the switch is postponed, but at most until the recording reaches
-// DefaultWindowBytes.
+// A simulation sets Options.Online unless it writes a history file, so it usually buffers far less than
+// DefaultWindowBytes. By default, it switches to the online check at 4 MiB, or about 40,000 such transactions.
+// Under very high concurrency the switch is postponed, but at most until the recording reaches DefaultWindowBytes.
 const DefaultWindowBytes = 256 << 20
 
 // Recorder is a Sink that keeps a history in memory and checks it. It is not safe for concurrent
@@ -24,17 +23,18 @@ type Recorder struct {
 	opt           Options
 	defaultWindow bool // the caller did not set Options.WindowBytes
 
-	// Records are appended to the field recording while online is nil, and are passed to online
-	// afterwards.
+	// Records are appended to Recorder.recording until the online check starts. From then on, Recorder.online is
+	// not nil and receives them instead.
 	recording recording
 	sliding   slidingWindows
 	online    *onlineChecker
-	// findings holds the anomalies of the earlier windows or rounds.
+	// findings holds the anomalies found so far, in earlier sliding windows or in earlier rounds of the online
+	// check.
 	findings findings
 
 	unfinished bool           // MarkUnfinished was called
 	commits    int            // the number of commits in the whole history
-	ownLevels  [numLevels]int // by level: the number of commits with that Commit.Level
+	ownLevels  [numLevels]int // ownLevels[l] is the number of commits whose Commit.Level is l
 }
 
 var _ Sink = (*Recorder)(nil)
@@ -103,9 +103,9 @@ func (r *Recorder) Install(txn TxnID, shard ShardID, writes []Write) {
 // whose versions were installed and read. Neither is reported as an anomaly.
 func (r *Recorder) MarkUnfinished() { r.unfinished = true }
 
-// reserve makes room in the recording for a record of at most n bytes. Without Options.Online, it also
-// checks and halves a full recording. It does so only when a new chunk is needed, so that the size need
-// not be tested for every record.
+// reserve makes room in the recording for a record of at most n bytes. If Options.Online is nil and the recording
+// has reached Options.WindowBytes, reserve also checks the recording and discards its older half. The size is
+// tested only when a new chunk is needed, and not for every record.
 func (r *Recorder) reserve(n int) {
 	if r.recording.fits(n) {
 		return
@@ -118,8 +118,8 @@ func (r *Recorder) reserve(n int) {
 
 func (r *Recorder) full() bool { return r.recording.bytes >= r.opt.WindowBytes }
 
-// useOnline reports whether the next record goes to the online check. It starts that check if the
-// recording is full.
+// useOnline reports whether the next record goes to the online check. It starts that check if the recording has
+// reached Options.WindowBytes, unless shortForConcurrency postpones the start.
 func (r *Recorder) useOnline() bool {
 	if r.online == nil && r.opt.Online != nil && r.full() && !r.shortForConcurrency() {
 		r.startOnline()
@@ -127,20 +127,21 @@ func (r *Recorder) useOnline() bool {
 	return r.online != nil
 }
 
-// shortForConcurrency reports whether the online check should be postponed because the history spans only
-// a few times the mean duration of a transaction. The online check would have to retain much of such a
-// history, and its records take ten times as much memory as the recording. The check is not postponed if
+// shortForConcurrency reports whether the online check should be postponed because the elapsed virtual time is
+// only a small multiple of the mean transaction duration. The online check would have to retain much of such a
+// history, and it needs ten times as much memory for a record as the recording does. The check is not postponed if
 // the caller set Options.WindowBytes, or once the recording has reached DefaultWindowBytes.
 func (r *Recorder) shortForConcurrency() bool {
-	// A usual warm-up and measurement window together span fewer transaction durations than this.
+	// The online check is postponed until the elapsed virtual time is at least this multiple of the mean
+	// transaction duration. The value is chosen so that a usual warm-up and measurement window end before then.
 	const durations = 40
 	rec := &r.recording
 	return r.defaultWindow && rec.bytes < DefaultWindowBytes &&
 		float64(r.commits)*float64(rec.lastEnd) < durations*rec.totalDuration
 }
 
-// startOnline replays the recording into an online check, and then frees the recording. If the replay
-// leaves the check undecided, startOnline repeats it with a larger Retain.
+// startOnline replays the recording into an online check, and then frees the recording. If the replay leaves the
+// check undecided, startOnline repeats the replay with a larger Online.Retain.
 func (r *Recorder) startOnline() {
 	for online := *r.opt.Online; r.online == nil || r.Undecided(); online.widen() {
 		r.findings = newFindings(&r.opt)

@@ -2,13 +2,13 @@ package history
 
 import "fmt"
 
-// Chunk sizes double from minChunkBytes to maxChunkBytes. A chunk is larger if a single record needs more
-// room. It is smaller if Options.WindowBytes would otherwise hold fewer than chunksPerWindow chunks.
+// Chunk sizes double from minChunkBytes to maxChunkBytes. A chunk exceeds its usual size if a single record needs
+// more room. The size is capped so that at least chunksPerWindow chunks fit in Options.WindowBytes.
 const (
 	minChunkBytes = 4 << 10
 	maxChunkBytes = 1 << 20
-	// chunksPerWindow is the minimum number of chunks in a window, so that discarding half of the
-	// chunks discards about half of the window.
+	// chunksPerWindow is the minimum number of chunks that fit in Options.WindowBytes. With that many, discarding
+	// half of the chunks discards about half of the recorded bytes.
 	chunksPerWindow = 8
 )
 
@@ -16,7 +16,7 @@ const (
 // pointers, so the garbage collector does not scan them.
 type recording struct {
 	chunks []chunk
-	deltas deltas // the encoder's state in the last chunk
+	deltas deltas // the state of the delta encoder at the end of the last chunk
 	bytes  int64  // the encoded size of all chunks
 
 	nextChunkBytes, maxChunkBytes int
@@ -36,10 +36,12 @@ type chunk struct {
 type recordStats struct {
 	ownLevels bool // some commit has its own level
 	commits   int
-	others    int // abort and install records; each may add a transaction that has no commit record
-	reads     int // item reads, excluding the keys that scans saw
-	scans     int
-	writes    int
+	// others is the number of abort and install records. Each of them may introduce a transaction that has no
+	// commit record.
+	others int
+	reads  int // the number of single-key reads, excluding the keys that scans saw
+	scans  int
+	writes int
 
 	minTxn, maxTxn TxnID
 	minKey, maxKey Key // the smallest and largest written key
@@ -140,8 +142,9 @@ func (r *recording) stats() recordStats {
 	return s
 }
 
-// recordVisitor receives the head of each record, with a cursor at the record's body. A callback
-// must consume the body. Records whose callback is nil are skipped.
+// recordVisitor holds a callback for each kind of record. A callback receives the decoded header of a record. If
+// the record has a body, the callback also receives a cursor at the body, and must consume the body. Records whose
+// callback is nil are skipped.
 type recordVisitor struct {
 	commit  func(cur *cursor, chunk int, h *commitHead)
 	abort   func(txn TxnID)

@@ -25,18 +25,19 @@ type Result struct {
 	// Promises has a verdict for each level at which transactions ran, weakest first. It is nil unless
 	// transactions have their own levels.
 	Promises []Promise
-	// Anomalies holds examples of each kind, in the order of the kinds. Within a kind, anomalies that
-	// violate a transaction's own level come first, then those that break more levels. Ties go to the
-	// shorter cycle.
+	// Anomalies holds examples of each kind of anomaly, sorted by Kind. Within a kind, anomalies that violate a
+	// transaction's own level come first, then the anomalies that break more levels. Among otherwise equal
+	// anomalies, the shorter cycle comes first.
 	Anomalies []Anomaly
-	// Counts has an element for each kind that was found. G1a and G1b count reads, and the cyclic
-	// phenomena count distinct cycles. Not every cycle is counted: the search takes only the shortest
-	// cycle through each starting edge. The starting edges are the ww edges for G0, the wr edges for G1c,
-	// and the anti-dependencies for the other phenomena.
+	// Counts has an element for each kind of anomaly that was found. For G1a and G1b, the count is a number of
+	// reads. For the cyclic phenomena, it is a number of distinct cycles. Not every cycle is counted: the search
+	// takes only the shortest cycle through each starting edge. The starting edges are the ww edges for G0, the wr
+	// edges for G1c, and the anti-dependencies for the other phenomena.
 	Counts []Count
 	// Transactions is the number of committed transactions.
 	Transactions int
-	// Edges is the number of edges examined. An edge counts once for each window that contains it.
+	// Edges is the number of serialization graph edges examined. If the history was checked in several windows, an
+	// edge counts once for each window that contains it.
 	Edges int
 	// Exact says that no violation can have been missed. It is false if the result is Undecided, or if
 	// the history was checked in overlapping windows. Windows is the number of windows, and Note explains
@@ -90,8 +91,8 @@ func (r *Result) Broken() Level {
 // String returns the verdict, the isolation levels and the anomalies, in several lines.
 func (r *Result) String() string { return r.Against(r.Promised) }
 
-// Against is like String, but also names the level that the protocol guarantees, which is the argument
-// promised. Use it if the history was checked against a different level, r.Promised.
+// Against is like String, but also names the level that the protocol guarantees, which the caller passes as the
+// argument. Use Against if that level differs from r.Promised, the level that the history was checked against.
 func (r *Result) Against(promised Level) string { return r.report(promised, layout.Styler{}) }
 
 // WriteReport writes Against(promised) to w.
@@ -153,9 +154,10 @@ type Promise struct {
 	Broken       bool
 }
 
-// setPromises does nothing unless some transaction has its own level. In that case it fills r.Promises
-// with a verdict for each level, and derives r.OK from those verdicts. ownLevels counts the transactions
-// that have their own level, by level. broken is findings.brokenPromises.
+// setPromises fills r.Promises with a verdict for each isolation level at which transactions ran, and derives r.OK
+// from those verdicts. It does nothing unless some transaction has its own level. ownLevels[l] is the number of
+// transactions whose own level is l. The last argument is the set of levels whose guarantee to some transaction
+// was violated (findings.brokenPromises).
 func (r *Result) setPromises(ownLevels [numLevels]int, broken levelSet) {
 	rest := r.Transactions
 	for _, n := range ownLevels {
@@ -184,7 +186,7 @@ func (r *Result) addNote(text string) {
 	r.Note += text
 }
 
-// listPromises returns the levels with the number of transactions at each.
+// listPromises formats each level with the number of transactions that ran at that level, as in "3 at snapshot".
 func listPromises(ps []Promise) string {
 	var parts []string
 	for _, p := range ps {

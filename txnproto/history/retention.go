@@ -10,16 +10,18 @@ import "slices"
 // then stops counting permanently, and keeps only what is needed to detect the first violation of each
 // level that is not yet broken.
 type retention struct {
-	// maxSettled is how many settled transactions may be kept in order to count cycles.
+	// maxSettled is how many settled transactions (see onlineChecker) may be kept in order to count cycles.
 	maxSettled int
-	// acyclic holds the subgraphs in which no cycle has been found. It is nil until counting stops.
+	// acyclic holds the elements of levelSubgraphs in which no cycle has been found yet. It is nil for as long as
+	// the online check still counts cycles.
 	acyclic []subgraph
 }
 
 func (p *retention) counting() bool { return p.acyclic == nil }
 
-// choose returns, for each node, whether it must be kept. It adds to f the anomalies of the cycles among
-// settled nodes that keepForCounting or keepForVerdict finds.
+// choose reports which transactions the online check must keep, in a slice indexed by graph node (see txnTable).
+// It delegates to keepForCounting or keepForVerdict, which also add to f the cycles that they find among settled
+// transactions (see onlineChecker).
 func (p *retention) choose(r *round, f *findings) (keep []bool) {
 	g := newRoundGraph(&r.graph, r.edges)
 	keep = make([]bool, len(r.graph.txns.ids))
@@ -34,10 +36,10 @@ func (p *retention) choose(r *round, f *findings) (keep []bool) {
 	return keep
 }
 
-// keepForCounting marks in keep every node that is reachable from a held one, and reports the cycles
-// among the other nodes. It returns false and reports nothing if counting should stop. That is the case
-// if the settled nodes have a cycle, and either a count has reached its limit or more than maxSettled
-// settled nodes would be kept.
+// keepForCounting sets keep[node] for every transaction that is reachable from a held transaction (see heldSet),
+// and reports the cycles among the other transactions to f. It returns false and reports nothing if the online
+// check should stop counting cycles. That is the case if the settled (not held) transactions have a cycle, and
+// either an anomaly count has reached its limit or more than maxSettled settled transactions would be kept.
 func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *findings) bool {
 	whole := subgraph{kinds: dsgEdges, realTime: true}
 	g.markReachable(whole, held, keep)
@@ -57,9 +59,10 @@ func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *finding
 	return true
 }
 
-// keepForVerdict replaces keepForCounting after counting has stopped. It removes from p.acyclic each
-// subgraph that now has a cycle of settled nodes, and reports the cycles. It then marks in keep every
-// node that is reachable from a held node within one of the remaining subgraphs.
+// keepForVerdict replaces keepForCounting once the online check has stopped counting cycles. It removes from
+// p.acyclic each subgraph that now has a cycle of settled transactions (see onlineChecker), and reports the cycles
+// to f. It then sets keep[node] for every transaction that is reachable from a held transaction within one of the
+// remaining subgraphs.
 func (p *retention) keepForVerdict(g *roundGraph, held, keep []bool, f *findings) {
 	before := len(p.acyclic)
 	p.acyclic = slices.DeleteFunc(p.acyclic, func(s subgraph) bool { return g.hasCycle(s, held) })
@@ -69,7 +72,8 @@ func (p *retention) keepForVerdict(g *roundGraph, held, keep []bool, f *findings
 	for _, s := range p.acyclic {
 		g.markReachable(s, held, keep)
 	}
-	// The discarded versions of a key must be a prefix of its version order, because only the last of
-	// them is remembered, as the key's base. Keep the writers of all versions that follow a kept one.
+	// If the writer of a version is kept, also keep the writers of all later versions of that key. The discarded
+	// versions of a key must be a prefix of its version order, because only the last discarded version is
+	// remembered (see versionOrder).
 	g.markReachable(subgraph{kinds: onlyWW}, keep, keep)
 }

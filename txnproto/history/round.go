@@ -6,58 +6,65 @@ import (
 	"slices"
 )
 
-// round builds the serialization graph of the window of an online check. The transaction of
-// window.commits[n] is node n. The first entry of each version chain (see versionOrder) is the latest
-// discarded version of its key.
+// round holds the state of one round of the online check (see onlineChecker). It builds the serialization graph of
+// the records in the window. The transaction of window.commits[n] is node n of that graph. The first entry of each
+// version chain (see versionOrder) is the latest discarded version of its key.
 //
-// A round also verifies the invariant that a settled transaction never gains an incoming edge (see the
-// package comment). Each call of round.reject handles one way in which a late record could violate it.
+// A round also verifies the invariant that a settled transaction never gains an incoming edge (see the package
+// comment). Each call of round.reject handles one way in which a late record could violate the invariant.
 type round struct {
 	window    *window
 	discarded *discardedState
 
-	// The results of load.
+	// round.load sets the following fields.
 	graph dsg
-	edges []edge     // all edges of graph, which a round needs several times
-	holds heldSet    // which nodes may still gain an incoming edge
-	late  lateRecord // if late.reason is set, the other results are invalid
-	// staleness is the largest value of T1.Begin − T2.End over the edges T1 → T2. It is positive if a
-	// transaction is serialized before one that had already ended when it began, as a reader of an old
-	// snapshot is.
+	edges []edge     // all edges of the graph, cached because they are needed several times
+	holds heldSet    // which transactions may still gain an incoming edge
+	late  lateRecord // the first late record; if there is one, the other results of round.load are invalid
+	// staleness is the largest value of T1.Begin − T2.End over the edges T1 → T2 that point backward in commit
+	// order, and is at least 0. It is positive if some T1 is serialized before a T2 that had already ended when T1
+	// began. That happens if T1 reads an old snapshot.
 	staleness Time
 
-	floor       []Version // by key id: the latest version whose writer is discarded or settled
-	fill        []uint32  // by key id: the next free entry of its chain
-	writeKeyID  []uint32  // by element of window.writes: the id of its key
-	installNode []uint32  // by element of window.installs: the node of its transaction
+	// floor holds, for each key id, the latest version of the key whose writer is discarded or settled (see
+	// onlineChecker).
+	floor []Version
+	// fill holds, for each key id, the index of the next free entry in the key's version chain (see versionOrder).
+	fill []uint32
+	// writeKeyID[i] is the keyTable id of the key of window.writes[i].
+	writeKeyID []uint32
+	// installNode[i] is the graph node (see txnTable) of the transaction of window.installs[i].
+	installNode []uint32
 	scanned     []scannedKey
 }
 
-// lateRecord is a record that arrived after a transaction that it affects was settled.
+// lateRecord describes a record that arrived too late for the online check: it affects a transaction that was
+// already settled, that is, assumed to gain no more incoming edges.
 type lateRecord struct {
 	txn    TxnID
 	reason string // the text that follows the name of txn in Result.Note; empty if no record is late
 }
 
-// scannedKey is a key that a scan by the transaction node covered, and that some record in the window
-// wrote. slot identifies the version that the scan saw (see dsg).
+// scannedKey is a key that lies in the range of a scan, and that some record in the window wrote. The field node
+// identifies the scanning transaction (see txnTable). The field slot identifies the version that the scan saw (see
+// dsg).
 type scannedKey struct {
 	node, slot uint32
 	key        Key
 }
 
-// prefetchAhead is the prefetch distance for discardedState.bases, in lookups.
+// prefetchAhead is how many lookups in advance an entry of discardedState.bases is prefetched into the CPU cache.
 const prefetchAhead = 16
 
-// zeroed returns n zero elements, in the memory of s if they fit.
+// zeroed returns a slice of n zero values. It reuses the memory of s if s has enough capacity.
 func zeroed[T any](s []T, n int) []T {
 	s = slices.Grow(s[:0], n)[:n]
 	clear(s)
 	return s
 }
 
-// load builds the graph of a window, in the buffers of the previous round. Anomalies that are not
-// cycles are reported to f.
+// load builds the serialization graph of the records in w, reusing the buffers of the previous round. Anomalies
+// that are not cycles are reported to f.
 func (r *round) load(w *window, discarded *discardedState, opt *Options, sc scope, f *findings) {
 	if w.size() >= maxNodes {
 		panic(fmt.Sprintf("history: an online check must retain more than %d records, reads and writes", maxNodes))
@@ -89,7 +96,7 @@ func (r *round) reject(txn TxnID, reason string) {
 	}
 }
 
-// loadTxns numbers the transactions.
+// loadTxns fills r.graph.txns, which assigns a graph node index to each transaction that has a record in r.window.
 func (r *round) loadTxns(f *findings) {
 	w, txns := r.window, &r.graph.txns
 	lo, hi := w.txnRange()
@@ -112,8 +119,8 @@ func (r *round) loadTxns(f *findings) {
 	}
 }
 
-// noteArrivals notes when the last record of each node arrived, and rejects new records of
-// transactions that are settled or discarded.
+// noteArrivals stores the sequence number of each transaction's last record in heldSet.lastSeq. It rejects a new
+// record of a transaction that is already settled or discarded (see onlineChecker).
 func (r *round) noteArrivals() {
 	w, txns := r.window, &r.graph.txns
 	note := func(node uint32, seq int, isNew bool) {
@@ -136,16 +143,17 @@ func (r *round) noteArrivals() {
 	}
 }
 
-// loadKeys numbers the written keys in order of appearance, and allocates the version chain of each key.
-// The first entry of a chain is the key's latest discarded version.
+// loadKeys assigns keyTable ids to the written keys in order of appearance, and allocates the version chain of
+// each key (see versionOrder). The first entry of a chain is the key's latest discarded version.
 func (r *round) loadKeys() {
 	w, versions, bases := r.window, &r.graph.versions, &r.discarded.bases
 	keys := &versions.keys
-	keys.startList(keys.listed, 4*len(w.writes)) // a low load factor keeps the many failing lookups fast
+	// Most of the hash slots stay free, which speeds up the many lookups of keys that are not in the table.
+	keys.startList(keys.listed, 4*len(w.writes))
 	r.fill, r.writeKeyID = zeroed(r.fill, len(w.writes)), r.writeKeyID[:0]
 	for _, write := range w.writes {
 		id := keys.add(write.key)
-		r.fill[id]++ // counts the writes of the key until its chain is allocated
+		r.fill[id]++ // until the version chains are allocated below, r.fill counts the writes of each key
 		r.writeKeyID = append(r.writeKeyID, id)
 	}
 
@@ -175,10 +183,11 @@ func (r *round) loadKeys() {
 	versions.start = append(versions.start, next)
 }
 
-// placeWrites puts the writes into their chains in order of arrival. It rejects a new version that is not
-// later than every version of its key by a settled or discarded transaction. r.floor holds the latest
-// such version. The installs of settled transactions precede all new installs in the window, so r.floor
-// is up to date when the first new install is reached.
+// placeWrites puts the writes into their version chains (see versionOrder) in order of arrival. A new version must
+// be later than every version of its key that a settled or discarded transaction wrote (see onlineChecker);
+// otherwise placeWrites rejects the record. r.floor holds the latest such version of each key. The installs of
+// settled transactions precede all new installs in the window, so r.floor is up to date when the first new install
+// is reached.
 func (r *round) placeWrites() {
 	w, versions := r.window, &r.graph.versions
 	i := 0
@@ -203,9 +212,9 @@ func (r *round) placeWrites() {
 	}
 }
 
-// checkWriteCounts compares the installed versions with the commit records, and sets heldSet.pending for
-// the transactions that still lack versions or an outcome. A missing version is a lost write only at the
-// end of the history.
+// checkWriteCounts compares the number of versions that each transaction installed with the number in its commit
+// record. It sets heldSet.pending for the transactions that still lack versions or an outcome. A missing version
+// may still arrive, so it is reported as a lost write only at the end of the history.
 func (r *round) checkWriteCounts(f *findings) {
 	txns, sc := &r.graph.txns, r.graph.scope
 	for node, missing := range txns.missing {
@@ -221,8 +230,8 @@ func (r *round) checkWriteCounts(f *findings) {
 	}
 }
 
-// resolveReads resolves the item reads and the scans of all commits to the versions that they saw (slots;
-// see dsg).
+// resolveReads finds, for each single-key read and each scan in r.window, the entries of the versionOrder that
+// hold the versions read. The dsg type calls these entries slots.
 func (r *round) resolveReads(f *findings) {
 	w, g := r.window, &r.graph
 	g.reads, r.scanned = g.reads[:0], r.scanned[:0]
@@ -251,8 +260,8 @@ func (r *round) prefetchRead(reads []Read, i int) {
 	}
 }
 
-// resolveRead extends dsg.resolveRead to keys that have no chain in this window, and to versions
-// that have been discarded.
+// resolveRead is like dsg.resolveRead, but also handles reads of discarded versions, and reads of keys that no
+// record in r.window writes.
 func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, ok bool) {
 	g := &r.graph
 	id, hasChain := g.versions.keys.position(read.Key) // in a hashed keyTable, the position is the id
@@ -264,9 +273,9 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 	}
 	switch {
 	case read.Version < base:
-		// The version after the one read has been discarded, so the read has an rw edge to a discarded
-		// transaction. For a commit that an earlier round has seen, that round has already accounted for
-		// the edge. A new commit must be rejected.
+		// The version after the one read has been discarded, so the reader has an rw edge to a discarded
+		// transaction. If an earlier round saw the reader's commit record, that round has already accounted for
+		// the edge. If the commit record is new, it arrived too late and must be rejected.
 		if int(node) >= r.window.newCommits {
 			r.reject(g.txns.ids[node], fmt.Sprintf("read %s at version %d, long after version %d was written",
 				g.opt.keyName(read.Key), read.Version, base))
@@ -280,7 +289,7 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 		}
 		return slot, ok
 	case read.Version > base:
-		r.holds.held[node] = true // the install has not arrived yet
+		r.holds.held[node] = true // the version that was read has not been installed yet
 		if g.scope.complete() {
 			f.unknownVersion(g.txns.ids[node], read)
 		}
@@ -288,9 +297,9 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 	return 0, false
 }
 
-// resolveScan resolves the reads of the scan s, and appends them to r.scanned. These are the keys that s
-// lists, which are the first s.seen elements of reads. They also include the written keys in the range of
-// s that s does not list, which it saw at version 0.
+// resolveScan finds the version that the scan s saw of each key, and appends the results to r.scanned. It handles
+// two groups of keys. The keys that the scan's record lists are in reads[:s.seen]. Every other written key in the
+// scan's range was seen at version 0.
 func (r *round) resolveScan(node uint32, s liveScan, reads []Read, f *findings) {
 	seen, shardOf := reads[:s.seen], r.graph.opt.ShardOf
 	if s.shard != AllShards && shardOf == nil {
@@ -320,9 +329,9 @@ func (r *round) resolveScan(node uint32, s liveScan, reads []Read, f *findings) 
 	})
 }
 
-// listEdges fills r.edges, and rejects an edge from a new commit to a settled transaction. New commits
-// have the highest node numbers, so only edges from a higher to a lower node need that test. listEdges
-// also computes r.staleness.
+// listEdges fills r.edges and computes r.staleness. It rejects a new commit that has an edge to a settled
+// transaction (see onlineChecker). New commits have the highest node numbers in the graph, so only edges from a
+// higher to a lower number need that test.
 func (r *round) listEdges() {
 	w := r.window
 	r.edges = r.edges[:0]
@@ -339,7 +348,8 @@ func (r *round) listEdges() {
 	})
 }
 
-// checkEndTimes rejects a new commit that has a real-time edge to a settled transaction.
+// checkEndTimes rejects a new commit that ended before a settled transaction (see onlineChecker) began, if real
+// time is checked. Such a commit would give the settled transaction an incoming real-time edge.
 func (r *round) checkEndTimes() {
 	w := r.window
 	for _, c := range w.commits[w.newCommits:] {

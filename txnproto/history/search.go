@@ -3,11 +3,11 @@ package history
 // cycleClass is the set of cycles that an isolation level prohibits, expressed as a restriction of the
 // graph (see the view type). The level is broken if and only if that view has a cycle.
 type cycleClass struct {
-	kinds   edgeKinds // the kinds of edges in the view
-	layered bool      // whether the view excludes consecutive anti-dependencies
-	// through holds the kinds of edges from which the search for example cycles starts. The classes are
-	// searched in the order of cycleClasses. A cycle of this class that has no edge of these kinds also
-	// belongs to a class earlier in that list, whose search covers it.
+	kinds   edgeKinds // the kinds of edges that a cycle of this class may contain
+	layered bool      // cycles with two consecutive anti-dependencies are excluded; see the view type
+	// The field through holds the kinds of edges from which the search for example cycles starts. A cycle of this
+	// class may have no edge of these kinds, but it is still found. Such a cycle also belongs to a class that
+	// comes earlier in cycleClasses, and the classes are searched in that order.
 	through   edgeKinds
 	breaks    levelSet // the levels that every cycle of the class breaks
 	phenomena []Kind   // the phenomena that the search can find
@@ -35,25 +35,26 @@ var (
 		breaks: atLeastSerializable, phenomena: []Kind{GSingle, GNonadjacent, G2},
 	}
 
-	// cycleClasses has one class for each level from read uncommitted to serializable.
+	// cycleClasses has one cycleClass for each isolation level from read uncommitted to serializable.
 	cycleClasses = []*cycleClass{writeCycles, dependencyCycles, nonadjacentCycles, itemCycles, allCycles}
 )
 
-// cycleSearch collects example cycles. A graph can have exponentially many cycles, so it takes only the
-// shortest one through each edge, and stops at the limits of Options. The limits never affect the
-// verdict, because a search in a cyclic graph does not stop before it has found one cycle.
+// cycleSearch collects example cycles. A graph can have exponentially many cycles, so the search takes only the
+// shortest cycle through each edge, and stops at Options.MaxCount and Options.SearchEdges. These limits never
+// affect the verdict, because a search in a cyclic graph does not stop before it has found one cycle.
 type cycleSearch struct {
 	opt       *Options
-	cycles    []cycle             // distinct, in the order in which they were found
-	known     map[string]struct{} // cycle.key of each element of cycles
-	truncated [numKinds]bool      // a search for this phenomenon stopped at a limit
+	cycles    []cycle             // the distinct cycles, in the order in which they were found
+	known     map[string]struct{} // the result of cycle.key for each collected cycle, to detect duplicates
+	truncated [numKinds]bool      // truncated[k] is set if a search for phenomenon k stopped at a limit
 }
 
 func newCycleSearch(opt *Options) *cycleSearch {
 	return &cycleSearch{opt: opt, known: make(map[string]struct{})}
 }
 
-// findCycles collects the cycles of a class, and reports whether the graph has any.
+// findCycles collects the cycles of g that belong to the given cycleClass, and reports whether g has any such
+// cycle.
 func (s *cycleSearch) findCycles(g *adjacency, class *cycleClass) (cyclic bool) {
 	v := &view{adjacency: g, kinds: class.kinds, layered: class.layered}
 	component, cyclic := v.components()
@@ -87,9 +88,10 @@ func (s *cycleSearch) findCycles(g *adjacency, class *cycleClass) (cyclic bool) 
 	return true
 }
 
-// findBrokenPromises collects the cycles that mixedRules prohibit. levels holds the level of each node.
-// It must run before the other searches. Otherwise, cycles that are allowed for transactions at weak
-// levels could use up the search limits and hide a violation.
+// findBrokenPromises collects the cycles that violate the transactions' own isolation levels (see mixedRules).
+// levels[n] is the level of the transaction with graph node n. findBrokenPromises must run before the other
+// searches. Otherwise, cycles that are allowed for transactions at weak levels could use up the search limits and
+// hide a violation.
 func (s *cycleSearch) findBrokenPromises(g *adjacency, levels []Level) {
 	for _, rule := range mixedRules {
 		part := g.filter(func(from, to uint32, k EdgeKind) bool { return rule.includes(levels[from], levels[to], k) })
@@ -99,8 +101,8 @@ func (s *cycleSearch) findBrokenPromises(g *adjacency, levels []Level) {
 	}
 }
 
-// findRealTimeCycles collects cycles with real-time edges. Cycles of two transactions are the easiest to
-// find and to read, so longer cycles are searched for only if there are none.
+// findRealTimeCycles collects cycles with real-time edges. Cycles of two transactions are the easiest to find and
+// to read, so it searches for longer cycles only if it finds no cycle of two.
 //
 // REQUIRES: g was built from sel, and its vertices are in the order of their end times.
 func (s *cycleSearch) findRealTimeCycles(g *adjacency, sel *selection, t *timeline) {
@@ -110,9 +112,9 @@ func (s *cycleSearch) findRealTimeCycles(g *adjacency, sel *selection, t *timeli
 	}
 }
 
-// findRealTimePairs collects the cycles of two transactions that consist of a dependency T1 → T2 and a
-// real-time edge back, because T2 ended before T1 began. If consecutive matching arcs connect the same
-// two nodes, only the first yields a cycle.
+// findRealTimePairs collects the cycles of two transactions in which T1 has a dependency edge to T2, although T2
+// ended before T1 began. If several consecutive edges of g lead from the same T1 to the same T2, only the first
+// yields a cycle.
 func (s *cycleSearch) findRealTimePairs(g *adjacency, t *timeline) {
 	last := link{from: none}
 	for u, from := range g.node {
@@ -170,7 +172,8 @@ func (s *cycleSearch) add(c cycle) {
 	}
 }
 
-// closeCycle returns the cycle that leaves the vertex from by firstArc and returns along pathBack.
+// closeCycle builds a cycle from a starting vertex, the edge g.arcs[firstArc] that leaves the vertex, and a path
+// back to the vertex. pathBack holds indexes into g.arcs.
 func closeCycle(g *adjacency, from, firstArc uint32, pathBack []uint32) cycle {
 	c := make(cycle, 0, len(pathBack)+1)
 	u := from

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// serialOrder is a candidate serial order of the committed nodes, with the edges that contradict
-// it. If every edge points forward, the order is a topological sort and the graph is acyclic.
+// serialOrder is a candidate serial order of the committed transactions, with the edges that contradict that
+// order. If every edge points forward, the order is a topological sort and the graph is acyclic.
 //
 // Otherwise a cycle can lie only where edges point backward. A cycle must get from its latest position
 // back to its earliest, so its backward edges together span every position in between. The cycle
@@ -17,19 +17,21 @@ import (
 //	edges              ◀───────┘
 //	intervals      [1 ........ 4]      [6  7]
 type serialOrder struct {
-	// rank holds the position of each node. If it is nil, a node's position is its number.
+	// rank[n] is the position in the serial order of the transaction with graph node n (see txnTable). If rank is
+	// nil, that position is n.
 	rank []uint32
-	// backFrom holds, for each position, the last position that has an edge back to it, or 0. It is
-	// nil if no edge points backward.
+	// backFrom[p] is the latest position in the order that has a backward edge to position p, or 0 if there is no
+	// such edge. The slice is nil if no edge points backward.
 	backFrom []uint32
 }
 
-// bestSerialOrder tries two candidate orders: commit order and TxnID order. It returns the one whose
-// intervals contain fewer transactions, and the number of edges in the graph. It skips TxnID order if the
-// intervals of commit order are short.
+// bestSerialOrder tries two candidate orders: commit order and TxnID order. It returns the order in which backward
+// edges span fewer transactions (see serialOrder), and the number of edges in the graph. It skips TxnID order if
+// the backward edges of commit order span few transactions.
 func bestSerialOrder(g *dsg) (order serialOrder, edges int) {
 	byCommit, edges := trySerialOrder(g, nil)
-	// Searching short intervals is cheaper than another pass over all edges.
+	// If the backward edges span few transactions, searching those transactions for cycles is cheaper than trying
+	// a second order, which takes another pass over all edges.
 	if byCommit.covered() <= g.txns.committed/8 {
 		return byCommit, edges
 	}
@@ -42,7 +44,8 @@ func bestSerialOrder(g *dsg) (order serialOrder, edges int) {
 	return byCommit, edges
 }
 
-// trySerialOrder tests every edge against the order that rank gives, and also counts the edges.
+// trySerialOrder returns the serialOrder with the given ranks (see serialOrder.rank), after finding the edges that
+// point backward in that order. It also returns the total number of edges in g.
 func trySerialOrder(g *dsg, rank []uint32) (order serialOrder, edges int) {
 	var backFrom []uint32
 	g.eachEdge(func(e edge) {
@@ -65,7 +68,8 @@ func trySerialOrder(g *dsg, rank []uint32) (order serialOrder, edges int) {
 // valid reports whether every edge points forward.
 func (o serialOrder) valid() bool { return o.backFrom == nil }
 
-// eachInterval visits the first and last position of each interval, in order.
+// eachInterval calls visit with the first and last position of each interval (see serialOrder), in ascending
+// order.
 func (o serialOrder) eachInterval(visit func(first, last uint32)) {
 	for i := uint32(0); i < uint32(len(o.backFrom)); i++ {
 		if o.backFrom[i] <= i {
@@ -80,13 +84,14 @@ func (o serialOrder) eachInterval(visit func(first, last uint32)) {
 	}
 }
 
-// covered returns the number of positions in all intervals.
+// covered returns the number of transactions that lie in an interval, that is, within the span of a backward edge.
 func (o serialOrder) covered() (n uint32) {
 	o.eachInterval(func(first, last uint32) { n += last - first + 1 })
 	return n
 }
 
-// selectIntervals selects the nodes of the intervals in order, with one group for each interval.
+// selectIntervals returns a selection of the transactions that lie in an interval (see serialOrder), in serial
+// order. Each interval becomes one group of the selection.
 //
 // REQUIRES: o.valid() is false, that is, some edge points backward.
 func (o serialOrder) selectIntervals() *selection {

@@ -2,7 +2,7 @@ package history
 
 import "slices"
 
-// pathFinder finds shortest paths within the strongly connected components of a view, by
+// pathFinder finds shortest paths within the strongly connected components of a graph (see the view type), by
 // breadth-first search.
 type pathFinder struct {
 	*view
@@ -11,9 +11,9 @@ type pathFinder struct {
 	// search is the number of the current search. Searches are numbered so that the slices below need not
 	// be cleared between them.
 	search    uint32
-	reachedBy []uint32 // by vertex: the last search that reached it
-	parent    []uint32 // by vertex: its predecessor in that search
-	parentArc []uint32 // by vertex: the index of the arc from its predecessor
+	reachedBy []uint32 // reachedBy[v] is the number of the last search that reached vertex v
+	parent    []uint32 // parent[v] is the predecessor of vertex v in search reachedBy[v]
+	parentArc []uint32 // parentArc[v] is the index in adjacency.arcs of the edge from parent[v] to v
 	queue     []uint32
 
 	examined int // the number of edges that all searches have examined
@@ -27,12 +27,12 @@ func newPathFinder(v *view, component []uint32) *pathFinder {
 	}
 }
 
-// onCycle reports whether two vertices are in the same nontrivial component.
+// onCycle reports whether two vertices are in the same nontrivial strongly connected component.
 func (p *pathFinder) onCycle(u, w uint32) bool {
 	return p.component[u] != trivial && p.component[u] == p.component[w]
 }
 
-// shortestPath returns the indexes of the arcs of a shortest path.
+// shortestPath returns a shortest path between two vertices, as a list of indexes into adjacency.arcs.
 //
 // REQUIRES: onCycle(from, to), so that a path exists.
 func (p *pathFinder) shortestPath(from, to uint32) []uint32 {

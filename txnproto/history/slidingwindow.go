@@ -6,8 +6,8 @@ import "fmt"
 // on its own, so an anomaly is missed unless all its records lie in one window.
 type slidingWindows struct {
 	checked int // the number of windows before the current one
-	commits int // the total number of commits in those windows
-	overlap int // the total number of commits that each of those windows shares with the next
+	commits int // the total number of commits in the windows already checked
+	overlap int // the sum, over the windows already checked, of the commits shared with the next window
 }
 
 // slide checks the recording as one window, and discards its older half.
@@ -19,7 +19,8 @@ func (s *slidingWindows) slide(rec *recording, opt *Options, f *findings) {
 	s.overlap += rec.stats().commits
 }
 
-// caveat returns the note that explains why the result is not exact. current is the last window.
+// caveat returns the text for Result.Note that explains why the result is not exact. Its argument holds the
+// records of the last window.
 //
 // REQUIRES: slide has been called at least once.
 func (s *slidingWindows) caveat(current *recording) string {

@@ -2,17 +2,17 @@ package history
 
 import "slices"
 
-// subgraph selects edges of a roundGraph.
+// subgraph describes a subset of the edges of a roundGraph.
 type subgraph struct {
 	kinds    edgeKinds
-	layered  bool       // paths with two consecutive anti-dependencies are excluded; see view
+	layered  bool       // paths with two consecutive anti-dependencies are excluded; see the view type
 	realTime bool       // real-time edges are included, if the roundGraph has a timeline
 	includes edgeFilter // if not nil, only the edges that this filter accepts are included
 }
 
-// levelSubgraphs returns the subgraphs that decide the verdict: one for each level, and one for each rule
-// for transactions with their own levels (see mixedRules). A level or a rule is satisfied if and only if
-// its subgraph is acyclic.
+// levelSubgraphs returns the subgraphs that decide the verdict. There is one subgraph for each isolation level.
+// Further subgraphs express the rules for transactions with their own levels (see mixedRules). A level or a rule
+// is satisfied if and only if its subgraphs are acyclic.
 func levelSubgraphs(opt *Options) []subgraph {
 	var all []subgraph
 	for _, class := range cycleClasses {
@@ -32,11 +32,13 @@ func levelSubgraphs(opt *Options) []subgraph {
 	return append(all, subgraph{kinds: dsgEdges, realTime: true, includes: bothStrict})
 }
 
-// roundGraph answers questions about reachability in the graph of a round. It stores all edges,
-// since a window is small. The slices of flags that its methods take are indexed by node.
+// roundGraph answers questions about reachability in the serialization graph of one round of the online check. It
+// stores all edges, since a round has few records. The []bool arguments of its methods are indexed by graph node
+// (see txnTable).
 type roundGraph struct {
-	dsg       *dsg
-	selection *selection // all committed nodes; in the order of end times if there is a timeline
+	dsg *dsg
+	// selection contains all committed transactions. They are sorted by end time if the field timeline is not nil.
+	selection *selection
 	adjacency *adjacency
 	timeline  *timeline // nil if no transaction is checked against real time
 }
@@ -66,13 +68,13 @@ func newRoundGraph(d *dsg, edges []edge) *roundGraph {
 	return g
 }
 
-// without returns the serialization graph without the nodes in omit.
+// without returns the serialization graph restricted to the transactions for which omit[node] is false.
 func (g *roundGraph) without(omit []bool) *dsg {
 	return g.dsg.restrict(func(node uint32) bool { return !omit[node] })
 }
 
-// view returns the view of the edges that s selects, without the dependency edges that touch a node
-// marked in omit. omit may be nil.
+// view returns the graph restricted to the edges that s selects. It also leaves out the dependency edges into or
+// out of a transaction for which omit[node] is true. The slice omit may be nil.
 func (g *roundGraph) view(s subgraph, omit []bool) *view {
 	v := &view{adjacency: g.adjacency, kinds: s.kinds, layered: s.layered}
 	if s.includes != nil || omit != nil {
@@ -97,15 +99,16 @@ func (g *roundGraph) level(node uint32) Level {
 	return g.dsg.txns.levels[node]
 }
 
-// hasCycle reports whether a subgraph has a cycle that avoids the nodes in omit.
+// hasCycle reports whether the subgraph s has a cycle among the transactions for which omit[node] is false.
 func (g *roundGraph) hasCycle(s subgraph, omit []bool) bool {
 	_, cyclic := g.view(s, omit).components()
 	return cyclic
 }
 
-// markReachable sets reached for each node marked in roots, and for every node that is reachable from
-// those nodes in the subgraph s. If s is layered (see view), the search starts at the lower copies of the
-// roots, so that its first edge may be of any kind.
+// markReachable sets reached[node] for each root, and for every transaction that is reachable from a root in the
+// subgraph s. The roots are the transactions for which roots[node] is true. If s.layered is set, each vertex has a
+// lower and an upper copy (see the view type). The search then starts at the lower copies of the roots, so that
+// the first edge of a path may be of any kind.
 func (g *roundGraph) markReachable(s subgraph, roots, reached []bool) {
 	v, nodes := g.view(s, nil), g.adjacency.node
 	visited := make([]bool, v.size())
@@ -120,7 +123,7 @@ func (g *roundGraph) markReachable(s subgraph, roots, reached []bool) {
 		u := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		row := v.lower(u)
-		if int(row) < len(nodes) { // not a time vertex
+		if int(row) < len(nodes) { // the vertex is a transaction, not a time vertex (see addTimeVertices)
 			reached[nodes[row]] = true
 		}
 		for i := v.first[row]; i < v.first[row+1]; i++ {

@@ -5,21 +5,21 @@ import (
 	"math"
 )
 
-// txnTable numbers the transactions of a graph densely from 0. The number of a transaction is its node.
-// Committed transactions come first, in the order of their commit records; they are the nodes of the
-// serialization graph. Aborted transactions and those without an outcome follow. They need numbers
-// because a read may have seen their versions.
+// txnTable assigns consecutive indexes, starting at 0, to the transactions of a graph. The index of a transaction
+// is called its graph node, or just its node. Committed transactions come first, in the order of their commit
+// records; only they are part of the serialization graph. Aborted transactions and transactions without an outcome
+// follow. They need indexes because a read may have seen their versions.
 type txnTable struct {
-	nodes     idTable // by TxnID
-	ids       []TxnID // by node
-	committed uint32  // the number of committed nodes
-	aborted   []bool  // by node − committed: the transaction has an abort record
+	nodes     idTable // maps a TxnID to the transaction's graph node
+	ids       []TxnID // maps a graph node to the transaction's TxnID
+	committed uint32  // the number of committed transactions
+	aborted   []bool  // aborted[i] is set if the transaction with graph node committed+i has an abort record
 
-	// levels holds the level promised to each committed node. It is nil if all transactions are
-	// checked against Options.Promised.
+	// levels holds the isolation level promised to each committed transaction, indexed by graph node. It is nil if
+	// all transactions are checked against Options.Promised.
 	levels []Level
-	// missing holds, for each committed node, the number of versions in its commit record minus
-	// the number installed.
+	// missing holds, for each committed transaction, the number of versions that its commit record states minus
+	// the number installed. It is indexed by graph node.
 	missing []int32
 }
 
@@ -35,12 +35,13 @@ func expectedWrites(writes int) int32 {
 	return int32(min(writes, math.MaxInt32/2))
 }
 
-// writesKnown reports whether the commit record of a node states how many versions it installs.
+// writesKnown reports whether the commit record of a transaction states how many versions the transaction
+// installs.
 func (t *txnTable) writesKnown(node uint32) bool { return t.missing[node] > unknownWrites/2 }
 
-// addCommitted adds the node of a commit record. A second commit record of the same transaction is
-// reported to f as an inconsistency. It still gets its own node, so that the nth commit record is always
-// node n.
+// addCommitted assigns the next graph node to the transaction of a commit record. A second commit record of the
+// same transaction is reported to f as an inconsistency. The second record still gets its own graph node, so that
+// the nth commit record is always node n.
 //
 // REQUIRES: no uncommitted transaction has been added yet.
 func (t *txnTable) addCommitted(txn TxnID, writes int32, f *findings) {
@@ -52,7 +53,7 @@ func (t *txnTable) addCommitted(txn TxnID, writes int32, f *findings) {
 	t.committed++
 }
 
-// node returns the node of a transaction. An unknown transaction is added as uncommitted.
+// node returns the graph node of a transaction. An unknown transaction is added as uncommitted.
 func (t *txnTable) node(txn TxnID) uint32 {
 	if n, ok := t.nodes.get(uint64(txn)); ok {
 		return n
@@ -75,7 +76,7 @@ func (t *txnTable) markAborted(txn TxnID, f *findings) {
 	}
 }
 
-// countInstalled notes that a node has installed n more versions.
+// countInstalled records that the transaction with the given graph node has installed n more versions.
 func (t *txnTable) countInstalled(node uint32, n int) {
 	if node < t.committed {
 		t.missing[node] -= int32(n)

@@ -6,22 +6,28 @@ import "sort"
 // consecutive entries in two parallel arrays, in ascending order. The first entry of a chain is its base,
 // which is the initial version or, in an online check, the latest discarded version.
 //
-// If T1 (node 0) wrote a and b, and T2 (node 1) wrote b twice, the entries are:
+// For example, suppose that T1 wrote the keys a and b, and T2 wrote b twice. If their graph nodes (see txnTable)
+// are 0 and 1, the entries are:
 //
 //	entry    0     1    2     3    4               5
 //	key      a     a    b     b    b               b
 //	version  0     1    0     1    2               3
 //	writer   base  0    base  0    1|intermediate  1
 //
-// A chain also contains intermediate and uncommitted versions, so that reads of them can be reported.
-// Adya's version order consists only of the base and the final versions of committed transactions. An
-// entry is such a final version if and only if its writer is below txnTable.committed, because
-// uncommitted nodes, baseWriter and flagged nodes all have larger values.
+// A chain also contains intermediate and uncommitted versions, so that reads of them can be reported. Adya's
+// version order consists only of the base and the final versions of committed transactions. Entry e is such a
+// final version if and only if writer[e] < txnTable.committed. The test works because all other values are larger:
+// the graph nodes of uncommitted transactions, baseWriter, and values with the intermediate flag.
 type versionOrder struct {
-	keys   keyTable
-	start  []uint32 // by key id: the first entry of its chain; the last element ends the last chain
-	packed []uint64 // by entry: the version and its tombstone bit, as Write.packed returns them
-	writer []uint32 // by entry: baseWriter, or the writer's node, possibly with the flag bit intermediate
+	keys keyTable
+	// start[id] is the index of the first entry in the version chain of the key with that id. An extra last
+	// element marks the end of the last chain.
+	start []uint32
+	// packed[e] holds the version of entry e and its tombstone bit, as Write.packed encodes them.
+	packed []uint64
+	// writer[e] is the graph node (see txnTable) of the transaction that wrote entry e, possibly with the
+	// intermediate flag set. For the first entry of a chain, the value is baseWriter.
+	writer []uint32
 }
 
 // Special values of versionOrder.writer.
@@ -30,7 +36,7 @@ const (
 	baseWriter   = 1<<31 - 1 // the writer of the first entry of each chain
 )
 
-// none stands for a missing node, entry or position.
+// none is the sentinel for an absent index, such as a graph node, a versionOrder entry or a keyTable position.
 const none = ^uint32(0)
 
 // packed returns version·2, plus 1 for a tombstone. Packed versions sort in version order.
@@ -51,12 +57,13 @@ func (o *versionOrder) keyOf(entry uint32) Key {
 	return o.keys.key(uint32(id))
 }
 
-// find returns the last entry of a key whose version is at most v, and whether that version is v.
+// find searches the version chain of the key with the given id. It returns the last entry whose version is at most
+// v, and whether that version equals v.
 //
-// REQUIRES: v is not below the base of the key.
+// REQUIRES: v is not below the first version in the key's chain.
 func (o *versionOrder) find(id uint32, v Version) (entry uint32, exact bool) {
 	lo, hi := o.start[id], o.start[id+1]
-	// Most stores number the versions of a key consecutively, so try that position first.
+	// Most stores number the versions of a key consecutively, so first try the entry at which v would then be.
 	if d := uint64(v - o.version(lo)); d < uint64(hi-lo) {
 		if p := lo + uint32(d); o.version(p) == v {
 			return p, true
@@ -67,11 +74,13 @@ func (o *versionOrder) find(id uint32, v Version) (entry uint32, exact bool) {
 	return p, o.version(p) == v
 }
 
-// sortChains completes the chains after their entries were placed in order of arrival. It sorts each
-// chain by version, flags the intermediate versions, and reports duplicate versions to f. ids holds the
-// TxnID of each node.
+// sortChains completes the version chains after their entries were placed in order of arrival. It sorts each chain
+// by version, flags the intermediate versions, and reports duplicate versions to f. ids[n] is the TxnID of the
+// transaction with graph node n.
 func (o *versionOrder) sortChains(ids []TxnID, f *findings) {
-	lastKey := make([]uint32, len(ids)) // by node: 1 + the id of the last key that it was seen to write
+	// lastKey[n] is 1 + the id of the last key for which the loop saw a write by the transaction with graph node
+	// n.
+	lastKey := make([]uint32, len(ids))
 	for id := range uint32(o.keys.n) {
 		lo, hi := o.start[id]+1, o.start[id+1]
 		o.sortChain(lo, hi)
@@ -83,7 +92,8 @@ func (o *versionOrder) sortChains(ids []TxnID, f *findings) {
 			}
 			previous = v
 		}
-		// Going backward, the first version of each writer is its final one.
+		// Flag the intermediate versions. The loop runs backward, so the first version that it sees of each writer
+		// is that writer's final version, and all others are intermediate.
 		for p := hi; p > lo; p-- {
 			w := o.writer[p-1]
 			if lastKey[w] == id+1 {

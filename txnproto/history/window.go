@@ -8,21 +8,22 @@ import "slices"
 //
 // Every record has a sequence number, seq, which is the number of commits that arrived before it.
 type window struct {
-	commits  []liveCommit
-	reads    []Read // for each commit: its item reads, then the keys that each of its scans saw
+	commits []liveCommit
+	// reads holds, for each commit, the commit's single-key reads followed by the keys that each of its scans saw.
+	reads    []Read
 	scans    []liveScan
 	installs []liveInstall
 	writes   []liveWrite
 	aborts   []liveAbort
 
-	// These are the indexes of the first new record in commits, installs and aborts. A record is new if
-	// it arrived after the last round.
+	// newCommits, newInstalls and newAborts are the indexes of the first new record in window.commits,
+	// window.installs and window.aborts. A record is new if it arrived after the last round of the online check.
 	newCommits, newInstalls, newAborts int
 
 	// The following fields describe all commits so far, including the discarded ones.
 	ownLevels    bool // some commit is checked against its own level
-	anySettled   bool // some transaction is settled
-	settledBegin Time // the latest Begin of a settled transaction
+	anySettled   bool // some transaction is settled (see liveCommit.settled)
+	settledBegin Time // the latest Commit.Begin among the settled transactions (see liveCommit.settled)
 }
 
 type liveCommit struct {
@@ -32,7 +33,8 @@ type liveCommit struct {
 	reads, scans uint32
 	writes       int32 // Commit.Writes minus the versions already discarded, or unknownWrites
 	level        Level
-	settled      bool // the transaction must not gain another incoming edge
+	// settled is set once the online check assumes that the transaction will gain no more incoming edges.
+	settled bool
 }
 
 type liveScan struct {
@@ -49,7 +51,7 @@ type liveInstall struct {
 
 type liveWrite struct {
 	key    Key
-	packed uint64 // as Write.packed returns it
+	packed uint64 // the version and its tombstone bit, as Write.packed encodes them
 }
 
 func (w liveWrite) version() Version { return Version(w.packed >> 1) }
@@ -104,12 +106,13 @@ func (w *window) txnRange() (lo, hi TxnID) {
 	return lo, hi
 }
 
-// isSettled reports whether a node of the current round is settled.
+// isSettled reports whether the transaction with the given graph node in the current round is settled (see
+// liveCommit.settled).
 func (w *window) isSettled(node uint32) bool {
 	return int(node) < len(w.commits) && w.commits[node].settled
 }
 
-// settleExcept settles every committed node that is not held.
+// settleExcept sets liveCommit.settled for every committed transaction for which held[node] is false.
 func (w *window) settleExcept(held []bool) {
 	for node := range w.commits {
 		if held[node] {
@@ -123,8 +126,8 @@ func (w *window) settleExcept(held []bool) {
 	}
 }
 
-// compact ends a round. It removes the records of the nodes that are not marked in keep. It also removes
-// each version that is not later than the new base (the latest discarded version) of its key. Afterwards,
+// compact ends a round of the online check. It removes the records of the transactions for which keep[node] is
+// false. It also removes each version that is not later than the latest discarded version of its key. Afterwards,
 // no record in the window counts as new.
 func (w *window) compact(r *round, keep []bool) {
 	w.compactInstalls(r, keep)
@@ -147,7 +150,8 @@ func (w *window) compactInstalls(r *round, keep []bool) {
 			if w.writes[i].version() > r.floor[r.writeKeyID[i]] {
 				writes = append(writes, w.writes[i])
 			} else if int(node) < len(w.commits) {
-				w.commits[node].writes-- // otherwise the next round would count the removed version as missing
+				// Expect one write fewer. Otherwise the next round would count the removed version as missing.
+				w.commits[node].writes--
 			}
 		}
 		in.writes = len(writes) - before

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// feedWithAnomalies records n serial transactions on the given number of keys. After every gap
-// transactions, it adds a pair that shows one of four anomalies.
+// feedWithAnomalies records n serial transactions on the given number of keys. At regular intervals, whose length
+// in transactions is the argument gap, it adds a pair of transactions that shows one of four anomalies.
 func feedWithAnomalies(s Sink, n, gap, keys int) {
 	rng := rand.New(rand.NewPCG(3, 4))
 	state := make([]Version, keys)
@@ -62,9 +62,9 @@ func feedWithAnomalies(s Sink, n, gap, keys int) {
 	}
 }
 
-// Anomalies between nearby transactions are all found, with equal counts, whether the history is checked
-// as a whole or in windows of any size. The case with many keys spreads the anomalies over several
-// buckets of the partition type.
+// Anomalies between nearby transactions are all found, with equal counts, whether the history is checked as a
+// whole or in sliding windows of any size. The test case with many keys also covers anomalies whose keys fall into
+// different buckets (see the partition type).
 func TestWindowsFindWhatIsLocal(t *testing.T) {
 	for _, keys := range []int{500, 100_000} {
 		const n, gap = 20_000, 97
@@ -100,7 +100,8 @@ func TestWindowsFindWhatIsLocal(t *testing.T) {
 	}
 }
 
-// A check in windows misses a cycle between transactions that are far apart, as the result's note warns.
+// A check in sliding windows misses a cycle between transactions that are far apart in the history, and
+// Result.Note warns of this limitation.
 func TestWindowsMissWhatIsFar(t *testing.T) {
 	feed := func(s Sink) {
 		s.Install(1, 0, []Write{{Key: 1000, Version: 1}, {Key: 1001, Version: 1}})
