@@ -5,12 +5,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// deterministic is the execution that submits the whole attempt to a sequencer before the program has run, as
-// Calvin does. The shards then execute the attempt in the global order, even if the client or the submitting node
-// fails. The shards call Clients.Run to run the program. The phases are:
+// deterministic implements the execution interface by submitting the whole attempt to a sequencer before the program
+// has run, as Calvin does. The shards then execute the attempt in the global order, even if the client or the
+// submitting node fails. The shards call Clients.Run to run the program. The phases are:
 //
-//	claim     find the read and write set; see claimSet
-//	submit    send the claims to the nearest sequencer; see deterministicCommit
+//	claim     find the read/write set; see claimSet
+//	submit    send the read/write set to the nearest sequencer; see deterministicCommit
 //	execute   run the program at the shards; see deterministicExecutor
 type deterministic struct {
 	accessSet
@@ -30,7 +30,8 @@ func newDeterministic(s *session, inner execution) *deterministic {
 
 func (d *deterministic) begin() { d.find(&d.claims) }
 
-// onClaims submits the attempt. A program that accesses no rows needs no shard, and runs here.
+// onClaims submits the attempt to a sequencer, now that its read/write set is known. A program that accesses no rows
+// needs no shard, so the session runs that program itself.
 func (d *deterministic) onClaims(first txnproto.ShardID) {
 	if first == noShard {
 		d.execution.begin()
@@ -62,16 +63,18 @@ func (d *deterministicCommit) start(s *session) {
 	s.router.call(m)
 }
 
-// onRejected handles the reply that no sequencer has accepted the attempt.
+// onRejected aborts the attempt after a reply which says that no sequencer has accepted it.
 func (d *deterministicCommit) onRejected(s *session, m *wire.Message) {
 	s.router.stopWaiting()
-	s.router.cancelTimer() // the call may have timed out already, and be waiting for a leader
+	// If the submission has already timed out, a timer may be pending to look for the shard's leader.
+	s.router.cancelTimer()
 	s.attempt.chargeCall(m)
 	s.branches.clear()
 	s.attempt.abort(m.Reason)
 }
 
-// nearestSequencer returns a shard led by the executing node, or else the first claimed shard.
+// nearestSequencer returns the shard whose sequencer receives the attempt. It prefers a shard led by the node that
+// executes the request. Otherwise it returns the first shard of the read/write set.
 func (d *deterministicCommit) nearestSequencer(s *session) txnproto.ShardID {
 	shards := s.c.cluster.Shards()
 	for i := range shards {

@@ -29,9 +29,13 @@
 // reads for the checker. coordinated.go and readonly.go build the commit requests.
 //
 // The other implementations of the execution interface wrap the interactive type; newExecution lists them. Four
-// features work with every implementation, and so appear on this path as tests that a default run does not meet:
-// remote executes a request at a node, detector handles faults, timestamper asks the oracle for timestamps, and
-// session.readsStale marks follower reads.
+// optional features work with every implementation. The code on this path checks for them, but a default run uses
+// none of them:
+//
+//   - The remote type executes a request at a node.
+//   - The detector type handles faults.
+//   - The timestamper type asks the oracle for timestamps.
+//   - The method session.readsStale selects follower reads.
 //
 // # The path of a request
 //

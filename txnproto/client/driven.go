@@ -7,9 +7,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// driven is the execution that commits through the commit protocol's own commit.Driver. The driver runs at the
-// client and takes the place of the coordinator. The operations before the commit are unchanged, unless the driver
-// is a commit.Interceptor; see the intercepted type.
+// driven implements the execution interface for a commit protocol that has its own commit.Driver. The driver runs at
+// the client and takes the place of the coordinator. The operations before the commit are unchanged, unless the
+// driver is a commit.Interceptor; see the intercepted type.
 type driven struct {
 	execution
 	s      *session
@@ -17,7 +17,8 @@ type driven struct {
 	locker commit.Locker // the driver, if it implements commit.Locker and writes are buffered; otherwise nil
 }
 
-// newDriven wraps inner so that attempts commit through driver. buffer is nil unless writes are buffered.
+// newDriven wraps the execution inner so that attempts commit through the given driver. The argument buffer is nil
+// unless writes are buffered.
 func newDriven(s *session, inner execution, driver commit.Driver, buffer *writeBuffer) *driven {
 	d := &driven{execution: inner, s: s, driver: newDrivenCommit(s, driver, buffer)}
 	if buffer != nil {
@@ -33,8 +34,8 @@ func (d *driven) reset() {
 	d.execution.reset()
 }
 
-// commit uses the driver for every commit that needs a round trip, even a read-only commit. Under a commit
-// protocol with a driver, the nodes accept commit requests only from the driver.
+// commit runs the commit.Driver for every commit that needs a round trip, even a read-only commit. If the commit
+// protocol has a driver, the nodes accept commit requests only from that driver.
 func (d *driven) commit() {
 	s, buffer := d.s, d.driver.buffer
 	path := s.commit.choosePath()
@@ -42,7 +43,9 @@ func (d *driven) commit() {
 	case s.readsStale():
 	case d.locker != nil && d.locker.HasLocks(): // the driver must release its locks
 		path = commitpath.Coordinated
-	case len(s.branches.list) == 0 && buffer != nil && buffer.usedCache: // the driver must validate the cached reads
+	case len(s.branches.list) == 0 && buffer != nil && buffer.usedCache:
+		// All reads were served by a commit.Cache, so the attempt has no branches. The driver must still validate
+		// those reads.
 		path = commitpath.OneRound
 	}
 	s.commit.start(path, d.driver, d.driver)
@@ -50,10 +53,10 @@ func (d *driven) commit() {
 
 func (d *driven) beforeSend(*wire.Message) {}
 
-// afterReceive handles a commit that the driver has left to a coordinator (see commit.Round.Submit), and that has
-// failed with a leader change or a timeout. It marks the cached leader as suspect for each participant that has
-// never replied, which causes a search for the current leader. The driver's Send expects no reply, so the client
-// would not otherwise notice that such a participant's leader is gone.
+// afterReceive starts a search for new leaders after a commit has failed with a leader change or a timeout. This
+// applies to a commit that the commit.Driver has left to a coordinator; see commit.Round.Submit. For each
+// participant that has never replied, afterReceive marks the cached leader as suspect. The client would not
+// otherwise notice that this leader is gone, because a message that the driver sends with Send expects no reply.
 func (d *driven) afterReceive(m *wire.Message) {
 	s := d.s
 	failed := m.Kind == wire.MsgOutcome && m.Outcome == txnproto.Aborted && (m.Reason == txnproto.LeaderChange || m.Reason == txnproto.RPCTimeout)

@@ -20,28 +20,37 @@ type drivenCommit struct {
 	buffer *writeBuffer // nil unless writes are buffered
 	inbox  commit.Message
 
-	participants []commit.Participant // parallel to the session's branches
-	calls        []drivenCall         // parallel to participants
-	merged       commit.Ballot
-	ballots      int
-	drawn        txnproto.Timestamp // the timestamp that the latest call of Stamp has drawn
+	// participants has one element for each of the session's branches, in the same order.
+	participants []commit.Participant
+	// calls[i] is the state of the messages to participants[i].
+	calls   []drivenCall
+	merged  commit.Ballot
+	ballots int
+	// drawn is the commit timestamp that the latest call of Stamp has obtained.
+	drawn txnproto.Timestamp
 
 	unanswered int
-	stamping   bool // Stamp is waiting for the oracle
-	released   bool // the driver has called Release
+	// stamping is true while the Stamp method waits for the timestamp oracle.
+	stamping bool
+	released bool // the driver has called Release
 
 	// These fields are valid while a method of the driver runs.
-	reply      *wire.Message // the reply being handled, whose latency has not been charged yet
-	inRound    bool          // the driver has begun a round of calls
-	leaderless bool          // a shard called in that round has no leader
+	reply *wire.Message // the reply being handled, whose latency has not been charged yet
+	// inRound is true if the running method has used Call to begin a round: a set of parallel requests to
+	// participants.
+	inRound bool
+	// leaderless is true if the running method has used Call on a shard that has no known leader.
+	leaderless bool
 }
 
 // drivenCall is the state of the messages to one participant.
 type drivenCall struct {
 	kind    commit.Kind
 	pending bool
-	first   commit.Kind // the kind of the first message, which carries the buffered writes; valid if sent is set
-	sent    bool
+	// first is the kind of the first message to the participant. That message carries the buffered writes. The field
+	// is valid if sent is true.
+	first commit.Kind
+	sent  bool
 }
 
 var _ commit.Attempt = (*drivenCommit)(nil)
@@ -108,7 +117,9 @@ func (d *drivenCommit) interrupt(reason txnproto.AbortReason) {
 	d.returned()
 }
 
-// returned must be called after each method of the driver has returned.
+// returned clears the fields that are valid only while a method of the commit.Driver runs. If that method has called
+// a shard without a leader, returned also schedules a poll for the leader. It must be called after each method of
+// the driver.
 func (d *drivenCommit) returned() {
 	if d.leaderless {
 		d.s.router.pollLeader()
@@ -116,8 +127,8 @@ func (d *drivenCommit) returned() {
 	d.reply, d.inRound, d.leaderless = nil, false, false
 }
 
-// endRound abandons the unanswered calls. The calls of a round overlap, so only the latency of the reply that ends
-// the round is charged to the attempt.
+// endRound ends the current set of parallel calls, and stops waiting for any that are unanswered. Parallel calls
+// overlap in time, so only the reply being handled is added to the attempt's latency.
 func (d *drivenCommit) endRound() {
 	s := d.s
 	if d.reply != nil {
@@ -144,7 +155,8 @@ func (d *drivenCommit) Join(shard txnproto.ShardID) int {
 	return len(d.participants) - 1
 }
 
-// SendOutOfBand extends driverSession.SendOutOfBand to services, which have neither leaders nor terms.
+// SendOutOfBand sends an out-of-band message to a shard or to a service. A message to a shard is left to
+// driverSession.SendOutOfBand. A service has no leader or term to look up, so a message to it is sent directly.
 func (d *drivenCommit) SendOutOfBand(out commit.Message) {
 	switch s := d.s; {
 	case out.To >= commit.Client:
@@ -180,7 +192,8 @@ func (d *drivenCommit) Writes() []txnproto.Op {
 	return d.buffer.writes
 }
 
-// pack returns out addressed to participant i, or nil if its shard has no leader.
+// pack converts the driver's message to a new wire message, addressed to the leader of participant i. It returns nil
+// if the participant's shard has no known leader.
 func (d *drivenCommit) pack(i int, out *commit.Message) *wire.Message {
 	s, b, call := d.s, &d.s.branches.list[i], &d.calls[i]
 	node, ok := s.router.leader(b.Shard)
@@ -207,7 +220,7 @@ func (d *drivenCommit) pack(i int, out *commit.Message) *wire.Message {
 
 func (d *drivenCommit) Send(i int, out commit.Message) {
 	if m := d.pack(i, &out); m != nil {
-		m.OpSeq = 0 // it is not a call, so no reply is expected
+		m.OpSeq = 0 // no reply is expected, so the message has no sequence number
 		d.s.router.send(m)
 	}
 }
@@ -293,7 +306,9 @@ func (d *drivenCommit) Stamp() {
 		d.stamping = true
 		s.router.nextCall()
 		s.router.callOracle()
-		if s.detector != nil { // the call needs a deadline, because a client that is down misses the reply
+		if s.detector != nil {
+			// Set a deadline for the oracle's reply. If the client is down when the reply arrives, the reply is
+			// lost.
 			s.detector.expect(noShard, noNode)
 		}
 	case cfg.Stamping.NodeClocks != nil:

@@ -17,9 +17,13 @@ type driverSession struct {
 	s          *session
 	intercepts bool // the driver is a commit.Interceptor
 
-	beginning     bool       // the interceptor has yet to call Proceed
-	began         event.Time // when the interceptor's Begin was called
-	outOfBandSent uint64     // the number of out-of-band messages so far, from which their seeds are derived
+	// beginning is true from the call of commit.Interceptor.Begin until the driver calls Proceed.
+	beginning bool
+	// began is the time at which commit.Interceptor.Begin was called.
+	began event.Time
+	// outOfBandSent counts the out-of-band messages sent so far. The count is hashed into each message's random
+	// seed.
+	outOfBandSent uint64
 	// silentSince holds, for each shard, the send time of the oldest unanswered out-of-band message, or 0 if there
 	// is none.
 	silentSince []event.Time
@@ -43,11 +47,12 @@ func (d *driverSession) reset() {
 	clear(d.silentSince)
 }
 
-// awaitProceed holds the attempt until the interceptor calls Proceed.
+// awaitProceed delays the start of the program until the commit.Interceptor calls Proceed.
 func (d *driverSession) awaitProceed() {
 	s := d.s
 	s.state, d.beginning, d.began = stateTimestamp, true, s.now()
-	s.router.nextCall() // so that a duplicate of the oracle's reply is discarded as stale
+	// Advance the sequence number, so that a duplicate of the oracle's reply is discarded as stale.
+	s.router.nextCall()
 }
 
 func (d *driverSession) Proceed() {
@@ -60,7 +65,8 @@ func (d *driverSession) Proceed() {
 	s.attempt.advance(nil)
 }
 
-// active reports whether the driver takes part in the attempt now.
+// active reports whether the commit.Driver may receive messages and timers now. Any driver may do so while it runs
+// the commit. A commit.Interceptor may also do so before the commit, once its Begin method has been called.
 func (d *driverSession) active() bool {
 	s := d.s
 	if s.state == stateCommit {
@@ -110,7 +116,9 @@ func (d *driverSession) watchLeader(shard txnproto.ShardID) {
 	case s.now().Sub(*since) >= s.c.cfg.RPCTimeout:
 		s.detector.leaders.suspect(shard)
 		*since = s.now()
-	default: // a former leader drops out-of-band messages, but answers a keepalive with a redirect
+	default:
+		// Send a keepalive to detect a change of leader. A former leader silently drops out-of-band messages, but it
+		// answers a keepalive with a redirect.
 		s.detector.keepAlive(shard)
 	}
 }
@@ -129,7 +137,8 @@ func (d *driverSession) After(delay time.Duration, arg uint64) {
 	d.timers = append(d.timers, driverTimer{d.lastTimer, arg, handle})
 }
 
-// takeTimer removes a timer that has expired, and returns its argument.
+// takeTimer removes the expired timer with the given ID, and returns the argument that was passed to After. It
+// reports false if the timer is unknown or the driver is no longer active.
 func (d *driverSession) takeTimer(id uint32) (arg uint64, ok bool) {
 	for i, t := range d.timers {
 		if t.id == id {

@@ -18,13 +18,13 @@ type dryRun struct {
 	handler accessSetHandler
 	done    bool                 // the current attempt has completed a dry run
 	ops     []txnproto.Op        // the program's operations so far
-	writes  []dryWrite           // oldest first
-	latest  map[txnproto.Key]int // by key: 1 + the index in writes of the key's latest write
+	writes  []dryWrite           // the program's writes so far, oldest first
+	latest  map[txnproto.Key]int // maps each written key to 1 + the index in d.writes of its latest write
 
 	// The operation in progress.
 	op       *txnproto.Op
 	then     resultHandler
-	scanRows []txnproto.Row // from the shards that a scan has visited
+	scanRows []txnproto.Row // the rows that the current scan has collected from the shards so far
 }
 
 // dryWrite is a row as the dry run has written it.
@@ -35,7 +35,7 @@ type dryWrite struct {
 
 func (d *dryRun) reset() { d.done = false }
 
-// start begins the dry run, which passes the program's operations to h when it ends.
+// start begins the dry run. When the dry run ends, it passes the program's operations to h.
 func (d *dryRun) start(h accessSetHandler) {
 	d.handler, d.ops = h, d.ops[:0]
 	d.rollBackTo(0)
@@ -109,7 +109,7 @@ func (d *dryRun) run(op *txnproto.Op, then resultHandler) {
 	d.read(d.s.c.cluster.ShardOf(op.Key), op.Key+1)
 }
 
-// read reads a shard's rows from the operation's key up to end.
+// read asks a shard for its rows in the range [d.op.Key, end), without concurrency control.
 func (d *dryRun) read(shard txnproto.ShardID, end txnproto.Key) {
 	op := txnproto.Op{Kind: txnproto.Reconnoitre, Key: d.op.Key, End: end, Limit: d.shardLimit(d.op), SQL: d.op.SQL & txnproto.OmitPurged}
 	reconnoitre(d.s, shard, &op, d)
@@ -129,7 +129,7 @@ func (d *dryRun) onReply(m *wire.Message) {
 	d.completeRow(row)
 }
 
-// completeRow completes a single-row operation, given the row as it was before.
+// completeRow completes a single-row operation. The argument is the row as it was before the operation.
 func (d *dryRun) completeRow(row txnproto.Row) {
 	op := d.op
 	row.Key = op.Key
@@ -144,8 +144,9 @@ func (d *dryRun) completeRow(row txnproto.Row) {
 	d.then.onResult(d.s.c.result(result))
 }
 
-// continueScan continues a scan at the first relevant shard whose ID is greater than after. If no shard remains,
-// it merges the dry run's own writes into the rows and completes the scan.
+// continueScan sends the current scan to the next shard that holds part of its range. The argument is the shard that
+// was scanned last, or noShard at the start. If no shard remains, continueScan merges the dry run's own writes into
+// the rows and completes the scan.
 func (d *dryRun) continueScan(after txnproto.ShardID) {
 	op := d.op
 	if shard := nextShard(d.s.c.cluster, op, after); shard != noShard {
@@ -161,7 +162,8 @@ func (d *dryRun) continueScan(after txnproto.ShardID) {
 	sortRows(d.scanRows)
 	if rows, reached := firstRows(d.scanRows, op.Limit); reached {
 		d.scanRows = rows
-		d.ops[len(d.ops)-1].End = rows[len(rows)-1].Key + 1 // the rest of the range is not needed
+		// The scan has reached its limit, so declare its range only up to the last row returned.
+		d.ops[len(d.ops)-1].End = rows[len(rows)-1].Key + 1
 	}
 	d.then.onResult(d.s.c.result(txnproto.Result{Rows: d.scanRows}))
 }
@@ -174,8 +176,8 @@ func (d *dryRun) lastWrite(k txnproto.Key) (txnproto.Row, bool) {
 	return txnproto.Row{}, false
 }
 
-// declaredEnd returns where scan op must end to stay within a declared range. If no declared range contains
-// op.Key, it returns op.End, and the shard will refuse the scan.
+// declaredEnd returns the key at which the scan op must end to stay within a range that the dry run has declared. If
+// no declared range contains op.Key, it returns op.End, and the shard will refuse the scan.
 func (d *dryRun) declaredEnd(op *txnproto.Op) txnproto.Key {
 	end := op.Key
 	for i := range d.ops {

@@ -8,24 +8,27 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// earlyRelease is the execution for protocols that release locks before the commit. It detects an attempt's lock
-// point and announces it to the branches. Detection needs a program that predicts its remaining operations
-// (txnproto.Foreteller). Any other program reaches its lock point with the commit request.
+// earlyRelease implements the execution interface for protocols that release locks before the commit. It detects an
+// attempt's lock point and announces it to the branches. Detection needs a program that predicts its remaining
+// operations (txnproto.Foreteller). Any other program reaches its lock point with the commit request.
 //
-// The last operation that needs a lock carries the announcement to its own shard. The other
-// branches get a MsgRelease when that lock has been granted.
+// The last operation that needs a lock carries the announcement to its own shard. The other branches get a
+// MsgRelease when that lock has been granted.
 type earlyRelease struct {
 	execution
 	s     *session
 	held  Growth
-	tags  []savepointID // for each lock in held, the latest savepoint when it was acquired
+	tags  []savepointID // tags[i] is the savepoint that was latest when lock i of e.held was acquired
 	ahead []txnproto.Op // the operations that may follow the current one
 
 	then  resultHandler    // receives the result of the current operation
 	shard txnproto.ShardID // the shard to which the current operation was last sent, or noShard
 
-	reached     bool // the lock point is the current operation or an earlier one
-	unannounced bool // the lock point is the current operation, and the other branches do not know yet
+	// reached is true if the attempt reaches its lock point with the current operation, or has reached it earlier.
+	reached bool
+	// unannounced is true if the attempt reaches its lock point with the current operation, and MsgRelease has not
+	// yet been sent to the other branches.
+	unannounced bool
 }
 
 func newEarlyRelease(s *session, inner execution) *earlyRelease {
@@ -46,7 +49,7 @@ func (e *earlyRelease) run(op *txnproto.Op, then resultHandler) {
 	e.execution.run(op, e)
 }
 
-// runBatch runs the operations separately, since any of them may be the lock point.
+// runBatch runs the operations one at a time, because the attempt may reach its lock point with any of them.
 func (e *earlyRelease) runBatch(ops []txnproto.Op, then resultHandler) {
 	e.s.serial.start(ops, &e.s.attempt, then)
 }
@@ -73,11 +76,14 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 		return
 	}
 	if op.Try {
-		return // op may fail to obtain its lock, so the check is left to the next operation
+		return // op may fail to obtain its lock, so look for the lock point again at the next operation
 	}
 	mark := e.held.Mark()
-	if op.Wait != txnproto.WaitSkip { // a skipped row is not locked
-		e.held.Note(op, false) // whether a read for update finds a row is not known yet
+	// Under WaitSkip, the row may be skipped and stay unlocked, so its lock cannot be assumed.
+	if op.Wait != txnproto.WaitSkip {
+		// Assume that the row is absent, because the result is not known yet. A read for update then counts only as
+		// a shared lock; see Growth.Note.
+		e.held.Note(op, false)
 	}
 	if e.held.CoversAll(e.ahead) {
 		e.reached, e.unannounced = true, true
@@ -86,8 +92,8 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 	e.held.Undo(mark)
 }
 
-// beforeSend sets LockPoint in the message of an operation at or past the lock point. If the lock point is a scan,
-// only the message to the scan's last shard is marked.
+// beforeSend sets m.LockPoint if the attempt reaches its lock point with m's operation, or has reached it earlier.
+// If the attempt reaches its lock point with a scan, only the message to the scan's last shard is marked.
 func (e *earlyRelease) beforeSend(m *wire.Message) {
 	if m.Kind != wire.MsgOp {
 		return
@@ -114,9 +120,11 @@ func (e *earlyRelease) announceIn(m *wire.Message) {
 	}
 }
 
-// onResult records the lock that the operation has obtained, and announces a newly reached lock point to the other
-// branches. It does neither for an operation that ran on a cached row (see predeclared), because the cached writes
-// have not been sent yet and still need their locks.
+// onResult records the lock that the operation has obtained. If the attempt has just reached its lock point,
+// onResult also announces this to the other branches.
+//
+// Both steps are skipped if the operation ran on a row cached at the client (see the predeclared type). Writes to
+// cached rows have not been sent to the shards yet, so their locks must not be released.
 func (e *earlyRelease) onResult(r *txnproto.Result) {
 	op := &e.s.attempt.op
 	cached := e.shard == noShard && op.Kind != txnproto.Scan

@@ -157,7 +157,9 @@ func TestGrowth(t *testing.T) {
 	}{
 		{txnproto.Read, true, reads},
 		{txnproto.ReadForUpdate, true, all},
-		{txnproto.ReadForUpdate, false, reads}, // inserting the row also needs a lock on its gap
+		// A read for update of an absent row covers only reads. A later write would insert the row, and an insert
+		// also needs a lock on the gap.
+		{txnproto.ReadForUpdate, false, reads},
 		{txnproto.Write, false, all},
 		{txnproto.Delete, false, all},
 		{txnproto.Scan, true, nil},

@@ -7,45 +7,47 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// execution performs the steps of an attempt's program. The default is interactive. Every other
-// implementation embeds an execution and overrides the steps that differ; see newExecution.
+// execution is the interface that performs the steps of an attempt's program. The default implementation is the
+// interactive type. Every other implementation embeds an execution and overrides the steps that differ; see
+// newExecution.
 //
-// No method blocks. Each method either aborts the attempt, or continues it as the method's comment describes. It
-// may continue during the call or in a later event.
+// No method blocks. Each method either aborts the attempt, or continues the attempt as the method's comment
+// describes. The attempt may continue before the method returns or in a later event.
 type execution interface {
 	// reset discards the state of the previous attempt.
 	reset()
 	// begin does whatever must precede the program, and continues with attempt.advance. It is called once the
 	// attempt has its timestamp.
 	begin()
-	// run performs one operation and passes its result to the handler then. op points to attempt.op, which the
-	// implementation may rewrite.
+	// run performs one operation and passes its result to the given handler. The argument op points to attempt.op,
+	// which the implementation may rewrite.
 	run(op *txnproto.Op, then resultHandler)
-	// runBatch performs independent single-row operations and passes their rows to the handler then. It stops at
+	// runBatch performs independent single-row operations and passes their rows to the given handler. It stops at
 	// the first operation that is refused.
 	runBatch(ops []txnproto.Op, then resultHandler)
 	// rollBackTo undoes the operations since a savepoint, and continues with attempt.advance.
 	rollBackTo(target savepointID)
-	// commit starts a commitStrategy. The program has finished.
+	// commit is called when the program has finished. It starts a commitStrategy.
 	commit()
 }
 
-// resultHandler receives the result of an operation or a batch, which is valid during the call.
+// resultHandler receives the result of an operation or a batch. The result is valid only until onResult returns.
 type resultHandler interface {
 	onResult(r *txnproto.Result)
 }
 
-// messageHook lets an execution that wraps another execution modify the messages that the inner one sends, and see
-// the replies. The interactive type needs no hook.
+// messageHook is implemented by a type that wraps another implementation of the execution interface. It lets the
+// wrapper modify the messages that the wrapped implementation sends, and see the replies. The interactive type wraps
+// nothing, and so needs no hook.
 type messageHook interface {
-	// beforeSend is called with each operation, and with the request to a commit's coordinator.
+	// beforeSend is called before each operation is sent, and before the commit request is sent to a coordinator.
 	beforeSend(m *wire.Message)
-	// afterReceive is called with the replies to those messages, except a reply to an operation that aborts the
-	// attempt.
+	// afterReceive is called with the reply to each message that was passed to beforeSend. It is not called if the
+	// reply to an operation aborts the attempt.
 	afterReceive(m *wire.Message)
 }
 
-// messageHooks are a session's hooks, ordered from the outermost execution to the innermost.
+// messageHooks are a session's hooks, ordered from the outermost wrapper to the innermost; see newExecution.
 type messageHooks []messageHook
 
 func (hs *messageHooks) prepend(h messageHook) { *hs = append(messageHooks{h}, *hs...) }
@@ -62,8 +64,8 @@ func (hs messageHooks) afterReceive(m *wire.Message) {
 	}
 }
 
-// newExecution chooses a session's execution for the whole run. Each type in this table that applies wraps the
-// types above it:
+// newExecution builds a session's implementation of the execution interface, once for the whole run. It goes
+// through this table from top to bottom. Each type whose condition holds wraps the implementation built so far:
 //
 //	Type              Used when                               Effect
 //	interactive       always                                  sends each operation to its shard

@@ -11,7 +11,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestDeadlockVictim follows the example in the package comment.
+// TestDeadlockVictim checks the messages of a deadlock victim and of its retry, as in the example in the package
+// comment. The victim must send MsgAbort only to the shard that has not aborted it, and retry after the backoff.
 func TestDeadlockVictim(t *testing.T) {
 	const x, y = 0, 1
 	f := newFake(t, 2)
@@ -36,9 +37,9 @@ func TestDeadlockVictim(t *testing.T) {
 	}
 }
 
-// TestRollbackOfUnsentWrites checks rollbacks to savepoints in the buffered and predeclared types, which keep
-// writes at the client. The reference model copies its state at each savepoint. The shards must receive exactly
-// the writes that remain in the model.
+// TestRollbackOfUnsentWrites checks that a rollback to a savepoint undoes writes that are still at the client, as
+// they are under the types buffered and predeclared. The test compares the client with a reference model that copies
+// its state at each savepoint. The shards must receive exactly the writes that remain in the model.
 func TestRollbackOfUnsentWrites(t *testing.T) {
 	for name, cfg := range map[string]Config{
 		"buffered":    {BufferWrites: true},

@@ -9,12 +9,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Run executes an attempt's program on behalf of its shards, under deterministic execution. rows are the rows that
-// the shards have read, sorted by key and followed by any Purged placeholders. refused says that a shard has
-// refused the attempt.
+// Run executes an attempt's program on behalf of its shards, under deterministic execution. The argument rows holds
+// the rows that the shards have read, sorted by key and followed by any placeholders for purged tombstones (see
+// txnproto.Row.Purged). The argument refused is true if a shard has refused the attempt.
 //
 // If the rows have changed since the reconnaissance, a shard may refuse the attempt, or an operation may fall
-// outside the attempt's claims. In both cases the attempt aborts at every shard.
+// outside the attempt's predeclared read/write set. In both cases the attempt aborts at every shard.
 func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran {
 	s := c.sessions[tx.Client]
 	if s.tx.ID != tx.ID || s.state != stateCommit {
@@ -26,14 +26,14 @@ func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire
 	return s.commit.strategy.(*deterministicCommit).executor.execute(rows)
 }
 
-// deterministicExecutor runs a submitted attempt's program on the rows that its shards have read.
-// It sends no messages; see deterministic.
+// deterministicExecutor runs the program of an attempt that was submitted to a sequencer. The program runs on the
+// rows that the attempt's shards have read, and sends no messages. See the deterministic type.
 type deterministicExecutor struct {
 	s                   *session
 	claims              *claimSet
 	cache               rowCache
-	purged              []txnproto.Row // placeholders for the purged rows in the claimed ranges
-	batchRows, scanRows []txnproto.Row // reused for results
+	purged              []txnproto.Row // placeholders for the purged tombstones in the predeclared ranges
+	batchRows, scanRows []txnproto.Row // buffers that are reused for the results of batches and scans
 }
 
 // execute runs the program, and returns its outcome and its writes.
@@ -121,7 +121,7 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 		return nil, txnproto.Reconnaissance
 	}
 	at, found := e.cache.search(op.Key)
-	if !found { // an absent row in a claimed range
+	if !found { // the key lies in a predeclared range, but has no row
 		s.attempt.countOps(1)
 		if !slices.ContainsFunc(e.purged, func(run txnproto.Row) bool { return run.Key <= op.Key && op.Key < txnproto.Key(run.Value) }) {
 			s.reads.add(op.Key, 0)
@@ -131,8 +131,9 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 	return e.cache.apply(op, at)
 }
 
-// runScan runs a scan. If the scan has a limit, its claim may cover only the part of the range that the dry run
-// needed.
+// runScan returns a scan's result, or the reason why the scan aborts the attempt. If the scan has a limit, the
+// predeclared range may cover only the part of the scan's range that the dry run needed. The attempt aborts if the
+// scan must go beyond the predeclared range.
 func (e *deterministicExecutor) runScan(op *txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
 	s := e.s
 	e.scanRows = e.scanRows[:0]
@@ -165,7 +166,7 @@ func (e *deterministicExecutor) runScan(op *txnproto.Op) (*txnproto.Result, txnp
 	return s.c.result(txnproto.Result{Rows: e.scanRows}), txnproto.NoReason
 }
 
-// recordScan adds the scan's rows up to end to the read set, shard by shard.
+// recordScan adds the scanned range [op.Key, end) and its rows to the read set, shard by shard.
 func (e *deterministicExecutor) recordScan(op *txnproto.Op, end txnproto.Key) {
 	cluster := e.s.c.cluster
 	var rows []txnproto.Row

@@ -19,15 +19,15 @@ type fake struct {
 	loop    *event.Loop
 	clients *Clients
 	pool    wire.Pool
-	leaders []txnproto.NodeID // by shard; -1 if it has none
+	leaders []txnproto.NodeID // the leader of each shard, or -1 if the shard has no leader
 	service time.Duration
-	// answer turns a message at its node into the reply. If it reports false, the
-	// message is appended to held instead.
+	// answer is called when a message has reached its node, and rewrites the message into the reply. If answer
+	// returns false, no reply is sent, and the message is appended to f.held.
 	answer func(m *wire.Message) bool
 	held   []*wire.Message
-	hears  func(m *wire.Message) // if set, is called with each message sent
+	hears  func(m *wire.Message) // an optional callback that receives each message that a client sends
 	sent   []sentMsg
-	aborts map[txnproto.TxnID]int // abort messages that have arrived, by attempt
+	aborts map[txnproto.TxnID]int // the number of abort messages that have arrived for each attempt
 
 	hArrive, hServed, hClient, hOracle event.HandlerID
 
@@ -44,9 +44,9 @@ type sentMsg struct {
 	opSeq   int32
 	shard   txnproto.ShardID
 	key     uint64
-	ops     []txnproto.Op // the operations, if it carries several
+	ops     []txnproto.Op // the operations of a message that carries several
 	nBranch int
-	first   txnproto.ShardID // the shard of its first participant
+	first   txnproto.ShardID // the shard of the message's first participant
 }
 
 func newFake(tb testing.TB, shards int) *fake {
@@ -162,7 +162,7 @@ func (f *fake) served(i uint64) {
 
 func (f *fake) reply(m *wire.Message) { f.loop.After(fakeOneWay, f.hClient, m.Index()) }
 
-// letGo grants all held messages.
+// letGo sends a successful reply to every message in f.held.
 func (f *fake) letGo() {
 	for _, m := range f.held {
 		grant(m)
@@ -195,7 +195,8 @@ func (f *fake) HostOf(txnproto.ClientID) (txnproto.NodeID, bool) { return 0, tru
 func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)         {}
 func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)    { f.reply(m) }
 
-// AskOracle replies with the counter's next timestamp, after fakeOneWay in each direction.
+// AskOracle replies with the next timestamp from the clients' counter. The request and the reply each take
+// fakeOneWay.
 func (f *fake) AskOracle(_ txnproto.ClientID, m *wire.Message) {
 	f.sent = append(f.sent, sentMsg{at: f.loop.Now(), kind: m.Kind, tx: m.Tx, opSeq: m.OpSeq, shard: m.Shard, key: m.Key})
 	f.loop.After(fakeOneWay, f.hOracle, m.Index())
@@ -235,7 +236,7 @@ func (f *fake) kinds(t txnproto.TxnID) (ks []wire.MsgKind) {
 	return ks
 }
 
-// steps is a workload. It returns the steps of a client's nth request.
+// steps is a workload defined by a function, which returns the steps of client c's nth request.
 type steps func(c txnproto.ClientID, n int) []step
 
 // step is one step of a program.
@@ -292,7 +293,7 @@ func (g *stepGen) Next(txnproto.Program) txnproto.Program {
 type stepProgram struct {
 	steps []step
 	at    int
-	fresh []bool // the fresh argument of each call of Start
+	fresh []bool // records the value of the parameter "fresh" in each call of Start
 	last  []txnproto.Result
 }
 

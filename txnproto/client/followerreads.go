@@ -26,23 +26,23 @@ const initialSnapshot txnproto.Timestamp = 1
 // readsStale reports whether the current attempt makes follower reads.
 func (s *session) readsStale() bool { return s.tx.ReadOnly && s.c.cfg.Staleness > 0 }
 
-// staleSnapshots chooses the snapshots of follower reads. A real oracle's timestamps contain the physical
-// time, so a client can compute a past timestamp from its clock. The simulator's counter contains no
-// time, so staleSnapshots remembers when its recent timestamps were drawn.
+// staleSnapshots chooses the snapshots of follower reads. A real oracle's timestamps contain the physical time, so a
+// client can compute a past timestamp from its clock. The simulator draws timestamps from a counter, which contains
+// no time. staleSnapshots therefore remembers when each recent timestamp was drawn.
 type staleSnapshots struct {
-	draws fifo[event.Time] // when the counter's latest timestamps were drawn
+	draws fifo[event.Time] // the times at which the latest timestamps were drawn, oldest first
 }
 
-// recordDraw notes that the counter has advanced.
+// recordDraw records the current time when a timestamp has been drawn from the counter.
 func (ss *staleSnapshots) recordDraw(c *Clients) {
 	if !c.fromClock() {
 		ss.draws.push(c.loop.Now())
 	}
 }
 
-// choose returns a snapshot that includes every commit acknowledged more than Config.Staleness ago. With
-// timestamps from clocks, now is the reader's timestamp, and the snapshot is now - Staleness + 2 × skew. The skew
-// is added twice because the reader's clock may be slow and a writer's clock may be fast.
+// choose returns a snapshot that includes every commit acknowledged more than Config.Staleness ago. If timestamps
+// come from clocks, the argument now is the reader's timestamp, and the snapshot is now - Staleness + 2 × skew. The
+// skew is added twice because the reader's clock may be slow and a writer's clock may be fast.
 func (ss *staleSnapshots) choose(c *Clients, now txnproto.Timestamp) txnproto.Timestamp {
 	if c.fromClock() {
 		units := clockUnits{c}
@@ -68,8 +68,8 @@ func (c *Clients) OldestSnapshot() (txnproto.Timestamp, bool) {
 
 // replicaChooser routes a session's follower reads.
 type replicaChooser struct {
-	// avoided are the nodes that have left a follower read unanswered. A node is removed when it answers a
-	// keepalive.
+	// avoided lists the nodes that have left a follower read unanswered. A node is removed from the list when it
+	// answers a keepalive.
 	avoided []txnproto.NodeID
 	probeAt event.Time
 }
@@ -96,7 +96,7 @@ func (rc *replicaChooser) avoid(d *detector, node txnproto.NodeID) {
 	rc.probeAt = d.s.now().Add(topology.Tick(d.s.c.cfg.RPCTimeout))
 }
 
-// probe sends a keepalive to each avoided node, at most once per tick of the detector.
+// probe sends a keepalive to each node in rc.avoided, at most once per keepalive interval (topology.Tick).
 func (rc *replicaChooser) probe(d *detector, shard txnproto.ShardID) {
 	if len(rc.avoided) == 0 || d.s.now() < rc.probeAt {
 		return
@@ -109,7 +109,7 @@ func (rc *replicaChooser) probe(d *detector, shard txnproto.ShardID) {
 	}
 }
 
-// onAlive is called when a node has answered a keepalive.
+// onAlive allows follower reads at a node again, after the node has answered a keepalive.
 func (rc *replicaChooser) onAlive(node txnproto.NodeID) {
 	rc.avoided = slices.DeleteFunc(rc.avoided, func(n txnproto.NodeID) bool { return n == node })
 }

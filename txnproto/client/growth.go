@@ -28,11 +28,12 @@ func (g *Growth) Reset() { g.held = g.held[:0] }
 // Mark returns the current position in the list of locks, for Undo.
 func (g *Growth) Mark() int { return len(g.held) }
 
-// Undo forgets the locks acquired since mark.
+// Undo forgets the locks acquired since the call of Mark that returned the given position.
 func (g *Growth) Undo(mark int) { g.held = g.held[:mark] }
 
-// Note records the lock of a granted operation. present says whether the row exists. A read for update
-// of an absent row counts as a shared lock, because inserting the row also needs a lock on its gap.
+// Note records the lock of a granted operation. The argument present is true if the row exists. A read for update of
+// an absent row counts only as a shared lock. A later write would insert that row, and an insert also needs a lock
+// on the gap.
 func (g *Growth) Note(op *txnproto.Op, present bool) {
 	switch op.Kind {
 	case txnproto.Read, txnproto.LockShared:

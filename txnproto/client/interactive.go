@@ -5,8 +5,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// interactive is the default execution. It sends each operation to the leader of its shard when the
-// program issues it, and waits for the reply, as a client of a conventional database does.
+// interactive is the default implementation of the execution interface. It sends each operation to the leader of the
+// key's shard as soon as the program issues the operation. It then waits for the reply, as a client of a
+// conventional database does.
 type interactive struct {
 	s    *session
 	then resultHandler // receives the result of the single operation in progress
@@ -29,7 +30,7 @@ func (e *interactive) run(op *txnproto.Op, then resultHandler) {
 	e.send(op)
 }
 
-// onTimestamp continues interactive.run with a snapshot from the oracle.
+// onTimestamp resumes interactive.run when the timestamp oracle has returned a snapshot timestamp.
 func (e *interactive) onTimestamp(ts txnproto.Timestamp) {
 	op := &e.s.attempt.op
 	e.s.timestamps.setOracleSnapshot(op, ts)

@@ -6,9 +6,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// intercepted is the execution that lets a commit.Interceptor take part in the whole attempt, as the client
-// libraries of Percolator and FoundationDB do. The interceptor decides when the program starts, adds a payload to
-// each operation, and sees each reply. Follower reads bypass the interceptor.
+// intercepted implements the execution interface for a commit.Interceptor, a commit driver that takes part in the
+// whole attempt, as the client libraries of Percolator and FoundationDB do. The interceptor decides when the program
+// starts, adds a payload to each operation, and sees each reply. Follower reads bypass the interceptor.
 type intercepted struct {
 	execution
 	s           *session
@@ -24,8 +24,9 @@ func newIntercepted(s *session, inner execution, interceptor commit.Interceptor)
 
 func (e *intercepted) begin() {
 	s := e.s
-	// In a parallel batch, send the first operation that locks before the operations on other shards. The
-	// interceptor then knows the shard of the attempt's first lock, and can name it in the remaining messages.
+	// When a batch is sent to several shards in parallel, start with the shard of the first operation that writes or
+	// locks. The commit.Interceptor then knows the shard of the attempt's first lock, and can name that shard in the
+	// messages to the other shards.
 	s.interactive.batch.locksFirst = !s.readsStale()
 	if s.readsStale() {
 		e.execution.begin()

@@ -7,15 +7,15 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// leaderCache holds the last known leader of each shard, under failure detection. A redirect replaces
-// an entry. An entry becomes suspect after a timeout, a connection reset or a redirect that names no
-// leader. The session then asks all of the shard's replicas until one says that it leads. It repeats
-// this search once per tick or, after a reset, once per reconnect interval.
+// leaderCache holds the last known leader of each shard, under failure detection. A redirect replaces an entry. An
+// entry becomes suspect after a timeout, a connection reset or a redirect that names no leader. The session then
+// asks all of the shard's replicas until one says that it leads. It repeats this search once per keepalive interval
+// (topology.Tick) or, after a connection reset, once per reconnect interval.
 type leaderCache struct {
 	s       *session
-	entries []cachedLeader // by shard
-	// unreachable is a shard whose leader the executing node has not found within an RPC timeout, or
-	// noShard.
+	entries []cachedLeader // indexed by shard
+	// unreachable is set to a shard when the node that executes the request has searched for that shard's leader for
+	// an RPC timeout without success. Otherwise it is noShard.
 	unreachable txnproto.ShardID
 }
 
@@ -24,8 +24,10 @@ type cachedLeader struct {
 	suspect  bool
 	reset    bool       // the leader's node has reset the connection
 	searchAt event.Time // earliest time of the next periodic search
-	searches int        // the number of periodic searches by the executing node since the leader was last known
-	retryAt  event.Time // earliest time of a further search after a reset
+	// searches counts the periodic searches since the leader was last known. Only searches made while a node
+	// executes the request are counted; see the remote type.
+	searches int
+	retryAt  event.Time // earliest time of the next search after a connection reset
 }
 
 func newLeaderCache(s *session, initial []topology.Leader) leaderCache {
@@ -66,7 +68,7 @@ func (lc *leaderCache) search(shard txnproto.ShardID) {
 	}
 }
 
-// onReset records that the leaders on a node are gone.
+// onReset handles a connection reset by a node. It marks every cached leader on that node as suspect.
 func (lc *leaderCache) onReset(node txnproto.NodeID) {
 	for i := range lc.entries {
 		if e := &lc.entries[i]; e.Node == node {

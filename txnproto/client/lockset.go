@@ -7,8 +7,8 @@ import (
 	"interleave/txnproto"
 )
 
-// ShardLock is a lock that a session requests before its program begins. Op is a LockShared or
-// LockExclusive on one row of the shard or, if Op.End is set, a LockShared on its rows in [Key, End).
+// ShardLock is a lock that a session requests before its program begins. Op is a LockShared or LockExclusive on one
+// row of the shard. If Op.End is set, Op is a LockShared on the shard's rows in [Op.Key, Op.End).
 type ShardLock struct {
 	Op    txnproto.Op
 	Shard txnproto.ShardID
@@ -47,7 +47,7 @@ func LockSet(dst []ShardLock, declared []txnproto.Op, at txnproto.Sharding) []Sh
 		d = cutRanges(d)
 	}
 	slices.SortStableFunc(d, func(a, b ShardLock) int {
-		return cmp.Or(compareLocks(a, b), cmp.Compare(b.Op.Kind, a.Op.Kind)) // exclusive first
+		return cmp.Or(compareLocks(a, b), cmp.Compare(b.Op.Kind, a.Op.Kind)) // an exclusive lock sorts first
 	})
 	n := 0
 	for i := range d {
@@ -76,7 +76,7 @@ func cutRanges(d []ShardLock) []ShardLock {
 		}
 	}
 	slices.SortFunc(exclusive, compareLocks)
-	for i := 0; i < len(d); i++ { // each split appends its upper part to d
+	for i := 0; i < len(d); i++ { // d grows during the loop: splitting a range appends the range's upper part
 		if d[i].Op.End == 0 {
 			continue
 		}

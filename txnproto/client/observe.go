@@ -49,7 +49,7 @@ type AttemptRecord struct {
 	// Key is the key of the operation during which the attempt was aborted. It is valid if KeyKnown is set.
 	Key      txnproto.Key
 	KeyKnown bool
-	Ops      int // operations completed
+	Ops      int // the number of operations that the attempt completed
 }
 
 // RequestRecord describes a request that has ended.
@@ -60,30 +60,32 @@ type RequestRecord struct {
 	Class    txnproto.ClassID
 	Ending   Ending
 	Attempts int
-	Ops      int        // operations of the last attempt
-	Arrival  event.Time // when it arrived, before any wait for a session or for admission
-	Begin    event.Time // when its first attempt began
-	LastTry  event.Time // when its last attempt began
+	Ops      int        // the number of operations that the last attempt completed
+	Arrival  event.Time // when the request arrived, before any wait for a session or for admission
+	Begin    event.Time // when the first attempt began
+	LastTry  event.Time // when the last attempt began
 	End      event.Time
-	Parts    wire.Parts           // the components of its latency, End - Arrival
+	Parts    wire.Parts           // the components of the request's latency, which is End - Arrival
 	Reason   txnproto.AbortReason // the reason for the last abort, if any attempt aborted
 	// Blocked is the time that the request waited for locks, in all attempts. Restarting is the time spent in
 	// backoff and in aborted attempts, excluding their lock waits.
 	Blocked, Restarting time.Duration
 }
 
-// Watcher observes each call to a shard and its reply, for timelines and traces. Messages are valid
-// during the call.
+// Watcher observes each request to a shard and its reply, for timelines and traces. A message is valid only until
+// the method that receives it returns.
 type Watcher interface {
-	// Sent is called with an operation, a commit request or a status query. reaches is the message's arrival time,
-	// or event.Never if the message is lost. If an oracle or a service can fail, Sent is also called for the
-	// messages to it, and reaches is then always event.Never.
+	// Sent is called when a client sends an operation, a commit request or a status query. The argument reaches is
+	// the message's arrival time, or event.Never if the message is lost. If the timestamp oracle or another service
+	// can fail, Sent is also called for the messages to that service. Their arrival time is always given as
+	// event.Never.
 	Sent(m *wire.Message, now, reaches event.Time)
 	// Answered is called with each reply that the client accepts.
 	Answered(m *wire.Message, now event.Time)
 }
 
-// Observer is notified of every attempt and request that ends. Records are valid during the call.
+// Observer is notified of every attempt and request that ends. A record is valid only until the method that receives
+// it returns.
 type Observer interface {
 	// AttemptEnded is called when the client learns an attempt's outcome. It is not called for an
 	// attempt that the end of the run cancels.
@@ -114,7 +116,7 @@ type CommitRecord struct {
 	Client     txnproto.ClientID
 	Class      txnproto.ClassID
 	Begin, End event.Time
-	Wrote      int // rows written on all shards; -1 if unknown
+	Wrote      int // the number of rows written on all shards, or -1 if unknown
 	Reads      []ReadVersion
 	Scans      []ScanRecord
 	Level      txnproto.Level // the isolation level that the attempt requested
@@ -127,7 +129,8 @@ type CommitRecord struct {
 	DirtyReads bool
 }
 
-// Recorder records the history for the isolation checker. The record is valid during the call.
+// Recorder records the history for the isolation checker. A CommitRecord is valid only until the method that
+// receives it returns.
 type Recorder interface {
 	Committed(c *CommitRecord)
 }

@@ -5,8 +5,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// replyHandler receives a shard's reply to an operation, unless the shard has aborted the attempt.
-// m is valid during the call.
+// replyHandler receives a shard's reply to an operation, unless the shard has aborted the attempt. The message is
+// valid only until onReply returns.
 type replyHandler interface {
 	onReply(m *wire.Message)
 }
@@ -18,15 +18,15 @@ type parallelHandler interface {
 	onPartialReply(m *wire.Message)
 }
 
-// opSender sends the attempt's operations to the shard leaders. For each reply, it records the latency, updates
-// the branch and handles an abort. Unless the attempt has aborted, it then passes the reply to the sender's
-// replyHandler.
+// opSender sends the attempt's operations to the shard leaders. For each reply, it records the latency, updates the
+// branch and handles an abort. Unless the attempt has aborted, it then passes the reply to the replyHandler that was
+// given with the operation.
 type opSender struct {
 	s       *session
 	handler replyHandler
 	shard   txnproto.ShardID // the destination of the latest message
-	// several holds the operations of the latest message, or is nil if the message carries only attempt.op. The
-	// caller must not change them until the reply arrives.
+	// The field several holds the operations of the latest message, or is nil if the message carries only
+	// attempt.op. The caller must not change these operations until the reply arrives.
 	several []txnproto.Op
 	// inBranch is false for a read that bypasses concurrency control. The shard opens no branch for such a read.
 	inBranch bool
@@ -39,7 +39,7 @@ func (o *opSender) send(shard txnproto.ShardID, h replyHandler) {
 	o.transmit()
 }
 
-// sendWithoutBranch is send for a read that bypasses concurrency control.
+// sendWithoutBranch is like opSender.send, but opens no branch. It is for a read that bypasses concurrency control.
 func (o *opSender) sendWithoutBranch(shard txnproto.ShardID, h replyHandler) {
 	o.shard, o.handler, o.several, o.inBranch = shard, h, nil, false
 	o.s.router.nextCall()
@@ -54,8 +54,9 @@ func (o *opSender) sendSeveral(shard txnproto.ShardID, ops []txnproto.Op, b blam
 	o.transmit()
 }
 
-// sendParallel is sendSeveral for one of the parallel messages of a call. The message leaves at
-// once, so ops may be reused. REQUIRES: router.nextCall has begun the call, and shard has a leader.
+// sendParallel is like sendSeveral, but sends one of several parallel messages that share a sequence number. The
+// message is built before sendParallel returns, so the caller may reuse ops. REQUIRES: router.nextCall has assigned
+// the sequence number, and shard has a leader.
 func (o *opSender) sendParallel(shard txnproto.ShardID, ops []txnproto.Op, b blame, h parallelHandler) {
 	o.shard, o.handler, o.several, o.inBranch = shard, h, ops, true
 	o.s.attempt.setOp(&ops[0], b)
@@ -115,7 +116,9 @@ func (o *opSender) onReply(m *wire.Message) {
 // txnproto.Op.Try. The row that caused a constraint violation counts as read.
 func (o *opSender) refusal(m *wire.Message) *txnproto.Result {
 	s := o.s
-	if m.Reason == txnproto.Constraint && !m.Op.SQL.Has(txnproto.FromSQL) { // see txnproto.LeftSnapshot
+	// Record the row that caused a constraint violation as read, except for a SQL statement under the protocol
+	// postgres. See txnproto.LeftSnapshot for how that protocol treats duplicate keys.
+	if m.Reason == txnproto.Constraint && !m.Op.SQL.Has(txnproto.FromSQL) {
 		s.reads.noteRead(&m.Op, &m.Op, &m.Result.Row)
 	}
 	return s.c.result(txnproto.Result{Row: m.Result.Row, Refused: m.Reason})

@@ -7,8 +7,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// predeclared is the execution that locks the program's read and write set before the program runs, as
-// conservative two-phase locking does. The phases are:
+// predeclared implements the execution interface by locking the program's read/write set before the program runs,
+// as conservative two-phase locking does. The phases are:
 //
 //	lock      send one message per shard, in shard order, which prevents deadlocks
 //	execute   run the program on the rows returned with the locks, without messages; a row that was
@@ -24,7 +24,9 @@ type predeclared struct {
 	fetch rowFetch
 	flush writeFlush
 
-	list    []ShardLock   // in the order of acquisition; parallel to cache.rows if the cache is active
+	// list holds the declared locks in the order of acquisition. If the cache is active, list[i] is the lock on
+	// cache.rows[i].
+	list    []ShardLock
 	cache   rowCache      // the rows returned with the locks
 	message []txnproto.Op // the operations of the latest message
 }
@@ -85,7 +87,8 @@ func (p *predeclared) runBatch(ops []txnproto.Op, then resultHandler) {
 }
 
 func (p *predeclared) rollBackTo(target savepointID) {
-	if p.cache.active() { // the shards have seen none of the writes
+	if p.cache.active() {
+		// The writes are still in the client's cache, so the rollback needs no message to the shards.
 		p.cache.rollBackTo(target)
 		p.s.attempt.advance(nil)
 		return
@@ -105,7 +108,7 @@ func (p *predeclared) commit() {
 type lockRequests struct {
 	p       *predeclared
 	next    int  // the index of the next lock to request
-	caching bool // the rows are returned with the locks
+	caching bool // whether the shards return the rows with the locks, for the client to cache
 }
 
 func (l *lockRequests) start() {
@@ -149,7 +152,7 @@ func (l *lockRequests) onReply(m *wire.Message) {
 type rowFetch struct {
 	p    *predeclared
 	op   txnproto.Op // the program's operation
-	at   int         // the index of its row in the cache
+	at   int         // the index of op's row in the cache
 	then resultHandler
 }
 
@@ -190,7 +193,9 @@ func (f *writeFlush) start() {
 		if len(p.message) == 0 {
 			continue
 		}
-		if _, ok := s.router.leader(shard); !ok { // the shard has lost its leader, and with it the attempt's locks
+		if _, ok := s.router.leader(shard); !ok {
+			// The shard has lost its leader. The attempt's locks existed only at that leader, so the attempt must
+			// abort.
 			s.attempt.setOp(&p.message[0], blameNone)
 			s.attempt.abortOp(txnproto.LeaderChange)
 			return

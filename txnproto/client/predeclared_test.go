@@ -155,8 +155,8 @@ func TestRefusedAmongSeveral(t *testing.T) {
 	}
 }
 
-// TestHandInFails makes one of two shards lose the attempt's locks when the cached writes are flushed. The other
-// shard must get the abort after its writes.
+// TestHandInFails checks the abort of an attempt whose locks are lost at one of two shards while the client flushes
+// its cached writes. The other shard must receive the writes before the abort message.
 func TestHandInFails(t *testing.T) {
 	for _, c := range []struct {
 		name     string

@@ -9,7 +9,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Requests returns the number of requests that have been opened.
+// Requests returns the number of requests that sessions have started.
 func (c *Clients) Requests() uint64 { return c.requests }
 
 // Ended returns the number of requests that have ended.
@@ -26,15 +26,15 @@ func (c *Clients) TurnedAway() uint64 { return c.turnedAway }
 
 // OpenRequest describes a request that has arrived and not yet ended.
 type OpenRequest struct {
-	Request txnproto.RequestID // 0 while it is queued for a session
+	Request txnproto.RequestID // 0 while the request is queued for a session
 	Client  txnproto.ClientID
 	Class   txnproto.ClassID
 	Arrival event.Time
 	Attempt int
 	Reason  txnproto.AbortReason // the reason for the request's last abort
 	Doing   string               // its current activity, such as "committing"
-	// Blocked and Restarting are as in RequestRecord. Neither includes Pending, the time for which
-	// the current operation or commit has waited for its reply.
+	// Blocked and Restarting are defined as in RequestRecord. Pending is the time for which the current operation or
+	// commit has waited for its reply. Blocked and Restarting do not include that time.
 	Blocked, Restarting, Pending time.Duration
 }
 
@@ -85,10 +85,10 @@ func (c *Clients) Furthest() int {
 // AnyOpen reports whether a request is open.
 func (c *Clients) AnyOpen() bool { return c.open > 0 || c.queued() > 0 }
 
-// DoingTimestamp is OpenRequest.Doing for an attempt that waits for the timestamp oracle.
+// DoingTimestamp is the value of OpenRequest.Doing for an attempt that waits for the timestamp oracle.
 const DoingTimestamp = "waiting for a timestamp"
 
-// activity describes the state for OpenRequest.Doing.
+// activity describes the session's state in words, for OpenRequest.Doing.
 func (s *session) activity() string {
 	switch s.state {
 	case stateIdle:

@@ -19,11 +19,13 @@ func (localCommit) start(s *session) {
 func (localCommit) onReply(*session, *wire.Message) { panic("client: reply to a local commit") }
 func (localCommit) resolve(*session)                { panic("client: timeout of a local commit") }
 
-// readValidation asks all shards in parallel to validate the reads. Each shard ends its branch when it replies. A
-// successful reply confirms that the shard's rows did not change between the read and the reply. If all shards
-// succeed, every read was therefore current at the time of the first reply. Under txnproto.ReadsTimed, all shards
-// validate at the same timestamp. This reasoning does not hold for reads of uncommitted data, so a protocol must
-// opt in; see txnproto.ReadsValidated.
+// readValidation commits a read-only attempt by asking all its shards in parallel to validate the reads. Each shard
+// ends its branch when it replies. A successful reply confirms that the shard's rows did not change between the read
+// and the reply. If all shards succeed, every read was therefore current at the time of the first reply. Under
+// txnproto.ReadsTimed, all shards validate at the same timestamp.
+//
+// Successful replies do not give this guarantee for reads of uncommitted data. A protocol must therefore opt in to
+// readValidation; see txnproto.ReadsValidated.
 type readValidation struct{}
 
 func (readValidation) start(s *session) {
@@ -50,7 +52,7 @@ func (readValidation) onReply(s *session, m *wire.Message) {
 	}
 	s.router.stopWaiting()
 	s.router.endParallel()
-	s.attempt.chargeCall(m) // the other calls overlap with this one
+	s.attempt.chargeCall(m) // the calls ran in parallel, so only this reply's latency is charged
 	s.branches.clear()      // each shard ends its branch when it replies
 	switch m.Outcome {
 	case txnproto.Committed:

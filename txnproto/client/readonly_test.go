@@ -9,8 +9,9 @@ import (
 )
 
 // TestWhoAgreesToAWritersCommit checks which shards take part in the commit of a read-write transaction. If the
-// protocol's reads cannot be invalidated, a shard that was only read gets a MsgEnd and takes no part. Such a shard
-// does take part if it may hold a lock, if reads need validation, or if Protocol.Agree merges the votes.
+// protocol's reads cannot be invalidated, a shard that was only read gets a MsgEnd and takes no part. A shard that
+// was only read does take part in three cases: it may hold a lock, reads need validation, or the protocol merges the
+// shards' votes with Protocol.Agree.
 func TestWhoAgreesToAWritersCommit(t *testing.T) {
 	agree := func(sum, _ txnproto.Vote) (txnproto.Vote, txnproto.AbortReason) { return sum, txnproto.NoReason }
 	for _, c := range []struct {

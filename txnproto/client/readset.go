@@ -11,7 +11,7 @@ import (
 type readSet struct {
 	rows         []ReadVersion
 	scans        []ScanRecord
-	validAt      txnproto.Timestamp // a timestamp at which all reads are valid, according to their shards
+	validAt      txnproto.Timestamp // the earliest timestamp at which all reads are valid, as the shards report it
 	leftSnapshot bool               // see CommitRecord.LeftSnapshot
 	dirty        bool               // see CommitRecord.DirtyReads
 }
@@ -25,7 +25,7 @@ func (rs *readSet) add(k txnproto.Key, v txnproto.Version) {
 	rs.rows = append(rs.rows, ReadVersion{k, v})
 }
 
-// noteValidAt records the timestamp from which a shard's reads are valid.
+// noteValidAt raises rs.validAt to ts, the earliest timestamp at which one shard's reads are valid.
 func (rs *readSet) noteValidAt(ts txnproto.Timestamp) { rs.validAt = max(rs.validAt, ts) }
 
 // unrecorded reports whether a read is left out of the history. The argument op is the read as it was requested,
@@ -45,15 +45,16 @@ func (rs *readSet) noteRead(op, ran *txnproto.Op, row *txnproto.Row) {
 	}
 }
 
-// noteScan records one shard's part of the scan op. ran is the scan as the shard executed it,
-// which a limit may have shortened. The recorded range is split around the attempt's own writes,
-// which are not reads, and around purged rows.
+// noteScan records one shard's part of a scan. The argument op is the scan as it was requested. The argument ran is
+// the scan as the shard executed it, which a limit may have shortened. The recorded range is split so that it
+// excludes purged rows, and the attempt's own writes, which are not reads.
 func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows []txnproto.Row) {
 	if unrecorded(op, ran) {
 		return
 	}
 	scan := rs.addScan(op.Key, shard)
-	// Take the start of the range from the scan as it was executed. After a lock wait, InnoDB resumes a scan at
+	// If the scan has a SQL access path (Op.Index) or runs backward, take the start of the range from the scan as the
+	// shard executed it. That start can differ from the requested start: after a lock wait, InnoDB resumes a scan at
 	// the record that it has waited for.
 	if ran.Index.Table != 0 || ran.SQL.Has(txnproto.Backward) {
 		scan.Lo = ran.Key
@@ -68,7 +69,9 @@ func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows [
 				scan.Hi = r.Key
 				scan = rs.addScan(r.Key+1, shard)
 			}
-		case r.Version != 0 && r.Key < scan.Lo: // a row inside a purged range, such as an uncommitted write that was exposed
+		case r.Version != 0 && r.Key < scan.Lo:
+			// The row lies inside a range of purged tombstones, which the scan record excludes, so record the row as
+			// a single read. An example is an uncommitted write that the protocol has exposed to readers.
 			rs.add(r.Key, r.Version)
 		case r.Version != 0:
 			scan.Seen = append(scan.Seen, ReadVersion{r.Key, r.Version})

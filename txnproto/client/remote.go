@@ -33,7 +33,9 @@ func (r *remote) localCopy(shard txnproto.ShardID) txnproto.ShardID {
 	if regions == 0 {
 		return shard
 	}
-	return shard - shard%regions + txnproto.ShardID(r.node)%regions // nodes and shards are both assigned to regions round-robin
+	// Nodes and shards are both assigned to regions round-robin, so the region of each is its ID modulo the number
+	// of regions.
+	return shard - shard%regions + txnproto.ShardID(r.node)%regions
 }
 
 // returning reports whether a result is in transit to the client.
@@ -42,7 +44,7 @@ func (r *remote) returning() bool { return r.s.state == stateInTransit && r.hasR
 // detach records that the request is back at the client.
 func (r *remote) detach() { r.node = noNode }
 
-// submit sends the request to a node, or waits until one is up.
+// submit sends the request to a node for execution. If no node is up, it tries again later.
 func (r *remote) submit() {
 	s := r.s
 	s.state = stateInTransit
@@ -54,7 +56,7 @@ func (r *remote) submit() {
 	r.callNode(node)
 }
 
-// callNode sends the request, or its next statement, to node.
+// callNode sends the request, or the request's next statement, to the given node.
 func (r *remote) callNode(node txnproto.NodeID) {
 	rt := &r.s.router
 	rt.nextCall()
@@ -82,7 +84,8 @@ func (r *remote) sendResult(e Ending) {
 func (r *remote) onResult(m *wire.Message) {
 	s := r.s
 	r.hasResult = false
-	if r.result == EndGivenUp { // the attempt has already ended at the node
+	if r.result == EndGivenUp {
+		// The attempt has aborted, and the node has already reported its end.
 		s.request.chargeTransit(m)
 		s.request.onRemoteAbort()
 		return
@@ -91,19 +94,20 @@ func (r *remote) onResult(m *wire.Message) {
 	s.request.onFinished(r.result)
 }
 
-// sendStatementResult starts the round trip to the client between two statements.
+// sendStatementResult sends a statement's result from the executing node to the client. The client answers with the
+// next statement.
 func (r *remote) sendStatementResult() {
 	r.s.state = stateStatement
 	r.s.router.sendToClient(r.node)
 }
 
-// onStatementResult sends the next statement from the client.
+// onStatementResult handles a statement's result at the client, and sends the next statement to the executing node.
 func (r *remote) onStatementResult() {
 	r.s.attempt.charge(wire.PartNetwork, r.s.router.elapsed())
 	r.callNode(r.node)
 }
 
-// onStatement continues the transaction at the node.
+// onStatement continues the transaction at the executing node when the client's next statement arrives.
 func (r *remote) onStatement(m *wire.Message) {
 	r.s.router.moveTo(r.node)
 	r.s.detector.onHosted()
@@ -117,10 +121,10 @@ func (r *remote) onHostDown() {
 	r.detach()
 	s.router.moveTo(noNode)
 	if !s.state.inAttempt() {
-		return // the next attempt begins elsewhere
+		return // no attempt is running; the next attempt will be sent to another node
 	}
 	if s.state != stateCommit {
-		s.state = stateOp // so that the timeout aborts the attempt
+		s.state = stateOp // in stateOp, the timeout that abandonCalls sets aborts the attempt
 	}
 	s.router.abandonCalls(host)
 }

@@ -18,7 +18,7 @@ type request struct {
 	s         *session
 	gen       txnproto.Generator
 	prog      txnproto.Program
-	conductor txnproto.Conductor // prog, if it implements that interface; otherwise nil
+	conductor txnproto.Conductor // the program, if it implements txnproto.Conductor; otherwise nil
 	// seq is the request's sequence number at its client, from 1. Unlike the RequestID, it does not depend on the
 	// progress of other clients, so it names the same request under every protocol.
 	seq      uint64
@@ -28,19 +28,19 @@ type request struct {
 	begin    event.Time    // when the first attempt began
 	queuedAt event.Time    // start of the current wait for admission
 	parts    wire.Parts    // latency so far, without the current attempt
-	lostWait time.Duration // lock waits of aborted attempts
+	lostWait time.Duration // the total time that aborted attempts waited for locks
 
-	finishedTxns int                  // transactions committed, or rolled back by the program
+	finishedTxns int                  // the number of transactions that committed or that the program rolled back
 	lastAbort    txnproto.AbortReason // the reason for the latest abort
 	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation, or 0
-	parked       bool                 // the client is down, and the next attempt waits for its restart
+	parked       bool                 // the client is down, and the next attempt waits until the client restarts
 }
 
 // key returns a value that is unique to the request. It is hashed to derive the request's pseudo-random values:
 // think time, backoff and message latencies.
 func (r *request) key() uint64 { return uint64(r.s.id)<<40 | r.seq }
 
-// open starts the next request, whose latency counts from arrival.
+// open starts the next request. The request's latency is measured from the given arrival time.
 func (r *request) open(arrival event.Time) {
 	s := r.s
 	id := s.c.requestOpened()
@@ -79,11 +79,12 @@ func (r *request) startAttempt() {
 		r.begin = now
 	}
 	s.tx.Attempt++
-	s.tx.ID = txnproto.TxnID(s.c.NewTS()) // IDs and timestamps share the counter
+	s.tx.ID = txnproto.TxnID(s.c.NewTS()) // transaction IDs and timestamps are drawn from the same counter
 	s.attempt.start()
 }
 
-// unpark begins the attempt that was due while the client was dead.
+// unpark is called when a client restarts. It resumes a request whose next attempt could not begin while the client
+// was down.
 func (r *request) unpark() {
 	if r.parked && !r.s.c.closing {
 		r.parked = false
@@ -165,7 +166,8 @@ func (r *request) onRemoteAbort() {
 	r.end(EndGivenUp)
 }
 
-// askConductor lets the program decide what follows an abort.
+// askConductor asks the program, a txnproto.Conductor, whether to retry, run another transaction or stop after an
+// abort.
 func (r *request) askConductor() {
 	end := txnproto.End{Outcome: txnproto.Aborted, Reason: r.lastAbort, Last: r.outOfAttempts()}
 	switch after := r.conductor.Ended(end); {
@@ -180,7 +182,8 @@ func (r *request) askConductor() {
 	}
 }
 
-// nextTransaction begins a conductor's next transaction, unless the run has ended.
+// nextTransaction begins the next transaction of a program that runs several (a txnproto.Conductor), unless the run
+// has ended.
 func (r *request) nextTransaction() {
 	s := r.s
 	if s.c.closing {
@@ -212,7 +215,8 @@ func (r *request) backOff() {
 	s, c := r.s, r.s.c
 	policy := &c.cfg.Retry
 	mean := c.meanLatency()
-	if mean == 0 { // nothing has committed yet, so this request's age is the best estimate
+	if mean == 0 {
+		// No request has committed yet, so estimate the mean latency from the time that this request has run.
 		mean = max(policy.Base, s.now().Sub(r.begin))
 	}
 	d := policy.Delay(s.tx.Attempt+1, mean, rng.Hash(c.backoffKey, rng.Hash(r.key(), uint64(r.attempts))))
@@ -248,16 +252,16 @@ func (r *request) end(e Ending) {
 	c.scheduleNext(s)
 }
 
-// charge adds d to one part of the request's latency.
+// charge adds d to component p of the request's latency.
 func (r *request) charge(p wire.Part, d time.Duration) { r.parts[p] += d }
 
 // chargeTransit adds the latency of m, which travelled between the client and the executing node.
 func (r *request) chargeTransit(m *wire.Message) { r.s.router.addLatency(&r.parts, m) }
 
-// chargeLostWait counts d as lock wait of an aborted attempt.
+// chargeLostWait adds d to the time that the request's aborted attempts waited for locks.
 func (r *request) chargeLostWait(d time.Duration) { r.lostWait += d }
 
-// addAttemptParts adds the latency of a finished attempt.
+// addAttemptParts adds the latency components of a finished attempt to the request's latency.
 func (r *request) addAttemptParts() {
 	for p, d := range &r.s.attempt.parts {
 		r.parts[p] += d

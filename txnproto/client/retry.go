@@ -40,13 +40,13 @@ type Retry struct {
 	Base        time.Duration // the first backoff, under RetryFixed and RetryExponential
 	Max         time.Duration // the longest backoff, under RetryExponential and RetryAdaptive
 	Jitter      float64       // the random fraction of a backoff, from 0 to 1, under RetryFixed and RetryExponential
-	MaxAttempts int           // 0 is unlimited
+	MaxAttempts int           // the retry limit, as a number of attempts; 0 means no limit
 	FreshKeys   bool          // a retry draws new keys instead of repeating those of the first attempt
 }
 
-// Delay returns the backoff before attempt number next, which is 2 for the first retry. mean is the
-// mean latency of the committed requests so far, or an estimate if there are none. u supplies 64
-// random bits.
+// Delay returns the backoff before a retry. The argument next is the number of the next attempt, which is 2 for the
+// first retry. The argument mean is the mean latency of the committed requests so far, or an estimate if no request
+// has committed. The argument u supplies 64 random bits.
 func (r Retry) Delay(next int, mean time.Duration, u uint64) time.Duration {
 	var d time.Duration
 	switch r.Policy {

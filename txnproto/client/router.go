@@ -13,11 +13,12 @@ import (
 // leaderPoll is the interval at which a client looks for a shard's leader while there is none.
 const leaderPoll = 5 * time.Millisecond
 
-// router is a session's only connection to the network. It looks up leaders, sends every
-// message, discards stale replies, dispatches the others to the components, and owns the timers.
-// Under failure detection, the detector supplies its leaders and deadlines.
+// router is a session's only connection to the network. It looks up leaders, sends every message, discards stale
+// replies, passes the other replies to the session's components, and owns the timers. Under failure detection, the
+// router gets leaders and deadlines from the session's detector.
 //
-// A session has one call in flight, or several parallel calls that share a sequence number.
+// A call is a message that expects a reply. A session has one call in flight, or several parallel calls that share a
+// sequence number.
 type router struct {
 	s *session
 
@@ -29,10 +30,11 @@ type router struct {
 	sentAt        event.Time      // when the current call was sent
 	outstanding   int             // replies still due from parallel calls; 0 for a single call
 	timer         event.Timer     // the latest think, backoff or leader-poll timer
-	// oracle is the machine of the timestamp oracle that replied last, or topology.EveryMember while a reply is
-	// due.
+	// oracle is the destination of the next timestamp request: the machine of the timestamp oracle that replied
+	// last. While a reply is outstanding, it is topology.EveryMember, so that a repeated request goes to all of the
+	// oracle's machines.
 	oracle    txnproto.NodeID
-	postponed func() // sends what awaitLeader has postponed; nil if there is nothing
+	postponed func() // sends the message that awaitLeader has postponed; nil if no message is postponed
 }
 
 // reset restarts the sequence numbers, for a new request or attempt.
@@ -67,7 +69,8 @@ func (r *router) host() (txnproto.NodeID, bool) {
 	return r.s.c.cluster.HostOf(r.s.id)
 }
 
-// moveTo makes node send and receive the session's messages. With noNode, the client sends and receives them.
+// moveTo makes the given node send and receive the session's messages. If the argument is noNode, the client sends
+// and receives them.
 func (r *router) moveTo(node txnproto.NodeID) { r.s.c.cluster.Place(r.s.id, node) }
 
 // Sending.
@@ -92,7 +95,7 @@ func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnprot
 	return m
 }
 
-// call sends m, which expects a reply, and returns its arrival time.
+// call sends m, which expects a reply, and returns the time at which m will arrive.
 func (r *router) call(m *wire.Message) event.Time {
 	s := r.s
 	r.waitNode, r.sentAt = m.Node, s.now()
@@ -105,7 +108,7 @@ func (r *router) call(m *wire.Message) event.Time {
 	return r.send(m)
 }
 
-// send sends m without waiting for a reply, and returns its arrival time. The cluster owns m
+// send sends m without waiting for a reply, and returns the time at which m will arrive. The cluster owns m
 // afterwards.
 func (r *router) send(m *wire.Message) event.Time {
 	s := r.s
@@ -126,8 +129,8 @@ func (r *router) sendWatched(m *wire.Message) event.Time {
 	return at
 }
 
-// sendAfter sends m no earlier than arrival, the time at which an earlier message reaches its node. m therefore
-// cannot overtake the earlier message.
+// sendAfter sends m so that it cannot overtake an earlier message. The argument arrival is the time at which the
+// earlier message reaches its node, and m is delayed until then.
 func (r *router) sendAfter(arrival event.Time, m *wire.Message) {
 	if c := r.s.c; c.loop.Now() < arrival && arrival != event.Never {
 		c.loop.At(arrival, c.hSendLate, m.Index())
@@ -160,7 +163,8 @@ func (r *router) sendToOracle() {
 	c.cluster.AskOracle(r.s.id, m)
 }
 
-// repeatToOracle repeats the request that token identifies, if the attempt still waits for it.
+// repeatToOracle resends the timestamp request that the token identifies, if the attempt is still waiting for the
+// reply.
 func (r *router) repeatToOracle(token uint64) {
 	if r.s.state == stateTimestamp && token == r.timeoutToken() {
 		r.sendToOracle()
@@ -193,8 +197,8 @@ func (r *router) awaitsOtherReplies() bool { return r.outstanding > 1 }
 // countReply counts one reply to parallel operations. It is not called for the last reply.
 func (r *router) countReply() { r.outstanding-- }
 
-// countParallel counts a shard's reply to parallel commit requests. next is a node whose reply is still
-// outstanding.
+// countParallel counts a shard's reply to parallel commit requests. The argument next is a node whose reply is still
+// outstanding, and the router now waits for that node.
 func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
 	if d := r.s.detector; d != nil {
 		d.answered(shard)
@@ -203,7 +207,7 @@ func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
 	r.waitNode = next
 }
 
-// endParallel ends a round of parallel calls.
+// endParallel stops counting the replies to the current parallel calls.
 func (r *router) endParallel() { r.outstanding = 0 }
 
 // stopWaiting ends the current call, which then cannot time out.
@@ -231,8 +235,8 @@ func (r *router) pending() time.Duration {
 	return r.elapsed()
 }
 
-// addLatency adds the current call's latency to parts. The reply m reports the components of the time spent at the
-// node. The rest of the round trip counts as network time.
+// addLatency adds the current call's latency to the given latency components. The reply m reports the components of
+// the time spent at the node. The rest of the round trip counts as network time.
 func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 	// The loop over the components is unrolled by hand, because this code runs for every reply and the compiler
 	// does not unroll loops. The conversion to an array pointer fails to compile if wire.NumParts changes.
@@ -328,7 +332,7 @@ func (r *router) receiveRemote(m *wire.Message) {
 // isCurrent reports whether m belongs to the current call.
 func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID && m.OpSeq == r.opSeq }
 
-// watch reports an accepted reply to the watcher.
+// watch reports a reply that the client has accepted to Config.Watcher, if there is one.
 func (r *router) watch(m *wire.Message) {
 	if r.s.c.cfg.Watcher != nil {
 		r.reportAnswer(m) // a separate function, so that watch can be inlined
@@ -339,7 +343,7 @@ func (r *router) reportAnswer(m *wire.Message) { r.s.c.cfg.Watcher.Answered(m, r
 
 // Timers and failures.
 
-// setTimer runs handler h for the session after d. It does not cancel an earlier timer.
+// setTimer schedules the handler h to run for this session after the delay d. It does not cancel an earlier timer.
 func (r *router) setTimer(d time.Duration, h event.HandlerID) {
 	r.timer = r.s.c.loop.Schedule(r.s.now().Add(d), h, uint64(r.s.id))
 }
@@ -347,8 +351,8 @@ func (r *router) setTimer(d time.Duration, h event.HandlerID) {
 // cancelTimer cancels the latest timer, if it is still pending.
 func (r *router) cancelTimer() { r.s.c.loop.Cancel(r.timer) }
 
-// awaitLeader postpones an operation, or a commit request, whose shard has no leader. It calls send
-// after the next poll, unless the attempt has timed out by then.
+// awaitLeader postpones an operation, or a commit request, whose shard has no leader. It calls the function send
+// after the interval leaderPoll, unless the attempt has timed out by then.
 func (r *router) awaitLeader(send func()) {
 	r.s.state, r.postponed = stateOp, send
 	r.pollLeader()
@@ -395,7 +399,8 @@ func (r *router) chargeFailover(d time.Duration) {
 	r.s.attempt.charge(wire.PartReplication, d)
 }
 
-// onNodeDown handles the crash of any node.
+// onNodeDown is called when any node crashes. It has an effect only if the node was executing the session's request
+// or, without failure detection, if the session is waiting for that node's reply.
 func (r *router) onNodeDown(node txnproto.NodeID) {
 	switch {
 	case r.s.remote.runsAt(node):
@@ -405,7 +410,8 @@ func (r *router) onNodeDown(node txnproto.NodeID) {
 	}
 }
 
-// onLost handles a call or reply that will not arrive.
+// onLost is called when the call or reply m has been lost. Without failure detection, it schedules the timeout of
+// the current call if m belongs to that call.
 func (r *router) onLost(m *wire.Message) {
 	if r.s.detector == nil && r.waiting() && r.isCurrent(m) {
 		r.armTimeout()
@@ -426,8 +432,8 @@ func (r *router) abandonCalls(host txnproto.NodeID) {
 	r.armTimeout()
 }
 
-// armTimeout schedules the timeout of the current call, for a Cluster that reports losses
-// instead of calling Clients.DetectFailures.
+// armTimeout schedules the timeout of the current call. It is used only without failure detection (see
+// Clients.DetectFailures). The Cluster then tells the clients about each lost message and crashed node.
 func (r *router) armTimeout() {
 	c := r.s.c
 	c.loop.At(max(r.sentAt.Add(c.cfg.RPCTimeout), c.loop.Now()), c.hTimeout, r.timeoutToken())
