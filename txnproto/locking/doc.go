@@ -67,8 +67,8 @@
 //     These need no read locks, being past their lock points. The shard's other transactions abort.
 //   - A cycle that spans shards is found by a central detector on shard 0, or by edge chasing with
 //     detect=probe. Both use messages, so they can find a deadlock that no longer exists.
-//   - Under wait-die, queues are FIFO, so a requester also dies for an older waiter. DBx1000 (Row_lock in
-//     github.com/ScarletGuo/Bamboo-Public) compares it only with the holders, and queues the youngest first.
+//   - Under wait-die, queues are FIFO, so a requester also dies for an older waiter. With queue=youngest it
+//     is compared only with the holders, as in DBx1000.
 //   - A retry that meets the locks of its own previous attempt waits for their release. The host holds its
 //     operation back, so the controller never sees that conflict.
 //   - Of SQL's four row lock strengths, FOR KEY SHARE is FOR SHARE, and FOR NO KEY UPDATE is FOR

@@ -27,7 +27,10 @@ var members = func() []member {
 		{"2pl", map[string]string{"detect": "probe", "victim": "least-work"}},
 		{"2pl-nowait", nil},
 		{"2pl-waitdie", nil},
+		{"2pl-waitdie", map[string]string{"queue": "youngest"}},
+		{"2pl-waitdie", map[string]string{"queue": "youngest", "overtake": "if-oldest"}},
 		{"2pl-woundwait", nil},
+		{"2pl-woundwait", map[string]string{"timestamp": "attempt"}},
 		{"2pl-woundwait", map[string]string{"queue": "fifo"}},
 		{"2pl-timeout", map[string]string{"lock-timeout": "3ms"}},
 	} {
@@ -128,18 +131,18 @@ func (c *twoPhase) checkPrevention() error {
 		if !t.Waiting() {
 			continue
 		}
-		switch c.locks.Policy.(type) {
+		switch p := c.locks.Policy.(type) {
 		case noWait:
 			return fmt.Errorf("%v waits", t.ID)
 		case *waitDie:
 			for _, b := range t.Wait.Request.AppendBlockers(nil) {
-				if older(b, t) {
+				if p.older(b, t) {
 					return fmt.Errorf("%v waits for the older %v", t.ID, b.ID)
 				}
 			}
 		case *woundWait:
 			for _, b := range t.Wait.Request.AppendBlockers(nil) {
-				if older(t, b) && !b.Wounded && b.Waiting() { // every cycle has such an edge
+				if p.older(t, b) && !b.Wounded && b.Waiting() { // every cycle has such an edge
 					return fmt.Errorf("%v waits for the younger %v, which also waits", t.ID, b.ID)
 				}
 			}

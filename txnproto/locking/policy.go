@@ -23,27 +23,31 @@ func (alwaysWait) Timeout(op *txnproto.Op) (time.Duration, bool) { return op.Tim
 // prevention is the common part of wait-die and wound-wait (Rosenkrantz, Stearns and Lewis 1978). Both
 // allow waits in only one direction of timestamp order, so the waits-for graph has no cycle, on one
 // shard or across shards. A restarted transaction keeps its timestamp, so it eventually becomes the
-// oldest and is not aborted again.
+// oldest and is not aborted again, unless renewTimestamps is set.
 //
 // The rule must hold for every edge of the graph. So in a FIFO queue it applies to the conflicting
 // waiters ahead as well as to the holders. It is checked again when an upgrade or an inherited gap lock
 // gives a waiter a new blocker.
 type prevention struct {
 	alwaysWait
-	locks *lockmgr.Manager
+	locks           *lockmgr.Manager
+	renewTimestamps bool // each attempt has its own timestamp
 }
 
 func (p prevention) OnWait(t *lockmgr.Txn)       { p.locks.Scheduler.CheckNow(t) }
 func (p prevention) OnNewBlocker(t *lockmgr.Txn) { p.locks.Scheduler.CheckNow(t) }
 
-// older reports whether ts(a) < ts(b), where ts is the timestamp of the request's first attempt. A
-// higher priority counts as older.
+// older reports whether ts(a) < ts(b), where ts is normally the timestamp of the request's first
+// attempt. A higher priority counts as older.
 //
-// Two attempts of one request are equally old. The second may wait for the first, which has been
+// Two attempts of one request are then equally old. The second may wait for the first, which has been
 // aborted and requests no more locks.
-func older(a, b *lockmgr.Txn) bool {
+func (p prevention) older(a, b *lockmgr.Txn) bool {
 	if a.Tx.Priority != b.Tx.Priority {
 		return a.Tx.Priority > b.Tx.Priority
+	}
+	if p.renewTimestamps {
+		return a.Tx.TS < b.Tx.TS
 	}
 	return a.Tx.FirstTS < b.Tx.FirstTS
 }

@@ -11,12 +11,20 @@ func init() {
 		Help:   "2PL with wait-die deadlock prevention: a requester waits if it is older than the conflicting holders and waiters, and otherwise aborts",
 		Source: "Rosenkrantz, Stearns, Lewis 1978 (wait-die)",
 		Draws:  txnproto.DrawsFirst, Priorities: true,
+		Params: []txnproto.Param{{
+			Name: "queue", Kind: txnproto.ParamChoice, Default: "fifo", Choices: []string{"fifo", "youngest"},
+			Help: "order of a lock's waiters: fifo (a requester also dies for an older waiter) or youngest (youngest first, so only holders count, as in DBx1000)",
+		}, {
+			Name: "overtake", Kind: txnproto.ParamChoice, Default: "always", Choices: []string{"always", "if-oldest"},
+			Requires: txnproto.ParamCondition{Param: "queue", Value: "youngest"},
+			Help:     "when a reader may pass a waiting writer and share the lock: always, or if-oldest (it dies if any holder is older, as in Bamboo's testbed)",
+		}},
 		Departures: []txnproto.Departure{{
 			Text:    "aborts a requester behind an older waiter; DBx1000 compares it only with the holders",
 			Applies: func(run *txnproto.RunSummary) bool { return run.Counters[deathsBehindWaiter.Name] > 0 },
 		}},
-	}, func(locks *lockmgr.Manager, _ txnproto.Params) lockmgr.Policy {
-		return &waitDie{prevention{locks: locks}}
+	}, func(locks *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {
+		return newWaitDie(locks, p)
 	})
 }
 
@@ -29,23 +37,67 @@ var deathsBehindWaiter = counter("deaths-behind-waiter", "wait-die aborts for an
 //
 // Every edge of the waits-for graph thus leads from an older transaction to a younger one. The
 // exception is a retry, which may wait for its own aborted attempt.
-type waitDie struct{ prevention }
+//
+// With queue=youngest, waiters are ordered as in Row_lock of github.com/yxymit/DBx1000. Those ahead of Ti
+// are younger, so only a holder can make it die. Younger readers can then keep an old writer waiting.
+// Row_lock of github.com/ScarletGuo/Bamboo-Public prevents that, which is overtake=if-oldest.
+type waitDie struct {
+	prevention
+	guardsWaiters bool // overtake=if-oldest
+}
+
+func newWaitDie(locks *lockmgr.Manager, params txnproto.Params) *waitDie {
+	p := &waitDie{prevention: prevention{locks: locks}}
+	if params.Choice("queue") == "youngest" {
+		locks.Table.Precedes = p.youngestFirst
+		if p.guardsWaiters = params.Choice("overtake") == "if-oldest"; p.guardsWaiters {
+			locks.Table.MayOvertake = func(t *lockmgr.Txn, e *lockmgr.Entry) bool { return p.olderHolder(t, e) == nil }
+		}
+	}
+	return p
+}
+
+// youngestFirst is a total order. Of two attempts of one request, the earlier comes first.
+func (p *waitDie) youngestFirst(a, b *lockmgr.Txn) bool {
+	return p.older(b, a) || !p.older(a, b) && a.ID < b.ID
+}
+
+// olderHolder returns a holder of e, in any mode, that is older than t, or nil.
+func (p *waitDie) olderHolder(t *lockmgr.Txn, e *lockmgr.Entry) *lockmgr.Txn {
+	for h := range e.Holders() {
+		if p.locks.Table.Work.Steps++; p.older(h.Txn, t) {
+			return h.Txn
+		}
+	}
+	return nil
+}
 
 // OnConflict makes the requester die if any of its blockers is older.
 func (p *waitDie) OnConflict(r *lockmgr.Request) txnproto.AbortReason {
 	ti := r.Txn
+	if p.guardsWaiters {
+		if tj := p.olderHolder(ti, r.Entry); tj != nil {
+			return p.die(ti, tj)
+		}
+		return txnproto.NoReason
+	}
 	for _, tj := range p.locks.WaitsFor.Blockers(r) { // the holders come first
-		if older(tj, ti) {
+		if p.older(tj, ti) {
 			if !lockmgr.Conflict(p.locks.Table.Held(tj, r.Entry.Key), r.Want) {
 				deathsBehindWaiter.Add(p.locks.Host.Stats(), 1)
 			}
-			if h, ok := p.locks.Host.(dieObserver); ok {
-				h.Dies(ti.Tx, tj.Tx)
-			}
-			return txnproto.WaitDie
+			return p.die(ti, tj)
 		}
 	}
 	return txnproto.NoReason
+}
+
+// die reports that ti aborts because of the older tj, and returns the reason.
+func (p *waitDie) die(ti, tj *lockmgr.Txn) txnproto.AbortReason {
+	if h, ok := p.locks.Host.(dieObserver); ok {
+		h.Dies(ti.Tx, tj.Tx)
+	}
+	return txnproto.WaitDie
 }
 
 // Check applies the same rule to a transaction that is already waiting.

@@ -14,9 +14,17 @@ func init() {
 		Params: []txnproto.Param{{
 			Name: "queue", Kind: txnproto.ParamChoice, Default: "age", Choices: []string{"age", "fifo"},
 			Help: "order of a lock's waiters: age (oldest first; only holders are wounded) or fifo (a requester also wounds younger waiters ahead of it)",
+		}, {
+			Name: "timestamp", Kind: txnproto.ParamChoice, Default: "request", Choices: []string{"request", "attempt"},
+			Help: "when a transaction gets its timestamp: request (retries keep it, as in the paper) or attempt (a retry is younger and can starve, as in Bamboo's testbed)",
 		}},
+		Adapt: func(p *txnproto.Protocol, params txnproto.Params) {
+			if params.Choice("timestamp") == "attempt" {
+				p.Draws |= txnproto.DrawsBegin
+			}
+		},
 	}, func(locks *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {
-		return newWoundWait(locks, p.Choice("queue") == "fifo")
+		return newWoundWait(prevention{locks: locks, renewTimestamps: p.Choice("timestamp") == "attempt"}, p.Choice("queue") == "fifo")
 	})
 }
 
@@ -37,7 +45,7 @@ func NewWoundWait(h txnproto.Host, w WoundWait) txnproto.Controller {
 	if w.WriterShared {
 		o.blindWriteMode = lockmgr.WriterShared
 	}
-	return newTwoPhase(locks, newWoundWait(locks, w.FIFO), o)
+	return newTwoPhase(locks, newWoundWait(prevention{locks: locks}, w.FIFO), o)
 }
 
 // woundWait is the preemptive form of prevention. When Ti requests a lock that conflicts with one that Tj
@@ -56,21 +64,23 @@ type woundWait struct {
 	candidates func(*lockmgr.Request) []*lockmgr.Txn // the blockers that can be younger
 }
 
-func newWoundWait(locks *lockmgr.Manager, fifo bool) *woundWait {
+func newWoundWait(p prevention, fifo bool) *woundWait {
 	if fifo {
-		return &woundWait{prevention{locks: locks}, locks.WaitsFor.Blockers}
+		return &woundWait{p, p.locks.WaitsFor.Blockers}
 	}
-	locks.Table.Precedes = oldestFirst
-	return &woundWait{prevention{locks: locks}, locks.WaitsFor.BlockingHolders}
+	p.locks.Table.Precedes = p.oldestFirst
+	return &woundWait{p, p.locks.WaitsFor.BlockingHolders}
 }
 
 // oldestFirst extends older to a total order: of two attempts of one request, the earlier comes first.
-func oldestFirst(a, b *lockmgr.Txn) bool { return older(a, b) || !older(b, a) && a.ID < b.ID }
+func (p prevention) oldestFirst(a, b *lockmgr.Txn) bool {
+	return p.older(a, b) || !p.older(b, a) && a.ID < b.ID
+}
 
 // Check wounds every blocker that is younger than ti.
 func (p *woundWait) Check(ti *lockmgr.Txn) {
 	for _, tj := range p.candidates(ti.Wait.Request) {
-		if !tj.Wounded && older(ti, tj) {
+		if !tj.Wounded && p.older(ti, tj) {
 			tj.Wounded = p.wound(tj.Tx)
 		}
 	}

@@ -39,6 +39,9 @@ type Table struct {
 	Barging bool
 	// Precedes, if set, is a total order of transactions that replaces FIFO order; see ordering.go.
 	Precedes func(a, b *Txn) bool
+	// MayOvertake, if set, can forbid t to pass the conflicting waiters of e that it precedes. The policy must then
+	// reject t's request, since it may have no blocker to wait for.
+	MayOvertake func(t *Txn, e *Entry) bool
 	// Favours, if set, chooses among the waiters of a FIFO queue when a key becomes free; see ordering.go.
 	Favours func(a, b *Txn) bool
 	// Work counts lock requests (Checks) and visited waiters (Steps), which the host charges as CPU time.

@@ -11,7 +11,7 @@ package lockmgr
 // So a transaction waits for one that it precedes only if that one holds a conflicting lock. Each waiter
 // that a request is compared with costs a step of CPU time.
 
-// overtakes reports whether the queues are ordered, and no waiter that precedes t conflicts with l.
+// overtakes reports whether the queues are ordered, no waiter that precedes t conflicts with l, and t may pass the rest.
 func (tab *Table) overtakes(t *Txn, e *Entry, l Lock) bool {
 	if tab.Precedes == nil {
 		return false
@@ -24,7 +24,7 @@ func (tab *Table) overtakes(t *Txn, e *Entry, l Lock) bool {
 			return false
 		}
 	}
-	return true
+	return tab.MayOvertake == nil || e.WaitersAllow(l) || tab.MayOvertake(t, e)
 }
 
 // enqueueInOrder adds r behind the waiters that precede it. It searches from the tail, where a new
