@@ -14,28 +14,41 @@ func init() {
 		Params: []txnproto.Param{
 			{
 				Name: "retire-ops", Kind: txnproto.ParamInt, Default: "0", Max: 1e6,
-				Help: "only writes among a transaction's first N operations on a shard retire at once, and later ones when it asks to commit; 0 = all retire at once",
+				Help: "only writes among a transaction's first N operations on a shard retire at once, and later ones when it asks to commit; a read for update and its write count as two; 0 = all retire at once",
 			},
 			{
 				Name: "reads-wound", Kind: txnproto.ParamBool, Default: "false",
 				Help: "a read wounds younger writers instead of reading the version before theirs",
 			},
+			timestampParam,
 		},
+		Adapt:      adaptToTimestamps,
 		Departures: departures,
 		RealTime:   true,
 		Priorities: true,
 		Versioning: txnproto.VersionByExposure,
 		Draws:      txnproto.DrawsFirst,
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
-			return &controller{host: h, stats: h.Stats(), retireOps: p.Int("retire-ops"), readsWound: p.Bool("reads-wound")}
+			return &controller{
+				host: h, stats: h.Stats(), retireOps: p.Int("retire-ops"), readsWound: p.Bool("reads-wound"),
+				assignment: assignmentOf(p, h.Shards()),
+			}
 		},
 	})
 }
 
 var departures = []txnproto.Departure{
 	{
-		Text:    "assigns timestamps at the start; the authors' code waits for the first conflict, and so wounds less",
-		Applies: func(run *txnproto.RunSummary) bool { return run.Aborts[txnproto.Wounded.String()] > 0 },
+		Text: "assigns timestamps at the start; the authors' code waits for the first conflict, and so wounds less",
+		Applies: func(run *txnproto.RunSummary) bool {
+			return run.Aborts[txnproto.Wounded.String()] > 0 && assignmentOf(run.Params, run.Shards) == perRequest
+		},
+	},
+	{
+		Text: "treats timestamp=conflict as timestamp=attempt, because several shards must agree on the order",
+		Applies: func(run *txnproto.RunSummary) bool {
+			return run.Shards > 1 && run.Params.Choice("timestamp") == "conflict"
+		},
 	},
 	{
 		Text: "retires every write; the authors' YCSB runs exempt a transaction's last 15%, and so cascade less",
@@ -51,6 +64,8 @@ type controller struct {
 	stats      *txnproto.ControlStats
 	retireOps  int
 	readsWound bool
+	assignment assignment
+	lastTS     txnproto.Timestamp // the latest timestamp assigned at a conflict
 
 	txns  []*txn // by Txn.Slot
 	table lockTable
@@ -100,6 +115,9 @@ func (c *controller) lockFor(t *txn, op *txnproto.Op) txnproto.Answer {
 // the waiters. It reports whether the lock was granted at once.
 func (c *controller) lockAcquire(t *txn, e *entry, mode mode) bool {
 	l := c.table.newLock(t, e, mode)
+	if c.assignment == atConflict {
+		c.assignOnConflict(l)
+	}
 	for _, held := range e.holders {
 		c.stats.Steps++
 		if l.conflicts(held) && t.olderThan(held.txn) && !c.readsBefore(l, held) {

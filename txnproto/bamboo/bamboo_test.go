@@ -13,16 +13,34 @@ import (
 
 func TestConformance(t *testing.T) { conformance.Run(t, "bamboo") }
 
+func TestConformanceOfTimestampAssignments(t *testing.T) {
+	for _, assignment := range []string{"attempt", "conflict"} {
+		t.Run(assignment, func(t *testing.T) {
+			conformance.Hold(t, conformance.With(txnproto.MustProtocol("bamboo"), "timestamp", assignment))
+		})
+	}
+}
+
 func TestRules(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) { controltest.Script(t, path) })
 }
 
 // TestParameters runs random transactions with mixed priorities under the other parameter values.
 func TestParameters(t *testing.T) {
-	for _, params := range []map[string]string{{"reads-wound": "true"}, {"retire-ops": "2"}} {
+	for _, c := range []struct {
+		params map[string]string
+		shards int
+	}{
+		{map[string]string{"reads-wound": "true"}, 3},
+		{map[string]string{"retire-ops": "2"}, 3},
+		{map[string]string{"timestamp": "attempt"}, 3},
+		{map[string]string{"timestamp": "conflict"}, 1},
+		{map[string]string{"timestamp": "conflict", "reads-wound": "true", "retire-ops": "2"}, 1},
+	} {
+		params := c.params
 		r, err := controltest.RunWorld(controltest.WorldConfig{
 			Config: controltest.Config{
-				Protocol: txnproto.MustProtocol("bamboo"), Params: params, Shards: 3, Keys: 12, Seed: 1,
+				Protocol: txnproto.MustProtocol("bamboo"), Params: params, Shards: c.shards, Keys: 12, Seed: 1,
 				Priorities: []txnproto.Priority{0, 1, 2},
 			},
 			Clients: 8, Requests: 40, Ops: 5, LeaderChanges: 2, MaxAttempts: 500,

@@ -6,6 +6,7 @@
 //
 //	bamboo.go      the rules: acquire, retire, commit, release and cascade
 //	dirtyreads.go  which version a transaction reads
+//	timestamps.go  when a transaction gets its timestamp
 //	locktable.go, txn.go  the state of keys and transactions
 //	waits.go       blocking and resuming transactions
 //	describe.go    the state as text
@@ -15,8 +16,8 @@
 //
 // # Algorithm
 //
-// A lock entry has a list of retired locks, an owner and a list of waiters. A request keeps its
-// timestamp over retries.
+// A lock entry has a list of retired locks, an owner and a list of waiters. By default, a request keeps
+// its timestamp over retries.
 //
 //  1. To acquire a lock, a transaction wounds every younger one that holds a conflicting lock, retired
 //     or not, and joins the waiters.
@@ -70,8 +71,9 @@
 //   - The authors' code does not retire the writes in a final fraction of a transaction, which gain
 //     little and can cascade. A shard does not know a transaction's length, so retire-ops counts from
 //     its start.
-//   - Timestamps are assigned when a request begins, not at its first conflict, because all shards must
-//     agree on them. A higher class priority counts as older.
+//   - The authors' code gives each retry a new timestamp, and by default assigns it at the attempt's first
+//     conflict. The parameter timestamp selects either; the latter needs a single shard, because all
+//     shards must agree on the order. A higher class priority counts as older.
 //   - A scan takes a shared lock on its key range, which prevents phantoms.
 //   - A rollback to a savepoint cascades like an abort, for the writes that it undoes.
 package bamboo

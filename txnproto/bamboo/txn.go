@@ -10,6 +10,8 @@ import (
 type txn struct {
 	*txnproto.Txn // nil while the slot is free
 
+	ts txnproto.Timestamp // its age; under timestamp=conflict, 0 until its first conflict
+
 	locks           []*lock // granted or waiting
 	scanned         bool    // it has range locks
 	commitSemaphore int     // number of its locks that a conflicting lock precedes
@@ -29,15 +31,19 @@ func (c *controller) txn(tx *txnproto.Txn) *txn {
 	if *slot == nil {
 		*slot = &txn{}
 	}
-	(*slot).Txn = tx
-	return *slot
+	t := *slot
+	if t.Txn == nil {
+		t.ts = c.assignment.initial(tx)
+	}
+	t.Txn = tx
+	return t
 }
 
 // reset frees the slot and keeps its memory.
 func (t *txn) reset() { *t = txn{locks: t.locks[:0]} }
 
-// olderThan is the timestamp order of wound-wait, in which a higher priority counts as older. A retry
-// keeps its request's timestamp, so the ID orders two attempts of one request.
+// olderThan is the timestamp order of wound-wait, in which a higher priority counts as older. The ID
+// orders two attempts that share their request's timestamp.
 func (t *txn) olderThan(other *txn) bool {
-	return cmp.Or(cmp.Compare(other.Priority, t.Priority), cmp.Compare(t.FirstTS, other.FirstTS), cmp.Compare(t.ID, other.ID)) < 0
+	return cmp.Or(cmp.Compare(other.Priority, t.Priority), cmp.Compare(t.ts, other.ts), cmp.Compare(t.ID, other.ID)) < 0
 }
