@@ -11,9 +11,10 @@ import (
 
 const variantName, variantBenchBase = "variant", "benchbase"
 
-func variantParam(help string) txnproto.Param {
+// variantParam returns the parameter variant. help describes benchbase and the other variants.
+func variantParam(help string, others ...string) txnproto.Param {
 	return txnproto.Param{
-		Name: variantName, Kind: txnproto.ParamChoice, Default: "standard", Choices: []string{"standard", variantBenchBase},
+		Name: variantName, Kind: txnproto.ParamChoice, Default: "standard", Choices: append([]string{"standard", variantBenchBase}, others...),
 		Help: "implementation: standard = the benchmark's definition; benchbase = " + help,
 	}
 }

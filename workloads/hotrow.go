@@ -17,6 +17,10 @@ var hotRowInfo = Info{
 		{Name: "ops", Kind: txnproto.ParamInt, Default: "16", Min: 1, Max: maxOps, Help: "operations per transaction, including the read-modify-write of the hot row"},
 		{Name: "position", Kind: txnproto.ParamFloat, Default: "0", Max: 1, Help: "when the hot row is updated: 0 = first, 1 = last"},
 		valueBytesParam(1000),
+		{
+			Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesAtomic},
+			Help: "how the hot row is updated: in-turn = a read for update, then a write; " + writesAtomicHelp,
+		},
 	},
 	make: newHotRow,
 }
@@ -24,7 +28,7 @@ var hotRowInfo = Info{
 const hotRowKey txnproto.Key = 0
 
 func newHotRow(p txnproto.Params, clients int) (txnproto.Workload, error) {
-	given := map[string]string{"read": "1"}
+	given := map[string]string{"read": "1", "writes": p.Choice("writes")}
 	for _, name := range []string{"keys", "ops", "value-bytes"} {
 		given[name] = strconv.Itoa(p.Int(name))
 	}

@@ -17,7 +17,7 @@ var tpccInfo = Info{
 		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "fraction of payments by a customer of a remote warehouse"},
 		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only --think; standard = the keying and think times of clause 5.2.5"},
 		valueBytesParam(100),
-		variantParam("the terminals of a warehouse divide its districts, as in BenchBase"),
+		variantParam("the terminals of a warehouse divide its districts, as in BenchBase; "+dbx1000Help, variantDBx1000, variantBamboo),
 	},
 	make: newTPCC,
 }
@@ -90,11 +90,14 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		Class:    weights.pick,
 		ReadOnly: func(c txnproto.ClassID) bool { return c == classOrderStatus || c == classStockLevel },
 	}
-	if p.Choice(variantName) == variantBenchBase {
-		w.benchBase = &benchBaseTerminals{count: clients, turns: map[int][]int32{}}
-	}
 	if p.Choice("terminals") == "standard" {
 		w.Pause = terminalPause
+	}
+	switch variant := p.Choice(variantName); variant {
+	case variantBenchBase:
+		w.benchBase = &benchBaseTerminals{count: clients, turns: map[int][]int32{}}
+	case variantDBx1000, variantBamboo:
+		return newDBx1000TPCC(w, variant, weights)
 	}
 	return w, nil
 }

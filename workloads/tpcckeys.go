@@ -91,6 +91,13 @@ func newPopulation() *population {
 	return p
 }
 
+// middleNamesake returns the customer that a search by last name selects (clause 2.5.2.2).
+func (p *population) middleNamesake(last int64) int64 {
+	first, _ := slices.BinarySearch(p.index, nameOf(last, 0))
+	end, _ := slices.BinarySearch(p.index, nameOf(last+1, 0))
+	return customerFromIndex(txnproto.Key(p.index[(first+end-1)/2]))
+}
+
 // drawn is a number from least to most that belongs to a key.
 func drawn(k txnproto.Key, what uint64, least, most int64) int64 {
 	return least + int64(rng.Hash(tpccSeed+what, uint64(k))%uint64(most-least+1))

@@ -41,8 +41,8 @@ var ycsbInfo = Info{
 			valueBytesParam(1000),
 			opThinkParam("0s"),
 			{
-				Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesLast},
-				Help: "write order: in-turn = interleaved with reads; last = after all reads, so a read-modify-write needs a lock upgrade",
+				Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesLast, writesAtomic},
+				Help: "write order: in-turn = interleaved with reads; last = after all reads, so a read-modify-write needs a lock upgrade; " + writesAtomicHelp,
 			},
 			{
 				Name: "write-think", Kind: txnproto.ParamString, Dist: true, Default: "0s",
@@ -68,6 +68,9 @@ var ycsbInfo = Info{
 const (
 	writesInTurn = "in-turn"
 	writesLast   = "last"
+	writesAtomic = "atomic"
+
+	writesAtomicHelp = "atomic = like in-turn, but a read-modify-write is a single operation, as in DBx1000"
 )
 
 func shareParams() []txnproto.Param {
@@ -102,6 +105,7 @@ type ycsb struct {
 	scans      rng.Chooser
 	valueBytes int
 	byKey      bool     // operations are sorted by key
+	atomic     bool     // a read-modify-write is one Modify, not a ReadForUpdate and a Write
 	last       bool     // all reads come before the writes
 	writeThink rng.Dist // and between them is this pause
 	wait       txnproto.WaitMode
@@ -337,6 +341,11 @@ func (p *ycsbProgram) expand(op *txnproto.Op, o ycsbOp) {
 	}
 }
 
+// splits reports whether an operation of this kind is sent as a read for update and a write.
+func (p *ycsbProgram) splits(kind txnproto.OpKind) bool {
+	return kind == txnproto.Modify && !p.gen.w.atomic
+}
+
 // appendOp appends the expansion of o to ops.
 func (p *ycsbProgram) appendOp(ops []txnproto.Op, o ycsbOp) []txnproto.Op {
 	ops = append(ops, txnproto.Op{})
@@ -475,7 +484,7 @@ func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 		}
 	}
 	for i, op := range p.steps[p.at:] {
-		if op.kind == txnproto.Modify {
+		if p.splits(op.kind) {
 			if i > 0 || !p.modifying || p.together {
 				ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: op.key})
 			}
@@ -528,7 +537,7 @@ func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 		p.handOut(a)
 		return txnproto.StepOps
 	}
-	if a.Op.Kind == txnproto.Modify {
+	if p.splits(a.Op.Kind) {
 		a.Op.Kind, a.Op.Value, p.modifying = txnproto.ReadForUpdate, 0, true
 		return txnproto.StepOp
 	}
@@ -549,7 +558,7 @@ func (p *ycsbProgram) handOut(a *txnproto.Action) {
 		if op.kind == txnproto.Scan || p.undoes && p.stage == 0 && p.at == len(p.steps)/2 || p.at == p.reads && p.at > p.from {
 			return
 		}
-		if op.kind == txnproto.Modify {
+		if p.splits(op.kind) {
 			op.kind, op.value, p.modifying = txnproto.ReadForUpdate, 0, true
 		}
 		a.Ops = p.appendOp(a.Ops, op)

@@ -14,6 +14,7 @@ const writeThinkName = "write-think"
 
 func (w *ycsb) setWrites(p txnproto.Params) error {
 	w.byKey, w.last = p.Choice("order") == orderByKey, p.Choice("writes") == writesLast
+	w.atomic = p.Choice("writes") == writesAtomic
 	var err error
 	if w.writeThink, err = parseTime(writeThinkName, p.String(writeThinkName)); err != nil {
 		return err
