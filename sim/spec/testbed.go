@@ -57,6 +57,9 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 		s.notes.addf("%s: with %v, the default warm-up for %d clients takes long to simulate; add %v, and fewer %v if the result is unstable",
 			name, message.Setting("requests"), config.ManyClients, message.SettingValue("warmup", "100ms"), message.Setting("clients"))
 	}
+	for _, text := range config.Variants {
+		s.notes.addf("%s: as in the testbed's code: %s", name, text)
+	}
 	// A saved spec does not refer to the file, so it keeps the approximations in the setting setup.
 	setup := "Converted from a " + config.Testbed + " configuration, with these approximations:"
 	for i, m := range config.Approximations {

@@ -64,6 +64,7 @@ func TestTestbedConfigurations(t *testing.T) {
 		{dbx1000, "shards=4", "shards machines replication", "4 1 none", "read as a DBx1000 configuration"},
 		{dbx1000, "replicas=3", "replicas replication", "3 raft", "default cluster replaces the single server"},
 		{dbx1000, "workload=ycsb,tpcc", "workload keys", "ycsb 500\ntpcc ", "TPC-C follows the specification"},
+		{dbx1000 + "#define PERC_PAYMENT 0.5\n", "workload=tpcc", "workload", "tpcc", "as in the testbed's code: TPC-C has one access per row"},
 		{dbx1000, "workload=bank distribution=uniform", "workload clients", "bank 8", "do not apply to the workload bank"},
 	} {
 		s, runs := convert(t, c.text, strings.Fields(c.flags)...)

@@ -121,7 +121,7 @@ func (h *header) setTPCC() (warehouses int64) {
 	if h.flag("TPCC_SMALL", false) {
 		h.approximatef("TPCC_SMALL is true, but the tables have their standard sizes")
 	}
-	if !h.flag("WH_UPDATE", true) {
+	if !h.flag("WH_UPDATE", true) && !h.isBambooFork() { // Bamboo's Payment locks the row for writing in either case
 		h.approximatef("WH_UPDATE is false, but Payment updates the warehouse row, which causes more conflicts")
 	}
 	if !h.flag("FIRST_PART_LOCAL", true) {

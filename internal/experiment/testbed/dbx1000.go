@@ -1,7 +1,6 @@
 package testbed
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -42,9 +41,7 @@ func (d dbx1000) convert() {
 	}
 	if slices.Contains(workloads, "tpcc") {
 		d.setTPCC()
-		if !d.flag("TPCC_FULL", false) {
-			d.approximatef("TPC-C follows the specification, whereas DBx1000 omits its rollbacks, its inserts and some of its reads")
-		}
+		d.selectTPCC()
 		if d.share("HIGH_PRIO_RATIO", 0) > 0 {
 			d.approximatef("HIGH_PRIO_RATIO does not apply to TPC-C: %v sets priorities by transaction type", message.Setting("priority"))
 		}
@@ -52,7 +49,9 @@ func (d dbx1000) convert() {
 	for _, protocol := range protocols {
 		d.setParams(protocol, threads)
 	}
+	d.reportUnmodelled(protocols)
 	d.setHardware(partitions)
+	d.setWarmup()
 	d.setLength(threads)
 }
 
@@ -90,20 +89,13 @@ func (d dbx1000) setParams(protocol string, threads int64) {
 		d.setParam(protocol, "victim", "fewest-locks")
 	case "2pl-timeout":
 		copyParam("lock-timeout", "TIMEOUT", timeout)
-	case "tictoc":
-		if d.flag("TICTOC_MV", false) {
-			d.approximatef("TICTOC_MV is true, but tictoc keeps no history of write timestamps, so it may abort more often")
-		}
+	case "2pl-waitdie":
+		d.selectWaitDie()
+	case "2pl-woundwait":
+		d.selectWoundWait()
 	case "bamboo":
 		copyParam("reads-wound", "BB_OPT_RAW", func() any { return !d.flag("BB_OPT_RAW", true) })
-		if last := d.share("BB_LAST_RETIRE", 0); last > 0 && slices.Contains(d.workloads(), "ycsb") {
-			ops := float64(d.integer("REQ_PER_QUERY", 1, maxOps, 10))
-			d.setParam(protocol, "retire-ops", max(1, math.Floor(float64(ops*(1-last)))))
-			d.approximatef("BB_LAST_RETIRE becomes a fixed number of operations, retire-ops")
-		}
-		if d.flag("BB_DYNAMIC_TS", false) {
-			d.approximatef("BB_DYNAMIC_TS is true, but a transaction gets its timestamp when it starts, not at its first conflict")
-		}
+		d.selectBamboo()
 	case "polaris":
 		const after, every = "SILO_PRIO_ABORT_THRESHOLD_BEFORE_INC_PRIO", "SILO_PRIO_INC_PRIO_AFTER_NUM_ABORT"
 		if d.flag("SILO_PRIO_FIXED_PRIO", false) {
@@ -140,6 +132,7 @@ func (d dbx1000) setRetry() {
 // setYCSB sets the workload and returns the number of partitions.
 func (d dbx1000) setYCSB(protocols []string) (partitions int64) {
 	ops := d.setTable()
+	d.selectAtomicWrites(protocols)
 	if !d.overridden("workload") && d.flag("SYNTHETIC_YCSB", false) && d.integer("NUM_HS", 0, maxOps, 1) > 0 {
 		d.setHotRow(ops)
 		return 1
@@ -173,7 +166,7 @@ func (d dbx1000) setMix(protocols []string) {
 		}
 		return c
 	}
-	long := d.share("LONG_TXN_RATIO", 0)
+	long := wholePercent(d.share("LONG_TXN_RATIO", 0))
 	classes := []class{withReads("short", 1-long, d.share("READ_PERC", 1-write), 0)}
 	if long > 0 {
 		classes = append(classes, withReads("long", long, d.share("LONG_TXN_READ_RATIO", 0.5), d.integer("MAX_ROW_PER_TXN", 1, maxOps, 64)))
@@ -217,10 +210,14 @@ func (d dbx1000) setHotRow(ops int64) {
 	}
 	d.set("workload", "hot-row")
 	d.set("workload-param.position", float64(index)/float64(max(ops-1, 1)))
-	d.approximatef("SYNTHETIC_YCSB becomes the workload hot-row, whose reads are uniform instead of Zipfian")
+	if d.number("ZIPF_THETA", bounds{0, 100, false}, 0) > 0 {
+		d.approximatef("SYNTHETIC_YCSB becomes the workload hot-row, whose reads are uniform instead of Zipfian")
+	}
 }
 
-// setHardware describes one server without a network or a log, with the CPU costs of the experiment skew.
+// setHardware describes one server without a network or a log. The CPU costs are rounded from the one-thread YCSB runs
+// that Bamboo's authors publish (outputs/ycsb_thd of their repository). Under 2PL, a transaction of 16 accesses takes 16
+// to 17 µs there, of which 0.13 to 0.26 µs is its commit.
 func (d dbx1000) setHardware(partitions int64) {
 	d.setOneServer(partitions)
 	if !d.overridden("regions") {
@@ -228,16 +225,27 @@ func (d dbx1000) setHardware(partitions int64) {
 	}
 	d.set("fsync", "0s")
 	d.set("disk-bandwidth", 0)
-	d.set("cpu-op", 3900*time.Nanosecond)
-	d.set("cpu-commit", time.Microsecond)
-	d.set("cpu-check", 150*time.Nanosecond)
-	d.approximatef("CPU costs are those of %v, not your machine's; latches, caches and timestamp allocation are not modelled", message.OptionValue("spec", "skew"))
+	d.set("cpu-op", 900*time.Nanosecond)
+	d.set("cpu-commit", 250*time.Nanosecond)
+	d.set("cpu-check", 100*time.Nanosecond)
+	d.approximatef("CPU costs are those of Bamboo's published YCSB runs, not your machine's%v; latches, caches and timestamp allocation are not modelled",
+		message.CommandLineOnly(" (see simulate calibrate)"))
 	if d.symbol("LOG_ALGORITHM", "LOG_NO", "LOG_NO") != "LOG_NO" {
 		d.approximatef("LOG_ALGORITHM is not simulated: there is no log unless %v is given", message.Setting("fsync"))
 	}
 	if d.number("THINKTIME", bounds{0, maxSeconds * 1e6, false}, 0) > 0 {
 		d.approximatef("THINKTIME, a pause before each commit, is not simulated")
 	}
+}
+
+// setWarmup lowers the minimum warm-up, whose default suits transactions of milliseconds and would take most of a run's
+// time here. The run still extends it until it reaches a steady state.
+func (d dbx1000) setWarmup() {
+	if d.replicated() || d.overridden("warmup", "extend", "duration", "per-client", "network", "fsync", "think", "rate") {
+		return
+	}
+	d.set("warmup", 2*time.Millisecond)
+	d.set("extend", "warmup")
 }
 
 // setLength sets the run length. DBx1000 stops when one thread has committed MAX_TXN_PER_PART transactions.
@@ -249,7 +257,7 @@ func (d dbx1000) setLength(threads int64) {
 		d.approximatef("WARMUP counts transactions, whereas the simulator warms up until the run is in a steady state")
 	}
 	if !d.flag("TERMINATE_BY_COUNT", true) && d.has("MAX_RUNTIME") {
-		const threadRate = 10_000
+		const threadRate = 50_000
 		d.setDuration(0, time.Duration(d.number("MAX_RUNTIME", bounds{0.001, maxSeconds, false}, 1)*1e9), threadRate*float64(threads))
 		return
 	}

@@ -18,6 +18,9 @@ func (d deneva) convert() partitioning {
 	if slices.Contains(protocols, "calvin") && d.has("SEQ_BATCH_TIMER") {
 		d.setParam("calvin", "epoch", d.nanoseconds("SEQ_BATCH_TIMER", 0))
 	}
+	if slices.Contains(protocols, "2pl-waitdie") {
+		d.selectWaitDieQueue()
+	}
 	replicas := int64(0)
 	if d.flag("LOGGING", false) { // Deneva replicates only log records
 		replicas = d.integer("REPLICA_CNT", 0, 98, 0)
@@ -33,6 +36,7 @@ func (d deneva) convert() partitioning {
 	workloads, spread := d.workloads(), partitioning{nodes: nodes * (1 + replicas), replicas: replicas, partitions: partitions}
 	if slices.Contains(workloads, "ycsb") {
 		spread.txnShards, spread.zipfian = d.setYCSB(partitions)
+		d.selectAtomicWrites(protocols)
 		if d.overridden(txnShardsKey) {
 			spread.txnShards = max(1, int64(slices.Min(d.numbers(txnShardsKey))))
 		}
@@ -51,7 +55,7 @@ func (d deneva) convert() partitioning {
 			d.approximatef("PART_PER_TXN is 1, so Deneva's New-Orders stay in one partition; for that effect, add %v",
 				message.SettingValue("workload-param", "remote-lines=0"))
 		}
-		d.approximatef("TPC-C follows the specification, whereas Deneva omits its rollbacks and some of its reads")
+		d.approximatef("TPC-C follows the specification, whereas Deneva omits its rollbacks and some of its reads, and updates a row in one access")
 	}
 	d.setRetry()
 	if !d.overridden(lengthKeys...) && d.require("DONE_TIMER") {

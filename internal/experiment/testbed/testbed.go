@@ -4,8 +4,8 @@
 //	                                                            ├─► Config
 //	XML ──────► element (tree) ────────► benchbase.go ──────────┘
 //
-// Each mapping follows the source of the testbed, not the comments in its configuration. A difference that
-// can change a result becomes a note, and something that the simulator lacks becomes an error.
+// Each mapping follows the source of the testbed, not its paper or the comments in its configuration (variants.go).
+// A difference that can change a result becomes a note, and something that the simulator lacks becomes an error.
 //
 // Configurations contain credentials. Nothing in this package therefore quotes the text of a file, except
 // the names of macros and elements, and the values of the settings that it converts.
@@ -68,6 +68,9 @@ func Detect(data []byte) Format {
 type Config struct {
 	Testbed  string // the name of the program that the file configures
 	Settings []Setting
+	// Variants describes where the testbed's code differs from a paper or a specification, and which parameter
+	// makes the simulation follow the code.
+	Variants []string
 	// Approximations describes where the simulation differs from what the testbed would run.
 	Approximations []message.Message
 	// Ignored counts the settings of the file that had no effect.

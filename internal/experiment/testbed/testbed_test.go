@@ -81,7 +81,7 @@ func describe(text string) string {
 	for _, s := range config.Settings {
 		lines = append(lines, s.Key+"="+s.Value+"\n")
 	}
-	return strings.Join(lines, "") + strings.Join(slices.Concat(message.Strings(config.Approximations), config.IgnoredNames), "\n")
+	return strings.Join(lines, "") + strings.Join(slices.Concat(config.Variants, message.Strings(config.Approximations), config.IgnoredNames), "\n")
 }
 
 // define replaces or adds macros, each given as "NAME VALUE".
