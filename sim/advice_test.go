@@ -97,6 +97,9 @@ var allAdvice = []advice{{
 		oneShard + "workload-param=op-think=1m clients=2 warmup=1s duration=20m",
 	},
 }, {
+	kind: note.WarmupBeforeStart, helped: gone(note.WarmupBeforeStart),
+	quick: oneShard + "network=0s fsync=0s cpu-op=1us cpu-commit=1us warmup=200us requests=300",
+}, {
 	kind: note.WindowTooShort, helped: wellMeasured,
 	quick: slowOps + "warmup=1s requests=8",
 	more:  []string{slowOps + "warmup=1s duration=1300ms", worldwide + "theta=0.5 warmup=20s requests=100", skewedKeys + "protocol=si warmup=2s requests=500"},

@@ -309,6 +309,13 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	res.AddNotes(n)
 }
 
+// noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
+func (l *runLength) noteBeforeStart(report *reporter, a lengthAdvisor) {
+	if l.spec.Rate == 0 && a.warmup < client.StartSpread {
+		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: client.StartSpread, Changes: a.steady(0)})
+	}
+}
+
 // noteTooShort warns if the warm-up or the window is short relative to the mean age of the requests. It
 // also warns of a class with too few samples, and of drifting latency in an open loop.
 func (l *runLength) noteTooShort(report *reporter, a lengthAdvisor) {

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/sim/spec"
+	"interleave/txnproto/client"
 )
 
 // lengthAdvisor advises settings that lengthen a run that was too short.
@@ -63,6 +64,9 @@ func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 // times the mean age of the requests, and no shorter than the warmup parameter. The advised window is at least
 // windowAges times the mean age.
 func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
+	if a.spec.Rate == 0 && a.warmup < client.StartSpread {
+		warmup = max(warmup, 2*client.StartSpread)
+	}
 	return a.withoutPrecision(a.atLeast(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
 

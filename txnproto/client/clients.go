@@ -137,7 +137,7 @@ func (c *Clients) Start() {
 			c.pause(c.sessions[i], 0)
 			continue
 		}
-		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(startSpread))
+		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(StartSpread))
 		// A client begins with a think time. Otherwise all clients would start their first requests at once.
 		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
 		c.pause(c.sessions[i], at)

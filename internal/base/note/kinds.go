@@ -20,6 +20,9 @@ var (
 	WarmupTooShort = define("warmup-too-short", Remark, func(a fields) message.Message {
 		return message.Sprintf("the warm-up of %s is too short, so the results have initialization bias%v", rounded(a.Duration), use(a))
 	})
+	WarmupBeforeStart = define("warmup-before-start", Remark, func(a fields) message.Message {
+		return message.Sprintf("the warm-up of %s ends before all clients have started, which takes %s%v", rounded(a.Duration), units.Duration(a.Limit), use(a))
+	})
 	WindowTooShort = define("window-too-short", Remark, func(a fields) message.Message {
 		return message.Sprintf("the measurement window of %s is too short for reliable confidence intervals%v", rounded(a.Duration), use(a))
 	})
