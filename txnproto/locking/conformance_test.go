@@ -8,10 +8,13 @@ import (
 )
 
 func TestConformanceOfTestbedVariants(t *testing.T) {
-	youngest := conformance.With(txnproto.MustProtocol("2pl-waitdie"), "queue", "youngest")
-	t.Run("youngest", func(t *testing.T) { conformance.Hold(t, youngest) })
-	t.Run("if-oldest", func(t *testing.T) { conformance.Hold(t, conformance.With(youngest, "overtake", "if-oldest")) })
-	t.Run("attempt", func(t *testing.T) {
-		conformance.Hold(t, conformance.With(txnproto.MustProtocol("2pl-woundwait"), "timestamp", "attempt"))
-	})
+	for _, v := range []struct{ protocol, param, value string }{
+		{"2pl-waitdie", "queue", "youngest"},
+		{"2pl-waitdie", "queue", "youngest-guarded"},
+		{"2pl-woundwait", "timestamp", "attempt"},
+	} {
+		t.Run(v.value, func(t *testing.T) {
+			conformance.Hold(t, conformance.With(txnproto.MustProtocol(v.protocol), v.param, v.value))
+		})
+	}
 }

@@ -28,7 +28,7 @@ var members = func() []member {
 		{"2pl-nowait", nil},
 		{"2pl-waitdie", nil},
 		{"2pl-waitdie", map[string]string{"queue": "youngest"}},
-		{"2pl-waitdie", map[string]string{"queue": "youngest", "overtake": "if-oldest"}},
+		{"2pl-waitdie", map[string]string{"queue": "youngest-guarded"}},
 		{"2pl-woundwait", nil},
 		{"2pl-woundwait", map[string]string{"timestamp": "attempt"}},
 		{"2pl-woundwait", map[string]string{"queue": "fifo"}},

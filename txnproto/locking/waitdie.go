@@ -12,19 +12,16 @@ func init() {
 		Source: "Rosenkrantz, Stearns, Lewis 1978 (wait-die)",
 		Draws:  txnproto.DrawsFirst, Priorities: true,
 		Params: []txnproto.Param{{
-			Name: "queue", Kind: txnproto.ParamChoice, Default: "fifo", Choices: []string{"fifo", "youngest"},
-			Help: "order of a lock's waiters: fifo (a requester also dies for an older waiter) or youngest (youngest first, so only holders count, as in DBx1000)",
-		}, {
-			Name: "overtake", Kind: txnproto.ParamChoice, Default: "always", Choices: []string{"always", "if-oldest"},
-			Requires: txnproto.ParamCondition{Param: "queue", Value: "youngest"},
-			Help:     "when a reader may pass a waiting writer and share the lock: always, or if-oldest (it dies if any holder is older, as in Bamboo's testbed)",
+			Name: "queue", Kind: txnproto.ParamChoice, Default: "fifo", Choices: []string{"fifo", "youngest", "youngest-guarded"},
+			Help: "order of a lock's waiters: fifo (a requester also dies for an older waiter), youngest (youngest first, so only holders count, as in DBx1000) " +
+				"or youngest-guarded (the same, but a reader that would pass a waiter dies if any holder is older, as in Bamboo's testbed)",
 		}},
 		Departures: []txnproto.Departure{{
 			Text:    "aborts a requester behind an older waiter; DBx1000 compares it only with the holders",
 			Applies: func(run *txnproto.RunSummary) bool { return run.Counters[deathsBehindWaiter.Name] > 0 },
 		}},
 	}, func(locks *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {
-		return newWaitDie(locks, p)
+		return newWaitDie(locks, p.Choice("queue"))
 	})
 }
 
@@ -40,19 +37,19 @@ var deathsBehindWaiter = counter("deaths-behind-waiter", "wait-die aborts for an
 //
 // With queue=youngest, waiters are ordered as in Row_lock of github.com/yxymit/DBx1000. Those ahead of Ti
 // are younger, so only a holder can make it die. Younger readers can then keep an old writer waiting.
-// Row_lock of github.com/ScarletGuo/Bamboo-Public prevents that, which is overtake=if-oldest.
+// Row_lock of github.com/ScarletGuo/Bamboo-Public prevents that, which is queue=youngest-guarded.
 type waitDie struct {
 	prevention
-	guardsWaiters bool // overtake=if-oldest
+	guardsWaiters bool // queue=youngest-guarded
 }
 
-func newWaitDie(locks *lockmgr.Manager, params txnproto.Params) *waitDie {
-	p := &waitDie{prevention: prevention{locks: locks}}
-	if params.Choice("queue") == "youngest" {
+func newWaitDie(locks *lockmgr.Manager, queue string) *waitDie {
+	p := &waitDie{prevention: prevention{locks: locks}, guardsWaiters: queue == "youngest-guarded"}
+	if queue != "fifo" {
 		locks.Table.Precedes = p.youngestFirst
-		if p.guardsWaiters = params.Choice("overtake") == "if-oldest"; p.guardsWaiters {
-			locks.Table.MayOvertake = func(t *lockmgr.Txn, e *lockmgr.Entry) bool { return p.olderHolder(t, e) == nil }
-		}
+	}
+	if p.guardsWaiters {
+		locks.Table.MayOvertake = func(t *lockmgr.Txn, e *lockmgr.Entry) bool { return p.olderHolder(t, e) == nil }
 	}
 	return p
 }

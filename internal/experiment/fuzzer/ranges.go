@@ -150,7 +150,7 @@ var workloadRules = map[string]rule{
 	"txn-time":        excluded("of cmsc624, a preset of ycsb"),
 	"position":        excluded("of hot-row, a preset of ycsb"),
 	"terminals":       excluded("think times of many seconds"),
-	"variant":         excluded("only changes which rows the transactions access"),
+	"variant":         excluded("only changes which operations the transactions perform"),
 	"transactions":    {values: []string{"new-order=1,payment=1"}},
 	"warehouses":      always("1 2 3"),
 	"remote-lines":    always("0.1 0.3"),

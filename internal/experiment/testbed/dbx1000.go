@@ -176,6 +176,9 @@ func (d dbx1000) setMix(protocols []string) {
 		d.set("workload-param.scan-length-min", length)
 		d.set("workload-param.scan-length-max", length)
 		d.approximatef("READ_PERC and WRITE_PERC sum to less than 1, so the remaining operations are scans, as in DBx1000")
+		if d.symbol("INDEX_STRUCT", "IDX_BTREE", "IDX_HASH", "IDX_BTREE") == "IDX_HASH" { // ycsb_txn_man::run_txn
+			d.approximatef("a scan reads SCAN_LEN rows, whereas with IDX_HASH DBx1000 reads its first row that many times")
+		}
 	}
 	high, priorities := d.share("HIGH_PRIO_RATIO", 0), ""
 	if high > 0 {

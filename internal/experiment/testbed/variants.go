@@ -38,9 +38,13 @@ func (h *header) selectAtomicWrites(protocols []string) {
 	h.selectWorkloadVariant("writes", "atomic", effect)
 }
 
-// selectWaitDieQueue follows Row_lock::lock_get in row_lock.cpp of DBx1000 and Deneva.
+// selectWaitDieQueue follows Row_lock::lock_get in row_lock.cpp. In Bamboo's version, any waiter counts as a conflict.
 func (h *header) selectWaitDieQueue() {
-	h.selectProtocolVariant("2pl-waitdie", "queue", "youngest", "queues the youngest waiter first")
+	queue := "youngest"
+	if h.isBambooFork() {
+		queue = "youngest-guarded"
+	}
+	h.selectProtocolVariant("2pl-waitdie", "queue", queue, "queues the youngest waiter first")
 }
 
 // isBambooFork reports whether the header is that of Bamboo, or of its fork Polaris.
@@ -48,13 +52,10 @@ func (h *header) isBambooFork() bool {
 	return slices.ContainsFunc([]string{"WW_STARV_FREE", "BB_DYNAMIC_TS", "BB_OPT_RAW", "BB_LAST_RETIRE"}, h.has)
 }
 
-// selectWaitDie adds the rule of Bamboo's Row_lock::lock_get, in which any waiter counts as a conflict.
+// selectWaitDie also notes that thread_t::run keeps one timestamp per thread, not per transaction.
 func (d dbx1000) selectWaitDie() {
 	d.selectWaitDieQueue()
-	if d.isBambooFork() && !d.overridden("param.queue", "param.2pl-waitdie.queue") {
-		d.selectProtocolVariant("2pl-waitdie", "overtake", "if-oldest", "lets a reader pass a waiter only if no holder is older")
-	}
-	if d.flag("ABORT_BUFFER_ENABLE", false) && d.integer("ABORT_BUFFER_SIZE", 0, maxOps, 1) > 1 { // thread_t::run
+	if d.flag("ABORT_BUFFER_ENABLE", false) && d.integer("ABORT_BUFFER_SIZE", 0, maxOps, 1) > 1 {
 		d.approximatef("a retry under wait-die keeps its timestamp, whereas with an abort buffer it takes that of its thread's newest transaction")
 	}
 }
@@ -109,13 +110,19 @@ func (d dbx1000) selectTPCC() {
 	}
 }
 
-// reportUnmodelled notes the switches that change concurrency control in DBx1000, and have no counterpart.
+// reportUnmodelled notes the switches and rules of DBx1000's concurrency control that have no counterpart.
 func (d dbx1000) reportUnmodelled(protocols []string) {
 	if d.flag("CENTRAL_MAN", false) {
 		d.approximatef("CENTRAL_MAN is true, but rows do not share the latches of a central manager")
 	}
 	if d.flag("TS_BATCH_ALLOC", false) && d.integer("TS_BATCH_NUM", 0, 1e12, 1) > 1 {
 		d.approximatef("TS_BATCH_ALLOC is true, but timestamps are allocated one at a time, in order")
+	}
+	if slices.Contains(protocols, "occ") || slices.Contains(protocols, "occ-parallel") { // Row_occ::access
+		d.approximatef("OCC aborts only when it validates, whereas DBx1000 also aborts at an access to a row that has changed since the attempt began")
+	}
+	if slices.Contains(protocols, "to") || slices.Contains(protocols, "to-thomas") { // P_REQ in Row_ts::access
+		d.approximatef("under timestamp ordering a write also reads its row, whereas in DBx1000 it is blind")
 	}
 	if !slices.Contains(protocols, "tictoc") {
 		return

@@ -11,10 +11,10 @@ func TestVariantsFollowTheCode(t *testing.T) {
 	checkDifferences(t, []difference{
 		{dbx1000Header, "workload-param.writes=atomic\n|is one access (writes=atomic)|warmup=2ms|extend=warmup", "reserves"},
 		{define(dbx1000Header, "CC_ALG MVCC"), "writes=atomic\n|mvto reserves", ""},
-		{define(dbx1000Header, "CC_ALG WAIT_DIE"), "param.2pl-waitdie.queue=youngest\n|youngest waiter first", "overtake|abort buffer it"},
+		{define(dbx1000Header, "CC_ALG WAIT_DIE"), "param.2pl-waitdie.queue=youngest\n|youngest waiter first", "guarded|abort buffer it"},
 		{define(dbx1000Header, "CC_ALG WAIT_DIE", "ABORT_BUFFER_ENABLE true", "ABORT_BUFFER_SIZE 10"), "thread's newest transaction", ""},
-		{define(bambooHeader, "CC_ALG WAIT_DIE"), "queue=youngest\n|overtake=if-oldest\n", ""},
-		{define(denevaHeader, "CC_ALG WAIT_DIE"), "queue=youngest\n|writes=atomic\n", "overtake"},
+		{define(bambooHeader, "CC_ALG WAIT_DIE"), "queue=youngest-guarded\n", ""},
+		{define(denevaHeader, "CC_ALG WAIT_DIE"), "queue=youngest\n|writes=atomic\n", "guarded"},
 		{define(bambooHeader, "CC_ALG WOUND_WAIT"), "param.2pl-woundwait.timestamp=attempt\n", ""},
 		{define(bambooHeader, "CC_ALG WOUND_WAIT", "WW_STARV_FREE true"), "protocol=2pl-woundwait", "timestamp=|WW_STARV_FREE"},
 		{define(bambooHeader, "CC_ALG BAMBOO"), "param.bamboo.timestamp=conflict\n", "retire-ops"},
@@ -28,6 +28,9 @@ func TestVariantsFollowTheCode(t *testing.T) {
 		{define(bambooHeader, "WORKLOAD TPCC", "PERC_DELIVERY 0.1"), "follows the specification", "workload-param.variant"},
 		{define(bambooHeader, "WORKLOAD TPCC", "WH_UPDATE false", "COMMUTATIVE_OPS true"), "COMMUTATIVE_OPS is true", "WH_UPDATE is"},
 		{define(dbx1000Header, "CENTRAL_MAN true", "TS_BATCH_ALLOC true", "TS_BATCH_NUM 8"), "CENTRAL_MAN is true|TS_BATCH_ALLOC is true", ""},
+		{define(dbx1000Header, "CC_ALG OCC"), "also aborts at an access", "blind"},
+		{define(dbx1000Header, "CC_ALG TIMESTAMP"), "it is blind", "also aborts"},
+		{define(dbx1000Header, "WRITE_PERC 0", "INDEX_STRUCT IDX_HASH"), "its first row that many times", ""},
 		// Of the random numbers 0, 0.01, … 0.99, only 0 is below 0.001.
 		{define(bambooHeader, "LONG_TXN_RATIO 0.001"), "long:0.01:", ""},
 		{define(bambooHeader, "LONG_TXN_RATIO 0.07"), "long:0.07:", ""},
