@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/sheet"
 )
 
 var (
@@ -65,16 +66,9 @@ func isZero(cell string) bool {
 	return strings.Trim(mantissa, "0.,") == "" && isNumeric(cell)
 }
 
-var blanks = []string{"n/a", "#n/a", "na", "nan", "null", "none", "x", "?"}
-
-// isBlank reports whether a cell in the place of a value says that there is none.
-func isBlank(cell string) bool {
-	return strings.Trim(cell, "-—") == "" || slices.ContainsFunc(blanks, func(b string) bool { return strings.EqualFold(cell, b) })
-}
-
 // isText reports whether a cell could be a name. That includes x and NA, which are blanks among values.
 func isText(cell string) bool {
-	return !isNumeric(cell) && (!isBlank(cell) || strings.EqualFold(cell, "x") || strings.EqualFold(cell, "na"))
+	return !isNumeric(cell) && (!sheet.IsBlank(cell) || strings.EqualFold(cell, "x") || strings.EqualFold(cell, "na"))
 }
 
 // With more digits before the separator, the number would be out of range.

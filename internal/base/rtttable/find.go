@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -95,7 +96,7 @@ func divide(rows []row) []section {
 	for _, r := range rows {
 		header := sections[len(sections)-1].header
 		continues := func() bool {
-			return inList && !isListHeader(r) && (r.above == noGap || isNumeric(r.cell(0)) || isBlank(r.cell(len(header.cells)-1))) ||
+			return inList && !isListHeader(r) && (r.above == noGap || isNumeric(r.cell(0)) || sheet.IsBlank(r.cell(len(header.cells)-1))) ||
 				r.above == noGap && len(r.cells) <= len(header.cells) && columns[zones.Name(r.cell(r.first()))] > r.first()
 		}
 		if r.isHeading() && (r.above == newBlock || !continues()) {
@@ -152,7 +153,7 @@ func census(rows []row) (numbers, texts []int) {
 			}
 			if isNumeric(cell) {
 				numbers[i]++
-			} else if !isBlank(cell) {
+			} else if !sheet.IsBlank(cell) {
 				texts[i]++
 			}
 		}

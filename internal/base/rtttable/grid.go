@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -92,7 +93,7 @@ func numberedGrid(s section) *grid {
 		}
 	}
 	counted := max(fromZero, fromOne) == numbers
-	if numbers > 0 && (numbers < len(headings) || isNumeric(corner) || isBlank(corner) && !counted) || numbers == 0 && len(headings) != 1 {
+	if numbers > 0 && (numbers < len(headings) || isNumeric(corner) || sheet.IsBlank(corner) && !counted) || numbers == 0 && len(headings) != 1 {
 		return nil
 	}
 	columns := columnsByName(g.header)
@@ -173,7 +174,7 @@ func (g *grid) readRow(t *table, r row, columns map[int]int) error {
 	for i, cell := range r.cells {
 		if to, ok := columns[i]; ok {
 			t.add(from, to, cell, r.line)
-		} else if g.holdsValues(i) && !isBlank(cell) && zones.Name(g.header.cell(i)) == "" && z.err == nil {
+		} else if g.holdsValues(i) && !sheet.IsBlank(cell) && zones.Name(g.header.cell(i)) == "" && z.err == nil {
 			z.err = fmt.Errorf("line %d, row %s, column %d: %q has no zone name above it: want one value for each of the %d zones",
 				r.line, z.name, i+1, cell, len(columns))
 		}

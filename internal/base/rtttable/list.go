@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -140,7 +141,7 @@ func (l *list) read(t *table, rows []row) error {
 		}
 		if earlier, ok := t.value(from, to); !ok {
 			t.add(from, to, text, r.line)
-		} else if earlier.text != text && !isBlank(text) && t.zones[from].err == nil {
+		} else if earlier.text != text && !sheet.IsBlank(text) && t.zones[from].err == nil {
 			t.zones[from].err = fmt.Errorf("line %d: the pair %s, %s repeats line %d with another value: want each pair once",
 				r.line, t.zones[from].name, t.zones[to].name, earlier.line)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -63,8 +64,8 @@ func readRows(lines []string, separator rune) (rows []row) {
 			above = max(above, emptyLine)
 		case strings.HasPrefix(lines[r.line-1], "```"):
 			above = newBlock
-		case strings.HasPrefix(first, "#") && !isBlank(first) && !spreadsheetError().MatchString(first):
-		case separator == '|' && isRule(r):
+		case strings.HasPrefix(first, "#") && !sheet.IsBlank(first) && !spreadsheetError().MatchString(first):
+		case separator == '|' && sheet.IsRule(r.cells):
 			if last := len(rows) - 1; last >= 0 && (rows[last].isHeading() || rows[last].above != noGap) {
 				rows[last].above = newBlock
 			}
@@ -123,9 +124,4 @@ func split(record string, separator rune, buffer *bufio.Reader) []string {
 		cells = cells[:len(cells)-1]
 	}
 	return cells
-}
-
-// isRule reports whether a row is the line under the header of a Markdown table.
-func isRule(r row) bool {
-	return !slices.ContainsFunc(r.cells, func(cell string) bool { return strings.Trim(cell, "-:+= ") != "" })
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -56,7 +57,7 @@ func spacedTable(lines []string) *table {
 	}
 	isPair := func(r row) bool {
 		isName := func(i int) bool {
-			return !isBlank(r.cell(i)) && (!isNumeric(r.cell(i)) || withoutUnit(r.cell(2)) != r.cell(2))
+			return !sheet.IsBlank(r.cell(i)) && (!isNumeric(r.cell(i)) || withoutUnit(r.cell(2)) != r.cell(2))
 		}
 		return len(r.cells) == 3 && isName(0) && isName(1) && (names[zones.Name(r.cell(0))] || names[zones.Name(r.cell(1))])
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/sheet"
 	"interleave/internal/base/zones"
 )
 
@@ -71,7 +72,7 @@ func (t *table) zone(text string) (int, error) {
 
 // add records a cell. A zero between two zones is a blank, since spreadsheets fill unused cells with it.
 func (t *table) add(from, to int, text string, line int) {
-	if isBlank(text) || from != to && isZero(text) {
+	if sheet.IsBlank(text) || from != to && isZero(text) {
 		return
 	}
 	t.pairs[[2]int32{int32(from), int32(to)}] = int32(len(t.values))

@@ -1,0 +1,101 @@
+package sheet
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/internal/base/lazyregexp"
+)
+
+// markSet is a set of decimal marks.
+type markSet uint8
+
+const (
+	point markSet = 1 << iota
+	comma
+	eitherMark = point | comma
+)
+
+var (
+	// numeric splits a cell into its sign, its digits with their separators, and an exponent or a unit.
+	numeric = lazyregexp.New(`^([-+]?)([.,]?\d(?:[\d.,' ]*\d)?)((?:[eE][-+]?\d+)? ?[\pL%/]*)$`)
+
+	withPoint = lazyregexp.New(`^(\d*|[1-9]\d{0,2}((,\d{3})+|( \d{3})+|('\d{3})+))(\.\d+)?$`)
+	withComma = lazyregexp.New(`^(\d*|[1-9]\d{0,2}((\.\d{3})+|( \d{3})+|('\d{3})+))(,\d+)?$`)
+
+	fromPoint = strings.NewReplacer(",", "", " ", "", "'", "")
+	fromComma = strings.NewReplacer(".", "", " ", "", "'", "", ",", ".")
+)
+
+// readings returns the decimal marks under which digits are a well-formed number.
+func readings(digits string) (marks markSet) {
+	if withPoint().MatchString(digits) {
+		marks |= point
+	}
+	if withComma().MatchString(digits) {
+		marks |= comma
+	}
+	return marks
+}
+
+func (t *Table) findMarks() {
+	t.marks = make([]markSet, len(t.Header.Cells))
+	for _, r := range t.Rows {
+		for i, cell := range r.Cells {
+			if m := numeric().FindStringSubmatch(cell); m != nil && readings(m[2]) != eitherMark {
+				t.marks[i] |= readings(m[2])
+			}
+		}
+	}
+}
+
+// decimalMark returns the mark that decides whether 1.234 or 1,234 in a column is about one or about a thousand. It
+// returns 0 or eitherMark if the file does not settle that. The column's own cells count first. Those of other
+// columns count unless the separator contradicts them, since a column of text may be typed in another locale.
+func (t *Table) decimalMark(column int, digits string) markSet {
+	if own := t.marks[column]; own != 0 {
+		return own
+	}
+	var file markSet
+	for _, marks := range t.marks {
+		file |= marks
+	}
+	written := point
+	if strings.Contains(digits, ",") {
+		written = comma
+	}
+	switch {
+	case file == 0 && written == point && t.separator == ',':
+		return point
+	case file != written && (file == point && t.separator == ';' || file == comma && t.separator == ','):
+		return 0
+	default:
+		return file
+	}
+}
+
+// Number returns a cell with a decimal point and without thousands separators. It keeps a unit after the number,
+// and returns a cell that is not a number unchanged.
+func (t *Table) Number(r Row, column int) (string, error) {
+	cell := r.Cells[column]
+	m := numeric().FindStringSubmatch(cell)
+	if m == nil {
+		return cell, nil
+	}
+	sign, digits, rest := m[1], m[2], m[3]
+	marks := readings(digits)
+	if marks == eitherMark && strings.ContainsAny(digits, ".,") {
+		if marks = t.decimalMark(column, digits); marks != point && marks != comma {
+			whole := strings.NewReplacer(".", "", ",", "").Replace(digits)
+			return "", fmt.Errorf("%q is ambiguous: want %s without a thousands separator, or %s0 with a fourth decimal place", cell, whole, digits)
+		}
+	}
+	switch marks {
+	case 0:
+		return cell, nil
+	case comma:
+		return sign + fromComma.Replace(digits) + rest, nil
+	default:
+		return sign + fromPoint.Replace(digits) + rest, nil
+	}
+}
