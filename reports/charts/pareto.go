@@ -73,12 +73,7 @@ func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunerepo
 		c.Canvas.Path(class, draw.Mark(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
-
-		sample := Sample{Text: b.Name() + " " + kind, Width: SampleHeight}
-		sample.Canvas.Begin(draw.Protocol(style), "")
-		sample.Canvas.Path(class, draw.Mark(style, SampleHeight/2, SampleHeight/2))
-		sample.Canvas.End()
-		c.Legend = append(c.Legend, sample)
+		c.Legend = append(c.Legend, markerSample(b.Name()+" "+kind, style, class))
 	}
 }
 

@@ -21,6 +21,7 @@ func subcommands() []subcommand {
 		{"Simulation", newExplainCommand},
 		{"Simulation", newTuneCommand},
 		{"Simulation", newSensitivityCommand},
+		{"Simulation", newCalibrateCommand},
 		{"Simulation", newFuzzCommand},
 		{"Simulation", newListCommand},
 		{"Simulation", newServeCommand},

@@ -26,6 +26,7 @@ type settingsFlags struct {
 	defaults string // the version whose defaults apply
 	given    []setting
 	command  *cobra.Command
+	text     []byte // the contents of file, which load reads only once because it may be a pipe
 
 	// These are set by expand if there is a link.
 	parsedLink live.Link // the parsed --link; only its exercise is kept if flags override its settings
@@ -78,11 +79,13 @@ func (s *settingsFlags) load(stdin io.Reader) (*spec.Spec, error) {
 	if s.file != "" && s.link != "" {
 		return nil, badf("link: cannot be used with --spec: want only one of them")
 	}
-	if s.file != "" {
-		data, err := readSpec(s.file, stdin)
-		if err != nil {
+	if s.file != "" && s.text == nil {
+		var err error
+		if s.text, err = readSpec(s.file, stdin); err != nil {
 			return nil, err
 		}
+	}
+	if data := s.text; s.file != "" {
 		if testbed.Detect(data) != testbed.None {
 			// The flags come first, because they select the parts of the configuration that apply.
 			if err := s.applyFlags(merged); err != nil {

@@ -60,7 +60,7 @@ const form = "METRIC OPERATOR VALUE with <, <=, >, >= or =, such as 'p99 < 50ms'
 // Parse reads one or more comparisons of metrics in s.
 func (d Dialect) Parse(s Set, text string) (Conjunction, error) {
 	var all Conjunction
-	for _, part := range separator.Split(strings.Join(strings.Fields(input.Unquote(text)), " "), -1) {
+	for _, part := range Clauses(text) {
 		c, err := d.comparison(s, part)
 		if err != nil {
 			return nil, err
@@ -70,7 +70,16 @@ func (d Dialect) Parse(s Set, text string) (Conjunction, error) {
 	return all, nil
 }
 
-func (d Dialect) comparison(s Set, text string) (Comparison, error) {
+// Clauses splits a conjunction into the texts of its comparisons.
+func Clauses(text string) []string {
+	return separator.Split(strings.Join(strings.Fields(input.Unquote(text)), " "), -1)
+}
+
+// HasOperator reports whether a clause has an operator, valid or not.
+func HasOperator(clause string) bool { return operator.MatchString(clause) }
+
+// SplitComparison returns a comparison with only its Name, Op and Value, which it does not interpret.
+func SplitComparison(text string) (Comparison, error) {
 	at := operator.FindAllStringIndex(text, -1)
 	if len(at) != 1 {
 		return Comparison{}, WantError(form + "; join several with 'and'")
@@ -80,7 +89,14 @@ func (d Dialect) comparison(s Set, text string) (Comparison, error) {
 	if c.Op == "" {
 		return Comparison{}, fmt.Errorf("operator %q is unknown: want <, <=, >, >= or =", text[from:to])
 	}
-	var err error
+	return c, nil
+}
+
+func (d Dialect) comparison(s Set, text string) (Comparison, error) {
+	c, err := SplitComparison(text)
+	if err != nil {
+		return Comparison{}, err
+	}
 	if c.Metric, err = s.Parse(c.Name); err != nil {
 		return Comparison{}, err
 	}
@@ -134,9 +150,9 @@ func (c *Comparison) checkRelative() (want string) {
 	switch better := c.Metric.Better; {
 	case better == Neither:
 		return "an absolute value, because this metric has no best value"
-	case better == Higher && (c.Op[0] != '>' || !c.Op.holds(1, c.Bound)):
+	case better == Higher && (c.Op[0] != '>' || !c.Op.Holds(1, c.Bound)):
 		return fmt.Sprintf("at most 100%% as a lower bound, because higher is better: '%s >= 90%% of best'", c.Metric)
-	case better == Lower && (c.Op[0] != '<' || !c.Op.holds(1, c.Bound)):
+	case better == Lower && (c.Op[0] != '<' || !c.Op.Holds(1, c.Bound)):
 		return fmt.Sprintf("at least 100%% as an upper bound, because lower is better: '%s <= 110%% of best'", c.Metric)
 	default:
 		return ""
@@ -162,7 +178,8 @@ func (d Dialect) wanted(unit Unit) string {
 	return want
 }
 
-func (op Operator) holds(value, bound float64) bool {
+// Holds reports whether value is in the operator's relation to bound.
+func (op Operator) Holds(value, bound float64) bool {
 	return value < bound && op[0] == '<' || value > bound && op[0] == '>' || value == bound && op[len(op)-1] == '='
 }
 
@@ -183,7 +200,7 @@ func (c Comparison) Holds(value float64) bool {
 	if c.Relative {
 		panic("metric: unresolved relative bound in " + c.String())
 	}
-	return c.Op.holds(value, c.Bound)
+	return c.Op.Holds(value, c.Bound)
 }
 
 // String returns the comparison as written, with normalized spacing.

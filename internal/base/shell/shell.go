@@ -1,4 +1,4 @@
-// Package shell writes commands that can be pasted into a POSIX shell.
+// Package shell writes commands that can be pasted into a POSIX shell, and reads them back.
 package shell
 
 import "strings"
@@ -20,4 +20,28 @@ func Quote(s string) string {
 		return s
 	}
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
+
+// Split is the inverse of Join. It knows only single quotes and backslashes, and expands nothing.
+func Split(command string) (words []string) {
+	var word strings.Builder
+	inWord, quoted, escaped := false, false, false
+	for _, c := range command + " " {
+		switch {
+		case c == '\'' && !escaped:
+			inWord, quoted = true, !quoted
+		case c == '\\' && !quoted && !escaped:
+			escaped = true
+		case c == ' ' && !quoted && !escaped:
+			if inWord {
+				words = append(words, word.String())
+			}
+			word.Reset()
+			inWord = false
+		default:
+			word.WriteRune(c)
+			inWord, escaped = true, false
+		}
+	}
+	return words
 }

@@ -1,0 +1,163 @@
+// Package calibrate fits the simulator's costs to a table of measurements, and predicts the rows that it did not
+// fit on.
+//
+//	text ─► columns ─► measurements ─► rows ─► fit on the selected rows ─► predict all rows ─► calreport.Report
+//
+// A measurement is one row of the file (measurement.go). A row joins the measurements that differ only in their seed,
+// and has the runs that predict them (row.go). Each row's settings are loaded together with the spec file, as flags
+// would be, so that a testbed's configuration is converted for the row's own protocol and threads (source.go).
+//
+// Each unknown is a factor on the starting value of one or more settings (cost.go). The fit minimizes the squared
+// logarithms of the ratios of predicted to measured values (fit.go). All trials of a row use the same seeds.
+//
+// Invariant: a row that the fit has seen never counts towards accuracy, and neither does a repetition of it.
+package calibrate
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/calreport"
+	"interleave/reports"
+	"interleave/sim"
+)
+
+// Limits of the file.
+const (
+	MaxBytes = 16 << 20
+	maxRows  = 10_000
+)
+
+// Options are the flags of simulate calibrate, as the user wrote them.
+type Options struct {
+	Fit    []string // costs: NAME,NAME or NAME=per-protocol
+	On     []string // conditions that select the rows of the fit; none selects all
+	Metric []string // metrics to fit on; none lets each row choose
+	Ignore []string // headings or numbers of columns
+}
+
+// Executor executes jobs, and returns their results in order. stage describes them for a progress display.
+type Executor func(stage string, jobs []pool.Job) ([]*reports.Result, error)
+
+// Plan is a validated calibration.
+type Plan struct {
+	// Notes are warnings about the file and the settings.
+	Notes []string
+
+	source       Source
+	metrics      []metric.Metric
+	rows         []*row
+	unknowns     []unknown
+	observations []observation
+}
+
+// New validates a calibration against the decoded text of a file. Every error is one of the input. An error in the
+// file begins with name, and gives the row and the column.
+func New(name, text string, source Source, o Options) (*Plan, error) {
+	if err := o.check(source); err != nil {
+		return nil, err
+	}
+	costs, err := parseCosts(o.Fit)
+	if err != nil {
+		return nil, err
+	}
+	p := &Plan{source: source}
+	t, err := readTable(text, o.Ignore)
+	if err == nil {
+		if source.HasFile {
+			t.dropConstant(costs)
+		}
+		p.rows, err = newGrouper(source, &t.notes).rowsOf(t)
+	}
+	if err == nil {
+		p.metrics, err = t.comparableMetrics(p.rows)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if p.Notes = t.notes; costs == nil {
+		return p, nil
+	}
+	if err := selectRows(p.rows, t, o.On); err != nil {
+		return nil, fmt.Errorf("on: %w", err)
+	}
+	if p.unknowns, err = unknownsOf(costs, p.rows); err != nil {
+		return nil, fmt.Errorf("fit: %w", err)
+	}
+	if p.observations, err = observationsOf(p.rows, p.metrics, o.Metric); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+func (o Options) check(source Source) error {
+	switch {
+	case o.Fit == nil && o.On != nil:
+		return errors.New("on: selects the rows of a fit: want --fit too, such as --fit cpu")
+	case o.Fit == nil && o.Metric != nil:
+		return errors.New("metric: selects the metrics of a fit: want --fit too, such as --fit cpu")
+	}
+	for _, name := range outputSettings {
+		if source.Flags.has(name) {
+			return fmt.Errorf("%s: cannot be used with calibrate: want simulate run with the calibrated spec", name)
+		}
+	}
+	return nil
+}
+
+// Outcome is the result of a calibration.
+type Outcome struct {
+	Report *calreport.Report
+	// Results has the runs that predict each row of the report.
+	Results [][]*reports.Result
+}
+
+// Run fits the costs and predicts every row.
+func (p *Plan) Run(execute Executor) (*Outcome, error) {
+	s := newSampler(execute)
+	report := &calreport.Report{FormatVersion: calreport.FormatVersion, Version: sim.Version, Metrics: p.metrics, Costs: []calreport.Cost{}}
+	if p.unknowns != nil {
+		var err error
+		if report.Costs, err = (&fit{s, p.unknowns, p.observations}).solve(); err != nil {
+			return nil, err
+		}
+	}
+	var samples []sample
+	for _, r := range p.rows {
+		samples = append(samples, sample{r, scaledCosts(r, p.unknowns, factorsOf(report.Costs))})
+	}
+	results, err := s.run("predicting", samples)
+	if err != nil {
+		return nil, err
+	}
+	for i := range report.Costs {
+		report.Costs[i].Settings = p.unknowns[i].commonValues(samples)
+	}
+	varying := varyingSettings(p.rows)
+	for i := range samples {
+		report.Rows = append(report.Rows, samples[i].compare(results[i], p.metrics, varying))
+	}
+	report.Summarize()
+	return &Outcome{report, results}, nil
+}
+
+func factorsOf(costs []calreport.Cost) (factors []float64) {
+	for _, c := range costs {
+		factors = append(factors, c.Factor)
+	}
+	return factors
+}
+
+// notes is a list of warnings without duplicates.
+type notes []string
+
+func (n *notes) add(texts ...string) {
+	for _, text := range texts {
+		if !slices.Contains(*n, text) {
+			*n = append(*n, text)
+		}
+	}
+}

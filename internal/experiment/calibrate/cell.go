@@ -1,0 +1,105 @@
+package calibrate
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/lazyregexp"
+	"interleave/sim/spec"
+)
+
+// numberAndUnit splits a cell whose number has a decimal point.
+var numberAndUnit = lazyregexp.New(`^\+?((?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) ?(\D*)$`)
+
+// settingsOf validates a cell of a settingColumn, and returns its assignments in canonical form.
+func (c *column) settingsOf(cell string) (s Settings, _ error) {
+	if m := numberAndUnit().FindStringSubmatch(cell); m != nil && m[2] == "" {
+		cell += c.unit
+	}
+	switch {
+	case c.setting.Param != "":
+		s.Add(c.setting.Setting, c.setting.Param+"="+cell)
+	case isParam(c.setting): // csv-wide has one parameter on each line of the cell
+		for pair := range strings.SplitSeq(cell, "\n") {
+			s.Add(c.setting.Setting, pair)
+		}
+	default:
+		s.Add(c.setting.Setting, cell)
+	}
+	for i, change := range s {
+		parsed := spec.New()
+		if err := parsed.Set(change.Setting, Argument(change)); err != nil {
+			return nil, err
+		}
+		if texts := parsed.Texts(change.Setting); len(texts) == 1 {
+			var canonical Settings
+			canonical.Add(change.Setting, texts[0])
+			s[i] = canonical[0]
+		}
+	}
+	return s, nil
+}
+
+var (
+	timeUnits = map[string]float64{
+		"ns": 1, "us": 1e3, "µs": 1e3, "μs": 1e3, "usec": 1e3, "ms": 1e6, "msec": 1e6, "s": 1e9, "sec": 1e9, "seconds": 1e9,
+	}
+	multipliers = map[string]float64{"": 1, "k": 1e3, "K": 1e3, "M": 1e6, "G": 1e9}
+	perSecond   = lazyregexp.New(`(?i) ?(tps|(txns?|tx|transactions|commits|requests|req|1)?/s(ec)?)$`)
+
+	wantedValues = [...]string{
+		metric.Rate:   "a rate per second, such as 900 or 1.5k",
+		metric.Time:   "a duration with a unit in the cell or the heading, such as 50ms",
+		metric.Share:  "a share from 0 to 1 or a percentage, such as 0.1 or 10%",
+		metric.Number: "a number of at least 0, such as 1.5",
+		metric.Count:  "a number of at least 0, such as 10",
+	}
+)
+
+// scaleOf returns the factor that converts a value in a unit to the metric's own, or 0 if the unit does not fit.
+func scaleOf(unit string, m metric.Metric) float64 {
+	switch {
+	case m.Unit == metric.Time:
+		return timeUnits[strings.ToLower(unit)]
+	case m.Unit == metric.Share:
+		return map[string]float64{"": 1, "%": 0.01}[unit]
+	case m.Unit == metric.Rate:
+		return multipliers[perSecond().ReplaceAllString(unit, "")]
+	default:
+		return multipliers[unit]
+	}
+}
+
+// checkUnit refuses a unit in the heading that does not fit the column's metric.
+func (c *column) checkUnit() error {
+	if c.unit != "" && slices.Contains([]role{metricColumn, halfWidthColumn}, c.role) && scaleOf(c.unit, c.metric) == 0 {
+		return fmt.Errorf("%s: the unit %q is not allowed: want %s", c.heading, c.unit, wantedValues[c.metric.Unit])
+	}
+	return nil
+}
+
+// maxValue keeps sums of squares finite.
+const maxValue = 1e18
+
+// valueOf returns the number in a cell of a metric, in the metric's unit.
+func (c *column) valueOf(cell string) (float64, error) {
+	if m := numberAndUnit().FindStringSubmatch(cell); m != nil {
+		unit := m[2]
+		if unit == "" {
+			unit = c.unit
+		}
+		x, err := strconv.ParseFloat(m[1], 64)
+		scale := scaleOf(unit, c.metric)
+		if x *= scale; scale < 1 {
+			x = math.Round(x*1e14) / 1e14 // so that 35% is exactly 0.35
+		}
+		if err == nil && scale > 0 && x <= maxValue && (x == 0 || x >= 1/maxValue) && (c.metric.Unit != metric.Share || x <= 1) {
+			return x, nil
+		}
+	}
+	return 0, fmt.Errorf("%s: %.50q is not allowed: want %s", c.heading, cell, wantedValues[c.metric.Unit])
+}

@@ -1,0 +1,127 @@
+package calibrate
+
+import (
+	"encoding/json"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/names"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/calreport"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// compare sets the results of a sample beside the measurements of its row. varying are the settings of its label.
+func (s sample) compare(results []*reports.Result, metrics []metric.Metric, varying Settings) calreport.Row {
+	r := s.row
+	out := calreport.Row{
+		UsedForFit: r.usedForFit, Protocol: r.runs[0].Protocol, Command: s.command(),
+		Settings: map[string]any{protocolName: r.runs[0].Protocol},
+		Measured: calreport.Values{}, MeasuredHalf: calreport.Values{}, Spread: calreport.Values{},
+		Predicted: calreport.Values{}, PredictedHalf: calreport.Values{},
+	}
+	r.describe(&out, varying)
+	for i, result := range results {
+		out.Unsteady = out.Unsteady || result.Unsteady != ""
+		if pool.FailedCheck(result) && !out.Failed {
+			runs, _ := s.runs() // they have been executed
+			out.Failed, out.Verdict, out.Command = true, string(result.Verdict), pool.FailureCommand(runs[i], result)
+		} else if result.Verdict.Failed() && out.Verdict == "" {
+			out.Verdict = string(result.Verdict)
+		}
+	}
+	for _, m := range metrics {
+		values, key := r.values(m), calreport.Key(m)
+		if values == nil {
+			continue
+		}
+		mean, squares := stats.MeanAndSquares(values)
+		if out.Measured[key] = mean; len(values) > 1 {
+			out.Spread[key], out.MeasuredHalf[key] = math.Sqrt(squares/float64(len(values)-1)), stats.Mean95(values).Half
+		} else if half, given := r.measurements[0].halves[m]; given {
+			out.MeasuredHalf[key] = half
+		}
+		if predicted, defined := Estimate(m, results); defined && !out.Failed {
+			if out.Predicted[key] = predicted.Mean; predicted.Known() {
+				out.PredictedHalf[key] = predicted.Half
+			}
+		}
+	}
+	return out
+}
+
+// Estimate returns the mean of a metric over runs that differ only in their seed, with its 95% confidence interval.
+// It is undefined if a run lacks the metric.
+func Estimate(m metric.Metric, runs []*reports.Result) (i reports.Interval, defined bool) {
+	values := make([]float64, len(runs))
+	for j, r := range runs {
+		if i, defined = r.Estimate(m.Class, m.Name); !defined {
+			return i, false
+		}
+		values[j] = i.Mean
+	}
+	if len(runs) > 1 {
+		i = reports.Interval(stats.Mean95(values))
+	}
+	return i, true
+}
+
+// command returns the command that repeats the runs of a sample.
+func (s sample) command() string {
+	runs, _ := s.runs() // they have been executed
+	if len(runs) == 1 {
+		return runs[0].Command()
+	}
+	var seeds []string
+	for i := range runs {
+		seeds = append(seeds, runs[i].Get(seedName))
+	}
+	return s.row.spec.CommandFor(runs[:1], strings.Join(seeds, ","))
+}
+
+// describe fills in the fields that identify the row.
+func (r *row) describe(out *calreport.Row, varying Settings) {
+	for _, m := range r.measurements {
+		out.FileRows = append(out.FileRows, m.Number)
+	}
+	for _, c := range r.measurements[0].settings.overriddenBy(r.own).without(seedName) {
+		var typed any = c.Value
+		if isLiteral := json.Valid([]byte(c.Value)) && !strings.ContainsAny(c.Value, `"[{n`); isLiteral {
+			typed = json.RawMessage(c.Value) // a number or a boolean
+		}
+		out.Settings[c.Name()] = typed
+	}
+	var label, conditions []string
+	for _, v := range varying {
+		for _, c := range r.own {
+			if !(Settings{v}).assigns(c) {
+				continue
+			}
+			if !r.unused.assigns(c) {
+				label = append(label, strings.TrimPrefix(names.Shown(c.Name()), out.Protocol+".")+"="+c.Value)
+			}
+			if c.Setting != protocolParam {
+				conditions = append(conditions, c.Name()+"="+c.Value)
+			}
+		}
+	}
+	out.Label, out.Conditions = strings.Join(label, " "), strings.Join(conditions, " ")
+}
+
+// varyingSettings returns the settings other than the protocol and the seed that are not the same in all rows.
+func varyingSettings(rows []*row) (varying Settings) {
+	var seen Settings
+	for _, r := range rows {
+		for _, c := range r.own.without(protocolName, seedName).except(seen.assigns) {
+			seen = append(seen, c)
+			if slices.ContainsFunc(rows, func(o *row) bool { return !slices.Contains(o.own, c) }) {
+				varying = append(varying, spec.Change{Setting: c.Setting, Param: c.Param})
+			}
+		}
+	}
+	return varying
+}

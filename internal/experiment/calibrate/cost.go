@@ -1,0 +1,168 @@
+package calibrate
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/names"
+	"interleave/internal/base/vary"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
+
+const (
+	allCPU      = "cpu"
+	perProtocol = "per-protocol"
+	networkName = "network"
+)
+
+// cost is one item of --fit.
+type cost struct {
+	name        string
+	settings    []string
+	perProtocol bool
+}
+
+// timeSettings returns the settings that can be fitted: the times of the simulated system.
+func timeSettings() (all []string) {
+	for _, f := range spec.Fields() {
+		isTime := f.Kind == spec.KindDuration || f.Kind == spec.KindDist || f.Name == networkName
+		if isTime && f.Group != "Measurement" && f.Group != "Faults" {
+			all = append(all, f.Name)
+		}
+	}
+	return all
+}
+
+// isCPUCost reports whether the factor cpu applies to one of timeSettings.
+func isCPUCost(name string) bool { return strings.HasPrefix(name, "cpu-") || name == "oracle-service" }
+
+// parseCosts reads the arguments of --fit. A CPU cost that is named on its own is not part of cpu.
+func parseCosts(args []string) (costs []cost, _ error) {
+	var split []string
+	for _, arg := range args {
+		split = append(split, strings.Split(arg, ",")...)
+	}
+	items, err := vary.Parse(split)
+	if err != nil {
+		return nil, fmt.Errorf("fit: %w", err)
+	}
+	known := append([]string{allCPU}, timeSettings()...)
+	cpu := slices.DeleteFunc(timeSettings(), func(name string) bool { return !isCPUCost(name) })
+	for _, item := range items {
+		if _, ok := find(item.Name, []string{"net-latency", "network-latency"}); ok {
+			item.Name = networkName
+		}
+		name, ok := find(item.Name, known)
+		switch {
+		case !ok:
+			return nil, fmt.Errorf("fit: %q is not a cost%s: want one of %s", item.Name, names.Suggestion(item.Name, known), strings.Join(known, ", "))
+		case item.Values != "" && item.Values != perProtocol:
+			return nil, fmt.Errorf("fit: %q is not allowed: want %s or %[2]s=%s", name+"="+item.Values, name, perProtocol)
+		case slices.ContainsFunc(costs, func(c cost) bool { return c.name == name }):
+			return nil, fmt.Errorf("fit: %q is given twice", name)
+		}
+		costs = append(costs, cost{name, []string{name}, item.Values != ""})
+		cpu = slices.DeleteFunc(cpu, func(other string) bool { return other == name })
+	}
+	if i := slices.IndexFunc(costs, func(c cost) bool { return c.name == allCPU }); i >= 0 {
+		costs[i].settings = cpu
+	}
+	return costs, nil
+}
+
+// unknown is one factor of the fit.
+type unknown struct {
+	name string
+	// start has the values that the factor multiplies, in each row that it applies to.
+	start map[*row][]startValue
+}
+
+type startValue struct {
+	setting string
+	value   rng.Dist // a duration is a constant distribution
+}
+
+// unknownsOf returns one unknown for each cost, or for each cost and protocol.
+func unknownsOf(costs []cost, rows []*row) (all []unknown, _ error) {
+	for _, c := range costs {
+		first := len(all)
+		for _, r := range rows {
+			values, err := r.startValues(c.settings)
+			if err != nil {
+				return nil, err
+			}
+			if values == nil {
+				continue
+			}
+			name := c.name
+			if c.perProtocol {
+				name = r.runs[0].Protocol + "." + name
+			}
+			i := slices.IndexFunc(all, func(u unknown) bool { return u.name == name })
+			if i < 0 {
+				i, all = len(all), append(all, unknown{name, map[*row][]startValue{}})
+			}
+			all[i].start[r] = values
+		}
+		if len(all) == first {
+			example := strings.Replace(c.name+" 1ms", allCPU+" 1ms", "cpu-op 1us", 1)
+			return nil, fmt.Errorf("%s is 0s or unused in every row, so no factor can change it: want a starting value, such as --%s", c.name, example)
+		}
+	}
+	return all, nil
+}
+
+// startValues returns the values of those settings that the row uses and that are not 0.
+func (r *row) startValues(settings []string) (values []startValue, _ error) {
+	run := &r.runs[0]
+	for _, name := range settings {
+		value, err := rng.ParseDist(run.Get(name))
+		if name == networkName && err != nil {
+			net, err := run.Topology()
+			if err != nil || len(net.Zones) > 1 {
+				return nil, fmt.Errorf("network: row %d has several zones: want a network with one latency", r.number())
+			}
+			value = net.Latency[0][0]
+		}
+		if value.Mean() == 0 {
+			continue
+		}
+		// A run resets a setting that it does not use.
+		other := spec.Change{Setting: name, Value: value.Scaled(2).String()}
+		if changed, err := r.spec.Vary(run, other); err != nil || changed.Get(name) != run.Get(name) {
+			values = append(values, startValue{name, value})
+		}
+	}
+	return values, nil
+}
+
+// scaledCosts returns the settings of a row that the factors change.
+func scaledCosts(r *row, unknowns []unknown, factors []float64) (costs Settings) {
+	for i, u := range unknowns {
+		for _, s := range u.start[r] {
+			costs.Add(s.setting, s.value.Scaled(factors[i]).String())
+		}
+	}
+	return costs
+}
+
+// commonValues returns the settings of an unknown that have one value in all samples.
+func (u unknown) commonValues(samples []sample) map[string]string {
+	values, differs := map[string]string{}, map[string]bool{}
+	for _, s := range samples {
+		for _, c := range s.costs {
+			if !slices.ContainsFunc(u.start[s.row], func(v startValue) bool { return v.setting == c.Setting }) {
+				continue
+			}
+			if earlier, seen := values[c.Setting]; seen && earlier != c.Value {
+				differs[c.Setting] = true
+			}
+			values[c.Setting] = c.Value
+		}
+	}
+	maps.DeleteFunc(values, func(name, _ string) bool { return differs[name] })
+	return values
+}

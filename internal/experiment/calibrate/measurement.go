@@ -1,0 +1,233 @@
+package calibrate
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/input"
+	"interleave/internal/base/names"
+	"interleave/internal/base/sheet"
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/pool"
+	"interleave/reports"
+	"interleave/reports/result"
+	"interleave/sim/spec"
+)
+
+// table is a file of measurements whose cells are valid one by one.
+type table struct {
+	header       int // the number of the header's row
+	columns      []column
+	measurements []*measurement
+	vocabulary   *vocabulary
+	notes        notes
+}
+
+// measurement is one row of the file.
+type measurement struct {
+	sheet.Row
+	settings       Settings // from the columns of settings
+	command        Settings // from the column command, or nil
+	values, halves map[metric.Metric]float64
+}
+
+// cellError gives an error the position of its cell. The error itself names the heading.
+func cellError(row, column int, err error) error {
+	return fmt.Errorf("row %d, column %d: %w", row, column+1, err)
+}
+
+func readTable(text string, ignore []string) (*table, error) {
+	if len(text) > MaxBytes {
+		return nil, &input.TooLargeError{Limit: MaxBytes}
+	}
+	t := &table{vocabulary: newVocabulary()}
+	cells, err := sheet.Read(text, func(heading string) bool { _, known := t.vocabulary.column(heading); return known })
+	if err != nil {
+		return nil, err
+	}
+	if len(cells.Rows) > maxRows {
+		return nil, fmt.Errorf("row %d is beyond the limit: want at most %d measurements", cells.Rows[maxRows].Number, maxRows)
+	}
+	if t.header = cells.Header.Number; cells.Titles > 0 {
+		t.notes.add(fmt.Sprintf("ignoring %s above the header, which is row %d", units.Plural(cells.Titles, "row"), t.header))
+	}
+	if err := t.readHeader(cells, ignore); err != nil {
+		return nil, err
+	}
+	var empty []string
+	for _, row := range cells.Rows {
+		m := &measurement{Row: row, values: map[metric.Metric]float64{}, halves: map[metric.Metric]float64{}}
+		for i := range t.columns {
+			if err := m.read(cells, &t.columns[i], i); err != nil {
+				return nil, cellError(row.Number, i, err)
+			}
+		}
+		if len(m.values) == 0 {
+			empty = append(empty, strconv.Itoa(row.Number))
+		} else {
+			t.measurements = append(t.measurements, m)
+		}
+	}
+	if t.measurements == nil {
+		return nil, fmt.Errorf("row %d: no column has a measurement: want values under a metric, such as throughput", t.header)
+	}
+	if empty != nil {
+		t.notes.add("ignoring rows without a measurement: " + units.Values(empty))
+	}
+	return t, nil
+}
+
+func (t *table) readHeader(cells *sheet.Table, ignore []string) error {
+	ignored, err := ignoredColumns(cells.Header.Cells, ignore)
+	if err != nil {
+		return err
+	}
+	for i, heading := range cells.Header.Cells {
+		c, known := t.vocabulary.column(heading)
+		isEmpty := heading == "" && !slices.ContainsFunc(cells.Rows, func(r sheet.Row) bool { return r.Cells[i] != "" })
+		switch earlier := slices.IndexFunc(t.columns, c.sameAs); {
+		case ignored[i] || isEmpty:
+			c = column{heading: heading}
+		case !known:
+			err = t.vocabulary.unknown(heading, i+1)
+		case earlier >= 0:
+			err = fmt.Errorf("%q repeats column %d: want each setting and metric once, or --ignore %d", heading, earlier+1, i+1)
+		default:
+			err = c.checkUnit()
+		}
+		if err != nil {
+			return cellError(t.header, i, err)
+		}
+		t.columns = append(t.columns, c)
+	}
+	return nil
+}
+
+// ignoredColumns returns the positions of the columns that the arguments of --ignore name.
+func ignoredColumns(headings, args []string) (map[int]bool, error) {
+	ignored := map[int]bool{}
+	mark := func(name string) (found bool) {
+		name = strings.TrimSpace(name)
+		for i, heading := range headings {
+			if _, same := find(name, []string{heading}); same || name == strconv.Itoa(i+1) {
+				ignored[i], found = true, true
+			}
+		}
+		return found
+	}
+	for _, arg := range args {
+		if mark(arg) { // a heading may contain a comma
+			continue
+		}
+		for name := range strings.SplitSeq(arg, ",") {
+			if !mark(name) {
+				return nil, fmt.Errorf("ignore: %q is not a column%s: want a heading, or a number from 1 to %d", name, names.Suggestion(name, headings), len(headings))
+			}
+		}
+	}
+	return ignored, nil
+}
+
+// read adds the cell of column c, which is at position i.
+func (m *measurement) read(cells *sheet.Table, c *column, i int) error {
+	cell := m.Cells[i]
+	switch {
+	case cell == "" || c.role == ignoredColumn:
+		return nil
+	case c.role == commandColumn:
+		m.command = parseCommand(cell)
+		return nil
+	case c.role == verdictColumn:
+		if pool.FailedCheck(&reports.Result{Verdict: result.Verdict(strings.ToLower(cell)), Committed: 1}) {
+			return fmt.Errorf("%s: %.50q says that the run failed a check: want ok, or --ignore %s", c.heading, cell, c.heading)
+		}
+		return nil
+	}
+	number, err := cells.Number(m.Row, i)
+	if err != nil {
+		return fmt.Errorf("%s: %w", c.heading, err)
+	}
+	switch {
+	case c.role == settingColumn:
+		settings, err := c.settingsOf(number)
+		if err != nil && sheet.IsBlank(cell) { // tested last, because none is a value of some settings
+			return nil
+		}
+		m.settings = m.settings.overriddenBy(settings)
+		return err
+	case sheet.IsBlank(cell):
+	case c.role == metricColumn:
+		m.values[c.metric], err = c.valueOf(number)
+	default:
+		m.halves[c.metric], err = c.valueOf(number)
+	}
+	return err
+}
+
+// dropConstant removes the costs to be fitted from the measurements if they are the same in all, so that the fit
+// starts from the spec file. A file in the format csv-wide always has some costs.
+func (t *table) dropConstant(costs []cost) {
+	var dropped []string
+	for _, c := range costs {
+		for _, name := range c.settings {
+			values := map[string]bool{}
+			for _, m := range t.measurements {
+				values[m.command.overriddenBy(m.settings).except(func(c spec.Change) bool { return c.Setting != name }).String()] = true
+			}
+			if len(values) > 1 || values[""] {
+				continue
+			}
+			dropped = append(dropped, name)
+			for _, m := range t.measurements {
+				m.settings, m.command = m.settings.without(name), m.command.without(name)
+			}
+		}
+	}
+	if dropped != nil {
+		t.notes.add("the fit starts from the spec, and ignores the file's " + strings.Join(dropped, ", "))
+	}
+}
+
+// leadingMetrics come first in a report, whatever the order of the columns.
+var leadingMetrics = []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.MeanLatencyMetric.Metric, result.P99Metric.Metric}
+
+// comparableMetrics returns the measured metrics that the rows' runs can predict.
+func (t *table) comparableMetrics(rows []*row) (metrics []metric.Metric, _ error) {
+	var totals []string
+	for i, c := range t.columns {
+		if c.role != metricColumn {
+			continue
+		}
+		measured := slices.DeleteFunc(slices.Clone(rows), func(r *row) bool { return r.values(c.metric) == nil })
+		if c.metric.Total && slices.ContainsFunc(measured, func(r *row) bool { return !r.hasFixedLength() }) {
+			totals = append(totals, c.heading)
+			continue
+		}
+		for _, r := range measured {
+			if c.metric.Class == metric.All && !c.metric.Faults && !c.metric.NeedsZones() {
+				break // every run has the metric, and the check is slow
+			}
+			if err := pool.CheckMetrics(&r.runs[0], c.metric); err != nil {
+				return nil, cellError(r.number(), i, fmt.Errorf("%s: %w", c.heading, err))
+			}
+		}
+		if len(measured) > 0 {
+			metrics = append(metrics, c.metric)
+		}
+	}
+	const advice = "totals depend on the length of a run: want a column requests or duration, or a total per commit, such as deadlocks/commit"
+	if metrics == nil {
+		return nil, errors.New("no metric can be compared, because " + advice)
+	}
+	if totals != nil {
+		t.notes.add("not comparing " + units.Values(totals) + ", because " + advice)
+	}
+	rank := func(m metric.Metric) uint { return uint(slices.Index(leadingMetrics, m)) } // the others are last
+	slices.SortStableFunc(metrics, func(a, b metric.Metric) int { return cmp.Compare(rank(a), rank(b)) })
+	return metrics, nil
+}

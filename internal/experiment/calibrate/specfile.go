@@ -1,0 +1,168 @@
+package calibrate
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/units"
+	"interleave/internal/render/calreport"
+	"interleave/sim/spec"
+)
+
+// SpecFile is a calibrated spec.
+type SpecFile struct{ Name, Text string }
+
+// Specs returns the calibrated spec for the costs of a report. With the settings of a row as flags, it gives the runs
+// that predicted the row. A spec has one value of a cost for all protocols, so there is a file for each protocol if
+// one file cannot reproduce all rows. note names the rows that even those files do not reproduce, or is "".
+func (p *Plan) Specs(report *calreport.Report) (files []SpecFile, note string) {
+	var all []sample
+	var protocols []string
+	for _, r := range p.rows {
+		all = append(all, sample{r, scaledCosts(r, p.unknowns, factorsOf(report.Costs))})
+		if !slices.Contains(protocols, r.runs[0].Protocol) {
+			protocols = append(protocols, r.runs[0].Protocol)
+		}
+	}
+	text, missed := specOf(p.source, all)
+	files = []SpecFile{{"calibrated.yaml", specHeading(report.Costs) + text}}
+	if len(missed) > 0 && len(protocols) > 1 {
+		var separate []SpecFile
+		var stillMissed []string
+		for _, protocol := range protocols {
+			text, missed := specOf(p.source, slices.DeleteFunc(slices.Clone(all), func(s sample) bool { return s.row.runs[0].Protocol != protocol }))
+			separate = append(separate, SpecFile{"calibrated-" + protocol + ".yaml", specHeading(report.Costs) + text})
+			stillMissed = append(stillMissed, missed...)
+		}
+		if len(stillMissed) < len(missed) {
+			files, missed = separate, stillMissed
+		}
+	}
+	if len(missed) > 0 {
+		note = "the calibrated spec does not reproduce rows " + units.Values(missed) + ", whose other settings are derived from their columns; the JSON has the command of each row"
+	}
+	return files, note
+}
+
+// specHeading returns a comment that says which costs of a spec can be trusted.
+func specHeading(costs []calreport.Cost) string {
+	var b strings.Builder
+	b.WriteString("# Written by simulate calibrate.\n")
+	for _, c := range costs {
+		status := "fitted"
+		if c.Status != calreport.Determined {
+			status = "NOT DETERMINED by the measurements (" + string(c.Status) + ")"
+		}
+		fmt.Fprintf(&b, "# %s, multiplied by %g: %s\n", c.Name, c.Factor, status)
+	}
+	return b.String()
+}
+
+// specOf returns the candidate spec that reproduces the most samples, and the numbers of the other rows.
+func specOf(source Source, samples []sample) (best string, fewestMissed []string) {
+	for _, s := range candidateSpecs(source, samples) {
+		text := s.YAML()
+		var missed []string
+		for _, one := range samples {
+			if !one.isReproducedBy(NewSource(text)) {
+				missed = append(missed, strconv.Itoa(one.row.number()))
+			}
+		}
+		if best == "" || len(missed) < len(fewestMissed) {
+			best, fewestMissed = text, missed
+		}
+		if missed == nil {
+			break
+		}
+	}
+	return best, fewestMissed
+}
+
+func (s sample) isReproducedBy(file Source) bool {
+	// A cost with a column of its own keeps varying by row.
+	flags := s.row.own.overriddenBy(s.costs.except(func(c spec.Change) bool { return !s.row.own.assigns(c) }))
+	want, errWant := s.runs()
+	got, errGot := file.expand(flags)
+	return errWant == nil && errGot == nil && slices.EqualFunc(got.runs, want, func(a, b spec.Run) bool { return a.Identity() == b.Identity() })
+}
+
+// maxGridRuns is how many times more runs than the samples a calibrated spec may have.
+const maxGridRuns = 10
+
+// candidateSpecs returns those of three specs that are valid: the grid of all values in the samples, their protocols
+// with the settings that all share, and the first sample alone.
+func candidateSpecs(source Source, samples []sample) (specs []*spec.Spec) {
+	var grid Settings
+	runs := 0
+	for _, s := range samples {
+		runs += len(s.row.runs)
+		for _, c := range s.row.flags.overriddenBy(s.row.own).except(s.row.unused.assigns) {
+			if !slices.Contains(grid, c) {
+				grid = append(grid, c)
+			}
+		}
+	}
+	shared := grid.except(func(c spec.Change) bool {
+		return c.Setting != protocolName && slices.ContainsFunc(samples, func(s sample) bool {
+			return !slices.Contains(s.row.flags, c) && !slices.Contains(s.row.own, c)
+		})
+	})
+	first := samples[0].row
+	for _, flags := range []Settings{grid, shared, first.flags.except(first.unused.assigns)} {
+		s, err := source.Load(flags)
+		// The costs are set after the file is loaded, since a testbed's conversion may depend on the flags.
+		for _, c := range costsOf(samples) {
+			if err == nil {
+				err = s.Set(c.Setting, c.Value)
+			}
+		}
+		if err != nil {
+			continue
+		}
+		s.MaxRuns = maxGridRuns * runs
+		if _, err := s.Expand(); err == nil {
+			specs = append(specs, s)
+		}
+	}
+	return specs
+}
+
+// costsOf returns one assignment for each fitted setting. Its value is that of the first sample or, if the setting is
+// a column, the list of all values.
+func costsOf(samples []sample) (costs Settings) {
+	var seen Settings
+	for _, s := range samples {
+		for _, c := range s.costs {
+			i := slices.IndexFunc(costs, func(o spec.Change) bool { return o.Setting == c.Setting })
+			switch {
+			case i < 0:
+				costs = append(costs, c)
+			case s.row.own.assigns(c) && !slices.Contains(seen, c):
+				costs[i].Value += "," + c.Value
+			}
+			if !slices.Contains(seen, c) {
+				seen = append(seen, c)
+			}
+		}
+	}
+	return costs
+}
+
+// commonLength returns the number of requests that all rows must use so that one spec reproduces them, or nil if
+// they already do. A testbed's configuration gives the requests per thread. As in a sweep of simulate run, all rows
+// get the number of the one with the most threads.
+func commonLength(rows []*row) (length Settings) {
+	most, differ := 0, false
+	for _, r := range rows {
+		if r.spec.Texts(requestsName) == nil || r.flags.has(requestsName) {
+			return nil
+		}
+		most, differ = max(most, r.runs[0].Requests), differ || r.runs[0].Requests != rows[0].runs[0].Requests
+	}
+	if differ {
+		length.Add(requestsName, strconv.Itoa(most))
+	}
+	return length
+}

@@ -1,0 +1,97 @@
+package calreport
+
+import (
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
+)
+
+// Accuracy summarizes the errors of one metric, on the scale of Row.Error. Median, Mean and Largest ignore the sign.
+type Accuracy struct {
+	Rows    int     `json:"rows"`
+	Median  float64 `json:"median_error"`
+	Mean    float64 `json:"mean_error"`
+	Largest float64 `json:"largest_error"`
+	Bias    float64 `json:"bias"` // the median of the signed errors
+	// Spread is the median of Row.Spread on the same scale, or nil if no measurement was repeated.
+	Spread *float64 `json:"spread,omitempty"`
+}
+
+// AccuracyOf summarizes the rows that were not used for the fit. Its Rows is 0 if none has an error in m.
+func AccuracyOf(rows []Row, m metric.Metric) Accuracy {
+	var signed, absolute, spreads []float64
+	for i := range rows {
+		r := &rows[i]
+		e, defined := r.Error(m)
+		if !defined || r.UsedForFit {
+			continue
+		}
+		signed, absolute = append(signed, e), append(absolute, math.Abs(e))
+		if spread, repeated := r.Spread[Key(m)]; repeated {
+			spreads = append(spreads, onErrorScale(m, spread, r.Measured[Key(m)]))
+		}
+	}
+	if signed == nil {
+		return Accuracy{}
+	}
+	mean, _ := stats.MeanAndSquares(absolute)
+	a := Accuracy{Rows: len(signed), Median: stats.Median(absolute), Mean: mean, Largest: slices.Max(absolute), Bias: stats.Median(signed)}
+	if spreads != nil {
+		a.Spread = new(stats.Median(spreads))
+	}
+	return a
+}
+
+// pairMargin is how much the higher measured throughput of a pair must exceed the lower.
+const pairMargin = 0.2
+
+// Pairs counts the pairs of protocols that have the same settings and clearly different measured throughputs.
+type Pairs struct {
+	Total   int `json:"total"`
+	InOrder int `json:"in_order"` // the prediction ranks the two as the measurement does
+}
+
+// PairsOf counts the pairs among the rows that were not used for the fit.
+func PairsOf(rows []Row) (p Pairs) {
+	throughput := result.ThroughputMetric.Name
+	byConditions := map[string][]*Row{}
+	for i := range rows {
+		r := &rows[i]
+		_, isMeasured := r.Measured[throughput]
+		if _, isPredicted := r.Predicted[throughput]; r.UsedForFit || !isMeasured || !isPredicted {
+			continue
+		}
+		for _, other := range byConditions[r.Conditions] {
+			faster, slower := r, other
+			if faster.Measured[throughput] < slower.Measured[throughput] {
+				faster, slower = other, r
+			}
+			if r.Protocol == other.Protocol || faster.Measured[throughput] <= (1+pairMargin)*slower.Measured[throughput] {
+				continue
+			}
+			if p.Total++; faster.Predicted[throughput] > slower.Predicted[throughput] {
+				p.InOrder++
+			}
+		}
+		byConditions[r.Conditions] = append(byConditions[r.Conditions], r)
+	}
+	return p
+}
+
+// Summarize computes Fitted, Accuracy and Pairs from the other fields.
+func (r *Report) Summarize() {
+	r.Fitted, r.Accuracy, r.Pairs = map[string]float64{}, map[string]Accuracy{}, PairsOf(r.Rows)
+	for _, c := range r.Costs {
+		if c.Status == Determined {
+			r.Fitted[c.Name] = c.Factor
+		}
+	}
+	for _, m := range r.Metrics {
+		if a := AccuracyOf(r.Rows, m); a.Rows > 0 {
+			r.Accuracy[Key(m)] = a
+		}
+	}
+}

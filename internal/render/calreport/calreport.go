@@ -1,0 +1,122 @@
+// Package calreport is the result of simulate calibrate: measured and predicted metrics, the fitted costs, and the
+// accuracy of the predictions. It writes them as JSON and as text. docs/calibration.md lists the JSON fields.
+package calreport
+
+import (
+	"io"
+	"math"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/render/reportjson"
+)
+
+// FormatVersion is the version of the JSON format.
+const FormatVersion = 1
+
+// Report compares measurements with predictions.
+type Report struct {
+	FormatVersion int    `json:"format_version"`
+	Version       string `json:"version"` // the release of Interleave
+	// Fitted has the factor of each cost that the data determine, by Cost.Name.
+	Fitted map[string]float64 `json:"fitted"`
+	// Costs has every cost that was to be fitted, whether the data determine it or not.
+	Costs []Cost `json:"costs"`
+	// Accuracy has an entry for each metric that was both measured and predicted in a row that was not used for
+	// the fit. Pairs counts only such rows too.
+	Accuracy map[string]Accuracy `json:"accuracy"`
+	Pairs    Pairs               `json:"pairs"`
+	Rows     []Row               `json:"rows"`
+	// Specs names the files that hold the calibrated spec, if they were written.
+	Specs []string `json:"specs,omitempty"`
+
+	// Metrics are the measured metrics, the most important first.
+	Metrics []metric.Metric `json:"-"`
+}
+
+// Status says whether the data determine a cost, or why not.
+type Status string
+
+// The statuses. The predictions use the best estimate of a cost in every case, except that a cost with the status
+// NoEffect keeps its starting value.
+const (
+	Determined   Status = "determined"
+	NoEffect     Status = "no-effect"     // it hardly changes the rows of the fit
+	AtBound      Status = "at-bound"      // the best fit is at a limit of the search, or as if the cost were 0
+	NotConverged Status = "not-converged" // the search ran out of iterations
+	TooFewRows   Status = "too-few-rows"  // no degree of freedom is left to estimate the noise
+	Collinear    Status = "collinear"     // another cost has nearly the same effect on every row
+	Imprecise    Status = "imprecise"     // its confidence interval is wider than Precision
+)
+
+// Precision is the largest relative half-width of the confidence interval of a determined cost.
+const Precision = 0.1
+
+// Cost is one unknown of the fit: a factor by which one or more settings are multiplied.
+type Cost struct {
+	Name   string  `json:"name"` // such as cpu or fsync; 2pl.cpu if it applies to one protocol
+	Status Status  `json:"status"`
+	Factor float64 `json:"factor"` // as used for the predictions
+	// Low and High are the ends of the factor's 95% confidence interval. They are 0 if it has none.
+	Low  float64 `json:"low,omitempty"`
+	High float64 `json:"high,omitempty"`
+	// CollinearWith names the other cost if the status is Collinear.
+	CollinearWith string `json:"collinear_with,omitempty"`
+	// Settings has the resulting value of each setting that is the same in all rows.
+	Settings map[string]string `json:"settings"`
+}
+
+// Values maps the Key of a metric to a number in the metric's unit: per second, nanoseconds or a fraction of 1.
+type Values map[string]float64
+
+// Key returns the name of a metric in Values: its name in CSV, after its class if it has one.
+func Key(m metric.Metric) string {
+	if m.Class == metric.All {
+		return m.Name
+	}
+	return m.Class + "." + m.Name
+}
+
+// Row is one combination of settings. It stands for all rows of the file that differ only in their seed.
+type Row struct {
+	FileRows   []int          `json:"file_rows"` // as a spreadsheet numbers them
+	Settings   map[string]any `json:"settings"`  // numbers, booleans and strings
+	UsedForFit bool           `json:"used_for_fit"`
+	Measured   Values         `json:"measured"`  // the mean of the file's rows
+	Predicted  Values         `json:"predicted"` // the mean over seeds; empty if a run failed a check
+	// Spread is the standard deviation of repeated measurements.
+	Spread Values `json:"spread,omitempty"`
+	// MeasuredHalf and PredictedHalf are the half-widths of 95% confidence intervals, where they are known.
+	MeasuredHalf  Values `json:"measured_half_width,omitempty"`
+	PredictedHalf Values `json:"predicted_half_width,omitempty"`
+	// Verdict is that of the first run whose verdict is not ok. Failed says that this run failed a check, as
+	// opposed to making no progress.
+	Verdict  string `json:"verdict,omitempty"`
+	Failed   bool   `json:"failed,omitempty"`
+	Unsteady bool   `json:"unsteady,omitempty"` // a run is not in steady state
+	Command  string `json:"command"`            // repeats the prediction
+
+	Protocol string `json:"-"`
+	// Label has the settings other than the protocol in which the rows differ.
+	Label string `json:"-"`
+	// Conditions is equal in rows that differ only in the protocol and its parameters.
+	Conditions string `json:"-"`
+}
+
+// Error returns the signed error of the prediction: a difference for a share such as the abort rate, and otherwise
+// relative to the measurement. It is undefined if a value is missing, or is relative to 0.
+func (r *Row) Error(m metric.Metric) (e float64, defined bool) {
+	measured, isMeasured := r.Measured[Key(m)]
+	predicted, isPredicted := r.Predicted[Key(m)]
+	e = onErrorScale(m, predicted-measured, measured)
+	return e, isMeasured && isPredicted && !math.IsInf(e, 0)
+}
+
+func onErrorScale(m metric.Metric, difference, measured float64) float64 {
+	if m.Unit == metric.Share || difference == 0 {
+		return difference
+	}
+	return difference / measured
+}
+
+// WriteJSON writes the report as indented JSON.
+func (r *Report) WriteJSON(w io.Writer) error { return reportjson.Write(w, r) }

@@ -1,0 +1,310 @@
+package calreport
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+)
+
+// Detail says how much of a report Text shows.
+type Detail bool
+
+// The levels of detail.
+const (
+	Brief Detail = false // one screen
+	Full  Detail = true  // every metric and every row
+)
+
+// These limit a brief report.
+const (
+	briefMetrics  = 4
+	briefFailures = 3
+	// listedCosts is the most costs that get a line each. More share a paragraph for each status.
+	listedCosts = 3
+)
+
+// page is a report that is being written as text.
+type page struct {
+	*Report
+	layout.Text
+	style  layout.Styler
+	width  int
+	detail Detail
+}
+
+// Text returns the report for a terminal of the given width.
+func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
+	p := &page{Report: r, style: style, width: width, detail: detail}
+	p.heading()
+	p.costs()
+	p.Line("")
+	switch {
+	case len(r.Accuracy) > 0:
+		p.errors()
+		p.pairs()
+	case r.count(func(row *Row) bool { return !row.UsedForFit }) == 0:
+		p.Wrap("", "There is no accuracy to report, because every row was used for the fit. Use --on to fit on some rows and predict the others.")
+	default:
+		p.Wrap("", "There is no accuracy to report, because no row has a prediction that can be compared with its measurement.")
+	}
+	if detail == Full {
+		p.allRows()
+	} else {
+		p.worstRows()
+	}
+	p.caveats()
+	return p.String()
+}
+
+func (r *Report) count(selected func(*Row) bool) (n int) {
+	for i := range r.Rows {
+		if selected(&r.Rows[i]) {
+			n++
+		}
+	}
+	return n
+}
+
+func (p *page) table(t *layout.Table) {
+	for line := range strings.Lines(t.Text(p.width)) {
+		p.Line(strings.TrimSuffix(line, "\n"))
+	}
+}
+
+func (p *page) heading() {
+	measurements, fitted := 0, p.count(func(r *Row) bool { return r.UsedForFit })
+	for i := range p.Rows {
+		measurements += len(p.Rows[i].FileRows)
+	}
+	text := fmt.Sprintf("Fitted on %s, predicted %d", units.Plural(fitted, "row"), len(p.Rows)-fitted)
+	if len(p.Costs) == 0 {
+		text = fmt.Sprintf("Predicted %s without fitting", units.Plural(len(p.Rows), "row"))
+	}
+	if measurements > len(p.Rows) {
+		text += fmt.Sprintf(" (means of %d measurements)", measurements)
+	}
+	p.Line(text)
+}
+
+// costs lists the determined costs first. It never shows an undetermined cost without its reason.
+func (p *page) costs() {
+	separately := len(p.Costs) <= listedCosts || p.detail == Full
+	for _, status := range []Status{Determined, Imprecise, Collinear, TooFewRows, NotConverged, AtBound, NoEffect} {
+		var texts []string
+		for _, c := range p.Costs {
+			if c.Status == status {
+				texts = append(texts, c.text(separately))
+			}
+		}
+		switch {
+		case texts == nil:
+		case status != Determined:
+			p.Wrap(p.style.Wait("Not determined")+"  ", strings.Join(texts, ", ")+": "+reasons[status])
+		case separately:
+			for _, text := range texts {
+				p.Wrap(p.style.Good("Fitted")+"  ", text)
+			}
+		default:
+			p.Wrap(p.style.Good("Fitted")+"  ", strings.Join(texts, ", "))
+		}
+	}
+}
+
+// reasons explains each status, and says what the predictions use.
+var reasons = map[Status]string{
+	NoEffect:     "no effect on the rows of the fit, so left unchanged",
+	AtBound:      "no value matches the measurements; the predictions use the closest",
+	NotConverged: "the fit did not converge; the predictions use its last estimate",
+	TooFewRows:   "too few rows to estimate the noise; the predictions use this estimate",
+	Collinear:    "the rows cannot tell these costs apart; the predictions use one of many equally good values",
+	Imprecise:    "the 95% confidence interval exceeds ±10%; the predictions use this estimate",
+}
+
+func (c *Cost) text(withSettings bool) string {
+	text := c.Name
+	switch c.Status {
+	case NoEffect:
+		return text
+	case Collinear:
+		return text + " (with " + c.CollinearWith + ")"
+	default:
+	}
+	text += layout.NoBreak + "×" + factorText(c.Factor)
+	if c.High > 0 {
+		text += strings.ReplaceAll(" ("+factorText(c.Low)+" to "+factorText(c.High)+")", " ", layout.NoBreak)
+	}
+	if c.Status != Determined || !withSettings || len(c.Settings) == 0 {
+		return text
+	}
+	var values []string
+	for _, name := range slices.Sorted(maps.Keys(c.Settings)) {
+		values = append(values, name+layout.NoBreak+c.Settings[name])
+	}
+	return text + ": " + strings.Join(values, ", ")
+}
+
+func factorText(x float64) string {
+	if x >= 1 {
+		return units.Digits(x)
+	}
+	return strconv.FormatFloat(x, 'f', 2-int(math.Floor(math.Log10(x))), 64)
+}
+
+// ErrorText formats a value of Row.Error with its sign.
+func ErrorText(m metric.Metric, e float64) string { return units.Signed(e, magnitude(m, e)) }
+
+func magnitude(m metric.Metric, e float64) string {
+	if m.Unit == metric.Share {
+		return units.Points(math.Abs(e))
+	}
+	return units.Percent(math.Abs(e))
+}
+
+// Compared returns the metrics that have an Accuracy.
+func (r *Report) Compared() []metric.Metric {
+	return slices.DeleteFunc(slices.Clone(r.Metrics), func(m metric.Metric) bool { return r.Accuracy[Key(m)].Rows == 0 })
+}
+
+func (p *page) errors() {
+	metrics := p.Compared()
+	omitted := 0
+	if p.detail == Brief && len(metrics) > briefMetrics {
+		metrics, omitted = metrics[:briefMetrics], len(metrics)-briefMetrics
+	}
+	t := layout.Table{Heads: []string{"Error of", "rows", "median", "mean", "largest", "bias"}, Names: 1}
+	repeated := slices.ContainsFunc(metrics, func(m metric.Metric) bool { return p.Accuracy[Key(m)].Spread != nil })
+	if repeated {
+		t.Heads = append(t.Heads, "measured spread")
+	}
+	for _, m := range metrics {
+		a := p.Accuracy[Key(m)]
+		cells := []string{m.Title(), strconv.Itoa(a.Rows), magnitude(m, a.Median), magnitude(m, a.Mean), magnitude(m, a.Largest), ErrorText(m, a.Bias)}
+		if a.Spread != nil {
+			cells = append(cells, magnitude(m, *a.Spread))
+		} else if repeated {
+			cells = append(cells, "–")
+		}
+		t.Add(cells...)
+	}
+	if omitted > 0 {
+		t.Add(p.style.Faint("--details shows " + units.Plural(omitted, "more metric")))
+	}
+	p.table(&t)
+}
+
+func (p *page) pairs() {
+	if _, compared := p.Accuracy[result.ThroughputMetric.Name]; !compared {
+		return
+	}
+	p.Line("")
+	if p.Pairs.Total == 0 {
+		p.Line("No pair of protocols differs by over 20% in measured throughput.")
+		return
+	}
+	share := 100 * p.Pairs.InOrder / p.Pairs.Total // rounded down, so that 100% means all
+	p.Line(fmt.Sprintf("Pairs of protocols in the measured order: %d of %d (%d%%)", p.Pairs.InOrder, p.Pairs.Total, share))
+}
+
+// worstRows shows the three largest errors in the first metric, and the two largest in the second.
+func (p *page) worstRows() {
+	t := rowTable("Worst rows")
+	for i, m := range p.Compared()[:min(2, len(p.Accuracy))] {
+		size := func(r Row) float64 {
+			if e, defined := r.Error(m); defined && !r.UsedForFit {
+				return math.Abs(e)
+			}
+			return 0
+		}
+		rows := slices.DeleteFunc(slices.Clone(p.Rows), func(r Row) bool { return size(r) == 0 })
+		slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(size(b), size(a)) })
+		for _, r := range rows[:min(3-i, len(rows))] {
+			t.Add(r.cells(m)...)
+		}
+	}
+	if t.Rows != nil {
+		p.Line("")
+		p.table(t)
+	}
+}
+
+func (p *page) allRows() {
+	for _, m := range p.Metrics {
+		t := rowTable(m.Heading())
+		for i := range p.Rows {
+			r := &p.Rows[i]
+			if _, isMeasured := r.Measured[Key(m)]; !isMeasured {
+				continue
+			}
+			cells := r.cells(m)
+			if r.UsedForFit {
+				cells[len(cells)-1] = "(fit) " + cells[len(cells)-1]
+			}
+			t.Add(cells...)
+		}
+		p.Line("")
+		p.table(t)
+	}
+}
+
+func rowTable(title string) *layout.Table {
+	return &layout.Table{Heads: []string{title, "measured", "predicted", "error"}, Names: 1}
+}
+
+func (r *Row) cells(m metric.Metric) []string {
+	cells := []string{r.title(), m.Format(r.Measured[Key(m)]), "–", "–"}
+	if predicted, ok := r.Predicted[Key(m)]; ok {
+		cells[2] = m.Format(predicted)
+	}
+	if e, defined := r.Error(m); defined {
+		cells[3] = ErrorText(m, e)
+	}
+	return cells
+}
+
+func (r *Row) title() string {
+	return strings.TrimSpace(fmt.Sprintf("%d: %s %s", r.FileRows[0], r.Protocol, r.Label))
+}
+
+func (p *page) caveats() {
+	var lines []string
+	add := func(selected func(*Row) bool, text string) {
+		if n := p.count(selected); n > 0 {
+			lines = append(lines, text+": "+units.Plural(n, "row"))
+		}
+	}
+	add(func(r *Row) bool { return r.Verdict != "" && !r.Failed }, "Simulation stopped making progress (counted as predicted)")
+	add(func(r *Row) bool { return r.Unsteady && r.Verdict == "" }, "Simulation not in steady state")
+	add(func(r *Row) bool {
+		return !r.UsedForFit && !r.Failed && slices.ContainsFunc(p.Metrics, func(m metric.Metric) bool {
+			_, isMeasured := r.Measured[Key(m)]
+			_, defined := r.Error(m)
+			return isMeasured && !defined
+		})
+	}, "An error is left out (no prediction, or relative to 0)")
+	failures := 0
+	for i := range p.Rows {
+		if r := &p.Rows[i]; r.Failed {
+			if failures++; failures <= briefFailures || p.detail == Full {
+				lines = append(lines, fmt.Sprintf("%s  row %d is left out (%s): %s", p.style.Bad("FAILED"), r.FileRows[0], r.Verdict, r.Command))
+			}
+		}
+	}
+	if p.detail == Brief && failures > briefFailures {
+		lines = append(lines, "--details shows "+units.Plural(failures-briefFailures, "more failure"))
+	}
+	if lines != nil {
+		p.Line("")
+	}
+	for _, line := range lines {
+		p.Line(line)
+	}
+}

@@ -1,0 +1,9 @@
+package figures
+
+import (
+	"interleave/internal/render/calreport"
+	"interleave/reports/charts"
+)
+
+// Calibration draws a result of simulate calibrate.
+func Calibration(r *calreport.Report) ([]File, error) { return filesOf(charts.Calibration(r)) }
