@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/testbed"
 	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/figures"
@@ -124,11 +125,11 @@ func (cmd *calibrateCommand) plan(file string) (*calibrate.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := cmd.checkSettings(); err != nil {
+		return nil, err
+	}
 	source := calibrate.Source{HasFile: cmd.settings.file != "" || cmd.settings.link != ""}
 	for _, s := range cmd.settings.given {
-		if err := spec.New().Add(s.name, s.value); err != nil { // otherwise the error would be blamed on a row
-			return nil, err
-		}
 		source.Flags.Add(s.name, s.value)
 	}
 	source.Load = func(flags calibrate.Settings) (*spec.Spec, error) {
@@ -139,6 +140,16 @@ func (cmd *calibrateCommand) plan(file string) (*calibrate.Plan, error) {
 		return cmd.settings.load(cmd.env.in)
 	}
 	return calibrate.New(file, string(text), source, cmd.options)
+}
+
+// checkSettings returns an error of the flags or the spec file, which would otherwise be blamed on the first row.
+// A testbed's configuration can be checked only with a row, whose protocol may replace one that is refused.
+func (cmd *calibrateCommand) checkSettings() error {
+	_, err := cmd.settings.load(cmd.env.in)
+	if err != nil && testbed.Detect(cmd.settings.text) != testbed.None {
+		return cmd.settings.applyFlags(spec.New())
+	}
+	return err
 }
 
 // calibrate executes the runs of a plan, or reuses those that --out has stored.

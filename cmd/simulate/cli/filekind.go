@@ -42,11 +42,12 @@ var (
 	labFile      = &fileKind{"the definition of a lab", "pass its directory to simulate lab"}
 	nightlyFile  = &fileKind{"the history of a nightly job", "pass its directory to simulate nightly --dir"}
 	sumsFile     = &fileKind{"the checksums of an --out directory", "pass its directory to simulate verify"}
-	csvFile      = &fileKind{"a CSV export", "no command reads it, but a spreadsheet, R or pandas does"}
+	csvFile      = &fileKind{"a CSV export", "read it with a spreadsheet, R or pandas, or with simulate calibrate PATH if its format is csv-wide"}
 	htmlFile     = &fileKind{"an HTML report", "open it in a browser"}
 	traceFile    = &fileKind{"an event trace", "open it in Perfetto"}
 	schemaFile   = &fileKind{"the JSON Schema of spec files", "no command reads it, but an editor does"}
 	labOutput    = &fileKind{"JSON output of simulate lab", "no command reads it"}
+	calibration  = &fileKind{"JSON output of simulate calibrate", "no command reads it, but repeating the command with its --out prints it again"}
 	scheduleJSON = &fileKind{"JSON output of simulate schedule", "no command reads it"}
 	sweepDir     = &fileKind{"an --out directory of simulate run", "read it with simulate report PATH, simulate verify PATH or simulate compare"}
 	searchDir    = &fileKind{"a directory of stored runs without a spec, as simulate tune --out and sensitivity --out write", "read it with simulate report PATH, or repeat the command that wrote it"}
@@ -76,13 +77,14 @@ var (
 // optional: it only improves the error message for a file of the wrong kind.
 var fileInputs = map[string]fileInput{
 	"simulate": {want: "a command"}, "run": noInput, "tune": noInput, "sensitivity": noInput, "nightly": noInput, "fuzz": noInput,
-	"report":   {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile, analysisFile)},
-	"compare":  resultsInput,
-	"check":    {"a history written by simulate run --history", []*fileKind{historyFile}},
-	"verify":   resultsInput,
-	"lab":      {"the name or the directory of a lab", []*fileKind{labDir}},
-	"schedule": {want: "a schedule"},
-	"--spec":   specInput, "--speed": specInput, "--sql": sqlInput, "--schema": sqlInput,
+	"report":    {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile, analysisFile)},
+	"compare":   resultsInput,
+	"check":     {"a history written by simulate run --history", []*fileKind{historyFile}},
+	"verify":    resultsInput,
+	"lab":       {"the name or the directory of a lab", []*fileKind{labDir}},
+	"calibrate": {"a table of measurements", []*fileKind{csvFile}},
+	"schedule":  {want: "a schedule"},
+	"--spec":    specInput, "--speed": specInput, "--sql": sqlInput, "--schema": sqlInput,
 	"--file":      {"a schedule or SQL sessions", []*fileKind{sqlFile}},
 	"--ycsb-file": {"a YCSB property file", []*fileKind{specFile}}, // A property file can look like YAML.
 	"--link":      {want: "a URL"},
@@ -197,6 +199,7 @@ var jsonKinds = []struct {
 	{[]string{"best"}, tuningFile}, // This key comes first if a tool has sorted the keys.
 	{[]string{"format_version", "reversals"}, analysisFile},
 	{[]string{"format_version", "questions"}, analysisFile}, // Likewise.
+	{[]string{"format_version", "fitted"}, calibration},
 	{[]string{"history"}, historyFile},
 	{[]string{"id", "runs"}, nightlyFile},
 	{[]string{"id", "verdict"}, nightlyFile},

@@ -31,15 +31,20 @@ type Row struct {
 	Cells  []string
 }
 
-// maxTitles is how many rows may precede the header.
-const maxTitles = 20
+const (
+	separators = ",;\t|"
+	maxTitles  = 20 // rows above the header
+	maxColumns = 1000
+)
+
+var errEmpty = errors.New("the file is empty: want a header and at least one row")
 
 // Read parses a decoded text. The header is the row, among the first ones, in which isHeading accepts the most
 // cells. Empty rows, comments and repetitions of the header are skipped. An error names the row.
 func Read(text string, isHeading func(cell string) bool) (*Table, error) {
 	t := findHeader(text, isHeading)
 	if t == nil {
-		return nil, errors.New("the file is empty: want a header and at least one row")
+		return nil, errEmpty
 	}
 	rows, err := records(text, t.separator, -1)
 	if err != nil {
@@ -59,12 +64,12 @@ func Read(text string, isHeading func(cell string) bool) (*Table, error) {
 // findHeader tries each separator, and returns a table without rows, or nil for an empty text.
 func findHeader(text string, isHeading func(string) bool) (best *Table) {
 	var mostKnown, mostCells int
-	for _, separator := range ",;\t|" {
+	for _, separator := range separators {
 		rows, _ := records(text, separator, maxTitles+1) // Read reports an error under the chosen separator
 		for i, r := range rows {
 			known, cells := 0, 0
 			for _, cell := range r.Cells[:min(len(r.Cells), maxColumns)] {
-				if cell == "" {
+				if strings.Trim(cell, separators) == "" {
 					continue
 				}
 				if cells++; isHeading(cell) {
@@ -81,8 +86,6 @@ func findHeader(text string, isHeading func(string) bool) (best *Table) {
 	}
 	return best
 }
-
-const maxColumns = 1000
 
 // records returns the first limit rows that have content, or all of them if limit is negative.
 func records(text string, separator rune, limit int) (rows []Row, _ error) {
@@ -109,7 +112,7 @@ func records(text string, separator rune, limit int) (rows []Row, _ error) {
 		}
 	}
 	if limit < 0 && len(rows) == 0 {
-		return nil, errors.New("the file is empty: want a header and at least one row")
+		return nil, errEmpty
 	}
 	return rows, nil
 }

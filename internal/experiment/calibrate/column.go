@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
@@ -74,7 +75,7 @@ const maxHeadingBytes = 200
 
 // column returns the meaning of a heading, if it has one.
 func (v *vocabulary) column(heading string) (c column, known bool) {
-	if len(heading) > maxHeadingBytes {
+	if len(heading) > maxHeadingBytes || !strings.ContainsFunc(heading, unicode.IsLetter) {
 		return c, false
 	}
 	c, known = v.named(heading)

@@ -160,7 +160,13 @@ func factorText(x float64) string {
 }
 
 // ErrorText formats a value of Row.Error with its sign.
-func ErrorText(m metric.Metric, e float64) string { return units.Signed(e, magnitude(m, e)) }
+func ErrorText(m metric.Metric, e float64) string {
+	const smallestShown = 0.001
+	if math.Abs(e) < smallestShown {
+		return magnitude(m, e)
+	}
+	return units.Signed(e, magnitude(m, e))
+}
 
 func magnitude(m metric.Metric, e float64) string {
 	if m.Unit == metric.Share {

@@ -1,0 +1,157 @@
+package calibrate
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/calreport"
+	"interleave/reports"
+	"interleave/reports/result"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+const oneServer = `{protocol: 2pl, distribution: zipfian, keys: 1000, shards: 1, nodes: 1, replication: none, network: 0s, disk-bandwidth: 0,
+  cpu-op: 10us, cpu-commit: 10us, cpu-check: 0s, cpu-step: 0s, fsync: 100us, requests: 100, warmup: 1ms}`
+
+// formula stands in for the simulator: a client's request takes the sum of its costs.
+func formula(r *spec.Run) *reports.Result {
+	var ops float64
+	_, _ = fmt.Sscan(r.Get("ops"), &ops)
+	ns := ops*float64(r.CPUOp.Mean()) + float64(r.CPUCommit.Mean()+r.Fsync.Mean())
+	out := &reports.Result{Verdict: reports.VerdictOK, Command: r.Command()}
+	out.Throughput, out.Committed = 1e9/ns*float64(r.Clients), 100
+	return out
+}
+
+func executor(engine func(*spec.Run) *reports.Result) Executor {
+	return func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
+		for i := range jobs {
+			results = append(results, engine(&jobs[i].Spec))
+		}
+		return results, nil
+	}
+}
+
+func calibrated(t *testing.T, text string, o Options, engine func(*spec.Run) *reports.Result) (*Plan, *calreport.Report) {
+	t.Helper()
+	p, err := New("m.csv", text, NewSource(oneServer), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcome, err := p.Run(executor(engine))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p, outcome.Report
+}
+
+// measuredWith returns what formula gives with the CPU costs and fsync multiplied, and with relative noise.
+func measuredWith(cpu, fsync, noise float64, seed uint64, ops ...int) string {
+	random, text := rand.New(rand.NewPCG(seed, 0)), "clients,ops,throughput\n"
+	for i, n := range ops {
+		seconds := float64(n+1)*10e-6*cpu + 100e-6*fsync
+		text += fmt.Sprintf("%d,%d,%.4f\n", i+1, n, float64(i+1)/seconds*(1+noise*random.NormFloat64()))
+	}
+	return text
+}
+
+func TestCostsAreRecoveredOrRefused(t *testing.T) {
+	determined, missed := 0, 0
+	for seed := range uint64(30) {
+		cpu, fsync := []float64{0.3, 1, 3}[seed%3], []float64{0.5, 2}[seed%2]
+		text := measuredWith(cpu, fsync, 0.05, seed, 1, 1, 1, 2, 2, 200, 200, 400, 400, 400)
+		_, r := calibrated(t, text, Options{Fit: []string{"cpu,fsync"}}, formula)
+		for name, want := range map[string]float64{"cpu": cpu, "fsync": fsync} {
+			if got, ok := r.Fitted[name]; ok {
+				if determined++; math.Abs(got/want-1) > calreport.Precision {
+					missed++
+				}
+			}
+		}
+	}
+	if determined < 40 || missed > 1 {
+		t.Errorf("%d of 60 costs are determined, and %d of those are off by over 10%%", determined, missed)
+	}
+}
+
+func TestUndeterminedCosts(t *testing.T) {
+	for _, c := range []struct {
+		fit, text string
+		want      calreport.Status
+	}{
+		{"cpu", measuredWith(2, 1, 0, 1, 100, 100, 100), calreport.Determined},
+		{"cpu", measuredWith(2, 1, 0, 1, 100), calreport.TooFewRows},
+		{"cpu", "ops,throughput\n100,475\n100,470\n100,473\n", calreport.Determined},
+		{"cpu,fsync", measuredWith(2, 1, 0, 1, 10), calreport.TooFewRows},
+		{"cpu,fsync", measuredWith(2, 3, 0, 1, 10, 10, 10, 10), calreport.Collinear},
+		{"cpu", measuredWith(2, 1, 0.3, 1, 100, 100, 100, 100), calreport.Imprecise},
+		{"fsync", measuredWith(1, 2, 0, 1, 100, 100, 100), calreport.Imprecise},
+		{"backoff,cpu", measuredWith(2, 1, 0, 1, 100, 100, 100), calreport.NoEffect},
+		{"fsync", measuredWith(0.5, 0, 0, 1, 10, 10, 10), calreport.AtBound},
+		{"cpu", measuredWith(5000, 1, 0, 1, 100, 100, 100), calreport.AtBound},
+	} {
+		_, r := calibrated(t, c.text, Options{Fit: []string{c.fit}}, formula)
+		got := r.Costs[0]
+		if _, fitted := r.Fitted[got.Name]; got.Status != c.want || fitted != (c.want == calreport.Determined) || c.want == calreport.NoEffect && got.Factor != 1 {
+			t.Errorf("--fit %s on\n%sgot %+v, want %s", c.fit, c.text, r.Costs, c.want)
+		}
+	}
+}
+
+func TestFailedCheckIsNeverUsed(t *testing.T) {
+	text := measuredWith(1, 1, 0, 1, 100, 100, 100)
+	failing := func(r *spec.Run) *reports.Result {
+		out := formula(r)
+		if r.Clients == 3 {
+			out.Verdict = result.VerdictModelDiffers
+		}
+		return out
+	}
+	_, r := calibrated(t, text, Options{}, failing)
+	if last := r.Rows[2]; !last.Failed || len(last.Predicted) > 0 || r.Accuracy["throughput"].Rows != 2 {
+		t.Errorf("got %+v", r)
+	}
+	p, _ := calibrated(t, text, Options{Fit: []string{"cpu"}}, formula)
+	if _, err := p.Run(executor(failing)); err == nil || !strings.Contains(err.Error(), "cannot fit on row 4") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestSpecsReproduceThePredictions(t *testing.T) {
+	simulate := func(r *spec.Run) *reports.Result {
+		out, err := sim.Run(t.Context(), *r, sim.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return out
+	}
+	const text = "protocol,clients,throughput\n2pl,1,3000\nocc,1,2000\n2pl,4,5000\nocc,4,4000\n"
+	for fit, files := range map[string]int{"cpu": 1, "cpu=per-protocol": 2} {
+		p, r := calibrated(t, text, Options{Fit: []string{fit}, On: []string{"clients=1"}}, simulate)
+		specs, note := p.Specs(r)
+		if len(specs) != files || note != "" {
+			t.Fatalf("%s: %d files, %s", fit, len(specs), note)
+		}
+		predicted := map[float64]bool{}
+		for _, row := range r.Rows {
+			predicted[row.Predicted["throughput"]] = true
+		}
+		for _, file := range specs {
+			e, err := NewSource(file.Text).expand(nil)
+			if err != nil || !strings.Contains(file.Text, "NOT DETERMINED") {
+				t.Fatalf("%v:\n%s", err, file.Text)
+			}
+			for i := range e.runs {
+				delete(predicted, simulate(&e.runs[i]).Throughput)
+			}
+		}
+		if len(predicted) > 0 {
+			t.Errorf("%s: the specs do not give %v", fit, predicted)
+		}
+	}
+}

@@ -1,0 +1,157 @@
+package calibrate
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/render/calreport"
+)
+
+// describePlan returns the settings and measured values of each row, or the error.
+func describePlan(text string, o Options) string {
+	p, err := New("m.csv", text, NewSource(oneServer), o)
+	if err != nil {
+		return err.Error()
+	}
+	var words []string
+	for _, r := range p.rows {
+		words = append(words, r.own.String())
+		for _, m := range p.metrics {
+			words = append(words, fmt.Sprint(calreport.Key(m), r.values(m)))
+		}
+		if r.usedForFit {
+			words = append(words, "FIT")
+		}
+	}
+	return strings.Join(append(words, p.Notes...), " ")
+}
+
+var tableCases = []struct{ text, want string }{
+	{"Protocol;Clients;Throughput (txn/s);Abort rate [%];p99_ms\nNO_WAIT;1k;1.234,5;35;1,5\n", "protocol 2pl-nowait clients 1000 throughput[1234.5] abort_ratio[0.35] latency_p99_ns[1.5e+06]"},
+	{"fsync (ms),cpu_op,throughput,abort_ratio,latency_p99_ns\n2,5 us,1.5M,12%,700\n", "fsync 2ms cpu-op '5µs' throughput[1.5e+06] abort_ratio[0.12] latency_p99_ns[700]"},
+	{"nodes,victim,value-bytes,p50\n1,oldest,10,2 ms\n", "machines 1 param victim=oldest workload-param value-bytes=10 latency_p50_ns[2e+06]"},
+	{"seed,throughput,abort_ratio\n1,10,\n2,12,n/a\n3,,\n", "seed 1 seed 2 throughput[10 12] ignoring rows without a measurement: 4"},
+	{"protocol,2pl.victim,throughput\n2pl,oldest,1\nocc,oldest,2\n", "2pl.victim has no effect in 1 row"},
+	{"distribution,theta,throughput\nuniform,,1\nzipfian,0.9,2\n", "distribution uniform throughput[1] distribution zipfian theta 0.9"},
+	{"throughput,deadlocks,deadlocks/commit\n1,2,0.5\n", "deadlocks/commit[0.5] not comparing deadlocks"},
+	{"duration,deadlocks\n1s,2\n", "deadlocks[2]"},
+
+	{"clinets,throughput\n1,2\n", `m.csv: row 1, column 1: "clinets" is unknown (did you mean "clients"?)`},
+	{"threads,tps,protocol\n1,2,occ\n", `did you mean "clients"?`},
+	{"clients,tps\n1,2\n", `column 2: "tps" is unknown (did you mean "throughput" or "ops"?)`},
+	{",clients,throughput\n0,1,2\n", "column 1: the column has no heading"},
+	{"abort_rate,abort_ratio\n0,0\n", `column 2: "abort_ratio" repeats column 1`},
+	{"clients,throughput\n1,2\nmany,3\n", `row 3, column 1: clients: "many" is not allowed`},
+	{"clients,throughput\n1,2\n,3\n", "row 3, column 1: clients: the cell is empty"},
+	{"protocol,throughput\nocc,2\n,3\n", "row 3, column 1: protocol: the cell is empty"},
+	{"clients,throughput\n1..3,2\n", "row 2: clients: has several values"},
+	{"clients,throughput\n1,-2\n", `row 2, column 2: throughput: "-2" is not allowed`},
+	{"clients,throughput\n1,1e999\n", "row 2, column 2: throughput"},
+	{"clients;throughput\n1;12,345\n", `row 2, column 2: throughput: "12,345" is ambiguous`},
+	{"clients,abort_ratio\n1,35\n", "row 2, column 2: abort_ratio: \"35\" is not allowed: want a share"},
+	{"clients,p99\n1,35\n", "want a duration with a unit"},
+	{"clients,throughput (ms)\n1,35\n", `row 1, column 2: throughput (ms): the unit "ms" is not allowed`},
+	{"clients,long.p99\n1,35ms\n", `row 2, column 2: long.p99: class "long"`},
+	{"clients\n1\n", "no column has a measurement"},
+	{"protocol,victim,throughput\nocc,oldest,1\n", `row 2: param: "victim" is unknown`},
+	{"verdict,throughput\nanomaly,1\n", "row 2, column 1: verdict: \"anomaly\" says that the run failed a check"},
+}
+
+func TestTables(t *testing.T) {
+	for _, c := range tableCases {
+		if got := describePlan(c.text, Options{}); !strings.Contains(got, c.want) {
+			t.Errorf("%q:\n got %s\nwant %s", c.text, got, c.want)
+		}
+	}
+}
+
+func TestLimits(t *testing.T) {
+	for text, want := range map[string]string{
+		"throughput\n" + strings.Repeat("1\n", maxRows+1): "row 10002 is beyond the limit",
+		strings.Repeat("1", MaxBytes+1):                   "larger than the limit of 16 MiB",
+	} {
+		if got := describePlan(text, Options{}); !strings.Contains(got, want) {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestOptions(t *testing.T) {
+	const text = "protocol,clients,set,throughput\n2pl,1,a,10\nocc,1,b,20\n2pl,8,b,30\n2pl,8,a,31\n"
+	cpu := []string{"cpu"}
+	for _, c := range []struct {
+		o    Options
+		want string
+	}{
+		{Options{Fit: cpu, On: []string{"clients=1"}}, "[10] FIT protocol occ clients 1 throughput[20] FIT protocol 2pl clients 8 throughput[30 31]$"},
+		{Options{Fit: cpu, On: []string{"protocol=DL_DETECT,to and clients > 1"}}, "[10] protocol occ clients 1 throughput[20] protocol 2pl clients 8 throughput[30 31] FIT"},
+		{Options{Fit: cpu, On: []string{"clients=1..4", "protocol=occ"}}, "[10] protocol occ clients 1 throughput[20] FIT protocol"},
+		// A repetition of a fitted row is fitted too.
+		{Options{Fit: cpu, On: []string{"set=a"}}, "[20] protocol 2pl clients 8 throughput[30 31] FIT"},
+		{Options{Fit: cpu, On: []string{"clients=2"}}, `on: "clients=2" selects no row`},
+		{Options{Fit: cpu, On: []string{"clients"}}, "want SETTING OPERATOR VALUE"},
+		{Options{Fit: cpu, On: []string{"clinets=1"}}, `did you mean "clients"?`},
+		{Options{Fit: cpu, On: []string{"throughput>1"}}, `"throughput" is not a setting`},
+		{Options{Fit: cpu, On: []string{"protocol<occ"}}, "want one number or duration"},
+		{Options{On: []string{"clients=1"}}, "want --fit too"},
+		{Options{Fit: []string{"cpus"}}, `"cpus" is not a cost (did you mean "cpu"?)`},
+		{Options{Fit: []string{"cpu=2"}}, "want cpu or cpu=per-protocol"},
+		{Options{Fit: []string{"page-io"}}, "page-io is 0s or unused in every row"},
+		{Options{Fit: []string{"oracle-service"}}, "0s or unused"},
+		{Options{Fit: cpu, Metric: []string{"p99"}}, "want distinct metrics that the file has"},
+		{Options{Ignore: []string{"sett"}}, `ignore: "sett" is not a column (did you mean "set"?)`},
+	} {
+		c.o.Ignore = append(c.o.Ignore, "set")
+		if got := describePlan(text, c.o) + "$"; !strings.Contains(got, c.want) {
+			t.Errorf("%+v:\n got %s\nwant %s", c.o, got, c.want)
+		}
+	}
+}
+
+func TestCPUHasEveryCPUCostThatIsNotNamed(t *testing.T) {
+	costs, err := parseCosts([]string{"cpu,cpu-commit", "net-latency"})
+	if err != nil || !slices.Contains(costs[0].settings, "cpu-step") || slices.Contains(costs[0].settings, "cpu-commit") || costs[2].name != "network" {
+		t.Errorf("got %+v (%v)", costs, err)
+	}
+}
+
+// checkTable requires that a text is refused with its position, or gives finite values in range.
+func checkTable(t *testing.T, text string) {
+	table, err := readTable(text, nil)
+	if err != nil {
+		if message := err.Error(); !strings.HasPrefix(message, "row ") && !strings.Contains(message, "is empty") {
+			t.Errorf("%q: the error names no row: %v", text, err)
+		}
+		return
+	}
+	for _, m := range table.measurements {
+		for _, x := range m.values {
+			if !(x >= 0 && x <= maxValue) {
+				t.Errorf("%q: read %v", text, x)
+			}
+		}
+	}
+}
+
+func FuzzTable(f *testing.F) {
+	for _, c := range tableCases {
+		f.Add(c.text)
+	}
+	f.Fuzz(checkTable)
+}
+
+func TestMutatedTables(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	pieces := strings.Split(`, ; " . - e % 0 9 µ # | ( _ms = ..`+" \n \t \x00 \xff", " ")
+	for range 400 {
+		text := tableCases[random.IntN(len(tableCases))].text
+		for range 1 + random.IntN(3) {
+			at := random.IntN(len(text) + 1)
+			text = text[:at] + pieces[random.IntN(len(pieces))] + text[min(at+random.IntN(3), len(text)):]
+		}
+		checkTable(t, text)
+	}
+}
