@@ -15,6 +15,9 @@ import (
 // numberAndUnit splits a cell whose number has a decimal point.
 var numberAndUnit = lazyregexp.New(`^\+?((?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) ?(\D*)$`)
 
+// nextParam matches the start of a further NAME=VALUE in a list.
+var nextParam = lazyregexp.New(`, ([\w.-]+=)`)
+
 // settingsOf validates a cell of a settingColumn, and returns its assignments in canonical form.
 func (c *column) settingsOf(cell string) (s Settings, _ error) {
 	if m := numberAndUnit().FindStringSubmatch(cell); m != nil && m[2] == "" {
@@ -23,8 +26,8 @@ func (c *column) settingsOf(cell string) (s Settings, _ error) {
 	switch {
 	case c.setting.Param != "":
 		s.Add(c.setting.Setting, c.setting.Param+"="+cell)
-	case isParam(c.setting): // csv-wide has one parameter on each line of the cell
-		for pair := range strings.SplitSeq(cell, "\n") {
+	case isParam(c.setting): // csv-wide lists all parameters in one cell
+		for pair := range strings.SplitSeq(nextParam().ReplaceAllString(cell, "\n$1"), "\n") {
 			s.Add(c.setting.Setting, pair)
 		}
 	default:
