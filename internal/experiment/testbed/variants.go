@@ -94,7 +94,7 @@ func (d dbx1000) selectTPCC() {
 	case d.flag("TPCC_FULL", false):
 		d.approximatef("an update of TPC-C is two operations, a read and a write, whereas DBx1000 has one access")
 	case hasOthers || d.overridden("workload-param.transactions") || !d.has("PERC_PAYMENT"):
-		d.approximatef("TPC-C follows the specification, whereas DBx1000 executes only New-Order and Payment, with one access per row and no inserts; " +
+		d.approximatef("TPC-C follows the specification, whereas DBx1000 executes only New-Order and Payment, with one access per row and no inserts; "+
 			"for a mix of those two, add %v", message.SettingValue("workload-param", "variant=dbx1000"))
 	case !d.isBambooFork():
 		d.selectWorkloadVariant("variant", "dbx1000", effect)
