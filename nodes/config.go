@@ -71,8 +71,13 @@ type Config struct {
 	CPUCommit rng.Dist      // of a commit, a prepare and a decision; its mean also that of a message between controllers
 	CPUCheck  time.Duration // of a row that a controller checks; see txnproto.Work
 	CPUStep   time.Duration // of an entry that it passes
-	Disk      station.DiskConfig
-	Pages     PageConfig
+	// Latch is how long concurrency control holds the latch of a row; 0: rows have none. It must be 0 under InOrder,
+	// and if CommitProtocol has services.
+	Latch time.Duration
+	// RetryDiscount is the fraction of CPUOp that an operation saves if its message is Repeated.
+	RetryDiscount float64
+	Disk          station.DiskConfig
+	Pages         PageConfig
 	// ServeGranted says that an operation is served when it is granted, and not when it arrives.
 	ServeGranted bool
 	// BackgroundChecks says that the operations of one message do not wait for the CPU time of their checks.
@@ -125,7 +130,7 @@ func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 		Mode: e.mode, ExposesWrites: e.exposesWrites, Commit: e.commit,
 		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, BufferedWrites: cfg.BufferedWrites,
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
-		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, RowBytes: costs.rowBytes(),
+		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, Latch: cfg.Latch, RowBytes: costs.rowBytes(),
 		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: costs.classesDiffer && cfg.CommitProtocol.Services != nil,
 		Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks,
 	}

@@ -20,6 +20,7 @@ type costModel struct {
 	classesDiffer bool                          // a class has its own; see host.Config.ChargeInstalls
 	serviceKey    uint64                        // see serviceDraw
 	storeOf       func(txnproto.ShardID) *Store // at its leader, or nil
+	gaveDiscount  bool                          // see discounted
 }
 
 const (
@@ -179,7 +180,7 @@ func (c *costModel) opService(m *wire.Message, op *txnproto.Op, draw uint64) tim
 	if op.OnlyLocks() {
 		return 0
 	}
-	d := c.cpuOp(&m.Tx).At(draw)
+	d := c.discounted(m, c.cpuOp(&m.Tx).At(draw))
 	if op.Kind == txnproto.Scan || op.Kind == txnproto.Reconnoitre {
 		d += c.cfg.CPURow * time.Duration(c.scanned(m.Shard, op))
 	}

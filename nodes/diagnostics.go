@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -97,3 +98,6 @@ func (c *Cluster) branches(yield func(txnproto.ShardID, host.BranchInfo) bool) {
 
 // BatchesHadChecks reports whether Config.BackgroundChecks has mattered to a message.
 func BatchesHadChecks(c *Cluster) bool { return c.shared.BatchesHadChecks }
+
+// LatchStats returns the use of the rows' latches since the last ResetStats; see Config.Latch.
+func LatchStats(c *Cluster) hardware.LatchStats { return c.shared.Latches.Stats(c.loop.Now()) }

@@ -191,6 +191,9 @@ var allAdvice = []advice{{
 	quick: busyCluster + "protocol=to timestamps=oracle oracle-service=1ms",
 	more:  []string{skewedKeys + "protocol=tidb theta=0.5 oracle-service=1ms requests=600"},
 }, {
+	kind: note.LatchSaturated, helped: raisesThroughput, relaxed: map[string]string{"latch": "250us"},
+	quick: busyCluster + "keys=1 ops=1 read=1 latch=1ms",
+}, {
 	kind: note.FsyncBound, helped: raisesThroughput, relaxed: map[string]string{"fsync": "10ms"},
 	quick: busyCluster + "fsync=20ms",
 	more:  []string{busyCluster + "protocol=occ fsync=50ms"},

@@ -196,7 +196,7 @@ func (r *run) assemble() error {
 		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
-		BackgroundChecks: s.ChecksInBackground(), Home: homeOf(r.workload),
+		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, Home: homeOf(r.workload),
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(r.zones.OfClient(int(c))))
 		},
@@ -204,6 +204,10 @@ func (r *run) assemble() error {
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
 		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
+	}
+	// Rows need no latches if one thread per shard takes all locks, or if services decide the commits.
+	if !config.InOrder && (atomicCommit == nil || atomicCommit.Services == nil) {
+		config.Latch = s.Latch
 	}
 	if r.stamping.NodeClocks != nil {
 		config.NodeClock = func(n txnproto.NodeID) commit.LocalClock { return r.clients.NodeClock(n) }
@@ -261,7 +265,7 @@ func (r *run) makeClients(info workloads.Info) {
 	total := s.FiniteRequests()
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
-		Retry: s.RetryPolicy(), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
+		Retry: s.RetryPolicy(), RetryBuffer: s.BufferedRetries(), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
 		AtOnce:  s.PerClient > 0,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),

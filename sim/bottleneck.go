@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/engine/execmode"
+	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -28,11 +29,12 @@ type load struct {
 	net    *netsim.Net
 	// logTransfer is the largest fraction of the window that any log disk spent transferring bytes.
 	logTransfer float64
+	latch       float64       // the utilization of the busiest row latch
 	epoch       time.Duration // the epoch of the protocol's sequencer; 0 if it has none
 }
 
 func loadOf(r *run) load {
-	l := load{spec: &r.spec, result: r.result, net: r.net}
+	l := load{spec: &r.spec, result: r.result, net: r.net, latch: nodes.LatchStats(r.cluster).Busiest}
 	for n := range r.spec.Machines {
 		s := r.cluster.Disk(txnproto.NodeID(n)).Stats()
 		l.logTransfer = max(l.logTransfer, share(event.TransferTime(s.Bytes, r.spec.DiskBandwidth), s.Window))
@@ -59,6 +61,7 @@ func (l load) bottlenecks() (notes []note.Note) {
 	add(l.saturated(result.StationDataDisk) && l.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
 	add(l.net.BusiestLink() >= note.Saturated, note.LinkSaturated.Note())
 	add(l.saturated(result.StationOracle), note.OracleSaturated.Note())
+	add(l.latch >= note.Saturated, note.LatchSaturated.Note())
 	if notes != nil {
 		// A saturated resource would also cause the waits that are tested below, so skip those tests.
 		return notes

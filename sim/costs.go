@@ -15,8 +15,10 @@ import (
 	"interleave/reports/result"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
+	"interleave/sim/spec"
 	"interleave/sim/station"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 )
 
 // costMeter accumulates the work of the CPUs and disks since the start of the run, for the cost check. It is needed
@@ -47,6 +49,7 @@ func (m *costMeter) collect() {
 		add(s.CPU(), s.Disk())
 	}
 	m.charges.Checks += m.cluster.Control().Checks
+	m.charges.Latches += nodes.LatchStats(m.cluster).Held
 	m.leaderChanges += m.logs.Stats().Elections
 }
 
@@ -62,6 +65,7 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
+	h.Latch, h.RetryDiscount, h.RetryDelay = r.cluster.Config().Latch, s.RetryDiscount, shortestRetryDelay(s)
 	// Under full replication, the log holds a transaction's input rather than the rows that it writes. A written row
 	// therefore takes only the bytes of its entry in the read/write set (a txnproto.Claim).
 	if s.FullyReplicated() {
@@ -77,6 +81,23 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		bounds = append(bounds, result.CostBound(b))
 	}
 	return bounds
+}
+
+// shortestRetryDelay returns audit.Hardware.RetryDelay. It is 0 if the run has neither timer slack nor a retry buffer,
+// or if it has faults, which can cut a backoff short.
+func shortestRetryDelay(s *spec.Run) (d time.Duration) {
+	policy, buffered := s.RetryPolicy(), s.BufferedRetries() > 0
+	if policy.TimerSlack == 0 && !buffered || s.HasFaults() {
+		return 0
+	}
+	if policy.Policy != client.RetryAdaptive {
+		// Delay is shortest for the first retry and a draw of 0.
+		d = policy.Delay(2, 0, 0)
+	}
+	if !buffered { // a client that is busy until a backoff ends does not sleep
+		d += policy.TimerSlack
+	}
+	return d
 }
 
 // operationTime returns the distribution of the CPU time of an operation in a transaction class. It returns

@@ -37,6 +37,12 @@ var ignoreRules = []struct {
 	}},
 	{"cpu-check", func(r *run) string { return when(r.cluster.Control().Checks == 0, "(no row was checked)") }},
 	{"cpu-step", func(r *run) string { return when(r.cluster.Control().Steps == 0, "(no list was traversed)") }},
+	{"latch", func(r *run) string {
+		return when(nodes.LatchStats(r.cluster).Waits == 0, "(nothing waited for a latch)")
+	}},
+	{"retry-discount", func(r *run) string {
+		return when(!nodes.GaveRetryDiscount(r.cluster), "(no retry sent an operation again)")
+	}},
 	{"cpu-commit", func(r *run) string {
 		return when(r.cluster.Config().InOrder && r.spec.Shards == 1, whyLogicNode(r, "needs no commit protocol"))
 	}},

@@ -153,7 +153,7 @@ func (l *runLength) rateIsStable(now event.Time, ended uint64) bool {
 
 // overloaded reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
 func (l *runLength) overloaded(open []client.OpenRequest) bool {
-	queued := len(open) - l.spec.Clients
+	queued := len(open) - l.spec.Clients*max(l.spec.BufferedRetries(), 1)
 	return queued > 1000 && uint64(queued) > l.clients.Ended()/10
 }
 

@@ -46,6 +46,9 @@ func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.queueing += (r.Parts[wire.PartAdmission] + r.Parts[wire.PartCPUQueue] + r.Parts[wire.PartDataDisk]).Seconds()
 	s.window.byClass[r.Class]++
 	s.responseSquared += float64(response * response)
+	if l := s.window.ledger; l != nil {
+		l.RequestEnded(r.Client, r.Request)
+	}
 	s.progress.requestEnded(r)
 }
 

@@ -48,6 +48,10 @@ var (
 	slower  = rises("latency", meanLatency)
 	faster  = falls("latency", meanLatency)
 	changes = effect{"the events to change", func(before, after *reports.Result) bool { return before.Digest != after.Digest }}
+
+	changesRetries = effect{"the events to change, if any attempt aborts", func(before, after *reports.Result) bool {
+		return before.AbortedAttempts == 0 || before.Digest != after.Digest
+	}}
 )
 
 const (
@@ -75,6 +79,10 @@ func probes() []probe {
 		{"cpu-op", "20us", "5ms", "update=1 write-path=buffered", rises("CPU time", cpuTime)},
 		{"batch-checks", "serial", "background", "shards=1 pipeline=true cpu-check=10ms", faster},
 		{"cpu-step", "100ns", "5ms", conflicts, changes},
+		{"latch", "0s", "5ms", conflicts, changes},
+		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
+		{"retry-buffer", "0", "4", conflicts + "retry=fixed backoff=20ms", changesRetries},
+		{"retry-discount", "0", "0.9", conflicts + "cpu-op=1ms", changes},
 		{"cpus", "1", "8", busy + "cpu-op=2ms", faster},
 		{"serve", "arrived", "granted", conflicts + "cpu-op=1ms", changes},
 		{"admission", "immediate", "idle-cpu", busy + "logic=node cpus=1 cpu-op=2ms", changes},

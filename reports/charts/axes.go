@@ -103,6 +103,7 @@ var settingTitles = map[string][2]string{
 	"fsync":          {"fsync latency"},
 	"insert":         {"Insert fraction"},
 	"keys":           {"Database size", "keys"},
+	"latch":          {"Latch hold time"},
 	"loss":           {"Message loss probability"},
 	"machines":       {"Nodes"},
 	"mpl":            {"Multiprogramming level", "MPL"},

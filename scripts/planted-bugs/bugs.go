@@ -107,8 +107,8 @@ var bugs = []bug{
 	},
 	{ // the host does not ask the controller about reads
 		"reads-unlocked", "nodes/internal/host/interactive.go",
-		"	x.onAnswer(b, m, x.count(x.h.ctl.Access(&b.tx, &m.Op)))\n",
-		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = x.h.ctl.Access(&b.tx, &m.Op)\n	}\n	x.onAnswer(b, m, x.count(v))\n",
+		"	answer := x.count(x.h.ctl.Access(&b.tx, &m.Op))\n",
+		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = x.h.ctl.Access(&b.tx, &m.Op)\n	}\n	answer := x.count(v)\n",
 	},
 	{ // one shard omits one shared lock in a hundred
 		"rare-missing-lock", "txnproto/locking/twophase.go",

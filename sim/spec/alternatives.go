@@ -200,7 +200,8 @@ func (s *Spec) gives(c Change) bool {
 	case "workload-param":
 		return s.given.has(c.Setting + "." + c.Param)
 	default:
-		return s.given.has(c.Setting)
+		f, err := fieldNamed(c.Setting)
+		return s.given.has(c.Setting) && (err != nil || !f.assumed || s.given[c.Setting].source != fromTestbed)
 	}
 }
 

@@ -60,6 +60,7 @@ type Field struct {
 	defaultable bool          // a protocol can declare its own default, in txnproto.Protocol.Defaults
 	fixable     bool          // a system can fix the value, in commit.System.Settings
 	load        bool          // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
+	assumed     bool          // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
 	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
 	param       string        // the name of the parameter, in a field made by paramAsField
 	// alternatives gives the plausible other values, if the default is an assumption that a ranking may depend on.

@@ -64,7 +64,8 @@ type Run struct {
 	CPUCommit      rng.Dist
 	CPUCheck       time.Duration
 	CPUStep        time.Duration
-	BatchChecks    string // serial or background; see ChecksInBackground
+	Latch          time.Duration // how long a row's latch is held; 0 means no latches
+	BatchChecks    string        // serial or background; see ChecksInBackground
 	Fsync          rng.Dist
 	DiskBandwidth  int64    // bytes per second; 0 means unlimited
 	PageIO         rng.Dist // data disk latency; zero means an in-memory database
@@ -88,6 +89,10 @@ type Run struct {
 	Jitter      float64
 	MaxAttempts int // 0 means unlimited
 	FreshKeys   bool
+
+	TimerSlack    time.Duration // added to each sleep before a retry
+	RetryBuffer   int           // see BufferedRetries
+	RetryDiscount float64       // the fraction of CPUOp that a repeated operation saves
 
 	Precision          float64       // relative half-width of throughput's confidence interval that ends the run; 0 disables it
 	Requests           int           // requests to measure after the warm-up; 0 if Duration applies; see ExtendsRequests
@@ -161,10 +166,14 @@ func (r *Run) Get(name string) string {
 
 // RetryPolicy returns the retry settings.
 func (r *Run) RetryPolicy() client.Retry {
-	return client.Retry{
+	policy := client.Retry{
 		Policy: r.Retry, Base: r.Backoff, Max: r.BackoffMax, Jitter: r.Jitter,
 		MaxAttempts: r.MaxAttempts, FreshKeys: r.FreshKeys,
 	}
+	if delayedRetry.met(r) {
+		policy.TimerSlack = r.TimerSlack
+	}
+	return policy
 }
 
 // ProtocolParams returns the validated parameters of the run's protocol.

@@ -300,7 +300,7 @@ func retryFields() []Field {
 			help: message.Sprintf("retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to %v)", message.Setting("backoff-max")),
 		}, client.RetryPolicyNames, func(r *Run) *client.RetryPolicy { return &r.Retry }),
 		durationField(Field{
-			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10), Default: "1ms", requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential, client.RetryAdaptive)},
+			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10), Default: "1ms", requires: []requirement{delayedRetry},
 			help: message.Sprintf("delay before the first retry, before %v shortens it", message.Setting("jitter")),
 		}, func(r *Run) *time.Duration { return &r.Backoff }),
 		durationField(Field{
@@ -319,6 +319,9 @@ func retryFields() []Field {
 			Name: "fresh-keys", Group: groupRetry, Default: "false",
 			Help: "retry with a new transaction of the same class, on newly drawn keys",
 		}, func(r *Run) *bool { return &r.FreshKeys }),
+		timerSlackField(),
+		retryBufferField(),
+		retryDiscountField(),
 	}
 }
 
@@ -388,6 +391,7 @@ func clusterFields() []Field {
 		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
 		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
 		durationField(Field{Name: "cpu-step", Group: groupCluster, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
+		latchField(),
 		choiceField(Field{
 			Name: batchChecksName, Group: groupCluster, Default: checksSerial, omitDefault: true,
 			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},

@@ -33,9 +33,16 @@ func (c *Clients) Paused() time.Duration {
 func (c *Clients) StartClient(id txnproto.ClientID) { c.start(uint64(id)) }
 
 func (c *Clients) start(i uint64) {
-	done := c.cfg.PerClient > 0 && c.sessions[i].request.seq >= uint64(c.cfg.PerClient) ||
-		c.cfg.Total > 0 && c.requests >= uint64(c.cfg.Total)
-	if !c.closing && !done {
-		c.sessions[i].request.open(c.loop.Now())
+	switch s := c.sessions[i]; {
+	case c.closing:
+	case s.retries != nil:
+		s.retries.next()
+	case c.mayOpen(s):
+		s.request.open(c.loop.Now())
 	}
+}
+
+// mayOpen reports whether Config.PerClient and Config.Total allow s another request.
+func (c *Clients) mayOpen(s *session) bool {
+	return (c.cfg.PerClient == 0 || s.request.seq < uint64(c.cfg.PerClient)) && (c.cfg.Total == 0 || c.requests < uint64(c.cfg.Total))
 }

@@ -74,6 +74,9 @@ type Config struct {
 	ArrivalRegions interface{ OfClient(client int) int }
 	Arrivals       clienthook.Arrivals
 
+	// RetryBuffer, if above 1, is how many of a client's requests may await their retries while it runs others. It
+	// needs a closed loop without faults, KeepPlace or AtNodes.
+	RetryBuffer int
 	// BufferWrites sends an attempt's writes with its commit request. The nodes need the same setting,
 	// and Protocol must allow it; see txnproto.WriteRule.
 	BufferWrites bool

@@ -79,6 +79,7 @@
 // Because the reply has a Reason, opSender.onReply calls attempt.onAbortReply. Shard 2 has already ended its
 // branch, so attempt.abort sends MsgAbort only to shard 1. request.onAborted counts the attempt as lost time, and
 // request.backOff sets a timer. When the timer fires, request.retry returns to step 2, with the same keys.
+// With a retryBuffer, the session runs other requests during the backoff.
 //
 // A shard can also abort an attempt that has no operation pending there, as wound-wait does. The shard then sends
 // MsgKilled, which leads through attempt.onKilled to attempt.abort.

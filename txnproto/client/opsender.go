@@ -75,7 +75,7 @@ func (o *opSender) transmit() {
 	}
 	s.state = stateOp
 	m := s.router.newMessage(wire.MsgOp, o.shard, node)
-	m.Op = s.attempt.op
+	m.Op, m.Repeated = s.attempt.op, s.attempt.opsDone < s.request.furthest
 	if o.several != nil {
 		m.Carry(o.several)
 	}

@@ -42,6 +42,9 @@ type OpenRequest struct {
 func (c *Clients) Open() []OpenRequest {
 	open := slices.Grow([]OpenRequest(nil), c.open+c.queued())
 	for _, s := range c.sessions {
+		if s.retries != nil {
+			open = s.retries.appendOpen(open)
+		}
 		if s.state == stateIdle {
 			continue
 		}
@@ -88,6 +91,8 @@ func (c *Clients) AnyOpen() bool { return c.open > 0 || c.queued() > 0 }
 // DoingTimestamp is the value of OpenRequest.Doing for an attempt that waits for the timestamp oracle.
 const DoingTimestamp = "waiting for a timestamp"
 
+const doingBackoff = "backing off"
+
 // activity describes the session's state in words, for OpenRequest.Doing.
 func (s *session) activity() string {
 	switch s.state {
@@ -106,7 +111,7 @@ func (s *session) activity() string {
 	case stateCommit:
 		return "committing"
 	case stateBackoff:
-		return "backing off"
+		return doingBackoff
 	case stateInTransit:
 		return "on its way"
 	default:

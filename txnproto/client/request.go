@@ -23,6 +23,8 @@ type request struct {
 	// progress of other clients, so it names the same request under every protocol.
 	seq      uint64
 	attempts int // the number of attempts begun, over all transactions of the request
+	// furthest is the highest number of operations that an aborted attempt with the same keys has completed.
+	furthest int
 
 	arrival  event.Time
 	begin    event.Time    // when the first attempt began
@@ -49,7 +51,7 @@ func (r *request) open(arrival event.Time) {
 	r.conductor, _ = r.prog.(txnproto.Conductor)
 	r.arrival, r.queuedAt = arrival, arrival
 	r.parts, r.lostWait = wire.Parts{}, 0
-	r.attempts, r.finishedTxns = 0, 0
+	r.attempts, r.finishedTxns, r.furthest = 0, 0, 0
 	r.lastAbort, r.violatedKey = txnproto.NoReason, 0
 	s.tx = txnproto.Info{Request: id, Client: s.id, Class: r.prog.Class()}
 	if p := s.c.cfg.Priorities; p != nil {
@@ -142,6 +144,9 @@ func (r *request) onAborted(reason txnproto.AbortReason) {
 	if reason == txnproto.Deadlock {
 		s.tx.Hits++
 	}
+	if !s.c.cfg.Retry.FreshKeys {
+		r.furthest = max(r.furthest, s.attempt.opsDone)
+	}
 	s.attempt.report(txnproto.Aborted, reason, false)
 	r.parts[wire.PartLostAttempts] += s.now().Sub(s.attempt.begin)
 	r.lostWait += s.attempt.parts[wire.PartLockWait]
@@ -192,6 +197,7 @@ func (r *request) nextTransaction() {
 		return
 	}
 	s.tx.Attempt, s.tx.Hits, s.tx.FirstTS = 0, 0, 0
+	r.furthest = 0
 	r.startNow()
 }
 
@@ -220,6 +226,11 @@ func (r *request) backOff() {
 		mean = max(policy.Base, s.now().Sub(r.begin))
 	}
 	d := policy.Delay(s.tx.Attempt+1, mean, rng.Hash(c.backoffKey, rng.Hash(r.key(), uint64(r.attempts))))
+	if s.retries != nil {
+		s.retries.add(s.now().Add(d))
+		return
+	}
+	d += policy.TimerSlack
 	r.parts[wire.PartBackoff] += d
 	s.state = stateBackoff
 	if !c.cfg.KeepPlace {
@@ -270,9 +281,14 @@ func (r *request) addAttemptParts() {
 
 // delays returns the request's Blocked and Restarting times so far; see RequestRecord.
 func (r *request) delays() (blocked, restarting time.Duration) {
-	blocked = r.parts[wire.PartLockWait] + r.lostWait
+	blocked, restarting = r.earlierDelays()
 	if st := r.s.state; st.inAttempt() && st != stateTimestamp {
 		blocked += r.s.attempt.parts[wire.PartLockWait]
 	}
-	return blocked, max(r.parts[wire.PartLostAttempts]-r.lostWait, 0) + r.parts[wire.PartBackoff]
+	return blocked, restarting
+}
+
+// earlierDelays is delays without the current attempt.
+func (r *request) earlierDelays() (blocked, restarting time.Duration) {
+	return r.parts[wire.PartLockWait] + r.lostWait, max(r.parts[wire.PartLostAttempts]-r.lostWait, 0) + r.parts[wire.PartBackoff]
 }

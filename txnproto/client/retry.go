@@ -40,6 +40,7 @@ type Retry struct {
 	Base        time.Duration // the first backoff, under RetryFixed and RetryExponential
 	Max         time.Duration // the longest backoff, under RetryExponential and RetryAdaptive
 	Jitter      float64       // the random fraction of a backoff, from 0 to 1, under RetryFixed and RetryExponential
+	TimerSlack  time.Duration // how late a client wakes up when it sleeps through a backoff
 	MaxAttempts int           // the retry limit, as a number of attempts; 0 means no limit
 	FreshKeys   bool          // a retry draws new keys instead of repeating those of the first attempt
 }

@@ -78,6 +78,7 @@ type session struct {
 	remote     remote
 	timestamps timestamper
 	serial     serialBatch
+	retries    *retryBuffer // nil if the session sleeps through each backoff
 	// driver receives the messages of a commit protocol that the client coordinates (a commit.Driver). It is nil
 	// under other commit protocols.
 	driver *drivenCommit
@@ -103,6 +104,9 @@ func (s *session) init(c *Clients, id txnproto.ClientID, gen txnproto.Generator)
 		serial:      serialBatch{s: s},
 	}
 	s.execution = newExecution(s)
+	if c.cfg.RetryBuffer > 1 {
+		s.retries = &retryBuffer{s: s}
+	}
 }
 
 func (s *session) now() event.Time { return s.c.loop.Now() }

@@ -57,6 +57,7 @@ func (s *session) mustFinish() bool {
 
 // close cancels the session's open request at the end of the run, unless mustFinish reports true.
 func (s *session) close() {
+	s.retries = nil
 	if s.mustFinish() {
 		return
 	}

@@ -64,6 +64,8 @@ type Message struct {
 	Several bool
 	// LockPoint says that the attempt needs no further lock once this MsgOp is granted; see Extra.Ahead.
 	LockPoint bool
+	// Repeated says that an earlier attempt has completed the operations of this MsgOp; see nodes.Config.RetryDiscount.
+	Repeated bool
 	// Annotated says that a MsgOp or MsgReply has an Extra.Payload. SetPayload sets it.
 	Annotated bool
 	// Refused is set in a MsgReply if the operation has failed but the attempt continues. The Reason field holds the

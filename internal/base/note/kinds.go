@@ -151,6 +151,7 @@ var (
 	DataDiskSaturated  = define("data-disk-saturated", Bottleneck, bottleneck("a data disk is saturated", "data-disks", "page-io"))
 	LinkSaturated      = define("link-saturated", Bottleneck, bottleneck("a network link is saturated", "bandwidth"))
 	OracleSaturated    = define("oracle-saturated", Bottleneck, bottleneck("the timestamp oracle is saturated", "oracle-service"))
+	LatchSaturated     = define("latch-saturated", Bottleneck, bottleneck("the latch of a hot row is saturated", "latch"))
 	FsyncBound         = define("fsync-bound", Bottleneck, bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync"))
 	AdmissionSaturated = define("admission-saturated", Bottleneck, bottleneck("the admission limit is saturated", "mpl"))
 	ClientsSaturated   = define("clients-saturated", Bottleneck, func(a fields) message.Message {

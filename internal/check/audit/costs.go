@@ -13,6 +13,10 @@ type Hardware struct {
 	CPUOp     []rng.Dist // by class
 	CPUCommit rng.Dist
 	CPUCheck  time.Duration
+	Latch     time.Duration // held for each row that is written
+
+	RetryDiscount float64       // the fraction of CPUOp that a retry may save
+	RetryDelay    time.Duration // the least time between an abort and its retry
 
 	PageIO     rng.Dist
 	BufferHits float64
@@ -34,7 +38,8 @@ type Hardware struct {
 // Charges are the totals of a run's devices.
 type Charges struct {
 	CPU, PageReads, PageWrites time.Duration
-	Checks                     uint64 // the controllers' own count, for which the CPUs are charged
+	Latches                    time.Duration // for which they were held
+	Checks                     uint64        // the controllers' own count, for which the CPUs are charged
 	Syncs, LogBytes            uint64
 }
 
@@ -66,6 +71,8 @@ func CheckCosts(d *Demand, h *Hardware, c Charges) []CostBound {
 	all := []CostBound{
 		timed("CPU time", h.cpuTime(d), c.CPU),
 		{"row checks", txnproto.UnitCount, h.unless(txnproto.CostCheckCPU, checked), c.Checks},
+		timed("latch time", time.Duration(written)*h.Latch, c.Latches),
+		timed("retry delay", time.Duration(d.Retries)*h.RetryDelay, d.RetryDelay),
 		timed("page reads", reads.lowerBound(), c.PageReads),
 		timed("page writes", writes.lowerBound(), c.PageWrites),
 		timed("wait for forced page writes", forced.lowerBound(), d.WriteTime),
@@ -85,13 +92,17 @@ func (h *Hardware) unless(avoided txnproto.Cost, n uint64) uint64 {
 }
 
 func (h *Hardware) cpuTime(d *Demand) time.Duration {
-	var sum randomSum
+	var sum, retried randomSum
 	for class, n := range d.Operations {
+		if h.RetryDiscount > 0 && class < len(d.RetriedOperations) {
+			n -= d.RetriedOperations[class]
+			retried.add(h.unless(txnproto.CostOperationCPU, d.RetriedOperations[class]), term{dist: h.CPUOp[class]})
+		}
 		sum.add(h.unless(txnproto.CostOperationCPU, n), term{dist: h.CPUOp[class]})
 	}
 	sum.add(h.unless(txnproto.CostCommitCPU, d.WriteCommits), term{dist: h.CPUCommit})
 	sum.add(h.unless(txnproto.CostCheckCPU, d.RowsWritten), term{dist: rng.Constant(h.CPUCheck)})
-	return sum.lowerBound()
+	return sum.lowerBound() + time.Duration(float64(retried.lowerBound())*(1-h.RetryDiscount))
 }
 
 // commitLatency bounds the total latency of n durable writes. Each waits for a round trip to a follower

@@ -20,6 +20,10 @@ type Demand struct {
 	BlindWrites uint64 // those written and not read
 	MostWritten uint64 // by one transaction
 
+	RetriedOperations []uint64      // by class: the Operations of the transactions that committed in a retry
+	Retries           uint64        // all that began, whatever their outcome
+	RetryDelay        time.Duration // the total time between those and the aborts before them
+
 	WriteTime time.Duration // the total duration of the attempts that committed writes
 
 	// Samples is the number of timed commits with writes, and SampledLatency their total. A commit is timed
@@ -77,12 +81,16 @@ func (m *demandMeter) forget(a *attempt) {
 }
 
 // committed adds the work of a, whose commit has just been acknowledged.
-func (m *demandMeter) committed(a *attempt, class txnproto.ClassID, began event.Time, now func() event.Time) {
+func (m *demandMeter) committed(a *attempt, tx *txnproto.Info, began event.Time, now func() event.Time) {
 	read, increments, written := a.read.rows, a.read.increments, uint64(len(a.writes))
 	if a.read.scanned { // one access to a range may have fetched them all
 		read, increments = 1, 0
 	}
-	*freelist.At(&m.Operations, int(class)) += read - min(increments, written) + written
+	operations := read - min(increments, written) + written
+	*freelist.At(&m.Operations, int(tx.Class)) += operations
+	if tx.Attempt > 1 {
+		*freelist.At(&m.RetriedOperations, int(tx.Class)) += operations
+	}
 	m.RowsRead += read
 	if written == 0 {
 		m.ReadOnlyCommits++

@@ -61,6 +61,7 @@ type clientState struct {
 	first    event.Time         // when its transaction's first attempt began
 	finished txnproto.RequestID // the latest request to commit its last transaction
 	finisher txnproto.TxnID
+	aborted  []abortedAttempt
 }
 
 // NewLedger returns the ledger of a run that has not begun.
@@ -97,6 +98,7 @@ func (l *Ledger) Started(tx *txnproto.Info) {
 		if c.began = l.Now(); tx.Attempt <= 1 {
 			c.first = c.began
 		}
+		l.onNewAttempt(c, tx)
 	}
 	if a := c.open; a != nil { // abandoned without an outcome
 		if w := a.first(true); w != nil {
@@ -221,6 +223,7 @@ func (l *Ledger) Ended(tx *txnproto.Info, outcome txnproto.Outcome, more bool) {
 		if w := a.first(true); w != nil {
 			l.report(&l.findings.Atomicity, "%v was reported as aborted, but installed %s", a.txn, l.describeWrite(w))
 		}
+		c.aborted = append(c.aborted, abortedAttempt{a.request, l.Now(), c.first})
 		l.release(a)
 		return
 	}
@@ -230,7 +233,7 @@ func (l *Ledger) Ended(tx *txnproto.Info, outcome txnproto.Outcome, more bool) {
 	if !more {
 		c.finished, c.finisher = a.request, a.txn
 	}
-	l.demand.committed(a, tx.Class, c.began, l.Now)
+	l.demand.committed(a, tx, c.began, l.Now)
 	l.demand.forget(a)
 	if l.stale != nil {
 		l.stale.committed(tx, a, c)

@@ -27,9 +27,10 @@ var faultFreeRules = map[string]rule{
 	"op-think": sometimes("exp:0.02T lognormal:0.005T,2 lognormal:0.02T,1.5").withChance(0.6),
 
 	// Clients conflict with nobody while they back off, queue or wait for a retransmission.
-	"backoff-max": always("0.05T 0.2T 0.5T"),
-	"mpl":         sometimes("2 3 4").withChance(0.1),
-	"loss":        sometimes("0.005 0.02").withChance(0.1),
+	"backoff-max":  always("0.05T 0.2T 0.5T"),
+	"mpl":          sometimes("2 3 4").withChance(0.1),
+	"retry-buffer": sometimes("2 3 10").withChance(0.15),
+	"loss":         sometimes("0.005 0.02").withChance(0.1),
 
 	"serve": sometimes("granted").withChance(0.1), // few runs use it
 }
@@ -85,6 +86,7 @@ var dominantCosts = []setting{
 	{name: "cpu-op", value: "100ms"},
 	{name: "cpu-commit", value: "100ms"},
 	{name: "cpu-check", value: "100ms"},
+	{name: "latch", value: "100ms"},
 	{name: "page-io", value: "20ms"},
 	{name: "fsync", value: "100ms"},
 	{name: "network", value: "50ms"},

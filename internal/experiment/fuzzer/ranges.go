@@ -80,6 +80,7 @@ var settingRules = map[string]rule{
 	"oracle-service": sometimes("0s exp:0.01T"),
 	"clock-skew":     often("0.01T 0.1T 0.5T"),
 	"clock-drift":    often("100 10000"),
+	"latch":          sometimes("0.0002T 0.002T").withChance(0.1),
 
 	"shards":   sometimes("1 2 2 2 4").withChance(0.6),
 	"machines": sometimes("4 5 5").withChance(0.4),
@@ -96,6 +97,10 @@ var settingRules = map[string]rule{
 	"max-open":    always("5 20"),
 	"backoff":     sometimes("0.01T 0.05T 0.2T"),
 	"backoff-max": always("0.2T 0.5T 1T"),
+
+	"timer-slack":    sometimes("0.001T 0.05T").withChance(0.1),
+	"retry-buffer":   excluded("does not apply with faults; see faultFreeRules"),
+	"retry-discount": sometimes("0.5 1").withChance(0.1),
 
 	"distribution": {values: append(strings.Fields("uniform uniform uniform zipfian"), choices("distribution")...), chance: 1},
 	"keys":         always("4 8 8 16 30 100"),

@@ -124,9 +124,7 @@ func (d dbx1000) setRetry() {
 	d.set("retry", "fixed")
 	d.set("backoff", penalty)
 	d.set("jitter", 1)
-	if d.flag("ABORT_BUFFER_ENABLE", false) && d.integer("ABORT_BUFFER_SIZE", 0, maxOps, 1) > 1 {
-		d.approximatef("a client is idle during ABORT_PENALTY, whereas a thread with an abort buffer starts other transactions")
-	}
+	d.setAbortBuffer()
 }
 
 // setYCSB sets the workload and returns the number of partitions.
@@ -231,7 +229,9 @@ func (d dbx1000) setHardware(partitions int64) {
 	d.set("cpu-op", 900*time.Nanosecond)
 	d.set("cpu-commit", 250*time.Nanosecond)
 	d.set("cpu-check", 100*time.Nanosecond)
-	d.approximatef("CPU costs are those of Bamboo's published YCSB runs, not your machine's%v; latches, caches and timestamp allocation are not modelled",
+	d.set("latch", latchHold)
+	d.set("retry-discount", retryDiscount)
+	d.approximatef("CPU costs, latches and cache effects are those of Bamboo's published runs, not your machine's%v; timestamp allocation is not modelled",
 		message.CommandLineOnly(" (see simulate calibrate)"))
 	if d.symbol("LOG_ALGORITHM", "LOG_NO", "LOG_NO") != "LOG_NO" {
 		d.approximatef("LOG_ALGORITHM is not simulated: there is no log unless %v is given", message.Setting("fsync"))

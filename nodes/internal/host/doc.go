@@ -25,7 +25,8 @@
 //     aborts a branch that is not blocked.
 //
 // A controller call takes no virtual time. Its work is charged to the CPU afterwards (cpuAccount), and the
-// messages and log entries of the same event leave when that work is done.
+// messages and log entries of the same event leave when that work is done. If rows have latches, they also
+// wait for those (rowLatches).
 //
 // # The path of a commit
 //

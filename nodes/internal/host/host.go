@@ -32,6 +32,7 @@ type Host struct {
 	role     commit.Role         // the shard's part in the commit protocol
 	env      commitEnv           // the host as role sees it
 	executor commit.Executor     // nil unless the mode is Deterministic
+	latches  *rowLatches         // nil without Config.Latch
 	rand     *rng.Stream         // nil until Rand is called
 
 	interactive   interactive

@@ -125,7 +125,11 @@ func (x *interactive) access(b *branch, m *wire.Message) {
 	if (m.Op.Kind == txnproto.RollbackTo || m.Op.Kind == txnproto.Begin) && x.bypassAccess(b, m) {
 		return
 	}
-	x.onAnswer(b, m, x.count(x.h.ctl.Access(&b.tx, &m.Op)))
+	answer := x.count(x.h.ctl.Access(&b.tx, &m.Op))
+	if x.h.latches != nil {
+		x.h.latches.onAccess(&m.Op)
+	}
+	x.onAnswer(b, m, answer)
 	x.h.effects.drain()
 }
 
@@ -262,6 +266,9 @@ func (x *interactive) replyAborted(m *wire.Message, reason txnproto.AbortReason)
 
 // finish calls Controller.Finish.
 func (x *interactive) finish(b *branch, o txnproto.Outcome) {
+	if x.h.latches != nil {
+		x.h.latches.onFinish(b, o)
+	}
 	x.h.ctl.Finish(&b.tx, o)
 	x.h.cpu.chargeController(b)
 }

@@ -38,6 +38,9 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	if c.cfg.PagesAtCommit {
 		h.validator.flusher.hStep = l.Register("pages.flush", event.KindDataDisk, h.validator.flusher.step)
 	}
+	if c.cfg.Latch > 0 {
+		h.latches = &rowLatches{h}
+	}
 	h.batches = batchLog{h: h}
 	h.env = commitEnv{h: h, commitLog: commitLog{h: h}}
 	h.assemble()

@@ -6,6 +6,7 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/internal/engine/causality"
 	"interleave/internal/engine/commitwire"
+	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/programs"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
@@ -43,6 +44,7 @@ type Config struct {
 
 	CPUOp                     func(*txnproto.Info) *rng.Dist
 	CPURow, CPUCheck, CPUStep time.Duration
+	Latch                     time.Duration // see rowLatches
 	RowBytes                  int
 
 	Installs interface {
@@ -81,6 +83,7 @@ type Shared struct {
 	// SearchedUnlocked is set when a search for SKIP LOCKED runs without its usual locks.
 	SearchedUnlocked bool
 	Purges           storage.PurgeLog
+	Latches          hardware.Latches    // unused without Config.Latch
 	Programs         programs.Results    // empty unless the shards execute the programs
 	Regions          *Regions            // nil without full replication
 	Recorder         *causality.Recorder // nil unless the run is explained
@@ -158,6 +161,7 @@ func (c *Shared) ResetStats() {
 		c.charged[i] = txnproto.Work{}
 	}
 	c.decided = 0
+	c.Latches.ResetStats(c.loop.Now())
 	if c.Regions != nil {
 		c.Regions.resetStats()
 	}

@@ -1,0 +1,54 @@
+package host
+
+import (
+	"time"
+
+	"interleave/txnproto"
+)
+
+// rowLatches makes the controller's work on one row mutually exclusive, as the latch in a row's header does. It is
+// nil unless Config.Latch is set. A branch holds the latch of a row for that time:
+//
+//   - at each operation on it that the controller checks, and longer by the list entries that the check traverses;
+//   - once more for a write that becomes visible before the commit, as when Bamboo retires its lock;
+//   - when it ends, if it installs a write of the row, or releases a lock on it under two-phase locking.
+//
+// A hold overlaps with the holder's own CPU time, so a latch costs nothing unless it is found busy. The controller
+// still decides at once, in the order of the latch's queue, and the wait is added to the event's send delay. It
+// therefore counts as queueing for the CPU. Ranges have no latches.
+type rowLatches struct{ h *Host }
+
+// onAccess follows Controller.Access, before its work is charged.
+func (l *rowLatches) onAccess(op *txnproto.Op) {
+	h := l.h
+	counted, charged := h.cpu.counted, h.cpu.charged
+	if counted.Checks == charged.Checks || op.End > op.Key || !op.Kind.Reads() && !op.Kind.Writes() {
+		return
+	}
+	d := h.c.cfg.Latch + time.Duration(counted.Steps-charged.Steps)*h.c.cfg.CPUStep
+	if h.c.cfg.ExposesWrites && op.Kind.Writes() {
+		d += h.c.cfg.Latch
+	}
+	l.hold(op.Key, d)
+}
+
+// onFinish precedes Controller.Finish, so that the waiters that it unblocks are also delayed.
+func (l *rowLatches) onFinish(b *branch, o txnproto.Outcome) {
+	cfg, installs := &l.h.c.cfg, o == txnproto.Committed
+	for i := 0; installs && i < len(b.tx.Puts); i++ {
+		l.hold(b.tx.Puts[i].Key, cfg.Latch)
+	}
+	if cfg.Protocol.Family != txnproto.FamilyLocking {
+		return
+	}
+	for _, k := range b.accessed {
+		if !installs || b.tx.Put(k) == nil {
+			l.hold(k, cfg.Latch)
+		}
+	}
+}
+
+func (l *rowLatches) hold(k txnproto.Key, d time.Duration) {
+	h := l.h
+	h.node.DelaySendsUntil(h.c.Latches.Hold(k, h.Now(), d))
+}

@@ -1,0 +1,87 @@
+package spec
+
+import (
+	"time"
+
+	"interleave/internal/base/message"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+)
+
+// This file has the costs that matter when transactions take microseconds, as on one multicore server. All are off by
+// default. A converted configuration of DBx1000 selects them.
+
+// maxRetryBuffer bounds the search of a client's buffer, which is linear.
+const maxRetryBuffer = 1000
+
+var (
+	delayedRetry = retryIsOneOf(client.RetryFixed, client.RetryExponential, client.RetryAdaptive)
+
+	sameKeys     = requirement{setting: "fresh-keys", want: "fresh-keys false", met: func(r *Run) bool { return !r.FreshKeys }}
+	clientLogic  = requirement{setting: "logic", want: "logic client", met: func(r *Run) bool { return r.Logic != "node" }}
+	releasedSlot = requirement{setting: "mpl-keep", want: "mpl-keep false", met: func(r *Run) bool { return r.MPL == 0 || !r.KeepPlace }}
+	noFault      = requirement{setting: "fault", want: "a run without faults", met: func(r *Run) bool { return !r.HasFaults() }}
+
+	// A batch may wait for the retry of a request, whose client would be waiting for that batch with another.
+	unbatched = requirement{setting: "protocol", want: "a protocol that is not deterministic", met: func(r *Run) bool {
+		p, ok := txnproto.ProtocolNamed(r.Protocol)
+		return ok && p.Family != "deterministic"
+	}}
+)
+
+func timerSlackField() Field {
+	return durationField(Field{
+		Name: "timer-slack", Group: groupRetry, Default: "0s", omitDefault: true,
+		requires: []requirement{delayedRetry}, assumed: true, alternatives: offOrTypical("50µs"),
+		Help: "how late a client wakes up when it sleeps before a retry; Linux's default is 50µs",
+	}, func(r *Run) *time.Duration { return &r.TimerSlack })
+}
+
+func retryBufferField() Field {
+	return intField(Field{
+		Name: "retry-buffer", Group: groupRetry, Default: "0", Max: maxRetryBuffer, omitDefault: true,
+		requires: []requirement{delayedRetry, closedLoop, clientLogic, releasedSlot, noFault, unbatched}, assumed: true, alternatives: offOrTypical("10"),
+		Help: "a client starts other requests during a backoff, until this many await their retries, which go first; 0 or 1 = it sleeps",
+	}, func(r *Run) *int { return &r.RetryBuffer })
+}
+
+func retryDiscountField() Field {
+	return floatField(Field{
+		Name: "retry-discount", Group: groupRetry, Default: "0", Max: 1, omitDefault: true,
+		requires: []requirement{sameKeys}, assumed: true, alternatives: offOrTypical("0.65"),
+		help: message.Sprintf("fraction of %v that a retry saves on the operations that it repeats, whose rows are in the CPU's caches", message.Setting("cpu-op")),
+	}, func(r *Run) *float64 { return &r.RetryDiscount })
+}
+
+func latchField() Field {
+	return durationField(Field{
+		Name: "latch", Group: groupCluster, Default: "0s", omitDefault: true, assumed: true, alternatives: offOrTypical("1µs"),
+		Help: "how long a lock request, a lock release or a write holds its row's latch, for which others wait; 0s = no latches",
+	}, func(r *Run) *time.Duration { return &r.Latch })
+}
+
+// offOrTypical turns off a cost that the run has, and tries a duration down and up. A cost that the run lacks gets a
+// typical value, but only if nothing is slow enough to hide it: there is one node, and it waits for no disk.
+func offOrTypical(typical string) alternativesFunc {
+	return func(f *Field, r *Run) []Alternative {
+		switch on := f.get(r) != f.Default; {
+		case on && f.Kind == KindDuration:
+			return append(listed(f.Default)(f, r), usualValues(f, r)...)
+		case on:
+			return listed(f.Default)(f, r)
+		case r.Machines == 1 && r.Fsync.IsZero() && r.PageIO.IsZero():
+			return listed(typical)(f, r)
+		default:
+			return nil
+		}
+	}
+}
+
+// BufferedRetries returns how many of a client's requests may await their retries while it runs others, or 0 if it
+// sleeps through each backoff.
+func (r *Run) BufferedRetries() int {
+	if r.RetryBuffer <= 1 || !r.Uses("retry-buffer") {
+		return 0
+	}
+	return r.RetryBuffer
+}

@@ -1,0 +1,96 @@
+package client
+
+import (
+	"slices"
+
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// retryBuffer lets a client of a closed loop run other requests while aborted ones back off, like the abort buffer
+// of a DBx1000 thread. It is nil unless Config.RetryBuffer is above 1.
+//
+// The session still runs one attempt at a time. After an abort its request moves into the buffer, and the session is
+// idle. Whenever it could open a request, it takes the first of these steps that is possible:
+//
+//  1. It retries a request whose backoff is over.
+//  2. It opens a new request, if the buffer has room for that one to abort too.
+//  3. It sleeps until the first backoff is over, and for Retry.TimerSlack longer.
+//
+// All the time that a request spends in the buffer counts as backoff.
+type retryBuffer struct {
+	s       *session
+	waiting []bufferedRequest  // in the order of their aborts
+	spare   []txnproto.Program // of requests that have ended, for the generator to recycle
+	opened  uint64             // the highest request.seq so far
+}
+
+// bufferedRequest is a request between two attempts.
+type bufferedRequest struct {
+	request    request
+	tx         txnproto.Info
+	since, due event.Time
+}
+
+// add moves the session's request into the buffer, until its backoff ends at due.
+func (b *retryBuffer) add(due event.Time) {
+	s := b.s
+	b.waiting = append(b.waiting, bufferedRequest{s.request, s.tx, s.now(), due})
+	b.opened = max(b.opened, s.request.seq)
+	s.request.prog, s.request.seq = nil, b.opened
+	if n := len(b.spare); n > 0 {
+		s.request.prog, b.spare = b.spare[n-1], b.spare[:n-1]
+	}
+	s.state = stateIdle
+	s.router.stopWaiting()
+	s.c.admission.release(s)
+	s.c.pause(s, 0)
+}
+
+// next takes the next step of the idle session.
+func (b *retryBuffer) next() {
+	s, c := b.s, b.s.c
+	b.opened = max(b.opened, s.request.seq)
+	s.request.seq = b.opened
+	firstDue := event.Never
+	for i := range b.waiting {
+		if b.waiting[i].due <= s.now() {
+			b.retry(i)
+			return
+		}
+		firstDue = min(firstDue, b.waiting[i].due)
+	}
+	switch {
+	case len(b.waiting) < c.cfg.RetryBuffer && c.mayOpen(s):
+		s.request.open(s.now())
+	case len(b.waiting) > 0:
+		c.loop.At(firstDue.Add(c.cfg.Retry.TimerSlack), c.hStart, uint64(s.id))
+	}
+}
+
+// retry moves the i-th request back into the session, and begins its next attempt.
+func (b *retryBuffer) retry(i int) {
+	s, w := b.s, &b.waiting[i]
+	if s.request.prog != nil {
+		b.spare = append(b.spare, s.request.prog)
+	}
+	s.request, s.tx = w.request, w.tx
+	s.request.charge(wire.PartBackoff, s.now().Sub(w.since))
+	b.waiting = slices.Delete(b.waiting, i, i+1)
+	s.request.retry()
+}
+
+// appendOpen appends the buffered requests to open.
+func (b *retryBuffer) appendOpen(open []OpenRequest) []OpenRequest {
+	for i := range b.waiting {
+		w := &b.waiting[i]
+		blocked, restarting := w.request.earlierDelays()
+		open = append(open, OpenRequest{
+			Request: w.tx.Request, Client: w.tx.Client, Class: w.tx.Class, Arrival: w.request.arrival,
+			Attempt: w.tx.Attempt, Reason: w.request.lastAbort, Doing: doingBackoff,
+			Blocked: blocked, Restarting: restarting + b.s.now().Sub(w.since),
+		})
+	}
+	return open
+}
