@@ -46,7 +46,7 @@ type waitDie struct {
 func newWaitDie(locks *lockmgr.Manager, queue string) *waitDie {
 	p := &waitDie{prevention: prevention{locks: locks}, guardsWaiters: queue == "youngest-guarded"}
 	if queue != "fifo" {
-		locks.Table.Precedes = p.youngestFirst
+		locks.Table.Precedes, locks.Table.NewAtHead = p.youngestFirst, true
 	}
 	if p.guardsWaiters {
 		locks.Table.MayOvertake = func(t *lockmgr.Txn, e *lockmgr.Entry) bool { return p.olderHolder(t, e) == nil }

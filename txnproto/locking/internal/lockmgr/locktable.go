@@ -39,6 +39,8 @@ type Table struct {
 	Barging bool
 	// Precedes, if set, is a total order of transactions that replaces FIFO order; see ordering.go.
 	Precedes func(a, b *Txn) bool
+	// NewAtHead says that a new transaction usually precedes all waiters, so its place is searched from the head.
+	NewAtHead bool
 	// MayOvertake, if set, can forbid t to pass the conflicting waiters of e that it precedes. The policy must then
 	// reject t's request, since it may have no blocker to wait for.
 	MayOvertake func(t *Txn, e *Entry) bool

@@ -27,11 +27,18 @@ func (tab *Table) overtakes(t *Txn, e *Entry, l Lock) bool {
 	return tab.MayOvertake == nil || e.WaitersAllow(l) || tab.MayOvertake(t, e)
 }
 
-// enqueueInOrder adds r behind the waiters that precede it. It searches from the tail, where a new
-// transaction usually belongs.
+// enqueueInOrder adds r behind the waiters that precede it. It searches from the end of the queue at which a
+// new transaction usually belongs.
 func (tab *Table) enqueueInOrder(r *Request, want Lock) {
 	var after *Request
-	if q := r.Entry.queue; q != nil {
+	if tab.NewAtHead {
+		for w := range r.Entry.Waiters() {
+			if tab.Work.Steps++; tab.Precedes(r.Txn, w.Txn) {
+				break
+			}
+			after = w
+		}
+	} else if q := r.Entry.queue; q != nil {
 		for after = q.tail; after != nil; after = after.prevWaiter {
 			if tab.Work.Steps++; !tab.Precedes(r.Txn, after.Txn) {
 				break
