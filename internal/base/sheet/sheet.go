@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/lazyregexp"
 )
 
 // Table is a header and the rows below it. Every row has one cell for each heading.
@@ -37,11 +38,15 @@ const (
 	maxColumns = 1000
 )
 
+// errorValue matches a spreadsheet's error at the start of a line, where it would pass for a comment.
+var errorValue = lazyregexp.New(`(?m)^#(N/A|[A-Z/0]+[!?])`)
+
 var errEmpty = errors.New("the file is empty: want a header and at least one row")
 
 // Read parses a decoded text. The header is the row, among the first ones, in which isHeading accepts the most
 // cells. Empty rows, comments and repetitions of the header are skipped. An error names the row.
 func Read(text string, isHeading func(cell string) bool) (*Table, error) {
+	text = errorValue().ReplaceAllString(text, " $0")
 	t := findHeader(text, isHeading)
 	if t == nil {
 		return nil, errEmpty

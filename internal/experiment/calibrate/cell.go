@@ -18,10 +18,13 @@ var numberAndUnit = lazyregexp.New(`^\+?((?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) ?
 // nextParam matches the start of a further NAME=VALUE in a list.
 var nextParam = lazyregexp.New(`, ([\w.-]+=)`)
 
+// zeroFraction matches the end of an integer in a column of floats. Three zeros may be a thousand, and stay an error.
+var zeroFraction = lazyregexp.New(`\.00?$`)
+
 // settingsOf validates a cell of a settingColumn, and returns its assignments in canonical form.
 func (c *column) settingsOf(cell string) (s Settings, _ error) {
 	if m := numberAndUnit().FindStringSubmatch(cell); m != nil && m[2] == "" {
-		cell += c.unit
+		cell = zeroFraction().ReplaceAllString(cell, "") + c.unit
 	}
 	switch {
 	case c.setting.Param != "":

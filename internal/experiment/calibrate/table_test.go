@@ -37,6 +37,9 @@ var tableCases = []struct{ text, want string }{
 	{"protocol,2pl.victim,throughput\n2pl,oldest,1\nocc,oldest,2\n", "2pl.victim has no effect in 1 row"},
 	{"distribution,theta,throughput\nuniform,,1\nzipfian,0.9,2\n", "distribution uniform throughput[1] distribution zipfian theta 0.9"},
 	{"throughput,deadlocks,deadlocks/commit\n1,2,0.5\n", "deadlocks/commit[0.5] not comparing deadlocks"},
+	{"clients,throughput\n8.0,2\n", "clients 8 throughput[2]"},
+	{"throughput,abort_ratio\n#N/A,0.5\n", "abort_ratio[0.5]"},
+	{"throughput,clients\n#DIV/0!,1\n", `row 2, column 1: throughput: "#DIV/0!" is not allowed`},
 	{"duration,deadlocks\n1s,2\n", "deadlocks[2]"},
 
 	{"clinets,throughput\n1,2\n", `m.csv: row 1, column 1: "clinets" is unknown (did you mean "clients"?)`},
