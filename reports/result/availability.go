@@ -147,3 +147,11 @@ func (a *Availability) longestFailover() (longest *int64) {
 func (r *Result) Degraded() bool {
 	return r.Faulted() && r.Availability.Baseline > 0 && r.Availability.RecoveryNS == nil
 }
+
+func (a *Availability) longestOutage() *int64 {
+	var longest int64
+	for _, o := range a.Outages {
+		longest = max(longest, o.ToNS-o.FromNS)
+	}
+	return &longest
+}

@@ -118,6 +118,7 @@ var runMetrics = []Definition{
 	define("region_loss_window_ns", metric.Time, lower, "--full-replication async: the longest time until a second region had an acknowledged transaction",
 		ofRegionLoss(func(l *RegionLoss) int64 { return l.WindowNS })).titled("data loss window"),
 	define("outages", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Outages)) })),
+	define("longest_outage_ns", metric.Time, lower, "longest time without a commit after a fault; 0 without an outage", ofFaults((*Availability).longestOutage)).notInCSV(),
 	define("failovers", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
 	ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
 }

@@ -26,22 +26,22 @@ const (
 	sampledGroups = 2000
 )
 
-// metric is a value that a run reports with a confidence interval.
-type metric int
+// coveredMetric is a value that a run reports with a confidence interval.
+type coveredMetric int
 
 const (
-	throughputMetric metric = iota
+	throughputMetric coveredMetric = iota
 	latencyMetric
 	p99Metric
 	starvedMetric
 	metrics
 )
 
-func (e metric) value(r *reports.Result) float64 {
+func (e coveredMetric) value(r *reports.Result) float64 {
 	return [metrics]float64{r.Throughput, float64(r.Latency.MeanNS), float64(r.Latency.P99NS), r.Starved}[e]
 }
 
-func (e metric) values(runs []*reports.Result) []float64 {
+func (e coveredMetric) values(runs []*reports.Result) []float64 {
 	values := make([]float64, len(runs))
 	for i, r := range runs {
 		values[i] = e.value(r)
@@ -50,7 +50,7 @@ func (e metric) values(runs []*reports.Result) []float64 {
 }
 
 // interval returns what a command with these runs reports: the interval of a single run, or that over the seeds.
-func (e metric) interval(group []*reports.Result) (interval reports.Interval, known bool) {
+func (e coveredMetric) interval(group []*reports.Result) (interval reports.Interval, known bool) {
 	if len(group) > 1 {
 		d := [metrics]result.Definition{result.ThroughputMetric, result.MeanLatencyMetric, result.P99Metric, result.StarvedMetric}[e]
 		interval = runset.MetricOver(&d.Metric, d.Class, group, e.values(group))

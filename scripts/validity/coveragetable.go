@@ -52,7 +52,7 @@ func coverageConfigurations() (all []configuration) {
 
 // String returns the columns of coverageFile from mean_requests on.
 func (c *coverage) String() string {
-	percent := func(e metric) float64 { return 100 * c.tallies[e].share() }
+	percent := func(e coveredMetric) float64 { return 100 * c.tallies[e].share() }
 	return fmt.Sprintf("%d,%.1f,%.1f,%.1f,%.1f,%d,%.1f,%+.1f", c.requests/uint64(c.runs), 100*float64(c.withIntervals)/float64(c.commands),
 		percent(throughputMetric), percent(latencyMetric), percent(p99Metric), c.tallies[p99Metric].reported,
 		percent(starvedMetric), 100*c.p99Bias())

@@ -10,8 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/experiment/accuracy"
-	"interleave/reports"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/experiment/calibrate"
+	"interleave/internal/render/calreport"
 	"interleave/reports/draw"
 )
 
@@ -24,140 +25,102 @@ const (
 	unsaturatedClients = 100
 )
 
-//go:embed text/geo.txt
-var geoText string
+var (
+	//go:embed text/geo.txt
+	geoText string
+	//go:embed measured/geo.csv
+	geoTable string
+	//go:embed measured/geo.yaml
+	geoSpec string
 
-// geoFigures are the throughput in txn/s, and the median latency in ms of local and of multi-home transactions. For
-// calvin, which has no homes, the second is that of all transactions, and the third is 0.
-type geoFigures [3]float64
-
-type geoCell struct {
-	protocol string
-	clients  int // per region
-	measured geoFigures
-}
-
-// geoCells are from plots/data/aws/ycsb/scalability.csv of github.com/delftdata/Gaia, commit e51c3eb.
-var geoCells = []geoCell{
-	{"detock", 1, geoFigures{105, 9.0, 116.1}},
-	{"slog", 1, geoFigures{94, 9.0, 152.6}},
-	{"calvin", 1, geoFigures{55, 136.5, 0}},
-	{"detock", 10, geoFigures{1311, 8.9, 106.4}},
-	{"slog", 10, geoFigures{1032, 9.0, 153.3}},
-	{"calvin", 10, geoFigures{557, 135.0, 0}},
-	{"detock", 100, geoFigures{12928, 9.1, 126.3}},
-	{"slog", 100, geoFigures{10066, 9.6, 158.7}},
-	{"calvin", 100, geoFigures{5489, 160.6, 0}},
-	{"detock", 1000, geoFigures{40968, 20.6, 180.9}},
-	{"slog", 1000, geoFigures{45799, 25.2, 211.8}},
-	{"calvin", 1000, geoFigures{31548, 257.5, 0}},
-}
-
-const (
-	geoFlags = "--regions eight-regions --machines 32 --shards 32 --replication quorum --fsync 850us --distribution uniform --keys 1000000000 " +
-		"--ops 10 --update 1 --workload-param multi-home=0.5 --workload-param txn-shards=2 --workload-param remote=0.5"
-	geoCalvinFlags = "--full-replication sync --replicas 5 --param epoch=5ms"
+	localP50, multiHomeP50 = metricNamed("local.p50"), metricNamed("multi-home.p50")
 )
 
-// predict returns the means over three seeds, or one run of a saturated cell.
-func (c *geoCell) predict() (mean geoFigures, err error) {
-	clients := c.clients * geoRegions
-	length := fmt.Sprintf("--warmup 3s --requests %d --seed 1..3", max(3000, 20*clients))
-	if c.clients > unsaturatedClients {
-		length = "--warmup 1s --requests 60000"
-	}
-	flags := fmt.Sprintf("%s %s --protocol %s --clients %d", geoFlags, length, c.protocol, clients)
-	if c.protocol == "calvin" {
-		flags += " " + geoCalvinFlags
-	}
-	runs, err := runsOf(flags)
-	if err != nil {
-		return mean, err
-	}
-	results, err := carryOut(runs)
-	for _, r := range results {
-		for i, x := range geoFiguresOf(r, c.protocol != "calvin") {
-			mean[i] += x / float64(len(results))
+// geoCells predicts the published measurements.
+func geoCells(execute calibrate.Executor) ([]measuredCell, error) {
+	cells, err := compare("geo.csv", geoTable, geoSpec, nil, execute)
+	// calvin has no homes, so the latency of all its transactions counts as the local one.
+	all := calreport.Key(metricNamed("p50"))
+	for _, c := range cells {
+		for _, values := range []calreport.Values{c.Measured, c.Predicted} {
+			if ns, ok := values[all]; ok {
+				values[calreport.Key(localP50)] = ns
+			}
 		}
 	}
-	return mean, err
+	return cells, err
 }
 
-func geoFiguresOf(r *reports.Result, byHome bool) geoFigures {
-	median := func(class string) float64 {
-		ns, _ := r.Measure(class, "latency_p50_ns") // every class has commits
-		return ns / float64(time.Millisecond)
+func (c *measuredCell) clientsPerRegion() int { return c.spec.Clients / geoRegions }
+
+func (c *measuredCell) isSaturated() bool { return c.clientsPerRegion() > unsaturatedClients }
+
+// geoValues returns a metric in txn/s or in milliseconds. Both values are 0 if it was not measured.
+func (c *measuredCell) geoValues(m metric.Metric) (measured, predicted float64) {
+	unit := 1.0
+	if m.Unit == metric.Time {
+		unit = float64(time.Millisecond)
 	}
-	if !byHome {
-		return geoFigures{r.Throughput, float64(r.Latency.P50NS) / float64(time.Millisecond)}
-	}
-	return geoFigures{r.Throughput, median("local"), median("multi-home")}
+	return c.Measured[calreport.Key(m)] / unit, c.Predicted[calreport.Key(m)] / unit
 }
 
 func runGeo() error {
-	predicted := make([]geoFigures, len(geoCells))
-	for i := range geoCells {
-		var err error
-		if predicted[i], err = geoCells[i].predict(); err != nil {
-			return err
-		}
+	cells, err := geoCells(tolerating())
+	if err != nil {
+		return err
 	}
-	section := geoSection(predicted)
+	section := geoSection(cells)
 	fmt.Print(section)
-	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(predicted)), 0o666), updatePage(geoPart, section))
+	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(cells)), 0o666), updatePage(geoPart, section))
 }
 
-func geoSection(predicted []geoFigures) string {
+func geoSection(cells []measuredCell) string {
 	var table strings.Builder
-	var errors [len(geoFigures{})]accuracy.Errors
-	for i, c := range geoCells {
-		fmt.Fprintf(&table, "\n| %d | `%s` |", c.clients, c.protocol)
-		for j, measured := range c.measured {
-			if measured == 0 {
+	for _, c := range cells {
+		fmt.Fprintf(&table, "\n| %d | `%s` |", c.clientsPerRegion(), c.Protocol)
+		for _, m := range []metric.Metric{comparedThroughput, localP50, multiHomeP50} {
+			e, defined := c.Error(m)
+			if !defined {
 				table.WriteString(" | |")
 				continue
 			}
-			e := predicted[i][j]/measured - 1
-			if c.clients <= unsaturatedClients {
-				errors[j] = append(errors[j], math.Abs(e))
-			}
+			measured, predicted := c.geoValues(m)
 			digits := 0
-			if measured < 100 && j > 0 {
+			if measured < 100 && m != comparedThroughput {
 				digits = 1
 			}
-			fmt.Fprintf(&table, " %.*f | %.*f (%+d%%) |", digits, measured, digits, predicted[i][j], int(math.Round(100*e)))
+			fmt.Fprintf(&table, " %.*f | %.*f (%+d%%) |", digits, measured, digits, predicted, int(math.Round(100*e)))
 		}
 	}
-	for j := range errors {
-		slices.Sort(errors[j])
-	}
-	return geoTitle + fmt.Sprintf(geoText, 100*errors[0].Median(), 100*errors[1].Median(), 100*errors[2].Median(), table.String())
+	unsaturated := slices.DeleteFunc(slices.Clone(cells), func(c measuredCell) bool { return c.isSaturated() })
+	median := func(m metric.Metric) float64 { return 100 * accuracyOf(unsaturated, m).Median }
+	return geoTitle + fmt.Sprintf(geoText, median(comparedThroughput), median(localP50), median(multiHomeP50), table.String())
 }
 
 // geoFigure plots predicted against measured throughput and latency.
-func geoFigure(predicted []geoFigures) string {
+func geoFigure(cells []measuredCell) string {
 	protocols := []string{"calvin", "slog", "detock"}
 	var figure draw.Canvas
 	for side, p := range []struct {
 		quantity string
-		figures  []int
-	}{{"throughput (txn/s)", []int{0}}, {"median latency by class (ms)", []int{1, 2}}} {
+		metrics  []metric.Metric
+	}{{"throughput (txn/s)", []metric.Metric{comparedThroughput}}, {"median latency by class (ms)", []metric.Metric{localP50, multiHomeP50}}} {
 		least, most := math.Inf(1), 0.0
-		eachPoint := func(visit func(c *geoCell, measured, predicted float64)) {
-			for i := range geoCells {
-				for _, j := range p.figures {
-					if c := &geoCells[i]; c.measured[j] > 0 {
-						visit(c, c.measured[j], predicted[i][j])
+		eachPoint := func(visit func(c *measuredCell, measured, predicted float64)) {
+			for i := range cells {
+				for _, m := range p.metrics {
+					if measured, predicted := cells[i].geoValues(m); measured > 0 {
+						visit(&cells[i], measured, predicted)
 					}
 				}
 			}
 		}
-		eachPoint(func(_ *geoCell, a, b float64) { least, most = min(least, a, b), max(most, a, b) })
+		eachPoint(func(_ *measuredCell, a, b float64) { least, most = min(least, a, b), max(most, a, b) })
 		x, y := draw.ByFactors(least, most, plotLeft, plotRight), draw.ByFactors(least, most, plotBottom, plotTop)
 		canvas := panel("Predicted "+p.quantity, "Measured "+p.quantity, x, y)
 		canvas.Line("axis", plotLeft, plotBottom, plotRight, plotTop)
-		eachPoint(func(c *geoCell, a, b float64) {
-			marker(canvas, slices.Index(protocols, c.protocol), c.clients > unsaturatedClients, x.At(a), y.At(b))
+		eachPoint(func(c *measuredCell, a, b float64) {
+			marker(canvas, slices.Index(protocols, c.Protocol), c.isSaturated(), x.At(a), y.At(b))
 		})
 		figure.Place(canvas, 10+float64(side)*panelWidth, 4)
 	}

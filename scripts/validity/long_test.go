@@ -6,8 +6,6 @@ import (
 	"errors"
 	"math"
 	"testing"
-
-	"interleave/internal/experiment/accuracy"
 )
 
 // TestClaimsHold measures every claim. One that is known not to hold, and says why, may
@@ -60,17 +58,17 @@ func TestCoverage(t *testing.T) {
 
 // TestPredictsRealSystems keeps the errors against the stored measurements within the README's claims.
 func TestPredictsRealSystems(t *testing.T) {
-	sets, err := predictedCells("../../" + measuredFile)
+	sets, err := realCells("../../"+measuredFile, simulateReal)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, set := range []string{contendedSet, heldOutSet} {
-		throughput, p99 := errorsOf(sets[set], accuracy.Throughput), errorsOf(sets[set], accuracy.P99)
-		if throughput.Median() > 0.05 || p99.Median() > 0.2 {
+		throughput, p99 := accuracyOf(sets[set], comparedThroughput), accuracyOf(sets[set], comparedP99)
+		if throughput.Rows < len(sets[set]) || throughput.Median > 0.05 || p99.Median > 0.2 {
 			t.Errorf("%s: want median errors of at most 5%% in throughput and 20%% in p99:\n%s", set, summaryTable(sets))
 		}
 	}
-	if errorsOf(sets[failoverSet], accuracy.LongestGap).Max() > 0.25 {
-		t.Errorf("want the longest gap within 25%%:\n%s", cellTable(sets[failoverSet], accuracy.LongestGap))
+	if a := accuracyOf(sets[failoverSet], comparedOutage); a.Rows < len(sets[failoverSet]) || a.Largest > 0.25 {
+		t.Errorf("want the longest gap within 25%%:\n%s", cellTable(sets[failoverSet], comparedOutage))
 	}
 }

@@ -15,6 +15,7 @@
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
 //	coverage*.go the coverage of confidence intervals, and its table
+//	compare.go   measurements beside their predictions, from simulate calibrate
 //	geo.go       published measurements across regions, their predictions, table and figure
 //	page.go      the page, with its fixed text in text/
 //	measuredruns.go, real*.go  runs of real servers, their predictions, tables and figure
@@ -109,7 +110,7 @@ func runCoverage() error {
 }
 
 func runRealSystems() error {
-	sets, err := predictedCells(measuredFile)
+	sets, err := realCells(measuredFile, simulateReal)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -146,20 +147,25 @@ func runsOf(flags string) ([]spec.Run, error) {
 func seedFlag() string { return fmt.Sprintf(" --seed 1..%d", seeds) }
 
 // carryOut returns the results of runs in their order, whichever ends first.
-func carryOut(runs []spec.Run, tolerated ...reports.Verdict) ([]*reports.Result, error) {
-	results, errs := make([]*reports.Result, len(runs)), make([]error, len(runs))
+func carryOut(runs []spec.Run) ([]*reports.Result, error) {
+	return executeJobs(pool.NewJobs(runs), nil)
+}
+
+// executeJobs is like carryOut, but accepts some verdicts other than ok.
+func executeJobs(jobs []pool.Job, tolerated []reports.Verdict) ([]*reports.Result, error) {
+	results, errs := make([]*reports.Result, len(jobs)), make([]error, len(jobs))
 	var all sync.WaitGroup
-	for i, r := range runs {
+	for i, job := range jobs {
 		slots <- struct{}{}
 		all.Go(func() {
 			defer func() { <-slots }()
-			results[i], errs[i] = sim.Run(context.Background(), r, sim.Options{})
+			results[i], errs[i] = pool.Engine(sim.Run).Execute(context.Background(), job, nil)
 		})
 	}
 	all.Wait()
 	for i, err := range errs {
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", runs[i].Command(), err)
+			return nil, fmt.Errorf("%s: %w", jobs[i].Spec.Command(), err)
 		}
 		if r := results[i]; r.Verdict.Failed() && !slices.Contains(tolerated, r.Verdict) {
 			return nil, fmt.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"math"
 	"os"
 	"slices"
 	"strconv"
@@ -14,71 +13,36 @@ import (
 	"time"
 
 	"interleave/internal/base/atomicfile"
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// measuredFile has one row for each run on real servers. Predictions are not stored.
+// measuredFile has one row for each run on real servers, as simulate calibrate reads it. Its column command is the
+// simulation that predicts the run, with the costs that scripts/measure calibrated. Predictions are not stored.
 const measuredFile = "scripts/validity/measured/runs.csv"
 
-var measuredHeader = []string{
-	"set", "server", "delay", "cpu_utilization",
-	"throughput", "throughput_half_width", "abort_ratio", "abort_ratio_half_width", "p99_s", "p99_half_width", "longest_gap_s", "calibrated_flags",
-}
+var (
+	// descriptiveColumns are neither settings nor metrics.
+	descriptiveColumns = []string{"set", "server", "delay", "cpu_utilization", "measured_seed"}
+	measuredHeader     = slices.Concat(descriptiveColumns, []string{
+		"throughput", "throughput_half_width", "abort_ratio", "abort_ratio_half_width", "p99_s", "p99_s_half_width", "longest_outage_s", "command",
+	})
+)
 
-// measuredRun is a row of measuredFile.
-type measuredRun struct {
-	set, server string
-	delay       time.Duration
-	utilization float64
-	sample      accuracy.Sample
-	flags       string // of the simulated run that predicts it
-}
+// Positions in measuredHeader.
+const setColumn, delayColumn, seedColumn, commandColumn = 0, 2, 4, 12
 
-func readMeasured(file string) ([]measuredRun, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
-	rows, err := csv.NewReader(bytes.NewReader(text)).ReadAll()
-	if err != nil || len(rows) == 0 || !slices.Equal(rows[0], measuredHeader) {
-		return nil, errors.Join(fmt.Errorf("%s: want CSV with the columns %s", file, strings.Join(measuredHeader, ",")), err)
-	}
-	var runs []measuredRun
-	for i, row := range rows[1:] {
-		r := measuredRun{set: row[0], server: row[1], flags: row[len(row)-1]}
-		r.delay, err = time.ParseDuration(row[2])
-		r.sample[accuracy.LongestGap].Half = math.NaN()
-		for j, field := range r.numbers() {
-			var bad error
-			*field, bad = strconv.ParseFloat(row[3+j], 64)
-			err = errors.Join(err, bad)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s: row %d: %w", file, i+2, err)
-		}
-		runs = append(runs, r)
-	}
-	return runs, nil
-}
-
-// numbers returns the numeric fields in the order of their columns.
-func (r *measuredRun) numbers() []*float64 {
-	fields := []*float64{&r.utilization}
-	for m := range accuracy.LongestGap {
-		fields = append(fields, &r.sample[m].Mean, &r.sample[m].Half)
-	}
-	return append(fields, &r.sample[accuracy.LongestGap].Mean)
-}
+// Predictions are means over this many seeds, or over as many as were measured.
+const predictionSeeds, failoverSeeds = 5, 40
 
 // importMeasured adds the measured runs in the result files of scripts/measure to a set in file.
 func importMeasured(file, set string, resultFiles []string) error {
 	if !slices.Contains(setNames, set) {
 		return fmt.Errorf("import: %q is not allowed: want one of %s", set, strings.Join(setNames, ", "))
 	}
-	runs, err := readMeasured(file)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	rows, err := storedRows(file)
+	if err != nil {
 		return err
 	}
 	for _, name := range resultFiles {
@@ -86,29 +50,58 @@ func importMeasured(file, set string, resultFiles []string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		for _, r := range added {
-			if slices.ContainsFunc(runs, func(old measuredRun) bool { return old.flags == r.flags }) {
-				return fmt.Errorf("%s: %s already has the run %s", name, file, r.flags)
+		for _, row := range added {
+			if slices.ContainsFunc(rows, func(old []string) bool { return slices.Equal(runKey(old), runKey(row)) }) {
+				return fmt.Errorf("%s: %s already has seed %s of %s", name, file, row[seedColumn], row[commandColumn])
 			}
-			runs = append(runs, r)
+			rows = append(rows, row)
 		}
 	}
-	rows := [][]string{measuredHeader}
-	for _, r := range runs {
-		row := []string{r.set, r.server, r.delay.String()}
-		for _, field := range r.numbers() {
-			row = append(row, strconv.FormatFloat(*field, 'g', 5, 64))
-		}
-		rows = append(rows, append(row, r.flags))
-	}
+	addSeeds(rows)
 	var text strings.Builder
-	if err := csv.NewWriter(&text).WriteAll(rows); err != nil {
+	if err := csv.NewWriter(&text).WriteAll(append([][]string{measuredHeader}, rows...)); err != nil {
 		return err
 	}
 	return atomicfile.Write(file, atomicfile.OwnPart, text.String())
 }
 
-func measuredIn(resultFile, set string) (runs []measuredRun, _ error) {
+func runKey(row []string) []string { return []string{row[seedColumn], row[commandColumn]} }
+
+// storedRows returns the rows of file, if it exists, without the seeds of their commands.
+func storedRows(file string) ([][]string, error) {
+	text, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	rows, err := csv.NewReader(bytes.NewReader(text)).ReadAll()
+	if err != nil || len(rows) == 0 || !slices.Equal(rows[0], measuredHeader) {
+		return nil, errors.Join(fmt.Errorf("%s: want CSV with the columns %s", file, strings.Join(measuredHeader, ",")), err)
+	}
+	for _, row := range rows {
+		row[commandColumn], _, _ = strings.Cut(row[commandColumn], " --seed ")
+	}
+	return rows[1:], nil
+}
+
+// addSeeds ends each command with the seeds of its prediction.
+func addSeeds(rows [][]string) {
+	repetitions := map[string]int{}
+	for _, row := range rows {
+		repetitions[row[commandColumn]]++
+	}
+	for _, row := range rows {
+		seeds := max(predictionSeeds, repetitions[row[commandColumn]])
+		if row[setColumn] == failoverSet {
+			seeds = failoverSeeds
+		}
+		row[commandColumn] += " --seed 1.." + strconv.Itoa(seeds)
+	}
+}
+
+// measuredIn returns a row for each measured run of a result file, without seeds in its command.
+func measuredIn(resultFile, set string) (rows [][]string, _ error) {
 	f, err := os.Open(resultFile)
 	if err != nil {
 		return nil, err
@@ -129,11 +122,15 @@ func measuredIn(resultFile, set string) (runs []measuredRun, _ error) {
 		if r.Verdict.Failed() && !r.Verdict.NoProgress() {
 			return nil, fmt.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)
 		}
-		flags := strings.ReplaceAll(strings.TrimPrefix(run.Command(), "simulate run "), "'", "")
-		runs = append(runs, measuredRun{set, r.Measured.System, time.Duration(r.Measured.DelayNS), r.Measured.CPUUtilization, accuracy.Of(r), flags})
+		const digits = 5
+		row := []string{set, r.Measured.System, time.Duration(r.Measured.DelayNS).String(), strconv.FormatFloat(r.Measured.CPUUtilization, 'g', digits, 64), run.Get("seed")}
+		means, halves := calreport.Estimates(realMetrics, []*reports.Result{r})
+		fields := valueFields(means, halves, digits)
+		run.Seed = 1                                                                             // the default, which a command omits
+		rows = append(rows, slices.Concat(row, fields[:len(fields)-1], []string{run.Command()})) // an outage has no interval
 	}
-	if runs == nil {
+	if rows == nil {
 		return nil, errors.New("no measured run: want the results.json of scripts/measure")
 	}
-	return runs, nil
+	return rows, nil
 }

@@ -5,25 +5,44 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 )
 
-func storedCells(t *testing.T) []realCell {
+// skipRuns gives empty results, for tests of the measurements alone.
+func skipRuns(_ string, jobs []pool.Job) ([]*reports.Result, error) {
+	return slices.Repeat([]*reports.Result{{Verdict: reports.VerdictOK}}, len(jobs)), nil
+}
+
+func storedCells(t *testing.T, file string) (cells []measuredCell) {
 	t.Helper()
-	runs, err := readMeasured("../../" + measuredFile)
+	sets, err := realCells(file, skipRuns)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cells, err := groupCells(runs)
-	if err != nil {
-		t.Fatal(err)
+	for _, set := range setNames {
+		cells = append(cells, sets[set]...)
 	}
 	return cells
+}
+
+// TestPageHasEveryGeoMeasurement also checks that the table and its spec are valid.
+func TestPageHasEveryGeoMeasurement(t *testing.T) {
+	page, errPage := os.ReadFile("../../" + pageFile)
+	cells, err := geoCells(skipRuns)
+	if err != nil || errPage != nil || len(cells) != 12 {
+		t.Fatal(len(cells), err, errPage)
+	}
+	for _, c := range cells {
+		if row := fmt.Sprintf("\n| %d | `%s` | %.0f |", c.clientsPerRegion(), c.Protocol, c.Measured[comparedThroughput.Name]); !strings.Contains(string(page), row) {
+			t.Errorf("%s lacks %q: regenerate it with go run ./scripts/validity -geo", pageFile, row)
+		}
+	}
 }
 
 // TestPageHasEveryMeasuredCell: no stored measurement is left out of the table of cells, and the page's text is current.
@@ -37,8 +56,8 @@ func TestPageHasEveryMeasuredCell(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range storedCells(t) {
-		if measured := fmt.Sprintf(",%d,%s,", len(c.runs), strings.Join(sampleFields(c.Measured), ",")); !strings.Contains(string(table), measured) {
+	for _, c := range storedCells(t, "../../"+measuredFile) {
+		if measured := fmt.Sprintf(",%d,%s,", len(c.FileRows), strings.Join(valueFields(c.Measured, c.MeasuredHalf, cellDigits), ",")); !strings.Contains(string(table), measured) {
 			t.Errorf("%s lacks %s, %s: regenerate it with go run ./scripts/validity -real", cellsFile, c.variant(), c.conditions())
 		}
 	}
@@ -71,12 +90,12 @@ func TestImport(t *testing.T) {
 	if err := importMeasured(stored, heldOutSet, []string{results}); err == nil {
 		t.Error("the same run was stored twice")
 	}
-	read, err := readMeasured(stored)
-	if err != nil || len(read) != 1 {
-		t.Fatal(read, err)
+	read := storedCells(t, stored)
+	if len(read) != 1 || read[0].columns[seedColumn] != "7" || !strings.HasSuffix(read[0].Command, " --seed 1,2,3,4,5") {
+		t.Fatal(read)
 	}
-	again, err := runsOf(read[0].flags)
-	if ratio := read[0].sample[accuracy.Throughput].Mean / r.Throughput; err != nil || again[0].Identity() != runs[0].Identity() || ratio < 0.9999 || ratio > 1.0001 {
-		t.Errorf("read %+v (%v), want the throughput %g of %s", read[0], err, r.Throughput, r.Command)
+	runs[0].Seed = 1
+	if ratio := read[0].Measured[comparedThroughput.Name] / r.Throughput; read[0].spec.Identity() != runs[0].Identity() || ratio < 0.9999 || ratio > 1.0001 {
+		t.Errorf("read %+v, want the throughput %g of %s", read[0], r.Throughput, r.Command)
 	}
 }

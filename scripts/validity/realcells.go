@@ -3,14 +3,13 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
 
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/experiment/calibrate"
 	"interleave/reports"
-	"interleave/sim/rng"
-	"interleave/sim/spec"
 )
 
 // The sets of measured runs.
@@ -23,95 +22,41 @@ const (
 
 var setNames = []string{contendedSet, heldOutSet, otherSet, failoverSet}
 
-// Predictions are means over this many seeds, or over as many as were measured.
-const predictionSeeds, failoverSeeds = 5, 40
+// simulateReal accepts a livelock, since real servers can livelock too.
+var simulateReal = tolerating(reports.VerdictLivelocked)
 
-// realCell is a combination of settings that was run on real servers, with one seed or several.
-type realCell struct {
-	accuracy.Cell
-	runs []measuredRun
-	spec spec.Run // of the first
-}
-
-// groupCells joins the runs that differ only in their seed and their calibration.
-func groupCells(runs []measuredRun) ([]realCell, error) {
-	var cells []realCell
-	index := map[string]int{}
-	for _, r := range runs {
-		expanded, err := runsOf(r.flags)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", r.flags, err)
-		}
-		common := expanded[0]
-		common.Seed, common.Network, common.CPUOp, common.CPUCommit, common.Fsync = 0, r.delay.String(), rng.Dist{}, rng.Dist{}, rng.Dist{}
-		key := r.set + common.Identity()
-		if _, known := index[key]; !known {
-			index[key], cells = len(cells), append(cells, realCell{spec: expanded[0]})
-		}
-		cells[index[key]].runs = append(cells[index[key]].runs, r)
+// realCells predicts the runs in a file, and returns their cells by set.
+func realCells(file string, execute calibrate.Executor) (map[string][]measuredCell, error) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
 	}
-	for i := range cells {
-		var samples []accuracy.Sample
-		for _, r := range cells[i].runs {
-			samples = append(samples, r.sample)
-		}
-		cells[i].Measured = accuracy.Mean(samples)
+	cells, err := compare(file, string(text), "", descriptiveColumns, execute)
+	if err != nil {
+		return nil, err
 	}
-	slices.SortStableFunc(cells, func(a, b realCell) int {
+	slices.SortStableFunc(cells, func(a, b measuredCell) int {
 		return cmp.Or(slices.Index(variants, a.variant())-slices.Index(variants, b.variant()), cmp.Compare(a.delay(), b.delay()), a.spec.Clients-b.spec.Clients)
 	})
-	return cells, nil
-}
-
-// predict simulates the cell with the calibration of its first run.
-func (c *realCell) predict() error {
-	runs := slices.Repeat([]spec.Run{c.spec}, max(predictionSeeds, len(c.runs)))
-	if c.spec.HasFaults() {
-		runs = slices.Repeat(runs[:1], failoverSeeds)
-	}
-	for i := range runs {
-		runs[i] = runs[i].Clone()
-		runs[i].Seed = rng.Seed(i + 1)
-	}
-	results, err := carryOut(runs, reports.VerdictLivelocked) // real servers can livelock too
-	if err != nil {
-		return err
-	}
-	var samples []accuracy.Sample
-	for _, r := range results {
-		samples = append(samples, accuracy.Of(r))
-	}
-	c.Predicted = accuracy.Mean(samples)
-	return nil
-}
-
-// predictedCells returns the cells of a file by set.
-func predictedCells(file string) (map[string][]realCell, error) {
-	runs, err := readMeasured(file)
-	if err != nil {
-		return nil, err
-	}
-	cells, err := groupCells(runs)
-	if err != nil {
-		return nil, err
-	}
-	sets := map[string][]realCell{}
+	sets := map[string][]measuredCell{}
 	for _, c := range cells {
-		if err := c.predict(); err != nil {
-			return nil, err
-		}
-		sets[c.runs[0].set] = append(sets[c.runs[0].set], c)
+		sets[c.set()] = append(sets[c.set()], c)
 	}
 	return sets, nil
 }
 
-func (c *realCell) delay() time.Duration { return c.runs[0].delay }
+func (c *measuredCell) set() string { return c.columns[setColumn] }
+
+func (c *measuredCell) delay() time.Duration {
+	d, _ := time.ParseDuration(c.columns[delayColumn]) // importMeasured wrote it
+	return d
+}
 
 var variants = []string{"etcd Txn", "etcd STM", "PostgreSQL NOWAIT", "PostgreSQL lock_timeout"}
 
 // variant names the system with its client or lock policy.
-func (c *realCell) variant() string {
-	switch s := &c.spec; {
+func (c *measuredCell) variant() string {
+	switch s := c.spec; {
 	case s.Protocol == "etcd" && s.Param["etcd.client"] == "stm":
 		return variants[1]
 	case s.Protocol == "etcd":
@@ -124,8 +69,8 @@ func (c *realCell) variant() string {
 }
 
 // conditions describes the settings that vary within the cell's set.
-func (c *realCell) conditions() string {
-	s := &c.spec
+func (c *measuredCell) conditions() string {
+	s := c.spec
 	words := []string{c.delay().String()}
 	if s.HasFaults() {
 		kind, _, _ := strings.Cut(s.Fault, ":")
@@ -139,17 +84,8 @@ func (c *realCell) conditions() string {
 	if s.Clients > 1 {
 		words = append(words, strings.Replace(s.Get("retry"), "exponential", "backoff", 1))
 	}
-	if c.runs[0].set == heldOutSet {
+	if c.set() == heldOutSet {
 		words = append(words, s.Get("keys")+" keys", s.Get("ops")+" ops", "read "+cmp.Or(s.Get("read"), "0"))
 	}
 	return strings.Join(words, ", ")
-}
-
-// errorsOf returns the absolute errors of the cells in a metric.
-func errorsOf(cells []realCell, m accuracy.Metric) accuracy.Errors {
-	var plain []accuracy.Cell
-	for i := range cells {
-		plain = append(plain, cells[i].Cell)
-	}
-	return accuracy.ErrorsOf(plain, m)
 }

@@ -5,16 +5,22 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/render/calreport"
 )
 
 // cellsFile has one row for each cell, as measured and as predicted.
 const cellsFile = "docs/measured.csv"
 
-var metricColumns = [accuracy.NumMetrics]string{"throughput", "abort_ratio", "p99_s", "longest_gap_s"}
+var (
+	realMetrics   = []metric.Metric{comparedThroughput, comparedAborts, comparedP99, comparedOutage}
+	metricColumns = []string{"throughput", "abort_ratio", "p99_s", "longest_gap_s"}
+)
+
+const cellDigits = 4
 
 // cellsCSV returns the text of cellsFile. A half-width is empty if there is no confidence interval.
-func cellsCSV(sets map[string][]realCell) (string, error) {
+func cellsCSV(sets map[string][]measuredCell) (string, error) {
 	header := []string{"set", "system", "conditions", "runs"}
 	for _, side := range []string{"measured_", "predicted_"} {
 		for _, name := range metricColumns {
@@ -24,8 +30,8 @@ func cellsCSV(sets map[string][]realCell) (string, error) {
 	rows := [][]string{header}
 	for _, set := range setNames {
 		for _, c := range sets[set] {
-			row := append([]string{set, c.variant(), c.conditions(), strconv.Itoa(len(c.runs))}, sampleFields(c.Measured)...)
-			rows = append(rows, append(row, sampleFields(c.Predicted)...))
+			row := append([]string{set, c.variant(), c.conditions(), strconv.Itoa(len(c.FileRows))}, valueFields(c.Measured, c.MeasuredHalf, cellDigits)...)
+			rows = append(rows, append(row, valueFields(c.Predicted, c.PredictedHalf, cellDigits)...))
 		}
 	}
 	var text strings.Builder
@@ -33,13 +39,19 @@ func cellsCSV(sets map[string][]realCell) (string, error) {
 	return text.String(), err
 }
 
-func sampleFields(s accuracy.Sample) (fields []string) {
-	for _, e := range s {
-		half := ""
-		if e.HasInterval() {
-			half = strconv.FormatFloat(e.Half, 'g', 4, 64)
+// valueFields returns the mean and the half-width of each of realMetrics, with times in seconds.
+func valueFields(means, halves calreport.Values, digits int) (fields []string) {
+	for _, m := range realMetrics {
+		for _, values := range []calreport.Values{means, halves} {
+			field := ""
+			if x, ok := values[calreport.Key(m)]; ok {
+				if m.Unit == metric.Time {
+					x /= 1e9
+				}
+				field = strconv.FormatFloat(x, 'g', digits, 64)
+			}
+			fields = append(fields, field)
 		}
-		fields = append(fields, strconv.FormatFloat(e.Mean, 'g', 4, 64), half)
 	}
 	return fields
 }

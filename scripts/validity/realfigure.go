@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/experiment/accuracy"
 	"interleave/reports/draw"
 )
 
@@ -25,23 +24,25 @@ const (
 )
 
 // realFigure plots predicted against measured throughput, and the error of each cell.
-func realFigure(sets map[string][]realCell) string {
+func realFigure(sets map[string][]measuredCell) string {
 	cells := slices.Concat(sets[otherSet], sets[contendedSet], sets[heldOutSet])
 	least, most := math.Inf(1), 0.0
 	for _, c := range cells {
-		for _, s := range []accuracy.Sample{c.Measured, c.Predicted} {
-			least, most = min(least, s[accuracy.Throughput].Mean), max(most, s[accuracy.Throughput].Mean)
-		}
+		measured, predicted := c.Measured[comparedThroughput.Name], c.Predicted[comparedThroughput.Name]
+		least, most = min(least, measured, predicted), max(most, measured, predicted)
 	}
 	x, y := draw.ByFactors(least, most, plotLeft, plotRight), draw.ByFactors(least, most, plotBottom, plotTop)
 	values := panel("Predicted throughput (txn/s)", measuredThroughput, x, y)
 	values.Line("axis", plotLeft, plotBottom, plotRight, plotTop)
-	plotCells(values, cells, x, func(c *realCell) float64 { return y.At(c.Predicted[accuracy.Throughput].Mean) })
+	plotCells(values, cells, x, func(c *measuredCell) float64 { return y.At(c.Predicted[comparedThroughput.Name]) })
 
 	y = draw.Covering(-maxDrawnError, maxDrawnError, 8, plotBottom, plotTop)
 	errors := panel("Error of the prediction (%); larger ones are on the edge", measuredThroughput, x, y)
 	errors.Line("axis", plotLeft, y.At(0), plotRight, y.At(0))
-	plotCells(errors, cells, x, func(c *realCell) float64 { return y.At(100 * c.Error(accuracy.Throughput)) })
+	plotCells(errors, cells, x, func(c *measuredCell) float64 {
+		e, _ := c.Error(comparedThroughput) // every cell has commits
+		return y.At(100 * e)
+	})
 
 	var figure draw.Canvas
 	figure.Place(values, 10, 4)
@@ -75,10 +76,10 @@ func panel(title, xTitle string, x, y *draw.Scale) *draw.Canvas {
 	return c
 }
 
-func plotCells(canvas *draw.Canvas, cells []realCell, x *draw.Scale, y func(*realCell) float64) {
+func plotCells(canvas *draw.Canvas, cells []measuredCell, x *draw.Scale, y func(*measuredCell) float64) {
 	for i := range cells {
 		c := &cells[i]
-		marker(canvas, slices.Index(variants, c.variant()), c.runs[0].set == otherSet, x.At(c.Measured[accuracy.Throughput].Mean), y(c))
+		marker(canvas, slices.Index(variants, c.variant()), c.set() == otherSet, x.At(c.Measured[comparedThroughput.Name]), y(c))
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/template"
 
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/analysis/metric"
 )
 
 //go:embed text/realsystems.txt
@@ -17,45 +17,46 @@ var realSystemsText string
 const throughputTolerance, abortTolerance = 0.15, 0.05
 
 // realSystemsSection returns the opening of the page.
-func realSystemsSection(sets map[string][]realCell) (string, error) {
+func realSystemsSection(sets map[string][]measuredCell) (string, error) {
 	targeted := slices.Concat(sets[contendedSet], sets[heldOutSet])
-	misses := slices.DeleteFunc(slices.Clone(targeted), func(c realCell) bool {
-		return errorsOf([]realCell{c}, accuracy.Throughput).Max() <= throughputTolerance && errorsOf([]realCell{c}, accuracy.AbortRate).Max() <= abortTolerance
+	misses := slices.DeleteFunc(slices.Clone(targeted), func(c measuredCell) bool {
+		return c.within(comparedThroughput, throughputTolerance) && c.within(comparedAborts, abortTolerance)
 	})
 	var page strings.Builder
 	err := template.Must(template.New("").Option("missingkey=error").Parse(realSystemsText)).Execute(&page, map[string]string{
-		"Summary": summaryTable(sets), "Misses": cellTable(misses, accuracy.Throughput, accuracy.AbortRate, accuracy.P99),
-		"Failover": cellTable(sets[failoverSet], accuracy.LongestGap),
+		"Summary": summaryTable(sets), "Misses": cellTable(misses, comparedThroughput, comparedAborts, comparedP99),
+		"Failover": cellTable(sets[failoverSet], comparedOutage),
 	})
 	return page.String(), err
 }
 
-func summaryTable(sets map[string][]realCell) string {
+func summaryTable(sets map[string][]measuredCell) string {
 	var b strings.Builder
 	b.WriteString("| Cells | Count | Throughput: median error | Within 15% | Largest | Abort rate: largest error, points | p99: median error |\n|---|--:|--:|--:|--:|--:|--:|")
-	row := func(name string, cells []realCell, keep func(*realCell) bool) {
-		if cells = slices.DeleteFunc(slices.Clone(cells), func(c realCell) bool { return !keep(&c) }); len(cells) == 0 {
+	row := func(name string, cells []measuredCell, keep func(*measuredCell) bool) {
+		if cells = slices.DeleteFunc(slices.Clone(cells), func(c measuredCell) bool { return !keep(&c) }); len(cells) == 0 {
 			return
 		}
-		throughput := errorsOf(cells, accuracy.Throughput)
-		fmt.Fprintf(&b, "\n| %s | %d | %.1f%% | %d | %.0f%% | %.1f | %.0f%% |", name, len(cells), 100*throughput.Median(), throughput.Within(throughputTolerance),
-			100*throughput.Max(), 100*errorsOf(cells, accuracy.AbortRate).Max(), 100*errorsOf(cells, accuracy.P99).Median())
+		throughput := accuracyOf(cells, comparedThroughput)
+		within := slices.DeleteFunc(slices.Clone(cells), func(c measuredCell) bool { return !c.within(comparedThroughput, throughputTolerance) })
+		fmt.Fprintf(&b, "\n| %s | %d | %.1f%% | %d | %.0f%% | %.1f | %.0f%% |", name, len(cells), 100*throughput.Median, len(within),
+			100*throughput.Largest, 100*accuracyOf(cells, comparedAborts).Largest, 100*accuracyOf(cells, comparedP99).Median)
 	}
-	all := func(*realCell) bool { return true }
+	all := func(*measuredCell) bool { return true }
 	row("**Contended, with a delay**", sets[contendedSet], all)
 	for _, v := range variants {
-		row(v, sets[contendedSet], func(c *realCell) bool { return c.variant() == v })
+		row(v, sets[contendedSet], func(c *measuredCell) bool { return c.variant() == v })
 	}
 	row("**Held out**", sets[heldOutSet], all)
-	row("One client, with a delay", sets[otherSet], func(c *realCell) bool { return c.delay() > 0 })
-	row("No delay", sets[otherSet], func(c *realCell) bool { return c.delay() == 0 })
+	row("One client, with a delay", sets[otherSet], func(c *measuredCell) bool { return c.delay() > 0 })
+	row("No delay", sets[otherSet], func(c *measuredCell) bool { return c.delay() == 0 })
 	return b.String()
 }
 
-var metricHeads = [accuracy.NumMetrics]string{"txn/s", "Abort rate", "p99", "Longest gap"}
+var metricHeads = map[metric.Metric]string{comparedThroughput: "txn/s", comparedAborts: "Abort rate", comparedP99: "p99", comparedOutage: "Longest gap"}
 
 // cellTable shows each metric as measured, as predicted, and its error.
-func cellTable(cells []realCell, metrics ...accuracy.Metric) string {
+func cellTable(cells []measuredCell, metrics ...metric.Metric) string {
 	if len(cells) == 0 {
 		return "None."
 	}
@@ -67,9 +68,10 @@ func cellTable(cells []realCell, metrics ...accuracy.Metric) string {
 	b.WriteString("\n|---|---|--:|" + strings.Repeat("--:|", 3*len(metrics)))
 	for i := range cells {
 		c := &cells[i]
-		fmt.Fprintf(&b, "\n| %s | %s | %d |", c.variant(), c.conditions(), len(c.runs))
+		fmt.Fprintf(&b, "\n| %s | %s | %d |", c.variant(), c.conditions(), len(c.FileRows))
 		for _, m := range metrics {
-			fmt.Fprintf(&b, " %s | %s | %s |", c.Measured.Text(m), c.Predicted.Text(m), c.ErrorText(m))
+			measured, predicted, errorText := c.WithIntervals(m)
+			fmt.Fprintf(&b, " %s | %s | %s |", measured, predicted, errorText)
 		}
 	}
 	return b.String()

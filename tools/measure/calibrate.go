@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/leastsq"
 	"interleave/sim/spec"
 )
 
@@ -76,34 +77,31 @@ func calibrate(ctx context.Context, s *system, like *spec.Run, delay time.Durati
 	return c, err
 }
 
-// fit sets unknown, a field of c, so that the model has the error of base on s, or none if base is nil.
-// That error is only nearly linear: under parallel sync, a long fsync of the leader outlasts the replication.
-// So a cost beyond the first trial is fitted again, with the estimate as the trial.
+// fit sets unknown, a field of c, so that the model has the error of base on s, or none if base is nil. It uses the
+// solver of simulate calibrate. The command itself does not apply, since the overhead is added to a known delay
+// and is no factor on a setting.
 func (c *costs) fit(unknown *time.Duration, s, base *sample) error {
-	const trial = time.Millisecond
-	if err := c.fitLine(unknown, trial, s, base); err != nil || *unknown <= trial {
-		return err
-	}
-	return c.fitLine(unknown, *unknown, s, base)
-}
-
-// fitLine is fit by a straight line through the errors at 0 and at trial.
-func (c *costs) fitLine(unknown *time.Duration, trial time.Duration, s, base *sample) error {
-	var at [2]time.Duration
-	for i := range at {
-		*unknown = time.Duration(i) * trial
-		var err error
-		if at[i], err = s.modelError(*c); err == nil && base != nil {
-			var common time.Duration
-			common, err = base.modelError(*c)
-			at[i] -= common
+	// The search covers 0.2µs to 200ms.
+	const start, maxFactor = 200 * time.Microsecond, 1000
+	at := func(x []float64) time.Duration { return time.Duration(float64(start) * math.Exp(x[0])) }
+	solution, err := leastsq.Minimize(func(points ...[]float64) (residuals [][]float64, _ error) {
+		for _, x := range points {
+			*unknown = at(x)
+			excess, err := s.modelError(*c)
+			if err == nil && base != nil {
+				var common time.Duration
+				common, err = base.modelError(*c)
+				excess -= common
+			}
+			if err != nil {
+				return nil, err
+			}
+			residuals = append(residuals, []float64{float64(excess) / float64(start)})
 		}
-		if err != nil {
-			return err
-		}
-	}
-	*unknown = max(time.Duration(float64(trial)*float64(at[0])/float64(at[0]-at[1])), 0)
-	return nil
+		return residuals, nil
+	}, 1, math.Log(maxFactor))
+	*unknown = at(solution.X)
+	return err
 }
 
 // batch is requests that ran one after another.

@@ -27,6 +27,7 @@ func TestFitRecoversFsync(t *testing.T) {
 		if s.fixed, err = s.modelError(c); err != nil {
 			t.Fatal(err)
 		}
+		c.fsync = 0
 		if err := c.fit(&c.fsync, s, nil); err != nil || math.Abs(float64(c.fsync-want)) > 0.02*float64(want) {
 			t.Errorf("fitted %v (%v), want %v", c.fsync, err, want)
 		}

@@ -6,10 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/accuracy"
+	"interleave/internal/render/calreport"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"
 )
@@ -33,12 +35,15 @@ func (s *study) cells() (cells [][]*pair) {
 	return cells
 }
 
-func cellOf(seeds []*pair) accuracy.Cell {
-	var measured, predicted []accuracy.Sample
+// compare sets the measurements of a cell beside their predictions.
+func compare(seeds []*pair, metrics []metric.Metric) (row calreport.Row) {
+	var measured, predicted []*reports.Result
 	for _, p := range seeds {
-		measured, predicted = append(measured, accuracy.Of(p.measured)), append(predicted, accuracy.Of(p.predicted))
+		measured, predicted = append(measured, p.measured), append(predicted, p.predicted)
 	}
-	return accuracy.Cell{Measured: accuracy.Mean(measured), Predicted: accuracy.Mean(predicted)}
+	row.Measured, row.MeasuredHalf = calreport.Estimates(metrics, measured)
+	row.Predicted, row.PredictedHalf = calreport.Estimates(metrics, predicted)
+	return row
 }
 
 // title names a run by its protocol, and by the settings that tell it from the others.
@@ -71,18 +76,19 @@ func (s *study) text() string {
 	paragraph("%s on loopback, %s", s.server, units.Plural(runtime.NumCPU(), "CPU"))
 	paragraph("Calibrated with one client: %s per message beyond the delay, %s of CPU per operation, %s per fsync",
 		units.Time(int64(s.costs.overhead)), units.Time(int64(s.costs.cpu)), units.Time(int64(s.costs.fsync)))
-	metrics := []accuracy.Metric{accuracy.Throughput, accuracy.AbortRate, accuracy.P99}
+	metrics := []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric}
 	heads := []string{"", "txn/s", "abort rate", "p99 latency"}
 	if slices.ContainsFunc(s.pairs, func(p *pair) bool { return p.given.HasFaults() }) {
-		metrics, heads = append(metrics, accuracy.LongestGap), append(heads, "longest gap")
+		metrics, heads = append(metrics, result.KnownMetrics().MustParse("longest_outage")), append(heads, "longest gap")
 	}
 	groups := s.cells()
-	var cells []accuracy.Cell
+	var cells []calreport.Row
 	for _, seeds := range groups {
-		cell, table := cellOf(seeds), layout.Table{Heads: heads, Names: 1}
+		cell, table := compare(seeds, metrics), layout.Table{Heads: heads, Names: 1}
 		rows := [][]string{{"measured"}, {"predicted"}, {"error"}}
 		for _, m := range metrics {
-			rows[0], rows[1], rows[2] = append(rows[0], cell.Measured.Text(m)), append(rows[1], cell.Predicted.Text(m)), append(rows[2], cell.ErrorText(m))
+			measured, predicted, errorText := cell.WithIntervals(m)
+			rows[0], rows[1], rows[2] = append(rows[0], measured), append(rows[1], predicted), append(rows[2], errorText)
 		}
 		table.Rows, cells = rows, append(cells, cell)
 		b.WriteString("\n")
@@ -93,17 +99,17 @@ func (s *study) text() string {
 		}
 	}
 	b.WriteString("\n")
-	if errors := accuracy.ErrorsOf(cells, accuracy.Throughput); len(cells) > 1 {
-		paragraph("Throughput error in %d cells: median %.1f%%, largest %.1f%%", len(cells), 100*errors.Median(), 100*errors.Max())
+	if a := calreport.AccuracyOf(cells, result.ThroughputMetric.Metric); a.Rows > 1 {
+		paragraph("Throughput error in %d cells: median %.1f%%, largest %.1f%%", a.Rows, 100*a.Median, 100*a.Largest)
 	}
-	paragraph("± is the 95%% confidence interval. The abort rate's error is in points.")
+	paragraph("± is the 95%% confidence interval. pp is percentage points.")
 	if !s.failed() {
 		paragraph("Passed on the real servers: isolation, reads, durability, invariant")
 	}
 	return b.String()
 }
 
-func warnings(seeds []*pair, cell *accuracy.Cell) (all []string) {
+func warnings(seeds []*pair, cell *calreport.Row) (all []string) {
 	busiest := 0.0
 	for _, p := range seeds {
 		busiest = max(busiest, p.measured.Measured.CPUUtilization)
@@ -116,7 +122,8 @@ func warnings(seeds []*pair, cell *accuracy.Cell) (all []string) {
 	if busiest >= busyMachine {
 		all = append(all, fmt.Sprintf("note: the machine's CPUs were %.0f%% busy, which the model does not know; use fewer clients or --jobs, or a longer delay", 100*busiest))
 	}
-	if !cell.Measured[accuracy.Throughput].HasInterval() || !cell.Predicted[accuracy.Throughput].HasInterval() {
+	_, measuredHasInterval := cell.MeasuredHalf[result.ThroughputMetric.Name]
+	if _, predictedHasInterval := cell.PredictedHalf[result.ThroughputMetric.Name]; !measuredHasInterval || !predictedHasInterval {
 		all = append(all, "note: no confidence interval; use a longer --duration, or --seed 1..5")
 	}
 	return all

@@ -160,14 +160,10 @@ func (cmd *calibrateCommand) calibrate(ctx context.Context, plan *calibrate.Plan
 	}
 	e := newSearchExecutor(cmd.env, nil, cmd.jobs, store)
 	defer e.status.Stop()
-	outcome, err := plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
+	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
 		e.status.Show(fmt.Sprintf("%s: runs %d to %d", stage, e.done+1, e.done+len(jobs)))
 		return e.runBatch(ctx, jobs)
 	})
-	if err != nil {
-		return nil, err
-	}
-	return outcome.Report, nil
 }
 
 // save writes the files of --out, and returns their names in short.

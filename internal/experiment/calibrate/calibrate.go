@@ -23,6 +23,7 @@ import (
 	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/spec"
 )
 
 // Limits of the file.
@@ -108,15 +109,13 @@ func (o Options) check(source Source) error {
 	return nil
 }
 
-// Outcome is the result of a calibration.
-type Outcome struct {
-	Report *calreport.Report
-	// Results has the runs that predict each row of the report.
-	Results [][]*reports.Result
+// Row returns the first run of a row of the report, at the starting costs, and the cells of its first measurement.
+func (p *Plan) Row(i int) (run *spec.Run, cells []string) {
+	return &p.rows[i].runs[0], p.rows[i].measurements[0].Cells
 }
 
 // Run fits the costs and predicts every row.
-func (p *Plan) Run(execute Executor) (*Outcome, error) {
+func (p *Plan) Run(execute Executor) (*calreport.Report, error) {
 	s := newSampler(execute)
 	report := &calreport.Report{FormatVersion: calreport.FormatVersion, Version: sim.Version, Metrics: p.metrics, Costs: []calreport.Cost{}}
 	if p.unknowns != nil {
@@ -141,7 +140,7 @@ func (p *Plan) Run(execute Executor) (*Outcome, error) {
 		report.Rows = append(report.Rows, samples[i].compare(results[i], p.metrics, varying))
 	}
 	report.Summarize()
-	return &Outcome{report, results}, nil
+	return report, nil
 }
 
 func factorsOf(costs []calreport.Cost) (factors []float64) {

@@ -43,11 +43,11 @@ func calibrated(t *testing.T, text string, o Options, engine func(*spec.Run) *re
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome, err := p.Run(executor(engine))
+	report, err := p.Run(executor(engine))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return p, outcome.Report
+	return p, report
 }
 
 // measuredWith returns what formula gives with the CPU costs and fsync multiplied, and with relative noise.

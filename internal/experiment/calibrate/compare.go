@@ -22,7 +22,7 @@ func (s sample) compare(results []*reports.Result, metrics []metric.Metric, vary
 		UsedForFit: r.usedForFit, Protocol: r.runs[0].Protocol, Command: s.command(),
 		Settings: map[string]any{protocolName: r.runs[0].Protocol},
 		Measured: calreport.Values{}, MeasuredHalf: calreport.Values{}, Spread: calreport.Values{},
-		Predicted: calreport.Values{}, PredictedHalf: calreport.Values{},
+		Predicted: calreport.Values{},
 	}
 	r.describe(&out, varying)
 	for i, result := range results {
@@ -34,40 +34,20 @@ func (s sample) compare(results []*reports.Result, metrics []metric.Metric, vary
 			out.Verdict = string(result.Verdict)
 		}
 	}
+	metrics = slices.DeleteFunc(slices.Clone(metrics), func(m metric.Metric) bool { return r.values(m) == nil })
 	for _, m := range metrics {
 		values, key := r.values(m), calreport.Key(m)
-		if values == nil {
-			continue
-		}
 		mean, squares := stats.MeanAndSquares(values)
 		if out.Measured[key] = mean; len(values) > 1 {
 			out.Spread[key], out.MeasuredHalf[key] = math.Sqrt(squares/float64(len(values)-1)), stats.Mean95(values).Half
 		} else if half, given := r.measurements[0].halves[m]; given {
 			out.MeasuredHalf[key] = half
 		}
-		if predicted, defined := Estimate(m, results); defined && !out.Failed {
-			if out.Predicted[key] = predicted.Mean; predicted.Known() {
-				out.PredictedHalf[key] = predicted.Half
-			}
-		}
+	}
+	if !out.Failed {
+		out.Predicted, out.PredictedHalf = calreport.Estimates(metrics, results)
 	}
 	return out
-}
-
-// Estimate returns the mean of a metric over runs that differ only in their seed, with its 95% confidence interval.
-// It is undefined if a run lacks the metric.
-func Estimate(m metric.Metric, runs []*reports.Result) (i reports.Interval, defined bool) {
-	values := make([]float64, len(runs))
-	for j, r := range runs {
-		if i, defined = r.Estimate(m.Class, m.Name); !defined {
-			return i, false
-		}
-		values[j] = i.Mean
-	}
-	if len(runs) > 1 {
-		i = reports.Interval(stats.Mean95(values))
-	}
-	return i, true
 }
 
 // command returns the command that repeats the runs of a sample.

@@ -1,0 +1,62 @@
+package main
+
+import (
+	"interleave/internal/analysis/metric"
+	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/calreport"
+	"interleave/reports"
+	"interleave/reports/result"
+	"interleave/sim/spec"
+)
+
+var (
+	comparedThroughput, comparedAborts = metricNamed("throughput"), metricNamed("abort_ratio")
+	comparedP99, comparedOutage        = metricNamed("p99"), metricNamed("longest_outage")
+)
+
+func metricNamed(name string) metric.Metric { return result.KnownMetrics().MustParse(name) }
+
+// measuredCell is a combination of settings that was measured once or several times, with its prediction.
+type measuredCell struct {
+	calreport.Row
+	spec    *spec.Run
+	columns []string // of its first measurement
+}
+
+// compare is simulate calibrate without --fit.
+func compare(name, table, specText string, ignore []string, execute calibrate.Executor) ([]measuredCell, error) {
+	plan, err := calibrate.New(name, table, calibrate.NewSource(specText), calibrate.Options{Ignore: ignore})
+	if err != nil {
+		return nil, err
+	}
+	report, err := plan.Run(execute)
+	if err != nil {
+		return nil, err
+	}
+	cells := make([]measuredCell, len(report.Rows))
+	for i := range cells {
+		cells[i].Row = report.Rows[i]
+		cells[i].spec, cells[i].columns = plan.Row(i)
+	}
+	return cells, nil
+}
+
+// tolerating returns an executor under which any other verdict than ok and the given ones is an error.
+func tolerating(verdicts ...reports.Verdict) calibrate.Executor {
+	return func(_ string, jobs []pool.Job) ([]*reports.Result, error) { return executeJobs(jobs, verdicts) }
+}
+
+func accuracyOf(cells []measuredCell, m metric.Metric) calreport.Accuracy {
+	rows := make([]calreport.Row, len(cells))
+	for i := range cells {
+		rows[i] = cells[i].Row
+	}
+	return calreport.AccuracyOf(rows, m)
+}
+
+// within reports whether the cell's error in a metric is at most tolerance.
+func (c *measuredCell) within(m metric.Metric, tolerance float64) bool {
+	e, defined := c.Error(m)
+	return defined && -tolerance <= e && e <= tolerance
+}
