@@ -58,6 +58,7 @@ func (l *Latches) prune(now event.Time) {
 	if l.rows == nil {
 		l.rows = map[txnproto.Key]latch{}
 	}
+	// order: each row is tested independently
 	maps.DeleteFunc(l.rows, func(_ txnproto.Key, row latch) bool {
 		return row.freeAt <= now && row.busy < now.Sub(row.added)/idleness
 	})
