@@ -82,7 +82,7 @@ func probes() []probe {
 		{"latch", "0s", "5ms", conflicts, changes},
 		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
 		{"retry-buffer", "0", "4", conflicts + "retry=fixed backoff=20ms", changesRetries},
-		{"retry-discount", "0", "0.9", conflicts + "cpu-op=1ms", changes},
+		{"retry-discount", "0", "0.9", conflicts + "cpu-op=1ms requests=200", changes},
 		{"cpus", "1", "8", busy + "cpu-op=2ms", faster},
 		{"serve", "arrived", "granted", conflicts + "cpu-op=1ms", changes},
 		{"admission", "immediate", "idle-cpu", busy + "logic=node cpus=1 cpu-op=2ms", changes},
