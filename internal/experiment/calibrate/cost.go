@@ -163,6 +163,7 @@ func (u unknown) commonValues(samples []sample) map[string]string {
 			values[c.Setting] = c.Value
 		}
 	}
+	// order: each entry is kept or deleted independently of the others
 	maps.DeleteFunc(values, func(name, _ string) bool { return differs[name] })
 	return values
 }

@@ -85,6 +85,7 @@ func (s Settings) overriddenBy(other Settings) Settings {
 	return append(s.except(other.assigns), other...)
 }
 
+// String returns a text that is equal for equal settings.
 func (s Settings) String() string {
 	var words []string
 	for _, c := range s {
