@@ -19,8 +19,9 @@ const (
 	kindBits = 3
 	kindMask = 1<<kindBits - 1
 	// maxNodes is the largest number of transactions in a graph. The limit is half the number of vertices that an
-	// arc can address, because two kinds of graph have two vertices for each transaction: a layered view (see the
-	// view type), and the result of timeline.addTimeVertices.
+	// arc can address, because two searches need two vertices for each transaction: the search for cycles that
+	// snapshot isolation prohibits (see view.layered), and the search for real-time cycles (see
+	// timeline.addTimeVertices).
 	maxNodes = 1<<(32-kindBits-1) - 1
 )
 
@@ -66,9 +67,9 @@ func (g *adjacency) filter(keep func(from, to uint32, k EdgeKind) bool) *adjacen
 	return out
 }
 
-// selection is the set of transactions (dsg nodes) from which an adjacency is built. The transactions are divided
-// into groups such that every cycle lies within one group. The adjacency can therefore omit the edges between
-// groups.
+// selection is the set of transactions from which an adjacency is built. The transactions are divided into groups,
+// such as strongly connected components, so that every cycle lies within one group. The adjacency can therefore omit
+// the edges between groups.
 type selection struct {
 	vertex   []uint32 // maps each dsg node to its vertex, or to the constant none if it is not selected
 	selected []uint64 // a bitmap of the selected dsg nodes
@@ -89,7 +90,8 @@ func newSelection(nodes, capacity uint32) *selection {
 	return s
 }
 
-// add selects a graph node, puts it in the given group, and assigns it the next unused vertex index.
+// add adds a transaction, given by its index in the dsg, to the selection, and assigns it the next unused vertex
+// index. Transactions that can lie on a common cycle must be added with the same group number.
 func (s *selection) add(node, group uint32) {
 	s.vertex[node] = uint32(len(s.node))
 	s.selected[node/64] |= 1 << (node % 64)
@@ -97,9 +99,9 @@ func (s *selection) add(node, group uint32) {
 	s.group = append(s.group, group)
 }
 
-// vertices returns the endpoints of an edge as vertices, and whether both are selected and in the same group. Most
-// edges are not selected, so the method first tests the bitmap s.selected, which is small enough to stay in the CPU
-// cache.
+// vertices returns the vertex indexes of the two endpoints of e. ok is true if both endpoints are in the selection
+// and have the same value in s.group. Most edges have an endpoint outside the selection, so the method first tests
+// the bitmap s.selected, which is small enough to stay in the CPU cache.
 func (s *selection) vertices(e *edge) (from, to uint32, ok bool) {
 	if (s.selected[e.from/64]>>(e.from%64))&(s.selected[e.to/64]>>(e.to%64))&1 == 0 {
 		return 0, 0, false
@@ -108,8 +110,8 @@ func (s *selection) vertices(e *edge) (from, to uint32, ok bool) {
 	return from, to, s.group[from] == s.group[to]
 }
 
-// build returns the adjacency of the edges between selected nodes of the same group. It calls eachEdge
-// twice: first to count the edges, and then to store them.
+// build returns an adjacency with the edges whose endpoints are both in the selection and have the same value in
+// s.group. It calls the function eachEdge twice: first to count the edges, and then to store them.
 func (s *selection) build(eachEdge func(yield func(e edge))) *adjacency {
 	g := &adjacency{node: s.node, first: make([]uint32, len(s.node)+1)}
 	eachEdge(func(e edge) {
@@ -131,9 +133,8 @@ func (s *selection) build(eachEdge func(yield func(e edge))) *adjacency {
 	return g
 }
 
-// selectComponents returns a new selection of the transactions that lie on a cycle, with one group for each
-// strongly connected component. The argument is the result of view.components: component[u] is the component of
-// vertex u of s.
+// selectComponents returns a new selection of the transactions that lie on a cycle, grouped by strongly connected
+// component. The argument is the result of view.components: component[u] is the component number of vertex u.
 func (s *selection) selectComponents(component []uint32) *selection {
 	out := newSelection(uint32(len(s.vertex)), 0)
 	for u, node := range s.node {
@@ -157,7 +158,8 @@ type view struct {
 	layered bool
 }
 
-// size returns the number of vertices of the view, counting both copies of each vertex if the view is layered.
+// size returns the number of vertices of the view. If v.layered is set, the view has two copies of each vertex of
+// the adjacency, and both are counted.
 func (v *view) size() int {
 	if v.layered {
 		return 2 * len(v.node)
@@ -165,8 +167,8 @@ func (v *view) size() int {
 	return len(v.node)
 }
 
-// lower returns the vertex of the adjacency that vertex u of the view represents. The result differs from u only if
-// u is an upper copy in a layered view (see the view type).
+// lower converts the vertex index u of the view to a vertex index of the underlying adjacency. The two differ only
+// if v.layered is set: vertex i of the n vertices in the adjacency then appears in the view twice, as i and as n+i.
 func (v *view) lower(u uint32) uint32 {
 	if n := uint32(len(v.node)); u >= n {
 		return u - n

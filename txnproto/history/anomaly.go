@@ -106,10 +106,10 @@ type Anomaly struct {
 	Cycle   []Edge  // empty for Inconsistent, G1a and G1b
 	Because string  // the explanation if Cycle is empty
 	Breaks  []Level // the levels that prohibit the anomaly, in the order of Levels
-	// Against lists the transactions whose own isolation level the anomaly violates. It is set only if
-	// transactions have their own levels (Commit.Level). In such a history, an empty list means that the
-	// levels of the transactions allow the anomaly. The exception is Inconsistent, which has no list and
-	// violates every level.
+	// Against lists the transactions whose own isolation level the anomaly violates. It is set only in a history
+	// with per-transaction levels (Commit.Level). There, an empty list means that the levels of the transactions
+	// allow the anomaly. The exception is an anomaly of kind Inconsistent, which violates every level although its
+	// list is empty.
 	Against []Party
 
 	txnName func(TxnID) string // names transactions in explanations; copied from Options.TxnName

@@ -41,7 +41,8 @@ func (t *baseTable) prefetch(k Key) {
 	}
 }
 
-// set stores ver, which must not be 0, as the base of key k. The argument old is the key's previous base.
+// set stores ver, which must not be 0, as the latest discarded version of key k. The argument old is the value that
+// the table had for k until now.
 func (t *baseTable) set(k Key, old, ver uint64) {
 	if old == 0 {
 		t.byBits[bits.Len64(uint64(k))]++
@@ -56,8 +57,8 @@ func (t *baseTable) set(k Key, old, ver uint64) {
 	}
 }
 
-// growDense extends t.dense to the largest size that denseEnough accepts. It moves the keys that now fit in t.dense
-// there from t.sparse.
+// growDense extends the array t.dense to the largest size that denseEnough accepts. Keys that now fit in the array
+// are moved out of the hash table t.sparse and into the array.
 func (t *baseTable) growDense() {
 	size, keys, inside := 0, 0, 0
 	for b, n := range t.byBits {

@@ -8,10 +8,11 @@ import (
 
 // checkBatch checks a whole recording at once, and adds its anomalies to f.
 func checkBatch(rec *recording, opt *Options, sc scope, f *findings) {
-	// A long history may be checked in several windows, with one call of checkBatch for each. Clear f.broken for
-	// now, and restore the earlier windows' levels at the end. blameSharedLevel must see only the levels that this
-	// window violates, because the transactions of an earlier window may have had their own levels instead of
-	// Options.Promised.
+	// Clear f.broken, the set of violated isolation levels, during this call, and add its old contents back at the
+	// end. A long history is checked in pieces, with one call of checkBatch for each. If f.broken contains
+	// Options.Promised, blameSharedLevel concludes that a transaction running at that level was affected. That
+	// conclusion could be wrong for a violation in an earlier piece, whose transactions may have run at other
+	// levels.
 	earlier := f.broken
 	f.broken = 0
 	g := loadBatch(rec, opt, sc, f)
@@ -29,9 +30,9 @@ type batch struct {
 	rec   *recording
 	stats recordStats
 
-	// writePositions has an element for each write, and readPositions for each read, in recorded order. The element
-	// is the result of the first step of looking up the accessed key, which keyTable calls the key's position.
-	// partitionWrites and partitionReads consume these slices and set them to nil.
+	// writePositions has an element for each write, and readPositions for each read, in recorded order. Each element
+	// identifies the accessed key by the number that keyTable.position returns for the key. partitionWrites and
+	// partitionReads consume these slices and set them to nil.
 	writePositions, readPositions []uint32
 	writeBuckets, readBuckets     partition
 	accesses                      []access // the writes, grouped by key range; later reused for the reads
@@ -146,7 +147,8 @@ func (b *batch) partitionWrites() {
 	b.writePositions = nil
 }
 
-// placeWrites builds the version chain of each key (see versionOrder), one bucket of keys at a time.
+// placeWrites fills the versionOrder with the versions of each key. It processes one key range of b.writeBuckets at
+// a time.
 func (b *batch) placeWrites() {
 	versions, buckets := &b.graph.versions, &b.writeBuckets
 	keys := uint32(versions.keys.n)
@@ -162,13 +164,13 @@ func (b *batch) placeWrites() {
 	versions.start[keys] = next
 }
 
-// placeBucket builds the version chains of the keys with lo ≤ id < hi by a counting sort. The argument next is the
-// index in the versionOrder at which the first chain begins. placeBucket returns the index after the last chain.
-// The scratch slice must have an element for each key.
+// placeBucket copies the writes of the keys with lo ≤ id < hi into the versionOrder, and groups them by key with a
+// counting sort. It fills the versionOrder from the index given by the argument next, and returns the first index
+// that it did not fill. The scratch slice must have an element for each key.
 func (b *batch) placeBucket(writes []access, lo, hi, next uint32, scratch []uint32) uint32 {
 	versions := &b.graph.versions
-	// fill has an element for each key. The element first counts the key's writes, and later holds the index of the
-	// next free entry in the key's chain.
+	// The slice fill has an element for each key. The element first counts the key's writes, and later holds the
+	// index in the versionOrder at which the key's next write is stored.
 	fill := scratch[:hi-lo]
 	clear(fill)
 	for i := range writes {
@@ -205,8 +207,8 @@ func (b *batch) checkWriteCounts(f *findings) {
 	txns.missing = nil
 }
 
-// partitionReads decodes the item reads into b.accesses, grouped into buckets by key range. In the same pass it
-// checks each scan and records the scan's location in b.scans.
+// partitionReads decodes the single-key reads into b.accesses, grouped into buckets by key range. In the same pass
+// it checks each scan and records the scan's location in b.scans.
 func (b *batch) partitionReads(f *findings) {
 	all := b.accesses
 	b.scans = make([]scanRef, 0, b.stats.scans)
@@ -235,8 +237,8 @@ func (b *batch) partitionReads(f *findings) {
 	b.readPositions = nil
 }
 
-// resolveReads finds the version that each item read saw, and stores that version's slot (see dsg) in dsg.reads.
-// The slice dsg.reads reuses the memory of b.accesses.
+// resolveReads finds the version that each single-key read saw, and stores that version's index in the versionOrder
+// in dsg.reads. The slice dsg.reads reuses the memory of b.accesses.
 func (b *batch) resolveReads(f *findings) {
 	g, keys := &b.graph, &b.graph.versions.keys
 	reads, kept := b.accesses[:b.readBuckets.total], 0
@@ -285,9 +287,9 @@ func (b *batch) eachScannedKey(visit func(node, slot uint32, key Key)) {
 	}
 }
 
-// eachKeyOfScan visits each written key in the range of s, with the slot (see dsg) of the version that s saw. If
-// s.Seen does not list a key, the scan saw the key's initial version, which is the first entry of its version
-// chain.
+// eachKeyOfScan calls visit for each written key in the range of the scan s. The callback's argument slot is the
+// versionOrder index of the version that the scan saw. If s.Seen does not list a key, the scan saw the key's initial
+// version, which is the key's first entry in the versionOrder.
 func (b *batch) eachKeyOfScan(node uint32, s *Scan, visit func(node, slot uint32, key Key)) {
 	g, versions := &b.graph, &b.graph.versions
 	if s.Shard != AllShards && g.opt.ShardOf == nil {
@@ -336,8 +338,8 @@ func (b *batch) fillReadSlots(readers map[uint32][]uint32) {
 	})
 }
 
-// decodeReadSlots consumes the body of a commit record. It returns the slots (see dsg) of the versions that the
-// transaction's item reads saw.
+// decodeReadSlots consumes the body of a commit record. For each single-key read of the transaction that can cause
+// an edge, it returns the versionOrder index of the version that was read.
 func (b *batch) decodeReadSlots(cur *cursor, h *commitHead, node uint32) (slots []uint32) {
 	var key Key
 	for range h.reads {

@@ -14,10 +14,9 @@ const (
 	benchOverlap  = 32 // transactions in flight
 )
 
-// benchHistory generates a serial history of n requests. The field hold is the maximum number of commit records
-// that are held back, and delivered in random order. If the field ids is set, transaction IDs are shuffled too:
-// each is drawn at random from the hold+1 smallest unused IDs. The field hot, if not 0, is the number of hot keys,
-// which receive half of the accesses.
+// benchHistory generates a serial history of n requests. Up to benchHistory.hold commit records are delayed, and
+// delivered in random order. If benchHistory.ids is set, transaction IDs are shuffled too: each is drawn at random
+// from the hold+1 smallest unused IDs. If benchHistory.hot is not 0, that many keys receive half of the accesses.
 type benchHistory struct {
 	n    int
 	keys int // the number of keys; 0 means benchKeys

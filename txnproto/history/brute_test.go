@@ -197,7 +197,9 @@ func (o *oracle) repeatableRead() bool {
 				}
 			}
 			if o.owner[r.Key][next] == o.txns[i].id {
-				return false // the next version is this transaction's own, so no later one may be applied yet
+				// This transaction itself overwrote the version that it saw, so it cannot come after the writer of a
+				// later version.
+				return false
 			}
 			if o.row(r.Key, r.Version) && o.row(r.Key, next) {
 				return false

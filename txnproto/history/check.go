@@ -6,8 +6,8 @@ import "slices"
 func checkGraph(g *dsg, f *findings) {
 	cyclic := checkDependencyCycles(g, f)
 
-	// Transactions that were promised strict serializability must respect real time among
-	// themselves, whatever cycles the others have.
+	// If some transactions ran at strict serializable, check the real-time order among those transactions alone.
+	// That guarantee applies even if transactions at weaker levels form cycles.
 	levels := g.txns.levels
 	if slices.Contains(levels, StrictSerializable) && !f.brokenPromises.has(StrictSerializable) {
 		checkRealTimeCycles(g.restrict(func(node uint32) bool { return levels[node] == StrictSerializable }), f)
@@ -58,9 +58,10 @@ func checkDependencyCycles(g *dsg, f *findings) (cyclic bool) {
 	return true
 }
 
-// checkRealTimeCycles reports the cycles that real-time edges add to an otherwise acyclic graph. It sorts
-// the transactions by end time. In that order every real-time edge points forward, so a cycle needs a
-// dependency edge that points backward. Only the ranges that such edges span are searched.
+// checkRealTimeCycles reports the cycles that real-time edges add to an otherwise acyclic graph. It sorts the
+// transactions by end time. In that order every real-time edge points forward, so a cycle needs a dependency edge
+// that points backward. The search therefore covers only the transactions that lie between the endpoints of a
+// backward edge, including the endpoints.
 func checkRealTimeCycles(g *dsg, f *findings) {
 	t := newTimeline(g)
 	order, _ := trySerialOrder(g, t.rank)

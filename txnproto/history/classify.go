@@ -11,16 +11,19 @@ import (
 type classifier struct {
 	graph    *dsg
 	evidence map[link]*evidence
-	// readOrder has an element for each transaction (graph node) that may be the reader in an OTV anomaly. The
-	// element lists the versions that the transaction's item reads saw, as slots (see dsg) in program order.
+	// readOrder has an element for each transaction that may be the reader in an OTV anomaly. The map key is the
+	// transaction's index in the graph. The element lists the versions that the transaction's single-key reads saw,
+	// in program order, as indexes into the versionOrder.
 	readOrder map[uint32][]uint32
 }
 
-// evidence holds the conflicts that can explain one link of a cycle. There may be a choice, because two
-// transactions may conflict on several keys.
+// evidence holds the conflicts that can explain one step of a cycle, from one transaction to the next. There may be
+// a choice, because two transactions may conflict on several keys.
 type evidence struct {
-	first      edge // the first edge from dsg.eachEdge that has the link's endpoints and kind
-	lostUpdate edge // the first such edge that is rw and whose reader later overwrote the key
+	// first is the first conflict that dsg.eachEdge yields with the same endpoints and EdgeKind as the step.
+	first edge
+	// lostUpdate is the first rw conflict between these endpoints in which the reader later overwrote the key.
+	lostUpdate edge
 
 	hasFirst, hasLostUpdate bool
 }
@@ -76,8 +79,9 @@ func (c *classifier) loadReadOrder(cycles []cycle) {
 	}
 }
 
-// classify returns the phenomenon of the cycle cy, whose shape is s. For each link of the cycle, it also returns an
-// edge struct with the versions that cause the dependency. The struct is zero for a real-time link.
+// classify returns the phenomenon of the cycle cy. The argument s must be cy.shape(). The second result has an
+// element for each step of the cycle, with the versions that cause that dependency. The element is zero for a
+// real-time dependency.
 func (c *classifier) classify(cy cycle, s shape) (Kind, []edge) {
 	edges := make([]edge, len(cy))
 	for i, l := range cy {

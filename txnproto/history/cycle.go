@@ -37,9 +37,9 @@ func (c cycle) key() string {
 	return signature('c', parts...)
 }
 
-// simplify returns a cycle that visits no node twice and, like c, has no two consecutive
-// anti-dependencies. c comes from a layered view (see the view type), which has two copies of each node,
-// so c may visit a node twice.
+// simplify shortens c to a cycle that visits no transaction twice and, like c, has no two consecutive
+// anti-dependencies. c may visit a transaction twice because it comes from the search for snapshot isolation
+// violations, whose graph has two vertices for each transaction (see view.layered).
 //
 // A repeated node divides c into two shorter cycles, and at least one of them has no consecutive
 // anti-dependencies. Only the edges at the repeated node become newly consecutive. If both shorter cycles
@@ -95,8 +95,8 @@ func (c cycle) shape() shape {
 	return s
 }
 
-// phenomenon returns the name of a cycle of this shape. It returns GSingle also for LostUpdate and
-// OTV, which only the classifier can recognize, because they depend on the keys and the reads.
+// phenomenon returns the Kind of anomaly of a cycle with the properties s. For a lost update or an OTV it returns
+// GSingle. These two special cases depend on the keys and the reads, so only classifier.classify can recognize them.
 func (s shape) phenomenon() Kind {
 	switch {
 	case s.realTime > 0:

@@ -11,7 +11,7 @@ type discardedState struct {
 }
 
 // indexWrittenKeys creates d.writtenKeys from the keys in d.bases, unless d.writtenKeys already exists. From then
-// on, round.loadKeys adds the keys that are written in each round of the online check.
+// on, round.loadKeys adds each newly written key.
 func (d *discardedState) indexWrittenKeys() {
 	if d.writtenKeys == nil {
 		d.writtenKeys = &orderedKeys{}
@@ -19,12 +19,12 @@ func (d *discardedState) indexWrittenKeys() {
 	}
 }
 
-// advanceBases updates the base (the latest discarded version) of each key that was written in round r of the
-// online check. keep[node] is true for the transactions that the check retains. The new base is the last committed
-// version whose writer is not retained. advanceBases also stores that version in r.floor.
+// advanceBases updates d.bases, the latest discarded version of each key, for the keys written in r.graph.
+// keep[node] is true for the transactions that the online check will not discard yet. The new value for a key is its
+// last committed version whose writer is discarded. advanceBases also stores that version in r.floor.
 //
-// It sets keep[node] for the uncommitted writers of versions after the new base, because a future read of
-// such a version must be reported as G1a.
+// If a later version of the key has an uncommitted writer, advanceBases sets keep[node] for that writer, because a
+// future read of the version must be reported as G1a.
 func (d *discardedState) advanceBases(r *round, keep []bool) {
 	versions, committed := &r.graph.versions, r.graph.txns.committed
 	for id, key := range versions.keys.listed {
@@ -45,8 +45,7 @@ func (d *discardedState) advanceBases(r *round, keep []bool) {
 	}
 }
 
-// addTxns adds the discarded transactions to d.txns: it adds ids[i] if keep[i] is false. Both slices are indexed by
-// graph node.
+// addTxns adds the discarded transactions to d.txns: it adds ids[i] if keep[i] is false.
 func (d *discardedState) addTxns(ids []TxnID, keep []bool) {
 	for node, txn := range ids {
 		if !keep[node] {

@@ -11,7 +11,7 @@
 //
 // # The path of a transaction
 //
-// The diagram shows the types through which the records pass. The left column names the stages.
+// The diagram shows the Go types through which the records pass. The left column names the stages.
 //
 //	                Commit, Abort, Install
 //	                          ▼
@@ -227,16 +227,17 @@
 //
 // # The online check
 //
-// With Options.Online, a long history is checked in rounds of about a thousand transactions (online.go).
-// Each round builds the graph of the retained records, and divides the transactions into held and settled
-// ones. A transaction is held if it is recent, or if it or one of its edges still depends on a record
-// that has not arrived (heldSet). All others are settled, and they stay settled.
+// With Options.Online, a long history is checked while it is recorded (online.go). The check runs about once in a
+// thousand transactions, and each such pass is called a round. A round builds the graph of the records that have not
+// been discarded, and divides the transactions into two sets. A transaction is "held" if it may still gain an
+// incoming edge: either it is recent, or it or one of its edges depends on a record that has not arrived (see the
+// heldSet type). All other transactions are "settled", and they stay settled.
 //
 // Invariant: a settled transaction never gains an incoming edge.
 //
-// The round keeps every transaction that is reachable from a held one. Let D be the set of the other
-// transactions. The round reports the cycles within D, and then discards D. No anomaly is lost, for these
-// reasons:
+// The round keeps in memory the held transactions, and every transaction that is reachable from a held one. Let D be
+// the set of the other transactions. The round reports the cycles within D, and then discards D. No anomaly is lost,
+// for these reasons:
 //
 //  1. No edge leads from a kept transaction into D, because the target of the edge would be reachable
 //     from a held transaction too.
@@ -251,7 +252,7 @@
 //     version. The reader is held until the writer's outcome and all its versions have arrived. An
 //     aborted or intermediate version is retained for as long as it is later than the base of its key.
 //
-// Which transactions are recent is only an estimate (horizon), so every round verifies the invariant.
+// Which transactions are recent is only an estimate (see the horizon type), so every round verifies the invariant.
 // These are all the ways in which a settled transaction T could gain an incoming edge:
 //
 //   - wr: T read a version that is installed or committed only later. This cannot happen, because the
@@ -266,12 +267,12 @@
 //     round.resolveRead rejects the read.
 //   - real-time: a new commit ended before T began. round.checkEndTimes rejects this.
 //
-// Under a weak level, cycles can overlap without end, so that every transaction is reachable from a held
-// one and nothing could be discarded. If that happens, or a count of anomalies reaches its limit, the
-// check stops counting cycles (see retention). It then applies the argument above separately to the view
-// of each level that is not yet broken, and keeps the transactions that are reachable in any of these
-// views. It also keeps the writers of all versions that follow a kept transaction's version, so that
-// reason 4 still holds. The verdict on every level remains exact.
+// Under a weak isolation level, cycles can overlap without end, so that every transaction is reachable from a held
+// one and nothing could be discarded. If that happens, or a count of anomalies reaches its limit, the check stops
+// counting cycles (see the retention type). For each level that is not yet violated, it then applies the argument
+// above to the subgraph of the edges that matter to that level. It keeps the transactions that are reachable from a
+// held one in any of these subgraphs. It also keeps the writers of all versions that follow a kept transaction's
+// version, so that reason 4 still holds. The verdict on every level remains exact.
 //
 // # When the result is not exact
 //

@@ -1,9 +1,9 @@
 package history
 
 // dsg is Adya's direct serialization graph of a history, or of a contiguous part of a history. Its nodes are
-// transactions (see txnTable). It does not store its edges: eachEdge derives them from the version order and
-// the reads, so an acyclic history needs no memory for them. The batch type builds the dsg of a whole
-// recording. The round type builds a dsg for each round of the online check.
+// transactions, which txnTable numbers from 0. It does not store its edges: eachEdge derives them from the version
+// order and the reads, so an acyclic history needs no memory for them. batch.go builds the dsg of a whole recording,
+// and round.go builds a dsg each time that the online check runs.
 //
 // Each read is resolved to a slot. A slot is the index of the entry in versionOrder that holds the
 // version that the read saw, possibly with a flag bit (the constant outside).
@@ -18,8 +18,10 @@ type dsg struct {
 
 	txns     txnTable
 	versions versionOrder
-	reads    []access // the item reads that can have edges; access.at holds the slot of the version read
-	source   recordSource
+	// reads holds the single-key reads that can cause edges. In each element, access.at is the versionOrder index of
+	// the version that was read.
+	reads  []access
+	source recordSource
 
 	// includes is an optional filter. If it is not nil, the graph contains only the committed transactions for
 	// which the filter returns true.
@@ -39,19 +41,20 @@ type scope struct {
 // anomaly.
 func (s scope) complete() bool { return !s.partial && !s.unfinished }
 
-// outside is a flag bit of a slot (see dsg). It is set if the graph's part of the history lacks the install record
-// of the version that was read, or the outcome of that version's writer. The slot then refers to the last
-// versionOrder entry whose version is at most the version read. Such a read has no wr edge, but it still has an rw
-// edge to the writer of the next version.
+// The constant outside is a flag that marks a read of a version whose install record, or whose writer's outcome, is
+// missing from the records being checked. A read is normally represented by the versionOrder index of the version
+// that it saw. With this flag added, the index is that of the key's last known version that is not later than the
+// version read. Such a read has no wr edge, but it still has an rw edge to the writer of the next version.
 const outside = 1 << 31
 
 // recordSource supplies the data that is too large, or too rarely needed, for a dsg to store.
 type recordSource interface {
-	// eachScannedKey visits every written key in the range of every scan. It passes the graph node of the scanning
-	// transaction, and the slot (see dsg) of the version that the scan saw.
+	// eachScannedKey calls visit for every written key in the range of every scan. The argument node is the scanning
+	// transaction's index in the graph, and slot is the versionOrder index of the version that the scan saw.
 	eachScannedKey(visit func(node, slot uint32, key Key))
-	// fillReadSlots fills in the values of the given map, whose keys are transactions (graph nodes). Each value
-	// lists the slots (see dsg) of the versions that the transaction's item reads saw, in program order.
+	// fillReadSlots fills in the values of the given map, whose keys are the graph indexes of transactions. Each
+	// value lists the versions that the transaction's single-key reads saw, in program order, as indexes into the
+	// versionOrder.
 	fillReadSlots(readers map[uint32][]uint32)
 	// times returns when each committed transaction began and ended. Both slices are indexed by graph node.
 	times() (begin, end []Time)
@@ -67,10 +70,10 @@ func (g *dsg) restrict(keep func(node uint32) bool) *dsg {
 	return &sub
 }
 
-// resolveRead returns the slot (see dsg) for a read of version v of a key. The argument node is the reading
-// transaction. ok is false if the read has no edges. That is the case if the transaction read its own write, or an
-// aborted (G1a), intermediate (G1b) or unknown version. The last three are anomalies, and are reported to f unless
-// f is nil.
+// resolveRead returns the versionOrder index for a read of version v of a key. The index may include the flag
+// constant named outside. The argument node is the reading transaction. ok is false if the read has no edges. That
+// is the case if the transaction read its own write, or an aborted (G1a), intermediate (G1b) or unknown version. The
+// last three are anomalies, and are reported to f unless f is nil.
 func (g *dsg) resolveRead(node, keyID uint32, v Version, f *findings) (slot uint32, ok bool) {
 	txns, versions := &g.txns, &g.versions
 	entry, exact := versions.find(keyID, v)
@@ -144,8 +147,8 @@ func (g *dsg) writeEdges(yield func(e edge)) {
 	}
 }
 
-// itemReadEdges yields the edges of one item read: wr from the writer of the version that it saw,
-// and rw to the writer of the next version.
+// itemReadEdges yields the edges of one single-key read: a wr edge from the writer of the version that was read, and
+// an rw edge to the writer of the next version.
 func (g *dsg) itemReadEdges(node, slot uint32, yield func(e edge)) {
 	entry := slot &^ outside
 	if w, ok := g.readsFrom(node, slot); ok {
@@ -156,10 +159,9 @@ func (g *dsg) itemReadEdges(node, slot uint32, yield func(e edge)) {
 	}
 }
 
-// predicateReadEdges yields the edges of one key of a scan. They are the same as for an item read, except
-// for the kind of the anti-dependency. That kind is RW if the next version updates a row that the scan
-// returned: a row lock would prevent the update, so it is not a phantom. In all other cases the kind is
-// PredicateRW.
+// predicateReadEdges yields the edges of one key of a scan. They are the same as for a single-key read, except for
+// the kind of the anti-dependency. That kind is RW if the next version updates a row that the scan returned: a row
+// lock would prevent the update, so the update is not a phantom. In all other cases the kind is PredicateRW.
 func (g *dsg) predicateReadEdges(node, slot uint32, key Key, yield func(e edge)) {
 	entry := slot &^ outside
 	if w, ok := g.readsFrom(node, slot); ok {
@@ -170,16 +172,18 @@ func (g *dsg) predicateReadEdges(node, slot uint32, key Key, yield func(e edge))
 		return
 	}
 	kind := RW
-	// If the slot has the outside flag, the version that was read may have been a row or a tombstone. Treat the
-	// edge as a predicate anti-dependency, so that it cannot cause a false violation of repeatable read.
+	// If slot&outside is set, records of the version that was read are missing, so that version may have been a row
+	// or a tombstone. Treat the edge as a predicate anti-dependency. Repeatable read allows cycles with such an
+	// edge, so the guess cannot cause a false violation of that level.
 	if slot&outside != 0 || !g.rowExists(entry, key) || !g.rowExists(next, key) {
 		kind = PredicateRW
 	}
 	yield(edge{from: node, to: g.versions.writer[next], kind: kind, seen: slot, next: next})
 }
 
-// readsFrom returns the writer of the version in a slot (see dsg). ok is true if the writer is a committed
-// transaction in the graph, and is not the reader, which the argument node identifies.
+// readsFrom returns the writer of the version that a read saw. The argument node is the reader, and slot is the
+// version's index in the versionOrder. ok is true if the writer is a committed transaction in the graph, and is not
+// the reader.
 func (g *dsg) readsFrom(node, slot uint32) (writer uint32, ok bool) {
 	w := g.versions.writer[slot&^outside]
 	return w, w < g.txns.committed && slot&outside == 0 && w != node

@@ -54,6 +54,9 @@ const (
 type edge struct {
 	from, to uint32 // committed transactions, as graph node indexes
 	kind     EdgeKind
-	seen     uint32 // the version that was read (a slot; see dsg); for ww, the overwritten version
-	next     uint32 // the versionOrder entry of the version that overwrote edge.seen; for wr, equal to edge.seen
+	// seen is the versionOrder index of the version that was read, possibly with the flag constant named outside.
+	// For a ww edge, it is the index of the overwritten version.
+	seen uint32
+	// next is the versionOrder index of the version that overwrote edge.seen. For a wr edge, it equals edge.seen.
+	next uint32
 }

@@ -56,7 +56,8 @@ func (x explainer) explainDependency(e edge, k Key) string {
 	}
 }
 
-// describeSlot describes the version that a read saw, given its slot (see dsg).
+// describeSlot describes the version that a read saw. The argument is that version's index in the versionOrder,
+// possibly with the flag constant named outside.
 func (x explainer) describeSlot(slot uint32) string {
 	if slot&outside != 0 {
 		return "a version from outside the window"

@@ -16,8 +16,8 @@ const (
 	maxLineBytes = 1 << 28
 	// maxHeaderBytes limits the length of the header, which contains a spec.
 	maxHeaderBytes = 1 << 23
-	// minPrefixBytes is the number of bytes after which the Reader stops waiting for the end of a line, and rejects
-	// the line, if the line does not begin like a JSON object.
+	// minPrefixBytes limits how long the Reader waits for the end of a line that does not begin like a JSON object.
+	// After this many bytes, the Reader rejects the line.
 	minPrefixBytes = 1 << 10
 )
 

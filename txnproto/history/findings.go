@@ -7,8 +7,7 @@ import (
 	"slices"
 )
 
-// findings accumulates the anomalies of a whole history, which may be checked in several pieces (sliding windows,
-// or rounds of the online check).
+// findings accumulates the anomalies of a whole history, which may be checked in several pieces.
 type findings struct {
 	opt *Options
 	// broken holds the levels that prohibit some anomaly of the history.
@@ -49,12 +48,14 @@ func (f *findings) overflows(k Kind) bool {
 	return true
 }
 
-// add counts an anomaly, unless one with the same signature has been counted. It keeps the anomaly as a
-// witness (an example for the report) if it is among the best of its kind.
+// add counts an anomaly, unless an anomaly with the same signature has already been counted. It also stores the
+// anomaly as a witness (an example for the report) if the anomaly ranks among the best Options.Witnesses of its
+// kind.
 //
-// Witnesses are ranked by severity, and then by cycle length. An anomaly that is more severe than all
-// witnesses of its kind is accepted even after the count has reached its limit. Every violated level thus has
-// a witness: a hundred phantoms must not displace the one cycle that violates repeatable read.
+// Witnesses are ranked by severity, and then by cycle length. An anomaly that is more severe than all witnesses of
+// its kind is accepted even after the count has reached its limit. This ensures that every violated level has a
+// witness. For example, a hundred cycles that repeatable read allows must not displace the one cycle that violates
+// it.
 func (f *findings) add(a Anomaly, breaks levelSet, signature string) {
 	f.broken |= breaks
 	a.Breaks = breaks.list()
@@ -107,9 +108,10 @@ func (f *findings) addCycle(a Anomaly, breaks levelSet) {
 	f.add(a, breaks, signature('c', parts...))
 }
 
-// blameSharedLevel adds Options.Promised to f.brokenPromises if that level is violated and no transaction in txns
-// has its own level. This is needed because a later part of the history may contain transactions with their own
-// levels. The verdict is then based on f.brokenPromises alone, and would otherwise miss this violation.
+// blameSharedLevel adds the default isolation level, Options.Promised, to f.brokenPromises if that level is violated
+// and all transactions in txns ran at it because none has its own level. This is needed because a later part of the
+// history may contain transactions with their own levels. The verdict is then based on f.brokenPromises alone, and
+// would otherwise miss this violation.
 func (f *findings) blameSharedLevel(txns *txnTable) {
 	if txns.levels == nil && f.broken.has(f.opt.Promised) {
 		f.brokenPromises |= levels(f.opt.Promised)

@@ -12,14 +12,16 @@ const maxWaitCommits = 1 << 18
 type horizon struct {
 	retain      int         // Online.Retain
 	oldestBegin func() Time // Online.OldestBegin
-	// catchingUp is set while onlineChecker.catchUp replays the commits that were recorded before the
-	// online check began. oldestBegin describes the transactions that are running now, so it is not a
-	// lower bound for the commits that are still to be replayed.
+	// catchingUp is set while onlineChecker.catchUp replays the commits that were recorded before the online check
+	// began. During the replay, the result of oldestBegin covers only the transactions that are running now. A
+	// commit that is still to be replayed may have begun earlier than that result.
 	catchingUp bool
 
 	lastEnd         Time // the largest Commit.End
 	longestDuration Time // the longest duration of a committed transaction
-	staleness       Time // the largest value of round.staleness so far
+	// staleness is the longest time so far by which a transaction began after the end of another, and was
+	// nevertheless serialized first, for example because it read an old snapshot. See round.staleness.
+	staleness Time
 }
 
 func (h *horizon) observeCommit(c *Commit) {
@@ -27,9 +29,10 @@ func (h *horizon) observeCommit(c *Commit) {
 	h.longestDuration = max(h.longestDuration, c.End-c.Begin)
 }
 
-// cutoff returns the sequence number (see window) from which records count as recent. A transaction with
-// a recent record may still gain an edge from a transaction that is running or installing its versions.
-// pending is heldSet.pending, and commits is the number of commits received.
+// cutoff returns a number of commits, such that the records that arrived after that many commits count as recent. A
+// transaction with a recent record may still gain an incoming edge from a transaction that is running or installing
+// its versions. The argument pending marks the transactions whose records are incomplete, and the argument commits
+// is the number of commits received.
 func (h *horizon) cutoff(w *window, pending []bool, commits int) int {
 	earliest := h.lastEnd - 2*h.longestDuration
 	if h.oldestBegin != nil {

@@ -1,7 +1,7 @@
 package history
 
-// idTable maps transaction ids to graph nodes (see txnTable). It is an array if the ids are dense, and a hash
-// table otherwise.
+// idTable maps each transaction id to the transaction's index in the serialization graph. The table is an array if
+// the ids are dense, and a hash table otherwise.
 type idTable struct {
 	base uint64
 	// direct is the array form of the table. direct[id−base] is the value for id plus 1, or 0 if id is absent.

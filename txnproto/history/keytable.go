@@ -20,8 +20,9 @@ import (
 // is the key minus the smallest key. A caller with many keys can sort them by position between the steps, which
 // avoids cache misses in the bitmap.
 type keyTable struct {
-	n    int // the number of ids
-	span int // the number of key positions, as defined above
+	n int // the number of ids
+	// span is an exclusive upper bound on the results of keyTable.position.
+	span int
 	base Key // the smallest key; unused in the hashed form
 
 	// These fields are used only in the bitmap form.
@@ -104,8 +105,10 @@ func (t *keyTable) add(k Key) uint32 {
 // 2^64 divided by the golden ratio (Knuth, The Art of Computer Programming, volume 3, 6.4).
 func fibonacci(key uint64, shift uint) int { return int(key * 0x9e3779b97f4a7c15 >> (shift & 63)) }
 
-// position performs the first step of a lookup (see keyTable): it returns the position of k, and whether k has a
-// position. In the bitmap form, a key with a position may still have no id.
+// position performs the first of the two steps that map a key to its id; idAt performs the second. In a hashed
+// table, the result is already the id. Otherwise the result is k's offset from the smallest key, and k may still
+// turn out to have no id. The second result is false if k is not in the hash index, or is outside the table's key
+// range.
 func (t *keyTable) position(k Key) (uint32, bool) {
 	if t.slots == nil {
 		d := uint64(k - t.base)
@@ -119,13 +122,13 @@ func (t *keyTable) position(k Key) (uint32, bool) {
 	return 0, false
 }
 
-// positionList collects the keyTable positions of a sequence of keys. It looks the keys up in batches and
-// prefetches their hash slots, so that the cache misses overlap.
+// positionList computes keyTable.position for a sequence of keys, and collects the results. It looks the keys up in
+// batches and prefetches their hash slots, so that the cache misses overlap.
 type positionList struct {
 	keys  *keyTable
 	batch []Key
-	// positions holds the position of each key that has been looked up, in the order in which the keys were added.
-	// A key that has no position gets the constant none.
+	// positions holds the result of keyTable.position for each key that has been looked up, in the order in which
+	// the keys were added. If the lookup failed, the element is the constant none.
 	positions []uint32
 }
 
@@ -139,7 +142,8 @@ func (l *positionList) add(k Key) {
 	}
 }
 
-// flush looks up the keys of the current batch, and returns the keyTable positions of all keys added so far.
+// flush looks up the keys of the current batch, and returns the results of keyTable.position for all keys added so
+// far.
 func (l *positionList) flush() []uint32 {
 	if t := l.keys; t.slots != nil {
 		for _, k := range l.batch {
@@ -160,8 +164,8 @@ func (l *positionList) flush() []uint32 {
 	return l.positions
 }
 
-// idAt performs the second step of a lookup (see keyTable): it returns the id of the key at a position, and true.
-// If that key has no id, idAt returns the id of the next key that has an id, and false.
+// idAt converts a result of keyTable.position to the id of that key, and returns true. If the key has no id, idAt
+// returns the id of the next key that has an id, and false.
 func (t *keyTable) idAt(position uint32) (uint32, bool) {
 	if t.words == nil {
 		return position, true
@@ -207,8 +211,8 @@ func (t *keyTable) lowerBound(k Key) uint32 {
 	return t.firstIDFrom(min(uint64(k-t.base), uint64(t.span)))
 }
 
-// firstIDFrom returns the smallest id whose key is at or after the given position (see keyTable), or t.n if there
-// is no such id.
+// firstIDFrom returns the smallest id among the keys for which keyTable.position is at least the argument, or t.n if
+// there is no such id.
 func (t *keyTable) firstIDFrom(position uint64) uint32 {
 	if position >= uint64(t.span) {
 		return uint32(t.n)
