@@ -25,8 +25,8 @@ type advice struct {
 	// The map relaxed is for a note that names settings without proposing values. It gives a better value for each
 	// named setting. The test tries each entry in a separate run.
 	relaxed map[string]string
-	// The fields quick and more hold the settings of runs that trigger the advice. The quick tests use only the first
-	// field. The slow tests use both fields, with several seeds.
+	// The fields quick and more hold the settings of runs that trigger the advice. The quick tests use only
+	// advice.quick. The slow tests use both fields, with several seeds.
 	quick string
 	more  []string
 }

@@ -93,7 +93,9 @@ func TestShortInterruptionIsAnOutage(t *testing.T) {
 func TestLastingLossNamesDisplacedLeaders(t *testing.T) {
 	for _, c := range []struct{ settings, cause string }{
 		{"clients=48 cpus=1 cpu-op=200us ops=4 fault=crash:n1@1s+100ms duration=10s", "leads 2 shards instead of 1"},
-		{"clients=4 fault=crash:n1@1s+100ms duration=4s", ""}, // leaders share a node here too, but that node is not saturated
+		// After the crash, one node leads two shards here too. With only four clients that node is not saturated, so
+		// the report must not blame the placement of the leaders.
+		{"clients=4 fault=crash:n1@1s+100ms duration=4s", ""},
 	} {
 		r, _ := availabilityOf(t, "protocol=2pl distribution=uniform "+c.settings)
 		var b bytes.Buffer

@@ -5,9 +5,10 @@ import (
 	"time"
 )
 
-// For follower reads, the leader would log 1,000 closed timestamps per second here, but the log accepts only 640
-// entries per second. The closed timestamps must not queue up ahead of commits. A commit then takes at most four
-// syncs: one at the leader and one at a follower, each of which may have to wait for a sync of closed timestamps.
+// Closed timestamps, which the leader logs for follower reads, must not queue up ahead of commits. The leader would
+// log 1,000 of them per second here, but the log accepts only 640 entries per second. Without a queue, a commit takes
+// at most four syncs. It needs one sync at the leader and one at a follower, and each may have to wait for a sync of
+// closed timestamps.
 func TestClosedTimestampsDoNotPileUp(t *testing.T) {
 	const settings = "protocol=si clients=1 shards=1 read-path=follower staleness=5ms fsync=100ms requests=100 replication="
 	library, model := runSettings(t, settings+"raft"), runSettings(t, settings+"quorum")

@@ -41,7 +41,8 @@ func TestBottleneckIsNamed(t *testing.T) {
 	const inMemory = "protocol=silo keys=1000000 ops=16 clients=64 cpus=64 shards=1 machines=1 replicas=1 replication=none " +
 		"network=0s fsync=0s logic=node cpu-op=1us cpu-commit=1us cpu-check=100ns warmup=1ms"
 	for _, c := range [][2]string{
-		{"", ""}, // the log disks are always busy, but group commit absorbs more load
+		// No note is expected: the log disks are always busy, but group commit lets them absorb more load.
+		{"", ""},
 		{inMemory, "--disk-bandwidth"},
 		{inMemory + " disk-bandwidth=0", "--cpus"},
 		{"fsync=20ms", "--fsync"},
@@ -71,7 +72,8 @@ func TestBiasIsNamed(t *testing.T) {
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true retry=immediate", ""},
 		{"network=five-regions ops=2", "--nodes 5"},
 		{"network=three-zones ops=2", ""},
-		{"network=five-regions ops=2 shards=1", ""}, // no note: one shard has too few replicas for more nodes
+		// No note is expected: the only shard has three replicas, so it could not use more nodes.
+		{"network=five-regions ops=2 shards=1", ""},
 		// No note is expected: most attempts abort, but they do not slow down other transactions.
 		{wide + "protocol=occ write-path=buffered keys=4", ""},
 		{thrashing, "the backoff (--backoff-max 100ms) is below a network round trip (286ms): try --backoff-max 3s"},

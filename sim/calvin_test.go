@@ -81,8 +81,9 @@ func TestCalvinEpochLength(t *testing.T) {
 	}
 }
 
-// Calvin aborts no attempt, even under extreme contention. If rows are inserted and deleted in ranges that
-// others scan, stale reconnaissance is the only abort reason.
+// Calvin aborts no attempt, even under extreme contention. The exception is a workload that inserts and deletes rows
+// in ranges that other transactions scan. Its attempts may abort, but only for stale reconnaissance or a constraint
+// violation.
 func TestCalvinAbortsNobody(t *testing.T) {
 	hot := []string{"workload=ycsb", "keys=100", "distribution=zipfian", "theta=1.2", "ops=6"}
 	for _, w := range [][]string{
@@ -117,8 +118,9 @@ func TestCalvinCommits(t *testing.T) {
 		}
 		entries[commit] = float64(r.Resources.LogEntries) / float64(r.Committed)
 	}
-	// A commit at n shards takes n log entries under coordinator-log, and 2n-1 under two-phase commit. With six
-	// rows, nearly every transaction touches all three shards, so the difference is almost 2.
+	// A commit at n shards takes n log entries under coordinator-log, and 2n-1 under two-phase commit, so the
+	// difference is n-1. Six rows that are placed at random on three shards touch about 2.7 shards on average. The
+	// expected difference is therefore about 1.7.
 	if d := entries["two-phase"] - entries["coordinator-log"]; d < 1.5 || d > 2 {
 		t.Errorf("entries a commit: %v", entries)
 	}

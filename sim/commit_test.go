@@ -26,7 +26,8 @@ func TestMessageDelaysOfParts(t *testing.T) {
 		if run.WritePath == "buffered" {
 			write = 0
 		}
-		// The commit consists of the client's commit request, the round of votes, and the sequential log writes.
+		// The commit takes one round trip for the client's commit request, one for the votes, and one for each
+		// sequential log write.
 		commit := roundTrip + roundTrip + consensusRounds[run.Commit]*roundTrip
 		want := 2*(read+write) + commit
 		r := runOne(t, run)

@@ -119,8 +119,8 @@ func TestUnchargedChecks(t *testing.T) {
 	}
 }
 
-// Accessing four rows on one shard must cost four times the CPU time of the setting cpu-check, whether the operations
-// are sent separately or in one message.
+// A transaction that accesses four rows on one shard must take at least four times the setting cpu-check, whether the
+// operations are sent separately or in one message.
 func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 	for _, settings := range []string{"protocol=2pl", "protocol=2pl pipeline=true", "protocol=2pl write-path=buffered", "protocol=2pl-ordered", "protocol=spanner"} {
 		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=none shards=1 clients=1 ops=4 update=1 cpu-check=100ms requests=5")...)[0])

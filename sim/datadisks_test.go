@@ -16,7 +16,8 @@ var diskOnlyClient = []string{
 	"clients=1", "distribution=uniform", "ops=4", "rmw=1", "warmup=0s", "requests=50", "page-io=10ms", "data-disks=0",
 }
 
-// The time that a transaction spends at the data disks and the CPUs follows from its operations.
+// The time that a transaction spends at the data disks and the CPUs must match the values calculated by hand from its
+// operations.
 func TestDataDisks(t *testing.T) {
 	const ms = time.Millisecond
 	for settings, want := range map[string]struct{ pages, cpu time.Duration }{
@@ -41,8 +42,8 @@ func TestDataDisks(t *testing.T) {
 	}
 }
 
-// A transaction reads and writes four rows, on one disk that takes 10 ms per page. The disk therefore allows 12.5
-// transactions per second, whether the transactions execute at the client or at a node.
+// The data disk must limit Calvin to 12.5 transactions per second, whether the transactions execute at the client or
+// at a node. Each transaction reads four pages and writes four pages, and the only disk takes 10 ms per page.
 func TestCalvinWritesPages(t *testing.T) {
 	for _, logic := range []string{"client", "node"} {
 		res := runOne(t, specOf(t, strings.Fields("protocol=calvin replication=none shards=1 machines=1 clients=4 distribution=uniform "+
@@ -82,8 +83,9 @@ func TestDataDisksQueue(t *testing.T) {
 	}
 }
 
-// If all costs are zero, requests that retry immediately would loop forever without advancing virtual
-// time. The run must detect that.
+// The run must detect that virtual time has stopped advancing, and report a stall. Operations, messages and retries
+// take no time here. While a lock's holder waits for its fsync, the other clients would therefore abort and retry
+// forever at the same instant.
 func TestTimeMustPass(t *testing.T) {
 	res := runOne(t, specOf(t, append([]string{"cpu-op=0s", "page-io=0s", "retry=immediate", "clients=9", "keys=10"}, "protocol=2pl-nowait", "replication=none",
 		"network=0s", "fsync=1ms", "shards=1", "machines=1", "cpu-commit=0s", "cpu-check=0s", "cpu-step=0s", "distribution=uniform", "requests=50")...)[0])

@@ -184,8 +184,9 @@ func TestSlowIsNotStalled(t *testing.T) {
 	}
 }
 
-// All CPU time and all client time must be accounted for exactly, so that the operational laws hold. The cases
-// include commits and think times that last many times their mean, and leaders that crash with work in progress.
+// All CPU time and all client time must be accounted for exactly, so that the operational laws, such as Little's law,
+// hold. The cases include commits and think times that last many times their mean, and leaders that crash with work
+// in progress.
 func TestTimeIsAccountedFor(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl replication=quorum keys=1000 ops=1 clients=2 cpu-commit=lognormal:640µs,2 requests=400 seed=13",
@@ -371,8 +372,8 @@ func TestFailedWithDataFiles(t *testing.T) {
 	}
 }
 
-// The blocking ratio cannot exceed 1, even in a window in which nearly every operation or prepare has
-// waited.
+// The blocking ratio (lock waits per operation) must not exceed 1, even in a measurement window in which nearly every
+// operation or prepare has waited.
 func TestNoMoreWaitsThanOperations(t *testing.T) {
 	for _, settings := range [][]string{
 		{"protocol=2pl", "clients=100", "replication=quorum", "network=five-regions", "machines=5", "requests=100"},
@@ -388,8 +389,7 @@ func TestNoMoreWaitsThanOperations(t *testing.T) {
 	}
 }
 
-// All programs roll back. No request counts as starved, although there are no commits from which to derive
-// a threshold.
+// All programs roll back, and no request may be counted as starved although nothing commits.
 func TestNoCommitNoStarvation(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "distribution=uniform", "requests=500", "workload-param=rollback=1")[0])
 	mustBeOK(t, r)

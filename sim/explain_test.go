@@ -11,8 +11,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// explain returns the runs of some settings and their charts. It also checks the invariants of every
-// chart.
+// explain expands space-separated settings into runs, and returns the runs with their sequence charts. It also checks
+// the invariants of every chart.
 func explain(t *testing.T, settings string) ([]spec.Run, []*sequence.Chart) {
 	t.Helper()
 	s := spec.New()

@@ -96,7 +96,7 @@ func TestServiceResumesWithTheElection(t *testing.T) {
 		t.Fatalf("%+v", a)
 	}
 	// A client searches for the leader every quarter of the RPC timeout, so it finds the new leader well within 100
-	// ms. Waiting for locks to expire would take two RPC timeouts.
+	// ms. If the service waited for locks to expire, the lag would be two RPC timeouts, or 200 ms.
 	if lag := time.Duration(*a.RecoveryNS - a.Failovers[0].DurationNS); lag > 100*time.Millisecond {
 		t.Errorf("throughput recovered %v after the election", lag)
 	}

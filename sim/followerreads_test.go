@@ -37,8 +37,8 @@ func TestLaggingFollowerRedirects(t *testing.T) {
 }
 
 // Audit transactions sum all accounts while transfers keep writing the accounts. Each audit must see a consistent
-// snapshot. The oldest write that an audit misses must be nearly as old as the staleness bound, minus the margin for
-// clock skew.
+// snapshot. The greatest staleness of any read must be close to the bound of 20 ms, and must not exceed the bound.
+// The lower limit of 14 ms allows for clock skew.
 func TestFollowerReadsAreConsistentAndBounded(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=mv2pl replication=raft",

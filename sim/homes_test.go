@@ -49,9 +49,10 @@ func TestLatencyByLocality(t *testing.T) {
 	}
 }
 
-// The workload generates each request as local, foreign or multi-home. The result classifies the request
-// independently, by the rows that it accessed. The workload and the result must agree on the client's region,
-// whichever way requests reach the shards.
+// If the workload generates only local, only foreign or only multi-home requests, the result must report every
+// request as having that locality. The result determines a request's locality independently of the workload, from the
+// client's region and the home regions of the accessed rows. The cases include closed and open loops, and execution
+// at clients and at nodes.
 func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	const local, onlyLocalOrders = "workload-param=multi-home=0 ", "workload=tpcc workload-param=remote-lines=0 workload-param=remote-payments=0 "
 	for settings, want := range map[string]string{ // order: the cases are independent

@@ -55,8 +55,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		// the machine has already crashed when the process is killed, or the network drops the resets.
 		"crash:n1@105ms,kill:n1@106ms":           timeout,
 		"kill:n1@105ms,one-way:n1/clients@104ms": timeout,
-		// The partition heals at 604 ms. The client's next keepalive leaves at 750 ms, and the killed node's refusal
-		// arrives at 770 ms.
+		// The partition drops the connection reset, and heals at 604 ms. The client's next keepalive leaves at 750
+		// ms, and the killed node's refusal arrives at 770 ms. The gap began with the last commit, at 100 ms.
 		"kill:n1@105ms,partition:n1/clients@104ms+500ms": 770 - 100 + search + read,
 	} {
 		check(plan, millis(run(plan).LongestWaitNS), want)

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// With slowSyncs, a log write takes a round trip of 20 ms plus its syncs of 100 ms each. It waits for two
-// consecutive syncs under leader-sync=serial, and for one under leader-sync=parallel.
+// slowSyncs has the settings of a run in which a sync takes 100 ms. A log write takes a round trip of 20 ms, plus two
+// consecutive syncs under leader-sync=serial, or one sync under leader-sync=parallel.
 const slowSyncs = "fsync=100ms protocol=2pl "
 
 var syncsPerWrite = map[string]time.Duration{"serial": 2, "parallel": 1}

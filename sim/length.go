@@ -98,8 +98,9 @@ func (l *runLength) planWarmup() {
 	l.loop.At(l.driver.began.Add(l.spec.Warmup), l.check, 0)
 }
 
-// checkWarmupAt schedules a check of whether the warm-up can end. The argument is a time since the clients started,
-// and the check runs at the first whole millisecond after that time.
+// checkWarmupAt schedules a check of whether the warm-up can end. The argument is a time since the clients started.
+// The check runs at the first whole millisecond after that time, but no later than the time that longestWarmup
+// returns.
 func (l *runLength) checkWarmupAt(elapsed time.Duration) {
 	next := min(elapsed.Truncate(time.Millisecond)+time.Millisecond, l.longestWarmup())
 	l.loop.At(l.driver.began.Add(next), l.check, 0)

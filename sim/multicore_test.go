@@ -18,7 +18,8 @@ import (
 const oneFastServer = "replication=none shards=1 machines=1 network=0s bandwidth=0 fsync=0s disk-bandwidth=0 cpus=0 " +
 	"cpu-op=10us cpu-commit=0s cpu-check=0s cpu-step=0s warmup=0s "
 
-// runInMemory also checks the costs, and that the latency components sum to the latency.
+// runInMemory executes a run on oneFastServer with further settings, and requires the verdict ok. That verdict
+// implies that the cost check passed, and that the latency components sum to the latency.
 func runInMemory(t *testing.T, settings string) *reports.Result {
 	t.Helper()
 	r := runOne(t, specOf(t, strings.Fields(oneFastServer+settings)...)[0])
@@ -33,7 +34,8 @@ func wantNear(t *testing.T, what string, got, want float64) {
 	}
 }
 
-// Every transaction accesses the only row, and holds its latch a number of times that depends on the protocol.
+// The latch on the only row must limit the throughput. Every transaction accesses that row, and holds the latch for
+// 20 µs at a time. The table gives the number of times that a transaction takes the latch under each protocol.
 func TestLatchLimitsThroughput(t *testing.T) {
 	const oneRow = "distribution=uniform keys=1 ops=1 clients=16 latch=20us warmup=5ms requests=1000 "
 	for settings, holds := range map[string]float64{
@@ -54,7 +56,7 @@ func TestLatchLimitsThroughput(t *testing.T) {
 	}
 }
 
-// manyAborts has many aborts, and a constant backoff of 100 µs.
+// manyAborts has the settings of a run with many aborts and a constant backoff of 100 µs.
 const manyAborts = "distribution=uniform keys=40 ops=4 update=1 clients=8 retry=fixed backoff=100us jitter=0 "
 
 // backoffPerAbort returns the mean time between an abort and its retry.
@@ -67,7 +69,9 @@ func TestTimerSlackLengthensEachBackoff(t *testing.T) {
 	wantNear(t, "backoff", backoffPerAbort(r), float64(150*time.Microsecond))
 }
 
-// Under Silo an attempt runs all four operations, in 40 µs, before it can abort.
+// The setting retry-discount must reduce the CPU time of retries only. Under Silo, every attempt runs all four
+// operations before it can abort. A first attempt therefore costs 40 µs, and with a discount of 0.75 each retry costs
+// 10 µs.
 func TestRetryDiscountAppliesOnlyToRetries(t *testing.T) {
 	const settings = manyAborts + "protocol=silo update=0 rmw=1 workload-param=writes=atomic per-client=100 retry-discount=0.75"
 	r := runInMemory(t, settings)
@@ -79,20 +83,23 @@ func TestRetryBufferKeepsClientsBusy(t *testing.T) {
 	attemptRate := func(r *reports.Result) float64 {
 		return float64(r.FinishedAttempts()) / time.Duration(r.WindowNS).Seconds()
 	}
-	// With three requests in backoff for 100 µs each, the first is due, so a buffer of ten is never full. A retry that
-	// goes first waits for three whole attempts of 40 µs.
+	// The clients must never be idle. While an aborted request waits out its backoff of 100 µs, its client runs other
+	// attempts of 40 µs each. The retry is due during the third of those attempts and runs next, so the measured
+	// backoff is 120 µs. Too few requests abort in that time to fill a retry buffer of ten.
 	r := runInMemory(t, settings+"retry-buffer=10 timer-slack=1ms warmup=5ms requests=1000")
 	wantNear(t, "attempts per second", attemptRate(r), 8/40e-6)
 	wantNear(t, "backoff", backoffPerAbort(r), 120e3)
 
-	// Each request spends 10 ms in a buffer of two, which is nearly always full.
+	// The retry buffer has room for only two requests and is nearly always full, so the clients sleep. Each backoff
+	// must last the configured 10 ms, plus at most the timer slack.
 	r = runInMemory(t, settings+"keys=4 retry-buffer=2 backoff=10ms timer-slack=1ms per-client=50")
 	if got := backoffPerAbort(r); got < 10e6 || got > 11.1e6 || r.Committed != 400 {
 		t.Errorf("full buffer: %d commits and a backoff of %.0f ns, want 400, and 10 ms plus at most the slack", r.Committed, got)
 	}
 }
 
-// A converted configuration's costs are estimates, but those that the user gives are facts.
+// A sensitivity analysis must vary the multicore costs of a run that was converted from a testbed's configuration
+// file, because those costs are estimates. The analysis must not vary a cost that the user has set, here timer-slack.
 func TestSensitivityTriesMulticoreCosts(t *testing.T) {
 	tried := func(s *spec.Spec) (flags []string) {
 		runs, err := s.Expand()

@@ -37,8 +37,9 @@ func TestOracleIsNotPartOfAll(t *testing.T) {
 	}
 }
 
-// Node n1 has no replica, but executes the client's requests under --logic node. In that mode, progress is therefore
-// not required if n1 cannot reach a service.
+// The progress check must be skipped if a node that executes requests cannot reach a service, such as the timestamp
+// oracle. Node n1 has no replica, but executes the client's requests under --logic node. The check still applies if
+// the client executes its own requests, or if the client cannot reach n1 either.
 func TestProgressNeedsServicesAtExecutingNodes(t *testing.T) {
 	const settings = "workload=bank keys=8 clients=1 leaders=b shards=1 replicas=1 machines=2 network=rtt:a=0.1/1;b=1/0.1 " +
 		"think=10ms duration=400ms election-timeout=100ms rpc-timeout=20ms "

@@ -38,8 +38,8 @@ func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
 }
 
 // A standby must take over from the failed oracle, because no fault heals during the measurement. The protocols
-// differ in who asks the oracle: only clients under wound-wait, also coordinators under si, and committing clients
-// under percolator.
+// differ in who requests timestamps from the oracle. Under wound-wait, only clients do. Under si, coordinators do
+// too. Under percolator, clients also request a timestamp when they commit.
 func TestOracleFailsOver(t *testing.T) {
 	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
 		for _, fault := range []string{"crash:service=oracle", "pause:service=oracle", "partition:service=oracle", "crash:zone=a", "pause:zone=a", "partition:zone=a"} {

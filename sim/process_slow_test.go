@@ -24,7 +24,7 @@ func TestWallReportsTheHeapOfTheSimulation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const ballast = 64 << 20 // see sim.TuneProcess
+	const ballast = 64 << 20 // the unused heap allocation that sim.TuneProcess adds
 	if used := most - ballast; res.Wall.HeapBytes < used*3/4 {
 		t.Errorf("HeapBytes = %d, but the simulation used %d", res.Wall.HeapBytes, used)
 	}

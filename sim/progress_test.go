@@ -13,8 +13,8 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	for settings, want := range map[string]reports.Verdict{
 		"protocol=to retry=immediate":                                           reports.VerdictLivelocked,
 		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20": reports.VerdictLivelocked,
-		// The livelock must be reported although the run ends before the detector has observed two full periods (see
-		// the type round).
+		// The livelock detector normally waits for two consecutive periods in which nearly all attempts abort (see
+		// futileRounds). This run ends before then, but the livelock must still be reported.
 		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset": reports.VerdictLivelocked,
 		// This run is livelocked although a few requests commit.
 		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked,
@@ -62,8 +62,9 @@ func TestOutageIsNotReportedAsLivelock(t *testing.T) {
 	}
 }
 
-// A wait clause, here SKIP LOCKED, sets no timer. It must therefore not delay progressMonitor.wereStarved, which
-// waits for lock timers before it distinguishes starvation from a stall.
+// A run whose operations use SKIP LOCKED must still be reported as livelocked, with its starved transactions. Before
+// progressMonitor.wereStarved distinguishes starvation from a stall, it waits for lock timeouts to expire. SKIP
+// LOCKED sets no timeout, so it must not delay that decision.
 func TestStarvationWithAWaitClause(t *testing.T) {
 	s := specOf(t, strings.Fields(`protocol=ssi param=conflict=first-committer param=detect=wait param=detect-after=50ms param=detect-interval=5ms
 		timestamps=oracle workload-param=op-think=lognormal:250µs,2 workload-param=scan-length-min=2 workload-param=scan-lengths=uniform

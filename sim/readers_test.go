@@ -24,8 +24,8 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 	}
 }
 
-// A read-only transaction needs no prepare, however many shards it has read. To commit, it sends at most one message
-// to each shard, in parallel. The exception is bamboo, whose readers depend on uncommitted writers.
+// A read-only transaction must commit without a prepare or a decision between shards, although it has read at two
+// shards. The exception is bamboo, whose readers depend on uncommitted writers.
 func TestReadersAreNotVotedOn(t *testing.T) {
 	for _, protocol := range protocols {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "shards=2", "keys=2", "ops=2", "clients=1",

@@ -34,7 +34,10 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 		{"protocol=slog " + foreign, (40 + 80) / 2},
 		{"protocol=detock " + foreign, (40 + 80) / 2},
 		{"protocol=detock param=overshoot=0s " + multi, (40 + 80) / 2},
-		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2}, // ordered in region a
+		// SLOG sends each multi-home transaction to region a for ordering. A transaction on regions b and a then
+		// takes one round trip of 40 ms. A transaction on regions b and c travels from b to a (20 ms), from a to c
+		// (30 ms), and from c back to b (40 ms).
+		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2},
 		{"protocol=slog param=multi-home-epoch=1us ordering-zone=b " + multi, (40 + 80) / 2},
 		{"protocol=slog full-replication=sync " + local, 40},    // a round trip to the nearer follower
 		{"protocol=calvin full-replication=async " + local, 40}, // a round trip to region a

@@ -28,7 +28,8 @@ func TestSeedsAreIndependent(t *testing.T) {
 		setting string
 		draws   float64 // number of draws per request
 		spent   func(r *reports.Result) float64
-		besides float64 // the (nearly) constant part of the measured time, which the test subtracts
+		// The field besides is the (nearly) constant part of the measured time. The test subtracts this part.
+		besides float64
 		more    []string
 	}{
 		{setting: "cpu-op=exp:1ms", draws: 2, spent: part(wire.PartCPUService)},

@@ -66,8 +66,8 @@ const (
 	crashing  = "fault=crash:leader0" + faultTime + " "
 )
 
-// probes returns the probes of all settings, each with its expected effect. For a setting that is not listed here,
-// the expected effect is only that the run changes in some way.
+// probes returns the hand-written probes, each with its expected effect, followed by the probes that derivedProbes
+// generates for other settings. A generated probe expects only that the run's digest changes.
 func probes() []probe {
 	all := []probe{
 		{"cpu-op", "20us", "5ms", "", slower},
@@ -171,7 +171,8 @@ func probes() []probe {
 }
 
 // derivedProbes generates a probe for each setting, and for each choice of a setting, that the given probes do not
-// cover.
+// cover. It skips the settings that shape the load, and those of the groups Protocol, Workload, Retry, Measurement
+// and Files.
 func derivedProbes(listed []probe) (derived []probe) {
 	for _, f := range spec.Fields() {
 		if slices.Contains([]string{"Protocol", "Workload", "Retry", "Measurement", "Files"}, f.Group) || f.Group == "Clients" && f.ShapesLoad() {

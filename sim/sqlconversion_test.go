@@ -7,8 +7,8 @@ import (
 	"interleave/sim"
 )
 
-// A script compares an indexed string column with a variable. Whether InnoDB can use the index depends on whether
-// the variable holds a string or a number.
+// InnoDB must use the index on a string column if the column is compared with a variable that holds a string. If the
+// variable holds a number, InnoDB must scan the table, because different strings convert to the same number.
 func TestSQLStringComparedWithVariable(t *testing.T) {
 	const schema = "create table c (code varchar(9) primary key, n int); insert into c values ('07', 0), ('7', 0), ('8', 0);" +
 		"create table o (id int primary key); insert into o values (7);"

@@ -56,8 +56,9 @@ insert into accounts select i, 1000 from generate_series(1, 10 * :scale) i;`,
 	}
 }
 
-// At read committed, an UPDATE reads a row again after it has locked the row. The checker must not report the first
-// of these reads as a lost update. Only a read by an earlier statement can be stale.
+// At read committed, an UPDATE reads a row, locks it, and then reads it again. The UPDATE uses the second value, so
+// the checker must not report a lost update if the first value was stale. The checker must still report a lost update
+// if the UPDATE uses a stale value that an earlier statement read.
 func TestRecheckIsNoLostUpdate(t *testing.T) {
 	const draw = "\\set a random(1, 3)\n"
 	withFiles(t, map[string]string{

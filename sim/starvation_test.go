@@ -22,7 +22,8 @@ func TestStarvationIsAboutTime(t *testing.T) {
 	}
 }
 
-// Every abort here ends a long lock wait, so the reported cause of starvation must be blocking and not restarts.
+// Every abort here is a lock timeout, which follows a long lock wait. The reported cause of starvation must therefore
+// be blocking, and not restarts.
 func TestLockTimeoutsAreBlocking(t *testing.T) {
 	if s := skewed(t, "protocol=2pl-timeout warmup=1s requests=500").Starvation; s.Cause != "blocking" {
 		t.Errorf("%+v", s)

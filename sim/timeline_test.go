@@ -106,7 +106,8 @@ func TestTimelineChangesNothing(t *testing.T) {
 	}
 }
 
-// A timeline.Stretch ends the run once the attempts in its interval have ended.
+// Recording with a timeline.Stretch, which keeps the attempts that overlap a time interval, must end the run early,
+// once those attempts have ended.
 func TestStretchEndsTheRun(t *testing.T) {
 	run := specOf(t, "protocol=occ", "replication=quorum", "distribution=zipfian", "requests=100000")[0]
 	s := &timeline.Stretch{From: event.Time(100 * time.Millisecond), To: event.Time(200 * time.Millisecond)}

@@ -45,14 +45,15 @@ func worstRequest(t *testing.T, settings string) *timeline.Life {
 	return life
 }
 
-// TestTimelineGolden runs testdata/timeline.txt; -rewrite updates it. The input is the settings of a run.
+// TestTimelineGolden runs the cases in testdata/timeline.txt. The input of each case is the settings of a run. The
+// flag -rewrite updates the expected output in the file.
 func TestTimelineGolden(t *testing.T) {
 	datadriven.RunTest(t, "testdata/timeline.txt", func(t *testing.T, d *datadriven.TestData) string {
 		var out strings.Builder
 		switch d.Cmd {
 		case "follow":
 			return worstRequest(t, d.Input).Text("test", false)
-		// Only the labels are compared, because package schedule tests the geometry.
+		// Only the picture's labels are compared, because the tests of package schedule cover its geometry.
 		case "follow-labels":
 			for _, m := range regexp.MustCompile(`>([^<]+)</text>`).FindAllStringSubmatch(worstRequest(t, d.Input).SVG("test"), -1) {
 				out.WriteString(m[1] + "\n")

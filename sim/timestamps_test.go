@@ -281,7 +281,8 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 	}
 }
 
-// If a run ends while all requests wait for clocks or for the oracle, its verdict says so.
+// If a run reaches max-virtual-time while its requests wait for clocks or for the oracle, the verdict's explanation
+// must count the blocked operations, or the requests that wait for a timestamp.
 func TestWaitForAClockIsAWait(t *testing.T) {
 	for settings, want := range map[string]string{
 		"protocol=si timestamps=clock clock-skew=40m":      "^reached --max-virtual-time 1m; outstanding requests: 24, blocked operations: [1-9][0-9]*$",

@@ -9,8 +9,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// A single client reads 40 rows and commits. In addition to the operations and the commit, the CPU is
-// charged for 40 locks, 40 validations or 40 timestamp comparisons. Snapshot reads need no checks.
+// A single client reads 40 rows and commits. The CPU must be charged for the operations, and under occ and silo also
+// for the commit. In addition, the CPU must be charged cpu-check for each of 40 locks, validations or timestamp
+// comparisons. Snapshot reads need no such checks.
 func TestProtocolsPayForTheirWork(t *testing.T) {
 	const op, commit, check = 20 * time.Microsecond, 30 * time.Microsecond, 7 * time.Microsecond
 	for protocol, want := range map[string]time.Duration{

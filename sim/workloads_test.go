@@ -15,8 +15,8 @@ func runWith(t *testing.T, settings ...string) *reports.Result {
 	return runOne(t, specOf(t, append([]string{"replication=quorum"}, settings...)...)[0])
 }
 
-// TPC-C runs with high contention, on one warehouse. Serializable protocols must satisfy its consistency
-// conditions. Under rc, two deliveries can take the same order.
+// TPC-C runs with high contention, on one warehouse. Every protocol except rc must satisfy TPC-C's consistency
+// conditions. Under rc, two Delivery transactions must violate a condition by delivering the same order.
 func TestTPCC(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "calvin", "occ", "si", "ssi", "tictoc", "to", "mvto", "rc"} {
 		r := runWith(t, "workload=tpcc", "protocol="+protocol, "clients=12", "requests=300",

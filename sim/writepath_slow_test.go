@@ -21,10 +21,11 @@ func TestBufferedWritesUnderContention(t *testing.T) {
 	}
 }
 
-// An attempt that lasts longer than the RPC timeout must still commit its buffered blind writes. The garbage
-// collection watermark (client.Clients.OldestTS) ignores such an attempt once it is committing and its branch at the
-// coordinator has ended. But buffered blind writes open that branch only when the commit request arrives. If the
-// watermark ignored the attempt before then, the shard would reject the attempt's timestamp as too old.
+// An attempt that lasts longer than the RPC timeout must still commit its buffered blind writes. A shard rejects a
+// timestamp that is below the garbage collection watermark (client.Clients.OldestTS). A slow attempt stops holding
+// the watermark back once the attempt is committing and its branch at the coordinator has ended. With buffered blind
+// writes, that branch does not exist until the commit request arrives. The watermark must not mistake a branch that
+// does not exist yet for one that has ended.
 func TestSlowAttemptOpensItsCoordinatorsBranch(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("protocol=mvto write-path=buffered clients=4 ops=2 read=0 update=1 distribution=uniform "+
 		"workload-param=op-think=uniform:30ms,60ms network=2ms fault=slow-disk=2:n1@0s+1s election-timeout=100ms rpc-timeout=20ms duration=3s")...)[0])

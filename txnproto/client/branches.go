@@ -18,7 +18,8 @@ type branch struct {
 	locked   bool            // the branch holds a lock from a locking read or an explicit lock request
 }
 
-// noteOp records a successful operation and the row that it returned.
+// noteOp updates the branch's flags after a successful operation. A locking read or an explicit lock request sets
+// b.locked. A write sets b.Wrote, unless SKIP LOCKED made the write skip its row.
 func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
 	if commitpath.Locks(kind) {
 		b.locked = true

@@ -35,7 +35,10 @@ type drivenCommit struct {
 	released bool // the driver has called Release
 
 	// These fields are valid while a method of the driver runs.
-	reply *wire.Message // the reply being handled, whose latency has not been charged yet
+
+	// reply is the reply that the driver is handling. If the reply ends the current set of parallel calls, endRound
+	// adds the time of the reply's call to the attempt's latency breakdown.
+	reply *wire.Message
 	// inRound is true if the running method has used Call to begin a round: a set of parallel requests to
 	// participants.
 	inRound bool
