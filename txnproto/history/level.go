@@ -11,7 +11,9 @@ type Level uint8
 
 // These are the isolation levels. The package comment says which phenomena each level prohibits.
 const (
-	NoLevel Level = iota // a history that violates even read-uncommitted, or the absence of a promised level
+	// NoLevel describes a history that violates even read-uncommitted. As a promised level, it means that no level
+	// was promised.
+	NoLevel Level = iota
 	ReadUncommitted
 	ReadCommitted
 	Snapshot
@@ -87,8 +89,8 @@ func (s levelSet) list() []Level {
 	return out
 }
 
-// Each set holds one level and all stronger levels that imply it. An anomaly that breaks the weakest
-// level of a set breaks every level in the set.
+// Each of these sets holds one level and all the stronger levels, which imply that level. An anomaly that breaks the
+// weakest level of a set therefore breaks every level in the set.
 var (
 	allLevels             = levels(Levels()...)
 	atLeastReadCommitted  = levels(ReadCommitted, Snapshot, RepeatableRead, Serializable, StrictSerializable)

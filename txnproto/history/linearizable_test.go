@@ -16,13 +16,13 @@ import (
 // TOPLAS 1990). On such histories, the checker must therefore agree with porcupine, which searches for a
 // linearization and does not use a graph.
 
-// operation is a transaction of one operation. Both checkers treat its interval as closed, so an operation
-// that begins exactly when another ends is concurrent with it.
+// operation is a transaction with a single read or write. This package's checker and porcupine both treat the time
+// from begin to end as a closed interval, so two operations are concurrent if one begins exactly when the other ends.
 type operation struct {
 	key   Key
 	write bool
-	// version is the version that the operation wrote or read. In tests that leave the version order open, the
-	// number only identifies the write.
+	// version is the version that the operation wrote or read. In tests that allow any version order, the number only
+	// identifies the write, and says nothing about the order of writes.
 	version    Version
 	begin, end Time
 }
@@ -190,9 +190,9 @@ func disagree(t *testing.T, h []operation, checker, other bool) {
 		checker, other, strings.Join(lines, "\n"))
 }
 
-// compareWithPorcupine generates n histories, and compares the verdicts of the two checkers when both are
-// given the version order. For small single-key histories, it also compares the verdicts when any version
-// order is allowed.
+// compareWithPorcupine generates n histories, and compares the verdict of this package's checker with porcupine's
+// verdict when both are given the version order. For small single-key histories, it also compares the verdicts when
+// any version order is allowed.
 func compareWithPorcupine(t *testing.T, seed uint64, n int) {
 	t.Helper()
 	kept, keptByValue, byValue := 0, 0, 0

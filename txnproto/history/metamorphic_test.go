@@ -106,7 +106,8 @@ func (g generator) onSnapshots(txns, keys int) *testHistory {
 // order, and keys and versions are sparse.
 func (g generator) disguise(h *testHistory) *testHistory {
 	const spread = 1 << 40
-	// apart is the distance between consecutive keys. The three choices exercise the three forms of keyTable.
+	// The variable apart is the distance between consecutive keys. The three distances exercise the three
+	// representations of a keyTable: interval, bitmap and hashed.
 	apart := []Key{1, 50, spread}[g.IntN(3)]
 	key := func(k Key) Key { return k*apart + 7 }
 	version := func(v Version) Version { return v * (spread + 1) }

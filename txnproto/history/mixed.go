@@ -9,9 +9,9 @@ import (
 // edge's two transactions and the kind of the edge.
 type edgeFilter func(from, to Level, k EdgeKind) bool
 
-// mixedRule is a condition on a history whose transactions have their own isolation levels. The edges that the
-// rule's edgeFilter accepts must not form a cycle that belongs to any cycleClass of the rule. The package comment
-// justifies the rules.
+// mixedRule is a condition that a history must satisfy if its transactions have their own isolation levels. The field
+// includes selects edges of the serialization graph, and the field classes lists the classes of cycles that the
+// selected edges must not form. The package comment justifies the rules.
 type mixedRule struct {
 	includes edgeFilter
 	classes  []*cycleClass
@@ -56,8 +56,8 @@ func bothStrict(from, to Level, _ EdgeKind) bool {
 	return from == StrictSerializable && to == StrictSerializable
 }
 
-// cycleParties returns the transactions of cy whose own isolation level the cycle violates. s is the
-// shape of cy.
+// cycleParties returns those transactions in the cycle cy whose own isolation level the cycle violates. The argument
+// s summarizes the kinds of edges in cy.
 //
 // REQUIRES: txns.levels is not nil.
 func cycleParties(txns *txnTable, cy cycle, s shape) []Party {

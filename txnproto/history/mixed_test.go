@@ -10,8 +10,8 @@ import (
 // level. It searches for an order of starts and commits in which each transaction sees what its level
 // allows, and for a serial order of the transactions whose level requires one.
 
-// each reports whether the history satisfies the level of every transaction. level[i] is the level of
-// transaction i.
+// The method each reports whether the history satisfies the isolation level of every transaction. level[i] is the
+// level of transaction i.
 func (o *oracle) each(level []Level) bool {
 	return o.moments(level) &&
 		o.among(level, func(l Level) bool { return l >= RepeatableRead }, true, false) &&
@@ -113,10 +113,10 @@ func (o *oracle) after(r Read) Version {
 	return 0
 }
 
-// among reports whether there is a serial order of the transactions i for which in(level[i]) is true. Each
-// transaction must follow the writers of the versions that it read or overwrote, and precede the transactions that
-// overwrote what it read. If the argument items is true, inserts and deletes in a scanned range are ignored. If
-// realTime is true, the order must also respect real time.
+// The method among reports whether a subset of the transactions has a serial order. Transaction i is in the subset if
+// in(level[i]) is true. In the order, each transaction must follow the writers of the versions that it read or
+// overwrote, and precede the transactions that overwrote what it read. If the argument items is true, inserts and
+// deletes in a scanned range are ignored. If realTime is true, the order must also respect real time.
 func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool) bool {
 	owner := func(k Key, v Version) int {
 		return slices.IndexFunc(o.txns, func(t *testTxn) bool { return t.id == o.owner[k][v] })

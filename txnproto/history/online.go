@@ -15,9 +15,10 @@ type Online struct {
 	OldestBegin func() Time
 }
 
-// Retry reports whether the caller should record and check the history again, because res is Undecided. It raises
-// o.Retain for the next try. If res already shows a violation, the check has failed in any case, so Retry gives up
-// and returns false once o.Retain exceeds about a million commits.
+// Retry reports whether the caller should record and check the history again. That is normally the case if res is
+// Undecided, and Retry then raises o.Retain for the next try. There is one exception: Retry returns false if res
+// already shows a violation and o.Retain has grown beyond about a million commits. The check has then failed,
+// whatever a retry would find.
 func (o *Online) Retry(res *Result) bool {
 	if !res.Undecided {
 		return false
@@ -36,27 +37,35 @@ const (
 	// onlineAfterBytes is the default size of the recording at which the online check begins: about
 	// 40,000 transactions of ten operations. Shorter histories are checked as a whole.
 	onlineAfterBytes = 4 << 20
-	// maxRoundItems is the usual number of new items (records, reads, scans and writes) that start a round of the
-	// online check. It is small enough that the tables of a round fit the L2 cache. If
-	// Options.WindowBytes/bytesPerRoundItem is smaller, that quotient is used instead.
+	// The online check processes the history in batches, called rounds. maxRoundItems is the usual size of a batch,
+	// counted as the number of new records plus the reads, scans and writes in those records. The value is small
+	// enough that the tables built for a batch fit the L2 cache. If Options.WindowBytes/bytesPerRoundItem is smaller,
+	// that quotient is used instead.
 	maxRoundItems     = 1 << 14
 	bytesPerRoundItem = 32
-	// Each round of the online check examines the retained items again. To keep this repeated work a small share
-	// of the total, the next round waits until there are newPerRetained new items for each retained item. This
-	// rule raises the number of new items to at most maxNewFactor times onlineChecker.roundItems.
+	// Each round (batch) of the online check examines again the records retained from earlier rounds. To keep this
+	// repeated work a small share of the total, the next round waits until the new records are newPerRetained times
+	// as large as the retained records, as measured by window.size. The size that this rule waits for is capped at
+	// maxNewFactor times onlineChecker.roundItems.
 	newPerRetained = 6
 	maxNewFactor   = 16
 )
 
-// onlineChecker is the Sink of an online check. It collects records in a window, and whenever
-// enough have arrived it runs a round:
+// onlineChecker is the Sink of an online check. It buffers the records in its field window, and checks them in
+// batches. The check of one batch is called a round.
 //
-//  1. round.load builds the graph of the window, and verifies that no new record gives a settled
+// The checker distinguishes two states of a committed transaction. A held transaction may still gain an incoming edge
+// in the serialization graph, from a record that has not arrived yet. A settled transaction is assumed to gain no
+// more incoming edges. A round has four steps:
+//
+//  1. The method round.load builds the graph of the buffered records. It verifies that no new record gives a settled
 //     transaction an incoming edge.
-//  2. horizon and heldSet determine the held transactions, which may still gain such an edge.
-//     All others become settled.
-//  3. retention chooses the transactions to keep, and reports the cycles among the rest.
-//  4. discardedState summarizes the transactions that are not kept, and the window drops their records.
+//  2. The horizon and heldSet types determine which transactions are held. All other committed transactions become
+//     settled.
+//  3. The retention type chooses the transactions that stay in memory: the held ones, and the settled ones that are
+//     reachable from a held one. It reports the cycles among the remaining transactions.
+//  4. The remaining transactions are discarded: the discardedState type summarizes them, and their records are
+//     removed from the buffer.
 //
 // The package comment argues why step 4 loses no anomaly.
 type onlineChecker struct {
@@ -64,8 +73,8 @@ type onlineChecker struct {
 	findings *findings
 
 	window window
-	// round is a field, and not a local variable, only so that each round reuses the buffers of the previous
-	// round.
+	// The field round holds the state for checking one batch of records. It is not a local variable, so that each
+	// batch can reuse the memory of the previous batch.
 	round     round
 	horizon   horizon
 	retention retention
@@ -73,8 +82,9 @@ type onlineChecker struct {
 	requests  recentIDs // the RequestIDs of all commits
 	commits   int       // the number of commits received
 
-	roundItems int // the minimum number of new items (see window.size) that start a round
-	nextRound  int // the value of window.size at which the next round begins
+	// roundItems is the least amount by which window.size must grow before the next batch of records is checked.
+	roundItems int
+	nextRound  int // the value of window.size at which the next batch of records is checked
 	largest    int // the largest value of window.size since the buffers were last shrunk
 
 	// The checker ignores all further records once either of the following two fields is set.
@@ -109,8 +119,8 @@ func (o *onlineChecker) catchUp(rec *recording) {
 
 func (o *onlineChecker) active() bool { return !o.stopped && o.undecided == "" }
 
-// giveUp makes the check undecided because of a record of txn. If it is called several times, only the
-// first reason is kept.
+// giveUp marks the check as undecided. The arguments name the transaction whose record could not be checked, and the
+// reason. If giveUp is called several times, only the first reason is kept.
 func (o *onlineChecker) giveUp(txn TxnID, reason string) {
 	if o.undecided == "" {
 		o.undecided = fmt.Sprintf("%s %s", o.opt.txnName(txn), reason)
@@ -191,7 +201,9 @@ func (o *onlineChecker) runRound() {
 	o.findings.blameSharedLevel(&o.round.graph.txns)
 }
 
-// checkAndDiscard performs steps 2 to 4 of a round, as listed at onlineChecker.
+// checkAndDiscard completes the check of a batch of records whose graph is in r. It determines which transactions can
+// no longer join a new cycle, reports the cycles among them, and discards them. These are steps 2 to 4 in the comment
+// on onlineChecker.
 func (o *onlineChecker) checkAndDiscard(r *round) {
 	cutoff := o.horizon.cutoff(&o.window, r.holds.pending, o.commits)
 	r.holds.complete(&r.graph, &o.window, cutoff)
@@ -212,9 +224,11 @@ func (o *onlineChecker) checkAndDiscard(r *round) {
 	o.window.compact(r, keep)
 }
 
-// scheduleRound sets o.nextRound, and releases the memory that is no longer needed. lastSize is the value that
-// window.size had before the last round. At least half of the items of each round are new, so the total cost of
-// all rounds is linear in the length of the history.
+// scheduleRound sets o.nextRound, the buffer size at which the next batch of records is checked. It also releases the
+// memory that is no longer needed. lastSize is the value that window.size had just before the last batch was checked.
+//
+// The buffer must at least double in size before the next check. At least half of the input of each check is
+// therefore new, so the total cost of all checks is linear in the length of the history.
 func (o *onlineChecker) scheduleRound(lastSize int) {
 	if !o.active() {
 		o.window, o.round, o.discarded = window{}, round{}, discardedState{}

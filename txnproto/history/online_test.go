@@ -13,7 +13,7 @@ import (
 type onlineStats struct {
 	replays  int
 	retained int  // the number of commits that the check still retained at the end
-	reduced  bool // the check stopped counting cycles (see retention)
+	reduced  bool // the check stopped counting cycles, so that it could retain fewer transactions
 }
 
 // checkOnline checks a history online. It repeats the check, retaining more transactions each time, until
@@ -64,9 +64,9 @@ func sameVerdict(got, want *Result) error {
 	return witnessed(got)
 }
 
-// The online check reaches the same verdict as the check of the whole history, even if the records arrive in
-// random order. In such an order, nearly every record refers to a transaction that the online check could already
-// have discarded.
+// The online check reaches the same verdict as the check of the whole history, even if the records arrive in random
+// order. That order is a hard case, because a record can refer to a transaction that the online check has already
+// discarded.
 func TestOnlineOnShuffledHistories(t *testing.T) {
 	for seed := range uint64(4000) {
 		g := generator{rand.New(rand.NewPCG(seed, 4))}
@@ -95,9 +95,9 @@ func randomDatabase(seed uint64) (*database, Options) {
 		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 10 << g.IntN(5),
 		delay: g.IntN(3) * g.IntN(6), mixed: Level(g.IntN(2) * g.IntN(int(numLevels))), unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
 	}
-	// Do not combine the fault "second commit" with a history that is cut short (d.cut). A second commit record
-	// can cause extra writes. The check of the whole history does not detect those writes after MarkUnfinished, so
-	// it would disagree with the online check.
+	// Do not combine the fault "second commit" with a history that is cut short (d.cut). With a second commit record,
+	// a transaction can appear to have installed more versions than it declared. If the history is cut short, the
+	// check of the whole history does not report this mismatch, so it would disagree with the online check.
 	d.cut = d.cut && d.fault != "second commit"
 	opt := d.options(Level(g.IntN(int(numLevels))))
 	opt.RealTime = g.IntN(3) == 0
@@ -318,8 +318,8 @@ func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
 	}
 }
 
-// Many write skews between read-committed transactions make the online check stop counting cycles. After
-// that, a single write skew between serializable transactions must still fail the check.
+// Many write skews between read-committed transactions make the online check stop counting cycles. The test asserts
+// that a later write skew between two serializable transactions still fails the check.
 func TestOnlineChecksOwnLevelsAfterCountingStops(t *testing.T) {
 	const pairs = 1000
 	for _, level := range []Level{NoLevel, Serializable} {

@@ -14,8 +14,9 @@ type Options struct {
 	RealTime bool
 	// ShardOf returns the shard of a key. It is required if any Scan names a shard.
 	ShardOf func(Key) ShardID
-	// Present reports whether a key has a row in the initial database. If Present is nil, the database starts
-	// empty. The checker uses Present only to decide whether a write that a scan missed is an insert or an update.
+	// Present reports whether a key has a row in the initial database. If Present is nil, the database starts empty.
+	// The checker uses Present only if a scan saw the initial version of a key, to decide whether the next write of
+	// that key is an insert or an update.
 	Present func(Key) bool
 	// KeyName returns the name of a key in explanations. The default is "key 7".
 	KeyName func(Key) string

@@ -1,17 +1,18 @@
 package history
 
-// access is a read or a write of one key. The field node identifies the transaction (see txnTable).
+// access is a read or a write of one key. The field node is the transaction's index in the txnTable.
 type access struct {
 	version uint64 // the Version of a read, or the result of Write.packed for a write
-	// at initially holds the position of the key (see keyTable). Once a read has been resolved to a version, the
-	// field holds the slot of that version instead (see dsg).
+	// The field at initially identifies the key, by the number that keyTable.position returns. Once a read has been
+	// matched with the version that it saw, the field holds the index of that version in the versionOrder instead.
 	at   uint32
 	node uint32
 }
 
-// These constants size the buckets of the partition type. bucketPositions is small enough that the keys of a
-// bucket and their versions fit the L2 cache. maxBuckets is small enough that the TLB can map the page that is
-// being filled in every bucket.
+// These constants size the buckets into which the partition type sorts reads and writes by key. bucketPositions is
+// the minimum width of a bucket's key range, and is small enough that a bucket's keys and their versions fit the L2
+// cache. maxBuckets limits the number of buckets. The sort writes to one memory page for each bucket at a time, and
+// the limit lets all these pages fit the TLB.
 const (
 	bucketPositions = 4096
 	maxBuckets      = 1024
@@ -26,8 +27,9 @@ type partition struct {
 	total uint32
 }
 
-// newPartition returns a partition with room for one access for each element of the positions slice. Each element
-// is the position of a key (see keyTable), and is less than span. Elements equal to the constant none are skipped.
+// newPartition returns a partition that is sized for a given list of accesses. The positions slice has one element
+// for each access: the number that keyTable.position returns for the accessed key. Each number is less than the
+// argument span. Elements equal to the constant none are skipped.
 func newPartition(span int, positions []uint32) partition {
 	shift := uint(0)
 	for 1<<shift < bucketPositions || span>>shift >= maxBuckets {
@@ -64,7 +66,8 @@ func (p *partition) bucket(all []access, b int) []access {
 	return all[lo:p.fill[b]]
 }
 
-// positions returns the half-open range of key positions (see keyTable) that bucket b covers.
+// positions returns the half-open range of keys that bucket b covers. The bounds are not keys themselves, but the
+// numbers to which keyTable.position maps keys.
 func (p *partition) positions(b int) (lo, hi uint64) {
 	return uint64(b) << p.shift, uint64(b+1) << p.shift
 }

@@ -7,10 +7,11 @@ import (
 
 // timeline defines the real-time order: T1 precedes T2 if T1 ended before T2 began.
 type timeline struct {
-	// begin and end hold the times of each committed transaction, indexed by graph node (see txnTable).
+	// The slices begin and end hold the times of each committed transaction, at the transaction's index in the
+	// txnTable.
 	begin, end []Time
-	// rank[n] is the index that the transaction with graph node n has when the transactions are sorted by end
-	// time. rank is nil if the transactions are already in that order.
+	// rank maps a transaction's index in the txnTable to its index in order of end time. rank is nil if the two
+	// orders are the same.
 	rank []uint32
 }
 
@@ -23,23 +24,24 @@ func newTimeline(g *dsg) *timeline {
 	return t
 }
 
-// addTimeVertices returns g with the real-time order added. An edge for each ordered pair would take
-// quadratic space. Instead, each of the n vertices u gets a time vertex n+u, which stands for the end
-// time of u. There is an edge from u to its time vertex, and from each time vertex to the next one. Each
-// transaction also has an incoming edge from the last time vertex before its begin.
+// addTimeVertices returns g with the real-time order added. An edge for each ordered pair would take quadratic space.
+// Instead, each of the n vertices u gets a time vertex n+u, which stands for the end time of u. There is an edge from
+// u to its time vertex, and from each time vertex to the next one. Each transaction also has an incoming edge from
+// the last time vertex before its begin.
 //
 //	T1          T2    ┌───▶ T3      T1 and T2 overlap, and T3 began after both had ended.
 //	▼           ▼     │     ▼
 //	end(T1) ──▶ end(T2) ──▶ end(T3)
 //
-// For two transactions in the same group of sel, these edges form a path from the first to the second if
-// and only if the first ended before the second began.
+// The argument sel divides the transactions into groups such that no cycle spans two groups, so edges are added only
+// within a group. For two transactions in one group, the added edges form a path from the first to the second if and
+// only if the first ended before the second began.
 //
-// REQUIRES: g was built from sel, and the vertices of each group are consecutive and in the order of
-// their end times.
+// REQUIRES: g was built from sel, and the vertices of each group are consecutive and in the order of their end times.
 func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	n := uint32(len(g.node))
-	// beginsAfter[u] lists the transaction vertices that get an incoming edge from the time vertex of u.
+	// beginsAfter[u] lists the transactions for which u is the last transaction to end before they begin. Each of
+	// them gets an incoming edge from the vertex that represents the end time of u.
 	beginsAfter := make([][]uint32, n)
 	for lo := uint32(0); lo < n; {
 		hi := lo + 1
@@ -76,13 +78,13 @@ func (t *timeline) addTimeVertices(g *adjacency, sel *selection) *adjacency {
 	return out
 }
 
-// txnVertices returns the number of transaction vertices in g, which must be a result of addTimeVertices. The
-// other vertices of g are time vertices.
+// txnVertices returns the number of vertices in g that represent transactions. g must be a result of addTimeVertices,
+// so its other vertices represent the end times of those transactions.
 func txnVertices(g *adjacency) uint32 { return uint32(len(g.node) / 2) }
 
-// closeRealTimeCycle is like closeCycle, but for a graph with time vertices (see addTimeVertices). It omits the
-// time vertices from the cycle, and merges consecutive real-time edges into one, since the real-time order is
-// transitive.
+// closeRealTimeCycle builds a cycle from a first edge and a path back, as closeCycle does, but in a graph that
+// addTimeVertices has returned. It omits the vertices that represent end times. It also merges consecutive real-time
+// edges into one, since the real-time order is transitive.
 func closeRealTimeCycle(g *adjacency, from, firstArc uint32, pathBack []uint32) cycle {
 	var c cycle
 	previous := from // the last vertex that is a transaction

@@ -28,8 +28,7 @@ type Recorder struct {
 	recording recording
 	sliding   slidingWindows
 	online    *onlineChecker
-	// findings holds the anomalies found so far, in earlier sliding windows or in earlier rounds of the online
-	// check.
+	// findings holds the anomalies found so far, in the parts of the history that have already been checked.
 	findings findings
 
 	unfinished bool           // MarkUnfinished was called
@@ -132,8 +131,8 @@ func (r *Recorder) useOnline() bool {
 // history, and it needs ten times as much memory for a record as the recording does. The check is not postponed if
 // the caller set Options.WindowBytes, or once the recording has reached DefaultWindowBytes.
 func (r *Recorder) shortForConcurrency() bool {
-	// The online check is postponed until the elapsed virtual time is at least this multiple of the mean
-	// transaction duration. The value is chosen so that a usual warm-up and measurement window end before then.
+	// The online check is postponed until the elapsed virtual time is at least this multiple of the mean transaction
+	// duration. The value is large enough that a usual warm-up and measurement window end before that time.
 	const durations = 40
 	rec := &r.recording
 	return r.defaultWindow && rec.bytes < DefaultWindowBytes &&

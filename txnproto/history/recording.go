@@ -36,8 +36,8 @@ type chunk struct {
 type recordStats struct {
 	ownLevels bool // some commit has its own level
 	commits   int
-	// others is the number of abort and install records. Each of them may introduce a transaction that has no
-	// commit record.
+	// The field others is the number of abort and install records. Each such record may belong to a transaction that
+	// has no commit record, and that therefore needs an extra entry in the txnTable.
 	others int
 	reads  int // the number of single-key reads, excluding the keys that scans saw
 	scans  int

@@ -91,8 +91,9 @@ func (r *Result) Broken() Level {
 // String returns the verdict, the isolation levels and the anomalies, in several lines.
 func (r *Result) String() string { return r.Against(r.Promised) }
 
-// Against is like String, but also names the level that the protocol guarantees, which the caller passes as the
-// argument. Use Against if that level differs from r.Promised, the level that the history was checked against.
+// Against is like String, but also names the isolation level that the protocol guarantees, which the caller passes as
+// the argument. Use this method if the protocol's guarantee differs from r.Promised, the level that the history was
+// checked against.
 func (r *Result) Against(promised Level) string { return r.report(promised, layout.Styler{}) }
 
 // WriteReport writes Against(promised) to w.

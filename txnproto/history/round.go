@@ -6,34 +6,40 @@ import (
 	"slices"
 )
 
-// round holds the state of one round of the online check (see onlineChecker). It builds the serialization graph of
-// the records in the window. The transaction of window.commits[n] is node n of that graph. The first entry of each
-// version chain (see versionOrder) is the latest discarded version of its key.
+// The online check processes records in batches, and the round type holds the state for one batch. It builds the
+// serialization graph of the new records and the records retained from earlier batches. The transaction of
+// window.commits[n] has index n in that graph. The version order of each key starts at the key's latest discarded
+// version.
 //
-// A round also verifies the invariant that a settled transaction never gains an incoming edge (see the package
-// comment). Each call of round.reject handles one way in which a late record could violate the invariant.
+// A round also verifies an assumption of earlier rounds: that the transactions which they marked as settled gain no
+// more incoming edges (see the package comment). Each call of round.reject handles one way in which a late record
+// could violate that assumption.
 type round struct {
 	window    *window
 	discarded *discardedState
 
 	// round.load sets the following fields.
 	graph dsg
-	edges []edge     // all edges of the graph, cached because they are needed several times
-	holds heldSet    // which transactions may still gain an incoming edge
-	late  lateRecord // the first late record; if there is one, the other results of round.load are invalid
+	edges []edge  // all edges of the graph, cached because they are needed several times
+	holds heldSet // which transactions may still gain an incoming edge
+	// The field late describes the first record that arrived too late to be checked. If there is such a record, the
+	// other results of round.load are invalid.
+	late lateRecord
 	// staleness is the largest value of T1.Begin − T2.End over the edges T1 → T2 that point backward in commit
 	// order, and is at least 0. It is positive if some T1 is serialized before a T2 that had already ended when T1
 	// began. That happens if T1 reads an old snapshot.
 	staleness Time
 
-	// floor holds, for each key id, the latest version of the key whose writer is discarded or settled (see
-	// onlineChecker).
+	// floor holds a version for each key, indexed by the key's id in the keyTable. It is the latest version whose
+	// writer is discarded or settled (assumed to gain no more incoming edges). A newly installed version must be
+	// later.
 	floor []Version
-	// fill holds, for each key id, the index of the next free entry in the key's version chain (see versionOrder).
+	// fill holds the index in the versionOrder at which the next version of each key is stored. It is indexed by the
+	// key's id in the keyTable.
 	fill []uint32
 	// writeKeyID[i] is the keyTable id of the key of window.writes[i].
 	writeKeyID []uint32
-	// installNode[i] is the graph node (see txnTable) of the transaction of window.installs[i].
+	// installNode[i] identifies the transaction of window.installs[i], by the transaction's index in the txnTable.
 	installNode []uint32
 	scanned     []scannedKey
 }
@@ -45,15 +51,16 @@ type lateRecord struct {
 	reason string // the text that follows the name of txn in Result.Note; empty if no record is late
 }
 
-// scannedKey is a key that lies in the range of a scan, and that some record in the window wrote. The field node
-// identifies the scanning transaction (see txnTable). The field slot identifies the version that the scan saw (see
-// dsg).
+// scannedKey is a key that lies in the range of a scan, and that some record buffered by the online check wrote. The
+// field node is the index of the scanning transaction in the txnTable. The field slot is the index, in the
+// versionOrder, of the version that the scan saw.
 type scannedKey struct {
 	node, slot uint32
 	key        Key
 }
 
-// prefetchAhead is how many lookups in advance an entry of discardedState.bases is prefetched into the CPU cache.
+// prefetchAhead is the prefetch distance for loops that look up keys in discardedState.bases. While a loop handles
+// key i, it prefetches the entry of key i+prefetchAhead into the CPU cache.
 const prefetchAhead = 16
 
 // zeroed returns a slice of n zero values. It reuses the memory of s if s has enough capacity.
@@ -63,8 +70,8 @@ func zeroed[T any](s []T, n int) []T {
 	return s
 }
 
-// load builds the serialization graph of the records in w, reusing the buffers of the previous round. Anomalies
-// that are not cycles are reported to f.
+// load builds the serialization graph of the records in w, reusing the memory of the previous call. Anomalies that
+// are not cycles are reported to f.
 func (r *round) load(w *window, discarded *discardedState, opt *Options, sc scope, f *findings) {
 	if w.size() >= maxNodes {
 		panic(fmt.Sprintf("history: an online check must retain more than %d records, reads and writes", maxNodes))
@@ -96,7 +103,8 @@ func (r *round) reject(txn TxnID, reason string) {
 	}
 }
 
-// loadTxns fills r.graph.txns, which assigns a graph node index to each transaction that has a record in r.window.
+// loadTxns fills the table r.graph.txns, which assigns consecutive indexes to the transactions that have a record in
+// r.window.
 func (r *round) loadTxns(f *findings) {
 	w, txns := r.window, &r.graph.txns
 	lo, hi := w.txnRange()
@@ -119,8 +127,9 @@ func (r *round) loadTxns(f *findings) {
 	}
 }
 
-// noteArrivals stores the sequence number of each transaction's last record in heldSet.lastSeq. It rejects a new
-// record of a transaction that is already settled or discarded (see onlineChecker).
+// noteArrivals stores in heldSet.lastSeq when each transaction's last record arrived, as the number of commits that
+// preceded the record. It rejects a new record as too late if the record's transaction is already discarded or
+// settled (assumed to gain no more incoming edges).
 func (r *round) noteArrivals() {
 	w, txns := r.window, &r.graph.txns
 	note := func(node uint32, seq int, isNew bool) {
@@ -143,8 +152,8 @@ func (r *round) noteArrivals() {
 	}
 }
 
-// loadKeys assigns keyTable ids to the written keys in order of appearance, and allocates the version chain of
-// each key (see versionOrder). The first entry of a chain is the key's latest discarded version.
+// loadKeys assigns keyTable ids to the written keys in order of appearance, and allocates room in the versionOrder
+// for the versions of each key. It stores the key's latest discarded version as the first of these versions.
 func (r *round) loadKeys() {
 	w, versions, bases := r.window, &r.graph.versions, &r.discarded.bases
 	keys := &versions.keys
@@ -153,7 +162,8 @@ func (r *round) loadKeys() {
 	r.fill, r.writeKeyID = zeroed(r.fill, len(w.writes)), r.writeKeyID[:0]
 	for _, write := range w.writes {
 		id := keys.add(write.key)
-		r.fill[id]++ // until the version chains are allocated below, r.fill counts the writes of each key
+		// Until room for the versions is allocated below, r.fill counts the writes of each key.
+		r.fill[id]++
 		r.writeKeyID = append(r.writeKeyID, id)
 	}
 
@@ -183,11 +193,12 @@ func (r *round) loadKeys() {
 	versions.start = append(versions.start, next)
 }
 
-// placeWrites puts the writes into their version chains (see versionOrder) in order of arrival. A new version must
-// be later than every version of its key that a settled or discarded transaction wrote (see onlineChecker);
-// otherwise placeWrites rejects the record. r.floor holds the latest such version of each key. The installs of
-// settled transactions precede all new installs in the window, so r.floor is up to date when the first new install
-// is reached.
+// placeWrites stores the written versions of each key in the versionOrder, in order of arrival.
+//
+// It also rejects a new install whose version is not later than r.floor. For each key, r.floor is the latest version
+// whose writer is discarded or settled (assumed to gain no more incoming edges). An earlier version would give that
+// writer an incoming ww edge. The loop raises r.floor as it passes the installs of settled transactions. Those
+// installs precede all new installs in r.window, so r.floor is up to date when the first new install is reached.
 func (r *round) placeWrites() {
 	w, versions := r.window, &r.graph.versions
 	i := 0
@@ -230,8 +241,8 @@ func (r *round) checkWriteCounts(f *findings) {
 	}
 }
 
-// resolveReads finds, for each single-key read and each scan in r.window, the entries of the versionOrder that
-// hold the versions read. The dsg type calls these entries slots.
+// resolveReads finds the versions that each single-key read and each scan in r.window saw. It stores their indexes in
+// the versionOrder in r.graph.reads for single-key reads, and in r.scanned for scans.
 func (r *round) resolveReads(f *findings) {
 	w, g := r.window, &r.graph
 	g.reads, r.scanned = g.reads[:0], r.scanned[:0]
@@ -260,11 +271,12 @@ func (r *round) prefetchRead(reads []Read, i int) {
 	}
 }
 
-// resolveRead is like dsg.resolveRead, but also handles reads of discarded versions, and reads of keys that no
-// record in r.window writes.
+// resolveRead returns the index in the versionOrder of the version that a read saw. Unlike dsg.resolveRead, it also
+// handles reads of discarded versions, and reads of keys that no record in r.window writes.
 func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, ok bool) {
 	g := &r.graph
-	id, hasChain := g.versions.keys.position(read.Key) // in a hashed keyTable, the position is the id
+	// This keyTable is a hash table, for which the method position returns the key's id directly.
+	id, hasChain := g.versions.keys.position(read.Key)
 	var base Version
 	if hasChain {
 		base = g.versions.version(g.versions.start[id])
@@ -273,8 +285,8 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 	}
 	switch {
 	case read.Version < base:
-		// The version after the one read has been discarded, so the reader has an rw edge to a discarded
-		// transaction. If an earlier round saw the reader's commit record, that round has already accounted for
+		// The version after the one read has been discarded, so the reader has an rw edge to a discarded transaction.
+		// If the reader's commit record was in an earlier batch, the check of that batch has already accounted for
 		// the edge. If the commit record is new, it arrived too late and must be rejected.
 		if int(node) >= r.window.newCommits {
 			r.reject(g.txns.ids[node], fmt.Sprintf("read %s at version %d, long after version %d was written",
@@ -289,7 +301,8 @@ func (r *round) resolveRead(node uint32, read Read, f *findings) (slot uint32, o
 		}
 		return slot, ok
 	case read.Version > base:
-		r.holds.held[node] = true // the version that was read has not been installed yet
+		// The version that was read has not been installed yet, so the reader may still gain an incoming wr edge.
+		r.holds.held[node] = true
 		if g.scope.complete() {
 			f.unknownVersion(g.txns.ids[node], read)
 		}
@@ -330,8 +343,9 @@ func (r *round) resolveScan(node uint32, s liveScan, reads []Read, f *findings) 
 }
 
 // listEdges fills r.edges and computes r.staleness. It rejects a new commit that has an edge to a settled
-// transaction (see onlineChecker). New commits have the highest node numbers in the graph, so only edges from a
-// higher to a lower number need that test.
+// transaction, because a settled transaction is assumed to gain no more incoming edges. Transactions are indexed in
+// order of arrival, so a new commit has a higher index than any settled transaction. Only edges from a higher to a
+// lower index therefore need that test.
 func (r *round) listEdges() {
 	w := r.window
 	r.edges = r.edges[:0]
@@ -348,8 +362,9 @@ func (r *round) listEdges() {
 	})
 }
 
-// checkEndTimes rejects a new commit that ended before a settled transaction (see onlineChecker) began, if real
-// time is checked. Such a commit would give the settled transaction an incoming real-time edge.
+// checkEndTimes rejects a new commit that would add a real-time edge to a settled transaction, which is assumed to
+// gain no more incoming edges. That happens if real time is checked, and the new commit ended before the settled
+// transaction began.
 func (r *round) checkEndTimes() {
 	w := r.window
 	for _, c := range w.commits[w.newCommits:] {

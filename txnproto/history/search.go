@@ -1,7 +1,7 @@
 package history
 
-// cycleClass is the set of cycles that an isolation level prohibits, expressed as a restriction of the
-// graph (see the view type). The level is broken if and only if that view has a cycle.
+// cycleClass is the set of cycles that an isolation level prohibits. It is expressed as a restriction on the edges
+// and paths of the serialization graph. The level is broken if and only if the restricted graph has a cycle.
 type cycleClass struct {
 	kinds   edgeKinds // the kinds of edges that a cycle of this class may contain
 	layered bool      // cycles with two consecutive anti-dependencies are excluded; see the view type
@@ -88,10 +88,10 @@ func (s *cycleSearch) findCycles(g *adjacency, class *cycleClass) (cyclic bool) 
 	return true
 }
 
-// findBrokenPromises collects the cycles that violate the transactions' own isolation levels (see mixedRules).
-// levels[n] is the level of the transaction with graph node n. findBrokenPromises must run before the other
-// searches. Otherwise, cycles that are allowed for transactions at weak levels could use up the search limits and
-// hide a violation.
+// findBrokenPromises collects the cycles that violate the transactions' own isolation levels (see mixedRules). The
+// levels slice holds the level of each transaction, at the transaction's index in the txnTable. findBrokenPromises
+// must run before the other searches. Otherwise, cycles that are allowed for transactions at weak levels could use up
+// the search limits and hide a violation.
 func (s *cycleSearch) findBrokenPromises(g *adjacency, levels []Level) {
 	for _, rule := range mixedRules {
 		part := g.filter(func(from, to uint32, k EdgeKind) bool { return rule.includes(levels[from], levels[to], k) })

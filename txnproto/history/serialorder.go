@@ -17,8 +17,8 @@ import (
 //	edges              ◀───────┘
 //	intervals      [1 ........ 4]      [6  7]
 type serialOrder struct {
-	// rank[n] is the position in the serial order of the transaction with graph node n (see txnTable). If rank is
-	// nil, that position is n.
+	// rank maps a transaction's index in the txnTable to its position in the serial order. If rank is nil, the
+	// position equals the index.
 	rank []uint32
 	// backFrom[p] is the latest position in the order that has a backward edge to position p, or 0 if there is no
 	// such edge. The slice is nil if no edge points backward.
@@ -68,8 +68,8 @@ func trySerialOrder(g *dsg, rank []uint32) (order serialOrder, edges int) {
 // valid reports whether every edge points forward.
 func (o serialOrder) valid() bool { return o.backFrom == nil }
 
-// eachInterval calls visit with the first and last position of each interval (see serialOrder), in ascending
-// order.
+// eachInterval calls visit for each maximal range of positions that overlapping backward edges cover, in ascending
+// order. It passes the first and last position of the range.
 func (o serialOrder) eachInterval(visit func(first, last uint32)) {
 	for i := uint32(0); i < uint32(len(o.backFrom)); i++ {
 		if o.backFrom[i] <= i {
@@ -84,14 +84,15 @@ func (o serialOrder) eachInterval(visit func(first, last uint32)) {
 	}
 }
 
-// covered returns the number of transactions that lie in an interval, that is, within the span of a backward edge.
+// The method covered returns the number of transactions whose position lies within the span of some backward edge.
 func (o serialOrder) covered() (n uint32) {
 	o.eachInterval(func(first, last uint32) { n += last - first + 1 })
 	return n
 }
 
-// selectIntervals returns a selection of the transactions that lie in an interval (see serialOrder), in serial
-// order. Each interval becomes one group of the selection.
+// selectIntervals returns the transactions that may lie on a cycle, in serial order. These are the transactions
+// within the span of some backward edge. The result groups them by interval, which is a maximal range of positions
+// that overlapping backward edges cover. No cycle spans two intervals.
 //
 // REQUIRES: o.valid() is false, that is, some edge points backward.
 func (o serialOrder) selectIntervals() *selection {

@@ -2,8 +2,7 @@ package history
 
 import "slices"
 
-// pathFinder finds shortest paths within the strongly connected components of a graph (see the view type), by
-// breadth-first search.
+// pathFinder finds shortest paths within the strongly connected components of a graph, by breadth-first search.
 type pathFinder struct {
 	*view
 	component []uint32

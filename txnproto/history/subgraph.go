@@ -32,9 +32,9 @@ func levelSubgraphs(opt *Options) []subgraph {
 	return append(all, subgraph{kinds: dsgEdges, realTime: true, includes: bothStrict})
 }
 
-// roundGraph answers questions about reachability in the serialization graph of one round of the online check. It
-// stores all edges, since a round has few records. The []bool arguments of its methods are indexed by graph node
-// (see txnTable).
+// roundGraph answers questions about reachability in the serialization graph of one batch of records in the online
+// check. It stores all edges, since a batch is small. The []bool arguments of its methods have one element for each
+// transaction, at the transaction's index in the txnTable.
 type roundGraph struct {
 	dsg *dsg
 	// selection contains all committed transactions. They are sorted by end time if the field timeline is not nil.
@@ -68,13 +68,13 @@ func newRoundGraph(d *dsg, edges []edge) *roundGraph {
 	return g
 }
 
-// without returns the serialization graph restricted to the transactions for which omit[node] is false.
+// The method without returns the serialization graph minus the transactions that are marked in the slice omit.
 func (g *roundGraph) without(omit []bool) *dsg {
 	return g.dsg.restrict(func(node uint32) bool { return !omit[node] })
 }
 
-// view returns the graph restricted to the edges that s selects. It also leaves out the dependency edges into or
-// out of a transaction for which omit[node] is true. The slice omit may be nil.
+// view returns the graph restricted to the edges that s selects. It also leaves out the dependency edges into or out
+// of the transactions that are marked in the slice omit, which may be nil.
 func (g *roundGraph) view(s subgraph, omit []bool) *view {
 	v := &view{adjacency: g.adjacency, kinds: s.kinds, layered: s.layered}
 	if s.includes != nil || omit != nil {
@@ -99,16 +99,15 @@ func (g *roundGraph) level(node uint32) Level {
 	return g.dsg.txns.levels[node]
 }
 
-// hasCycle reports whether the subgraph s has a cycle among the transactions for which omit[node] is false.
+// hasCycle reports whether the subgraph s has a cycle that avoids the transactions marked in the slice omit.
 func (g *roundGraph) hasCycle(s subgraph, omit []bool) bool {
 	_, cyclic := g.view(s, omit).components()
 	return cyclic
 }
 
-// markReachable sets reached[node] for each root, and for every transaction that is reachable from a root in the
-// subgraph s. The roots are the transactions for which roots[node] is true. If s.layered is set, each vertex has a
-// lower and an upper copy (see the view type). The search then starts at the lower copies of the roots, so that
-// the first edge of a path may be of any kind.
+// markReachable marks in the slice reached every transaction that is marked in the slice roots, or is reachable from
+// such a root in the subgraph s. If s.layered is set, a path may not take two anti-dependencies in a row. The first
+// edge of a path may still be of any kind, whichever edges lead into the root.
 func (g *roundGraph) markReachable(s subgraph, roots, reached []bool) {
 	v, nodes := g.view(s, nil), g.adjacency.node
 	visited := make([]bool, v.size())
@@ -123,7 +122,7 @@ func (g *roundGraph) markReachable(s subgraph, roots, reached []bool) {
 		u := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		row := v.lower(u)
-		if int(row) < len(nodes) { // the vertex is a transaction, not a time vertex (see addTimeVertices)
+		if int(row) < len(nodes) { // the vertex represents a transaction, not an end time (see addTimeVertices)
 			reached[nodes[row]] = true
 		}
 		for i := v.first[row]; i < v.first[row+1]; i++ {

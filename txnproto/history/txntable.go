@@ -10,16 +10,16 @@ import (
 // records; only they are part of the serialization graph. Aborted transactions and transactions without an outcome
 // follow. They need indexes because a read may have seen their versions.
 type txnTable struct {
-	nodes     idTable // maps a TxnID to the transaction's graph node
-	ids       []TxnID // maps a graph node to the transaction's TxnID
+	nodes     idTable // maps a TxnID to the transaction's index in this table
+	ids       []TxnID // maps a transaction's index in this table to its TxnID
 	committed uint32  // the number of committed transactions
-	aborted   []bool  // aborted[i] is set if the transaction with graph node committed+i has an abort record
+	aborted   []bool  // aborted[i] is set if the transaction with index committed+i has an abort record
 
-	// levels holds the isolation level promised to each committed transaction, indexed by graph node. It is nil if
-	// all transactions are checked against Options.Promised.
+	// levels[n] is the isolation level promised to the committed transaction with index n. The slice is nil if all
+	// transactions are checked against Options.Promised.
 	levels []Level
-	// missing holds, for each committed transaction, the number of versions that its commit record states minus
-	// the number installed. It is indexed by graph node.
+	// missing[n] is the number of versions that the committed transaction with index n has yet to install: the number
+	// that its commit record states, minus the number installed.
 	missing []int32
 }
 
@@ -39,9 +39,9 @@ func expectedWrites(writes int) int32 {
 // installs.
 func (t *txnTable) writesKnown(node uint32) bool { return t.missing[node] > unknownWrites/2 }
 
-// addCommitted assigns the next graph node to the transaction of a commit record. A second commit record of the
-// same transaction is reported to f as an inconsistency. The second record still gets its own graph node, so that
-// the nth commit record is always node n.
+// addCommitted adds the transaction of a commit record to the table, at the next index. A second commit record of the
+// same transaction is reported to f as an inconsistency. The second record still gets its own index, so that the nth
+// commit record always has index n.
 //
 // REQUIRES: no uncommitted transaction has been added yet.
 func (t *txnTable) addCommitted(txn TxnID, writes int32, f *findings) {
@@ -53,7 +53,7 @@ func (t *txnTable) addCommitted(txn TxnID, writes int32, f *findings) {
 	t.committed++
 }
 
-// node returns the graph node of a transaction. An unknown transaction is added as uncommitted.
+// node returns the index of a transaction in the table. An unknown transaction is added as uncommitted.
 func (t *txnTable) node(txn TxnID) uint32 {
 	if n, ok := t.nodes.get(uint64(txn)); ok {
 		return n
@@ -76,7 +76,7 @@ func (t *txnTable) markAborted(txn TxnID, f *findings) {
 	}
 }
 
-// countInstalled records that the transaction with the given graph node has installed n more versions.
+// countInstalled records that the transaction with the given index has installed n more versions.
 func (t *txnTable) countInstalled(node uint32, n int) {
 	if node < t.committed {
 		t.missing[node] -= int32(n)

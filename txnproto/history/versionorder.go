@@ -2,22 +2,22 @@ package history
 
 import "sort"
 
-// versionOrder holds the version order of every written key. The versions of a key form its chain:
-// consecutive entries in two parallel arrays, in ascending order. The first entry of a chain is its base,
-// which is the initial version or, in an online check, the latest discarded version.
+// versionOrder holds the version order of every written key. The versions of a key are consecutive entries in two
+// parallel arrays, in ascending order, and are called the key's version chain. The first entry of a chain is its
+// base, which is the initial version or, in an online check, the latest discarded version.
 //
-// For example, suppose that T1 wrote the keys a and b, and T2 wrote b twice. If their graph nodes (see txnTable)
-// are 0 and 1, the entries are:
+// For example, suppose that T1 wrote the keys a and b, and T2 wrote b twice. If T1 has index 0 in the txnTable and T2
+// has index 1, the entries are:
 //
 //	entry    0     1    2     3    4               5
 //	key      a     a    b     b    b               b
 //	version  0     1    0     1    2               3
 //	writer   base  0    base  0    1|intermediate  1
 //
-// A chain also contains intermediate and uncommitted versions, so that reads of them can be reported. Adya's
-// version order consists only of the base and the final versions of committed transactions. Entry e is such a
-// final version if and only if writer[e] < txnTable.committed. The test works because all other values are larger:
-// the graph nodes of uncommitted transactions, baseWriter, and values with the intermediate flag.
+// A chain also contains intermediate and uncommitted versions, so that reads of them can be reported. Adya's version
+// order consists only of the base and the final versions of committed transactions. Entry e is such a final version
+// if and only if writer[e] < txnTable.committed. The test works because all other values are larger: the indexes of
+// uncommitted transactions, baseWriter, and values with the intermediate flag.
 type versionOrder struct {
 	keys keyTable
 	// start[id] is the index of the first entry in the version chain of the key with that id. An extra last
@@ -25,18 +25,18 @@ type versionOrder struct {
 	start []uint32
 	// packed[e] holds the version of entry e and its tombstone bit, as Write.packed encodes them.
 	packed []uint64
-	// writer[e] is the graph node (see txnTable) of the transaction that wrote entry e, possibly with the
-	// intermediate flag set. For the first entry of a chain, the value is baseWriter.
+	// writer[e] identifies the transaction that wrote entry e, by its index in the txnTable. The flag bit named
+	// intermediate may also be set. For the first entry of each key, the value is baseWriter.
 	writer []uint32
 }
 
 // Special values of versionOrder.writer.
 const (
 	intermediate = 1 << 31   // a flag: the same transaction wrote a later version of the key
-	baseWriter   = 1<<31 - 1 // the writer of the first entry of each chain
+	baseWriter   = 1<<31 - 1 // marks the first entry of each key: its initial or latest discarded version
 )
 
-// none is the sentinel for an absent index, such as a graph node, a versionOrder entry or a keyTable position.
+// The constant none is the sentinel for an absent index, for example into a txnTable, a versionOrder or a keyTable.
 const none = ^uint32(0)
 
 // packed returns version·2, plus 1 for a tombstone. Packed versions sort in version order.
@@ -63,7 +63,8 @@ func (o *versionOrder) keyOf(entry uint32) Key {
 // REQUIRES: v is not below the first version in the key's chain.
 func (o *versionOrder) find(id uint32, v Version) (entry uint32, exact bool) {
 	lo, hi := o.start[id], o.start[id+1]
-	// Most stores number the versions of a key consecutively, so first try the entry at which v would then be.
+	// Most stores number the versions of a key consecutively. Before searching, try the entry that would hold v under
+	// such a numbering.
 	if d := uint64(v - o.version(lo)); d < uint64(hi-lo) {
 		if p := lo + uint32(d); o.version(p) == v {
 			return p, true
@@ -74,12 +75,12 @@ func (o *versionOrder) find(id uint32, v Version) (entry uint32, exact bool) {
 	return p, o.version(p) == v
 }
 
-// sortChains completes the version chains after their entries were placed in order of arrival. It sorts each chain
-// by version, flags the intermediate versions, and reports duplicate versions to f. ids[n] is the TxnID of the
-// transaction with graph node n.
+// sortChains sorts the entries of each key by version; they were stored in order of arrival. It also flags the
+// intermediate versions, and reports duplicate versions to f. The ids slice maps a transaction's index in the
+// txnTable to its TxnID.
 func (o *versionOrder) sortChains(ids []TxnID, f *findings) {
-	// lastKey[n] is 1 + the id of the last key for which the loop saw a write by the transaction with graph node
-	// n.
+	// lastKey lets the loop detect that a transaction wrote the same key more than once. For the transaction with
+	// index n, lastKey[n] is 1 + the id of the last key for which the loop saw a write by that transaction.
 	lastKey := make([]uint32, len(ids))
 	for id := range uint32(o.keys.n) {
 		lo, hi := o.start[id]+1, o.start[id+1]

@@ -17,13 +17,13 @@ type window struct {
 	aborts   []liveAbort
 
 	// newCommits, newInstalls and newAborts are the indexes of the first new record in window.commits,
-	// window.installs and window.aborts. A record is new if it arrived after the last round of the online check.
+	// window.installs and window.aborts. A record is new if it arrived after the buffered records were last checked.
 	newCommits, newInstalls, newAborts int
 
 	// The following fields describe all commits so far, including the discarded ones.
 	ownLevels    bool // some commit is checked against its own level
-	anySettled   bool // some transaction is settled (see liveCommit.settled)
-	settledBegin Time // the latest Commit.Begin among the settled transactions (see liveCommit.settled)
+	anySettled   bool // liveCommit.settled has been set for some commit
+	settledBegin Time // the latest Commit.Begin of a commit for which liveCommit.settled has been set
 }
 
 type liveCommit struct {
@@ -61,7 +61,7 @@ type liveAbort struct {
 	seq int
 }
 
-// size returns the number of items: records, reads, scans and writes.
+// size returns the number of buffered records, plus the number of reads, scans and writes in those records.
 func (w *window) size() int {
 	return len(w.commits) + len(w.reads) + len(w.scans) + len(w.installs) + len(w.writes) + len(w.aborts)
 }
@@ -106,13 +106,14 @@ func (w *window) txnRange() (lo, hi TxnID) {
 	return lo, hi
 }
 
-// isSettled reports whether the transaction with the given graph node in the current round is settled (see
-// liveCommit.settled).
+// isSettled reports whether the online check assumes that a transaction will gain no more incoming edges. The
+// argument is the transaction's index in the txnTable.
 func (w *window) isSettled(node uint32) bool {
 	return int(node) < len(w.commits) && w.commits[node].settled
 }
 
-// settleExcept sets liveCommit.settled for every committed transaction for which held[node] is false.
+// settleExcept marks the committed transactions as settled, that is, assumed to gain no more incoming edges. It skips
+// the transaction of w.commits[n] if held[n] is true.
 func (w *window) settleExcept(held []bool) {
 	for node := range w.commits {
 		if held[node] {
@@ -126,9 +127,9 @@ func (w *window) settleExcept(held []bool) {
 	}
 }
 
-// compact ends a round of the online check. It removes the records of the transactions for which keep[node] is
-// false. It also removes each version that is not later than the latest discarded version of its key. Afterwards,
-// no record in the window counts as new.
+// compact shrinks the buffer after its records have been checked. It removes the records of the transactions that are
+// not marked in the slice keep. It also removes each version that is not later than the latest discarded version of
+// its key. Finally, it marks all remaining records as already checked.
 func (w *window) compact(r *round, keep []bool) {
 	w.compactInstalls(r, keep)
 	w.aborts = slices.DeleteFunc(w.aborts, func(a liveAbort) bool { return !keep[r.graph.txns.node(a.txn)] })
@@ -150,7 +151,8 @@ func (w *window) compactInstalls(r *round, keep []bool) {
 			if w.writes[i].version() > r.floor[r.writeKeyID[i]] {
 				writes = append(writes, w.writes[i])
 			} else if int(node) < len(w.commits) {
-				// Expect one write fewer. Otherwise the next round would count the removed version as missing.
+				// Decrement the number of writes that the commit is expected to install. Otherwise the next check
+				// would count the removed version as missing.
 				w.commits[node].writes--
 			}
 		}

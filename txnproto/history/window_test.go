@@ -8,8 +8,9 @@ import (
 	"testing"
 )
 
-// feedWithAnomalies records n serial transactions on the given number of keys. At regular intervals, whose length
-// in transactions is the argument gap, it adds a pair of transactions that shows one of four anomalies.
+// feedWithAnomalies records n serial transactions on the given number of keys. It also adds, at regular intervals, a
+// pair of transactions that shows one of four anomalies. The argument gap is the number of transactions in an
+// interval.
 func feedWithAnomalies(s Sink, n, gap, keys int) {
 	rng := rand.New(rand.NewPCG(3, 4))
 	state := make([]Version, keys)
@@ -62,9 +63,9 @@ func feedWithAnomalies(s Sink, n, gap, keys int) {
 	}
 }
 
-// Anomalies between nearby transactions are all found, with equal counts, whether the history is checked as a
-// whole or in sliding windows of any size. The test case with many keys also covers anomalies whose keys fall into
-// different buckets (see the partition type).
+// Anomalies between nearby transactions are all found, with equal counts, whether the history is checked as a whole
+// or in sliding windows of any size. The checker processes keys in buckets of neighbouring keys, so the test case
+// with many keys also covers anomalies that span several buckets.
 func TestWindowsFindWhatIsLocal(t *testing.T) {
 	for _, keys := range []int{500, 100_000} {
 		const n, gap = 20_000, 97

@@ -92,7 +92,8 @@ type recentIDs struct {
 	forgotten  uint64 // an id may have been evicted if id/64 is below this value
 }
 
-// newRecentIDs returns a set that remembers at least 64·retain consecutive ids, and at least a million.
+// newRecentIDs returns an empty set. If ids are added consecutively, the set remembers at least the last 64·retain
+// ids, and never fewer than a million.
 func newRecentIDs(retain int) recentIDs {
 	const minWords = 1 << 14
 	return recentIDs{words: max(minWords, retain)}
