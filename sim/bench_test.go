@@ -125,7 +125,7 @@ func init() {
 				add(txnproto.Key(branch))
 				tx.Talk()
 				tx.Run(txnproto.Op{Kind: txnproto.Insert, Key: 1<<40 | txnproto.Key(s.Uint64()>>24), Value: delta})
-				tx.Talk() // commit
+				tx.Talk() // the round trip for the COMMIT statement
 				return nil
 			},
 		}, nil

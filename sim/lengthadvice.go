@@ -61,13 +61,13 @@ func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 }
 
 // steady returns the settings for a run that can reach a steady state. The advised warm-up is at least warmupAges
-// times the mean age of the requests, and no shorter than the warmup parameter. The advised window is at least
+// times the mean age of the requests, and at least minWarmup. The advised window is at least
 // windowAges times the mean age.
-func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
+func (a lengthAdvisor) steady(minWarmup time.Duration) note.Changes {
 	if a.spec.Rate == 0 && a.warmup < client.StartSpread {
-		warmup = max(warmup, 2*client.StartSpread)
+		minWarmup = max(minWarmup, 2*client.StartSpread)
 	}
-	return a.withoutPrecision(a.atLeast(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
+	return a.withoutPrecision(a.atLeast(max(minWarmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
 
 func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {

@@ -13,7 +13,7 @@ import (
 // leads to the next call of advance. The package comment follows one attempt from start to end.
 //
 // Invariant: at most one step of the program is in progress, and the attempt ends exactly once, in request.onFinished
-// or in attempt.abort.
+// or in attempt.abort, unless session.close cancels it at the end of the run.
 type attempt struct {
 	s *session
 

@@ -79,7 +79,7 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 		return // op may fail to obtain its lock, so look for the lock point again at the next operation
 	}
 	mark := e.held.Mark()
-	// Under WaitSkip, the row may be skipped and stay unlocked, so its lock cannot be assumed.
+	// With WaitSkip (SKIP LOCKED), op may skip the row without locking it, so its lock does not count as held.
 	if op.Wait != txnproto.WaitSkip {
 		// Assume that the row is absent, because the result is not known yet. A read for update then counts only as
 		// a shared lock; see Growth.Note.

@@ -100,7 +100,8 @@ func TestLockPoint(t *testing.T) {
 	}
 }
 
-// TestNobodyForetells checks that a program that predicts nothing commits without announcing a lock point.
+// TestNobodyForetells checks that a program that does not predict its remaining operations commits
+// without announcing a lock point.
 func TestNobodyForetells(t *testing.T) {
 	f := newFake(t, 2)
 	f.hears = func(m *wire.Message) {

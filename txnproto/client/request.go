@@ -162,7 +162,7 @@ func (r *request) onAborted(reason txnproto.AbortReason) {
 	}
 }
 
-// onRemoteAbort handles an abort that the executing node has passed on to the client.
+// onRemoteAbort handles, at the client, an abort reported by the node that runs the request as a stored procedure.
 func (r *request) onRemoteAbort() {
 	if r.conductor != nil {
 		r.askConductor()

@@ -29,7 +29,7 @@ const (
 	stateCommit    // commit requested, outcome unknown
 	stateBackoff   // waiting to retry after an abort
 	stateStatement // between two statements: a round trip from the executing node to the client
-	stateInTransit // the request is travelling to its executing node, or the result is travelling back
+	stateInTransit // a stored procedure is travelling to its executing node, or its result is travelling back
 )
 
 // inAttempt reports whether an attempt has begun and not ended.
@@ -53,7 +53,7 @@ const noShard txnproto.ShardID = -1
 // session runs one client's requests, one at a time, each as one or more attempts.
 //
 // The session's components (its fields router, attempt and so on) share session.state and session.tx. A component
-// may read the fields of another component, but changes only its own.
+// may read the fields of another component, but normally changes them only through that component's methods.
 type session struct {
 	c        *Clients
 	id       txnproto.ClientID

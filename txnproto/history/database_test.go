@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// database generates the history of concurrent clients on a multi-version store, with a chosen
-// concurrency control and rare faults.
+// database generates a history by simulating concurrent clients on a multi-version store. It uses the chosen
+// concurrency control, and occasionally injects a bug, such as a stale read.
 type database struct {
 	seed                uint64
 	txns, keys, clients int

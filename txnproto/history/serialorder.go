@@ -84,7 +84,7 @@ func (o serialOrder) eachInterval(visit func(first, last uint32)) {
 	}
 }
 
-// The method covered returns the number of transactions whose position lies within the span of some backward edge.
+// covered returns the number of transactions whose position lies within the span of some backward edge.
 func (o serialOrder) covered() (n uint32) {
 	o.eachInterval(func(first, last uint32) { n += last - first + 1 })
 	return n
