@@ -175,6 +175,9 @@ func (cmd *calibrateCommand) save(plan *calibrate.Plan, report *calreport.Report
 	if err != nil {
 		return nil, fmt.Errorf("out: %w", err)
 	}
+	for _, f := range files {
+		report.Figures = append(report.Figures, f.Name)
+	}
 	specs, note := plan.Specs(report)
 	if note != "" {
 		cmd.env.note(note)
@@ -186,7 +189,7 @@ func (cmd *calibrateCommand) save(plan *calibrate.Plan, report *calreport.Report
 	if err := report.WriteJSON(&text); err != nil {
 		return nil, fmt.Errorf("out: %w", err)
 	}
-	cmd.removeEarlierSpecs(report.Specs)
+	cmd.removeEarlierFiles(slices.Concat(report.Specs, report.Figures))
 	for _, f := range append(files, figures.File{Name: calibrationFile, Text: text.String()}) {
 		if err := writeFile("out", filepath.Join(cmd.out, f.Name), f.Text); err != nil {
 			return nil, err
@@ -198,16 +201,18 @@ func (cmd *calibrateCommand) save(plan *calibrate.Plan, report *calreport.Report
 	return append(written, calibrationFile, "predicted-*.{pdf,svg,csv}"), nil
 }
 
-// removeEarlierSpecs removes the specs of an earlier calibration in --out that this one does not replace. They would
-// pass for its results.
-func (cmd *calibrateCommand) removeEarlierSpecs(current []string) {
-	var earlier struct{ Specs []string }
+// removeEarlierFiles removes the specs and figures of an earlier calibration in --out that this one does not replace.
+// They would pass for its results.
+func (cmd *calibrateCommand) removeEarlierFiles(current []string) {
+	var earlier struct{ Specs, Figures []string }
 	text, err := os.ReadFile(filepath.Join(cmd.out, calibrationFile))
 	if err != nil || json.Unmarshal(text, &earlier) != nil {
 		return
 	}
-	for _, name := range earlier.Specs {
-		if isSpec, _ := filepath.Match("calibrated*.yaml", name); isSpec && !slices.Contains(current, name) {
+	for _, name := range slices.Concat(earlier.Specs, earlier.Figures) {
+		isSpec, _ := filepath.Match("calibrated*.yaml", name)
+		isFigure, _ := filepath.Match("predicted-*", name)
+		if (isSpec || isFigure) && !slices.Contains(current, name) {
 			_ = os.Remove(filepath.Join(cmd.out, name)) // the user may have removed it
 		}
 	}

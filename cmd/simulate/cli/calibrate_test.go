@@ -54,8 +54,9 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	if err := os.WriteFile("measured.csv", []byte(text), 0o666); err != nil {
 		t.Fatal(err)
 	}
+	calibrationOf(t, "abort_ratio\n0.5\n", "calibrate - --out fitted"+settings) // its figure must not remain
 	line := "calibrate measured.csv --on clients=1 --out fitted" + settings
-	wantOutput(t, line+" --fit cpu=per-protocol", exitOK, "Not determined", "too few rows")
+	wantOutput(t, line+" --fit cpu=per-protocol", exitOK, "Fitted  silo.cpu", "No confidence interval")
 	r := calibrationOf(t, "", line+" --fit cpu")
 	if math.Abs(r.Fitted["cpu"]-2) > 0.05 || !r.Rows[0].UsedForFit || r.Rows[3].UsedForFit || r.Accuracy["throughput"].Rows != 1 {
 		t.Errorf("got %+v", r)

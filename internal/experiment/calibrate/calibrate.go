@@ -123,6 +123,7 @@ func (p *Plan) Run(execute Executor) (*calreport.Report, error) {
 		if report.Costs, err = (&fit{s, p.unknowns, p.observations}).solve(); err != nil {
 			return nil, err
 		}
+		report.Unused = unusedLatencies(p.observations, p.metrics)
 	}
 	var samples []sample
 	for _, r := range p.rows {

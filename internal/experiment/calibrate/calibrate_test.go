@@ -67,8 +67,8 @@ func TestCostsAreRecoveredOrRefused(t *testing.T) {
 		text := measuredWith(cpu, fsync, 0.05, seed, 1, 1, 1, 2, 2, 200, 200, 400, 400, 400)
 		_, r := calibrated(t, text, Options{Fit: []string{"cpu,fsync"}}, formula)
 		for name, want := range map[string]float64{"cpu": cpu, "fsync": fsync} {
-			if got, ok := r.Fitted[name]; ok {
-				if determined++; math.Abs(got/want-1) > calreport.Precision {
+			if _, uncertain := r.Uncertain[name]; !uncertain {
+				if determined++; math.Abs(r.Fitted[name]/want-1) > calreport.Precision {
 					missed++
 				}
 			}
@@ -85,7 +85,10 @@ func TestUndeterminedCosts(t *testing.T) {
 		want      calreport.Status
 	}{
 		{"cpu", measuredWith(2, 1, 0, 1, 100, 100, 100), calreport.Determined},
-		{"cpu", measuredWith(2, 1, 0, 1, 100), calreport.TooFewRows},
+		{"cpu", measuredWith(2, 1, 0, 1, 100), calreport.NoInterval},
+		{"cpu", measuredWith(2, 1, 0, 1, 1), calreport.TooFewRows}, // fsync takes most of the time
+		{"cpu,fsync", measuredWith(2, 3, 0, 1, 1, 400), calreport.NoInterval},
+		{"cpu,fsync", measuredWith(2, 3, 0, 1, 10, 10), calreport.Collinear},
 		{"cpu", "ops,throughput\n100,475\n100,470\n100,473\n", calreport.Determined},
 		{"cpu,fsync", measuredWith(2, 1, 0, 1, 10), calreport.TooFewRows},
 		{"cpu,fsync", measuredWith(2, 3, 0, 1, 10, 10, 10, 10), calreport.Collinear},
@@ -97,9 +100,28 @@ func TestUndeterminedCosts(t *testing.T) {
 	} {
 		_, r := calibrated(t, c.text, Options{Fit: []string{c.fit}}, formula)
 		got := r.Costs[0]
-		if _, fitted := r.Fitted[got.Name]; got.Status != c.want || fitted != (c.want == calreport.Determined) || c.want == calreport.NoEffect && got.Factor != 1 {
+		if _, uncertain := r.Uncertain[got.Name]; got.Status != c.want || uncertain == (c.want == calreport.Determined) || c.want == calreport.NoEffect && got.Factor != 1 {
 			t.Errorf("--fit %s on\n%sgot %+v, want %s", c.fit, c.text, r.Costs, c.want)
 		}
+	}
+}
+
+func TestMismatchWithoutIntervalIsNotFitted(t *testing.T) {
+	// To match both rows, fsync would have to be negative.
+	_, r := calibrated(t, "ops,throughput\n10,20000\n400,100\n", Options{Fit: []string{"cpu,fsync"}}, formula)
+	if r.Costs[0].Status.IsFitted() || r.Costs[1].Status.IsFitted() {
+		t.Errorf("got %+v", r.Costs)
+	}
+	if residuals := []float64{0, 0.5}; !matches([]float64{1, 0}, residuals) || matches([]float64{1, 1}, residuals) {
+		t.Error("a large residual must count only against the costs that affect its row")
+	}
+}
+
+func TestUnusedLatenciesAreReported(t *testing.T) {
+	const text = "clients,ops,throughput,abort_ratio,p50,p99\n1,10,1000,0,1ms,\n2,10,2000,0,1ms,2ms\n"
+	_, r := calibrated(t, text, Options{Fit: []string{"cpu,fsync"}, On: []string{"clients=1"}}, formula)
+	if len(r.Unused) != 1 || r.Unused[0].Name != "latency_p50_ns" {
+		t.Errorf("got %v, want only p50", r.Unused)
 	}
 }
 
@@ -143,7 +165,7 @@ func TestSpecsReproduceThePredictions(t *testing.T) {
 		}
 		for _, file := range specs {
 			e, err := NewSource(file.Text).expand(nil)
-			if err != nil || !strings.Contains(file.Text, "NOT DETERMINED") {
+			if err != nil || !strings.Contains(file.Text, map[int]string{1: "NOT DETERMINED", 2: "without a confidence interval"}[files]) {
 				t.Fatalf("%v:\n%s", err, file.Text)
 			}
 			for i := range e.runs {

@@ -136,8 +136,8 @@ func (v *vocabulary) unknown(heading string, number int) error {
 		name = m[1]
 	}
 	meant := v.metrics.Meant(name)
-	if hints := names.Hints(name, v.settings); len(hints) > 0 {
-		meant = append([]string{hints[0].Name}, meant...)
+	if synonym := v.synonym(name); synonym != "" {
+		meant = append([]string{synonym}, meant...)
 	} else if nearest := names.Nearest(name, slices.Concat(names.AllShown(v.settings), v.workloadParams, v.protocolParams)); nearest != "" {
 		meant = append(meant, nearest)
 	}
@@ -146,6 +146,23 @@ func (v *vocabulary) unknown(heading string, number int) error {
 		suggestion = fmt.Sprintf(` (did you mean "%s"?)`, strings.Join(meant, `" or "`))
 	}
 	return fmt.Errorf("%q is unknown%s: want a setting, a parameter or a metric, or --ignore %s", heading, suggestion, shell.Quote(heading))
+}
+
+// macroSettings has the setting for each macro that the testbeds' scripts commonly vary.
+var macroSettings = map[string]string{
+	"CC_ALG": "protocol", "THREAD_CNT": "clients", "ZIPF_THETA": "theta", "READ_PERC": "read", "REQ_PER_QUERY": "ops",
+	"SYNTH_TABLE_SIZE": "keys", "NUM_WH": "warehouses", "NODE_CNT": "nodes",
+}
+
+// synonym returns the setting that other tools call name, or "".
+func (v *vocabulary) synonym(name string) string {
+	if setting, isMacro := macroSettings[strings.ToUpper(name)]; isMacro {
+		return setting
+	}
+	if hints := names.Hints(name, v.settings); len(hints) > 0 {
+		return hints[0].Name
+	}
+	return ""
 }
 
 // sameAs reports whether two columns give the same quantity.

@@ -90,6 +90,18 @@ func (r *row) defaultMetric(measured []metric.Metric) []metric.Metric {
 	return nil
 }
 
+// unusedLatencies returns the times that a row of the fit has, but that no observation uses.
+func unusedLatencies(observations []observation, measured []metric.Metric) (unused []metric.Metric) {
+	for _, m := range measured {
+		isMeasured := slices.ContainsFunc(observations, func(o observation) bool { return o.row.values(m) != nil })
+		isUsed := slices.ContainsFunc(observations, func(o observation) bool { return o.metric == m })
+		if m.Unit == metric.Time && isMeasured && !isUsed {
+			unused = append(unused, m)
+		}
+	}
+	return unused
+}
+
 // fit estimates the logarithms of the factors.
 type fit struct {
 	sampler      *sampler
@@ -162,21 +174,26 @@ func (f *fit) solve() ([]calreport.Cost, error) {
 			return f.solveWithout(j)
 		}
 	}
-	margin := noiseMargin(f.observations, solution.Residuals, n)
+	margin, hasInterval := noiseMargin(f.observations, solution.Residuals, n)
 	costs := make([]calreport.Cost, n)
 	for j, u := range jacobian.Uncertainties() {
 		x, half := solution.X[j], margin*u.StandardError
 		c := calreport.Cost{Name: f.unknowns[j].name, Factor: factorOf(x)}
+		isWide := half > math.Log1p(calreport.Precision)
 		switch {
 		case math.Abs(x) >= math.Log(maxFactor) || jacobian.Effect(j) < minEffect:
 			c.Status = calreport.AtBound
-		case margin == 0:
+		case len(f.observations) < n:
 			c.Status = calreport.TooFewRows
-		case half > math.Log1p(calreport.Precision) && u.Inflation > maxInflation && u.Closest >= 0:
+		case isWide && u.Inflation > maxInflation && u.Closest >= 0:
 			c.Status, c.CollinearWith = calreport.Collinear, f.unknowns[u.Closest].name
 		case !solution.Converged:
 			c.Status = calreport.NotConverged
-		case half > math.Log1p(calreport.Precision):
+		case !hasInterval && (isWide || !matches(jacobian[j], solution.Residuals)):
+			c.Status = calreport.TooFewRows
+		case !hasInterval:
+			c.Status = calreport.NoInterval
+		case isWide:
 			c.Status = calreport.Imprecise
 		default:
 			c.Status = calreport.Determined
@@ -187,6 +204,16 @@ func (f *fit) solve() ([]calreport.Cost, error) {
 		costs[j] = c
 	}
 	return costs, nil
+}
+
+// matches reports whether the fit reproduces every observation that an unknown with these derivatives affects.
+func matches(derivatives, residuals []float64) bool {
+	for i, r := range residuals {
+		if math.Abs(derivatives[i]) >= minEffect && math.Abs(r) > minNoise {
+			return false
+		}
+	}
+	return true
 }
 
 // isInert reports whether an unknown that has no effect at the solution could as well keep its starting value.
@@ -217,10 +244,11 @@ func (f *fit) solveWithout(unknown int) ([]calreport.Cost, error) {
 	return slices.Insert(costs, unknown, calreport.Cost{Name: f.unknowns[unknown].name, Status: calreport.NoEffect, Factor: 1}), nil
 }
 
-// noiseMargin returns the half-width of the 95% confidence interval of one observation, or 0 if no degree of
-// freedom is left to estimate it. The variance has two estimates: the residuals, which include the error of the
-// model, and the repetitions. They are pooled, unless the residuals are clearly larger.
-func noiseMargin(observations []observation, residuals []float64, unknowns int) float64 {
+// noiseMargin returns the half-width of the 95% confidence interval of one observation. The variance has two
+// estimates: the residuals, which include the error of the model, and the repetitions. They are pooled, unless the
+// residuals are clearly larger. If no degree of freedom is left, the margin is that of minNoise, and estimated is false.
+func noiseMargin(observations []observation, residuals []float64, unknowns int) (margin float64, estimated bool) {
+	const normal95 = 1.96
 	var misfit, repeats float64 // sums of squares, on the scale of a row's mean
 	misfitDF, repeatsDF := len(observations)-unknowns, 0
 	for i, o := range observations {
@@ -230,13 +258,12 @@ func noiseMargin(observations []observation, residuals []float64, unknowns int) 
 		repeatsDF += len(o.values) - 1
 	}
 	if misfitDF < 0 || misfitDF+repeatsDF == 0 {
-		return 0
+		return normal95 * minNoise, false
 	}
 	const clearlyLarger = 4
 	squares, df := misfit+repeats, misfitDF+repeatsDF
 	if misfitDF > 0 && misfit*float64(repeatsDF) > clearlyLarger*repeats*float64(misfitDF) {
 		squares, df = misfit, misfitDF
 	}
-	const normal95 = 1.96
-	return max(stats.Student95(df)*math.Sqrt(squares/float64(df)), normal95*minNoise)
+	return max(stats.Student95(df)*math.Sqrt(squares/float64(df)), normal95*minNoise), true
 }

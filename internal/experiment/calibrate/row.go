@@ -94,7 +94,7 @@ func (g *grouper) rowsOf(t *table) (rows []*row, _ error) {
 		return nil, err
 	}
 	completeSettings(rows)
-	if length := commonLength(rows); length != nil {
+	if length := commonLength(rows, g.notes); length != nil {
 		g.source.Flags = g.source.Flags.overriddenBy(length)
 		if err := g.expandRows(rows); err != nil {
 			return nil, err

@@ -69,7 +69,11 @@ func (t *table) parseCondition(text string) (condition, error) {
 			return cells
 		}
 	case !known || named.role != settingColumn || isParam(named.setting) && named.setting.Param == "":
-		return c, fmt.Errorf("%q is not a setting%s: want a setting, a parameter or an ignored column", parts.Name, names.Suggestion(parts.Name, t.vocabulary.settings))
+		suggestion := names.Suggestion(parts.Name, t.vocabulary.settings)
+		if synonym := t.vocabulary.synonym(parts.Name); synonym != "" {
+			suggestion = fmt.Sprintf(" (did you mean %q?)", synonym)
+		}
+		return c, fmt.Errorf("%q is not a setting%s: want a setting, a parameter or an ignored column", parts.Name, suggestion)
 	case named.setting.Setting == seedName:
 		return c, errors.New("seed cannot select rows, because rows that differ only in their seed are one measurement: want another setting")
 	default:

@@ -52,7 +52,9 @@ func specHeading(costs []calreport.Cost) string {
 	b.WriteString("# Written by simulate calibrate.\n")
 	for _, c := range costs {
 		status := "fitted"
-		if c.Status != calreport.Determined {
+		if c.Status == calreport.NoInterval {
+			status = "fitted, without a confidence interval"
+		} else if c.Status != calreport.Determined {
 			status = "NOT DETERMINED by the measurements (" + string(c.Status) + ")"
 		}
 		fmt.Fprintf(&b, "# %s, multiplied by %g: %s\n", c.Name, c.Factor, status)
@@ -150,19 +152,31 @@ func costsOf(samples []sample) (costs Settings) {
 	return costs
 }
 
+// A common length is at most enoughRequests, or enoughPerClient for each client if that is more. The testbeds run
+// millions of requests, which would take hours to simulate for a whole table.
+const (
+	enoughRequests  = 10_000
+	enoughPerClient = 100
+)
+
 // commonLength returns the number of requests that all rows must use so that one spec reproduces them, or nil if
 // they already do. A testbed's configuration gives the requests per thread. As in a sweep of simulate run, all rows
-// get the number of the one with the most threads.
-func commonLength(rows []*row) (length Settings) {
-	most, differ := 0, false
+// get the number of the one with the most threads, unless that is more than enough.
+func commonLength(rows []*row, n *notes) (length Settings) {
+	most, enough, differ := 0, enoughRequests, false
 	for _, r := range rows {
 		if r.spec.Texts(requestsName) == nil || r.flags.has(requestsName) {
 			return nil
 		}
 		most, differ = max(most, r.runs[0].Requests), differ || r.runs[0].Requests != rows[0].runs[0].Requests
+		enough = max(enough, enoughPerClient*r.runs[0].Clients)
 	}
-	if differ {
-		length.Add(requestsName, strconv.Itoa(most))
+	if !differ {
+		return nil
 	}
+	if most > enough {
+		n.add(fmt.Sprintf("simulating %d requests in each row, not the %d of the spec; --requests sets another number", enough, most))
+	}
+	length.Add(requestsName, strconv.Itoa(min(most, enough)))
 	return length
 }

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"interleave/internal/render/calreport"
+	"interleave/sim/spec"
 )
 
 // describePlan returns the settings and measured values of each row, or the error.
@@ -44,6 +46,7 @@ var tableCases = []struct{ text, want string }{
 
 	{"clinets,throughput\n1,2\n", `m.csv: row 1, column 1: "clinets" is unknown (did you mean "clients"?)`},
 	{"threads,tps,protocol\n1,2,occ\n", `did you mean "clients"?`},
+	{"CC_ALG,throughput\nSILO,2\n", `"CC_ALG" is unknown (did you mean "protocol"?)`},
 	{"clients,tps\n1,2\n", `column 2: "tps" is unknown (did you mean "throughput" or "ops"?)`},
 	{",clients,throughput\n0,1,2\n", "column 1: the column has no heading"},
 	{"abort_rate,abort_ratio\n0,0\n", `column 2: "abort_ratio" repeats column 1`},
@@ -97,6 +100,7 @@ func TestOptions(t *testing.T) {
 		{Options{Fit: cpu, On: []string{"clients=2"}}, `on: "clients=2" selects no row`},
 		{Options{Fit: cpu, On: []string{"clients"}}, "want SETTING OPERATOR VALUE"},
 		{Options{Fit: cpu, On: []string{"clinets=1"}}, `did you mean "clients"?`},
+		{Options{Fit: cpu, On: []string{"threads=1"}}, `did you mean "clients"?`},
 		{Options{Fit: cpu, On: []string{"throughput>1"}}, `"throughput" is not a setting`},
 		{Options{Fit: cpu, On: []string{"protocol<occ"}}, "want one number or duration"},
 		{Options{On: []string{"clients=1"}}, "want --fit too"},
@@ -110,6 +114,32 @@ func TestOptions(t *testing.T) {
 		c.o.Ignore = append(c.o.Ignore, "set")
 		if got := describePlan(text, c.o) + "$"; !strings.Contains(got, c.want) {
 			t.Errorf("%+v:\n got %s\nwant %s", c.o, got, c.want)
+		}
+	}
+}
+
+func TestLongTestbedRunsAreShortened(t *testing.T) {
+	for _, c := range []struct{ perThread, threads, want int }{{50, 8, 400}, {100_000, 8, 10_000}, {100_000, 200, 20_000}} {
+		// Like a testbed's configuration, this source derives the requests from the threads.
+		source := Source{Load: func(flags Settings) (*spec.Spec, error) {
+			s, err := NewSource(oneServer).Load(flags.without(requestsName))
+			if err != nil {
+				return nil, err
+			}
+			threads, _ := strconv.Atoi(s.Get("clients"))
+			requests := strconv.Itoa(c.perThread * threads)
+			if i := slices.IndexFunc(flags, func(f spec.Change) bool { return f.Setting == requestsName }); i >= 0 {
+				requests = flags[i].Value
+			}
+			return s, s.Set(requestsName, requests)
+		}}
+		p, err := New("m.csv", fmt.Sprintf("clients,throughput\n1,1\n%d,1\n", c.threads), source, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		hasNote := strings.Contains(strings.Join(p.Notes, " "), "--requests sets")
+		if run, _ := p.Row(0); run.Requests != c.want || hasNote != (c.want < c.perThread*c.threads) {
+			t.Errorf("%+v: got %d requests, with the notes %q", c, run.Requests, p.Notes)
 		}
 	}
 }

@@ -81,12 +81,16 @@ func PairsOf(rows []Row) (p Pairs) {
 	return p
 }
 
-// Summarize computes Fitted, Accuracy and Pairs from the other fields.
+// Summarize computes Fitted, Uncertain, Accuracy and Pairs from the other fields.
 func (r *Report) Summarize() {
-	r.Fitted, r.Accuracy, r.Pairs = map[string]float64{}, map[string]Accuracy{}, PairsOf(r.Rows)
+	r.Fitted, r.Uncertain = map[string]float64{}, map[string]Status{}
+	r.Accuracy, r.Pairs = map[string]Accuracy{}, PairsOf(r.Rows)
 	for _, c := range r.Costs {
-		if c.Status == Determined {
+		if c.Status != NoEffect {
 			r.Fitted[c.Name] = c.Factor
+		}
+		if c.Status != Determined {
+			r.Uncertain[c.Name] = c.Status
 		}
 	}
 	for _, m := range r.Metrics {

@@ -17,8 +17,10 @@ const FormatVersion = 1
 type Report struct {
 	FormatVersion int    `json:"format_version"`
 	Version       string `json:"version"` // the release of Interleave
-	// Fitted has the factor of each cost that the data determine, by Cost.Name.
+	// Fitted has every factor that the predictions use, by Cost.Name. A cost without effect has none.
 	Fitted map[string]float64 `json:"fitted"`
+	// Uncertain has the status of each cost that is not known to be within Precision.
+	Uncertain map[string]Status `json:"uncertain"`
 	// Costs has every cost that was to be fitted, whether the data determine it or not.
 	Costs []Cost `json:"costs"`
 	// Accuracy has an entry for each metric that was both measured and predicted in a row that was not used for
@@ -26,11 +28,14 @@ type Report struct {
 	Accuracy map[string]Accuracy `json:"accuracy"`
 	Pairs    Pairs               `json:"pairs"`
 	Rows     []Row               `json:"rows"`
-	// Specs names the files that hold the calibrated spec, if they were written.
-	Specs []string `json:"specs,omitempty"`
+	// Specs and Figures name the files of the calibrated spec and of the figures, if they were written.
+	Specs   []string `json:"specs,omitempty"`
+	Figures []string `json:"figures,omitempty"`
 
 	// Metrics are the measured metrics, the most important first.
 	Metrics []metric.Metric `json:"-"`
+	// Unused are the latencies that were measured in rows of the fit, but that the fit did not use.
+	Unused []metric.Metric `json:"-"`
 }
 
 // Status says whether the data determine a cost, or why not.
@@ -40,13 +45,17 @@ type Status string
 // NoEffect keeps its starting value.
 const (
 	Determined   Status = "determined"
+	NoInterval   Status = "no-interval"   // it matches its rows, but no degree of freedom is left to estimate the noise
 	NoEffect     Status = "no-effect"     // it hardly changes the rows of the fit
 	AtBound      Status = "at-bound"      // the best fit is at a limit of the search, or as if the cost were 0
 	NotConverged Status = "not-converged" // the search ran out of iterations
-	TooFewRows   Status = "too-few-rows"  // no degree of freedom is left to estimate the noise
+	TooFewRows   Status = "too-few-rows"  // there are fewer measurements than costs, or equally many that do not determine it
 	Collinear    Status = "collinear"     // another cost has nearly the same effect on every row
 	Imprecise    Status = "imprecise"     // its confidence interval is wider than Precision
 )
+
+// IsFitted reports whether the factor of a cost with this status can be taken as a measurement.
+func (s Status) IsFitted() bool { return s == Determined || s == NoInterval }
 
 // Precision is the largest relative half-width of the confidence interval of a determined cost.
 const Precision = 0.1

@@ -62,7 +62,39 @@ func TestTextFitsOneScreen(t *testing.T) {
 			t.Fatalf("does not fit:\n%s", text)
 		}
 	}
-	if _, fitted := r.Fitted["protocol5.cpu"]; fitted || len(r.Fitted) != 5 || !strings.Contains(text, "Not determined  protocol5.cpu") {
-		t.Errorf("an imprecise cost is shown as fitted: %v\n%s", r.Fitted, text)
+	if r.Uncertain["protocol5.cpu"] != Imprecise || len(r.Uncertain) != 1 || !strings.Contains(text, "Not determined  protocol5.cpu") {
+		t.Errorf("an imprecise cost is shown as determined: %v\n%s", r.Uncertain, text)
+	}
+}
+
+func TestEveryFactorInUseIsShown(t *testing.T) {
+	for _, status := range []Status{Determined, NoInterval, Imprecise, Collinear, TooFewRows, NotConverged, AtBound} {
+		r := example()
+		r.Costs = []Cost{{Name: "cpu", Status: status, Factor: 0.375}}
+		r.Summarize()
+		text := r.Text(layout.Styler{}, layout.ScreenWidth, Brief)
+		if r.Fitted["cpu"] != 0.375 || !strings.Contains(text, "×0.375") || strings.Contains(text, "No confidence interval") != (status == NoInterval) {
+			t.Errorf("%s: fitted is %v, and the text is\n%s", status, r.Fitted, text)
+		}
+	}
+}
+
+func TestNoisyFitIsReported(t *testing.T) {
+	r := example()
+	r.Rows[0].PredictedHalf = Values{"throughput": 50}   // not used for the fit
+	r.Rows[3].PredictedHalf = Values{"throughput": 100}  // 10%
+	r.Rows[4].PredictedHalf = Values{"throughput": 0.01} // 1%
+	r.Summarize()
+	if text := r.Text(layout.Styler{}, layout.ScreenWidth, Brief); !strings.Contains(text, "(raise --requests): 1 row") {
+		t.Errorf("got\n%s", text)
+	}
+}
+
+func TestWideTableKeepsItsTitle(t *testing.T) {
+	r := example()
+	r.Rows[1].Label = strings.Repeat("clients=8 ", 6)
+	r.Summarize()
+	if text := r.Text(layout.Styler{}, layout.ScreenWidth, Brief); strings.Count(text, "Worst rows") != 1 {
+		t.Errorf("got\n%s", text)
 	}
 }

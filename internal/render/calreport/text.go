@@ -75,7 +75,11 @@ func (r *Report) count(selected func(*Row) bool) (n int) {
 }
 
 func (p *page) table(t *layout.Table) {
-	for line := range strings.Lines(t.Text(p.width)) {
+	text := t.Text(p.width)
+	if title := t.Heads[0]; !strings.Contains(text, title) { // a table that is too wide omits the heading of its names
+		p.Line(title)
+	}
+	for line := range strings.Lines(text) {
 		p.Line(strings.TrimSuffix(line, "\n"))
 	}
 }
@@ -98,7 +102,7 @@ func (p *page) heading() {
 // costs lists the determined costs first. It never shows an undetermined cost without its reason.
 func (p *page) costs() {
 	separately := len(p.Costs) <= listedCosts || p.detail == Full
-	for _, status := range []Status{Determined, Imprecise, Collinear, TooFewRows, NotConverged, AtBound, NoEffect} {
+	for _, status := range []Status{Determined, NoInterval, Imprecise, Collinear, TooFewRows, NotConverged, AtBound, NoEffect} {
 		var texts []string
 		for _, c := range p.Costs {
 			if c.Status == status {
@@ -107,7 +111,7 @@ func (p *page) costs() {
 		}
 		switch {
 		case texts == nil:
-		case status != Determined:
+		case !status.IsFitted():
 			p.Wrap(p.style.Wait("Not determined")+"  ", strings.Join(texts, ", ")+": "+reasons[status])
 		case separately:
 			for _, text := range texts {
@@ -117,6 +121,20 @@ func (p *page) costs() {
 			p.Wrap(p.style.Good("Fitted")+"  ", strings.Join(texts, ", "))
 		}
 	}
+	if p.anyCostIs(NoInterval) {
+		p.Wrap("", "No confidence interval: each cost has only one measurement. Add or repeat rows.")
+	}
+	if p.Unused != nil && p.anyCostIs(Imprecise, Collinear, TooFewRows) {
+		var names []string
+		for _, m := range p.Unused {
+			names = append(names, m.String())
+		}
+		p.Wrap("", "The fit did not use "+units.Values(names)+". --metric selects the metrics to fit on.")
+	}
+}
+
+func (r *Report) anyCostIs(statuses ...Status) bool {
+	return slices.ContainsFunc(r.Costs, func(c Cost) bool { return slices.Contains(statuses, c.Status) })
 }
 
 // reasons explains each status, and says what the predictions use.
@@ -124,25 +142,23 @@ var reasons = map[Status]string{
 	NoEffect:     "no effect on the rows of the fit, so left unchanged",
 	AtBound:      "no value matches the measurements; the predictions use the closest",
 	NotConverged: "the fit did not converge; the predictions use its last estimate",
-	TooFewRows:   "too few rows to estimate the noise; the predictions use this estimate",
+	TooFewRows:   "too few rows to determine it; the predictions use this estimate",
 	Collinear:    "the rows cannot tell these costs apart; the predictions use one of many equally good values",
 	Imprecise:    "the 95% confidence interval exceeds ±10%; the predictions use this estimate",
 }
 
 func (c *Cost) text(withSettings bool) string {
-	text := c.Name
-	switch c.Status {
-	case NoEffect:
-		return text
-	case Collinear:
-		return text + " (with " + c.CollinearWith + ")"
-	default:
+	if c.Status == NoEffect {
+		return c.Name
 	}
-	text += layout.NoBreak + "×" + factorText(c.Factor)
+	text := c.Name + layout.NoBreak + "×" + factorText(c.Factor)
+	if c.Status == Collinear {
+		text += " (with " + c.CollinearWith + ")"
+	}
 	if c.High > 0 {
 		text += strings.ReplaceAll(" ("+factorText(c.Low)+" to "+factorText(c.High)+")", " ", layout.NoBreak)
 	}
-	if c.Status != Determined || !withSettings || len(c.Settings) == 0 {
+	if !c.Status.IsFitted() || !withSettings || len(c.Settings) == 0 {
 		return text
 	}
 	var values []string
@@ -280,6 +296,20 @@ func (r *Row) title() string {
 	return strings.TrimSpace(fmt.Sprintf("%d: %s %s", r.FileRows[0], r.Protocol, r.Label))
 }
 
+// maxSimulationNoise is the relative half-width of a prediction above which it can mislead the fit. All rows share
+// their seeds, so that this error does not average out, and the intervals of the costs do not show it.
+const maxSimulationNoise = 0.05
+
+// isNoisyFit reports whether a row of the fit has an imprecise prediction of its first rate or time.
+func (r *Report) isNoisyFit(row *Row) bool {
+	for _, m := range r.Metrics {
+		if predicted, ok := row.Predicted[Key(m)]; ok && (m.Unit == metric.Rate || m.Unit == metric.Time) {
+			return row.UsedForFit && row.PredictedHalf[Key(m)] > maxSimulationNoise*predicted
+		}
+	}
+	return false
+}
+
 func (p *page) caveats() {
 	var lines []string
 	add := func(selected func(*Row) bool, text string) {
@@ -296,6 +326,7 @@ func (p *page) caveats() {
 			return isMeasured && !defined
 		})
 	}, "An error is left out (no prediction, or relative to 0)")
+	add(p.isNoisyFit, "Fitted with over 5% simulation noise (raise --requests)")
 	failures := 0
 	for i := range p.Rows {
 		if r := &p.Rows[i]; r.Failed {
