@@ -126,14 +126,14 @@ func runRealSystems() error {
 	return cmp.Or(os.WriteFile(figureFile, []byte(realFigure(sets)), 0o666), os.WriteFile(cellsFile, []byte(cells), 0o666), updatePage(realSystemsPart, section))
 }
 
-// updatePage replaces one part of the page.
+// updatePage replaces one part of the page, and refreshes the part that has only fixed text.
 func updatePage(part int, text string) error {
 	page, err := os.ReadFile(pageFile)
 	if err != nil {
 		return err
 	}
 	parts := splitPage(string(page))
-	parts[part] = text
+	parts[part], parts[multicorePart] = text, multicoreText
 	return os.WriteFile(pageFile, []byte(strings.Join(parts, "")), 0o666)
 }
 

@@ -17,6 +17,8 @@ var (
 	coverageText string
 	//go:embed text/otherchecks.txt
 	otherChecks string
+	//go:embed text/multicore.txt
+	multicoreText string
 )
 
 const pageWidth = 100
@@ -25,6 +27,7 @@ const pageWidth = 100
 const (
 	realSystemsPart = iota
 	geoPart
+	multicorePart // has only fixed text
 	claimsPart
 	coveragePart
 )
@@ -33,8 +36,9 @@ const (
 func splitPage(page string) []string {
 	claimsTitle, _, _ := strings.Cut(introduction, "\n\n")
 	claims, coverage := strings.Index(page, claimsTitle), strings.Index(page, coverageTitle)
-	geo := strings.Index(page, geoTitle)
-	return []string{page[:geo], page[geo:claims], page[claims:coverage], page[coverage:]}
+	multicoreTitle, _, _ := strings.Cut(multicoreText, "\n\n")
+	geo, multicore := strings.Index(page, geoTitle), strings.Index(page, multicoreTitle)
+	return []string{page[:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:]}
 }
 
 func paragraph(text string) string {

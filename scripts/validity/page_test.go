@@ -34,6 +34,9 @@ func TestPageNamesEveryRow(t *testing.T) {
 	if section, err := coverageSection(string(table)); err != nil || !strings.HasSuffix(page, otherChecks+section) {
 		t.Errorf("%s differs from text/otherchecks.txt, text/coverage.txt or %s (%v)", pageFile, coverageFile, err)
 	}
+	if splitPage(page)[multicorePart] != multicoreText {
+		t.Errorf("%s differs from text/multicore.txt", pageFile)
+	}
 	if n := len(regexp.MustCompile(`(?m)^\| \d+\. `).FindAllString(page, -1)); n != rows {
 		t.Errorf("%s has %d rows, want %d", pageFile, n, rows)
 	}
