@@ -251,6 +251,10 @@ var bugs = []bug{
 		"checks-are-free", "nodes/internal/host/cpuaccount.go",
 		"time.Duration(counted.Checks-charged.Checks)*h.c.cfg.CPUCheck + ", "",
 	},
+	{ // a write is installed without its row's latch
+		"install-without-latch", "nodes/internal/host/rowlatches.go",
+		"l.hold(b.tx.Puts[i].Key, cfg.Latch)", "l.hold(b.tx.Puts[i].Key, 0)",
+	},
 	{ // followers acknowledge entries without writing them
 		"followers-skip-sync", "nodes/replication/quorum_append.go",
 		"	r.write(followerWrite{int(m.entries), int(m.bytes), a.hSynced, i})\n", "	a.q.cfg.Loop.After(0, a.hSynced, i)\n",
