@@ -283,6 +283,9 @@ func (r *run) makeClients(info workloads.Info) {
 	}
 	if t := r.opt.Timeline; t != nil {
 		cfg.Observer, cfg.Watcher = &timelineObserver{r.collector, t, r.loop}, t
+		if cfg.RetryBuffer > 0 {
+			t.UseRetryBuffers(s.Clients)
+		}
 	}
 	r.startAudit(&cfg)
 	r.homes.observe(&cfg)

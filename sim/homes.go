@@ -26,7 +26,7 @@ func (h *homes) place(r *run) (err error) {
 		h.chosen, err = w.SetHomes(h.Homes)
 	}
 	if r.pilot == nil && r.spec.ReportedLocalities() != nil {
-		h.tracker = &localityTracker{homes: h, clients: make([]accessedHomes, r.spec.Clients)}
+		h.tracker = &localityTracker{homes: h, attempts: make([]homeSet, r.spec.Clients), requests: collect.NewByRequest[accessedHomes](r.spec.Clients)}
 	}
 	return err
 }

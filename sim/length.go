@@ -154,9 +154,12 @@ func (l *runLength) rateIsStable(now event.Time, ended uint64) bool {
 
 // overloaded reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
 func (l *runLength) overloaded(open []client.OpenRequest) bool {
-	queued := len(open) - l.spec.Clients*max(l.spec.BufferedRetries(), 1)
+	queued := len(open) - mostStarted(l.spec)
 	return queued > 1000 && uint64(queued) > l.clients.Ended()/10
 }
+
+// mostStarted returns the largest number of requests that can be open without queueing for a client.
+func mostStarted(s *spec.Run) int { return s.Clients * max(s.BufferedRetries(), 1) }
 
 // openWindow ends the warm-up and starts the measurement.
 func (l *runLength) openWindow() {

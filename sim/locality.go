@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"interleave/internal/analysis/collect"
 	"interleave/internal/base/zones"
 	"interleave/internal/engine/clienthook"
 	"interleave/txnproto"
@@ -11,14 +12,14 @@ import (
 // request's program accesses. The tracker observes the programs rather than their messages, so the classification is
 // the same under every protocol. The tracker forwards all events to the observer in its field "next".
 type localityTracker struct {
-	next    clienthook.ProgramObserver // nil if there is no other observer
-	homes   *homes
-	clients []accessedHomes
+	next     clienthook.ProgramObserver // nil if there is no other observer
+	homes    *homes
+	attempts []homeSet // by client: the regions accessed by its current attempt
+	requests collect.ByRequest[accessedHomes]
 }
 
-// accessedHomes records the home regions that a client's current request has accessed.
+// accessedHomes records the home regions that the ended attempts of a request have accessed.
 type accessedHomes struct {
-	attempt  homeSet
 	finished homeSet // regions accessed by the attempts that committed or rolled back
 	aborted  homeSet // regions accessed by the attempts that aborted
 }
@@ -41,12 +42,12 @@ func (s *homeSet) add(o homeSet) {
 }
 
 func (t *localityTracker) access(tx *txnproto.Info, k txnproto.Key) {
-	t.clients[tx.Client].attempt.add(onlyHome(t.homes.homeOfRow(k)))
+	t.attempts[tx.Client].add(onlyHome(t.homes.homeOfRow(k)))
 }
 
 // Started implements clienthook.ProgramObserver.
 func (t *localityTracker) Started(tx *txnproto.Info) {
-	t.clients[tx.Client].attempt = noHome
+	t.attempts[tx.Client] = noHome
 	if t.next != nil {
 		t.next.Started(tx)
 	}
@@ -90,22 +91,23 @@ func (t *localityTracker) Ended(tx *txnproto.Info, o txnproto.Outcome, more bool
 
 // AttemptEnded implements collect.Classifier.
 func (t *localityTracker) AttemptEnded(a client.AttemptRecord) {
-	c := &t.clients[a.Client]
+	c, attempt := t.requests.At(a.Client, a.Request), t.attempts[a.Client]
 	if a.KeyKnown { // Returned was not called for the failed operation, so add its key here
-		c.attempt.add(onlyHome(t.homes.homeOfRow(a.Key)))
+		attempt.add(onlyHome(t.homes.homeOfRow(a.Key)))
 	}
 	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
-		c.aborted.add(c.attempt)
+		c.aborted.add(attempt)
 	} else {
-		c.finished.add(c.attempt)
+		c.finished.add(attempt)
 	}
 }
 
 // RequestEnded implements collect.Classifier. A request that was given up has no complete attempt, so it
 // is classified by the rows of all its attempts.
 func (t *localityTracker) RequestEnded(r client.RequestRecord) zones.Locality {
-	c := t.clients[r.Client]
-	t.clients[r.Client] = accessedHomes{}
+	accessed := t.requests.End(r.Client, r.Request)
+	c := *accessed
+	*accessed, t.attempts[r.Client] = accessedHomes{}, noHome
 	if r.Ending == client.EndGivenUp {
 		c.finished.add(c.aborted)
 	}

@@ -32,10 +32,9 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 		res.SetZoneBytes(r.zones.Names, r.net.ZoneBytes())
 		res.Zones.Placement = placementOf(r.cluster)
 	}
-	// ClientsLaw, a form of Little's law, holds only for a constant number of active clients with at most one
-	// request each. That needs a closed loop with unlimited requests, and no retry buffer.
-	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 && r.spec.BufferedRetries() == 0 {
-		res.Laws = append(res.Laws, reports.ClientsLaw(r.spec.Clients, time.Duration(res.WindowNS), r.collector.OpenTime()+r.clients.Paused()-r.window.pausedBefore))
+	// Little's law holds only for a constant number of active clients. That needs a closed loop with unlimited requests.
+	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 {
+		res.Laws = append(res.Laws, r.window.clientsLaw(&r.spec, time.Duration(res.WindowNS)))
 	}
 	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
 	res.Isolation = reports.Isolation{Promised: r.guarantee, Found: reports.Unchecked, Anomalies: []reports.Anomaly{}}

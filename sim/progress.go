@@ -219,7 +219,7 @@ func (p *progressMonitor) restarting(open []client.OpenRequest) bool {
 	if p.isOutage(p.abortsSince) {
 		return false
 	}
-	active := max(1, min(len(open), p.spec.Clients))
+	active := max(1, min(len(open), mostStarted(p.spec)))
 	return p.abortsSince.Total() >= livelockAborts*uint64(active) && p.cluster.Leaderless() == ""
 }
 

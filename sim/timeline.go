@@ -24,6 +24,12 @@ func (o *timelineObserver) AttemptEnded(a *client.AttemptRecord) {
 	o.timeline.AttemptEnded(a)
 }
 
+// RequestEnded implements client.Observer.
+func (o *timelineObserver) RequestEnded(r *client.RequestRecord) {
+	o.Collector.RequestEnded(r)
+	o.timeline.RequestEnded(r)
+}
+
 // Waited implements nodes.WaitObserver.
 func (o *timelineObserver) Waited(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key, d time.Duration) {
 	o.Collector.Waited(shard, txn, key, d)

@@ -7,6 +7,7 @@ import (
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
+	"interleave/sim/spec"
 	"interleave/txnproto/client"
 )
 
@@ -19,16 +20,18 @@ type window struct {
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	costs     costMeter
 
-	open         bool // whether the window has opened, which happens at the end of the warm-up
-	from         event.Time
-	endedBefore  uint64        // number of requests that ended before the window opened
-	pausedBefore time.Duration // total think time before the window opened
-	byClass      []uint64      // number of requests that ended in the window, indexed by class
+	open           bool // whether the window has opened, which happens at the end of the warm-up
+	from           event.Time
+	endedBefore    uint64        // number of requests that ended before the window opened
+	pausedBefore   time.Duration // total think time before the window opened
+	bufferedBefore time.Duration // total time in retry buffers before the window opened
+	byClass        []uint64      // number of requests that ended in the window, indexed by class
 }
 
 // reset discards what has been measured so far.
 func (w *window) reset() {
-	w.from, w.endedBefore, w.pausedBefore = w.loop.Now(), w.clients.Ended(), w.clients.Paused()
+	w.from, w.endedBefore = w.loop.Now(), w.clients.Ended()
+	w.pausedBefore, w.bufferedBefore = w.clients.Paused(), w.clients.Buffered()
 	clear(w.byClass)
 	w.collector.ResetWindow(w.from)
 	if w.ledger != nil {
@@ -37,4 +40,16 @@ func (w *window) reset() {
 	w.costs.collect()
 	w.cluster.ResetStats()
 	w.cluster.Config().Net.ResetStats()
+}
+
+// clientsLaw checks Little's law: at every moment, a client either runs one request or pauses. A request in a retry
+// buffer is open, but occupies no client. The collector derives the open time from the requests' latencies, whereas
+// the clients measure their pauses and their buffers, so the law fails if a request or a client is lost.
+func (w *window) clientsLaw(s *spec.Run, length time.Duration) reports.Law {
+	paused, buffered := w.clients.Paused()-w.pausedBefore, w.clients.Buffered()-w.bufferedBefore
+	law := reports.ClientsLaw(s.Clients, length, w.collector.OpenTime()-buffered+paused)
+	if s.BufferedRetries() > 0 {
+		law.Name = "clients = throughput × (latency − time in the retry buffer + idle time)"
+	}
+	return law
 }

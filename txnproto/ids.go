@@ -13,7 +13,7 @@ func (t TxnID) String() string { return "T" + strconv.FormatUint(uint64(t), 10) 
 // order of arrival.
 type RequestID uint64
 
-// ClientID identifies a client session, which runs one request at a time. Numbered from 0.
+// ClientID identifies a client session, which runs one attempt at a time. Numbered from 0.
 type ClientID int32
 
 // ClassID identifies a transaction class of the workload, such as short or audit. Numbered from 0.

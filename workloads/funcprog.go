@@ -249,7 +249,8 @@ func (p *funcProgram) abandon() {
 }
 
 // Tx is a transaction as its function sees it. Each operation returns when it is
-// granted. A client recycles its program, so all its requests see the same *Tx.
+// granted. A client recycles its program, so all its requests see the same *Tx,
+// unless a retry buffer keeps several of them open.
 type Tx struct {
 	program *funcProgram
 	rand    rng.Stream

@@ -39,6 +39,9 @@ type Attempt struct {
 	KeyKnown bool
 	Steps    []Step // in the order in which they were sent
 	Waits    []Wait // in the order in which they began
+
+	// buffered lists the requests in the client's retry buffer. It is set only during Keeper.Keep.
+	buffered []txnproto.RequestID
 }
 
 // Lost reports whether the attempt was aborted, so that its work was wasted.
@@ -77,6 +80,7 @@ func (w *Wait) Lasted() time.Duration { return w.End.Sub(w.Begin) }
 // copyOf returns a copy of a that shares no memory with it.
 func copyOf(a *Attempt) *Attempt {
 	c := *a
+	c.buffered = nil
 	c.Steps = append([]Step(nil), a.Steps...)
 	c.Waits = append([]Wait(nil), a.Waits...)
 	for i := range c.Waits {

@@ -36,7 +36,7 @@ func (l *Life) Keep(a *Attempt) {
 		l.over = a.Ending != Aborted
 		return
 	}
-	if len(l.Own) > 0 && a.Client == l.Own[0].Client {
+	if len(l.Own) > 0 && a.Client == l.Own[0].Client && !slices.Contains(a.buffered, l.Request) {
 		l.over = true // the client has moved on to another request, so it gave this one up
 	}
 	if !l.over || a.Begin < l.end() {

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -34,6 +35,8 @@ type Recorder struct {
 	lastWaitEnd event.Time // the latest end of a wait among the finished attempts
 	attempt     []Attempt  // each client's attempt in progress; Txn is 0 if there is none
 	known       []Who      // recent attempts, indexed by Txn modulo recent
+	// buffered has, by client, the open requests whose latest attempt was aborted. It is nil without retry buffers.
+	buffered [][]txnproto.RequestID
 }
 
 // recent is the number of latest attempts whose identity the recorder remembers. It is far larger than the number
@@ -45,6 +48,17 @@ func New(k Keeper) *Recorder { return &Recorder{keeper: k, known: make([]Who, re
 
 // Start records that the clients start now. All times count from here.
 func (r *Recorder) Start(now event.Time) { r.start, r.started = now, true }
+
+// UseRetryBuffers declares that each of the clients may run other requests between the attempts of one; see
+// client.Config.RetryBuffer. The caller must then also call RequestEnded.
+func (r *Recorder) UseRetryBuffers(clients int) { r.buffered = make([][]txnproto.RequestID, clients) }
+
+// RequestEnded records that a request will not be retried.
+func (r *Recorder) RequestEnded(e *client.RequestRecord) {
+	if r.buffered != nil {
+		r.buffered[e.Client] = slices.DeleteFunc(r.buffered[e.Client], func(id txnproto.RequestID) bool { return id == e.Request })
+	}
+}
 
 // since converts an absolute virtual time to the time since the clients started.
 func (r *Recorder) since(t event.Time) event.Time { return event.Time(t.Sub(r.start)) }
@@ -229,6 +243,12 @@ func (r *Recorder) end(a *Attempt, now event.Time) {
 			w.open, w.End = false, now
 		}
 		r.lastWaitEnd = max(r.lastWaitEnd, a.Waits[i].End)
+	}
+	if r.buffered != nil {
+		a.buffered = r.buffered[a.Client]
+		if a.Lost() && !slices.Contains(a.buffered, a.Request) {
+			r.buffered[a.Client] = append(a.buffered, a.Request)
+		}
 	}
 	r.keeper.Keep(a)
 	a.Txn = 0

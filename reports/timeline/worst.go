@@ -11,7 +11,7 @@ import (
 // response time breaks a tie. It implements Keeper.
 type Worst struct {
 	From    time.Duration
-	began   []event.Time // the start of each client's current request
+	began   map[txnproto.RequestID]event.Time // the start of each request whose latest attempt was aborted
 	request txnproto.RequestID
 	number  int
 	lasted  time.Duration
@@ -25,13 +25,19 @@ func (*Worst) Enough(_, _ event.Time) bool { return false }
 
 // Keep implements Keeper.
 func (w *Worst) Keep(a *Attempt) {
-	for int(a.Client) >= len(w.began) {
-		w.began = append(w.began, 0)
+	if w.began == nil {
+		w.began = map[txnproto.RequestID]event.Time{}
 	}
-	if a.Number == 1 {
-		w.began[a.Client] = a.Begin
+	began, retried := w.began[a.Request]
+	if !retried || a.Number == 1 {
+		began = a.Begin
 	}
-	lasted := a.End.Sub(w.began[a.Client])
+	if a.Lost() {
+		w.began[a.Request] = began
+	} else {
+		delete(w.began, a.Request)
+	}
+	lasted := a.End.Sub(began)
 	if a.End < event.Time(w.From) || a.Number < w.number || a.Number == w.number && lasted <= w.lasted {
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
@@ -27,6 +28,14 @@ var (
 		p, ok := txnproto.ProtocolNamed(r.Protocol)
 		return ok && p.Family != "deterministic"
 	}}
+	// A system's client library may carry state from an attempt to its retry, such as an uncertainty interval.
+	noClientLibrary = requirement{setting: "protocol", want: "a protocol that is not a whole distributed system", met: func(r *Run) bool {
+		return systemNamed(r.Protocol) == nil
+	}}
+	// A SQL client is one session, whose variables and settings pass from each script to the next.
+	noSQLSession = requirement{setting: "workload", want: "a workload other than sql", met: func(r *Run) bool {
+		return !registry.Is(registry.Workload, r.Workload, "sql")
+	}}
 )
 
 func timerSlackField() Field {
@@ -40,7 +49,7 @@ func timerSlackField() Field {
 func retryBufferField() Field {
 	return intField(Field{
 		Name: "retry-buffer", Group: groupRetry, Default: "0", Max: maxRetryBuffer, omitDefault: true,
-		requires: []requirement{delayedRetry, closedLoop, clientLogic, releasedSlot, noFault, unbatched}, assumed: true, alternatives: offOrTypical("10"),
+		requires: []requirement{delayedRetry, closedLoop, noSQLSession, clientLogic, releasedSlot, noFault, unbatched, noClientLibrary}, assumed: true, alternatives: offOrTypical("10"),
 		Help: "a client starts other requests during a backoff, until this many await their retries, which go first; 0 or 1 = it sleeps",
 	}, func(r *Run) *int { return &r.RetryBuffer })
 }

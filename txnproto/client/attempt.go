@@ -234,7 +234,7 @@ func (a *attempt) report(o txnproto.Outcome, reason txnproto.AbortReason, more b
 	rec := &s.c.attemptRecord
 	*rec = AttemptRecord{
 		Txn: s.tx.ID, Request: s.tx.Request, Client: s.id, Class: s.tx.Class, Attempt: s.tx.Attempt,
-		Begin: a.begin, End: s.now(), Outcome: o, Reason: reason, GoesOn: more, Ops: a.opsDone,
+		Begin: a.begin, End: s.now(), Outcome: o, Reason: reason, GoesOn: more, Ops: a.opsDone, Arrival: s.request.arrival,
 	}
 	if o == txnproto.Aborted && reason != txnproto.NoReason && s.state == stateOp && a.blame == blameKey {
 		rec.Key, rec.KeyKnown = a.op.Key, true

@@ -43,6 +43,7 @@ type Clients struct {
 	wakes    []event.Time  // indexed by client ID: when the client's latest think time between requests ends
 	pauses   time.Duration // the sum of all think times drawn so far
 	thinkKey uint64
+	buffered occupancy // of all retry buffers
 
 	// Open loop.
 	arrivals   *rng.Stream

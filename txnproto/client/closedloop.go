@@ -19,7 +19,8 @@ func (c *Clients) pause(s *session, d time.Duration) {
 	c.loop.At(c.wakes[s.id], c.hStart, uint64(s.id))
 }
 
-// Paused returns the total think time that the clients of a closed loop have spent between requests.
+// Paused returns the total think time that the clients of a closed loop have spent between requests. It includes
+// the time for which they have slept with a full retry buffer.
 func (c *Clients) Paused() time.Duration {
 	sum := c.pauses
 	for _, wake := range c.wakes {
@@ -27,6 +28,9 @@ func (c *Clients) Paused() time.Duration {
 	}
 	return sum
 }
+
+// Buffered returns the total time that requests have spent in retry buffers; see Config.RetryBuffer.
+func (c *Clients) Buffered() time.Duration { return c.buffered.at(c.loop.Now()) }
 
 // StartClient starts one client of a closed loop now. To control the order of arrivals, call StartClient instead
 // of Start.

@@ -49,7 +49,8 @@ type AttemptRecord struct {
 	// Key is the key of the operation during which the attempt was aborted. It is valid if KeyKnown is set.
 	Key      txnproto.Key
 	KeyKnown bool
-	Ops      int // the number of operations that the attempt completed
+	Ops      int        // the number of operations that the attempt completed
+	Arrival  event.Time // when its request arrived
 }
 
 // RequestRecord describes a request that has ended.

@@ -2,6 +2,7 @@ package client
 
 import (
 	"slices"
+	"time"
 
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -33,10 +34,24 @@ type bufferedRequest struct {
 	since, due event.Time
 }
 
+// occupancy integrates a number of requests over time.
+type occupancy struct {
+	requests int
+	since    event.Time    // when requests last changed
+	before   time.Duration // the integral up to since
+}
+
+func (o *occupancy) at(now event.Time) time.Duration {
+	return o.before + time.Duration(o.requests)*now.Sub(o.since)
+}
+
+func (o *occupancy) add(n int, now event.Time) { *o = occupancy{o.requests + n, now, o.at(now)} }
+
 // add moves the session's request into the buffer, until its backoff ends at due.
 func (b *retryBuffer) add(due event.Time) {
 	s := b.s
 	b.waiting = append(b.waiting, bufferedRequest{s.request, s.tx, s.now(), due})
+	s.c.buffered.add(1, s.now())
 	b.opened = max(b.opened, s.request.seq)
 	s.request.prog, s.request.seq = nil, b.opened
 	if n := len(b.spare); n > 0 {
@@ -65,7 +80,7 @@ func (b *retryBuffer) next() {
 	case len(b.waiting) < c.cfg.RetryBuffer && c.mayOpen(s):
 		s.request.open(s.now())
 	case len(b.waiting) > 0:
-		c.loop.At(firstDue.Add(c.cfg.Retry.TimerSlack), c.hStart, uint64(s.id))
+		c.pause(s, firstDue.Add(c.cfg.Retry.TimerSlack).Sub(s.now()))
 	}
 }
 
@@ -78,6 +93,7 @@ func (b *retryBuffer) retry(i int) {
 	s.request, s.tx = w.request, w.tx
 	s.request.charge(wire.PartBackoff, s.now().Sub(w.since))
 	b.waiting = slices.Delete(b.waiting, i, i+1)
+	s.c.buffered.add(-1, s.now())
 	s.request.retry()
 }
 

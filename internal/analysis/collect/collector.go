@@ -82,6 +82,7 @@ type Collector struct {
 	zones   []classStats // by client zone
 	homes   localities
 	clients []clientStats
+	aborted ByRequest[abortedRequest]
 	keys    *hotKeys
 	batches batches
 	slowest slowestList
@@ -103,7 +104,12 @@ type clientStats struct {
 	commits uint64
 	lastEnd event.Time    // when the client's last request ended
 	waited  time.Duration // the time with a request in progress since the last commit
-	aborts  tally.Aborts  // the aborts of the request in progress
+}
+
+// abortedRequest is the collector's state for an open request. It is empty until an attempt of the request aborts.
+type abortedRequest struct {
+	arrival event.Time
+	aborts  tally.Aborts
 }
 
 // classStats accumulates the metrics of one class, or one group of clients, over the window.
@@ -155,7 +161,7 @@ func New(cfg Config) *Collector {
 	for range cfg.ClientZones {
 		c.zones = append(c.zones, newClassStats())
 	}
-	c.clients = make([]clientStats, cfg.Clients)
+	c.clients, c.aborted = make([]clientStats, cfg.Clients), NewByRequest[abortedRequest](cfg.Clients)
 	c.batches.init(0)
 	return c
 }
@@ -198,7 +204,9 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 	aborted := a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason
 	if aborted {
 		c.abortStreak.Add(a.Reason, 1)
-		c.client(a.Client).aborts.Add(a.Reason, 1)
+		request := c.aborted.At(a.Client, a.Request)
+		request.arrival = a.Arrival
+		request.aborts.Add(a.Reason, 1)
 		if a.KeyKnown {
 			c.keys.aborted(a.Key)
 		}
@@ -223,7 +231,6 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 		c.badBreakdowns++
 	}
 	c.totalWaitInBreakdowns += r.Parts[wire.PartLockWait]
-	c.clientServed(r, latency)
 	starved := c.countStarvation(&slowRequest{
 		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts,
 		age: latency, blocked: r.Blocked, restarting: r.Restarting, ended: r.Ending.String(), reason: r.Reason,
@@ -235,7 +242,8 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	if z := c.zoneOf(r.Client); z != nil {
 		z.requestEnded(r)
 	}
-	c.client(r.Client).aborts.Reset()
+	c.aborted.End(r.Client, r.Request).aborts.Reset()
+	c.clientServed(r, latency)
 	c.batches.request(r.End, starved)
 	if r.Ending == client.EndCommitted {
 		c.batches.commit(r.End, latency)
@@ -301,7 +309,7 @@ func (c *Collector) client(id txnproto.ClientID) *clientStats {
 func (c *Collector) OpenTime() time.Duration { return c.open }
 
 // clientServed records a completed request for the fairness index, the longest wait and the consistency
-// checks.
+// checks. REQUIRES: r has been removed from c.aborted.
 func (c *Collector) clientServed(r *client.RequestRecord, latency time.Duration) {
 	cl := c.client(r.Client)
 	c.response += latency
@@ -310,7 +318,11 @@ func (c *Collector) clientServed(r *client.RequestRecord, latency time.Duration)
 		c.longestWait = max(c.longestWait, latency)
 		return
 	}
-	cl.waited += r.End.Sub(max(r.Arrival, cl.lastEnd))
+	oldest := r.Arrival
+	for _, buffered := range c.aborted.othersOf(r.Client) {
+		oldest = min(oldest, buffered.value.arrival)
+	}
+	cl.waited += r.End.Sub(max(oldest, cl.lastEnd))
 	cl.lastEnd = r.End
 	if r.Ending == client.EndCommitted {
 		cl.commits++

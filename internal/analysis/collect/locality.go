@@ -19,12 +19,12 @@ type Classifier interface {
 type localities struct {
 	classifier Classifier // nil in a run without home regions
 	stats      []classStats
-	pending    []attemptStats // by client: the attempts of its current request that ended in the window
+	pending    ByRequest[attemptStats] // the attempts that ended in the window
 }
 
 func newLocalities(cfg *Config) (l localities) {
 	if cfg.Locality != nil {
-		l.classifier, l.pending = cfg.Locality, make([]attemptStats, cfg.Clients)
+		l.classifier, l.pending = cfg.Locality, NewByRequest[attemptStats](cfg.Clients)
 		for range zones.LocalityNames {
 			l.stats = append(l.stats, newClassStats())
 		}
@@ -36,13 +36,13 @@ func (l *localities) reset() {
 	for i := range l.stats {
 		l.stats[i].reset()
 	}
-	clear(l.pending)
+	l.pending.clear()
 }
 
 func (l *localities) attemptEnded(a *client.AttemptRecord) {
 	if l.classifier != nil {
 		l.classifier.AttemptEnded(*a)
-		l.pending[a.Client].attemptEnded(a)
+		l.pending.At(a.Client, a.Request).attemptEnded(a)
 	}
 }
 
@@ -51,7 +51,7 @@ func (l *localities) requestEnded(r *client.RequestRecord) *classStats {
 	if l.classifier == nil {
 		return nil
 	}
-	s, attempts := &l.stats[l.classifier.RequestEnded(*r)], &l.pending[r.Client]
+	s, attempts := &l.stats[l.classifier.RequestEnded(*r)], l.pending.End(r.Client, r.Request)
 	s.attemptStats.add(attempts)
 	attempts.aborts.Reset()
 	*attempts = attemptStats{aborts: attempts.aborts}

@@ -58,7 +58,7 @@ func (c *Collector) countStarvation(s *slowRequest, starved bool, locality *clas
 	}
 	var aborts tally.Aborts // empty for an arrival that is still queued
 	if s.client >= 0 {
-		aborts = c.client(s.client).aborts
+		aborts = c.aborted.At(s.client, s.request).aborts
 	}
 	if starved {
 		blocking := min(s.blocked, s.age)

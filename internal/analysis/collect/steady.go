@@ -67,6 +67,7 @@ func (c *Collector) backlogGrows(r *result.Result, left float64, old uint64) boo
 		return float64(queued) > 3*math.Sqrt(float64(ended+1)) && left > 0 && r.TurnedAway == 0 ||
 			r.TurnedAway > 0 && queued >= min(fullQueue*clients, 1000) || old > 0 && left > maxBacklogGrowth && ended >= fewRounds*clients
 	}
+	clients = max(clients, r.Unfinished) // each request in a retry buffer ages like a client's own
 	return old > 0 && (left > maxBacklogGrowth && (ended >= fewRounds*clients || r.OldestNS > r.WindowNS && left > 2*maxBacklogGrowth) ||
 		left > stuckShare && r.OldestNS > r.WindowNS && ended >= manyRounds*clients)
 }

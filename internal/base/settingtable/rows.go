@@ -48,7 +48,7 @@ var Rows = []Row{
 	{Name: "max-attempts", Default: "0"},
 	{Name: "fresh-keys", Default: "false"},
 	{Name: "timer-slack", Default: "0s", OmitDefault: true, Requires: []string{"retry"}},
-	{Name: "retry-buffer", Default: "0", OmitDefault: true, Requires: []string{"retry", "rate", "logic", "mpl-keep", "fault", "protocol"}, DependsOnProtocol: true},
+	{Name: "retry-buffer", Default: "0", OmitDefault: true, Requires: []string{"retry", "rate", "workload", "logic", "mpl-keep", "fault", "protocol"}, DependsOnProtocol: true},
 	{Name: "retry-discount", Default: "0", OmitDefault: true, Requires: []string{"fresh-keys"}},
 	{Name: "shards", Default: "3"},
 	{Name: "replicas", Default: "3", Requires: []string{"replication"}},

@@ -59,7 +59,7 @@ type clientState struct {
 	open     *attempt // nil between attempts
 	began    event.Time
 	first    event.Time         // when its transaction's first attempt began
-	finished txnproto.RequestID // the latest request to commit its last transaction
+	finished txnproto.RequestID // the highest request that has committed its last transaction
 	finisher txnproto.TxnID
 	aborted  []abortedAttempt
 }
@@ -230,7 +230,7 @@ func (l *Ledger) Ended(tx *txnproto.Info, outcome txnproto.Outcome, more bool) {
 	if !a.committing {
 		l.report(&l.findings.Atomicity, "%v was acknowledged as committed, but had not asked to commit", a.txn)
 	}
-	if !more {
+	if !more && a.request >= c.finished {
 		c.finished, c.finisher = a.request, a.txn
 	}
 	l.demand.committed(a, tx, c.began, l.Now)

@@ -15,10 +15,14 @@ type abortedAttempt struct {
 	first   event.Time // when its transaction's first attempt began
 }
 
-// onNewAttempt measures the delay before tx, if that is a retry.
+// onNewAttempt measures the delay before tx, if that is a retry. It also reports the retry of an old request that is not
+// waiting for one. Started cannot detect that, because it knows only the highest request that has committed.
 func (l *Ledger) onNewAttempt(c *clientState, tx *txnproto.Info) {
 	i := slices.IndexFunc(c.aborted, func(a abortedAttempt) bool { return a.request == tx.Request })
 	if i < 0 {
+		if tx.Attempt > 1 && tx.Request < c.finished {
+			l.report(&l.findings.ExactlyOnce, "request %d had ended, and was then executed again by %v", tx.Request, tx.ID)
+		}
 		return
 	}
 	if tx.Attempt > 1 {

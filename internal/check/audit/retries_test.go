@@ -50,3 +50,23 @@ func TestOmittedMulticoreCostsAreCaught(t *testing.T) {
 		}
 	}
 }
+
+// Request 1 aborts, request 2 commits, and then request 1 commits. Neither may run again.
+func TestInterleavedRequestsRunOnce(t *testing.T) {
+	for _, again := range []txnproto.RequestID{1, 2} {
+		b := newBench()
+		b.Started(&txnproto.Info{ID: 1, Request: 1, Attempt: 1})
+		b.Ended(&txnproto.Info{ID: 1, Request: 1, Attempt: 1}, txnproto.Aborted, false)
+		for _, tx := range []*txnproto.Info{{ID: 2, Request: 2, Attempt: 1}, {ID: 3, Request: 1, Attempt: 2}} {
+			b.Started(tx)
+			b.do(tx, txnproto.StepCommit, txnproto.Action{}, nil)
+			b.Ended(tx, txnproto.Committed, false)
+		}
+		if f := b.Findings(); f != (Findings{}) {
+			t.Fatalf("correct so far, but found %+v", f)
+		}
+		if b.Started(&txnproto.Info{ID: 4, Request: again, Attempt: 3}); b.Findings().ExactlyOnce == "" {
+			t.Errorf("request %d ran again undetected", again)
+		}
+	}
+}

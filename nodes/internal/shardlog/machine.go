@@ -10,7 +10,7 @@ import (
 )
 
 // lastCommit is a client's newest committed request that wrote here: what a
-// repeated question is answered from. A client has one request open at a time,
+// repeated question is answered from. A client has one attempt in progress at a time,
 // so one entry a client is enough.
 type lastCommit struct {
 	request txnproto.RequestID
