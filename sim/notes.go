@@ -43,7 +43,9 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 		r.length.noteBeforeStart(&r.reporter, advisor)
 	case res.Committed > 0 && res.WindowNS > 0 && longerHelps:
 		r.length.noteTooShort(&r.reporter, advisor)
-		r.length.noteBeforeStart(&r.reporter, advisor)
+		if !r.length.warmupTooShort(advisor.age) { // otherwise the run already has a note with the same advice
+			r.length.noteBeforeStart(&r.reporter, advisor)
+		}
 	}
 	if res := r.result; res.Verdict == reports.VerdictOK && res.WindowNS > 0 && r.collector.Ended() == 0 && longerHelps {
 		r.note(note.NothingCommitted, note.Args{Changes: advisor.firstCommits(r.slowestUncontended)})
