@@ -66,23 +66,7 @@ func measure(names []string, fuzzArgs ...string) (missed bool, err error) {
 			fmt.Printf("%-22s %11s %7d  %s\n", b.name, "default run", 0, verdict)
 			continue
 		}
-		args := fuzzArgs
-		if b.file == parallelCommit {
-			args = append(slices.Clip(args), "--commit", "parallel")
-		}
-		if dir, system := path.Split(path.Dir(b.file)); dir == "txnproto/systems/" || system == "calvin" {
-			if strings.HasPrefix(b.name, "tidb-") { // it shares percolator's package
-				system = "tidb"
-			}
-			args = append(slices.Clip(args), "--protocol", system)
-		}
-		if protocol, _, _ := strings.Cut(b.name, "-"); protocol == "slog" || protocol == "detock" {
-			args = append(slices.Clip(args), "--protocol", protocol)
-		}
-		if b.file == followerReads {
-			args = append(slices.Clip(args), "--read-path", "follower")
-		}
-		out, err := exec.Command(binary, args...).Output()
+		out, err := exec.Command(binary, slices.Concat(fuzzArgs, b.scope())...).Output()
 		f, found := parseFinding(string(out))
 		switch {
 		case found:
@@ -95,6 +79,26 @@ func measure(names []string, fuzzArgs ...string) (missed bool, err error) {
 		missed = missed || !found || f.faults > maxFaults
 	}
 	return missed, nil
+}
+
+// scope returns the flags that restrict the fuzzer to the cases in which the bug's code runs.
+func (b bug) scope() []string {
+	dir, system := path.Split(path.Dir(b.file))
+	prefix, _, _ := strings.Cut(b.name, "-")
+	switch {
+	case b.file == parallelCommit:
+		return []string{"--commit", "parallel"}
+	case b.file == followerReads:
+		return []string{"--read-path", "follower"}
+	case b.name == "no-hand-back": // it needs stored procedures, and a node that is cut off from a leader
+		return []string{"--protocol", "calvin,aria", "--fault-kinds", "partition,one-way,bridge"}
+	case prefix == "tidb", prefix == "slog", prefix == "detock": // they share a package with another protocol
+		return []string{"--protocol", prefix}
+	case dir == "txnproto/systems/", system == "calvin":
+		return []string{"--protocol", system}
+	default:
+		return nil
+	}
 }
 
 // defaultRunVerdict returns the verdict of the first run of the default comparison that fails, or "".
