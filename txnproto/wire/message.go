@@ -126,6 +126,7 @@ type Message struct {
 // Extra holds the rarely used fields of a Message, so that operations and their replies stay small.
 //
 // Pool.Free must clear every field, and Pool.Clone must copy every field. TestPoolHandlesEveryField checks both.
+// Most operations and replies must leave it empty; see Message.isPlain.
 type Extra struct {
 	// Operations and their replies.
 

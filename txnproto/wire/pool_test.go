@@ -160,3 +160,17 @@ func TestPoolHandlesEveryField(t *testing.T) {
 		})
 	}
 }
+
+func TestPlainMessageMustHaveEmptyExtra(t *testing.T) {
+	var p Pool
+	m := p.New(MsgOp)
+	m.OwnBatch()
+	m.requireEmptyExtra()
+	m.Series = 1
+	defer func() {
+		if recover() == nil {
+			t.Error("no panic for a plain message with a Series")
+		}
+	}()
+	m.requireEmptyExtra()
+}
