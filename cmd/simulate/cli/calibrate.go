@@ -161,8 +161,7 @@ func (cmd *calibrateCommand) calibrate(ctx context.Context, plan *calibrate.Plan
 	e := newSearchExecutor(cmd.env, nil, cmd.jobs, store)
 	defer e.status.Stop()
 	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		e.status.Show(fmt.Sprintf("%s: runs %d to %d", stage, e.done+1, e.done+len(jobs)))
-		return e.runBatch(ctx, jobs)
+		return e.runBatch(ctx, stage, jobs)
 	})
 }
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
-	"io"
+	"fmt"
 
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
@@ -23,7 +23,7 @@ type executor struct {
 	wall     bool         // Results include wall-clock measurements.
 	trace    string       // Events are written to this file, if it is set.
 	isolate  bool         // Each job gets a process of its own.
-	noBar    bool         // The caller shows the progress instead.
+	status   *pool.Status // If it is set, it shows the progress in place of a bar.
 }
 
 // pool returns the worker pool. It also sets the grace period, so that an interrupted command has time to print
@@ -31,8 +31,8 @@ type executor struct {
 func (e *executor) pool() pool.Pool {
 	e.env.setGracePeriod(reportGrace)
 	p := pool.Pool{Engine: e.env.engine, Parallel: e.parallel, Log: e.env.err, Isolate: e.isolate}
-	if e.noBar {
-		p.Log = struct{ io.Writer }{p.Log} // Hide the *os.File: the pool draws its bar only on a terminal.
+	if e.status != nil {
+		p.Log = e.status
 	}
 	return p
 }
@@ -84,22 +84,20 @@ func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Kee
 // progress bars of the batches.
 type searchExecutor struct {
 	executor
-	status *pool.Status
-	done   int // runs of the completed batches
+	done int // runs of the completed batches
 }
 
 // newSearchExecutor returns an executor that stores its runs in the directory out, unless that is "". The caller
 // must stop its status.
 func newSearchExecutor(env *environment, s *spec.Spec, parallel int, out string) *searchExecutor {
 	env.setGracePeriod(reportGrace)
-	return &searchExecutor{
-		executor: executor{env: env, parallel: parallel, store: store.Sweep{Dir: out, Spec: s, Log: env.err}, noBar: true},
-		status:   pool.NewStatus(env.err),
-	}
+	status := pool.NewStatus(env.err)
+	return &searchExecutor{executor: executor{env: env, parallel: parallel, store: store.Sweep{Dir: out, Spec: s, Log: status}, status: status}}
 }
 
-// runBatch is like runJobs, but an interrupt is an error.
-func (e *searchExecutor) runBatch(ctx context.Context, jobs []pool.Job) ([]*reports.Result, error) {
+// runBatch is like runJobs, but an interrupt is an error. stage names the batch in the status line.
+func (e *searchExecutor) runBatch(ctx context.Context, stage string, jobs []pool.Job) ([]*reports.Result, error) {
+	e.status.ShowStage(stage, fmt.Sprintf("runs %d to %d", e.done+1, e.done+len(jobs)))
 	results, err := e.runJobs(ctx, jobs)
 	if ctx.Err() != nil {
 		advice := "use --out to make it resumable"

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
@@ -91,8 +90,7 @@ func (cmd *sensitivityCommand) analyze(ctx context.Context, s *spec.Spec, plan *
 	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
 	defer e.status.Stop()
 	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		e.status.Show(fmt.Sprintf("%s: runs %d to %d", stage, e.done+1, e.done+len(jobs)))
-		return e.runBatch(ctx, jobs)
+		return e.runBatch(ctx, stage, jobs)
 	})
 }
 

@@ -81,8 +81,6 @@ func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Pla
 	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
 	defer e.status.Stop()
 	return plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
-		results, err := e.runBatch(ctx, jobs)
-		e.status.Show(fmt.Sprintf("tuning: %d of at most %d runs", e.done, plan.Budget()))
-		return results, err
+		return e.runBatch(ctx, fmt.Sprintf("tuning (at most %d runs)", plan.Budget()), jobs)
 	})
 }

@@ -13,29 +13,37 @@ const (
 	meterSteps = 1000        // of one run
 )
 
-// Meter shows how far several runs are, on a terminal only.
+// Meter shows how far several runs are: as a bar on a terminal, or as a percentage in a Status.
 type Meter struct {
-	mu    sync.Mutex
-	start time.Time
-	w     io.Writer
-	steps []int
-	bar   *progressbar.ProgressBar
-	off   bool
+	mu     sync.Mutex
+	start  time.Time
+	w      io.Writer
+	steps  []int // by run
+	sum    int   // of steps
+	bar    *progressbar.ProgressBar
+	status *Status // replaces the bar, unless it is nil
+	off    bool
 }
 
-// NewMeter returns a meter for that many runs.
+// NewMeter returns a meter for that many runs. It shows nothing unless w is a terminal or a Status.
 func NewMeter(w io.Writer, runs int) *Meter {
-	return &Meter{start: time.Now(), w: w, steps: make([]int, runs), off: !isTerminal(w)}
+	status, _ := w.(*Status)
+	return &Meter{start: time.Now(), w: w, status: status, steps: make([]int, runs), off: status == nil && !isTerminal(w)}
 }
 
 // Progress notes that run i has done so much of total.
 func (m *Meter) Progress(i int, done, total int64) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	if m.off || total <= 0 {
 		return
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.steps[i] = max(m.steps[i], int(float64(min(done, total))/float64(total)*meterSteps))
+	added := max(0, int(float64(min(done, total))/float64(total)*meterSteps)-m.steps[i])
+	m.steps[i], m.sum = m.steps[i]+added, m.sum+added
+	if m.status != nil {
+		m.status.showShare(float64(m.sum) / float64(len(m.steps)*meterSteps))
+		return
+	}
 	if time.Since(m.start) < meterDelay {
 		return
 	}
@@ -45,11 +53,7 @@ func (m *Meter) Progress(i int, done, total int64) {
 			progressbar.OptionSetWidth(40), progressbar.OptionThrottle(100*time.Millisecond),
 			progressbar.OptionClearOnFinish(), progressbar.OptionSetPredictTime(true))
 	}
-	sum := 0
-	for _, s := range m.steps {
-		sum += s
-	}
-	_ = m.bar.Set(sum)
+	_ = m.bar.Set(m.sum)
 }
 
 // Stop removes the bar.

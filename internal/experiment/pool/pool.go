@@ -64,7 +64,7 @@ type Pool struct {
 	Engine   Engine    // for jobs that execute in this process: a single one, or all if Parallel is 1
 	Parallel int       // jobs at a time; fewer if memory is short
 	Isolate  bool      // every job gets a new process
-	Log      io.Writer // receives notes and, if it is a terminal, a progress bar
+	Log      io.Writer // receives notes and, if it is a terminal or a Status, the progress
 }
 
 func (p Pool) executorsFor(jobs []Job) func() Executor {

@@ -4,53 +4,108 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 	"time"
 
 	"golang.org/x/term"
 )
 
-// Status shows the progress of work that has no known end: as one changing line on a terminal,
-// and as occasional lines in a log. It is not safe for concurrent use.
+// Status shows the progress of work that has no known end: as one changing line on a terminal, and otherwise as a
+// line for each stage and occasional lines after that. It is safe for concurrent use.
 type Status struct {
-	w           io.Writer
-	terminal    bool
-	start, next time.Time
+	w        io.Writer
+	terminal bool
+	now      func() time.Time
+	start    time.Time
+
+	mu      sync.Mutex
+	next    time.Time // nothing is shown before this time
+	stage   string
+	text    string // follows the stage
+	visible bool   // the terminal's current line is the status
+	stopped bool
 }
 
 const (
 	statusEvery    = 200 * time.Millisecond
-	statusLogEvery = time.Minute
+	statusLogEvery = 30 * time.Second
 	eraseLine      = "\r\x1b[K"
 )
 
 // NewStatus returns a status that shows nothing if the work is short.
-func NewStatus(w io.Writer) *Status {
-	s := &Status{w: w, terminal: isTerminal(w), start: time.Now()}
-	if s.next = s.start.Add(statusLogEvery); s.terminal {
+func NewStatus(w io.Writer) *Status { return newStatus(w, isTerminal(w), time.Now) }
+
+func newStatus(w io.Writer, terminal bool, now func() time.Time) *Status {
+	s := &Status{w: w, terminal: terminal, now: now, start: now()}
+	if s.next = s.start.Add(statusLogEvery); terminal {
 		s.next = s.start.Add(meterDelay)
 	}
 	return s
 }
 
-// Show replaces the status.
-func (s *Status) Show(text string) {
-	now := time.Now()
-	switch elapsed := now.Sub(s.start).Round(time.Second); {
-	case now.Before(s.next):
-	case s.terminal:
-		fmt.Fprintf(s.w, "%s%v  %s", eraseLine, elapsed, text)
-		s.next = now.Add(statusEvery)
-	default:
-		fmt.Fprintf(s.w, "simulate: %v: %s\n", elapsed, text)
+// Show replaces the status, for work that has no stages.
+func (s *Status) Show(text string) { s.ShowStage("", text) }
+
+// ShowStage replaces the status. A stage that differs from the last one is shown as soon as the work has lasted a
+// second.
+func (s *Status) ShowStage(stage, text string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if stage != s.stage {
+		s.next = s.start.Add(meterDelay)
+	}
+	s.stage, s.text = stage, text
+	s.refresh("")
+}
+
+// showShare adds the completed share of the current batch of runs to the status.
+func (s *Status) showShare(share float64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.refresh(fmt.Sprintf(" (%d%%)", int(100*share)))
+}
+
+// refresh shows the status with a suffix, if it is due. REQUIRES: s.mu is held.
+func (s *Status) refresh(suffix string) {
+	now := s.now()
+	if s.stopped || now.Before(s.next) {
+		return
+	}
+	elapsed, line := now.Sub(s.start).Round(time.Second), s.text+suffix
+	if s.stage != "" {
+		line = s.stage + ": " + line
+	}
+	if s.terminal {
+		fmt.Fprintf(s.w, "%s%v  %s", eraseLine, elapsed, line)
+		s.next, s.visible = now.Add(statusEvery), true
+	} else {
+		fmt.Fprintf(s.w, "simulate: %v: %s\n", elapsed, line)
 		s.next = now.Add(statusLogEvery)
 	}
 }
 
-// Stop erases the status from a terminal.
+// Write prints a note in place of the status, which then reappears below it.
+func (s *Status) Write(p []byte) (int, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.erase()
+	return s.w.Write(p)
+}
+
+// Stop erases the status from a terminal, and ignores further updates.
 func (s *Status) Stop() {
-	if s.terminal {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.erase()
+	s.stopped = true
+}
+
+// erase removes the status from a terminal. REQUIRES: s.mu is held.
+func (s *Status) erase() {
+	if s.visible {
 		fmt.Fprint(s.w, eraseLine)
 	}
+	s.visible = false
 }
 
 func isTerminal(w io.Writer) bool {
