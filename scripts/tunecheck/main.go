@@ -82,7 +82,7 @@ func simulate(r spec.Run) *reports.Result {
 // search tunes one protocol, executing each run with engine.
 func search(s *spec.Spec, o tune.Options, engine func(spec.Run) *reports.Result) *tunereport.Best {
 	plan := must(tune.New(s, must(tune.Expand(s)), o))
-	return &must(plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
+	return &must(plan.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
 		var results []*reports.Result
 		for _, job := range jobs {
 			results = append(results, engine(job.Spec))

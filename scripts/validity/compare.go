@@ -6,6 +6,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -27,12 +28,12 @@ type measuredCell struct {
 }
 
 // compare is simulate calibrate without --fit.
-func compare(name, table, specText string, ignore []string, execute calibrate.Executor) ([]measuredCell, error) {
+func compare(name, table, specText string, ignore []string, execute search.Executor) ([]measuredCell, error) {
 	return fitAndCompare(name, table, specText, calibrate.Options{Ignore: ignore}, execute)
 }
 
 // fitAndCompare is simulate calibrate.
-func fitAndCompare(name, table, specText string, o calibrate.Options, execute calibrate.Executor) ([]measuredCell, error) {
+func fitAndCompare(name, table, specText string, o calibrate.Options, execute search.Executor) ([]measuredCell, error) {
 	plan, err := calibrate.New(name, table, calibrate.NewSource(specText), o)
 	if err != nil {
 		return nil, err
@@ -50,7 +51,7 @@ func fitAndCompare(name, table, specText string, o calibrate.Options, execute ca
 }
 
 // tolerating returns an executor under which any other verdict than ok and the given ones is an error.
-func tolerating(verdicts ...reports.Verdict) calibrate.Executor {
+func tolerating(verdicts ...reports.Verdict) search.Executor {
 	return func(_ string, jobs []pool.Job) ([]*reports.Result, error) { return executeJobs(jobs, verdicts) }
 }
 

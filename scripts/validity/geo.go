@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/calreport"
 	"interleave/reports/draw"
 	"interleave/sim/spec"
@@ -41,7 +41,7 @@ var (
 )
 
 // geoCells predicts the published measurements.
-func geoCells(execute calibrate.Executor) ([]measuredCell, error) {
+func geoCells(execute search.Executor) ([]measuredCell, error) {
 	deployment := string(spec.Experiment("gaia"))
 	cells, err := compare("geo.csv", geoTable, deployment, nil, execute)
 	if err != nil {

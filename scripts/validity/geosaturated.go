@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 )
 
 // scaledDown returns an executor for runs in which a stage is saturated. It simulates a twentieth of the clients on
 // stages that are twenty times as slow, which keeps the latencies, and multiplies the throughput by twenty.
-func scaledDown(execute calibrate.Executor) calibrate.Executor {
+func scaledDown(execute search.Executor) search.Executor {
 	const (
 		scale    = 20
 		warmup   = 3 * time.Second

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 )
 
@@ -26,7 +26,7 @@ var setNames = []string{contendedSet, heldOutSet, otherSet, failoverSet}
 var simulateReal = tolerating(reports.VerdictLivelocked)
 
 // realCells predicts the runs in a file, and returns their cells by set.
-func realCells(file string, execute calibrate.Executor) (map[string][]measuredCell, error) {
+func realCells(file string, execute search.Executor) (map[string][]measuredCell, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err

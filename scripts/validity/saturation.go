@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/search"
 )
 
 var (
@@ -28,7 +29,7 @@ var saturatedServers = []saturatedServer{
 }
 
 // predict fits the given costs, and returns the cells that the fit has not used.
-func (s saturatedServer) predict(specText, costs string, execute calibrate.Executor) ([]measuredCell, error) {
+func (s saturatedServer) predict(specText, costs string, execute search.Executor) ([]measuredCell, error) {
 	cells, err := fitAndCompare(s.name, s.table, specText, calibrate.Options{
 		Fit: []string{costs}, On: []string{s.fitOn}, Ignore: []string{"server", "server_cpu", "others_cpu", "clients_cpu"},
 	}, execute)
@@ -36,7 +37,7 @@ func (s saturatedServer) predict(specText, costs string, execute calibrate.Execu
 }
 
 // saturationTable has the throughput errors of each server, in all and by number of clients.
-func saturationTable(execute calibrate.Executor) (string, error) {
+func saturationTable(execute search.Executor) (string, error) {
 	var b strings.Builder
 	b.WriteString("| Predicted cells | Count | Median error | Largest | Without a message cost: median | Largest |\n|---|--:|--:|--:|--:|--:|")
 	for _, s := range saturatedServers {

@@ -12,6 +12,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -21,13 +22,10 @@ import (
 type plan struct {
 	maxRuns int // 0 if the number of runs is not known in advance
 	notes   []string
-	run     func(executor) (*outcome, error)
+	run     func(search.Executor) (*outcome, error)
 	// preview shows an incomplete batch, in which missing results are nil. It is optional, and may return nil.
 	preview func([]*reports.Result) *outcome
 }
-
-// executor returns the result of each job of a batch, in order.
-type executor func([]pool.Job) ([]*reports.Result, error)
 
 var planners = map[string]func(*spec.Spec, weblink.Experiment) (*plan, error){
 	"run": planSweep, "tune": planTuning, "sensitivity": planSensitivity,
@@ -82,7 +80,7 @@ func newExperiment(address string) (*experiment, error) {
 	}
 	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
 	e.next, e.stop = iter.Pull(func(yield func([]pool.Job) bool) {
-		e.outcome, e.err = e.plan.run(func(jobs []pool.Job) ([]*reports.Result, error) {
+		e.outcome, e.err = e.plan.run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
 			if e.batch = make([]*reports.Result, len(jobs)); len(jobs) > 0 && !yield(jobs) {
 				return nil, errors.New("stopped")
 			}

@@ -7,10 +7,9 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/sensitivity"
 	"interleave/internal/render/sensreport"
-	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 	"interleave/reports/page"
@@ -26,8 +25,8 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &plan{notes: analysis.Notes, run: func(execute executor) (*outcome, error) {
-		report, err := analysis.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) { return execute(jobs) })
+	return &plan{notes: analysis.Notes, run: func(execute search.Executor) (*outcome, error) {
+		report, err := analysis.Run(execute)
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
@@ -44,8 +45,8 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 		}
 	}
 	sw := &sweep{s}
-	return &plan{maxRuns: len(runs), preview: sw.preview, run: func(execute executor) (*outcome, error) {
-		results, err := execute(jobs)
+	return &plan{maxRuns: len(runs), preview: sw.preview, run: func(execute search.Executor) (*outcome, error) {
+		results, err := execute("", jobs)
 		if err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/layout"
+	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
 	"interleave/reports/charts"
@@ -37,8 +38,8 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &plan{maxRuns: searches.Budget(), run: func(execute executor) (*outcome, error) {
-		report, err := searches.Run(tune.Executor(execute))
+	return &plan{maxRuns: searches.Budget(), run: func(execute search.Executor) (*outcome, error) {
+		report, err := searches.Run(execute)
 		if err != nil {
 			return nil, err
 		}

@@ -80,7 +80,7 @@ func (cmd *tuneCommand) run(c *cobra.Command, _ []string) error {
 func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Plan) (*tunereport.Report, error) {
 	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
 	defer e.status.Stop()
-	return plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
+	return plan.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
 		return e.runBatch(ctx, fmt.Sprintf("tuning (at most %d runs)", plan.Budget()), jobs)
 	})
 }

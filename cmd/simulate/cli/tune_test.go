@@ -32,7 +32,7 @@ func TestTuneRefusesBadInput(t *testing.T) {
 		"--vary backof":                           `did you mean "backoff"`,
 		"--vary mpl=many":                         "mpl",
 		"--vary victim=nobody":                    "youngest",
-		"--vary mpl --vary mpl=2":                 "named twice",
+		"--vary mpl --vary MPL":                   "named twice",
 		"--vary mpl --mpl 4":                      "also given a value",
 		"--vary detect-interval":                  "no effect with detect immediate",
 		"--vary backoff --retry immediate":        "no effect with retry immediate",

@@ -2,8 +2,7 @@
 //
 //	--vary fsync,clients --vary theta=0.5..0.9:0.1 --vary 2pl.victim=youngest,oldest
 //
-// A command calls [Parse], and passes each item to spec.Spec.AlternativesTo, which looks the name up in a run and
-// parses the values as a sweep does. A command that can vary only some settings first calls [Match] with those.
+// Commands use it through search.Scope, and programs through spec.Spec.AlternativesTo.
 package vary
 
 import (

@@ -22,9 +22,9 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/seeds"
 	"interleave/internal/render/calreport"
-	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -42,9 +42,6 @@ type Options struct {
 	Metric []string // metrics to fit on; none lets each row choose
 	Ignore []string // headings or numbers of columns
 }
-
-// Executor executes jobs, and returns their results in order. stage describes them for a progress display.
-type Executor func(stage string, jobs []pool.Job) ([]*reports.Result, error)
 
 // Plan is a validated calibration.
 type Plan struct {
@@ -128,11 +125,11 @@ func (p *Plan) noteSpec(n *notes) {
 func (p *Plan) noteRepetitions(n *notes) {
 	fitted := map[string]bool{}
 	for _, o := range p.observations {
-		fitted[identityWithoutSeed(o.row.runs[0])] = true
+		fitted[seeds.Key(o.row.runs[0])] = true
 	}
 	var repeated []string
 	for _, r := range p.rows {
-		if !r.usedForFit && len(fitted) > 0 && fitted[identityWithoutSeed(r.runs[0])] {
+		if !r.usedForFit && len(fitted) > 0 && fitted[seeds.Key(r.runs[0])] {
 			repeated = append(repeated, strconv.Itoa(r.number()))
 		}
 	}
@@ -162,8 +159,8 @@ func (p *Plan) Row(i int) (run *spec.Run, cells []string) {
 }
 
 // Run fits the costs and predicts every row.
-func (p *Plan) Run(execute Executor) (*calreport.Report, error) {
-	s := newSampler(execute)
+func (p *Plan) Run(execute search.Executor) (*calreport.Report, error) {
+	s := &sampler{search.Sampler{Execute: execute}}
 	report := &calreport.Report{FormatVersion: calreport.FormatVersion, Version: sim.Version, Metrics: p.metrics, Costs: []calreport.Cost{}}
 	if p.unknowns != nil {
 		var err error

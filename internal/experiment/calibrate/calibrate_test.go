@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -31,7 +32,7 @@ func formula(r *spec.Run) *reports.Result {
 	return out
 }
 
-func executor(engine func(*spec.Run) *reports.Result) Executor {
+func executor(engine func(*spec.Run) *reports.Result) search.Executor {
 	return func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
 		for i := range jobs {
 			results = append(results, engine(&jobs[i].Spec))

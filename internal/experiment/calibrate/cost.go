@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
-	"interleave/internal/base/vary"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -42,32 +42,43 @@ func timeSettings() (all []string) {
 // isCPUCost reports whether the factor cpu applies to one of timeSettings.
 func isCPUCost(name string) bool { return strings.HasPrefix(name, "cpu-") || name == "oracle-service" }
 
+var networkAliases = []string{"net-latency", "network-latency"}
+
+// fittable allows the costs.
+func fittable() search.Scope {
+	costs := append([]string{allCPU}, timeSettings()...)
+	want := "one of " + strings.Join(costs, ", ")
+	return search.Scope{Want: want, Extra: append([]string{allCPU}, networkAliases...), Refuse: func(name string) error {
+		if slices.Contains(costs, name) || slices.Contains(networkAliases, name) {
+			return nil
+		}
+		return fmt.Errorf("%q is not a cost%s: want %s", names.Shown(name), names.Suggestion(name, costs), want)
+	}}
+}
+
 // parseCosts reads the arguments of --fit. A CPU cost that is named on its own is not part of cpu.
 func parseCosts(args []string) (costs []cost, _ error) {
 	var split []string
 	for _, arg := range args {
 		split = append(split, strings.Split(arg, ",")...)
 	}
-	items, err := vary.Parse(split)
+	variables, err := fittable().Resolve(split, nil)
 	if err != nil {
 		return nil, fmt.Errorf("fit: %w", err)
 	}
-	known := append([]string{allCPU}, timeSettings()...)
 	cpu := slices.DeleteFunc(timeSettings(), func(name string) bool { return !isCPUCost(name) })
-	for _, item := range items {
-		if _, ok := find(item.Name, []string{"net-latency", "network-latency"}); ok {
-			item.Name = networkName
+	for _, v := range variables {
+		name := v.Matches[0]
+		if slices.Contains(networkAliases, name) {
+			name = networkName
 		}
-		name, ok := find(item.Name, known)
 		switch {
-		case !ok:
-			return nil, fmt.Errorf("fit: %q is not a cost%s: want one of %s", item.Name, names.Suggestion(item.Name, known), strings.Join(known, ", "))
-		case item.Values != "" && item.Values != perProtocol:
-			return nil, fmt.Errorf("fit: %q is not allowed: want %s or %[2]s=%s", name+"="+item.Values, name, perProtocol)
+		case v.Values != "" && v.Values != perProtocol:
+			return nil, fmt.Errorf("fit: %q is not allowed: want %s or %[2]s=%s", name+"="+v.Values, name, perProtocol)
 		case slices.ContainsFunc(costs, func(c cost) bool { return c.name == name }):
-			return nil, fmt.Errorf("fit: %q is given twice", name)
+			return nil, fmt.Errorf("fit: %s is named twice: want it once", name)
 		}
-		costs = append(costs, cost{name, []string{name}, item.Values != ""})
+		costs = append(costs, cost{name, []string{name}, v.Values != ""})
 		cpu = slices.DeleteFunc(cpu, func(other string) bool { return other == name })
 	}
 	if i := slices.IndexFunc(costs, func(c cost) bool { return c.name == allCPU }); i >= 0 {

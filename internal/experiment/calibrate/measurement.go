@@ -14,6 +14,7 @@ import (
 	"interleave/internal/base/sheet"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -232,7 +233,7 @@ func (t *table) comparableMetrics(rows []*row) (metrics []metric.Metric, _ error
 			if c.metric.Class == metric.All && !c.metric.Faults && !c.metric.NeedsZones() {
 				break // every run has the metric, and the check is slow
 			}
-			if err := pool.CheckMetrics(&r.runs[0], c.metric); err != nil {
+			if err := search.CheckMetrics(&r.runs[0], c.metric); err != nil {
 				return nil, cellError(r.number(), i, fmt.Errorf("%s: %w", c.heading, err))
 			}
 		}

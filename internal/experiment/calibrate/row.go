@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/seeds"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )
@@ -86,7 +87,7 @@ func (g *grouper) rowsOf(usedForFit func(*measurement, *spec.Run) bool) (rows []
 		if err := cmp.Or(g.checkEmptyCells(m, e), err); err != nil {
 			return nil, err
 		}
-		k := key{identityWithoutSeed(e.runs[0]), usedForFit(m, &e.runs[0])}
+		k := key{seeds.Key(e.runs[0]), usedForFit(m, &e.runs[0])}
 		r := byKey[k]
 		if r == nil {
 			r = &row{own: own.without(seedName), usedForFit: k.usedForFit}
@@ -222,11 +223,6 @@ func (g *grouper) checkSingle(m *measurement, runs []spec.Run) error {
 		}
 	}
 	return nil
-}
-
-func identityWithoutSeed(r spec.Run) string {
-	r.Seed = 0
-	return r.Identity()
 }
 
 // completeSettings gives every row a value for each setting that any row gives, if its runs have one.

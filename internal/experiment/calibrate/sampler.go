@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"interleave/internal/base/exit"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -40,52 +40,24 @@ func (s sample) withSeeds(n int) sample {
 }
 
 // sampler executes samples, and each distinct run only once.
-type sampler struct {
-	execute Executor
-	modes   pool.SearchModes
-	results map[string]*reports.Result // by identity
-}
-
-func newSampler(execute Executor) *sampler {
-	return &sampler{execute: execute, results: map[string]*reports.Result{}}
-}
+type sampler struct{ search.Sampler }
 
 // run returns the results of each sample.
 func (s *sampler) run(stage string, samples []sample) ([][]*reports.Result, error) {
-	var jobs []pool.Job
-	identities := make([][]string, len(samples))
+	runs := make([][]spec.Run, len(samples))
 	for i, one := range samples {
-		runs, err := one.runs()
-		if err != nil {
+		var err error
+		if runs[i], err = one.runs(); err != nil {
 			return nil, exit.Bad(fmt.Errorf("fit: row %d: %w", one.row.number(), err))
 		}
-		for _, run := range runs {
-			id := run.Identity()
-			identities[i] = append(identities[i], id)
-			if _, known := s.results[id]; known {
-				continue
-			}
-			job := pool.NewJob(run)
-			if one.row.spec.Texts("replication") == nil {
-				job.Mode = s.modes.Of(&run)
-			}
-			s.results[id], jobs = nil, append(jobs, job)
-		}
+		s.Add(one.row.spec, runs[i]...)
 	}
-	if jobs != nil {
-		results, err := s.execute(stage, jobs)
-		if err != nil {
-			return nil, err
-		}
-		for i := range jobs {
-			s.results[jobs[i].Spec.Identity()] = results[i]
-		}
+	if _, err := s.Measure(stage); err != nil {
+		return nil, err
 	}
 	all := make([][]*reports.Result, len(samples))
-	for i := range samples {
-		for _, id := range identities[i] {
-			all[i] = append(all[i], s.results[id])
-		}
+	for i := range all {
+		all[i] = s.Results(runs[i]...)
 	}
 	return all, nil
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"interleave/internal/experiment/seeds"
 )
 
 // queue hands out the indexes of a list of jobs, the longest first, so that no core is idle at the end.
@@ -33,8 +35,7 @@ func newQueue(jobs []Job, parallel int) *queue {
 	var replayed []int
 	probes := map[string]int{}
 	for i, j := range jobs {
-		j.Spec.Seed = 0
-		configuration := j.Spec.Identity()
+		configuration := seeds.Key(j.Spec)
 		switch probe, known := probes[configuration]; {
 		case j.Mode == OnBoth:
 			replayed = append(replayed, i)

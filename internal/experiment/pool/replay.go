@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -36,19 +37,23 @@ const (
 // Chooser gives the mode of each run of a command.
 type Chooser interface{ Of(*spec.Run) Mode }
 
-// SearchModes is the Chooser of a command that decides on its runs as it goes. The model executes them, and the
-// first of every so many is replayed. The zero value is ready to use.
+// SearchModes is the Chooser of a command that decides on its runs as it goes. The model executes them. The first
+// run is replayed, and so is a sample of the others that a hash of each run selects. Two SearchModes that begin with
+// the same run therefore agree on every run, as the parts of a search must. The zero value is ready to use.
 type SearchModes struct {
-	Every  int // 0 means as often as in a sweep
-	chosen int
+	Every int    // one in so many runs is replayed; 0 means as often as in a sweep
+	first string // the identity of the first run that suits the model
 }
 
-// Of returns the mode of the next run.
+// Of returns the mode of a run.
 func (m *SearchModes) Of(r *spec.Run) Mode {
 	if !suitsModel(r) {
 		return AsSpecified
 	}
-	if m.chosen++; m.chosen%cmp.Or(m.Every, replayEvery) == 1 {
+	id := r.Identity()
+	m.first = cmp.Or(m.first, id)
+	hash := sha256.Sum256([]byte(id))
+	if id == m.first || binary.BigEndian.Uint64(hash[:])%uint64(cmp.Or(m.Every, replayEvery)) == 0 {
 		return OnBoth
 	}
 	return OnModel

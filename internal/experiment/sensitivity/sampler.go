@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/sensreport"
 	"interleave/reports"
 	"interleave/sim/rng"
@@ -43,19 +44,22 @@ var (
 
 // sampler executes samples, and each distinct run only once.
 type sampler struct {
-	spec    *spec.Spec
-	by      rank.By
-	block   rng.Seed
-	execute Executor
-	modes   pool.SearchModes
+	spec  *spec.Spec
+	by    rank.By
+	block rng.Seed
+	runs  search.Sampler
 
-	results           map[string]*reports.Result // by identity
 	executed, onModel int
 	failures          []sensreport.Failure
 }
 
 func newSampler(s *spec.Spec, by rank.By, seed rng.Seed) *sampler {
-	return &sampler{spec: s, by: by, block: seed * seedsPerBlock, modes: pool.SearchModes{Every: replayEvery}, results: map[string]*reports.Result{}}
+	return &sampler{spec: s, by: by, block: seed * seedsPerBlock}
+}
+
+// reset prepares for the next question. No run belongs to two questions.
+func (l *sampler) reset(execute search.Executor) {
+	l.runs = search.Sampler{Execute: execute, Modes: pool.SearchModes{Every: replayEvery}}
 }
 
 // freshRange returns the fresh seeds as a value of --seed.
@@ -89,36 +93,17 @@ func (l *sampler) runsOf(s sample) []spec.Run {
 
 // measure executes the runs of the samples that have no result yet.
 func (l *sampler) measure(purpose string, samples []sample) error {
-	var missing []spec.Run
 	for _, s := range samples {
-		for _, r := range l.runsOf(s) {
-			id := r.Identity()
-			if _, known := l.results[id]; !known {
-				l.results[id], missing = nil, append(missing, r)
-			}
-		}
+		l.runs.Add(l.spec, l.runsOf(s)...)
 	}
-	if missing == nil {
-		return nil
+	jobs, err := l.runs.Measure(purpose)
+	for _, j := range jobs {
+		l.record(&j.Spec, l.runs.Results(j.Spec)[0])
 	}
-	jobs := pool.NewJobs(missing)
-	if l.spec.Texts("replication") == nil {
-		for i := range jobs {
-			jobs[i].Mode = l.modes.Of(&missing[i])
-		}
-	}
-	results, err := l.execute(purpose, jobs)
-	if err != nil {
-		return err
-	}
-	for i, r := range results {
-		l.record(&missing[i], r)
-	}
-	return nil
+	return err
 }
 
 func (l *sampler) record(run *spec.Run, r *reports.Result) {
-	l.results[run.Identity()] = r
 	l.executed++
 	if r.RaftModel {
 		l.onModel++
@@ -130,9 +115,5 @@ func (l *sampler) record(run *spec.Run, r *reports.Result) {
 
 // variant returns the results of a sample. REQUIRES: it has been measured.
 func (l *sampler) variant(name string, s sample) *rank.Variant {
-	var results []*reports.Result
-	for _, r := range l.runsOf(s) {
-		results = append(results, l.results[r.Identity()])
-	}
-	return rank.NewVariant(name, l.by, results)
+	return rank.NewVariant(name, l.by, l.runs.Results(l.runsOf(s)...))
 }

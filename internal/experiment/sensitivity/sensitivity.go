@@ -27,9 +27,8 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/sensreport"
-	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -107,7 +106,7 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 		return by, fmt.Errorf("metric: %w", err)
 	}
 	for i := range runs {
-		if err := pool.CheckMetrics(&runs[i], by.Metric()); err != nil {
+		if err := search.CheckMetrics(&runs[i], by.Metric()); err != nil {
 			return by, err
 		}
 	}
@@ -116,24 +115,18 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 
 // questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.
 func questionsOf(l *sampler, runs []spec.Run) (all []*question, err error) {
-	var conditions, designs []string
-	for _, name := range spec.RunSettings() {
-		switch {
-		case name == "protocol" || !sweeps(l.spec, runs, name):
-		case rank.IsDesign(name):
-			designs = append(designs, name)
-		default:
-			conditions = append(conditions, name)
+	var conditions []string
+	for _, rows := range search.Scenarios(search.Rows(l.spec, runs, rank.IsDesign)) {
+		q := &question{sampler: l, scenario: rows[0].Scenario()}
+		for _, r := range rows {
+			q.rows = append(q.rows, row{r.Name(), r.Runs[0]})
 		}
-	}
-	for _, r := range runs {
-		scenario := strings.Join(describe(&r, conditions, " "), ", ")
-		at := slices.IndexFunc(all, func(q *question) bool { return q.scenario == scenario })
-		if at < 0 {
-			at, all = len(all), append(all, &question{sampler: l, scenario: scenario})
+		for _, c := range rows[0].Conditions {
+			if !slices.Contains(conditions, c.Name) {
+				conditions = append(conditions, c.Name)
+			}
 		}
-		name := strings.Join(append([]string{r.Protocol}, describe(&r, designs, "=")...), " ")
-		all[at].rows = append(all[at].rows, row{name, r})
+		all = append(all, q)
 	}
 	if len(all) > maxQuestions {
 		return nil, message.Errorf("%s: the lists make %d separate analyses: want at most %d; use %v for the values to try",
@@ -142,48 +135,16 @@ func questionsOf(l *sampler, runs []spec.Run) (all []*question, err error) {
 	return all, nil
 }
 
-// sweeps reports whether two runs of a protocol differ in a setting that was given several values.
-func sweeps(s *spec.Spec, runs []spec.Run, name string) bool {
-	if s.Texts(name) == nil && name != "distribution" { // whose default is a list
-		return false
-	}
-	first := map[string]string{}
-	return slices.ContainsFunc(runs, func(r spec.Run) bool {
-		if _, seen := first[r.Protocol]; !seen {
-			first[r.Protocol] = r.Get(name)
-		}
-		return first[r.Protocol] != r.Get(name)
-	})
-}
-
-// describe returns the values that a run has for some settings, each after its name and a separator.
-func describe(r *spec.Run, settings []string, separator string) (texts []string) {
-	for _, name := range settings {
-		switch value := r.Get(name); {
-		case value == "":
-		case name == "param" || name == "workload-param":
-			texts = append(texts, strings.Split(strings.ReplaceAll(value, r.Protocol+".", ""), "\n")...)
-		default:
-			texts = append(texts, name+separator+value)
-		}
-	}
-	return texts
-}
-
-// Executor returns the result of each job, in order. purpose names the stage.
-type Executor func(purpose string, jobs []pool.Job) ([]*reports.Result, error)
-
 // Run answers the questions. It returns the first error of execute.
-func (p *Plan) Run(execute Executor) (*sensreport.Report, error) {
-	p.sampler.execute = execute
+func (p *Plan) Run(execute search.Executor) (*sensreport.Report, error) {
 	report := &sensreport.Report{FormatVersion: sensreport.FormatVersion, Version: sim.Version, Reversals: []sensreport.Reversal{}}
 	report.SetMetric(p.sampler.by.Metric())
 	for _, q := range p.questions {
+		p.sampler.reset(execute)
 		if err := q.analyze(); err != nil {
 			return nil, err
 		}
 		report.Questions, report.Reversals = append(report.Questions, q.report()), append(report.Reversals, q.reversalReports()...)
-		clear(p.sampler.results) // no run belongs to two questions
 	}
 	report.RunCount, report.ModelRuns, report.Failures = p.sampler.executed, p.sampler.onModel, p.sampler.failures
 	return report, nil

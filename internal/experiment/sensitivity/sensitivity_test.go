@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/sensreport"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -43,7 +44,7 @@ func planOf(t *testing.T, flags string, o Options) (*Plan, error) {
 type model func(r *spec.Run, out *reports.Result)
 
 // noisy executes jobs with a model, and independent noise of about 3%.
-func noisy(m model) Executor {
+func noisy(m model) search.Executor {
 	return func(_ string, jobs []pool.Job) (results []*reports.Result, err error) {
 		for _, j := range jobs {
 			r := &j.Spec
@@ -61,7 +62,7 @@ func noisy(m model) Executor {
 	}
 }
 
-func analyze(t *testing.T, flags string, o Options, execute Executor) *sensreport.Report {
+func analyze(t *testing.T, flags string, o Options, execute search.Executor) *sensreport.Report {
 	t.Helper()
 	p, err := planOf(t, flags, o)
 	if err != nil {
@@ -77,7 +78,7 @@ func analyze(t *testing.T, flags string, o Options, execute Executor) *sensrepor
 const twoProtocols = "--protocol 2pl,occ --distribution zipfian"
 
 // occGets gives occ a multiple of the others' throughput.
-func occGets(factor func(*spec.Run) float64) Executor {
+func occGets(factor func(*spec.Run) float64) search.Executor {
 	return noisy(func(r *spec.Run, out *reports.Result) {
 		if r.Protocol == "occ" {
 			out.Throughput *= factor(r)

@@ -1,13 +1,12 @@
 package sensitivity
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/vary"
+	"interleave/internal/experiment/search"
 	"interleave/sim/spec"
 )
 
@@ -104,28 +103,41 @@ func (q *question) add(t *trial) bool {
 // chooseTrials gives each question the alternatives that the arguments of --vary name or, without any, all that its
 // settings and parameters declare.
 func chooseTrials(questions []*question, args []string) error {
+	var runs []spec.Run
 	for _, q := range questions {
 		if q.given = q.newTrial(spec.Alternative{}); q.given.refusal != nil {
 			return q.given.refusal
 		}
 		q.identities = map[string]bool{q.given.identity(): true}
-		if args != nil {
-			continue
-		}
 		for i := range q.rows {
-			q.addAll(q.sampler.spec.Alternatives(&q.rows[i].base))
+			if runs = append(runs, q.rows[i].base); args == nil {
+				q.addAll(q.sampler.spec.Alternatives(&q.rows[i].base))
+			}
 		}
 	}
-	items, err := vary.Parse(args)
+	variables, err := assumptions(questions[0].sampler.spec, &runs[0]).Resolve(args, runs)
 	if err != nil {
 		return fmt.Errorf("vary: %w", err)
 	}
-	for _, item := range items {
-		if err := addNamed(questions, item.Name, item.Values); err != nil {
+	for _, v := range variables {
+		if err := addNamed(questions, v); err != nil {
 			return fmt.Errorf("vary: %w", err)
 		}
 	}
 	return nil
+}
+
+// assumptions allows every parameter, and the settings that have alternatives in a run r of s.
+func assumptions(s *spec.Spec, r *spec.Run) search.Scope {
+	return search.Scope{
+		Want: "a setting of simulate run, or a parameter of a selected protocol or of the workload",
+		Refuse: func(name string) (err error) {
+			if slices.Contains(spec.RunSettings(), name) {
+				_, err = s.AlternativesTo(r, name, "")
+			}
+			return err
+		},
+	}
 }
 
 // addAll adds the trials of the alternatives that the question does not have yet, and returns them.
@@ -143,38 +155,31 @@ func (q *question) addAll(alternatives []spec.Alternative) (added []*trial) {
 
 // addNamed adds the alternatives to one setting or parameter. It must change a run, and some row must accept each
 // value that the user lists.
-func addNamed(questions []*question, name, values string) error {
-	var unknown error
-	known, effective := false, false
+func addNamed(questions []*question, v search.Variable) error {
+	effective := false
 	for _, q := range questions {
 		var added []*trial
 		for i := range q.rows {
-			alternatives, err := q.sampler.spec.AlternativesTo(&q.rows[i].base, name, values)
-			switch {
-			case errors.Is(err, spec.ErrNotUsed):
-				unknown = err
-			case err != nil:
+			alternatives, err := v.Alternatives(q.sampler.spec, &q.rows[i].base)
+			if err != nil {
 				return err
-			default:
-				known, added = true, append(added, q.addAll(alternatives)...)
 			}
+			added = append(added, q.addAll(alternatives)...)
 		}
 		for _, t := range added {
 			switch {
 			case slices.Contains(t.changed, true):
 				effective = true
-			case values != "":
+			case v.Values != "":
 				return t.refusal
 			}
 		}
 	}
 	switch {
-	case !known:
-		return unknown
-	case !effective && values == "":
-		return fmt.Errorf("%s has no usual alternative that changes a run: want %[1]s=VALUES, or another setting", name)
+	case !effective && v.Values == "":
+		return fmt.Errorf("%s has no usual alternative that changes a run: want %[1]s=VALUES, or another setting", v.Name)
 	case !effective:
-		return fmt.Errorf("%s=%s changes no run, or is named twice: want other values, or a setting that these runs use", name, values)
+		return fmt.Errorf("%s=%s changes no run, or repeats other values: want other values, or a setting that these runs use", v.Name, v.Values)
 	default:
 		return nil
 	}

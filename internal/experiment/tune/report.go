@@ -42,7 +42,7 @@ func (p *Plan) report() *tunereport.Report {
 	return r
 }
 
-func (s *search) report(g *goal) tunereport.Best {
+func (s *tuning) report(g *goal) tunereport.Best {
 	o := s.outcome
 	b := tunereport.Best{
 		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario, Status: status(o, s.Changed(o.Winner.Point) == nil),
@@ -86,7 +86,7 @@ func (s *search) report(g *goal) tunereport.Best {
 }
 
 // lost is the winner's runset.LostShare on the fresh seeds.
-func (s *search) lost(g *goal) float64 { return s.outcome.Winner.Values[len(g.metrics)].Mean }
+func (s *tuning) lost(g *goal) float64 { return s.outcome.Winner.Values[len(g.metrics)].Mean }
 
 func status(o *racing.Outcome, untuned bool) tunereport.Status {
 	switch {
@@ -119,7 +119,7 @@ func byName[T any](g *goal, values []T) map[string]T {
 	return named
 }
 
-func (s *search) configuration(g *goal, m *racing.Measured) tunereport.Configuration {
+func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configuration {
 	c := tunereport.Configuration{Settings: s.changes(m.Point), Command: s.command(m.Point), Rejected: m.Rejected}
 	if m.Rejected != "" {
 		return c // its averages are not sustainable, or leave requests out
@@ -146,7 +146,7 @@ func (s *search) configuration(g *goal, m *racing.Measured) tunereport.Configura
 }
 
 // changes writes the settings that differ from the default, as in "mpl=8 retry=fixed".
-func (s *search) changes(p racing.Point) string {
+func (s *tuning) changes(p racing.Point) string {
 	var pairs []string
 	for _, i := range s.Changed(p) {
 		pairs = append(pairs, s.settings[i].name+"="+s.settings[i].values[p[i]])
@@ -155,7 +155,7 @@ func (s *search) changes(p racing.Point) string {
 }
 
 // command repeats the runs of a point on the fresh seeds.
-func (s *search) command(p racing.Point) string {
+func (s *tuning) command(p racing.Point) string {
 	r := s.run(p)
 	r.Seed = 1 // the default, which Command leaves out
 	command := r.Command()
@@ -170,7 +170,7 @@ func (s *search) command(p racing.Point) string {
 // only if they do the same work: at the same isolation and, unless the objective is throughput,
 // losing the same share of requests.
 func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
-	var field []*search
+	var field []*tuning
 	pairs := 0
 	serializable := slices.ContainsFunc(r.Best, func(b tunereport.Best) bool { return b.Scenario == scenario && b.Serializable() })
 	for i, s := range p.searches {
@@ -188,7 +188,7 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	}
 	objective := p.goal.metrics[0]
 	sign := float64(objective.Better)
-	slices.SortStableFunc(field, func(a, b *search) int {
+	slices.SortStableFunc(field, func(a, b *tuning) int {
 		return cmp.Compare(sign*b.outcome.Winner.Values[0].Mean, sign*a.outcome.Winner.Values[0].Mean)
 	})
 	first, second := field[0], field[1]

@@ -27,7 +27,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 	sp := &space{base: base, valid: map[string]bool{}}
 	all := slices.Concat(clientSettings(base.Clients), paramSettings(txnproto.MustProtocol(base.Protocol)), partSettings())
 	for _, one := range all {
-		listed, named := vary[one.fullName(base.Protocol)]
+		asked, named := vary[one.fullName(base.Protocol)]
 		_, given := base.Param[one.fullName(base.Protocol)]
 		if !one.param {
 			given = s.Texts(one.name) != nil
@@ -39,11 +39,8 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 			sp.fixed = append(sp.fixed, one)
 		case given:
 		case !one.param && parts.Is(one.name):
-			if listed != nil {
-				one.values = listed
-			}
 			if named || len(vary) == 0 { // a protocol that allows no alternative keeps its default
-				one.values = usableParts(&base, one.name, one.values)
+				one.values = usableParts(&base, one.name, asked.values(one.values))
 				sp.add(one)
 			}
 		case sp.selectsIsolation(&one):
@@ -52,7 +49,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 					one.name, base.Protocol, message.SettingValue("param", one.name+"=VALUES"))
 			}
 		case named:
-			if err := sp.addChosen(one, listed); err != nil {
+			if err := sp.addChosen(one, asked); err != nil {
 				return nil, err
 			}
 		case len(vary) == 0:
@@ -67,7 +64,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 		sp.Dimensions = append(sp.Dimensions, racing.Dimension{Size: len(one.values), Default: usual, Ordered: one.ordered, Weight: one.weight})
 	}
 	sp.Normalize = sp.normalize
-	return sp, sp.checkBackoff(vary["backoff"])
+	return sp, sp.checkBackoff(vary["backoff"].listed)
 }
 
 // checkBackoff refuses a listed backoff that no configuration could use.
@@ -100,10 +97,8 @@ func (sp *space) add(one setting) bool {
 	return true
 }
 
-func (sp *space) addChosen(one setting, listed []string) error {
-	if listed != nil {
-		one.values = listed
-	}
+func (sp *space) addChosen(one setting, asked variation) error {
+	one.values = asked.values(one.values)
 	for _, value := range one.values {
 		r := sp.base.Clone()
 		if err := one.set(&r, value); err != nil {
@@ -112,7 +107,7 @@ func (sp *space) addChosen(one setting, listed []string) error {
 		if _, err := r.ProtocolParams(); err != nil {
 			return fmt.Errorf("vary: %w", err)
 		}
-		if listed != nil && !sp.keepsIsolation(&one, value) {
+		if asked.listed != nil && !sp.keepsIsolation(&one, value) {
 			return message.Errorf("vary: %s=%s changes the isolation that %s guarantees: want %v, for a search of its own",
 				one.name, value, r.Protocol, message.SettingValue("param", one.name+"="+value))
 		}

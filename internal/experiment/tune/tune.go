@@ -25,7 +25,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -34,6 +33,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/racing"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim"
@@ -60,11 +60,11 @@ type Options struct {
 type Plan struct {
 	goal     *goal
 	budget   int
-	searches []*search
+	searches []*tuning
 }
 
-// search tunes one protocol under one combination of settings.
-type search struct {
+// tuning tunes one protocol under one combination of settings.
+type tuning struct {
 	*space
 	scenario    string // the swept settings, but for the parts
 	parts       string // see parts.Label
@@ -108,11 +108,12 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		return nil, errors.New("history, data-dir: cannot be used with tune: add them to the command that it prints")
 	}
 	p := &Plan{goal: g, budget: o.Budget}
-	for _, r := range runs {
-		if err := pool.CheckMetrics(&r, g.metrics...); err != nil {
+	for _, row := range search.Rows(s, runs, parts.Is) {
+		r := row.Runs[0]
+		if err := search.CheckMetrics(&r, g.metrics...); err != nil {
 			return nil, err
 		}
-		one := &search{scenario: scenarioOf(s, runs, &r), results: map[string]*reports.Result{}}
+		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}}
 		one.parts = parts.Label(func(name string) bool { return strings.Contains(s.Get(name), ",") }, r.Get)
 		r = r.Clone()
 		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
@@ -128,7 +129,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 // chooseLengths replaces the automatic window of r, which takes up to twenty times its minimum
 // under frequent retries. Screening runs get the minimum and the others a multiple of it. Totals
 // are comparable only if all runs have the same length.
-func (s *search) chooseLengths(r *spec.Run, extendGiven, totals bool) {
+func (s *tuning) chooseLengths(r *spec.Run, extendGiven, totals bool) {
 	if !r.ExtendsRequests() {
 		return
 	}
@@ -142,14 +143,11 @@ func (s *search) chooseLengths(r *spec.Run, extendGiven, totals bool) {
 
 func setRequests(r *spec.Run, n int) { _ = r.Set("requests", strconv.Itoa(n)) } // a valid count
 
-// scenarioOf names the settings in which r differs from other runs of its protocol.
-func scenarioOf(s *spec.Spec, runs []spec.Run, r *spec.Run) string {
+// scenarioOf names the conditions of a row. Unlike Row.Scenario, it keeps the protocol in the name of a parameter.
+func scenarioOf(row search.Row) string {
 	var swept []string
-	for _, name := range spec.RunSettings() {
-		differs := slices.ContainsFunc(runs, func(o spec.Run) bool { return o.Protocol == r.Protocol && o.Get(name) != r.Get(name) })
-		if differs && !parts.Is(name) && r.Get(name) != "" && (s.Texts(name) != nil || name == "distribution") {
-			swept = append(swept, name+" "+strings.ReplaceAll(r.Get(name), "\n", " "))
-		}
+	for _, s := range row.Conditions {
+		swept = append(swept, s.Name+" "+strings.ReplaceAll(s.Value, "\n", " "))
 	}
 	return strings.Join(swept, ", ")
 }
@@ -158,12 +156,12 @@ func scenarioOf(s *spec.Spec, runs []spec.Run, r *spec.Run) string {
 func (p *Plan) Budget() int { return p.budget * len(p.searches) }
 
 // seed maps the seeds of a search into a block of its own for each value of --seed.
-func (s *search) seed(seed racing.Seed) rng.Seed {
+func (s *tuning) seed(seed racing.Seed) rng.Seed {
 	return s.base.Seed*1000 + rng.Seed(int(racing.Fresh-seed.Stage)*racing.MaxSeeds+seed.Index+1)
 }
 
 // runOf returns the run of a trial.
-func (s *search) runOf(t racing.Trial) spec.Run {
+func (s *tuning) runOf(t racing.Trial) spec.Run {
 	r := s.run(t.Point)
 	r.Seed = s.seed(t.Seed)
 	switch {
@@ -180,7 +178,7 @@ func (s *search) runOf(t racing.Trial) spec.Run {
 
 // jobsOf returns the jobs of a batch of trials. The first batch on fresh seeds measures the default and the
 // winner, one of which is recommended: their first seed is replayed on hashicorp/raft.
-func (s *search) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
+func (s *tuning) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
 	replayed := s.replayed
 	for _, t := range trials {
 		job := pool.NewJob(s.runOf(t))
@@ -196,12 +194,9 @@ func (s *search) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
 	return jobs
 }
 
-// Executor returns the result of each job, in order.
-type Executor func([]pool.Job) ([]*reports.Result, error)
-
 // Run executes the searches in lockstep, so that each batch has the runs of all of them. It returns
 // the first error of execute.
-func (p *Plan) Run(execute Executor) (*tunereport.Report, error) {
+func (p *Plan) Run(execute search.Executor) (*tunereport.Report, error) {
 	steps := make([]stepper, len(p.searches))
 	for i, s := range p.searches {
 		var stop func()
@@ -217,7 +212,7 @@ func (p *Plan) Run(execute Executor) (*tunereport.Report, error) {
 		if len(jobs) == 0 {
 			return p.report(), nil
 		}
-		results, err := execute(jobs)
+		results, err := execute("tuning", jobs)
 		if err != nil {
 			return nil, err
 		}
@@ -239,7 +234,7 @@ type stepper struct {
 }
 
 // batches runs a search, yielding each batch of trials and reading its samples afterwards.
-func (p *Plan) batches(s *search, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
+func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
 	problem := racing.Problem{
 		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
 		Budget: p.budget, Alpha: alpha / float64(len(p.searches)), Seed: s.base.Seed,
@@ -254,7 +249,7 @@ func (p *Plan) batches(s *search, samples *[]racing.Sample) iter.Seq[[]racing.Tr
 	}
 }
 
-func (s *search) record(g *goal, t racing.Trial, r *reports.Result) racing.Sample {
+func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sample {
 	if t.Seed.Stage == racing.Fresh {
 		s.results[fmt.Sprint(t)] = r
 	}

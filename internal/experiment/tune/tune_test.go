@@ -57,7 +57,7 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 		t.Fatal(err)
 	}
 	var all []spec.Run
-	report, err := plan.Run(func(jobs []pool.Job) (results []*reports.Result, _ error) {
+	report, err := plan.Run(func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
 		for _, job := range jobs {
 			r := job.Spec
 			all = append(all, r)

@@ -1,89 +1,74 @@
 package tune
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
-	"interleave/internal/base/parts"
-	"interleave/internal/base/vary"
+	"interleave/internal/experiment/search"
 	"interleave/sim/spec"
-	"interleave/txnproto"
 )
 
-// variations maps each setting that --vary names, and each parameter as PROTOCOL.NAME, to the values that it lists.
-// The values are nil if it lists none.
-type variations map[string][]string
+// variations has an entry for each setting that --vary names, and for each parameter as PROTOCOL.NAME.
+type variations map[string]variation
+
+// variation is the values that --vary asks for.
+type variation struct {
+	listed []string
+	usual  bool // the setting is also named without a list
+}
+
+// values returns the values to try, given the usual ones.
+func (v variation) values(usual []string) []string {
+	if v.usual || v.listed == nil {
+		return slices.Concat(usual, v.listed)
+	}
+	return v.listed
+}
 
 // parseVariations reads the arguments of --vary for the runs of s.
 func parseVariations(s *spec.Spec, runs []spec.Run, args []string) (variations, error) {
-	items, err := vary.Parse(args)
-	if err != nil {
-		return nil, err
-	}
-	known, all := tunable(runs), variations{}
-	for _, item := range items {
-		matches, err := vary.Match(item.Name, known)
-		if err != nil {
-			return nil, notTunable(item.Name, known, err)
-		}
-		if parts.Is(matches[0]) {
-			matches = matches[:1] // not a parameter of the same name, such as calvin.commit
-		}
-		for _, name := range matches {
-			if _, named := all[name]; named {
-				return nil, fmt.Errorf("%s is named twice: want one list of its values", item.Name)
+	variables, err := tunable().Resolve(args, runs)
+	all := variations{}
+	for _, v := range variables {
+		if v.Values == "" {
+			for _, name := range v.Matches {
+				all[name] = variation{all[name].listed, true}
 			}
-			if all[name], err = listedValues(s, runs, name, item.Values); err != nil {
+			continue
+		}
+		for i := range runs {
+			alternatives, err := v.Alternatives(s, &runs[i])
+			if err != nil {
 				return nil, err
 			}
-		}
-	}
-	return all, nil
-}
-
-// tunable lists the client settings and the parts, then the parameters as PROTOCOL.NAME.
-func tunable(runs []spec.Run) []string {
-	var known []string
-	for _, s := range append(clientSettings(1), partSettings()...) {
-		known = append(known, s.name)
-	}
-	for i := range runs {
-		for _, d := range txnproto.MustProtocol(runs[i].Protocol).Params {
-			if name := runs[i].Protocol + "." + d.Name; !slices.Contains(known, name) {
-				known = append(known, name)
+			for _, a := range alternatives {
+				if c, one := a.Changes[0], all[a.Changes[0].Name()]; !slices.Contains(one.listed, c.Value) {
+					all[c.Name()] = variation{append(one.listed, c.Value), one.usual}
+				}
 			}
 		}
 	}
-	return known
+	return all, err
 }
 
-// notTunable completes the error for a name that is not in known.
-func notTunable(name string, known []string, unknown error) error {
-	want := "want one of " + strings.Join(known, ", ")
-	if slices.Contains(spec.RunSettings(), names.Resolve(name)) {
-		return message.Errorf("%s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
-			"or list values with %v, for one search each", name, want, message.Setting(name))
+// tunable allows the client settings, the parts and the parameters of the protocols.
+func tunable() search.Scope {
+	var settings []string
+	for _, s := range append(clientSettings(1), partSettings()...) {
+		settings = append(settings, s.name)
 	}
-	return fmt.Errorf("%w: %s", unknown, want)
-}
-
-// listedValues parses the values of a setting or parameter, under the first of the runs that has it.
-func listedValues(s *spec.Spec, runs []spec.Run, name, text string) (values []string, err error) {
-	if text == "" {
-		return nil, nil
-	}
-	var alternatives []spec.Alternative
-	for i := range runs {
-		if alternatives, err = s.AlternativesTo(&runs[i], name, text); !errors.Is(err, spec.ErrNotUsed) {
-			break
+	want := "one of " + strings.Join(settings, ", ") + ", or a parameter of a selected protocol"
+	return search.Scope{Want: want, Refuse: func(name string) error {
+		if slices.Contains(settings, name) || strings.Contains(name, ".") {
+			return nil
 		}
-	}
-	for _, a := range alternatives {
-		values = append(values, a.Changes[0].Value)
-	}
-	return values, err
+		flag := message.SettingValue("workload-param", name+"=VALUES")
+		if slices.Contains(spec.RunSettings(), name) {
+			flag = message.Setting(names.Shown(name))
+		}
+		return message.Errorf("%s cannot be tuned, because it defines the workload, the system or the measurement: want %s; "+
+			"or list values with %v, for one search each", names.Shown(name), want, flag)
+	}}
 }

@@ -1,4 +1,4 @@
-package pool
+package search
 
 import (
 	"fmt"
@@ -6,12 +6,8 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/message"
-	"interleave/reports"
-	"interleave/reports/result"
 	"interleave/sim/spec"
 )
-
-// This file has what the commands that search over settings, tune and sensitivity, ask of their runs.
 
 // CheckMetrics refuses a metric by which runs like r cannot be compared.
 func CheckMetrics(r *spec.Run, metrics ...metric.Metric) error {
@@ -45,19 +41,4 @@ func checkMetric(m metric.Metric, r *spec.Run, classes []string) error {
 	default:
 		return nil
 	}
-}
-
-// FailedCheck reports whether a run is incorrect. One that merely makes no progress has only a bad choice of
-// settings, as have timeouts that fail every SQL script, although they give the verdict invariant.
-func FailedCheck(r *reports.Result) bool {
-	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
-	return r.Verdict.Failed() && !noProgress
-}
-
-// FailureCommand returns the command that shows the failure of a run again.
-func FailureCommand(run spec.Run, r *reports.Result) string {
-	if r.Verdict == result.VerdictModelDiffers {
-		return run.CommandOf("verify")
-	}
-	return run.Command()
 }
