@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -80,7 +79,7 @@ func (cmd *tuneCommand) run(c *cobra.Command, _ []string) error {
 func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Plan) (*tunereport.Report, error) {
 	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
 	defer e.status.Stop()
-	return plan.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
-		return e.runBatch(ctx, fmt.Sprintf("tuning (at most %d runs)", plan.Budget()), jobs)
+	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
+		return e.runBatch(ctx, stage, jobs)
 	})
 }

@@ -50,10 +50,15 @@ func TestUntilKeepsEveryRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	args := []string{"--protocol", "2pl,to", "--distribution", "uniform", "--jobs", "1", "--until", "p99 > 50ms", "--out", "kept", "--format", "json"}
 	var first, again atomic.Int64
-	want, _, _ := command(loaded(&first), "", args...)
+	var replays int64
+	want, _, _ := command(func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		if !o.RaftModel {
+			replays++
+		}
+		return loaded(&first)(ctx, r, o)
+	}, "", args...)
 	got, errs, code := command(loaded(&again), "", args...)
-	const replays = 1
-	if got != want || code != 0 || errs != "" || again.Load() != 0 || int64(strings.Count(got, `"digest"`)) != first.Load()-replays {
+	if got != want || replays == 0 || replays > 3 || code != 0 || errs != "" || again.Load() != 0 || int64(strings.Count(got, `"digest"`)) != first.Load()-replays {
 		t.Errorf("exit %d after %d and %d runs: %s%s", code, first.Load(), again.Load(), errs, got)
 	}
 }

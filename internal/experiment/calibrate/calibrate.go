@@ -25,6 +25,7 @@ import (
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/seeds"
 	"interleave/internal/render/calreport"
+	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -160,22 +161,13 @@ func (p *Plan) Row(i int) (run *spec.Run, cells []string) {
 
 // Run fits the costs and predicts every row.
 func (p *Plan) Run(execute search.Executor) (*calreport.Report, error) {
-	s := &sampler{search.Sampler{Execute: execute}}
-	report := &calreport.Report{FormatVersion: calreport.FormatVersion, Version: sim.Version, Metrics: p.metrics, Costs: []calreport.Cost{}}
-	if p.unknowns != nil {
-		var err error
-		if report.Costs, err = (&fit{s, p.unknowns, p.observations}).solve(); err != nil {
-			return nil, err
-		}
-		report.Unused = unusedLatencies(p.observations, p.metrics)
-	}
-	var samples []sample
-	for _, r := range p.rows {
-		samples = append(samples, sample{r, scaledCosts(r, p.unknowns, factorsOf(report.Costs))})
-	}
-	results, err := s.run("predicting", samples)
+	costs, samples, results, err := p.fitAndPredict(execute, execute)
 	if err != nil {
 		return nil, err
+	}
+	report := &calreport.Report{FormatVersion: calreport.FormatVersion, Version: sim.Version, Metrics: p.metrics, Costs: []calreport.Cost{}}
+	if p.unknowns != nil {
+		report.Costs, report.Unused = costs, unusedLatencies(p.observations, p.metrics)
 	}
 	for i := range report.Costs {
 		report.Costs[i].Settings = p.unknowns[i].commonValues(samples, results)
@@ -186,6 +178,26 @@ func (p *Plan) Run(execute search.Executor) (*calreport.Report, error) {
 	}
 	report.Summarize()
 	return report, nil
+}
+
+// RunPart executes a part's share of the runs of Run. The parts divide the predictions, and each needs the whole fit.
+func (p *Plan) RunPart(execute search.Executor, part search.Part) error {
+	_, _, _, err := p.fitAndPredict(part.OwnFirst(execute), part.Only(execute))
+	return err
+}
+
+// fitAndPredict returns the fitted costs, and the sample of each row at those costs with its results.
+func (p *Plan) fitAndPredict(fitting, predicting search.Executor) (costs []calreport.Cost, samples []sample, results [][]*reports.Result, err error) {
+	s := &sampler{search.Sampler{Execute: fitting}}
+	if costs, err = (&fit{s, p.unknowns, p.observations}).solve(); err != nil {
+		return nil, nil, nil, err
+	}
+	for _, r := range p.rows {
+		samples = append(samples, sample{r, scaledCosts(r, p.unknowns, factorsOf(costs))})
+	}
+	s.Execute = predicting
+	results, err = s.run("predicting", samples)
+	return costs, samples, results, err
 }
 
 func factorsOf(costs []calreport.Cost) (factors []float64) {

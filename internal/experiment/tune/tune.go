@@ -194,29 +194,38 @@ func (s *tuning) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
 	return jobs
 }
 
-// Run executes the searches in lockstep, so that each batch has the runs of all of them. It returns
-// the first error of execute.
+// Run executes the searches. It returns the first error of execute.
 func (p *Plan) Run(execute search.Executor) (*tunereport.Report, error) {
-	steps := make([]stepper, len(p.searches))
-	for i, s := range p.searches {
+	if err := p.RunPart(execute, search.Part{}); err != nil {
+		return nil, err
+	}
+	return p.report(), nil
+}
+
+// RunPart executes the searches of a part in lockstep, so that each batch has the runs of all of them. The searches
+// must be independent: the runs of one never depend on the results of another.
+func (p *Plan) RunPart(execute search.Executor, part search.Part) error {
+	searches := search.Select(part, p.searches)
+	steps := make([]stepper, len(searches))
+	for i, s := range searches {
 		var stop func()
 		steps[i].next, stop = iter.Pull(p.batches(s, &steps[i].samples))
 		defer stop()
 	}
 	for {
 		var jobs []pool.Job
-		for i, s := range p.searches {
+		for i, s := range searches {
 			steps[i].trials, _ = steps[i].next()
 			jobs = append(jobs, s.jobsOf(steps[i].trials)...)
 		}
 		if len(jobs) == 0 {
-			return p.report(), nil
+			return nil
 		}
-		results, err := execute("tuning", jobs)
+		results, err := execute(fmt.Sprintf("tuning (at most %d runs)", p.budget*len(searches)), jobs)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		for i, s := range p.searches {
+		for i, s := range searches {
 			steps[i].samples = nil
 			for _, t := range steps[i].trials {
 				steps[i].samples = append(steps[i].samples, s.record(p.goal, t, results[0]))
