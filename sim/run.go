@@ -46,6 +46,9 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate()); err != nil {
 		return nil, err
 	}
+	if s.Peak {
+		return nil, spec.ErrPeakUnresolved
+	}
 	estimate := footprint.Of(&s)
 	if err := estimate.Check(); err != nil {
 		return nil, err

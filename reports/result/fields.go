@@ -29,6 +29,7 @@ var fieldHelp = map[string]string{
 	"version":             "Interleave version that produced the result",
 	"digest":              "SHA-256 over the outcome of every request and every version written; equal digests mean the same events",
 	"measured":            "for a run on real servers: their name and version, and the injected network delay",
+	"peak":                "for --clients peak: the load that the search chose, what limits it, and the curve that it measured",
 	"fixed_settings":      "settings that the protocol fixes, if it is a system; spec omits them",
 	"raft_model":          "true if the exact model executed this raft run in place of hashicorp/raft",
 	"execution":           "what the protocol decided: its commit protocol, whether it predeclared or pipelined, its own defaults that are in effect, and unused settings",

@@ -57,6 +57,8 @@ type Result struct {
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
 	// Measured is set for a run on real servers, and nil for a simulated run.
 	Measured *Measurement `json:"measured,omitempty"`
+	// Peak is nil unless a search chose the number of clients.
+	Peak *Peak `json:"peak,omitempty"`
 	// FixedSettings are the settings that the protocol fixes because it models a real system. Spec omits them, so
 	// that runs are not grouped by them.
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`

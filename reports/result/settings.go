@@ -18,6 +18,7 @@ const measuredSuffix = " measured"
 
 // Setting returns the value of a setting, or of an explicitly given parameter, as text. It returns "" if the run
 // has no such value. A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
+// If a search chose the load, clients is PeakLoad, so that peaks are compared with each other whatever their loads.
 func (r *Result) Setting(name string) string {
 	r.readSettings()
 	return r.settings[name]
@@ -69,6 +70,13 @@ func (r *Result) readSettings() {
 	}
 	if r.Measured != nil {
 		r.settings["protocol"] += measuredSuffix
+	}
+	if r.Peak != nil {
+		r.settings["clients"] = PeakLoad
+		if r.Peak.SubjectTo != "" {
+			r.settings["subject-to"] = r.Peak.SubjectTo
+			r.settingOrder = slices.Insert(r.settingOrder, slices.Index(r.settingOrder, "clients")+1, "subject-to")
+		}
 	}
 	if network := r.settings["network"]; zones.IsMatrix(network) {
 		r.matrix, r.settings["network"] = network, zones.Label(network)

@@ -62,6 +62,7 @@ type Field struct {
 	load        bool          // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
 	assumed     bool          // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
 	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
+	keyword     string        // a word that a numeric setting accepts as well
 	param       string        // the name of the parameter, in a field made by paramAsField
 	// alternatives gives the plausible other values, if the default is an assumption that a ranking may depend on.
 	alternatives alternativesFunc
@@ -106,6 +107,8 @@ func (f *Field) Allowed() string {
 	switch {
 	case f.Want != "":
 		return f.Want
+	case f.keyword != "":
+		return f.declaration().Allowed() + ", or " + f.keyword
 	case f.Times:
 		return f.declaration().Allowed() + orLatency + orMatrixFile
 	case f.Kind == KindDuration:

@@ -78,6 +78,9 @@ func (f *Field) json(r *Run) ([]byte, error) {
 	text := f.get(r)
 	switch f.Kind {
 	case KindWhole, KindNumber, KindBool:
+		if f.keyword != "" && text == f.keyword {
+			return json.Marshal(text)
+		}
 		return []byte(text), nil
 	case KindMap:
 		m := map[string]string{}

@@ -2,6 +2,7 @@ package spec
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -83,6 +84,12 @@ func (p *parser) setAll(name string, texts []string, add bool) error {
 		for i, v := range values {
 			values[i] = names.Resolve(v)
 		}
+	}
+	if name == subjectToName { // its conditions must all hold
+		if earlier := p.given[name]; add && earlier.source == p.source {
+			values = slices.Concat(earlier.values, values)
+		}
+		values = []string{strings.Join(values, " and ")}
 	}
 	if err := p.given.assign(name, name, values, p.source, add && f.Many); err != nil {
 		return err

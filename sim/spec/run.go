@@ -30,6 +30,8 @@ type Run struct {
 	Priority      string // class priorities: "long=2,short=1"; see Priorities
 
 	Clients   int
+	Peak      bool     // a search chooses the number of clients, and Clients is a placeholder; see AtLoad
+	SubjectTo string   // with Peak: the condition that the load must meet, or ""
 	Logic     string   // where transactions run: client or node
 	Pipeline  bool     // independent operations are sent in parallel
 	WritePath string   // when writes are sent to their shards: immediate, or buffered until the commit

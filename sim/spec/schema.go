@@ -71,6 +71,9 @@ func (f *Field) valueSchema() schema {
 		if !math.IsInf(f.Max, 1) && f.Max <= 1<<53 {
 			s["maximum"] = f.Max
 		}
+		if f.keyword != "" {
+			return schema{"anyOf": []any{s, schema{"const": f.keyword}}}
+		}
 		return s
 	case KindBool:
 		return schema{"type": "boolean"}

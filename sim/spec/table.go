@@ -247,10 +247,8 @@ func workloadFields() []Field {
 
 func clientFields() []Field {
 	return []Field{
-		intField(Field{
-			Name: "clients", Group: groupClients, alternatives: usualValues, Default: "24", Min: 1, Max: maxClients, load: true,
-			Help: "number of clients, each running one request at a time; in an open loop, the maximum number of requests in service",
-		}, func(r *Run) *int { return &r.Clients }),
+		clientsField(),
+		subjectToField(),
 		choiceField(Field{
 			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", defaultable: true, fixable: true,
 			Choices: oneOf("client", "node"),

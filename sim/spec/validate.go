@@ -28,7 +28,7 @@ func (r *Run) Validate() error { return validateRun(r, &workloadCache{}) }
 func validateRun(r *Run, cache *workloadCache) error {
 	v := validator{run: r}
 	v.protocol, _ = txnproto.ProtocolNamed(r.Protocol)
-	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkParts, v.checkClockRange} {
+	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkParts, v.checkClockRange} {
 		if err := check(); err != nil {
 			return err
 		}

@@ -31,6 +31,7 @@ var Rows = []Row{
 	{Name: "holds"},
 	{Name: "start-time"},
 	{Name: "clients", Default: "24"},
+	{Name: "subject-to", OmitDefault: true, Requires: []string{"clients"}},
 	{Name: "logic", Default: "client", Defaultable: true},
 	{Name: "pipeline", Default: "false"},
 	{Name: "write-path", Default: "immediate", OmitDefault: true},

@@ -1,0 +1,89 @@
+package result
+
+import "strconv"
+
+// PeakLoad is the value of the setting clients that asks for the load with the highest throughput.
+const PeakLoad = "peak"
+
+// Peak describes the search that chose the number of clients of a run. The search has seeds of its own, so the runs
+// that differ only in their seed share one Peak, and none of them took part in the choice.
+type Peak struct {
+	Clients   int       `json:"clients"`              // the load that was chosen
+	SubjectTo string    `json:"subject_to,omitempty"` // the condition that the load had to meet
+	Shape     PeakShape `json:"shape"`
+	// Limit is what keeps a higher load from raising throughput. Resource names it, unless it is contention.
+	Limit    PeakLimit `json:"limit,omitempty"`
+	Resource string    `json:"resource,omitempty"`
+	// Curve has every load that the search measured, in ascending order.
+	Curve []LoadPoint `json:"curve"`
+	// Command repeats the search and the run. Result.Command repeats only the run.
+	Command string `json:"command"`
+}
+
+// PeakShape says what happens at loads above a peak.
+type PeakShape string
+
+// The shapes.
+const (
+	PeakPlateau   PeakShape = "plateau"   // throughput stays level
+	PeakThrashing PeakShape = "thrashing" // throughput falls, or the runs become unstable or stop making progress
+	PeakBounded   PeakShape = "bounded"   // the condition is not met
+	// PeakRising says that throughput still rose at the highest load that was tried, so the run is a lower bound.
+	PeakRising PeakShape = "rising"
+	// PeakNone says that no load is sustained and meets the condition. The run has the lowest load that was tried.
+	PeakNone PeakShape = "none"
+)
+
+// PeakLimit is the kind of limit on throughput at a peak. It is "" if none was identified.
+type PeakLimit string
+
+// The limits.
+const (
+	LimitResource   PeakLimit = "resource" // CPUs, a disk, a link, a latch or the multiprogramming level
+	LimitStage      PeakLimit = "stage"    // a single-threaded stage
+	LimitContention PeakLimit = "contention"
+)
+
+// LoadPoint has the means over a search's runs at one load. Those runs are shorter than a reported run.
+type LoadPoint struct {
+	Clients    int     `json:"clients"`
+	Throughput float64 `json:"throughput"`
+	MeanNS     int64   `json:"latency_mean_ns"`
+	P99NS      int64   `json:"latency_p99_ns"`
+	AbortRatio float64 `json:"abort_ratio"`
+	// Excluded is the reason why the load cannot be the peak, or "".
+	Excluded LoadExclusion `json:"excluded,omitempty"`
+}
+
+// LoadExclusion is a reason why a load cannot be a peak.
+type LoadExclusion string
+
+// The reasons.
+const (
+	LoadFailed    LoadExclusion = "failed"    // a run stopped making progress, or failed a check
+	LoadUnstable  LoadExclusion = "unstable"  // the backlog of a run kept growing
+	LoadCondition LoadExclusion = "condition" // the runs do not meet Peak.SubjectTo
+)
+
+// Clients returns the number of clients as text. Unlike Setting("clients"), it is a number for a run at its peak too.
+func (r *Result) Clients() string {
+	if r.Peak != nil {
+		return strconv.Itoa(r.Peak.Clients)
+	}
+	return r.Setting("clients")
+}
+
+// RequestedCommand returns the command that asked for the run. It is Command, unless a search chose the load.
+func (r *Result) RequestedCommand() string {
+	if r.Peak != nil {
+		return r.Peak.Command
+	}
+	return r.Command
+}
+
+// AtPeak returns a copy of the result as that of a search for peak load.
+func (r *Result) AtPeak(p Peak) *Result {
+	c := *r
+	c.Peak, c.specRead = &p, nil
+	return &c
+}

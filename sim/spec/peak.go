@@ -1,0 +1,148 @@
+package spec
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
+	"interleave/reports/result"
+)
+
+const subjectToName = "subject-to"
+
+var atPeak = requirement{setting: "clients", want: "clients peak", heading: with("clients", result.PeakLoad), met: func(r *Run) bool { return r.Peak }}
+
+// clientsField returns the setting clients, which is a number or result.PeakLoad.
+func clientsField() Field {
+	f := intField(Field{
+		Name: "clients", Group: groupClients, alternatives: usualValues, Default: strconv.Itoa(baseClients), Min: 1, Max: maxClients, load: true,
+		keyword: result.PeakLoad,
+		Help:    "number of clients, each running one request at a time, or peak for the number with the highest throughput; in an open loop, the maximum number of requests in service",
+	}, func(r *Run) *int { return &r.Clients })
+	setNumber, getNumber := f.set, f.get
+	f.set = func(r *Run, s string) error {
+		peak := strings.EqualFold(s, result.PeakLoad)
+		if peak {
+			s = f.Default
+		}
+		err := setNumber(r, s)
+		if err == nil {
+			r.Peak = peak
+		}
+		return err
+	}
+	f.get = func(r *Run) string {
+		if r.Peak {
+			return result.PeakLoad
+		}
+		return getNumber(r)
+	}
+	return f
+}
+
+func subjectToField() Field {
+	f := textField(Field{
+		Name: subjectToName, Group: groupClients, Want: "a condition such as 'p99 < 50ms'", requires: []requirement{atPeak},
+		single: true, omitDefault: true, load: true,
+		Help: "a condition that the load must meet, such as 'p99 < 50ms'; may be repeated",
+	}, func(r *Run) *string { return &r.SubjectTo })
+	f.set = func(r *Run, s string) error {
+		all, err := parseCondition(s)
+		if err == nil {
+			r.SubjectTo = all.String()
+		}
+		return err
+	}
+	return f
+}
+
+// parseCondition parses a value of subject-to. The empty condition always holds.
+func parseCondition(text string) (metric.Conjunction, error) {
+	if text == "" {
+		return nil, nil
+	}
+	all, err := metric.Threshold.Parse(result.KnownMetrics(), text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %q: %w", subjectToName, text, err)
+	}
+	return all, nil
+}
+
+// PeakCondition returns the parsed value of SubjectTo.
+func PeakCondition(r *Run) (metric.Conjunction, error) { return parseCondition(r.SubjectTo) }
+
+// ErrPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
+var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only the simulate command does: want a number")
+
+// AtLoad returns the run that the spec of r would have with the given number of clients, instead of a number or a
+// peak of its own. The minimum warm-up and window follow the load, unless they were given.
+func AtLoad(r *Run, clients int) Run {
+	at := r.Clone()
+	at.Clients, at.Peak, at.SubjectTo = clients, false, ""
+	rescaleLength(r, &at)
+	return at
+}
+
+// AtPeak is the inverse of AtLoad: it returns the run that searches for its load, under a condition or "".
+func AtPeak(r *Run, subjectTo string) Run {
+	at := AtLoad(r, baseClients)
+	at.Peak, at.SubjectTo = true, subjectTo
+	return at
+}
+
+// rescaleLength gives changed its own default for each automatic minimum that r has at its default.
+func rescaleLength(r, changed *Run) {
+	automatic := map[string]bool{extendWarmup: r.ExtendsWarmup(), extendRequests: r.ExtendsRequests()}
+	for _, name := range []string{extendWarmup, extendRequests} {
+		if f, _ := fieldNamed(name); automatic[name] && f.get(r) == f.defaultIn(r) {
+			_ = f.set(changed, f.defaultIn(changed)) // a default is valid
+		}
+	}
+	changed.extend(r.ExtendsWarmup(), r.ExtendsRequests())
+}
+
+// checkPeak rejects a search for peak load among runs that have no steady throughput in a closed loop.
+func (v *validator) checkPeak() error {
+	r := v.run
+	switch info := workloadInfo(r.Workload); {
+	case !r.Peak:
+		return nil
+	case r.Rate > 0:
+		return conflictf([]string{"clients", "rate"}, "clients: peak cannot be used with rate %v, which fixes the throughput: want rate 0, or %v to find the highest rate",
+			r.Rate, message.Option("until"))
+	case r.HasFaults():
+		return conflictf([]string{"clients", "fault", "crash"}, "clients: peak cannot be used with faults, under which throughput is not steady: want a number, such as the peak without faults")
+	case r.PerClient > 0:
+		return conflictf([]string{"clients", "per-client"}, "clients: peak cannot be used with per-client %d, which ends the load before throughput is steady: want per-client 0", r.PerClient)
+	case info.Clients > 0 || info.Requests > 0:
+		return inapplicablef("clients", "workload", "clients: peak cannot be used with workload %s, which has a fixed set of requests: want a number", r.Workload)
+	}
+	all, err := PeakCondition(r)
+	for _, m := range all.Metrics() {
+		if err := checkConditionMetric(r, m); err != nil {
+			return fmt.Errorf("%s: %w", subjectToName, err)
+		}
+	}
+	return err
+}
+
+// checkConditionMetric rejects a metric that the runs of a search for peak load do not measure.
+func checkConditionMetric(r *Run, m metric.Metric) error {
+	switch {
+	case m.Faults || m.NeedsBaseline():
+		return fmt.Errorf("%s is measured only under faults: want a metric such as p99", m)
+	case m.Total:
+		return fmt.Errorf("%s grows with the length of a run, which varies with the load: want a metric such as p99 or %[1]s/commit", m)
+	case m.NeedsZones():
+		return m.CheckZones(r.ReportedZones())
+	}
+	w, err := r.NewWorkload()
+	if err != nil {
+		return nil // checkWorkload reports it
+	}
+	return m.CheckClass(slices.Concat(w.Classes(), r.ReportedLocalities()))
+}
