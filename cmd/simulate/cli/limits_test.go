@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/experiment/loadsearch"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )
@@ -39,7 +40,7 @@ func TestLimitsPage(t *testing.T) {
 	}
 	want("--jobs", maxProcesses)
 	want("--runs", maxRepetitions)
-	want("--until", maxLoad)
+	want("--until", loadsearch.MaxLoad)
 	want("spec file", spec.MaxSpecBytes)
 	want("spec file", spec.MaxFileBytes)
 	for _, c := range []struct{ row, file, constants string }{

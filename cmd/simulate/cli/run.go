@@ -82,6 +82,9 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if err := cmd.checkMetrics(c, all); err != nil {
 		return err
 	}
+	if name := firstEnabled(c, "fixes", "print-link", "wall"); name != "" && hasPeaks(all) {
+		return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", name)
+	}
 	cmd.output.noteUnusedMetric()
 	runs := cmd.part.selectRuns(cmd.env, all)
 	if err := cmd.checkFollow(runs); err != nil {
@@ -217,6 +220,8 @@ func (cmd *runCommand) checkFollow(runs []spec.Run) error {
 		return nil
 	case !cmd.output.format.isText(), files.html != "", files.figures != "", cmd.trace != "":
 		return badf("follow: cannot be used with --format, --html, --figures or --trace: want --svg for a diagram")
+	case !cmd.follow.worst && hasPeaks(runs):
+		return badf("follow: request %s cannot be traced with --clients peak: want the number of clients of its run, or --follow worst", &cmd.follow)
 	case historyFileOf(runs) != "":
 		return badf("follow: cannot be used with --history: want only one of them")
 	case !cmd.follow.worst && cmd.out != "":
@@ -259,6 +264,10 @@ func (cmd *runCommand) prepareFiles(runs []spec.Run) error {
 		}
 	}
 	return cmd.output.files.prepare()
+}
+
+func hasPeaks(runs []spec.Run) bool {
+	return slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak })
 }
 
 // historyFileOf returns the history file of the first run, or "" if there is none.

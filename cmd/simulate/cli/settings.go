@@ -39,13 +39,16 @@ type setting struct{ name, value string }
 // specValues describes the allowed values of --spec.
 const specValues = "a file, - for standard input, or an experiment (see: simulate list experiments)"
 
-// define adds the flags to c.
-func (s *settingsFlags) define(c *cobra.Command) {
+// define adds the flags to c, except those of the settings for which c has a flag of its own.
+func (s *settingsFlags) define(c *cobra.Command, own ...string) {
 	s.command = c
 	inputVar(c, &s.file, "spec", specValues, "read settings from a `file` (YAML, the config.h of DBx1000 or Deneva, or BenchBase XML), standard input (-) or a built-in experiment (see: simulate list experiments); flags override the file, and a setting that then conflicts, such as theta with --distribution uniform, is ignored with a note")
 	textVar(c, &s.link, "link", "a URL copied from the web UI", "run the settings in this web UI `URL` and check that the results match; flags override its settings")
 	textVar(c, &s.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version`, like the version key of a spec file")
 	for _, f := range spec.Fields() {
+		if slices.Contains(own, f.Name) {
+			continue
+		}
 		flag := c.Flags().VarPF(&fieldFlag{s, f}, names.Shown(f.Name), "", f.Help)
 		if f.Kind == spec.KindBool {
 			flag.NoOptDefVal = "true"
@@ -217,7 +220,7 @@ func (f *fieldFlag) allowed() string { return f.field.Allowed() }
 // values implements singleValued. It returns nil for a setting that uses all the given values, not just the
 // last.
 func (f *fieldFlag) values() []string {
-	if f.field.Many || f.field.Kind == spec.KindMap {
+	if f.field.Many || f.field.Kind == spec.KindMap || f.field.Name == "subject-to" {
 		return nil
 	}
 	return f.flags.valuesOf(f.field.Name)

@@ -64,7 +64,7 @@ func (e *experiment) restoreRuns() error {
 		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)
 		}
-		run, err := spec.StoredRun(stored.Spec, stored.Version)
+		run, err := store.RequestedRun(stored)
 		if err == nil {
 			err = run.Validate()
 		}

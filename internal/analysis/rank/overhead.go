@@ -1,13 +1,10 @@
 package rank
 
 import (
+	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
-
-// minOverhead is the share of latency that lock waits, backoff and aborted attempts must reach together before
-// an overhead is reported.
-const minOverhead = 0.2
 
 // Overhead is a cost of conflicts.
 type Overhead struct {
@@ -25,7 +22,7 @@ func (v *Variant) MainOverhead() Overhead {
 	wait, backoff, aborted := share(wire.PartLockWait), share(wire.PartBackoff), share(wire.PartLostAttempts)
 	abortedWait := v.Mean(abortedWaitShare)
 	switch {
-	case wait+backoff+aborted < minOverhead:
+	case wait+backoff+aborted < runset.Contended:
 		return Overhead{}
 	case wait >= max(backoff, aborted):
 		return Overhead{Part: wire.PartLockWait, Share: wait}

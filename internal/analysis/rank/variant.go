@@ -108,6 +108,7 @@ type Exclusion int
 const (
 	NotExcluded Exclusion = iota
 	Collapsed             // a run stopped making progress, or had a growing backlog
+	NoPeak                // no load is stable and meets the condition of the search for its peak
 	Undefined             // the metric is undefined in a run
 	NoIsolation           // the protocol guarantees no isolation
 )
@@ -117,6 +118,8 @@ func (v *Variant) Exclusion() Exclusion {
 	switch {
 	case runset.FirstCollapsed(v.Runs) != nil:
 		return Collapsed
+	case v.Runs[0].Peak != nil && v.Runs[0].Peak.Shape == result.PeakNone:
+		return NoPeak
 	case v.Undefined:
 		return Undefined
 	case v.UpperBound():

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -27,6 +28,8 @@ type Job struct {
 	Wall    bool     `json:"wall,omitempty"`
 	Kept    string   `json:"kept,omitempty"`  // file that keeps the result, with the build that made it
 	Build   string   `json:"build,omitempty"` // the build that Kept names
+	// Peak is attached to the result. The pool sets it once it has found the load of a run that asks for its peak.
+	Peak *result.Peak `json:"peak,omitempty"`
 }
 
 // NewJob returns the job of r, with the files that r names.
@@ -125,6 +128,9 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 		if err := f.Commit(); err != nil {
 			return nil, err
 		}
+	}
+	if j.Peak != nil {
+		r = r.AtPeak(*j.Peak)
 	}
 	if j.Kept != "" {
 		if err := store.Save(j.Kept, j.Build, j.Part, r); err != nil {

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -80,8 +81,27 @@ func (p Pool) executorsFor(jobs []Job) func() Executor {
 }
 
 // Run executes the jobs and returns their results in order, nil for a job that did not end. No
-// job starts after the first error. Once ctx has ended, Run returns within Grace.
+// job starts after the first error. Once ctx has ended, Run returns within Grace. A job that asks for its
+// peak executes at the load that a search finds first.
 func (p Pool) Run(ctx context.Context, jobs []Job) ([]*reports.Result, error) {
+	return p.runWithPeaks(ctx, jobs, func(p Pool, probes []Job) ([]*reports.Result, error) { return p.run(ctx, probes) })
+}
+
+// runWithPeaks is Run with a choice of how the runs of the searches execute.
+func (p Pool) runWithPeaks(ctx context.Context, jobs []Job, search executeFunc) ([]*reports.Result, error) {
+	resolved, err := p.resolvePeaks(ctx, jobs, search)
+	switch {
+	case ctx.Err() != nil:
+		return make([]*reports.Result, len(jobs)), nil
+	case err != nil:
+		return make([]*reports.Result, len(jobs)), err
+	default:
+		return p.run(ctx, resolved)
+	}
+}
+
+// run is Run for jobs that have a number of clients.
+func (p Pool) run(ctx context.Context, jobs []Job) ([]*reports.Result, error) {
 	results := make([]*reports.Result, len(jobs))
 	parallel, err := p.fitInMemory(jobs)
 	if err != nil {
@@ -135,7 +155,9 @@ func (p Pool) Resume(ctx context.Context, jobs []Job, s *store.Sweep, build stri
 			missing = append(missing, j)
 		}
 	}
-	done, err := p.Run(ctx, missing)
+	done, err := p.runWithPeaks(ctx, missing, func(p Pool, probes []Job) ([]*reports.Result, error) {
+		return p.Resume(ctx, probes, &store.Sweep{Dir: filepath.Join(s.Dir, store.ProbesDir), Log: p.Log}, build)
+	})
 	for i := range results {
 		if results[i] == nil {
 			results[i], done = done[0], done[1:]

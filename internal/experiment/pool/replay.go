@@ -64,10 +64,10 @@ func suitsModel(r *spec.Run) bool { return r.Replication == "raft" && sim.HasExa
 // Modes holds the mode of each run of a sweep, by its command.
 type Modes map[string]Mode
 
-// ChooseModes lets the model execute the Raft runs of a large sweep, and samples those to replay. The
+// ChooseModes lets the model execute the Raft runs of a large sweep or of peaks, and samples those to replay. The
 // choice depends only on the set of runs, so that all parts of a sweep agree on it.
 func ChooseModes(runs []spec.Run) Modes {
-	if len(runs) <= maxLibraryRuns {
+	if len(runs) <= maxLibraryRuns && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		return nil
 	}
 	modes, hashes := Modes{}, map[string][]byte{}

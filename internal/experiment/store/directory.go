@@ -26,12 +26,25 @@ const (
 	SumsFile   = "SHA256SUMS" // of all others, as sha256sum writes them
 )
 
+// ProbesDir is the subdirectory with the runs of the searches for peak load. They are needed only to resume or extend
+// the experiment.
+const ProbesDir = "probes"
+
+// RequestedRun returns the run that a spec has for a stored result. If a search chose its load, the run asks for its peak.
+func RequestedRun(r *result.Result) (spec.Run, error) {
+	run, err := spec.StoredRun(r.Spec, r.Version)
+	if err != nil || r.Peak == nil {
+		return run, err
+	}
+	return spec.AtPeak(&run, r.Peak.SubjectTo), nil
+}
+
 // Missing returns how many runs the comparisons in directories ask for that are not among results.
 func Missing(paths []string, results []*result.Result) int {
 	there := map[string]bool{}
 	for _, r := range results {
 		// An older version may have written the same run's command differently.
-		if run, err := spec.StoredRun(r.Spec, r.Version); err == nil {
+		if run, err := RequestedRun(r); err == nil {
 			there[run.Command()] = true
 		}
 	}
@@ -103,7 +116,7 @@ func runOfOtherVersion(file string) (spec.Run, bool) {
 	if err != nil || r.Version == sim.Version {
 		return spec.Run{}, false
 	}
-	run, err := spec.StoredRun(r.Spec, r.Version)
+	run, err := RequestedRun(r)
 	return run, err == nil
 }
 
@@ -166,7 +179,7 @@ func SpecIn(dir string) *spec.Spec {
 func Sort(results []*result.Result) {
 	runs := map[*result.Result]*spec.Run{}
 	for _, r := range results {
-		run, err := spec.StoredRun(r.Spec, r.Version)
+		run, err := RequestedRun(r)
 		if err != nil { // of another program: its order is as good as any
 			return
 		}

@@ -65,6 +65,8 @@ func ExclusionText(v *rank.Variant) string {
 			return string(verdict)
 		}
 		return "unstable"
+	case rank.NoPeak:
+		return "no peak"
 	case rank.Undefined:
 		return "undefined"
 	case rank.NoIsolation:

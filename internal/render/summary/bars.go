@@ -52,7 +52,7 @@ func (w *bodyWriter) bars(room int) string {
 			}
 		}
 	}
-	if rows.overhead > 0 {
+	if rows.overhead > 0 && !listsPeaks(w.Comparison) {
 		b.WriteString(w.Style.Faint(ranktext.OverheadNote(listed)))
 	}
 	return b.String()
@@ -98,6 +98,14 @@ func contextColumns(by rank.By) [2]contextColumn {
 	}
 }
 
+// remarkColumn is the last column, which says what holds a variant back.
+type remarkColumn struct {
+	heads [2]string
+	cell  func(*rank.Variant, layout.Styler) string
+}
+
+var overheadColumn = remarkColumn{[2]string{"main overhead", "(% of latency)"}, ranktext.OverheadCell}
+
 // columns holds the widths of the columns of a bar chart. The bar and overhead columns are omitted if their
 // width is 0.
 type columns struct {
@@ -105,19 +113,25 @@ type columns struct {
 	maxValue                          float64 // value of the longest bar
 	by                                rank.By
 	context                           [2]contextColumn
+	remark                            remarkColumn
 	style                             layout.Styler
 }
 
 const (
-	ratioHead    = "vs best"
-	overheadUnit = "(% of latency)"
-	minBarWidth  = 4
+	ratioHead   = "vs best"
+	minBarWidth = 4
 )
 
 // columns chooses widths that fit all variants. If space is short, it omits the bars first, and then
 // the overhead.
 func (w *bodyWriter) columns() *columns {
-	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By)}
+	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By), remark: overheadColumn}
+	if listsPeaks(w.Comparison) {
+		cols.context, cols.remark = [2]contextColumn{clientsColumn, p99Column}, limitColumn
+		if !w.By.Default() {
+			cols.context[1] = throughputColumn
+		}
+	}
 	for _, conf := range w.Configurations {
 		for i := range conf.Variants {
 			v := &conf.Variants[i]
@@ -125,8 +139,8 @@ func (w *bodyWriter) columns() *columns {
 			if cols.maxValue = max(cols.maxValue, v.Value.Mean); v.Exclusion() != rank.NoIsolation {
 				cols.ratio = max(cols.ratio, len(ranktext.ExclusionText(v)))
 			}
-			if cell := ranktext.OverheadCell(v, w.Style); cell != "" && !w.Faulted() {
-				cols.overhead = max(cols.overhead, len(overheadUnit), layout.Width(cell))
+			if cell := cols.remark.cell(v, w.Style); cell != "" && !w.Faulted() {
+				cols.overhead = max(cols.overhead, len(cols.remark.heads[1]), layout.Width(cell))
 			}
 		}
 	}
@@ -147,7 +161,7 @@ func (w *bodyWriter) columns() *columns {
 func (w *columns) heads() string {
 	overhead, unit := "", ""
 	if w.overhead > 0 {
-		overhead, unit = "main overhead", overheadUnit
+		overhead, unit = w.remark.heads[0], w.remark.heads[1]
 	}
 	x, y := w.context[0].heads, w.context[1].heads
 	return endLine(w.row("", "", "", "", x[0], y[0], overhead)) + endLine(w.row(w.by.Metric().String(), "95% CI", ratioHead, "", x[1], y[1], unit))
@@ -180,7 +194,7 @@ func (w *columns) line(v, top *rank.Variant, best bool) string {
 		relative = prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
 	}
 	if w.overhead > 0 {
-		overhead = ranktext.OverheadCell(v, w.style)
+		overhead = w.remark.cell(v, w.style)
 	}
 	bar := w.style.Good(blocks(max(v.Value.Mean, 0) / max(w.maxValue, 1e-9) * float64(w.bar)))
 	above, name := "", v.Name

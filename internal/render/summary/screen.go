@@ -36,7 +36,9 @@ func (s *screen) heading(elsewhere ...string) string {
 	if d := runset.DistributionOf(s.Results[0]); !s.VariesKeys && d != (runset.Distribution{}) {
 		parts = append(parts, label.Keys(d))
 	}
-	if n := get("clients"); n != "" && (get("rate") == "0" || get("rate") == "") {
+	if n := get("clients"); n == result.PeakLoad {
+		parts = append(parts, strings.TrimSuffix("peak load with "+get("subject-to"), " with "))
+	} else if n != "" && (get("rate") == "0" || get("rate") == "") {
 		parts = append(parts, prose.Counted(n, "client"))
 	}
 	network := get("network")
@@ -48,7 +50,7 @@ func (s *screen) heading(elsewhere ...string) string {
 		replication = "unreplicated"
 	}
 	parts = append(parts, s.runs.SharedLogic(), replication, network)
-	parts = append(parts, s.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "replication", "regions", "network")...)...)
+	parts = append(parts, s.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "subject-to", "replication", "regions", "network")...)...)
 	parts = append(parts, s.seeds(), s.missing())
 	text := prose.Wrap(prose.DotList(parts), s.Width, "  ")
 	if !s.Passed() {
@@ -128,6 +130,7 @@ func (s *screen) remarks(notes bool, level detail) string {
 	if text := s.saturatedCPU(); text != "" && level < briefChecks {
 		b.WriteString(s.Wrap(text))
 	}
+	b.WriteString(s.loadRemark())
 	if text := s.manyAttempts(); text != "" {
 		b.WriteString(s.Wrap(text))
 	}

@@ -3,6 +3,7 @@ package summary
 import (
 	"io"
 	"math"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/rank"
@@ -17,7 +18,7 @@ import (
 const minBodyLines = 12
 
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
-// runs fail, protocols have settings of their own, many notes must be shown, or a whole command is
+// peaks are compared, runs fail, protocols have settings of their own, many notes must be shown, or a whole command is
 // suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
@@ -31,7 +32,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	s := newScreen(all.Applicable(), all.Printer)
 	form := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
-	findings := s.Sentences(append(ranktext.Crossovers(s.Comparison, form.crossovers, s.Wording), ranktext.Caveats(s.Comparison, s.Wording)...))
+	findings := s.Sentences(slices.Concat(ranktext.PeakCaveats(s.Comparison), ranktext.Crossovers(s.Comparison, form.crossovers, s.Wording), ranktext.Caveats(s.Comparison, s.Wording)))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := newScreen(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := func(s *screen, level detail) string {
@@ -89,7 +90,7 @@ type bodyWriter struct {
 func (w *bodyWriter) body(room int) summaryBody {
 	bars := summaryBody{w.bars(math.MaxInt), true, w.columns().overhead > 0}
 	switch {
-	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0:
+	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0 || listsPeaks(w.Comparison):
 		return bars
 	case len(w.Swept) == 0:
 		bars.text = w.bars(room)

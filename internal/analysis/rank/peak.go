@@ -1,0 +1,58 @@
+package rank
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// nearLimit is the utilization from which queueing for a resource starts to decide throughput.
+const nearLimit = 0.7
+
+// LatencyBound reports whether the configuration ranks several variants in a closed loop that is so lightly loaded that
+// their throughput is only the number of clients divided by their latency.
+func (conf *Configuration) LatencyBound() bool {
+	return len(conf.Variants) > 1 && !slices.ContainsFunc(conf.Variants, func(v Variant) bool { return !v.latencyBound() })
+}
+
+func (v *Variant) latencyBound() bool {
+	r := v.Runs[0]
+	endless := r.Setting("extend") != "" || r.WarmupNS > 0 // a finite workload has no warm-up
+	closedLoop := r.Setting("rate") == "0" && r.Setting("per-client") == "0" && endless
+	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
+		return false
+	}
+	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool { return n.Category == note.Bottleneck && n.Kind != note.EpochBound })
+	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(conflictShare) < runset.Contended
+}
+
+// conflictShare is like runset.ConflictShare. Under a sequencer, the wait for a batch counts as a lock wait, so lock
+// waits are a sign of conflicts only if they form queues.
+func conflictShare(r *result.Result) float64 {
+	const queue = 2
+	sequenced := slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage })
+	if sequenced && r.QueueMean < queue {
+		return runset.ConflictShare(r) - r.Breakdown.Share(wire.PartLockWait)
+	}
+	return runset.ConflictShare(r)
+}
+
+// MissedConditions returns the comparisons of its peak's condition that the mean of the variant's runs does not meet,
+// although the runs of the search did.
+func (v *Variant) MissedConditions() (missed metric.Conjunction) {
+	p := v.Runs[0].Peak
+	if p == nil || p.SubjectTo == "" || p.Shape == result.PeakNone {
+		return nil
+	}
+	all, _ := metric.Threshold.Parse(result.KnownMetrics(), p.SubjectTo) // nil for a metric that this build lacks
+	for _, c := range all {
+		if value, defined := metric.Mean(c.Metric, v.Runs); defined && !c.Holds(value) {
+			missed = append(missed, c)
+		}
+	}
+	return missed
+}

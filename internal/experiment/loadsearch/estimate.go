@@ -1,0 +1,129 @@
+package loadsearch
+
+import (
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+)
+
+// estimate is what the search for a peak knows about one load.
+type estimate struct {
+	load, seeds int
+	throughput  float64
+	stdErr      float64 // of throughput
+	excluded    result.LoadExclusion
+	saturated   bool // a resource is saturated
+	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
+	pressure float64
+}
+
+func (e estimate) eligible() bool { return e.excluded == "" }
+
+// sustained reports whether the runs are stable, whether or not they meet the condition.
+func (e estimate) sustained() bool { return e.eligible() || e.excluded == result.LoadCondition }
+
+func estimateOf(p *point, condition metric.Conjunction) estimate {
+	e := estimate{load: p.load, seeds: len(p.results)}
+	e.throughput, e.stdErr = throughputOf(p.results)
+	_, resource := bottleneckOf(p.results)
+	e.saturated = resource != ""
+	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
+	switch {
+	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Verdict.Failed() }):
+		e.excluded = result.LoadFailed
+	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Unstable }):
+		e.excluded = result.LoadUnstable
+	case slices.ContainsFunc(condition, func(c metric.Comparison) bool { return !holdsWithMargin(c, p.results) }):
+		e.excluded = result.LoadCondition
+	}
+	return e
+}
+
+// throughputOf returns the mean throughput and its standard error. A few seeds can agree by chance, so their error is
+// at least that which the number of commits implies. Without conflicts, the standard deviation of that number is about
+// 0.6 times that of a Poisson count, and under heavy conflicts twice.
+func throughputOf(results []*result.Result) (mean, stdErr float64) {
+	const uncontended, contended, enoughSeeds = 0.6, 2, 4
+	values, commits := make([]float64, len(results)), uint64(0)
+	for i, r := range results {
+		values[i], commits = r.Throughput, commits+r.Committed
+	}
+	mean, stdErr = stats.MeanAndError(values)
+	if len(results) < enoughSeeds {
+		dispersion := uncontended + float64((contended-uncontended)*meanOf(results, runset.ConflictShare))
+		stdErr = max(stdErr, dispersion*mean/math.Sqrt(float64(max(commits, 1))))
+	}
+	return mean, stdErr
+}
+
+// holdsWithMargin reports whether a comparison holds within one standard deviation on either side of the metric's mean.
+// At a load where only the mean meets a bound, half of the reported runs would miss it.
+func holdsWithMargin(c metric.Comparison, results []*result.Result) bool {
+	values := make([]float64, len(results))
+	for i, r := range results {
+		var defined bool
+		if values[i], defined = c.Metric.Of(r); !defined {
+			return false
+		}
+	}
+	mean, stdErr := stats.MeanAndError(values)
+	deviation := float64(stdErr * math.Sqrt(float64(len(values))))
+	return c.Holds(mean+deviation) && c.Holds(max(mean-deviation, 0))
+}
+
+func meanOf(results []*result.Result, of func(*result.Result) float64) (mean float64) {
+	for _, r := range results {
+		mean += of(r)
+	}
+	return mean / float64(len(results))
+}
+
+// bottleneckOf returns the first saturated resource that a note of the results names.
+func bottleneckOf(results []*result.Result) (limit result.PeakLimit, resource string) {
+	for _, r := range results {
+		for _, n := range r.NoteDetails {
+			switch name := resourceNames[n.Kind]; {
+			case n.Kind == note.StageSaturated:
+				return result.LimitStage, n.Args.Subject
+			case n.Kind == note.ServiceSaturated:
+				return result.LimitResource, n.Args.Subject
+			case name != "":
+				return result.LimitResource, name
+			}
+		}
+	}
+	return "", ""
+}
+
+// resourceNames has the values of result.Peak.Resource, other than the names of stages and services.
+var resourceNames = map[note.Kind]string{
+	note.CPUSaturated:       "CPU",
+	note.OracleSaturated:    "timestamp oracle",
+	note.LogDiskSaturated:   "log disk",
+	note.DataDiskSaturated:  "data disk",
+	note.LinkSaturated:      "network link",
+	note.LatchSaturated:     "row latch",
+	note.AdmissionSaturated: "admission limit",
+}
+
+// limitAt returns what limits the throughput of the point with the index best. A resource may reach saturation only at
+// the next load. That counts if throughput stays level there: under thrashing, aborted attempts use the resource up.
+func limitAt(c curve, all estimates, best int) (result.PeakLimit, string) {
+	next := min(best+1, len(c)-1)
+	switch {
+	case all[best].saturated:
+		return bottleneckOf(c[best].results)
+	case all[next].saturated && !all.declines(best, next):
+		return bottleneckOf(c[next].results)
+	case !all[next].sustained() && len(c[next].results[0].Aborts) > 0,
+		meanOf(c[len(c)-1].results, runset.ConflictShare) >= runset.Contended:
+		return result.LimitContention, ""
+	default:
+		return "", ""
+	}
+}

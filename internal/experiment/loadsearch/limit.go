@@ -1,0 +1,89 @@
+package loadsearch
+
+import (
+	"strconv"
+
+	"interleave/internal/base/exit"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// limitResolution is the precision of a Limit: it stops when the limit is known to within load/limitResolution, or to
+// within 1.
+const limitResolution = 100
+
+// Limit finds the highest load at which a condition does not hold. It doubles the load until the condition holds, or
+// halves it until it does not, and then bisects the interval. If the condition is not monotonic in the load, it finds
+// a boundary within the first interval that doubling or halving brackets.
+type Limit struct {
+	Search
+	condition *reports.Condition
+	setting   string // clients, or rate in an open loop
+	start     int
+	runs      []spec.Run // They differ only in their seed.
+}
+
+// NewLimits returns a search for each group of runs that differ only in their seed.
+func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
+	var all []*Limit
+	byRow := map[string]*Limit{}
+	for _, r := range runs {
+		if r.Peak {
+			return nil, exit.Badf("until: cannot be used with clients peak, which is a search too: want only one of them; subject-to bounds a peak")
+		}
+		row, setting, start := r, "clients", r.Clients
+		if row.Seed, row.Clients = 0, 1; r.Rate > 0 {
+			row.Clients, row.Rate, setting, start = r.Clients, 1, "rate", max(1, int(r.Rate))
+		}
+		l := byRow[row.Command()]
+		if l == nil {
+			l = &Limit{condition: condition, setting: setting, start: min(start, MaxLoad)}
+			l.next, l.runAt = l.probes, l.runOnSeed
+			byRow[row.Command()], all = l, append(all, l)
+		}
+		if l.start != min(start, MaxLoad) {
+			return nil, exit.Badf("until: %s has several values: want one starting value for the search", setting)
+		}
+		l.runs = append(l.runs, r)
+	}
+	return all, nil
+}
+
+// Outcome returns the limit, as far as it is known.
+func (l *Limit) Outcome() reports.Limit {
+	limit := reports.Limit{Load: l.setting}
+	for _, p := range l.curve {
+		if l.condition.Holds(p.results) {
+			limit.Passed, limit.Beyond = p.load, p.results
+			break
+		}
+		limit.Carried, limit.At = p.load, p.results
+	}
+	return limit
+}
+
+func (l *Limit) probes() []probe {
+	limit, load := l.Outcome(), 0
+	switch low, high := limit.Carried, limit.Passed; {
+	case low == 0 && high == 0:
+		load = l.start
+	case low == 0:
+		load = high / 2 // This is 0 if the condition holds even at load 1.
+	case high == 0 && low < MaxLoad:
+		load = min(2*low, MaxLoad)
+	case high-low > max(1, low/limitResolution):
+		load = (low + high) / 2
+	}
+	if load == 0 {
+		return nil
+	}
+	return []probe{{load, len(l.runs)}}
+}
+
+func (l *Limit) runOnSeed(load, seed int) (spec.Run, error) {
+	r := l.runs[seed].Clone()
+	if err := r.Set(l.setting, strconv.Itoa(load)); err != nil {
+		return r, exit.Bad(err)
+	}
+	return r, exit.Bad(r.Validate())
+}

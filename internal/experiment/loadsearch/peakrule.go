@@ -1,0 +1,223 @@
+package loadsearch
+
+import (
+	"math"
+	"slices"
+
+	"interleave/reports/result"
+)
+
+// These are shares of the highest throughput.
+const (
+	tolerance = 0.02  // a load with a smaller loss is within noise of the peak
+	precision = 0.012 // the standard error to which the candidates for the peak are measured
+	minGain   = 0.03  // a smaller gain is not worth a higher load, or a look between two loads
+	decline   = 0.1   // a larger loss at a higher load is thrashing
+)
+
+const (
+	maxSeeds = 16
+	// conditionSeeds is the number of seeds on either side of the load at which a condition stops holding.
+	conditionSeeds = 4
+	// loadResolution is the ratio between the chosen load and the next lower one that was measured.
+	loadResolution = 1.25
+	// unlimitedLoad is the load from which a curve that no limit will bend is not followed further.
+	unlimitedLoad = 4096
+)
+
+// estimates is in ascending order of load.
+type estimates []estimate
+
+// peakRule chooses the measurements of a search for the peak. It takes the first of these steps that applies:
+//
+//  1. Double the load, until throughput stays level or falls, or the load is no longer eligible.
+//  2. Add seeds to the loads that may be the best, until their throughput is precise.
+//  3. Bisect the gap below the smallest load that is within tolerance of the best.
+//  4. Bisect a gap beside the best load if it can hide a higher throughput.
+//
+// Every step is considered again after each measurement, so more seeds can undo a decision that noise has caused.
+// The rule assumes that the curve has one maximum, and that it is concave below it.
+type peakRule struct {
+	unit int // the lowest load; loads are multiples of it where possible, so that all zones have their share of clients
+}
+
+func (r peakRule) next(all estimates) []probe {
+	if len(all) == 0 {
+		return []probe{{r.unit, 1}}
+	}
+	if all.rises() && all.outOfReach() {
+		return nil
+	} else if all.rises() {
+		return []probe{{2 * all[len(all)-1].load, 1}}
+	}
+	best := all.best()
+	if best < 0 {
+		return nil
+	}
+	if probes := all.moreSeeds(best); probes != nil {
+		return probes
+	}
+	chosen := all.chosen(best)
+	gaps := []struct {
+		from int
+		open bool
+	}{
+		{chosen - 1, chosen > 0 && all.mayHideSmallerLoad(chosen, best)},
+		{best - 1, all.mayHidePeak(best-1, best) && !all.near(best-1, best)},
+		{best, all.mayHidePeak(best, best)},
+	}
+	for _, gap := range gaps {
+		if !gap.open {
+			continue
+		}
+		if load := r.between(all[gap.from].load, all[gap.from+1].load); load > 0 {
+			return []probe{{load, 1}}
+		}
+	}
+	return nil
+}
+
+// outcome returns the index of the load to report. REQUIRES: next returns nil.
+func (peakRule) outcome(all estimates) (chosen int, shape result.PeakShape) {
+	best := all.best()
+	if best < 0 {
+		return 0, result.PeakNone
+	}
+	chosen, above := all.chosen(best), all[best+1:]
+	switch {
+	case all.rises():
+		return len(all) - 1, result.PeakRising
+	case slices.ContainsFunc(above, func(e estimate) bool { return e.excluded == result.LoadCondition }) && !all.levelAbove(chosen):
+		return chosen, result.PeakBounded
+	case all.declines(best, len(all)-1):
+		return chosen, result.PeakThrashing
+	default:
+		return chosen, result.PeakPlateau
+	}
+}
+
+// between returns a round load near the geometric mean of two, or 0 if no load is between them.
+func (r peakRule) between(low, high int) int {
+	mean := math.Sqrt(float64(low) * float64(high))
+	for _, step := range []int{100 * r.unit, 10 * r.unit, r.unit, 1} {
+		load := int(math.Round(mean/float64(step))) * step
+		if low < load && load < high && (step <= r.unit || 3*step <= high-low) {
+			return load
+		}
+	}
+	return 0
+}
+
+// rises reports whether a load above the highest may give an eligible higher throughput.
+func (all estimates) rises() bool {
+	top := all[len(all)-1]
+	// gainSince compares the throughput of the highest load with that of the last load that is at most 1/factor of it.
+	gainSince := func(factor int, gain float64) bool {
+		for _, e := range slices.Backward(all) {
+			if e.load*factor <= top.load {
+				return top.throughput > gain*e.throughput
+			}
+		}
+		return true
+	}
+	highest := 0
+	for i, e := range all {
+		if e.throughput > all[highest].throughput {
+			highest = i
+		}
+	}
+	switch {
+	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1):
+		return false
+	case top.saturated:
+		return gainSince(2, 1+minGain)
+	default:
+		return gainSince(4, 1+minGain) && (gainSince(2, 1+tolerance) || gainSince(4, 1+2*minGain))
+	}
+}
+
+// outOfReach reports whether the search gives up on a rising curve. It does so early if, in proportion to the load, no
+// resource and no conflicts would limit throughput even at MaxLoad.
+func (all estimates) outOfReach() bool {
+	top := all[len(all)-1]
+	return 2*top.load > MaxLoad || top.load >= unlimitedLoad && float64(top.pressure*MaxLoad) < float64(top.load)/2 &&
+		top.throughput > 2*(1-minGain)*all[max(len(all)-2, 0)].throughput
+}
+
+// declines reports whether the load with the index to is not sustained, or has clearly less throughput than that with
+// the index from.
+func (all estimates) declines(from, to int) bool {
+	return !all[to].sustained() || all[to].throughput+all[to].stdErr < (1-decline)*all[from].throughput
+}
+
+// levelAbove reports whether no sustained load above that with the index i has a noticeably higher throughput. A
+// condition that fails only there does not bound the peak.
+func (all estimates) levelAbove(i int) bool {
+	return !slices.ContainsFunc(all[i+1:], func(e estimate) bool {
+		return e.sustained() && e.throughput-e.stdErr > (1+minGain)*all[i].throughput
+	})
+}
+
+// best returns the index of the eligible load with the highest throughput, or -1.
+func (all estimates) best() int {
+	best := -1
+	for i, e := range all {
+		if e.eligible() && (best < 0 || e.throughput > all[best].throughput) {
+			best = i
+		}
+	}
+	return best
+}
+
+// chosen returns the index of the smallest eligible load that is within tolerance of the best.
+func (all estimates) chosen(best int) int {
+	return slices.IndexFunc(all, func(e estimate) bool { return e.eligible() && e.throughput >= (1-tolerance)*all[best].throughput })
+}
+
+// moreSeeds doubles the seeds of the best and the chosen load, and of any that noise may have kept from being clearly
+// better, until their throughput is precise. At the bound of a condition, the metric of the condition needs seeds too.
+func (all estimates) moreSeeds(best int) (probes []probe) {
+	chosen, highest := all.chosen(best), all[best].throughput
+	bounded := slices.ContainsFunc(all[best:], func(e estimate) bool { return e.excluded == result.LoadCondition })
+	for i, e := range all {
+		mayBeBetter := e.throughput+float64(2*e.stdErr) > (1+tolerance)*highest
+		candidate := e.eligible() && (i == best || i == chosen || mayBeBetter)
+		atBound := bounded && (i == chosen || i == best || i == best+1 && e.sustained() && all.near(best, i))
+		if candidate && e.seeds < maxSeeds && e.stdErr > precision*highest || atBound && e.seeds < conditionSeeds {
+			probes = append(probes, probe{e.load, 2 * e.seeds})
+		}
+	}
+	return probes
+}
+
+// mayHideSmallerLoad reports whether the gap below the chosen load is worth a bisection. If throughput hardly falls
+// across the gap, noise would decide where in it the plateau begins, so the gap may be wider.
+func (all estimates) mayHideSmallerLoad(chosen, best int) bool {
+	low, high := all[chosen-1], all[chosen]
+	if low.throughput > (1-2*minGain)*all[best].throughput {
+		return 2*high.load > 3*low.load
+	}
+	return !all.near(chosen-1, chosen)
+}
+
+// near reports whether the loads with two indexes are within loadResolution.
+func (all estimates) near(low, high int) bool {
+	return float64(all[high].load) <= loadResolution*float64(all[low].load)
+}
+
+// mayHidePeak reports whether the gap above the load with the index i can hold a throughput that is noticeably higher
+// than the best. A concave curve stays below the line through two earlier points. Those are some way apart, so that
+// noise does not determine the slope.
+func (all estimates) mayHidePeak(i, best int) bool {
+	if i < 0 || i+1 >= len(all) {
+		return false
+	}
+	from, origin := all[i], estimate{}
+	for _, e := range all[:i] {
+		if float64(loadResolution*float64(e.load)) < float64(from.load) {
+			origin = e
+		}
+	}
+	slope := (from.throughput - origin.throughput - origin.stdErr) / float64(from.load-origin.load)
+	return from.throughput+float64(slope*float64(all[i+1].load-from.load)) > (1+minGain)*all[best].throughput
+}

@@ -1,0 +1,74 @@
+package ranktext
+
+import (
+	"slices"
+	"strconv"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// PeakCaveats returns a sentence for each peak that cannot be taken at face value.
+func PeakCaveats(c *rank.Comparison) (sentences []string) {
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		for j := range conf.Variants {
+			if v := &conf.Variants[j]; peakCaveat(v) != "" {
+				sentences = append(sentences, prose.Quoted(v.PlainName)+scope(c, conf)+" "+peakCaveat(v)+".")
+			}
+		}
+	}
+	return sentences
+}
+
+func peakCaveat(v *rank.Variant) string {
+	p := v.Runs[0].Peak
+	if p == nil || v.Exclusion() == rank.Collapsed || v.Runs[0].Verdict.Failed() {
+		return ""
+	}
+	clients := units.Quantity(uint64(p.Clients), "client", "clients")
+	switch missed := v.MissedConditions(); {
+	case p.Shape == result.PeakRising:
+		return "has no peak: its throughput still rises at " + clients + ", where the search ends"
+	case p.Shape == result.PeakNone && p.SubjectTo != "":
+		return "meets " + prose.Unbroken(p.SubjectTo) + " at no load; it is shown with " + clients
+	case p.Shape == result.PeakNone:
+		return "is stable at no load; it is shown with " + clients
+	case missed != nil:
+		value, _ := metric.Mean(missed[0].Metric, v.Runs)
+		return "met " + prose.Unbroken(missed[0].String()) + " in the search, but has " + prose.Unbroken(missed[0].Metric.Format(value)) + " on fresh seeds"
+	default:
+		return ""
+	}
+}
+
+// LatencyBoundScope reports whether a ranking by throughput is only one by latency, because the load is light. where is
+// "" if that is so in every configuration. Otherwise it names those in which some protocol leads.
+func LatencyBoundScope(c *rank.Comparison) (where string, found bool) {
+	if !c.By.Default() {
+		return "", false
+	}
+	all := len(c.Configurations) > 0
+	var titles []string
+	for i := range c.Configurations {
+		switch conf := &c.Configurations[i]; {
+		case !conf.LatencyBound():
+			all = false
+		case conf.Leaders() != nil:
+			titles = append(titles, Title(conf))
+		}
+	}
+	switch {
+	case all:
+		return "", true
+	case titles == nil || slices.ContainsFunc(c.Swept, func(name string) bool { return slices.Contains(loads, name) }):
+		return "", false
+	case len(titles) == 1:
+		return " for " + titles[0], true
+	default:
+		return " in " + strconv.Itoa(len(titles)) + " of " + strconv.Itoa(len(c.Configurations)) + " configurations", true
+	}
+}

@@ -1,0 +1,48 @@
+package summary
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+	"interleave/reports/result"
+)
+
+// maxPeakRows is the largest number of rows of a comparison of peaks that the summary lists with their loads and limits.
+const maxPeakRows = 40
+
+var clientsColumn = contextColumn{[2]string{"", "clients"}, 7, func(v *rank.Variant) string {
+	if p := v.Runs[0].Peak; p != nil {
+		return units.Count(uint64(p.Clients))
+	}
+	return v.Runs[0].Clients()
+}}
+
+var limitColumn = remarkColumn{[2]string{"", "limited by"}, func(v *rank.Variant, _ layout.Styler) string {
+	if p := v.Runs[0].Peak; p != nil {
+		return label.PeakLimit(p)
+	}
+	return ""
+}}
+
+// listsPeaks reports whether the comparison has peaks, and few enough rows to give each its line.
+func listsPeaks(c *rank.Comparison) bool {
+	rows := 0
+	for _, conf := range c.Configurations {
+		rows += len(conf.Variants)
+	}
+	return rows <= maxPeakRows && slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Peak != nil })
+}
+
+// loadRemark says where the ranking reflects only latency, or returns "".
+func (s *screen) loadRemark() string {
+	scope, found := ranktext.LatencyBoundScope(s.Comparison)
+	if !found {
+		return ""
+	}
+	return s.Wrap("At this load the ranking" + scope + " reflects latency; try " + prose.Unbroken("--clients peak"))
+}
