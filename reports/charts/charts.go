@@ -37,6 +37,7 @@ type Chart struct {
 	captions       captions
 	weak, unsteady bool     // the chart shows * (weak isolation) or ~ (no steady state), which need footnotes
 	failed         int      // the number of compared runs that failed
+	notes          []string // further footnotes, which precede Note
 	remarks        []string // remarks on the protocols, for a stand-alone figure
 	duplicates     int      // the number of earlier charts with the same base name
 }
@@ -80,13 +81,14 @@ type Group struct {
 
 // Set is a comparison to be drawn.
 type Set struct {
-	Overview  *reports.Overview
-	Protocols []Protocol     // in order of first appearance
-	styles    map[string]int // the style of each protocol, by Protocol.Name; see assignStyles
-	captions  captions
-	panels    []panel
-	classes   []string // the transaction classes, if there are several
-	shared    string   // the leading words that all protocol names share
+	Overview   *reports.Overview
+	Protocols  []Protocol     // in order of first appearance
+	styles     map[string]int // the style of each protocol, by Protocol.Name; see assignStyles
+	captions   captions
+	panels     []panel
+	loadPanels []loadPanel
+	classes    []string // the transaction classes, if there are several
+	shared     string   // the leading words that all protocol names share
 }
 
 // Protocol is one of the compared protocols.
@@ -125,7 +127,11 @@ func New(o *reports.Overview) *Set {
 	}
 	s.styles = assignStyles(bases)
 	if committed {
-		s.panels = panelsOf(o)
+		s.panels = panelsAlong(o, axisOf(o))
+	}
+	s.loadPanels = loadPanelsOf(o, s.Protocols)
+	for i := range s.loadPanels {
+		s.captions[s.loadPanels[i].title] = s.loadPanels[i].caption
 	}
 	for _, p := range s.panels {
 		s.captions[p.title] = p.caption
@@ -244,8 +250,8 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 			c := p.draw(s, m)
 			c.Of, c.Note = m.class, m.intervals(p.scenes)
 			c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
-			c.failed = failedRuns(p.scenes)
-			c.Data = s.table(p.scenes, append(p.swept(s), m.columns()...))
+			c.failed, c.notes = failedRuns(p.scenes), peakNotes(p.scenes)
+			c.Data = s.table(p.scenes, slices.Concat(p.swept(s), peakColumn(p.scenes), m.columns()))
 			g.Charts = append(g.Charts, c)
 		}
 		if p.xs != nil {
@@ -263,7 +269,7 @@ func (s *Set) Figures() Table {
 		all = append(append(all, s.latencies()...), s.starvation()...)
 	}
 	all = s.rankedFirst(all)
-	var columns []column
+	columns := peakColumn(s.scenes())
 	for i := range all {
 		columns = append(columns, all[i].columns()...)
 	}
@@ -278,13 +284,13 @@ func (s *Set) scenes() []*reports.Scene {
 	return all
 }
 
-// All returns the charts to be written as files. The charts of Measures and Starvation cover every configuration.
-// The other kinds cover only the sample of configurations that the HTML report shows.
+// All returns the charts to be written as files. The charts of Measures, Starvation and LoadCurves cover every
+// configuration. The other kinds cover only the sample of configurations that the HTML report shows.
 func (s *Set) All() []Chart {
 	var all []Chart
 	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
-	for _, g := range append(groups, s.OverTime()...) {
+	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels)) {
 		all = append(all, g.Charts...)
 	}
 	remarks := s.Overview.OwnSettings
@@ -305,17 +311,23 @@ func (s *Set) All() []Chart {
 func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const gap, lineHeight = 12.0, 18.0
 	out := &draw.Canvas{}
+	widthOf := func(s *Sample) float64 { return s.Width + 5 + draw.TextWidth(s.Text) + gap }
 	wide := 0.0
 	for i := range c.Legend {
-		wide = max(wide, c.Legend[i].Width+5+draw.TextWidth(c.Legend[i].Text)+gap)
+		wide = max(wide, widthOf(&c.Legend[i]))
 	}
-	perLine := max(1, int((draw.Width+gap)/max(wide, 1)))
-	y := 0.0
+	x, y := 0.0, 0.0
 	for i := range c.Legend {
-		sample, x := &c.Legend[i], float64(float64(i%perLine)*wide)
-		y = float64(float64(i/perLine) * lineHeight)
+		sample, room := &c.Legend[i], wide
+		if wide > (draw.Width+gap)/2 { // one long name must not put every entry on a line of its own
+			room = widthOf(sample)
+		}
+		if i > 0 && x+room > draw.Width+gap {
+			x, y = 0, y+lineHeight
+		}
 		out.Place(&sample.Canvas, x, y)
 		out.Text("", x+sample.Width+5, y+12, draw.Start, sample.Text)
+		x += room
 	}
 	if len(c.Legend) > 0 {
 		y += lineHeight + 6

@@ -2,8 +2,10 @@ package charts
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 const (
@@ -25,6 +27,7 @@ func (c *Chart) Footnotes() []string {
 	if c.failed > 0 {
 		lines = append(lines, "Failed runs in this comparison: "+itoa(c.failed))
 	}
+	lines = append(lines, c.notes...)
 	if c.Note != "" {
 		lines = append(lines, c.Note)
 	}
@@ -33,6 +36,32 @@ func (c *Chart) Footnotes() []string {
 
 func isWeak(e reports.Entry) bool     { return !e.Serializable }
 func isUnsteady(e reports.Entry) bool { return e.Unsteady }
+
+func isAtPeak(e reports.Entry) bool { return e.Runs[0].Peak != nil }
+
+// peakNotes returns the footnotes of a chart whose values are measured at different loads.
+func peakNotes(scenes []*reports.Scene) (notes []string) {
+	if anyEntry(isAtPeak, scenes...) {
+		notes = append(notes, "Each value is measured at its own peak load")
+	}
+	for _, shape := range []struct {
+		result.PeakShape
+		note string
+	}{{result.PeakRising, "Throughput still rose at the highest load: "}, {result.PeakNone, "No load qualifies as a peak: "}} {
+		var names []string
+		for _, s := range scenes {
+			for i := range s.Entries {
+				if e := &s.Entries[i]; isAtPeak(*e) && e.Runs[0].Peak.Shape == shape.PeakShape && !slices.Contains(names, displayName(e)) {
+					names = append(names, displayName(e))
+				}
+			}
+		}
+		if names != nil {
+			notes = append(notes, shape.note+strings.Join(names, ", "))
+		}
+	}
+	return notes
+}
 
 func anyEntry(match func(reports.Entry) bool, scenes ...*reports.Scene) bool {
 	return slices.ContainsFunc(scenes, func(s *reports.Scene) bool { return slices.ContainsFunc(s.Entries, match) })

@@ -124,7 +124,7 @@ func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 			if only != nil && e != only {
 				continue
 			}
-			start := s.table([]*reports.Scene{{Values: scene.Values, Entries: []reports.Entry{*e}}}, nil).Rows[0]
+			start := s.row(scene, e)
 			for _, k := range hottest(e) {
 				t.Rows = append(t.Rows, Row{start.Class, append(slices.Clone(start.Cells),
 					plain(strconv.FormatUint(k.Key, 10)), plain(strconv.FormatUint(k.Waits, 10)),

@@ -32,9 +32,11 @@ const (
 	plotLeft   = 48.0
 	plotRight  = draw.Width - 16
 	plotBottom = 214.0
+	plotHeight = plotBottom + 40 // with the labels of the x axis
 )
 
-func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
+// frame draws the axes and the grid.
+func (p *plot) frame() *draw.Canvas {
 	c := &draw.Canvas{}
 	c.Text("title", 0, 14, draw.Start, p.y.title())
 	for _, v := range p.y.Marks {
@@ -52,13 +54,18 @@ func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
 	c.Path("axis", frame)
 	p.x.drawLabels(c, plotBottom+17)
 	c.Text("", (plotLeft+draw.Width)/2, plotBottom+34, draw.Middle, p.x.title())
+	return c
+}
+
+func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
+	c := p.frame()
 	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	for i := range p.lines {
 		p.line(c, s, &p.lines[i])
 	}
 	c.End()
-	return c, plotBottom + 40
+	return c, plotHeight
 }
 
 func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
@@ -113,12 +120,12 @@ func (p *panel) lines(s *Set, m *measure, e *valueRange) (*draw.Canvas, float64)
 		l := line{}
 		begins := true
 		for i, scene := range p.scenes {
-			at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == protocol.Name })
-			if at < 0 || m.absent(&scene.Entries[at]) {
+			entry := entryNamed(scene, protocol.Name)
+			if entry == nil || m.absent(entry) {
 				begins = true
 				continue
 			}
-			l.entry = &scene.Entries[at]
+			l.entry = entry
 			v := m.of(l.entry)
 			l.points = append(l.points, point{p.xs[i], v.Mean, v.Half, m.tooltip(l.entry, p.axis+" "+p.ticks[i]), begins, l.entry.Unsteady})
 			begins = false

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -130,6 +131,9 @@ func (m *measure) tooltip(e *reports.Entry, under string) string {
 	text := displayName(e)
 	if under != "" {
 		text += ", " + under
+	}
+	if isAtPeak(*e) {
+		text += ", " + prose.Counted(e.Runs[0].Clients(), "client")
 	}
 	text += ": " + m.name + " " + m.value(e)
 	if v := m.of(e); v.Known() {

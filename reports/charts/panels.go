@@ -23,10 +23,8 @@ type panel struct {
 	ticks          []string  // the same values as text
 }
 
-// panelsOf divides a comparison into panels, with the numeric setting that has the most values on the x
-// axis.
-func panelsOf(o *reports.Overview) []panel {
-	axis := axisOf(o)
+// panelsAlong divides a comparison into panels, within each of which only the setting axis varies.
+func panelsAlong(o *reports.Overview, axis string) []panel {
 	var panels []panel
 	for i := range o.Scenes {
 		s := &o.Scenes[i]
@@ -60,6 +58,14 @@ func (p *panel) swept(s *Set) []column {
 		return nil
 	}
 	return []column{{plain(p.axis), func(e *reports.Entry) Cell { return plain(e.Runs[0].Setting(p.axis)) }}}
+}
+
+// entryNamed returns a protocol's entry in a configuration, or nil if the protocol did not run in it.
+func entryNamed(scene *reports.Scene, protocol string) *reports.Entry {
+	if at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == protocol }); at >= 0 {
+		return &scene.Entries[at]
+	}
+	return nil
 }
 
 // setting returns the value of a setting in a configuration. Some protocols may not use the setting, so the value

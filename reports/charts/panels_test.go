@@ -19,7 +19,8 @@ func TestMultiHomeIsAnAxis(t *testing.T) {
 		}
 	}
 	var got []string
-	for _, p := range panelsOf(reports.NewOverview(all)) {
+	o := reports.NewOverview(all)
+	for _, p := range panelsAlong(o, axisOf(o)) {
 		got = append(got, fmt.Sprint(p.title, ": ", p.axis, p.xs))
 	}
 	want := []string{"workload-param foreign-home=0: multi-home[0 0.2 0.5]", "workload-param foreign-home=0.1: multi-home[0 0.2 0.5]"}

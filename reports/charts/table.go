@@ -70,11 +70,7 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 	for _, scene := range scenes {
 		for i := range scene.Entries {
 			e := &scene.Entries[i]
-			r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs}
-			for _, v := range scene.Values {
-				r.Cells = append(r.Cells, plain(v))
-			}
-			r.Cells = append(r.Cells, Cell{displayName(e), e.Name})
+			r := s.row(scene, e)
 			for _, c := range columns {
 				r.Cells = append(r.Cells, c.of(e))
 			}
@@ -82,6 +78,24 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 		}
 	}
 	return t
+}
+
+// row returns the start of a row: the cells that name its configuration and its protocol.
+func (s *Set) row(scene *reports.Scene, e *reports.Entry) Row {
+	r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs}
+	for _, v := range scene.Values {
+		r.Cells = append(r.Cells, plain(v))
+	}
+	r.Cells = append(r.Cells, Cell{displayName(e), e.Name})
+	return r
+}
+
+// peakColumn returns a column for the number of clients, if a search chose it in any of the configurations.
+func peakColumn(scenes []*reports.Scene) []column {
+	if !anyEntry(isAtPeak, scenes...) {
+		return nil
+	}
+	return []column{{plain("load"), func(e *reports.Entry) Cell { return plain(e.Runs[0].Clients()) }}}
 }
 
 func displayName(e *reports.Entry) string {
@@ -95,20 +109,28 @@ func itoa(n int) string { return strconv.Itoa(n) }
 
 func ftoa(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 
+// heads returns the headings of the mean and of the half-width of its confidence interval.
+func (m *measure) heads() []Cell {
+	return []Cell{{m.title(), m.column}, {"± 95% CI", m.column + "_half_width"}}
+}
+
+// intervalCells returns the cells below those headings.
+func intervalCells(v reports.Interval, defined bool, text func(float64) string) []Cell {
+	cells := []Cell{{"–", ""}, {"–", ""}}
+	if defined {
+		cells[0] = Cell{text(v.Mean), ftoa(v.Mean)}
+	}
+	if defined && v.Known() {
+		cells[1] = Cell{text(v.Half), ftoa(v.Half)}
+	}
+	return cells
+}
+
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
+	cells := func(e *reports.Entry) []Cell { return intervalCells(m.of(e), !m.absent(e), m.text) }
 	return []column{
-		{Cell{m.title(), m.column}, func(e *reports.Entry) Cell {
-			if m.absent(e) {
-				return Cell{"–", ""}
-			}
-			return Cell{m.value(e), ftoa(m.of(e).Mean)}
-		}},
-		{Cell{"± 95% CI", m.column + "_half_width"}, func(e *reports.Entry) Cell {
-			if v := m.of(e); v.Known() && !m.absent(e) {
-				return Cell{m.text(v.Half), ftoa(v.Half)}
-			}
-			return Cell{"–", ""}
-		}},
+		{m.heads()[0], func(e *reports.Entry) Cell { return Cell{m.value(e), cells(e)[0].Raw} }},
+		{m.heads()[1], func(e *reports.Entry) Cell { return cells(e)[1] }},
 	}
 }

@@ -80,17 +80,20 @@ var markers = [Markers][][2]float64{
 }
 
 // Mark returns the i-th protocol's marker, centred on a point.
-func Mark(i int, x, y float64) (p Path) {
+func Mark(i int, x, y float64) Path { return ScaledMark(i, x, y, 1) }
+
+// ScaledMark is like Mark, with the marker's size multiplied by scale.
+func ScaledMark(i int, x, y, scale float64) (p Path) {
 	corners := markers[i%len(markers)]
 	if corners == nil {
-		p.Circle(x, y, 4)
+		p.Circle(x, y, 4*scale)
 		return p
 	}
 	for j, at := range corners {
-		if j == 0 {
-			p.Move(x+at[0], y+at[1])
+		if x, y := x+float64(scale*at[0]), y+float64(scale*at[1]); j == 0 {
+			p.Move(x, y)
 		} else {
-			p.Line(x+at[0], y+at[1])
+			p.Line(x, y)
 		}
 	}
 	p.Close()

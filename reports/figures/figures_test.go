@@ -11,6 +11,7 @@ import (
 
 	"interleave/reports"
 	"interleave/reports/charts"
+	"interleave/reports/result"
 )
 
 func results(t *testing.T) []*reports.Result {
@@ -57,8 +58,16 @@ func TestFiles(t *testing.T) {
 		}
 		seen[f.Name] = f.Text
 	}
+	peaks := results(t)
+	for i, r := range peaks {
+		peaks[i] = r.AtPeak(result.Peak{Clients: 8, Shape: result.PeakRising, Curve: []result.LoadPoint{{Clients: 8, Throughput: 900, MeanNS: 1e6, P99NS: 2e6}}})
+		peaks[i].Latency.MeanNS = 1e6
+	}
+	if missing := MissingGlyphs(peaks, "load-curve"); missing != "" {
+		t.Errorf("the font lacks %q", missing)
+	}
 	for _, kind := range charts.Kinds() {
-		one, err := Files(results(t), kind)
+		one, err := Files(peaks, kind)
 		if err != nil || len(one) == 0 || len(one) == len(files) {
 			t.Errorf("%s alone: %d files, %v", kind, len(one), err)
 		}

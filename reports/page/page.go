@@ -51,7 +51,7 @@ type content struct {
 	About
 	Style      template.CSS
 	Script     template.JS
-	Opening    *charts.Chart // the chart of the ranked metric; nil if nothing committed
+	Opening    *charts.Chart // the curves that lead to the peaks, or else the chart of the ranked metric; nil if nothing committed
 	Focus      string        // the configuration that Headline and Clients describe; "" unless there are several
 	Headline   template.HTML
 	Summary    template.HTML // the headline of all configurations, if Headline covers only one
@@ -60,6 +60,7 @@ type content struct {
 	Weak       bool // some protocol is weaker than serializable
 	Protocols  []protocol
 	Comparison []charts.Group
+	Shortened  bool // Comparison omits its first chart, which is Opening
 	Runs       charts.Table
 
 	NamedHeading string
@@ -101,12 +102,17 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	}
 	c.NamedHeading, c.Named = by.NamedTables(results, rows)
 	focus := timeline.Focus(overview)
-	c.Opening = set.Ranked(focus)
+	if by.Default() {
+		c.Opening = set.PeakCurve(focus)
+	}
+	if c.Opening == nil {
+		c.Opening = set.Ranked(focus)
+		if c.Shortened = len(c.Comparison) == 1; c.Shortened {
+			c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
+		}
+	}
 	if focus != nil && len(overview.Scenes) > 1 && by.Default() {
 		c.Focus, c.Headline, c.Summary = focus.Label, headline(focus), c.Headline
-	}
-	if len(c.Comparison) == 1 { // its first chart is Opening
-		c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
 	}
 	c.Sequences = newSequences(examples)
 	if clients != nil {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	runresult "interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/txnproto/wire"
 )
@@ -175,5 +176,16 @@ func TestOpening(t *testing.T) {
 	headline, _, _ := strings.Cut(rest, "</div>")
 	if !strings.Contains(chart, "Throughput 777") || !strings.Contains(headline, "777") || strings.Contains(headline, "990") {
 		t.Errorf("headline %s follows %s", headline, chart)
+	}
+}
+
+func TestPeaksOpenWithTheirCurves(t *testing.T) {
+	peak := runresult.Peak{Clients: 8, Shape: runresult.PeakPlateau, Curve: []runresult.LoadPoint{{Clients: 8, Throughput: 900, MeanNS: 1e6, P99NS: 2e6}}}
+	all := pictures(t, write(t, []*reports.Result{result("2pl", "serializable", 1000, map[string]any{"clients": 8}).AtPeak(peak)}))
+	if !strings.Contains(all[0], "p99 latency against throughput") || !strings.Contains(all[0], ">8 clients<") {
+		t.Errorf("the first picture is %s", all[0])
+	}
+	if !slices.ContainsFunc(all, func(p string) bool { return strings.Contains(p, "2pl, 8 clients: Throughput 1,000") }) {
+		t.Error("no bar shows the throughput with its load")
 	}
 }

@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -99,13 +100,14 @@ func (p *Plan) add(name string, e *reports.Entry) {
 	}
 }
 
-// choose sets the time interval, From and To. It starts after the minimum warm-up, which all runs share, and its
+// choose sets the time interval, From and To. It starts after the shortest minimum warm-up of the runs, and its
 // length is 1, 2 or 5 times a power of ten.
 func (p *Plan) choose() {
-	warmup, _ := time.ParseDuration(p.Runs[0].Setting("warmup")) // the setting was validated before the run
 	longest := time.Duration(p.Runs[0].WindowNS)
-	length := time.Duration(1<<63 - 1)
+	length, warmup := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
 	for _, r := range p.Runs {
+		own, _ := time.ParseDuration(r.Setting("warmup")) // the setting was validated before the run
+		warmup = min(warmup, own)
 		longest = min(longest, time.Duration(r.WindowNS))
 		if perLine := r.AttemptsPerS / float64(clientsOf(r)); perLine > 0 {
 			length = min(length, time.Duration(attemptsInLine/perLine*float64(time.Second)))
@@ -124,7 +126,7 @@ func (p *Plan) choose() {
 }
 
 func clientsOf(r *reports.Result) int {
-	n, _ := strconv.Atoi(r.Setting("clients"))
+	n, _ := strconv.Atoi(r.Clients())
 	return max(n, 1)
 }
 

@@ -35,7 +35,7 @@ func metadataFields() []Field {
 		metadata(Field{Name: "answer", Kind: KindText, Want: "a sentence or two", Help: "recorded findings, and how they differ from the source; not printed with results, which may differ"}),
 		metadata(Field{Name: togetherName, Kind: KindChoice, Choices: lockstepNames, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
 		metadata(rowsField()),
-		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation", help: message.Sprintf("figures that %v writes, or none", message.Option("out"))}),
+		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve", help: message.Sprintf("figures that %v writes, or none", message.Option("out"))}),
 	}
 }
 

@@ -1,0 +1,287 @@
+package charts
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/units"
+	"interleave/reports"
+	"interleave/reports/draw"
+	"interleave/reports/result"
+)
+
+// curvePlot draws one latency of a loadPanel against throughput.
+type curvePlot struct {
+	*loadPanel
+	set     *Set
+	latency int // an index into curveLatencies
+	x, y    axis
+	canvas  *draw.Canvas
+	labels  labelPlacer
+}
+
+const (
+	ringRadius = 8.0
+	pointScale = 0.65 // the size of a marker on a curve, relative to that of a peak
+)
+
+// newCurvePlot chooses the axes. Unlike other charts, each panel has its own, because peaks often differ by orders of
+// magnitude between panels.
+func newCurvePlot(s *Set, p *loadPanel, latency int) *curvePlot {
+	var throughputs, latencies, maxima []float64
+	for i := range p.curves {
+		highest := 0.0
+		for _, at := range p.measurements(&p.curves[i]) {
+			if at.plottable() {
+				highest = max(highest, at.throughput.Mean)
+				throughputs, latencies = append(throughputs, at.throughput.Mean), append(latencies, at.latency[latency].Mean)
+			}
+		}
+		if peak := p.curves[i].peak; peak != nil {
+			throughputs = append(throughputs, peak.throughput.Mean+max(peak.throughput.Half, 0))
+			latencies = append(latencies, peak.latency[latency].Mean+max(peak.latency[latency].Half, 0))
+		}
+		if highest > 0 {
+			maxima = append(maxima, highest)
+		}
+	}
+	for _, b := range p.boundsOn(latency) {
+		latencies = append(latencies, b.Bound)
+	}
+	// A linear axis of throughput shows the knee of a curve best, but would squeeze a much slower protocol against 0.
+	x := curveScale(throughputs, slices.Max(maxima) > 10*slices.Min(maxima), plotLeft, plotRight)
+	y := curveScale(latencies, slices.Max(latencies) > 8*slices.Min(latencies), plotBottom, top)
+	return &curvePlot{loadPanel: p, set: s, latency: latency, x: measures[0].axis(x), y: timeAxis(curveLatencies[latency].Heading(), y)}
+}
+
+// curveScale returns a scale that covers positive values, with room at its ends for the ring of a peak.
+func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Scale {
+	least, most := slices.Min(values), slices.Max(values)
+	if !logarithmic {
+		return draw.Between(0, most*1.08, 7, start, end)
+	}
+	const margin, maxTicks = 1.3, 7
+	s := &draw.Scale{From: least / margin, To: most * margin, Start: start, End: end, Logarithmic: true}
+	for _, factors := range [][]float64{{1, 2, 5}, {1, 3}, {1}} {
+		s.Marks = nil
+		for exponent := -3; math.Pow10(exponent) <= s.To; exponent++ {
+			for _, f := range factors {
+				if v := f * math.Pow10(exponent); s.From <= v && v <= s.To {
+					s.Marks = append(s.Marks, v)
+				}
+			}
+		}
+		if len(s.Marks) <= maxTicks {
+			break
+		}
+	}
+	return s
+}
+
+// draw draws the peaks above all curves, and their labels last, where they cover the least.
+func (p *curvePlot) draw() (*draw.Canvas, float64) {
+	frame := plot{x: p.x, y: p.y}
+	p.canvas = &draw.Canvas{}
+	for _, v := range p.x.Marks {
+		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
+	}
+	p.canvas.Add(frame.frame())
+	for i := range p.curves {
+		p.drawCurve(&p.curves[i])
+	}
+	peaks := slices.DeleteFunc(slices.Clone(p.curves), func(c loadCurve) bool { return c.peak == nil })
+	for i := range peaks { // no ring may hide the marker of a nearby peak
+		p.drawRing(&peaks[i])
+	}
+	for i := range peaks {
+		p.drawPeak(&peaks[i])
+	}
+	for _, b := range p.boundsOn(p.latency) {
+		y := p.y.At(b.Bound)
+		p.canvas.Line("range d1", plotLeft, y, draw.Width, y)
+		p.labels.avoidLine(position{plotLeft, y}, position{draw.Width, y})
+		at := p.labels.placeAlong(b.String(), y)
+		p.canvas.Text("mark", at.x, at.y, draw.Middle, b.String())
+	}
+	for i := range peaks {
+		p.labelPeak(&peaks[i])
+	}
+	return p.canvas, plotHeight
+}
+
+func (p *curvePlot) position(at *loadPoint) position {
+	return position{p.x.At(at.throughput.Mean), p.y.At(at.latency[p.latency].Mean)}
+}
+
+// drawCurve connects the points in order of load. The line is thin where it leads to or from an excluded point.
+func (p *curvePlot) drawCurve(c *loadCurve) {
+	points := slices.DeleteFunc(slices.Clone(c.points), func(at loadPoint) bool { return !at.plottable() })
+	var thick, thin draw.Path
+	var last *draw.Path
+	for i := 1; i < len(points); i++ {
+		from, to, path := p.position(&points[i-1]), p.position(&points[i]), &thick
+		if points[i-1].excluded != "" || points[i].excluded != "" {
+			path = &thin
+		}
+		if path != last {
+			path.Move(from.x, from.y)
+		}
+		path.Line(to.x, to.y)
+		p.labels.avoidLine(from, to)
+		last = path
+	}
+	style := p.set.styles[c.entry.Name]
+	p.canvas.Begin(p.set.class(c.entry), "")
+	if !thick.Empty() {
+		p.canvas.Path("line "+draw.Dash(style), thick)
+	}
+	if !thin.Empty() {
+		p.canvas.Path("spread "+draw.Dash(style), thin)
+	}
+	for _, at := range points {
+		if c.peak == nil || at != *c.peak {
+			p.drawPoint(c, &at)
+		}
+	}
+	p.canvas.End()
+}
+
+// drawPoint draws a small marker, or a cross for an excluded point.
+func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
+	const arm = 3
+	centre := p.position(at)
+	x, y := centre.x, centre.y
+	p.labels.avoidMarker(centre, arm+1)
+	p.canvas.Begin("", p.tooltip(c, at))
+	if at.excluded != "" {
+		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
+		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
+	} else {
+		p.canvas.Path(pointClass(c.entry.Serializable), draw.ScaledMark(p.set.styles[c.entry.Name], x, y, pointScale))
+	}
+	if at.unsteady() {
+		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
+		p.labels.avoidMarker(position{x, y - 8}, arm)
+	}
+	p.canvas.End()
+}
+
+func (p *curvePlot) drawRing(c *loadCurve) {
+	centre := p.position(c.peak)
+	p.labels.avoidMarker(centre, ringRadius+1)
+	if !c.rising {
+		var ring draw.Path
+		ring.Circle(centre.x, centre.y, ringRadius)
+		p.canvas.Begin(p.set.class(c.entry), "")
+		p.canvas.Path("range hollow", ring)
+		p.canvas.End()
+	}
+}
+
+// drawPeak draws a full-size marker with its error bars. The other points have none, which would hide the curves.
+func (p *curvePlot) drawPeak(c *loadCurve) {
+	centre := p.position(c.peak)
+	bar := func(from, to position) {
+		p.canvas.Line("spread", from.x, from.y, to.x, to.y)
+		p.labels.avoidLine(from, to)
+	}
+	p.canvas.Begin(p.set.class(c.entry), p.tooltip(c, c.peak))
+	if v := c.peak.throughput; v.Half > 0 {
+		bar(position{p.x.At(v.Mean - v.Half), centre.y}, position{p.x.At(v.Mean + v.Half), centre.y})
+	}
+	if v := c.peak.latency[p.latency]; v.Half > 0 {
+		bar(position{centre.x, p.y.At(v.Mean - v.Half)}, position{centre.x, p.y.At(v.Mean + v.Half)})
+	}
+	p.canvas.Path(pointClass(c.entry.Serializable), draw.Mark(p.set.styles[c.entry.Name], centre.x, centre.y))
+	p.canvas.End()
+}
+
+// labelPeak writes the load beside a peak. With many curves, there is no room for its unit.
+func (p *curvePlot) labelPeak(c *loadCurve) {
+	const few = 4
+	text := tickLabel(c.peak.load)
+	if len(p.curves) <= few {
+		text = p.loadText(c.peak.load)
+	}
+	if c.rising {
+		text = "≥ " + text
+	}
+	if c.peak.unsteady() {
+		text += " " + reports.Doubt
+	}
+	centre := p.position(c.peak)
+	at, leader := p.labels.placeAround(text, centre, ringRadius)
+	p.canvas.Begin(p.set.class(c.entry), "")
+	if leader != nil {
+		p.canvas.Line("axis", leader[0].x, leader[0].y, leader[1].x, leader[1].y)
+	}
+	p.canvas.Text("mark fill", at.x, at.y, draw.Middle, text)
+	p.canvas.End()
+}
+
+func (p *loadPanel) loadText(load float64) string {
+	if p.axis == "rate" {
+		return tickLabel(load) + "/s"
+	}
+	return units.Quantity(uint64(math.Round(load)), "client", "clients")
+}
+
+func (p *curvePlot) tooltip(c *loadCurve, at *loadPoint) string {
+	l := curveLatencies[p.latency]
+	text := displayName(c.entry) + ", " + p.loadText(at.load) + ": " + units.Rate(at.throughput.Mean) + " txn/s, " +
+		l.Title() + " " + l.FormatCell(at.latency[p.latency].Mean)
+	switch {
+	case at.excluded != "":
+		return text + " (" + p.exclusionText(at.excluded) + ")"
+	case at.entry == nil:
+		return text + " (short runs of the search)"
+	default:
+		return text
+	}
+}
+
+func (p *loadPanel) exclusionText(reason result.LoadExclusion) string {
+	if reason == result.LoadCondition {
+		return "does not meet " + p.condition
+	}
+	return "load not sustained"
+}
+
+// footnotes explains the symbols that the panel uses, and what it leaves out.
+func (p *loadPanel) footnotes() (notes []string) {
+	var crosses, noPeak []string
+	var ringed, rising, unsteady bool
+	omitted := 0
+	for i := range p.curves {
+		c := &p.curves[i]
+		if c.peak == nil {
+			noPeak = append(noPeak, displayName(c.entry))
+		} else {
+			ringed, rising = ringed || !c.rising, rising || c.rising
+		}
+		for _, at := range p.measurements(c) {
+			if unsteady = unsteady || at.unsteady(); !at.plottable() {
+				omitted++
+			} else if at.excluded != "" {
+				crosses = append(crosses, p.exclusionText(at.excluded))
+			}
+		}
+	}
+	load := map[string]string{"clients": "number of clients", "rate": "arrival rate"}[p.axis]
+	note := func(applies bool, text string) {
+		if applies {
+			notes = append(notes, text)
+		}
+	}
+	note(p.searched, "Lines: short runs of the search, as the "+load+" rises")
+	note(!p.searched, "Lines: as the "+load+" rises")
+	note(ringed && p.searched, "Rings: peaks, measured again on other seeds")
+	note(ringed && !p.searched, "Rings: highest sustained throughput")
+	note(rising, "≥ no peak found: throughput is highest at the highest load")
+	note(crosses != nil, "× "+strings.Join(slices.Compact(slices.Sorted(slices.Values(crosses))), ", or "))
+	note(omitted > 0, "Not shown: "+units.Plural(omitted, "load")+" at which a run failed or nothing committed")
+	note(noPeak != nil, "No load qualifies as a peak: "+strings.Join(noPeak, ", "))
+	note(unsteady, reports.Doubt+" "+unsteadyNote)
+	return notes
+}

@@ -1,0 +1,251 @@
+package charts
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/reports"
+	"interleave/reports/result"
+)
+
+// loadPanel holds the data of a chart of latency against throughput. Its points come either from a sweep of the
+// load, or from the searches for peak load in one configuration.
+type loadPanel struct {
+	panel
+	curves    []loadCurve
+	searched  bool               // the points come from searches
+	condition string             // what a load had to meet to be a peak, or ""
+	bounds    metric.Conjunction // the comparisons of condition
+}
+
+// loadCurve is the series of one protocol.
+type loadCurve struct {
+	entry  *reports.Entry
+	points []loadPoint // in ascending order of load
+	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
+	// it has the means of the reported runs, which took no part in the search.
+	peak   *loadPoint
+	rising bool // no higher load was measured, so the true peak may be higher
+}
+
+// loadPoint has the measurements at one load.
+type loadPoint struct {
+	load       float64
+	throughput reports.Interval
+	latency    [len(curveLatencies)]reports.Interval
+	excluded   result.LoadExclusion
+	scene      *reports.Scene
+	entry      *reports.Entry // nil for a point of a search, whose runs are not stored
+}
+
+// curveLatencies are the latencies that are plotted against throughput, each in its own chart.
+var curveLatencies = [...]struct {
+	*result.Definition
+	file     string
+	ofSearch func(*result.LoadPoint) int64
+}{
+	{&result.P99Metric, "p99", func(p *result.LoadPoint) int64 { return p.P99NS }},
+	{&result.MeanLatencyMetric, "mean", func(p *result.LoadPoint) int64 { return p.MeanNS }},
+}
+
+// loadPanelsOf returns a panel for each sweep of the load, and for each configuration that runs at peak load.
+func loadPanelsOf(o *reports.Overview, protocols []Protocol) (all []loadPanel) {
+	for _, p := range panelsAlong(o, loadSetting(o)) {
+		lp := loadPanel{panel: p, searched: p.xs == nil}
+		for _, protocol := range protocols {
+			var c loadCurve
+			if lp.searched {
+				c = searchedCurve(p.scenes[0], protocol.Name)
+			} else {
+				c = sweptCurve(&p, protocol.Name)
+			}
+			if c.entry != nil {
+				lp.curves = append(lp.curves, c)
+			}
+		}
+		if !slices.ContainsFunc(lp.curves, func(c loadCurve) bool { return slices.ContainsFunc(c.points, loadPoint.plottable) }) {
+			continue
+		}
+		if lp.searched {
+			runs := lp.curves[0].entry.Runs
+			lp.axis, lp.condition = "clients", runs[0].Peak.SubjectTo
+			// An empty condition, or one on a counter that this build lacks, has no bound to draw.
+			lp.bounds, _ = metric.Goal.Parse(result.KnownMetrics(runs...), lp.condition)
+		}
+		all = append(all, lp)
+	}
+	return all
+}
+
+// loadSetting names the swept setting that raises the load, or returns "". If both are swept, the arrival rate is the
+// load, and the number of clients only limits the requests in service.
+func loadSetting(o *reports.Overview) string {
+	for _, name := range []string{"rate", "clients"} {
+		if slices.Contains(o.Heads, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// searchedCurve returns the curve that the search for a protocol's peak measured. It is empty if there was no search.
+func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
+	e := entryNamed(scene, protocol)
+	if e == nil || e.Runs[0].Peak == nil {
+		return loadCurve{}
+	}
+	peak := e.Runs[0].Peak
+	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising}
+	for _, at := range peak.Curve {
+		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, scene: scene}
+		for i, l := range curveLatencies {
+			p.latency[i] = reports.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval}
+		}
+		c.points = append(c.points, p)
+	}
+	if p := measuredPoint(float64(peak.Clients), scene, e); peak.Shape != result.PeakNone && p.plottable() {
+		c.peak = &p
+	}
+	return c
+}
+
+// sweptCurve returns a protocol's curve over the loads of a panel. Its peak is the sustained load with the highest
+// throughput.
+func sweptCurve(p *panel, protocol string) (c loadCurve) {
+	for i, scene := range p.scenes {
+		if e := entryNamed(scene, protocol); e != nil && p.xs[i] > 0 { // a rate of 0 is a closed loop
+			c.entry, c.points = e, append(c.points, measuredPoint(p.xs[i], scene, e))
+		}
+	}
+	for i := range c.points {
+		if at := &c.points[i]; at.excluded == "" && at.plottable() && (c.peak == nil || at.throughput.Mean > c.peak.throughput.Mean) {
+			c.peak, c.rising = at, i == len(c.points)-1
+		}
+	}
+	return c
+}
+
+// measuredPoint returns the means of an entry's runs.
+func measuredPoint(load float64, scene *reports.Scene, e *reports.Entry) loadPoint {
+	p := loadPoint{load: load, throughput: e.Throughput, scene: scene, entry: e}
+	v := rank.Variant{Runs: e.Runs}
+	for i, l := range curveLatencies {
+		p.latency[i] = v.OverSeeds(l.Definition, metric.All)
+	}
+	for _, r := range e.Runs {
+		switch runset.OverloadOf(r) {
+		case runset.Failed:
+			p.excluded = result.LoadFailed
+			return p
+		case runset.Saturated, runset.GrowingBacklog:
+			p.excluded = result.LoadUnstable
+		case runset.Sustained:
+		}
+	}
+	return p
+}
+
+// plottable reports whether the point has values that can be trusted and drawn. Latency is undefined without commits.
+func (p loadPoint) plottable() bool {
+	return p.excluded != result.LoadFailed && p.throughput.Mean > 0 && p.latency[0].Mean > 0 && p.latency[1].Mean > 0
+}
+
+// unsteady reports whether the point is drawn with a mark for runs that are not in steady state. A cross implies it.
+func (p *loadPoint) unsteady() bool { return p.entry != nil && p.entry.Unsteady && p.excluded == "" }
+
+// peakScenes returns a configuration for each peak, with only the peak's entry.
+func (p *loadPanel) peakScenes() (scenes []*reports.Scene) {
+	for _, c := range p.curves {
+		if c.peak != nil {
+			scenes = append(scenes, &reports.Scene{Entries: []reports.Entry{*c.peak.entry}})
+		}
+	}
+	return scenes
+}
+
+// measurements returns the points of the curve and, after a search, its peak.
+func (p *loadPanel) measurements(c *loadCurve) []loadPoint {
+	if p.searched && c.peak != nil {
+		return append(slices.Clone(c.points), *c.peak)
+	}
+	return c.points
+}
+
+// boundsOn returns the bounds that the condition puts on a latency of all requests.
+func (p *loadPanel) boundsOn(latency int) metric.Conjunction {
+	return slices.DeleteFunc(slices.Clone(p.bounds), func(c metric.Comparison) bool {
+		return c.Metric.Name != curveLatencies[latency].Name || c.Metric.Class != metric.All || c.Bound <= 0
+	})
+}
+
+// LoadCurves plots latency against throughput as the load rises. It has a group for each sweep of the load, and for each
+// configuration that runs at peak load. It is empty for other comparisons.
+func (s *Set) LoadCurves() []Group { return s.loadCurves(sampleCharts(s, s.loadPanels)) }
+
+func (s *Set) loadCurves(panels []loadPanel) (groups []Group) {
+	for i := range panels {
+		groups = append(groups, s.loadGroup(&panels[i]))
+	}
+	return groups
+}
+
+// loadGroup returns a chart for each latency. p99 is first, unless the condition bounds only the mean.
+func (s *Set) loadGroup(p *loadPanel) Group {
+	g := Group{Title: p.title, Legend: s.legend(p.scenes), Data: s.loadTable(p)}
+	for i, l := range curveLatencies {
+		c := Chart{
+			Kind: "load-curve", Of: l.file, Under: p.title, Title: l.Heading() + " against throughput",
+			Legend: g.Legend, Data: g.Data, captions: s.captions, weak: anyEntry(isWeak, p.scenes...), notes: p.footnotes(),
+		}
+		c.Note = measures[0].intervals(p.peakScenes())
+		c.Canvas, c.Height = newCurvePlot(s, p, i).draw()
+		g.Charts = append(g.Charts, c)
+	}
+	if len(p.boundsOn(0)) == 0 && len(p.boundsOn(1)) > 0 {
+		slices.Reverse(g.Charts)
+	}
+	return g
+}
+
+// PeakCurve returns the chart of latency against throughput for the configuration scene, or for the first configuration
+// at peak load if scene is nil. It returns nil if the configuration does not run at peak load.
+func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
+	for i := range s.loadPanels {
+		if p := &s.loadPanels[i]; p.searched && (scene == nil || p.scenes[0] == scene) {
+			return &s.loadGroup(p).Charts[0]
+		}
+	}
+	return nil
+}
+
+// loadTable has a row for each point, including those that are not drawn.
+func (s *Set) loadTable(p *loadPanel) Table {
+	t := s.table(nil, []column{{head: plain("source")}, {head: plain("peak")}, {head: plain("excluded")}, {head: plain("load")}})
+	t.Left += 3
+	t.Heads = append(t.Heads, measures[0].heads()...)
+	for _, l := range curveLatencies {
+		t.Heads = append(t.Heads, new(measureOf(l.Metric, l.file, nil)).heads()...)
+	}
+	for i := range p.curves {
+		c := &p.curves[i]
+		for _, at := range p.measurements(c) {
+			row, source, peak := s.row(at.scene, c.entry), "search", ""
+			if row.Runs = []*reports.Result{}; at.entry != nil {
+				row.Runs, source = at.entry.Runs, "runs"
+			}
+			if c.peak != nil && at == *c.peak {
+				peak = map[bool]string{false: "peak", true: "rising"}[c.rising]
+			}
+			row.Cells = append(row.Cells, plain(source), plain(peak), plain(string(at.excluded)), plain(ftoa(at.load)))
+			row.Cells = append(row.Cells, intervalCells(at.throughput, true, measures[0].text)...)
+			for j, l := range curveLatencies {
+				row.Cells = append(row.Cells, intervalCells(at.latency[j], at.throughput.Mean > 0, l.FormatCell)...)
+			}
+			t.Rows = append(t.Rows, row)
+		}
+	}
+	return t
+}
