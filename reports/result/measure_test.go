@@ -13,7 +13,7 @@ import (
 func TestMetricTable(t *testing.T) {
 	r := &Result{
 		Committed: 1, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
-		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{},
+		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{},
 		Availability: &Availability{Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
 	}
 	r.Classes = []Class{{Name: "a", Committed: 1, Starvation: r.Starvation}, {Name: "idle"}}

@@ -140,7 +140,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		}
 		build := buildAt(path)
 		for i, r := range upgrade.Results(results) {
-			if key := r.Command + "\n" + r.Digest; !seen[key] {
+			if key := r.RequestedCommand() + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
 				all = append(all, results[i])
 				sources = append(sources, provenance{path, r.Version, r.Commit(), build})

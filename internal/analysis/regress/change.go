@@ -22,6 +22,7 @@ const (
 	TooFewCommits                       // not tested: a run has too few commits
 	VersionsDiffer                      // worse, but under another cost model or other defaults
 	DefinitionsDiffer                   // the two sides define the metric differently
+	LoadsDiffer                         // not tested: the metric depends on the load, and a search chose another one
 )
 
 // A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if
@@ -44,8 +45,10 @@ type Change struct {
 	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
 	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
+	// Allowance is the part of Difference that may be due to the choice of a peak's load, and not to the system.
+	Allowance float64
 
-	shift float64 // the change as tested: a difference of logarithms if the metric has a resolution
+	shift float64 // the change as tested: less Allowance, or a difference of logarithms if the metric has a resolution
 	err   float64 // standard error of shift
 	DF    int     // degrees of freedom of err; 0 if the change cannot be tested
 	tests float64 // the number of alternative tests, for the Bonferroni correction
@@ -150,6 +153,9 @@ func (c *Change) RequiredSeeds(family int) int {
 	if c.DF == 0 {
 		return usual
 	}
+	if c.Allowance > 0 { // more seeds reduce it too, by an unknown amount
+		return max(usual, 2*c.Seeds)
+	}
 	n := c.Seeds + 1
 	for ; n < most; n++ {
 		df := c.DF + n - c.Seeds
@@ -173,7 +179,7 @@ func (c *Change) exceeds(tolerance float64) bool {
 // large reports whether the loss is so large that the comparison must not pass.
 func (c *Change) large(tolerance float64) bool {
 	switch {
-	case !c.exceeds(tolerance), c.secondary:
+	case !c.exceeds(tolerance), c.secondary, c.sign == 0:
 		return false
 	case c.Share:
 		return -c.sign*c.Difference > largeShare
@@ -222,7 +228,7 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 func (c *Change) HalfWidth() float64 {
 	half := stats.Student95(c.DF) * c.err
 	if c.resolution == nil {
-		return half
+		return half + c.Allowance
 	}
 	return c.New * math.Abs(math.Expm1(math.Copysign(half, -c.Difference)))
 }

@@ -155,12 +155,20 @@ func (rep *Report) compare(pairs []pair) {
 			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, p.new))
 		}
 	}
+	old, new := sides(pairs)
+	if pairs[0].lostPeak() {
+		rep.Findings = append(rep.Findings, newFinding(NoPeak, new...))
+	}
 	rep.Same += len(pairs) - different
 	rep.Different += different
-	if different > 0 {
-		old, new := sides(pairs)
-		rep.Changed = append(rep.Changed, ChangedConfiguration{old: old, New: new, Changes: changesOf(pairs, rep.Tolerance)})
+	if different == 0 {
+		return
 	}
+	c := ChangedConfiguration{old: old, New: new, Changes: changesOf(pairs, rep.Tolerance), Load: loadChangeOf(pairs[0])}
+	if c.loadMoved() {
+		c.Changes = atDifferentLoads(c.Changes, pairs)
+	}
+	rep.Changed = append(rep.Changed, c)
 }
 
 // sameMeasurements reports whether two runs agree on the metrics that every release defines alike. Runs with equal
@@ -208,7 +216,9 @@ func (rep *Report) assess() {
 func (rep *Report) conclude(run *ChangedConfiguration) {
 	found := func(kind FindingKind, changes []*Change) Finding {
 		f := newFinding(kind, run.New...)
-		f.Changes, f.Cause = changes, causeOf(run.old, run.New)
+		if f.Changes, f.Cause = changes, new(Cause); !run.loadMoved() {
+			f.Cause = causeOf(run.old, run.New)
+		}
 		return f
 	}
 	if worse := run.where(func(c *Change) bool { return c.Assessment == Regression }); worse != nil {

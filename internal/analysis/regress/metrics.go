@@ -48,12 +48,19 @@ func ofCommitted(d *result.Definition) *Metric {
 	return m
 }
 
+// tailLatency is the p99 latency of all requests.
+var tailLatency = func() *Metric {
+	m := ofCommitted(&result.P99Metric)
+	m.resolution = nanosecond
+	return m
+}()
+
 // mainMetrics are the metrics that every comparison tests.
 var mainMetrics = func() []*Metric {
-	throughput, mean, p99 := tested(&result.ThroughputMetric), ofCommitted(&result.MeanLatencyMetric), ofCommitted(&result.P99Metric)
+	throughput, mean := tested(&result.ThroughputMetric), ofCommitted(&result.MeanLatencyMetric)
 	throughput.half, throughput.worseThroughout = throughputHalfWidth, peakBelowMean
-	mean.worseThroughout, p99.resolution = medianAboveTail, nanosecond
-	return []*Metric{throughput, mean, p99, ofCommitted(&result.AbortRateMetric)}
+	mean.worseThroughout = medianAboveTail
+	return []*Metric{throughput, mean, tailLatency, ofCommitted(&result.AbortRateMetric)}
 }()
 
 // starvedShare is the share of starved requests. It is tested only if some request starved, and only between

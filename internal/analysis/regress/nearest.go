@@ -27,7 +27,7 @@ func nearest(settings []string, candidates [][]*result.Result, r *result.Result)
 	for i, runs := range candidates {
 		distance := 0
 		for _, n := range settings {
-			if n != "seed" && runs[0].Setting(n) != r.Setting(n) {
+			if n != "seed" && runs[0].Setting(n) != r.Setting(n) && !(pair{runs[0], r}).followsPeak(n) {
 				distance++
 			}
 		}

@@ -34,7 +34,7 @@ func (c *Change) power(run *result.Result, family int) Power {
 		return Power{Run: run, Seeds: c.Seeds, Critical: 1}
 	}
 	err := c.err / c.Old
-	return Power{run, c.Seeds, c.critical(family, c.DF) * err, stats.StudentQuantile(missRate, c.DF) * err}
+	return Power{run, c.Seeds, float64(c.critical(family, c.DF)*err) + c.Allowance/c.Old, stats.StudentQuantile(missRate, c.DF) * err}
 }
 
 // Forecast returns the power of a future comparison with these results as its baseline. Only the Tolerance, Naming,

@@ -60,6 +60,7 @@ const (
 	NewlyFailed                      // the run fails, and its counterpart did not
 	MissingRun                       // old runs have no counterpart
 	SlowerProgram                    // the new program takes more CPU time
+	NoPeak                           // no load is sustained and meets the condition of a peak any more
 )
 
 // Finding is one reason why a comparison does not pass.
@@ -67,11 +68,14 @@ type Finding struct {
 	Kind    FindingKind
 	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
 	Changes []*Change        // the metrics of a regression, confirmed or not
-	Cause   *Cause           // nil unless Changes is set
+	Cause   *Cause           // nil unless Changes is set; empty if the loads differ
 	Command string           // the command that repeats the runs
 }
 
 func newFinding(kind FindingKind, runs ...*result.Result) Finding {
+	if kind == NewlyFailed { // the run fails without the search that chose its load
+		return Finding{Kind: kind, Runs: runs, Command: runs[0].Command}
+	}
 	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs)}
 }
 
@@ -79,12 +83,15 @@ func newFinding(kind FindingKind, runs ...*result.Result) Finding {
 type ChangedConfiguration struct {
 	old, New []*result.Result // paired by index
 	Changes  []Change         // throughput first
+	Load     *LoadChange      // nil unless a search chose a load, and the outcome has changed
 
 	// These are set only if the configuration has no finding.
 	Possible  []*Change // the unconfirmed losses
 	Tolerated []*Change // the significant losses that do not exceed the tolerance
 	Improved  []*Change // the significant gains that exceed it
 }
+
+func (r *ChangedConfiguration) loadMoved() bool { return r.Load != nil && r.Load.Moved() }
 
 // where returns the changes for which keep is true.
 func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {

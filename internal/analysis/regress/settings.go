@@ -56,7 +56,7 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 		for _, p := range g.pairs {
 			compared = append(compared, p.new)
 			for _, n := range settings {
-				if p.old.Setting(n) == p.new.Setting(n) {
+				if p.old.Setting(n) == p.new.Setting(n) || p.followsPeak(n) {
 					continue
 				}
 				if !slices.Contains(apart, n) {

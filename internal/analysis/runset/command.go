@@ -29,12 +29,12 @@ func WasGiven(r *result.Result, setting string) bool {
 	return slices.ContainsFunc(Flags(r), func(f Flag) bool { return f.Name == names.Resolve(setting) })
 }
 
-// CommandFor returns the command that repeats runs that differ only in their seeds.
+// CommandFor returns the command that repeats runs that differ only in their seeds, with any search for their load.
 func CommandFor(runs []*result.Result) string {
 	if len(runs) == 1 {
-		return runs[0].Command
+		return runs[0].RequestedCommand()
 	}
-	command := seedFlag.ReplaceAllString(runs[0].Command, "")
+	command := seedFlag.ReplaceAllString(runs[0].RequestedCommand(), "")
 	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
 		command += " --run-length single" // the default with this many seeds is pooled
 	}

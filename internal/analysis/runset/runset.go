@@ -206,7 +206,12 @@ func splits(n string, apart []string, runs []*result.Result) bool {
 // results. It prefers the settings that come first in names.
 func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	var apart []string
+	all := Set{Results: slices.Concat(sides...)}
+	peaks := slices.ContainsFunc(all.Results, func(r *result.Result) bool { return r.Peak != nil })
 	for _, n := range names {
+		if peaks && all.DerivedDefault(n) {
+			continue // it changes whenever a peak moves, so it cannot identify a run
+		}
 		if slices.ContainsFunc(sides, func(runs []*result.Result) bool { return splits(n, apart, runs) }) {
 			apart = append(apart, n)
 		}

@@ -177,15 +177,15 @@ func repeatsAll(old, tonight []*reports.Result) bool {
 func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress.Report {
 	commands, matched := map[string]bool{}, map[string]bool{}
 	for _, r := range tonight {
-		commands[r.Command] = true
+		commands[r.RequestedCommand()] = true
 	}
 	kept := slices.DeleteFunc(slices.Clone(old), func(r *reports.Result) bool {
 		repeat := formerdefaults.Command(r)
-		matched[r.Command], matched[repeat] = true, true
-		return !commands[r.Command] && !commands[repeat]
+		matched[r.RequestedCommand()], matched[repeat] = true, true
+		return !commands[r.RequestedCommand()] && !commands[repeat]
 	})
 	if len(kept) > 0 {
-		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[r.Command] })
+		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[r.RequestedCommand()] })
 	}
 	old, tonight = formerdefaults.Explicit(old, tonight)
 	return regress.CompareNearest(old, tonight, tolerance)
@@ -214,14 +214,15 @@ func sameSeries(a, b *reports.Result) bool {
 	return err == nil && changes.Comparable()
 }
 
-// split divides results by whether others has a run with the same command.
+// split divides results by whether others has a run with the same command. The command of a run at peak
+// load does not depend on the load that was found.
 func split(results, others []*reports.Result) (only, both []*reports.Result) {
 	commands := map[string]bool{}
 	for _, r := range others {
-		commands[r.Command] = true
+		commands[r.RequestedCommand()] = true
 	}
 	for _, r := range results {
-		if commands[r.Command] {
+		if commands[r.RequestedCommand()] {
 			both = append(both, r)
 		} else {
 			only = append(only, r)

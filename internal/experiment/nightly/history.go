@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // historyVersion is the format of an entry. It goes up when an older program would misread a
@@ -43,6 +44,8 @@ type summary struct {
 	Throughput float64 `json:"throughput"`
 	AbortRatio float64 `json:"abort_ratio"`
 	P99NS      float64 `json:"p99_ns"`
+	// PeakClients is the load that a search chose, or 0 for a fixed load.
+	PeakClients int `json:"peak_clients,omitempty"`
 	// ProtocolMetrics are those of reports.Entry.ProtocolMetrics, by name. Totals are per commit.
 	ProtocolMetrics map[string]float64 `json:"protocol_metrics,omitempty"`
 }
@@ -54,6 +57,8 @@ func (s *summary) value(name string) float64 {
 		return s.Throughput
 	case "latency_p99_ns":
 		return s.P99NS
+	case result.PeakClientsMetric.Name:
+		return float64(s.PeakClients)
 	default:
 		return s.ProtocolMetrics[name]
 	}
@@ -72,7 +77,11 @@ func summarize(results []*reports.Result) []summary {
 					own[m.PerCommit().Name] = rounded(v, 1e6)
 				}
 			}
-			all = append(all, summary{o.Scenes[i].Title, e.Name, rounded(e.Throughput.Mean, 10), rounded(e.AbortRatio.Mean, 1e4), math.Round(e.P99NS.Mean), own})
+			clients := 0
+			if peak := e.Runs[0].Peak; peak != nil {
+				clients = peak.Clients
+			}
+			all = append(all, summary{o.Scenes[i].Title, e.Name, rounded(e.Throughput.Mean, 10), rounded(e.AbortRatio.Mean, 1e4), math.Round(e.P99NS.Mean), clients, own})
 		}
 	}
 	return all

@@ -12,8 +12,10 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 //go:embed trend.html
@@ -26,7 +28,7 @@ const (
 	maxNights = 90 // in the charts and the table
 )
 
-// charted returns the metrics that have a chart per scenario: throughput, p99 latency, and the
+// charted returns the metrics that have a chart per scenario: throughput, p99 latency, the load of a peak, and the
 // protocols' own.
 func charted(nights []entry) metric.Set {
 	known, own := reports.KnownMetrics(), map[string]float64{}
@@ -35,7 +37,7 @@ func charted(nights []entry) metric.Set {
 			maps.Copy(own, s.ProtocolMetrics)
 		}
 	}
-	all := metric.Set{known.MustParse("throughput"), known.MustParse("p99")}
+	all := metric.Set{known.MustParse("throughput"), known.MustParse("p99"), result.PeakClientsMetric.Metric}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		if m, err := known.ParseStored(name); err == nil {
 			m.Name = name
@@ -60,6 +62,7 @@ type page struct {
 	Charts []template.HTML
 	Rows   []row
 	Older  int
+	Peaks  bool // some configuration runs at peak load
 }
 
 // row is a night, or an accepted baseline, in the table.
@@ -84,6 +87,9 @@ func (d *directory) writeTrend() error {
 	}
 	p := page{Style: template.CSS(draw.CSS()), Older: max(0, len(nights)-maxNights)}
 	nights = nights[p.Older:]
+	p.Peaks = slices.ContainsFunc(nights, func(e entry) bool {
+		return slices.ContainsFunc(e.Runs, func(s summary) bool { return s.PeakClients > 0 })
+	})
 	names, scenarios := protocols(nights)
 	for i, name := range names {
 		var c draw.Canvas
@@ -156,6 +162,9 @@ func lines(m metric.Metric, scenario string, names []string, nights []entry) []l
 			}
 			if first > 0 {
 				l.values[n], l.hints[n] = v/first, strings.Replace(m.Format(v), "/s", " txn/s", 1)
+				if clients := nights[n].Runs[at].PeakClients; clients > 0 && m.Name != result.PeakClientsMetric.Name {
+					l.hints[n] += " at " + units.Plural(clients, "client")
+				}
 			}
 		}
 		all[i] = l

@@ -19,7 +19,7 @@ func TestTrendChartsAreWellFormed(t *testing.T) {
 			e := entry{Time: time.Date(2026, 1, 1+i, 2, 0, 0, 0, time.UTC).Format(time.RFC3339), ID: fmt.Sprint(i), Verdict: "ok", Commit: fmt.Sprintf("%07x", i*7919), CPURatio: 1 + float64(i%3)/100}
 			for j, protocol := range []string{"2pl", "to", "occ", "si"} {
 				for _, under := range []string{"uniform keys", "zipfian 0.8 keys"} {
-					e.Runs = append(e.Runs, summary{under, protocol, 3600 * (1 - float64(i*j)/1000), 0.1, 9e6 * (1 + float64(i%(j+2))/50), nil})
+					e.Runs = append(e.Runs, summary{under, protocol, 3600 * (1 - float64(i*j)/1000), 0.1, 9e6 * (1 + float64(i%(j+2))/50), 0, nil})
 				}
 			}
 			if i%13 == 12 {

@@ -13,6 +13,7 @@ import (
 
 var findingHeadings = map[regress.FindingKind]string{
 	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
+	regress.NoPeak: "FAILED",
 }
 
 // findingText is a finding in words.
@@ -45,6 +46,8 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 			t.why = strings.TrimSpace(v.remedy(f.Changes) + "\n" + causeText(f.Cause))
 		case regress.NewlyFailed:
 			t.what = ": " + label.Failure(run).String()
+		case regress.NoPeak:
+			t.what = ": " + lostPeakText(run)
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:

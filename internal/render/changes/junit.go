@@ -49,7 +49,7 @@ func NewSuite(name string) *Suite {
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	s.Stdout = strings.TrimSpace(strings.Join([]string{s.Stdout, v.possibleLosses(), v.ToleratedLosses()}, "\n"))
+	s.Stdout = strings.TrimSpace(strings.Join(append([]string{s.Stdout, v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed))...), "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(rep.Unconfirmed)
 	for _, run := range rep.Runs {
 		name, failureType := runName(&rep.Naming, run), ""

@@ -71,6 +71,7 @@ func (v View) Brief(limit int) string {
 		lines = append(lines, v.remedy(changes))
 	}
 	lines = append(lines, oneLineEach(v.allMissing())...)
+	lines = append(lines, v.loadChanges(v.named)...)
 	if limit > 1 || findings == nil {
 		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
 	}
@@ -89,10 +90,11 @@ func (v View) briefFinding(f findingText, all bool) string {
 }
 
 // urgency orders the findings of a summary.
-var urgency = map[regress.FindingKind]int{regress.NewlyFailed: 0, regress.SlowerProgram: 1, regress.Regressed: 2, regress.LargeLoss: 3}
+var urgency = map[regress.FindingKind]int{regress.NewlyFailed: 0, regress.NoPeak: 1, regress.SlowerProgram: 2, regress.Regressed: 3, regress.LargeLoss: 4}
 
 var findingNouns = map[regress.FindingKind]string{
 	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.LargeLoss: "inconclusive change",
+	regress.NoPeak: "lost peak",
 }
 
 // countFindings returns a line with the number of omitted findings of each kind, or "". They are sorted by kind.

@@ -20,6 +20,7 @@ var assessments = map[regress.Assessment]string{
 	regress.TooFewCommits:     "not tested",
 	regress.VersionsDiffer:    "versions differ",
 	regress.DefinitionsDiffer: "definitions differ",
+	regress.LoadsDiffer:       "loads differ",
 }
 
 // changeTable has a line with the name of each changed configuration, and a row for each of its metrics.

@@ -111,7 +111,7 @@ func (v View) certainty() []string {
 	if v.Different == 0 {
 		return nil
 	}
-	lines := []string{v.possibleLosses(), v.ToleratedLosses(), v.noRegression()}
+	lines := append(v.loadChanges(len(v.Changed)), v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {
 		lines = append(lines, "Significance: 1% level, Holm-corrected for "+units.Quantity(uint64(v.Tests), "test", "tests")+". The CIs are uncorrected.")
 	}

@@ -34,7 +34,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	ranked := all.Applicable()
 	_, err := io.WriteString(w, prose.Sections(
 		heading, rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
-		crossoverTable(ranked, t.Printer), t.availability(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.intervals(),
+		crossoverTable(ranked, t.Printer), t.availability(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
 		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(t.Notes()...),
@@ -46,7 +46,12 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 type runTables struct{ *runtext.Writer }
 
 func (t runTables) summary() string {
-	g := t.Table("throughput (txn/s)", prose.CIHead, "abort rate", "p50 latency", "p99 latency", "max attempts", "starved", "fairness", "observed isolation", "digest")
+	heads := []string{"throughput (txn/s)", prose.CIHead, "abort rate", "p50 latency", "p99 latency", "max attempts", "starved", "fairness", "observed isolation", "digest"}
+	peaks := slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil })
+	if peaks {
+		heads = slices.Insert(heads, 0, "load (clients)")
+	}
+	g := t.Table(heads...)
 	for _, r := range t.Results {
 		fair := "–"
 		if r.Fairness.Clients != nil {
@@ -56,7 +61,11 @@ func (t runTables) summary() string {
 		if r.HasInterval() {
 			half = "±" + units.Rate(r.Confidence.Throughput.Half)
 		}
-		cells := append(t.QualifiedLabel(r), prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
+		cells := t.QualifiedLabel(r)
+		if peaks {
+			cells = append(cells, r.Clients())
+		}
+		cells = append(cells, prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
 			prose.OrDash(r.Committed, units.Time(r.Latency.P50NS)), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS)),
 			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), units.Share(r.Starved), fair, r.Isolation.Found, shortDigest(r.Digest))
 		g.Add(cells...)

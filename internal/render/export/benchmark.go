@@ -43,6 +43,9 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 			}
 			b.WriteString(" " + prose.Exact(f.Value(r, metric.All)) + " " + f.unit)
 		}
+		if r.Peak != nil {
+			b.WriteString(" " + r.Clients() + " clients")
+		}
 		b.WriteString("\n")
 	}
 	_, err := io.WriteString(w, b.String())

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"io"
 	"slices"
 	"strconv"
@@ -105,19 +106,26 @@ func WideHeader(settings []string) []string {
 }
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
-// setting or parameter that is not among those columns.
+// setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
+// clients is always a number.
 func WriteWideCSV(w io.Writer, results []*result.Result) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
 	swept := slices.DeleteFunc(slices.Concat(s.CSVColumns()), func(name string) bool {
 		return slices.Contains(wideSettings, name) || s.DerivedDefault(name)
 	})
-	out.Write(append(WideHeader(wideSettings), swept...))
+	heads := append(WideHeader(wideSettings), swept...)
+	peaks := slices.ContainsFunc(results, func(r *result.Result) bool { return r.Peak != nil })
+	if peaks {
+		heads = append(heads, "peak_shape", "peak_limit", "peak_resource", "peak_subject_to")
+	}
+	out.Write(heads)
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
 			row = append(row, r.ExactSetting(name))
 		}
+		row[slices.Index(wideSettings, "clients")] = r.Clients()
 		for _, name := range wideMetrics {
 			row = append(row, wideCell(r, name))
 		}
@@ -130,6 +138,9 @@ func WriteWideCSV(w io.Writer, results []*result.Result) error {
 		row = append(row, r.Command)
 		for _, name := range swept {
 			row = append(row, r.ExactSetting(name))
+		}
+		if peak := cmp.Or(r.Peak, &result.Peak{}); peaks {
+			row = append(row, string(peak.Shape), string(peak.Limit), peak.Resource, peak.SubjectTo)
 		}
 		out.Write(row)
 	}
