@@ -7,11 +7,18 @@ const FormatVersion = 1
 
 // File is the content of a result file. The fields that may differ between builds come first.
 type File struct {
-	Version    int         `json:"version"` // the FormatVersion of the writer
-	Commit     string      `json:"commit"`  // the source revision of the writer, or "" if it is unknown
+	Version    int         `json:"version"`        // the FormatVersion of the writer
+	Commit     string      `json:"commit"`         // the source revision of the writer, or "" if it is unknown
+	Part       *Part       `json:"part,omitempty"` // set if the file has only the runs of one --part
 	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
 	Crossovers []Crossover `json:"crossovers,omitempty"`
 	Runs       []*Result   `json:"runs"`
+}
+
+// Part identifies one of the parts into which --part divides a sweep.
+type Part struct {
+	Index int `json:"index"` // from 1
+	Count int `json:"count"`
 }
 
 // SeedMeans has the means of a group of runs that differ only in their seeds.

@@ -2,6 +2,7 @@ package spec
 
 import (
 	"fmt"
+	"io/fs"
 	"slices"
 	"strconv"
 
@@ -11,9 +12,19 @@ import (
 
 var coreTheta = strconv.FormatFloat(workloads.CoreTheta, 'g', -1, 64)
 
+// readYCSB reads a property file from Spec.Files if it is there, and otherwise from the operating system.
+func (in *inputFiles) readYCSB(path string) (*workloads.YCSBFile, error) {
+	if in.fsys != nil {
+		if text, err := fs.ReadFile(in.fsys, path); err == nil {
+			return workloads.ParseYCSB(path, string(text))
+		}
+	}
+	return workloads.LoadYCSB(in.resolve(path))
+}
+
 // loadYCSB reads a YCSB property file. Settings that are already given take precedence over it.
 func (p *parser) loadYCSB(path string) error {
-	file, err := workloads.LoadYCSB(p.files.resolve(path))
+	file, err := p.files.readYCSB(path)
 	if err != nil {
 		return fmt.Errorf("ycsb-file: %w", err)
 	}

@@ -2,52 +2,42 @@ package cli
 
 import (
 	"cmp"
-	"context"
-	"encoding/json"
-	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/input"
 	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
 	"interleave/internal/render/calreport"
-	"interleave/reports"
 	"interleave/reports/figures"
 	"interleave/sim/spec"
 )
 
 // calibrateCommand implements simulate calibrate.
 type calibrateCommand struct {
-	env      *environment
-	settings settingsFlags
-	options  calibrate.Options
-	jobs     int
-	out      string
-	format   outputFormat
-	details  bool
+	searchCommand
+	options calibrate.Options
 }
 
-// The entries of --out, beside the calibrated specs and the figures.
-const (
-	calibrationFile = "calibration.json"
-	calibrationRuns = "runs"
-)
+// calibrationOptions is what a calibration is asked beside its settings.
+type calibrationOptions struct {
+	calibrate.Options
+	Measurements string `json:"measurements"` // the text of the table
+	file         string // its name, for errors
+}
 
 func newCalibrateCommand(env *environment) *cobra.Command {
-	cmd := &calibrateCommand{env: env, format: formatAnswer}
+	cmd := &calibrateCommand{searchCommand: searchCommand{env: env}}
 	c := &cobra.Command{
 		Use:   "calibrate FILE",
 		Short: "Fit costs to your measurements, and test the predictions",
 		Long: `Read a table with one measurement in each row, whose columns are settings and
 metrics. Fit the costs of --fit to the rows of --on, predict the other rows,
 and report the errors. Without --fit, only compare. FILE is CSV, as a
-spreadsheet or --format csv-wide writes it, or - for standard input.
+spreadsheet or --format csv-wide writes it, or - for standard input. --out
+also writes the calibrated spec.
 
 All settings of simulate run apply where the table has no value. The exit code
 is 1 if a run fails a check; a large error is not a failure.`,
@@ -72,147 +62,95 @@ is 1 if a run fails a check; a large error is not a failure.`,
 	c.Flags().StringArrayVar(&cmd.options.On, "on", nil, "fit only on the rows that meet this `condition`, such as clients=1 or 'clients <= 4 and protocol=2pl,occ'; may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Metric, "metric", nil, "`metrics` to fit on, comma-separated (default: throughput; latency in an open loop)")
 	c.Flags().StringArrayVar(&cmd.options.Ignore, "ignore", nil, "`columns` to ignore, comma-separated, by heading or number; may be repeated")
-	jobsVar(c, &cmd.jobs, "runs")
-	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
+	cmd.define(c)
 	c.Flags().BoolVar(&cmd.details, "details", false, "show every metric of every row")
-	outputVar(c, &cmd.out, "out", directoryOutput, "write the calibrated spec, the JSON, the figures and the runs to this directory; repeating the command executes only the missing runs")
 	return c
 }
 
 func (cmd *calibrateCommand) run(c *cobra.Command, args []string) error {
-	if cmd.details && cmd.format != formatAnswer {
-		return badf("details: cannot be used with --format %s: want only one of them", cmd.format)
+	if err := cmd.resolveFlags(); err != nil {
+		return err
 	}
-	plan, err := cmd.plan(args[0])
+	if args[0] == "-" && cmd.settings.file == "-" {
+		return badf("spec: standard input already has the measurements: want a file")
+	}
+	text, err := readInput(args[0], cmd.env.in, calibrate.MaxBytes)
 	if err != nil {
 		return bad(err)
 	}
-	for _, text := range plan.Notes {
-		cmd.env.note(text)
-	}
-	if cmd.out != "" {
-		if err := os.MkdirAll(cmd.out, 0o777); err != nil {
-			return badf("out: %w: want a writable directory", err)
-		}
-		if err := checkWritable("out", filepath.Join(cmd.out, calibrationFile)); err != nil {
-			return err
-		}
-	}
-	report, err := cmd.calibrate(c.Context(), plan)
+	plan, err := planCalibration(cmd.env, &cmd.settings, &calibrationOptions{cmd.options, string(text), args[0]})
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(report.Rows, func(r calreport.Row) bool { return r.Failed }) {
-		cmd.env.fail()
-	}
-	// The files come first, because printing to a closed pipe kills the process.
-	written, filesErr := cmd.save(plan, report)
-	if cmd.format == formatJSON {
-		return cmp.Or(resultsWriteError(report.WriteJSON(cmd.env.out)), filesErr)
-	}
-	cmd.env.show(report.Text(styler, cmd.env.terminal.width, calreport.Detail(cmd.details)))
-	if written != nil {
-		describe(cmd.env.err, "%-7s", "Saved", input.Printable(filepath.Clean(cmd.out))+string(filepath.Separator)+": "+strings.Join(written, " "))
-	}
-	return filesErr
+	return cmd.execute(c.Context(), plan)
 }
 
-func (cmd *calibrateCommand) plan(file string) (*calibrate.Plan, error) {
-	if file == "-" && cmd.settings.file == "-" {
-		return nil, badf("spec: standard input already has the measurements: want a file")
+func planCalibration(env *environment, settings *settingsFlags, options *calibrationOptions) (*searchPlan, error) {
+	if err := checkCalibrationSettings(env, settings); err != nil {
+		return nil, bad(err)
 	}
-	text, err := readInput(file, cmd.env.in, calibrate.MaxBytes)
-	if err != nil {
-		return nil, err
-	}
-	if err := cmd.checkSettings(); err != nil {
-		return nil, err
-	}
-	source := calibrate.Source{HasFile: cmd.settings.file != "" || cmd.settings.link != ""}
-	for _, s := range cmd.settings.given {
+	source := calibrate.Source{HasFile: settings.file != "" || settings.link != ""}
+	for _, s := range settings.given {
 		source.Flags.Add(s.name, s.value)
 	}
 	source.Load = func(flags calibrate.Settings) (*spec.Spec, error) {
-		cmd.settings.given = nil
+		ofRow := *settings
+		ofRow.given = nil
 		for _, c := range flags {
-			cmd.settings.given = append(cmd.settings.given, setting{c.Setting, calibrate.Argument(c)})
+			ofRow.given = append(ofRow.given, setting{c.Setting, calibrate.Argument(c)})
 		}
-		return cmd.settings.load(cmd.env.in)
+		return ofRow.load(env.in)
 	}
-	return calibrate.New(file, string(text), source, cmd.options)
+	plan, err := calibrate.New(cmp.Or(options.file, "measurements"), options.Measurements, source, options.Options)
+	if err != nil {
+		return nil, bad(err)
+	}
+	run := func(execute search.Executor) (*searchResult, error) {
+		report, err := plan.Run(execute)
+		if err != nil {
+			return nil, err
+		}
+		return calibrationResult(plan, report), nil
+	}
+	return &searchPlan{kind: store.Calibration, options: options, notes: plan.Notes, run: run, runPart: plan.RunPart}, nil
 }
 
-// checkSettings returns an error of the flags or the spec file, which would otherwise be blamed on the first row.
-// A testbed's configuration can be checked only with a row, whose protocol may replace one that is refused.
-func (cmd *calibrateCommand) checkSettings() error {
-	_, err := cmd.settings.load(cmd.env.in)
-	if err != nil && testbed.Detect(cmd.settings.text) != testbed.None {
-		return cmd.settings.applyFlags(spec.New())
+// checkCalibrationSettings returns an error of the flags or the spec file, which would otherwise be blamed on the
+// first row. A testbed's configuration can be checked only with a row, whose protocol may replace one that is refused.
+func checkCalibrationSettings(env *environment, settings *settingsFlags) error {
+	_, err := settings.load(env.in)
+	if err != nil && testbed.Detect(settings.text) != testbed.None {
+		return settings.applyFlags(spec.New())
 	}
 	return err
 }
 
-// calibrate executes the runs of a plan, or reuses those that --out has stored.
-func (cmd *calibrateCommand) calibrate(ctx context.Context, plan *calibrate.Plan) (*calreport.Report, error) {
-	store := ""
-	if cmd.out != "" {
-		store = filepath.Join(cmd.out, calibrationRuns)
+func calibrationResult(plan *calibrate.Plan, r *calreport.Report) *searchResult {
+	return &searchResult{
+		failed: slices.ContainsFunc(r.Rows, func(row calreport.Row) bool { return row.Failed }),
+		text: func(env *environment, details bool) string {
+			return r.Text(styler, env.terminal.width, calreport.Detail(details))
+		},
+		json:  r.WriteJSON,
+		extra: func(note func(string)) ([]figures.File, error) { return calibrationFiles(plan, r, note) },
 	}
-	e := newSearchExecutor(cmd.env, nil, cmd.jobs, store)
-	defer e.status.Stop()
-	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		return e.runBatch(ctx, stage, jobs)
-	})
 }
 
-// save writes the files of --out, and returns their names in short.
-func (cmd *calibrateCommand) save(plan *calibrate.Plan, report *calreport.Report) (written []string, _ error) {
-	if cmd.out == "" {
-		return nil, nil
-	}
-	files, err := figures.Calibration(report)
+// calibrationFiles returns the figures and the calibrated specs, and enters their names in the report.
+func calibrationFiles(plan *calibrate.Plan, r *calreport.Report, note func(string)) ([]figures.File, error) {
+	files, err := figures.Calibration(r)
 	if err != nil {
-		return nil, fmt.Errorf("out: %w", err)
+		return nil, err
 	}
 	for _, f := range files {
-		report.Figures = append(report.Figures, f.Name)
+		r.Figures = append(r.Figures, f.Name)
 	}
-	specs, warnings := plan.Specs(report)
+	specs, warnings := plan.Specs(r)
 	for _, text := range warnings {
-		cmd.env.note(text)
+		note(text)
 	}
 	for _, s := range specs {
-		files, report.Specs = append(files, figures.File(s)), append(report.Specs, s.Name)
+		files, r.Specs = append(files, figures.File(s)), append(r.Specs, s.Name)
 	}
-	var text strings.Builder
-	if err := report.WriteJSON(&text); err != nil {
-		return nil, fmt.Errorf("out: %w", err)
-	}
-	cmd.removeEarlierFiles(slices.Concat(report.Specs, report.Figures))
-	for _, f := range append(files, figures.File{Name: calibrationFile, Text: text.String()}) {
-		if err := writeFile("out", filepath.Join(cmd.out, f.Name), f.Text); err != nil {
-			return nil, err
-		}
-	}
-	if written = slices.Clone(report.Specs); len(written) > 1 {
-		written = []string{"calibrated-PROTOCOL.yaml"}
-	}
-	return append(written, calibrationFile, "predicted-*.{pdf,svg,csv}"), nil
-}
-
-// removeEarlierFiles removes the specs and figures of an earlier calibration in --out that this one does not replace.
-// They would pass for its results.
-func (cmd *calibrateCommand) removeEarlierFiles(current []string) {
-	var earlier struct{ Specs, Figures []string }
-	text, err := os.ReadFile(filepath.Join(cmd.out, calibrationFile))
-	if err != nil || json.Unmarshal(text, &earlier) != nil {
-		return
-	}
-	for _, name := range slices.Concat(earlier.Specs, earlier.Figures) {
-		isSpec, _ := filepath.Match("calibrated*.yaml", name)
-		isFigure, _ := filepath.Match("predicted-*", name)
-		if (isSpec || isFigure) && !slices.Contains(current, name) {
-			_ = os.Remove(filepath.Join(cmd.out, name)) // the user may have removed it
-		}
-	}
+	return files, nil
 }

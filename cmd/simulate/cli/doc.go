@@ -35,6 +35,7 @@
 //   - settingsFlags: the flags of the settings table, with --spec and --link.
 //   - executor: executes runs with a progress bar, and stores them under --out.
 //   - output: prints results in the selected format, and applies --metric and --require.
+//   - searchCommand: executes a searchPlan, whole or in parts, and saves and prints its result.
 //   - reportFiles: writes the files of --html and --figures.
 //
 // A subcommand returns an error from badf for bad input (exit code 2), and any other error if it

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/timeline"
@@ -87,25 +88,27 @@ type searchExecutor struct {
 	done int // runs of the completed batches
 }
 
-// newSearchExecutor returns an executor that stores its runs in the directory out, unless that is "". The caller
-// must stop its status.
-func newSearchExecutor(env *environment, s *spec.Spec, parallel int, out string) *searchExecutor {
+// newSearchExecutor returns an executor that keeps its runs in stored. The caller must stop its status.
+func newSearchExecutor(env *environment, stored store.Sweep, parallel int) *searchExecutor {
 	env.setGracePeriod(reportGrace)
 	status := pool.NewStatus(env.err)
-	return &searchExecutor{executor: executor{env: env, parallel: parallel, store: store.Sweep{Dir: out, Spec: s, Log: status}, status: status}}
+	stored.Log = status
+	return &searchExecutor{executor: executor{env: env, parallel: parallel, store: stored, status: status}}
 }
 
-// runBatch is like runJobs, but an interrupt is an error. stage names the batch in the status line.
-func (e *searchExecutor) runBatch(ctx context.Context, stage string, jobs []pool.Job) ([]*reports.Result, error) {
-	e.status.ShowStage(stage, fmt.Sprintf("runs %d to %d", e.done+1, e.done+len(jobs)))
-	results, err := e.runJobs(ctx, jobs)
-	if ctx.Err() != nil {
-		advice := "use --out to make it resumable"
-		if e.store.Dir != "" {
-			advice = "repeat the command to resume"
+// batches returns a function that is like runJobs, except that an interrupt is an error.
+func (e *searchExecutor) batches(ctx context.Context) search.Executor {
+	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
+		e.status.ShowStage(stage, fmt.Sprintf("runs %d to %d", e.done+1, e.done+len(jobs)))
+		results, err := e.runJobs(ctx, jobs)
+		if ctx.Err() != nil {
+			advice := "use --out to make it resumable"
+			if e.store.Dir != "" {
+				advice = "repeat the command to resume"
+			}
+			return nil, exit.Interrupted("search interrupted after " + plural(e.done, "run") + ": " + advice)
 		}
-		return nil, exit.Interrupted("search interrupted after " + plural(e.done, "run") + ": " + advice)
+		e.done += len(jobs)
+		return results, err
 	}
-	e.done += len(jobs)
-	return results, err
 }

@@ -47,10 +47,12 @@ var (
 	traceFile    = &fileKind{"an event trace", "open it in Perfetto"}
 	schemaFile   = &fileKind{"the JSON Schema of spec files", "no command reads it, but an editor does"}
 	labOutput    = &fileKind{"JSON output of simulate lab", "no command reads it"}
-	calibration  = &fileKind{"JSON output of simulate calibrate", "no command reads it, but repeating the command with its --out prints it again"}
+	calibration  = &fileKind{"JSON output of simulate calibrate", "no command reads it, but simulate report prints the --out directory of the calibration"}
+	partOutput   = &fileKind{"the JSON output of one part of a search", "it has no results: repeat the command without --part"}
+	requestFile  = &fileKind{"the request of a search", "pass its directory to simulate report or simulate verify"}
 	scheduleJSON = &fileKind{"JSON output of simulate schedule", "no command reads it"}
 	sweepDir     = &fileKind{"an --out directory of simulate run", "read it with simulate report PATH, simulate verify PATH or simulate compare"}
-	searchDir    = &fileKind{"a directory of stored runs without a spec, as simulate tune --out and sensitivity --out write", "read it with simulate report PATH, or repeat the command that wrote it"}
+	searchDir    = &fileKind{"an --out directory of a search, such as simulate tune --out writes", "read it with simulate report PATH or simulate verify PATH"}
 	nightlyDir   = &fileKind{"the directory of a nightly job", "use it with simulate nightly --dir PATH"}
 	labDir       = &fileKind{"a lab", "run it with simulate lab PATH"}
 	elleEDN      = &fileKind{"a Jepsen or Elle history in EDN", foreignHistory}
@@ -159,7 +161,7 @@ func kindAt(path string) *fileKind {
 		return kindOfDir(path)
 	case !info.Mode().IsRegular():
 		return nil
-	case filepath.Base(path) == store.SumsFile:
+	case filepath.Base(path) == store.SumsFile, filepath.Ext(path) == ".sha256":
 		return sumsFile
 	case strings.EqualFold(filepath.Ext(path), ".sql"):
 		return sqlFile
@@ -179,7 +181,7 @@ func kindOfDir(dir string) *fileKind {
 	switch hasSpec := store.Exists(dir, store.SpecFile); {
 	case hasSpec && (runs != nil || store.Exists(dir, store.SumsFile)):
 		return sweepDir
-	case runs != nil:
+	case runs != nil, len(store.KindsIn(dir)) > 0:
 		return searchDir
 	case store.Exists(dir, "lab.yaml"):
 		return labDir
@@ -200,6 +202,8 @@ var jsonKinds = []struct {
 	{[]string{"format_version", "reversals"}, analysisFile},
 	{[]string{"format_version", "questions"}, analysisFile}, // Likewise.
 	{[]string{"format_version", "fitted"}, calibration},
+	{[]string{"part", "search"}, partOutput},
+	{[]string{"format_version", "settings", "options"}, requestFile},
 	{[]string{"history"}, historyFile},
 	{[]string{"id", "runs"}, nightlyFile},
 	{[]string{"id", "verdict"}, nightlyFile},

@@ -9,13 +9,17 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/htmlreport"
+	"interleave/internal/experiment/search"
+	"interleave/internal/render/export"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/figures"
+	runresult "interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -49,6 +53,7 @@ type output struct {
 	metrics metricFlags
 	files   reportFiles
 	suggest suggest.Context
+	part    search.Part // It is set if the results are only those of one part.
 }
 
 // define adds the flags to c.
@@ -93,6 +98,9 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	var err error
 	switch o.format {
 	case formatJSON:
+		if o.isPart() {
+			return o.printPartJSON(results)
+		}
 		return by.WriteJSON(out, results, commitFor(results))
 	case formatBench:
 		return reports.WriteBenchmark(out, results)
@@ -111,6 +119,31 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	}
 	o.env.show(text.String())
 	return err
+}
+
+func (o *output) isPart() bool { return o.part.Count > 0 }
+
+// markPart says that the results are those of one part: above them in the text formats, and otherwise on standard
+// error, unless the JSON has a field for it.
+func (o *output) markPart() {
+	const what = "These are only the runs of this part."
+	switch {
+	case !o.isPart():
+	case o.format.isText():
+		o.env.show(partHeading(o.part, what) + "\n")
+	case o.format != formatJSON:
+		o.env.notef("part %v: %s %s", o.part, what, partAdvice)
+	}
+}
+
+func (o *output) printPartJSON(results []*reports.Result) (err error) {
+	var by rank.By
+	if ranking := o.metrics.rank.by; !ranking.Default() {
+		if by, err = rank.Parse(ranking.Metric().String(), results); err != nil {
+			return err
+		}
+	}
+	return export.WritePartJSON(o.env.out, by, results, commitFor(results), new(runresult.Part(o.part)))
 }
 
 // noteCaveats prints the caveats and warnings of the results on standard error.
@@ -149,7 +182,9 @@ func (o *output) checkThresholds(results []*reports.Result) {
 
 // writeHTML writes the report of --html, if it was requested.
 func (o *output) writeHTML(s *spec.Spec, results []*reports.Result, pictures htmlreport.Pictures) error {
-	return o.files.writeHTML(func(w io.Writer) error { return htmlreport.Write(w, s, results, pictures, o.metrics.rank.by) })
+	return o.files.writeHTML(func(w io.Writer) error {
+		return htmlreport.WritePart(w, s, results, pictures, o.metrics.rank.by, o.part)
+	})
 }
 
 // writeFigures writes the charts of --figures, if they were requested.

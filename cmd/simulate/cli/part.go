@@ -4,20 +4,45 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"interleave/internal/base/exit"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/seeds"
 	"interleave/sim/spec"
 )
 
-// partFlag is the value of --part, which splits a sweep among several jobs. The value i/n selects every n-th
-// run, starting with the i-th. Adjacent runs take similar time, so this balances the jobs. The value auto takes
-// i and n from environment variables.
+// partFlag is the value of --part, which splits a sweep or a search among several jobs. The value i/n selects the
+// i-th of n parts. The value auto takes i and n from environment variables.
 type partFlag struct {
 	i, n int
 	auto bool
 	note string // explains why auto selects the whole sweep
+}
+
+// define adds the flag to c. whole names what it splits.
+func (p *partFlag) define(c *cobra.Command, whole string) {
+	c.Flags().Var(p, "part", "with --out, execute one part of a "+whole+", such as 2/4 for the second of four; auto takes the part number from Slurm, Kubernetes or the CI system")
+}
+
+// check resolves auto, and requires the directory of --out.
+func (p *partFlag) check(env *environment, out string) error {
+	if err := p.resolve(os.Getenv); err != nil {
+		return err
+	}
+	if p.isSet() && out == "" {
+		return badf("part: %s needs an output directory: want --out DIR, shared by all parts", p)
+	}
+	if p.note != "" {
+		env.note(p.note)
+	}
+	return nil
 }
 
 func (p *partFlag) isSet() bool { return p.n > 0 }
@@ -156,21 +181,32 @@ func slurmPart(id, count int, getenv func(string) string) (int, error) {
 	return (id-low)/step + 1, nil
 }
 
-// selectRuns returns the runs of the part, or all the runs if the flag is not set. An empty part is
-// not an error, because an array may have more jobs than the sweep has runs.
-func (p *partFlag) selectRuns(env *environment, runs []spec.Run) []spec.Run {
+// part returns the selected part, which has all the work if the flag is not set.
+func (p *partFlag) part() search.Part { return search.Part{Index: p.i, Count: p.n} }
+
+// selectRuns returns the runs of the part, or all the runs if the flag is not set. If a search chooses their load,
+// the seeds of a row stay together, because they share it. An empty part is not an error, because an array may have
+// more jobs than the sweep has runs.
+func (p *partFlag) selectRuns(env *environment, runs []spec.Run, searched bool) []spec.Run {
 	if !p.isSet() {
 		return runs
 	}
-	if p.note != "" {
-		env.note(p.note)
-	}
-	var selected []spec.Run
-	for i := p.i - 1; i < len(runs); i += p.n {
-		selected = append(selected, runs[i])
+	selected, size := search.Select(p.part(), runs), plural(len(runs), "run")
+	if searched {
+		rows := seeds.Group(runs)
+		selected, size = slices.Concat(search.Select(p.part(), rows)...), plural(len(rows), "row")
 	}
 	if selected == nil {
-		env.notef("part %s is empty: the sweep has only %s", p, plural(len(runs), "run"))
+		env.notef("part %s is empty: the sweep has only %s", p, size)
 	}
 	return selected
 }
+
+// partHeading returns the lines that mark the output of a part. what is a sentence on what the part has done.
+func partHeading(p search.Part, what string) string {
+	var text layout.Text
+	text.Wrap(styler.Wait("PART "+p.String())+"  ", what+" "+partAdvice)
+	return text.String()
+}
+
+const partAdvice = "For the whole result, repeat the command without --part once all parts have ended."

@@ -10,14 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/upgrade"
-	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/tune"
-	"interleave/internal/render/sensreport"
 	"interleave/reports"
-	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -38,7 +34,8 @@ PATH is a directory written by simulate run --out, a file written by simulate
 run --format json, or - for standard input. Several paths are merged into one
 comparison; duplicate runs count once.
 
-PATH can also be one file written by simulate tune --format json.`,
+PATH can also be the --out directory of --until, tune, sensitivity or
+calibrate, or one file written by tune or sensitivity with --format json.`,
 		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
   simulate report sweep --metric p99 --require 'abort_ratio < 50%'
   simulate report sweep --html sweep.html
@@ -64,6 +61,9 @@ func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
 		if kind := cmd.kindOf(path); kind == tuningFile || kind == analysisFile {
 			return cmd.reportSearch(c, path, kind)
 		}
+	}
+	if kinds := store.KindsIn(paths[0]); len(paths) == 1 && len(kinds) > 0 {
+		return cmd.reportSearchDir(c, paths[0], kinds)
 	}
 	return cmd.reportRuns(paths)
 }
@@ -190,51 +190,4 @@ func (cmd *reportCommand) kindOf(path string) *fileKind {
 	cmd.env.in = in
 	head, _ := in.Peek(headBytes) // Peek returns all of a shorter input.
 	return kindOfText(head)
-}
-
-// reportSearch presents a stored result as simulate tune or simulate sensitivity does.
-func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *fileKind) error {
-	o, allowed := &cmd.output, "--format, --html or --figures"
-	refused, formats := []string{"metric", "require", "charts"}, []outputFormat{formatAnswer, formatJSON}
-	if kind == tuningFile {
-		refused = append(refused, "details")
-	} else {
-		allowed, formats = "--details, "+allowed, append(formats, formatTable)
-	}
-	for _, flag := range refused {
-		if c.Flags().Changed(flag) {
-			return badf("%s: does not apply to %s, which is %s: want only %s", flag, path, kind.what, allowed)
-		}
-	}
-	switch {
-	case c.Flags().NArg() > 1:
-		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, kind.what, shell.Quote(path))
-	case !slices.Contains(formats, o.format):
-		return badf("format: %s does not apply to %s, which is %s: want answer or json", o.format, path, kind.what)
-	}
-	text, err := readInput(path, cmd.env.in, tune.MaxReportBytes)
-	if err != nil {
-		return bad(err)
-	}
-	if kind == analysisFile {
-		r, err := sensreport.Read(text)
-		if err != nil {
-			return badf("%s: cannot read this result of simulate sensitivity: %w", path, err)
-		}
-		if err := o.files.prepare(); err != nil {
-			return err
-		}
-		return showSensitivity(cmd.env, r, o.format, &o.files)
-	}
-	r, err := tune.ReadReport(text)
-	if err != nil {
-		return badf("%s: cannot read this result of simulate tune: %w", path, err)
-	}
-	if err := o.files.prepare(); err != nil {
-		return err
-	}
-	if r.Version != sim.Version {
-		cmd.noteFormerDefaults(r.Version)
-	}
-	return showTuning(cmd.env, r, o.format, &o.files)
 }

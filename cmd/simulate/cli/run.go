@@ -2,7 +2,6 @@ package cli
 
 import (
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -55,7 +54,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, CSV data, PDF figures and an HTML report in this directory; repeating or extending the command executes only the missing runs")
 	c.Flags().Var(&cmd.until, "until", "find the highest load before a condition such as 'p99 > 50ms' is met; varies the number of clients, or the arrival rate in an open loop")
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")
-	c.Flags().Var(&cmd.part, "part", "with --out, execute one part of a sweep, such as 2/4 for the second of four; auto takes the part number from Slurm, Kubernetes or the CI system")
+	cmd.part.define(c, "sweep or search")
 	c.Flags().BoolVar(&cmd.printSpec, "print-spec", false, "print the settings as a spec file instead of running")
 	c.Flags().StringVar(&cmd.printLink, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base URL given as --print-link=URL")
 	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + defaultWebAddress + "/"
@@ -86,7 +85,8 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 		return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", name)
 	}
 	cmd.output.noteUnusedMetric()
-	runs := cmd.part.selectRuns(cmd.env, all)
+	runs := cmd.part.selectRuns(cmd.env, all, cmd.until.isSet() || hasPeaks(all))
+	cmd.output.part = cmd.part.part()
 	if err := cmd.checkFollow(runs); err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	}
 	switch {
 	case cmd.until.isSet():
-		return findLimits(ctx, sw, runs, cmd.until.condition)
+		return cmd.findLimits(ctx, sw, all, runs)
 	case cmd.fixes:
 		return compareFixes(ctx, sw, runs)
 	case cmd.follow.isSet():
@@ -130,14 +130,14 @@ func (cmd *runCommand) expand(s *spec.Spec) ([]spec.Run, error) {
 // newSweep returns the sweep of s. all holds every run of s, including those that --part does not select.
 func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
 	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Log: cmd.env.err}
-	if cmd.until.isSet() {
-		stored.Runs = nil // The search chooses its runs as it goes, so the directory may have others.
-	}
 	var modes pool.Chooser
 	switch {
 	case s.Texts("replication") != nil || cmd.trace != "" || cmd.fixes || cmd.wall: // --wall measures the library too.
 	case cmd.until.isSet():
 		modes = &pool.SearchModes{}
+		for i := range all { // Every part must begin with the same run.
+			modes.Of(&all[i])
+		}
 	default:
 		modes = pool.ChooseModes(all)
 	}
@@ -154,24 +154,23 @@ func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
 
 // resolveFlags resolves --part auto and --details, and rejects conflicting flags.
 func (cmd *runCommand) resolveFlags(c *cobra.Command) error {
-	if err := cmd.part.resolve(os.Getenv); err != nil {
+	if err := cmd.part.check(cmd.env, cmd.out); err != nil {
 		return err
 	}
 	traced := cmd.follow.isSet() || cmd.svg != "" || cmd.trace != ""
 	switch {
-	case cmd.part.isSet() && cmd.out == "":
-		return badf("part: %s needs an output directory: want --out DIR, shared by all parts", &cmd.part)
 	case cmd.until.isSet() && traced:
 		return badf("until: cannot be used with --follow, --svg or --trace: run the search first, then use them with a fixed load")
 	case cmd.fixes && (cmd.until.isSet() || traced || cmd.part.isSet()):
 		return badf("fixes: cannot be used with --until, --follow, --svg, --trace or --part")
-	case cmd.until.isSet() && cmd.part.isSet():
-		return badf("until: cannot be used with --part: each step of the search depends on the previous one")
 	case cmd.wall && cmd.out != "":
 		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
 	}
 	if err := cmd.output.resolve(); err != nil {
 		return err
+	}
+	if cmd.until.isSet() && cmd.out != "" {
+		cmd.settings.recordFiles()
 	}
 	if name := firstEnabled(c, "until", "fixes", "follow", "part", "print-spec"); name != "" && cmd.printLink != "" {
 		return badf("print-link: cannot be used with --%s, which a link cannot express: want only one of them", name)

@@ -1,34 +1,26 @@
 package cli
 
 import (
-	"context"
 	"io"
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/sensitivity"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/sensreport"
-	"interleave/reports"
 	"interleave/reports/figures"
 	"interleave/reports/page"
-	"interleave/sim/spec"
 )
 
 // sensitivityCommand implements simulate sensitivity.
 type sensitivityCommand struct {
-	env      *environment
-	settings settingsFlags
-	options  sensitivity.Options
-	jobs     int
-	out      string
-	format   outputFormat
-	details  bool
-	files    reportFiles
+	searchCommand
+	options sensitivity.Options
 }
 
 func newSensitivityCommand(env *environment) *cobra.Command {
-	cmd := &sensitivityCommand{env: env, format: formatAnswer}
+	cmd := &sensitivityCommand{searchCommand: searchCommand{env: env}}
 	c := &cobra.Command{
 		Use:   "sensitivity",
 		Short: "Test whether a ranking survives other assumptions",
@@ -49,68 +41,55 @@ reversal is not a failure.`,
 	cmd.settings.define(c)
 	textVar(c, &cmd.options.Metric, "metric", "a metric, such as p99 or long.starved", "`metric` to rank by, overall or as CLASS.METRIC (default: throughput)")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "try only these `settings`, even if given: NAME,NAME or NAME=VALUES; may be repeated")
-	jobsVar(c, &cmd.jobs, "runs")
-	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
+	cmd.define(c)
 	c.Flags().BoolVar(&cmd.details, "details", false, "show every reversal, and why an alternative is undecided or not possible")
-	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs in this directory; repeating the command executes only the missing runs")
 	cmd.files.define(c)
 	return c
 }
 
 func (cmd *sensitivityCommand) run(c *cobra.Command, _ []string) error {
-	if cmd.details && cmd.format != formatAnswer {
-		return badf("details: cannot be used with --format %s: want only one of them", cmd.format)
+	if err := cmd.resolveFlags(); err != nil {
+		return err
 	}
-	if cmd.details {
-		cmd.format = formatTable
-	}
-	s, runs, err := cmd.settings.expand(cmd.env, sensitivity.Expand)
+	plan, err := planSensitivity(cmd.env, &cmd.settings, &cmd.options)
 	if err != nil {
 		return err
 	}
-	plan, err := sensitivity.New(s, runs, cmd.options)
-	if err != nil {
-		return bad(err)
-	}
-	for _, text := range plan.Notes {
-		cmd.env.note(text)
-	}
-	if err := cmd.files.prepare(); err != nil {
-		return err
-	}
-	report, err := cmd.analyze(c.Context(), s, plan)
-	if err != nil {
-		return err
-	}
-	return showSensitivity(cmd.env, report, cmd.format, &cmd.files)
+	return cmd.execute(c.Context(), plan)
 }
 
-// analyze executes the runs of a plan, or reuses those that --out has stored.
-func (cmd *sensitivityCommand) analyze(ctx context.Context, s *spec.Spec, plan *sensitivity.Plan) (*sensreport.Report, error) {
-	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
-	defer e.status.Stop()
-	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		return e.runBatch(ctx, stage, jobs)
-	})
+func planSensitivity(env *environment, settings *settingsFlags, options *sensitivity.Options) (*searchPlan, error) {
+	s, runs, err := settings.expand(env, sensitivity.Expand) // A link may set options.
+	if err != nil {
+		return nil, err
+	}
+	plan, err := sensitivity.New(s, runs, *options)
+	if err != nil {
+		return nil, bad(err)
+	}
+	run := func(execute search.Executor) (*searchResult, error) {
+		report, err := plan.Run(execute)
+		if err != nil {
+			return nil, err
+		}
+		return sensitivityResult(report), nil
+	}
+	return &searchPlan{kind: store.Sensitivity, spec: s, options: options, notes: plan.Notes, run: run, runPart: plan.RunPart}, nil
 }
 
-// showSensitivity writes the requested files for a result of simulate sensitivity, and prints it.
-func showSensitivity(env *environment, r *sensreport.Report, format outputFormat, files *reportFiles) error {
-	if len(r.Failures) > 0 {
-		env.fail()
+func sensitivityResult(r *sensreport.Report) *searchResult {
+	return &searchResult{
+		failed: len(r.Failures) > 0,
+		text: func(env *environment, details bool) string {
+			detail := sensreport.Brief
+			if details {
+				detail = sensreport.Full
+			}
+			detail.Program = env.program.invocation
+			return r.Text(styler, env.terminal.width, detail)
+		},
+		json:   r.WriteJSON,
+		page:   func(w io.Writer) error { return page.WriteSensitivity(w, r) },
+		charts: func() ([]figures.File, error) { return figures.Sensitivity(r) },
 	}
-	defer files.list(env, format)
-	filesErr := files.write(func(w io.Writer) error { return page.WriteSensitivity(w, r) },
-		func() ([]figures.File, error) { return figures.Sensitivity(r) })
-	detail := sensreport.Brief
-	if format == formatTable {
-		detail = sensreport.Full
-	}
-	detail.Program = env.program.invocation
-	if format != formatJSON {
-		env.show(r.Text(styler, env.terminal.width, detail))
-	} else if err := r.WriteJSON(env.out); err != nil {
-		return resultsWriteError(err)
-	}
-	return filesErr
 }

@@ -35,7 +35,8 @@ func TestSensitivityIsStoredAndReported(t *testing.T) {
 	}
 	wantOutput(t, "report analysis.json --details", exitOK, "Not possible (read-path: follower", "Bonferroni")
 	wantOutput(t, "report analysis.json --metric p99", exitBadInput, "a JSON result of simulate sensitivity")
-	wantOutput(t, "report kept", exitOK, "checks passed")
+	wantOutput(t, "report kept --details", exitOK, "Bonferroni")
+	wantOutput(t, "report kept --metric p99", exitOK, "checks passed", "showing the stored runs")
 
 	// The printed command gives the same ranking.
 	_, printed, _ := strings.Cut(want, "simulate run ")

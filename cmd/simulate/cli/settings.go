@@ -28,6 +28,8 @@ type settingsFlags struct {
 	command  *cobra.Command
 	text     []byte // the contents of file, which load reads only once because it may be a pipe
 
+	inputs *inputFiles // If it is set, the files that flags name are read through it.
+
 	// These are set by expand if there is a link.
 	parsedLink live.Link // the parsed --link; only its exercise is kept if flags override its settings
 	linkNotes  []string
@@ -55,6 +57,9 @@ func (s *settingsFlags) define(c *cobra.Command, own ...string) {
 		}
 	}
 }
+
+// recordFiles makes load keep the contents of the files that flags name, for the request of a search.
+func (s *settingsFlags) recordFiles() { s.inputs = &inputFiles{contents: map[string][]byte{}} }
 
 // expand returns the spec and its runs, and prints the notes on the settings. runsOf turns the spec
 // into runs, and is usually (*spec.Spec).Expand.
@@ -113,6 +118,9 @@ func (s *settingsFlags) load(stdin io.Reader) (*spec.Spec, error) {
 
 // applyFlags sets the settings that the command line gives.
 func (s *settingsFlags) applyFlags(merged *spec.Spec) error {
+	if s.inputs != nil {
+		merged.Files = s.inputs
+	}
 	if s.defaults != "" {
 		if err := merged.Set("version", s.defaults); err != nil {
 			return badf("defaults: %w", err)

@@ -77,6 +77,7 @@ func (s *sweep) publish(ctx context.Context, results []*reports.Result, runErr e
 	filesErr := s.writeFiles(ctx, results, experiment)
 	printedLink := runErr == nil && ctx.Err() == nil && s.link.report(s.spec, results)
 	if !printedLink && (len(results) > 0 || runErr == nil) {
+		s.output.markPart()
 		s.showQuestion()
 		if err := show(); err != nil {
 			return resultsWriteError(err)

@@ -1,30 +1,26 @@
 package cli
 
 import (
-	"context"
+	"io"
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
-	"interleave/reports"
-	"interleave/sim/spec"
+	"interleave/reports/figures"
+	"interleave/reports/page"
 )
 
 // tuneCommand implements simulate tune.
 type tuneCommand struct {
-	env      *environment
-	settings settingsFlags
-	options  tune.Options
-	jobs     int
-	out      string
-	format   outputFormat
-	files    reportFiles
+	searchCommand
+	options tune.Options
 }
 
 func newTuneCommand(env *environment) *cobra.Command {
-	cmd := &tuneCommand{env: env, format: formatAnswer, options: tune.Options{Budget: tune.DefaultBudget}}
+	cmd := &tuneCommand{searchCommand: searchCommand{env: env}, options: tune.Options{Budget: tune.DefaultBudget}}
 	c := &cobra.Command{
 		Use:   "tune",
 		Short: "Find the best settings of each protocol for a workload",
@@ -49,37 +45,48 @@ configuration that meets the constraints.`,
 	c.Flags().StringArrayVar(&cmd.options.SubjectTo, "subject-to", nil, "`constraint`, absolute ('p99 < 50ms') or relative to the protocol's best ('throughput >= 90%'); may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
 	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "maximum number of runs of each search")
-	jobsVar(c, &cmd.jobs, "runs")
-	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
-	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs in this directory; repeating the command executes only the missing runs")
+	cmd.define(c)
 	cmd.files.define(c)
 	return c
 }
 
 func (cmd *tuneCommand) run(c *cobra.Command, _ []string) error {
-	s, runs, err := cmd.settings.expand(cmd.env, tune.Expand)
+	if err := cmd.resolveFlags(); err != nil {
+		return err
+	}
+	plan, err := planTuning(cmd.env, &cmd.settings, &cmd.options)
 	if err != nil {
 		return err
 	}
-	plan, err := tune.New(s, runs, cmd.options)
-	if err != nil {
-		return bad(err)
-	}
-	if err := cmd.files.prepare(); err != nil {
-		return err
-	}
-	report, err := cmd.search(c.Context(), s, plan)
-	if err != nil {
-		return err
-	}
-	return showTuning(cmd.env, report, cmd.format, &cmd.files)
+	return cmd.execute(c.Context(), plan)
 }
 
-// search executes the runs of a plan, or reuses those that --out has stored.
-func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Plan) (*tunereport.Report, error) {
-	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
-	defer e.status.Stop()
-	return plan.Run(func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		return e.runBatch(ctx, stage, jobs)
-	})
+func planTuning(env *environment, settings *settingsFlags, options *tune.Options) (*searchPlan, error) {
+	s, runs, err := settings.expand(env, tune.Expand) // A link may set options.
+	if err != nil {
+		return nil, err
+	}
+	plan, err := tune.New(s, runs, *options)
+	if err != nil {
+		return nil, bad(err)
+	}
+	return &searchPlan{kind: store.Tuning, spec: s, options: options, runPart: plan.RunPart, run: func(execute search.Executor) (*searchResult, error) {
+		report, err := plan.Run(execute)
+		if err != nil {
+			return nil, err
+		}
+		return tuningResult(report), nil
+	}}, nil
+}
+
+func tuningResult(r *tunereport.Report) *searchResult {
+	return &searchResult{
+		failed: r.Failed(),
+		text: func(env *environment, _ bool) string {
+			return r.Text(styler, env.terminal.width, env.program.invocation)
+		},
+		json:   r.WriteJSON,
+		page:   func(w io.Writer) error { return page.WriteTuning(w, r) },
+		charts: func() ([]figures.File, error) { return figures.Tuning(r) },
+	}
 }

@@ -3,11 +3,20 @@ package cli
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"io"
+	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/loadsearch"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
+	"interleave/reports/figures"
 	"interleave/sim/spec"
 )
 
@@ -38,35 +47,121 @@ func (f *conditionFlag) Type() string { return "condition" }
 
 func (f *conditionFlag) allowed() string { return allowedExpression(f.err) }
 
-// findLimits implements --until. It prints the limits; the results include every run that was tried.
-func findLimits(ctx context.Context, sw *sweep, runs []spec.Run, condition *reports.Condition) error {
+// limitOptions is what --until is asked beside its settings.
+type limitOptions struct {
+	Until string `json:"until"`
+}
+
+// loadLimits is the outcome of --until.
+type loadLimits struct {
+	condition *reports.Condition
+	limits    []reports.Limit
+	tried     []*reports.Result
+}
+
+// searchLimits finds the limit of each row. After an error of execute, it also returns what is known so far.
+func searchLimits(runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*loadLimits, error) {
 	all, err := loadsearch.NewLimits(runs, condition)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var searches []*loadsearch.Search
 	for _, l := range all {
 		searches = append(searches, &l.Search)
 	}
-	err = loadsearch.Run(searches, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+	err = loadsearch.Run(searches, execute)
+	found := &loadLimits{condition: condition}
+	for _, l := range all {
+		found.tried, found.limits = append(found.tried, l.Results()...), append(found.limits, l.Outcome())
+	}
+	return found, err
+}
+
+// findLimits implements --until for the runs of the part. It prints the limits; the results include every run that
+// was tried.
+func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []spec.Run) error {
+	if _, err := loadsearch.NewLimits(all, cmd.until.condition); err != nil { // Every part refuses what the whole does.
+		return err
+	}
+	plan := &searchPlan{kind: store.Limits, spec: sw.spec, options: limitOptions{cmd.until.String()}}
+	stored, err := plan.storeIn(cmd.env, cmd.out, &cmd.settings)
+	if err != nil {
+		return err
+	}
+	sw.executor.store = stored
+	found, err := searchLimits(runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 		results, err := sw.executor.run(ctx, round)
 		return results, cmp.Or(err, ctx.Err())
 	})
-	var tried []*reports.Result
-	var limits []reports.Limit
-	for _, l := range all {
-		tried, limits = append(tried, l.Results()...), append(limits, l.Outcome())
+	if found == nil {
+		return err
 	}
-	return sw.publish(ctx, tried, err, "search interrupted after "+plural(len(tried), "run"), func() error {
-		switch format, width := sw.output.format, sw.env.terminal.width; {
-		case format == formatAnswer:
-			text := sw.env.newOutput(suggest.Context{})
-			err := reports.WriteLimits(text, condition, limits, tried, width)
-			sw.env.show(text.String())
-			return err
-		case format == formatTable && len(tried) > 0:
-			sw.env.show(reports.LimitLines(condition, limits, tried, width) + "\n")
+	result := found.result(sw.spec)
+	var written []string
+	var saveErr error
+	if err == nil && cmd.out != "" && !cmd.part.isSet() {
+		written, saveErr = plan.save(cmd.env, stored.Artifact, result)
+	}
+	err = sw.publish(ctx, found.tried, err, "search interrupted after "+plural(len(found.tried), "run"), func() error {
+		switch format := sw.output.format; {
+		case format == formatAnswer && len(runs) > 0:
+			cmd.env.show(result.text(cmd.env, false))
+			return nil
+		case format == formatTable && len(found.tried) > 0:
+			cmd.env.show(found.table(cmd.env.terminal.width) + "\n")
 		}
-		return sw.output.print(sw.spec, tried)
+		return sw.output.print(sw.spec, found.tried)
 	})
+	if sw.output.format.isText() {
+		listSaved(cmd.env, cmd.out, written)
+	}
+	return cmp.Or(err, saveErr)
+}
+
+// planLimits returns the plan of a stored --until, which is never divided.
+func planLimits(env *environment, settings *settingsFlags, options *limitOptions) (*searchPlan, error) {
+	s, runs, err := settings.expand(env, (*spec.Spec).Expand)
+	if err != nil {
+		return nil, err
+	}
+	condition, err := reports.ParseCondition(options.Until)
+	if err != nil {
+		return nil, fmt.Errorf("until: %w", err)
+	}
+	return &searchPlan{kind: store.Limits, spec: s, run: func(execute search.Executor) (*searchResult, error) {
+		found, err := searchLimits(runs, condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+			return execute("", pool.NewJobs(round))
+		})
+		if err != nil {
+			return nil, err
+		}
+		return found.result(s), nil
+	}}, nil
+}
+
+func (l *loadLimits) table(width int) string {
+	return reports.LimitLines(l.condition, l.limits, l.tried, width)
+}
+
+// result returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
+func (l *loadLimits) result(s *spec.Spec) *searchResult {
+	r := &searchResult{
+		failed: slices.ContainsFunc(l.tried, func(r *reports.Result) bool { return r.Verdict.Failed() }),
+		text: func(env *environment, _ bool) string {
+			text := env.newOutput(suggest.Context{})
+			_ = reports.WriteLimits(text, l.condition, l.limits, l.tried, env.terminal.width) // A buffer does not fail.
+			return text.String()
+		},
+		json: func(w io.Writer) error { return reports.Ranking{}.WriteJSON(w, l.tried, "") },
+		page: func(w io.Writer) error {
+			return htmlreport.Write(w, s, l.tried, htmlreport.Pictures{}, reports.Ranking{})
+		},
+		extra: func(func(string)) ([]figures.File, error) {
+			return []figures.File{{Name: store.Limits.Name + ".txt", Text: layout.Plain(l.table(layout.ScreenWidth))}}, nil
+		},
+	}
+	if kinds := s.Figures(); len(kinds) > 0 {
+		r.charts = func() ([]figures.File, error) { return figures.Files(l.tried, kinds...) }
+	}
+	return r
 }

@@ -52,7 +52,9 @@ results differ or a file was modified. Files that another version only rendered
 differently are listed, but do not fail the check. If intact results of another
 release are not reproduced, say that they need that release, and exit 1.
 
-With a FILE of JSON results, or a DIR of tune or sensitivity, repeat its runs.`,
+For a DIR of --until, tune, sensitivity or calibrate, also derive the report
+again from the repeated runs. If DIR only contains such directories, verify
+them all. With a FILE of JSON results, repeat its runs.`,
 		Example: `  simulate verify --runs 20 --parallel 8
   simulate verify --protocol 2pl --distribution zipfian --requests 500
   simulate verify results   # after simulate run --out results`,
@@ -76,7 +78,7 @@ func (cmd *verifyCommand) run(c *cobra.Command, args []string) error {
 		if cmd.settings.file != "" || len(cmd.settings.given) > 0 || c.Flags().Changed("runs") {
 			return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with stored results", args[0])
 		}
-		return verifyExperiment(c.Context(), &executor{env: cmd.env, parallel: cmd.parallel}, args[0])
+		return verifyPath(c.Context(), &executor{env: cmd.env, parallel: cmd.parallel}, args[0])
 	}
 	_, runs, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
 	if err != nil {

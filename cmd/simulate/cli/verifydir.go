@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	runresult "interleave/reports/result"
@@ -27,13 +28,14 @@ import (
 // and it is reproduced if this build gives the same results. Only the first step can prove damage to the results
 // of another release.
 type experiment struct {
-	dir    string
-	files  map[string]string // the checksum file and the files that it lists, by name; nil except for a sweep
-	spec   *spec.Spec        // nil except for a sweep
-	runs   []spec.Run
-	names  []string          // the file name or the number of each run
-	stored []*reports.Result // the stored result of each run, upgraded
-	builds []string          // the distinct build IDs of the stored results; nil for a JSON file
+	dir      string
+	files    map[string]string // the checksum file and the files that it lists, by name; nil except for a sweep
+	spec     *spec.Spec        // nil except for a sweep
+	searches []storedSearch    // empty except for the directory of a search that has its request
+	runs     []spec.Run
+	names    []string          // the file name or the number of each run
+	stored   []*reports.Result // the stored result of each run, upgraded
+	builds   []string          // the distinct build IDs of the stored results; nil for a JSON file
 	// original has the same results as they were stored. The files of a sweep are regenerated from them.
 	original []*reports.Result
 	// otherSource is set unless the results are known to come from the same source as this program.
@@ -51,9 +53,9 @@ func (e mismatchError) Error() string { return string(e) }
 func mismatchf(format string, args ...any) error { return mismatchError(fmt.Sprintf(format, args...)) }
 
 // verifyExperiment repeats the runs of an experiment and regenerates its files, and compares both with
-// the stored ones.
-func verifyExperiment(ctx context.Context, x *executor, path string) error {
-	e, err := readExperiment(x.env, path)
+// the stored ones. It prints what it finds, and reports whether they agree.
+func verifyExperiment(ctx context.Context, x *executor, path string, searches []store.Kind) (verified bool, _ error) {
+	e, err := readExperiment(x.env, path, searches)
 	if err == nil {
 		err = e.reproduce(ctx, x)
 	}
@@ -62,10 +64,10 @@ func verifyExperiment(ctx context.Context, x *executor, path string) error {
 	} else if other, ok := errors.AsType[*otherReleaseError](err); ok {
 		x.env.show(other.text(path))
 	} else {
-		return err
+		return err == nil, err
 	}
 	x.env.fail()
-	return nil
+	return false, nil
 }
 
 // reproduce returns a mismatchError or an otherReleaseError for the first difference, or prints a summary if there
@@ -102,8 +104,11 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 	}
 	summary := fmt.Sprintf("%s reproduced: identical events and metrics\n", plural(len(results), "run"))
 	if e.files == nil {
-		fmt.Fprint(env.out, summary)
-		return nil
+		derived, err := e.reproduceSearches(env, results)
+		if err == nil {
+			fmt.Fprint(env.out, summary, derived)
+		}
+		return err
 	}
 	pictures, err := htmlreport.DrawPictures(ctx, x.replay, results, env.note)
 	if err != nil {
@@ -113,17 +118,11 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 	if err != nil {
 		return err
 	}
-	changed, err := e.compareFiles(files)
+	changed, err := e.compareFiles(store.SumsFile, e.files, files)
 	if err != nil {
 		return err
 	}
-	fmt.Fprint(env.out, summary)
-	if changed == nil {
-		fmt.Fprintf(env.out, "%s regenerated: identical contents\n", plural(len(files), "file"))
-		return nil
-	}
-	fmt.Fprintln(env.out, "results unchanged; all stored files match their checksums")
-	describe(env.out, "%s", "only the rendering differs in this build: ", strings.Join(changed, ", "))
+	fmt.Fprint(env.out, summary, describeRegenerated(len(files), changed))
 	return nil
 }
 

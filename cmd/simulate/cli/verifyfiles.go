@@ -15,20 +15,22 @@ import (
 	"interleave/internal/experiment/store"
 )
 
-// readChecksummed returns the checksum file of dir and the files that it lists, by name. It returns a
-// mismatchError if one of them is missing or was changed.
-func readChecksummed(dir string) (map[string]string, error) {
-	sums, err := store.ReadText(filepath.Join(dir, store.SumsFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, store.SumsFile)
+// readChecksummed returns a checksum file of dir and the files that it lists, by name. It returns a mismatchError
+// if one of them is missing or was changed, or if it does not list the required ones.
+func readChecksummed(dir, sumsFile string, required ...string) (map[string]string, error) {
+	sums, err := store.ReadText(filepath.Join(dir, sumsFile))
+	if errors.Is(err, fs.ErrNotExist) && kindOfDir(dir) == sweepDir {
+		return nil, unfinishedError(dir, "simulate run")
+	} else if errors.Is(err, fs.ErrNotExist) {
+		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, sumsFile)
 	} else if err != nil {
 		return nil, bad(err)
 	}
-	files := map[string]string{store.SumsFile: string(sums)}
+	files := map[string]string{sumsFile: string(sums)}
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := store.ParseChecksum(line)
 		if !ok {
-			return nil, mismatchf("%s was changed after it was written: invalid checksum line %.200q", store.SumsFile, oneLine(line))
+			return nil, mismatchf("%s was changed after it was written: invalid checksum line %.200q", sumsFile, oneLine(line))
 		}
 		text, err := store.ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		if errors.Is(err, fs.ErrNotExist) {
@@ -45,41 +47,52 @@ func readChecksummed(dir string) (map[string]string, error) {
 		}
 		files[name] = string(text)
 	}
-	for _, name := range []string{store.SpecFile, store.DataFile, store.ReportFile} {
+	for _, name := range required {
 		if _, listed := files[name]; !listed {
-			return nil, unlistedError(name)
+			return nil, unlistedError(sumsFile, name)
 		}
 	}
 	return files, nil
 }
 
-func unlistedError(name string) error {
-	return mismatchf("%s was changed after it was written: it omits %s", store.SumsFile, name)
+func unlistedError(sumsFile, name string) error {
+	return mismatchf("%s was changed after it was written: it omits %s", sumsFile, name)
 }
 
 // compareFiles compares the stored files with those that this build renders from the stored
 // results. It returns the names of the files that another version merely rendered differently; checkData has
 // compared the contents of its data.csv.
-func (e *experiment) compareFiles(rendered map[string]string) (changed []string, err error) {
+func (e *experiment) compareFiles(sumsFile string, files, rendered map[string]string) (changed []string, err error) {
 	for _, name := range slices.Sorted(maps.Keys(rendered)) {
-		stored, listed := e.files[name]
+		stored, listed := files[name]
 		switch {
 		case !listed && (!e.otherSource || store.Exists(e.dir, name)):
-			return nil, unlistedError(name)
-		case stored == rendered[name], name == store.SumsFile:
+			return nil, unlistedError(sumsFile, name)
+		case stored == rendered[name], name == sumsFile:
 		case !e.otherSource:
 			return nil, mismatchf("%s: the regenerated file differs: %s", name, firstDifferentLine(stored, rendered[name]))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(e.files)) {
-		if e.files[name] != rendered[name] {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if files[name] != rendered[name] {
 			changed = append(changed, name)
 		}
 	}
 	if changed != nil && !e.otherSource {
-		return nil, mismatchf("%s was changed after it was written", store.SumsFile)
+		return nil, mismatchf("%s was changed after it was written", sumsFile)
 	}
 	return changed, nil
+}
+
+// describeRegenerated returns the lines on so many regenerated files, of which changed were rendered differently.
+func describeRegenerated(files int, changed []string) string {
+	if changed == nil {
+		return plural(files, "file") + " regenerated: identical contents\n"
+	}
+	var text strings.Builder
+	text.WriteString("results unchanged; all stored files match their checksums\n")
+	describe(&text, "%s", "only the rendering differs in this build: ", strings.Join(changed, ", "))
+	return text.String()
 }
 
 // firstDifferentLine shows the first line in which two texts differ.

@@ -19,8 +19,8 @@ import (
 )
 
 // readExperiment reads stored results for verification. It returns a mismatchError if a file was changed, added
-// or removed.
-func readExperiment(env *environment, path string) (*experiment, error) {
+// or removed. searches are those of the directory to verify, if any.
+func readExperiment(env *environment, path string, searches []store.Kind) (*experiment, error) {
 	info, err := os.Stat(path)
 	e := &experiment{program: env.program.invocation, dir: path}
 	switch {
@@ -34,6 +34,8 @@ func readExperiment(env *environment, path string) (*experiment, error) {
 		for i, r := range results {
 			e.add(fmt.Sprintf("run %d", i+1), r)
 		}
+	case len(searches) > 0:
+		return e, e.readSearches(searches)
 	case kindOfDir(path) == searchDir && !store.Exists(path, store.SumsFile) && !store.Exists(path, store.DataFile):
 		_, names, err := store.SplitRuns(path, nil)
 		if err := cmp.Or(err, e.readRuns(names)); err != nil {
@@ -80,7 +82,7 @@ func (e *experiment) restoreRuns() error {
 
 // readSweep reads a directory that simulate run --out has completed.
 func (e *experiment) readSweep() (err error) {
-	if e.files, err = readChecksummed(e.dir); err != nil {
+	if e.files, err = readChecksummed(e.dir, store.SumsFile, store.SpecFile, store.DataFile, store.ReportFile); err != nil {
 		return err
 	}
 	names, err := e.locateRuns()

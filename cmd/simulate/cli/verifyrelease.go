@@ -19,10 +19,11 @@ import (
 // otherReleaseError reports stored results that show no sign of damage, but that this release does not reproduce.
 // The model changes between releases, so only the release that made such results can verify them.
 type otherReleaseError struct {
-	release string // the release that made the results
-	build   string // its build ID; "" for a JSON file, which has no checksum either
-	isSweep bool   // the results are the --out directory of a sweep
-	reason  string // why this release does not reproduce them, in one or more lines
+	release  string // the release that made the results
+	build    string // its build ID; "" for a JSON file, which has no checksum either
+	isSweep  bool   // the results are the --out directory of a sweep
+	isSearch bool   // they are that of a search, with its report
+	reason   string // why this release does not reproduce them, in one or more lines
 }
 
 // Error implements error.
@@ -48,7 +49,7 @@ func (e *otherReleaseError) text(path string) string {
 		t.Wrap("  made by  ", "simulate "+input.Printable(e.build))
 	}
 	t.Wrap("", "The model can change between releases; CHANGELOG.md says for which runs.")
-	if e.isSweep { // Earlier releases verify only such directories.
+	if e.isSweep || e.isSearch { // Earlier releases verify only such directories.
 		t.Wrap("", "With Interleave "+input.Printable(e.release)+", run: simulate verify "+shell.Quote(input.Printable(path)))
 	} else {
 		t.Wrap("", "With Interleave "+input.Printable(e.release)+", repeat the command that wrote it.")
@@ -65,7 +66,7 @@ func (e *experiment) madeByOtherRelease() bool {
 // needsItsRelease returns the error for an experiment of another release that this one does not reproduce.
 // REQUIRES: the stored files were checked.
 func (e *experiment) needsItsRelease(format string, args ...any) error {
-	err := &otherReleaseError{release: e.stored[0].Version, isSweep: e.files != nil, reason: fmt.Sprintf(format, args...)}
+	err := &otherReleaseError{release: e.stored[0].Version, isSweep: e.files != nil, isSearch: e.searches != nil, reason: fmt.Sprintf(format, args...)}
 	if len(e.builds) > 0 {
 		err.build = e.builds[0]
 	}

@@ -38,10 +38,10 @@ const (
 
 // Options are the flags of simulate calibrate, as the user wrote them.
 type Options struct {
-	Fit    []string // costs: NAME,NAME or NAME=per-protocol
-	On     []string // conditions that select the rows of the fit; none selects all
-	Metric []string // metrics to fit on; none lets each row choose
-	Ignore []string // headings or numbers of columns
+	Fit    []string `json:"fit,omitempty"`    // costs: NAME,NAME or NAME=per-protocol
+	On     []string `json:"on,omitempty"`     // conditions that select the rows of the fit; none selects all
+	Metric []string `json:"metric,omitempty"` // metrics to fit on; none lets each row choose
+	Ignore []string `json:"ignore,omitempty"` // headings or numbers of columns
 }
 
 // Plan is a validated calibration.

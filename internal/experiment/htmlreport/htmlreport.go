@@ -3,11 +3,13 @@
 package htmlreport
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 
 	"interleave/internal/base/note"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/page"
@@ -85,6 +87,14 @@ func runsOf(results []*reports.Result) ([]spec.Run, error) {
 
 // Write writes the report, with the question, the source and the table rows that s names.
 func Write(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by reports.Ranking) error {
+	return WritePart(w, s, results, pictures, by, search.Part{})
+}
+
+// WritePart is like Write for the results of one part of a sweep, which the heading then names.
+func WritePart(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by reports.Ranking, part search.Part) error {
 	about := page.About{Question: s.Get("question"), Source: s.Get("source")}
+	if part.Count > 0 {
+		about.Question = fmt.Sprintf("Only part %v of the runs: %s", part, cmp.Or(about.Question, "protocol comparison"))
+	}
 	return page.WriteWith(w, results, pictures.Clients, about, by, s.Rows(), pictures.sequences)
 }

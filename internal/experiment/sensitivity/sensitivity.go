@@ -41,8 +41,8 @@ const (
 
 // Options are the flags of simulate sensitivity, as typed.
 type Options struct {
-	Metric string
-	Vary   []string
+	Metric string   `json:"metric,omitempty"`
+	Vary   []string `json:"vary,omitempty"`
 }
 
 // Plan has a question for each combination of swept settings.

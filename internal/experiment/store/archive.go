@@ -20,9 +20,9 @@ import (
 	"interleave/internal/base/units"
 )
 
-// previousDir is the subdirectory of --out that receives what a command would otherwise replace.
+// PreviousDir is the subdirectory of --out that receives what a command would otherwise replace.
 // It has a directory per build, which report, compare and verify read like any other.
-const previousDir = "previous"
+const PreviousDir = "previous"
 
 // archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them,
 // and reports whether there were any.
@@ -92,13 +92,19 @@ func BuildOf(name string) string {
 	return BuildIn(head)
 }
 
-// derivedFiles lists the data, report, figures and checksums that dir has.
+// derivedFiles lists the data, report, figures and checksums that dir has, and the files of the searches whose runs
+// are in dir itself.
 func derivedFiles(dir string) []string {
 	names := []string{DataFile, ReportFile}
 	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
 	for line := range strings.Lines(string(sums)) {
 		if _, name, ok := ParseChecksum(line); ok && filepath.Dir(name) == "figures" {
 			names = append(names, name)
+		}
+	}
+	for _, k := range KindsIn(dir) {
+		if k.RunsDir == "" {
+			names = append(append(names, k.PendingFile()), k.derivedFiles(dir)...)
 		}
 	}
 	return slices.DeleteFunc(append(names, SumsFile), func(name string) bool { return !Exists(dir, name) })
@@ -135,7 +141,7 @@ func archive(dir, label string, names []string) (string, error) {
 		other, err := ReadBytes(filepath.Join(to, SpecFile))
 		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return Exists(to, name) })
 	}
-	base := filepath.Join(dir, previousDir, label)
+	base := filepath.Join(dir, PreviousDir, label)
 	to := base
 	for n := 2; taken(to); n++ {
 		to = fmt.Sprint(base, "-", n)

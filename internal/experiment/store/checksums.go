@@ -35,25 +35,34 @@ func ParseChecksum(line string) (sum, name string, ok bool) {
 func ReplaceAll(dir string, files map[string]string) error {
 	held := atomicfile.Lock(dir)
 	defer held.Close() // nil is none, which is no fault
-	var others []string
+	return replaceAll(dir, SumsFile, files)
+}
+
+// changedFiles returns the sorted names of the files that dir lacks, or has with other contents.
+func changedFiles(dir string, files map[string]string) (changed []string, _ error) {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		old, err := ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		var large *input.TooLargeError
 		if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.As(err, &large) {
-			return err
+			return nil, err
 		}
-		if name != SumsFile && (err != nil || string(old) != files[name]) {
-			others = append(others, name)
+		if err != nil || string(old) != files[name] {
+			changed = append(changed, name)
 		}
 	}
-	sums := filepath.Join(dir, SumsFile)
-	if old, err := ReadBytes(sums); err == nil && others == nil && string(old) == files[SumsFile] {
-		return nil
-	}
-	if err := removeChecksums(dir, files); err != nil {
+	return changed, nil
+}
+
+// replaceAll is ReplaceAll for the checksums in sumsFile. REQUIRES: the lock of dir.
+func replaceAll(dir, sumsFile string, files map[string]string) error {
+	changed, err := changedFiles(dir, files)
+	if err != nil || changed == nil {
 		return err
 	}
-	for _, name := range append(others, SumsFile) {
+	if err := removeChecksums(dir, sumsFile, files); err != nil {
+		return err
+	}
+	for _, name := range append(slices.DeleteFunc(changed, func(name string) bool { return name == sumsFile }), sumsFile) {
 		path := filepath.Join(dir, filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 			return err
@@ -69,9 +78,9 @@ func ReplaceAll(dir string, files map[string]string) error {
 // removeChecksums removes the checksums of dir, and the unedited figures that they list and keep
 // does not. The names of figures depend on the sweep, so they would be left beside the new ones.
 // REQUIRES: the lock of dir.
-func removeChecksums(dir string, keep map[string]string) error {
-	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
-	if err := os.Remove(filepath.Join(dir, SumsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+func removeChecksums(dir, sumsFile string, keep map[string]string) error {
+	sums, _ := ReadText(filepath.Join(dir, sumsFile)) // an unfinished directory has none
+	if err := removeIfExists(filepath.Join(dir, sumsFile)); err != nil {
 		return err
 	}
 	for line := range strings.Lines(string(sums)) {

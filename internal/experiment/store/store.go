@@ -2,7 +2,8 @@
 // resumed, extended, split into parts and verified.
 //
 // A directory holds one experiment: a file per run, with a checksum and the build that produced
-// it, the spec, and the files derived from the results. Nothing is overwritten: runs of other
+// it, the spec, and the files derived from the results. A search has an Artifact in place of the spec.
+// Nothing is overwritten: runs of other
 // builds, damaged files and files that the user edited move to a subdirectory. Several processes
 // may use a directory at once.
 package store
@@ -32,6 +33,8 @@ type Sweep struct {
 	Runs []spec.Run
 	// Variants says that the command executes variants of Runs, which Spec does not describe.
 	Variants bool
+	// Artifact is set for a search. It records the request before the first run is executed.
+	Artifact *Artifact
 	Log      io.Writer // receives notes
 }
 
@@ -99,7 +102,7 @@ func (s *Sweep) load(r *spec.Run, build string) (*result.Result, error) {
 	case errors.As(err, &unreadable):
 		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
 	case err != nil || stored.RequestedCommand() != r.Command():
-		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, previousDir))
+		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, PreviousDir))
 	case stored.RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
 	default:
 		return stored, nil
@@ -135,6 +138,9 @@ func (s *Sweep) rejectForeignRuns() error {
 // directory unfinished can tell what is missing. The checksums of a smaller comparison, which
 // this one goes on with, do not fit any more.
 func (s *Sweep) plan() error {
+	if s.Artifact != nil {
+		return s.Artifact.begin()
+	}
 	if s.Runs == nil || s.Variants { // what is carried out is not what the spec says
 		return nil
 	}
@@ -144,7 +150,7 @@ func (s *Sweep) plan() error {
 	if old, err := ReadText(name); err == nil && string(old) == text {
 		return nil
 	}
-	if err := removeChecksums(s.Dir, nil); err != nil {
+	if err := removeChecksums(s.Dir, SumsFile, nil); err != nil {
 		return exit.Badf("out: %w", err)
 	}
 	return atomicfile.Write(name, atomicfile.OwnPart, text)

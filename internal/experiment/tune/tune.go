@@ -51,9 +51,11 @@ const (
 
 // Options are the flags of simulate tune, as typed.
 type Options struct {
-	Maximize, Minimize string
-	SubjectTo, Vary    []string
-	Budget             int
+	Maximize  string   `json:"maximize,omitempty"`
+	Minimize  string   `json:"minimize,omitempty"`
+	SubjectTo []string `json:"subject_to,omitempty"`
+	Vary      []string `json:"vary,omitempty"`
+	Budget    int      `json:"budget"`
 }
 
 // Plan is a search for each protocol and each combination of swept settings.

@@ -1,0 +1,140 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+	"testing/fstest"
+
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/store"
+	"interleave/internal/experiment/testbed"
+	"interleave/internal/render/reportjson"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// searchRequest is what a search was asked, with every input that it read. The flags are kept apart from the spec
+// file, because a search tells them apart when it varies a setting.
+type searchRequest struct {
+	FormatVersion int               `json:"format_version"`
+	Version       string            `json:"version"`
+	Defaults      string            `json:"defaults,omitempty"`
+	Settings      []string          `json:"settings"` // the flags of settings, each as NAME=VALUE
+	Options       json.RawMessage   `json:"options"`
+	Testbed       string            `json:"testbed,omitempty"` // the name of Spec, if it is a testbed's configuration
+	Spec          string            `json:"spec,omitempty"`    // the settings of --spec or --link
+	Files         map[string][]byte `json:"files,omitempty"`   // the files that flags or options name
+}
+
+const searchRequestVersion = 1
+
+// newSearchRequest returns the text of a request. REQUIRES: the search has been planned from the settings.
+func newSearchRequest(s *settingsFlags, options any) (string, error) {
+	r := searchRequest{FormatVersion: searchRequestVersion, Version: sim.Version, Defaults: s.defaults, Settings: []string{}, Files: s.inputs.contents}
+	for _, given := range s.given {
+		r.Settings = append(r.Settings, given.name+"="+given.value)
+	}
+	if err := r.setSpec(*s); err != nil {
+		return "", err
+	}
+	var encoded, text bytes.Buffer
+	err := reportjson.Write(&encoded, options)
+	r.Options = encoded.Bytes()
+	err = cmp.Or(err, reportjson.Write(&text, r))
+	return text.String(), err
+}
+
+// setSpec records the spec file or the link. A spec is printed anew, which embeds the files that it names.
+func (r *searchRequest) setSpec(s settingsFlags) error {
+	if testbed.Detect(s.text) != testbed.None {
+		text, err := input.Read(s.file, bytes.NewReader(s.text), spec.MaxFileBytes)
+		r.Testbed, r.Spec = s.file, string(text)
+		return err
+	}
+	if s.file == "" && s.link == "" {
+		return nil
+	}
+	s.given, s.defaults = nil, ""
+	alone, err := s.load(nil)
+	if err != nil {
+		return err
+	}
+	for line := range strings.Lines(alone.YAML()) {
+		if !strings.HasPrefix(line, "#") {
+			r.Spec += line
+		}
+	}
+	return nil
+}
+
+// restoreSearch returns the plan of a stored request.
+func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
+	var r searchRequest
+	if err := reportjson.Read([]byte(text), &r, 0, searchRequestVersion); err != nil {
+		return nil, err
+	}
+	s := &settingsFlags{defaults: r.Defaults, inputs: &inputFiles{contents: r.Files, sealed: true}}
+	if r.Spec != "" {
+		s.file, s.text = cmp.Or(r.Testbed, "spec"), []byte(r.Spec)
+	}
+	if printed := r.Spec != "" && r.Testbed == ""; !printed && r.Version != sim.Version { // A printed spec has its version.
+		s.defaults = cmp.Or(s.defaults, r.Version)
+	}
+	for _, given := range r.Settings {
+		name, value, _ := strings.Cut(given, "=")
+		s.given = append(s.given, setting{name, value})
+	}
+	switch kind {
+	case store.Limits:
+		return restoreWith(s, r.Options, planLimits)
+	case store.Tuning:
+		return restoreWith(s, r.Options, planTuning)
+	case store.Sensitivity:
+		return restoreWith(s, r.Options, planSensitivity)
+	case store.Calibration:
+		return restoreWith(s, r.Options, planCalibration)
+	default:
+		panic("simulate: unknown kind of search")
+	}
+}
+
+// restoreWith decodes the options of a request, and plans its search. It discards the notes on the settings.
+func restoreWith[Options any](s *settingsFlags, text []byte, plan func(*environment, *settingsFlags, *Options) (*searchPlan, error)) (*searchPlan, error) {
+	var options Options
+	if err := json.Unmarshal(text, &options); err != nil {
+		return nil, fmt.Errorf("options: %w", reportjson.DecodingError(err))
+	}
+	return plan(&environment{in: strings.NewReader(""), err: io.Discard}, s, &options)
+}
+
+// inputFiles is the file system of the files that flags name. It keeps their contents for a request.
+type inputFiles struct {
+	contents map[string][]byte // by the name that the user gave
+	sealed   bool              // contents comes from a request, so no other file exists
+}
+
+// Open implements fs.FS.
+func (in *inputFiles) Open(name string) (fs.File, error) {
+	text, known := in.contents[name]
+	if !known && in.sealed {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
+	}
+	if !known {
+		f, err := os.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Close()
+		if text, err = io.ReadAll(io.LimitReader(f, spec.MaxFileBytes+1)); err != nil { // Each parser has a lower limit.
+			return nil, err
+		}
+		in.contents[name] = text
+	}
+	return fstest.MapFS{"file": {Data: text}}.Open("file")
+}

@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/store"
+)
+
+// verifyPath verifies a file of results, an --out directory, or all --out directories below a directory that is
+// not one itself.
+func verifyPath(ctx context.Context, x *executor, path string) error {
+	below := outDirsBelow(path)
+	if below == nil || kindOfDir(path) != nil {
+		_, err := verifyStored(ctx, x, path)
+		if below != nil && err == nil {
+			x.env.note("not verified, because they are separate experiments: " + strings.Join(below, ", "))
+		}
+		return err
+	}
+	var failed []string
+	for _, dir := range below {
+		x.env.show(input.Printable(dir) + "\n")
+		verified, err := verifyStored(ctx, x, dir)
+		if _, isBad := errors.AsType[exit.InputError](err); isBad { // It must not hide the findings on the others.
+			var text layout.Text
+			text.Wrap(styler.Wait("NOT VERIFIED")+"  ", err.Error())
+			x.env.show(text.String())
+		} else if err != nil {
+			return err
+		}
+		if fmt.Fprintln(x.env.out); !verified {
+			failed = append(failed, input.Printable(dir))
+		}
+	}
+	summary := fmt.Sprintf("%d of %s verified", len(below)-len(failed), plural(len(below), "experiment"))
+	if failed != nil {
+		x.env.fail()
+		summary += "; not verified: " + strings.Join(failed, ", ")
+	}
+	describe(x.env.out, "%s", "", summary)
+	return nil
+}
+
+// verifyStored verifies a file of results, or every experiment of one --out directory. It reports whether all were
+// reproduced.
+func verifyStored(ctx context.Context, x *executor, path string) (verified bool, err error) {
+	kinds := store.KindsIn(path)
+	groups := [][]store.Kind{kinds} // The searches of a group share their runs, and a sweep is an empty group.
+	if slices.Contains(kinds, store.Calibration) {
+		groups = [][]store.Kind{{store.Calibration}}
+		_, runs, _ := store.SplitRuns(path, nil)
+		if others := slices.DeleteFunc(slices.Clone(kinds), func(k store.Kind) bool { return k == store.Calibration }); len(others) > 0 || runs != nil {
+			groups = append(groups, others)
+		}
+	}
+	for _, group := range groups {
+		if verified, err = verifyExperiment(ctx, x, path, group); !verified {
+			return false, err
+		}
+	}
+	if len(kinds) > 0 {
+		noteUnlisted(x.env, path, kinds)
+	}
+	return true, nil
+}
+
+// outDirsBelow returns the --out directories among the descendants of dir, in order. It skips hidden directories, the
+// history of a nightly job and what an --out directory keeps for itself. It does not look below symbolic links.
+func outDirsBelow(dir string) (found []string) {
+	entries, _ := os.ReadDir(dir) // dir may be a file.
+	kind, own := kindOfDir(dir), []string{}
+	if kind == nightlyDir {
+		return nil
+	}
+	if kind != nil {
+		own = append(own, store.PreviousDir, store.ProbesDir)
+	}
+	for _, k := range store.KindsIn(dir) {
+		own = append(own, k.RunsDir)
+	}
+	for _, entry := range entries {
+		if entry.Type().IsRegular() || entry.Name()[0] == '.' || slices.Contains(own, entry.Name()) {
+			continue
+		}
+		child := filepath.Join(dir, entry.Name())
+		if kind := kindAt(child); kind == sweepDir || kind == searchDir {
+			found = append(found, child)
+		}
+		if entry.IsDir() {
+			found = append(found, outDirsBelow(child)...)
+		}
+	}
+	return found
+}
