@@ -78,8 +78,12 @@ func PeakCondition(r *Run) (metric.Conjunction, error) { return parseCondition(r
 // ErrPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
 var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only the simulate command does: want a number")
 
-// AtLoad returns the run that the spec of r would have with the given number of clients, instead of a number or a
-// peak of its own. The minimum warm-up and window follow the load, unless they were given.
+// peakRequests is the minimum automatic window of a run at its peak, or of its pooled seeds together. It keeps the
+// noise of a peak under contention to about the tolerance of the search.
+const peakRequests = 18_000
+
+// AtLoad returns the run that a search for peak load reports for r, given the number of clients that it found. The
+// minimum warm-up and window follow the load, unless they were given.
 func AtLoad(r *Run, clients int) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = clients, false, ""
@@ -89,20 +93,34 @@ func AtLoad(r *Run, clients int) Run {
 
 // AtPeak is the inverse of AtLoad: it returns the run that searches for its load, under a condition or "".
 func AtPeak(r *Run, subjectTo string) Run {
-	at := AtLoad(r, baseClients)
-	at.Peak, at.SubjectTo = true, subjectTo
+	at := r.Clone()
+	at.Clients, at.Peak, at.SubjectTo = baseClients, true, subjectTo
+	rescaleLength(r, &at)
 	return at
 }
 
-// rescaleLength gives changed its own default for each automatic minimum that r has at its default.
+// rescaleLength gives changed its own minimum warm-up and window, where r has its own.
 func rescaleLength(r, changed *Run) {
 	automatic := map[string]bool{extendWarmup: r.ExtendsWarmup(), extendRequests: r.ExtendsRequests()}
 	for _, name := range []string{extendWarmup, extendRequests} {
-		if f, _ := fieldNamed(name); automatic[name] && f.get(r) == f.defaultIn(r) {
-			_ = f.set(changed, f.defaultIn(changed)) // a default is valid
+		if f, _ := fieldNamed(name); automatic[name] && f.get(r) == f.minimumAtPeak(r) {
+			_ = f.set(changed, f.minimumAtPeak(changed)) // a default is valid
 		}
 	}
 	changed.extend(r.ExtendsWarmup(), r.ExtendsRequests())
+}
+
+// minimumAtPeak returns the default of warmup or requests in a run that asks for its peak, or is at it.
+func (f *Field) minimumAtPeak(r *Run) string {
+	if f.Name != extendRequests || r.Peak {
+		return f.defaultIn(r)
+	}
+	least := peakRequests
+	if r.PoolsSeeds() {
+		least /= PooledSeeds
+	}
+	usual, _ := strconv.Atoi(f.defaultIn(r))
+	return strconv.Itoa(max(usual, least))
 }
 
 // checkPeak rejects a search for peak load among runs that have no steady throughput in a closed loop.

@@ -21,8 +21,7 @@ func (conf *Configuration) LatencyBound() bool {
 
 func (v *Variant) latencyBound() bool {
 	r := v.Runs[0]
-	endless := r.Setting("extend") != "" || r.WarmupNS > 0 // a finite workload has no warm-up
-	closedLoop := r.Setting("rate") == "0" && r.Setting("per-client") == "0" && endless
+	closedLoop := r.Setting("rate") == "0" && r.Setting("per-client") == "0" && r.Unfinished > 0 // a finite workload finishes
 	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}

@@ -15,9 +15,9 @@ import (
 // Flag is a flag of a run's command line. Its name is that of the setting in a result.
 type Flag struct{ Name, Value string }
 
-// Flags returns the flags of the command that repeats a run, without their quotes.
+// Flags returns the flags of the command that asked for a run, without their quotes.
 func Flags(r *result.Result) (flags []Flag) {
-	for _, f := range strings.Split(r.Command, " --")[1:] {
+	for _, f := range strings.Split(r.RequestedCommand(), " --")[1:] {
 		at := strings.IndexAny(f+" ", " =")
 		flags = append(flags, Flag{names.Resolve(f[:at]), strings.Trim(f[min(at+1, len(f)):], "'")})
 	}

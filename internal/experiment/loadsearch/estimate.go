@@ -102,13 +102,13 @@ func bottleneckOf(results []*result.Result) (limit result.PeakLimit, resource st
 
 // resourceNames has the values of result.Peak.Resource, other than the names of stages and services.
 var resourceNames = map[note.Kind]string{
-	note.CPUSaturated:       "CPU",
-	note.OracleSaturated:    "timestamp oracle",
-	note.LogDiskSaturated:   "log disk",
-	note.DataDiskSaturated:  "data disk",
-	note.LinkSaturated:      "network link",
-	note.LatchSaturated:     "row latch",
-	note.AdmissionSaturated: "admission limit",
+	note.CPUSaturated:       "cpu",
+	note.OracleSaturated:    "oracle",
+	note.LogDiskSaturated:   "log-disk",
+	note.DataDiskSaturated:  "data-disk",
+	note.LinkSaturated:      "network",
+	note.LatchSaturated:     "latch",
+	note.AdmissionSaturated: "mpl",
 }
 
 // limitAt returns what limits the throughput of the point with the index best. A resource may reach saturation only at

@@ -63,7 +63,7 @@ func (r peakRule) next(all estimates) []probe {
 		open bool
 	}{
 		{chosen - 1, chosen > 0 && all.mayHideSmallerLoad(chosen, best)},
-		{best - 1, all.mayHidePeak(best-1, best) && !all.near(best-1, best)},
+		{best - 1, all.mayHidePeak(best-1, best)},
 		{best, all.mayHidePeak(best, best)},
 	}
 	for _, gap := range gaps {
@@ -209,7 +209,7 @@ func (all estimates) near(low, high int) bool {
 // than the best. A concave curve stays below the line through two earlier points. Those are some way apart, so that
 // noise does not determine the slope.
 func (all estimates) mayHidePeak(i, best int) bool {
-	if i < 0 || i+1 >= len(all) {
+	if i < 0 || i+1 >= len(all) || all[i+1].eligible() && all.near(i, i+1) && !all.declines(i, i+1) {
 		return false
 	}
 	from, origin := all[i], estimate{}

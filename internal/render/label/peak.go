@@ -1,25 +1,26 @@
 package label
 
-import "interleave/reports/result"
+import (
+	"cmp"
+	"strings"
 
-// PeakLimit says in a few words what limits the throughput of a peak.
+	"interleave/reports/result"
+)
+
+// PeakLimit says in a word or two what limits the throughput of a peak.
 func PeakLimit(p *result.Peak) string {
 	switch {
 	case p.Shape == result.PeakBounded:
-		return "the condition"
+		return "condition"
 	case p.Shape == result.PeakRising:
-		return "nothing yet"
+		return "nothing"
 	case p.Shape == result.PeakNone:
 		return ""
-	case p.Limit == result.LimitStage:
-		return p.Resource + " thread"
-	case p.Limit == result.LimitResource:
-		return p.Resource
-	case p.Limit == result.LimitContention && p.Shape == result.PeakThrashing:
-		return "contention (thrashes)"
 	case p.Limit == result.LimitContention:
 		return "contention"
+	case p.Resource == string(result.StationCPU):
+		return "CPU"
 	default:
-		return "unknown"
+		return cmp.Or(strings.ReplaceAll(p.Resource, "-", " "), "unknown")
 	}
 }

@@ -102,9 +102,11 @@ func contextColumns(by rank.By) [2]contextColumn {
 type remarkColumn struct {
 	heads [2]string
 	cell  func(*rank.Variant, layout.Styler) string
+	// required says that the column is never omitted. The table gives up its padding and wraps long names instead.
+	required bool
 }
 
-var overheadColumn = remarkColumn{[2]string{"main overhead", "(% of latency)"}, ranktext.OverheadCell}
+var overheadColumn = remarkColumn{[2]string{"main overhead", "(% of latency)"}, ranktext.OverheadCell, false}
 
 // columns holds the widths of the columns of a bar chart. The bar and overhead columns are omitted if their
 // width is 0.
@@ -115,6 +117,7 @@ type columns struct {
 	context                           [2]contextColumn
 	remark                            remarkColumn
 	style                             layout.Styler
+	compact                           bool // there is no bar, and no padding beside it
 }
 
 const (
@@ -149,6 +152,11 @@ func (w *bodyWriter) columns() *columns {
 	if excess := -room - len("  "); excess > 0 { // the row ends in two spaces
 		cols.name -= excess // longer names get a line of their own
 	}
+	if cols.overhead > room && cols.remark.required {
+		cols.compact = true
+		cols.name -= max(0, cols.overhead+layout.Width(cols.row("", "", "", "", "", "", ""))-w.Width)
+		return cols
+	}
 	if cols.overhead > room {
 		cols.overhead = 0
 	}
@@ -170,9 +178,13 @@ func (w *columns) heads() string {
 func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
 
 func (w *columns) row(nameAndRate, half, ratio, bar, x, y, overhead string) string {
+	middle := layout.PadLeft(ratio, w.ratio+1) + " " + layout.Pad(bar, w.bar)
+	if w.compact {
+		middle = layout.PadLeft(ratio, w.ratio)
+	}
 	return strings.Join([]string{
-		layout.PadLeft(nameAndRate, w.name+1+w.value), layout.PadLeft(half, 7), layout.PadLeft(ratio, w.ratio+1),
-		layout.Pad(bar, w.bar), layout.PadLeft(x, w.context[0].width), layout.PadLeft(y, w.context[1].width), "", overhead,
+		layout.PadLeft(nameAndRate, w.name+1+w.value), layout.PadLeft(half, 7), middle,
+		layout.PadLeft(x, w.context[0].width), layout.PadLeft(y, w.context[1].width), "", overhead,
 	}, " ")
 }
 

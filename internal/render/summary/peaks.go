@@ -27,7 +27,7 @@ var limitColumn = remarkColumn{[2]string{"", "limited by"}, func(v *rank.Variant
 		return label.PeakLimit(p)
 	}
 	return ""
-}}
+}, true}
 
 // listsPeaks reports whether the comparison has peaks, and few enough rows to give each its line.
 func listsPeaks(c *rank.Comparison) bool {
