@@ -78,9 +78,9 @@ func PeakCondition(r *Run) (metric.Conjunction, error) { return parseCondition(r
 // ErrPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
 var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only the simulate command does: want a number")
 
-// peakRequests is the minimum automatic window of a run at its peak, or of its pooled seeds together. It keeps the
+// PeakRequests is the minimum automatic window of a run at its peak, or of its pooled seeds together. It keeps the
 // noise of a peak under contention to about the tolerance of the search.
-const peakRequests = 18_000
+const PeakRequests = 18_000
 
 // AtLoad returns the run that a search for peak load reports for r, given the number of clients that it found. The
 // minimum warm-up and window follow the load, unless they were given.
@@ -115,7 +115,7 @@ func (f *Field) minimumAtPeak(r *Run) string {
 	if f.Name != extendRequests || r.Peak {
 		return f.defaultIn(r)
 	}
-	least := peakRequests
+	least := PeakRequests
 	if r.PoolsSeeds() {
 		least /= PooledSeeds
 	}

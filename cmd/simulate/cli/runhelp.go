@@ -64,7 +64,7 @@ var commonFlags = []struct {
 		{"keys", "number of rows; fewer rows mean more conflicts"},
 		{"ops", "operations per transaction"},
 		{"read", "fraction of operations that are reads"},
-		{"clients", "number of concurrent clients"},
+		{"clients", "number of concurrent clients, or peak for the best of each row"},
 		{"backoff", "delay before an aborted transaction is retried"},
 	}},
 	{"Cluster", [][2]string{

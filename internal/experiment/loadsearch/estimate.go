@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
+	"interleave/sim/spec"
 )
 
 // estimate is what the search for a peak knows about one load.
@@ -17,6 +18,7 @@ type estimate struct {
 	throughput  float64
 	stdErr      float64 // of throughput
 	excluded    result.LoadExclusion
+	borderline  bool // more seeds may change whether the load meets the condition
 	saturated   bool // a resource is saturated
 	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
 	pressure float64
@@ -38,8 +40,13 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 		e.excluded = result.LoadFailed
 	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Unstable }):
 		e.excluded = result.LoadUnstable
-	case slices.ContainsFunc(condition, func(c metric.Comparison) bool { return !holdsWithMargin(c, p.results) }):
-		e.excluded = result.LoadCondition
+	default:
+		for _, c := range condition {
+			holds, borderline := test(c, p.results)
+			if e.borderline = e.borderline || borderline; !holds {
+				e.excluded = result.LoadCondition
+			}
+		}
 	}
 	return e
 }
@@ -48,32 +55,36 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 // at least that which the number of commits implies. Without conflicts, the standard deviation of that number is about
 // 0.6 times that of a Poisson count, and under heavy conflicts twice.
 func throughputOf(results []*result.Result) (mean, stdErr float64) {
-	const uncontended, contended, enoughSeeds = 0.6, 2, 4
+	const uncontended, contended = 0.6, 2
 	values, commits := make([]float64, len(results)), uint64(0)
 	for i, r := range results {
 		values[i], commits = r.Throughput, commits+r.Committed
 	}
 	mean, stdErr = stats.MeanAndError(values)
-	if len(results) < enoughSeeds {
+	if len(results) < minSeeds {
 		dispersion := uncontended + float64((contended-uncontended)*meanOf(results, runset.ConflictShare))
 		stdErr = max(stdErr, dispersion*mean/math.Sqrt(float64(max(commits, 1))))
 	}
 	return mean, stdErr
 }
 
-// holdsWithMargin reports whether a comparison holds within one standard deviation on either side of the metric's mean.
-// At a load where only the mean meets a bound, half of the reported runs would miss it.
-func holdsWithMargin(c metric.Comparison, results []*result.Result) bool {
-	values := make([]float64, len(results))
+// test reports whether a comparison holds for the metric's mean with a margin, and whether it is too close to tell. At a
+// load where only the mean meets a bound, half of the reported runs would miss it. The margin is therefore the standard
+// deviation of the difference between that mean and a reported run, which is longer than these.
+func test(c metric.Comparison, results []*result.Result) (holds, borderline bool) {
+	values, commits := make([]float64, len(results)), uint64(0)
 	for i, r := range results {
 		var defined bool
 		if values[i], defined = c.Metric.Of(r); !defined {
-			return false
+			return false, false
 		}
+		commits += r.Committed
 	}
 	mean, stdErr := stats.MeanAndError(values)
-	deviation := float64(stdErr * math.Sqrt(float64(len(values))))
-	return c.Holds(mean+deviation) && c.Holds(max(mean-deviation, 0))
+	margin := float64(stdErr * math.Sqrt(1+min(float64(commits)/spec.PeakRequests, float64(len(results)))))
+	holdsAt := func(offset float64) bool { return c.Holds(max(mean+offset, 0)) }
+	doubt := margin + float64(2*stdErr)
+	return holdsAt(margin) && holdsAt(-margin), len(results) < minSeeds || holdsAt(doubt) != holdsAt(-doubt)
 }
 
 func meanOf(results []*result.Result, of func(*result.Result) float64) (mean float64) {

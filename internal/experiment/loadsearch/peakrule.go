@@ -16,9 +16,8 @@ const (
 )
 
 const (
-	maxSeeds = 16
-	// conditionSeeds is the number of seeds on either side of the load at which a condition stops holding.
-	conditionSeeds = 4
+	// minSeeds is the number of seeds from which their variation is trusted.
+	minSeeds, maxSeeds = 4, 16
 	// loadResolution is the ratio between the chosen load and the next lower one that was measured.
 	loadResolution = 1.25
 	// unlimitedLoad is the load from which a curve that no limit will bend is not followed further.
@@ -182,8 +181,8 @@ func (all estimates) moreSeeds(best int) (probes []probe) {
 	for i, e := range all {
 		mayBeBetter := e.throughput+float64(2*e.stdErr) > (1+tolerance)*highest
 		candidate := e.eligible() && (i == best || i == chosen || mayBeBetter)
-		atBound := bounded && (i == chosen || i == best || i == best+1 && e.sustained() && all.near(best, i))
-		if candidate && e.seeds < maxSeeds && e.stdErr > precision*highest || atBound && e.seeds < conditionSeeds {
+		atBound := bounded && (i == chosen || i == best || i == best+1 && all.near(best, i))
+		if e.seeds < maxSeeds && (candidate && e.stdErr > precision*highest || atBound && e.borderline) {
 			probes = append(probes, probe{e.load, 2 * e.seeds})
 		}
 	}

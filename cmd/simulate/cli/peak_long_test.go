@@ -1,0 +1,68 @@
+//go:build long
+
+package cli
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/reports"
+	"interleave/sim"
+)
+
+// TestPeakAgainstGrid repeats the table of docs/sweeps.md. Each grid has steps of about 25%, and seeds that neither the
+// search nor the reported run uses.
+func TestPeakAgainstGrid(t *testing.T) {
+	const (
+		zipfian = "--distribution zipfian --theta "
+		regions = " --pipeline --network five-regions --nodes 5 --shards 5 --workload-param txn-shards=2 --workload-param remote=0.1"
+	)
+	for _, c := range []struct {
+		flags     string
+		low, high int
+		p99       float64 // the bound in milliseconds, or 0
+	}{
+		{"--protocol 2pl --distribution uniform --cpus 1", 25, 250, 0},
+		{"--protocol si --distribution uniform --mpl 16 --think 10ms", 25, 200, 0},
+		{"--protocol 2pl " + zipfian + "0.85", 4, 30, 0},
+		{"--protocol occ " + zipfian + "0.8", 12, 100, 0},
+		{"--protocol to " + zipfian + "0.95", 4, 32, 0},
+		{"--protocol 2pl-nowait --retry immediate " + zipfian + "0.9", 1, 16, 0},
+		{"--protocol calvin --cpus 1 " + zipfian + "0.99", 60, 500, 0},
+		{"--protocol 2pl --distribution uniform --cpus 0 --keys 2000", 16, 128, 0},
+		{"--protocol 2pl --workload tpcc --workload-param warehouses=2", 4, 32, 0},
+		{"--protocol cockroach " + zipfian + "0.7" + regions, 25, 200, 0},
+		{"--protocol mvto " + zipfian + "0.6", 12, 80, 30},
+	} {
+		t.Run(c.flags, func(t *testing.T) {
+			flags := strings.Fields(c.flags + " --replication quorum --format json --jobs 1")
+			run := func(more ...string) []*reports.Result {
+				out, errs, _ := command(sim.Run, "", append(more, flags...)...)
+				results, err := reports.ReadJSON(strings.NewReader(out))
+				if err != nil {
+					t.Fatal(err, errs)
+				}
+				return results
+			}
+			search := []string{"--clients", "peak"}
+			if c.p99 > 0 {
+				search = append(search, "--subject-to", "p99 < "+strconv.FormatFloat(c.p99, 'f', -1, 64)+"ms")
+			}
+			peak := run(search...)[0]
+			best, bestLoad := 0.0, 0
+			for load := c.low; load <= c.high; load += max(1, load/4) {
+				r := run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", "24000")[0]
+				meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
+				if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best {
+					best, bestLoad = r.Throughput, load
+				}
+			}
+			t.Logf("%s, %s%s: %.0f/s at %d clients; grid: %.0f/s at %d; %+.1f%%", peak.Peak.Shape, peak.Peak.Limit, peak.Peak.Resource,
+				peak.Throughput, peak.Peak.Clients, best, bestLoad, 100*(peak.Throughput/best-1))
+			if peak.Throughput < 0.95*best || peak.Throughput > 1.1*best {
+				t.Error("the peak is not within 5% of the best point of the grid")
+			}
+		})
+	}
+}
