@@ -35,6 +35,8 @@ import (
 //	Alternatives []string       the plausible values that simulate sensitivity tries; if it is nil, a
 //	                            protocol's parameter gets every choice, or a quarter and four times its
 //	                            default, and a workload's parameter stays fixed
+//	Assumption  bool            a protocol's parameter describes the environment and not the design;
+//	                            simulate sensitivity varies any other only on request
 //
 // Its methods are:
 //

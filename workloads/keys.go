@@ -95,7 +95,7 @@ func keysParam(keys int, most uint64) txnproto.Param {
 // valueBytesParam is the weight of a row.
 func valueBytesParam(bytes int) txnproto.Param {
 	return txnproto.Param{
-		Name: "value-bytes", Kind: txnproto.ParamInt, Default: strconv.Itoa(bytes), Min: 1, Max: 1 << 20,
+		Name: "value-bytes", Kind: txnproto.ParamInt, Default: strconv.Itoa(bytes), Min: 1, Max: 1 << 20, Alternatives: []string{"100", "1000"},
 		Help: "row size in messages and on disk, in bytes",
 	}
 }

@@ -5,12 +5,16 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/quantity"
 	"interleave/internal/base/shell"
+	"interleave/internal/base/units"
+	"interleave/internal/engine/execmode"
+	"interleave/nodes"
 	"interleave/sim/netsim"
 	"interleave/txnproto"
 )
@@ -53,6 +57,8 @@ type Alternative struct {
 	Changes []Change // the first is the subject; any others accompany it, as more nodes do more replicas
 	From    string   // the subject's value in the run, as a number if it has that form
 	Whole   bool     // the subject's values are integers
+	// Enabling says that the accompanying changes only make the subject take effect, and suit any of its values.
+	Enabling bool
 }
 
 // usualFactor is how far a cost or a size varies, down and up.
@@ -62,7 +68,16 @@ const usualFactor = 4
 type alternativesFunc func(f *Field, r *Run) []Alternative
 
 func (f *Field) alternative(r *Run, value string, with ...Change) Alternative {
-	return Alternative{append([]Change{{Setting: f.Name, Value: value}}, with...), f.get(r), f.Kind == KindWhole}
+	a := Alternative{Changes: append([]Change{{Setting: f.Name, Value: value}}, with...), From: f.get(r), Whole: f.Kind == KindWhole}
+	if f.needsEnabling(r) {
+		a.Changes, a.Enabling = append(a.Changes, f.enabledBy), true
+	}
+	return a
+}
+
+// needsEnabling reports whether the run would use the setting only after the change f.enabledBy.
+func (f *Field) needsEnabling(r *Run) bool {
+	return f.enabledBy.Setting != "" && !meetsAll(r, f.requires) && r.FixedSettings()[f.enabledBy.Setting] == ""
 }
 
 func listed(values ...string) alternativesFunc {
@@ -88,8 +103,53 @@ func usualValues(f *Field, r *Run) []Alternative {
 	case KindBool:
 		return listed("false", "true")(f, r)
 	default:
+		return usualOr(f.Default)(f, r) // A cost is 0 in the spec of a release that lacked it.
+	}
+}
+
+// usualOr gives a number down and up. If the number is 0, which often means off or unlimited, it gives a typical value.
+func usualOr(typical string) alternativesFunc {
+	return func(f *Field, r *Run) []Alternative {
+		if q, numeric := quantity.Parse(f.get(r), false); numeric && q.Size == 0 && typical != "" {
+			return listed(typical)(f, r)
+		}
 		return scaledBy(usualFactor)(f, r)
 	}
+}
+
+// around gives a duration down and up, for a setting whose text in the run is not that duration.
+func (f *Field) around(r *Run, d time.Duration) []Alternative {
+	all := listed(quantity.DownAndUp(d.String(), false, usualFactor)...)(f, r)
+	for i := range all {
+		all[i].From = units.Duration(d)
+	}
+	return all
+}
+
+func otherElectionTimeouts(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().Election) }
+
+func otherRPCTimeouts(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().RPC) }
+
+// shorterLease has no longer one, which would outlast the election timeout.
+func shorterLease(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().Lease)[:1] }
+
+// otherBandwidths gives a tenth of a bandwidth and an unlimited one, or else 1 Gbit/s in place of an unlimited one.
+func (f *Field) otherBandwidths(r *Run, bytesPerSecond int64) []Alternative {
+	if bytesPerSecond == 0 {
+		return listed("125MB")(f, r)
+	}
+	return listed(formatBytes(max(bytesPerSecond/10, 1)), "0")(f, r)
+}
+
+func otherDiskBandwidths(f *Field, r *Run) []Alternative {
+	return f.otherBandwidths(r, r.DiskBandwidth)
+}
+
+func otherLinkBandwidths(f *Field, r *Run) []Alternative {
+	if net, err := r.Topology(); err == nil && r.Bandwidth == Unset {
+		return f.otherBandwidths(r, net.BytesPerSecond)
+	}
+	return f.otherBandwidths(r, r.Bandwidth)
 }
 
 // otherCommits gives the commit protocols other than the one that the run's default stands for.
@@ -175,11 +235,11 @@ func otherZones(f *Field, r *Run) []Alternative {
 }
 
 // Alternatives returns the plausible alternatives to the settings and parameters that s leaves at their defaults
-// in its run r. None changes a parameter that selects the isolation level. Pass them to Vary, which may find that
-// one is invalid or has no effect.
+// in its run r. They include design choices (see Run.IsDesignChoice), but no parameter that selects the isolation
+// level. Pass them to Vary, which may find that one is invalid or has no effect.
 func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 	for i := range fieldTable {
-		if f := &fieldTable[i]; f.alternatives != nil && f.usedIn(r) {
+		if f := &fieldTable[i]; f.alternatives != nil && (f.usedIn(r) || f.needsEnabling(r)) {
 			all = append(all, f.alternatives(f, r)...)
 		}
 	}
@@ -191,6 +251,42 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 	return slices.DeleteFunc(all, func(a Alternative) bool {
 		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, s.gives)
 	})
+}
+
+// GivenAssumptions returns the names of the settings and parameters that the run r uses, and that Alternatives leaves
+// alone because s gives them. The names have the form of Change.Name.
+func (s *Spec) GivenAssumptions(r *Run) (given []string) {
+	for i := range fieldTable {
+		if f := &fieldTable[i]; f.variable() && f.usedIn(r) && s.gives(Change{Setting: f.Name}) {
+			given = append(given, f.Name)
+		}
+	}
+	for _, p := range parametersOf(r) {
+		if s.gives(p.change) {
+			given = append(given, p.change.Param)
+		}
+	}
+	return given
+}
+
+// IsDesignChoice reports whether a change alters the design of the run's protocol, rather than an assumption under
+// which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
+// and for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic.
+func (r *Run) IsDesignChoice(c Change) bool {
+	protocol := txnproto.MustProtocol(r.Protocol)
+	if c.Setting == "param" {
+		d := param.Find(protocol.Params, strings.TrimPrefix(c.Param, r.Protocol+"."))
+		return d != nil && !d.Assumption
+	}
+	own := protocol.Defaults[c.Setting]
+	if c.Setting == "commit" {
+		controller := r.controller(protocol)
+		if needsNone := r.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
+			own = nodes.CommitDefault.Protocol(controller).Name
+		}
+	}
+	f, err := fieldNamed(c.Setting)
+	return err == nil && f.usedIn(r) && (f.design || own != "" && own != c.Value)
 }
 
 func (s *Spec) gives(c Change) bool {
@@ -246,7 +342,7 @@ func meets(c param.Condition, value string) bool {
 func (p *parameter) alternative(value string) Alternative {
 	c := p.change
 	c.Value = p.Canonical(value)
-	return Alternative{[]Change{c}, p.change.Value, p.Kind == param.Int}
+	return Alternative{Changes: []Change{c}, From: p.change.Value, Whole: p.Kind == param.Int}
 }
 
 // usualAlternatives returns the declared alternatives, or else every choice, or a number down and up.

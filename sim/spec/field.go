@@ -61,6 +61,8 @@ type Field struct {
 	fixable     bool          // a system can fix the value, in commit.System.Settings
 	load        bool          // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
 	assumed     bool          // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
+	design      bool          // the value is part of a protocol's design; see Run.IsDesignChoice
+	enabledBy   Change        // accompanies an alternative in a run that does not otherwise use the setting
 	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
 	keyword     string        // a word that a numeric setting accepts as well
 	param       string        // the name of the parameter, in a field made by paramAsField
@@ -284,19 +286,20 @@ func bandwidthField(f Field, p func(*Run) *int64) Field {
 		*p(r) = int64(v.Unsigned) * size
 		return nil
 	}
-	f.get = func(r *Run) string {
-		n := *p(r)
-		if n == Unset {
-			return ""
-		}
-		for _, u := range byteUnits {
-			if n > 0 && n%u.size == 0 && u.size > 1 {
-				return strconv.FormatInt(n/u.size, 10) + u.suffix
-			}
-		}
-		return strconv.FormatInt(n, 10)
-	}
+	f.get = func(r *Run) string { return formatBytes(*p(r)) }
 	return f
+}
+
+func formatBytes(n int64) string {
+	if n == Unset {
+		return ""
+	}
+	for _, u := range byteUnits {
+		if n > 0 && n%u.size == 0 && u.size > 1 {
+			return strconv.FormatInt(n/u.size, 10) + u.suffix
+		}
+	}
+	return strconv.FormatInt(n, 10)
 }
 
 // mapField completes a field of name=value pairs. Its getter omits the pairs whose names are in hide.

@@ -43,7 +43,7 @@ var (
 
 func fullReplicationField() Field {
 	return choiceField(Field{
-		Name: fullReplicationName, Group: groupCluster, Default: copiesOff, omitDefault: true, defaultable: true,
+		Name: fullReplicationName, Group: groupCluster, alternatives: usualValues, design: true, Default: copiesOff, omitDefault: true, defaultable: true,
 		Choices: oneOf(copiesOff, copiesAsync, copiesSync), requires: []requirement{supportsCopies},
 		Help: "every zone has a copy of all rows, and executes all transactions: async (a log is durable within its zone; the default of slog and detock) or sync (on a majority of its replicas, in several zones)",
 	}, func(r *Run) *string { return &r.FullReplication })

@@ -21,7 +21,7 @@ var lossy = requirement{setting: "loss", want: "a loss above 0", heading: with("
 
 func lossRecoveryField() Field {
 	return choiceField(Field{
-		Name: lossRecoveryName, Group: groupCluster, Default: recoveryFast, omitDefault: true,
+		Name: lossRecoveryName, Group: groupCluster, alternatives: usualValues, Default: recoveryFast, omitDefault: true,
 		Choices: oneOf(recoveryFast, recoveryTimeout), requires: []requirement{lossy},
 		Help: "when a lost message is retransmitted: fast (one round trip after its link's next message, or else at the timeout; later messages wait for it) or timeout (only then; the default up to version 0.5)",
 	}, func(r *Run) *string { return &r.LossRecovery })

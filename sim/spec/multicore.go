@@ -71,19 +71,17 @@ func latchField() Field {
 	}, func(r *Run) *time.Duration { return &r.Latch })
 }
 
-// offOrTypical turns off a cost that the run has, and tries a duration down and up. A cost that the run lacks gets a
-// typical value, but only if nothing is slow enough to hide it: there is one node, and it waits for no disk.
+// offOrTypical gives a typical value to a cost that the run lacks. It turns off one that the run has, and tries a
+// duration down and up.
 func offOrTypical(typical string) alternativesFunc {
 	return func(f *Field, r *Run) []Alternative {
-		switch on := f.get(r) != f.Default; {
-		case on && f.Kind == KindDuration:
-			return append(listed(f.Default)(f, r), usualValues(f, r)...)
-		case on:
-			return listed(f.Default)(f, r)
-		case r.Machines == 1 && r.Fsync.IsZero() && r.PageIO.IsZero():
+		switch {
+		case f.get(r) == f.Default:
 			return listed(typical)(f, r)
+		case f.Kind == KindDuration:
+			return append(listed(f.Default)(f, r), usualValues(f, r)...)
 		default:
-			return nil
+			return listed(f.Default)(f, r)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func networkValued(f Field, p func(*Run) *string) Field {
 
 func regionDelayField() Field {
 	f := durationField(Field{
-		Name: "region-delay", Group: groupCluster, Default: "0s", omitDefault: true, requires: []requirement{severalZones},
+		Name: "region-delay", Group: groupCluster, alternatives: usualOr("50ms"), Default: "0s", omitDefault: true, requires: []requirement{severalZones},
 		Want: "a round-trip time such as 50ms, from 0s to " + units.Duration(zones.MaxRoundTrip),
 		Help: "time added to the round trip between every two different zones, half in each direction",
 	}, func(r *Run) *time.Duration { return &r.RegionDelay })

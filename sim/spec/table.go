@@ -89,7 +89,8 @@ func Fields() []Field {
 //
 //  1. Add a field to Run, and a row to one of the functions below. Choose a default that keeps the current
 //     behaviour, and set omitDefault, so that the results of existing commands do not change. If the setting has an
-//     effect only beside others, say so in requires: a spec in which no run uses it is then refused.
+//     effect only beside others, say so in requires: a spec in which no run uses it is then refused. Give it
+//     alternatives for simulate sensitivity, or a reason for having none in alternatives_test.go.
 //  2. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
 //     add a rule to ignoreRules in sim/ignored.go, which gives the run a note. A delay that can be as long as a
 //     round trip must also lengthen the default timeouts, in timeouts.go, or runs with faults may time out on it.
@@ -158,15 +159,16 @@ func timestampFields() []Field {
 			Help: "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
 		}, client.TimestampSourceNames, func(r *Run) *client.TimestampSource { return &r.Timestamps }),
 		durationField(Field{
-			Name: "clock-skew", Group: groupTimestamps, alternatives: usualValues, Default: "0s", requires: []requirement{clocks},
-			Help: "maximum clock offset; each client's offset is uniform within ± this value",
+			Name: "clock-skew", Group: groupTimestamps, alternatives: usualOr("20ms"), Default: "0s", requires: []requirement{clocks},
+			enabledBy: Change{Setting: "timestamps", Value: client.FromClock.String()},
+			Help:      "maximum clock offset; each client's offset is uniform within ± this value",
 		}, func(r *Run) *time.Duration { return &r.ClockSkew }),
 		floatField(Field{
-			Name: "clock-drift", Group: groupTimestamps, Default: "0", Max: clock.MaxDrift, requires: []requirement{clocks, skewedClocks},
+			Name: "clock-drift", Group: groupTimestamps, alternatives: usualOr("200"), Default: "0", Max: clock.MaxDrift, requires: []requirement{clocks, skewedClocks},
 			Help: "maximum drift rate, in parts per million; drift reverses at the skew bound",
 		}, func(r *Run) *float64 { return &r.ClockDrift }),
 		boolField(Field{
-			Name: "clock-catch-up", Group: groupTimestamps, Default: "false", requires: []requirement{clocks, skewedClocks},
+			Name: "clock-catch-up", Group: groupTimestamps, alternatives: usualValues, Default: "false", requires: []requirement{clocks, skewedClocks},
 			Help: "after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp",
 		}, func(r *Run) *bool { return &r.ClockCatchUp }),
 		distField(Field{
@@ -226,7 +228,7 @@ func workloadFields() []Field {
 			Name: pgbench.SchemaName, Group: groupWorkload, Want: "a file",
 			help: message.Sprintf("with %v: file that creates and populates the tables (default: the pgbench tables)", message.Setting("sql")),
 		}),
-		shorthandField(KindWhole, Field{Name: "scale", Group: groupWorkload, Min: 1, Max: 1e6, Help: "scale factor: sets :scale in SQL scripts; the pgbench tables have 100,000 accounts per unit"}),
+		shorthandField(KindWhole, Field{Name: "scale", Group: groupWorkload, alternatives: usualValues, Min: 1, Max: 1e6, Help: "scale factor: sets :scale in SQL scripts; the pgbench tables have 100,000 accounts per unit"}),
 		shorthandField(KindText, Field{
 			Name: "holds", Group: groupWorkload, Want: "an SQL query",
 			help: message.Sprintf("with %v: invariant to check after the run, as a query that returns true, such as 'select sum(balance) = 3000 from accounts'", message.Setting("sql")),
@@ -265,7 +267,7 @@ func clientFields() []Field {
 		}, func(r *Run) *string { return &r.WritePath }),
 		priorityField(),
 		distField(Field{
-			Name: "think", Group: groupClients, Default: "0s", requires: []requirement{closedLoop}, load: true,
+			Name: "think", Group: groupClients, alternatives: usualOr("exp:10ms"), Default: "0s", requires: []requirement{closedLoop}, load: true,
 			Help: "think time between a client's requests (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.Think }),
 		floatField(Field{
@@ -285,7 +287,7 @@ func clientFields() []Field {
 			help: message.Sprintf("multiprogramming level: maximum requests admitted concurrently; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
-			Name: "mpl-keep", Group: groupClients, Default: "false", requires: []requirement{limitedMPL}, load: true,
+			Name: "mpl-keep", Group: groupClients, alternatives: usualValues, Default: "false", requires: []requirement{limitedMPL}, load: true,
 			Help: "a request holds its slot during retry backoff instead of queueing again",
 		}, func(r *Run) *bool { return &r.KeepPlace }),
 	}
@@ -306,15 +308,15 @@ func retryFields() []Field {
 			Help: "maximum delay before a retry",
 		}, func(r *Run) *time.Duration { return &r.BackoffMax }),
 		floatField(Field{
-			Name: "jitter", Group: groupRetry, Default: "0.5", Max: 1, requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential)},
+			Name: "jitter", Group: groupRetry, alternatives: listed("0", "1"), Default: "0.5", Max: 1, requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential)},
 			Help: "each retry delay is shortened at random by up to this fraction",
 		}, func(r *Run) *float64 { return &r.Jitter }),
 		intField(Field{
-			Name: "max-attempts", Group: groupRetry, Default: "0", Max: math.MaxInt32,
+			Name: "max-attempts", Group: groupRetry, alternatives: usualOr("10"), Default: "0", Max: math.MaxInt32,
 			Help: "maximum attempts per request; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MaxAttempts }),
 		boolField(Field{
-			Name: "fresh-keys", Group: groupRetry, Default: "false",
+			Name: "fresh-keys", Group: groupRetry, alternatives: usualValues, Default: "false",
 			Help: "retry with a new transaction of the same class, on newly drawn keys",
 		}, func(r *Run) *bool { return &r.FreshKeys }),
 		timerSlackField(),
@@ -362,7 +364,7 @@ func clusterFields() []Field {
 			Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
 		}, func(r *Run) *string { return &r.ReadPath }),
 		durationField(Field{
-			Name: "staleness", Group: groupCluster, Default: units.Duration(defaultStaleness), Min: float64(time.Millisecond), requires: []requirement{followerReads},
+			Name: "staleness", Group: groupCluster, alternatives: usualValues, Default: units.Duration(defaultStaleness), Min: float64(time.Millisecond), requires: []requirement{followerReads},
 			Help: "a read-only transaction sees every write that was acknowledged this long before it began",
 		}, func(r *Run) *time.Duration { return &r.Staleness }),
 		regionsField(),
@@ -373,13 +375,13 @@ func clusterFields() []Field {
 		clientZonesField(),
 		fullReplicationField(),
 		orderingZoneField(),
-		floatField(Field{Name: "loss", Group: groupCluster, Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
+		floatField(Field{Name: "loss", Group: groupCluster, alternatives: usualOr("0.01"), Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
 		lossRecoveryField(),
 		retransmitTimeoutField(),
-		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
+		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, alternatives: otherLinkBandwidths, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
 		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		choiceField(Field{
-			Name: "serve", Group: groupCluster, Default: "arrived",
+			Name: "serve", Group: groupCluster, alternatives: usualValues, Default: "arrived",
 			Choices: oneOf("arrived", "granted"),
 			help:    message.Sprintf("when an operation costs %v and %v: arrived (before concurrency control) or granted (only once it is allowed to proceed)", message.Setting("cpu-op"), message.Setting("page-io")),
 		}, func(r *Run) *string { return &r.Serve }),
@@ -391,22 +393,22 @@ func clusterFields() []Field {
 		distField(Field{Name: "cpu-op", Group: groupCluster, alternatives: usualValues, Default: "exp:10µs", Help: "CPU time per operation, without its messages (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
 		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
 		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
-		durationField(Field{Name: "cpu-step", Group: groupCluster, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
+		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
 		durationField(Field{Name: "cpu-message", Group: groupCluster, alternatives: usualValues, Default: "5µs", Help: "CPU time to send or to receive a message, at every node and service"}, func(r *Run) *time.Duration { return &r.CPUMessage }),
 		durationField(Field{Name: "cpu-apply", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time for a follower, or etcd's leader, to apply one row of a log entry"}, func(r *Run) *time.Duration { return &r.CPUApply }),
 		cpuSequenceField(),
 		cpuScheduleField(),
 		latchField(),
 		choiceField(Field{
-			Name: batchChecksName, Group: groupCluster, Default: checksSerial, omitDefault: true,
+			Name: batchChecksName, Group: groupCluster, alternatives: usualValues, Default: checksSerial, omitDefault: true,
 			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},
 			help: message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
 		}, func(r *Run) *string { return &r.BatchChecks }),
 		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
-		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
-		distField(Field{Name: "page-io", Group: groupCluster, Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
+		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, alternatives: otherDiskBandwidths, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
+		distField(Field{Name: "page-io", Group: groupCluster, alternatives: usualOr("100µs"), Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
 		intField(Field{Name: "data-disks", Group: groupCluster, alternatives: listed("0"), Default: "1", Max: 4096, requires: []requirement{diskResident}, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
-		floatField(Field{Name: "buffer-hits", Group: groupCluster, Default: "0", Max: 1, requires: []requirement{diskResident}, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits }),
+		floatField(Field{Name: "buffer-hits", Group: groupCluster, alternatives: listed("0", "0.9"), Default: "0", Max: 1, requires: []requirement{diskResident}, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits }),
 		choiceField(Field{
 			Name: "page-writes", Group: groupCluster, alternatives: usualValues, Default: "later",
 			Choices: oneOf("later", "commit"), requires: []requirement{diskResident},
@@ -423,19 +425,19 @@ func faultFields() []Field {
 			Help: "node crashes, comma-separated: NODE@TIME+DOWN (n1@300ms+2s crashes n1 300ms after the clients start, for 2s), or NODE@TIME for no restart",
 		}, func(r *Run) *string { return &r.Crash }),
 		timeoutField(Field{
-			Name: "election-timeout", Min: float64(minElectionTimeout),
+			Name: "election-timeout", Min: float64(minElectionTimeout), alternatives: otherElectionTimeouts,
 			Help: "a follower starts an election after 1 to 2 times this long without a heartbeat (default: " + units.Duration(defaultElectionTimeout) + ", more on slow networks)",
 		}, func(r *Run) *time.Duration { return &r.ElectionTimeout }),
 		timeoutField(Field{
-			Name: "lease", Min: float64(minLease),
+			Name: "lease", Min: float64(minLease), alternatives: shorterLease,
 			Help: "how long a leader serves after a majority last acknowledged it; below the election timeout (default: half of it)",
 		}, func(r *Run) *time.Duration { return &r.Lease }),
 		timeoutField(Field{
-			Name: "rpc-timeout", Min: float64(minRPCTimeout),
+			Name: "rpc-timeout", Min: float64(minRPCTimeout), alternatives: otherRPCTimeouts,
 			Help: "how long a client or coordinator waits for a silent node (default: " + units.Duration(defaultRPCTimeout) + ", more on slow or lossy networks)",
 		}, func(r *Run) *time.Duration { return &r.RPCTimeout }),
 		boolField(Field{
-			Name: serviceFailoverName, Group: groupFaults, Default: "true", omitDefault: true, requires: []requirement{serviceFault, servicesWithStandbys},
+			Name: serviceFailoverName, Group: groupFaults, alternatives: usualValues, design: true, Default: "true", omitDefault: true, requires: []requirement{serviceFault, servicesWithStandbys},
 			Help: "the timestamp oracle and a system's services fail over to standbys in other zones",
 		}, func(r *Run) *bool { return &r.ServiceFailover }),
 	}

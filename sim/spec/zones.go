@@ -33,7 +33,7 @@ var placedByZone = requirement{setting: "leaders", want: "leaders other than " +
 
 func followersField() Field {
 	return choiceField(Field{
-		Name: followersName, Group: groupCluster, Default: followersNearest, omitDefault: true,
+		Name: followersName, Group: groupCluster, alternatives: usualValues, Default: followersNearest, omitDefault: true,
 		Choices: oneOf(followersNearest, followersNext), requires: []requirement{threeZones, placedByZone},
 		Help: "zones of a leader's followers, and of a service's standbys and logs: nearest (by round trip) or next (in the network's order; the default up to version 0.5)",
 	}, func(r *Run) *string { return &r.Followers })

@@ -58,7 +58,7 @@ func init() {
 			{Name: "holds", Kind: txnproto.ParamString, Default: none, Help: "invariant: a query that must return true after the run, such as 'select sum(balance) = 3000 from accounts'"},
 			{Name: StartName, Kind: txnproto.ParamString, Default: sql.DefaultStart, Help: "date and time at which now() starts, in UTC"},
 			{Name: FilesName, Kind: txnproto.ParamString, Default: none, Help: "contents of the script and schema files; set automatically"},
-			{Name: "value-bytes", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1 << 20, Help: "row size in messages and on disk, in bytes"},
+			{Name: "value-bytes", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1 << 20, Alternatives: []string{"100", "1000"}, Help: "row size in messages and on disk, in bytes"},
 		},
 	}, create)
 }

@@ -37,6 +37,9 @@ type Param struct {
 	// Alternatives are the plausible values that simulate sensitivity tries. If it is nil, a protocol's parameter
 	// gets every choice, or a quarter and four times its default; a workload's parameter stays fixed.
 	Alternatives []string
+	// Assumption says that a protocol's parameter describes the environment, such as the quality of its clocks, and not
+	// the design. Unless it is set, simulate sensitivity varies the parameter only on request.
+	Assumption bool
 }
 
 // Kind is the type of a parameter's value.

@@ -33,7 +33,7 @@ func init() {
 			count("commit-proxies", "3", "number of commit proxies"),
 			count("resolvers", "1", "number of resolvers"),
 			count("logs", "3", "number of log servers; each has all mutations"),
-			{Name: "spread-logs", Kind: txnproto.ParamBool, Default: "true", Help: "place the log servers in different zones, not all in the first"},
+			{Name: "spread-logs", Kind: txnproto.ParamBool, Default: "true", Assumption: true, Help: "place the log servers in different zones, not all in the first"},
 			interval("read-batch", "shortest interval between two batches of read versions"),
 			interval("commit-batch", "shortest interval between a proxy's batches of commits; an idle proxy waits half of it"),
 			{

@@ -41,6 +41,7 @@ func init() {
 var params = []txnproto.Param{
 	{
 		Name: "epsilon-ratio", Kind: txnproto.ParamFloat, Default: "1", Max: 1000,
+		Assumption: true, Alternatives: []string{"1", "4"}, // below 1, Spanner loses its guarantee
 		Help: "the uncertainty ε that TrueTime reports, as a multiple of the clock skew; " +
 			"below 1, clocks can exceed ε and break strict serializability",
 	},

@@ -55,7 +55,7 @@ func init() {
 				Help: "SQL only: off scans every table sequentially, as PostgreSQL does with small tables after ANALYZE",
 			},
 			{
-				Name: "plan", Kind: txnproto.ParamChoice, Default: "assumed", Choices: []string{"assumed", "adverse"},
+				Name: "plan", Kind: txnproto.ParamChoice, Default: "assumed", Choices: []string{"assumed", "adverse"}, Assumption: true,
 				Help: "SQL only: adverse locks unordered rows in random order, and scans tables at serializable where PostgreSQL may",
 			},
 			{
