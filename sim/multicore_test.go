@@ -123,7 +123,7 @@ func TestSensitivityTriesMulticoreCosts(t *testing.T) {
 	if got := tried(converted); !slices.Equal(got, want) {
 		t.Errorf("converted: got %q, want %q", got, want)
 	}
-	want = []string{"timer-slack=50µs", "retry-buffer=10", "retry-discount=0.65", "latch=1µs"}
+	want = []string{"timer-slack=50µs", "retry-discount=0.65", "latch=1µs"}
 	if got := tried(spec.New()); !slices.Equal(got, want) {
 		t.Errorf("default cluster: got %q, want %q", got, want)
 	}

@@ -25,6 +25,7 @@ func Tornadoes(r *sensreport.Report) (all []Chart) {
 // swing is the range of the margin over the alternatives to one setting.
 type swing struct {
 	setting         string
+	design          bool                    // the alternatives are design choices
 	least, greatest *sensreport.Alternative // nil if no alternative is on that side of the given margin
 }
 
@@ -40,7 +41,7 @@ func (s *swing) ends(given float64) (least, greatest float64) {
 	return least, greatest
 }
 
-// swingsOf returns the widest swings of a question, the widest first.
+// swingsOf returns the widest swings of a question, the widest first, with the design choices below the assumptions.
 func swingsOf(q *sensreport.Question) (all []swing) {
 	given := q.Margin.Value
 	for i := range q.Alternatives {
@@ -48,9 +49,9 @@ func swingsOf(q *sensreport.Question) (all []swing) {
 		if a.Margin == nil || a.Combined && a.Margin.High >= 1 { // a combination matters only if it reverses the order
 			continue
 		}
-		at := slices.IndexFunc(all, func(s swing) bool { return s.setting == a.Setting })
+		at := slices.IndexFunc(all, func(s swing) bool { return s.setting == a.Setting && s.design == a.DesignChoice })
 		if at < 0 {
-			at, all = len(all), append(all, swing{setting: a.Setting})
+			at, all = len(all), append(all, swing{setting: a.Setting, design: a.DesignChoice})
 		}
 		switch least, greatest := all[at].ends(given); {
 		case a.Margin.Value < least:
@@ -61,7 +62,9 @@ func swingsOf(q *sensreport.Question) (all []swing) {
 	}
 	width := func(s swing) float64 { least, greatest := s.ends(given); return greatest / least }
 	slices.SortStableFunc(all, func(a, b swing) int { return cmp.Compare(width(b), width(a)) })
-	return all[:min(len(all), maxTornadoRows)]
+	all = all[:min(len(all), maxTornadoRows)]
+	assumptions := slices.DeleteFunc(slices.Clone(all), func(s swing) bool { return s.design })
+	return append(assumptions, slices.DeleteFunc(all, func(s swing) bool { return !s.design })...)
 }
 
 // valueRoom is the least width of the label at the end of a bar.
@@ -83,6 +86,9 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	swings, given := swingsOf(q), q.Margin.Value
 	var names []string
 	for _, s := range swings {
+		if s.design {
+			s.setting = "design: " + s.setting
+		}
 		names = append(names, s.setting)
 	}
 	rows := rowsOf(names)

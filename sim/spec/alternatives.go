@@ -176,6 +176,9 @@ func otherReadShares(f *Field, r *Run) []Alternative {
 
 // otherLimits admits a quarter or half of the clients.
 func otherLimits(f *Field, r *Run) []Alternative {
+	if r.Peak {
+		return nil // The number of clients is not known yet.
+	}
 	return listed(strconv.Itoa(r.Clients/4), strconv.Itoa(r.Clients/2))(f, r)
 }
 
@@ -253,17 +256,17 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 	})
 }
 
-// GivenAssumptions returns the names of the settings and parameters that the run r uses, and that Alternatives leaves
-// alone because s gives them. The names have the form of Change.Name.
-func (s *Spec) GivenAssumptions(r *Run) (given []string) {
+// GivenAssumptions returns the settings and parameters that the run r uses, and that Alternatives leaves alone because
+// s gives them, with their values in r.
+func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.variable() && f.usedIn(r) && s.gives(Change{Setting: f.Name}) {
-			given = append(given, f.Name)
+			given = append(given, Change{Setting: f.Name, Value: f.get(r)})
 		}
 	}
 	for _, p := range parametersOf(r) {
 		if s.gives(p.change) {
-			given = append(given, p.change.Param)
+			given = append(given, p.change)
 		}
 	}
 	return given

@@ -28,6 +28,7 @@ var alternativeProbes = []string{
 	"protocol=spanner network=five-regions machines=5",
 	"protocol=slog regions=five-regions",
 	"protocol=calvin",
+	"protocol=silo machines=1 shards=1 replication=none fsync=0s",
 	"protocol=si read-path=follower",
 	"protocol=postgres sql=tpcb-like",
 	"protocol=tidb network=three-zones fault=partition:zone=tokyo-1@1s+1s",

@@ -51,7 +51,7 @@ func timerSlackField() Field {
 func retryBufferField() Field {
 	return intField(Field{
 		Name: "retry-buffer", Group: groupRetry, Default: "0", Max: maxRetryBuffer, omitDefault: true,
-		requires: []requirement{delayedRetry, closedLoop, noSQLSession, clientLogic, releasedSlot, noFault, independentRetries, noClientLibrary}, assumed: true, alternatives: offOrTypical("10"),
+		requires: []requirement{delayedRetry, closedLoop, noSQLSession, clientLogic, releasedSlot, noFault, independentRetries, noClientLibrary}, assumed: true, alternatives: otherRetryBuffers,
 		Help: "a client starts other requests during a backoff, until this many await their retries, which go first; 0 or 1 = it sleeps",
 	}, func(r *Run) *int { return &r.RetryBuffer })
 }
@@ -84,6 +84,15 @@ func offOrTypical(typical string) alternativesFunc {
 			return listed(f.Default)(f, r)
 		}
 	}
+}
+
+// otherRetryBuffers adds a buffer only on one node that waits for no disk. Where transactions mostly wait, a buffer
+// just multiplies the load.
+func otherRetryBuffers(f *Field, r *Run) []Alternative {
+	if r.RetryBuffer == 0 && (r.Machines > 1 || !r.Fsync.IsZero() || !r.PageIO.IsZero()) {
+		return nil
+	}
+	return offOrTypical("10")(f, r)
 }
 
 // BufferedRetries returns how many of a client's requests may await their retries while it runs others, or 0 if it

@@ -51,8 +51,10 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 	detail.Wording = webtext.Browser
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		o.summary = slices.Concat(o.summary, blocks("heading", q.Scenario), blocks("text", r.Heading(q), r.Conclusion(q)),
-			table(r.ReversalTable(q, detail)), table(r.EffectTable(q, detail)))
+		o.summary = slices.Concat(o.summary, blocks("heading", q.Scenario), blocks("text", r.Heading(q)))
+		for _, s := range r.Sections(q, detail) {
+			o.summary = slices.Concat(o.summary, blocks("text", s.Text), table(s.Table))
+		}
 		o.details = slices.Concat(o.details, blocks("heading", q.Scenario), blocks("text", q.Findings(detail)...), blocks("command", q.Command))
 	}
 	return o

@@ -25,13 +25,13 @@ func newSensitivityCommand(env *environment) *cobra.Command {
 		Use:   "sensitivity",
 		Short: "Test whether a ranking survives other assumptions",
 		Long: `Rank the protocols, then try plausible alternatives to each setting that was not
-given: execution, retries, costs, load, cluster, workload and the protocols'
-parameters, singly and in some pairs. Report the alternatives that reverse the
-ranking on fresh seeds. For one protocol, report those that matter most.
+given: execution, retries, costs, cluster and workload, singly and in some
+pairs. Report the alternatives that reverse the ranking on fresh seeds, or that
+break a tie. For one protocol, report those that matter most.
 
-All settings of simulate run apply, and stay fixed if given. A list of values
-makes one analysis for each. The exit code is 1 if a run fails a check; a
-reversal is not a failure.`,
+All settings of simulate run apply, and stay fixed if given, except that lower
+and higher loads are always tried. A list of values makes one analysis for each.
+The exit code is 1 if a run fails a check; a reversal is not a failure.`,
 		Example: `  simulate sensitivity --protocol 2pl,to,occ --distribution zipfian
   simulate sensitivity --protocol 2pl,occ --distribution zipfian --metric p99 \
     --vary fsync,clients --vary theta=0.5,0.7,0.9`,
@@ -41,6 +41,7 @@ reversal is not a failure.`,
 	cmd.settings.define(c)
 	textVar(c, &cmd.options.Metric, "metric", "a metric, such as p99 or long.starved", "`metric` to rank by, overall or as CLASS.METRIC (default: throughput)")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "try only these `settings`, even if given: NAME,NAME or NAME=VALUES; may be repeated")
+	c.Flags().BoolVar(&cmd.options.DesignChoices, "design-choices", false, "also vary the protocols' parameters and their own optimizations, and report these separately")
 	cmd.define(c)
 	c.Flags().BoolVar(&cmd.details, "details", false, "show every reversal, and why an alternative is undecided or not possible")
 	cmd.files.define(c)

@@ -23,8 +23,9 @@ type combination struct {
 
 // combine adds trials that make two alternatives at once, and returns them.
 func (q *question) combine() []*trial {
-	singles := slices.Clone(q.trials)
-	if len(q.leads) == 0 || len(singles) < 2 {
+	singles := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool { return t.standalone })
+	before := len(q.trials)
+	if q.significantLeads() == 0 || len(singles) < 2 {
 		return nil
 	}
 	// The leads take turns, those of the best row first.
@@ -33,7 +34,7 @@ func (q *question) combine() []*trial {
 		queues[lead] = q.promising(singles, lead)
 	}
 	uses := map[*trial]int{}
-	room := func() bool { return len(q.trials) < len(singles)+predictedCombinations }
+	room := func() bool { return len(q.trials) < before+predictedCombinations }
 	for room() && slices.ContainsFunc(queues, func(queue []combination) bool { return len(queue) > 0 }) {
 		for lead := range queues {
 			for added := false; !added && room() && len(queues[lead]) > 0; queues[lead] = queues[lead][1:] {
@@ -53,7 +54,7 @@ func (q *question) combine() []*trial {
 			q.addCombination(draw(), draw())
 		}
 	}
-	return q.trials[len(singles):]
+	return q.trials[before:]
 }
 
 // promising returns the combinations of alternatives that each narrow a lead without reversing it, the most
@@ -61,7 +62,7 @@ func (q *question) combine() []*trial {
 func (q *question) promising(singles []*trial, lead int) (all []combination) {
 	p := q.leads[lead]
 	given := q.screening(q.given, p)
-	if given.swapped().disqualification() != "" {
+	if q.isTie(p) || q.disqualification(given, p) != "" {
 		return nil
 	}
 	var narrowing []*trial
@@ -90,10 +91,10 @@ func (q *question) addCombination(a, b *trial) bool {
 	}) {
 		return false
 	}
-	t := q.newTrial(spec.Alternative{Changes: slices.Concat(a.Changes, b.Changes)})
+	t := q.newTrial(spec.Alternative{Changes: slices.Concat(a.Changes, b.Changes)}).withoutRedesignedRows()
 	t.parts = []*trial{a, b}
 	for lead, p := range q.leads {
-		if t.initialState(lead, p) == open {
+		if !q.isTie(p) && t.initialState(lead, p) == open {
 			return q.add(t)
 		}
 	}

@@ -50,8 +50,11 @@ func newComparison(a, b *rank.Variant) *comparison {
 
 func valueOf(by rank.By, r *result.Result) (value float64, valid bool) {
 	value, defined := by.Metric().Of(r)
-	return value, defined && runset.FirstCollapsed([]*result.Result{r}) == nil
+	return value, defined && runset.FirstCollapsed([]*result.Result{r}) == nil && !lacksPeak(r)
 }
+
+// lacksPeak reports whether a run asked for its peak, but no load is stable and meets its condition.
+func lacksPeak(r *result.Result) bool { return r.Peak != nil && r.Peak.Shape == result.PeakNone }
 
 func (c *comparison) swapped() *comparison { return newComparison(c.b, c.a) }
 
@@ -66,7 +69,7 @@ func (c *comparison) repeats(other *comparison) bool {
 // score returns a's mean advantage.
 func (c *comparison) score() float64 { return stats.Mean95(c.scores).Mean }
 
-// deviation returns the standard deviation of the scores.
+// deviation returns the standard deviation of the scores, or 0 if there is only one.
 func (c *comparison) deviation() float64 {
 	_, standardError := stats.MeanAndError(c.scores)
 	return standardError * math.Sqrt(float64(len(c.scores)))
@@ -116,7 +119,7 @@ func (c *comparison) ratio(deviation float64) sensreport.Ratio {
 		}
 		value = bounded(x / y)
 	}
-	degrees := n - 1
+	degrees := max(n-1, 1)
 	if deviation > 0 {
 		degrees = max(degrees, screeningSeeds-1)
 	}
@@ -124,17 +127,25 @@ func (c *comparison) ratio(deviation float64) sensreport.Ratio {
 	return sensreport.Ratio{Value: value, Low: min(value, of(score-half)), High: max(value, of(score+half)), Seeds: n}
 }
 
-// disqualification returns why a cannot win over b whatever its lead, or "".
-func (c *comparison) disqualification() string {
+// misbehaviour returns what keeps a's lead over b from counting in these runs, or "".
+func (c *comparison) misbehaviour() string {
 	switch {
 	case slices.ContainsFunc(slices.Concat(c.a.Runs, c.b.Runs), pool.FailedCheck):
 		return "a run failed a check"
+	case c.a.Mean(runset.LostShare) > c.b.Mean(runset.LostShare)+runset.MaxExtraLoss:
+		return c.a.Name + " loses more requests"
+	default:
+		return ""
+	}
+}
+
+// weakerGuarantee returns the respect in which a guarantees less than b, or "".
+func (c *comparison) weakerGuarantee() string {
+	switch {
 	case weaker(c.a, c.b):
 		return c.a.Name + " has weaker isolation"
 	case c.a.Runs[0].RegionLoss != nil && c.b.Runs[0].RegionLoss == nil:
 		return c.a.Name + " can lose commits with a region"
-	case c.a.Mean(runset.LostShare) > c.b.Mean(runset.LostShare)+runset.MaxExtraLoss:
-		return c.a.Name + " loses more requests"
 	default:
 		return ""
 	}
@@ -172,6 +183,8 @@ func exclusion(v *rank.Variant) string {
 		return label.Verdict(r.Verdict)
 	case r != nil:
 		return "unstable"
+	case lacksPeak(v.Runs[0]):
+		return "no peak"
 	case v.Undefined:
 		return "undefined"
 	default:

@@ -9,8 +9,8 @@ const (
 	promisingT = 2
 )
 
-// confirm tests the candidates on the fresh seeds. One that is not promising after two or four of them is dropped,
-// which cannot cause a false positive.
+// confirm tests the candidates on the fresh seeds. One that is not promising after one, two or four of them is
+// dropped, which cannot cause a false positive.
 func (q *question) confirm() error {
 	tests := 0
 	q.each(q.trials, candidate, func(*trial, pair, *finding) { tests++ })
@@ -48,9 +48,11 @@ func (q *question) chooseWindows() error {
 	if err := q.sampler.measure("confirmation", samples); err != nil {
 		return err
 	}
-	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
+	q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
-		if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() {
+		if full.score() > tieScore && short.score() > -largeScore {
+			*f = tie(full)
+		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() {
 			t.confirmation = fresh
 		}
 	})
@@ -61,7 +63,7 @@ func (q *question) chooseWindows() error {
 func (q *question) verdict(t *trial, p pair, level float64) finding {
 	c := q.confirmation(t, p)
 	challenge := c.swapped()
-	switch reason := challenge.disqualification(); {
+	switch reason := q.disqualification(c, p); {
 	case !challenge.leads(level):
 		return tie(c)
 	case reason != "":

@@ -12,7 +12,8 @@ import (
 	"interleave/sim/rng"
 )
 
-// The row named silo runs occ, on the same seeds or on unrelated ones. So every reversal is a false positive.
+// The row named silo runs occ, on the same seeds or on unrelated ones. So every reversal or broken tie is a false
+// positive.
 func TestEqualProtocolsAreNotReversed(t *testing.T) {
 	const trials = 100
 	for _, offset := range []rng.Seed{0, 1 << 40} {
@@ -35,14 +36,17 @@ func TestEqualProtocolsAreNotReversed(t *testing.T) {
 				}
 				return results, nil
 			}
-			leads, reversals := 0, 0
+			leads, reversals, brokenTies := 0, 0, 0
 			for seed := range trials {
 				r := analyze(t, "--protocol occ,silo --distribution zipfian --theta 0.7 --clients 6 --ops 4 --requests 200 --warmup 10ms --replication none --seed "+strconv.Itoa(seed),
 					varying("pipeline,logic,fsync,shards,backoff"), execute)
 				leads, reversals = leads+r.Questions[0].Leads, reversals+min(len(r.Reversals), 1)
+				if tie := r.Questions[0].Tie; tie != nil {
+					brokenTies += min(len(tie.Leads), 1)
+				}
 			}
-			t.Logf("of %d analyses, %d have a significant lead and %d a reversal", trials, leads, reversals)
-			if reversals > trials/20 {
+			t.Logf("of %d analyses, %d have a significant lead, %d a reversal and %d a broken tie", trials, leads, reversals, brokenTies)
+			if reversals+brokenTies > trials/20 {
 				t.Error("too many reversals")
 			}
 		})

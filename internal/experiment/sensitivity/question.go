@@ -19,9 +19,13 @@ type question struct {
 	given      *trial // changes nothing
 	trials     []*trial
 	identities map[string]bool // of given and of the trials
+	ladder     *ladder         // nil if the question does not search over load
+	fixed      []string        // the settings and parameters that stay fixed because they were given
+	omitted    int             // the number of design choices that were not requested
 
 	order []int  // of the rows, best first
-	leads []pair // the significant ones, those of the best row first
+	leads []pair // the significant ones, those of the best row first; then each pair of tied rows, in both orders
+	tied  []int  // the rows that share first place, or nil
 	focus pair   // the two leading rows; twice the same if there is only one
 }
 
@@ -40,7 +44,7 @@ type state uint8
 const (
 	open      state = iota // the screening needs more seeds
 	holds                  // which includes a lead that the alternative does not affect
-	refused                // by one of the rows
+	refused                // by one of the rows, or not tried on this lead
 	undecided              // a tie, or a lead that does not count
 	candidate              // the screening suggests a reversal
 	reversed
@@ -49,8 +53,11 @@ const (
 const (
 	// conclusiveT is the number of standard errors from zero at which the screening needs no more seeds.
 	conclusiveT = 2
-	// seedsPerRound is how many seeds the screening adds at a time.
-	seedsPerRound = 2
+	// One seed does not show how noisy an alternative is. It settles only a lead that holds by at least clearScore,
+	// which is 10%, and by clearT standard deviations of the given settings.
+	clearScore, clearT = 0.05, 4
+	// tieBreakingScore is the score of a lead of 5%, which a tied row must show in the screening to be tested further.
+	tieBreakingScore = 0.025
 	// refinedEffects is how many of the alternatives with the largest effect get all screening seeds.
 	refinedEffects = 4
 	// measuredEffects is how many get the fresh seeds instead, if there is only one protocol.
@@ -61,6 +68,7 @@ func (q *question) analyze() error {
 	for _, step := range []func() error{
 		q.rank,
 		func() error { return q.screen("screening", q.trials) },
+		q.searchLoads,
 		func() error { return q.screen("combinations", q.combine()) },
 		q.confirm, q.findThresholds, q.refineLargestEffects,
 	} {
@@ -140,25 +148,63 @@ func (q *question) rank() error {
 	for _, rows := range [][]int{serializable, ranked, q.order, {0, 0}} {
 		if len(rows) >= 2 {
 			q.focus = pair{rows[0], rows[1]}
+			q.findTie(slices.DeleteFunc(slices.Clone(rows), func(i int) bool {
+				return variants[i].UpperBound() || variants[i].Exclusion() == rank.Undefined
+			}))
 			break
 		}
 	}
 	return nil
 }
 
+// findTie records a tie if several of the rows are behind none of the others.
+func (q *question) findTie(rows []int) {
+	unbeaten := slices.DeleteFunc(slices.Compact(slices.Clone(rows)), func(row int) bool {
+		return slices.ContainsFunc(q.leads, func(p pair) bool { return p.second == row && slices.Contains(rows, p.first) })
+	})
+	if len(unbeaten) < 2 {
+		return
+	}
+	q.tied = unbeaten
+	for i, a := range q.tied {
+		for _, b := range q.tied[i+1:] {
+			q.leads = append(q.leads, pair{a, b}, pair{b, a})
+		}
+	}
+}
+
+// isTie reports whether the rows of a pair share first place under the given settings.
+func (q *question) isTie(p pair) bool {
+	return slices.Contains(q.tied, p.first) && slices.Contains(q.tied, p.second)
+}
+
+// disqualification returns why the second row of a pair cannot win whatever its lead, or "". c compares the two. Among
+// tied rows, a weaker guarantee is no obstacle, because there is no ranking that it would overturn.
+func (q *question) disqualification(c *comparison, p pair) string {
+	challenge := c.swapped()
+	if q.isTie(p) {
+		return challenge.misbehaviour()
+	}
+	return cmp.Or(challenge.misbehaviour(), challenge.weakerGuarantee())
+}
+
 // screen adds seeds to each trial until every lead clearly holds or appears reversed, or the seeds run out.
 func (q *question) screen(purpose string, trials []*trial) error {
+	marginSeeds := 1
+	if len(q.leads) == 0 { // The margins are the whole answer, and no lead adds seeds to them.
+		marginSeeds = 2
+	}
 	var samples []sample
 	for _, t := range trials {
 		t.findings = make([]finding, len(q.leads))
 		for i, p := range q.leads {
 			t.findings[i].state = t.initialState(i, p)
 		}
-		if t.has(q.focus) {
-			samples = append(samples, t.screenPair(q.focus, seedsPerRound)...)
+		if t.has(q.focus) && !t.distant {
+			samples = append(samples, t.screenPair(q.focus, marginSeeds)...)
 		}
 	}
-	for seeds := seedsPerRound; seeds <= screeningSeeds; seeds += seedsPerRound {
+	for seeds := 1; seeds <= screeningSeeds; seeds++ {
 		q.each(trials, open, func(t *trial, p pair, _ *finding) { samples = append(samples, t.screenPair(p, seeds)...) })
 		if err := q.sampler.measure(purpose, samples); err != nil {
 			return err
@@ -168,7 +214,7 @@ func (q *question) screen(purpose string, trials []*trial) error {
 			if c := q.screening(t, p); c.repeats(q.screening(q.given, p)) {
 				f.state = holds
 			} else {
-				*f = screeningOutcome(c, q.noise(p))
+				*f = q.screeningOutcome(c, p)
 			}
 		})
 	}
@@ -177,7 +223,7 @@ func (q *question) screen(purpose string, trials []*trial) error {
 
 func (t *trial) initialState(lead int, p pair) state {
 	switch {
-	case !t.has(p):
+	case !t.has(p), t.ignored != nil && t.ignored[lead], t.redesigned != nil && !t.redesigned[p.first] && !t.redesigned[p.second]:
 		return refused
 	case !t.changed[p.first] && !t.changed[p.second]:
 		return holds
@@ -199,21 +245,23 @@ func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *find
 	}
 }
 
-// screeningOutcome interprets the screening of a lead. noise is a lower bound on the standard deviation of its scores.
-func screeningOutcome(c *comparison, noise float64) finding {
-	n := len(c.scores)
+// screeningOutcome interprets the screening c of a lead.
+func (q *question) screeningOutcome(c *comparison, p pair) finding {
+	n, noise := len(c.scores), q.noise(p)
 	score, bound := c.score(), float64(conclusiveT*max(noise, c.deviation()))/math.Sqrt(float64(n))
 	switch {
 	case c.undefined():
 		return tie(c)
-	case score > bound:
+	case n == 1 && score < max(clearScore, float64(clearT*noise)):
+		return finding{state: open}
+	case score > bound, q.isTie(p) && score > -tieBreakingScore:
 		return finding{state: holds}
 	case score < -tieScore && (score < -bound || n == screeningSeeds):
-		if reason := c.swapped().disqualification(); reason != "" {
+		if reason := q.disqualification(c, p); reason != "" {
 			return finding{state: undecided, reason: reason}
 		}
 		return finding{state: candidate}
-	case n == seedsPerRound, n < screeningSeeds && math.Abs(score) > tieScore:
+	case n == 2, n < screeningSeeds && math.Abs(score) > tieScore:
 		return finding{state: open}
 	default:
 		return tie(c)
@@ -233,8 +281,13 @@ func tie(c *comparison) finding {
 // refineLargestEffects gives more seeds to the alternatives that move the margin most, whose first estimates are
 // biased by their selection. For a single protocol they are the answer, so they get the runs of the printed command.
 func (q *question) refineLargestEffects() error {
+	return q.sampler.measure("margins", slices.Concat(q.refinements(false), q.refinements(true)))
+}
+
+// refinements returns the samples of refineLargestEffects for the design choices, or for the assumptions.
+func (q *question) refinements(designChoices bool) (samples []sample) {
 	largest := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool {
-		return t.parts != nil || !t.has(q.focus) || t.isConfirmed(q.focus)
+		return t.isDesignChoice() != designChoices || t.parts != nil || t.distant || !t.has(q.focus) || t.isConfirmed(q.focus)
 	})
 	shifts, given := map[*trial]float64{}, q.screening(q.given, q.focus).score()
 	for _, t := range largest {
@@ -243,7 +296,6 @@ func (q *question) refineLargestEffects() error {
 		}
 	}
 	slices.SortStableFunc(largest, func(a, b *trial) int { return cmp.Compare(shifts[b], shifts[a]) })
-	var samples []sample
 	for i, t := range largest {
 		switch {
 		case len(q.rows) == 1 && i < measuredEffects:
@@ -252,8 +304,11 @@ func (q *question) refineLargestEffects() error {
 			samples = append(samples, t.screenPair(q.focus, screeningSeeds)...)
 		}
 	}
-	return q.sampler.measure("margins", samples)
+	return samples
 }
+
+// isScreened reports whether both rows of a pair have screening seeds.
+func (t *trial) isScreened(p pair) bool { return t.screened[p.first] > 0 && t.screened[p.second] > 0 }
 
 // isConfirmed reports whether both rows of a pair have fresh seeds.
 func (t *trial) isConfirmed(p pair) bool {

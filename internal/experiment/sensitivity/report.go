@@ -14,11 +14,19 @@ import (
 	"interleave/sim/spec"
 )
 
-func (q *question) report() sensreport.Question {
+// report returns the answer to the question, and its reversals.
+func (q *question) report() (sensreport.Question, []sensreport.Reversal) {
+	reversals, tieLeads := q.reversalReports()
 	out := sensreport.Question{
-		Scenario: q.scenario, Command: q.command(q.given), Ranking: q.ranking(), Leads: len(q.leads),
+		Scenario: q.scenario, Command: q.command(q.given), Ranking: q.ranking(), Leads: q.significantLeads(),
 		First: q.rows[q.focus.first].name, Margin: q.confirmation(q.given, q.focus).ratio(0),
-		Alternatives: []sensreport.Alternative{},
+		Alternatives: []sensreport.Alternative{}, Load: q.loadReport(reversals, tieLeads), Fixed: q.fixed, OmittedDesignChoices: q.omitted,
+	}
+	if q.tied != nil {
+		out.Tie = &sensreport.Tie{Leads: append([]sensreport.Reversal{}, tieLeads...)}
+		for _, row := range q.tied {
+			out.Tie.Protocols = append(out.Tie.Protocols, q.rows[row].name)
+		}
 	}
 	if len(q.rows) > 1 {
 		out.Second = q.rows[q.focus.second].name
@@ -30,8 +38,11 @@ func (q *question) report() sensreport.Question {
 			out.Messages.Add(message.Of(t.refusal))
 		}
 	}
-	return out
+	return out, reversals
 }
+
+// significantLeads returns the number of leads that are not ties. They come first in q.leads.
+func (q *question) significantLeads() int { return len(q.leads) - len(q.tied)*(len(q.tied)-1) }
 
 // command returns the command that repeats a trial on the fresh seeds.
 func (q *question) command(t *trial) string {
@@ -52,7 +63,7 @@ func (q *question) ranking() (rows []sensreport.Row) {
 		rows = append(rows, sensreport.Row{
 			Protocol: v.Name, Value: stats.Interval(v.Value), Isolation: v.Runs[0].Isolation.Promised, Unranked: exclusion(v), Asynchronous: v.Runs[0].RegionLoss != nil,
 			Weaker:    slices.ContainsFunc(q.order, func(other int) bool { return weaker(v, q.variant(q.given, other, fresh, 1)) }),
-			LeadsNext: at+1 < len(q.order) && slices.Contains(q.leads, pair{i, q.order[at+1]}),
+			LeadsNext: at+1 < len(q.order) && slices.Contains(q.leads[:q.significantLeads()], pair{i, q.order[at+1]}),
 		})
 	}
 	for i, own := range runtext.OwnSettingsAmong(firstRuns) {
@@ -62,7 +73,7 @@ func (q *question) ranking() (rows []sensreport.Row) {
 }
 
 func (t *trial) assumption() sensreport.Assumption {
-	a := sensreport.Assumption{Flags: t.flags()}
+	a := sensreport.Assumption{Flags: t.flags(), DesignChoice: t.isDesignChoice()}
 	var settings, values []string
 	for _, c := range t.Changes {
 		name := names.Shown(c.Name())
@@ -80,7 +91,8 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 			a.Skipped, a.Refusal = append(a.Skipped, q.rows[i].name), t.refusal.Error()
 		}
 	}
-	in := func(s state) int { return slices.IndexFunc(t.findings, func(f finding) bool { return f.state == s }) }
+	ofLeads, ofTies := t.findings[:q.significantLeads()], t.findings[q.significantLeads():]
+	in := func(s state) int { return slices.IndexFunc(ofLeads, func(f finding) bool { return f.state == s }) }
 	switch {
 	case !slices.Contains(t.changed, true):
 		return a
@@ -90,10 +102,10 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 		a.Status, a.Reason = sensreport.Undecided, t.findings[in(undecided)].reason
 	case in(holds) >= 0:
 		a.Status = sensreport.Holds
-	case len(q.leads) == 0 && t.has(q.focus):
+	case len(q.leads) == 0 && t.has(q.focus), slices.ContainsFunc(ofTies, func(f finding) bool { return f.state != refused }):
 		a.Status = sensreport.NoLead
 	}
-	if !t.has(q.focus) {
+	if !t.isScreened(q.focus) {
 		return a
 	}
 	c, noise := q.screening(t, q.focus), q.noise(q.focus)
@@ -109,9 +121,9 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	return a
 }
 
-// reversalReports returns the reversals of the best rows first. Among those of one pair, a single setting precedes
-// a protocol's parameter and a combination, and otherwise the larger lead comes first.
-func (q *question) reversalReports() (all []sensreport.Reversal) {
+// reversalReports returns the reversals of the best rows first, and likewise the leads that break a tie. Among those of
+// one pair, a single setting precedes a protocol's parameter and a combination, and otherwise the larger lead comes first.
+func (q *question) reversalReports() (reversals, tieLeads []sensreport.Reversal) {
 	for lead, p := range q.leads {
 		trials := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool { return t.findings[lead].state != reversed })
 		comparisons := map[*trial]*comparison{}
@@ -123,14 +135,19 @@ func (q *question) reversalReports() (all []sensreport.Reversal) {
 		})
 		for _, t := range trials {
 			c := comparisons[t]
-			all = append(all, sensreport.Reversal{
-				Scenario: q.scenario, Assumption: t.assumption(), Winner: c.a.Name, Loser: c.b.Name, FirstPlace: p.first == q.order[0],
+			x := sensreport.Reversal{
+				Scenario: q.scenario, Assumption: t.assumption(), Winner: c.a.Name, Loser: c.b.Name, FirstPlace: p.first == q.order[0] || q.isTie(p),
 				Lead: c.ratio(0), PValue: c.pValue(), Collapse: exclusion(c.b), Overhead: c.overhead(),
 				Threshold: t.findings[lead].threshold, Command: q.command(t),
-			})
+			}
+			if q.isTie(p) {
+				tieLeads = append(tieLeads, x)
+			} else {
+				reversals = append(reversals, x)
+			}
 		}
 	}
-	return all
+	return reversals, tieLeads
 }
 
 func (t *trial) complexity() int {

@@ -3,12 +3,14 @@ package sensitivity
 import (
 	"fmt"
 	"strconv"
+	"time"
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/sensreport"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
@@ -20,6 +22,11 @@ const (
 	replayEvery = 100
 	// Each value of --seed has a block of seeds, with the fresh ones first.
 	seedsPerBlock, screeningOffset = 1000, 100
+
+	// A short window has shortRequests requests, or shortRequestsPerClient for each client if that is more. Its
+	// warm-up starts from shortWarmup, and is extended by the usual rules.
+	shortRequests, shortRequestsPerClient = 2000, 10
+	shortWarmup                           = 100 * time.Millisecond
 )
 
 // sample names the runs of one row under one alternative, on the first seeds of a stage.
@@ -29,25 +36,44 @@ type sample struct {
 	seeds int
 }
 
-// stage selects the seeds and the measurement window of a sample.
-type stage struct {
-	fresh         bool
-	minimumWindow bool // an automatic window is replaced by its minimum
+// series identifies the samples that differ only in their number of seeds.
+type series struct {
+	run   *spec.Run
+	stage stage
 }
 
+func (s sample) series() series { return series{s.run, s.stage} }
+
+// stage selects the seeds and the measurement window of a sample.
+type stage struct {
+	fresh  bool
+	window window
+}
+
+// window says what replaces an automatic measurement window. A window that the spec gives is never replaced.
+type window uint8
+
+const (
+	automaticWindow window = iota
+	minimumWindow          // the length from which an automatic window starts
+	shortWindow
+)
+
 var (
-	screening = stage{minimumWindow: true}
+	screening = stage{window: shortWindow}
 	fresh     = stage{fresh: true}
 	// freshMinimum is enough to confirm a very large lead, whose runs of full length would be the slowest.
-	freshMinimum = stage{fresh: true, minimumWindow: true}
+	freshMinimum = stage{fresh: true, window: minimumWindow}
 )
 
 // sampler executes samples, and each distinct run only once.
 type sampler struct {
-	spec  *spec.Spec
-	by    rank.By
-	block rng.Seed
-	runs  search.Sampler
+	spec    *spec.Spec
+	by      rank.By
+	block   rng.Seed
+	runs    search.Sampler
+	results map[series][]*reports.Result // in the order of the seeds
+	peaks   map[string]*result.Peak      // by the identity of a sample's run that asks for its peak
 
 	executed, onModel int
 	failures          []sensreport.Failure
@@ -60,6 +86,7 @@ func newSampler(s *spec.Spec, by rank.By, seed rng.Seed) *sampler {
 // reset prepares for the next question. No run belongs to two questions.
 func (l *sampler) reset(execute search.Executor) {
 	l.runs = search.Sampler{Execute: execute, Modes: pool.SearchModes{Every: replayEvery}}
+	l.results, l.peaks = map[series][]*reports.Result{}, map[string]*result.Peak{}
 }
 
 // freshRange returns the fresh seeds as a value of --seed.
@@ -74,28 +101,90 @@ func (l *sampler) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) 
 	return l.spec.Vary(base, append(method, changes...)...)
 }
 
-func (l *sampler) runsOf(s sample) []spec.Run {
+// missingRuns returns the runs of a sample whose results its series lacks. REQUIRES: if it asks for its peak, findPeaks
+// has found it.
+func (l *sampler) missingRuns(s sample) (runs []spec.Run) {
 	r, first := s.run.Clone(), l.block+1
+	if r.Peak {
+		r = spec.AtLoad(&r, l.peaks[r.Identity()].Clients)
+	}
 	if !s.stage.fresh {
 		first += screeningOffset
 	}
-	if s.stage.minimumWindow && r.ExtendsRequests() {
-		_ = r.Set("requests", strconv.Itoa(r.Requests)) // a valid count, which is then not extended
-		_ = r.Set("run-length", "single")
-	}
-	runs := make([]spec.Run, s.seeds)
-	for i := range runs {
-		runs[i] = r.Clone()
-		runs[i].Seed = first + rng.Seed(i)
+	s.stage.window.apply(&r)
+	for i := len(l.results[s.series()]); i < s.seeds; i++ {
+		r.Seed = first + rng.Seed(i)
+		runs = append(runs, r.Clone())
 	}
 	return runs
 }
 
+// apply gives a run this window. All the values that it sets are valid.
+func (w window) apply(r *spec.Run) {
+	if w == automaticWindow || !r.ExtendsRequests() {
+		return
+	}
+	extend := "none"
+	if r.ExtendsWarmup() {
+		extend = "warmup"
+	}
+	if w == shortWindow {
+		clients := r.Clients
+		if r.Rate > 0 { // Few of them may be in use.
+			clients = 0
+		}
+		r.Requests = min(r.Requests, max(shortRequests, shortRequestsPerClient*clients))
+		if r.ExtendsWarmup() {
+			r.Warmup = min(r.Warmup, shortWarmup)
+		}
+	}
+	_ = r.Set("extend", extend)
+	_ = r.Set("run-length", "single")
+}
+
 // measure executes the runs of the samples that have no result yet.
 func (l *sampler) measure(purpose string, samples []sample) error {
-	for _, s := range samples {
-		l.runs.Add(l.spec, l.runsOf(s)...)
+	if err := l.findPeaks(purpose, samples); err != nil {
+		return err
 	}
+	for _, s := range samples {
+		l.runs.Add(l.spec, l.missingRuns(s)...)
+	}
+	if err := l.execute(purpose); err != nil {
+		return err
+	}
+	for _, s := range samples {
+		for _, r := range l.runs.Results(l.missingRuns(s)...) {
+			if s.run.Peak {
+				r = r.AtPeak(*l.peaks[s.run.Identity()])
+			}
+			l.results[s.series()] = append(l.results[s.series()], r)
+		}
+	}
+	return nil
+}
+
+// findPeaks executes each run that asks for its peak once, which makes the executor search for it. The samples then
+// have that number of clients, so that later batches do not repeat the search, and their windows suit the load.
+func (l *sampler) findPeaks(purpose string, samples []sample) error {
+	var runs []spec.Run
+	for _, s := range samples {
+		if s.run.Peak {
+			runs = append(runs, *s.run)
+		}
+	}
+	l.runs.Add(l.spec, runs...)
+	if err := l.execute(purpose + " (peak load)"); err != nil {
+		return err
+	}
+	for i, r := range l.runs.Results(runs...) {
+		l.peaks[runs[i].Identity()] = r.Peak
+	}
+	return nil
+}
+
+// execute executes the runs that have been added to l.runs.
+func (l *sampler) execute(purpose string) error {
 	jobs, err := l.runs.Measure(purpose)
 	for _, j := range jobs {
 		l.record(&j.Spec, l.runs.Results(j.Spec)[0])
@@ -115,5 +204,5 @@ func (l *sampler) record(run *spec.Run, r *reports.Result) {
 
 // variant returns the results of a sample. REQUIRES: it has been measured.
 func (l *sampler) variant(name string, s sample) *rank.Variant {
-	return rank.NewVariant(name, l.by, l.runs.Results(l.runsOf(s)...))
+	return rank.NewVariant(name, l.by, l.results[s.series()][:s.seeds:s.seeds])
 }

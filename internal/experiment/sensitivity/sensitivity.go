@@ -11,12 +11,14 @@
 //
 //	stage         runs                                seeds       window
 //	ranking       every row                           8 fresh     as in simulate run
-//	screening     every row under each alternative    2, 4 or 6   the minimum
-//	combinations  pairs of alternatives, likewise     2, 4 or 6   the minimum
+//	screening     every row under each alternative    1 to 6      short
+//	load          a ladder of loads, down and up      1 to 6      short
+//	combinations  pairs of alternatives, likewise     1 to 6      short
 //	confirmation  the apparent reversals              8 fresh     as in simulate run
-//	thresholds    three values on the way to each     3           the minimum
+//	thresholds    three values on the way to each     3           short
 //
-// The fresh seeds take no part in choosing what to confirm. docs/sensitivity.md has the tests.
+// A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
+// breaks the tie. The fresh seeds take no part in choosing what to confirm. docs/sensitivity.md has the tests.
 package sensitivity
 
 import (
@@ -43,6 +45,8 @@ const (
 type Options struct {
 	Metric string   `json:"metric,omitempty"`
 	Vary   []string `json:"vary,omitempty"`
+	// DesignChoices adds the alternatives that alter a protocol itself; see spec.Run.IsDesignChoice.
+	DesignChoices bool `json:"design_choices,omitempty"`
 }
 
 // Plan has a question for each combination of swept settings.
@@ -65,7 +69,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p, chooseTrials(p.questions, o.Vary)
+	return p, chooseTrials(p.questions, o)
 }
 
 // Accepts reports whether the runs of s can be analysed, with a ranking by the metric.
@@ -81,6 +85,7 @@ func Accepts(s *spec.Spec, runs []spec.Run, metric string) bool {
 func newPlan(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	seed := runs[0].Seed
 	ofFirstSeed := slices.DeleteFunc(slices.Clone(runs), func(r spec.Run) bool { return r.Seed != seed })
+	atPeak := slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak })
 	by, err := parseMetric(o.Metric, ofFirstSeed)
 	switch {
 	case err != nil:
@@ -89,6 +94,11 @@ func newPlan(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		return nil, fmt.Errorf("seed: %d is not allowed: want a seed up to %d, from which sensitivity derives the seeds of its runs", seed, maxSeed)
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with sensitivity: add them to a command that it prints")
+	case atPeak && o.Vary == nil:
+		return nil, message.Errorf("clients: peak needs a search over load for each protocol under each alternative, which takes too long for all of them: "+
+			"want %v with the settings to try, or a number of clients", message.Option("vary"))
+	case atPeak && by.Metric().Total:
+		return nil, fmt.Errorf("metric: %s grows with the length of a run, which varies with its peak load: want another metric, or a number of clients", by.Metric())
 	}
 	p := &Plan{sampler: newSampler(s, by, seed)}
 	if len(ofFirstSeed) < len(runs) {
@@ -144,7 +154,8 @@ func (p *Plan) Run(execute search.Executor) (*sensreport.Report, error) {
 		if err := q.analyze(); err != nil {
 			return nil, err
 		}
-		report.Questions, report.Reversals = append(report.Questions, q.report()), append(report.Reversals, q.reversalReports()...)
+		answer, reversals := q.report()
+		report.Questions, report.Reversals = append(report.Questions, answer), append(report.Reversals, reversals...)
 	}
 	report.RunCount, report.ModelRuns, report.Failures = p.sampler.executed, p.sampler.onModel, p.sampler.failures
 	return report, nil

@@ -21,8 +21,8 @@ func TestFalsePositivesAreCorrected(t *testing.T) {
 		}))
 		found += min(len(r.Reversals), 1)
 	}
-	if found > trials/20 {
-		t.Errorf("%d of %d analyses have a reversal", found, trials)
+	if t.Logf("%d of %d analyses have a reversal", found, trials); found > trials/20 {
+		t.Error("too many false positives")
 	}
 }
 
@@ -35,7 +35,7 @@ func TestCommandsRepeatTheRuns(t *testing.T) {
 		"--protocol postgres,innodb --sql tpcb-like --clients 4",
 		"--protocol 2pl,si --workload tpcc --page-io 1ms --run-length single",
 	} {
-		p, err := planOf(t, flags, Options{})
+		p, err := planOf(t, flags, Options{DesignChoices: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -44,16 +44,18 @@ func TestCommandsRepeatTheRuns(t *testing.T) {
 			if !slices.Contains(trial.changed, true) {
 				continue
 			}
-			extended := q.command(q.given) + " " + strings.Replace(trial.flags()+" ", "--pipeline ", "--pipeline=true ", 1)
-			for _, command := range []string{q.command(trial), strings.TrimSpace(extended)} {
+			extended := q.command(q.given) + " " + trial.flags()
+			for _, command := range []string{q.command(trial), extended} {
 				first := strings.Replace(strings.TrimPrefix(command, "simulate run "), "1001..1008", "1001..1003", 1)
 				runs, err := specOf(t, first).Expand()
 				if err != nil {
 					t.Errorf("%s: %v", command, err)
 					continue
 				}
-				for _, want := range trial.runs {
-					if want != nil && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Seed == want.Seed && r.Identity() == want.Identity() }) {
+				for row, want := range trial.runs {
+					if want != nil && !slices.ContainsFunc(runs, func(r spec.Run) bool {
+						return r.Seed == want.Seed && r.Protocol == want.Protocol && r.Identity() == trial.identities[row]
+					}) {
 						t.Errorf("%s lacks %s", command, want.Identity())
 					}
 				}

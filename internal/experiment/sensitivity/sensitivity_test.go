@@ -3,10 +3,13 @@ package sensitivity
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
@@ -17,11 +20,14 @@ import (
 	"interleave/sim/spec"
 )
 
-// specOf reads flags, each followed by its value or with one after =.
+// specOf reads flags, each followed by its value, with one after =, or without one if it is true.
 func specOf(t *testing.T, flags string) *spec.Spec {
 	t.Helper()
 	s := spec.New()
 	for _, flag := range strings.Split(" "+flags, " --")[1:] {
+		if !strings.ContainsAny(flag, " =") {
+			flag += "=true"
+		}
 		at := strings.IndexAny(flag, " =")
 		if err := s.Add(flag[:at], strings.Trim(flag[at+1:], "'")); err != nil {
 			t.Fatal(err)
@@ -55,7 +61,7 @@ func noisy(m model) search.Executor {
 			}
 			m(r, out)
 			out.Throughput *= 0.95 + 0.1*r.Seed.Stream(out.Command).Float64()
-			out.Latency.P99NS = int64(1e9 / out.Throughput)
+			out.Latency.P99NS, out.Latency.MeanNS = int64(1e9/out.Throughput), int64(1e9*float64(r.Clients)/out.Throughput)
 			results = append(results, out)
 		}
 		return results, nil
@@ -124,13 +130,65 @@ func TestFindsAReversalAndItsThreshold(t *testing.T) {
 		if x.Setting != "clients" || x.Value != "96" || !x.FirstPlace || x.Lead.Low > math.Sqrt2 || x.Lead.High < math.Sqrt2 || estimate < 43 || estimate > 53 {
 			t.Errorf("metric %q: got %+v, %+v", metric, x, x.Threshold)
 		}
-		wantText(t, r, sensreport.Brief, "occ overtakes 2pl", "first place under 1", "moves most with: --clients 6")
+		wantText(t, r, sensreport.Brief, "occ overtakes 2pl", "first place under 1", "moves most with: --clients 1")
 	}
-	// A given setting stays fixed, unless --vary names it.
-	wantText(t, analyze(t, twoProtocols+" --clients 24", Options{}, execute), sensreport.Brief, "holds under all")
-	if got := reversalsOf(analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute)); got != "2pl --clients 12" {
-		t.Errorf("got %s", got)
+	// The values of --vary replace the search over load.
+	if r := analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute); reversalsOf(r) != "2pl --clients 12" || r.Questions[0].Load != nil {
+		t.Errorf("got %s, and the load %+v", reversalsOf(r), r.Questions[0].Load)
 	}
+}
+
+func TestGivenSettingsAreFixedAndListed(t *testing.T) {
+	execute := occGets(func(r *spec.Run) float64 { return map[bool]float64{true: 0.5, false: 2}[r.Get("ops") == "8"] })
+	const given = twoProtocols + " --ops 8 --nodes 4 --clients 10 --param victim=oldest --workload-param order=by-key --retry fixed,exponential"
+	wantText(t, analyze(t, given, varying("fsync"), execute), sensreport.Brief,
+		"Kept fixed because you gave them: distribution, ops, nodes, order, 2pl.victim To reproduce")
+	r := analyze(t, twoProtocols+" --ops 8 --nodes 4", varying("ops"), execute)
+	if got := r.Questions[0].Fixed; !slices.Equal(got, []string{"distribution", "nodes"}) || len(r.Reversals) != 2 {
+		t.Errorf("got %q, and %s", got, reversalsOf(r))
+	}
+}
+
+func TestAFindingOfClockSkewHasAThreshold(t *testing.T) {
+	r := analyze(t, twoProtocols, varying("clock-skew"), occGets(func(r *spec.Run) float64 { return 0.5 + r.ClockSkew.Seconds()/0.016 }))
+	if got := reversalsOf(r); got != "occ --clock-skew 20ms --timestamps clock" || r.Reversals[0].Threshold == nil {
+		t.Fatalf("got %+v", r.Reversals)
+	}
+	if at, err := time.ParseDuration(r.Reversals[0].Threshold.Estimate); err != nil || at < 7*time.Millisecond || at > 9*time.Millisecond {
+		t.Errorf("got %+v, want 8ms", r.Reversals[0].Threshold)
+	}
+}
+
+func TestDesignChoicesAreSeparate(t *testing.T) {
+	execute := noisy(func(r *spec.Run, out *reports.Result) {
+		if r.Protocol == "occ" || r.Param["2pl.granularity"] == "table" {
+			out.Throughput /= map[string]float64{"occ": 2, "2pl": 10}[r.Protocol]
+		}
+	})
+	r := analyze(t, twoProtocols, Options{}, execute)
+	wantText(t, r, sensreport.Brief, "The ranking holds under all", "design choices, such as a protocol's parameters (add --design-choices)")
+	for _, o := range []Options{varying("granularity"), {Vary: []string{"fsync"}, DesignChoices: true}} {
+		r = analyze(t, twoProtocols, o, execute)
+		if reversalsOf(r) != "occ --param 2pl.granularity=table" || !r.Reversals[0].DesignChoice {
+			t.Errorf("%+v: got %+v", o, r.Reversals)
+		}
+		wantText(t, r, sensreport.Brief, "/s The ranking holds under all", "Design choices, counted separately. The ranking changes under 1 of")
+	}
+}
+
+// Another commit protocol is an assumption for 2pl and occ, but replaces that of aria.
+func TestAnAlternativeCanBeADesignChoiceForOneRow(t *testing.T) {
+	r := analyze(t, "--protocol aria,2pl,occ --distribution zipfian", varying("commit=parallel"), noisy(func(r *spec.Run, out *reports.Result) {
+		out.Throughput *= map[string]float64{"aria": 4, "2pl": 2, "occ": 1, "ariaparallel": 2.5, "2plparallel": 2, "occparallel": 4}[r.Protocol+strings.TrimPrefix(r.Commit, "default")]
+	}))
+	var got []string
+	for _, x := range r.Reversals {
+		got = append(got, fmt.Sprint(x.Winner, " over ", x.Loser, " ", x.DesignChoice))
+	}
+	if want := []string{"occ over aria true", "occ over 2pl false"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	wantText(t, r, sensreport.Brief, "first place under none", "Not possible: --commit parallel with aria")
 }
 
 func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {
@@ -228,12 +286,30 @@ func TestACollapseInShortRunsIsNotReported(t *testing.T) {
 // An alternative that decides a tie reverses nothing.
 func TestATieIsNoRanking(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
-	wantText(t, r, sensreport.Brief, "level with", "no ranking to reverse", "--clients 96")
+	wantText(t, r, sensreport.Brief, "level with", "tie for first place. The tie is broken under 2 of 2 alternatives.",
+		"2pl leads --clients 6 ", "occ leads --clients 96 ")
+	if len(r.Reversals) > 0 || r.Questions[0].Leads > 0 {
+		t.Errorf("got %+v", r)
+	}
 	for _, a := range r.Questions[0].Alternatives {
 		if a.Status != sensreport.NoLead {
 			t.Errorf("%s has the status %s", a.Flags, a.Status)
 		}
 	}
+}
+
+func TestATieForFirstPlaceAboveOtherRows(t *testing.T) {
+	r := analyze(t, "--protocol 2pl,occ,silo,to --distribution zipfian", varying("pipeline,fsync"), noisy(func(r *spec.Run, out *reports.Result) {
+		if r.Protocol == "to" {
+			out.Throughput /= 2
+		} else if r.Protocol == "occ" && r.Pipeline {
+			out.Throughput *= 1.5
+		}
+	}))
+	if tie := r.Questions[0].Tie; tie == nil || len(tie.Protocols) != 3 || len(tie.Leads) != 2 || len(r.Reversals) > 0 {
+		t.Errorf("got %+v", tie)
+	}
+	wantText(t, r, sensreport.Brief, "The ranking holds", "The tie is broken under 1 of", "occ leads --pipeline", "2pl leads under no alternative")
 }
 
 func TestSingleProtocol(t *testing.T) {
@@ -269,10 +345,12 @@ func TestAlternatives(t *testing.T) {
 		{twoProtocols, "--logic node|--timestamps oracle|--commit parallel|--mpl 6|--replicas 5 --nodes 5|--rmw 0.1|--param 2pl.detect=probe|--network five-regions", "eight-regions|detect=off|--leaders|--seed|--commit two-phase"},
 		{twoProtocols + " --machines 3 --update 0.5 --param detect=probe", "--replicas 1", "--machines|--rmw|2pl.detect="},
 		{twoProtocols + " --network three-zones", "--client-zones tokyo-1 --leaders tokyo-1|--workload-param txn-shards=1", "--network"},
+		{twoProtocols, "--fresh-keys|--clock-skew 20ms --timestamps clock|--think|--loss|--bandwidth|--latch|--cpu-message", "--param"},
+		{"--protocol spanner,calvin --network five-regions --nodes 5", "--followers next|--cpu-sequence|--region-delay", "--logic client|--leader-sync serial|--full-replication|--param calvin"},
 		{twoProtocols + " --page-io 1ms", "--cpus 0 --data-disks 0", "--page-io"},
 		{"--protocol innodb --distribution uniform", "innodb_lock_wait_timeout", "transaction_isolation|server"},
 	} {
-		p, err := planOf(t, c.flags, Options{})
+		p, err := planOf(t, c.flags, Options{DesignChoices: !strings.Contains(c.lacks, "--param")})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -303,13 +381,15 @@ func TestBadOptions(t *testing.T) {
 		{"", varying("clients,ops=3"), "want NAME,NAME or NAME=VALUES"},
 		{"", varying("seed=1,2"), "seed is not an assumption"},
 		{"", varying("protocol"), "protocol is not an assumption"},
-		{"", varying("think"), "no usual alternative"},
+		{"", varying("per-client"), "no usual alternative"},
 		{"", varying("replicas=1,7"), "replicas: 7 exceeds"},
 		{"", varying("detect=sometimes"), "sometimes"},
 		{"", Options{Metric: "speed"}, "metric:"},
 		{"", Options{Metric: "long.p99"}, `class "long"`},
 		{"", Options{Metric: "unavailable"}, "want --fault"},
 		{" --clients 1..21", Options{}, "21 separate analyses"},
+		{" --clients peak", Options{}, "want --vary with the settings to try"},
+		{" --clients peak", varying("mpl"), "no usual alternative"},
 		{" --history h.jsonl", Options{}, "cannot be used with sensitivity"},
 	} {
 		if _, err := planOf(t, twoProtocols+c.flags, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -319,7 +399,7 @@ func TestBadOptions(t *testing.T) {
 }
 
 func TestReportIsReadBack(t *testing.T) {
-	r := analyze(t, twoProtocols, varying("clients,read-path"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 48 }))
+	r := analyze(t, twoProtocols, varying("read-path,victim"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 48 }))
 	var stored bytes.Buffer
 	if err := r.WriteJSON(&stored); err != nil {
 		t.Fatal(err)
@@ -336,6 +416,7 @@ func TestReportIsReadBack(t *testing.T) {
 		{`"metric": "throughput"`, `"metric": 3`, "metric: unexpected number"},
 		{`"status": "holds"`, `"status": "fine"`, `status "fine" is unknown`},
 		{`"low": `, `"low": -`, "are not allowed"},
+		{`"losers"`, `"others"`, "load: winner, losers and lead are incomplete"},
 		{`"questions"`, `"answers"`, "questions is empty"},
 	} {
 		if _, err := sensreport.Read([]byte(strings.Replace(stored.String(), c[0], c[1], 1))); err == nil || !strings.Contains(err.Error(), c[2]) {

@@ -24,6 +24,9 @@ func (q *question) findThresholds() error {
 	paths := map[*trial][]step{}
 	var samples []sample
 	q.each(q.trials, reversed, func(t *trial, p pair, _ *finding) {
+		if q.isTie(p) { // The order changes at the given value.
+			return
+		}
 		if paths[t] == nil {
 			paths[t] = q.pathTo(t)
 		}
@@ -37,7 +40,7 @@ func (q *question) findThresholds() error {
 		return err
 	}
 	q.each(q.trials, reversed, func(t *trial, p pair, f *finding) {
-		if path := slices.DeleteFunc(slices.Clone(paths[t]), func(s step) bool { return !s.trial.has(p) }); len(path) > 0 {
+		if path := slices.DeleteFunc(slices.Clone(paths[t]), func(s step) bool { return !s.trial.has(p) }); len(path) > 0 && !q.isTie(p) {
 			f.threshold = q.thresholdAlong(path, p, t)
 		}
 	})
@@ -45,24 +48,24 @@ func (q *question) findThresholds() error {
 }
 
 // pathTo returns the steps from the given settings to a trial, with both ends. It returns nil unless the trial
-// changes one numeric setting.
+// changes one numeric setting, apart from those that make it take effect.
 func (q *question) pathTo(t *trial) []step {
 	c := t.Changes[0]
 	ends := [2]string{t.From, c.Value}
 	var sizes [2]quantity.Quantity
 	for i, value := range ends {
-		if isUnlimited(c, value) { // a resource or a limit for every client is as good
+		if isUnlimited(c, value) && !q.rows[0].base.Peak { // a resource or a limit for every client is as good
 			value = strconv.Itoa(q.rows[0].base.Clients)
 		}
 		var numeric bool
 		// As a count or a time, 0 often means that something is off, rather than little of it.
-		if sizes[i], numeric = quantity.Parse(value, t.Whole); !numeric || len(t.Changes) > 1 || sizes[i].Size == 0 && (t.Whole || c.Setting == "param") {
+		if sizes[i], numeric = quantity.Parse(value, t.Whole); !numeric || len(t.Changes) > 1 && !t.Enabling || sizes[i].Size == 0 && (t.Whole || c.Setting == "param") {
 			return nil
 		}
 	}
 	path := []step{{ends[0], q.given}}
 	for _, c.Value = range quantity.Between(sizes[0], sizes[1], thresholdSteps) {
-		path = append(path, step{c.Value, q.newTrial(spec.Alternative{Changes: []spec.Change{c}})})
+		path = append(path, step{c.Value, q.newTrial(spec.Alternative{Changes: append([]spec.Change{c}, t.Changes[1:]...)})})
 	}
 	return append(path, step{ends[1], t})
 }

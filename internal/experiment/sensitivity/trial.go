@@ -1,12 +1,12 @@
 package sensitivity
 
 import (
-	"fmt"
+	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/search"
 	"interleave/sim/spec"
 )
 
@@ -20,12 +20,18 @@ type row struct {
 type trial struct {
 	spec.Alternative
 	parts []*trial // the two alternatives of a combination
+	// standalone says that the trial takes no part in combinations. distant marks a load beyond the first step of the
+	// ladder, which is expensive, and so is run only for the rows of the leads that are still open.
+	standalone, distant bool
+	ignored             []bool // by lead: it is not tested; nil if all are
 
-	runs     []*spec.Run // by row; nil if the row refuses the alternative
-	changed  []bool      // by row: its run differs from that under the given settings
-	refusal  error       // of the first row that refuses
-	screened []int       // by row: the number of screening seeds
-	findings []finding   // by lead
+	runs       []*spec.Run // by row; nil if the row refuses the alternative
+	identities []string    // of runs
+	changed    []bool      // by row: its run differs from that under the given settings
+	redesigned []bool      // by row: the alternative alters its protocol; nil if it alters none
+	refusal    error       // of the first row that refuses
+	screened   []int       // by row: the number of screening seeds
+	findings   []finding   // by lead
 	// confirmation is the stage at which the apparent reversals are tested, and confirmed has its seeds by row.
 	confirmation stage
 	confirmed    []int
@@ -44,12 +50,10 @@ func (t *trial) settings() message.Message {
 
 // identity is the same for trials that have the same runs.
 func (t *trial) identity() string {
-	var all []string
-	for _, r := range t.runs {
+	all := slices.Clone(t.identities)
+	for i, r := range t.runs {
 		if r == nil {
-			all = append(all, t.flags())
-		} else {
-			all = append(all, r.Identity())
+			all[i] = t.flags()
 		}
 	}
 	return strings.Join(all, "\x00")
@@ -77,18 +81,47 @@ func (t *trial) samples(p pair, s stage, counts []int, seeds int) (all []sample)
 // newTrial applies an alternative to each row.
 func (q *question) newTrial(a spec.Alternative) *trial {
 	n := len(q.rows)
-	t := &trial{Alternative: a, runs: make([]*spec.Run, n), changed: make([]bool, n), screened: make([]int, n), confirmation: fresh, confirmed: make([]int, n)}
+	t := &trial{Alternative: a, runs: make([]*spec.Run, n), identities: make([]string, n), changed: make([]bool, n), screened: make([]int, n), confirmation: fresh, confirmed: make([]int, n)}
 	for i := range q.rows {
 		r, err := q.sampler.vary(&q.rows[i].base, a.Changes)
 		switch {
 		case err == nil:
-			t.runs[i], t.changed[i] = &r, q.given != nil && r.Identity() != q.given.runs[i].Identity()
+			t.runs[i], t.identities[i] = &r, r.Identity()
+			t.changed[i] = q.given != nil && t.identities[i] != q.given.identities[i]
 		case t.refusal == nil:
 			t.refusal = err
+		}
+		if (err != nil || t.changed[i]) && slices.ContainsFunc(a.Changes, q.rows[i].base.IsDesignChoice) {
+			if t.redesigned == nil {
+				t.redesigned = make([]bool, n)
+			}
+			t.redesigned[i], t.standalone = true, true
 		}
 	}
 	return t
 }
+
+func (t *trial) isDesignChoice() bool { return t.redesigned != nil }
+
+// withoutRedesignedRows returns the trial as an assumption, in which the rows whose protocol it would alter take no part.
+// For example, --commit parallel is an assumption for 2pl and occ, whereas aria has a commit protocol of its own.
+func (t *trial) withoutRedesignedRows() *trial {
+	if !t.isDesignChoice() {
+		return t
+	}
+	rest := *t
+	rest.runs, rest.changed, rest.screened, rest.confirmed = slices.Clone(t.runs), slices.Clone(t.changed), slices.Clone(t.screened), slices.Clone(t.confirmed)
+	rest.redesigned, rest.standalone = nil, false
+	for i, redesigned := range t.redesigned {
+		if redesigned {
+			rest.runs[i], rest.changed[i] = nil, false
+		}
+	}
+	rest.refusal = cmp.Or(t.refusal, errDesignChoice)
+	return &rest
+}
+
+var errDesignChoice = errors.New("it would replace a part of the protocol's own design")
 
 // add adds a trial, unless it has no effect or repeats another.
 func (q *question) add(t *trial) bool {
@@ -98,89 +131,4 @@ func (q *question) add(t *trial) bool {
 	}
 	q.identities[id], q.trials = true, append(q.trials, t)
 	return true
-}
-
-// chooseTrials gives each question the alternatives that the arguments of --vary name or, without any, all that its
-// settings and parameters declare.
-func chooseTrials(questions []*question, args []string) error {
-	var runs []spec.Run
-	for _, q := range questions {
-		if q.given = q.newTrial(spec.Alternative{}); q.given.refusal != nil {
-			return q.given.refusal
-		}
-		q.identities = map[string]bool{q.given.identity(): true}
-		for i := range q.rows {
-			if runs = append(runs, q.rows[i].base); args == nil {
-				q.addAll(q.sampler.spec.Alternatives(&q.rows[i].base))
-			}
-		}
-	}
-	variables, err := assumptions(questions[0].sampler.spec, &runs[0]).Resolve(args, runs)
-	if err != nil {
-		return fmt.Errorf("vary: %w", err)
-	}
-	for _, v := range variables {
-		if err := addNamed(questions, v); err != nil {
-			return fmt.Errorf("vary: %w", err)
-		}
-	}
-	return nil
-}
-
-// assumptions allows every parameter, and the settings that have alternatives in a run r of s.
-func assumptions(s *spec.Spec, r *spec.Run) search.Scope {
-	return search.Scope{
-		Want: "a setting of simulate run, or a parameter of a selected protocol or of the workload",
-		Refuse: func(name string) (err error) {
-			if slices.Contains(spec.RunSettings(), name) {
-				_, err = s.AlternativesTo(r, name, "")
-			}
-			return err
-		},
-	}
-}
-
-// addAll adds the trials of the alternatives that the question does not have yet, and returns them.
-func (q *question) addAll(alternatives []spec.Alternative) (added []*trial) {
-	for _, a := range alternatives {
-		if slices.ContainsFunc(q.trials, func(t *trial) bool { return slices.Equal(t.Changes, a.Changes) }) {
-			continue
-		}
-		if t := q.newTrial(a); q.add(t) {
-			added = append(added, t)
-		}
-	}
-	return added
-}
-
-// addNamed adds the alternatives to one setting or parameter. It must change a run, and some row must accept each
-// value that the user lists.
-func addNamed(questions []*question, v search.Variable) error {
-	effective := false
-	for _, q := range questions {
-		var added []*trial
-		for i := range q.rows {
-			alternatives, err := v.Alternatives(q.sampler.spec, &q.rows[i].base)
-			if err != nil {
-				return err
-			}
-			added = append(added, q.addAll(alternatives)...)
-		}
-		for _, t := range added {
-			switch {
-			case slices.Contains(t.changed, true):
-				effective = true
-			case v.Values != "":
-				return t.refusal
-			}
-		}
-	}
-	switch {
-	case !effective && v.Values == "":
-		return fmt.Errorf("%s has no usual alternative that changes a run: want %[1]s=VALUES, or another setting", v.Name)
-	case !effective:
-		return fmt.Errorf("%s=%s changes no run, or repeats other values: want other values, or a setting that these runs use", v.Name, v.Values)
-	default:
-		return nil
-	}
 }

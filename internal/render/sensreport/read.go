@@ -60,9 +60,19 @@ func (q *Question) validate() error {
 	if err := q.Margin.validate(); err != nil {
 		return fmt.Errorf("margin: %w", err)
 	}
+	if q.Tie != nil {
+		if err := q.Tie.validate(); err != nil {
+			return fmt.Errorf("tie: %w", err)
+		}
+	}
+	if q.Load != nil {
+		if err := q.Load.validate(); err != nil {
+			return fmt.Errorf("load: %w", err)
+		}
+	}
 	for i, a := range q.Alternatives {
-		if !slices.Contains([]Status{Holds, Reverses, Undecided, NotTried, NoLead}, a.Status) {
-			return fmt.Errorf("alternative %d: status %q is unknown: want %s, %s, %s, %s or %s", i+1, a.Status, Holds, Reverses, Undecided, NotTried, NoLead)
+		if err := a.Status.validate(); err != nil {
+			return fmt.Errorf("alternative %d: %w", i+1, err)
 		}
 		if a.Margin == nil {
 			continue
@@ -70,6 +80,13 @@ func (q *Question) validate() error {
 		if err := a.Margin.validate(); err != nil {
 			return fmt.Errorf("alternative %d: margin: %w", i+1, err)
 		}
+	}
+	return nil
+}
+
+func (s Status) validate() error {
+	if !slices.Contains([]Status{Holds, Reverses, Undecided, NotTried, NoLead}, s) {
+		return fmt.Errorf("status %q is unknown: want %s, %s, %s, %s or %s", s, Holds, Reverses, Undecided, NotTried, NoLead)
 	}
 	return nil
 }

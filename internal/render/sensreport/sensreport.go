@@ -41,6 +41,12 @@ type Question struct {
 	Margin       Ratio         `json:"margin"`
 	Leads        int           `json:"significant_leads"` // the pairs of protocols whose order could be reversed
 	Alternatives []Alternative `json:"alternatives"`
+	Tie          *Tie          `json:"tie,omitempty"`  // nil unless protocols share first place
+	Load         *Load         `json:"load,omitempty"` // nil for a single protocol, at peak load, and if --vary names the load
+	// Fixed names the settings and parameters that did not vary because they were given.
+	Fixed []string `json:"fixed,omitempty"`
+	// OmittedDesignChoices is the number of design choices that were not tried, because they were not requested.
+	OmittedDesignChoices int `json:"omitted_design_choices,omitempty"`
 
 	// Messages has the references to settings in the Flags and the Refusal of each alternative. It is not stored.
 	Messages message.Catalog `json:"-"`
@@ -82,6 +88,8 @@ type Assumption struct {
 	Change           // the names and the values of Changes, each joined by " + "
 	Changes []Change `json:"changes"`
 	Flags   string   `json:"flags"`
+	// DesignChoice says that the changes alter a protocol itself, and not the conditions of the comparison.
+	DesignChoice bool `json:"design_choice,omitempty"`
 }
 
 // Status is what an alternative does to the ranking.
@@ -104,7 +112,7 @@ type Alternative struct {
 	Reason   string   `json:"reason,omitempty"`  // why it is undecided
 	Skipped  []string `json:"skipped,omitempty"` // the protocols that refuse it
 	Refusal  string   `json:"refusal,omitempty"` // the reason of the first of them
-	Margin   *Ratio   `json:"margin,omitempty"`  // nil if a leading protocol refuses it
+	Margin   *Ratio   `json:"margin,omitempty"`  // nil unless it was tried with both leading protocols
 	Result   float64  `json:"result,omitempty"`  // with a single protocol, its metric
 }
 

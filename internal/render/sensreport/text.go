@@ -42,14 +42,12 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	for i := range r.Questions {
 		q := &r.Questions[i]
 		wrap(r.Heading(q))
-		wrap(r.Conclusion(q))
-		if table := r.ReversalTable(q, detail); len(table.Rows) > 0 {
-			b.WriteString("\n" + indented(table).Text(width))
+		for _, s := range r.Sections(q, detail) {
+			wrap(s.Text)
+			if b.WriteString("\n"); s.Table != nil {
+				b.WriteString(indented(s.Table).Text(width) + "\n")
+			}
 		}
-		if table := r.EffectTable(q, detail); len(table.Rows) > 0 {
-			b.WriteString("\n" + table.Text(width))
-		}
-		b.WriteString("\n")
 		for _, line := range q.Findings(detail) {
 			wrap(line)
 		}
@@ -115,9 +113,11 @@ func (q *Question) count(statuses ...Status) (n int) {
 	return n
 }
 
+func (q *Question) countTried() int { return q.count(Holds, Reverses, Undecided, NoLead) }
+
 // Conclusion says whether the ranking of a question holds.
 func (r *Report) Conclusion(q *Question) string {
-	tried, reversing := q.count(Holds, Reverses, Undecided, NoLead), q.count(Reverses)
+	tried, reversing := q.countTried(), q.count(Reverses)
 	all := units.Plural(tried, "alternative")
 	switch {
 	case tried == 0:
@@ -150,10 +150,10 @@ func (r *Report) Conclusion(q *Question) string {
 	return fmt.Sprintf("The ranking changes under %d of %s, and first place under %s.", reversing, all, count)
 }
 
-// byPair groups reversals by their two protocols, in the order of their first occurrence.
-func byPair(all []Reversal) (groups [][]Reversal) {
+// groupBy groups reversals by a key, in the order of its first occurrence.
+func groupBy[K comparable](all []Reversal, key func(Reversal) K) (groups [][]Reversal) {
 	for _, x := range all {
-		at := slices.IndexFunc(groups, func(g []Reversal) bool { return g[0].Winner == x.Winner && g[0].Loser == x.Loser })
+		at := slices.IndexFunc(groups, func(g []Reversal) bool { return key(g[0]) == key(x) })
 		if at < 0 {
 			at, groups = len(groups), append(groups, nil)
 		}
@@ -162,13 +162,13 @@ func byPair(all []Reversal) (groups [][]Reversal) {
 	return groups
 }
 
-// shareRows divides a number of rows evenly among the groups that can use them.
-func shareRows(groups [][]Reversal, rows int) []int {
-	shown := make([]int, len(groups))
+// shareRows divides a number of rows evenly among groups of the given sizes, as far as they can use them.
+func shareRows(sizes []int, rows int) []int {
+	shown := make([]int, len(sizes))
 	for added := true; added; {
 		added = false
-		for i, g := range groups {
-			if rows > 0 && shown[i] < len(g) {
+		for i, size := range sizes {
+			if rows > 0 && shown[i] < size {
 				shown[i], rows, added = shown[i]+1, rows-1, true
 			}
 		}
@@ -179,9 +179,13 @@ func shareRows(groups [][]Reversal, rows int) []int {
 // ReversalTable lists the reversals of a question by pair of protocols.
 func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
 	t := &layout.Table{Heads: []string{"alternative", "lead", "reverses at", "loser's main overhead"}, Names: 1, Prose: 1}
-	all := byPair(r.ReversalsOf(q))
+	all := groupBy(r.ReversalsOf(q), func(x Reversal) [2]string { return [2]string{x.Winner, x.Loser} })
 	groups := all[:min(len(all), detail.pairs)]
-	for i, shown := range shareRows(groups, detail.reversals) {
+	var sizes []int
+	for _, g := range groups {
+		sizes = append(sizes, len(g))
+	}
+	for i, shown := range shareRows(sizes, detail.reversals) {
 		g := groups[i]
 		title := g[0].Winner + " overtakes " + g[0].Loser
 		if shown < len(g) {
@@ -189,11 +193,7 @@ func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
 		}
 		t.Add(title)
 		for _, x := range g[:shown] {
-			lead := x.Lead.String()
-			if x.Collapse != "" {
-				lead = "–"
-			}
-			t.Add(q.render(x.Flags, detail), lead, x.Threshold.String(), x.Cause())
+			t.Add(q.render(x.Flags, detail), x.leadText(), x.Threshold.String(), x.Cause())
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -202,9 +202,13 @@ func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
 	return t
 }
 
-// indented indents the rows of a table under their titles, and wraps the flags in its first column.
+// indented indents the rows of a table under their titles, and wraps the flags in its first column. It does not change
+// a table without titles.
 func indented(t *layout.Table) *layout.Table {
 	const flagsWidth = 34 // leaves room for the other columns
+	if len(t.Rows[0]) > 1 {
+		return t
+	}
 	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
 	for _, row := range t.Rows {
 		if len(row) > 1 {
@@ -222,6 +226,14 @@ func indented(t *layout.Table) *layout.Table {
 // unbrokenFlags keeps each flag on one line with its value.
 func unbrokenFlags(flags string) string {
 	return strings.ReplaceAll(prose.Unbroken(flags), layout.NoBreak+"--", " --")
+}
+
+// leadText returns the lead, or a dash if the loser is not ranked.
+func (x *Reversal) leadText() string {
+	if x.Collapse != "" {
+		return "–"
+	}
+	return x.Lead.String()
 }
 
 // Cause says why the loser falls behind.
@@ -303,8 +315,27 @@ func (x Ratio) asChange() string {
 	return Ratio{Value: 1 / x.Value}.String() + " worse"
 }
 
-// Findings returns sentences on the margin, and on the alternatives without a verdict.
-func (q *Question) Findings(detail Detail) (lines []string) {
+// Findings returns sentences on the margin, on the alternatives without a verdict, and on what did not vary.
+func (q *Question) Findings(detail Detail) []string {
+	lines := q.only(false).alternativeFindings(detail)
+	for _, line := range q.only(true).alternativeFindings(detail) {
+		lines = append(lines, "Design choices. "+line)
+	}
+	if q.Fixed != nil {
+		lines = append(lines, "Kept fixed because you gave them: "+strings.Join(q.Fixed, ", "))
+	}
+	if q.OmittedDesignChoices > 0 {
+		lines = append(lines, "Not tried: "+units.Plural(q.OmittedDesignChoices, "design choice")+", such as a protocol's parameters"+
+			detail.Wording.Render(message.CommandLineOnly(" (add --design-choices)")))
+	}
+	if slices.ContainsFunc(q.Ranking, func(r Row) bool { return r.Asynchronous }) {
+		lines = append(lines, label.AsyncNote)
+	}
+	return lines
+}
+
+// alternativeFindings returns sentences on the margin, and on the alternatives without a verdict.
+func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 	add := func(title string, items []string) {
 		if more := len(items) - detail.listed; more > 0 {
 			items = append(items[:detail.listed], "and "+strconv.Itoa(more)+" more")
@@ -315,7 +346,7 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 	}
 	var largest []string
 	for _, a := range q.LargestEffects() {
-		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) {
+		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil {
 			largest = append(largest, prose.Unbroken(q.render(a.Flags, detail)+" ("+a.Margin.String()+")"))
 		}
 	}
@@ -352,9 +383,6 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 	for _, title := range titles {
 		add(title, items[title])
 	}
-	if slices.ContainsFunc(q.Ranking, func(r Row) bool { return r.Asynchronous }) {
-		lines = append(lines, label.AsyncNote)
-	}
 	return lines
 }
 
@@ -375,7 +403,7 @@ func (r *Report) Notes() (notes []string) {
 		}
 	}
 	return append(notes,
-		"A reversal is significant on fresh seeds, at 5% with a Bonferroni correction for the number of alternatives. "+
+		"A reversal, or a lead that breaks a tie, is significant on fresh seeds, at 5% with a Bonferroni correction for the number of alternatives. "+
 			"Other margins and the values at which an order reverses are estimates from short runs.",
 		r.Effort()+".")
 }

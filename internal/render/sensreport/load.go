@@ -1,0 +1,97 @@
+package sensreport
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/internal/base/message"
+	"interleave/internal/render/prose"
+)
+
+// Load says whether another load reverses the ranking. Each load that was tried is also an Alternative.
+type Load struct {
+	Setting     string   `json:"setting"` // clients, or rate in an open loop
+	From        string   `json:"from"`    // the lowest load that was tried
+	To          string   `json:"to"`      // the highest
+	Status      Status   `json:"status"`
+	UndecidedAt []string `json:"undecided_at,omitempty"`
+
+	// Winner is ahead of Losers at the load At, and leads the first of them by Lead. If Status is Reverses, that is the
+	// most important reversal. Otherwise it breaks the question's Tie, or else these fields are empty.
+	Winner string   `json:"winner,omitempty"`
+	Losers []string `json:"losers,omitempty"`
+	At     string   `json:"at,omitempty"`
+	Lead   *Ratio   `json:"lead,omitempty"`
+}
+
+// SetWinner describes the most important of the reversals that a load causes: one that changes first place if there is
+// any, and among those the one with the largest lead.
+func (l *Load) SetWinner(reversals []Reversal) {
+	byLoad := slices.DeleteFunc(slices.Clone(reversals), func(x Reversal) bool { return x.Setting != l.Setting })
+	if slices.ContainsFunc(byLoad, func(x Reversal) bool { return x.FirstPlace }) {
+		byLoad = slices.DeleteFunc(byLoad, func(x Reversal) bool { return !x.FirstPlace })
+	}
+	if len(byLoad) == 0 {
+		return
+	}
+	best := slices.MaxFunc(byLoad, func(a, b Reversal) int { return cmp.Compare(a.Lead.Value, b.Lead.Value) })
+	l.Winner, l.Losers, l.At, l.Lead = best.Winner, []string{best.Loser}, best.Value, &best.Lead
+	for _, x := range reversals {
+		if x.Flags == best.Flags && x.Winner == best.Winner && x.Loser != best.Loser {
+			l.Losers = append(l.Losers, x.Loser)
+		}
+	}
+}
+
+// loadText returns the answer about load in a sentence, followed by advice. It returns "" if there is none.
+func (q *Question) loadText(detail Detail) string {
+	l := q.Load
+	if l == nil {
+		return ""
+	}
+	unit, advice := "clients", message.SettingValue("clients", "peak")
+	if l.Setting == "rate" {
+		unit, advice = "requests/s", message.Sprintf("%v in place of %v", advice, message.Setting("rate"))
+	}
+	at := func(loads ...string) string {
+		if unit == "clients" && slices.Equal(loads, []string{"1"}) {
+			return "at 1 client"
+		}
+		return "at " + prose.JoinAnd(loads) + " " + unit
+	}
+	var answer string
+	switch {
+	case l.Status == NotTried:
+		return "Load: these runs allow no other load."
+	case l.Winner != "":
+		verb := "leads"
+		if l.Status == Reverses {
+			verb = "overtakes"
+		}
+		answer = fmt.Sprintf("%s, %s %s %s (%v)", at(l.At), l.Winner, verb, l.Losers[0], *l.Lead)
+		answer = prose.JoinAnd(append([]string{answer}, l.Losers[1:]...))
+	case l.Status == Undecided:
+		answer = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
+	case l.Status == NoLead && q.Tie != nil:
+		answer = "no load breaks the tie"
+	case l.Status == NoLead:
+		answer = "there is no ranking to reverse"
+	default:
+		answer = "the ranking holds"
+	}
+	return fmt.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, use %s.",
+		l.From, l.To, unit, answer, detail.Wording.Render(advice))
+}
+
+func (l *Load) validate() error {
+	switch {
+	case l.Winner == "" && l.Status != Reverses:
+		return l.Status.validate()
+	case l.Winner == "" || len(l.Losers) == 0 || l.Lead == nil:
+		return errors.New("winner, losers and lead are incomplete: want all three")
+	default:
+		return cmp.Or(l.Status.validate(), l.Lead.validate())
+	}
+}
