@@ -87,6 +87,13 @@ func TestComparePeaks(t *testing.T) {
 			[]string{"FAILED 2pl: no load meets p99 < 50ms"},
 			nil,
 		},
+		"a run of the search fails a check": {
+			usual.peak(8, ""), edited(usual.peak(8, ""), func(r *Result) {
+				r.Spec, r.Verdict, r.Peak.Shape = []byte(`{"protocol":"2pl","seed":7000}`), VerdictIsolation, result.PeakNone
+			}), true,
+			[]string{"FAILED 2pl", "reproduce: simulate run --clients 8"},
+			[]string{"MISSING", "identical"},
+		},
 		"a fixed load against a peak": {
 			edited(usual.peak(24, ""), func(r *Result) { *r = *r.AtPeak(result.Peak{}); r.Peak = nil }), usual.peak(2000, ""), false,
 			[]string{"settings that differ: clients 24 → peak 5 runs", "a fixed load of 24 clients → a peak at 2,000 clients", "loads differ"},
@@ -109,6 +116,17 @@ func TestComparePeaks(t *testing.T) {
 	}
 }
 
+func TestLargeLossOnTheSameCurveIsInconclusive(t *testing.T) {
+	m := loadModel{10_000, 3}
+	changes, err := Compare(m.peak(66, "p99 < 50ms"), m.peak(30, "p99 < 50ms"), 0.05)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := changes.Text(200); changes.Worse || !changes.Inconclusive || !strings.Contains(text, "Noise in the search") {
+		t.Errorf("worse %v, inconclusive %v:\n%s", changes.Worse, changes.Inconclusive, text)
+	}
+}
+
 // The swept setting follows requests in the spec, so requests would be the first to tell the rows apart.
 func TestPeaksArePairedByTheirOwnSettings(t *testing.T) {
 	side := func(loads ...int) (runs []*Result) {
@@ -128,6 +146,10 @@ func TestPeaksArePairedByTheirOwnSettings(t *testing.T) {
 
 func TestPeaksInEveryFormat(t *testing.T) {
 	runs := loadModel{10_000, 3}.peak(64, "p99 < 50ms")
+	for _, r := range (loadModel{500, 3}).peak(8, "p99 < 50ms") { // its derived requests must not become a column
+		r.Spec = bytes.Replace(r.Spec, []byte("2pl"), []byte("occ"), 1)
+		runs = append(runs, r)
+	}
 	var long, wide, bench, table strings.Builder
 	for _, err := range []error{WriteCSV(&long, runs), WriteWideCSV(&wide, runs), WriteBenchmark(&bench, runs), WriteTable(&table, runs, Width)} {
 		if err != nil {

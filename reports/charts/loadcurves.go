@@ -1,12 +1,14 @@
 package charts
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/result"
 )
@@ -219,6 +221,20 @@ func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 		}
 	}
 	return nil
+}
+
+// Peaks returns a table of each peak's load, limit, throughput and latency. It has no rows unless a search chose a load.
+func (s *Set) Peaks() Table {
+	scenes := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return !isAtPeak(scene.Entries[0]) })
+	limit := column{plain("limit"), func(e *reports.Entry) Cell {
+		if !isAtPeak(*e) {
+			return Cell{"–", ""}
+		}
+		return plain(cmp.Or(label.PeakLimit(e.Runs[0].Peak), "no load qualifies"))
+	}}
+	t := s.table(scenes, slices.Concat([]column{limit}, peakColumn(scenes), measures[0].columns(), measures[len(measures)-1].columns()))
+	t.Left++
+	return t
 }
 
 // loadTable has a row for each point, including those that are not drawn.

@@ -59,6 +59,7 @@ type content struct {
 	Sequences  *sequences
 	Weak       bool // some protocol is weaker than serializable
 	Protocols  []protocol
+	Curves     []charts.Group // latency against throughput
 	Comparison []charts.Group
 	Shortened  bool // Comparison omits its first chart, which is Opening
 	Runs       charts.Table
@@ -104,6 +105,9 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	focus := timeline.Focus(overview)
 	if by.Default() {
 		c.Opening = set.PeakCurve(focus)
+	}
+	if c.Curves = set.LoadCurves(); c.Opening != nil && len(c.Curves) == 1 { // its first chart is Opening
+		c.Curves[0].Charts = c.Curves[0].Charts[1:]
 	}
 	if c.Opening == nil {
 		c.Opening = set.Ranked(focus)
@@ -179,7 +183,7 @@ type table struct {
 
 func newTable(t charts.Table, title, file string) table {
 	const few = 8
-	out := table{t, title, file, max(0, len(t.Rows)-maxRows), file == "runs" && len(t.Rows) <= few || file == "availability" || file == "zones"}
+	out := table{t, title, file, max(0, len(t.Rows)-maxRows), file == "runs" && len(t.Rows) <= few || file == "availability" || file == "zones" || file == "peaks"}
 	out.Rows = layout.Sampled(t.Rows, maxRows)
 	return out
 }

@@ -181,7 +181,12 @@ func TestOpening(t *testing.T) {
 
 func TestPeaksOpenWithTheirCurves(t *testing.T) {
 	peak := runresult.Peak{Clients: 8, Shape: runresult.PeakPlateau, Curve: []runresult.LoadPoint{{Clients: 8, Throughput: 900, MeanNS: 1e6, P99NS: 2e6}}}
-	all := pictures(t, write(t, []*reports.Result{result("2pl", "serializable", 1000, map[string]any{"clients": 8}).AtPeak(peak)}))
+	peak.Limit, peak.Resource = runresult.LimitResource, "log disk"
+	page := write(t, []*reports.Result{result("2pl", "serializable", 1000, map[string]any{"clients": 8}).AtPeak(peak)})
+	if !strings.Contains(page, `<td class="text">log disk<td>8<td`) {
+		t.Error("no table has the limit and the load of the peak")
+	}
+	all := pictures(t, page)
 	if !strings.Contains(all[0], "p99 latency against throughput") || !strings.Contains(all[0], ">8 clients<") {
 		t.Errorf("the first picture is %s", all[0])
 	}

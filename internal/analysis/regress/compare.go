@@ -44,18 +44,23 @@ func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	rep.Added = len(added)
 	matched := 0
 	for _, g := range groups {
-		if len(g.missing) > 0 {
-			rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
-		}
 		if len(g.pairs) == 0 {
 			rep.Runs = append(rep.Runs, g.missing[0])
 			others := slices.DeleteFunc(slices.Clone(added), func(r *result.Result) bool {
 				return runset.Key(r, apart, "seed") != runset.Key(g.missing[0], apart, "seed")
 			})
-			if len(others) > 0 {
+			switch {
+			case len(others) == 0:
+				rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
+			case failedSearch(others[0]):
+				rep.Findings, matched = append(rep.Findings, newFinding(NewlyFailed, others[0])), matched+1
+			default:
 				return nil, &SeedMismatchError{&rep.Naming, g.missing, others}
 			}
 			continue
+		}
+		if len(g.missing) > 0 {
+			rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
 		}
 		matched++
 		rep.Runs = append(rep.Runs, g.pairs[0].new)

@@ -31,14 +31,18 @@ func loadChangeOf(p pair) *LoadChange {
 // lostPeak reports whether the old side has a load that is sustained and meets its condition, and the new side has none.
 func (p pair) lostPeak() bool {
 	none := func(r *result.Result) bool { return r.Peak != nil && r.Peak.Shape == result.PeakNone }
-	return none(p.new) && !none(p.old)
+	return none(p.new) && !none(p.old) && !p.new.Verdict.Failed()
 }
+
+// failedSearch reports whether a search for peak load failed a check. The result is then that of the run that failed,
+// with the seed of the search.
+func failedSearch(r *result.Result) bool { return r.Peak != nil && r.Verdict.Failed() }
 
 // followsPeak reports whether a setting differs within the pair only because its default depends on a load that a search
 // chose.
 func (p pair) followsPeak(setting string) bool {
 	both := runset.Set{Results: []*result.Result{p.old, p.new}}
-	return (p.old.Peak != nil || p.new.Peak != nil) && p.old.Clients() != p.new.Clients() && both.DerivedDefault(setting)
+	return p.old.Clients() != p.new.Clients() && both.FollowsPeak(setting)
 }
 
 // atDifferentLoads takes the changes of a configuration whose load has moved, and keeps only the test of throughput.
@@ -86,7 +90,8 @@ func choiceError(pairs []pair, newIsSlower bool) float64 {
 		if newIsSlower {
 			gap = -gap
 		}
-		move = min(move, max(0, gap+float64(stats.Student95(tail.DF)*tail.err))/latencySlope)
+		const slopeError = 2 // the slope comes from short runs over a wider range of loads, and may be this much too steep
+		move = min(move, slopeError*max(0, gap+float64(stats.Student95(tail.DF)*tail.err))/latencySlope)
 	}
 	return -math.Expm1(-throughputSlope * move)
 }

@@ -106,6 +106,15 @@ func (s *Set) DerivedDefault(name string) bool {
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || WasGiven(r, name) })
 }
 
+// HasPeak reports whether a search chose the load of any run.
+func (s *Set) HasPeak() bool {
+	return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Peak != nil })
+}
+
+// FollowsPeak reports whether a setting has a default that may depend on the load that a search chose. Such a setting
+// changes whenever a peak moves, so it can neither identify a run nor have a CSV column.
+func (s *Set) FollowsPeak(name string) bool { return s.HasPeak() && s.DerivedDefault(name) }
+
 // variesParams reports whether a protocol runs with different parameters.
 func (s *Set) variesParams() bool {
 	params := map[string]string{}
@@ -162,7 +171,7 @@ func (s *Set) LabelHeads() []string {
 func (s *Set) Columns() []string {
 	columns := []string{"protocol"}
 	add := func(name string) {
-		if _, one := s.Shared(name); !one && !slices.Contains(columns, name) && name != "seed" {
+		if _, one := s.Shared(name); !one && !slices.Contains(columns, name) && name != "seed" && !s.FollowsPeak(name) {
 			columns = append(columns, name)
 		}
 	}
@@ -207,12 +216,8 @@ func splits(n string, apart []string, runs []*result.Result) bool {
 func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	var apart []string
 	all := Set{Results: slices.Concat(sides...)}
-	peaks := slices.ContainsFunc(all.Results, func(r *result.Result) bool { return r.Peak != nil })
 	for _, n := range names {
-		if peaks && all.DerivedDefault(n) {
-			continue // it changes whenever a peak moves, so it cannot identify a run
-		}
-		if slices.ContainsFunc(sides, func(runs []*result.Result) bool { return splits(n, apart, runs) }) {
+		if !all.FollowsPeak(n) && slices.ContainsFunc(sides, func(runs []*result.Result) bool { return splits(n, apart, runs) }) {
 			apart = append(apart, n)
 		}
 	}

@@ -82,6 +82,7 @@ func introduction(rep *regress.Report) (lines []string) {
 	}
 	all := units.Quantity(uint64(rep.Same+rep.Different), "run", "runs")
 	switch {
+	case rep.Same+rep.Different == 0: // every search for a peak has failed
 	case rep.Different == 0:
 		lines = append(lines, all+", identical to the baseline")
 	case rep.Same == 0:
@@ -146,6 +147,8 @@ func (v View) remedy(changes []*regress.Change) string {
 		return "The versions differ."
 	case !v.Comparable():
 		return "The versions differ; rerun the baseline with the new version."
+	case !slices.ContainsFunc(changes, func(c *regress.Change) bool { return !c.ExplainedByLoad() }):
+		return "Noise in the search for the peak may explain this; compare at a fixed number of clients."
 	}
 	have, want, longer := 0, 0, ""
 	for _, c := range changes {

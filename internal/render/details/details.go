@@ -47,7 +47,7 @@ type runTables struct{ *runtext.Writer }
 
 func (t runTables) summary() string {
 	heads := []string{"throughput (txn/s)", prose.CIHead, "abort rate", "p50 latency", "p99 latency", "max attempts", "starved", "fairness", "observed isolation", "digest"}
-	peaks := slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil })
+	peaks := t.HasPeak()
 	if peaks {
 		heads = slices.Insert(heads, 0, "load (clients)")
 	}

@@ -115,7 +115,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result) error {
 		return slices.Contains(wideSettings, name) || s.DerivedDefault(name)
 	})
 	heads := append(WideHeader(wideSettings), swept...)
-	peaks := slices.ContainsFunc(results, func(r *result.Result) bool { return r.Peak != nil })
+	peaks := s.HasPeak()
 	if peaks {
 		heads = append(heads, "peak_shape", "peak_limit", "peak_resource", "peak_subject_to")
 	}
