@@ -53,8 +53,11 @@ func filesOf(all []charts.Chart) ([]File, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c.FileName(), err)
 		}
+		var onPaper draw.Canvas // without a background, the text would be illegible on a dark web page
+		onPaper.Box("hollow", 0, 0, draw.Width, height)
+		onPaper.Add(canvas)
 		out = append(out,
-			File{c.FileName() + ".svg", canvas.PrintSVG(draw.Width, height, columnMM, c.Label())},
+			File{c.FileName() + ".svg", onPaper.PrintSVG(draw.Width, height, columnMM, c.Label())},
 			File{c.FileName() + ".pdf", printed}, File{c.FileName() + ".csv", c.Data.CSV()})
 	}
 	return out, nil

@@ -45,7 +45,11 @@ func (w *Writer) Heading() string {
 		add(prose.Counted(get("ops"), "operation per transaction", "operations per transaction"))
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
-		add(prose.Counted(get("clients"), "client"))
+		if clients := get("clients"); clients == result.PeakLoad {
+			add("peak load")
+		} else {
+			add(prose.Counted(clients, "client"))
+		}
 		add("think time ", unlessDefault("think"))
 	} else {
 		add("open loop at ", rate, "/s")
