@@ -3,6 +3,7 @@ package nodes
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
@@ -98,6 +99,10 @@ func (c *Cluster) branches(yield func(txnproto.ShardID, host.BranchInfo) bool) {
 
 // BatchesHadChecks reports whether Config.BackgroundChecks has mattered to a message.
 func BatchesHadChecks(c *Cluster) bool { return c.shared.BatchesHadChecks }
+
+// LongestTimer returns the longest delay for which a controller or a commit protocol has set a timer, such as a lock
+// timeout, whether or not the timer has expired.
+func LongestTimer(c *Cluster) time.Duration { return c.shared.LongestTimer }
 
 // LatchStats returns the use of the rows' latches since the last ResetStats; see Config.Latch.
 func LatchStats(c *Cluster) hardware.LatchStats { return c.shared.Latches.Stats(c.loop.Now()) }

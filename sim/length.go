@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"
@@ -24,6 +25,15 @@ const (
 	// shortWindowAges.
 	warmupAges, shortWarmupAges = 8, 3
 	windowAges, shortWindowAges = 24, 12
+
+	// A run with many clients may be shorter than its default lengths (spec.ShortestLength) if it has lasted
+	// settledAges mean ages. While throughput decays, the requests that are held up age with the run, which keeps the
+	// run below about half that number.
+	settledAges = 24
+	// Locking thrashes once about 30% of the transactions are blocked. A run near that share can look steady for
+	// seconds before it thrashes, so a run whose lock waits take between these two shares of the requests' time
+	// is never shortened.
+	nearThrashingShare, pastThrashingShare = 0.2, 0.6
 
 	// warmupRounds is the number of requests that each client must complete in the warm-up, on average.
 	warmupRounds = 4
@@ -75,7 +85,12 @@ type runLength struct {
 	checkedEnd  uint64     // number of requests that had ended by checkedAt
 	checkedRate float64    // requests per second between the last two checks
 
-	extensible bool // the window may grow beyond spec.Run.Requests
+	// shortened is set if the warm-up was last checked before spec.Run.Warmup. A window that opens then has the minimum
+	// that spec.ShortestLength gives.
+	shortened bool
+
+	extensible    bool   // the window may grow beyond leastRequests
+	leastRequests uint64 // the minimum number of requests in the window
 	// requests is the number of requests after which the window ends or is checked again. It is 0 if the window ends
 	// by time instead.
 	requests   uint64
@@ -86,16 +101,53 @@ type runLength struct {
 // whether the warm-up can end.
 func (l *runLength) planWarmup() {
 	l.checkedAt, l.extensible = l.driver.began, l.spec.ExtendsRequests()
-	l.check = l.loop.Handle("run.window", func(uint64) {
-		switch {
-		case l.driver.ended():
-		case !l.spec.ExtendsWarmup() || l.warmupExhausted() || l.warmupComplete():
-			l.openWindow()
-		default:
-			l.checkWarmupAt(l.driver.elapsed() + l.driver.elapsed()/4)
-		}
-	})
-	l.loop.At(l.driver.began.Add(l.spec.Warmup), l.check, 0)
+	l.check = l.loop.Handle("run.window", func(uint64) { l.checkWarmup() })
+	first, _ := spec.ShortestLength(l.spec)
+	l.loop.At(l.driver.began.Add(first), l.check, 0)
+}
+
+// checkWarmup ends the warm-up, or schedules its next check.
+func (l *runLength) checkWarmup() {
+	elapsed := l.driver.elapsed()
+	l.shortened = elapsed < l.spec.Warmup
+	switch {
+	case l.driver.ended():
+	case l.shortened && !l.settled(l.clients.Open()):
+		next := (elapsed + elapsed/4).Truncate(time.Millisecond)
+		l.loop.At(l.driver.began.Add(min(next, l.spec.Warmup)), l.check, 0)
+	case l.shortened || !l.spec.ExtendsWarmup() || l.warmupExhausted() || l.warmupComplete():
+		l.openWindow()
+	default:
+		l.checkWarmupAt(elapsed + elapsed/4)
+	}
+}
+
+// settled reports whether a closed loop is so clearly in steady state that it does not need its default lengths.
+func (l *runLength) settled(open []client.OpenRequest) bool {
+	now, elapsed, m := l.loop.Now(), l.driver.elapsed(), l.stats
+	mayThrash := m.blocking > float64(nearThrashingShare*m.response) && m.blocking < float64(pastThrashingShare*m.response)
+	// One deadlock can stall all clients until a timeout ends it. Such a stall matters even if it is rare, so the run
+	// must be several times as long as the protocol's timeouts.
+	mayStall := elapsed/warmupAges < nodes.LongestTimer(l.window.cluster)
+	// If a request is far older than any that has ended, the tail of the latency has not been sampled.
+	unsampledTail := len(open) > 0 && now.Sub(open[0].Arrival) > 2*m.longestResponse
+	return !mayThrash && !mayStall && !unsampledTail && l.turnedOver(open, l.spec.Clients) && elapsed/settledAges >= m.meanAge(now, open)
+}
+
+// turnedOver reports whether the requests from the first quarter of the run have ended, and each of the given number
+// of clients has completed warmupRounds requests on average.
+func (l *runLength) turnedOver(open []client.OpenRequest, clients int) bool {
+	return (len(open) == 0 || l.loop.Now().Sub(open[0].Arrival) <= l.driver.elapsed()*3/4) && l.clients.Ended() >= uint64(warmupRounds*clients)
+}
+
+// resumeWarmup discards the window so far, and continues the warm-up to at least its default length.
+func (l *runLength) resumeWarmup() {
+	l.window.open = false
+	if l.driver.elapsed() < l.spec.Warmup {
+		l.loop.At(l.driver.began.Add(l.spec.Warmup), l.check, 0)
+	} else {
+		l.checkWarmupAt(l.driver.elapsed())
+	}
 }
 
 // checkWarmupAt schedules a check of whether the warm-up can end. The argument is a time since the clients started.
@@ -135,9 +187,8 @@ func (l *runLength) warmupComplete() bool {
 	if l.spec.Rate > 0 {
 		population = max(1, len(open))
 	}
-	turnedOver := len(open) == 0 || now.Sub(open[0].Arrival) <= l.driver.elapsed()*3/4
 	return l.overloaded(open) ||
-		level && turnedOver && ended >= uint64(warmupRounds*population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
+		level && l.turnedOver(open, population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
 }
 
 // rateIsStable reports whether the completion rate is about the same in the last two intervals between checks of the
@@ -165,7 +216,11 @@ func mostStarted(s *spec.Run) int { return s.Clients * max(s.BufferedRetries(), 
 func (l *runLength) openWindow() {
 	l.window.open = true
 	l.window.reset()
-	l.requests, l.workBefore = uint64(l.spec.Requests), l.stats.work
+	least := l.spec.Requests
+	if l.shortened {
+		_, least = spec.ShortestLength(l.spec)
+	}
+	l.leastRequests, l.requests, l.workBefore = uint64(least), uint64(least), l.stats.work
 	if l.driver.allDone() {
 		l.driver.end(stopDone) // there is nothing to measure
 	}
@@ -182,7 +237,7 @@ func (l *runLength) requestEnded(ended uint64) {
 	case !l.window.open || l.driver.ended():
 	case l.driver.allDone():
 		l.driver.end(stopDone)
-	case l.requests == 0 || n < uint64(l.spec.Requests):
+	case l.requests == 0 || n < l.leastRequests:
 	case l.windowExhausted(n):
 		l.driver.end(stopDone)
 	case n >= l.requests:
@@ -205,11 +260,8 @@ func (l *runLength) checkWindow(n uint64) {
 	switch {
 	case l.overloaded(open):
 		l.driver.end(stopDone)
-	case l.warmupTooShort(age) && l.spec.ExtendsWarmup() && !l.warmupExhausted():
-		// Slow requests appeared only after the warm-up had ended. Resume the warm-up, and discard the
-		// window so far.
-		l.window.open = false
-		l.checkWarmupAt(l.driver.elapsed())
+	case l.shortened && !l.settled(open), l.warmupTooShort(age) && l.spec.ExtendsWarmup() && !l.warmupExhausted():
+		l.resumeWarmup() // slow requests appeared only after the warm-up had ended
 	case l.sampled(n) && l.rareClass() < 0 && now.Sub(l.window.from)/windowAges >= age:
 		l.driver.end(stopDone)
 	case n < tailRequests && !l.spec.PoolsSeeds():

@@ -74,3 +74,32 @@ func TestRareClassIsSampledOrNoted(t *testing.T) {
 		t.Errorf("notes %q", r.Notes)
 	}
 }
+
+// crowded has few operations and a slow network, so that a run with many clients is cheap.
+const crowded = "ops=2 network=uniform:1ms,2ms clients=100 "
+
+func TestSteadyRunIsShortened(t *testing.T) {
+	const settings = crowded + "protocol=2pl theta=0 "
+	short, full := skewed(t, settings), skewed(t, settings+"shorten=false")
+	if short.WarmupNS > 400e6 || short.Committed != 2000 || full.WarmupNS != 800e6 || full.Committed != 4000 || len(short.Notes) > 0 {
+		t.Errorf("%d requests after %d ns, and %d after %d ns at full length; notes %q", short.Committed, short.WarmupNS, full.Committed, full.WarmupNS, short.Notes)
+	}
+	if half := short.Confidence.Throughput.Half; math.Abs(short.Throughput-full.Throughput) > half {
+		t.Errorf("throughput is %g ± %g, but %g at full length", short.Throughput, half, full.Throughput)
+	}
+	if fixed := skewed(t, fmt.Sprintf("%swarmup=%dns requests=%d", settings, short.WarmupNS, short.Committed)); fixed.Digest != short.Digest {
+		t.Error("giving the chosen lengths explicitly makes another run")
+	}
+}
+
+func TestUnsettledRunKeepsItsWarmup(t *testing.T) {
+	for reason, settings := range map[string]string{
+		"throughput decays":      "protocol=to theta=0.99",
+		"locking may thrash":     "protocol=2pl theta=0 keys=600",
+		"a deadlock would stall": "protocol=2pl-timeout theta=0 param=lock-timeout=1s",
+	} {
+		if r := skewed(t, crowded+"requests=100 "+settings); r.WarmupNS != 800e6 {
+			t.Errorf("%s, but the warm-up is %d ns", reason, r.WarmupNS)
+		}
+	}
+}

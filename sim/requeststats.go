@@ -17,8 +17,9 @@ type requestStats struct {
 	window   *window
 	progress *progressMonitor
 
-	work         uint64 // operations of finished attempts, plus one for each attempt
-	mostAttempts int    // the largest number of attempts of any request
+	work            uint64        // operations of finished attempts, plus one for each attempt
+	mostAttempts    int           // the largest number of attempts of any request
+	longestResponse time.Duration // the longest response time of any ended request
 
 	// These fields are sums over the ended requests, with times in seconds. They sum the response time, its square,
 	// and the time spent blocked, restarting and queueing.
@@ -39,6 +40,7 @@ func (s *requestStats) AttemptEnded(a *client.AttemptRecord) {
 // RequestEnded implements client.Observer.
 func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.Observer.RequestEnded(r)
+	s.longestResponse = max(s.longestResponse, r.End.Sub(r.Arrival))
 	response := r.End.Sub(r.Arrival).Seconds()
 	s.response += response
 	s.blocking += r.Blocked.Seconds()

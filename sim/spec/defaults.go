@@ -104,6 +104,7 @@ func (d defaults) complete(r *Run) error {
 	}
 	d.upgrade.applySettings(r)
 	d.chooseExtension(r)
+	d.chooseShorten(r)
 	d.chooseRunLength(r)
 	return nil
 }

@@ -42,7 +42,7 @@ func formsOf(t *testing.T, settings string) (Run, map[string]Run) {
 	if err := json.Unmarshal(text, &decoded); err != nil {
 		t.Fatal(err)
 	}
-	flags := regexp.MustCompile(`--(\S+) `).ReplaceAllString(strings.TrimPrefix(run.Command(), "simulate run "), "$1=")
+	flags := regexp.MustCompile(`--([^\s=]+)[ =]`).ReplaceAllString(strings.TrimPrefix(run.Command(), "simulate run "), "$1=")
 	flags = strings.ReplaceAll(flags, "'", "") // the shell's quotes
 	return run, map[string]Run{
 		"flags": run, "JSON": decoded, "JSON as a file": loaded(t, string(text)), "YAML": loaded(t, s.YAML()), "command": firstRun(t, New(), flags),

@@ -18,7 +18,9 @@ func (r Run) MarshalJSON() ([]byte, error) {
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		text := f.get(&r)
-		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || f.omitDefault && text == f.Default && text == f.defaultIn(&r) {
+		// The JSON is also a spec file. It gives the warm-up, which turns off shorten unless that is given too.
+		omitted := f.omitDefault && f.Name != shortenName && text == f.Default && text == f.defaultIn(&r)
+		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || omitted {
 			continue
 		}
 		if b.Len() > 1 {

@@ -108,6 +108,7 @@ var releases = []release{{
 		{"cpu-schedule", "0s", nil},
 		{followersName, followersNext, nil},
 		{lossRecoveryName, recoveryTimeout, nil},
+		{shortenName, "false", nil},
 	},
 	prefersZoneWeights: true,
 }, {

@@ -108,6 +108,7 @@ type Run struct {
 	Requests           int           // requests to measure after the warm-up; 0 if Duration applies; see ExtendsRequests
 	Duration           time.Duration // length of the run, including the warm-up; 0 if Requests applies
 	Warmup             time.Duration // see ExtendsWarmup
+	Shorten            bool          // see ShortestLength
 	RunLength          string        // single or pooled; see PoolsSeeds
 	MaxVirtualTime     time.Duration
 	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency

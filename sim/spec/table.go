@@ -446,7 +446,7 @@ func faultFields() []Field {
 func measureFields() []Field {
 	requests := intField(Field{
 		Name: "requests", Group: groupMeasure, Default: strconv.Itoa(baseRequests), Min: 1, Max: maxCount,
-		Help: fmt.Sprintf("requests to measure after the warm-up; the default is a minimum, raised to %d per client and extended as needed", requestsPerClient),
+		Help: fmt.Sprintf("requests to measure after the warm-up; the default is raised to %d per client, and then adapts to the run", requestsPerClient),
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
@@ -477,9 +477,10 @@ func measureFields() []Field {
 		length,
 		durationField(Field{
 			Name: "warmup", Group: groupMeasure, Default: units.Duration(baseWarmup),
-			Help: fmt.Sprintf("virtual time before measurement starts; the default is a minimum, raised to %v times the clients if there are over %d, and extended as needed", warmupPerClient, baseClients),
+			Help: fmt.Sprintf("virtual time before measurement starts; the default is raised to %v times the clients if there are over %d, and then adapts to the run", warmupPerClient, baseClients),
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		extendField(),
+		shortenField(),
 		runLengthField(),
 		durationField(Field{
 			Name: "max-virtual-time", Group: groupMeasure, Default: "1h",

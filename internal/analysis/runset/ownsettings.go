@@ -49,6 +49,8 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
 	case setting == "followers" || setting == "loss-recovery" || setting == "retransmit-timeout": // only some networks use them
 		return s.variesOnlyWhereUnused(row)
+	case setting == "shorten": // only runs with many clients use it
+		return s.variesOnlyWhereUnused(row)
 	case row.Defaultable:
 		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
 			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)

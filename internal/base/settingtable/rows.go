@@ -103,6 +103,7 @@ var Rows = []Row{
 	{Name: "duration"},
 	{Name: "warmup", Default: "100ms"},
 	{Name: "extend"},
+	{Name: "shorten", Default: "true", OmitDefault: true, Requires: []string{"rate", "clients", "think", "duration", "extend", "warmup"}},
 	{Name: "run-length", Default: "single", OmitDefault: true, Requires: []string{"extend"}},
 	{Name: "max-virtual-time", Default: "1h"},
 	{Name: "seed", Default: "1"},

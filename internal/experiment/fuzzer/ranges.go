@@ -56,7 +56,7 @@ var settingRules = map[string]rule{
 	"crash":           excluded("the fault plan has the crashes"),
 	"warmup":          excluded("faults start at once"),
 
-	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
+	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "shorten": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
 	"check": weakerCheck, "check-window": weakerCheck,
 	"starvation-after": reportOnly, "starvation-attempts": reportOnly,
 	"schema": needsFile, "ycsb-file": needsFile, "data-dir": needsFile, "history": needsFile,

@@ -83,11 +83,13 @@ type Shared struct {
 	BatchesHadChecks bool
 	// SearchedUnlocked is set when a search for SKIP LOCKED runs without its usual locks.
 	SearchedUnlocked bool
-	Purges           storage.PurgeLog
-	Latches          hardware.Latches    // unused without Config.Latch
-	Programs         programs.Results    // empty unless the shards execute the programs
-	Regions          *Regions            // nil without full replication
-	Recorder         *causality.Recorder // nil unless the run is explained
+	// LongestTimer is the longest delay for which a controller or a commit protocol has set a timer.
+	LongestTimer time.Duration
+	Purges       storage.PurgeLog
+	Latches      hardware.Latches    // unused without Config.Latch
+	Programs     programs.Results    // empty unless the shards execute the programs
+	Regions      *Regions            // nil without full replication
+	Recorder     *causality.Recorder // nil unless the run is explained
 	// OldestSnapshot is a lower bound on the snapshots of follower reads. It is 0 without them.
 	OldestSnapshot txnproto.Timestamp
 

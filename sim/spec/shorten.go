@@ -1,0 +1,64 @@
+package spec
+
+import (
+	"fmt"
+	"time"
+)
+
+// The default lengths of a run with many clients allow for a throughput that decays for seconds. The setting shorten
+// lets a run without such a decay use less. The rules that recognize such a run are in sim/length.go.
+const (
+	shortenName = "shorten"
+	// shortRequestsPerClient is the minimum window of a shortened run. With fewer requests, the test for a growing
+	// backlog could not tell a stable run from an unstable one.
+	shortRequestsPerClient = 20
+)
+
+// shortenable lists the requirements of shorten.
+var shortenable = []requirement{
+	closedLoop,
+	{setting: "clients", want: fmt.Sprintf("more than %d clients", baseClients), met: func(r *Run) bool { return r.Clients > baseClients || r.Peak }},
+	// Clients that start together and think for similar times arrive in waves, which take many rounds to disperse.
+	{setting: "think", want: "think 0s", met: func(r *Run) bool { return r.Think.IsZero() }},
+	{setting: "duration", want: "no duration", met: func(r *Run) bool { return r.Duration == 0 }},
+	{setting: "extend", want: "extend warmup or both", met: (*Run).ExtendsWarmup},
+	{setting: "warmup", want: "the default warm-up", met: func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) }},
+}
+
+func shortenField() Field {
+	return boolField(Field{
+		Name: shortenName, Group: groupMeasure, Default: "true", omitDefault: true, single: true, requires: shortenable,
+		Help: fmt.Sprintf("let a closed loop of over %d clients use less than the default warm-up and requests if it reaches steady state early; the default was false up to version 0.5", baseClients),
+	}, func(r *Run) *bool { return &r.Shorten })
+}
+
+// ShortestLength returns the minimum warm-up and number of requests of a run that reaches steady state early. They are
+// Warmup and Requests unless Shorten applies.
+func ShortestLength(r *Run) (warmup time.Duration, requests int) {
+	switch {
+	case !r.Shorten || !meetsAll(r, shortenable):
+		return r.Warmup, r.Requests
+	case hasScaledWindow(r):
+		return baseWarmup, min(max(shortRequestsPerClient*r.Clients, baseRequests), r.Requests)
+	default:
+		return baseWarmup, r.Requests
+	}
+}
+
+// hasScaledWindow reports whether r has an automatic window with the default minimum for many clients.
+func hasScaledWindow(r *Run) bool {
+	return r.ExtendsRequests() && r.Requests == scaledRequests(r.Clients, r.Rate)
+}
+
+// chooseShorten sets shorten in a run whose extension is chosen. A minimum that the spec gives is kept even if it equals
+// the default.
+func (d defaults) chooseShorten(r *Run) {
+	switch f, _ := fieldNamed(shortenName); {
+	case !f.usedIn(r):
+		r.Shorten = true
+	case !d.given.has(shortenName) && (d.given.has("warmup") || d.given.has("requests") && hasScaledWindow(r)):
+		r.Shorten = false
+	default:
+		_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+	}
+}
