@@ -28,7 +28,7 @@ var scenarios = []scenario{
 }
 
 var (
-	commonSettings = strings.Fields("version=0.5.0 distribution=zipfian replication=quorum requests=500")
+	commonSettings = strings.Fields("distribution=zipfian replication=quorum requests=500")
 	commonGrid     = strings.Fields("mpl=2,3,4,6,8,12,16,0 retry=immediate,fixed,exponential,adaptive backoff=100µs,300µs,1ms,3ms,10ms backoff-max=10ms,30ms,100ms")
 )
 

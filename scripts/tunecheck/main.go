@@ -8,14 +8,14 @@
 // N selects scenarios, from 1. All five take about ten CPU minutes.
 //
 // A grid varies mpl, retry, backoff, backoff-max and one more setting: 576 points for 2pl and
-// 2pl-timeout, and 540 for the others. Runs have Zipfian keys, quorum replication and 500 requests. They
-// keep the defaults of version 0.5.0, so that changes to the search are measured on the same problems. The
+// 2pl-timeout, and 540 for the others. Runs have Zipfian keys, quorum replication and 500 requests. The
 // grid uses three seeds per point; its ten best are then compared on ten more, which its CPU time
 // excludes. Tune and random search (one seed per point) get 140 runs, three times each. Every choice is
 // measured on 30 fresh seeds.
 //
-// The null check tunes the retry settings of a read-only workload, once with common seeds and once with
-// unrelated seeds for each configuration, so that the winner is always a lucky one.
+// The null check tunes the retry settings of a read-only workload, once with common seeds and twice with
+// unrelated seeds for each configuration, so that the winner is always a lucky one. The last searches plan the
+// lengths of their runs.
 package main
 
 import (

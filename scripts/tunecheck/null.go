@@ -4,7 +4,7 @@ package main
 
 import (
 	"fmt"
-	"strconv"
+	"strings"
 
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
@@ -22,12 +22,21 @@ func falseClaims() {
 		r.Seed = rng.Seed(r.Seed.Key(r.Command()))
 		return simulate(r)
 	}
-	for i, engine := range []func(spec.Run) *reports.Result{simulate, unpaired} {
+	const workload = "protocol=2pl distribution=uniform keys=1000 read=1 ops=2 clients=4 warmup=5ms"
+	for _, c := range []struct {
+		name, length string
+		budget       int
+		engine       func(spec.Run) *reports.Result
+	}{
+		{"common seeds", "requests=400", 60, simulate},
+		{"unrelated seeds", "requests=400", 60, unpaired},
+		{"unrelated seeds, planned lengths", "", 120, unpaired},
+	} {
 		counts := map[tunereport.Status]int{}
 		for seed := range searches {
-			s := specOf("protocol=2pl", "distribution=uniform", "keys=1000", "read=1", "ops=2", "clients=4", "requests=400", "warmup=5ms", "seed="+strconv.Itoa(seed+1))
-			counts[search(s, tune.Options{Vary: []string{"retry,backoff,backoff-max,jitter"}, Budget: 60}, engine).Status]++
+			s := specOf(strings.Fields(fmt.Sprintf("%s %s seed=%d", workload, c.length, seed+1))...)
+			counts[search(s, tune.Options{Vary: []string{"retry,backoff,backoff-max,jitter"}, Budget: c.budget}, c.engine).Status]++
 		}
-		fmt.Printf("%s: gain claimed in %d of %d searches; %v\n", []string{"common seeds", "unrelated seeds"}[i], counts[tunereport.Improved], searches, counts)
+		fmt.Printf("%s: gain claimed in %d of %d searches; %v\n", c.name, counts[tunereport.Improved], searches, counts)
 	}
 }

@@ -24,6 +24,7 @@ type release struct {
 	noDefaultFigures     bool // --out wrote only the figures that the spec named
 	ignoresForcedPages   bool // page-writes=commit was accepted, and ignored, where it cannot take effect
 	prefersZoneWeights   bool // in client-zones, dc:2 was a weight even if the network had a zone dc-2
+	fixedTuningWindows   bool // tune screened with the minimum window, and gave every later run 2.5 times that
 }
 
 // A formerDefault is the default that a setting had in a release. For a setting that the release lacked, it is the
@@ -57,6 +58,7 @@ var releases = []release{{
 	ownYCSBDistributions: true,
 	noDefaultFigures:     true,
 	ignoresForcedPages:   true,
+	fixedTuningWindows:   true,
 }, {
 	version:   "0.2.0",
 	protocols: "innodb postgres sqlite",
@@ -70,10 +72,12 @@ var releases = []release{{
 	ownYCSBDistributions: true,
 	noDefaultFigures:     true,
 	ignoresForcedPages:   true,
+	fixedTuningWindows:   true,
 }, {
 	version:            "0.3.0",
 	noDefaultFigures:   true,
 	ignoresForcedPages: true,
+	fixedTuningWindows: true,
 }, {
 	version:   "0.4.0",
 	protocols: "aria bamboo cockroach etcd foundationdb maat none percolator polaris spanner",
@@ -97,6 +101,7 @@ var releases = []release{{
 		}},
 	},
 	ignoresForcedPages: true,
+	fixedTuningWindows: true,
 }, {
 	version:   "0.5.0",
 	protocols: "detock slog tidb",
@@ -111,6 +116,7 @@ var releases = []release{{
 		{shortenName, "false", nil},
 	},
 	prefersZoneWeights: true,
+	fixedTuningWindows: true,
 }, {
 	version: "0.6.0",
 }}

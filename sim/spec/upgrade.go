@@ -31,6 +31,10 @@ func upgraderOf(given assignments) upgrader {
 	return u
 }
 
+// FixesTuningWindows reports whether the spec's version is one in which simulate tune did not plan the lengths of its
+// runs. A search of such a spec repeats the runs of that version.
+func (s *Spec) FixesTuningWindows() bool { return upgraderOf(s.given).release.fixedTuningWindows }
+
 func (u upgrader) applies(c *formerDefault, r *Run) bool {
 	return c.applies == nil || c.applies(u.given, r)
 }

@@ -40,6 +40,7 @@ func TestTuneRefusesBadInput(t *testing.T) {
 		"--seed 1..20000":                         "seed: 1,2,3,…,20000 (20000 values) is not allowed: want one seed",
 		"--clients 1..20000":                      "more than 100 runs",
 		"--theta 0..1:0.01 --ops 1..100":          "use --vary",
+		"--clients 8,peak":                        "simulate run --clients peak reports",
 		"--seed 1..3":                             "want one seed",
 		"--protocol innodb --vary transaction_isolation=read-committed": "changes the isolation",
 	} {

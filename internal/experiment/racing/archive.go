@@ -12,13 +12,15 @@ type search struct {
 	evaluate Evaluator
 	random   *rng.Stream
 
-	all        []*candidate // in order of creation
-	byKey      map[string]*candidate
-	base       *candidate   // the default
-	references []*candidate // by constraint; nil for Absolute, and for OfBest before its search
-	seeds      [Fresh]int   // used so far, by stage
-	spent      int
-	err        error // once set, nothing more is evaluated
+	all             []*candidate // in order of creation
+	byKey           map[string]*candidate
+	base            *candidate       // the default
+	references      []*candidate     // by constraint; nil for Absolute, and for OfBest before its search
+	seeds           [Fresh + 1]int   // used so far, by stage
+	lengths         map[Seed]float64 // of the trials of each used seed
+	screeningLength float64          // of the next race
+	spent           int
+	err             error // once set, nothing more is evaluated
 }
 
 // candidate is a point with its samples.
@@ -37,23 +39,24 @@ func (s *search) candidate(p Point) *candidate {
 	return c
 }
 
-// newSeeds returns seeds that no trial has used.
-func (s *search) newSeeds(stage Stage, n int) []Seed {
+// newSeeds returns seeds that no trial has used, for trials of the given length.
+func (s *search) newSeeds(stage Stage, n int, length float64) []Seed {
 	var seeds []Seed
 	for ; n > 0 && s.seeds[stage] < MaxSeeds; n-- {
-		seeds = append(seeds, Seed{stage, s.seeds[stage]})
+		seed := Seed{stage, s.seeds[stage]}
+		seeds, s.lengths[seed] = append(seeds, seed), length
 		s.seeds[stage]++
 	}
 	return seeds
 }
 
 // missing returns the trials that the candidates lack on the seeds.
-func missing(candidates []*candidate, seeds []Seed) []Trial {
+func (s *search) missing(candidates []*candidate, seeds []Seed) []Trial {
 	var trials []Trial
 	for _, c := range distinct(candidates) {
 		for _, seed := range seeds {
 			if _, done := c.samples[seed]; !done {
-				trials = append(trials, Trial{c.point, seed})
+				trials = append(trials, Trial{c.point, seed, s.lengths[seed]})
 			}
 		}
 	}
@@ -63,7 +66,7 @@ func missing(candidates []*candidate, seeds []Seed) []Trial {
 // measure evaluates the candidates on the seeds. It evaluates nothing and returns false if that
 // would bring the number of trials above limit.
 func (s *search) measure(candidates []*candidate, seeds []Seed, limit int) bool {
-	trials := missing(candidates, seeds)
+	trials := s.missing(candidates, seeds)
 	if s.err != nil || s.spent+len(trials) > limit {
 		return false
 	}

@@ -20,7 +20,8 @@ type Outcome struct {
 	References  []Point // by constraint; nil for Absolute
 	Effects     []Effect
 	Explored    []Explored
-	Seeds       int // fresh ones
+	Seeds       int     // fresh ones
+	Length      float64 // of the trials on the fresh seeds
 	Trials      int
 }
 
@@ -62,13 +63,9 @@ type Explored struct {
 
 const alpha = 0.05
 
-func (s *search) confirm(winner *candidate, n int) *Outcome {
-	o := &Outcome{Seeds: n, Explored: s.explored()}
-	var seeds []Seed
-	for i := range n {
-		seeds = append(seeds, Seed{Fresh, i})
-	}
-	if !s.measure(append([]*candidate{s.base, winner}, s.references...), seeds, s.Budget) || !s.measure([]*candidate{winner}, []Seed{{Stage: Soak}}, s.Budget) {
+func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
+	o := &Outcome{Seeds: len(seeds), Length: s.lengths[seeds[0]], Explored: s.explored()}
+	if !s.measure(append([]*candidate{s.base, winner}, s.references...), seeds, s.Budget) || !s.measure([]*candidate{winner}, s.newSeeds(Soak, 1, s.Lengths.Longest), s.Budget) {
 		return nil // Run reserved the budget, so this is an error of the evaluator
 	}
 	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)

@@ -13,9 +13,10 @@ const (
 )
 
 // optimize returns the best candidate for g that it finds before the search has spent limit trials.
-func (s *search) optimize(g goal, limit int) *candidate {
+// It also returns the length that the confirmation of that candidate needs.
+func (s *search) optimize(g goal, limit int) (best *candidate, length float64) {
 	if len(s.Space.Dimensions) == 0 {
-		return s.base
+		return s.base, s.Lengths.Longest
 	}
 	// The best points are measured on every seed, so that relative bounds are paired.
 	var anchors []*candidate
@@ -26,44 +27,64 @@ func (s *search) optimize(g goal, limit int) *candidate {
 	}
 	sampled := slices.DeleteFunc(slices.Clone(s.all), func(c *candidate) bool { return len(c.seeds) == 0 })
 	ranked := distinct(slices.Concat(top(s.rank(sampled, g, nil, 0), eliteCount-1), anchors, []*candidate{s.base}))
-	screening := limit - (limit-s.spent)/5
-	races := min(2+bits.Len(uint(len(s.Space.Dimensions))), max((screening-s.spent)/20, 1))
+	races, final := s.divide(limit - s.spent)
+	screening := limit - final
+	var seeds []Seed
 	for race := range races {
 		elites := ranked
 		if race > 0 {
 			elites = top(ranked, eliteCount)
 		}
-		ranked = s.race(g, elites, anchors, race == 0, s.spent+(screening-s.spent)/(races-race), screening)
+		ranked, seeds = s.race(g, elites, anchors, race == 0, s.spent+(screening-s.spent)/(races-race), screening)
+		// The leader of the first race is still far from the optimum, and says little about it.
+		if race > 0 && race < races-1 {
+			s.reviewScreening(g, top(ranked, eliteCount), seeds, screening)
+		}
 	}
-	return s.finalRace(g, top(ranked, finalists), anchors, limit)
+	return s.finalRace(g, s.chooseFinalists(g, ranked), anchors, seeds, limit)
 }
 
-// race sets new candidates against the elites and returns those that finish, best first. It aims
-// to end at target trials and never exceeds limit.
+// divide returns the number of races for an optimization with the given number of trials, and how many of the trials
+// are left for the final race. It rules out short trials if there would be too few races to review them.
+func (s *search) divide(trials int) (races, final int) {
+	const trialsPerRace, fewestShortRaces = 20, 3
+	scale := bits.Len(uint(len(s.Space.Dimensions)))
+	if s.screeningLength < 1 {
+		// A trial of the final race costs as much as several short ones, which find more by trying new points.
+		final = max(trials/12, 3*finalists)
+		if races = min(max(1+scale, fewestShortRaces), (trials-final)/trialsPerRace); races >= fewestShortRaces {
+			return races, final
+		}
+		s.screeningLength = 1
+	}
+	final = trials / 5
+	return min(2+scale, max((trials-final)/trialsPerRace, 1)), final
+}
+
+// race sets new candidates against the elites and returns those that finish, best first, with
+// the seeds on which it ranked them. It aims to end at target trials and never exceeds limit.
 //
 // It starts on an unused seed, so that an elite cannot stay ahead on one lucky sample, and goes on
 // with the latest used seeds, on which the elites cost nothing.
-func (s *search) race(g goal, elites, anchors []*candidate, first bool, target, limit int) []*candidate {
-	s.newSeeds(Screening, max(1, raceSeeds-s.seeds[Screening]))
-	var seeds []Seed
-	for i := range raceSeeds {
-		seeds = append(seeds, Seed{Screening, s.seeds[Screening] - 1 - i})
-	}
+func (s *search) race(g goal, elites, anchors []*candidate, first bool, target, limit int) (ranked []*candidate, rankedOn []Seed) {
+	s.newSeeds(Screening, max(1, raceSeeds-len(s.latestSeeds(raceSeeds))), s.screeningLength)
+	seeds := s.latestSeeds(raceSeeds)
 	// n entrants cost n trials on one seed, n/3 on the second and 2n/6 on the last two.
-	n := (target - s.spent - len(missing(slices.Concat(elites, anchors), seeds)) - 1) * 3 / 5
+	n := (target - s.spent - len(s.missing(slices.Concat(elites, anchors), seeds)) - 1) * 3 / 5
 	entrants := s.entrants(elites, n, first)
-	ranked := elites
+	ranked = elites
 	for _, round := range []struct{ seeds, keep int }{{1, (n + 2) / 3}, {2, max((n+3)/6, 1)}, {raceSeeds, 0}} {
 		field := slices.Concat(elites, entrants)
 		if !s.measure(slices.Concat(field, anchors), seeds[:round.seeds], limit) {
 			break
 		}
-		ranked = s.rank(field, g, seeds[:round.seeds], 0)
+		rankedOn = seeds[:round.seeds]
+		ranked = s.rank(field, g, rankedOn, 0)
 		entrants = top(slices.DeleteFunc(slices.Clone(ranked), func(c *candidate) bool {
 			return slices.Contains(elites, c) || c.rejection(c.seeds) != ""
 		}), round.keep)
 	}
-	return ranked
+	return ranked, rankedOn
 }
 
 // entrants draws up to n candidates. It readmits an eliminated one only if new ones are scarce.
@@ -89,52 +110,78 @@ func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 	return entrants
 }
 
-// finalRace halves the field twice on seeds of the stage Final. Constraints must now hold by one
-// standard error: the optimum usually lies on a bound, where half of all fresh samples miss it.
-func (s *search) finalRace(g goal, field, anchors []*candidate, limit int) *candidate {
-	seeds := slices.DeleteFunc(slices.Clone(field[0].seeds), func(seed Seed) bool { return len(missing(field, []Seed{seed})) > 0 })
+// chooseFinalists returns the field of the final race. The best candidates of short trials may all miss a constraint
+// in longer ones, so the field then includes the leader that did best in its probe.
+func (s *search) chooseFinalists(g goal, ranked []*candidate) []*candidate {
+	var fallback []*candidate
+	if s.screeningLength < 1 {
+		probed := slices.DeleteFunc(slices.Clone(s.all), func(c *candidate) bool { return !slices.Contains(c.seeds, probeSeed) })
+		fallback = top(s.rank(probed, g, []Seed{probeSeed}, 0), 1)
+	}
+	return top(distinct(slices.Concat(top(ranked, finalists-1), fallback, ranked)), finalists)
+}
+
+// finalRace halves the field twice on seeds of the stage Final, and returns what optimize returns.
+// It plans its length from the seeds screened, and ranks without the short trials. Constraints must
+// now hold by one standard error: the optimum usually lies on a bound, where half of all fresh
+// samples miss it.
+func (s *search) finalRace(g goal, field, anchors []*candidate, screened []Seed, limit int) (best *candidate, length float64) {
+	length = s.planLength(g, field, screened)
+	earlier := slices.DeleteFunc(slices.Clone(field[0].seeds), func(seed Seed) bool {
+		return s.lengths[seed] < 1 || len(s.missing(field, []Seed{seed})) > 0
+	})
+	var seeds []Seed
 	for _, rounds := range []int{2, 1} {
+		field = top(field, 2*rounds)
 		runners := distinct(slices.Concat(field, anchors))
 		n := min((limit-s.spent)/len(runners), finalSeeds)
 		if rounds == 2 {
 			n = min(n, max(n*3/5, 1))
 		}
-		more := s.newSeeds(Final, n)
-		if s.measure(runners, more, limit) {
+		if more := s.newSeeds(Final, n, length); s.measure(runners, more, limit) {
 			seeds = append(seeds, more...)
 		}
-		field = top(s.rank(field, g, seeds, 1), rounds)
+		field = s.rank(field, g, slices.Concat(earlier, seeds), 1)
 	}
-	return field[0]
+	if len(seeds) > 1 {
+		length = s.planLength(g, field, seeds)
+	}
+	return field[0], length
 }
 
-// prune resets each setting of the winner that leaves its latest sample exactly as it is.
+// prune resets each setting of the winner that leaves its latest sample exactly as it is. If it has a
+// short trial, that first rules out most settings at less cost.
 func (s *search) prune(winner *candidate, limit int) *candidate {
 	if len(winner.seeds) == 0 {
 		return winner
 	}
-	seed := winner.seeds[len(winner.seeds)-1:]
+	latest := winner.seeds[len(winner.seeds)-1]
+	cheap := latest
+	for _, seed := range winner.seeds {
+		if s.lengths[seed] < 1 {
+			cheap = seed
+		}
+	}
 	var inert []int
 	var variants []*candidate
-	changed := s.Space.Changed(winner.point)
-	for _, d := range changed {
+	for _, d := range s.Space.Changed(winner.point) {
 		if p, valid := s.Space.reverted(winner.point, d); valid && s.spent+len(variants) < limit {
 			inert, variants = append(inert, d), append(variants, s.candidate(p))
 		}
 	}
-	if !s.measure(variants, seed, limit) {
+	if !s.measure(variants, []Seed{cheap}, limit) {
 		return winner
 	}
 	pruned := winner
 	for i, d := range inert {
-		same := slices.Equal(variants[i].samples[seed[0]].Values, winner.samples[seed[0]].Values)
+		same := slices.Equal(variants[i].samples[cheap].Values, winner.samples[cheap].Values)
 		p, valid := s.Space.reverted(pruned.point, d)
 		if !same || !valid {
 			continue
 		}
 		// Two settings may each be redundant only while the other is set.
 		c := s.candidate(p)
-		if s.measure([]*candidate{c}, seed, limit) && c.rejection(c.seeds) == "" && slices.Equal(c.samples[seed[0]].Values, winner.samples[seed[0]].Values) {
+		if s.measure([]*candidate{c}, []Seed{latest}, limit) && c.rejection(c.seeds) == "" && slices.Equal(c.samples[latest].Values, winner.samples[latest].Values) {
 			pruned = c
 		}
 	}

@@ -10,11 +10,19 @@
 // (Jamieson and Talwalkar 2016), because its few seeds give a statistical test little power. And
 // candidates come from mutation and crossover of elites, not from a distribution per setting.
 //
+// The races screen with short trials, for as long as those can rank the candidates. The final race
+// and the confirmation have at least the standard length. Each is longer if the noise of the stage
+// before it calls for that (see length.go).
+//
 // The outcome depends only on the Problem and the samples, so a search can be replayed from stored
 // samples.
 package racing
 
-import "interleave/sim/rng"
+import (
+	"cmp"
+
+	"interleave/sim/rng"
+)
 
 // Problem is one search. Its objective is Sample.Values[0].
 type Problem struct {
@@ -24,6 +32,7 @@ type Problem struct {
 	Budget      int     // trials, including confirmation and ablation; at least MinBudget
 	Alpha       float64 // two-sided error rate of the interval of the gain
 	Seed        rng.Seed
+	Lengths     Lengths
 }
 
 // MinBudget returns the smallest budget for a number of constraints of kind OfBest.
@@ -54,7 +63,8 @@ type Stage int
 
 // The stages.
 const (
-	Screening Stage = iota // may use a cheaper approximation
+	Probe     Stage = iota // looks for a rejection of a leader that short trials have chosen
+	Screening              // selects among many candidates
 	Final                  // selects among the last few candidates
 	Soak                   // a single long trial of the winner, which only looks for a rejection
 	Fresh                  // measures; never selects among candidates
@@ -71,8 +81,9 @@ const MaxSeeds = 100
 
 // Trial is one evaluation. A search never repeats one.
 type Trial struct {
-	Point Point
-	Seed  Seed
+	Point  Point
+	Seed   Seed
+	Length float64 // see Lengths; it is the same for all trials of a seed
 }
 
 // Sample is the result of a trial.
@@ -87,7 +98,8 @@ type Evaluator func([]Trial) ([]Sample, error)
 
 // Run searches and confirms. It returns the first error of evaluate.
 func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
-	s := &search{Problem: p, evaluate: evaluate, random: p.Seed.Stream("racing"), byKey: map[string]*candidate{}}
+	s := &search{Problem: p, evaluate: evaluate, random: p.Seed.Stream("racing"), byKey: map[string]*candidate{}, lengths: map[Seed]float64{}}
+	s.screeningLength, s.Lengths.Longest = cmp.Or(p.Lengths.Shortest, 1), cmp.Or(p.Lengths.Longest, 1)
 	s.base = s.candidate(p.Space.Default())
 	s.references = make([]*candidate, len(p.Constraints))
 	var relative []int
@@ -109,14 +121,14 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		c := p.Constraints[i]
 		// The main search gets the largest share, although it also inherits these samples.
 		share := limit * 4 * (n + 1) / (5 * (len(relative) + 1))
-		s.references[i] = s.optimize(goal{c.Metric, c.Sign, guards}, share)
+		s.references[i], _ = s.optimize(goal{c.Metric, c.Sign, guards}, share)
 	}
 	main := goal{0, p.Sign, nil}
 	for i := range p.Constraints {
 		main.constraints = append(main.constraints, i)
 	}
-	winner := s.prune(s.optimize(main, limit-min(len(p.Space.Dimensions), limit/20)), limit)
-	o := s.confirm(winner, fresh)
+	winner, length := s.optimize(main, limit-min(len(p.Space.Dimensions), limit/20))
+	o := s.confirm(s.prune(winner, limit), s.newSeeds(Fresh, fresh, length))
 	if s.err != nil {
 		return nil, s.err
 	}

@@ -20,15 +20,18 @@ func cube() Space {
 // hill is 100 at (6, 3, any) and 55 at the default.
 func hill(p Point) float64 { return 100 - float64((p[0]-6)*(p[0]-6)+(p[1]-3)*(p[1]-3)) }
 
+var planned = Lengths{Shortest: 0.2, Longest: 2.5}
+
 // noise is standard normal, and independent between trials and searches.
 func noise(search int, t Trial) float64 {
 	return rng.Normal(rng.Seed(search).Stream(fmt.Sprint(t)).Uint64())
 }
 
-// run checks what every search owes its evaluator: no repeated trial, and none beyond the budget.
+// run checks what every search owes its evaluator: no repeated trial, none beyond the budget,
+// one length for each seed, and short trials only in screening.
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
-	seen := map[string]bool{}
+	seen, lengths := map[string]bool{}, map[Seed]float64{}
 	p.Alpha = 0.05
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
 		for _, trial := range trials {
@@ -37,6 +40,10 @@ func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 			} else {
 				seen[key] = true
 			}
+			if length, used := lengths[trial.Seed]; used && length != trial.Length || trial.Seed.Stage != Screening && trial.Length < 1 {
+				t.Fatalf("trial %v is too short, or differs in length from others on its seed", trial)
+			}
+			lengths[trial.Seed] = trial.Length
 			samples = append(samples, f(trial))
 		}
 		return samples, nil
@@ -70,8 +77,8 @@ func TestNoiseIsRarelyCalledAGain(t *testing.T) {
 	const searches = 400
 	claims := 0
 	for i := range searches {
-		o := run(t, Problem{Space: cube(), Sign: -1, Budget: 40, Seed: rng.Seed(i)}, func(t Trial) Sample {
-			return Sample{Values: []float64{noise(i, t)}}
+		o := run(t, Problem{Space: cube(), Sign: -1, Budget: 40 + 80*(i%2), Seed: rng.Seed(i), Lengths: planned}, func(t Trial) Sample {
+			return Sample{Values: []float64{20 + noise(i, t)/math.Sqrt(t.Length)}}
 		})
 		if o.Significant {
 			claims++
@@ -130,7 +137,7 @@ func TestEveryBudgetAndSpace(t *testing.T) {
 	for _, space := range []Space{{}, {Dimensions: []Dimension{{Size: 2, Weight: 1}}}, cube()} {
 		for references := range constraints {
 			for _, extra := range []int{0, 1, 17, 900} {
-				p := Problem{Space: space, Sign: 1, Budget: MinBudget(references) + extra, Constraints: constraints[:references+1]}
+				p := Problem{Space: space, Sign: 1, Budget: MinBudget(references) + extra, Constraints: constraints[:references+1], Lengths: planned}
 				f := func(t Trial) Sample { return Sample{Values: []float64{50 + noise(0, t)}} }
 				if first, second := run(t, p, f), run(t, p, f); !reflect.DeepEqual(first, second) {
 					t.Errorf("budget %d: the search is not deterministic", p.Budget)

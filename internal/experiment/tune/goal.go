@@ -114,12 +114,7 @@ func (g *goal) references() (n int) {
 	return n
 }
 
-// totals reports whether a metric grows with the length of a run, which must then be fixed.
-func (g *goal) totals() bool {
-	return slices.ContainsFunc(g.metrics, func(m metric.Metric) bool { return m.Total })
-}
-
-// sample judges one run. transient says that it has no steady state to reach.
+// sample judges one run. If transient is set, the run need not be in steady state.
 func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	var s racing.Sample
 	for _, m := range g.metrics {

@@ -1,9 +1,6 @@
 package tune
 
 import (
-	"fmt"
-
-	"interleave/internal/experiment/racing"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
@@ -14,7 +11,7 @@ func (p *Plan) addOwnSettings(r *tunereport.Report) {
 	var results []*reports.Result
 	var searches []*tunereport.Best
 	for i, s := range p.searches {
-		if tuned := s.results[fmt.Sprint(racing.Trial{Point: s.outcome.Winner.Point, Seed: racing.Seed{Stage: racing.Fresh}})]; tuned != nil {
+		if tuned := s.results[freshKey(s.outcome.Winner.Point, 0)]; tuned != nil {
 			results, searches = append(results, tuned), append(searches, &r.Best[i])
 		}
 	}

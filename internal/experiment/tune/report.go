@@ -156,7 +156,7 @@ func (s *tuning) changes(p racing.Point) string {
 
 // command repeats the runs of a point on the fresh seeds.
 func (s *tuning) command(p racing.Point) string {
-	r := s.run(p)
+	r := s.runOf(racing.Trial{Point: p, Seed: racing.Seed{Stage: racing.Fresh}, Length: s.outcome.Length})
 	r.Seed = 1 // the default, which Command leaves out
 	command := r.Command()
 	if r.ExtendsRequests() && !r.PoolsSeeds() {
@@ -199,7 +199,7 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	var values [2][]float64
 	for i, s := range field[:2] {
 		for seed := range s.outcome.Seeds {
-			v, _ := objective.Of(s.results[fmt.Sprint(racing.Trial{Point: s.outcome.Winner.Point, Seed: racing.Seed{Stage: racing.Fresh, Index: seed}})])
+			v, _ := objective.Of(s.results[freshKey(s.outcome.Winner.Point, seed)])
 			values[i] = append(values[i], v)
 		}
 	}

@@ -10,21 +10,23 @@
 //
 // # Stages
 //
-// Run lengths are multiples of the minimum measurement window. If a metric is a total, such as
-// deadlocks, all runs have 2.5 times the minimum. In the final race, constraints must hold by one
-// standard error.
+// Run lengths are multiples of the minimum measurement window. Package racing plans them from the
+// noise of earlier runs, within the bounds that newWindows sets. In the final race, constraints must
+// hold by one standard error.
 //
 //	stage                    seeds                      length     share of the budget
-//	races                    1, 2, then 4               1          about 60%
-//	final race of four       up to 24 more              2.5        15%
+//	races                    1, 2, then 4               0.15 or 1  about 70%
+//	probe of their leaders   1                          1          a few runs
+//	final race of four       up to 24 more              1 to 2.5   about 6%
 //	stability of the winner  1                          automatic  one run
-//	measurement and effects  budget / 25, from 5 to 30  2.5        20 to 25%
+//	measurement and effects  budget / 25, from 5 to 30  1 to 2.5   20 to 25%
 package tune
 
 import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -73,9 +75,9 @@ type tuning struct {
 	onModel     bool   // the model of Raft executes its runs
 	replayed    bool   // the default and the winner have been replayed on hashicorp/raft
 	libraryRuns int
-	shortest    int // requests of a screening run; 0 if every run has the length of base
+	windows     windows
 	outcome     *racing.Outcome
-	results     map[string]*reports.Result // of the fresh seeds, by trial
+	results     map[string]*reports.Result // of the fresh seeds, by freshKey
 	failures    []tunereport.Failure
 }
 
@@ -106,6 +108,9 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		return nil, fmt.Errorf("vary: %w", err)
 	case o.Budget < least:
 		return nil, fmt.Errorf("budget: %d is too small: want at least %d runs (%d, and as many again for each relative constraint)", o.Budget, least, racing.MinBudget(0))
+	case slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }):
+		return nil, errors.New("clients: peak cannot be used with tune, because each configuration would need a search of its own: " +
+			"want at least the number of clients that simulate run --clients peak reports; tune then searches the multiprogramming level below it")
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with tune: add them to the command that it prints")
 	}
@@ -119,7 +124,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		one.parts = parts.Label(func(name string) bool { return strings.Contains(s.Get(name), ",") }, r.Get)
 		r = r.Clone()
 		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
-		one.chooseLengths(&r, s.Texts("extend") != nil, g.totals())
+		one.windows = newWindows(s, &r, g)
 		if one.space, err = newSpace(s, r, vary); err != nil {
 			return nil, err
 		}
@@ -127,23 +132,6 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	}
 	return p, nil
 }
-
-// chooseLengths replaces the automatic window of r, which takes up to twenty times its minimum
-// under frequent retries. Screening runs get the minimum and the others a multiple of it. Totals
-// are comparable only if all runs have the same length.
-func (s *tuning) chooseLengths(r *spec.Run, extendGiven, totals bool) {
-	if !r.ExtendsRequests() {
-		return
-	}
-	if !totals {
-		s.shortest = r.Requests
-	}
-	if totals || !extendGiven {
-		setRequests(r, r.Requests*5/2)
-	}
-}
-
-func setRequests(r *spec.Run, n int) { _ = r.Set("requests", strconv.Itoa(n)) } // a valid count
 
 // scenarioOf names the conditions of a row. Unlike Row.Scenario, it keeps the protocol in the name of a parameter.
 func scenarioOf(row search.Row) string {
@@ -166,15 +154,7 @@ func (s *tuning) seed(seed racing.Seed) rng.Seed {
 func (s *tuning) runOf(t racing.Trial) spec.Run {
 	r := s.run(t.Point)
 	r.Seed = s.seed(t.Seed)
-	switch {
-	case s.shortest == 0:
-	case t.Seed.Stage == racing.Screening:
-		setRequests(&r, s.shortest)
-	case t.Seed.Stage == racing.Soak && r.ExtendsWarmup():
-		_ = r.Set("extend", "both") // a valid choice
-	case t.Seed.Stage == racing.Soak:
-		_ = r.Set("extend", "requests")
-	}
+	s.windows.apply(&r, t)
 	return r
 }
 
@@ -248,7 +228,7 @@ type stepper struct {
 func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
 	problem := racing.Problem{
 		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
-		Budget: p.budget, Alpha: alpha / float64(len(p.searches)), Seed: s.base.Seed,
+		Budget: p.budget, Alpha: alpha / float64(len(p.searches)), Seed: s.base.Seed, Lengths: s.windows.Lengths,
 	}
 	return func(yield func([]racing.Trial) bool) {
 		s.outcome, _ = racing.Run(problem, func(trials []racing.Trial) ([]racing.Sample, error) {
@@ -262,7 +242,7 @@ func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Tr
 
 func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sample {
 	if t.Seed.Stage == racing.Fresh {
-		s.results[fmt.Sprint(t)] = r
+		s.results[freshKey(t.Point, t.Seed.Index)] = r
 	}
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
@@ -270,5 +250,9 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if pool.FailedCheck(r) {
 		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: pool.FailureCommand(s.runOf(t), r)})
 	}
-	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0)
+	// The tests for steady state raise too many false alarms in a short window.
+	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0 || t.Length < 1)
 }
+
+// freshKey identifies the run of a point on one of the fresh seeds.
+func freshKey(p racing.Point, seed int) string { return fmt.Sprint(p, seed) }

@@ -183,23 +183,59 @@ func TestReplicationOfSearchAndMeasurement(t *testing.T) {
 
 func TestRunLengths(t *testing.T) {
 	for _, c := range []struct {
-		flags, minimize string
-		want            []string // in order of first use
+		flags   string
+		options Options
+		want    []string // in order of first use
 	}{
-		{"", "p99", []string{"2000 warmup", "5000 warmup", "5000 both"}},
-		{"", "deadlocks", []string{"5000 warmup"}},
-		{" --requests 700", "p99", []string{"700 warmup"}},
-		{" --extend both", "p99", []string{"2000 warmup", "2000 both"}},
+		{"", Options{}, []string{"300 warmup", "2000 warmup", "5000 both"}},
+		{" --warmup 1s", Options{Minimize: "p50"}, []string{"300 none", "2000 none", "5000 requests"}},
+		{" --extend both", Options{}, []string{"300 warmup", "2000 warmup", "2000 both"}},
+		{"", Options{Minimize: "p99"}, []string{"2000 warmup", "5000 both"}},
+		{"", Options{SubjectTo: []string{"p99 <= 200%"}}, []string{"2000 warmup", "5000 both"}},
+		{" --classes a:9:ops=4;b:1:ops=8", Options{SubjectTo: []string{"b.p99 < 1s"}}, []string{"2000 warmup", "5000 warmup", "5000 both"}},
+		{" --max-attempts 3", Options{}, []string{"2000 warmup", "5000 both"}},
+		{"", Options{Minimize: "deadlocks"}, []string{"5000 warmup"}},
+		{" --version 0.5.0", Options{}, []string{"2000 warmup", "5000 warmup", "5000 both"}},
+		{" --requests 700", Options{}, []string{"700 warmup"}},
+		{" --requests 700 --extend both", Options{}, []string{"700 warmup", "700 both"}},
 	} {
 		var got []string
-		tuned(t, "--protocol occ"+c.flags, Options{Minimize: c.minimize, Budget: 80}, func(r *spec.Run, _ *reports.Result) {
+		c.options.Budget = 120
+		tuned(t, "--protocol occ"+c.flags, c.options, func(r *spec.Run, result *reports.Result) {
+			result.Latency.P50NS = 1e6
 			if length := r.Get("requests") + " " + r.Get("extend"); !slices.Contains(got, length) {
 				got = append(got, length)
 			}
 		})
 		if !slices.Equal(got, c.want) {
-			t.Errorf("%q, %s: lengths %q, want %q", c.flags, c.minimize, got, c.want)
+			t.Errorf("%q, %+v: lengths %q, want %q", c.flags, c.options, got, c.want)
 		}
+	}
+}
+
+// The objective is so noisy that the measurement needs the longest window.
+func TestCommandHasThePlannedWindow(t *testing.T) {
+	report, runs := tuned(t, "--protocol occ", Options{Budget: 120}, func(r *spec.Run, result *reports.Result) {
+		result.Committed += 1000 * uint64(r.Seed%2)
+	})
+	_, again := specOf(t, strings.TrimPrefix(report.Best[0].Command, "simulate run "))
+	for _, r := range again {
+		if r.Requests != 5000 || !slices.ContainsFunc(runs, func(o spec.Run) bool { return o.Identity() == r.Identity() }) {
+			t.Errorf("%s was never measured, or lacks --requests 5000", r.Command())
+		}
+	}
+}
+
+func TestShortWindowsNeedNoSteadyState(t *testing.T) {
+	report, _ := tuned(t, "--protocol occ", Options{Vary: []string{"mpl"}, Budget: 120}, func(r *spec.Run, result *reports.Result) {
+		if r.MPL == 8 {
+			if result.Committed *= 2; r.Requests < 2000 {
+				result.Unsteady = "still warming up"
+			}
+		}
+	})
+	if got := report.Best[0].Tuned.Settings; got != "mpl=8" {
+		t.Errorf("chose %q, want mpl=8", got)
 	}
 }
 
