@@ -23,19 +23,20 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	_, runs, _ := store.SplitRuns(dir, nil)
 	forRuns := len(givenFlags(c, "metric", "require", "charts")) > 0 || !o.format.isText()
 	switch {
+	case kind == store.Calibration && runs != nil: // It shares the directory of a sweep, whose runs these are.
 	case unfinished != nil && runs == nil:
 		return unfinished
 	case unfinished != nil:
 		cmd.env.notef("%v; these are its runs so far, not its result", unfinished)
-	case kind == store.Calibration && runs == nil:
+	case kind == store.Calibration:
 		return cmd.reportCalibration(c, dir)
-	case len(kinds) > 1, kind == store.Calibration, forRuns, kind != store.Sensitivity && o.format == formatTable,
+	case len(kinds) > 1, forRuns, kind != store.Sensitivity && o.format == formatTable,
 		kind == store.Limits && (o.files.html != "" || o.files.figures != ""):
 		var files []string
 		for _, k := range kinds {
 			files = append(files, filepath.Join(dir, k.ReportFile()))
 		}
-		cmd.env.note("showing the stored runs; for the result of the search, see " + strings.Join(files, " and "))
+		cmd.env.note("showing the stored runs; for the result of the search, see " + strings.Join(files, ", "))
 	case kind == store.Tuning:
 		return cmd.reportSearch(c, filepath.Join(dir, kind.ReportFile()), tuningFile)
 	case kind == store.Sensitivity:
