@@ -109,7 +109,7 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 				class += " pale"
 			}
 			if m.Value < x.From || m.Value > x.To {
-				c.remarks = append(c.remarks, "The bar of "+a.Flags+" extends to "+m.String()+".")
+				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+m.String()+".")
 			}
 			c.Canvas.Begin(draw.Protocol(1-side), a.Flags+": "+m.String())
 			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)

@@ -3,8 +3,8 @@ package sensitivity
 import "math"
 
 const (
-	// largeScore is the score of a lead by a factor of two.
-	largeScore = 1.0 / 3
+	// largeScore is the score of a lead by a factor of 1.5.
+	largeScore = 0.2
 	// promisingT is the t statistic that a candidate must be heading for, to get more seeds.
 	promisingT = 2
 )
@@ -38,12 +38,12 @@ func (q *question) confirm() error {
 	return nil
 }
 
-// chooseWindows lets a trial be confirmed with the minimum window if all its reversals are large, in the screening and
+// chooseWindows lets a trial be confirmed with the short window if all its reversals are large, in the screening and
 // on one seed at full length. A short window alone can exaggerate a lead, or mistake a slow start for a collapse.
 func (q *question) chooseWindows() error {
 	var samples []sample
 	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
-		t.confirmation, samples = freshMinimum, append(samples, sample{t.runs[p.first], fresh, 1}, sample{t.runs[p.second], fresh, 1})
+		t.confirmation, samples = freshShort, append(samples, sample{t.runs[p.first], fresh, 1}, sample{t.runs[p.second], fresh, 1})
 	})
 	if err := q.sampler.measure("confirmation", samples); err != nil {
 		return err

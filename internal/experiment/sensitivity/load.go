@@ -18,6 +18,8 @@ const (
 	loadGain = 1.25
 	// A ladder takes no step up from this many clients, except its first, and has a limited number of steps each way.
 	manyClients, maxLoadSteps = 4096, 6
+	// safeScore is the score of a lead by a factor of two.
+	safeScore = 1.0 / 3
 	// minRequestsPerClient bounds the clients of a run whose number of requests is given.
 	minRequestsPerClient = 4
 )
@@ -97,12 +99,34 @@ func (q *question) climb(up bool) (steps []*trial, _ error) {
 		if err := q.screen("load", []*trial{t}); err != nil {
 			return nil, err
 		}
-		for lead := range q.leads {
-			settled[lead] = settled[lead] || q.settles(previous, t, lead, up)
+		takesOver, reverses := q.keepTakeover(t), false
+		q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *finding) { reverses = reverses || !q.isTie(p) })
+		for lead, p := range q.leads {
+			// After a reversal, only a change of first place would add to the answer.
+			answered := takesOver || reverses && p.first != q.focus.first && !q.isTie(p)
+			settled[lead] = settled[lead] || answered || q.settles(previous, t, lead, up)
 		}
 		previous, steps = t, append(steps, t)
 	}
 	return steps, nil
+}
+
+// keepTakeover reports whether a row appears to be far ahead of the first one at a distant step, which ends the
+// search. Only the large leads of the best such row then remain candidates. The other rows are usually thrashing, so
+// their order would be expensive to confirm, and would say little.
+func (q *question) keepTakeover(t *trial) bool {
+	winner, best := -1, largeScore
+	q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *finding) {
+		if score := -q.screening(t, p).score(); t.distant && p.first == q.focus.first && !q.isTie(p) && score > best {
+			winner, best = p.second, score
+		}
+	})
+	q.each([]*trial{t}, candidate, func(_ *trial, p pair, f *finding) {
+		if winner >= 0 && (p.second != winner || -q.screening(t, p).score() <= largeScore) {
+			f.state = refused
+		}
+	})
+	return winner >= 0
 }
 
 // settles reports whether the step from previous to t makes further steps needless for a lead.
@@ -118,7 +142,7 @@ func (q *question) settles(previous, t *trial, lead int, up bool) bool {
 	case gains(before.b, after.b, up):
 		return false
 	default: // Only a loss of the first row could still reverse the lead, which is unlikely if it is far ahead.
-		return !gains(before.a, after.a, up) || after.score() > largeScore
+		return !gains(before.a, after.a, up) || after.score() > safeScore
 	}
 }
 

@@ -72,3 +72,13 @@ func TestEachPeakIsSearchedOnce(t *testing.T) {
 		t.Errorf("%d searches: got %+v", searches, r)
 	}
 }
+
+func TestATakeoverEndsTheSearchOverLoad(t *testing.T) {
+	// At 400 clients, occ is far ahead and still gaining, and to has passed 2pl.
+	r := analyze(t, "--protocol 2pl,to,occ --distribution zipfian --clients 25", varying("fsync"), noisy(saturating(
+		map[string]float64{"2pl": 10, "to": 8, "occ": 6}, map[string]float64{"2pl": 1000, "to": 1200, "occ": 1e6})))
+	if got := reversalsOf(r); got != "occ --clients 400; occ --clients 400" {
+		t.Errorf("got %s", got)
+	}
+	wantText(t, r, sensreport.Brief, "Load (6 to 400 clients): at 400 clients, occ overtakes 2pl (2.", "×) and to.")
+}

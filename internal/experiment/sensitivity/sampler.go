@@ -46,24 +46,15 @@ func (s sample) series() series { return series{s.run, s.stage} }
 
 // stage selects the seeds and the measurement window of a sample.
 type stage struct {
-	fresh  bool
-	window window
+	fresh bool
+	short bool // an automatic window is replaced by a short one
 }
 
-// window says what replaces an automatic measurement window. A window that the spec gives is never replaced.
-type window uint8
-
-const (
-	automaticWindow window = iota
-	minimumWindow          // the length from which an automatic window starts
-	shortWindow
-)
-
 var (
-	screening = stage{window: shortWindow}
+	screening = stage{short: true}
 	fresh     = stage{fresh: true}
-	// freshMinimum is enough to confirm a very large lead, whose runs of full length would be the slowest.
-	freshMinimum = stage{fresh: true, window: minimumWindow}
+	// freshShort is enough to confirm a large lead, whose runs of full length would be the slowest.
+	freshShort = stage{fresh: true, short: true}
 )
 
 // sampler executes samples, and each distinct run only once.
@@ -111,7 +102,9 @@ func (l *sampler) missingRuns(s sample) (runs []spec.Run) {
 	if !s.stage.fresh {
 		first += screeningOffset
 	}
-	s.stage.window.apply(&r)
+	if s.stage.short && r.ExtendsRequests() {
+		shorten(&r)
+	}
 	for i := len(l.results[s.series()]); i < s.seeds; i++ {
 		r.Seed = first + rng.Seed(i)
 		runs = append(runs, r.Clone())
@@ -119,25 +112,16 @@ func (l *sampler) missingRuns(s sample) (runs []spec.Run) {
 	return runs
 }
 
-// apply gives a run this window. All the values that it sets are valid.
-func (w window) apply(r *spec.Run) {
-	if w == automaticWindow || !r.ExtendsRequests() {
-		return
+// shorten replaces the automatic window of a run by a short one. All the values that it sets are valid.
+func shorten(r *spec.Run) {
+	requests, extend := shortRequests, "none"
+	if r.Rate == 0 {
+		requests = max(requests, shortRequestsPerClient*r.Clients)
 	}
-	extend := "none"
 	if r.ExtendsWarmup() {
-		extend = "warmup"
+		r.Warmup, extend = min(r.Warmup, shortWarmup), "warmup"
 	}
-	if w == shortWindow {
-		clients := r.Clients
-		if r.Rate > 0 { // Few of them may be in use.
-			clients = 0
-		}
-		r.Requests = min(r.Requests, max(shortRequests, shortRequestsPerClient*clients))
-		if r.ExtendsWarmup() {
-			r.Warmup = min(r.Warmup, shortWarmup)
-		}
-	}
+	r.Requests = min(r.Requests, requests)
 	_ = r.Set("extend", extend)
 	_ = r.Set("run-length", "single")
 }
