@@ -50,7 +50,7 @@ func newCurvePlot(s *Set, p *loadPanel, latency int) *curvePlot {
 		latencies = append(latencies, b.Bound)
 	}
 	// A linear axis of throughput shows the knee of a curve best, but would squeeze a much slower protocol against 0.
-	x := curveScale(throughputs, slices.Max(maxima) > 10*slices.Min(maxima), plotLeft, plotRight)
+	x := curveScale(throughputs, slices.Max(maxima) > 5*slices.Min(maxima), plotLeft, plotRight)
 	y := curveScale(latencies, slices.Max(latencies) > 8*slices.Min(latencies), plotBottom, top)
 	return &curvePlot{loadPanel: p, set: s, latency: latency, x: measures[0].axis(x), y: timeAxis(curveLatencies[latency].Heading(), y)}
 }
@@ -62,6 +62,7 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 		return draw.Between(0, most*1.08, 7, start, end)
 	}
 	const margin, maxTicks = 1.3, 7
+	horizontal := start < end
 	s := &draw.Scale{From: least / margin, To: most * margin, Start: start, End: end, Logarithmic: true}
 	for _, factors := range [][]float64{{1, 2, 5}, {1, 3}, {1}} {
 		s.Marks = nil
@@ -72,7 +73,7 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 				}
 			}
 		}
-		if len(s.Marks) <= maxTicks {
+		if len(s.Marks) <= maxTicks && (!horizontal || (axis{Scale: s}).labelStep() == 1) {
 			break
 		}
 	}

@@ -140,3 +140,13 @@ func TestLightLoadIsPointedOut(t *testing.T) {
 		}
 	}
 }
+
+func TestReportOfPeaksSuggestsTheSearch(t *testing.T) {
+	stored, _, _ := peakCommand(saturating(new(atomic.Int64), new([]spec.Run)), "--format json --subject-to p99<1s")
+	out, errs, code := command(nil, stored, "report", "-")
+	_, rerun, _ := strings.Cut(out, "simulate run ")
+	if code != 0 || strings.Count(rerun, "--clients") != 1 || !strings.Contains(rerun, "--clients peak") || !strings.Contains(rerun, "p99 < 1s") ||
+		strings.Contains(rerun, "--requests") {
+		t.Errorf("exit %d:\n%s%s", code, out, errs)
+	}
+}

@@ -62,6 +62,9 @@ func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result)
 // returns the arguments of the first run. It returns "" for measurements of a real system.
 func storedSweep(paths []string, results []*reports.Result) string {
 	first := runset.Arguments(formerdefaults.PinnedCommand(results[0]))
+	if results[0].Peak != nil {
+		first = runset.Arguments(results[0].RequestedCommand())
+	}
 	switch {
 	case results[0].Measured != nil:
 		return ""
@@ -90,6 +93,9 @@ func sweepOf(results []*reports.Result) (s *spec.Spec, runs []spec.Run) {
 			run, err := spec.StoredRun(r.Spec, r.Version)
 			if err != nil {
 				return nil, nil
+			}
+			if r.Peak != nil {
+				run = spec.AtPeak(&run, r.Peak.SubjectTo)
 			}
 			runs = append(runs, run)
 		}
