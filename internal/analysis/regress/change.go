@@ -170,8 +170,8 @@ func (c *Change) RequiredSeeds(family int) int {
 // Size returns the magnitude of the change, in the unit of the tolerance. It is infinite if the old value is 0.
 func (c *Change) Size() float64 { return math.Abs(c.Difference) / c.Scale }
 
-// ExplainedByLoad reports whether the choice of a peak's load may account for the whole change.
-func (c *Change) ExplainedByLoad() bool { return c.Allowance > 0 && c.shift == 0 }
+// ExplainedByLoad reports whether the choice of a peak's load may account for most of the change.
+func (c *Change) ExplainedByLoad() bool { return c.Allowance > math.Abs(c.shift) }
 
 func (c *Change) worsened() bool { return c.Difference*c.sign < 0 }
 
