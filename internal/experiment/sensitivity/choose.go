@@ -35,7 +35,7 @@ func chooseTrials(questions []*question, o Options) error {
 	}
 	for _, q := range questions {
 		q.chooseLadder(named)
-		q.findFixed(named)
+		q.findFixed()
 		q.addDeclared(named == nil, o.DesignChoices)
 	}
 	return nil
@@ -54,15 +54,18 @@ func (q *question) searchesOver(setting string) bool {
 	return q.ladder != nil && q.ladder.setting == setting
 }
 
-// findFixed records the given settings and parameters that nothing varies. Those whose values make the rows do vary.
-func (q *question) findFixed(named []string) {
-	var given []spec.Change
+// findFixed records the given settings and parameters that have one value in all rows and in all trials so far.
+func (q *question) findFixed() {
+	var given, varied []spec.Change
+	for _, t := range q.trials {
+		varied = append(varied, t.Changes...)
+	}
 	for i := range q.rows {
 		given = append(given, q.sampler.spec.GivenAssumptions(&q.rows[i].base)...)
 	}
 	for _, c := range given {
-		differs := slices.ContainsFunc(given, func(o spec.Change) bool { return o.Name() == c.Name() && o.Value != c.Value })
-		if name := names.Shown(c.Name()); !differs && !slices.Contains(named, c.Name()) && !q.searchesOver(c.Name()) && !slices.Contains(q.fixed, name) {
+		differs := slices.ContainsFunc(slices.Concat(given, varied), func(o spec.Change) bool { return o.Name() == c.Name() && o.Value != c.Value })
+		if name := names.Shown(c.Name()); !differs && !q.searchesOver(c.Name()) && !slices.Contains(q.fixed, name) {
 			q.fixed = append(q.fixed, name)
 		}
 	}
