@@ -11,8 +11,8 @@ import (
 	"interleave/sim"
 )
 
-// TestPeakAgainstGrid repeats the table of docs/sweeps.md. Each grid has steps of about 25%, and seeds that neither the
-// search nor the reported run uses.
+// TestPeakAgainstGrid repeats the table of docs/sweeps.md. Each grid has steps of about 25%, or 5% under a condition, and a
+// seed that neither the search nor the reported run uses.
 func TestPeakAgainstGrid(t *testing.T) {
 	const (
 		zipfian = "--distribution zipfian --theta "
@@ -26,14 +26,14 @@ func TestPeakAgainstGrid(t *testing.T) {
 		{"--protocol 2pl --distribution uniform --cpus 1", 25, 250, 0},
 		{"--protocol si --distribution uniform --mpl 16 --think 10ms", 25, 200, 0},
 		{"--protocol 2pl " + zipfian + "0.85", 4, 30, 0},
-		{"--protocol occ " + zipfian + "0.8", 12, 100, 0},
+		{"--protocol occ " + zipfian + "0.8", 16, 200, 0},
 		{"--protocol to " + zipfian + "0.95", 4, 32, 0},
 		{"--protocol 2pl-nowait --retry immediate " + zipfian + "0.9", 1, 16, 0},
 		{"--protocol calvin --cpus 1 " + zipfian + "0.99", 60, 500, 0},
 		{"--protocol 2pl --distribution uniform --cpus 0 --keys 2000", 16, 128, 0},
 		{"--protocol 2pl --workload tpcc --workload-param warehouses=2", 4, 32, 0},
 		{"--protocol cockroach " + zipfian + "0.7" + regions, 25, 200, 0},
-		{"--protocol mvto " + zipfian + "0.6", 12, 80, 30},
+		{"--protocol mvto " + zipfian + "0.6", 45, 70, 30},
 	} {
 		t.Run(c.flags, func(t *testing.T) {
 			flags := strings.Fields(c.flags + " --replication quorum --format json --jobs 1")
@@ -51,7 +51,11 @@ func TestPeakAgainstGrid(t *testing.T) {
 			}
 			peak := run(search...)[0]
 			best, bestLoad := 0.0, 0
-			for load := c.low; load <= c.high; load += max(1, load/4) {
+			steps := 4
+			if c.p99 > 0 { // throughput still rises steeply at the bound
+				steps = 20
+			}
+			for load := c.low; load <= c.high; load += max(1, load/steps) {
 				r := run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", "24000")[0]
 				meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
 				if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best {

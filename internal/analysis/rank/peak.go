@@ -7,7 +7,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
 )
 
 // nearLimit is the utilization from which queueing for a resource starts to decide throughput.
@@ -26,18 +25,7 @@ func (v *Variant) latencyBound() bool {
 		return false
 	}
 	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool { return n.Category == note.Bottleneck && n.Kind != note.EpochBound })
-	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(conflictShare) < runset.Contended
-}
-
-// conflictShare is like runset.ConflictShare. Under a sequencer, the wait for a batch counts as a lock wait, so lock
-// waits are a sign of conflicts only if they form queues.
-func conflictShare(r *result.Result) float64 {
-	const queue = 2
-	sequenced := slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage })
-	if sequenced && r.QueueMean < queue {
-		return runset.ConflictShare(r) - r.Breakdown.Share(wire.PartLockWait)
-	}
-	return runset.ConflictShare(r)
+	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }
 
 // MissedConditions returns the comparisons of its peak's condition that the mean of the variant's runs does not meet,

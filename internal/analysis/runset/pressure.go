@@ -1,6 +1,8 @@
 package runset
 
 import (
+	"slices"
+
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
@@ -8,10 +10,15 @@ import (
 // Contended is the ConflictShare from which conflicts hold a run back.
 const Contended = 0.2
 
-// ConflictShare returns the share of latency that lock waits, backoff and aborted attempts take together.
+// ConflictShare returns the share of latency that lock waits, backoff and aborted attempts take together. Under a
+// sequencer, the wait for a batch counts as a lock wait, so lock waits are included only if they form queues.
 func ConflictShare(r *result.Result) float64 {
-	b := &r.Breakdown
-	return b.Share(wire.PartLockWait) + b.Share(wire.PartBackoff) + b.Share(wire.PartLostAttempts)
+	const queue = 2
+	restarts := r.Breakdown.Share(wire.PartBackoff) + r.Breakdown.Share(wire.PartLostAttempts)
+	if r.QueueMean < queue && slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage }) {
+		return restarts
+	}
+	return restarts + r.Breakdown.Share(wire.PartLockWait)
 }
 
 // HighestUtilization returns the utilization of the busiest station. It leaves out log disks, which group commit keeps

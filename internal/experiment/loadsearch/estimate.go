@@ -51,21 +51,35 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	return e
 }
 
-// throughputOf returns the mean throughput and its standard error. A few seeds can agree by chance, so their error is
-// at least that which the number of commits implies. Without conflicts, the standard deviation of that number is about
-// 0.6 times that of a Poisson count, and under heavy conflicts twice.
+// throughputOf returns the throughput over the windows of all results, and its standard error. It weights each run by
+// its window, because a run that meets a convoy extends its window, and a plain mean would overrate the others.
 func throughputOf(results []*result.Result) (mean, stdErr float64) {
-	const uncontended, contended = 0.6, 2
-	values, commits := make([]float64, len(results)), uint64(0)
-	for i, r := range results {
-		values[i], commits = r.Throughput, commits+r.Committed
+	window := meanOf(results, func(r *result.Result) float64 { return float64(r.WindowNS) })
+	weight := func(r *result.Result) float64 { return (float64(r.WindowNS) + 1) / (window + 1) } // a window may be empty
+	mean = meanOf(results, func(r *result.Result) float64 { return weight(r) * r.Throughput })
+	seeds := float64(len(results))
+	variance := meanOf(results, func(r *result.Result) float64 { return weight(r) * (r.Throughput - mean) * (r.Throughput - mean) })
+	variance *= seeds / max(seeds-1, 1)
+	if len(results) < minSeeds { // so few seeds can agree by chance
+		variance = max(variance, meanOf(results, func(r *result.Result) float64 { return deviationOf(r) * deviationOf(r) }))
 	}
-	mean, stdErr = stats.MeanAndError(values)
-	if len(results) < minSeeds {
-		dispersion := uncontended + float64((contended-uncontended)*meanOf(results, runset.ConflictShare))
-		stdErr = max(stdErr, dispersion*mean/math.Sqrt(float64(max(commits, 1))))
+	return mean, math.Sqrt(variance / seeds)
+}
+
+// deviationOf estimates the standard deviation of a run's throughput over seeds. Without conflicts, that of the number
+// of commits is about 0.6 times a Poisson count's, and the run's own confidence interval is far too wide. With conflicts,
+// it is twice a Poisson count's, or more if the interval says so.
+func deviationOf(r *result.Result) float64 {
+	const uncontended, contended, intervalInDeviations = 0.6, 2, 2.1
+	poisson := r.Throughput / math.Sqrt(float64(max(r.Committed, 1)))
+	switch {
+	case runset.ConflictShare(r) < runset.Contended:
+		return uncontended * poisson
+	case r.HasInterval():
+		return max(contended*poisson, r.Confidence.Throughput.Half/intervalInDeviations)
+	default:
+		return contended * poisson
 	}
-	return mean, stdErr
 }
 
 // test reports whether a comparison holds for the metric's mean with a margin, and whether it is too close to tell. At a
@@ -89,7 +103,7 @@ func test(c metric.Comparison, results []*result.Result) (holds, borderline bool
 
 func meanOf(results []*result.Result, of func(*result.Result) float64) (mean float64) {
 	for _, r := range results {
-		mean += of(r)
+		mean += float64(of(r))
 	}
 	return mean / float64(len(results))
 }

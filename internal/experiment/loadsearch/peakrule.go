@@ -110,14 +110,14 @@ func (r peakRule) between(low, high int) int {
 // rises reports whether a load above the highest may give an eligible higher throughput.
 func (all estimates) rises() bool {
 	top := all[len(all)-1]
-	// gainSince compares the throughput of the highest load with that of the last load that is at most 1/factor of it.
-	gainSince := func(factor int, gain float64) bool {
+	// below returns the throughput of the last load that is at most 1/factor of the highest, or 0.
+	below := func(factor int) float64 {
 		for _, e := range slices.Backward(all) {
 			if e.load*factor <= top.load {
-				return top.throughput > gain*e.throughput
+				return e.throughput
 			}
 		}
-		return true
+		return 0
 	}
 	highest := 0
 	for i, e := range all {
@@ -129,9 +129,9 @@ func (all estimates) rises() bool {
 	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1):
 		return false
 	case top.saturated:
-		return gainSince(2, 1+minGain)
+		return top.throughput > (1+minGain)*below(2)
 	default:
-		return gainSince(4, 1+minGain) && (gainSince(2, 1+tolerance) || gainSince(4, 1+2*minGain))
+		return top.throughput+top.stdErr > (1+minGain)*below(2) && top.throughput > (1+minGain)*below(4)
 	}
 }
 
@@ -168,9 +168,12 @@ func (all estimates) best() int {
 	return best
 }
 
-// chosen returns the index of the smallest eligible load that is within tolerance of the best.
+// chosen returns the index of the smallest eligible load that is within tolerance of the best. If the best is less
+// precise than intended, the excess of its standard error is tolerated too.
 func (all estimates) chosen(best int) int {
-	return slices.IndexFunc(all, func(e estimate) bool { return e.eligible() && e.throughput >= (1-tolerance)*all[best].throughput })
+	b := all[best]
+	least := float64((1-tolerance)*b.throughput) - max(b.stdErr-float64(precision*b.throughput), 0)
+	return slices.IndexFunc(all, func(e estimate) bool { return e.eligible() && e.throughput >= least })
 }
 
 // moreSeeds doubles the seeds of the best and the chosen load, and of any that noise may have kept from being clearly
