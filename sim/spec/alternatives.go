@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/parts"
 	"interleave/internal/base/quantity"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
@@ -274,7 +275,8 @@ func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 
 // IsDesignChoice reports whether a change alters the design of the run's protocol, rather than an assumption under
 // which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
-// and for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic.
+// for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic, and for the parts of
+// a whole system, such as spanner's read path.
 func (r *Run) IsDesignChoice(c Change) bool {
 	protocol := txnproto.MustProtocol(r.Protocol)
 	if c.Setting == "param" {
@@ -282,6 +284,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 		return d != nil && !d.Assumption
 	}
 	own := protocol.Defaults[c.Setting]
+	ownPart := protocol.System != nil && parts.Is(c.Setting)
 	if c.Setting == "commit" {
 		controller := r.controller(protocol)
 		if needsNone := r.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
@@ -289,7 +292,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 		}
 	}
 	f, err := fieldNamed(c.Setting)
-	return err == nil && f.usedIn(r) && (f.design || own != "" && own != c.Value)
+	return err == nil && f.usedIn(r) && (f.design || ownPart && c.Value != f.Default || own != "" && own != c.Value)
 }
 
 func (s *Spec) gives(c Change) bool {

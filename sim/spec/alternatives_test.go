@@ -118,6 +118,8 @@ func TestDesignChoices(t *testing.T) {
 		{"protocol=calvin logic=client", Change{"logic", "", "node"}, false},
 		{"protocol=2pl", Change{"logic", "", "node"}, false},
 		{"protocol=spanner", Change{leaderSyncName, "", syncSerial}, true},
+		{"protocol=spanner", Change{"read-path", "", "read-index"}, true},
+		{"protocol=2pl", Change{"read-path", "", "read-index"}, false},
 		{"protocol=aria", Change{"commit", "", "two-phase"}, true},
 		{"protocol=calvin", Change{"commit", "", "two-phase"}, false},
 		{"protocol=calvin", Change{fullReplicationName, "", copiesAsync}, true},
