@@ -69,9 +69,14 @@ func (e coveredMetric) interval(group []*reports.Result) (interval reports.Inter
 type reference [metrics]float64
 
 // referenceOf executes n long runs of a configuration.
-func referenceOf(flags string, n int) (truth reference, err error) {
-	runs, err := resultsOf(fmt.Sprintf("%s --seed %d..%d --warmup 30s --requests %d --max-virtual-time 100h",
-		flags, firstReferenceSeed, firstReferenceSeed+n-1, referenceRequests))
+func referenceOf(flags string, n int) (reference, error) {
+	return referenceAfter(flags, "--warmup 30s", n)
+}
+
+// referenceAfter is like referenceOf, but takes the flags that decide the warm-up.
+func referenceAfter(flags, warmup string, n int) (truth reference, err error) {
+	runs, err := resultsOf(fmt.Sprintf("%s %s --seed %d..%d --requests %d --max-virtual-time 100h",
+		flags, warmup, firstReferenceSeed, firstReferenceSeed+n-1, referenceRequests))
 	if err != nil {
 		return truth, err
 	}

@@ -7,7 +7,7 @@
 // whose text matches, and writes nothing. With -coverage it measures the coverage of the confidence
 // intervals instead of the claims, and with -real it predicts the stored runs of real servers.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
-// published measurements across regions.
+// published measurements across regions. With -shortened it compares shortened runs with those of full length.
 //
 //	claims.go    the claims, each with its source, its runs and its judge
 //	claim.go     what a claim is, and the judges
@@ -15,6 +15,7 @@
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
 //	coverage*.go the coverage of confidence intervals, and its table
+//	shortened.go the bias and the coverage of shortened runs
 //	compare.go   measurements beside their predictions, from simulate calibrate
 //	geo*.go      published measurements across regions, their predictions, tables and figure
 //	page.go      the page, with its fixed text in text/
@@ -42,6 +43,7 @@ func main() {
 	sim.TuneProcess()
 	only := flag.String("only", "", "print the claims that match this `regexp`, and write nothing")
 	intervals := flag.Bool("coverage", false, "measure the coverage of the confidence intervals, with the defaults of "+coverageDefaults+", instead of the claims")
+	shortened := flag.Bool("shortened", false, "measure the bias and the coverage of shortened runs instead of the claims")
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")
 	geo := flag.Bool("geo", false, "predict the published measurements of calvin, slog and detock instead of measuring the claims")
 	commands := flag.Bool("commands", false, "print the command lines of each row of the page, and run nothing")
@@ -59,6 +61,8 @@ func main() {
 		err = runGeo()
 	case *intervals:
 		err = runCoverage()
+	case *shortened:
+		err = runShortened()
 	case err == nil:
 		err = run(chosen, *only == "")
 	}
@@ -108,6 +112,14 @@ func runCoverage() error {
 		return err
 	}
 	return cmp.Or(os.WriteFile(coverageFile, []byte(table.String()), 0o666), updatePage(coveragePart, section))
+}
+
+func runShortened() error {
+	section, err := shortenedSection(os.Stdout)
+	if err != nil {
+		return err
+	}
+	return updatePage(shortenedPart, section)
 }
 
 func runRealSystems() error {

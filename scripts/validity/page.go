@@ -9,12 +9,14 @@ import (
 	"interleave/internal/base/layout"
 )
 
-// The fixed text of the page. The first two are format strings.
+// The fixed text of the page. The first three are format strings.
 var (
 	//go:embed text/introduction.txt
 	introduction string
 	//go:embed text/coverage.txt
 	coverageText string
+	//go:embed text/shortened.txt
+	shortenedText string
 	//go:embed text/otherchecks.txt
 	otherChecks string
 	//go:embed text/multicore.txt
@@ -30,6 +32,7 @@ const (
 	multicorePart // has only fixed text
 	claimsPart
 	coveragePart
+	shortenedPart
 )
 
 // splitPage returns the parts of the page.
@@ -38,7 +41,8 @@ func splitPage(page string) []string {
 	claims, coverage := strings.Index(page, claimsTitle), strings.Index(page, coverageTitle)
 	multicoreTitle, _, _ := strings.Cut(multicoreText, "\n\n")
 	geo, multicore := strings.Index(page, geoTitle), strings.Index(page, multicoreTitle)
-	return []string{page[:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:]}
+	shortened := strings.Index(page, shortenedTitle)
+	return []string{page[:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:shortened], page[shortened:]}
 }
 
 func paragraph(text string) string {
