@@ -15,6 +15,7 @@ import (
 // estimate is what the search for a peak knows about one load.
 type estimate struct {
 	load, seeds int
+	commits     uint64 // in the windows of all seeds
 	throughput  float64
 	stdErr      float64 // of throughput
 	excluded    result.LoadExclusion
@@ -30,7 +31,7 @@ func (e estimate) eligible() bool { return e.excluded == "" }
 func (e estimate) sustained() bool { return e.eligible() || e.excluded == result.LoadCondition }
 
 func estimateOf(p *point, condition metric.Conjunction) estimate {
-	e := estimate{load: p.load, seeds: len(p.results)}
+	e := estimate{load: p.load, seeds: len(p.results), commits: commitsOf(p.results)}
 	e.throughput, e.stdErr = throughputOf(p.results)
 	_, resource := bottleneckOf(p.results)
 	e.saturated = resource != ""
@@ -86,19 +87,25 @@ func deviationOf(r *result.Result) float64 {
 // load where only the mean meets a bound, half of the reported runs would miss it. The margin is therefore the standard
 // deviation of the difference between that mean and a reported run, which is longer than these.
 func test(c metric.Comparison, results []*result.Result) (holds, borderline bool) {
-	values, commits := make([]float64, len(results)), uint64(0)
+	values := make([]float64, len(results))
 	for i, r := range results {
 		var defined bool
 		if values[i], defined = c.Metric.Of(r); !defined {
 			return false, false
 		}
-		commits += r.Committed
 	}
 	mean, stdErr := stats.MeanAndError(values)
-	margin := float64(stdErr * math.Sqrt(1+min(float64(commits)/spec.PeakRequests, float64(len(results)))))
+	margin := float64(stdErr * math.Sqrt(1+min(float64(commitsOf(results))/spec.PeakRequests, float64(len(results)))))
 	holdsAt := func(offset float64) bool { return c.Holds(max(mean+offset, 0)) }
 	doubt := margin + float64(2*stdErr)
 	return holdsAt(margin) && holdsAt(-margin), len(results) < minSeeds || holdsAt(doubt) != holdsAt(-doubt)
+}
+
+func commitsOf(results []*result.Result) (commits uint64) {
+	for _, r := range results {
+		commits += r.Committed
+	}
+	return commits
 }
 
 func meanOf(results []*result.Result, of func(*result.Result) float64) (mean float64) {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"interleave/internal/base/exit"
+	"interleave/internal/experiment/seeds"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -26,25 +27,24 @@ type Limit struct {
 // NewLimits returns a search for each group of runs that differ only in their seed.
 func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
 	var all []*Limit
-	byRow := map[string]*Limit{}
-	for _, r := range runs {
-		if r.Peak {
+	starts := map[string]bool{} // the rows, without their load
+	for _, row := range seeds.Group(runs) {
+		l := &Limit{condition: condition, setting: "clients", start: min(row[0].Clients, MaxLoad), runs: row}
+		l.next, l.runAt = l.probes, l.runOnSeed
+		unloaded := row[0]
+		if unloaded.Rate > 0 {
+			l.setting, l.start, unloaded.Rate = "rate", min(max(1, int(unloaded.Rate)), MaxLoad), 1
+		} else {
+			unloaded.Clients = 1
+		}
+		switch key := seeds.Key(unloaded); {
+		case unloaded.Peak:
 			return nil, exit.Badf("until: cannot be used with clients peak, which is a search too: want only one of them; subject-to bounds a peak")
+		case starts[key]:
+			return nil, exit.Badf("until: %s has several values: want one starting value for the search", l.setting)
+		default:
+			starts[key], all = true, append(all, l)
 		}
-		row, setting, start := r, "clients", r.Clients
-		if row.Seed, row.Clients = 0, 1; r.Rate > 0 {
-			row.Clients, row.Rate, setting, start = r.Clients, 1, "rate", max(1, int(r.Rate))
-		}
-		l := byRow[row.Command()]
-		if l == nil {
-			l = &Limit{condition: condition, setting: setting, start: min(start, MaxLoad)}
-			l.next, l.runAt = l.probes, l.runOnSeed
-			byRow[row.Command()], all = l, append(all, l)
-		}
-		if l.start != min(start, MaxLoad) {
-			return nil, exit.Badf("until: %s has several values: want one starting value for the search", setting)
-		}
-		l.runs = append(l.runs, r)
 	}
 	return all, nil
 }

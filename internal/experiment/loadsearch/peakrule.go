@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/reports/result"
+	"interleave/sim/spec"
 )
 
 // These are shares of the highest throughput.
@@ -18,6 +19,9 @@ const (
 const (
 	// minSeeds is the number of seeds from which their variation is trusted.
 	minSeeds, maxSeeds = 4, 16
+	// A load with enoughCommits gets no more seeds. It is then known better than the reported run will be, and under
+	// convoys a precise throughput would take many times as long.
+	enoughCommits = 2 * spec.PeakRequests
 	// loadResolution is the ratio between the chosen load and the next lower one that was measured.
 	loadResolution = 1.25
 	// unlimitedLoad is the load from which a curve that no limit will bend is not followed further.
@@ -185,7 +189,7 @@ func (all estimates) moreSeeds(best int) (probes []probe) {
 		mayBeBetter := e.throughput+float64(2*e.stdErr) > (1+tolerance)*highest
 		candidate := e.eligible() && (i == best || i == chosen || mayBeBetter)
 		atBound := bounded && (i == chosen || i == best || i == best+1 && all.near(best, i))
-		if e.seeds < maxSeeds && (candidate && e.stdErr > precision*highest || atBound && e.borderline) {
+		if e.seeds < maxSeeds && e.commits < enoughCommits && (candidate && e.stdErr > precision*highest || atBound && e.borderline) {
 			probes = append(probes, probe{e.load, 2 * e.seeds})
 		}
 	}

@@ -66,9 +66,10 @@ func (f peakFinder) search(ctx context.Context, p Pool, searches []*loadsearch.S
 		defer status.Stop()
 	}
 	p.Log, p.Isolate = status, false
+	round := 0
 	return loadsearch.Run(searches, func(runs []spec.Run, active int) ([]*reports.Result, error) {
-		if !shared {
-			status.ShowStage("searching for peak load", fmt.Sprintf("%d of %s done", len(searches)-active, units.Plural(len(searches), "row")))
+		if round++; !shared {
+			status.ShowStage("searching for peak load", fmt.Sprintf("%d of %s done, round %d", len(searches)-active, units.Plural(len(searches), "row"), round))
 		}
 		jobs := NewJobs(runs)
 		for i := range jobs {
