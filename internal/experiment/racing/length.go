@@ -17,9 +17,9 @@ type Lengths struct {
 
 const (
 	// screeningNoise is the largest coefficient of variation of the objective at which screening uses short trials.
-	screeningNoise = 0.15
+	screeningNoise = 0.2
 	// finalNoise is the coefficient of variation of the objective at which a planned length aims.
-	finalNoise = 0.05
+	finalNoise = 0.075
 	// clearance is the number of standard deviations by which a planned length aims to separate a constrained metric
 	// from its bound. With eight seeds, the 95% interval then excludes the bound 95% of the time.
 	clearance = 1.5
