@@ -34,6 +34,9 @@ const (
 	// seconds before it thrashes, so a run whose lock waits take between these two shares of the requests' time
 	// is never shortened.
 	nearThrashingShare, pastThrashingShare = 0.2, 0.6
+	// A request that takes heavyTailFactor times the mean latency was caught in retries on a hot key. Such requests
+	// accumulate slowly, so the run is not shortened. On uniform keys, the slowest takes under half of that.
+	heavyTailFactor = 40
 
 	// warmupRounds is the number of requests that each client must complete in the warm-up, on average.
 	warmupRounds = 4
@@ -131,7 +134,8 @@ func (l *runLength) settled(open []client.OpenRequest) bool {
 	mayStall := elapsed/warmupAges < nodes.LongestTimer(l.window.cluster)
 	// If a request is far older than any that has ended, the tail of the latency has not been sampled.
 	unsampledTail := len(open) > 0 && now.Sub(open[0].Arrival) > 2*m.longestResponse
-	return !mayThrash && !mayStall && !unsampledTail && l.turnedOver(open, l.spec.Clients) && elapsed/settledAges >= m.meanAge(now, open)
+	heavyTail := m.longestResponse.Seconds()*float64(l.clients.Ended()) > float64(heavyTailFactor*m.response)
+	return !mayThrash && !mayStall && !unsampledTail && !heavyTail && l.turnedOver(open, l.spec.Clients) && elapsed/settledAges >= m.meanAge(now, open)
 }
 
 // turnedOver reports whether the requests from the first quarter of the run have ended, and each of the given number

@@ -20,7 +20,7 @@ const (
 	shortenedSeeds, fullSeeds, shortenedReferenceRuns = 12, 5, 3
 )
 
-// shortenedConfigurations were chosen after the rules for shortening a run were final.
+// shortenedConfigurations took no part in choosing the rules for shortening a run, except those with theta 0.45.
 var shortenedConfigurations = []struct {
 	protocol, workload string
 	clients            int
@@ -35,6 +35,8 @@ var shortenedConfigurations = []struct {
 	{"2pl", "30,000 keys", 380, "--distribution uniform --keys 30000"},
 	{"to", "theta 0.45", 256, "--distribution zipfian --theta 0.45"},
 	{"occ", "theta 0.45", 256, "--distribution zipfian --theta 0.45"},
+	{"occ", "theta 0.38", 320, "--distribution zipfian --theta 0.38"},
+	{"to", "uniform", 400, "--distribution uniform"},
 }
 
 // comparedMetrics are the metrics of the table.
