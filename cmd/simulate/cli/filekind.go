@@ -179,7 +179,7 @@ func kindAt(path string) *fileKind {
 func kindOfDir(dir string) *fileKind {
 	_, runs, _ := store.SplitRuns(dir, nil)
 	switch hasSpec := store.Exists(dir, store.SpecFile); {
-	case hasSpec && (runs != nil || store.Exists(dir, store.SumsFile)):
+	case hasSpec && (runs != nil || store.Exists(dir, store.SumsFile) || store.Exists(dir, store.ProbesDir)):
 		return sweepDir
 	case runs != nil, len(store.KindsIn(dir)) > 0:
 		return searchDir

@@ -56,6 +56,7 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 	}
 	run, number := runs[0], request.number
 	var candidates []*reports.Result // the results that the run was chosen from
+	var worst *reports.Result
 	if request.worst {
 		var err error
 		candidates, err = sw.executor.runJobs(ctx, pool.NewJobs(runs))
@@ -65,8 +66,12 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 		if err != nil {
 			return err
 		}
-		worst := slices.MaxFunc(candidates, compareStarvation)
-		run = runs[slices.Index(candidates, worst)]
+		worst = slices.MaxFunc(candidates, compareStarvation)
+		if run = runs[slices.Index(candidates, worst)]; worst.Peak != nil {
+			if run, err = spec.StoredRun(worst.Spec, worst.Version); err != nil {
+				return err
+			}
+		}
 		if number, err = worstRequest(ctx, sw.executor, run, worst); err != nil {
 			return err
 		}
@@ -85,6 +90,9 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 	}
 	if len(life.Own) == 0 {
 		return badf("follow: request %d did not start in this run: want a number from 1 to %d", number, life.Newest())
+	}
+	if worst != nil && worst.Peak != nil {
+		result = result.AtPeak(*worst.Peak)
 	}
 	title := reports.NameAmong(candidates, result)
 	if sw.svg != "" {

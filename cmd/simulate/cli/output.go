@@ -12,10 +12,12 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/export"
+	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/figures"
@@ -160,6 +162,11 @@ func (o *output) noteCaveats(results []*reports.Result) {
 				seen[n.Text] = true
 				o.env.note(n.Text)
 			}
+		}
+	}
+	if slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Peak != nil }) {
+		for _, text := range ranktext.PeakCaveats(rank.Compare(rank.By{}, results)) {
+			o.env.note(strings.ReplaceAll(text, layout.NoBreak, " "))
 		}
 	}
 	for _, n := range runset.LibraryShare(results) {

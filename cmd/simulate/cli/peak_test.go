@@ -89,6 +89,40 @@ func TestPeakUnderConditions(t *testing.T) {
 	}
 }
 
+func TestMissingPeakIsNeverSilent(t *testing.T) {
+	_, errs, code := peakCommand(saturating(new(atomic.Int64), new([]spec.Run)), "--subject-to p99<1ms --require throughput>1 --format csv")
+	if text := strings.Join(strings.Fields(errs), " "); code != 1 || !strings.Contains(text, "at no load") || !strings.Contains(text, "MISSED") {
+		t.Errorf("exit %d: want 1, a note and a missed threshold: %s", code, errs)
+	}
+}
+
+func TestInterruptedSearchIsUnfinished(t *testing.T) {
+	t.Chdir(t.TempDir())
+	peakCommand(func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		if r.Clients == 4 {
+			return panics(ctx, r, o)
+		}
+		return saturating(new(atomic.Int64), new([]spec.Run))(ctx, r, o)
+	}, "--out kept")
+	for _, name := range []string{"verify", "report"} {
+		if out, errs, code := command(panics, "", name, "kept"); code != 2 || !strings.Contains(errs, "unfinished") {
+			t.Errorf("%s: exit %d: %s%s", name, code, out, errs)
+		}
+	}
+}
+
+func TestWorstRequestIsFollowedAtThePeak(t *testing.T) {
+	engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		if r.Seed > 1000 {
+			return saturating(new(atomic.Int64), new([]spec.Run))(ctx, r, o)
+		}
+		return sim.Run(ctx, r, o)
+	}
+	if out, errs, code := peakCommand(engine, "--follow worst --requests 100 --warmup 10ms --replication quorum"); code != 0 || !strings.Contains(out, "equest") {
+		t.Errorf("exit %d: %s%s", code, out, errs)
+	}
+}
+
 func TestFailedCheckInSearchIsReported(t *testing.T) {
 	engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if r.Clients == 8 {
@@ -126,6 +160,7 @@ func TestPeakIsRefusedWithTheReason(t *testing.T) {
 func TestLightLoadIsPointedOut(t *testing.T) {
 	for flags, want := range map[string]bool{
 		"--protocol 2pl,occ":                       true,
+		"--protocol 2pl,occ --fsync 10ms":          true,
 		"--protocol 2pl,calvin":                    true, // the wait for an epoch is not a conflict
 		"--protocol 2pl":                           false,
 		"--protocol 2pl,occ --rate 100":            false,

@@ -30,6 +30,16 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 		cmd.env.notef("%v; these are its runs so far, not its result", unfinished)
 	case kind == store.Calibration:
 		return cmd.reportCalibration(c, dir)
+	case len(kinds) > 1 && !forRuns && o.format == formatAnswer && o.files.html == "" && o.files.figures == "":
+		for i := range kinds {
+			if i > 0 {
+				cmd.env.show("\n")
+			}
+			if err := cmd.reportSearchDir(c, dir, kinds[i:i+1]); err != nil {
+				return err
+			}
+		}
+		return nil
 	case len(kinds) > 1, forRuns, kind != store.Sensitivity && o.format == formatTable,
 		kind == store.Limits && (o.files.html != "" || o.files.figures != ""):
 		var files []string

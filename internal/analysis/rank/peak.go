@@ -24,7 +24,10 @@ func (v *Variant) latencyBound() bool {
 	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}
-	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool { return n.Category == note.Bottleneck && n.Kind != note.EpochBound })
+	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
+		batched := n.Kind == note.EpochBound || n.Kind == note.FsyncBound // more clients only make the batches larger
+		return n.Category == note.Bottleneck && !batched
+	})
 	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }
 

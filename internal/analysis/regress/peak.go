@@ -69,7 +69,7 @@ func (c *Change) allowFor(share float64) {
 // All seeds of a side run at the load that one search chose, so the variation between them does not show that noise.
 func choiceError(pairs []pair, newIsSlower bool) float64 {
 	slower, faster := pairs[0].old.Peak, pairs[0].new.Peak
-	if slower == nil || faster == nil {
+	if slower == nil || faster == nil || slower.SubjectTo != faster.SubjectTo { // the loads then differ by request
 		return 0
 	}
 	if newIsSlower {

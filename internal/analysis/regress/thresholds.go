@@ -24,8 +24,8 @@ type Miss struct {
 	excess  float64 // the distance from the bound
 }
 
-// CheckThreshold tests runs against a threshold. A run whose value is undefined misses it.
-// Availability metrics apply only to runs with a fault plan.
+// CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
+// stands in for a peak that does not exist. Availability metrics apply only to runs with a fault plan.
 func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdCheck) {
 	for _, r := range runs {
 		if t.Metric.Faults && r.Availability == nil {
@@ -33,7 +33,7 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 		}
 		c.Checked++
 		switch v, defined := t.Metric.Of(r); {
-		case !defined:
+		case !defined, r.Peak != nil && r.Peak.Shape == result.PeakNone:
 			c.Misses = append(c.Misses, Miss{Run: r, excess: math.Inf(1)})
 		case !t.Holds(v):
 			c.Misses = append(c.Misses, Miss{r, v, true, math.Abs(v - t.Bound)})

@@ -55,6 +55,7 @@ var settingRules = map[string]rule{
 	"regions":         excluded("only changes defaults; drawHomes enables home regions"),
 	"crash":           excluded("the fault plan has the crashes"),
 	"warmup":          excluded("faults start at once"),
+	"subject-to":      excluded("bounds a search over several runs"),
 
 	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "shorten": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
 	"check": weakerCheck, "check-window": weakerCheck,
