@@ -20,12 +20,22 @@ type estimate struct {
 	stdErr      float64 // of throughput
 	excluded    result.LoadExclusion
 	borderline  bool // more seeds may change whether the load meets the condition
+	truncated   bool // a run reached its longest warm-up or window before steady state, and overstates its throughput
 	saturated   bool // a resource is saturated
 	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
 	pressure float64
 }
 
 func (e estimate) eligible() bool { return e.excluded == "" }
+
+// credited returns the throughput with which the load competes for the peak. A truncated one must lead by more than its
+// likely bias.
+func (e estimate) credited() float64 {
+	if e.truncated {
+		return (1 - decline) * e.throughput
+	}
+	return e.throughput
+}
 
 // sustained reports whether the runs are stable, whether or not they meet the condition.
 func (e estimate) sustained() bool { return e.eligible() || e.excluded == result.LoadCondition }
@@ -35,6 +45,9 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	e.throughput, e.stdErr = throughputOf(p.results)
 	_, resource := bottleneckOf(p.results)
 	e.saturated = resource != ""
+	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool {
+		return slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool { return n.Kind == note.WarmupTooShort || n.Kind == note.WindowTooShort })
+	})
 	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
 	switch {
 	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Verdict.Failed() }):

@@ -122,6 +122,19 @@ func TestPeakOfKnownCurves(t *testing.T) {
 	}
 }
 
+func TestTransientIsNoPeak(t *testing.T) {
+	level := func(load int, throughput float64, truncated bool) estimate {
+		return estimate{load: load, seeds: 4, commits: enoughCommits, throughput: throughput, stdErr: 5, truncated: truncated}
+	}
+	all := estimates{level(64, 1000, false), level(128, 1050, false), level(256, 1100, false), level(512, 1180, true)}
+	if best := all[all.best()].load; all.rises() || best != 256 {
+		t.Errorf("the best load is %d, and the search goes on: %v; want 256, and an end", best, all.rises())
+	}
+	if all[3].throughput = 2000; !all.rises() {
+		t.Error("the search ends although throughput has nearly doubled")
+	}
+}
+
 func TestNoPeak(t *testing.T) {
 	linear := func(n float64) float64 { return 100 * n }
 	for _, c := range []struct {

@@ -22,6 +22,8 @@ const (
 	// A load with enoughCommits gets no more seeds. It is then known better than the reported run will be, and under
 	// convoys a precise throughput would take many times as long.
 	enoughCommits = 2 * spec.PeakRequests
+	// shortRun is the number of commits below which a run costs next to nothing.
+	shortRun = 5000
 	// loadResolution is the ratio between the chosen load and the next lower one that was measured.
 	loadResolution = 1.25
 	// unlimitedLoad is the load from which a curve that no limit will bend is not followed further.
@@ -132,10 +134,12 @@ func (all estimates) rises() bool {
 	switch {
 	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1):
 		return false
-	case top.saturated:
-		return top.throughput > (1+minGain)*below(2)
+	case top.saturated, top.truncated:
+		return top.credited() > (1+minGain)*below(2)
 	default:
-		return top.throughput+top.stdErr > (1+minGain)*below(2) && top.throughput > (1+minGain)*below(4)
+		// While runs are short, one more doubling after the curve has levelled off tells a plateau from thrashing.
+		short := top.commits < uint64(top.seeds)*shortRun
+		return (short || top.throughput+top.stdErr > (1+minGain)*below(2)) && top.throughput > (1+minGain)*below(4)
 	}
 }
 
@@ -165,7 +169,7 @@ func (all estimates) levelAbove(i int) bool {
 func (all estimates) best() int {
 	best := -1
 	for i, e := range all {
-		if e.eligible() && (best < 0 || e.throughput > all[best].throughput) {
+		if e.eligible() && (best < 0 || e.credited() > all[best].credited()) {
 			best = i
 		}
 	}
@@ -186,7 +190,7 @@ func (all estimates) moreSeeds(best int) (probes []probe) {
 	chosen, highest := all.chosen(best), all[best].throughput
 	bounded := slices.ContainsFunc(all[best:], func(e estimate) bool { return e.excluded == result.LoadCondition })
 	for i, e := range all {
-		mayBeBetter := e.throughput+float64(2*e.stdErr) > (1+tolerance)*highest
+		mayBeBetter := e.credited()+float64(2*e.stdErr) > (1+tolerance)*highest
 		candidate := e.eligible() && (i == best || i == chosen || mayBeBetter)
 		atBound := bounded && (i == chosen || i == best || i == best+1 && all.near(best, i))
 		if e.seeds < maxSeeds && e.commits < enoughCommits && (candidate && e.stdErr > precision*highest || atBound && e.borderline) {
