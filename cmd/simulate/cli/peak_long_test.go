@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"math"
 	"strconv"
 	"strings"
 	"testing"
@@ -64,8 +65,12 @@ func TestPeakAgainstGrid(t *testing.T) {
 			}
 			t.Logf("%s, %s%s: %.0f/s at %d clients; grid: %.0f/s at %d; %+.1f%%", peak.Peak.Shape, peak.Peak.Limit, peak.Peak.Resource,
 				peak.Throughput, peak.Peak.Clients, best, bestLoad, 100*(peak.Throughput/best-1))
-			if peak.Throughput < 0.95*best || peak.Throughput > 1.1*best {
-				t.Error("the peak is not within 5% of the best point of the grid")
+			allowed := 0.05 * best
+			if half := peak.Confidence.Throughput.Half; half > 2*allowed { // convoys; the manual reports this case
+				allowed = half
+			}
+			if math.Abs(peak.Throughput-best) > allowed {
+				t.Errorf("the peak is not within %.0f/s of the best point of the grid", allowed)
 			}
 		})
 	}

@@ -157,10 +157,12 @@ func (all estimates) declines(from, to int) bool {
 	return !all[to].sustained() || all[to].throughput+all[to].stdErr < (1-decline)*all[from].throughput
 }
 
-// levelAbove reports whether no sustained load above that with the index i has a noticeably higher throughput. A
-// condition that fails only there does not bound the peak.
+// levelAbove reports whether the curve is known to be level or falling above the load with the index i, up to at least
+// one and a half times that load. A condition that fails only there does not bound the peak.
 func (all estimates) levelAbove(i int) bool {
-	return !slices.ContainsFunc(all[i+1:], func(e estimate) bool {
+	top := len(all) - 1
+	known := 2*all[top].load >= 3*all[i].load || all.declines(i, top)
+	return known && !slices.ContainsFunc(all[i+1:], func(e estimate) bool {
 		return e.sustained() && e.throughput-e.stdErr > (1+minGain)*all[i].throughput
 	})
 }
