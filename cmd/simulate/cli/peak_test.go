@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"interleave/internal/experiment/pool"
@@ -15,9 +14,9 @@ import (
 
 // saturating commits 100 requests a second for each client, up to 64 clients under 2pl and 16 under to. Its latency
 // follows Little's law. It records the runs whose seed a user could have given.
-func saturating(all *atomic.Int64, reported *[]spec.Run) pool.Engine {
+func saturating(all *int, reported *[]spec.Run) pool.Engine {
 	return func(_ context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-		if all.Add(1); r.Seed < 1000 && o.RaftModel {
+		if *all++; r.Seed < 1000 && o.RaftModel {
 			*reported = append(*reported, r)
 		}
 		out := result(r, reports.VerdictOK)
@@ -33,7 +32,7 @@ func peakCommand(e pool.Engine, flags string) (stdout, stderr string, code int) 
 }
 
 func TestEachRowRunsAtItsOwnPeak(t *testing.T) {
-	var one, three atomic.Int64
+	var one, three int
 	var reported []spec.Run
 	peakCommand(saturating(&one, new([]spec.Run)), "--format json")
 	out, errs, code := peakCommand(saturating(&three, &reported), "--format json --seed 1..3")
@@ -47,25 +46,25 @@ func TestEachRowRunsAtItsOwnPeak(t *testing.T) {
 			t.Errorf("%s has %s clients, want %s: %s", r.Protocol(), r.Clients(), want, r.Spec)
 		}
 	}
-	if added := three.Load() - one.Load(); added != 4 {
+	if added := three - one; added != 4 {
 		t.Errorf("two more seeds of two rows took %d more runs: want 4, since seeds share a search", added)
 	}
 }
 
 func TestPeakResumesAndExtends(t *testing.T) {
 	t.Chdir(t.TempDir())
-	var n atomic.Int64
+	var n int
 	engine := saturating(&n, new([]spec.Run))
 	want, errs, code := peakCommand(engine, "--out kept --format json --part 1/1")
 	if code != 0 {
 		t.Fatal(errs)
 	}
-	n.Store(0)
-	if got, errs, _ := peakCommand(engine, "--out kept --format json --part 1/1"); got != want || n.Load() != 0 {
-		t.Errorf("the repeated command executed %d runs, or printed other results: %s", n.Load(), errs)
+	n = 0
+	if got, errs, _ := peakCommand(engine, "--out kept --format json --part 1/1"); got != want || n != 0 {
+		t.Errorf("the repeated command executed %d runs, or printed other results: %s", n, errs)
 	}
-	if _, errs, code := peakCommand(engine, "--out kept --format json --part 1/1 --seed 1,2"); code != 0 || n.Load() > 3 {
-		t.Errorf("a second seed took %d runs: want one for each row, and at most one replay: %s", n.Load(), errs)
+	if _, errs, code := peakCommand(engine, "--out kept --format json --part 1/1 --seed 1,2"); code != 0 || n > 3 {
+		t.Errorf("a second seed took %d runs: want one for each row, and at most one replay: %s", n, errs)
 	}
 	if err := os.RemoveAll("kept/probes"); err != nil {
 		t.Fatal(err)
@@ -82,7 +81,7 @@ func TestPeakUnderConditions(t *testing.T) {
 		"--subject-to p99<1s --subject-to throughput<2k": "peak load with p99 < 1s and throughput < 2k",
 		"--subject-to throughput<2k":                     "19 10.0 ms condition",
 	} {
-		out, errs, code := peakCommand(saturating(new(atomic.Int64), new([]spec.Run)), flags)
+		out, errs, code := peakCommand(saturating(new(int), new([]spec.Run)), flags)
 		if text := strings.Join(strings.Fields(out), " "); code != 0 || !strings.Contains(text, want) {
 			t.Errorf("%s: exit %d, want %q:\n%s%s", flags, code, want, out, errs)
 		}
@@ -90,7 +89,7 @@ func TestPeakUnderConditions(t *testing.T) {
 }
 
 func TestMissingPeakIsNeverSilent(t *testing.T) {
-	_, errs, code := peakCommand(saturating(new(atomic.Int64), new([]spec.Run)), "--subject-to p99<1ms --require throughput>1 --format csv")
+	_, errs, code := peakCommand(saturating(new(int), new([]spec.Run)), "--subject-to p99<1ms --require throughput>1 --format csv")
 	if text := strings.Join(strings.Fields(errs), " "); code != 1 || !strings.Contains(text, "at no load") || !strings.Contains(text, "MISSED") {
 		t.Errorf("exit %d: want 1, a note and a missed threshold: %s", code, errs)
 	}
@@ -102,7 +101,7 @@ func TestInterruptedSearchIsUnfinished(t *testing.T) {
 		if r.Clients == 4 {
 			return panics(ctx, r, o)
 		}
-		return saturating(new(atomic.Int64), new([]spec.Run))(ctx, r, o)
+		return saturating(new(int), new([]spec.Run))(ctx, r, o)
 	}, "--out kept")
 	for _, name := range []string{"verify", "report"} {
 		if out, errs, code := command(panics, "", name, "kept"); code != 2 || !strings.Contains(errs, "unfinished") {
@@ -114,7 +113,7 @@ func TestInterruptedSearchIsUnfinished(t *testing.T) {
 func TestWorstRequestIsFollowedAtThePeak(t *testing.T) {
 	engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if r.Seed > 1000 {
-			return saturating(new(atomic.Int64), new([]spec.Run))(ctx, r, o)
+			return saturating(new(int), new([]spec.Run))(ctx, r, o)
 		}
 		return sim.Run(ctx, r, o)
 	}
@@ -128,7 +127,7 @@ func TestFailedCheckInSearchIsReported(t *testing.T) {
 		if r.Clients == 8 {
 			return result(r, reports.VerdictIsolation), nil
 		}
-		return saturating(new(atomic.Int64), new([]spec.Run))(ctx, r, o)
+		return saturating(new(int), new([]spec.Run))(ctx, r, o)
 	}
 	if out, errs, code := peakCommand(engine, "--seed 1..3"); code != 1 || !strings.Contains(out, "--clients 8") {
 		t.Errorf("exit %d: want 1, and the command of the failed run:\n%s%s", code, out, errs)
@@ -177,7 +176,7 @@ func TestLightLoadIsPointedOut(t *testing.T) {
 }
 
 func TestReportOfPeaksSuggestsTheSearch(t *testing.T) {
-	stored, _, _ := peakCommand(saturating(new(atomic.Int64), new([]spec.Run)), "--format json --subject-to p99<1s")
+	stored, _, _ := peakCommand(saturating(new(int), new([]spec.Run)), "--format json --subject-to p99<1s")
 	out, errs, code := command(nil, stored, "report", "-")
 	_, rerun, _ := strings.Cut(out, "simulate run ")
 	if code != 0 || strings.Count(rerun, "--clients") != 1 || !strings.Contains(rerun, "--clients peak") || !strings.Contains(rerun, "p99 < 1s") ||

@@ -27,7 +27,7 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 	root := newRootCommand(&environment{out: io.Discard})
 	printing, _, _ := root.Find(args)
 	var rerun []string
-	if m := regexp.MustCompile(`its flag(?: in|, as in):\s+simulate (.*)`).FindStringSubmatch(output); m != nil {
+	if m := regexp.MustCompile(`its flag(?: in|, as in|s to):\s+simulate (.*)`).FindStringSubmatch(output); m != nil {
 		rerun = words(t, m[1])
 	}
 	for _, m := range printedCommand.FindAllStringSubmatch(output, -1) {
@@ -42,6 +42,8 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 		flag, name, target := words(t, strings.Replace(text[at[0]:at[1]], "FILE", "page.html", 1)), text[at[2]:at[3]], args
 		switch {
 		case strings.HasPrefix(text[at[1]:], " in both simulate run commands"):
+			target = words(t, "run --spec small.yaml")
+		case strings.HasSuffix(text[:at[0]], "simulate run with "):
 			target = words(t, "run --spec small.yaml")
 		case strings.HasSuffix(text[:at[0]], "simulate tune with a larger "):
 			target = []string{"tune"}

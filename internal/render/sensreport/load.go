@@ -81,7 +81,7 @@ func (q *Question) loadText(detail Detail) string {
 	default:
 		answer = "the ranking holds"
 	}
-	return fmt.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, use %s.",
+	return fmt.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, use simulate run with %s.",
 		l.From, l.To, unit, answer, detail.Wording.Render(advice))
 }
 
