@@ -39,9 +39,9 @@ func TestSensitivityIsStoredAndReported(t *testing.T) {
 	wantOutput(t, "report kept --metric p99", exitOK, "checks passed", "showing the stored runs")
 
 	// The printed command gives the same ranking.
-	_, printed, _ := strings.Cut(want, "simulate run ")
+	_, printed, _ := strings.Cut(want, "simulate run --")
 	printed, _, _ = strings.Cut(printed, "1001..1008")
-	out, errs, _ := command(sim.Run, "", words(t, "run "+strings.ReplaceAll(printed, "\\\n", "")+"1001..1008")...)
+	out, errs, _ := command(sim.Run, "", words(t, "run --"+strings.ReplaceAll(printed, "\\\n", "")+"1001..1008")...)
 	if best := strings.Fields(want)[2]; !strings.Contains(out, strings.TrimSuffix(best, ",")) || !strings.HasSuffix(out, "simulate sensitivity [the same settings]\n") {
 		t.Errorf("want %s and an offer of sensitivity in:\n%s%s", best, out, errs)
 	}
