@@ -8,6 +8,7 @@ import (
 	"path"
 	"regexp"
 	"strconv"
+	"strings"
 )
 
 // acceptsGzip matches an Accept-Encoding header that lists gzip without a weight, as browsers do.
@@ -16,12 +17,12 @@ var acceptsGzip = regexp.MustCompile(`(^|,) *gzip *(,|$)`)
 // Handler serves the files of the page.
 func Handler(files map[string][]byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		name := path.Base(r.URL.Path)
-		if r.URL.Path == "/" {
+		name := strings.TrimPrefix(r.URL.Path, "/")
+		if name == "" {
 			name = "index.html"
 		}
 		data, ok := files[name]
-		if !ok || r.URL.Path != "/" && r.URL.Path != "/"+name {
+		if !ok {
 			http.NotFound(w, r)
 			return
 		}

@@ -15,11 +15,14 @@ import (
 // command is the package that runs in the browser.
 const command = "interleave/cmd/webworker"
 
-// The two builds of the simulator; see package webcore.
-const (
-	coreFile = "core.bin"
-	fullFile = "simulator.bin"
-)
+// A build is a WebAssembly module of the simulator. The smaller ones keep downloads short; see package webcore.
+type build struct{ name, file, tags string }
+
+var builds = []build{
+	{"full", "simulator.bin", ""},
+	{"core", "core.bin", "webcore"},
+	{"schedule", "schedule.bin", "webcore,webschedule"},
+}
 
 // addSimulator adds the WebAssembly modules of the simulator, and the support script of their toolchain.
 func addSimulator(ctx context.Context, files map[string][]byte) error {
@@ -34,19 +37,19 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	if err := os.CopyFS(folder, interleave.Source()); err != nil {
 		return err
 	}
-	full, err := compile(ctx, folder, "")
-	if err != nil {
-		return err
+	// The builds share most packages, so each starts only when the one before it has cached them.
+	packed := make([]chan []byte, len(builds))
+	for i, b := range builds {
+		module, err := compile(ctx, folder, b.tags)
+		if err != nil {
+			return err
+		}
+		packed[i] = make(chan []byte, 1)
+		go func() { packed[i] <- pack(module) }()
 	}
-	// The builds share most packages, so the second starts only when the first has cached them.
-	packed := make(chan []byte, 1)
-	go func() { packed <- pack(full) }()
-	core, err := compile(ctx, folder, "webcore")
-	if err != nil {
-		return err
+	for i, b := range builds {
+		files[b.file] = <-packed[i]
 	}
-	files[coreFile] = pack(core)
-	files[fullFile] = <-packed
 
 	root, err := goCommand(ctx, folder, "env", "GOROOT").Output()
 	if err != nil {
@@ -56,13 +59,13 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	return err
 }
 
-// compile builds the source in folder as a WebAssembly module, with an optional build tag.
-func compile(ctx context.Context, folder, tag string) ([]byte, error) {
+// compile builds the source in folder as a WebAssembly module, with optional build tags.
+func compile(ctx context.Context, folder, tags string) ([]byte, error) {
 	module := filepath.Join(folder, "simulator.wasm")
 	// The tag hashicorpmetrics selects a dependency of raft that compiles for js.
 	// With -trimpath, the build cache is independent of the temporary directory.
-	build := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics,"+tag, "-o", module, command)
-	if said, err := build.CombinedOutput(); err != nil {
+	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics,"+tags, "-o", module, command)
+	if said, err := c.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling the simulator to WebAssembly: %w\n%s", err, said)
 	}
 	return os.ReadFile(module)

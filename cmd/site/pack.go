@@ -13,7 +13,7 @@ import (
 // patterns below affect only the size.
 //
 // A packed module is a gzip file with one line of JSON, which lists the streams of each part of the
-// module, followed by those streams. static/unpack.js decodes it.
+// module, followed by those streams. static/lib/unpack.js decodes it.
 
 // An operandRule selects the LEB128 operands of one stream.
 type operandRule struct {

@@ -1,9 +1,7 @@
-// Command webworker is the simulator in a browser, where it runs beside the page in a
-// worker. The worker's script calls ask(question) and hears told(answer, last): how far
-// the work is, and at last the answer, both as JSON. Packages live and
-// webexperiment have the questions.
+// Command webworker is the simulator in a browser, where it runs in a web worker. The worker's script calls
+// serve(request), and the simulator calls onProgress(fraction) and finally onResponse(response). Package webapi
+// defines the requests. Build tags select the methods of each build; see package site.
 //
-// The script asks one thing at a time. A run on raft must not be disturbed: a call from
-// outside would enter its bubble of virtual time. So a run that is no longer wanted ends
-// with its worker.
+// The script sends one request at a time, because a call from outside would enter the virtual time of a run on Raft.
+// To cancel a request, the page terminates the worker.
 package main

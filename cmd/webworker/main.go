@@ -4,40 +4,34 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"syscall/js"
 	"time"
 
-	"interleave/cmd/live"
+	"interleave/cmd/internal/webapi"
 	"interleave/sim"
 )
 
-// newsEvery is how often the page hears of progress.
-const newsEvery = 50 * time.Millisecond
+// progressInterval is the shortest time between two reports of progress.
+const progressInterval = 50 * time.Millisecond
 
 func main() {
 	sim.TuneProcess()
-	page := &live.Page{}
-	told := js.Global().Get("told")
-	questions := make(chan string)
-	js.Global().Set("ask", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		question := args[0].String()
-		go func() { questions <- question }()
+	script, methods := js.Global(), methods()
+	requests := make(chan string)
+	script.Set("serve", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		request := args[0].String()
+		go func() { requests <- request }()
 		return nil
 	}))
-	told.Invoke("{}", true) // ready
-	for question := range questions {
+	script.Call("onReady")
+	for request := range requests {
 		last := time.Now()
-		progress := func(done, total float64) {
-			if time.Since(last) >= newsEvery {
+		progress := func(fraction float64) {
+			if time.Since(last) >= progressInterval {
 				last = time.Now()
-				told.Invoke(fmt.Sprintf(`{"done":%g,"total":%g}`, done, total), false)
+				script.Call("onProgress", fraction)
 			}
 		}
-		answer, ok := answerExperiment(context.Background(), question, progress)
-		if !ok {
-			answer = page.Answer(context.Background(), question, progress)
-		}
-		told.Invoke(answer, true)
+		script.Call("onResponse", webapi.Serve(context.Background(), methods, request, progress))
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/render/calreport"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
 
@@ -43,7 +44,7 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 	for _, r := range rows {
 		protocols[r.Protocol] = r.Protocol
 	}
-	styles, inLegend, anyFitted, anyInterval := withDistinctMarkers(assignStyles(protocols)), map[string]bool{}, false, false
+	styles, inLegend, anyFitted, anyInterval := seriesstyle.WithDistinctMarkers(seriesstyle.Assign(protocols)), map[string]bool{}, false, false
 	for _, r := range rows {
 		style, measured, predicted := styles[r.Protocol], r.Measured[key], r.Predicted[key]
 		x, y := p.x.At(measured), p.y.At(predicted)

@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -83,7 +84,7 @@ type Group struct {
 type Set struct {
 	Overview   *reports.Overview
 	Protocols  []Protocol     // in order of first appearance
-	styles     map[string]int // the style of each protocol, by Protocol.Name; see assignStyles
+	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.Assign
 	captions   captions
 	panels     []panel
 	loadPanels []loadPanel
@@ -125,7 +126,7 @@ func New(o *reports.Overview) *Set {
 			}
 		}
 	}
-	s.styles = assignStyles(bases)
+	s.styles = seriesstyle.Assign(bases)
 	if committed {
 		s.panels = panelsAlong(o, axisOf(o))
 	}

@@ -3,14 +3,16 @@ package charts
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
+	"strings"
 	"testing"
 
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
 
 func TestStylesDifferWithinAChart(t *testing.T) {
-	pool := slices.DeleteFunc(slices.Clone(reservedStyles[:]), func(name string) bool { return name == "" })
+	pool := strings.Fields(`2pl to occ si 2pl-nowait 2pl-waitdie mvto calvin silo 2pl-woundwait sqlite tictoc ssi rc occ-version
+		occ-forward postgres occ-parallel 2pl-basic to-thomas mv2pl to-strict 2pl-timeout innodb 2pl-ordered`)
 	pool = append(pool, "spanner", "percolator", "cockroach", "foundationdb", "etcd", "aria", "none")
 	for i := range 40 {
 		pool = append(pool, fmt.Sprint("external-", i))
@@ -52,7 +54,7 @@ func TestVariantsDifferInTheirLines(t *testing.T) {
 func wantDistinct(t *testing.T, protocolOf map[string]string, look func(style int) string) {
 	t.Helper()
 	owner := map[string]string{}
-	for name, style := range assignStyles(protocolOf) {
+	for name, style := range seriesstyle.Assign(protocolOf) {
 		if other, taken := owner[look(style)]; taken {
 			t.Fatalf("of %d series, %s and %s look alike: %s", len(protocolOf), name, other, look(style))
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -98,7 +99,7 @@ func TestStylesAreDistinct(t *testing.T) {
 		series["2pl victim="+itoa(i)] = "2pl"
 	}
 	colours := map[string]bool{}
-	for _, style := range slices.Sorted(maps.Values(assignStyles(series))) {
+	for _, style := range slices.Sorted(maps.Values(seriesstyle.Assign(series))) {
 		colours[draw.Protocol(style)] = true
 	}
 	if len(colours) != len(series) {
@@ -107,7 +108,7 @@ func TestStylesAreDistinct(t *testing.T) {
 	for i := range 25 {
 		series["mine"+itoa(i)] = "mine" + itoa(i)
 	}
-	if n := len(slices.Compact(slices.Sorted(maps.Values(assignStyles(series))))); n != len(series) {
+	if n := len(slices.Compact(slices.Sorted(maps.Values(seriesstyle.Assign(series))))); n != len(series) {
 		t.Errorf("%d styles for %d series", n, len(series))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunereport"
 	"interleave/reports/draw"
 )
@@ -19,7 +20,7 @@ func Tuning(r *tunereport.Report) []Group {
 	var groups []Group
 	var all []Chart
 	for _, searches := range r.Scenarios() {
-		t := tuning{searches, assignStyles(protocolOf)}
+		t := tuning{searches, seriesstyle.Assign(protocolOf)}
 		objective, other := &r.Metrics[0], &r.Metrics[1]
 		g := Group{Title: searches[0].Scenario}
 		for _, c := range []*Chart{t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)} {

@@ -73,6 +73,13 @@ func classOf(class string) string {
 	return ` class="` + html.EscapeString(class) + `"`
 }
 
+// Data returns the path as the attribute d of an SVG path.
+func (p *Path) Data() string {
+	var b strings.Builder
+	p.write(&b)
+	return b.String()
+}
+
 // write writes the path as SVG path data. It rounds the corners of a box rather than its width and height, so that
 // adjacent boxes leave no gap.
 func (p *Path) write(b *strings.Builder) {

@@ -104,8 +104,9 @@ func useCommand(t *testing.T, simulate string) {
 	check(t, err)
 	url := expect(t, `http://127\.0\.0\.1:\d+/`, line)
 	expect(t, `"protocols":`, string(get(t, url)))
+	expect(t, `createView`, string(get(t, url+"watch/view.js")))
 	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
-	for _, name := range []string{"core.bin", "simulator.bin"} {
+	for _, name := range []string{"core.bin", "schedule.bin", "simulator.bin"} {
 		module, err := gzip.NewReader(bytes.NewReader(get(t, url+name)))
 		check(t, err)
 		// A line of JSON precedes the module's header; see cmd/site/pack.go.

@@ -99,7 +99,11 @@ func (cmd *serveCommand) writeSite(ctx context.Context) error {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return name == "index.html" })
 	size := 0
 	for _, name := range append(names, "index.html") {
-		if err := writeFile("out", filepath.Join(cmd.out, name), string(files[name])); err != nil {
+		path := filepath.Join(cmd.out, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+			return badf("out: %w", err)
+		}
+		if err := writeFile("out", path, string(files[name])); err != nil {
 			return err
 		}
 		size += len(files[name])

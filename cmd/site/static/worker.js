@@ -1,17 +1,26 @@
-// The worker beside the page: it holds the simulator, which Go has compiled to WebAssembly.
-// A question is sent on only when the last one is answered; see simulator.js.
+// The script of a web worker, which connects lib/simulator.js with command webworker. The first message has the compiled
+// WebAssembly module, and each later one a request.
 importScripts('wasm_exec.js')
 
-// told is called by the simulator: with news, or at last with the answer.
-self.told = (text, last) => postMessage({text, last})
+/** @param {import('./lib/simulator.js').WorkerMessage} message */
+const send = message => postMessage(message)
 
-onmessage = async ({data}) => {
-	if (data.question) {
-		self.ask(data.question)
+Object.assign(self, {
+	onReady: () => send({kind: 'ready'}),
+	onProgress: (/** @type {number} */ fraction) => send({kind: 'progress', fraction}),
+	onResponse: (/** @type {string} */ json) => send({kind: 'response', json}),
+})
+
+addEventListener('message', async (/** @type {MessageEvent<WebAssembly.Module | string>} */ {data}) => {
+	if (typeof data === 'string') {
+		serve(data)
 		return
 	}
 	const go = new Go()
-	const instance = await WebAssembly.instantiate(data.module, go.importObject)
-	go.exit = code => postMessage({ended: true, code}) // after a crash, or to ask for the full build
-	await go.run(instance)
-}
+	go.exit = code => send({kind: 'exit', code})
+	try {
+		await go.run(await WebAssembly.instantiate(data, go.importObject))
+	} catch (error) {
+		reportError(error) // A rejected promise would not reach the page.
+	}
+})

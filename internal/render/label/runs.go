@@ -2,12 +2,12 @@ package label
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
-	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -47,20 +47,12 @@ func Failure(r *result.Result) message.Message {
 	}
 }
 
-// textbookNames has the full names of common protocols, for the headline. Entries are optional.
-var textbookNames = map[string]string{
-	"2pl":  "Two-phase locking",
-	"to":   "Timestamp ordering",
-	"mvto": "Multiversion timestamp ordering",
-	"occ":  "Optimistic concurrency control",
-	"si":   "Snapshot isolation",
-	"ssi":  "Serializable snapshot isolation",
-	"rc":   "Read committed",
-}
+// textbookProtocols are those whose full names the headline gives.
+var textbookProtocols = []string{"2pl", "to", "mvto", "occ", "si", "ssi", "rc"}
 
 // Protocol names the protocol of r at the start of a sentence. name may include its parameters.
 func Protocol(r *result.Result, name string) string {
-	if long := textbookNames[r.Protocol()]; long != "" && !registry.Replaced(registry.Protocol, r.Protocol()) {
+	if long := ProtocolTitle(r.Protocol()); long != r.Protocol() && slices.Contains(textbookProtocols, r.Protocol()) {
 		return long + " (" + prose.Quoted(name) + ")"
 	}
 	return "Protocol " + prose.Quoted(name)

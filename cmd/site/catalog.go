@@ -1,0 +1,45 @@
+package site
+
+import (
+	"strings"
+
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/webcore"
+	"interleave/sim"
+	"interleave/txnproto"
+)
+
+// catalog is what all views know about this version of the simulator.
+type catalog struct {
+	Version        string               `json:"version"`
+	Protocols      []webtext.Protocol   `json:"protocols"`
+	Builds         map[string]buildFile `json:"builds"`
+	NeedsFullBuild int                  `json:"needsFullBuild"` // an exit code; see package webcore
+}
+
+type buildFile struct {
+	Name  string `json:"name"`
+	Bytes int    `json:"bytes"`
+}
+
+func newCatalog(files map[string][]byte) *catalog {
+	c := &catalog{Version: sim.Version, Builds: map[string]buildFile{}, NeedsFullBuild: webcore.ExitCode}
+	for _, b := range builds {
+		c.Builds[b.name] = buildFile{b.file, len(files[b.file])}
+	}
+	for _, p := range txnproto.AllProtocols() {
+		// The WebAssembly modules are compiled from this module's source alone.
+		if _, extension := registry.Extended(registry.Protocol, p.Name); !extension {
+			c.Protocols = append(c.Protocols, webtext.DescribeProtocol(p))
+		}
+	}
+	return c
+}
+
+// fill replaces the placeholders of index.html.
+func (c *catalog) fill(page []byte) ([]byte, error) {
+	encoded, err := webapi.Marshal(c) // JSON escapes <, so no text can end the script element.
+	return []byte(strings.NewReplacer("{{catalog}}", string(encoded), "{{version}}", c.Version).Replace(string(page))), err
+}

@@ -1,0 +1,59 @@
+// The part of the address after the #. Package weblink reads and writes the same syntax.
+
+import {catalog} from './catalog.js'
+
+/** Link is an immutable list of fields. A name can occur several times. */
+export class Link {
+	/** @readonly */
+	fields
+
+	/** @param {string | [name: string, value: string][]} source a whole address, the part after its #, or fields */
+	constructor(source = []) {
+		this.fields = typeof source === 'string' ? [...new URLSearchParams(source.replace(/^[^#]*#/, '').replaceAll('&amp;', '&'))] : source
+	}
+
+	/** @param {string} name */
+	getAll(name) { return this.fields.filter(field => field[0] === name).map(field => field[1]) }
+
+	/**
+	 * Returns the last value of a field, or "".
+	 * @param {string} name
+	 */
+	get(name) { return this.getAll(name).at(-1) ?? '' }
+
+	/**
+	 * Returns the link with other values of a field, in the same position. Empty values are omitted.
+	 * @param {string} name
+	 * @param {string[]} values
+	 */
+	with(name, ...values) {
+		const position = this.fields.findIndex(field => field[0] === name)
+		/** @type {[string, string][]} */
+		const added = values.filter(Boolean).map(value => [name, value])
+		const others = this.without(name).fields
+		return new Link(others.toSpliced(position < 0 ? others.length : position, 0, ...added))
+	}
+
+	/**
+	 * Is like with, for a change of the runs. The digest no longer applies. The version only stays as the source of the
+	 * defaults, if it is not the current one.
+	 * @param {string} name
+	 * @param {string[]} values
+	 */
+	withSetting(name, ...values) {
+		const version = this.get('version')
+		const link = version && version !== catalog.version && !this.get('defaults') ? this : this.without('version')
+		return link.without('digest').with(name, ...values)
+	}
+
+	/** @param {string[]} names */
+	without(...names) { return new Link(this.fields.filter(field => !names.includes(field[0]))) }
+
+	toString() {
+		const encode = (/** @type {string} */ value) => encodeURIComponent(value.toWellFormed()).replace(/%2C|%3A|%3D/g, decodeURIComponent).replaceAll('%20', '+')
+		return this.fields.map(([name, value]) => `${name}=${encode(value)}`).join('&')
+	}
+
+	/** @returns {string} the link as the target of an anchor */
+	get href() { return `#${this}` }
+}

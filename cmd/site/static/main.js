@@ -1,0 +1,136 @@
+// The entry point. It selects a view by the address, and loads that view when it is first needed.
+
+import {loadStart} from './lib/catalog.js'
+import {h, messageOf, render} from './lib/dom.js'
+import {Link} from './lib/link.js'
+
+/**
+ * The view.js of each view's folder exports createView(root, start, router), which returns a View. The view draws into
+ * root, which is in the document only while the view is shown. A hidden view keeps its state and continues its work.
+ * @typedef {object} View
+ * @property {(link: Link) => void} open shows a link that the user has opened, rather than one that the view has set
+ * @property {(visible: boolean) => void} [setVisible]
+ */
+
+/**
+ * Router lets a view change its link.
+ * @typedef {object} Router
+ * @property {(link: Link) => void} replace records the view's state in the address
+ * @property {(link: Link) => void} push does the same in a new entry of the history
+ * @property {(link: Link) => void} redirect opens a link of another view in place of the current one
+ */
+
+/** @type {Record<string, () => Promise<{createView: (root: HTMLElement, start: any, router: Router) => View}>>} */
+const modules = {
+	watch: () => import('./watch/view.js'),
+	experiment: () => import('./experiment/view.js'),
+	schedule: () => import('./schedule/view.js'),
+	labs: () => import('./labs/view.js'),
+}
+
+/** @type {Map<string, Promise<{view: View, root: HTMLElement}>>} */
+const loaded = new Map()
+/** @type {Map<string, string>} the link that each view shows */
+const links = new Map()
+/** @type {View | undefined} */
+let visibleView
+
+const container = /** @type {HTMLElement} */ (document.getElementById('view'))
+const tabs = new Map([...document.querySelectorAll('a')].filter(a => a.dataset.view).map(a => [a.dataset.view, a]))
+
+/**
+ * Returns the name of a link's view. The links of runs have no field view, because the command line reads them too.
+ * @param {Link} link
+ */
+const viewOf = link => link.get('view') || (link.get('command') ? 'experiment' : 'watch')
+
+const currentLink = () => new Link(location.hash)
+
+async function route() {
+	const link = currentLink(), name = viewOf(link), tab = tabs.get(name)
+	for (const other of tabs.values()) other.ariaCurrent = other === tab ? 'page' : null
+	document.title = tab ? `${tab.text} · Interleave` : 'Interleave'
+	if (!tab) {
+		showMessage('This link cannot be opened', `Its view, “${name}”, is not one of ${Object.keys(modules).join(', ')}.`)
+		return
+	}
+	const superseded = () => String(currentLink()) !== String(link)
+	if (!links.has(name)) showMessage(`Loading ${tab.text}…`)
+	try {
+		const loading = loaded.get(name) ?? load(name)
+		loaded.set(name, loading)
+		const {view, root} = await loading
+		if (superseded()) return
+		show(root, view)
+		if (links.get(name) === String(link)) return
+		remember(name, link)
+		view.open(link)
+	} catch (error) {
+		if (!superseded()) showMessage(`${tab.text} cannot be loaded`, `Check the connection and reload the page (${messageOf(error)}).`)
+	}
+}
+
+/** @param {string} name */
+async function load(name) {
+	const [{createView}, start] = await Promise.all([modules[name](), loadStart(name)])
+	const root = Object.assign(document.createElement('div'), {className: name})
+	return {root, view: createView(root, start, routerOf(name))}
+}
+
+/**
+ * @param {string} name
+ * @returns {Router}
+ */
+function routerOf(name) {
+	const isCurrent = () => viewOf(currentLink()) === name
+	/** @param {'pushState' | 'replaceState'} method */
+	const setter = method => (/** @type {Link} */ link) => {
+		remember(name, link)
+		if (isCurrent() && String(currentLink()) !== String(link)) history[method](null, '', link.href)
+	}
+	return {
+		replace: setter('replaceState'),
+		push: setter('pushState'),
+		redirect(link) {
+			remember(name, new Link([['view', name]]))
+			links.delete(name)
+			if (isCurrent()) location.replace(link.href)
+		},
+	}
+}
+
+/**
+ * Makes a view's tab lead back to the link that it shows.
+ * @param {string} name
+ * @param {Link} link
+ */
+function remember(name, link) {
+	links.set(name, String(link))
+	tabs.get(name)?.setAttribute('href', link.href)
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {View} [view]
+ */
+function show(root, view) {
+	if (root.isConnected) return
+	visibleView?.setVisible?.(false)
+	container.replaceChildren(root)
+	scrollTo(0, 0)
+	visibleView = view
+	view?.setVisible?.(true)
+}
+
+/**
+ * @param {string} title
+ * @param {string} [text]
+ */
+function showMessage(title, text) {
+	const root = document.createElement('main')
+	render(root, h('h1', {}, title), text && h('p', {role: 'alert'}, text))
+	show(root)
+}
+
+addEventListener('hashchange', route)
+route()
