@@ -21,8 +21,17 @@ func TestSource(t *testing.T) {
 		if name, own := strings.CutPrefix(name, "interleave/"); own {
 			_, _ = os.Stat(filepath.Dir(name)) // a new file invalidates the cached result
 			if _, err := fs.Stat(Source(), name); err != nil {
-				t.Errorf("%s is not embedded: add a pattern to source.go", name)
+				t.Errorf(`%s is not embedded: run "go generate ."`, name)
 			}
 		}
+	}
+	err = fs.WalkDir(Source(), ".", func(name string, _ fs.DirEntry, err error) error {
+		if strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/") {
+			t.Errorf("%s is embedded, but only tests need it", name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Error(err)
 	}
 }
