@@ -1,3 +1,5 @@
+//go:build !webcore
+
 package live
 
 import (
