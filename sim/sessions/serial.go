@@ -103,7 +103,7 @@ func (r *Result) answers(s *Script, those []int) []string {
 	for _, i := range those {
 		for j := range r.Events {
 			if e := &r.Events[j]; e.Session == s.Sessions[i].Name && !e.Waits {
-				all = append(all, e.answer())
+				all = append(all, e.Answer())
 			}
 		}
 	}

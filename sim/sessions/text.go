@@ -111,7 +111,7 @@ func (r *Result) transcript(s *Script, style layout.Styler) string {
 	lines := make([]transcriptLine, len(r.Events))
 	for i := range r.Events {
 		e := &r.Events[i]
-		statement, result := strings.Join(strings.Fields(e.Text), " "), e.answer()
+		statement, result := strings.Join(strings.Fields(e.Text), " "), e.Answer()
 		if e.Late {
 			statement = "(wait ends)"
 		}
@@ -139,8 +139,8 @@ func (r *Result) transcript(s *Script, style layout.Styler) string {
 	return t.String()
 }
 
-// answer is the statement's result in one printable line.
-func (e *Event) answer() string {
+// Answer is the statement's result in one printable line.
+func (e *Event) Answer() string {
 	switch {
 	case e.Waits && len(e.For) > 0 && e.Over == "":
 		return "waits for " + strings.Join(unique(e.For), " and ")
