@@ -38,6 +38,9 @@ func rankedSummary(t *testing.T, by Ranking, results []*Result) string {
 	return b.String()
 }
 
+// oneLine undoes the wrapping and padding of text.
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
 func rankedBy(t *testing.T, name string) Ranking {
 	t.Helper()
 	by, err := RankBy(name)
@@ -60,9 +63,12 @@ func TestCrossovers(t *testing.T) {
 		{"ties widen the bracket", "throughput", twoProtocols("ops", -20, -3, 0, 3, 20), "b>a 1-5"},
 		{"two", "throughput", twoProtocols("ops", -20, 20, 1, -20), "b>a 1-2, a>b 2-4"},
 		{"a tie is no lead", "throughput", twoProtocols("ops", -3, -1, 10, 20), ""},
+		{"a negligible difference is no lead", "throughput", []*Result{
+			point("a", `"ops":1`, 1, 1000, 1), point("b", `"ops":1`, 1, 990, 1), point("a", `"ops":2`, 1, 100, 1), point("b", `"ops":2`, 1, 150, 1),
+		}, ""},
 		{"unsorted", "throughput", changed(twoProtocols("ops", -20, -10, 10), func(all []*Result) { all[0], all[4] = all[4], all[0] }), "b>a 2-3"},
 		{"failed run", "throughput", changed(twoProtocols("ops", -20, -10, 10), func(all []*Result) { all[2].Verdict = VerdictIsolation }), "b>a 1-3"},
-		{"unstable run", "throughput", changed(twoProtocols("ops", -20, -10), func(all []*Result) { all[2].Unstable = true }), ""},
+		{"unstable run", "throughput", changed(twoProtocols("ops", -20, -10), func(all []*Result) { all[2].Unstable = true }), "b>a 1-2"},
 		{"weaker", "throughput", changed(twoProtocols("ops", -20, 20), func(all []*Result) { all[1].Isolation, all[3].Isolation = Isolation{}, Isolation{} }), ""},
 		{"0 is unlimited", "throughput", append(twoProtocols("mpl", -20, -20), point("a", `"mpl":0`, 1, 100, 2), point("b", `"mpl":0`, 1, 150, 2)), "b>a 2-0"},
 		{"not numeric", "throughput", []*Result{
@@ -90,15 +96,15 @@ func TestCrossoverOfTwoSettings(t *testing.T) {
 	if got := fmt.Sprint(Ranking{}.Crossovers(all)); got != want {
 		t.Errorf("got %s", got)
 	}
-	if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, "b overtakes a between theta 0.5 and 0.9 for fsync 2ms.") {
+	if got := rankedSummary(t, Ranking{}, all); !strings.Contains(oneLine(got), "and b at theta 0.9, at fsync 2ms (by 1.5×).") {
 		t.Error(got)
 	}
 }
 
-// At ops 1, the differences 8, 10, 12 give t = 8.7 with 2 degrees of freedom, so p = 0.0065. That is
-// below 0.05/2, but not below 0.05/10.
-func TestUnconfirmedCrossover(t *testing.T) {
-	for points, want := range map[int]string{2: "b overtakes a between ops 1 and 2.", 10: "b may overtake a between ops 1 and 2;"} { // order: independent cases
+// At ops 1, the differences 8, 10, 12 give t = 8.7 with 2 degrees of freedom, so p = 0.0065. The table marks that lead
+// however many values are swept, so it always makes a crossover.
+func TestMarkedLeadsMakeACrossover(t *testing.T) {
+	for _, points := range []int{2, 10} {
 		var all []*Result
 		for i := range points {
 			for seed := range 3 {
@@ -109,13 +115,13 @@ func TestUnconfirmedCrossover(t *testing.T) {
 				all = append(all, point("a", at, seed, 100, stats.NoInterval), point("b", at, seed, b, stats.NoInterval))
 			}
 		}
-		if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, want) || (len(Ranking{}.Crossovers(all)) == 1) != (points == 2) {
-			t.Errorf("want %s in\n%s", want, got)
+		if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, "a has the highest throughput at ops 1 (by 1.1×), and b ") || len(Ranking{}.Crossovers(all)) != 1 {
+			t.Errorf("crossovers %v in\n%s", Ranking{}.Crossovers(all), got)
 		}
 	}
 }
 
-// The hardest case is a real lead at one end and ties elsewhere. Without a correction, one of ten
+// The hardest case is a real lead at one end and ties elsewhere. If negligible differences counted, one of ten
 // ties would be a significant reversal in 1 − 0.975¹⁰ = 22% of sweeps.
 func TestFalseCrossoverRate(t *testing.T) {
 	const sweeps, points, seeds = 300, 11, 3
@@ -147,7 +153,7 @@ func TestCrossoverKeepsItsColumns(t *testing.T) {
 		}
 	}
 	got := strings.Join(strings.Fields(rankedSummary(t, Ranking{}, twoProtocols("ops", leads...))), " ")
-	for _, want := range []string{"protocol 1 ", " 17 18 ", " 40 ─", "of 40 columns", "b overtakes a between ops 17 and 18."} {
+	for _, want := range []string{"protocol 1 ", " 17 18 ", " 40 ─", "of 40 columns", "up to ops 17 (by up to 1.2×), and b from 18 on"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)
 		}
@@ -162,7 +168,7 @@ func TestManyCrossoversFitOneScreen(t *testing.T) {
 		all = append(all, point(name, `"ops":1`, 1, 300-10*float64(p), 1), point(name, `"ops":2`, 1, 100+10*float64(p), 1))
 	}
 	got := rankedSummary(t, Ranking{}, all)
-	if len(Ranking{}.Crossovers(all)) != 66 || strings.Count(got, "\n") > 24 || strings.Count(got, "overtakes") != 3 || !strings.Contains(got, "\np11 overtakes p0, ") {
+	if len(Ranking{}.Crossovers(all)) != 66 || strings.Count(got, "\n") > 24 || !strings.Contains(got, "p0 has the highest throughput at ops 1 (by 3%), and p11 at 2 (by 5%).") {
 		t.Error(got)
 	}
 }

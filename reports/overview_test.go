@@ -22,21 +22,22 @@ func TestOverviewAnswer(t *testing.T) {
 	run := overviewRun
 	const strong, weak = "serializable", "snapshot isolation"
 	for want, results := range map[string][]*Result{
-		"Two-phase locking (`2pl`) has a throughput of 500 txn/s.": {run("2pl", strong, 0, 500, 9)},
-		"Two-phase locking (`2pl`) has a throughput of 100–500 txn/s; the other protocols are weaker than serializable.": {
+		"The throughput under two-phase locking (`2pl`) is 500 txn/s.": {run("2pl", strong, 0, 500, 9)},
+		"The throughput under two-phase locking (`2pl`) ranges from 100 txn/s to 500 txn/s. The other protocols are weaker than serializable.": {
 			run("2pl", strong, 0, 500, 9), run("si", weak, 0, 700, 9), run("2pl", strong, 1, 100, 9), run("si", weak, 1, 700, 9),
 		},
-		"All of these protocols are weaker than serializable.":                                                       {run("rc", weak, 0, 500, 9), run("si", weak, 0, 700, 9)},
-		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols: 500 txn/s.": {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
-		"No serializable protocol has a statistically significant lead.":                                             {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
-		"Protocols are not ranked: the fastest run is too short or too variable for a confidence interval.": {
+		"Snapshot isolation (`si`) has the highest throughput: 700 txn/s, a lead of 1.4×. All of these protocols are weaker than serializable.": {run("rc", weak, 0, 500, 9), run("si", weak, 0, 700, 9)},
+		"Among serializable protocols, optimistic concurrency control (`occ`) has the highest throughput: 500 txn/s, a lead of 1.7×.":           {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
+		"No lead in throughput is significant.": {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
+		"Differences in throughput are untested: a confidence interval is missing.": {
 			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, stats.NoInterval),
 		},
-		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols for theta 0–1.": {
+		"Optimistic concurrency control (`occ`) has the highest throughput at theta 0 and 1, by up to 1.7×.": {
 			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("2pl", strong, 1, 30, 9), run("occ", strong, 1, 50, 9),
 		},
-		"Protocols `mvto` and `to` have the highest throughput among serializable protocols for theta 0.7–1, with no statistically significant difference between them. " +
-			"No serializable protocol has a statistically significant lead for theta 0–0.5.": {
+		"Timestamp ordering (`to`) and multiversion timestamp ordering (`mvto`) tie for the highest throughput at theta 0.7 and 1. " +
+			"At 0.8, two-phase locking (`2pl`), timestamp ordering (`to`) and multiversion timestamp ordering (`mvto`) share the lead. " +
+			"Up to 0.5, the protocols tie.": {
 			run("2pl", strong, 0, 500, 9), run("to", strong, 0, 501, 9), run("mvto", strong, 0, 499, 9),
 			run("2pl", strong, 0.5, 500, 9), run("to", strong, 0.5, 499, 9), run("mvto", strong, 0.5, 502, 9),
 			run("2pl", strong, 0.7, 200, 9), run("to", strong, 0.7, 400, 9), run("mvto", strong, 0.7, 399, 9),
@@ -65,21 +66,21 @@ func TestLeadersIncludeTheBest(t *testing.T) {
 			}
 		}
 		got := NewOverview(results).Answer
-		if len(got) != 2 || !strings.HasPrefix(got[level], "Protocols `2pl`, `mvto` and `to` have") || !strings.HasPrefix(got[1-level], "Protocols `mvto` and `to` have") {
+		if len(got) != 2 || !strings.Contains(got[level], "`2pl`") || strings.Contains(got[1-level], "`2pl`") {
 			t.Errorf("2pl is fastest for theta %d: %q", level, got)
 		}
 	}
 }
 
-func TestLeadCountsAreExact(t *testing.T) {
+func TestEveryLeadIsStated(t *testing.T) {
 	var results []*Result
 	for theta, rates := range [][]float64{{100, 400, 399}, {395, 400, 399}, {400, 100, 100}, {100, 400, 100}, {400, 100, 100}, {100, 400, 100}} {
 		for i, protocol := range []string{"2pl", "to", "mvto", "occ"} {
 			results = append(results, overviewRun(protocol, "serializable", float64(theta), append(rates, 10)[i], 9))
 		}
 	}
-	const want = "`mvto` and `to` (1 of 6); `2pl`, `mvto` and `to` (1 of 6); `2pl` (2 of 6); `to` (2 of 6)."
-	if got := NewOverview(results).Answer[0]; !strings.HasSuffix(got, want) {
+	const want = "Two-phase locking (`2pl`) has the highest throughput at theta 2 and 4 (by up to 4.0×), and timestamp ordering (`to`) at 3 and 5 (by up to 4.0×)."
+	if got := NewOverview(results).Answer[0]; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 }
@@ -103,13 +104,14 @@ func TestOverviewOfClasses(t *testing.T) {
 		all = append(all, run("oldest", seed, 40+seed, 9e8), run("youngest", seed, 4+seed, 2e8), run("spare-hit", seed, 3+seed, 4e8))
 	}
 	o := NewOverview(all)
-	const want = "Starvation in class `long`: best with `2pl victim=youngest` (5.0%, p99 200 ms), worst with `2pl victim=oldest` (41%, p99 900 ms). " +
+	const want = "Starvation in class `long`: best with two-phase locking (`2pl`, victim=youngest) at 5.0% and a p99 of 200 ms; " +
+		"worst with two-phase locking (`2pl`, victim=oldest) at 41% and a p99 of 900 ms. " +
 		"The lowest 2 rates do not differ significantly; p99 latency breaks the tie."
 	if got := strings.ReplaceAll(o.Answer[0], layout.NoBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	var b strings.Builder
-	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "Starvation in class long: best with 2pl victim=youngest") {
+	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "Starvation in class long: best with two-phase locking (2pl, victim=youngest)") {
 		t.Errorf("%v: %s", err, &b)
 	}
 	if k := o.Scenes[0].Entries[0].Class("long"); k == nil || k.P99NS.Mean == 0 || o.Scenes[0].Entries[0].Class("none") != nil {
@@ -128,7 +130,7 @@ func TestPairedSeeds(t *testing.T) {
 			})
 		}
 	}
-	const want = "Timestamp ordering (`to`) has the highest throughput among serializable protocols: 518 txn/s."
+	const want = "Timestamp ordering (`to`) has the highest throughput: 518 txn/s, a lead of 1.1×."
 	if got := strings.Join(NewOverview(all).Answer, " "); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}

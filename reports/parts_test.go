@@ -38,7 +38,7 @@ func TestPartsAreRankedLikeProtocols(t *testing.T) {
 	if got := entryNames(results); len(got) != 2 || !slices.Equal(got[0], want) || !slices.Equal(got[1], want) {
 		t.Errorf("scenes are %q, want %q for each number of clients", got, want)
 	}
-	if best := rank.Compare((rank.By{}), results).Configurations[0].Best(); best != want[0] {
+	if best := rank.Compare((rank.By{}), results).Configurations[0].Standing().Best(); best != want[0] {
 		t.Errorf("%q is best, want %q", best, want[0])
 	}
 	m := MeansOverSeeds(results)[1]

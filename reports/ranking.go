@@ -32,7 +32,7 @@ func (by Ranking) Metric() metric.Metric { return by.by.Metric() }
 // Crossovers returns the statistically significant crossovers among the results. Those that change which protocol
 // is best overall come first. docs/sweeps.md describes the test.
 func (by Ranking) Crossovers(results []*Result) []Crossover {
-	return rank.ConfirmedCrossovers(by.by, results)
+	return rank.StoredCrossovers(by.by, results)
 }
 
 // WriteAnswer writes the one-screen summary of the results, with the protocols ranked by the metric of this

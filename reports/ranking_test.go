@@ -41,7 +41,7 @@ func TestEqualCountsNeedSixSeeds(t *testing.T) {
 		a, b := point("a", `"ops":1`, seed, 100, 2), point("b", `"ops":1`, seed, 100, 2)
 		a.Attempts.Max, b.Attempts.Max = 2, 3
 		all = append(all, a, b)
-		if best := rank.Compare(rankedBy(t, "attempts_max").by, all).Configurations[0].Best(); (best == "a") != (seed == 6) {
+		if best := rank.Compare(rankedBy(t, "attempts_max").by, all).Configurations[0].Standing().Best(); (best == "a") != (seed == 6) {
 			t.Errorf("%q is best with %d seeds", best, seed)
 		}
 	}

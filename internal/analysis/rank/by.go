@@ -11,6 +11,14 @@ import (
 // By is the metric by which variants are ranked. The zero value ranks by throughput.
 type By struct{ chosen metric.Metric }
 
+// The rankings by the four main metrics.
+var (
+	ByThroughput = By{}
+	ByAbortRate  = By{result.AbortRateMetric.Metric}
+	ByP99        = By{result.P99Metric.Metric}
+	ByStarved    = By{result.StarvedMetric.Metric}
+)
+
 // Parse returns the ranking by a metric such as p99 or long.starved. It also accepts the abort reasons
 // and counters that occur in results.
 func Parse(name string, results []*result.Result) (By, error) {

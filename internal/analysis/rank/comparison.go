@@ -67,7 +67,7 @@ func Arrange(by By, results []*result.Result) *Comparison {
 			c.Configurations = append(c.Configurations, Configuration{Values: values})
 		}
 		conf := &c.Configurations[at[key]]
-		v.ID = protocol + parts.Label(c.Varies, v.Runs[0].Setting)
+		v.ID, v.Details = protocol+parts.Label(c.Varies, v.Runs[0].Setting), parts.Labels(c.Varies, v.Runs[0].Setting)
 		if v.Name = v.ID; v.UpperBound() {
 			v.ID += runset.UpperBoundSuffix
 		}
@@ -81,9 +81,10 @@ func Arrange(by By, results []*result.Result) *Comparison {
 			if t == "retry" { // the others' values need no name
 				value = t + "=" + value
 			}
-			v.ID, v.Name = v.ID+" "+value, v.Name+" "+value
+			v.ID, v.Name, v.Details = v.ID+" "+value, v.Name+" "+value, append(v.Details, value)
 		}
 		v.PlainName, v.Name = v.Name, v.Name+c.Qualifier(v.Runs[0])
+		v.Details = append(v.Details, c.Qualifiers(v.Runs[0])...)
 		conf.Variants = append(conf.Variants, v)
 	}
 	c.shareBaselines()

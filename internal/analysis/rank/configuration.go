@@ -67,9 +67,8 @@ func (conf *Configuration) InRankOrder() []Variant {
 	return append(conf.ByRank(true), conf.ByRank(false)...)
 }
 
-// Contenders returns the main variants to compare, best first, for output that cannot show every variant. These
-// are the serializable variants or, if there are none, the weaker ones. Variants without isolation are returned
-// only if there are no others.
+// Contenders returns the variants that compete for the lead, best first. These are the serializable variants or, if
+// there are none, the weaker ones. Variants without isolation are returned only if there are no others.
 func (conf *Configuration) Contenders() []Variant {
 	if strong := conf.ByRank(true); len(strong) > 0 {
 		return strong
@@ -80,44 +79,3 @@ func (conf *Configuration) Contenders() []Variant {
 	}
 	return weak
 }
-
-// Best names the serializable variant that is significantly better than all others, or returns "".
-func (conf *Configuration) Best() string { return Winner(conf.ByRank(true)) }
-
-// Winner names the first of several variants if it is significantly better than all others, and
-// otherwise returns "".
-func Winner(all []Variant) string {
-	if len(all) < 2 {
-		return ""
-	}
-	for i := range all[1:] {
-		if !all[0].Beats(&all[1+i]) {
-			return ""
-		}
-	}
-	return all[0].Name
-}
-
-// Leaders returns the sorted names of the serializable variants that are not significantly worse than the
-// top-ranked one. It returns nil if no variant is significantly worse, or if the top-ranked variant has no
-// confidence interval.
-func (conf *Configuration) Leaders() []string {
-	all := conf.ByRank(true)
-	if len(all) < 2 || !all[0].Value.Known() {
-		return nil
-	}
-	var names []string
-	for i := range all {
-		if !all[0].Beats(&all[i]) {
-			names = append(names, all[i].Name)
-		}
-	}
-	if len(names) == len(all) {
-		return nil
-	}
-	slices.Sort(names)
-	return names
-}
-
-// Testable reports whether the best value has a confidence interval.
-func (conf *Configuration) Testable() bool { return conf.Contenders()[0].Value.Known() }

@@ -8,7 +8,7 @@ import (
 )
 
 func contender(name, promised string, mean, half float64) Variant {
-	r := &result.Result{}
+	r := &result.Result{Verdict: result.VerdictOK}
 	r.Isolation.Promised = promised
 	return Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: mean, Half: half}}
 }
@@ -37,7 +37,7 @@ func TestBest(t *testing.T) {
 		{"the first is unsteady", []Variant{unsteady(300), contender("b", "serializable", 100, 4)}, ""},
 		{"nobody to beat", []Variant{contender("a", "serializable", 90, 4), weak}, ""},
 	} {
-		if got := (&Configuration{Variants: c.all}).Best(); got != c.best {
+		if got := (&Configuration{Variants: c.all}).Standing().Best(); got != c.best {
 			t.Errorf("%s: %q is best, want %q", c.name, got, c.best)
 		}
 	}

@@ -8,10 +8,18 @@
 //
 // A part is a setting that, like the protocol, selects a component of the transaction system, such as its commit
 // protocol. Variants are compared only within a configuration, and serializable ones only with each other. A
-// variant is not ranked if a run collapsed (it stopped making progress or had a growing backlog), if the metric
-// is undefined, or if the variant guarantees no isolation. Tests are paired by seed if there are several seeds,
-// and otherwise use the runs' own confidence intervals. docs/sweeps.md describes them.
+// variant is not ranked if a run collapsed (it stopped making progress or had a growing backlog) or failed, if the
+// metric is undefined, or if the variant guarantees no isolation.
 //
-// The package also finds crossovers, main overheads and the recommended fix. It returns typed values,
-// and no text except the names of variants; package ranktext puts them into words.
+// There is one test, [Variant.Beats], and everything else derives from it:
+//
+//	Variant.Beats ─┬─► Standing of a configuration ─┬─► the marks of a table
+//	               │                                └─► Conclusion ─► sentences
+//	               └─► Crossover of two variants
+//
+// A lead must be statistically significant, and not negligible. The test is paired by seed if there are several seeds,
+// and otherwise uses the runs' own confidence intervals. docs/sweeps.md describes it.
+//
+// The package also finds main overheads and the recommended fix. It returns typed values, and no text except the names
+// of variants; package ranktext puts them into words.
 package rank

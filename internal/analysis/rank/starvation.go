@@ -30,9 +30,9 @@ type StarvationRange struct {
 	Tied          int // the number of variants whose starved share does not differ significantly from the lowest
 }
 
-// VariantOutcome is the outcome of a class under the named variant.
+// VariantOutcome is the outcome of a class under a variant.
 type VariantOutcome struct {
-	Variant string
+	Variant *Variant
 	ClassOutcome
 }
 
@@ -55,7 +55,7 @@ func (c *Comparison) StarvationRange() *StarvationRange {
 	}
 	var all []VariantOutcome
 	for _, v := range in.Contenders() {
-		all = append(all, VariantOutcome{v.Name, v.class(class)})
+		all = append(all, VariantOutcome{&v, v.class(class)})
 	}
 	slices.SortStableFunc(all, func(x, y VariantOutcome) int { return cmp.Compare(x.Starved.Mean, y.Starved.Mean) })
 	below := func(x, y result.Interval) bool { return x.Known() && y.Known() && x.Mean+x.Half < y.Mean-y.Half }

@@ -16,6 +16,7 @@ type Variant struct {
 	PlainName string // its protocol, parts and parameters
 	Name      string // PlainName with qualifiers, for display; unique within a configuration
 	Runs      []*result.Result
+	Details   []string // what distinguishes it from its protocol's name: parts, parameters and qualifiers
 
 	By        By
 	Value     result.Interval   // the mean of the ranking's metric
@@ -99,6 +100,11 @@ func (v *Variant) Serializable() bool {
 // UpperBound reports whether the protocol guarantees no isolation.
 func (v *Variant) UpperBound() bool { return v.Runs[0].UpperBound() }
 
+// among reports whether one of the variants has v's name.
+func (v *Variant) among(variants []Variant) bool {
+	return slices.ContainsFunc(variants, func(o Variant) bool { return o.Name == v.Name })
+}
+
 func (v *Variant) faulted() bool { return slices.ContainsFunc(v.Runs, (*result.Result).Faulted) }
 
 // Exclusion is the reason why a variant is not ranked.
@@ -111,6 +117,7 @@ const (
 	NoPeak                // no load is stable and meets the condition of the search for its peak
 	Undefined             // the metric is undefined in a run
 	NoIsolation           // the protocol guarantees no isolation
+	Failed                // a run failed a check, or reached a limit
 )
 
 // Exclusion returns the reason why v is not ranked, if there is one.
@@ -124,6 +131,8 @@ func (v *Variant) Exclusion() Exclusion {
 		return Undefined
 	case v.UpperBound():
 		return NoIsolation
+	case slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }):
+		return Failed
 	default:
 		return NotExcluded
 	}

@@ -72,15 +72,19 @@ func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
 // Qualifier returns the suffix for the name of a protocol that runs stored procedures, or replicates asynchronously,
 // while others do not. Otherwise it returns "".
 func (s *Set) Qualifier(r *result.Result) string {
-	var all []string
+	if all := s.Qualifiers(r); all != nil {
+		return " (" + strings.Join(all, ", ") + ")"
+	}
+	return ""
+}
+
+// Qualifiers returns the items of Qualifier.
+func (s *Set) Qualifiers(r *result.Result) (all []string) {
 	if s.mixesLogic && r.Setting("logic") == "node" {
 		all = append(all, StoredProcedures)
 	}
 	if s.mixesDurability && r.RegionLoss != nil {
 		all = append(all, "async")
 	}
-	if all == nil {
-		return ""
-	}
-	return " (" + strings.Join(all, ", ") + ")"
+	return all
 }

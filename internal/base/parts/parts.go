@@ -13,15 +13,23 @@ func Is(setting string) bool { return slices.Contains(All, setting) }
 
 // Label returns what follows a protocol's name to identify its parts, such as " parallel buffered".
 // It has the value of each setting that varies.
-func Label(varies func(setting string) bool, value func(setting string) string) string {
-	label := ""
-	for _, part := range All {
-		if !varies(part) || value(part) == "" { // a system has its own
-			continue
-		}
-		if label += " " + value(part); value(part) == "default" {
-			label += "-" + part
-		}
+func Label(varies func(setting string) bool, value func(setting string) string) (label string) {
+	for _, part := range Labels(varies, value) {
+		label += " " + part
 	}
 	return label
+}
+
+// Labels returns the words of Label.
+func Labels(varies func(setting string) bool, value func(setting string) string) (labels []string) {
+	for _, part := range All {
+		switch {
+		case !varies(part) || value(part) == "": // a system has its own
+		case value(part) == "default":
+			labels = append(labels, "default-"+part)
+		default:
+			labels = append(labels, value(part))
+		}
+	}
+	return labels
 }

@@ -17,8 +17,8 @@ import (
 
 const (
 	alpha = 0.05
-	// tieScore is the score of a lead of 2%. A smaller lead is a tie, however significant.
-	tieScore = 0.01
+	// tieScore is the score of the largest negligible lead.
+	tieScore = rank.NegligibleRatio / 2
 )
 
 // comparison compares two variants on the same seeds.
@@ -100,8 +100,24 @@ func (c *comparison) undefined() bool {
 
 // leads reports whether a's lead exceeds a tie, and is significant at the given level.
 func (c *comparison) leads(level float64) bool {
-	return c.a.Ranked() && !c.undefined() && c.score() > tieScore && c.pValue() <= level
+	return isRanked(c.a) && !c.undefined() && c.score() > tieScore && !c.negligible() && c.pValue() <= level
 }
+
+// negligible reports whether both variants are ranked, and so close that they tie in every ranking.
+func (c *comparison) negligible() bool {
+	return isRanked(c.a) && isRanked(c.b) && c.a.By.Negligible(c.a.Value.Mean, c.b.Value.Mean)
+}
+
+// exclusionOf is like v.Exclusion, but ranks a variant with a failed run. An analysis reports such runs itself; see
+// misbehaviour.
+func exclusionOf(v *rank.Variant) rank.Exclusion {
+	if e := v.Exclusion(); e != rank.Failed {
+		return e
+	}
+	return rank.NotExcluded
+}
+
+func isRanked(v *rank.Variant) bool { return exclusionOf(v) == rank.NotExcluded }
 
 // ratio returns the factor by which a is better. deviation is a lower bound on that of the scores, for samples that
 // are too small to estimate their own.
@@ -113,7 +129,7 @@ func (c *comparison) ratio(deviation float64) sensreport.Ratio {
 	}
 	n, score := len(c.scores), c.score()
 	value := of(score)
-	if x, y := c.a.Value.Mean, c.b.Value.Mean; c.a.Ranked() && c.b.Ranked() && x > 0 && y > 0 { // as simulate run shows it
+	if x, y := c.a.Value.Mean, c.b.Value.Mean; isRanked(c.a) && isRanked(c.b) && x > 0 && y > 0 { // as simulate run shows it
 		if c.a.By.Sign() < 0 {
 			x, y = y, x
 		}

@@ -52,7 +52,7 @@ func (q *question) chooseWindows() error {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 		if full.score() > tieScore && short.score() > -largeScore {
 			*f = tie(full)
-		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() {
+		} else if max(short.score(), full.score()) > -largeScore || isRanked(short.a) != isRanked(full.a) || full.b.Unsteady() {
 			t.confirmation = fresh
 		}
 	})

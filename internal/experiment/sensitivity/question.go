@@ -132,7 +132,7 @@ func (q *question) rank() error {
 	}
 	slices.SortStableFunc(q.order, func(i, j int) int {
 		a, b := variants[i], variants[j]
-		return cmp.Or(cmp.Compare(a.Exclusion(), b.Exclusion()), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
+		return cmp.Or(cmp.Compare(exclusionOf(a), exclusionOf(b)), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
 	})
 	// A protocol without isolation is not ranked, and cannot win.
 	ranked := slices.DeleteFunc(slices.Clone(q.order), func(i int) bool { return variants[i].UpperBound() })
@@ -272,7 +272,7 @@ func tie(c *comparison) finding {
 	reason := c.a.Name + " and " + c.b.Name + " do not differ significantly"
 	if c.undefined() {
 		reason = c.a.By.Metric().String() + " is undefined"
-	} else if !c.a.Ranked() && !c.b.Ranked() {
+	} else if !isRanked(c.a) && !isRanked(c.b) {
 		reason = "neither " + c.a.Name + " nor " + c.b.Name + " makes steady progress"
 	}
 	return finding{state: undecided, reason: reason}

@@ -76,7 +76,7 @@ func isUnlimited(c spec.Change, value string) bool {
 
 // thresholdAlong brackets the change of order with the significant leads, and interpolates the scores within.
 func (q *question) thresholdAlong(path []step, p pair, t *trial) *sensreport.Threshold {
-	var points [][2]*rank.Variant
+	var points []*comparison
 	var scores []float64
 	for i, s := range path {
 		var c *comparison
@@ -85,9 +85,9 @@ func (q *question) thresholdAlong(path []step, p pair, t *trial) *sensreport.Thr
 		} else {
 			c = q.screening(s.trial, p)
 		}
-		points, scores = append(points, [2]*rank.Variant{c.a, c.b}), append(scores, c.score())
+		points, scores = append(points, c), append(scores, c.score())
 	}
-	from, to := rank.CrossoverAlong(points)
+	from, to := bracket(points)
 	name := func(i int) string {
 		if isUnlimited(t.Changes[0], path[i].value) {
 			return "unlimited"
@@ -105,4 +105,18 @@ func (q *question) thresholdAlong(path []step, p pair, t *trial) *sensreport.Thr
 		threshold.Estimate = quantity.Interpolate(before, after, share)
 	}
 	return threshold
+}
+
+// bracket returns the indexes of the points on either side of the change of order. The first row is known to lead at
+// the first point, and the second row at the last. Each end moves inwards while the same row still leads.
+func bracket(points []*comparison) (from, to int) {
+	const level = alpha / 2 // either row may lead
+	from, to = 0, len(points)-1
+	for from+1 < to && points[from+1].leads(level) {
+		from++
+	}
+	for to-1 > from && points[to-1].swapped().leads(level) {
+		to--
+	}
+	return from, to
 }

@@ -21,24 +21,27 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 	g := runtext.LabelledTable(append([]string{"protocol"}, c.Swept...), c.By.Metric().String(), prose.CIHead, "rank")
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
-		best := conf.Best()
+		standing := conf.Standing()
 		for j, v := range conf.InRankOrder() {
 			half, place := "–", strconv.Itoa(j+1)
 			if v.Value.Known() {
 				half = "±" + ranktext.FormatCell(c.By, v.Value.Half)
 			}
-			switch {
-			case !v.Ranked():
+			switch standing.Mark(&v) {
+			case rank.MarkUnranked:
 				place = ranktext.ExclusionText(&v)
-			case !v.Serializable():
-				place = "weaker"
-			case v.Name == best:
+			case rank.MarkBest:
 				place = p.Style.Good("best")
+			case rank.MarkShared:
+				place = "shared"
+			case rank.MarkWeaker:
+				place = "weaker"
+			case rank.MarkBehind, rank.MarkLevel:
 			}
 			g.Add(slices.Concat([]string{v.Name}, conf.Texts(), []string{ranktext.ValueText(&v), half, place})...)
 		}
 	}
-	notes := []string{"best: statistically significant lead; weaker: " + ranktext.WeakerHeading}
+	notes := []string{"best: significant lead; shared: tie for the lead; weaker: " + ranktext.WeakerHeading}
 	for _, note := range ranktext.Caveats(c, nil) {
 		notes = append(notes, strings.ReplaceAll(note, "`", ""))
 	}
@@ -47,16 +50,12 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 
 // crossoverTable lists every crossover.
 func crossoverTable(c *rank.Comparison, p prose.Printer) string {
-	g := &layout.Table{Heads: []string{"protocol", "overtakes", "confirmed", "between"}, Names: 3, Prose: 1}
+	g := &layout.Table{Heads: []string{"protocol", "overtakes", "between"}, Names: 2, Prose: 1}
 	for _, x := range c.Crossovers() {
-		confirmed := "yes"
-		if x.Tentative {
-			confirmed = "no"
-		}
-		g.Add(x.Winner, x.Overtaken, confirmed, ranktext.Bracket(c, &x))
+		g.Add(x.Winner, x.Overtaken, ranktext.Bracket(c, &x))
 	}
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return p.Titled("Crossovers in "+c.By.Metric().Title(), g, "confirmed: significant after correcting for the number of values compared")
+	return p.Titled("Crossovers in "+c.By.Metric().Title(), g)
 }

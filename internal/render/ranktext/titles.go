@@ -2,13 +2,12 @@ package ranktext
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
+	"interleave/reports/result"
 )
 
 // Title names a configuration by its values.
@@ -36,45 +35,22 @@ func settingsTitle(values []runset.Value, naming label.Naming) string {
 	return strings.Join(items, ", ")
 }
 
-// scope names consecutive configurations, as in " for uniform keys and theta 0.6–1.2". It is "" if
-// nothing is swept.
-func scope(c *rank.Comparison, confs ...*rank.Configuration) string {
-	if len(c.Configurations) == 1 {
+// scope names a configuration, as in " for theta 0.6". It is "" if nothing is swept.
+func scope(c *rank.Comparison, conf *rank.Configuration) string {
+	switch {
+	case len(c.Configurations) == 1:
 		return ""
+	case len(c.Swept) == 1 && conf.Values[0].Zipfian() && onlyZipfianSkew(c):
+		return " for theta " + conf.Values[0].Keys.Theta
+	default:
+		return " for " + Title(conf)
 	}
-	var names []string
-	if len(c.Swept) > 1 {
-		if len(confs) == len(c.Configurations) {
-			return " across all " + strconv.Itoa(len(confs)) + " configurations"
-		}
-		for _, conf := range confs {
-			names = append(names, Title(conf))
-		}
-		return " for " + strings.Join(names, " and for ")
-	}
-	for i := 0; i < len(confs); {
-		first, upTo := confs[i].Values[0], ""
-		for i++; i < len(confs); i++ {
-			next := confs[i].Values[0].Position()
-			if next.Prefix != first.Position().Prefix {
-				break
-			}
-			upTo = "–" + next.Number
-		}
-		span := first
-		span.Text, span.Keys.Theta = first.Text+upTo, first.Keys.Theta+upTo
-		if first.Zipfian() && onlyZipfianSkew(c) {
-			names = append(names, "theta "+span.Keys.Theta)
-		} else {
-			names = append(names, settingsTitle([]runset.Value{span}, label.Current))
-		}
-	}
-	return " for " + prose.JoinAnd(names)
 }
 
-// onlyZipfianSkew reports whether theta alone identifies a configuration in a sweep of one setting.
+// onlyZipfianSkew reports whether theta alone identifies a key distribution among the results.
 func onlyZipfianSkew(c *rank.Comparison) bool {
-	return !slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool {
-		return conf.Values[0].Text != "uniform" && !conf.Values[0].Zipfian()
+	return !slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+		keys := runset.ValueOf(r, "distribution")
+		return keys.Text != "uniform" && !keys.Zipfian()
 	})
 }

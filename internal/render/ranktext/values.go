@@ -71,6 +71,8 @@ func ExclusionText(v *rank.Variant) string {
 		return "undefined"
 	case rank.NoIsolation:
 		return "unranked"
+	case rank.Failed:
+		return "failed"
 	default:
 		return ""
 	}

@@ -29,7 +29,7 @@ func (w *bodyWriter) bars(room int) string {
 		if len(w.Configurations) > 1 {
 			b.WriteString(ranktext.Title(conf) + "\n")
 		}
-		strong, weak, best := conf.ByRank(true), conf.ByRank(false), conf.Best()
+		strong, weak, best := conf.ByRank(true), conf.ByRank(false), conf.Standing().Best()
 		shown, also, top := strong, "", &conf.Contenders()[0]
 		if len(strong)+len(weak)+4 > room {
 			shown = strong[:min(len(strong), max(1, room-9))] // the headings and the lists take up to nine lines
@@ -48,7 +48,7 @@ func (w *bodyWriter) bars(room int) string {
 			b.WriteString(w.Style.Faint(ranktext.WeakerHeading) + "\n")
 			listed = append(listed, weak...)
 			for j := range weak {
-				b.WriteString(rows.line(&weak[j], top, false))
+				b.WriteString(rows.line(&weak[j], top, weak[j].Name == best))
 			}
 		}
 	}

@@ -66,7 +66,15 @@ func (s *screen) faultSummary() string {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
 	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),
-		s.Sentences(ranktext.Crossovers(planned.Comparison, planned.Crossovers(), s.Wording)), remarks+planned.closingRemarks(failures == "", fullDetail))
+		s.Sentences(changingLead(faulted)), remarks+planned.closingRemarks(failures == "", fullDetail))
+}
+
+// changingLead returns the conclusion if the lead changes hands, and otherwise nil.
+func changingLead(c *rank.Comparison) []string {
+	if conclusion := c.Conclusion(); len(conclusion.SoleLeads()) > 1 {
+		return ranktext.Headline(conclusion)
+	}
+	return nil
 }
 
 func dropColumn(g *layout.Table, column int) {

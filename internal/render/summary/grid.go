@@ -12,8 +12,8 @@ import (
 	"interleave/internal/render/ranktext"
 )
 
-// tie is the cell of a configuration in which no protocol has a significant lead.
-const tie = "tie"
+// These are the short and the long cell of a configuration in which no protocol beats all others.
+const tie, noLeader = "tie", "no single leader"
 
 // gridCell is the outcome of a configuration in two forms: short for a grid cell, and long for a table row.
 type gridCell struct{ short, long string }
@@ -28,18 +28,19 @@ func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) g
 		several, weak = several || len(rivals) > 1, weak || !rivals[0].Serializable()
 	}
 	best := func(conf *rank.Configuration) gridCell {
-		rivals := conf.Contenders()
-		switch name := rank.Winner(rivals); {
-		case rivals[0].Undefined:
+		switch s, top := conf.Standing(), conf.Contenders()[0]; {
+		case s.Best() != "":
+			return gridCell{s.Best(), s.Best()}
+		case top.Undefined:
 			return gridCell{"–", "undefined"}
-		case !w.By.Default() && !conf.Testable() && !rivals[0].Unsteady():
-			return gridCell{"untested", "untested"}
-		case name != "":
-			return gridCell{name, name}
-		case rivals[0].Unsteady():
+		case top.Unsteady():
 			return gridCell{prose.UnsteadyMark, "not in steady state"}
+		case s.Outcome == rank.Untested:
+			return gridCell{"untested", "untested"}
+		case s.Outcome == rank.Uncontested || s.Outcome == rank.Unranked:
+			return gridCell{"–", "not compared"}
 		default:
-			return gridCell{tie, "no significant lead"}
+			return gridCell{tie, noLeader}
 		}
 	}
 	rate := func(conf *rank.Configuration) gridCell {
@@ -68,7 +69,7 @@ func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) g
 func (w *bodyWriter) grid(room int) string {
 	title, cell, ranking := w.gridCells()
 	if ranking {
-		title += " (" + tie + ": no significant lead)"
+		title += " (" + tie + ": " + noLeader + ")"
 	}
 	cells := map[[2]runset.Value]string{}
 	var rows, cols []runset.Value

@@ -42,11 +42,11 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
 	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
 	ranked := s.Applicable()
-	crossovers := ranktext.Crossovers(ranked, ranked.Crossovers(), wording)
 	if s.Faulted() && s.By.Default() {
-		n.Headline = append(ranktext.Unavailability(s.Comparison), crossovers...)
+		n.Headline = append(ranktext.Unavailability(s.Comparison), changingLead(s.OnlyFaulted())...)
 	} else {
-		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked), crossovers, ranktext.Caveats(ranked, wording), ranktext.Overheads(ranked))
+		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
+			ranktext.Caveats(ranked, wording), ranktext.Overheads(ranked))
 	}
 	n.Headline = slices.Concat(s.runs.Uncommitted(), n.Headline, s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
 	if worst, class := s.WorstStarvation(); worst != nil {

@@ -30,25 +30,30 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		return err
 	}
 	s := newScreen(all.Applicable(), all.Printer)
-	form := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}
+	form, conclusion := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
-	findings := s.Sentences(slices.Concat(ranktext.PeakCaveats(s.Comparison), ranktext.Crossovers(s.Comparison, form.crossovers, s.Wording), ranktext.Caveats(s.Comparison, s.Wording)))
+	findings := s.Sentences(slices.Concat(ranktext.PeakCaveats(s.Comparison), ranktext.Caveats(s.Comparison, s.Wording)))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := newScreen(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := func(s *screen, level detail) string {
 		return prose.Sections(findings, s.remarks(failures == "", level))
 	}
-	body := form.body(max(minBodyLines, prose.ScreenLines-strings.Count(heading+remarks(plain, briefAll), "\n")-2)) // blank lines
-	sentences := ranktext.ClassStarvation(s.Comparison)
-	if !body.hasRanking && ranktext.WithoutRanking(s.Comparison) == "" {
-		sentences = append(sentences, ranktext.Headline(s.Comparison)...)
+	room := prose.ScreenLines - strings.Count(heading+remarks(plain, briefAll), "\n") - 2 // blank lines
+	body, headline := form.body(max(minBodyLines, room)), ""
+	// Bars show every lead at a glance, unless the lead changes hands.
+	if conclusion.Contested() && (!body.isBars || len(conclusion.SoleLeads()) > 1) {
+		headline = s.Sentences(ranktext.Headline(conclusion))
+		if !body.isBars {
+			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
+		}
 	}
+	sentences := slices.Concat(ranktext.ClassStarvation(s.Comparison), ranktext.SweptPeaks(s.Comparison))
 	if !body.hasOverhead {
 		sentences = append(sentences, ranktext.Overheads(s.Comparison)...)
 	}
-	// To fit the screen, shorten the remarks first, then the headline.
+	// To fit the screen, shorten the remarks first, then the sentences. The conclusion stays whole.
 	level := fullDetail
-	for strings.Count(prose.Sections(heading, s.Sentences(sentences), body.text, remarks(plain, level)), "\n") > prose.ScreenLines {
+	for strings.Count(prose.Sections(heading, headline+s.Sentences(sentences), body.text, remarks(plain, level)), "\n") > prose.ScreenLines {
 		if level < briefAll {
 			level++
 			continue
@@ -58,7 +63,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		}
 		sentences, level = sentences[:len(sentences)-1], fullDetail
 	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, s.Sentences(sentences), body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), remarks(s, level)))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, headline+s.Sentences(sentences), body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), remarks(s, level)))
 	return err
 }
 
@@ -72,11 +77,11 @@ const (
 	briefAll
 )
 
-// summaryBody is the bar chart or table of a summary. If it does not show the ranking or the main overheads, the
-// headline states them instead.
+// summaryBody is the bar chart or table of a summary. If it does not show the main overheads, a sentence states them
+// instead.
 type summaryBody struct {
-	text                    string
-	hasRanking, hasOverhead bool
+	text                string
+	isBars, hasOverhead bool
 }
 
 // bodyWriter lays out the ranking itself, as bars or as a table.
@@ -95,11 +100,19 @@ func (w *bodyWriter) body(room int) summaryBody {
 	case len(w.Swept) == 0:
 		bars.text = w.bars(room)
 		return bars
-	case len(w.Swept) == 1:
+	default:
+		return w.condensed(room)
+	}
+}
+
+// condensed returns a table with less detail than the bars of a sweep.
+func (w *bodyWriter) condensed(room int) summaryBody {
+	switch len(w.Swept) {
+	case 1:
 		return w.table(room)
-	case len(w.Swept) == 2:
+	case 2:
 		return summaryBody{text: w.grid(room)}
 	default:
-		return summaryBody{text: w.leadCounts(), hasRanking: ranktext.Peaks(w.Comparison) == nil}
+		return summaryBody{text: w.leadCounts()}
 	}
 }

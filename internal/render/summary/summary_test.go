@@ -15,7 +15,7 @@ func TestLeaderTablesUseWords(t *testing.T) {
 	configuration := func(ops, keys string, means ...float64) rank.Configuration {
 		conf := rank.Configuration{Values: []runset.Value{{Setting: "ops", Text: ops}, {Setting: "keys", Text: keys}}}
 		for i, name := range []string{"to", "2pl"} {
-			r := &result.Result{Isolation: result.Isolation{Promised: "serializable"}}
+			r := &result.Result{Verdict: result.VerdictOK, Isolation: result.Isolation{Promised: "serializable"}}
 			conf.Variants = append(conf.Variants, rank.Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: means[i], Half: 1}})
 		}
 		return conf
@@ -26,7 +26,7 @@ func TestLeaderTablesUseWords(t *testing.T) {
 	}}
 	w.Configurations[1].Variants[0].Runs[0].Unsteady = "too short"
 	for text, want := range map[string]string{
-		w.leadCounts(): "no significant lead 1 not in steady state 1 to 1",
+		w.leadCounts(): "no single leader 1 not in steady state 1 to 1",
 		w.grid(20):     "1 tie ~ 4 to",
 	} {
 		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {

@@ -68,11 +68,11 @@ func (w *bodyWriter) chooseRows(most int) []rank.Variant {
 		return append(strong, weak...)
 	}
 	if len(strong) == 0 {
-		return weak[:most]
+		strong = weak
 	}
 	var best []string
 	for i := range w.Configurations {
-		best = append(best, w.Configurations[i].Best())
+		best = append(best, w.Configurations[i].Standing().Best())
 	}
 	for i := len(strong) - 1; i >= 0 && len(strong) > most; i-- {
 		if !slices.Contains(best, strong[i].Name) {
@@ -129,6 +129,10 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 	if overhead {
 		g.Heads, g.Prose = append(g.Heads, "main overhead"), 1
 	}
+	var best []string
+	for i := range confs {
+		best = append(best, confs[i].Standing().Best())
+	}
 	for i, p := range order {
 		if !p.Serializable() && (i == 0 || order[i-1].Serializable()) {
 			g.Add(w.Style.Faint(ranktext.WeakerHeading))
@@ -139,7 +143,7 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 			if v := confs[j].Variant(p.Name); v != nil {
 				cell = ranktext.ValueCell(v)
 			}
-			if confs[j].Best() == p.Name {
+			if best[j] == p.Name {
 				cell = w.Style.Good("best " + cell)
 			}
 			cells = append(cells, cell)

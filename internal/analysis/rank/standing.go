@@ -1,0 +1,125 @@
+package rank
+
+import (
+	"math"
+	"slices"
+)
+
+// Outcome says whether any variant of a configuration leads the others.
+type Outcome int
+
+// The outcomes.
+const (
+	Uncontested Outcome = iota // there are no two variants to compare
+	Unranked                   // no variant is ranked
+	Untested                   // a confidence interval that the test needs is missing
+	Tie                        // all differences from the best value are negligible
+	Undecided                  // the values differ, but no variant or group has a significant lead
+	Decided                    // one variant leads, or several share the lead
+)
+
+// Standing is the outcome of the tests in one configuration. The marks of every table and the sentences of every
+// conclusion derive from it, and from no other test.
+type Standing struct {
+	*Configuration
+	Outcome Outcome
+	// Leaders holds the variant with the best value, followed by those that it does not beat. It is empty unless the
+	// outcome is Decided.
+	Leaders []Variant
+	Others  []Variant // the remaining contenders, best first
+}
+
+// Standing tests the contender with the best value against each of the others.
+func (conf *Configuration) Standing() Standing {
+	all := conf.Contenders()
+	s := Standing{Configuration: conf, Others: all}
+	rivals := slices.DeleteFunc(slices.Clone(all), func(v Variant) bool { return !v.competes() })
+	switch {
+	case len(all) > 0 && !all[0].Ranked() && all[0].Exclusion() != NoIsolation:
+		s.Outcome = Unranked
+	case len(rivals) > 1:
+		var leaders int
+		s.Outcome, leaders = outcomeOf(rivals)
+		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
+	}
+	return s
+}
+
+// outcomeOf returns the outcome among two or more variants in rank order, and the number of leaders.
+func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
+	top := &rivals[0]
+	if !top.Value.Known() {
+		return Untested, 0
+	}
+	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
+	differs := func(v Variant) bool { return !top.By.Negligible(top.Value.Mean, v.Value.Mean) }
+	switch n := len(level); {
+	case slices.ContainsFunc(level, func(v Variant) bool { return differs(v) && !v.Value.Known() }):
+		return Untested, 0
+	case n == len(rivals) && !slices.ContainsFunc(level, differs):
+		return Tie, 0
+	case n == len(rivals):
+		return Undecided, 0
+	case level[n-1].Name != rivals[n-1].Name: // a noisy variant cannot share the lead from behind a beaten one
+		return Undecided, 0
+	default:
+		return Decided, n
+	}
+}
+
+// Best returns the name of the variant that beats all other contenders, or "".
+func (s Standing) Best() string {
+	if len(s.Leaders) != 1 {
+		return ""
+	}
+	return s.Leaders[0].Name
+}
+
+// Mark is the place of a variant in a standing.
+type Mark string
+
+// The marks.
+const (
+	MarkBest     Mark = "best"     // it beats all other contenders
+	MarkShared   Mark = "shared"   // it shares the lead
+	MarkBehind   Mark = "behind"   // another variant leads, and beats it
+	MarkLevel    Mark = "level"    // no variant leads
+	MarkWeaker   Mark = "weaker"   // it is not compared with the contenders, which guarantee more isolation
+	MarkUnranked Mark = "unranked" // Variant.Exclusion gives the reason
+)
+
+// Mark returns the place of v, which is a variant of the configuration.
+func (s Standing) Mark(v *Variant) Mark {
+	switch {
+	case !v.Ranked():
+		return MarkUnranked
+	case s.Best() == v.Name:
+		return MarkBest
+	case v.among(s.Leaders):
+		return MarkShared
+	case !v.among(s.Others):
+		return MarkWeaker
+	case s.Outcome == Decided:
+		return MarkBehind
+	default:
+		return MarkLevel
+	}
+}
+
+// Margin is the size of a lead over the runner-up.
+type Margin struct {
+	Difference float64 // in the unit of the metric
+	Factor     float64 // the larger value over the smaller; 0 unless both are positive
+}
+
+// Margin returns the size of the lead. ok is false if there is no lead, or if no other contender is ranked.
+func (s Standing) Margin() (m Margin, ok bool) {
+	if s.Outcome != Decided || !s.Others[0].Ranked() {
+		return Margin{}, false
+	}
+	x, y := s.Leaders[0].Value.Mean, s.Others[0].Value.Mean
+	if m.Difference = math.Abs(x - y); min(x, y) > 0 {
+		m.Factor = max(x, y) / min(x, y)
+	}
+	return m, true
+}

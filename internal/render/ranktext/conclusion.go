@@ -1,0 +1,291 @@
+package ranktext
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// maxDetailed is the maximum number of leads of one kind, or of excluded variants, that are stated in full. Beyond that,
+// sole leads lose their margins, and the others are merged into one statement.
+const maxDetailed = 2
+
+// Conclusion puts a conclusion into words, as in "Timestamp ordering has the highest throughput from theta 0.6 on, by up
+// to 1.4×. Up to 0.3 the protocols tie." The first sentence states every lead that a table marks as best. It returns nil
+// if no run has finished.
+func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
+	if len(c.Standings) == 0 {
+		return nil
+	}
+	t := &conclusionText{c, w, places{Comparison: c.Comparison, wording: w}}
+	var all []Sentence
+	if c.Contested() {
+		all = slices.Concat(t.soleLeads(), t.sharedLeads(), t.ties(), t.untested())
+	} else {
+		all = t.uncontested()
+	}
+	all = slices.Concat(all, t.exclusions(), t.isolation())
+	all[0] = w.opened(c, all[0])
+	for i := range all {
+		all[i] = all[i].capitalized().add(".")
+	}
+	return all
+}
+
+// opened puts the conditions under which a conclusion holds before its first sentence.
+func (w Wording) opened(c *rank.Conclusion, s Sentence) Sentence {
+	conditions := []string{w.Context}
+	if load, _ := c.Shared("clients"); load == result.PeakLoad {
+		conditions = append(conditions, "at peak load")
+	}
+	switch levels := isolationOf(c); {
+	case !c.Contested() || !levels.outsiders:
+	case !levels.weaker:
+		conditions = append(conditions, "among serializable protocols")
+	case !levels.serializable:
+		conditions = append(conditions, "among protocols with isolation")
+	}
+	if opening := strings.Join(strings.Fields(strings.Join(conditions, " ")), " "); opening != "" {
+		return append(plain(opening+", "), s...)
+	}
+	return s
+}
+
+// conclusionText makes the sentences of one conclusion, without their capital letters and full stops. They must be
+// made in the order in which they are shown, because only the first names the swept setting.
+type conclusionText struct {
+	*rank.Conclusion
+	wording Wording
+	places  places
+}
+
+func (t *conclusionText) soleLeads() []Sentence {
+	leads := t.SoleLeads()
+	var clauses []Sentence
+	for i, l := range leads {
+		clause := t.wording.names(l.Leaders)
+		if i == 0 {
+			clause = clause.add(" has the " + Superlative(t.By))
+		}
+		clause = clause.add(t.places.where(l.Standings))
+		margin := marginText(l)
+		if len(l.Standings) > 1 && margin != "" {
+			margin = "up to " + margin
+		}
+		switch {
+		case len(t.Standings) == 1:
+			clause = clause.add(": " + formatInSentence(t.By, l.Leaders[0].Value.Mean) + prefixed(", a lead of ", margin))
+		case len(leads) == 1:
+			clause = clause.add(prefixed(", by ", margin))
+		case len(leads) <= maxDetailed && margin != "":
+			clause = clause.add(" (by " + margin + ")")
+		}
+		clauses = append(clauses, clause)
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []Sentence{join(clauses, ", and ")}
+}
+
+func prefixed(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + text
+}
+
+// marginText formats the largest margin of a lead over the runner-up, or returns "" if it has none.
+func marginText(l rank.Lead) string {
+	const smallFactor, largeFactor = 1.1, 9.95
+	switch m, ok := l.Margin(); {
+	case !ok:
+		return ""
+	case l.Leaders[0].By.Metric().Unit == metric.Share:
+		return prose.Unbroken(units.Points(m.Difference))
+	case m.Factor == 0:
+		return ""
+	case m.Factor < smallFactor:
+		return strconv.FormatFloat(100*(m.Factor-1), 'f', 0, 64) + "%"
+	case m.Factor < largeFactor:
+		return strconv.FormatFloat(m.Factor, 'f', 1, 64) + "×"
+	default:
+		return units.Count(uint64(math.Round(m.Factor))) + "×"
+	}
+}
+
+func (t *conclusionText) sharedLeads() (all []Sentence) {
+	leads, sole := t.SharedLeads(), t.SoleLeads()
+	state := func(who Sentence, standings []rank.Standing) {
+		if len(sole) == 0 && all == nil {
+			all = append(all, who.add(" tie for the "+Superlative(t.By)+t.places.where(standings)))
+		} else {
+			all = append(all, t.at(standings, who.add(" share the lead")))
+		}
+	}
+	if len(leads) > maxDetailed {
+		state(plain("several "+t.rivals()), standingsOf(leads))
+		return all
+	}
+	for _, l := range leads {
+		switch {
+		case len(leads) == 1 && len(sole) == 2 && l.IsOf(slices.Concat(sole[0].Leaders, sole[1].Leaders)):
+			state(plain("the two"), l.Standings)
+		case len(l.Leaders) > prose.MaxListed:
+			state(plain(strconv.Itoa(len(l.Leaders))+" "+t.rivals()), l.Standings)
+		default:
+			state(t.wording.names(l.Leaders), l.Standings)
+		}
+	}
+	return all
+}
+
+func standingsOf(leads []rank.Lead) (all []rank.Standing) {
+	for _, l := range leads {
+		all = append(all, l.Standings...)
+	}
+	return all
+}
+
+// at puts the place where a clause holds before it, unless it holds everywhere.
+func (t *conclusionText) at(standings []rank.Standing, clause Sentence) Sentence {
+	if len(standings) == len(t.Standings) {
+		return clause
+	}
+	return append(plain(strings.TrimSpace(t.places.where(standings))+", "), clause...)
+}
+
+// rival returns the noun for what is compared.
+func (t *conclusionText) rival() string {
+	if _, one := t.Shared("protocol"); one {
+		return "variant"
+	}
+	return "protocol"
+}
+
+func (t *conclusionText) rivals() string { return t.rival() + "s" }
+
+// absences says what a value of 0 means, for the metrics in which it is common.
+var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves"}
+
+func (t *conclusionText) ties() []Sentence {
+	level, about := t.Having(rank.Tie, rank.Undecided), ""
+	if len(t.Leads) == 0 {
+		about = " in " + t.By.Metric().Title()
+	}
+	occurs := func(s rank.Standing) bool {
+		return slices.ContainsFunc(s.Variants, func(v rank.Variant) bool { return v.Undefined || v.Value.Mean != 0 })
+	}
+	switch {
+	case len(level) == 0:
+		return nil
+	case len(t.Having(rank.Undecided)) > 0:
+		return []Sentence{t.at(level, plain("no lead"+about+" is significant"))}
+	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
+		return []Sentence{t.at(level, plain(absences[t.By]))}
+	default:
+		return []Sentence{t.at(level, plain("the "+t.rivals()+" tie"+about))}
+	}
+}
+
+func (t *conclusionText) untested() []Sentence {
+	untested := t.Having(rank.Untested)
+	if len(untested) == 0 {
+		return nil
+	}
+	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": a confidence interval is missing")}
+}
+
+// uncontested gives the range of the values of the only contender. It returns nil if no value is valid.
+func (t *conclusionText) uncontested() []Sentence {
+	var values []rank.Variant
+	for _, s := range t.Having(rank.Uncontested) {
+		values = append(values, s.Others[0])
+		if s.Others[0].Name != values[0].Name || len(s.Others) > 1 && s.Others[1].UpperBound() {
+			return []Sentence{plain("no two of these " + t.rivals() + " can be ranked against each other")}
+		}
+	}
+	if values == nil {
+		return nil
+	}
+	byValue := func(x, y rank.Variant) int { return cmp.Compare(x.Value.Mean, y.Value.Mean) }
+	text := func(v rank.Variant) string {
+		return prose.MarkUnsteady(v.Unsteady(), formatInSentence(t.By, v.Value.Mean))
+	}
+	subject := append(plain("the "+t.By.Metric().Title()+" under "), t.wording.name(&values[0])...)
+	least, most := text(slices.MinFunc(values, byValue)), text(slices.MaxFunc(values, byValue))
+	if least == most {
+		return []Sentence{subject.add(" is " + least)}
+	}
+	return []Sentence{subject.add(" ranges from " + least + " to " + most)}
+}
+
+// exclusionVerbs says why one variant is not ranked, and why several are not.
+var exclusionVerbs = []struct {
+	reason    rank.Exclusion
+	one, many string
+}{
+	{rank.Collapsed, "does not sustain the load", "do not sustain the load"},
+	{rank.NoPeak, "has no peak", "have no peak"},
+	{rank.Undefined, "has an undefined value", "have undefined values"},
+	{rank.Failed, "has a failed run", "have failed runs"},
+}
+
+// exclusions says which contenders are not ranked, where and why.
+func (t *conclusionText) exclusions() (all []Sentence) {
+	for _, e := range exclusionVerbs {
+		excluded := t.Excluded(e.reason)
+		if len(excluded) > maxDetailed {
+			all = append(all, plain(strconv.Itoa(len(excluded))+" "+t.rivals()+" "+e.many+" in at least one configuration"))
+			continue
+		}
+		var clauses []Sentence
+		for _, x := range excluded {
+			clauses = append(clauses, t.wording.name(&x.Variant).add(" "+e.one+t.places.where(x.Standings)))
+		}
+		if clauses != nil {
+			all = append(all, join(clauses, ", and "))
+		}
+	}
+	return all
+}
+
+// isolationLevels says what the contenders of a conclusion guarantee.
+type isolationLevels struct {
+	serializable, weaker bool // those of some configuration are serializable, or weaker
+	outsiders            bool // some variant is no contender, because it guarantees less
+	several              bool // some configuration has several variants
+}
+
+func isolationOf(c *rank.Conclusion) (l isolationLevels) {
+	for _, s := range c.Standings {
+		contenders := s.Contenders()
+		l.serializable = l.serializable || contenders[0].Serializable()
+		l.weaker = l.weaker || !contenders[0].Serializable()
+		l.outsiders = l.outsiders || len(contenders) < len(s.Variants)
+		l.several = l.several || len(s.Variants) > 1
+	}
+	return l
+}
+
+// isolation says what the opening of the first sentence leaves unsaid about isolation levels.
+func (t *conclusionText) isolation() []Sentence {
+	switch l := isolationOf(t.Conclusion); {
+	case l.several && !l.serializable:
+		return []Sentence{plain("all of these " + t.rivals() + " are weaker than serializable")}
+	case l.outsiders && l.weaker:
+		return []Sentence{plain("weaker " + t.rivals() + " are ranked only where none is serializable")}
+	case l.outsiders && !t.Contested():
+		return []Sentence{plain("the other " + t.rivals() + " are weaker than serializable")}
+	default:
+		return nil
+	}
+}

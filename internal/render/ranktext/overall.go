@@ -1,0 +1,123 @@
+package ranktext
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/render/prose"
+)
+
+// Overall sums up conclusions about the same results, one for each metric, in a line without a full stop. For a single
+// configuration, it names the leader in each metric. For a sweep, it says what the best protocol depends on. It returns
+// nil if no run has finished. REQUIRES: there is at least one conclusion.
+func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
+	first := conclusions[0]
+	if len(first.Standings) == 0 {
+		return nil
+	}
+	t := &conclusionText{first, w, places{Comparison: first.Comparison, wording: w}}
+	leaders := leadersIn(conclusions, (*rank.Conclusion).SoleLeads)
+	if leaders == nil && len(first.Standings) == 1 {
+		leaders = leadersIn(conclusions, (*rank.Conclusion).SharedLeads)
+	}
+	var line Sentence
+	switch {
+	case !slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested):
+		line = slices.Concat(t.uncontested(), t.exclusions())[0]
+	case leaders == nil:
+		line = t.withoutLeader(conclusions)
+	case len(first.Standings) == 1:
+		line = w.leaderOfEachMetric(leaders)
+	case len(leaders) == 1:
+		line = w.names(leaders[0].Leaders).add(" is the only clear leader, in " + titles(leaders[0].metrics))
+	default:
+		line = t.dependence(conclusions)
+	}
+	return w.opened(first, line).capitalized()
+}
+
+// leader is a variant, or a group of variants, with the metrics in which it leads somewhere.
+type leader struct {
+	rank.Lead
+	metrics []rank.By
+}
+
+func leadersIn(conclusions []*rank.Conclusion, leadsOf func(*rank.Conclusion) []rank.Lead) (all []leader) {
+	for _, c := range conclusions {
+		for _, l := range leadsOf(c) {
+			at := slices.IndexFunc(all, func(known leader) bool { return known.IsOf(l.Leaders) })
+			if at < 0 {
+				at, all = len(all), append(all, leader{Lead: l})
+			}
+			all[at].metrics = append(all[at].metrics, c.By)
+		}
+	}
+	return all
+}
+
+func titles(metrics []rank.By) string {
+	var all []string
+	for _, by := range metrics {
+		all = append(all, by.Metric().Title())
+	}
+	return prose.JoinAnd(all)
+}
+
+// leaderOfEachMetric returns a line such as "Calvin has the highest throughput, but Silo has the lowest p99 latency".
+func (w Wording) leaderOfEachMetric(leaders []leader) Sentence {
+	var clauses []Sentence
+	for _, l := range leaders {
+		verb := " has "
+		if len(l.Leaders) > 1 {
+			verb = " tie for "
+		}
+		var bests []string
+		for i, by := range l.metrics {
+			if i > 0 && by.Sign() == l.metrics[i-1].Sign() {
+				bests = append(bests, by.Metric().Title())
+			} else {
+				bests = append(bests, "the "+Superlative(by))
+			}
+		}
+		clauses = append(clauses, w.names(l.Leaders).add(verb+prose.JoinAnd(bests)))
+	}
+	if len(clauses) == 2 {
+		return join(clauses, ", but ")
+	}
+	return join(clauses, ", and ")
+}
+
+func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence {
+	everywhere := func(outcome rank.Outcome) bool {
+		return !slices.ContainsFunc(conclusions, func(c *rank.Conclusion) bool { return len(c.Having(outcome)) < len(c.Standings) })
+	}
+	switch {
+	case everywhere(rank.Tie):
+		return plain("the " + t.rivals() + " tie in every metric")
+	case everywhere(rank.Untested):
+		return plain("the differences are untested, because confidence intervals are missing")
+	default:
+		return plain("none of the " + t.rivals() + " has a significant lead over all others")
+	}
+}
+
+// dependence says what the best variant depends on. REQUIRES: several variants are best somewhere.
+func (t *conclusionText) dependence(conclusions []*rank.Conclusion) Sentence {
+	var disputed []rank.Standing // the best variant differs between the metrics
+	for _, s := range t.Standings {
+		var best []string
+		for _, c := range conclusions {
+			at := slices.IndexFunc(c.Standings, func(o rank.Standing) bool { return slices.Equal(o.Values, s.Values) })
+			if at >= 0 && c.Standings[at].Best() != "" {
+				best = append(best, c.Standings[at].Best())
+			}
+		}
+		if len(slices.Compact(best)) > 1 {
+			disputed = append(disputed, s)
+		}
+	}
+	if disputed == nil {
+		return plain("the best " + t.rival() + " depends on the settings")
+	}
+	return t.at(disputed, plain("the best "+t.rival()+" depends on the metric"))
+}

@@ -1,0 +1,125 @@
+package ranktext
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+)
+
+// maxRanges is the maximum number of ranges of one setting that a sentence lists.
+const maxRanges = 4
+
+// places says where the statements of one text hold. If the text is about a single numeric scale, it names the setting
+// only the first time.
+type places struct {
+	*rank.Comparison
+	wording Wording
+	named   bool // the only scale has been named
+}
+
+// where describes exactly the configurations of the standings, as in " from theta 0.6 on". It counts them if they have
+// no short description, and returns "" if nothing is swept.
+func (p *places) where(standings []rank.Standing) string {
+	region, ok := p.Region(standings)
+	switch {
+	case len(p.Configurations) == 1:
+		return ""
+	case len(standings) == len(p.Configurations) && (len(region) == 0 || len(region[0]) > 1):
+		return " in every configuration"
+	case !ok || slices.ContainsFunc(region, func(ranges []rank.Range) bool { return len(ranges) > maxRanges }):
+		return " in " + strconv.Itoa(len(standings)) + " of " + strconv.Itoa(len(p.Configurations)) + " configurations"
+	}
+	var phrases []string
+	for _, ranges := range region {
+		phrases = append(phrases, p.setting(ranges))
+	}
+	return " " + strings.Join(phrases, ", ")
+}
+
+// setting describes the ranges of one setting, as in "with uniform keys and up to theta 0.3".
+func (p *places) setting(ranges []rank.Range) string {
+	var unordered, phrases []string
+	for len(ranges) > 0 {
+		n := 1
+		for n < len(ranges) && ranges[n].Scale[0] == ranges[0].Scale[0] {
+			n++
+		}
+		if scale := ranges[0].Scale; len(scale) == 1 {
+			unordered = append(unordered, p.value(scale[0]))
+		} else {
+			phrases = append(phrases, p.alongScale(ranges[:n]))
+		}
+		ranges = ranges[n:]
+	}
+	if unordered != nil {
+		phrases = slices.Insert(phrases, 0, "with "+prose.JoinAnd(unordered))
+	}
+	return strings.Join(phrases, " and ")
+}
+
+// value names a value that is alone on its scale.
+func (p *places) value(v runset.Value) string {
+	if v.Setting == "distribution" {
+		return label.Keys(v.Keys)
+	}
+	return p.wording.setting(v.Setting, prose.OrNone(v.Text))
+}
+
+// alongScale describes ranges of the same numeric scale.
+func (p *places) alongScale(ranges []rank.Range) string {
+	scale, values := ranges[0].Scale, ranges[0].Values
+	if first, last := values[0], values[len(values)-1]; len(ranges) == 1 && 1 < len(values) && len(values) < len(scale) {
+		switch {
+		case last == scale[len(scale)-1]:
+			return "from " + p.numbers(scale, number(first)) + " on"
+		case first == scale[0]:
+			return "up to " + p.numbers(scale, number(last))
+		}
+	}
+	var items []string
+	for _, r := range ranges {
+		if len(r.Values) > 2 {
+			items = append(items, number(r.Values[0])+" to "+number(r.Values[len(r.Values)-1]))
+			continue
+		}
+		for _, v := range r.Values {
+			items = append(items, number(v))
+		}
+	}
+	return "at " + p.numbers(scale, prose.JoinAnd(items))
+}
+
+func number(v runset.Value) string {
+	if rank.Unlimited(v) {
+		return "unlimited"
+	}
+	return v.Position().Number
+}
+
+// numbers puts the name of a scale to some of its numbers.
+func (p *places) numbers(scale []runset.Value, numbers string) string {
+	if p.named {
+		return numbers
+	}
+	p.named = len(p.Swept) == 1 && len(scale) == len(p.Configurations)
+	switch v := scale[0]; {
+	case v.Setting != "distribution":
+		return p.wording.setting(v.Setting, v.Position().Prefix+numbers)
+	case v.Zipfian() && onlyZipfianSkew(p.Comparison), p.named:
+		return p.wording.setting("theta", numbers)
+	default:
+		return v.Keys.Name + " " + p.wording.setting("theta", numbers)
+	}
+}
+
+func (w Wording) setting(setting, values string) string {
+	if w.Setting != nil {
+		return w.Setting(setting, values)
+	}
+	return label.Current.Setting(setting) + " " + values
+}

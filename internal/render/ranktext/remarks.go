@@ -1,0 +1,83 @@
+package ranktext
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/message"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// ClassStarvation names the best and the worst protocol for the class that starves most, if they
+// differ significantly.
+func ClassStarvation(c *rank.Comparison) []string {
+	s := c.StarvationRange()
+	if s == nil || !c.By.Default() {
+		return nil
+	}
+	describe := func(o rank.VariantOutcome) string {
+		return besideTable.name(o.Variant).String() + " at " + units.Share(o.Starved.Mean) + " and a p99 of " + prose.Time(o.P99NS.Mean)
+	}
+	text := "Starvation in class " + prose.Quoted(s.Best.Name) + scope(c, s.Configuration) + ": best with " + describe(s.Best) + "; worst with " + describe(s.Worst) + "."
+	if s.Tied > 1 {
+		text += " The lowest " + strconv.Itoa(s.Tied) + " rates do not differ significantly; p99 latency breaks the tie."
+	}
+	return []string{text}
+}
+
+// Caveats states the limitations of a ranking by a metric other than throughput.
+func Caveats(c *rank.Comparison, wording message.Renderer) []string {
+	if c.By.Default() {
+		return nil
+	}
+	var undefined, single, unequal, lossy bool
+	for i := range c.Configurations {
+		first := c.Configurations[i].Variants[0].Runs[0]
+		for _, v := range c.Configurations[i].Variants {
+			undefined = undefined || v.Undefined
+			single = single || len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known()
+			lossy = lossy || slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
+			unequal = unequal || slices.ContainsFunc(v.Runs, func(r *result.Result) bool {
+				return r.WindowNS != first.WindowNS && r.Committed+r.RolledBack+r.GivenUp != first.Committed+first.RolledBack+first.GivenUp
+			})
+		}
+	}
+	var all []string
+	m := c.By.Metric()
+	if undefined {
+		all = append(all, "A dash marks a value that is undefined in at least one run.")
+	}
+	if single {
+		seeds := prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
+		all = append(all, "Some runs have no confidence interval for "+prose.Quoted(m.String())+"; to test differences, use several seeds ("+seeds+").")
+	}
+	if lossy && m.Unit == metric.Time {
+		all = append(all, wording.Sprintf("Some runs gave up or turned away over 1%% of their requests. Latencies leave these out, which favours such runs%v.",
+			message.CommandLineOnly("; see --details")))
+	}
+	if unequal && m.Total {
+		all = append(all, wording.Sprintf("Totals such as %s are not comparable between runs of different lengths; set %v or %v.",
+			prose.Quoted(m.String()), message.Setting("requests"), message.Setting("duration")))
+	}
+	return all
+}
+
+// Unavailability states the range of the unavailable time, or returns nil if no fault was injected.
+func Unavailability(c *rank.Comparison) []string {
+	var times []int64
+	for _, r := range c.Results {
+		if r.Faulted() {
+			times = append(times, r.Availability.UnavailableNS)
+		}
+	}
+	if times == nil {
+		return nil
+	}
+	span := slices.Compact([]string{units.Time(slices.Min(times)), units.Time(slices.Max(times))})
+	return []string{"With faults, the unavailable time is " + strings.Join(span, " to ") + "."}
+}
