@@ -11,8 +11,9 @@
 //	run       a full simulation (package sim)
 //
 // Open loads a lab, Lab.Play runs every case under every column, and Lab.Text tabulates the
-// results. docs/labs.md describes the file format.
+// results. The web UI renders the same values from Lab.Report and Lab.Traces. docs/labs.md describes
+// the file format.
 //
-// A built-in lab also needs entries in expected_test.go and mutation_test.go, and a file in
-// testdata/screens.
+// A built-in lab also needs a prediction, entries in expected_test.go and mutation_test.go, a file in
+// testdata/screens, and a topic in cmd/internal/weblabs.
 package labs

@@ -348,7 +348,11 @@ func TestLockMatrix(t *testing.T) {
 	}
 	var got []string
 	for _, row := range lockMatrix().Rows {
-		got = append(got, strings.Join(row[1:], " "))
+		var cells []string
+		for _, cell := range row[1:] {
+			cells = append(cells, cell.Text)
+		}
+		got = append(got, strings.Join(cells, " "))
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -9,6 +9,7 @@ import (
 func FuzzLab(f *testing.F) {
 	f.Add("question: q\ncolumns: [{name: c, protocol: 2pl, param: &p {victim: oldest}}]\ncases:\n  - {name: a, schedule: r1(x), param: *p, measured: [x]}")
 	f.Add("question: >\n  q\nbrief: true\nrun: &r\n  keys: !!str 5\ncases:\n  - name: a\n    run: {<<: *r}")
+	f.Add("question: q\ncases: [{name: a, schedule: r1(x)}]\npredict: {question: q, answers: [&a {text: t, verdict: v, when: {a: [waits > a]}}, *a]}")
 	f.Add("cases: !x 1")
 	f.Fuzz(func(t *testing.T, text string) {
 		l := &Lab{files: fstest.MapFS{fileName: {Data: []byte(text)}}}

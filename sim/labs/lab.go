@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"iter"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -40,6 +42,8 @@ type Lab struct {
 	Tables []Table `yaml:"tables"`
 	// LockMatrix adds the lock manager's compatibility matrix to the output.
 	LockMatrix bool `yaml:"lock-matrix"`
+	// Predict is nil if the lab has no multiple-choice question.
+	Predict *Prediction `yaml:"predict"`
 
 	files fs.FS
 }
@@ -153,7 +157,48 @@ func (l *Lab) check() error {
 			return fmt.Errorf("table %d: %w", i+1, err)
 		}
 	}
+	if l.Predict != nil {
+		var titles []string
+		for c, column := range l.variants() {
+			titles = append(titles, title(c.Name, column.Name))
+		}
+		if err := l.Predict.parse(titles); err != nil {
+			return fmt.Errorf("predict: %w", err)
+		}
+	}
 	return nil
+}
+
+// variants yields each case with each column, in the order of the outcomes.
+func (l *Lab) variants() iter.Seq2[*Case, *Column] {
+	return func(yield func(*Case, *Column) bool) {
+		for i := range l.Cases {
+			for j := range l.Columns {
+				if !yield(&l.Cases[i], &l.Columns[j]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// title names a case in a column.
+func title(caseName, columnName string) string {
+	if columnName == "" {
+		return caseName
+	}
+	return caseName + ", " + columnName
+}
+
+// protocol returns the name of the protocol under which the case runs in a column.
+func (c *Case) protocol(column *Column) string { return cmp.Or(c.Protocol, column.Protocol, usual) }
+
+// params merges the case's protocol parameters over those of a column.
+func (c *Case) params(column *Column) map[string]string {
+	all := map[string]string{}
+	maps.Copy(all, column.Param)
+	maps.Copy(all, c.Param)
+	return all
 }
 
 // Copy writes the lab's files into a new directory.

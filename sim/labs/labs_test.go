@@ -40,6 +40,9 @@ func TestLabs(t *testing.T) {
 			for _, v := range violations(name, all) {
 				t.Error(v)
 			}
+			if holding := l.Predict.holding(all); len(holding) != 1 {
+				t.Errorf("the answers %v of the prediction hold, want exactly one", holding)
+			}
 			text := l.Text(all, layout.ScreenWidth)
 			if n := strings.Count(text, "\n"); n > 40 {
 				t.Errorf("the screen has %d lines, want at most 40", n)
@@ -156,7 +159,6 @@ func TestOwnLab(t *testing.T) {
 	}
 }
 
-// TestBadLabs: errors name the lab and what is wrong.
 func TestNotesAndMultilineNames(t *testing.T) {
 	folder := t.TempDir()
 	text := "question: Why?\ncases: [{name: \"two\\nlines\", run: {rate: 1.500, requests: 5, distribution: uniform, replication: quorum}}]"
@@ -171,11 +173,12 @@ func TestNotesAndMultilineNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if notes := caveats(all); l.Cases[0].Name != "two lines" || !strings.Contains(notes, "1500") {
+	if notes := strings.Join(notes(all), " "); l.Cases[0].Name != "two lines" || !strings.Contains(notes, "1500") {
 		t.Errorf("name %q, notes %q", l.Cases[0].Name, notes)
 	}
 }
 
+// TestBadLabs: errors name the lab and what is wrong.
 func TestBadLabs(t *testing.T) {
 	const tables = "question: Why?\ncases: [{name: a, schedule: r1(x)}]\ntables: "
 	for text, want := range map[string]string{

@@ -3,7 +3,6 @@ package labs
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -51,18 +50,22 @@ type result struct {
 
 // Play carries out all cases in all columns.
 func (l *Lab) Play(ctx context.Context) ([]Outcome, error) {
+	return l.PlayWithProgress(ctx, func(float64) {})
+}
+
+// PlayWithProgress is like Play, and reports the completed fraction after each case.
+func (l *Lab) PlayWithProgress(ctx context.Context, progress func(fraction float64)) ([]Outcome, error) {
 	var all []Outcome
-	for i := range l.Cases {
-		for j := range l.Columns {
-			o, err := l.play(ctx, &l.Cases[i], &l.Columns[j])
-			if err != nil {
-				return nil, fmt.Errorf("lab %s: %s: %w", l.Name, l.Cases[i].Name, err)
-			}
-			if len(l.Cases[i].Measured) > 0 {
-				o.Measured = l.Cases[i].Measured[j]
-			}
-			all = append(all, *o)
+	for c, column := range l.variants() {
+		o, err := l.play(ctx, c, column)
+		if err != nil {
+			return nil, l.errorIn(c, err)
 		}
+		if len(c.Measured) > 0 {
+			o.Measured = c.Measured[len(all)%len(l.Columns)]
+		}
+		all = append(all, *o)
+		progress(float64(len(all)) / float64(len(l.Cases)*len(l.Columns)))
 	}
 	if err := l.checkValues(all); err != nil {
 		return nil, fmt.Errorf("lab %s: %s: %w", l.Name, fileName, err)
@@ -70,27 +73,21 @@ func (l *Lab) Play(ctx context.Context) ([]Outcome, error) {
 	return all, nil
 }
 
+func (l *Lab) errorIn(c *Case, err error) error {
+	return fmt.Errorf("lab %s: %s: %w", l.Name, c.Name, err)
+}
+
 func (l *Lab) play(ctx context.Context, c *Case, column *Column) (*Outcome, error) {
-	o := &Outcome{Case: c.Name, Column: column.Name, Protocol: usual, result: &result{saw: c.Saw}}
-	given := map[string]string{}
-	if column.Protocol != "" {
-		o.Protocol = column.Protocol
-	}
-	if c.Protocol != "" {
-		o.Protocol = c.Protocol
-	}
 	named := spec.ControllerNamed
 	if c.Steps == "" && c.Schedule == "" {
 		named = spec.ProtocolNamed // a simulation can run a whole system
 	}
-	p, err := named(o.Protocol)
+	p, err := named(c.protocol(column))
 	if err != nil {
 		return nil, err
 	}
-	o.Protocol = p.Name
-	maps.Copy(given, column.Param)
-	maps.Copy(given, c.Param)
-	o.result.params = given
+	given := c.params(column)
+	o := &Outcome{Case: c.Name, Column: column.Name, Protocol: p.Name, result: &result{saw: c.Saw, params: given}}
 	params, err := txnproto.NewParams(p.Name, p.Params, given)
 	if err != nil {
 		return nil, err
@@ -105,21 +102,27 @@ func (l *Lab) play(ctx context.Context, c *Case, column *Column) (*Outcome, erro
 	}
 }
 
-func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.Params) error {
+// script reads and parses the SQL sessions of a case.
+func (l *Lab) script(c *Case) (s *sessions.Script, source string, err error) {
 	f, err := l.files.Open(c.Steps)
 	if err != nil {
-		return err
+		return nil, "", err
 	}
 	defer f.Close()
 	text, err := input.Read(c.Steps, f, schedule.MaxText)
 	if err != nil {
-		return err
+		return nil, "", err
 	}
-	s, err := sessions.Parse(c.Steps, string(text))
+	s, err = sessions.Parse(c.Steps, string(text))
+	return s, string(text), err
+}
+
+func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.Params) error {
+	s, _, err := l.script(c)
 	if err != nil {
 		return err
 	}
-	if len(l.Tables) > 0 { // only tables can print it
+	if len(l.Tables) > 0 || l.Predict != nil { // nothing else uses it
 		s.FinalQuery = c.Show
 	}
 	orders := s.Orders

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -87,10 +86,8 @@ func (l *Lab) inputs(c *Case) string {
 	own := l.settings(c)
 	var b strings.Builder
 	b.WriteString(paragraphs("settings: " + list(pairs(own))))
-	for script := range strings.SplitSeq(own["sql"], "+") {
-		name, _, _ := strings.Cut(script, "@")
-		text, _ := fs.ReadFile(l.files, name) // a built-in workload or script has no file
-		for line := range strings.Lines(string(text)) {
+	for _, script := range l.scripts(own["sql"]) {
+		for line := range strings.Lines(script.Text) {
 			line = strings.ReplaceAll(strings.TrimRight(line, "\r\n"), "\t", "  ")
 			b.WriteString("  " + input.Printable(line) + "\n")
 		}

@@ -18,18 +18,26 @@ func (t Table) selectors() ([]selector, error) {
 	}
 	var all []selector
 	for _, text := range t.Values {
-		source, heading, _ := strings.Cut(text, " as ")
-		name, argument, _ := strings.Cut(source, " ")
-		v, ok := values[name]
-		if !ok {
-			return nil, fmt.Errorf("value %q: want one of %s", text, strings.Join(slices.Sorted(maps.Keys(values)), ", "))
+		s, err := parseSelector(text)
+		if err != nil {
+			return nil, err
 		}
-		if (argument == "") != (v.argument == "") {
-			return nil, fmt.Errorf("value %q: want %s [as HEADING]", text, strings.TrimSpace(name+" "+v.argument))
-		}
-		all = append(all, selector{name, argument, cmp.Or(heading, source)})
+		all = append(all, s)
 	}
 	return all, nil
+}
+
+func parseSelector(text string) (selector, error) {
+	source, heading, _ := strings.Cut(text, " as ")
+	name, argument, _ := strings.Cut(source, " ")
+	v, ok := values[name]
+	if !ok {
+		return selector{}, fmt.Errorf("value %q: want one of %s", text, strings.Join(slices.Sorted(maps.Keys(values)), ", "))
+	}
+	if (argument == "") != (v.argument == "") {
+		return selector{}, fmt.Errorf("value %q: want %s [as HEADING]", text, strings.TrimSpace(name+" "+v.argument))
+	}
+	return selector{name, argument, cmp.Or(heading, source)}, nil
 }
 
 // cell returns the selected value, or "" if it does not apply to the case.
@@ -67,6 +75,11 @@ func (l *Lab) checkValues(all []Outcome) error {
 			if !slices.ContainsFunc(all, func(o Outcome) bool { return s.cell(&o) != "" }) {
 				return fmt.Errorf("table %d: value %q applies to no case: want %s", i+1, t.Values[j], s.requirement())
 			}
+		}
+	}
+	if l.Predict != nil {
+		if err := l.Predict.checkValues(all); err != nil {
+			return fmt.Errorf("predict: %w", err)
 		}
 	}
 	return nil

@@ -3,10 +3,8 @@ package labs
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
-	"interleave/internal/base/layout"
+	"interleave/internal/course/labreport"
 	"interleave/txnproto/locking"
 )
 
@@ -22,82 +20,72 @@ func (l *Lab) tables(all []Outcome) []Table {
 	}
 }
 
-// resultTable has a row for each outcome to which one of the selectors applies.
-func resultTable(all []Outcome, selectors []selector, style layout.Styler) *layout.Table {
-	all = slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool {
-		return !slices.ContainsFunc(selectors, func(s selector) bool { return s.cell(&o) != "" })
-	})
-	t := &layout.Table{Heads: []string{"case"}, Names: 1}
-	if slices.ContainsFunc(all, func(o Outcome) bool { return o.Column != all[0].Column }) {
+// resultTable has a row for each outcome to which one of the table's values applies.
+func resultTable(table Table, all []Outcome, decisive []condition) labreport.Table {
+	selectors, _ := table.selectors() // validated by Open
+	var rows []int
+	for i := range all {
+		if slices.ContainsFunc(selectors, func(s selector) bool { return s.cell(&all[i]) != "" }) {
+			rows = append(rows, i)
+		}
+	}
+	t := labreport.Table{Title: table.Title, Heads: []string{"case"}, Names: 1}
+	if slices.ContainsFunc(rows, func(i int) bool { return all[i].Column != all[rows[0]].Column }) {
 		t.Heads, t.Names = append(t.Heads, "variant"), 2
 	}
 	for _, s := range selectors {
 		t.Heads = append(t.Heads, s.heading)
 	}
-	for i := range all {
-		row := []string{all[i].Case, all[i].Column}[:t.Names]
-		if i > 0 && all[i-1].Case == row[0] {
-			row[0] = ""
+	for n, i := range rows {
+		row := []labreport.Cell{{Text: all[i].Case}, {Text: all[i].Column}}[:t.Names]
+		if n > 0 && all[rows[n-1]].Case == all[i].Case {
+			row[0].Text = ""
 		}
 		for j, s := range selectors {
-			cell := s.cell(&all[i])
-			if _, err := strconv.ParseFloat(cell, 64); err != nil && cell != "" {
+			text := s.cell(&all[i])
+			cell := labreport.Cell{Text: cmp.Or(text, notApplicable)}
+			cell.Decisive = slices.ContainsFunc(decisive, func(c condition) bool {
+				return c.value.name == s.name && c.value.argument == s.argument && c.reads(all[i].title())
+			})
+			if _, numeric := number(text); !numeric && text != "" {
 				t.Prose = max(t.Prose, len(selectors)-j) // leading numbers stay right-aligned
-				if mark := values[s.name].style; mark != nil && cell != none {
-					cell = mark(style, cell)
+				if text != none {
+					cell.Tone = values[s.name].tone
 				}
 			}
-			row = append(row, cmp.Or(cell, notApplicable))
+			row = append(row, cell)
 		}
-		addLines(t, row)
+		t.Rows = append(t.Rows, row)
 	}
 	return t
-}
-
-// addLines adds a row whose cells may contain newlines.
-func addLines(t *layout.Table, rest []string) {
-	for strings.Join(rest, "") != "" {
-		row := make([]string, len(rest))
-		for i := range rest {
-			row[i], rest[i], _ = strings.Cut(rest[i], "\n")
-		}
-		t.Add(row...)
-	}
 }
 
 // briefTable is a matrix of cases by columns.
-func (l *Lab) briefTable(all []Outcome) *layout.Table {
-	t := &layout.Table{Heads: []string{"case"}, Names: 1, Prose: len(l.Columns)}
+func (l *Lab) briefTable(all []Outcome, decisive []condition) labreport.Table {
+	t := labreport.Table{Heads: []string{"case"}, Names: 1, Prose: len(l.Columns)}
 	for _, c := range l.Columns {
 		t.Heads = append(t.Heads, cmp.Or(c.Name, "outcome"))
 	}
-	for outcomes := range slices.Chunk(all, len(l.Columns)) {
-		row := []string{outcomes[0].Case}
-		for _, o := range outcomes {
-			text := o.Text
-			if o.Measured != "" && o.Measured != text {
-				text += " (measured: " + o.Measured + ")"
-			}
-			row = append(row, text)
+	for i, o := range all {
+		if i%len(l.Columns) == 0 {
+			t.Rows = append(t.Rows, []labreport.Cell{{Text: o.Case}})
 		}
-		t.Add(row...)
-	}
-	return t
-}
-
-// scheduleTable lists the cases that are schedules.
-func (l *Lab) scheduleTable() *layout.Table {
-	t := &layout.Table{Heads: []string{"case", "schedule"}, Names: 1, Prose: 1}
-	for i := range l.Cases {
-		if c := &l.Cases[i]; c.Schedule != "" {
-			addLines(t, []string{c.Name, c.Schedule})
+		cell := labreport.Cell{Text: o.Text}
+		cell.Decisive = slices.ContainsFunc(decisive, func(c condition) bool { return c.reads(o.title()) })
+		if o.Measured != "" && o.Measured != o.Text {
+			cell.Text += " (measured: " + o.Measured + ")"
 		}
+		if r := o.result; r != nil && r.sessions != nil && len(r.sessions.Anomalies) > 0 {
+			cell.Tone = labreport.Bad
+		}
+		row := &t.Rows[len(t.Rows)-1]
+		*row = append(*row, cell)
 	}
 	return t
 }
 
 // lockMatrix asks the lock manager which multiple-granularity modes are compatible.
-func lockMatrix() *layout.Table {
+func lockMatrix() labreport.Table {
 	modes := []struct {
 		mode locking.Mode
 		name string
@@ -108,18 +96,18 @@ func lockMatrix() *layout.Table {
 		{locking.SIX, "shared + intention exclusive"},
 		{locking.X, "exclusive"},
 	}
-	t := &layout.Table{Heads: []string{"lock compatibility"}, Names: 1, Prose: len(modes)}
+	t := labreport.Table{Heads: []string{"lock compatibility"}, Names: 1, Prose: len(modes)}
 	for _, held := range modes {
 		t.Heads = append(t.Heads, held.mode.String())
-		row := []string{held.mode.String() + " (" + held.name + ")"}
+		row := []labreport.Cell{{Text: held.mode.String() + " (" + held.name + ")"}}
 		for _, requested := range modes {
 			cell := "no"
 			if locking.Compatible(held.mode, requested.mode) {
 				cell = "yes"
 			}
-			row = append(row, cell)
+			row = append(row, labreport.Cell{Text: cell})
 		}
-		t.Add(row...)
+		t.Rows = append(t.Rows, row)
 	}
 	return t
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
-	"interleave/reports"
+	"interleave/internal/base/message"
+	"interleave/internal/course/labreport"
 )
 
 // maxTranscriptLines is the longest transcript that Text includes.
@@ -17,7 +17,7 @@ const maxTranscriptLines = 18
 const notation = "(r1(x): T1 reads x; w: write; u: read for update; b: begin; c: commit; a: abort)"
 
 // Text returns the lab's screen: the question, the first case's transcript or the schedules, the
-// result tables and the explanation.
+// verdict, the result tables and the explanation.
 func (l *Lab) Text(all []Outcome, width int) string {
 	var b strings.Builder
 	_ = l.WriteText(&b, all, width) // writes to memory
@@ -26,28 +26,25 @@ func (l *Lab) Text(all []Outcome, width int) string {
 
 // WriteText writes Text to w.
 func (l *Lab) WriteText(w io.Writer, all []Outcome, width int) error {
-	style := layout.StylerFor(w)
+	style, r := layout.StylerFor(w), l.Report(all)
 	blocks := []string{paragraphs(l.Question)}
 	if t := l.scheduleTable(); len(t.Rows) > 0 {
 		blocks = append(blocks, t.Text(width)+style.Faint(notation)+"\n")
 	}
-	if l.Brief {
-		blocks = append(blocks, l.briefTable(all).Text(width))
-	} else {
+	if !l.Brief {
 		blocks = append(blocks, all[0].transcript())
 	}
-	for _, t := range l.tables(all) {
-		selectors, _ := t.selectors() // validated by Open
-		blocks = append(blocks, paragraphs(t.Title)+resultTable(all, selectors, style).Text(width))
+	blocks = append(blocks, paragraphs(r.Verdict))
+	for i := range r.Tables {
+		blocks = append(blocks, tableText(&r.Tables[i], style, width))
 	}
-	for i := range all {
-		blocks = append(blocks, all[i].warning())
+	for _, n := range r.Notes {
+		blocks = append(blocks, paragraphs(n))
 	}
-	blocks = append(blocks, caveats(all))
-	if l.LockMatrix {
-		blocks = append(blocks, lockMatrix().Text(width))
+	for _, p := range r.Explanation {
+		blocks = append(blocks, paragraphs(p))
 	}
-	blocks = append(blocks, paragraphs(l.Why), paragraphs(l.provenance(all)))
+	blocks = append(blocks, paragraphs(r.Provenance))
 	return write(w, strings.Join(slices.DeleteFunc(blocks, func(b string) bool { return b == "" }), "\n"))
 }
 
@@ -63,22 +60,53 @@ func write(w io.Writer, text string) error {
 // paragraphs wraps text in which blank lines separate paragraphs.
 func paragraphs(text string) string {
 	var wrapped []string
-	for p := range strings.SplitSeq(text, "\n\n") {
-		if words := strings.Fields(p); len(words) > 0 {
-			t := &layout.Text{}
-			t.Wrap("", strings.Join(words, " "))
-			wrapped = append(wrapped, t.String())
-		}
+	for _, p := range splitParagraphs(text) {
+		t := &layout.Text{}
+		t.Wrap("", p)
+		wrapped = append(wrapped, t.String())
 	}
 	return strings.Join(wrapped, "\n")
 }
 
-func (o *Outcome) title() string {
-	if o.Column == "" {
-		return o.Case
+func tableText(table *labreport.Table, style layout.Styler, width int) string {
+	marks := map[labreport.Tone]func(string) string{labreport.Good: style.Good, labreport.Bad: style.Bad, labreport.Waits: style.Wait}
+	t := &layout.Table{Heads: table.Heads, Names: table.Names, Prose: table.Prose}
+	for _, cells := range table.Rows {
+		row := make([]string, len(cells))
+		for i, cell := range cells {
+			row[i] = cell.Text
+			if mark := marks[cell.Tone]; mark != nil {
+				row[i] = mark(cell.Text)
+			}
+		}
+		addLines(t, row)
 	}
-	return o.Case + ", " + o.Column
+	return paragraphs(table.Title) + t.Text(width)
 }
+
+// addLines adds a row whose cells may contain newlines.
+func addLines(t *layout.Table, rest []string) {
+	for strings.Join(rest, "") != "" {
+		row := make([]string, len(rest))
+		for i := range rest {
+			row[i], rest[i], _ = strings.Cut(rest[i], "\n")
+		}
+		t.Add(row...)
+	}
+}
+
+// scheduleTable lists the cases that are schedules.
+func (l *Lab) scheduleTable() *layout.Table {
+	t := &layout.Table{Heads: []string{"case", "schedule"}, Names: 1, Prose: 1}
+	for i := range l.Cases {
+		if c := &l.Cases[i]; c.Schedule != "" {
+			addLines(t, []string{c.Name, c.Schedule})
+		}
+	}
+	return t
+}
+
+func (o *Outcome) title() string { return title(o.Case, o.Column) }
 
 // configuration names the protocol and the parameters that the lab sets.
 func (o *Outcome) configuration() string {
@@ -94,50 +122,11 @@ func (o *Outcome) transcript() string {
 		return o.Story
 	}
 	if strings.Count(o.Story, "\n") > maxTranscriptLines {
-		return "Use --details to see the statements.\n"
+		return "Use " + message.Option("details").String() + " to see the statements.\n"
 	}
 	var b layout.Styled
 	_ = o.result.sessions.WriteStory(&b, o.result.script) // writes to memory
 	return paragraphs("First case ("+o.title()+"):") + b.String()
-}
-
-// warning reports a run that did not end normally, which its table row may not reveal.
-func (o *Outcome) warning() string {
-	if r := o.result; r != nil && r.run != nil && r.run.Verdict != reports.VerdictOK {
-		return paragraphs("Warning (" + o.title() + "): " + r.run.Why)
-	}
-	return ""
-}
-
-// caveats lists the modelled servers, what the cases' SQL uses but the simulator does not model,
-// and notes on their settings.
-func caveats(all []Outcome) string {
-	var lines []string
-	for i := range all {
-		if line := paragraphs(note.ModelledServer.With(note.Args{Detail: all[i].Server}).Text); all[i].Server != "" && !slices.Contains(lines, line) {
-			lines = append(lines, line)
-		}
-		if r := all[i].result; r != nil {
-			for _, c := range r.caveats {
-				if line := paragraphs("Note: " + c + "."); !slices.Contains(lines, line) {
-					lines = append(lines, line)
-				}
-			}
-		}
-	}
-	return strings.Join(lines, "")
-}
-
-// provenance says where the measured values come from.
-func (l *Lab) provenance(all []Outcome) string {
-	switch {
-	case l.Source == "":
-		return ""
-	case l.Brief && !slices.ContainsFunc(all, func(o Outcome) bool { return o.Text != o.Measured }):
-		return "All results match " + l.Source + "."
-	default:
-		return "Results are simulated, except for the reference values measured on " + l.Source + "."
-	}
 }
 
 // Details shows each case step by step.
@@ -163,7 +152,7 @@ func (l *Lab) WriteDetails(w io.Writer, all []Outcome) error {
 			}
 			b.WriteString(cmp.Or(o.Steps, paragraphs(summary(o, ""))))
 		}
-		b.WriteString(o.warning() + "\n")
+		b.WriteString(paragraphs(o.warning()) + "\n")
 	}
 	return write(w, b.String())
 }

@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
+	"interleave/internal/course/labreport"
 	"interleave/reports"
 	"interleave/sim/sessions"
 	"interleave/sim/stepwise"
@@ -16,8 +17,8 @@ import (
 
 // value computes a table cell, with one function for each kind of case that it applies to.
 type value struct {
-	argument string // placeholder for the required argument, if any
-	style    func(layout.Styler, string) string
+	argument string         // placeholder for the required argument, if any
+	tone     labreport.Tone // of a text other than none
 
 	outcome  func(o *Outcome, argument string) string // all kinds
 	sessions func(r *sessions.Result, argument string) string
@@ -36,13 +37,13 @@ var values = map[string]value{
 	"class-latency": {argument: "CLASS", outcome: classLatency},
 
 	"waits": {
-		style:    layout.Styler.Wait,
+		tone:     labreport.Waits,
 		sessions: func(r *sessions.Result, _ string) string { return lines(r.Waited()) },
 		schedule: func(r *stepwise.Result, _ string) string { return lines(scheduleWaits(r)) },
 		run:      measured("lock_waits", "%.0f", 1),
 	},
 	"aborts": {
-		style:    layout.Styler.Bad,
+		tone:     labreport.Bad,
 		schedule: func(r *stepwise.Result, _ string) string { return lines(scheduleAborts(r)) },
 		run:      measured("aborted_attempts", "%.0f", 1),
 	},
@@ -54,8 +55,8 @@ var values = map[string]value{
 	"reads":        {argument: "SESSION", sessions: queryResults},
 	"updated":      {argument: "SESSION", sessions: updatedRows},
 	"failed":       {sessions: failedStatements},
-	"errors":       {style: layout.Styler.Bad, sessions: func(r *sessions.Result, _ string) string { return lines(r.Errors()) }},
-	"anomalies":    {style: layout.Styler.Bad, run: runAnomalies, sessions: func(r *sessions.Result, _ string) string { return list(r.AnomalyNames()) }},
+	"errors":       {tone: labreport.Bad, sessions: func(r *sessions.Result, _ string) string { return lines(r.Errors()) }},
+	"anomalies":    {tone: labreport.Bad, run: runAnomalies, sessions: func(r *sessions.Result, _ string) string { return list(r.AnomalyNames()) }},
 	"old-versions": {sessions: func(r *sessions.Result, _ string) string { return fmt.Sprint(r.OldVersions) }},
 
 	"states":           {argument: "TRANSACTION", schedule: func(r *stepwise.Result, txn string) string { return strings.Join(states(r, txn), " → ") }},
@@ -143,11 +144,15 @@ func summary(o *Outcome, _ string) string {
 		if r.shown.Columns != nil {
 			parts = append(parts, r.shown.Text())
 		}
-		parts = append(parts, fmt.Sprintf("%d committed, %d aborted, %.0f txn/s", r.run.Committed, r.run.AbortedAttempts, r.run.Throughput))
+		parts = append(parts, runCounts(r.run))
 	default:
-		return "several interleavings (see --details)"
+		return "several interleavings (see " + message.Option("details").String() + ")"
 	}
 	return strings.Join(parts, "; ")
+}
+
+func runCounts(r *reports.Result) string {
+	return fmt.Sprintf("%d committed, %d aborted, %.0f txn/s", r.Committed, r.AbortedAttempts, r.Throughput)
 }
 
 func shownColumn(o *Outcome, name string) string {

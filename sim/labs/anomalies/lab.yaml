@@ -20,3 +20,24 @@ cases:
   - {name: phantom, steps: phantom.sql, measured: [happens, prevented, prevented]}
   - {name: lost update, steps: lost-update.sql, measured: [happens, error 40001, error 40001]}
   - {name: write skew, steps: write-skew.sql, measured: [happens, happens, error 40001]}
+predict:
+  question: Which anomaly does repeatable read allow?
+  setup: >-
+    Two transactions try to cause each of five anomalies, at each of PostgreSQL's three isolation
+    levels.
+  answers:
+    - text: Phantoms
+      verdict: PostgreSQL's repeatable read allows phantoms.
+      when: {"phantom, repeatable read": [anomalies != none]}
+    - text: Lost updates
+      verdict: PostgreSQL's repeatable read allows lost updates.
+      when: {"lost update, repeatable read": [anomalies != none]}
+    - text: Write skew
+      verdict: PostgreSQL's repeatable read allows write skew.
+      when: {"write skew, repeatable read": [anomalies != none]}
+    - text: None of these
+      verdict: PostgreSQL's repeatable read prevents phantoms, lost updates and write skew.
+      when:
+        phantom, repeatable read: [anomalies = none]
+        lost update, repeatable read: [anomalies = none]
+        write skew, repeatable read: [anomalies = none]

@@ -17,3 +17,21 @@ cases:
   - {name: chain, schedule: "w1(x) r1(y) r2(x) w2(z) r2(y) r3(z) a1 c2 c3"}
 tables:
   - values: [aborts as victims, states T2 as states of T2]
+predict:
+  question: If T1 aborts, must T2 abort too?
+  setup: >-
+    T1 writes x. T2 reads x and asks to commit, and then T1 aborts. This runs under basic and under
+    strict two-phase locking (2PL).
+  answers:
+    - text: Under neither
+      verdict: T2 commits under both kinds of 2PL, although T1 aborts.
+      when: {"T1 aborts, basic 2PL": [commits has T2], "T1 aborts, strict 2PL": [commits has T2]}
+    - text: Only under basic 2PL
+      verdict: T1's abort cascades to T2 under basic 2PL, but not under strict 2PL.
+      when: {"T1 aborts, basic 2PL": [aborts has T2], "T1 aborts, strict 2PL": [commits has T2]}
+    - text: Only under strict 2PL
+      verdict: T1's abort cascades to T2 under strict 2PL, but not under basic 2PL.
+      when: {"T1 aborts, basic 2PL": [commits has T2], "T1 aborts, strict 2PL": [aborts has T2]}
+    - text: Under both
+      verdict: T1's abort cascades to T2 under both kinds of 2PL.
+      when: {"T1 aborts, basic 2PL": [aborts has T2], "T1 aborts, strict 2PL": [aborts has T2]}

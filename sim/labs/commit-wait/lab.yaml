@@ -28,3 +28,18 @@ cases:
   - {name: "ε = 50 ms, assumed 0", protocol: spanner, param: {epsilon-ratio: "0"}, run: {clock-skew: 50ms}}
 tables:
   - values: [commit-wait as wait (ms), exposed-wait as excess (ms), class-latency writer as write latency (ms), anomalies]
+predict:
+  question: How much latency does commit wait add at ε = 4 ms?
+  setup: >-
+    Spanner's clocks can be wrong by up to ε, so a commit waits until its timestamp is certainly in
+    the past. Writing its log record takes about 10 ms.
+  answers:
+    - text: None
+      verdict: At ε = 4 ms, the commit wait adds no latency.
+      when: {ε = 4 ms: [exposed-wait < 0.5]}
+    - text: About 4 ms
+      verdict: At ε = 4 ms, the commit wait adds about ε to the latency.
+      when: {ε = 4 ms: [exposed-wait > 3, exposed-wait < 5]}
+    - text: About 8 ms
+      verdict: At ε = 4 ms, the commit wait adds about 2ε to the latency.
+      when: {ε = 4 ms: [exposed-wait > 7, exposed-wait < 9]}

@@ -30,3 +30,21 @@ tables:
   - values: ["log as log records (owner, new balance)"]
   - title: "Final balances, after any recovery:"
     values: [show ann as Ann, show bob as Bob, show total as total, aborts as interrupted transfers]
+predict:
+  question: What do Ann and Bob have after recovery?
+  setup: >-
+    Ann has 5000 and sends Bob 1000 twice, in two transactions. The server crashes between the debit
+    and the credit of the second one.
+  answers:
+    - text: Ann 5000, Bob 0
+      verdict: The crash loses both transactions.
+      when: {"transaction, crash": [show ann = 5000, show bob = 0]}
+    - text: Ann 4000, Bob 1000
+      verdict: Recovery restores the committed transaction, and nothing of the other.
+      when: {"transaction, crash": [show ann = 4000, show bob = 1000]}
+    - text: Ann 3000, Bob 1000
+      verdict: Recovery keeps half of the second transaction, so money disappears.
+      when: {"transaction, crash": [show ann = 3000, show bob = 1000]}
+    - text: Ann 3000, Bob 2000
+      verdict: Recovery completes the second transaction.
+      when: {"transaction, crash": [show ann = 3000, show bob = 2000]}

@@ -43,3 +43,24 @@ cases:
     run: {fault: "client-death:c0@90ms+2s,client-death:c1@0s+300ms"}
 tables:
   - values: [blocked as blocked (ms), counter locks-rolled-back as rolled back, counter locks-rolled-forward as rolled forward]
+predict:
+  question: What happens to a dead client's locks?
+  setup: >-
+    In Percolator, a client locks two rows (the prewrite) and dies before it commits. Its locks have
+    a time to live (TTL) of 1 s, and it restarts after 2 s. At 300 ms, another client needs the same
+    rows.
+  answers:
+    - text: Rolled back at once
+      verdict: If the client dies after its prewrite, its locks are rolled back at once.
+      when: {dies after prewrite: [counter locks-rolled-back > 0, blocked < 200]}
+    - text: Rolled back after the TTL
+      verdict: >-
+        If the client dies after its prewrite, its locks are rolled back only when their TTL
+        expires.
+      when: {dies after prewrite: [counter locks-rolled-back > 0, blocked > 500]}
+    - text: Rolled forward
+      verdict: If the client dies after its prewrite, the other client completes the commit.
+      when: {dies after prewrite: [counter locks-rolled-forward > 0]}
+    - text: Held until it restarts
+      verdict: If the client dies after its prewrite, no other client removes its locks.
+      when: {dies after prewrite: [counter locks-rolled-back = 0, counter locks-rolled-forward = 0]}

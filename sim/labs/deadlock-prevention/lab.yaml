@@ -19,3 +19,16 @@ cases:
   - {name: both request, schedule: "w1(x) w2(y) w1(y) w2(x) c1 c2"}
 tables:
   - values: [waits, aborts]
+predict:
+  question: Under wound-wait, which transaction gives way?
+  setup: T1 is older than T2, and requests a lock that T2 holds.
+  answers:
+    - text: T1 waits
+      verdict: Under wound-wait, an older requester waits for the holder.
+      when: {"T1 requests, wound-wait": [waits has T1 waits, aborts = none]}
+    - text: T1 is aborted
+      verdict: Under wound-wait, an older requester is aborted.
+      when: {"T1 requests, wound-wait": [aborts has T1 (]}
+    - text: T2 is aborted
+      verdict: Under wound-wait, an older requester aborts the younger holder.
+      when: {"T1 requests, wound-wait": [aborts has T2 (]}

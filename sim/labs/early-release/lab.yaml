@@ -11,3 +11,21 @@ cases:
   - {name: strict 2PL, protocol: 2pl, steps: sum.sql, saw: B}
 tables:
   - values: [reads B as B reads, waits, anomalies]
+predict:
+  question: Which total does B see at read committed?
+  setup: >-
+    Two accounts hold 1000 and 2000. B reads the first, A moves 100 from it to the second, and then
+    B reads the second.
+  answers:
+    - text: 3000, because A waits
+      verdict: At read committed, the transfer waits for B, whose total is correct.
+      when: {read committed: ["reads B = 1000, then 2000", waits != none]}
+    - text: 3000, without a wait
+      verdict: At read committed, B sees both balances from before the transfer.
+      when: {read committed: ["reads B = 1000, then 2000", waits = none]}
+    - text: 2900
+      verdict: At read committed, B misses the money that is in transit.
+      when: {read committed: ["reads B = 900, then 2000"]}
+    - text: 3100
+      verdict: At read committed, B counts the transferred money twice.
+      when: {read committed: ["reads B = 1000, then 2100"]}

@@ -29,3 +29,29 @@ cases:
 lock-matrix: true
 tables:
   - values: [commits, waits as lock waits, escalations, throughput as throughput (txn/s)]
+predict:
+  question: When is a table lock faster than row locks?
+  setup: >-
+    20 clients share one CPU. In one case each transaction writes 4 rows of a large table, and in
+    the other it reads 100.
+  answers:
+    - text: In neither case
+      verdict: Row locks are faster for both the short writers and the long readers.
+      when:
+        write 4 rows, row locks: ["throughput > write 4 rows, table lock"]
+        read 100 rows, row locks: ["throughput > read 100 rows, table lock"]
+    - text: For the writers
+      verdict: A table lock is faster for the short writers, and slower for the long readers.
+      when:
+        write 4 rows, row locks: ["throughput < write 4 rows, table lock"]
+        read 100 rows, row locks: ["throughput > read 100 rows, table lock"]
+    - text: For the readers
+      verdict: A table lock is faster for the long readers, and slower for the short writers.
+      when:
+        write 4 rows, row locks: ["throughput > write 4 rows, table lock"]
+        read 100 rows, row locks: ["throughput < read 100 rows, table lock"]
+    - text: In both cases
+      verdict: A table lock is faster for both the short writers and the long readers.
+      when:
+        write 4 rows, row locks: ["throughput < write 4 rows, table lock"]
+        read 100 rows, row locks: ["throughput < read 100 rows, table lock"]

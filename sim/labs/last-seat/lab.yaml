@@ -15,3 +15,17 @@ tables:
       - reads B as seats B sees
       - updated B as rows B updates
       - waits
+predict:
+  question: Is the last seat sold twice?
+  setup: >-
+    Two clerks each check that a seat is free and then sell it, in a transaction at read committed.
+  answers:
+    - text: "Yes"
+      verdict: If both clerks read before they write, the seat is sold twice.
+      when: {"read, then write": [show sold = 2]}
+    - text: No, B sees no free seat
+      verdict: The second clerk sees the first sale, so the seat is sold once.
+      when: {"read, then write": [show sold = 1, reads B = 0]}
+    - text: No, B gets an error
+      verdict: The second sale fails, so the seat is sold once.
+      when: {"read, then write": [show sold = 1, errors has B]}

@@ -20,3 +20,19 @@ tables:
       - read-phase T1 as 1. read phase
       - validation-phase T1 as 2. validation
       - write-phase T1 as 3. write phase
+predict:
+  question: Which protocol lets T1 commit after its late read?
+  setup: T1 begins before T2. T2 writes x and commits, and only then does T1 read x.
+  answers:
+    - text: Basic timestamp ordering
+      verdict: Basic timestamp ordering lets T1 commit after its late read.
+      when: {"read after write, basic TO": [aborts = none]}
+    - text: The Thomas write rule
+      verdict: The Thomas write rule lets T1 commit after its late read.
+      when: {"read after write, Thomas write rule": [aborts = none]}
+    - text: Optimistic concurrency control
+      verdict: Optimistic concurrency control lets T1 commit after its late read.
+      when: {"read after write, OCC": [aborts = none]}
+    - text: Multiversion timestamp ordering
+      verdict: Multiversion timestamp ordering lets T1 commit after its late read.
+      when: {"read after write, multiversion TO": [aborts = none]}

@@ -34,3 +34,21 @@ tables:
       - aborts as retries
       - throughput as throughput (txn/s)
       - measured as count on PostgreSQL
+predict:
+  question: Does the counter reach 100?
+  setup: >-
+    100 clients each read a counter, add 1 and write it back, in a transaction at read committed.
+    They share 10 connections.
+  answers:
+    - text: Yes, without retries
+      verdict: At read committed, no increment is lost or retried.
+      when: {read committed: [show n = 100, aborts = 0]}
+    - text: Yes, after retries
+      verdict: At read committed, conflicting increments are retried, and none is lost.
+      when: {read committed: [show n = 100, aborts > 0]}
+    - text: No, a few updates are lost
+      verdict: At read committed, some of the increments are lost.
+      when: {read committed: [show n > 49, show n < 100]}
+    - text: No, most updates are lost
+      verdict: At read committed, most of the increments are lost.
+      when: {read committed: [show n < 50]}

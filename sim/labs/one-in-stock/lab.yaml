@@ -19,3 +19,18 @@ cases:
   - {name: conditional update, run: {sql: condition.sql}}
 tables:
   - values: [commits as customers, show sold as items sold, show qty as stock left]
+predict:
+  question: How many customers buy the last item?
+  setup: >-
+    20 customers arrive at once. In a transaction at read committed, each checks the stock, thinks
+    for 5 ms and buys if an item was left.
+  answers:
+    - text: Exactly one
+      verdict: Even with a separate check, only one customer buys the item.
+      when: {"read, then write": [show sold = 1]}
+    - text: A few
+      verdict: With a separate check, several customers buy the same item.
+      when: {"read, then write": [show sold > 1, show sold < 20]}
+    - text: All 20
+      verdict: With a separate check, all 20 customers buy the same item.
+      when: {"read, then write": [show sold = 20]}

@@ -31,3 +31,21 @@ cases:
   - {name: no majority, run: {fault: "partition:n1/nodes@300ms+1s,partition:n2/n3@300ms+1s"}}
 tables:
   - values: [unavailable as unavailable (ms), failover as failover (ms), show n as total]
+predict:
+  question: What happens if the leader is cut off?
+  setup: >-
+    Two clients each add 1 to a counter 100 times. It has three Raft replicas, and the network
+    isolates their leader for one second.
+  answers:
+    - text: Commits never pause
+      verdict: Cutting off the leader does not interrupt the commits.
+      when: {leader cut off: [show n = 200, unavailable = 0]}
+    - text: Commits pause briefly
+      verdict: Cutting off the leader stops commits only briefly, and loses no increment.
+      when: {leader cut off: [show n = 200, unavailable > 0, unavailable < 500]}
+    - text: Commits stop for the second
+      verdict: Cutting off the leader stops commits until the network heals.
+      when: {leader cut off: [show n = 200, unavailable > 900]}
+    - text: Some increments are lost
+      verdict: Cutting off the leader loses increments.
+      when: {leader cut off: [show n < 200]}

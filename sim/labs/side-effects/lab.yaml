@@ -24,3 +24,18 @@ tables:
       - aborts as retries
       - attempts as emails sent directly
       - show emails as emails via outbox
+predict:
+  question: How many emails do 40 orders send?
+  setup: >-
+    Eight clients place orders. Each transaction sends a confirmation email directly, and is retried
+    after a serialization failure.
+  answers:
+    - text: Exactly 40
+      verdict: Sending directly produces one email for each order.
+      when: {8 concurrent clients: [attempts = 40]}
+    - text: A few more than 40
+      verdict: Sending directly produces some duplicate emails.
+      when: {8 concurrent clients: [attempts > 40, attempts < 61]}
+    - text: Far more than 40
+      verdict: Sending directly produces far more emails than there are orders.
+      when: {8 concurrent clients: [attempts > 60]}

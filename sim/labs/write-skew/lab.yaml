@@ -19,3 +19,18 @@ cases:
   - {name: counter row, steps: rule.sql}
 tables:
   - values: [show on_duty as on duty, waits, errors]
+predict:
+  question: Is anyone left on duty?
+  setup: >-
+    At least one of two administrators must stay on duty. Each checks that the other is on duty and
+    then signs off, at repeatable read.
+  answers:
+    - text: No, both sign off
+      verdict: At repeatable read, both transactions commit, and no one is left on duty.
+      when: {repeatable read: [show on_duty = 0]}
+    - text: Yes, B waits for A and stays
+      verdict: At repeatable read, B waits for A and stays on duty.
+      when: {repeatable read: [show on_duty = 1, waits != none, errors = none]}
+    - text: Yes, B is aborted
+      verdict: At repeatable read, one transaction is aborted, so someone stays on duty.
+      when: {repeatable read: [show on_duty = 1, errors != none]}
