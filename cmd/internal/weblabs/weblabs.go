@@ -1,17 +1,60 @@
 // Package weblabs implements the web UI's Labs view.
+//
+// Start has the questions and the inputs of all labs, and nothing of their results or explanations. The method
+// labs.run simulates one lab and returns those.
 package weblabs
 
 import (
 	"context"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/weblink"
+	"interleave/internal/course/labreport"
+	"interleave/sim/labs"
 )
 
-// StartData is what the view shows before the simulator has loaded.
-type StartData struct{}
-
-// Start computes the StartData, when the site is built.
-func Start(context.Context) (*StartData, error) { return &StartData{}, nil }
-
 // Methods returns the methods that the view calls.
-func Methods() []webapi.Method { return nil }
+func Methods() []webapi.Method { return []webapi.Method{webapi.NewMethod("labs.run", run)} }
+
+// RunParams selects a built-in lab.
+type RunParams struct {
+	Lab string `json:"lab"`
+}
+
+// Result is a lab that has run.
+type Result struct {
+	labreport.Report
+	Cases []Case `json:"cases"`
+}
+
+func run(ctx context.Context, params RunParams, progress webapi.Progress) (*Result, error) {
+	l, err := labs.Open(params.Lab)
+	if err != nil {
+		return nil, err
+	}
+	outcomes, err := l.PlayWithProgress(ctx, progress)
+	if err != nil {
+		return nil, err
+	}
+	traces, err := l.Traces(outcomes)
+	if err != nil {
+		return nil, err
+	}
+	result := &Result{Report: *l.Report(outcomes), Cases: describeCases(traces)}
+	for i := range result.Cases {
+		result.Cases[i].Link = scheduleLink(&traces[i])
+	}
+	return result, nil
+}
+
+// scheduleLink returns the link that opens a case in the Schedule view, or "" for a simulation.
+func scheduleLink(c *labreport.Case) string {
+	if c.Kind == labreport.Simulation {
+		return ""
+	}
+	fields := []weblink.Field{{Name: "view", Value: "schedule"}, {Name: "schedule", Value: c.Source}, {Name: "protocol", Value: c.Protocol}}
+	for _, p := range c.Params {
+		fields = append(fields, weblink.Field{Name: "param", Value: c.Protocol + "." + p.Name + "=" + p.Value})
+	}
+	return weblink.Format(fields)
+}
