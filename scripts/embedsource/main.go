@@ -18,8 +18,8 @@ import (
 	"strings"
 )
 
-// roots are embedded with their dependencies.
-var roots = []string{"./cmd/webworker", "./cmd/internal/...", "./sim/labs"}
+// roots are embedded with their dependencies. All of cmd/internal is one, so that its patterns cover new packages.
+var roots = []string{"./cmd/webworker", "./cmd/internal/..."}
 
 // buildTags has the tags of each build in cmd/site/module.go.
 var buildTags = []string{"", "webcore", "webcore,webschedule"}
@@ -40,7 +40,7 @@ func write(file string) error {
 		return err
 	}
 	lines := map[string]bool{}
-	for dir, dataPatterns := range packages {
+	for dir, dataPatterns := range packages { // order: the lines are sorted below
 		lines[strings.Join(goPatterns(widen(dir, packages)), " ")] = true
 		for _, pattern := range dataPatterns {
 			lines[path.Join(dir, pattern)] = true
