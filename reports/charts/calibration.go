@@ -44,16 +44,16 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 	for _, r := range rows {
 		protocols[r.Protocol] = r.Protocol
 	}
-	styles, inLegend, anyFitted, anyInterval := seriesstyle.WithDistinctMarkers(seriesstyle.Assign(protocols)), map[string]bool{}, false, false
+	styles, inLegend, anyFitted, anyInterval := seriesstyle.Assign(protocols), map[string]bool{}, false, false
 	for _, r := range rows {
 		style, measured, predicted := styles[r.Protocol], r.Measured[key], r.Predicted[key]
 		x, y := p.x.At(measured), p.y.At(predicted)
-		c.Canvas.Begin(draw.Protocol(style), r.Protocol+" "+r.Label+": measured "+m.Format(measured)+", predicted "+m.Format(predicted))
+		c.Canvas.Begin(seriesstyle.Colour(style), r.Protocol+" "+r.Label+": measured "+m.Format(measured)+", predicted "+m.Format(predicted))
 		if half := r.MeasuredHalf[key]; half > 0 {
 			c.Canvas.Line("range", p.x.At(measured-half), y, p.x.At(measured+half), y)
 			anyInterval = true
 		}
-		c.Canvas.Path(pointClass(!r.UsedForFit), draw.Mark(style, x, y))
+		c.Canvas.Path(pointClass(!r.UsedForFit), seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(itoa(r.FileRows[0]), r.Protocol, r.Label, strconv.FormatBool(r.UsedForFit), ftoa(measured), ftoa(predicted), r.Command))
 		if anyFitted = anyFitted || r.UsedForFit; !inLegend[r.Protocol] {
@@ -96,8 +96,8 @@ func calibrationAxis(side string, m metric.Metric, rows []*calreport.Row, start,
 // markerSample returns a legend entry that shows a marker.
 func markerSample(text string, style int, class string) Sample {
 	sample := Sample{Text: text, Width: SampleHeight}
-	sample.Canvas.Begin(draw.Protocol(style), "")
-	sample.Canvas.Path(class, draw.Mark(style, SampleHeight/2, SampleHeight/2))
+	sample.Canvas.Begin(seriesstyle.Colour(style), "")
+	sample.Canvas.Path(class, seriesstyle.Marker(style, SampleHeight/2, SampleHeight/2))
 	sample.Canvas.End()
 	return sample
 }

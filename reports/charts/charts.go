@@ -70,7 +70,7 @@ type Sample struct {
 }
 
 // SampleHeight is the height of a legend's samples.
-const SampleHeight = 16.0
+const SampleHeight = seriesstyle.SampleHeight
 
 // Group is a set of related charts, with a common legend and table.
 type Group struct {
@@ -171,7 +171,7 @@ func (s *Set) indexOf(e *reports.Entry) int {
 
 // class returns the CSS classes of a protocol's shapes: its colour and its Tag.
 func (s *Set) class(e *reports.Entry) string {
-	return draw.Protocol(s.styles[e.Name]) + " " + Tag(s.indexOf(e))
+	return seriesstyle.Colour(s.styles[e.Name]) + " " + Tag(s.indexOf(e))
 }
 
 // Class returns the CSS class of the i-th colour, followed by Tag(i). A Set does not use this function: it chooses
@@ -305,41 +305,4 @@ func (s *Set) All() []Chart {
 	}
 	countDuplicates(all)
 	return all
-}
-
-// Alone draws the chart as a stand-alone figure, with its legend above and its footnotes below. It returns the
-// figure and its height.
-func (c *Chart) Alone() (*draw.Canvas, float64) {
-	const gap, lineHeight = 12.0, 18.0
-	out := &draw.Canvas{}
-	widthOf := func(s *Sample) float64 { return s.Width + 5 + draw.TextWidth(s.Text) + gap }
-	wide := 0.0
-	for i := range c.Legend {
-		wide = max(wide, widthOf(&c.Legend[i]))
-	}
-	x, y := 0.0, 0.0
-	for i := range c.Legend {
-		sample, room := &c.Legend[i], wide
-		if wide > (draw.Width+gap)/2 { // one long name must not put every entry on a line of its own
-			room = widthOf(sample)
-		}
-		if i > 0 && x+room > draw.Width+gap {
-			x, y = 0, y+lineHeight
-		}
-		out.Place(&sample.Canvas, x, y)
-		out.Text("", x+sample.Width+5, y+12, draw.Start, sample.Text)
-		x += room
-	}
-	if len(c.Legend) > 0 {
-		y += lineHeight + 6
-	}
-	out.Place(c.Canvas, 0, y)
-	y += c.Height
-	for _, note := range append(c.Footnotes(), c.remarks...) {
-		for _, line := range layout.Fill("", "", strings.Split(note, " "), footnoteColumns) {
-			out.Text("mark", 0, y+11, draw.Start, line)
-			y += 15
-		}
-	}
-	return out, y
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
@@ -135,10 +136,10 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 	style := p.set.styles[c.entry.Name]
 	p.canvas.Begin(p.set.class(c.entry), "")
 	if !thick.Empty() {
-		p.canvas.Path("line "+draw.Dash(style), thick)
+		p.canvas.Path("line "+seriesstyle.Line(style), thick)
 	}
 	if !thin.Empty() {
-		p.canvas.Path("spread "+draw.Dash(style), thin)
+		p.canvas.Path("spread "+seriesstyle.Line(style), thin)
 	}
 	for _, at := range points {
 		if c.peak == nil || at != *c.peak {
@@ -159,7 +160,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
 	} else {
-		p.canvas.Path(pointClass(c.entry.Serializable), draw.ScaledMark(p.set.styles[c.entry.Name], x, y, pointScale))
+		p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.ScaledMarker(p.set.styles[c.entry.Name], x, y, pointScale))
 	}
 	if at.unsteady() {
 		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
@@ -194,7 +195,7 @@ func (p *curvePlot) drawPeak(c *loadCurve) {
 	if v := c.peak.latency[p.latency]; v.Half > 0 {
 		bar(position{centre.x, p.y.At(v.Mean - v.Half)}, position{centre.x, p.y.At(v.Mean + v.Half)})
 	}
-	p.canvas.Path(pointClass(c.entry.Serializable), draw.Mark(p.set.styles[c.entry.Name], centre.x, centre.y))
+	p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.Marker(p.set.styles[c.entry.Name], centre.x, centre.y))
 	p.canvas.End()
 }
 

@@ -39,7 +39,7 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []repo
 	for i, f := range faults {
 		left := x.At(float64(f.FromNS))
 		width := max(x.At(float64(f.ToNS))-left, 1)
-		c.Begin(draw.Part(draw.Lost, 2), f.Name+", "+reports.FormatTime(float64(f.FromNS))+" to "+reports.FormatTime(float64(f.ToNS)))
+		c.Begin("fault-band", f.Name+", "+reports.FormatTime(float64(f.FromNS))+" to "+reports.FormatTime(float64(f.ToNS)))
 		c.Box("fill pale", left, top, width, plotBottom-top)
 		if i < mostLabels {
 			c.Box("fill", left, height+2, width, barHeight)

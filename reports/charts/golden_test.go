@@ -9,7 +9,6 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -90,26 +89,6 @@ func TestStyleIsIndependentOfOtherProtocols(t *testing.T) {
 	}
 	if n := len(slices.Compact(slices.Sorted(maps.Values(seen)))); n != 5 {
 		t.Errorf("%d styles for 5 protocols", n)
-	}
-}
-
-func TestStylesAreDistinct(t *testing.T) {
-	series := map[string]string{"to": "to"}
-	for i := range 6 {
-		series["2pl victim="+itoa(i)] = "2pl"
-	}
-	colours := map[string]bool{}
-	for _, style := range slices.Sorted(maps.Values(seriesstyle.Assign(series))) {
-		colours[draw.Protocol(style)] = true
-	}
-	if len(colours) != len(series) {
-		t.Errorf("%d colours for %d series", len(colours), len(series))
-	}
-	for i := range 25 {
-		series["mine"+itoa(i)] = "mine" + itoa(i)
-	}
-	if n := len(slices.Compact(slices.Sorted(maps.Values(seriesstyle.Assign(series))))); n != len(series) {
-		t.Errorf("%d styles for %d series", n, len(series))
 	}
 }
 

@@ -33,14 +33,7 @@ func (s *Set) Keys() Group {
 	if len(s.Overview.Scenes) > 1 {
 		out.Title = scene.Title
 	}
-	for i, name := range []string{"waits", "aborts"} {
-		sample := Sample{Text: name, Width: SampleHeight}
-		sample.Canvas.Begin(draw.Part([]string{draw.Wait, draw.Lost}[i], 0), "")
-		sample.Canvas.Box("part", 0, 0, SampleHeight, SampleHeight)
-		sample.Canvas.Text("letter", SampleHeight/2, 12, draw.Middle, name[:1])
-		sample.Canvas.End()
-		out.Legend = append(out.Legend, sample)
-	}
+	out.Legend = []Sample{waitFill.sample("waits", "w"), abortFill.sample("aborts", "a")}
 	longest := uint64(0)
 	for i := range scene.Entries {
 		for _, k := range hottest(&scene.Entries[i]) {
@@ -88,8 +81,6 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 	}
 	r := rowsOf(labels)
 	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)
-	c.Begin(Tag(s.indexOf(e)), "")
-	c.Text("title", 0, 14, draw.Start, "Conflicts by key, "+displayName(e))
 	height := r.axis(c, axis{Scale: x})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
@@ -98,19 +89,18 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 			if n == 0 {
 				continue
 			}
-			name := []string{"waits", "aborts"}[j]
+			name, f := []string{"waits", "aborts"}[j], []fill{waitFill, abortFill}[j]
 			to := from + x.At(float64(n)) - x.Start
-			c.Begin(draw.Part([]string{draw.Wait, draw.Lost}[j], 0), displayName(e)+", "+labels[i]+": "+strconv.FormatUint(n, 10)+" "+name)
-			c.Box("part", from, y-barHeight/2, to-from, barHeight)
-			if to-from > 9 {
-				c.Text("letter", (from+to)/2, y+3.5, draw.Middle, name[:1])
-			}
-			c.End()
+			f.draw(c, barBox(from, to, y), name[:1], displayName(e)+", "+labels[i]+": "+strconv.FormatUint(n, 10)+" "+name)
 			from = to
 		}
 	}
-	c.End()
-	return c, height
+	c, height = withTitle("Conflicts by key, "+displayName(e), c, height)
+	tagged := &draw.Canvas{}
+	tagged.Begin(Tag(s.indexOf(e)), "")
+	tagged.Add(c)
+	tagged.End()
+	return tagged, height
 }
 
 // keysTable lists the most contended keys of one protocol or, if only is nil, of all.

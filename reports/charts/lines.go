@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -82,7 +83,7 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 	}
 	c.Begin(s.class(l.entry), displayName(l.entry))
-	c.Path("line "+draw.Dash(style), path)
+	c.Path("line "+seriesstyle.Line(style), path)
 	for _, at := range l.points {
 		x, y := p.x.At(at.x), p.y.At(at.y)
 		if at.half > 0 {
@@ -93,7 +94,7 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 		if !l.noMarkers {
 			c.Begin("", at.tooltip)
-			c.Path(pointClass(l.entry.Serializable), draw.Mark(style, x, y))
+			c.Path(pointClass(l.entry.Serializable), seriesstyle.Marker(style, x, y))
 			c.End()
 		}
 	}
@@ -149,13 +150,11 @@ func (s *Set) legend(scenes []*reports.Scene) []Sample {
 
 // Sample returns the legend entry of the protocol with the given index in Protocols.
 func (s *Set) Sample(place int) Sample {
-	const width = 34.0
 	p := &s.Protocols[place]
-	style := s.styles[p.Name]
-	out := Sample{Text: p.Shown(), Width: width}
-	out.Canvas.Begin(draw.Protocol(style), "")
-	out.Canvas.Line("line "+draw.Dash(style), 0, SampleHeight/2, width, SampleHeight/2)
-	out.Canvas.Path(pointClass(p.Serializable), draw.Mark(style, width/2, SampleHeight/2))
-	out.Canvas.End()
-	return out
+	return lineSample(p.Shown(), s.styles[p.Name], pointClass(p.Serializable))
+}
+
+// lineSample returns a legend entry that shows a line and its marker.
+func lineSample(text string, style int, markerClass string) Sample {
+	return Sample{Text: text, Canvas: seriesstyle.Sample(style, markerClass), Width: seriesstyle.SampleWidth}
 }

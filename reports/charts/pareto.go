@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunereport"
 	"interleave/reports/draw"
 )
@@ -14,14 +15,14 @@ import (
 // protocol. The values of the default and the tuned configuration come from fresh seeds, which the search did not
 // use.
 func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
-	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Dots and Pareto fronts: search estimates. Markers: 95% CI"}
+	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Pale markers and fronts: search estimates. Error bars: 95% CI"}
 	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
 	p := plot{x: metricAxis(mx.Title, mx, t.scale(mx, my, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, mx, plotBottom, top))}
 	c.Canvas, c.Height = p.draw(nil)
 	for _, b := range t.searches {
 		style := t.styles[b.Label()]
 		front := frontOf(b.Explored, mx, my)
-		c.Canvas.Begin(draw.Protocol(style), "")
+		c.Canvas.Begin(seriesstyle.Colour(style), "")
 		for _, e := range b.Explored {
 			if e.Means == nil {
 				continue
@@ -32,10 +33,8 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 			if !covers(p.x, x) || !covers(p.y, y) {
 				continue
 			}
-			var dot draw.Path
-			dot.Circle(p.x.At(x), p.y.At(y), 2)
 			c.Canvas.Begin("", b.Label()+" "+cmp.Or(e.Settings, "default")+": "+mx.Format(x)+", "+my.Format(y))
-			c.Canvas.Path("fill pale", dot)
+			c.Canvas.Path("fill pale", seriesstyle.ScaledMarker(style, p.x.At(x), p.y.At(y), pointScale))
 			c.Canvas.End()
 		}
 		var line draw.Path
@@ -47,7 +46,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 			}
 		}
 		if len(front) > 1 {
-			c.Canvas.Path("spread "+draw.Dash(style), line)
+			c.Canvas.Path("spread "+seriesstyle.Line(style), line)
 		}
 		c.Canvas.End()
 	}
@@ -64,16 +63,19 @@ func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunerepo
 		if config.Metrics == nil {
 			continue
 		}
-		kind, class := []string{"default", tunedLabel(b)}[i], pointClass(i == 1)
+		kind, class, sample := "default", pointClass(false), markerSample
+		if i == 1 { // the legend shows the line of the front with the tuned configuration
+			kind, class, sample = tunedLabel(b), pointClass(true), lineSample
+		}
 		vx, vy := config.Metrics[mx.Name], config.Metrics[my.Name]
 		x, y := p.x.At(vx.Mean), p.y.At(vy.Mean)
-		c.Canvas.Begin(draw.Protocol(style), b.Label()+" "+kind+": "+mx.Of(config)+", "+my.Of(config))
+		c.Canvas.Begin(seriesstyle.Colour(style), b.Label()+" "+kind+": "+mx.Of(config)+", "+my.Of(config))
 		c.Canvas.Line("range", p.x.At(vx.Mean-vx.Half), y, p.x.At(vx.Mean+vx.Half), y)
 		c.Canvas.Line("range", x, p.y.At(vy.Mean-vy.Half), x, p.y.At(vy.Mean+vy.Half))
-		c.Canvas.Path(class, draw.Mark(style, x, y))
+		c.Canvas.Path(class, seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
-		c.Legend = append(c.Legend, markerSample(b.Name()+" "+kind, style, class))
+		c.Legend = append(c.Legend, sample(b.Name()+" "+kind, style, class))
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 // segment is one segment of a stacked bar.
 type segment struct {
 	name, column string
-	class        string
+	fill         fill
 	of           func(*reports.Entry) float64 // returns the segment's share of an entry's bar
 }
 
@@ -26,23 +26,10 @@ type stackedBars struct {
 
 // Time shows the latency breakdown of committed requests.
 func (s *Set) Time() Group {
-	count := map[string]int{}
-	class := func(p wire.Part) string {
-		kind := draw.Work
-		switch p {
-		case wire.PartLockWait, wire.PartAdmission:
-			kind = draw.Wait
-		case wire.PartBackoff, wire.PartLostAttempts:
-			kind = draw.Lost
-		default: // necessary work
-		}
-		count[kind]++
-		return draw.Part(kind, count[kind]-1)
-	}
 	var parts []segment
 	for p := range wire.NumParts {
 		parts = append(parts, segment{
-			label.Part(p), "breakdown_" + p.String(), class(p),
+			label.Part(p), "breakdown_" + p.String(), latencyFills[p],
 			func(e *reports.Entry) float64 {
 				all := e.Parts()
 				return float64(all[p]) / float64(max(1, all.Sum()))
@@ -64,7 +51,8 @@ func (s *Set) Reasons() Group {
 	var parts []segment
 	for _, r := range reports.ReasonsIn(s.runs()) {
 		parts = append(parts, segment{
-			label.ReasonNamed(r), "aborts_" + r, "",
+			label.ReasonNamed(r), "aborts_" + r,
+			fill{},
 			func(e *reports.Entry) float64 { return e.Aborted(r) },
 		})
 	}
@@ -85,7 +73,7 @@ func (s *Set) runs() (runs []*reports.Result) {
 }
 
 // stack draws a stacked bar for each protocol in each configuration. It omits segments that are zero everywhere.
-// Each segment has a letter, so that the chart can be read in greyscale.
+// Each segment has a letter, which identifies it in the legend.
 func (s *Set) stack(k *stackedBars) Group {
 	most := 0.0
 	seen := map[string]bool{}
@@ -108,15 +96,10 @@ func (s *Set) stack(k *stackedBars) Group {
 	var out Group
 	for i := range k.parts {
 		p := &k.parts[i]
-		if p.class == "" {
-			p.class = draw.Part(draw.Lost, i)
+		if p.fill.colour == "" {
+			p.fill = reasonFill(i)
 		}
-		sample := Sample{Text: p.name, Width: SampleHeight}
-		sample.Canvas.Begin(p.class, "")
-		sample.Canvas.Box("part", 0, 0, SampleHeight, SampleHeight)
-		sample.Canvas.Text("letter", SampleHeight/2, 12, draw.Middle, letter(i))
-		sample.Canvas.End()
-		out.Legend = append(out.Legend, sample)
+		out.Legend = append(out.Legend, p.fill.sample(p.name, letter(i)))
 		columns = append(columns, column{Cell{p.name, p.column}, func(e *reports.Entry) Cell {
 			return Cell{reports.FormatShare(p.of(e)), ftoa(p.of(e))}
 		}})
@@ -153,12 +136,7 @@ func (s *Set) stackedBars(scene *reports.Scene, k *stackedBars, most float64) (*
 			if to-from < 0.2 {
 				continue
 			}
-			c.Begin(p.class, displayName(e)+", "+p.name+": "+reports.FormatShare(share))
-			c.Box("part", from, y-barHeight/2, to-from, barHeight)
-			if to-from > 9 {
-				c.Text("letter", (from+to)/2, y+3.5, draw.Middle, letter(j))
-			}
-			c.End()
+			p.fill.draw(c, barBox(from, to, y), letter(j), displayName(e)+", "+p.name+": "+reports.FormatShare(share))
 		}
 		c.End()
 	}

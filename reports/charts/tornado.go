@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/render/sensreport"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
 
@@ -83,7 +84,7 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	if q.Second == "" {
 		c.Title, c.Note = "Relative "+r.Title+" of "+q.First, "Above 1 is better. Error bars: 95% CI"
 	}
-	swings, given := swingsOf(q), q.Margin.Value
+	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
 	var names []string
 	for _, s := range swings {
 		if s.design {
@@ -94,7 +95,6 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	rows := rowsOf(names)
 	rows.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
 	x := axis{Scale: marginScale(swings, given, rows.nameWidth+valueRoom, draw.Width-valueRoom), name: c.Title}
-	c.Canvas.Text("title", 0, 14, draw.Start, draw.Shortened(x.title(), draw.Width))
 	c.Height = rows.axis(c.Canvas, x)
 	c.Canvas.Line("axis", x.At(1), top-2, x.At(1), c.Height-axisHeight)
 	for i, s := range swings {
@@ -111,7 +111,7 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 			if m.Value < x.From || m.Value > x.To {
 				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+m.String()+".")
 			}
-			c.Canvas.Begin(draw.Protocol(1-side), a.Flags+": "+m.String())
+			c.Canvas.Begin(colours[side], a.Flags+": "+m.String())
 			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
 			c.Canvas.Line("range", x.At(m.Low), y, x.At(m.High), y)
 			c.Canvas.End()
@@ -124,7 +124,19 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 			}
 		}
 	}
+	c.Canvas, c.Height = withTitle(x.title(), c.Canvas, c.Height)
 	return c
+}
+
+// sideColours returns the colours of the bars to the left and to the right of the given margin. Each is that of the
+// protocol that the bar favours.
+func sideColours(q *sensreport.Question) [2]string {
+	var names []string
+	for _, row := range q.Ranking {
+		names = append(names, row.Protocol)
+	}
+	styles := seriesstyle.AssignByName(names)
+	return [2]string{seriesstyle.Colour(styles[cmp.Or(q.Second, q.First)]), seriesstyle.Colour(styles[q.First])}
 }
 
 // marginScale returns a logarithmic scale that covers the given margin, 1 and the swings. A protocol that collapses

@@ -99,11 +99,10 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 	if signed && m.Unit == tunereport.Share {
 		x.unit = "pp"
 	}
-	c.Text("title", 0, 14, draw.Start, draw.Shortened(x.title(), draw.Width-30))
 	height := r.axis(c, x)
 	for i, b := range bars {
 		y := r.middle(i)
-		c.Begin(draw.Protocol(t.styles[b.search.Label()]), b.name+": "+b.text)
+		c.Begin(seriesstyle.Colour(t.styles[b.search.Label()]), b.name+": "+b.text)
 		r.write(c, i, b.text)
 		if v := b.value; v != nil {
 			class := "bar"
@@ -118,7 +117,7 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 		}
 		c.End()
 	}
-	return c, height
+	return withTitle(x.title(), c, height)
 }
 
 // gains compares the default and the tuned configuration of each protocol.

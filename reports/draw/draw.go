@@ -14,7 +14,7 @@
 //
 // A shape names classes, never colours. style.go defines the classes, for a light and a dark theme. No
 // meaning depends on colour alone: in greyscale, lines differ in their dashes and markers, and the
-// segments of bars in their letters.
+// segments of bars in their lightness, hatching and letters.
 //
 // The package uses neither files nor the clock, so it also runs in a browser. Equal pictures give equal
 // bytes on every processor.

@@ -29,8 +29,8 @@ func TestFile(t *testing.T) {
 	const hostile = `</svg>"<&'`
 	var c Canvas
 	c.Begin(Protocol(9), hostile, "protocol", hostile)
-	c.Line("line "+Dash(9), 0.04, 10, 20.06, -0.01)
-	c.Path("point", Mark(0, 10, 10))
+	c.Line("line "+LineStyle(2), 0.04, 10, 20.06, -0.01)
+	c.Path("point", Marker(0, 10, 10, 1))
 	c.Text("title", 1, 2, End, hostile)
 	c.End()
 	text := c.File(Width, 40, hostile)
@@ -59,18 +59,27 @@ func TestBoxesTouch(t *testing.T) {
 	}
 }
 
-// TestGreyPrint: without colours, protocols differ in their marks and dashes.
-func TestGreyPrint(t *testing.T) {
-	seen := map[string]int{}
-	for i := range 28 {
-		var b strings.Builder
-		mark := Mark(i, 0, 0)
-		mark.write(&b)
-		looks := Dash(i) + " " + b.String()
-		if before, ok := seen[looks]; ok {
-			t.Errorf("protocols %d and %d look the same", before, i)
+func TestWrapped(t *testing.T) {
+	for text, want := range map[string]string{
+		"ops 4":                    "ops 4",
+		"ops 4, mpl 32":            "ops 4,|mpl 32",
+		"network a/very/long/path": "network|a/very/lon|g/path",
+	} {
+		if got := strings.Join(Wrapped(text, TextWidth("0123456789")+1), "|"); got != want {
+			t.Errorf("%q is wrapped as %q, want %q", text, got, want)
 		}
-		seen[looks] = i
+	}
+}
+
+// TestGreyPrint: without colours, all markers, line styles and outcomes of work differ.
+func TestGreyPrint(t *testing.T) {
+	markers, dashes := map[string]bool{}, map[string]bool{}
+	for i := range Shapes {
+		marker := Marker(i, 0, 0, 1)
+		markers[marker.Data()], dashes[styleOf(LineStyle(i)).dash] = true, true
+	}
+	if len(markers) != Shapes || len(dashes) != Shapes {
+		t.Errorf("%d markers and %d line styles, want %d of each", len(markers), len(dashes), Shapes)
 	}
 	light := map[string]float64{}
 	for _, c := range colours {

@@ -122,7 +122,10 @@ func (l *style) paint(name, own string) string {
 	switch name {
 	case "none":
 		return ""
-	case "black":
+	case contrast:
+		if isDark(own) {
+			return "#ffffff"
+		}
 		return "#000000"
 	case "own":
 		return own

@@ -35,86 +35,61 @@ var colours = []colour{
 	{"c5", "#6b4423", "#c99a75"},
 	{"c6", "#5a96d2", "#a9c9f0"},
 	{"c7", "#555f6b", "#b5bec9"},
-	// Segments of bars, light enough for black letters. Neighbours differ in lightness.
-	{"work0", "#8fd19e", "#8fd19e"},
-	{"work1", "#d3efc4", "#d3efc4"},
-	{"work2", "#a3cf7a", "#a3cf7a"},
-	{"work3", "#bfe8df", "#bfe8df"},
-	{"wait0", "#b49ae6", "#b49ae6"},
-	{"wait1", "#ddd0f5", "#ddd0f5"},
-	{"lost0", "#f0a090", "#f0a090"},
-	{"lost1", "#fbd9c0", "#fbd9c0"},
-	{"lost2", "#e8b04e", "#e8b04e"},
-	{"lost3", "#f8e3a0", "#f8e3a0"},
-	{"lost4", "#dc8686", "#dc8686"},
-	{"lost5", "#f5c6d0", "#f5c6d0"},
+	// Segments of bars. Their lightness (CIELAB) is near 30, 47, 70 or 90. The shades of Lost cycle through these levels.
+	{"work0", "#6db3f2", "#6db3f2"},  // light blue
+	{"work1", "#9c6424", "#9c6424"},  // brown
+	{"work2", "#fbe566", "#fbe566"},  // yellow
+	{"work3", "#8ff0e0", "#8ff0e0"},  // aqua
+	{"work4", "#17427f", "#17427f"},  // navy
+	{"work5", "#54bd6c", "#54bd6c"},  // green
+	{"work6", "#6b7178", "#6b7178"},  // grey
+	{"work7", "#f59b38", "#f59b38"},  // orange
+	{"work8", "#0f5127", "#0f5127"},  // dark green
+	{"wait0", "#7f5acc", "#7f5acc"},  // purple
+	{"wait1", "#c0a0f5", "#c0a0f5"},  // lilac
+	{"lost0", "#8f1010", "#8f1010"},  // dark red
+	{"lost1", "#f59b38", "#f59b38"},  // orange
+	{"lost2", "#2470c2", "#2470c2"},  // blue
+	{"lost3", "#fbe566", "#fbe566"},  // yellow
+	{"lost4", "#3d4249", "#3d4249"},  // charcoal
+	{"lost5", "#f58ab0", "#f58ab0"},  // pink
+	{"lost6", "#9c6424", "#9c6424"},  // brown
+	{"lost7", "#bfe6fa", "#bfe6fa"},  // pale blue
+	{"lost8", "#14235f", "#14235f"},  // navy
+	{"lost9", "#35bcd0", "#35bcd0"},  // cyan
+	{"lost10", "#d1246e", "#d1246e"}, // magenta
+	{"lost11", "#fcd9c8", "#fcd9c8"}, // peach
+	{"backoff-part", "#e2e4e8", "#e2e4e8"},
+	{"fault-band", "#e8b04e", "#e8b04e"}, // the duration of a fault
 }
 
-// Colours and Markers are the numbers of distinct values that Protocol and Mark return. They are coprime, so the
-// first Colours*Markers indices all differ in colour or marker.
-const (
-	Colours = 8
-	Markers = 7
-)
-
-const dashes = 4
-
-// Protocol returns the colour class of the i-th protocol.
-func Protocol(i int) string { return "c" + strconv.Itoa(i%Colours) }
-
-// Dash returns the dash class of the i-th protocol's line. With Mark, it distinguishes 28 protocols in
-// greyscale. Up to four indices with the same colour and marker have different dashes.
-func Dash(i int) string {
-	return "d" + strconv.Itoa((i%Markers+i/Markers+i/(Colours*Markers))%dashes)
-}
-
-// markers holds the shape of each marker, as a polygon around the origin.
-var markers = [Markers][][2]float64{
-	nil, // a circle
-	{{-3.5, -3.5}, {3.5, -3.5}, {3.5, 3.5}, {-3.5, 3.5}},
-	{{0, -4.5}, {4.5, 3.5}, {-4.5, 3.5}},
-	{{0, -5}, {5, 0}, {0, 5}, {-5, 0}},
-	{{0, 4.5}, {4.5, -3.5}, {-4.5, -3.5}},
-	{{-1.5, -4.5}, {1.5, -4.5}, {1.5, -1.5}, {4.5, -1.5}, {4.5, 1.5}, {1.5, 1.5}, {1.5, 4.5}, {-1.5, 4.5}, {-1.5, 1.5}, {-4.5, 1.5}, {-4.5, -1.5}, {-1.5, -1.5}},
-	{{-2, -4.5}, {2, -4.5}, {4.5, 0}, {2, 4.5}, {-2, 4.5}, {-4.5, 0}},
-}
-
-// Mark returns the i-th protocol's marker, centred on a point.
-func Mark(i int, x, y float64) Path { return ScaledMark(i, x, y, 1) }
-
-// ScaledMark is like Mark, with the marker's size multiplied by scale.
-func ScaledMark(i int, x, y, scale float64) (p Path) {
-	corners := markers[i%len(markers)]
-	if corners == nil {
-		p.Circle(x, y, 4*scale)
-		return p
+// isDark reports whether white contrasts better than black with a colour of the form #rrggbb.
+func isDark(colour string) bool {
+	n, err := strconv.ParseUint(colour[1:], 16, 24)
+	if err != nil {
+		panic("draw: colour " + colour + ": " + err.Error())
 	}
-	for j, at := range corners {
-		if x, y := x+float64(scale*at[0]), y+float64(scale*at[1]); j == 0 {
-			p.Move(x, y)
-		} else {
-			p.Line(x, y)
-		}
-	}
-	p.Close()
-	return p
+	return 30*(n>>16)+59*(n>>8&255)+11*(n&255) < 100*128
 }
 
 // Part returns the colour class of a bar's segment: the i-th shade of Work, Lost or Wait. Text of class
 // "letter" is legible on it.
 func Part(kind string, i int) string {
-	shades := map[string]int{Work: 4, Wait: 2, Lost: 6}
+	shades := map[string]int{Work: 9, Wait: 2, Lost: 12}
 	return kind + strconv.Itoa(i%shades[kind])
 }
 
-// own stands for the colour of the enclosing group.
-const own = "own"
+// Two names of colours depend on the enclosing group.
+const (
+	own      = "own"      // the group's colour
+	contrast = "contrast" // black or white, whichever is legible on the group's colour in the light theme
+)
 
 // style is the style of a class of shapes or texts. If a shape has several classes, later entries of styles
 // override earlier ones. Empty fields override nothing.
 type style struct {
 	class        string
-	fill, stroke string // names of colours, own or "none"
+	fill, stroke string // names of colours, own, contrast or "none"
 	width        float64
 	dash         string  // the lengths of the dashes and gaps
 	opacity      float64 // the opacity of the fill; 0 means opaque
@@ -125,23 +100,31 @@ type style struct {
 var styles = []style{
 	{class: "heading", size: 15, bold: true},
 	{class: "title", size: 13, bold: true},
-	{class: "mark", size: 11, fill: "faint"},   // a tick label
-	{class: "letter", size: 11, fill: "black"}, // the label of a bar's segment
+	{class: "mark", size: 11, fill: "faint"},    // a tick label
+	{class: "letter", size: 11, fill: contrast}, // the label of a bar's segment
 	{class: "grid", fill: "none", stroke: "rule", width: 1},
 	{class: "axis", fill: "none", stroke: "faint", width: 1},
 	{class: "fill", fill: own},
 	{class: "bar", fill: own, stroke: own, width: 1},
 	{class: "part", fill: own, stroke: "paper", width: 0.8},
+	{class: "hatch", fill: "none", stroke: contrast, width: 0.5}, // the texture of a bar's segment
 	{class: "line", fill: "none", stroke: own, width: 2},
 	{class: "point", fill: own, stroke: own, width: 1.5},
 	{class: "range", fill: "none", stroke: "ink", width: 1.2}, // an error bar
 	{class: "spread", fill: "none", stroke: own, width: 1.2},  // an error bar in the colour of its line
+	{class: "dotted", width: 1.4, dash: "1.4 2.6"},            // backoff
 	{class: "pale", opacity: 0.25},
 	{class: "hollow", fill: "paper"},
 	{class: "d0"},
 	{class: "d1", dash: "7 3"},
 	{class: "d2", dash: "2 3"},
 	{class: "d3", dash: "9 3 2 3"},
+	{class: "d4", dash: "16 4"},
+	{class: "d5", dash: "2 2 2 7"},
+	{class: "d6", dash: "8 2 2 2 2 2"},
+	{class: "d7", dash: "4 6"},
+	{class: "d8", dash: "5 2 5 7"},
+	{class: "d9", dash: "1 1.2"},
 }
 
 // FontSize is the size of text without a class.
@@ -164,7 +147,13 @@ func CSS() string {
 	for _, c := range colours {
 		b.WriteString("." + c.name + " { color: var(--" + c.name + ") } ")
 	}
-	b.WriteByte('\n')
+	var dark []string
+	for _, c := range colours {
+		if c.dark == c.light && isDark(c.light) {
+			dark = append(dark, "."+c.name)
+		}
+	}
+	b.WriteString("\n" + strings.Join(dark, ", ") + " { --contrast: white }\n")
 	for _, l := range styles {
 		if text := l.css(); text != "" {
 			b.WriteString(".picture ." + l.class + " {" + text + " }\n")
@@ -200,8 +189,10 @@ func (l *style) css() string {
 
 func cssColour(name string) string {
 	switch name {
-	case "", "none", "black":
+	case "", "none":
 		return name
+	case contrast:
+		return "var(--contrast, black)"
 	case own:
 		return "currentColor"
 	default:

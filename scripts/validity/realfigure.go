@@ -89,6 +89,6 @@ func marker(c *draw.Canvas, style int, hollow bool, x, y float64) {
 		class += " hollow"
 	}
 	c.Begin(draw.Protocol(style), "")
-	c.Path(class, draw.Mark(style, x, y))
+	c.Path(class, draw.Marker(style, x, y, 1))
 	c.End()
 }

@@ -3,7 +3,6 @@ package webtext
 import (
 	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
-	"interleave/reports/draw"
 	"interleave/txnproto"
 )
 
@@ -30,6 +29,6 @@ type Style struct {
 
 // NewStyle converts a style of package seriesstyle.
 func NewStyle(style int) Style {
-	marker := draw.Mark(style, 0, 0)
-	return Style{Colour: draw.Protocol(style), Dash: draw.Dash(style), Marker: marker.Data()}
+	marker := seriesstyle.Marker(style, 0, 0)
+	return Style{Colour: seriesstyle.Colour(style), Dash: seriesstyle.Line(style), Marker: marker.Data()}
 }

@@ -1,0 +1,35 @@
+package seriesstyle
+
+import "interleave/reports/draw"
+
+// pack combines the numbers of a colour, a marker and a line style into a style.
+func pack(colour, marker, line int) int { return colour + draw.Colours*(marker+draw.Shapes*line) }
+
+// Colour returns the class that gives a group the style's colour.
+func Colour(style int) string { return draw.Protocol(style % draw.Colours) }
+
+// Line returns the class that gives a line the style's dashes.
+func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.Shapes) }
+
+// Marker returns the style's marker, centred on a point.
+func Marker(style int, x, y float64) draw.Path { return ScaledMarker(style, x, y, 1) }
+
+// ScaledMarker is like Marker, with the marker's size multiplied by scale.
+func ScaledMarker(style int, x, y, scale float64) draw.Path {
+	return draw.Marker(style/draw.Colours%draw.Shapes, x, y, scale)
+}
+
+// The size of a Sample. Its line is long enough to show every pattern of dashes on each side of the marker.
+const (
+	SampleWidth  = 52.0
+	SampleHeight = 16.0
+)
+
+// Sample draws the style's line and marker for a legend. markerClass is the class of the marker's path.
+func Sample(style int, markerClass string) (c draw.Canvas) {
+	c.Begin(Colour(style), "")
+	c.Line("line "+Line(style), 0, SampleHeight/2, SampleWidth, SampleHeight/2)
+	c.Path(markerClass, Marker(style, SampleWidth/2, SampleHeight/2))
+	c.End()
+	return c
+}
