@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
@@ -50,7 +51,8 @@ func charted(nights []entry) metric.Set {
 // line is the values of one protocol, night by night. A night without a value has no hint.
 type line struct {
 	name   string
-	look   int // see draw.Protocol
+	colour string // a class
+	style  int    // the marker and the line style; see package seriesstyle
 	values []float64
 	hints  []string
 }
@@ -91,24 +93,21 @@ func (d *directory) writeTrend() error {
 		return slices.ContainsFunc(e.Runs, func(s summary) bool { return s.PeakClients > 0 })
 	})
 	names, scenarios := protocols(nights)
-	for i, name := range names {
-		var c draw.Canvas
-		c.Begin(draw.Protocol(i), "")
-		c.Line("line "+draw.Dash(i), 0, 7, 40, 7)
-		c.Path("point", draw.Mark(i, 20, 7))
-		c.End()
-		p.Legend += template.HTML("<li>" + c.SVG(40, 14, "") + template.HTMLEscapeString(name) + "</li>")
+	styles := seriesstyle.AssignByName(names)
+	for _, name := range names {
+		c := seriesstyle.Sample(styles[name], "point")
+		p.Legend += template.HTML("<li>" + c.SVG(seriesstyle.SampleWidth, seriesstyle.SampleHeight, "") + template.HTMLEscapeString(name) + "</li>")
 	}
 	metrics := charted(nights)
 	for _, scenario := range scenarios {
 		for i, m := range metrics {
-			all := lines(m, scenario, names, nights)
+			all := lines(m, scenario, styles, nights)
 			if i < 2 || slices.ContainsFunc(all, func(l line) bool { return slices.Max(l.values) > 0 }) {
 				p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.Heading()+", "+scenario, ", "), nights, marks, all))
 			}
 		}
 	}
-	speed := line{name: "CPU time", look: len(names), values: make([]float64, len(nights)), hints: make([]string, len(nights))}
+	speed := line{name: "CPU time", colour: "faint", values: make([]float64, len(nights)), hints: make([]string, len(nights))}
 	for i := range nights {
 		if s := nights[i].CPURatio; s > 0 {
 			speed.values[i], speed.hints[i] = s, strconv.FormatFloat(s, 'f', 2, 64)+" × baseline"
@@ -141,15 +140,16 @@ func protocols(nights []entry) (names, scenarios []string) {
 			}
 		}
 	}
-	slices.Sort(names) // so that each keeps its colour, whoever is the fastest
+	slices.Sort(names)
 	return names, scenarios
 }
 
 // lines returns a metric's line for each protocol, relative to its first value.
-func lines(m metric.Metric, scenario string, names []string, nights []entry) []line {
-	all := make([]line, len(names))
-	for i, name := range names {
-		l := line{name: name, look: i, values: make([]float64, len(nights)), hints: make([]string, len(nights))}
+func lines(m metric.Metric, scenario string, styles map[string]int, nights []entry) []line {
+	all := make([]line, len(styles))
+	for i, name := range slices.Sorted(maps.Keys(styles)) {
+		l := line{name: name, colour: seriesstyle.Colour(styles[name]), style: styles[name]}
+		l.values, l.hints = make([]float64, len(nights)), make([]string, len(nights))
 		first := 0.0
 		for n := range nights {
 			at := slices.IndexFunc(nights[n].Runs, func(f summary) bool { return f.Scenario == scenario && f.Protocol == name })
@@ -186,7 +186,6 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 	y := draw.Between(math.Floor(least*20)/20, math.Ceil(most*20)/20, 5, bottom, top)
 	x := &draw.Scale{From: 0, To: float64(max(1, len(nights)-1)), Start: left + 8, End: draw.Width - right}
 	var c draw.Canvas
-	c.Text("title", 0, 14, draw.Start, draw.Shortened(title, draw.Width))
 	for _, v := range y.Marks {
 		c.Line("grid", left, y.At(v), draw.Width, y.At(v))
 		c.Text("mark", left-5, y.At(v)+4, draw.End, strconv.Itoa(int(math.Round(v*100)))+"%")
@@ -232,13 +231,16 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 				hint += "\n" + strings.Join(new[:min(len(new), 8)], "\n")
 			}
 			points.Begin("", hint)
-			points.Path("point", draw.Mark(l.look, px, py))
+			points.Path("point", seriesstyle.Marker(l.style, px, py))
 			points.End()
 		}
-		c.Begin(draw.Protocol(l.look), l.name)
-		c.Path("line "+draw.Dash(l.look), path)
+		c.Begin(l.colour, l.name)
+		c.Path("line "+seriesstyle.Line(l.style), path)
 		c.Add(&points)
 		c.End()
 	}
-	return template.HTML(c.SVG(draw.Width, bottom+22, title))
+	var titled draw.Canvas
+	extra := titled.Title(title)
+	titled.Place(&c, 0, extra)
+	return template.HTML(titled.SVG(draw.Width, bottom+22+extra, title))
 }

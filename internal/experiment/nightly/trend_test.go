@@ -61,3 +61,14 @@ func TestTrendShowsZeroThroughput(t *testing.T) {
 	must(t, d.writeTrend())
 	wantText(t, readFile(t, d.path(trendFile)), "2pl: "+reports.FormatRate(0)+" txn/s", ">0%<")
 }
+
+func TestTrendUsesTheColoursOfOtherCharts(t *testing.T) {
+	const scenario = "zipfian 0.8 keys, network five-regions, ops 16, clients 256"
+	d := mustOpen(t, t.TempDir())
+	d.add(entry{Time: "2026-01-01T02:00:00Z", ID: "1", Runs: []summary{
+		{Scenario: scenario, Protocol: "occ", Throughput: 1}, {Scenario: scenario, Protocol: "to parallel", Throughput: 1},
+	}})
+	must(t, d.writeTrend())
+	wantText(t, readFile(t, d.path(trendFile)),
+		`<g class="c2"><title>occ</title><path class="line d2"`, `<g class="c1"><title>to parallel</title><path class="line d1"`, "clients 256</text>")
+}
