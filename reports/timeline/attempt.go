@@ -47,6 +47,20 @@ type Attempt struct {
 // Lost reports whether the attempt was aborted, so that its work was wasted.
 func (a *Attempt) Lost() bool { return a.Ending == Aborted }
 
+// awaitedRetry returns a request that the client has yet to retry after the attempt, or 0. It is valid only during
+// Keeper.Keep.
+func (a *Attempt) awaitedRetry() txnproto.RequestID {
+	if a.Lost() {
+		return a.Request
+	}
+	for _, request := range a.buffered {
+		if request != a.Request {
+			return request
+		}
+	}
+	return 0
+}
+
 // Step is one request from an attempt to a shard: an operation, or its commit. A message with several
 // operations has a step for each, with the same times.
 type Step struct {

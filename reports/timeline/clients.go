@@ -12,7 +12,7 @@ import (
 )
 
 // Clients is the timeline of several runs over the same interval, with a line for each client: green
-// for useful work, red for wasted work, and purple for blocked time.
+// for useful work, red for wasted work, purple for blocked time, and dots for backoff.
 type Clients struct {
 	Title    string
 	From, To event.Time
@@ -25,6 +25,8 @@ type Lines struct {
 	Note     string     // a short result, such as the throughput
 	Clients  int        // the number of clients in the run
 	Attempts []*Attempt // the attempts that a Stretch kept
+
+	backoffs []backoff
 }
 
 // The dimensions of the timeline. A wait is drawn thinner than work, so that the two differ in greyscale too.
@@ -42,6 +44,9 @@ const (
 
 	sampleWidth = 22.0 // the width of a legend's sample
 )
+
+// The classes of a backoff's group and line.
+const backoffColour, backoffLine = "faint", "spread dotted"
 
 // File returns the timeline as a stand-alone SVG file, with its title and legend.
 func (p *Clients) File() string {
@@ -85,12 +90,17 @@ func (p *Clients) altText() string {
 type Key struct {
 	Text   string
 	class  string
-	height float64
+	height float64 // 0 for a dotted line
 }
 
 // Keys returns the legend of a timeline.
 func Keys() []Key {
-	return []Key{{"useful work", draw.Work, workHeight}, {"wasted work (aborted)", draw.Lost, workHeight}, {"blocked", draw.Wait, waitHeight}}
+	return []Key{
+		{"useful work", draw.Work, workHeight},
+		{"wasted work (aborted)", draw.Lost, workHeight},
+		{"blocked", draw.Wait, waitHeight},
+		{"backoff", backoffColour, 0},
+	}
 }
 
 // Sample returns a short line in the entry's colour, as inline SVG.
@@ -102,7 +112,11 @@ func (k *Key) Sample() string {
 
 func (k *Key) draw(c *draw.Canvas, x, middle float64) {
 	c.Begin(k.class, "")
-	c.Box("fill", x, middle-k.height/2, sampleWidth, k.height)
+	if k.height == 0 {
+		c.Line(backoffLine, x, middle, x+sampleWidth, middle)
+	} else {
+		c.Box("fill", x, middle-k.height/2, sampleWidth, k.height)
+	}
 	c.End()
 }
 
@@ -152,6 +166,19 @@ func Shown(clients int) []txnproto.ClientID {
 // lines draws the lines without the heading.
 func (l *Lines) lines(c *draw.Canvas, p *Clients, axis *draw.Scale, y float64) float64 {
 	shown := Shown(l.Clients)
+	middle := func(row int) float64 { return y + float64(lineHeight*(float64(row)+0.5)) }
+	var dots draw.Path
+	for _, b := range l.backoffs {
+		if row, ok := slices.BinarySearch(shown, b.client); ok {
+			dots.Move(axis.At(float64(max(b.begin, p.From).Sub(p.From))), middle(row))
+			dots.Line(axis.At(float64(min(b.end, p.To).Sub(p.From))), middle(row))
+		}
+	}
+	if !dots.Empty() {
+		c.Begin(backoffColour, "")
+		c.Path(backoffLine, dots)
+		c.End()
+	}
 	attempts := slices.Clone(l.Attempts)
 	slices.SortFunc(attempts, func(a, b *Attempt) int {
 		if a.Client != b.Client {
@@ -161,7 +188,7 @@ func (l *Lines) lines(c *draw.Canvas, p *Clients, axis *draw.Scale, y float64) f
 	})
 	for _, a := range attempts {
 		if row, ok := slices.BinarySearch(shown, a.Client); ok && a.Begin < p.To && a.End > p.From {
-			p.attempt(c, a, axis, y+float64(lineHeight*(float64(row)+0.5)))
+			p.attempt(c, a, axis, middle(row))
 		}
 	}
 	return y + float64(lineHeight*float64(len(shown)))

@@ -11,6 +11,7 @@ import (
 
 	"interleave/sim/event"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 )
 
 const ms = event.Time(1e6)
@@ -57,6 +58,31 @@ func TestClientsPicture(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+	}
+}
+
+func TestBackoffIsDotted(t *testing.T) {
+	s := &Stretch{From: 100 * ms, To: 200 * ms}
+	r := New(s)
+	r.Start(0)
+	attempt := func(c txnproto.ClientID, request txnproto.RequestID, begin, end event.Time, outcome txnproto.Outcome) {
+		r.AttemptEnded(&client.AttemptRecord{
+			Txn: txnproto.TxnID(begin), Request: request, Client: c, Begin: begin, End: end, Outcome: outcome, Reason: txnproto.Validation,
+		})
+	}
+	attempt(0, 1, 10*ms, 20*ms, txnproto.Aborted) // backs off until 110 ms
+	attempt(0, 1, 110*ms, 120*ms, txnproto.Committed)
+	attempt(0, 2, 140*ms, 150*ms, txnproto.Aborted) // follows think time, and backs off beyond the end
+	attempt(1, 3, 30*ms, 40*ms, txnproto.Aborted)   // backs off throughout
+	attempt(2, 4, 130*ms, 135*ms, txnproto.Aborted) // is given up
+	r.RequestEnded(&client.RequestRecord{Request: 4, Client: 2})
+
+	p := Clients{From: s.From, To: s.To, Runs: []Lines{{Clients: 3, Attempts: s.Attempts, backoffs: s.allBackoffs()}}}
+	if svg, want := p.Lines(), `dotted" d="M0 3L72 3M360 3L720 3M0 9L720 9"`; !strings.Contains(svg, want) {
+		t.Errorf("%s is missing in %s", want, svg)
+	}
+	if !strings.Contains(p.File(), ">backoff</text>") {
+		t.Error("the legend lacks backoff")
 	}
 }
 

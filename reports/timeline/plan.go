@@ -145,7 +145,7 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 		if n > maxLines {
 			note = fmt.Sprintf("%d of %d clients, ", maxLines, n) + note
 		}
-		c.Runs = append(c.Runs, Lines{Name: p.names[i], Note: note, Clients: n, Attempts: kept[i].Attempts})
+		c.Runs = append(c.Runs, Lines{Name: p.names[i], Note: note, Clients: n, Attempts: kept[i].Attempts, backoffs: kept[i].allBackoffs()})
 	}
 	c.Title = "Client timeline (" + plain(p.To.Sub(p.From)) + ")"
 	if p.title != "" {

@@ -19,6 +19,11 @@ type Keeper interface {
 	Enough(now, oldest event.Time) bool
 }
 
+// requestKeeper is a Keeper that also needs to know which requests will not be retried.
+type requestKeeper interface {
+	requestEnded(txnproto.ClientID, txnproto.RequestID)
+}
+
 // Recorder assembles attempts from the events that clients and nodes report. It is fed from the event
 // loop in order of virtual time:
 //
@@ -55,6 +60,9 @@ func (r *Recorder) UseRetryBuffers(clients int) { r.buffered = make([][]txnproto
 
 // RequestEnded records that a request will not be retried.
 func (r *Recorder) RequestEnded(e *client.RequestRecord) {
+	if k, ok := r.keeper.(requestKeeper); ok {
+		k.requestEnded(e.Client, e.Request)
+	}
 	if r.buffered != nil {
 		r.buffered[e.Client] = slices.DeleteFunc(r.buffered[e.Client], func(id txnproto.RequestID) bool { return id == e.Request })
 	}

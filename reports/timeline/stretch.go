@@ -1,12 +1,27 @@
 package timeline
 
-import "interleave/sim/event"
+import (
+	"slices"
+
+	"interleave/sim/event"
+	"interleave/txnproto"
+)
 
 // Stretch retains the attempts that overlap a time interval. It implements Keeper, and lets the run
 // stop once these have ended.
 type Stretch struct {
 	From, To event.Time
 	Attempts []*Attempt // in the order in which they ended
+
+	backoffs []backoff // those that have ended and overlap the interval
+	pending  []backoff // by client, the backoff in progress; its request is 0 if there is none
+}
+
+// backoff is a period between two attempts of a client, during which an aborted request waits for its retry.
+type backoff struct {
+	client     txnproto.ClientID
+	request    txnproto.RequestID
+	begin, end event.Time
 }
 
 // maxWaitFactor limits how long Stretch and Life keep the run going to let unfinished attempts end. The limit is a
@@ -18,6 +33,30 @@ func (s *Stretch) Keep(a *Attempt) {
 	if a.Begin < s.To && a.End > s.From {
 		s.Attempts = append(s.Attempts, copyOf(a))
 	}
+	for int(a.Client) >= len(s.pending) {
+		s.pending = append(s.pending, backoff{})
+	}
+	b := &s.pending[a.Client]
+	if b.end = a.Begin; s.overlaps(b) {
+		s.backoffs = append(s.backoffs, *b)
+	}
+	*b = backoff{a.Client, a.awaitedRetry(), a.End, s.To}
+}
+
+// requestEnded implements requestKeeper. The last abort of a request that is given up is not followed by a backoff.
+func (s *Stretch) requestEnded(client txnproto.ClientID, request txnproto.RequestID) {
+	if int(client) < len(s.pending) && s.pending[client].request == request {
+		s.pending[client] = backoff{}
+	}
+}
+
+func (s *Stretch) overlaps(b *backoff) bool {
+	return b.request != 0 && max(b.begin, s.From) < min(b.end, s.To)
+}
+
+// allBackoffs returns the backoffs that overlap the interval, including those that outlast the recording.
+func (s *Stretch) allBackoffs() []backoff {
+	return slices.DeleteFunc(slices.Concat(s.backoffs, s.pending), func(b backoff) bool { return !s.overlaps(&b) })
 }
 
 // Enough implements Keeper.
