@@ -41,7 +41,7 @@ var markers = [Shapes][][2]float64{
 	},
 	{{-3.5, -4.5}, {3.5, -4.5}, {-3.5, 4.5}, {3.5, 4.5}}, // hourglass
 	{{4.5, 0}, {-3.5, 4.5}, {-3.5, -4.5}},                // triangle, pointing right
-	{{-1.2, -5}, {1.2, -5}, {1.2, 5}, {-1.2, 5}},         // upright bar
+	{{-4.5, 0}, {3.5, -4.5}, {3.5, 4.5}},                 // triangle, pointing left
 }
 
 // Marker returns the i-th marker, centred on a point. Its size is multiplied by scale.
