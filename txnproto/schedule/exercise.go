@@ -19,31 +19,46 @@ const maxExerciseText = 64 << 10
 // A lock or validation exercise is not a Schedule. For one, only the second result is set, in the
 // internal form that simulate schedule runs. Otherwise that result is nil.
 func ParseExercise(text string) (*Schedule, *notation.Exercise, error) {
-	s, e, err := parseExercise(text)
+	source, err := ParseSource(text)
+	return source.Schedule, source.Exercise, err
+}
+
+// Source is a parsed text, for an editor that shows where each operation was written.
+type Source struct {
+	// Either Schedule or Exercise is set. The steps of an exercise have their own places in the text.
+	Schedule *Schedule
+	Exercise *notation.Exercise
+	// Spans has the place of each of Schedule.Ops.
+	Spans []notation.Span
+}
+
+// ParseSource is like [ParseExercise], and also returns the places of the operations.
+func ParseSource(text string) (Source, error) {
+	source, err := parseExercise(text)
 	if err == nil || len(text) > maxExerciseText {
-		return s, e, err
+		return source, err
 	}
 	// The letter is the mistake if it labels a step, or if the text is valid with capitals.
 	if capitals, name := notation.Capitalize(plainText{text: text}.code()); name != nil {
-		if _, _, still := parseExercise(capitals); still == nil || strings.HasPrefix(text[name.To:], ":") {
+		if _, still := parseExercise(capitals); still == nil || strings.HasPrefix(text[name.To:], ":") {
 			err = errorAt(text, name.From, name.To, "%s", name.Msg)
 		}
 	}
-	return nil, nil, err
+	return Source{}, err
 }
 
-func parseExercise(text string) (*Schedule, *notation.Exercise, error) {
+func parseExercise(text string) (Source, error) {
 	tooLong := len(text) > maxExerciseText
 	start := text
 	if tooLong { // its start shows whether it is an exercise, which is then refused without reading the rest
 		start = text[:max(0, strings.LastIndexAny(text[:maxExerciseText], " \n,;"))]
 	}
-	s, refusal := Parse(start)
-	ordinary := func() (*Schedule, *notation.Exercise, error) {
+	source, refusal := parseSchedule(start)
+	ordinary := func() (Source, error) {
 		if tooLong {
-			s, refusal = Parse(text)
+			return parseSchedule(text)
 		}
-		return s, nil, refusal
+		return source, refusal
 	}
 	if refusal == nil || !utf8.ValidString(start) {
 		return ordinary()
@@ -59,7 +74,7 @@ func parseExercise(text string) (*Schedule, *notation.Exercise, error) {
 	}
 	hierarchy, edits, mistake := notation.ReadHierarchy(plain.code())
 	if mistake != nil {
-		return nil, nil, failure(mistake.From, mistake.To, mistake.Msg)
+		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
 	}
 	plain = plain.edited(edits)
 	edits, names, mistake := notation.Number(plain.code())
@@ -73,29 +88,33 @@ func parseExercise(text string) (*Schedule, *notation.Exercise, error) {
 	}
 	switch {
 	case mistake != nil:
-		return nil, nil, failure(mistake.From, mistake.To, mistake.Msg)
+		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
 	case found.Kind == notation.Ordinary && edits == nil:
 		return ordinary()
 	case tooLong:
-		return nil, nil, errorAt(text, maxExerciseText, maxExerciseText, "the exercise is longer than %d bytes", maxExerciseText)
+		return Source{}, errorAt(text, maxExerciseText, maxExerciseText, "the exercise is longer than %d bytes", maxExerciseText)
 	case found.Kind == notation.Ordinary:
 		plain.stamps.lettered = names != nil
-		s, err := plain.parseWhole(text)
+		source, err := plain.parseWhole(text)
 		if err == nil {
-			s.TxnNames = names
+			source.Schedule.TxnNames = names
 		} else if names != nil {
 			err.(*SyntaxError).Msg += ". " + namesNote(names)
 		}
-		return s, nil, err
+		return source, err
 	}
 	e, mistake := plainText{text: plain.text, origin: offsets(len(plain.text)), latex: plain.latex}.exercise(found)
 	if mistake != nil {
-		return nil, nil, failure(mistake.From, mistake.To, mistake.Msg)
+		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
 	}
 	if names != nil {
 		e.Notes = slices.Insert(e.Notes, 0, namesNote(names))
 	}
-	return nil, e, nil
+	for i, step := range e.Steps {
+		at := step.Span()
+		e.Steps[i] = step.At(plain.origin[at.From], plain.origin[at.To])
+	}
+	return Source{Exercise: e}, nil
 }
 
 // offsets returns the origins of a text that has not been changed.

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/course/notation"
 	"interleave/sim/event"
 )
 
@@ -81,41 +82,50 @@ import (
 // belongs to the transaction that has its operands, uses its result and is next to it. If that is ambiguous,
 // it is rejected. The canonical forms have a transaction number: let1(A=A-50), let1(t=r(A)) and display1(A).
 func Parse(text string) (*Schedule, error) {
+	source, err := parseSchedule(text)
+	return source.Schedule, err
+}
+
+func parseSchedule(text string) (Source, error) {
 	if len(text) > MaxText {
-		return nil, errorAt(text[:MaxText], MaxText, MaxText, "the schedule is longer than %d bytes", MaxText)
+		return Source{}, errorAt(text[:MaxText], MaxText, MaxText, "the schedule is longer than %d bytes", MaxText)
 	}
 	if !utf8.ValidString(text) {
 		i := strings.IndexRune(text, utf8.RuneError)
-		return nil, errorAt(text, i, i, "not valid UTF-8")
+		return Source{}, errorAt(text, i, i, "not valid UTF-8")
 	}
 	blanked, err := blankFillers(text)
 	if err != nil {
-		return nil, err
+		return Source{}, err
 	}
 	return withoutMarkup(blanked).parseWhole(text)
 }
 
 // parseWhole reads the plain form of text, and reports errors at their places in text.
-func (t plainText) parseWhole(text string) (*Schedule, error) {
+func (t plainText) parseWhole(text string) (Source, error) {
 	plain, err := t.withoutTimestamps()
 	if err == nil {
-		var s *Schedule
-		if s, err = plain.parseWithHeader(); err == nil {
-			return s, nil
+		var p *parser
+		if p, err = plain.parseWithHeader(); err == nil {
+			source := Source{Schedule: &p.out}
+			for _, at := range p.spans {
+				source.Spans = append(source.Spans, notation.Span{From: plain.origin[at.from], To: plain.origin[at.to]})
+			}
+			return source, nil
 		}
 	}
 	e := err.(*SyntaxError)
 	if what, _, _ := strings.Cut(e.Msg, ":"); !strings.Contains(strings.ToLower(e.Msg), "timestamp") && aboutAge().MatchString(e.source) {
 		e.Msg = what + ": " + declareStamps
 	}
-	return nil, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
+	return Source{}, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
 }
 
 // parseWithHeader reads the text, which may begin with lists of its transactions and items.
-func (t plainText) parseWithHeader() (*Schedule, error) {
-	s, err := t.parse(0, nil)
+func (t plainText) parseWithHeader() (*parser, error) {
+	p, err := t.parse(0, nil)
 	if err == nil {
-		return s, nil
+		return p, nil
 	}
 	if at := scheduleAfterPrograms(t.text); at > 0 {
 		if programs, err := t.programs(at); err != nil {
@@ -126,17 +136,17 @@ func (t plainText) parseWithHeader() (*Schedule, error) {
 	}
 	// Declarations are tried second, since "Data: a1" is a schedule too.
 	if end, items := declarations(t.text); end > 0 {
-		s, later := t.parse(end, nil)
+		p, later := t.parse(end, nil)
 		undeclared := func(op Op) bool { return items != nil && op.Item != "" && !slices.Contains(items, string(op.Item)) }
 		switch {
 		case later != nil && err.(*SyntaxError).problem != lostAlignment:
 			err = later
-		case later != nil || len(s.Ops) == 0:
-		case !slices.ContainsFunc(s.Ops, undeclared):
-			return s, nil
+		case later != nil || len(p.out.Ops) == 0:
+		case !slices.ContainsFunc(p.out.Ops, undeclared):
+			return p, nil
 		default:
 			e := err.(*SyntaxError)
-			e.Msg += fmt.Sprintf("; if this is a header, it lacks the item %s", s.Ops[slices.IndexFunc(s.Ops, undeclared)].Item)
+			e.Msg += fmt.Sprintf("; if this is a header, it lacks the item %s", p.out.Ops[slices.IndexFunc(p.out.Ops, undeclared)].Item)
 		}
 	}
 	return nil, err
@@ -149,7 +159,7 @@ func (t plainText) parser(from int, programs *parser) *parser {
 }
 
 // parse reads the text from an offset on.
-func (t plainText) parse(from int, programs *parser) (*Schedule, error) {
+func (t plainText) parse(from int, programs *parser) (*parser, error) {
 	p := t.parser(from, programs)
 	if err := p.schedule(); err != nil {
 		return nil, err
@@ -166,7 +176,7 @@ func (t plainText) parse(from int, programs *parser) (*Schedule, error) {
 			return nil, err
 		}
 	}
-	return &p.out, nil
+	return p, nil
 }
 
 // validate reports an error about an operation at its token.

@@ -66,11 +66,17 @@ type Step struct {
 	from, to int    // its place in the text
 }
 
-// At returns s with its place in the text, for errors.
+// At returns s with its place in the text.
 func (s Step) At(from, to int) Step {
 	s.from, s.to = from, to
 	return s
 }
+
+// Span is the bytes From to To of a text.
+type Span struct{ From, To int }
+
+// Span returns the place of s in the text. It is empty if the step is only implied.
+func (s Step) Span() Span { return Span{s.from, s.to} }
 
 // String returns the step in an unambiguous form: lock-S1(A), r1(A,B), v1.
 func (s Step) String() string {
