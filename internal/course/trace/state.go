@@ -133,6 +133,37 @@ func (s *State) Without(t schedule.Txn) *State {
 	return out
 }
 
+// HoldsLocks reports whether t holds any lock. s may be nil.
+func (s *State) HoldsLocks(t schedule.Txn) bool {
+	return s != nil && slices.ContainsFunc(s.Locks, func(q LockQueue) bool { return requestOf(t, q.Holders) != LockRequest{} })
+}
+
+// held returns t's lock on an item, which is zero if it has none. s may be nil.
+func (s *State) held(t schedule.Txn, item schedule.Item) LockRequest {
+	return requestOf(t, s.lockOn(item).Holders)
+}
+
+// queued is like held, for a request that waits.
+func (s *State) queued(t schedule.Txn, item schedule.Item) LockRequest {
+	return requestOf(t, s.lockOn(item).Queue)
+}
+
+func (s *State) lockOn(item schedule.Item) LockQueue {
+	if s != nil {
+		if at := slices.IndexFunc(s.Locks, func(q LockQueue) bool { return q.Scope == txnproto.ScopeRow && q.Item == item }); at >= 0 {
+			return s.Locks[at]
+		}
+	}
+	return LockQueue{}
+}
+
+func requestOf(t schedule.Txn, requests []LockRequest) LockRequest {
+	if at := slices.IndexFunc(requests, func(r LockRequest) bool { return r.Txn == t }); at >= 0 {
+		return requests[at]
+	}
+	return LockRequest{}
+}
+
 // CycleThrough returns a shortest cycle of a waits-for graph that begins and ends with t, or nil.
 func CycleThrough(t schedule.Txn, edges []schedule.WaitEdge) []schedule.Txn {
 	paths := map[schedule.Txn][]schedule.Txn{t: {t}}

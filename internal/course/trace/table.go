@@ -19,7 +19,7 @@ func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps 
 	for _, x := range txns {
 		columns.Fit(x.String(), "")
 	}
-	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.implicitBegin() && s.Explanation == nil })
+	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.ImplicitBegin() && s.Explanation == nil })
 	head := "  step  "
 	for i := range steps {
 		if columns.Fit(steps[i].Txn.String(), steps[i].Op.Short); steps[i].Time != "" {
@@ -45,8 +45,8 @@ func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps 
 
 const timeWidth = 12
 
-// implicitBegin reports whether the step is a first begin that the input does not have.
-func (s *Step) implicitBegin() bool { return s.Decision == Begun && s.Number == 0 && s.Attempt == 1 }
+// ImplicitBegin reports whether the step is a first begin that the input does not have.
+func (s *Step) ImplicitBegin() bool { return s.Decision == Begun && s.Number == 0 && s.Attempt == 1 }
 
 func (x Intersection) describe(style layout.Styler) string {
 	set := func(items []string) string { return "{" + strings.Join(items, ",") + "}" }

@@ -14,7 +14,7 @@ import (
 func TimelineSVG(protocol string, steps []Step, timestamps []schedule.Timestamp) string {
 	var marks []schedule.RunMark
 	for i := range steps {
-		if s := &steps[i]; !s.implicitBegin() && s.Decision != Deferred && s.Decision != NotRun {
+		if s := &steps[i]; !s.ImplicitBegin() && s.Decision != Deferred && s.Decision != NotRun {
 			marks = append(marks, schedule.RunMark{
 				Txn: s.Txn, Text: s.Op.Short, Style: s.colour(), Waiting: s.Decision == Blocked && !s.Reason.OnlyWounds(),
 				Caption: s.caption(), Label: strings.TrimSpace(s.Label + " " + s.Time),
