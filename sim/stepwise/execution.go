@@ -341,6 +341,7 @@ func (r *execution) judge() {
 	r.out.Found, r.out.Kept = res.Found.String(), res.OK
 	for i := range res.Anomalies {
 		r.out.Anomalies = append(r.out.Anomalies, strings.Split(strings.TrimRight(res.Anomalies[i].Explain(), "\n"), "\n"))
+		r.out.AnomalyNames = append(r.out.AnomalyNames, res.Anomalies[i].Title())
 	}
 	r.execute(view)
 }

@@ -117,5 +117,5 @@ func (x ItemRead) String() string {
 
 // TimelineSVG returns the executed schedule as a picture, waiting times shaded.
 func (r *Result) TimelineSVG() string {
-	return trace.TimelineSVG(r.Protocol, r.model(), r.firstTimestamps())
+	return trace.TimelineSVG(r.Protocol, r.model(), r.FirstTimestamps())
 }

@@ -215,6 +215,8 @@ type Result struct {
 	Anomalies [][]string `json:"anomalies,omitempty"` // each with its cycle, a line an edge
 	Server    string     `json:"server,omitempty"`    // that the protocol models, and how to select another
 	Notes     []string   `json:"notes,omitempty"`
+	// AnomalyNames has the usual name of each of Anomalies, such as write skew.
+	AnomalyNames []string `json:"-"`
 
 	schedule *schedule.Schedule
 	book     *textbook.Result // nil unless textbooks have rules for the protocol
@@ -241,6 +243,9 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	params, err := txnproto.NewParams(protocol, p.Params, param)
 	if err != nil {
 		return nil, err
+	}
+	if !Supports(p) {
+		return nil, fmt.Errorf("protocol: %s needs a replica in each of several regions, and a schedule runs on one node: use simulate run, or calvin", p.Name)
 	}
 	if p.System != nil {
 		if webcore.Enabled {
@@ -277,6 +282,9 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	}
 	return out, nil
 }
+
+// Supports reports whether a protocol can run schedules. One that needs full replication, such as slog, cannot.
+func Supports(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] == "" }
 
 // notesOn says what was made of s for running it.
 func notesOn(s, full *schedule.Schedule, steps []Step) []string {

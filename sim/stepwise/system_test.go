@@ -19,7 +19,7 @@ func summarize(r *Result) string {
 		}
 	}
 	var parts []string
-	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), r.finalText()} {
+	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), r.FinalText()} {
 		if part != "" {
 			parts = append(parts, part)
 		}

@@ -68,14 +68,14 @@ func (t *report) timestamps() {
 	if t.r.TimestampUse == TimestampsChooseVictim {
 		remark = "; they only choose deadlock victims"
 	}
-	if first := t.r.firstTimestamps(); first != nil {
+	if first := t.r.FirstTimestamps(); first != nil {
 		trace.WriteTimestamps(&t.Text, t.r.schedule, first, remark)
 	}
 }
 
-// firstTimestamps returns those of the first attempts in ascending order, or nil if the protocol
+// FirstTimestamps returns those of the first attempts in ascending order, or nil if the protocol
 // has had no use for them.
-func (r *Result) firstTimestamps() []schedule.Timestamp {
+func (r *Result) FirstTimestamps() []schedule.Timestamp {
 	if r.TimestampUse == TimestampsUnused || r.schedule == nil {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (t *report) ends() {
 	if r.Stuck {
 		t.fact(t.style.Bad("stalled"), "no transaction can proceed: "+r.Waits.String())
 	}
-	if final := r.finalText(); final != "" {
+	if final := r.FinalText(); final != "" {
 		t.fact("final values", final)
 	}
 	if r.Executed != nil {
@@ -152,8 +152,8 @@ func (x Txn) notRunText() string {
 // fact writes words behind the name of what they tell.
 func (t *report) fact(name, words string) { trace.WriteFact(&t.Text, name, words) }
 
-// finalText lists the final values, or returns "" if all are unknown.
-func (r *Result) finalText() string {
+// FinalText lists the final values, or returns "" if all are unknown.
+func (r *Result) FinalText() string {
 	var out []string
 	unknown := 0
 	for _, v := range r.Final {
