@@ -4,10 +4,10 @@ package live
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"interleave/cmd/internal/repcrec"
+	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
 	"interleave/internal/course/textbook"
 	"interleave/sim/stepwise"
@@ -23,15 +23,13 @@ type Steps struct {
 
 // StepThrough carries out a textbook schedule or a RepCRec test under a protocol.
 func StepThrough(text, protocol string) (*Steps, error) {
+	reading := scheduleinput.Detect(text, scheduleinput.Options{Protocols: []string{protocol}})
+	if reading.Kind == scheduleinput.RepCRec {
+		return stepThroughRepCRec(text, protocol, reading.Note())
+	}
 	var notes []string
-	switch kind := repcrec.Detect(text); {
-	case kind == repcrec.Certain:
-		return stepThroughRepCRec(text, protocol, "")
-	case kind == repcrec.Ambiguous && slices.Contains(repcrec.Protocols(), protocol):
-		return stepThroughRepCRec(text, protocol, "Read as a RepCRec test, with its sites and initial values. For a textbook schedule, write r1(x) w2(x) c1 c2.")
-	case kind != repcrec.Other:
-		notes = append(notes, "Read as a textbook schedule, without RepCRec's sites and initial values. A RepCRec test has a begin for "+
-			"every transaction, has only its own instructions on x1 to x20, and runs under 2pl, 2pl-waitdie or ssi.")
+	if reading.Ambiguous {
+		notes = append(notes, reading.Note())
 	}
 	s, err := schedule.Parse(text)
 	if err != nil {

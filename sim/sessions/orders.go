@@ -1,6 +1,12 @@
 package sessions
 
-import "fmt"
+import (
+	"fmt"
+
+	"interleave/sim/spec"
+	"interleave/txnproto"
+	"interleave/workloads/sql"
+)
 
 // MaxOrders bounds how many orders are tried where a script names none.
 const MaxOrders = 20_000
@@ -37,6 +43,31 @@ func (s *Script) AllOrders() ([][]int, error) {
 	}
 	add()
 	return all, nil
+}
+
+// RunOrders runs the interleavings under a named protocol. protocols is the total number of protocols,
+// which is needed to estimate the memory of all the results.
+func (s *Script) RunOrders(name string, given map[string]string, orders [][]int, protocols int) ([]*Result, error) {
+	p, err := spec.ControllerNamed(name)
+	if err != nil {
+		return nil, err
+	}
+	params, err := txnproto.NewParams(name, p.Params, given)
+	if err != nil {
+		return nil, err
+	}
+	var runs []*Result
+	for _, order := range orders {
+		r, err := s.Run(p, params, sql.DialectOf(name), order)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.CheckRuns(r, protocols*len(orders)); err != nil {
+			return nil, err
+		}
+		runs = append(runs, r)
+	}
+	return runs, nil
 }
 
 // CheckRuns refuses a number of runs whose results, each as large as sample, would take too much

@@ -265,18 +265,27 @@ var conditions = map[string]string{
 	"1213":  "deadlock",
 }
 
+// Condition names the statement's error, such as "deadlock" or "error 42601". It is empty if there is none, or if the
+// statement fails only because its transaction has already failed.
+func (e *Event) Condition() string {
+	if e.Error == "" || e.Code == "25P02" {
+		return ""
+	}
+	return cmp.Or(conditions[e.Code], "error "+e.Code)
+}
+
 // Errors lists the failed statements, such as "B: deadlock (40P01)". It omits those
 // that fail only because their transaction has already failed.
 func (r *Result) Errors() []string {
 	var all []string
 	for i := range r.Events {
 		e := &r.Events[i]
-		if e.Error == "" || e.Code == "25P02" {
+		text := e.Condition()
+		if text == "" {
 			continue
 		}
-		text := "error " + e.Code
-		if name := conditions[e.Code]; name != "" {
-			text = name + " (" + e.Code + ")"
+		if conditions[e.Code] != "" {
+			text += " (" + e.Code + ")"
 		}
 		all = append(all, e.Session+": "+text)
 	}

@@ -65,6 +65,9 @@ type Run struct {
 	showsAges bool // timestamps have decided something
 }
 
+// UsesTimestamps reports whether timestamps have decided anything, or would decide any conflict.
+func (r *Run) UsesTimestamps() bool { return r.showsAges || r.decidesByAge() }
+
 // decidesByAge reports whether timestamps decide every conflict.
 func (r *Run) decidesByAge() bool {
 	return r.Protocol == "2pl-waitdie" || r.Protocol == "2pl-woundwait"
@@ -172,6 +175,9 @@ func New(e *notation.Exercise) *Answer {
 	return a
 }
 
+// Exercise returns the exercise as it is run, which includes the requests for the locks of Needs.
+func (a *Answer) Exercise() *notation.Exercise { return a.exercise }
+
 // Run runs the exercise under a protocol, and adds the result to a.Runs.
 func (a *Answer) Run(protocol string, opt Options) error {
 	allowed := Protocols(a.exercise.Kind)
@@ -206,17 +212,32 @@ func (a *Answer) Run(protocol string, opt Options) error {
 	return err
 }
 
+// Params returns the parameters of a protocol that apply to an exercise, with the choices that do.
+func Params(p *txnproto.Protocol) (params []txnproto.Param) {
+	for _, param := range p.Params {
+		if param.Name == "detect" {
+			param.Choices = detectChoices
+		}
+		if slices.Contains(paramNames, param.Name) {
+			params = append(params, param)
+		}
+	}
+	return params
+}
+
+var (
+	paramNames    = []string{"detect", "victim", "queue", "policy"}
+	detectChoices = []string{"immediate", "off"}
+)
+
 // checkParams refuses the parameters that concern time, or the choice of locks.
 func checkParams(p *txnproto.Protocol, params txnproto.Params, given map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(given)) {
-		switch strings.ToLower(name) {
-		case "victim", "queue", "policy":
-		case "detect":
-			if when := params.Choice("detect"); when != "immediate" && when != "off" {
-				return fmt.Errorf("param: detect=%s does not apply to a lock exercise, which has no time: want immediate or off", when)
-			}
-		default:
+		if !slices.Contains(paramNames, strings.ToLower(name)) {
 			return fmt.Errorf("param: %s.%s does not apply to a lock exercise: want only detect, victim or queue", p.Name, name)
+		}
+		if strings.EqualFold(name, "detect") && !slices.Contains(detectChoices, params.Choice("detect")) {
+			return fmt.Errorf("param: detect=%s does not apply to a lock exercise, which has no time: want immediate or off", params.Choice("detect"))
 		}
 	}
 	return nil

@@ -142,7 +142,8 @@ func withLocks(e *notation.Exercise) (*notation.Exercise, []Needs) {
 				if !covers(mine[node], mode) {
 					mine[node] = locking.Join(mine[node], mode)
 					needs.Locks = append(needs.Locks, NodeLock{mine[node].String(), node})
-					out.Steps = append(out.Steps, notation.Step{Action: notation.Lock, Txn: s.Txn, Mode: notation.Mode(mine[node].String()), Items: []string{node}})
+					lock := notation.Step{Action: notation.Lock, Txn: s.Txn, Mode: notation.Mode(mine[node].String()), Items: []string{node}}
+					out.Steps = append(out.Steps, lock.At(s.Span().From, s.Span().To))
 				}
 			}
 			if g.cover(func(item string) locking.Mode { return mine[item] }, s).Kind == trace.MissingLock {

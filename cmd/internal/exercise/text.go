@@ -74,7 +74,7 @@ func (t *report) run(r *Run) {
 }
 
 func (t *report) timestamps(r *Run) {
-	if !r.showsAges && !r.decidesByAge() {
+	if !r.UsesTimestamps() {
 		return
 	}
 	byAge := slices.SortedFunc(slices.Values(r.Transactions), func(a, b Outcome) int { return cmp.Compare(a.Timestamp, b.Timestamp) })

@@ -9,7 +9,7 @@ func (m *manager) read(t *txn, in instruction) *wait {
 	x := m.db.variable(in.variable)
 	if own := t.writes[x.index]; own != nil {
 		value := own.value
-		m.log(in, Step{Event: wasRead, Value: &value, From: t.name, Text: fmt.Sprintf("%s: %d (its own write)", x, value)})
+		m.log(in, Step{Event: WasRead, Value: &value, From: t.name, Text: fmt.Sprintf("%s: %d (its own write)", x, value)})
 		return nil
 	}
 	at := m.now
@@ -20,7 +20,7 @@ func (m *manager) read(t *txn, in instruction) *wait {
 	r := firstUp(current)
 	switch {
 	case len(current) == 0 && t.snapshot:
-		m.abort(t, in, Step{Reason: noSnapshot, Text: fmt.Sprintf(
+		m.abort(t, in, Step{Reason: NoSnapshot, Text: fmt.Sprintf(
 			"every site failed between its last commit of %s and the begin of %s on line %d", x, t.name, t.began.line)})
 		return nil
 	case len(current) == 0:
@@ -41,7 +41,7 @@ func (m *manager) read(t *txn, in instruction) *wait {
 		t.reads[x.index], v.readers = v, append(v.readers, t)
 	}
 	t.accessed(r.site, in, m.now)
-	step, origin := Step{Event: wasRead, Value: &v.value, Sites: []int{r.site.number}}, "initial value"
+	step, origin := Step{Event: WasRead, Value: &v.value, Sites: []int{r.site.number}}, "initial value"
 	if v.writer != nil {
 		step.From, origin = v.writer.name, "written by "+v.writer.name
 	}
@@ -72,7 +72,7 @@ func (m *manager) write(t *txn, in instruction) *wait {
 	}
 	t.writes[x.index] = &pendingWrite{value: in.value, replicas: replicas}
 	sites := siteNumbers(replicas)
-	m.log(in, Step{Event: wasWritten, Value: &in.value, Sites: sites, Text: fmt.Sprintf("writes %s at %s", x, numbered("site", sites))})
+	m.log(in, Step{Event: WasWritten, Value: &in.value, Sites: sites, Text: fmt.Sprintf("writes %s at %s", x, numbered("site", sites))})
 	return nil
 }
 

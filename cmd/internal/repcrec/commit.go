@@ -27,7 +27,7 @@ func (m *manager) end(t *txn, in instruction) {
 			}
 		}
 	}
-	step := Step{Event: committed, Text: t.name + " commits"}
+	step := Step{Event: Committed, Text: t.name + " commits"}
 	if harmless, ok := t.failedAccess(true); ok {
 		step.Text += " (" + harmless.Text + ", but a snapshot read does not need its site to stay up)"
 	}
@@ -39,7 +39,7 @@ func (m *manager) end(t *txn, in instruction) {
 func (t *txn) failedAccess(readsCount bool) (Step, bool) {
 	for _, a := range t.accesses {
 		if failure, failed := a.site.failureAfter(a.at); failed && (readsCount || a.by.verb == write) {
-			return Step{Reason: siteFailure, Sites: []int{a.site.number}, Text: fmt.Sprintf(
+			return Step{Reason: SiteFailure, Sites: []int{a.site.number}, Text: fmt.Sprintf(
 				"site %d failed on line %d, after %s on line %d", a.site.number, failure.line, a.by, a.by.line)}, true
 		}
 	}
@@ -52,7 +52,7 @@ func (db *database) earlierCommitter(t *txn) (Step, bool) {
 		i := slices.IndexFunc(x.versions, func(v *version) bool { return v.committed.tick > t.began.tick })
 		if i >= 0 && t.writes[x.index] != nil {
 			v := x.versions[i]
-			return Step{Reason: firstCommitter, Variable: x.String(), Conflicts: []string{v.writer.name}, Text: fmt.Sprintf(
+			return Step{Reason: FirstCommitter, Variable: x.String(), Conflicts: []string{v.writer.name}, Text: fmt.Sprintf(
 				"first committer wins: %s committed %s on line %d, after %s began on line %d",
 				v.writer.name, x, v.committed.line, t.name, t.began.line)}, true
 		}
@@ -69,7 +69,7 @@ func (db *database) cycleClosedBy(t *txn) (Step, bool) {
 		return Step{}, false
 	}
 	members, text := describeCycle(cycle)
-	return Step{Reason: rwCycle, Conflicts: txnNames(members), Text: "its commit would close a cycle with two consecutive rw edges: " + text}, true
+	return Step{Reason: RWCycle, Conflicts: txnNames(members), Text: "its commit would close a cycle with two consecutive rw edges: " + text}, true
 }
 
 // dependencies returns the edges that leave from, as if committing had committed.
@@ -77,7 +77,7 @@ func (db *database) dependencies(from, committing *txn) []edge {
 	var edges []edge
 	for _, x := range db.variables {
 		add := func(kind string, to *txn) {
-			if to != from && (to == committing || to.outcome.Event == committed) {
+			if to != from && (to == committing || to.outcome.Event == Committed) {
 				edges = append(edges, edge{from, to, kind + "(" + x.String() + ")"})
 			}
 		}

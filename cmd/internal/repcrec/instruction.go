@@ -24,6 +24,8 @@ const (
 // An instruction is one call in a test. Arguments that it does not have are zero.
 type instruction struct {
 	line     int
+	number   int    // its position in the test, from 1
+	written  string // its text in the file
 	verb     verb
 	txn      string
 	variable int

@@ -84,9 +84,9 @@ func (w *wait) blockers() []*txn {
 
 func (w *wait) reason() Reason {
 	if w.unavailable != "" {
-		return siteUnavailable
+		return SiteUnavailable
 	}
-	return lockConflict
+	return LockConflict
 }
 
 // String completes "T1 waits for".

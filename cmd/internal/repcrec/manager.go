@@ -16,6 +16,8 @@ type manager struct {
 	ready    []*txn // those that have resumed and have deferred instructions
 	steps    []Step
 	notes    []string
+
+	keepsSnapshots bool
 }
 
 // submit runs the next instruction of the test, and everything that it unblocks.
@@ -29,15 +31,15 @@ func (m *manager) submit(in instruction) {
 		m.begin(in)
 	case t == nil:
 		m.reject(in, in.txn+" has not begun")
-	case t.outcome.Event == aborted:
-		m.log(in, Step{Event: ignored, Text: fmt.Sprintf("ignored: %s aborted on line %d", t.name, t.ended.line)})
+	case t.outcome.Event == Aborted:
+		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: %s aborted on line %d", t.name, t.ended.line)})
 	case t.finished() || slices.ContainsFunc(t.pending, func(p instruction) bool { return p.verb == end }):
 		m.reject(in, t.name+" has ended")
 	case t.readOnly && in.verb == write:
 		m.reject(in, t.name+" is read-only")
 	case t.wait != nil:
 		t.pending = append(t.pending, in)
-		m.log(in, Step{Event: deferred, Text: fmt.Sprintf("deferred: %s is waiting", t.name)})
+		m.log(in, Step{Event: Deferred, Text: fmt.Sprintf("deferred: %s is waiting", t.name)})
 	default:
 		t.pending = []instruction{in}
 		m.advance(t)
@@ -56,12 +58,14 @@ func (m *manager) log(in instruction, s Step) {
 	if in.variable != 0 {
 		s.Variable = variableName(in.variable)
 	}
+	s.Origin = Origin{in.number, in.line, in.written}
 	m.steps = append(m.steps, s)
+	m.takeSnapshot()
 }
 
 // reject skips an instruction that is probably a mistake in the test.
 func (m *manager) reject(in instruction, why string) {
-	m.log(in, Step{Event: ignored, Text: "ignored: " + why})
+	m.log(in, Step{Event: Ignored, Text: "ignored: " + why})
 	m.notes = append(m.notes, fmt.Sprintf("line %d: %s was ignored: %s", in.line, in, why))
 }
 
@@ -70,38 +74,38 @@ func (m *manager) begin(in instruction) {
 		m.notes = append(m.notes, fmt.Sprintf(
 			"line %d: %s also began on line %d; if a new test starts here, put a line such as // Test 2 above it", in.line, in.txn, old.began.line))
 		if !old.finished() {
-			m.log(in, Step{Event: ignored, Text: "ignored: " + in.txn + " is active"})
+			m.log(in, Step{Event: Ignored, Text: "ignored: " + in.txn + " is active"})
 			return
 		}
 	}
 	t := &txn{name: in.txn, readOnly: in.verb == beginRO, snapshot: in.verb == beginRO || m.protocol == ssi, began: m.now}
 	m.txns, m.named[t.name] = append(m.txns, t), t
-	m.log(in, Step{Event: begun, Text: t.name + " begins"})
+	m.log(in, Step{Event: Begun, Text: t.name + " begins"})
 }
 
 // control runs an instruction that belongs to no transaction.
 func (m *manager) control(in instruction) {
 	switch in.verb {
 	case dump:
-		m.log(in, Step{Event: dumped, Dump: m.db.dump(in.site, in.variable), Text: "committed values"})
+		m.log(in, Step{Event: Dumped, Dump: m.db.dump(in.site, in.variable), Text: "committed values"})
 		return
 	case queryState:
-		m.log(in, Step{Event: queried, State: m.state(), Text: "current state"})
+		m.log(in, Step{Event: Queried, State: m.state(), Text: "current state"})
 		return
 	}
 	s := m.db.sites[in.site-1]
 	switch {
 	case in.verb == failSite && s.down:
-		m.log(in, Step{Event: ignored, Text: fmt.Sprintf("ignored: site %d is already down", s.number)})
+		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: site %d is already down", s.number)})
 	case in.verb == failSite:
 		s.down, s.failures = true, append(s.failures, m.now)
 		m.db.release(func(r *replica, _ lock) bool { return r.site == s })
-		m.log(in, Step{Event: failed, Sites: []int{s.number}, Text: fmt.Sprintf("site %d fails", s.number)})
+		m.log(in, Step{Event: Failed, Sites: []int{s.number}, Text: fmt.Sprintf("site %d fails", s.number)})
 	case s.down:
 		s.down = false
-		m.log(in, Step{Event: recovered, Sites: []int{s.number}, Text: fmt.Sprintf("site %d recovers", s.number)})
+		m.log(in, Step{Event: Recovered, Sites: []int{s.number}, Text: fmt.Sprintf("site %d recovers", s.number)})
 	default:
-		m.log(in, Step{Event: ignored, Text: fmt.Sprintf("ignored: site %d is already up", s.number)})
+		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: site %d is already up", s.number)})
 	}
 }
 
@@ -123,6 +127,7 @@ func (m *manager) advance(t *txn) bool {
 	}
 	if !t.finished() {
 		m.dequeue(t)
+		m.takeSnapshot()
 		if t.pending = t.pending[1:]; len(t.pending) > 0 {
 			m.ready = append(m.ready, t)
 		}
@@ -135,7 +140,7 @@ func (m *manager) block(t *txn, w *wait) {
 	blockers := w.blockers()
 	older := slices.IndexFunc(blockers, func(b *txn) bool { return b.began.tick < t.began.tick })
 	if m.protocol == lockingWaitDie && older >= 0 {
-		m.abort(t, t.pending[0], Step{Reason: died, Conflicts: txnNames(blockers), Text: fmt.Sprintf(
+		m.abort(t, t.pending[0], Step{Reason: Died, Conflicts: txnNames(blockers), Text: fmt.Sprintf(
 			"wait-die: it is younger than %s and would wait for %s", blockers[older].name, w)})
 		return
 	}
@@ -152,7 +157,7 @@ func (m *manager) block(t *txn, w *wait) {
 
 func (t *txn) waitStep() Step {
 	w := t.wait
-	return Step{Event: waiting, Reason: w.reason(), Sites: w.sites, Conflicts: txnNames(w.blockers()), Text: t.name + " waits for " + w.String()}
+	return Step{Event: Waiting, Reason: w.reason(), Sites: w.sites, Conflicts: txnNames(w.blockers()), Text: t.name + " waits for " + w.String()}
 }
 
 func (m *manager) dequeue(t *txn) {
@@ -185,7 +190,7 @@ func (m *manager) breakDeadlock() bool {
 		if cycle := shortestCycle(t, waitsFor); cycle != nil {
 			members, text := describeCycle(cycle)
 			victim := slices.MaxFunc(members, func(a, b *txn) int { return a.began.tick - b.began.tick })
-			m.abort(victim, victim.pending[0], Step{Reason: deadlock, Conflicts: txnNames(members), Text: "youngest in the deadlock " + text})
+			m.abort(victim, victim.pending[0], Step{Reason: Deadlock, Conflicts: txnNames(members), Text: "youngest in the deadlock " + text})
 			return true
 		}
 		t.wait.searched = true
@@ -194,7 +199,7 @@ func (m *manager) breakDeadlock() bool {
 }
 
 func (m *manager) abort(t *txn, in instruction, why Step) {
-	why.Event, why.Text = aborted, t.name+" aborts: "+why.Text
+	why.Event, why.Text = Aborted, t.name+" aborts: "+why.Text
 	m.finish(t, in, why)
 }
 
@@ -203,4 +208,5 @@ func (m *manager) finish(t *txn, in instruction, outcome Step) {
 	t.outcome, t.ended, t.pending = outcome, m.now, nil
 	m.dequeue(t)
 	m.db.release(func(_ *replica, l lock) bool { return l.holder == t })
+	m.takeSnapshot()
 }

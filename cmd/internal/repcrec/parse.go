@@ -23,6 +23,14 @@ type File struct {
 	waitDie bool  // the text mentions wait-die
 }
 
+// A LineError is a mistake on one line of a file.
+type LineError struct {
+	Line int // from 1
+	Err  error
+}
+
+func (e *LineError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
+
 // A test starts from the initial database.
 type test struct {
 	name         string // from its heading, if it has one
@@ -69,7 +77,7 @@ func Parse(text string) (*File, error) {
 		list, err := parseLine(i+1, line)
 		switch {
 		case strings.Contains(line, "/*"):
-			return nil, fmt.Errorf("line %d: unclosed comment: want */", i+1)
+			return nil, &LineError{i + 1, errors.New("unclosed comment: want */")}
 		case rule.MatchString(line):
 			trailer = true
 			sections = startSection(sections, "", false)
@@ -78,11 +86,11 @@ func Parse(text string) (*File, error) {
 			last.instructions = append(last.instructions, list...)
 			trailer = trailer && len(list) == 0
 			if count += len(list); count > maxInstructions {
-				return nil, fmt.Errorf("line %d: too many instructions: want at most %d in a file", i+1, maxInstructions)
+				return nil, &LineError{i + 1, fmt.Errorf("too many instructions: want at most %d in a file", maxInstructions)}
 			}
 		case trailer && !instructionStart.MatchString(line):
 		case !trailer && attempt.MatchString(line):
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
+			return nil, &LineError{i + 1, err}
 		default:
 			f.prose = append(f.prose, i+1)
 		}
@@ -119,6 +127,7 @@ func parseLine(number int, line string) ([]instruction, error) {
 		if err != nil {
 			return nil, err
 		}
+		in.written = m[0]
 		list, line = append(list, in), line[len(m[0]):]
 	}
 }
@@ -176,7 +185,7 @@ func (f *File) checkSize() error {
 				continue
 			}
 			if count++; count > maxTransactions {
-				return fmt.Errorf("line %d: too many transactions: want at most %d in a test", in.line, maxTransactions)
+				return &LineError{in.line, fmt.Errorf("too many transactions: want at most %d in a test", maxTransactions)}
 			}
 		}
 	}

@@ -47,13 +47,13 @@ func (r *Result) writeSteps(text *layout.Text, style layout.Styler) {
 	for _, s := range r.Steps {
 		line, words := strconv.Itoa(s.Line), s.Text
 		switch s.Event {
-		case committed:
+		case Committed:
 			words = style.Good(words)
-		case aborted:
+		case Aborted:
 			words = style.Bad(words)
-		case waiting:
+		case Waiting:
 			words = style.Wait(words)
-		case wasRead, wasWritten:
+		case WasRead, WasWritten:
 			if s.Resumed {
 				words = "resumes: " + words
 			}
@@ -87,25 +87,25 @@ func (r *Result) writeSummary(text *layout.Text, style layout.Styler) {
 			name = ""
 		}
 	}
-	for _, event := range []Event{committed, aborted, waiting, active} {
+	for _, event := range []Event{Committed, Aborted, Waiting, Active} {
 		var items []string
 		for _, t := range r.Transactions {
 			switch {
 			case t.Outcome != event:
-			case event == waiting:
+			case event == Waiting:
 				items = append(items, t.Text)
-			case event == aborted:
+			case event == Aborted:
 				items = append(items, fmt.Sprintf("%s%s(%s)", t.Txn, layout.NoBreak, t.Reason))
 			default:
 				items = append(items, t.Txn)
 			}
 		}
-		if event != waiting && items != nil {
+		if event != Waiting && items != nil {
 			items = []string{strings.Join(items, ", ")}
 		}
 		fact(string(event), items...)
 	}
-	if fact("final values", r.changed...); r.changed == nil {
+	if fact("final values", r.Changed...); r.Changed == nil {
 		fact("final values", "all initial")
 	}
 	if r.Serializable {

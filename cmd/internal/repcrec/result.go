@@ -11,7 +11,7 @@ type Result struct {
 	Anomalies    []string  `json:"anomalies,omitempty"`
 	Notes        []string  `json:"notes,omitempty"`
 
-	changed []string // the final values of the variables that were written
+	Changed []string `json:"-"` // the final values of the variables that were written
 }
 
 // A Step is what happened to an instruction.
@@ -31,6 +31,16 @@ type Step struct {
 	Text      string   `json:"text"`
 	Dump      []Site   `json:"dump,omitempty"`
 	State     []string `json:"state,omitempty"`
+
+	Origin Origin `json:"-"`
+	// Snapshot is the state after the step. Only File.Trace sets it.
+	Snapshot *Snapshot `json:"-"`
+}
+
+// An Origin is the place of an instruction in its test and in the file.
+type Origin struct {
+	Number, Line int // from 1
+	Text         string
 }
 
 // An Outcome is the state of a transaction after the last instruction.
@@ -57,32 +67,34 @@ type Value struct {
 // An Event is the kind of a step or an outcome.
 type Event string
 
+// The events.
 const (
-	begun      Event = "begun"
-	wasRead    Event = "read"
-	wasWritten Event = "written"
-	waiting    Event = "waiting"
-	deferred   Event = "deferred"
-	committed  Event = "committed"
-	aborted    Event = "aborted"
-	ignored    Event = "ignored"
-	failed     Event = "failed"
-	recovered  Event = "recovered"
-	dumped     Event = "dumped"
-	queried    Event = "queried"
-	active     Event = "active"
+	Begun      Event = "begun"
+	WasRead    Event = "read"
+	WasWritten Event = "written"
+	Waiting    Event = "waiting"
+	Deferred   Event = "deferred"
+	Committed  Event = "committed"
+	Aborted    Event = "aborted"
+	Ignored    Event = "ignored"
+	Failed     Event = "failed"
+	Recovered  Event = "recovered"
+	Dumped     Event = "dumped"
+	Queried    Event = "queried"
+	Active     Event = "active"
 )
 
 // A Reason is the cause of a wait or an abort.
 type Reason string
 
+// The reasons.
 const (
-	lockConflict    Reason = "lock"
-	siteUnavailable Reason = "unavailable"
-	deadlock        Reason = "deadlock"
-	died            Reason = "wait-die"
-	siteFailure     Reason = "site-failure"
-	noSnapshot      Reason = "no-snapshot"
-	firstCommitter  Reason = "first-committer-wins"
-	rwCycle         Reason = "rw-cycle"
+	LockConflict    Reason = "lock"
+	SiteUnavailable Reason = "unavailable"
+	Deadlock        Reason = "deadlock"
+	Died            Reason = "wait-die"
+	SiteFailure     Reason = "site-failure"
+	NoSnapshot      Reason = "no-snapshot"
+	FirstCommitter  Reason = "first-committer-wins"
+	RWCycle         Reason = "rw-cycle"
 )

@@ -30,17 +30,17 @@ func events(r *Result) string {
 			others = "[" + strings.Join(s.Conflicts, ",") + "]"
 		}
 		switch s.Event {
-		case wasRead:
+		case WasRead:
 			text := fmt.Sprintf("%s:%s=%d", s.Txn, s.Variable, *s.Value)
 			if s.Sites != nil {
 				text += fmt.Sprint("@", s.Sites[0])
 			}
 			out = append(out, text)
-		case waiting:
+		case Waiting:
 			out = append(out, s.Txn+"?"+string(s.Reason)+others)
-		case committed:
+		case Committed:
 			out = append(out, s.Txn+"+")
-		case aborted:
+		case Aborted:
 			out = append(out, s.Txn+"-"+string(s.Reason)+others)
 		}
 	}
@@ -158,14 +158,14 @@ func TestRandomTests(t *testing.T) {
 			open := map[Reason]bool{}
 			for _, x := range r.Transactions {
 				seen[x.Reason] = true
-				open[x.Reason] = open[x.Reason] || x.Outcome == waiting
+				open[x.Reason] = open[x.Reason] || x.Outcome == Waiting
 			}
-			if !r.Serializable || open[lockConflict] && !open[siteUnavailable] {
+			if !r.Serializable || open[LockConflict] && !open[SiteUnavailable] {
 				t.Fatalf("%s: %v %v\n%s", r.Protocol, r.Anomalies, r.Transactions, text)
 			}
 		}
 	}
-	for _, reason := range []Reason{deadlock, died, siteFailure, noSnapshot, firstCommitter, rwCycle} {
+	for _, reason := range []Reason{Deadlock, Died, SiteFailure, NoSnapshot, FirstCommitter, RWCycle} {
 		if !seen[reason] {
 			t.Errorf("no transaction aborted with reason %s", reason)
 		}
@@ -175,7 +175,7 @@ func TestRandomTests(t *testing.T) {
 func TestCheckFindsWriteSkew(t *testing.T) {
 	var txns []*txn
 	for i, name := range []string{"T1", "T2"} {
-		x := &txn{name: name, ended: moment{tick: 1 + i}, outcome: Step{Event: committed}}
+		x := &txn{name: name, ended: moment{tick: 1 + i}, outcome: Step{Event: Committed}}
 		x.reads[1+i], x.writes[2-i] = &version{}, &pendingWrite{version: &version{number: 1}}
 		txns = append(txns, x)
 	}

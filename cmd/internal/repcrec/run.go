@@ -35,6 +35,15 @@ func (f *File) Implied() (protocols []string, note string) {
 // Run runs each test under each protocol, of which there must be at least one. With explain, steps
 // that change the state include it.
 func (f *File) Run(protocols []string, explain bool) ([]*Result, error) {
+	return f.run(protocols, explain, false)
+}
+
+// Trace runs each test under one protocol, and keeps a Snapshot after each step.
+func (f *File) Trace(protocol string) ([]*Result, error) {
+	return f.run([]string{protocol}, false, true)
+}
+
+func (f *File) run(protocols []string, explain, snapshots bool) ([]*Result, error) {
 	for i, p := range protocols {
 		if !slices.Contains(Protocols(), p) {
 			return nil, fmt.Errorf("protocol: %q is not allowed for a RepCRec test: want one of %s", p, strings.Join(Protocols(), ", "))
@@ -49,7 +58,7 @@ func (f *File) Run(protocols []string, explain bool) ([]*Result, error) {
 			t.name = fmt.Sprintf("Test at line %d", t.instructions[0].line)
 		}
 		for _, p := range protocols {
-			r := t.run(p, explain)
+			r := t.run(p, explain, snapshots)
 			if i > 0 {
 				r.Notes = slices.Insert(r.Notes, 0, fmt.Sprintf("a separate test: the database was reset before line %d", t.instructions[0].line))
 			}
@@ -62,10 +71,11 @@ func (f *File) Run(protocols []string, explain bool) ([]*Result, error) {
 	return results, nil
 }
 
-func (t test) run(protocol string, explain bool) *Result {
-	m := &manager{protocol: protocol, db: newDatabase(), named: map[string]*txn{}}
+func (t test) run(protocol string, explain, snapshots bool) *Result {
+	m := &manager{protocol: protocol, db: newDatabase(), named: map[string]*txn{}, keepsSnapshots: snapshots}
 	shown := m.state()
-	for _, in := range t.instructions {
+	for i, in := range t.instructions {
+		in.number = i + 1
 		m.submit(in)
 		if !explain {
 			continue
@@ -76,14 +86,14 @@ func (t test) run(protocol string, explain bool) *Result {
 	}
 	r := &Result{
 		Test: t.name, Protocol: protocol, Steps: m.steps, Transactions: []Outcome{},
-		Final: m.db.dump(0, 0), Notes: m.notes, changed: m.db.changed(),
+		Final: m.db.dump(0, 0), Notes: m.notes, Changed: m.db.changed(),
 	}
 	for _, x := range m.txns {
 		last := x.outcome
 		if x.wait != nil {
 			last = x.waitStep()
 		} else if !x.finished() {
-			last = Step{Event: active, Text: x.name + " has no end"}
+			last = Step{Event: Active, Text: x.name + " has no end"}
 		}
 		r.Transactions = append(r.Transactions, Outcome{x.name, last.Event, last.Reason, last.Text})
 	}
@@ -99,7 +109,7 @@ func check(txns []*txn) (serializable bool, anomalies []string) {
 		TxnName:  func(id history.TxnID) string { return txns[id-1].name },
 	})
 	for _, t := range slices.SortedFunc(slices.Values(txns), func(a, b *txn) int { return a.ended.tick - b.ended.tick }) {
-		if t.outcome.Event != committed {
+		if t.outcome.Event != Committed {
 			continue
 		}
 		c := history.Commit{Txn: history.TxnID(slices.Index(txns, t) + 1), Begin: history.Time(t.began.tick), End: history.Time(t.ended.tick)}

@@ -9,17 +9,7 @@ import (
 // state describes the sites that are down, unreadable copies, locks, waits, and the read and write
 // sets of snapshot transactions.
 func (m *manager) state() []string {
-	var lines []string
-	var down []int
-	for _, s := range m.db.sites {
-		if s.down {
-			down = append(down, s.number)
-		}
-	}
-	if down != nil {
-		lines = append(lines, "down: "+numbered("site", down))
-	}
-	lines = append(lines, m.db.unreadable(moment{tick: m.now.tick + 1})...)
+	lines := m.availability()
 	for _, x := range m.db.variables {
 		var locks siteGroups
 		for _, r := range x.replicas {
@@ -41,6 +31,20 @@ func (m *manager) state() []string {
 		return []string{"all copies are readable; no locks or waits"}
 	}
 	return lines
+}
+
+// availability describes the sites that are down and the copies that are unreadable.
+func (m *manager) availability() (lines []string) {
+	var down []int
+	for _, s := range m.db.sites {
+		if s.down {
+			down = append(down, s.number)
+		}
+	}
+	if down != nil {
+		lines = append(lines, "down: "+numbered("site", down))
+	}
+	return append(lines, m.db.unreadable(moment{tick: m.now.tick + 1})...)
 }
 
 // unreadable lists the copies at recovered sites that have had no committed write since.

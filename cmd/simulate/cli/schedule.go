@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/repcrec"
+	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/course/textbook"
-	"interleave/sim/sessions"
 	"interleave/sim/stepwise"
 	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
@@ -115,17 +115,29 @@ func (cmd *scheduleCommand) run(_ *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	repCRecResults, done, err := cmd.runRepCRec(text)
-	if done || err != nil {
-		return err
+	reading := cmd.detect(text)
+	if reading.Ambiguous && reading.Kind != scheduleinput.RepCRec {
+		cmd.env.note("read as a textbook schedule; for RepCRec's sites and initial values, use --rules repcrec with --protocol 2pl or ssi")
 	}
-	if sessions.Recognises(text) {
-		if cmd.explain && !cmd.protocols.isSet() {
-			return badf("explain: requires --protocol")
-		}
+	switch {
+	case reading.Kind == scheduleinput.RepCRec:
+		return cmd.runRepCRec(text, reading.Ambiguous)
+	case reading.Kind == scheduleinput.Textbook:
+		return cmd.runTextbook(text, nil)
+	case cmd.explain && !cmd.protocols.isSet():
+		return badf("explain: requires --protocol")
+	default:
 		return cmd.runSessions(file, text)
 	}
-	return cmd.runTextbook(text, repCRecResults)
+}
+
+// detect decides what kind of input text is.
+func (cmd *scheduleCommand) detect(text string) scheduleinput.Reading {
+	opt := scheduleinput.Options{Rules: scheduleinput.Rules(cmd.rules), NeedsTextbook: cmd.flagNotForRepCRec() != ""}
+	if cmd.protocols.isSet() {
+		opt.Protocols = cmd.protocols.listed()
+	}
+	return scheduleinput.Detect(text, opt)
 }
 
 // checkFlags rejects the flags that conflict whatever the input is.

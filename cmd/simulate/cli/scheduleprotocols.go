@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/input"
 	"interleave/internal/course/textbook"
-	"interleave/internal/engine/execmode"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -26,20 +26,6 @@ func (f *protocolFlags) define(c *cobra.Command) {
 	c.Flags().StringArrayVar(&f.params, "param", nil, "set a protocol parameter, `name=value` (victim=oldest, 2pl.victim=oldest); may be repeated")
 }
 
-func protocolNames() []string {
-	var names []string
-	for _, p := range txnproto.Protocols() {
-		names = append(names, p.Name)
-	}
-	return names
-}
-
-// scheduleProtocols returns the simulated protocols, and the rules that only textbooks have.
-func scheduleProtocols() []string {
-	names := protocolNames()
-	return slices.Insert(names, slices.Index(names, "to-thomas")+1, textbook.CommitBit)
-}
-
 func (f *protocolFlags) isSet() bool { return f.list != "" }
 
 // selectsAll reports whether --protocol is absent or all.
@@ -52,7 +38,7 @@ func (f *protocolFlags) several() bool { return f.list == "all" || strings.Conta
 func (f *protocolFlags) normalize() {
 	names := strings.Split(f.list, ",")
 	for i, name := range names {
-		names[i] = input.Choice(name, append(scheduleProtocols(), "all"))
+		names[i] = input.Choice(name, append(scheduleinput.ScheduleProtocols(), "all"))
 	}
 	f.list = strings.Join(names, ",")
 }
@@ -69,7 +55,7 @@ func (f *protocolFlags) listed() []string {
 // forTextbook returns the protocols under which a textbook schedule runs.
 func (f *protocolFlags) forTextbook() ([]string, error) {
 	if f.selectsAll() {
-		return scheduleProtocols(), nil
+		return scheduleinput.ScheduleProtocols(), nil
 	}
 	names := f.listed()
 	for i, name := range names {
@@ -83,11 +69,8 @@ func (f *protocolFlags) forTextbook() ([]string, error) {
 	return names, nil
 }
 
-// defaultSQLProtocol is the protocol whose steps are shown for SQL sessions, unless --protocol names one.
-const defaultSQLProtocol = "postgres"
-
 // forSessions returns the protocols under which SQL sessions run. By default, these are all the
-// protocols that support interactive transactions, with defaultSQLProtocol first.
+// protocols that support interactive transactions.
 func (f *protocolFlags) forSessions() ([]string, error) {
 	if !f.selectsAll() {
 		names := f.listed()
@@ -101,13 +84,7 @@ func (f *protocolFlags) forSessions() ([]string, error) {
 		}
 		return names, nil
 	}
-	names := []string{defaultSQLProtocol}
-	for _, p := range txnproto.Protocols() {
-		if !execmode.Of(p).NeedsAccessSet() && p.Name != defaultSQLProtocol {
-			names = append(names, p.Name)
-		}
-	}
-	return names, nil
+	return scheduleinput.SessionProtocols(), nil
 }
 
 // paramsFor returns the parameters of each of the named protocols. A parameter without a protocol's

@@ -9,8 +9,6 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/sim/sessions"
-	"interleave/sim/spec"
-	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/workloads/sql"
 )
@@ -65,7 +63,7 @@ func (cmd *scheduleCommand) runScript(script *sessions.Script, names []string, g
 		if foreign != nil && sql.DialectOf(name) == sql.Postgres {
 			continue
 		}
-		runs, err := runOrders(script, name, given[name], orders, len(names))
+		runs, err := script.RunOrders(name, given[name], orders, len(names))
 		e, _ := errors.AsType[*sql.Error](err)
 		switch refused := e != nil && e.Code == sql.NotSupported && !cmd.protocols.isSet(); {
 		case err == nil:
@@ -113,31 +111,6 @@ func firstRefusal(err error) error {
 		return all.Unwrap()
 	}
 	return err
-}
-
-// runOrders runs the interleavings under one protocol. protocols is the total number of protocols,
-// which is needed to estimate the memory of all the results.
-func runOrders(s *sessions.Script, name string, given map[string]string, orders [][]int, protocols int) ([]*sessions.Result, error) {
-	p, err := spec.ControllerNamed(name)
-	if err != nil {
-		return nil, err
-	}
-	params, err := txnproto.NewParams(name, p.Params, given)
-	if err != nil {
-		return nil, err
-	}
-	var runs []*sessions.Result
-	for _, order := range orders {
-		r, err := s.Run(p, params, sql.DialectOf(name), order)
-		if err != nil {
-			return nil, err
-		}
-		if err := s.CheckRuns(r, protocols*len(orders)); err != nil {
-			return nil, err
-		}
-		runs = append(runs, r)
-	}
-	return runs, nil
 }
 
 // sessionsText formats the results, which are grouped by protocol. Unless --protocol lists the
