@@ -1,17 +1,183 @@
-// Package webschedule implements the web UI's Schedule view.
+// Package webschedule implements the web UI's Schedule view, which is a step debugger for every input of the command
+// simulate schedule.
+//
+// Each kind of input has a file that runs it and converts the typed result to the one view model, Result:
+//
+//	schedule.go   schedules                        ─┐ package trace, through steps.go and state.go
+//	exercise.go   lock and validation exercises    ─┘
+//	sessions.go   SQL sessions
+//	repcrec.go    RepCRec tests
 package webschedule
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"slices"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webtext"
 )
 
-// StartData is what the view shows before the simulator has loaded.
-type StartData struct{}
+// Request is what the user has typed and chosen.
+type Request struct {
+	Text     string `json:"text"`
+	Protocol string `json:"protocol"` // empty for the input's default
+	// Params have the form name=value or protocol.name=value.
+	Params []string `json:"params"`
+	Retry  bool     `json:"retry"`
+}
+
+// Response has either a Result or a Problem. It has Controls unless the text cannot be parsed.
+type Response struct {
+	Controls *Controls `json:"controls,omitempty"`
+	Result   *Result   `json:"result,omitempty"`
+	Problem  *Problem  `json:"problem,omitempty"`
+}
+
+// StartData is what the view shows before the simulator has loaded: the first example and its results.
+type StartData struct {
+	Examples   []Example  `json:"examples"`
+	Response   Response   `json:"response"`
+	Comparison Comparison `json:"comparison"`
+}
 
 // Start computes the StartData, when the site is built.
-func Start(context.Context) (*StartData, error) { return &StartData{}, nil }
+func Start(ctx context.Context) (*StartData, error) {
+	request := examples[0].request()
+	comparison, err := compare(ctx, CompareRequest{Request: request, Shown: request.Protocol}, func(float64) {})
+	if err != nil {
+		return nil, err
+	}
+	return &StartData{Examples: examples, Response: *respond(request), Comparison: *comparison}, nil
+}
 
 // Methods returns the methods that the view calls.
-func Methods() []webapi.Method { return nil }
+func Methods() []webapi.Method {
+	run := func(_ context.Context, r Request, _ webapi.Progress) (*Response, error) { return respond(r), nil }
+	return []webapi.Method{
+		webapi.NewMethod("schedule.run", run),
+		webapi.NewMethod("schedule.compare", compare),
+		webapi.NewMethod("schedule.diagrams", drawDiagrams),
+	}
+}
+
+// respond runs a request under its protocol. If that protocol cannot run the input, the first default that can is used.
+func respond(r Request) *Response {
+	in, err := read(r)
+	if err != nil {
+		return &Response{Problem: problemOf(r.Text, err)}
+	}
+	allowed := in.protocols()
+	protocol := cmp.Or(r.Protocol, in.favourites()[0])
+	var refusal *Response
+	if slices.Contains(allowed, protocol) {
+		if refusal = respondUnder(in, r, protocol); refusal.Problem == nil || len(r.Params) > 0 {
+			return refusal
+		}
+	}
+	for _, other := range in.favourites() {
+		if other == protocol {
+			continue
+		}
+		response := respondUnder(in, r, other)
+		if response.Problem != nil {
+			refusal = cmp.Or(refusal, response)
+			continue
+		}
+		why := fmt.Sprintf("%s cannot run %s, so the result is for %s.", protocolTitle(protocol), in.kind(), protocolName(other))
+		if slices.Contains(allowed, protocol) {
+			why = fmt.Sprintf("%s cannot run this input, so the result is for %s (%s).", protocolTitle(protocol), protocolName(other), refusal.Problem.Message)
+		}
+		response.Result.Warnings = slices.Insert(response.Result.Warnings, 0, why)
+		return response
+	}
+	return refusal
+}
+
+// respondUnder runs a request under a protocol that is allowed for its kind of input.
+func respondUnder(in *document, r Request, protocol string) *Response {
+	controls, s, warnings := resolve(in, r, protocol)
+	s.states = true
+	result, err := in.run(s)
+	if err != nil {
+		return &Response{Controls: controls, Problem: &Problem{Message: webtext.Error(err)}}
+	}
+	result.Warnings = slices.Concat(warnings, result.Warnings)
+	result.Command, result.HasDiagrams = in.command(s, len(result.Runs) > 0), result.diagrams != nil
+	return &Response{Controls: controls, Result: result}
+}
+
+// CompareRequest asks for the outcomes under a few other protocols, or under all.
+type CompareRequest struct {
+	Request
+	Shown string `json:"shown"` // the protocol whose result is shown, which the few leave out
+	All   bool   `json:"all"`
+}
+
+// Comparison has the outcomes under protocols with their default parameters.
+type Comparison struct {
+	Outcomes []Outcome `json:"outcomes"`
+	// Total is the number of protocols in a comparison of all.
+	Total int `json:"total"`
+}
+
+// maxCards is the number of other protocols that the view shows at once.
+const maxCards = 5
+
+func compare(ctx context.Context, r CompareRequest, progress webapi.Progress) (*Comparison, error) {
+	in, err := read(r.Request)
+	if err != nil {
+		return nil, err
+	}
+	// A production system needs the full build, so it runs only if the user selects it.
+	names := slices.DeleteFunc(in.protocols(), isSystem)
+	c := &Comparison{Total: len(names)}
+	if !r.All {
+		names = slices.DeleteFunc(in.favourites(), func(name string) bool { return name == r.Shown })
+		names = names[:min(len(names), maxCards)]
+	}
+	for i, name := range names {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		var outcome Outcome
+		switch result, err := in.run(settings{protocol: name, retry: r.Retry && in.canRetry(name)}); {
+		case err != nil:
+			outcome.Headline = "Cannot run this input"
+		case len(result.Runs) == 0:
+			return &Comparison{}, nil
+		default:
+			outcome = result.Runs[0].outcome
+		}
+		outcome.Protocol, outcome.Title = name, protocolTitle(name)
+		c.Outcomes = append(c.Outcomes, outcome)
+		progress(float64(i+1) / float64(len(names)))
+	}
+	return c, nil
+}
+
+// Diagram is an SVG file, with the name that simulate schedule --svg gives it.
+type Diagram struct {
+	File  string `json:"file"`
+	Title string `json:"title"`
+	SVG   string `json:"svg"`
+}
+
+// diagram is a Diagram that is drawn only on request.
+type diagram struct {
+	file, title string
+	draw        func() string
+}
+
+func drawDiagrams(_ context.Context, r Request, _ webapi.Progress) (*[]Diagram, error) {
+	response := respond(r)
+	if response.Problem != nil {
+		return nil, response.Problem
+	}
+	var all []Diagram
+	for _, d := range response.Result.diagrams {
+		all = append(all, Diagram{File: d.file, Title: d.title, SVG: d.draw()})
+	}
+	return &all, nil
+}

@@ -1,9 +1,217 @@
+// The Schedule view: a step debugger for schedules, exercises and SQL sessions. The link holds all that the user has
+// typed and chosen, and package webschedule computes all that is shown.
+
+import {commandBar, panelShortcut, sentence} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
+import {Link} from '../lib/link.js'
+import {Simulator} from '../lib/simulator.js'
+import {Task, taskStatus} from '../lib/task.js'
+import {comparisonDialog, detailsDialog, diagramsDialog, notationDialog} from './dialogs.js'
+import {panel} from './panel.js'
+import {Player} from './player.js'
+import {notes, otherProtocols, runChooser, stateCards, tableCards, verdicts} from './result.js'
+import {revealCurrentStep, stepper, verticalLanes} from './steps.js'
+
+/** @import {Router} from '../main.js' */
+/** @import {Comparison, Diagram, Example, Methods, Request, Response, Result, Start} from './api.js' */
+/** @typedef {'details' | 'notation' | 'comparison' | 'diagrams'} DialogName */
 
 /**
  * @param {HTMLElement} root
+ * @param {Start} start
+ * @param {Router} router
  * @returns {import('../main.js').View}
  */
-export function createView(root) {
-	return {open: () => render(root, h('main', {}, h('h1', {}, 'This view is under construction')))}
+export const createView = (root, start, router) => new ScheduleView(root, start, router)
+
+/** @param {Example} example */
+const exampleLink = example => new Link([['view', 'schedule'], ['schedule', example.text], ['protocol', example.protocol]])
+
+/**
+ * @param {Link} link
+ * @returns {Request}
+ */
+const requestOf = link => ({text: link.get('schedule'), protocol: link.get('protocol'), params: link.getAll('param'), retry: link.get('retry') === 'true'})
+
+/** @type {(a: Request, b: Request) => boolean} */
+const isSameRequest = (a, b) => JSON.stringify(a) === JSON.stringify(b)
+
+class ScheduleView {
+	#root
+	#start
+	#router
+	#link = new Link()
+	/** @type {Simulator<Methods>} */
+	#simulator = new Simulator('schedule')
+	#redraw = () => this.#draw()
+	/** @type {Task<Response>} */
+	#response = new Task(this.#redraw)
+	/** @type {Task<Comparison>} */
+	#others = new Task(this.#redraw)
+	/** @type {Task<Comparison>} */
+	#comparison = new Task(this.#redraw)
+	/** @type {Task<Diagram[]>} */
+	#diagrams = new Task(this.#redraw)
+	#player = new Player(step => this.#moveTo(step), this.#redraw)
+	/** @type {Result | undefined} the last result, which stays in view while the text has an error */
+	#result
+	#controls
+	/** @type {DialogName | undefined} */
+	#dialog
+
+	/**
+	 * @param {HTMLElement} root
+	 * @param {Start} start
+	 * @param {Router} router
+	 */
+	constructor(root, start, router) {
+		this.#root = root
+		this.#start = start
+		this.#router = router
+		this.#controls = start.response.controls
+		verticalLanes.addEventListener('change', this.#redraw)
+		addEventListener('keydown', event => root.isConnected && !this.#dialog && !this.#isStale && this.#player.handleKey(event))
+	}
+
+	/** @param {Link} link */
+	open(link) {
+		const hasText = link.getAll('schedule').length > 0
+		const example = exampleLink(this.#start.examples[0])
+		this.#link = hasText ? link : link.with('schedule', example.get('schedule'))
+		if (!hasText && !link.get('protocol')) this.#link = this.#link.with('protocol', example.get('protocol'))
+		this.#dialog = undefined
+		this.#compute()
+		this.#simulator.preload()
+		scrollTo(0, 0)
+	}
+
+	/** @param {boolean} visible */
+	setVisible(visible) {
+		if (!visible) this.#player.pause()
+	}
+
+	get #isStale() { return this.#response.stale || Boolean(this.#response.result?.problem) }
+
+	/**
+	 * Applies a change of the input.
+	 * @param {Link} link
+	 */
+	#edit(link) {
+		// An empty text keeps its field, because a link without one opens the first example.
+		this.#link = link.get('schedule') ? link : new Link([...link.without('schedule').fields, ['schedule', '']])
+		this.#router.replace(this.#link)
+		this.#compute()
+	}
+
+	/** @param {string} step */
+	#moveTo(step) {
+		this.#link = this.#link.with('step', step)
+		this.#router.replace(this.#link)
+		this.#draw()
+	}
+
+	#compute() {
+		this.#player.pause()
+		const request = requestOf(this.#link)
+		if (isSameRequest(request, requestOf(exampleLink(this.#start.examples[0])))) {
+			this.#accept(this.#start.response)
+			this.#others.set(this.#start.comparison)
+			this.#response.set(this.#start.response)
+			return
+		}
+		this.#others.cancel()
+		this.#response.run(async options => {
+			const response = await this.#simulator.call('schedule.run', request, options)
+			this.#accept(response)
+			if (response.result) this.#compare(this.#others, false)
+			return response
+		})
+	}
+
+	/** @param {Response} response */
+	#accept({result, controls}) {
+		this.#result = result ?? this.#result
+		this.#controls = controls ?? this.#controls
+	}
+
+	/**
+	 * @param {Task<Comparison>} task
+	 * @param {boolean} all
+	 */
+	#compare(task, all) {
+		const request = requestOf(this.#link), shown = this.#controls?.protocol ?? ''
+		task.run(options => this.#simulator.call('schedule.compare', {...request, shown, all}, options))
+	}
+
+	/** @param {DialogName | undefined} name */
+	#showDialog(name) {
+		this.#dialog = name
+		this.#comparison.set(undefined)
+		this.#diagrams.set(undefined)
+		if (name === 'comparison') this.#compare(this.#comparison, true)
+		if (name === 'diagrams') this.#diagrams.run(options => this.#simulator.call('schedule.diagrams', requestOf(this.#link), options))
+	}
+
+	/** @param {string} protocol */
+	#linkUnder = protocol => this.#link.with('protocol', protocol).without('param', 'run', 'note')
+
+	#draw() {
+		const link = this.#link, result = this.#result, problem = this.#response.stale ? undefined : this.#response.result?.problem
+		const runIndex = Math.max(0, Math.min(Number.parseInt(link.get('run')) || 1, result?.runs.length ?? 0) - 1)
+		this.#player.show(result?.runs[runIndex]?.steps ?? [], link.get('step'))
+		render(this.#root, h('div', {class: 'split'},
+			h('main', {},
+				h('h1', {class: 'visually-hidden'}, 'Schedule'),
+				panelShortcut('Edit the schedule'),
+				taskStatus(this.#response, 'Running the schedule'),
+				problem && h('p', {class: 'status failed', role: 'alert'}, h('span', {}, sentence(problem.message))),
+				link.get('note') && h('p', {class: 'notice origin'}, link.get('note')),
+				result && h('div', {class: this.#isStale ? 'result stale' : 'result', inert: this.#isStale}, this.#resultContent(result, runIndex)),
+			),
+			panel({
+				link, problem, controls: this.#controls, current: this.#isStale ? undefined : this.#player.step?.span,
+				examples: this.#start.examples.map(example => ({...example, href: exampleLink(example).href})),
+				hasDiagrams: !this.#isStale && Boolean(result?.hasDiagrams),
+				onEdit: edited => this.#edit(edited),
+				onProtocol: protocol => this.#edit(this.#linkUnder(protocol)),
+				onDialog: name => this.#showDialog(name),
+			}),
+		), this.#dialogContent())
+		revealCurrentStep(this.#root)
+	}
+
+	/**
+	 * @param {Result} result
+	 * @param {number} runIndex
+	 */
+	#resultContent(result, runIndex) {
+		const run = result.runs.at(runIndex), step = this.#player.step
+		const chooseRun = (/** @type {number} */ index) => {
+			this.#link = this.#link.with('run', index > 0 ? String(index + 1) : '')
+			this.#player.pause()
+			this.#moveTo('')
+		}
+		return [
+			verdicts([...result.written, ...run?.verdicts ?? []], () => this.#showDialog('details')),
+			notes(result.warnings, 'notice'),
+			runChooser(result.runs, runIndex, chooseRun),
+			run && step && stepper(run, this.#player),
+			stateCards(step, result.precedence),
+			notes(run?.notes ?? [], 'note'),
+			tableCards([...result.tables, ...run?.tables ?? []]),
+			run && otherProtocols(this.#others, this.#linkUnder, () => this.#showDialog('comparison')),
+			commandBar(result.command),
+		]
+	}
+
+	#dialogContent() {
+		const close = () => this.#showDialog(undefined)
+		switch (this.#dialog) {
+		case 'details': return this.#result && detailsDialog(this.#result, close)
+		case 'notation': return notationDialog(close)
+		case 'comparison': return comparisonDialog(this.#comparison, this.#linkUnder, close)
+		case 'diagrams': return diagramsDialog(this.#diagrams, close)
+		default: return undefined
+		}
+	}
 }

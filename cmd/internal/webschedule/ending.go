@@ -1,0 +1,194 @@
+package webschedule
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/course/trace"
+	"interleave/internal/render/prose"
+	"interleave/txnproto"
+	"interleave/txnproto/schedule"
+)
+
+// ending is what happened to the transactions of a run.
+type ending struct {
+	txns              int
+	committed, waited []string
+	aborted, causes   []string // without repetitions
+	stuck             bool     // a deadlock remains
+	// fails is set for SQL, where an error need not abort a transaction.
+	fails bool
+}
+
+func endingOf(steps []trace.Step, stuck bool) ending {
+	var txns []string
+	e := ending{stuck: stuck}
+	for i := range steps {
+		s := &steps[i]
+		name := s.Txn.String()
+		txns = appendNew(txns, name)
+		switch {
+		case s.Decision == trace.Committed, s.Finishes:
+			e.committed = appendNew(e.committed, name)
+		case s.Decision == trace.Blocked && !s.Reason.OnlyWounds():
+			e.waited = appendNew(e.waited, name)
+		case s.Decision == trace.Aborted:
+			e.addAbort(name, abortCause(s))
+		}
+	}
+	e.txns = len(txns)
+	return e
+}
+
+func (e *ending) addAbort(txn, cause string) {
+	e.aborted, e.causes = appendNew(e.aborted, txn), appendNew(e.causes, cause)
+}
+
+// abortCause names the reason for an abort in a few words.
+func abortCause(s *trace.Step) string {
+	switch kind := s.Reason.Kind; {
+	case kind.Is(txnproto.TSOrder) && (s.Op.Action == trace.Read || s.Op.Action == trace.Scan):
+		return "read too late"
+	case kind.Is(txnproto.TSOrder):
+		return "write too late"
+	case kind.Is(txnproto.Cascade):
+		return "cascading rollback"
+	case kind.Is(txnproto.SSIPivot):
+		return "dangerous structure"
+	case kind.Is(txnproto.WaitDie), kind.Is(txnproto.NoWait):
+		return string(kind)
+	default:
+		return strings.ReplaceAll(string(kind), "-", " ")
+	}
+}
+
+// headline names the most important event, such as "T2 aborts in a deadlock".
+func (e ending) headline() string {
+	allCommit, verb := len(e.committed) == e.txns, "abort"
+	if e.fails {
+		verb = "fail"
+	}
+	switch {
+	case e.stuck:
+		return "A deadlock remains"
+	case e.aborted != nil && allCommit:
+		return clause(e.aborted, verb) + ", then " + e.commits()
+	case len(e.causes) == 1 && e.causes[0] == "deadlock":
+		return clause(e.aborted, verb) + " in a deadlock"
+	case len(e.causes) == 1:
+		return clause(e.aborted, verb) + ": " + e.causes[0]
+	case e.aborted != nil:
+		return clause(e.aborted, verb)
+	case e.waited != nil && allCommit:
+		return clause(e.waited, "wait") + ", " + e.commits()
+	case e.waited != nil:
+		return clause(e.waited, "wait")
+	default:
+		return "Nothing waits or " + verb + "s"
+	}
+}
+
+// commits says who commits, in lower case.
+func (e ending) commits() string {
+	switch n := len(e.committed); {
+	case n == 0:
+		return "no transaction commits"
+	case n == e.txns && n == 2:
+		return "both commit"
+	case n == e.txns && n > 2:
+		return "all commit"
+	default:
+		return clause(e.committed, "commit")
+	}
+}
+
+// clause makes a regular verb agree with its subjects: "T1 waits", "T1 and T2 wait" or "5 transactions wait".
+func clause(subjects []string, verb string) string {
+	const maxNamed = 3
+	switch n := len(subjects); {
+	case n == 1:
+		return subjects[0] + " " + verb + "s"
+	case n > maxNamed:
+		return fmt.Sprintf("%d transactions %s", n, verb)
+	default:
+		inOrder := func(a, b string) int { return schedule.CompareItems(schedule.Item(a), schedule.Item(b)) }
+		return prose.JoinAnd(slices.SortedFunc(slices.Values(subjects), inOrder)) + " " + verb
+	}
+}
+
+// isolation is the history checker's verdict on a run.
+type isolation struct {
+	serializable bool
+	anomalies    []string
+	kept         bool // the run has the isolation level that its protocol promises
+}
+
+func (i isolation) phrase() Phrase {
+	switch {
+	case i.serializable:
+		return Phrase{"serializable", Good}
+	case i.anomalies == nil:
+		return Phrase{"not serializable", Bad}
+	default:
+		return Phrase{"not serializable (" + strings.Join(i.anomalies, ", ") + ")", Bad}
+	}
+}
+
+// conclude sets the verdict and the outcome of a run whose history has been checked. An anomaly takes the headline,
+// because commits alone would look like a success.
+func (r *Run) conclude(protocol string, e ending, values string, i isolation) {
+	r.outcome = Outcome{Headline: e.headline(), Values: values, Isolation: i.phrase()}
+	v := Verdict{Caption: "Under " + protocolName(protocol), Headline: Phrase{Text: e.headline()}}
+	summary := prose.Capitalized(e.commits()) + ". "
+	if values != "" {
+		summary = prose.Capitalized(e.commits()) + ", leaving " + values + ". "
+	}
+	if i.serializable {
+		v.Detail = []Phrase{{Text: summary + "This run is "}, i.phrase(), {Text: "."}}
+	} else {
+		v.Headline = Phrase{strings.TrimSuffix("Not serializable: "+strings.Join(i.anomalies, ", "), ": "), Bad}
+		v.Detail = []Phrase{{Text: summary}, i.permission()}
+	}
+	if e.stuck {
+		v.Headline.Tone = Bad
+	}
+	r.Verdicts = append(r.Verdicts, v)
+}
+
+// permission says whether the protocol allows the anomalies.
+func (i isolation) permission() Phrase {
+	if i.kept {
+		return Phrase{Text: "This isolation level allows that."}
+	}
+	return Phrase{"The isolation check has failed: the protocol must prevent that.", Bad}
+}
+
+func newVerdict(caption, headline string, tone Tone, detail string) Verdict {
+	return Verdict{Caption: caption, Headline: Phrase{headline, tone}, Detail: []Phrase{{Text: detail}}}
+}
+
+// sentence makes a sentence of a clause. It keeps the case of an operation such as r1(x) at its start.
+func sentence(clause string) string {
+	if word, _, _ := strings.Cut(clause, " "); word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" && len(word) > 1 {
+		clause = prose.Capitalized(clause)
+	}
+	return strings.TrimSuffix(clause, ".") + "."
+}
+
+// listOrDash joins a list for a table's cell.
+func listOrDash[T ~string](list []T) string {
+	texts := make([]string, len(list))
+	for i, item := range list {
+		texts[i] = string(item)
+	}
+	return cmp.Or(strings.Join(texts, ", "), "–")
+}
+
+func appendNew[T comparable](list []T, item T) []T {
+	if slices.Contains(list, item) {
+		return list
+	}
+	return append(list, item)
+}

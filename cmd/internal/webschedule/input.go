@@ -1,0 +1,98 @@
+package webschedule
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/base/shell"
+	"interleave/internal/base/webcore"
+	"interleave/txnproto"
+	"interleave/txnproto/schedule"
+)
+
+// input is a parsed text of one kind.
+type input interface {
+	// kind completes "cannot run".
+	kind() string
+	// protocols returns those that are allowed. favourites returns the ones to compare first, beginning with the default.
+	protocols() []string
+	favourites() []string
+	// params returns the parameters that apply under a protocol.
+	params(protocol string) []txnproto.Param
+	canRetry(protocol string) bool
+	run(settings) (*Result, error)
+}
+
+// settings are the choices of a request that apply to its input.
+type settings struct {
+	protocol string
+	params   map[string]string
+	retry    bool
+	states   bool // keep the state at each step, which a comparison does not need
+}
+
+// document is an input with the text from which it was read.
+type document struct {
+	input
+	text    string
+	reading scheduleinput.Reading
+}
+
+func read(r Request) (*document, error) {
+	opt := scheduleinput.Options{NeedsTextbook: r.Retry || len(r.Params) > 0}
+	if r.Protocol != "" {
+		opt.Protocols = []string{r.Protocol}
+	}
+	d := &document{text: r.Text, reading: scheduleinput.Detect(r.Text, opt)}
+	var err error
+	switch d.reading.Kind {
+	case scheduleinput.Textbook:
+		d.input, err = readTextbook(r.Text)
+	case scheduleinput.RepCRec:
+		d.input, err = readRepCRec(r.Text)
+	case scheduleinput.Sessions:
+		if webcore.Enabled {
+			return nil, webcore.Exit()
+		}
+		d.input, err = readSessions(r.Text)
+	}
+	return d, err
+}
+
+func readTextbook(text string) (input, error) {
+	switch source, err := schedule.ParseSource(text); {
+	case err != nil:
+		return nil, err
+	case source.Exercise != nil:
+		return &exerciseInput{text: text, exercise: source.Exercise}, nil
+	case len(source.Schedule.Ops) == 0:
+		return nil, errors.New("the schedule has no operations: type some, such as r1(x) w2(x) c1 c2, or choose an example")
+	default:
+		return newScheduleInput(text, source), nil
+	}
+}
+
+// command returns the equivalent command. An input that has no runs takes no flags.
+func (d *document) command(s settings, hasRuns bool) string {
+	var flags []string
+	if hasRuns {
+		flags = append(flags, "--protocol", s.protocol)
+		for _, name := range slices.Sorted(maps.Keys(s.params)) {
+			flags = append(flags, "--param", name+"="+s.params[name])
+		}
+		if s.retry {
+			flags = append(flags, "--retry")
+		}
+		if d.reading.Ambiguous && d.reading.Kind == scheduleinput.Textbook {
+			flags = append(flags, "--rules", string(scheduleinput.TextbookRules))
+		}
+		flags = append(flags, "--explain")
+	}
+	if strings.HasPrefix(d.text, "-") { // A comment would be taken for a flag.
+		return "simulate schedule " + shell.Join(append(flags, "--", d.text)...)
+	}
+	return "simulate schedule " + shell.Join(slices.Insert(flags, 0, d.text)...)
+}

@@ -1,0 +1,185 @@
+package webschedule
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/base/layout"
+	"interleave/internal/course/textbook"
+	"interleave/internal/course/trace"
+	"interleave/sim/stepwise"
+	"interleave/txnproto"
+	"interleave/txnproto/history"
+	"interleave/txnproto/schedule"
+)
+
+// scheduleInput is a textbook schedule of reads and writes.
+type scheduleInput struct {
+	schedule *schedule.Schedule
+	spans    []*Span // of the operations
+	classify func() *schedule.Classification
+}
+
+func newScheduleInput(text string, source schedule.Source) *scheduleInput {
+	in := &scheduleInput{schedule: source.Schedule}
+	in.classify = sync.OnceValue(func() *schedule.Classification { return schedule.Classify(in.schedule, schedule.Options{}) })
+	for _, at := range source.Spans {
+		in.spans = append(in.spans, spanOf(text, at.From, at.To))
+	}
+	return in
+}
+
+func (*scheduleInput) kind() string { return "a schedule" }
+
+func (*scheduleInput) protocols() []string {
+	names := scheduleinput.ScheduleProtocols()
+	for _, p := range txnproto.AllProtocols() {
+		if p.System != nil && stepwise.Supports(p) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+func (*scheduleInput) favourites() []string {
+	return []string{"2pl", "to", "occ", "si", "2pl-ordered", "rc"}
+}
+
+func (*scheduleInput) params(protocol string) []txnproto.Param { return declaredParams(protocol) }
+
+func (*scheduleInput) canRetry(protocol string) bool { return protocol != textbook.CommitBit }
+
+func (in *scheduleInput) run(s settings) (*Result, error) {
+	class := in.classify()
+	result := &Result{
+		Written:    []Verdict{serializabilityVerdict("The schedule as written", class), anomalyVerdict(class)},
+		Warnings:   in.schedule.Warnings(),
+		Precedence: precedenceGraph(class),
+		Details:    classTables(class),
+		diagrams: []diagram{
+			{"timeline.svg", "The schedule as written", func() string { return schedule.TimelineSVG(in.schedule) }},
+			{"precedence.svg", "Its precedence graph", class.GraphSVG},
+		},
+	}
+	book := textbook.Run(s.protocol, in.schedule, textbook.Options{State: s.states, Explain: s.states})
+	if s.protocol == textbook.CommitBit {
+		result.Runs, result.Report = []Run{in.textbookRun(book)}, book.Report(layout.Styler{})
+		result.addDiagrams(s.protocol, book.TimelineSVG, &book.Waits, nil)
+		result.Warnings = append(result.Warnings, timestampWarning(in.schedule.Timestamps != nil, textbookTimestamps(book))...)
+		return result, nil
+	}
+	simulated, err := stepwise.Run(s.protocol, s.params, in.schedule, stepwise.Options{Retry: s.retry, State: s.states, Explain: s.states})
+	if err != nil {
+		return nil, err
+	}
+	result.Runs, result.Report = in.runs(book, simulated), simulated.Report()
+	result.addDiagrams(s.protocol, simulated.TimelineSVG, &simulated.Waits, simulated.Class)
+	result.Warnings = append(result.Warnings, timestampWarning(in.schedule.Timestamps != nil, simulated.FirstTimestamps())...)
+	return result, nil
+}
+
+// runs puts the textbook's answer first. As in the command, the simulator's steps are shown only if they add to it.
+func (in *scheduleInput) runs(book *textbook.Result, simulated *stepwise.Result) []Run {
+	ours := in.simulatedRun(simulated)
+	restarts := slices.ContainsFunc(simulated.Transactions, func(t stepwise.Txn) bool { return t.Attempts > 1 })
+	if book == nil || simulated.Textbook == nil && restarts {
+		return []Run{ours}
+	}
+	theirs := in.textbookRun(book)
+	if simulated.Textbook == nil {
+		theirs.Verdicts, theirs.outcome, theirs.Notes = ours.Verdicts, ours.outcome, append(theirs.Notes, ours.Notes...)
+		return []Run{theirs}
+	}
+	theirs.Name, ours.Name = "Textbook", "Simulator"
+	theirs.Remark = "The simulator differs from the textbook: it " + simulated.Textbook.Difference + "."
+	ours.Remark = theirs.Remark
+	ours.Verdicts[0].Caption += ", as simulated"
+	return []Run{theirs, ours}
+}
+
+func (in *scheduleInput) textbookRun(book *textbook.Result) Run {
+	run := traceRun{steps: book.Trace, spans: in.spans, timestamps: textbookTimestamps(book)}.convert()
+	headline, tone := endingOf(book.Trace, book.Stuck).headline(), Neutral
+	if book.Stuck {
+		tone = Bad
+	}
+	run.Verdicts = []Verdict{newVerdict("Under textbook "+book.Algorithm, headline, tone, "The scheduler "+book.Summary()+".")}
+	run.Notes, run.outcome = book.Notes, Outcome{Headline: headline, Values: "by the textbook's rules"}
+	return run
+}
+
+func textbookTimestamps(book *textbook.Result) (all []schedule.Timestamp) {
+	for _, t := range book.Final.Transactions {
+		all = append(all, schedule.Timestamp{Txn: t.Txn, Value: t.Timestamp})
+	}
+	return all
+}
+
+func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
+	run := traceRun{
+		steps: withUnreached(r.Trace, in.schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), showsMessages: isSystem(r.Protocol),
+	}.convert()
+	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
+	for _, name := range r.AnomalyNames {
+		check.anomalies = appendNew(check.anomalies, name)
+	}
+	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), r.FinalText(), check)
+	if run.Notes = r.Notes; r.Server != "" {
+		run.Notes = append(run.Notes, r.Server+".")
+	}
+	return run
+}
+
+// withUnreached adds a step for each operation that a run has not reached, because the simulator's trace omits those.
+func withUnreached(steps []trace.Step, ops []schedule.Op) []trace.Step {
+	steps = slices.Clone(steps)
+	for i, op := range ops {
+		number, last := i+1, -1 // last is the transaction's last step
+		for j := range steps {
+			if steps[j].Txn == op.Txn {
+				last = j
+			}
+		}
+		if last < 0 || slices.ContainsFunc(steps, func(s trace.Step) bool { return s.Txn == op.Txn && s.Number >= number }) {
+			continue
+		}
+		decision := trace.NotRun
+		if d := steps[last].Decision; d == trace.Blocked || d == trace.Deferred {
+			decision = trace.Deferred
+		}
+		at := last + 1
+		for at < len(steps) && steps[at].Number < number {
+			at++
+		}
+		steps = slices.Insert(steps, at, trace.Step{Number: number, Txn: op.Txn, Attempt: 1, Op: trace.OpOf(op), Decision: decision, State: steps[at-1].State})
+	}
+	return steps
+}
+
+// timestampWarning warns if timestamps that are not declared differ from the order of the transactions' numbers.
+func timestampWarning(declared bool, stamps []schedule.Timestamp) []string {
+	if declared || trace.InNumberOrder(stamps) {
+		return nil
+	}
+	order := make([]string, len(stamps))
+	for i, ts := range stamps {
+		order[i] = ts.String()
+	}
+	return []string{"Timestamps follow the order of the first operations: " + strings.Join(order, " < ") +
+		". To use the transactions' numbers, start with TS(Ti)=i."}
+}
+
+// addDiagrams adds those of a run. executed is nil unless the run is equivalent to a single-version schedule.
+func (r *Result) addDiagrams(protocol string, timeline func() string, waits *schedule.WaitsFor, executed *schedule.Classification) {
+	if timeline != nil {
+		r.diagrams = append(r.diagrams, diagram{protocol + "-timeline.svg", "The execution under " + protocolName(protocol), timeline})
+	}
+	if executed != nil {
+		r.diagrams = append(r.diagrams, diagram{protocol + "-precedence.svg", "The precedence graph of the execution", executed.GraphSVG})
+	}
+	if waits != nil && len(waits.Edges) > 0 {
+		r.diagrams = append(r.diagrams, diagram{protocol + "-waits.svg", "The waits-for graph", waits.SVG})
+	}
+}

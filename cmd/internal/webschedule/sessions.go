@@ -1,0 +1,138 @@
+package webschedule
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/render/prose"
+	"interleave/sim/sessions"
+	"interleave/txnproto"
+)
+
+// sessionsInput is a script of SQL sessions.
+type sessionsInput struct {
+	script *sessions.Script
+	orders [][]int   // the interleavings to run
+	spans  [][]*Span // of the statements of each of the script's steps
+}
+
+func readSessions(text string) (input, error) {
+	script, err := sessions.Parse("schedule", text)
+	if err != nil {
+		return nil, err
+	}
+	in := &sessionsInput{script: script, orders: script.Orders}
+	if len(in.orders) == 0 {
+		if in.orders, err = script.AllOrders(); err != nil {
+			return nil, err
+		}
+	}
+	f := finder{text: text}
+	for _, step := range script.Steps {
+		var spans []*Span
+		for _, statement := range step.Text {
+			spans = append(spans, f.find(statement.Line, statement.Text))
+		}
+		in.spans = append(in.spans, spans)
+	}
+	return in, nil
+}
+
+func (*sessionsInput) kind() string        { return "SQL sessions" }
+func (*sessionsInput) protocols() []string { return scheduleinput.SessionProtocols() }
+
+func (*sessionsInput) favourites() []string {
+	return []string{"postgres", "innodb", "sqlite", "2pl", "si", "ssi"}
+}
+func (*sessionsInput) params(protocol string) []txnproto.Param { return declaredParams(protocol) }
+func (*sessionsInput) canRetry(string) bool                    { return false }
+
+func (in *sessionsInput) run(s settings) (*Result, error) {
+	all, err := in.script.RunOrders(s.protocol, s.params, in.orders, 1)
+	if err != nil {
+		return nil, err
+	}
+	outcomes, infeasible := sessions.Outcomes(all)
+	if len(all) == 1 || outcomes == nil {
+		return &Result{Runs: []Run{in.convert(all[0])}, Report: all[0].Text(in.script) + all[0].AccessPathsText()}, nil
+	}
+	remark := fmt.Sprintf("The script has %d interleavings, of which %d are infeasible. One is shown for each outcome.", len(all), infeasible)
+	result := &Result{Report: sessions.OutcomesText(all)}
+	for _, o := range outcomes {
+		run := in.convert(o.First)
+		run.Name, run.Remark = fmt.Sprintf("%d of %d: %s", o.Orders, len(all), o.First.Describe()), remark
+		result.Runs = append(result.Runs, run)
+	}
+	if len(outcomes) > 1 {
+		first := &result.Runs[0].outcome
+		first.Headline = fmt.Sprintf("%d outcomes; most often: %s", len(outcomes), first.Headline)
+	}
+	return result, nil
+}
+
+func (in *sessionsInput) convert(r *sessions.Result) Run {
+	t := newTranscript(in, r)
+	run := t.convert()
+	run.Notes = slices.Concat(r.Notes, r.OtherPlans)
+	if r.Open != nil {
+		run.Notes = append(run.Notes, "Rolled back at the end of the script: the open transaction of "+prose.JoinAnd(r.Open)+".")
+	}
+	if r.Server != "" {
+		run.Notes = append(run.Notes, r.Server+".")
+	}
+	for _, table := range r.Final {
+		run.Tables = append(run.Tables, *rowsTable("Final state of "+table.Name, table.Columns, table.Rows))
+	}
+	check := isolation{serializable: r.Kept && len(r.Anomalies) == 0, anomalies: r.AnomalyNames(), kept: r.Kept}
+	final := strings.Join(r.FinalState(), "; ")
+	run.outcome = Outcome{Headline: t.ending.headline(), Values: final, Isolation: check.phrase()}
+	under := newVerdict("Under "+protocolName(r.Protocol), run.outcome.Headline, Neutral, "Final state: "+cmp.Or(final, "no tables")+".")
+	if r.Violation != "" {
+		under.Detail = append(under.Detail, Phrase{" " + sentence(r.Violation), Bad})
+	}
+	if r.Impossible {
+		run.outcome.Headline = "Infeasible interleaving"
+		under = newVerdict(under.Caption, run.outcome.Headline, Bad, "The next statement belongs to a session that is blocked.")
+	}
+	run.Verdicts = append(sessionsVerdicts(r, check), under)
+	return run
+}
+
+func sessionsVerdicts(r *sessions.Result, check isolation) []Verdict {
+	const execution, anomalies = "This execution", "Its anomalies"
+	if check.serializable {
+		return []Verdict{
+			newVerdict(execution, "Serializable", Good, "It is equivalent to a serial execution."),
+			newVerdict(anomalies, "None", Neutral, ""),
+		}
+	}
+	var lost []string
+	for _, name := range r.Lost {
+		lost = appendNew(lost, name)
+	}
+	detail := ""
+	if lost != nil {
+		detail = "The update by " + prose.JoinAnd(lost) + " is overwritten."
+	}
+	return []Verdict{
+		{Caption: execution, Headline: Phrase{"Not serializable", Bad}, Detail: []Phrase{check.permission()}},
+		newVerdict(anomalies, prose.Capitalized(cmp.Or(strings.Join(check.anomalies, ", "), "unclassified")), Neutral, detail),
+	}
+}
+
+// maxRows is the number of rows that the view shows of a table.
+const maxRows = 50
+
+func rowsTable(title string, columns []string, rows [][]string) *Table {
+	t := &Table{Title: title, Heads: columns, Empty: "No rows."}
+	for _, values := range rows[:min(len(rows), maxRows)] {
+		t.Rows = append(t.Rows, row(values...))
+	}
+	if len(rows) > maxRows {
+		t.Note = fmt.Sprintf("These are the first %d of %d rows.", maxRows, len(rows))
+	}
+	return t
+}

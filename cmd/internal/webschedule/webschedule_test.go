@@ -1,0 +1,250 @@
+package webschedule
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"interleave/internal/base/shell"
+)
+
+const lostUpdate = "x=100; r1(x) r2(x) w1(x=x+10) w2(x=x-5) c1 c2"
+
+func mustRespond(t *testing.T, r Request) *Result {
+	t.Helper()
+	response := respond(r)
+	if response.Problem != nil {
+		t.Fatalf("%+v: %s", r, response.Problem.Message)
+	}
+	return response.Result
+}
+
+// cut returns what the editor highlights.
+func cut(text string, span *Span) string {
+	if span == nil {
+		return ""
+	}
+	return string(utf16.Decode(utf16.Encode([]rune(text))[span.From:span.To]))
+}
+
+// headlines joins the verdicts of a result's first run.
+func headlines(r *Result) string {
+	var all []string
+	for _, v := range r.Written {
+		all = append(all, v.Headline.Text)
+	}
+	if len(r.Runs) > 0 {
+		for _, v := range r.Runs[0].Verdicts {
+			all = append(all, v.Headline.Text)
+		}
+	}
+	return strings.Join(all, " | ")
+}
+
+func tableText(t Table) string {
+	var rows []string
+	for _, cells := range t.Rows {
+		var texts []string
+		for _, c := range cells {
+			text := c.Text
+			for _, chip := range c.Chips {
+				text += fmt.Sprintf("[%s %s]", chip.Name, chip.Text)
+			}
+			texts = append(texts, text)
+		}
+		rows = append(rows, strings.Join(texts, "|"))
+	}
+	return strings.Join(rows, "; ")
+}
+
+func TestExamplesShowWhatTheyAreNamedFor(t *testing.T) {
+	want := map[string]string{
+		"Lost update":         "Not serializable | Lost update, dirty write | T2 aborts in a deadlock",
+		"Dirty read":          "Serializable, not recoverable | Dirty read of an undone write | T2 waits",
+		"Non-repeatable read": "Not serializable | Non-repeatable read | Not serializable: read skew",
+		"Write skew":          "Not serializable | Write skew | Not serializable: write skew",
+		"Phantom":             "Not serializable | Phantom | Not serializable: phantom",
+		"Deadlock":            "Not serializable | Dirty write | T2 aborts in a deadlock",
+		"Timestamps":          "Not serializable | Lost update, dirty write | T1 aborts: write too late",
+		"Multiversion":        "Not serializable | Dirty read | T1 and T2 abort",
+		"Commit bits":         "Serializable | Dirty read, dirty write | T1 aborts: read too late",
+		"Lock requests":       "Not legal, not serializable | T1 is not two-phase | T1 and T2 wait",
+		"Granularity":         "Legal, serializable | Well formed and two-phase | Nothing waits or aborts",
+		"Validation":          "T1 | T2 aborts: validation",
+		"Letters":             "Not serializable | Lost update, dirty write | T2 waits, both commit",
+		"SQL sessions":        "Not serializable | Lost update | B waits",
+		"RepCRec test":        "T2 aborts: serialization cycle",
+	}
+	for _, e := range examples {
+		if got := headlines(mustRespond(t, e.request())); got != want[e.Title] {
+			t.Errorf("%s: got %q, want %q", e.Title, got, want[e.Title])
+		}
+	}
+}
+
+func TestDeadlockStepByStep(t *testing.T) {
+	run := mustRespond(t, Request{Text: lostUpdate}).Runs[0]
+	var got []string
+	for _, s := range run.Steps {
+		got = append(got, fmt.Sprintf("%s %s %s %v", s.ID, cut(lostUpdate, s.Span), s.Outcome, s.Waiting))
+	}
+	want := []string{
+		"1 r1(x) reads 100 []", "2 r2(x) reads 100 []", "3 w1(x=x+10) waits for T2 []", "4 w2(x=x-5) aborted [0]",
+		"4.1 w1(x=x+10) writes 110 []", "5 c1 committed []", "6 c2 not run []",
+	}
+	if !slices.Equal(got, want) {
+		t.Fatalf("got %q, want %q", got, want)
+	}
+	deadlock := run.Steps[3]
+	if got := tableText(deadlock.State[0]); got != "x|[T1 shared][T2 shared]|[T1 exclusive][T2 exclusive]" {
+		t.Errorf("lock table: %s", got)
+	}
+	if g := deadlock.WaitsFor; len(g.Edges) != 2 || g.Edges[0].Tone != Bad || g.Nodes[0].Victim || !g.Nodes[1].Victim {
+		t.Errorf("waits-for graph: %+v", g)
+	}
+	if after := run.Steps[4]; tableText(after.State[0]) != "x|[T1 exclusive]|" || after.WaitsFor.Edges != nil {
+		t.Errorf("after the abort: %+v", after)
+	}
+}
+
+func TestSentences(t *testing.T) {
+	for _, c := range []struct{ text, protocol, step, want string }{
+		{lostUpdate, "2pl", "3", "T1 must wait to write x, because T2 holds a shared lock on x."},
+		{lostUpdate, "2pl", "4", "T1 and T2 now wait for each other, so the younger one, T2, is aborted."},
+		{lostUpdate, "to", "3", "T1 is too late to write x, because TS(T1)=1 < RTS(x)=2, so it is aborted."},
+		{lostUpdate, "occ", "6", "T2 is aborted, because it fails validation: T1 has committed a write of x since T2 read it."},
+		{"r1(x) r2(x) w1(x) r3(x)", "2pl", "4", "T3 must wait to read x, because T1 is ahead in the queue."},
+		{"a=1 c=3; r1[a..c] i2(b)", "2pl", "2", "T2 must wait to insert b, because T1 has locked the gap before c."},
+		{"R1(P,Q); R2(Q); V1; V2; W1(Q)", "", "4", "T2 is aborted, because RS(T2) and WS(T1) share Q."},
+		{repCRecExample, "ssi", "4", "T1 reads x3: 30 (site 4, initial value)."},
+	} {
+		steps := mustRespond(t, Request{Text: c.text, Protocol: c.protocol}).Runs[0].Steps
+		if got := steps[slices.IndexFunc(steps, func(s Step) bool { return s.ID == c.step })].Sentence; got != c.want {
+			t.Errorf("%s under %s: got %q, want %q", c.text, c.protocol, got, c.want)
+		}
+	}
+}
+
+func TestTextbookComesFirst(t *testing.T) {
+	runs := mustRespond(t, Request{Text: "w1(m) r2(m) w1(m) c1 c2", Protocol: "mvto"}).Runs
+	if len(runs) != 2 || runs[0].Name != "Textbook" || runs[0].Steps[2].Outcome != "aborted" || runs[1].Steps[1].Outcome != "waits for T1" {
+		t.Errorf("runs: %+v", runs)
+	}
+	if runs := mustRespond(t, Request{Text: lostUpdate, Protocol: "to"}).Runs; len(runs) != 1 {
+		t.Errorf("got %d runs, although the simulator makes the textbook's decisions", len(runs))
+	}
+}
+
+func TestHighlights(t *testing.T) {
+	for text, want := range map[string]string{
+		"# 𝑇 über\nr₁(x) $w_{2}[x]$ c1":              "r₁(x)|w_{2}[x]|c1",
+		"TS(T1)=5 TS(T2)=3 r1(x) r2(y) c1 c2":        "r1(x)|r2(y)|c1|c2",
+		"| T | U |\n| r(x) | |\n| | r(y) |":          "r(x)|r(y)",
+		"T: lock-S(A) U: lock-S(A) T: unlock(A)":     "lock-S(A)|lock-S(A)|unlock(A)",
+		"begin(T1); R(T1, x2); dump()":               "begin(T1)|R(T1, x2)|dump()",
+		"A: select 1; B: select 1;\nA: select\n  2;": "select 1|select 1|select\n  2",
+	} {
+		var got []string
+		end := 0
+		for _, s := range mustRespond(t, Request{Text: text}).Runs[0].Steps {
+			if s.Span != nil && s.Span.From >= end {
+				got, end = append(got, cut(text, s.Span)), s.Span.To
+			}
+		}
+		if strings.Join(got, "|") != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestProblems(t *testing.T) {
+	for _, c := range []struct {
+		Request
+		message, place string
+	}{
+		{Request{Text: "# 𝑇\nr₁(x) q2(y)"}, "Line 2, column 7: unknown operation", "q2"},
+		{Request{Text: "begin(T1)\nW(T1,x99,1)\ndump()"}, "line 2: variable", "W(T1,x99,1)"},
+		{Request{Text: "r1("}, "Line 1, column 4", ""},
+		{Request{}, "no operations", ""},
+		{Request{Text: lostUpdate, Params: []string{"victim=nobody"}}, "youngest", ""},
+	} {
+		p := respond(c.Request).Problem
+		if p == nil || !strings.Contains(p.Message, c.message) || cut(c.Text, p.Span) != c.place {
+			t.Errorf("%q: got %+v, want %q at %q", c.Text, p, c.message, c.place)
+		}
+	}
+}
+
+func TestWarnings(t *testing.T) {
+	for _, c := range []struct {
+		Request
+		protocol, warning string
+	}{
+		{Request{Text: "R1(P); V1", Protocol: "2pl"}, "occ-parallel", "Two-phase locking cannot run a validation exercise"},
+		{Request{Text: sessionsExample, Protocol: "calvin"}, "postgres", "Calvin cannot run SQL sessions"},
+		{Request{Text: lostUpdate, Protocol: "slog"}, "2pl", "SLOG cannot run a schedule"},
+		{Request{Text: "sp1(p) w1(x) rb1(p)", Protocol: "spanner"}, "2pl", "savepoint"},
+		{Request{Text: lostUpdate, Protocol: "occ", Params: []string{"victim=oldest"}}, "occ", "victim=oldest does not apply"},
+		{Request{Text: "r1(x) w2(X)"}, "2pl", "case"},
+		{Request{Text: "r2(x) w1(x)", Protocol: "to"}, "to", "TS(T2)=1 < TS(T1)=2"},
+		{Request{Text: "begin(T1) W(T1,x2,5) end(T1)", Protocol: "ssi"}, "ssi", "Read as a RepCRec test"},
+		{Request{Text: "begin(T1) W(T1,x2,5) end(T1)", Protocol: "occ"}, "occ", "Read as a textbook schedule"},
+	} {
+		r := respond(c.Request)
+		if r.Result == nil || r.Controls.Protocol != c.protocol || !strings.Contains(strings.Join(r.Result.Warnings, " "), c.warning) {
+			t.Errorf("%+v: got %+v and %+v", c.Request, r.Result, r.Problem)
+		}
+	}
+}
+
+func TestParameters(t *testing.T) {
+	r := mustRespond(t, Request{Text: lostUpdate, Protocol: "2pl", Params: []string{"2pl.victim=oldest"}, Retry: true})
+	if got := r.Runs[0].outcome; got.Headline != "T1 aborts, then both commit" || got.Values != "x=105" {
+		t.Errorf("outcome: %+v", got)
+	}
+	if want := "simulate schedule " + shell.Quote(lostUpdate) + " --protocol 2pl --param victim=oldest --retry --explain"; r.Command != want {
+		t.Errorf("got %s, want %s", r.Command, want)
+	}
+}
+
+const sqlDeadlock = `create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);
+A: begin; B: begin;
+A: update t set n = 1 where id = 1; B: update t set n = 2 where id = 2;
+A: update t set n = 1 where id = 2; B: update t set n = 2 where id = 1;
+A: commit; B: commit;`
+
+func TestSQLDeadlock(t *testing.T) {
+	r := mustRespond(t, Request{Text: sqlDeadlock})
+	steps := r.Runs[0].Steps
+	at := slices.IndexFunc(steps, func(s Step) bool { return s.Lead == "Error 40P01" })
+	if at < 0 || headlines(r) != "Serializable | None | A fails in a deadlock" {
+		t.Fatalf("%s: %+v", headlines(r), steps)
+	}
+	if g := steps[at].WaitsFor; len(g.Edges) != 2 || !g.Nodes[0].Victim || steps[at+1].WaitsFor.Edges != nil {
+		t.Errorf("waits-for graphs: %+v, then %+v", g, steps[at+1].WaitsFor)
+	}
+}
+
+func TestCompare(t *testing.T) {
+	start, err := Start(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, o := range start.Comparison.Outcomes {
+		got = append(got, strings.Join([]string{o.Protocol, o.Values, o.Isolation.Text}, " "))
+	}
+	want := []string{
+		"to x=95 serializable", "occ x=110 serializable", "si x=110 serializable", "2pl-ordered x=105 serializable",
+		"rc x=95 not serializable (lost update)",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	all, err := compare(t.Context(), CompareRequest{Request: Request{Text: lostUpdate}, All: true}, func(float64) {})
+	if err != nil || len(all.Outcomes) != start.Comparison.Total || slices.ContainsFunc(all.Outcomes, func(o Outcome) bool { return isSystem(o.Protocol) }) {
+		t.Errorf("all protocols: %+v, %v", all, err)
+	}
+}

@@ -1,0 +1,101 @@
+// The parts of a result around the debugger: verdicts, notes, the protocol's state and the other protocols.
+
+import {protocolNamed} from '../lib/catalog.js'
+import {marker} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {taskStatus} from '../lib/task.js'
+import {graph} from './graph.js'
+import {stepName} from './steps.js'
+import {phrase, table} from './table.js'
+
+/** @import {Child} from '../lib/dom.js' */
+/** @import {Link} from '../lib/link.js' */
+/** @import {Task} from '../lib/task.js' */
+/** @import {Comparison, Graph, Outcome, Run, Step, Table, Verdict} from './api.js' */
+
+/**
+ * @param {Verdict[]} all
+ * @param {() => void} onDetails
+ */
+export const verdicts = (all, onDetails) => h('section', {class: 'verdict', 'aria-label': 'Verdict'},
+	all.map((verdict, i) => h('div', {},
+		h('small', {}, verdict.caption),
+		h('b', {class: verdict.headline.tone}, verdict.headline.text),
+		h('p', {}, verdict.detail.map(phrase), i === 0 && [' ', h('button', {type: 'button', class: 'link', onclick: onDetails}, 'Details')]),
+	)),
+)
+
+/**
+ * @param {string[]} texts
+ * @param {'notice' | 'note'} appearance
+ */
+export const notes = (texts, appearance) => texts.length > 0 && h('ul', {class: appearance}, texts.map(text => h('li', {}, text)))
+
+/** Longer names than this, or more runs, need a menu instead of buttons. */
+const maxSegments = 4, maxSegmentLength = 16
+
+/**
+ * @param {Run[]} runs
+ * @param {number} current
+ * @param {(index: number) => void} onChoose
+ */
+export function runChooser(runs, current, onChoose) {
+	if (!runs.at(current)?.remark) return undefined
+	const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => onChoose(event.target.selectedIndex)
+	return h('div', {class: 'runs'},
+		runs.length <= maxSegments && runs.every(run => run.name.length <= maxSegmentLength)
+			? h('div', {class: 'segments', role: 'group', 'aria-label': 'Run'},
+				runs.map((run, i) => h('button', {type: 'button', 'aria-pressed': i === current, onclick: () => onChoose(i)}, run.name)))
+			: h('select', {'aria-label': 'Run', value: current, onchange}, runs.map((run, i) => h('option', {value: i}, run.name))),
+		h('p', {}, runs[current].remark),
+	)
+}
+
+/** @type {(title: string, moment: string, content: Child) => Child} */
+const card = (title, moment, content) => h('section', {key: title, class: 'card'}, h('h2', {}, title, ' ', h('small', {}, moment)), content)
+
+/** @type {(g: Graph, moment: string) => Child} */
+const graphCard = (g, moment) => card(g.title, moment, [graph(g), h('p', {class: 'note'}, g.note)])
+
+/**
+ * @param {Step | undefined} step
+ * @param {Graph | undefined} precedence
+ */
+export function stateCards(step, precedence) {
+	const moment = !step ? '' : step.number > 0 ? `at step ${step.number}` : stepName(step)
+	return h('div', {class: 'state'},
+		step?.state.map(t => card(t.title, moment, table(t))),
+		step?.waitsFor && graphCard(step.waitsFor, moment),
+		precedence && graphCard(precedence, 'as written'),
+	)
+}
+
+/** @param {Table[]} tables */
+export const tableCards = tables => tables.length > 0 && h('div', {class: 'tables'}, tables.map(t => card(t.title, '', table(t))))
+
+/** @param {Outcome} outcome */
+export function protocolTitle({protocol, title}) {
+	const style = protocolNamed(protocol)?.style
+	return [style && marker(style), ' ', title]
+}
+
+/**
+ * @param {Task<Comparison>} task
+ * @param {(protocol: string) => Link} linkUnder
+ * @param {() => void} onCompareAll
+ */
+export function otherProtocols(task, linkUnder, onCompareAll) {
+	const {outcomes, total} = task.result ?? {outcomes: [], total: 0}
+	return h('section', {class: 'others'},
+		h('header', {class: 'row'},
+			h('h2', {}, 'Under other protocols'),
+			(task.state === 'failed' || !task.result) && taskStatus(task, 'Comparing'),
+			total > 0 && h('button', {type: 'button', class: 'link push note', onclick: onCompareAll}, `Compare all ${total}`),
+		),
+		h('div', {class: task.stale && 'stale', inert: task.stale}, outcomes.map(outcome => h('a', {class: 'card', href: linkUnder(outcome.protocol).href},
+			h('b', {}, protocolTitle(outcome)),
+			h('span', {}, outcome.headline),
+			h('span', {class: 'muted'}, outcome.values, outcome.values && outcome.isolation.text && ' · ', phrase(outcome.isolation)),
+		))),
+	)
+}

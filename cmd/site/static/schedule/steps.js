@@ -1,0 +1,102 @@
+// The debugger: its controls, a lane for each transaction, and the sentence that explains the current step.
+
+import {icon} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {table} from './table.js'
+
+/** @import {Run, Step} from './api.js' */
+/** @import {Player} from './player.js' */
+
+/** On a narrow screen, time runs downwards. */
+export const verticalLanes = matchMedia('(max-width: 759px)')
+
+/**
+ * @param {Run} run
+ * @param {Player} player
+ */
+export function stepper(run, player) {
+	const step = run.steps[player.index]
+	const layout = verticalLanes.matches ? 'vertical' : run.transcript ? 'vertical transcript' : 'horizontal'
+	return h('section', {class: 'card debugger', 'aria-label': 'Steps'},
+		controls(run, player),
+		h('div', {class: `track ${layout}`, tabindex: 0, role: 'group', 'aria-label': 'Lanes'},
+			h('ol', {class: 'lanes', style: `--lanes: ${run.lanes.length}`},
+				h('li', {class: 'names', 'aria-hidden': true},
+					run.lanes.map((lane, i) => h('b', {style: inLane(i)}, lane.name, lane.detail && h('small', {}, lane.detail)))),
+				run.steps.map((_, i) => stepItem(run, i, player)),
+			),
+		),
+		h('p', {class: 'explain', 'aria-live': 'polite'}, step.lead && h('b', {}, `${step.lead}: `), step.sentence),
+		step.output && table(step.output),
+	)
+}
+
+/**
+ * Names a step, such as "step 3, resumed". An event that is no operation follows the step before it.
+ * @param {Step} step
+ */
+export function stepName(step) {
+	if (step.number > 0) return [`step ${step.number}`, step.again].filter(Boolean).join(', ')
+	const previous = Number.parseInt(step.id)
+	return previous > 0 ? `after step ${previous}` : 'before step 1'
+}
+
+/**
+ * The buttons are never disabled, so that they keep the focus at either end.
+ * @param {Run} run
+ * @param {Player} player
+ */
+function controls(run, player) {
+	const {index, isAtEnd, isPlaying} = player, step = run.steps[index]
+	return h('div', {class: 'row controls'},
+		h('button', {type: 'button', class: 'button back', 'aria-disabled': index === 0, onclick: () => player.goTo(index - 1)}, icon('back'), 'Back'),
+		h('button', {type: 'button', class: 'button primary', 'aria-disabled': isAtEnd, onclick: () => player.goTo(index + 1)}, 'Step', icon('step')),
+		h('button', {type: 'button', class: 'button play', onclick: () => player.toggle()},
+			icon(isPlaying ? 'pause' : 'play'), isPlaying ? 'Pause' : isAtEnd ? 'Replay' : 'Play'),
+		h('span', {class: 'position wide'},
+			h('b', {}, step.number > 0 ? `step ${step.number}` : stepName(step)), ` of ${run.count}`, step.again && `, ${step.again}`),
+		h('small', {class: 'push wide'}, h('kbd', {}, '←'), ' back ', h('kbd', {}, '→'), ' step ', h('kbd', {}, 'space'), ' play'),
+	)
+}
+
+/**
+ * The first track of the grid has the labels.
+ * @param {number} lane
+ */
+const inLane = lane => `--track: ${lane + 2}`
+
+/**
+ * @param {Run} run
+ * @param {number} index
+ * @param {Player} player
+ */
+function stepItem(run, index, player) {
+	const step = run.steps[index], isCurrent = index === player.index, isLater = index > player.index
+	return h('li', {class: isLater && 'later', 'aria-current': isCurrent && 'step', onclick: () => player.goTo(index)},
+		h('small', {}, step.number > 0 && h('span', {class: 'number'}, step.number), step.again && h('span', {class: 'wide'}, step.again)),
+		!isLater && step.waiting.map(lane => h('i', {key: lane, class: 'blocked', style: inLane(lane)})),
+		h('button', {key: 'op', type: 'button', class: `op ${isLater ? '' : step.tone}`, style: inLane(step.lane), tabindex: -1},
+			h('span', {class: 'visually-hidden'}, `${run.lanes[step.lane].name}: `),
+			h('code', {}, step.notRun ? h('s', {}, step.op) : step.op),
+			h('span', {class: 'outcome'}, step.outcome),
+		),
+	)
+}
+
+/** @type {Element | null} the operation that was last scrolled to */
+let revealed = null
+
+/**
+ * Scrolls the lanes, but not the page, to the current step when that has changed.
+ * @param {HTMLElement} root
+ */
+export function revealCurrentStep(root) {
+	const track = root.querySelector('.track'), op = root.querySelector('[aria-current=step] .op')
+	if (!track || !op || op === revealed) return
+	revealed = op
+	const outer = track.getBoundingClientRect(), inner = op.getBoundingClientRect()
+	track.scrollBy({
+		left: inner.left + inner.width / 2 - (outer.left + outer.width / 2),
+		top: inner.top + inner.height / 2 - (outer.top + outer.height / 2),
+	})
+}
