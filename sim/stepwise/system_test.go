@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/txnproto/schedule"
 )
 
 // summarize lists the values that were read, the waits, the aborts and the final values.
@@ -157,5 +159,14 @@ func TestSystemsExplainHiddenReads(t *testing.T) {
 	// The range read fixes the revision, although it finds nothing.
 	if got := summarize(runSystem(t, "etcd", "y=1; r1[a..c] w2(y=2) c2 r1(y) c1", Options{})); got != "T1:y=1; y=2" {
 		t.Errorf("after an empty range: %s", got)
+	}
+}
+
+func TestFullReplicationIsRefused(t *testing.T) {
+	s, _ := schedule.Parse("r1(x) w2(x) c1 c2")
+	for _, protocol := range []string{"slog", "detock"} {
+		if _, err := Run(protocol, nil, s, Options{}); err == nil || !strings.Contains(err.Error(), "several regions") {
+			t.Errorf("%s: got %v, want a refusal", protocol, err)
+		}
 	}
 }

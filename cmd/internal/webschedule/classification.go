@@ -9,7 +9,7 @@ import (
 )
 
 func serializabilityVerdict(caption string, c *schedule.Classification) Verdict {
-	cycle := "Its precedence graph has the cycle " + schedule.JoinTxns(c.Graph.Cycle, " → ") + "."
+	cycle := "Its conflicts form the cycle " + schedule.JoinTxns(c.Graph.Cycle, "→") + "."
 	var v Verdict
 	switch view := c.Finding(schedule.ViewSerializable).Holds; {
 	case len(c.Graph.Txns) == 0:
@@ -58,7 +58,7 @@ func anomalyVerdict(c *schedule.Classification) Verdict {
 		}
 		return newVerdict(caption, prose.Capitalized(strings.Join(names, ", ")), Neutral, sentence(found[0].Because))
 	}
-	return newVerdict(caption, "None", Neutral, "It has no dirty, lost or skewed read or write.")
+	return newVerdict(caption, "None", Neutral, "No named anomaly occurs.")
 }
 
 var truthTones = map[schedule.Truth]Tone{schedule.Yes: Good, schedule.No: Bad}

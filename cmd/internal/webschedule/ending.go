@@ -132,7 +132,7 @@ func (i isolation) phrase() Phrase {
 	case i.anomalies == nil:
 		return Phrase{"not serializable", Bad}
 	default:
-		return Phrase{"not serializable (" + strings.Join(i.anomalies, ", ") + ")", Bad}
+		return Phrase{strings.Join(i.anomalies, ", "), Bad}
 	}
 }
 
@@ -150,11 +150,26 @@ func (r *Run) conclude(protocol string, e ending, values string, i isolation) {
 	} else {
 		v.Headline = Phrase{strings.TrimSuffix("Not serializable: "+strings.Join(i.anomalies, ", "), ": "), Bad}
 		v.Detail = []Phrase{{Text: summary}, i.permission()}
+		r.markAnomaly(i)
 	}
 	if e.stuck {
 		v.Headline.Tone = Bad
 	}
 	r.Verdicts = append(r.Verdicts, v)
+}
+
+// markAnomaly takes the colour of success from the commits of a run that is not serializable, and says so at the last.
+func (r *Run) markAnomaly(i isolation) {
+	var last *Step
+	for at := range r.Steps {
+		if s := &r.Steps[at]; s.Tone == Good {
+			s.Tone, last = Neutral, s
+		}
+	}
+	if last != nil {
+		last.Lead = prose.Capitalized(i.phrase().Text)
+		last.Sentence += " The committed transactions are not serializable."
+	}
 }
 
 // permission says whether the protocol allows the anomalies.

@@ -10,9 +10,9 @@ import (
 
 // precedenceGraph labels an edge with its first conflict, or only with its items if several nodes leave little room.
 func precedenceGraph(c *schedule.Classification) *Graph {
-	g := &Graph{Title: "Precedence graph", Note: "Without a cycle, the schedule is conflict serializable."}
+	g := &Graph{Title: "Precedence graph", Note: "No cycle: conflict serializable."}
 	if len(c.Graph.Cycle) > 0 {
-		g.Note = "With a cycle, no serial order is conflict equivalent."
+		g.Note = "A cycle: not conflict serializable."
 	}
 	for _, t := range c.Graph.Txns {
 		g.Nodes = append(g.Nodes, Node{Name: t.String()})

@@ -2,6 +2,7 @@ package webschedule
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -75,6 +76,17 @@ func readTextbook(text string) (input, error) {
 	}
 }
 
+// maxCells bounds the steps times the lanes of a run, because each step has the state of every lane. A schedule has
+// lower limits of its own.
+const maxCells = 50_000
+
+func checkSize(steps, lanes int) error {
+	if steps*lanes > maxCells {
+		return fmt.Errorf("%d steps of %d transactions are too many for this page: want a product of at most %d, or use simulate schedule", steps, lanes, maxCells)
+	}
+	return nil
+}
+
 // command returns the equivalent command. An input that has no runs takes no flags.
 func (d *document) command(s settings, hasRuns bool) string {
 	var flags []string
@@ -91,7 +103,8 @@ func (d *document) command(s settings, hasRuns bool) string {
 		}
 		flags = append(flags, "--explain")
 	}
-	if strings.HasPrefix(d.text, "-") { // A comment would be taken for a flag.
+	// A long text would hide the flags that follow it, and one that begins with a comment would be taken for a flag.
+	if strings.Contains(d.text, "\n") || strings.HasPrefix(d.text, "-") {
 		return "simulate schedule " + shell.Join(append(flags, "--", d.text)...)
 	}
 	return "simulate schedule " + shell.Join(slices.Insert(flags, 0, d.text)...)

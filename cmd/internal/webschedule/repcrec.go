@@ -35,6 +35,9 @@ func (in *repCRecInput) run(s settings) (*Result, error) {
 	}
 	result, f := &Result{Report: repcrec.Report(tests, layout.Styler{})}, &finder{text: in.text}
 	for _, test := range tests {
+		if err := checkSize(len(test.Steps), len(test.Transactions)); err != nil {
+			return nil, err
+		}
 		run := repCRecSteps(test, f)
 		e := ending{txns: len(test.Transactions)}
 		for _, t := range test.Transactions {

@@ -51,6 +51,9 @@ func (*sessionsInput) params(protocol string) []txnproto.Param { return declared
 func (*sessionsInput) canRetry(string) bool                    { return false }
 
 func (in *sessionsInput) run(s settings) (*Result, error) {
+	if err := checkSize(len(in.script.Steps), len(in.script.Sessions)); err != nil {
+		return nil, err
+	}
 	all, err := in.script.RunOrders(s.protocol, s.params, in.orders, 1)
 	if err != nil {
 		return nil, err
@@ -96,6 +99,9 @@ func (in *sessionsInput) convert(r *sessions.Result) Run {
 	if r.Impossible {
 		run.outcome.Headline = "Infeasible interleaving"
 		under = newVerdict(under.Caption, run.outcome.Headline, Bad, "The next statement belongs to a session that is blocked.")
+	}
+	if !check.serializable {
+		run.markAnomaly(check)
 	}
 	run.Verdicts = append(sessionsVerdicts(r, check), under)
 	return run

@@ -3,10 +3,12 @@
 //
 // Each kind of input has a file that runs it and converts the typed result to the one view model, Result:
 //
-//	schedule.go   schedules                        ─┐ package trace, through steps.go and state.go
-//	exercise.go   lock and validation exercises    ─┘
+//	schedule.go   schedules
+//	exercise.go   lock and validation exercises
 //	sessions.go   SQL sessions
 //	repcrec.go    RepCRec tests
+//
+// The first two run in the form of package trace, which steps.go and state.go convert.
 package webschedule
 
 import (

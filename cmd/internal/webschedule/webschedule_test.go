@@ -109,6 +109,13 @@ func TestDeadlockStepByStep(t *testing.T) {
 	}
 }
 
+func TestWriteSkewHasNoGreenCommit(t *testing.T) {
+	steps := mustRespond(t, Request{Text: "r1(x) r2(y) w1(y) w2(x) c1 c2", Protocol: "si"}).Runs[0].Steps
+	if slices.ContainsFunc(steps, func(s Step) bool { return s.Tone == Good }) || steps[len(steps)-1].Lead != "Write skew" {
+		t.Errorf("steps: %+v", steps)
+	}
+}
+
 func TestSentences(t *testing.T) {
 	for _, c := range []struct{ text, protocol, step, want string }{
 		{lostUpdate, "2pl", "3", "T1 must wait to write x, because T2 holds a shared lock on x."},
@@ -238,7 +245,7 @@ func TestCompare(t *testing.T) {
 	}
 	want := []string{
 		"to x=95 serializable", "occ x=110 serializable", "si x=110 serializable", "2pl-ordered x=105 serializable",
-		"rc x=95 not serializable (lost update)",
+		"rc x=95 lost update",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -30,7 +30,7 @@ export function panel(props) {
 		[...Map.groupBy(examples, example => example.group)].map(([group, members]) => h('section', {class: 'examples'},
 			h('h2', {}, group),
 			h('ul', {class: 'list'}, members.map(example => h('li', {},
-				h('a', {href: example.href, 'aria-current': example.text === props.link.get('schedule') && 'true'}, example.title),
+				h('a', {href: example.href, 'aria-current': example.text === props.link.get('schedule') || undefined}, example.title),
 			))),
 		)),
 		h('section', {},

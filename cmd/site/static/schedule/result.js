@@ -90,7 +90,7 @@ export function otherProtocols(task, linkUnder, onCompareAll) {
 		h('header', {class: 'row'},
 			h('h2', {}, 'Under other protocols'),
 			(task.state === 'failed' || !task.result) && taskStatus(task, 'Comparing'),
-			total > 0 && h('button', {type: 'button', class: 'link push note', onclick: onCompareAll}, `Compare all ${total}`),
+			total > outcomes.length + 1 && h('button', {type: 'button', class: 'link push note', onclick: onCompareAll}, `Compare all ${total}`),
 		),
 		h('div', {class: task.stale && 'stale', inert: task.stale}, outcomes.map(outcome => h('a', {class: 'card', href: linkUnder(outcome.protocol).href},
 			h('b', {}, protocolTitle(outcome)),

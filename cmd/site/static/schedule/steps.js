@@ -72,28 +72,29 @@ const inLane = lane => `--track: ${lane + 2}`
  */
 function stepItem(run, index, player) {
 	const step = run.steps[index], isCurrent = index === player.index, isLater = index > player.index
-	return h('li', {class: isLater && 'later', 'aria-current': isCurrent && 'step', onclick: () => player.goTo(index)},
+	return h('li', {class: isLater && 'later', 'aria-current': isCurrent ? 'step' : undefined, onclick: () => player.goTo(index)},
 		h('small', {}, step.number > 0 && h('span', {class: 'number'}, step.number), step.again && h('span', {class: 'wide'}, step.again)),
 		!isLater && step.waiting.map(lane => h('i', {key: lane, class: 'blocked', style: inLane(lane)})),
 		h('button', {key: 'op', type: 'button', class: `op ${isLater ? '' : step.tone}`, style: inLane(step.lane), tabindex: -1},
 			h('span', {class: 'visually-hidden'}, `${run.lanes[step.lane].name}: `),
 			h('code', {}, step.notRun ? h('s', {}, step.op) : step.op),
-			h('span', {class: 'outcome'}, step.outcome),
+			h('span', {}, step.outcome),
 		),
 	)
 }
 
-/** @type {Element | null} the operation that was last scrolled to */
-let revealed = null
+/** @type {Step | undefined} */
+let revealed
 
 /**
  * Scrolls the lanes, but not the page, to the current step when that has changed.
  * @param {HTMLElement} root
+ * @param {Step | undefined} step
  */
-export function revealCurrentStep(root) {
+export function revealCurrentStep(root, step) {
 	const track = root.querySelector('.track'), op = root.querySelector('[aria-current=step] .op')
-	if (!track || !op || op === revealed) return
-	revealed = op
+	if (!track || !op || !root.isConnected || step === revealed) return
+	revealed = step
 	const outer = track.getBoundingClientRect(), inner = op.getBoundingClientRect()
 	track.scrollBy({
 		left: inner.left + inner.width / 2 - (outer.left + outer.width / 2),

@@ -177,7 +177,7 @@ class ScheduleView {
 				onDialog: name => this.#showDialog(name),
 			}),
 		), this.#dialogContent())
-		revealCurrentStep(this.#root)
+		revealCurrentStep(this.#root, this.#player.step)
 	}
 
 	/**
