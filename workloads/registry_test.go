@@ -189,7 +189,7 @@ func TestNewErrors(t *testing.T) {
 		{"ycsb", map[string]string{"read-for-update": ""}, 1, `parameter read-for-update: "": want text`},
 		{"ycsb", map[string]string{"mix": "g"}, 1, `"g" is not one of custom, a, b`},
 		{"ycsb", map[string]string{"mix": "a", "read": "1"}, 1, "mix is a, which fixes the operation fractions"},
-		{"ycsb", map[string]string{"read": "0.5"}, 1, "(read=0.5) sum to 0.5: want 1"},
+		{"ycsb", map[string]string{"read": "0.5", "update": "0.25"}, 1, "(read=0.5,update=0.25) sum to 0.75: want 1"},
 		{"ycsb", map[string]string{"update": "0.7", "rmw": "0.7"}, 1, "sum to 1.4: want 1"},
 		{"ycsb", map[string]string{"update": "half"}, 1, `update is "half": want a number from 0 to 1`},
 		{"ycsb", map[string]string{"update": "NaN"}, 1, `update is "NaN"`},

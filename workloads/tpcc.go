@@ -15,7 +15,7 @@ var tpccInfo = Info{
 		transactionsParam(tpccMix, ""),
 		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Alternatives: []string{"0", "0.1"}, Help: "fraction of order lines supplied by a remote warehouse"},
 		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "fraction of payments by a customer of a remote warehouse"},
-		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only --think; standard = the keying and think times of clause 5.2.5"},
+		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only the think time; standard = the keying and think times of clause 5.2.5"},
 		valueBytesParam(100),
 		variantParam("the terminals of a warehouse divide its districts, as in BenchBase; "+dbx1000Help, variantDBx1000, variantBamboo),
 	},

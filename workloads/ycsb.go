@@ -152,7 +152,18 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	return w, nil
 }
 
-// ycsbMix makes the classes from the parameters mix, ops, the shares and classes.
+// Share returns the fraction of the operations that have a kind, such as "read". ok is false if the workload has
+// several classes, or if there is no such kind.
+func (w *ycsb) Share(kind string) (share float64, ok bool) {
+	i := slices.Index(shareNames(), kind)
+	if i < 0 || len(w.mix.classes) != 1 {
+		return 0, false
+	}
+	return w.mix.classes[0].shares[shareKinds[i]], true
+}
+
+// ycsbMix makes the classes from the parameters mix, ops, the shares and classes. If only the share of reads is given,
+// the other operations are read-modify-writes, as they are by default.
 func ycsbMix(p txnproto.Params) (mix, error) {
 	given := map[string]string{}
 	for _, k := range shareKinds {
@@ -173,6 +184,11 @@ func ycsbMix(p txnproto.Params) (mix, error) {
 		base, err = parseSettings(coreMixes[letter].shares, base)
 	case len(given) == 0:
 		base, err = parseSettings("read=0.5,rmw=0.5", base)
+	case len(given) == 1 && given[txnproto.Read.String()] != "":
+		var s shares
+		s[txnproto.Read], err = parseShare(txnproto.Read.String(), given[txnproto.Read.String()])
+		s[txnproto.Modify] = 1 - s[txnproto.Read]
+		base.setShares(s)
 	default:
 		var s shares
 		s, err = newShares(given)

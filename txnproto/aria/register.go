@@ -20,7 +20,7 @@ func init() {
 			Help: "a read-after-write dependency aborts only together with a write-after-read dependency",
 		}, {
 			Name: "fallback", Kind: txnproto.ParamBool, Default: "false",
-			Help: "rerun a batch's aborted transactions under ordered locks before the next batch; use with --retry immediate",
+			Help: "rerun a batch's aborted transactions under ordered locks before the next batch; use with immediate retries",
 		}, {
 			Name: "timeout", Kind: txnproto.ParamDuration, Default: "1s",
 			Min: float64(time.Microsecond), Max: float64(10 * time.Second),
