@@ -165,7 +165,7 @@ func (c *compatibility) incompatible(setting, other, reason, want string) error 
 
 // incompatibleWanting is incompatible for a remedy that refers to settings.
 func (c *compatibility) incompatibleWanting(setting, other, reason string, want message.Message) error {
-	return conflictf([]string{setting, other}, "%w", &parts.IncompatibleError{
+	return conflictOf([]string{setting, other}, &parts.IncompatibleError{
 		Setting: setting, Value: c.run.Get(setting), Other: other, OtherValue: c.run.Get(other), Reason: reason, Want: want,
 	})
 }

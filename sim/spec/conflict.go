@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/internal/base/message"
 )
@@ -23,22 +24,38 @@ type conflict struct {
 // Unwrap returns the underlying error.
 func (c *conflict) Unwrap() error { return c.error }
 
-// conflictf returns a conflict in which any of the keys may override another.
+// conflictOf returns a conflict in which any of the keys may override another.
+func conflictOf(keys []string, err error) error {
+	return &conflict{error: err, overridable: keys, overriders: keys}
+}
+
+// conflictf is like conflictOf, with an error that begins with the setting of the first key.
 func conflictf(keys []string, format string, args ...any) error {
-	return &conflict{error: message.Errorf(format, args...), overridable: keys, overriders: keys}
+	return conflictOf(keys, errorInKey(keys[0], format, args...))
+}
+
+// errorInKey is message.ErrorIn for a key of assignments, which may be that of a parameter.
+func errorInKey(key, format string, args ...any) error {
+	setting, _, _ := strings.Cut(key, ".")
+	return message.ErrorIn(setting, format, args...)
 }
 
 // unusedf returns the conflict for a setting that has no effect with the value of another. Either may
 // override the other.
 func unusedf(key, other, format string, args ...any) error {
 	keys := []string{key, other}
-	return &conflict{error: message.Errorf(format, args...), overridable: keys, overriders: keys, unused: true}
+	return &conflict{error: errorInKey(key, format, args...), overridable: keys, overriders: keys, unused: true}
 }
 
 // inapplicablef returns the conflict for a setting that does not apply to its owner, which is the
 // workload or the protocol. The owner may override the setting, but not the reverse.
 func inapplicablef(key, owner, format string, args ...any) error {
-	return &conflict{error: message.Errorf(format, args...), overridable: []string{key}, overriders: []string{owner}, unused: true}
+	return inapplicable(key, owner, errorInKey(key, format, args...))
+}
+
+// inapplicable is like inapplicablef, for an error that already names the setting.
+func inapplicable(key, owner string, err error) error {
+	return &conflict{error: err, overridable: []string{key}, overriders: []string{owner}, unused: true}
 }
 
 // overrides records the settings that were dropped to resolve conflicts, by key.

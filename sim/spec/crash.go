@@ -1,12 +1,12 @@
 package spec
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"time"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -27,7 +27,7 @@ func (r *Run) CrashPlan() ([]Crash, error) {
 		return nil, nil
 	}
 	if r.Replication != "raft" {
-		return nil, conflictf([]string{"crash", "replication"}, "crash: %q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
+		return nil, conflictf([]string{"crash", "replication"}, "%q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
 	}
 	var plan []Crash
 	for _, text := range strings.Split(r.Crash, ",") {
@@ -37,7 +37,7 @@ func (r *Run) CrashPlan() ([]Crash, error) {
 		}
 		for _, before := range plan {
 			if c.overlaps(before) {
-				return nil, fmt.Errorf("crash: %q: n%d is already down from %v%s: want outages that do not overlap", text, c.Node+1, before.At, before.until())
+				return nil, message.ErrorIn("crash", "%q: n%d is already down from %v%s: want outages that do not overlap", text, c.Node+1, before.At, before.until())
 			}
 		}
 		plan = append(plan, c)
@@ -59,7 +59,7 @@ func (c Crash) until() string {
 }
 
 func parseCrash(text string, machines int) (Crash, error) {
-	bad := func() (Crash, error) { return Crash{}, fmt.Errorf("crash: %q: want %s", text, crashForm) }
+	bad := func() (Crash, error) { return Crash{}, message.ErrorIn("crash", "%q: want %s", text, crashForm) }
 	node, when, ok := strings.Cut(text, "@")
 	number, isNode := strings.CutPrefix(strings.ToLower(node), "n")
 	n, err := strconv.Atoi(number)
@@ -67,13 +67,13 @@ func parseCrash(text string, machines int) (Crash, error) {
 		return bad()
 	}
 	if n < 1 || n > machines {
-		return Crash{}, conflictf([]string{"crash", "machines"}, "crash: %q: there is no node %s: want n1 to n%d", text, node, machines)
+		return Crash{}, conflictf([]string{"crash", "machines"}, "%q: there is no node %s: want n1 to n%d", text, node, machines)
 	}
 	at, down, restarts := strings.Cut(when, "+")
 	c := Crash{Node: txnproto.NodeID(n - 1)}
 	if c.At, err = time.ParseDuration(input.Duration(at)); err != nil || c.At < 0 {
 		if !restarts && strings.Contains(at, " ") {
-			return Crash{}, fmt.Errorf("crash: %q: want %s; in a link, write + as %%2B", text, crashForm)
+			return Crash{}, message.ErrorIn("crash", "%q: want %s; in a link, write + as %%2B", text, crashForm)
 		}
 		return bad()
 	}
@@ -83,7 +83,7 @@ func parseCrash(text string, machines int) (Crash, error) {
 		}
 	}
 	if max(c.At, c.Down) > rng.LongestParam {
-		return Crash{}, fmt.Errorf("crash: %q: want a TIME and a DOWN of at most %s", text, units.Duration(rng.LongestParam))
+		return Crash{}, message.ErrorIn("crash", "%q: want a TIME and a DOWN of at most %s", text, units.Duration(rng.LongestParam))
 	}
 	return c, nil
 }

@@ -2,10 +2,10 @@ package spec
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
@@ -15,13 +15,13 @@ import (
 func faultField() Field {
 	f := textField(Field{
 		Name: "fault", Group: groupFaults, Want: fault.Form + ", or none",
-		Help: "fault plan: KIND[=VALUE]:TARGET@TIME[+DURATION], such as partition:leader0@1s+2s, or none; commas join faults; repeat to compare plans (see: simulate list faults)",
+		help: message.Sprintf("fault plan: KIND[=VALUE]:TARGET@TIME[+DURATION], such as partition:leader0@1s+2s, or none; commas join faults; repeat to compare plans%v", seeList("faults")),
 	}, func(r *Run) *string { return &r.Fault })
 	f.set = func(r *Run, s string) error {
 		if s != "" {
 			plan, err := fault.Parse(s)
 			if err != nil {
-				return fmt.Errorf("fault: %w", err)
+				return message.ErrorIn("fault", "%w", err)
 			}
 			s = plan.String()
 		}
@@ -65,7 +65,7 @@ func (r *Run) FaultPlan() (fault.Plan, error) {
 	}
 	more, err := fault.Parse(r.Fault)
 	if err != nil {
-		return nil, fmt.Errorf("fault: %w", err)
+		return nil, message.ErrorIn("fault", "%w", err)
 	}
 	return append(plan, more...), r.checkPlan(more)
 }
@@ -74,16 +74,16 @@ func (r *Run) FaultPlan() (fault.Plan, error) {
 func (r *Run) checkPlan(plan fault.Plan) error {
 	switch {
 	case r.Replication != "raft":
-		return conflictf([]string{"fault", "replication"}, "fault: %q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
+		return conflictf([]string{"fault", "replication"}, "%q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
 	case r.Precision > 0:
-		return conflictf([]string{"precision", "fault"}, "precision: %v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
+		return conflictf([]string{"precision", "fault"}, "%v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
 	}
 	if e, ok := errors.AsType[*fault.ShapeError](plan.Check(r.FaultShape())); ok {
-		return conflictf([]string{"fault", e.Setting}, "fault: %w", e)
+		return conflictf([]string{"fault", e.Setting}, "%w", e)
 	}
 	i := slices.IndexFunc(plan, func(f fault.Fault) bool { return f.Kind == fault.ClientDeath && f.Duration == 0 })
 	if i >= 0 && r.Duration == 0 && (r.FiniteRequests() > 0 || plan.KillsAllClients(r.FaultShape())) {
-		return conflictf([]string{"fault", "requests", "per-client"}, "fault: %q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
+		return conflictf([]string{"fault", "requests", "per-client"}, "%q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
 	}
 	return nil
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
@@ -150,7 +149,7 @@ func (f *Field) isFreeText() bool { return f.Kind == KindText && !f.commaFree }
 func (f *Field) takesDists() bool { return f.Kind == KindDist || f.Times }
 
 func (f *Field) invalid(value string) error {
-	return fmt.Errorf("%s: %q is not allowed: want %s", names.Shown(f.Name), value, f.Allowed())
+	return message.ErrorIn(f.Name, "%q is not allowed: want %s", value, f.Allowed())
 }
 
 // Each function below completes a Field with its kind, and with accessors for the Run field that p returns.
@@ -250,7 +249,7 @@ func distField(f Field, p func(*Run) *rng.Dist) Field {
 	f.set = func(r *Run, s string) error {
 		d, err := rng.ParseDist(s)
 		if err != nil {
-			return fmt.Errorf("%s: %w", f.Name, err)
+			return message.ErrorIn(f.Name, "%w", err)
 		}
 		*p(r) = d
 		return nil

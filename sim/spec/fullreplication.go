@@ -92,7 +92,7 @@ func (r *Run) Geography() (*commit.Geography, error) {
 	name := cmp.Or(r.OrderingZone, firstZone)
 	at := slices.Index(l.Names, name)
 	if at < 0 && name != firstZone {
-		return nil, conflictf([]string{"ordering-zone", "network"}, "ordering-zone: the network has no zone %q%s: want one of %s",
+		return nil, conflictf([]string{"ordering-zone", "network"}, "the network has no zone %q%s: want one of %s",
 			name, names.Suggestion(name, l.Names), strings.Join(l.Names, ", "))
 	}
 	g.Ordering = commit.Region(max(at, 0))
@@ -141,7 +141,7 @@ func (c *compatibility) checkSynchronousLogs() error {
 	for _, nodes := range l.Place(r.Shards, n) {
 		leader := nodes[0]
 		if local := slices.DeleteFunc(nodes, func(node int) bool { return l.OfNode(node) != l.OfNode(leader) }); len(local) > n/2 {
-			return conflictf([]string{fullReplicationName, "replicas", "replication"}, "%w", &parts.IncompatibleError{
+			return conflictOf([]string{fullReplicationName, "replicas", "replication"}, &parts.IncompatibleError{
 				Setting: fullReplicationName, Value: copiesSync, Other: "replicas", OtherValue: strconv.Itoa(n),
 				Reason: "leaves a majority of a log's replicas in one zone", Want: message.Text(copiesAsync + ", or another number of replicas"),
 			})

@@ -33,7 +33,7 @@ const (
 func networkField() Field {
 	return networkValued(Field{
 		Name: networkName, Group: groupCluster, alternatives: otherNetworks, Default: "lan", Choices: networkNames, Times: true,
-		Help: "network preset (see: simulate list networks), CSV or Markdown file of round-trip times between zones in ms (FILE:a+b selects zones), or one-way message latency (distribution)",
+		help: message.Sprintf("network preset%v, CSV or Markdown file of round-trip times between zones in ms (FILE:a+b selects zones), or one-way message latency (distribution)", seeList("networks")),
 	}, func(r *Run) *string { return &r.Network })
 }
 
@@ -50,7 +50,7 @@ func networkValued(f Field, p func(*Run) *string) Field {
 		}
 		m, err := zones.ParseMatrix(s)
 		if err != nil {
-			return fmt.Errorf("%s: %w", f.Name, err)
+			return message.ErrorIn(f.Name, "%w", err)
 		}
 		*p(r) = m.String()
 		return nil
@@ -112,7 +112,7 @@ func (p *parser) embedMatrices(f *Field, text string) (string, error) {
 		name, selection, ok := p.files.cutMatrixFile(value)
 		if !webcore.Enabled {
 			if !ok && selecting != "" && !zones.IsMatrix(value) && f.set(&Run{}, value) != nil {
-				return "", fmt.Errorf("%s: %q is not a network, and a comma separates networks: want + between zones, as in %s+%s", f.Name, value, selecting, value)
+				return "", message.ErrorIn(f.Name, "%q is not a network, and a comma separates networks: want + between zones, as in %s+%s", value, selecting, value)
 			}
 			if selecting = ""; strings.Contains(selection, ":") {
 				selecting = value
@@ -123,7 +123,7 @@ func (p *parser) embedMatrices(f *Field, text string) (string, error) {
 		}
 		m, notes, err := p.files.readMatrix(name, selection)
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", f.Name, err)
+			return "", message.ErrorIn(f.Name, "%w", err)
 		}
 		for _, note := range notes {
 			p.notes.addf("%s: %s: %v", f.Name, value, note)

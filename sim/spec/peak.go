@@ -67,7 +67,7 @@ func parseCondition(text string) (metric.Conjunction, error) {
 	}
 	all, err := metric.Threshold.Parse(result.KnownMetrics(), text)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %q: %w", subjectToName, text, err)
+		return nil, message.ErrorIn(subjectToName, "%q: %w", text, err)
 	}
 	return all, nil
 }
@@ -130,19 +130,19 @@ func (v *validator) checkPeak() error {
 	case !r.Peak:
 		return nil
 	case r.Rate > 0:
-		return conflictf([]string{"clients", "rate"}, "clients: peak cannot be used with rate %v, which fixes the throughput: want rate 0, or %v to find the highest rate",
-			r.Rate, message.Option("until"))
+		return conflictf([]string{"clients", "rate"}, "peak cannot be used with rate %v, which fixes the throughput: want rate 0%v",
+			r.Rate, message.Either(message.Sprintf(", or %v to find the highest rate", message.Option("until")), nil))
 	case r.HasFaults():
-		return conflictf([]string{"clients", "fault", "crash"}, "clients: peak cannot be used with faults, under which throughput is not steady: want a number, such as the peak without faults")
+		return conflictf([]string{"clients", "fault", "crash"}, "peak cannot be used with faults, under which throughput is not steady: want a number, such as the peak without faults")
 	case r.PerClient > 0:
-		return conflictf([]string{"clients", "per-client"}, "clients: peak cannot be used with per-client %d, which ends the load before throughput is steady: want per-client 0", r.PerClient)
+		return conflictf([]string{"clients", "per-client"}, "peak cannot be used with per-client %d, which ends the load before throughput is steady: want per-client 0", r.PerClient)
 	case info.Clients > 0 || info.Requests > 0:
-		return inapplicablef("clients", "workload", "clients: peak cannot be used with workload %s, which has a fixed set of requests: want a number", r.Workload)
+		return inapplicablef("clients", "workload", "peak cannot be used with workload %s, which has a fixed set of requests: want a number", r.Workload)
 	}
 	all, err := PeakCondition(r)
 	for _, m := range all.Metrics() {
 		if err := checkConditionMetric(r, m); err != nil {
-			return fmt.Errorf("%s: %w", subjectToName, err)
+			return message.ErrorIn(subjectToName, "%w", err)
 		}
 	}
 	return err

@@ -1,12 +1,12 @@
 package spec
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/txnproto"
 )
@@ -45,10 +45,10 @@ func parsePriorities(s string) (all []classPriority, _ error) {
 		class = strings.TrimSpace(class)
 		n, err := strconv.ParseUint(strings.TrimSpace(number), 10, 8)
 		if err != nil || class == "" {
-			return nil, fmt.Errorf("priority: %q is not allowed: want %s", pair, priorityForm)
+			return nil, message.ErrorIn("priority", "%q is not allowed: want %s", pair, priorityForm)
 		}
 		if slices.ContainsFunc(all, func(p classPriority) bool { return p.class == class }) {
-			return nil, fmt.Errorf("priority: class %q is given twice: want each class at most once", class)
+			return nil, message.ErrorIn("priority", "class %q is given twice: want each class at most once", class)
 		}
 		all = append(all, classPriority{class, txnproto.Priority(n)})
 	}
@@ -78,7 +78,7 @@ func (r *Run) Priorities(w txnproto.Workload) (txnproto.Prioritized, error) {
 	for _, p := range given {
 		c := slices.Index(classes, input.Identifier(p.class, classes))
 		if c < 0 {
-			return nil, conflictf([]string{"priority", "classes", "workload"}, "priority: class %q is unknown%s: want one of %s",
+			return nil, conflictf([]string{"priority", "classes", "workload"}, "class %q is unknown%s: want one of %s",
 				p.class, names.Suggestion(p.class, classes), input.Printable(strings.Join(classes, ", ")))
 		}
 		table[c] = p.priority

@@ -131,9 +131,9 @@ func (v *validator) checkRegions() error {
 	switch r := v.run; {
 	case r.Regions == "":
 	case r.Network != r.Regions:
-		return conflictf([]string{networkName, regionsName}, "network: %s conflicts with regions %s, which also selects the network: want only one of them", r.Network, r.Regions)
+		return conflictf([]string{networkName, regionsName}, "%s conflicts with regions %s, which also selects the network: want only one of them", r.Network, r.Regions)
 	case zoneCount(r.Regions) < 2:
-		return fmt.Errorf("regions: %s has a single zone: want a network of several zones, such as five-regions", r.Regions)
+		return message.ErrorIn("regions", "%s has a single zone: want a network of several zones, such as five-regions", r.Regions)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -72,14 +71,15 @@ func workloadParams(name string) []txnproto.Param { return workloadInfo(name).Pa
 // unknownName returns the error for a value of field that is not among the known names.
 func unknownName(field, name string, known []string) error {
 	if field == "protocol" && names.MeansCommitBitRules(name) {
-		return fmt.Errorf("protocol: %[1]s is a textbook's set of rules for schedules of reads and writes, and is not simulated: "+
-			"want to-thomas or to-strict, or use simulate schedule 'w1(x) r2(x)' --protocol %[1]s", names.CommitBitRules)
+		return message.ErrorIn("protocol", "%[1]s is a textbook's set of rules for schedules of reads and writes, and is not simulated: "+
+			"want to-thomas or to-strict%[2]v", names.CommitBitRules,
+			message.CommandLineOnly(", or use simulate schedule 'w1(x) r2(x)' --protocol "+names.CommitBitRules))
 	}
 	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
-		return message.Errorf("protocol: %q is unknown: want %v", name, known)
+		return message.ErrorIn("protocol", "%q is unknown: want %v", name, known)
 	}
 	hint := names.Suggestion(name, known)
-	return fmt.Errorf("%s: %q is unknown%s: want one of %s", field, name, hint, strings.Join(known, ", "))
+	return message.ErrorIn(field, "%q is unknown%s: want one of %s", name, hint, strings.Join(known, ", "))
 }
 
 // protocolHints maps common names of systems and algorithms to the protocols to suggest for them.

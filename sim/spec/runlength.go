@@ -37,7 +37,7 @@ func (a assignments) hasPooledSeeds() bool { return len(a["seed"].values) >= Poo
 // checkRunLength rejects a pooled run length if no run has an automatic window.
 func (u usage) checkRunLength() error {
 	if u.given.get(runLengthName) == lengthPooled && !anyRun(u.runs, (*Run).PoolsSeeds) {
-		const format = "run-length: pooled has no effect without an automatic window: want single " +
+		const format = "pooled has no effect without an automatic window: want single " +
 			"(requests, duration, precision, faults and finite workloads all fix the window)"
 		return conflictf([]string{runLengthName, "extend", "requests", "crash", "fault", "per-client", "workload", "duration", "precision"}, format)
 	}

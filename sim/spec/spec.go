@@ -142,7 +142,7 @@ func (s *Spec) Expand() ([]Run, error) {
 // tryExpand returns the valid runs of the current assignments, without resolving conflicts.
 func (s *Spec) tryExpand() ([]Run, error) {
 	if s.given.has("requests") && s.given.has("duration") {
-		return nil, conflictf([]string{"duration", "requests"}, "duration: %s cannot be given with requests (%s): want one of them", s.given.brief("duration"), s.given.brief("requests"))
+		return nil, conflictf([]string{"duration", "requests"}, "%s cannot be given with requests (%s): want one of them", s.given.brief("duration"), s.given.brief("requests"))
 	}
 	rows := s.Rows()
 	if err := checkRowParts(rows); err != nil {

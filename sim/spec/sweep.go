@@ -3,10 +3,10 @@ package spec
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
@@ -229,12 +229,16 @@ type tooManyRuns struct {
 }
 
 // Error implements error.
-func (e *tooManyRuns) Error() string {
-	names := make([]string, len(e.swept))
+func (e *tooManyRuns) Error() string { return e.Message().String() }
+
+// Message returns the error with its references to settings.
+func (e *tooManyRuns) Message() message.Message {
+	names := make([]message.Message, len(e.swept))
 	for i, key := range e.swept {
-		names[i] = strings.Replace(key, ".", " ", 1)
+		setting, param, _ := strings.Cut(key, ".")
+		names[i] = message.Name(setting, param)
 	}
-	return fmt.Sprintf("%s: the sweep has more than %d runs: want fewer values", strings.Join(names, ", "), e.limit)
+	return message.Sprintf("%v: the sweep has more than %d runs: want fewer values", message.Join(names, ", "), e.limit)
 }
 
 // Unwrap returns ErrTooManyRuns.
@@ -274,12 +278,12 @@ func (a assignments) together() ([]string, error) {
 	for _, n := range a[togetherName].values {
 		switch count := len(a[assignmentKey(n)].values); {
 		case count == 0:
-			return nil, fmt.Errorf("%s: %s has no values: give it values, or remove it from the list", togetherName, names.Shown(n))
+			return nil, message.ErrorIn(togetherName, "%s has no values: give it values, or remove it from the list", names.Shown(n))
 		case count == 1:
 			continue
 		case keys != nil && count != len(a[keys[0]].values):
 			first := strings.TrimPrefix(keys[0], "workload-param.")
-			return nil, fmt.Errorf("%s: %s has %d values but %s has %d: want the same number", togetherName, names.Shown(first), len(a[keys[0]].values), names.Shown(n), count)
+			return nil, message.ErrorIn(togetherName, "%s has %d values but %s has %d: want the same number", names.Shown(first), len(a[keys[0]].values), names.Shown(n), count)
 		}
 		keys = append(keys, assignmentKey(n))
 	}

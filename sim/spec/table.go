@@ -142,7 +142,7 @@ func protocolFields() []Field {
 	return []Field{
 		choiceField(Field{
 			Name: "protocol", Group: groupProtocol, Default: "2pl,to,occ,si", Choices: protocolNames,
-			Help: "concurrency control protocols, or all (see: simulate list protocols)",
+			help: message.Sprintf("concurrency control protocols, or all%v", seeList("protocols")),
 		}, func(r *Run) *string { return &r.Protocol }),
 		mapField(Field{
 			Name: "param", Group: groupProtocol,
@@ -187,7 +187,7 @@ func workloadFields() []Field {
 	return []Field{
 		choiceField(Field{
 			Name: "workload", Group: groupWorkload, Default: "ycsb", Choices: workloadNames,
-			Help: "workload to run (see: simulate list workloads)",
+			help: message.Sprintf("workload to run%v", seeList("workloads")),
 		}, func(r *Run) *string { return &r.Workload }),
 		mapField(Field{
 			Name: "workload-param", Group: groupWorkload,
@@ -199,7 +199,7 @@ func workloadFields() []Field {
 		}),
 		shorthandField(KindChoice, Field{
 			Name: "distribution", Group: groupWorkload, Default: "uniform,zipfian", Choices: distributionNames,
-			Help: "key access distribution (see: simulate list distributions)",
+			help: message.Sprintf("key access distribution%v", seeList("distributions")),
 		}),
 		shorthandField(KindNumber, Field{
 			Name: "theta", Group: groupWorkload, alternatives: listed("0.6", "0.99"), Max: math.Inf(1), Want: "a number of at least 0",
@@ -356,7 +356,7 @@ func clusterFields() []Field {
 		choiceField(Field{
 			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: commit.Default, fixable: true,
 			Choices: commitNames,
-			help:    message.Sprintf("atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with %v", message.SettingValue("logic", "client")),
+			help:    message.Sprintf("atomic commit protocol%v; default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with %v", seeList("commits"), message.SettingValue("logic", "client")),
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
 			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true, fixable: true,
@@ -519,6 +519,11 @@ func fileFields() []Field {
 	}
 }
 
+// seeList refers the help of a setting to the command that lists its values.
+func seeList(kind string) message.Message {
+	return message.CommandLineOnly(" (see: simulate list " + kind + ")")
+}
+
 // unsetIfZero wraps the getter of a field so that it returns "" in place of the zero value.
 func unsetIfZero(get func(*Run) string, zero string) func(*Run) string {
 	return func(r *Run) string {
@@ -548,9 +553,12 @@ func fieldNames() []string { return fieldTable.names(func(*Field) bool { return 
 type UnknownField struct{ Name, Nearest string }
 
 // Error implements error.
-func (e *UnknownField) Error() string {
+func (e *UnknownField) Error() string { return e.Message().String() }
+
+// Message returns the error for either front end.
+func (e *UnknownField) Message() message.Message {
 	if e.Nearest != "" {
-		return "unknown field \"" + e.Name + "\": did you mean \"" + e.Nearest + "\"?"
+		return message.Sprintf(`unknown field "%s": did you mean "%s"?`, e.Name, e.Nearest)
 	}
-	return "unknown field \"" + e.Name + "\": see simulate schema for the valid fields"
+	return message.Sprintf(`unknown field "%s"%v`, e.Name, message.CommandLineOnly(": see simulate schema for the valid fields"))
 }

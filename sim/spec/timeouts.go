@@ -120,18 +120,18 @@ func (d delays) check(t Timeouts) error {
 		{"rpc-timeout", t.RPC, max(minRPCTimeout, minRPCTrips*trip), network, trip},
 	} {
 		if c.value < c.minimum {
-			return conflictf([]string{c.setting, "network", "region-delay", "fsync"}, "%s: %s is too short for %s (%s): want at least %s",
-				c.setting, units.Duration(c.value), c.cause, units.Duration(c.delay), units.Duration(c.minimum))
+			return conflictf([]string{c.setting, "network", "region-delay", "fsync"}, "%s is too short for %s (%s): want at least %s",
+				units.Duration(c.value), c.cause, units.Duration(c.delay), units.Duration(c.minimum))
 		}
 	}
 	if t.Election < minElectionRetransmissions*d.retransmit {
 		return conflictf([]string{"election-timeout", "loss", retransmitTimeoutName},
-			"election-timeout: %s is too short for %v, which retransmits after %s: want at least %s, a shorter %v, or the fault kind loss instead",
+			"%s is too short for %v, which retransmits after %s: want at least %s, a shorter %v, or the fault kind loss instead",
 			units.Duration(t.Election), message.Setting("loss"), units.Duration(d.retransmit), units.Duration(minElectionRetransmissions*d.retransmit),
 			message.Setting(retransmitTimeoutName))
 	}
 	if t.Lease >= t.Election {
-		return conflictf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
+		return conflictf([]string{"lease", "election-timeout"}, "%s is not below the election timeout, so two leaders could serve at once: want less than %s",
 			units.Duration(t.Lease), units.Duration(t.Election))
 	}
 	return nil

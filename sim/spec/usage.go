@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/names"
+	"interleave/internal/base/message"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
 	"interleave/txnproto"
@@ -66,10 +66,10 @@ func (u usage) checkRequirements(f *Field) error {
 		switch {
 		case anyRun(u.runs, func(r *Run) bool { return meetsAll(r, f.requires[:i+1]) }):
 		case !anyRun(u.runs, func(r *Run) bool { return !r.fixes(req.setting) }):
-			return inapplicablef(f.Name, "protocol", "%s: %s has no effect with protocol %s, which always has %s %s: leave it out",
-				f.Name, u.given.brief(f.Name), u.runs[0].Protocol, req.setting, u.runs[0].Get(req.setting))
+			return inapplicablef(f.Name, "protocol", "%s has no effect with protocol %s, which always has %v: leave it out",
+				u.given.brief(f.Name), u.runs[0].Protocol, message.Name(req.setting, u.runs[0].Get(req.setting)))
 		default:
-			return unusedf(f.Name, req.setting, "%s: %s has no effect with %s %s: want %s", names.Shown(f.Name), u.given.brief(f.Name), req.setting, u.inEffect(req.setting), req.want)
+			return unusedf(f.Name, req.setting, "%s has no effect with %v: want %s", u.given.brief(f.Name), message.Name(req.setting, u.inEffect(req.setting)), req.want)
 		}
 	}
 	return nil
@@ -97,19 +97,19 @@ func (u usage) checkWorkloadParam(key, name string) error {
 	}
 	value := u.given.brief(key)
 	if anyRun(u.runs, func(r *Run) bool { return hasParam(workloadParams(r.Workload), name) }) {
-		what := names.Shown(name) + ": " + value
+		what := value
 		if key != name {
-			what = "workload-param: " + name + "=" + value
+			what = name + "=" + value
 		}
-		return unusedf(key, "distribution", "%s has no effect with distribution %s: want one of %s",
-			what, u.inEffect("distribution"), strings.Join(distributionsWith[name], ", "))
+		return unusedf(key, "distribution", "%s has no effect with %v: want one of %s",
+			what, message.Name("distribution", u.inEffect("distribution")), strings.Join(distributionsWith[name], ", "))
 	}
 	workload := u.runs[0].Workload
 	if key == name {
-		return inapplicablef(key, "workload", "%s: workload %s has no such setting (available: %s)", names.Shown(name), u.given.get("workload"), paramNames(workloadParams(workload)))
+		return inapplicablef(key, "workload", "workload %s has no such setting (available: %s)", u.given.get("workload"), paramNames(workloadParams(workload)))
 	}
 	_, err := txnproto.NewParams("workload "+workload, workloadParams(workload), map[string]string{name: value})
-	return inapplicablef(key, "workload", "%w", err)
+	return inapplicable(key, "workload", err)
 }
 
 // checkParam rejects a protocol parameter that no selected protocol has. key is its key in u.given.
@@ -143,15 +143,15 @@ func (u usage) checkParam(key, name string) error {
 	known = slices.Compact(known)
 	switch {
 	case full && !ownerSelected:
-		return inapplicablef(key, "protocol", "param: %q belongs to a protocol that is not selected: want a parameter of %s", name, u.given.get("protocol"))
+		return inapplicablef(key, "protocol", "%q belongs to a protocol that is not selected: want a parameter of %s", name, u.given.get("protocol"))
 	case len(otherOwners) > 0:
-		return inapplicablef(key, "protocol", "param: %q is unknown: %s has no parameter %s (available in: %s)", name, owner, short, strings.Join(otherOwners, ", "))
+		return inapplicablef(key, "protocol", "%q is unknown: %s has no parameter %s (available in: %s)", name, owner, short, strings.Join(otherOwners, ", "))
 	case len(known) == 0 && full:
-		return inapplicablef(key, "protocol", "param: %q is unknown: %s has no parameters", name, owner)
+		return inapplicablef(key, "protocol", "%q is unknown: %s has no parameters", name, owner)
 	case len(known) == 0:
-		return inapplicablef(key, "protocol", "param: %q is unknown: the selected protocols (%s) have no parameters", name, u.given.get("protocol"))
+		return inapplicablef(key, "protocol", "%q is unknown: the selected protocols (%s) have no parameters", name, u.given.get("protocol"))
 	default:
-		return inapplicablef(key, "protocol", "param: %q is unknown: want one of %s", name, strings.Join(known, ", "))
+		return inapplicablef(key, "protocol", "%q is unknown: want one of %s", name, strings.Join(known, ", "))
 	}
 }
 
@@ -168,14 +168,14 @@ func (u usage) checkFixed(f *Field) error {
 	if f.Name == "commit" {
 		own = "its own commit protocol"
 	}
-	return inapplicablef(f.Name, "protocol", "%s: %s cannot be used with protocol %s, which always has %s: leave it out",
-		f.Name, u.given.brief(f.Name), u.runs[0].Protocol, own)
+	return inapplicablef(f.Name, "protocol", "%s cannot be used with protocol %s, which always has %s: leave it out",
+		u.given.brief(f.Name), u.runs[0].Protocol, own)
 }
 
 // checkExtend rejects a value of extend that applies to no run.
 func (u usage) checkExtend() error {
 	if v := u.given.get("extend"); v != "" && v != extendNone && !anyRun(u.runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
-		const format = "extend: %s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
+		const format = "%s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
 		return conflictf([]string{"extend", "crash", "fault", "per-client", "workload", "duration", "precision"}, format, v)
 	}
 	return nil

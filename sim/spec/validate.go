@@ -2,7 +2,6 @@ package spec
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"time"
 
@@ -48,24 +47,25 @@ func (v *validator) checkLimits() error {
 	r := v.run
 	switch {
 	case r.Replicas > r.Machines && r.Replication != "none":
-		return conflictf([]string{"replicas", "machines"}, "replicas: %d exceeds the number of nodes: want at most %d, or raise %v",
+		return conflictf([]string{"replicas", "machines"}, "%d exceeds the number of nodes: want at most %d, or raise %v",
 			r.Replicas, r.Machines, message.Setting("nodes"))
 	case r.Requests == 0 && r.Duration == 0:
-		return errors.New("duration: 0s is not allowed without requests: want one of them above 0")
+		return message.ErrorIn("duration", "0s is not allowed without requests: want one of them above 0")
 	case r.Rate > 0 && r.Rate < minRate:
-		return fmt.Errorf("rate: %v is not allowed: want 0 for a closed loop, or at least %v", r.Rate, minRate)
+		return message.ErrorIn("rate", "%v is not allowed: want 0 for a closed loop, or at least %v", r.Rate, minRate)
 	case r.Duration > 0 && r.Duration <= r.Warmup:
-		return conflictf([]string{"duration", "warmup"}, "duration: %s is not longer than the warm-up: want more than %s", units.Duration(r.Duration), units.Duration(r.Warmup))
+		return conflictf([]string{"duration", "warmup"}, "%s is not longer than the warm-up: want more than %s", units.Duration(r.Duration), units.Duration(r.Warmup))
 	case r.MaxVirtualTime <= r.Warmup:
-		return conflictf([]string{"max-virtual-time", "warmup"}, "max-virtual-time: %s is not longer than the warm-up: want more than %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Warmup))
+		return conflictf([]string{"max-virtual-time", "warmup"}, "%s is not longer than the warm-up: want more than %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Warmup))
 	case r.MaxVirtualTime < r.Duration:
-		return conflictf([]string{"max-virtual-time", "duration"}, "max-virtual-time: %s is shorter than the duration: want at least %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Duration))
+		return conflictf([]string{"max-virtual-time", "duration"}, "%s is shorter than the duration: want at least %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Duration))
 	case r.BackoffMax < r.Backoff && (r.Retry == client.RetryExponential || r.Retry == client.RetryAdaptive):
-		return conflictf([]string{"backoff", "backoff-max", "retry"}, "backoff-max: %s is shorter than backoff: want at least %s", units.Duration(r.BackoffMax), units.Duration(r.Backoff))
+		return conflictOf([]string{"backoff", "backoff-max", "retry"},
+			message.ErrorIn("backoff-max", "%s is shorter than %v: want at least %s", units.Duration(r.BackoffMax), message.Name("backoff", ""), units.Duration(r.Backoff)))
 	case r.DataDir != "" && r.Replication != "raft":
-		return conflictf([]string{"data-dir", "replication"}, "data-dir: %s cannot be used with replication %s: want replication raft", r.DataDir, r.Replication)
+		return conflictf([]string{"data-dir", "replication"}, "%s cannot be used with replication %s: want replication raft", r.DataDir, r.Replication)
 	case r.History != "" && !r.Check:
-		return conflictf([]string{"history", "check"}, "history: %s cannot be written with check=false: want check=true", r.History)
+		return conflictf([]string{"history", "check"}, "%s cannot be written with check=false: want check=true", r.History)
 	}
 	return nil
 }
@@ -76,10 +76,11 @@ func (v *validator) checkProtocol() error {
 	r, p := v.run, v.protocol
 	params, err := r.ProtocolParams()
 	if err != nil {
-		return fmt.Errorf("param: %w", err)
+		return message.ErrorIn("param", "%w", err)
 	}
 	if r.Commit != commit.Default && r.Commit != r.commitName() {
-		return conflictf([]string{"param.commit", "param." + calvinCommit, "commit"}, "commit: %s contradicts the deprecated parameter %s=%s: remove the parameter", r.Commit, calvinCommit, r.Param[calvinCommit])
+		return conflictOf([]string{"param.commit", "param." + calvinCommit, "commit"},
+			message.ErrorIn("commit", "%s contradicts the deprecated parameter %s=%s: remove the parameter", r.Commit, calvinCommit, r.Param[calvinCommit]))
 	}
 	if p == nil {
 		return nil
@@ -87,7 +88,7 @@ func (v *validator) checkProtocol() error {
 	if epoch, ok := execmode.Epoch(p, params); ok {
 		// Allow only half the range, since clients start after time 0 and can overrun the limit.
 		if limit := epoch * (txnproto.MaxEpoch / 2); r.MaxVirtualTime > limit {
-			return conflictf([]string{"max-virtual-time", "param.epoch", "param." + p.Name + ".epoch"}, "max-virtual-time: %s would overflow the epoch counter with epoch %s: want at most %s, or a longer epoch",
+			return conflictf([]string{"max-virtual-time", "param.epoch", "param." + p.Name + ".epoch"}, "%s would overflow the epoch counter with epoch %s: want at most %s, or a longer epoch",
 				units.Duration(r.MaxVirtualTime), units.Duration(epoch), units.Duration(limit))
 		}
 	}
@@ -121,7 +122,7 @@ func (v *validator) checkClockRange() error {
 		return nil
 	}
 	if span := r.MaxVirtualTime + ElectionBound + 2*r.ClockSkew; span > client.LongestClocked(r.Clients) {
-		return conflictf([]string{"max-virtual-time", "clients", "clock-skew"}, "max-virtual-time: %s would overflow clock timestamps with %d clients and clock-skew %s: want at most %v",
+		return conflictf([]string{"max-virtual-time", "clients", "clock-skew"}, "%s would overflow clock timestamps with %d clients and clock-skew %s: want at most %v",
 			units.Duration(r.MaxVirtualTime), r.Clients, units.Duration(r.ClockSkew), client.LongestClocked(r.Clients)-ElectionBound-2*r.ClockSkew)
 	}
 	return nil
@@ -147,9 +148,9 @@ func (c *workloadCache) check(r *Run) error {
 func checkWorkload(r *Run) error {
 	switch info := workloadInfo(r.Workload); {
 	case info.Clients > 0 && r.Rate > 0:
-		return inapplicablef("rate", "workload", "rate: %v is not allowed with workload %s: want 0, a closed loop", r.Rate, r.Workload)
+		return inapplicablef("rate", "workload", "%v is not allowed with workload %s: want 0, a closed loop", r.Rate, r.Workload)
 	case info.Clients > 0 && r.Clients != info.Clients:
-		return inapplicablef("clients", "workload", "clients: %d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
+		return inapplicablef("clients", "workload", "%d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
 	}
 	w, err := r.NewWorkload()
 	var placement nodes.Placement
@@ -163,7 +164,7 @@ func checkWorkload(r *Run) error {
 		_, err = r.Priorities(w)
 	}
 	if c, ok := errors.AsType[*workloads.Clash](err); ok {
-		return conflictf(workloadParamKeys(c.Params), "%w", err)
+		return conflictOf(workloadParamKeys(c.Params), err)
 	}
 	return err
 }

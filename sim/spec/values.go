@@ -1,13 +1,13 @@
 package spec
 
 import (
-	"fmt"
 	"math/big"
 	"slices"
 	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 )
@@ -41,7 +41,7 @@ func (f *Field) normalize(text string) string {
 func (f *Field) parseValues(text string) ([]string, error) {
 	values := []string{text}
 	if f.single && f.Kind == KindChoice && strings.Contains(text, ",") {
-		return nil, fmt.Errorf("%s: %q is a list, which cannot be swept: want %s", names.Shown(f.Name), text, f.Allowed())
+		return nil, message.ErrorIn(f.Name, "%q is a list, which cannot be swept: want %s", text, f.Allowed())
 	}
 	if f.Many && !f.isFreeText() {
 		var err error
@@ -87,7 +87,7 @@ func (f *Field) split(value string) ([]string, error) {
 	}
 	if f.Name == "protocol" && slices.ContainsFunc(values, func(v string) bool { return strings.EqualFold(v, "all") }) {
 		if len(values) > 1 {
-			return nil, fmt.Errorf("protocol: %q combines all with other names: want either all or a list of protocols", value)
+			return nil, message.ErrorIn("protocol", "%q combines all with other names: want either all or a list of protocols", value)
 		}
 		values = protocolNames()
 	}
@@ -117,15 +117,15 @@ func (f *Field) expandRange(text string) ([]string, error) {
 	first, last, increment := &numbers[0], &numbers[1], &numbers[2]
 	ok = ok && (f.Kind != KindWhole || !strings.HasPrefix(to, ".")) // reject 1...5
 	if ok && !stepped && !new(big.Rat).Sub(last, first).IsInt() {
-		return nil, fmt.Errorf("%s: %q has no step, and the default step of 1 does not reach %s: want a step, as in %s:0.1", names.Shown(f.Name), text, to, text)
+		return nil, message.ErrorIn(f.Name, "%q has no step, and the default step of 1 does not reach %s: want a step, as in %s:0.1", text, to, text)
 	}
 	if !ok || increment.Sign() <= 0 || first.Cmp(last) > 0 {
-		return nil, fmt.Errorf("%s: %q is not a valid range: want MIN..MAX or MIN..MAX:STEP, as in 1..10 or 0..1.2:0.1", names.Shown(f.Name), text)
+		return nil, message.ErrorIn(f.Name, "%q is not a valid range: want MIN..MAX or MIN..MAX:STEP, as in 1..10 or 0..1.2:0.1", text)
 	}
 	var values []string
 	for ; first.Cmp(last) <= 0; first.Add(first, increment) {
 		if len(values) == maxRuns {
-			return nil, fmt.Errorf("%s: %q has more than %d values: want fewer", names.Shown(f.Name), text, maxRuns)
+			return nil, message.ErrorIn(f.Name, "%q has more than %d values: want fewer", text, maxRuns)
 		}
 		if first.IsInt() {
 			values = append(values, first.Num().String())
@@ -137,5 +137,5 @@ func (f *Field) expandRange(text string) ([]string, error) {
 }
 
 func (f *Field) tooManyValues() error {
-	return fmt.Errorf("%s: more values than the limit of %d", names.Shown(f.Name), maxRuns)
+	return message.ErrorIn(f.Name, "more values than the limit of %d", maxRuns)
 }

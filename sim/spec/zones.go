@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -61,7 +60,7 @@ func zoneList(f Field, normalize func(string) string, p func(*Run) *string) Fiel
 
 func checkRepeatedZone(setting string, list zones.List) error {
 	if name := list.Repeated(); name != "" {
-		return fmt.Errorf("%s: zone %s is repeated: want each zone once", setting, name)
+		return message.ErrorIn(setting, "zone %s is repeated: want each zone once", name)
 	}
 	return nil
 }
@@ -87,7 +86,7 @@ func (r *Run) Zones() (*zones.Layout, error) {
 			if zones.IsMatrix(r.Network) {
 				hint = message.Sprintf(", or fewer zones, selected with %v", message.SettingValue("network", "FILE:ZONE+ZONE"))
 			}
-			return nil, conflictf([]string{"leaders", "machines"}, "leaders: zone %s has none of the %d nodes: want at least %d nodes%v",
+			return nil, conflictf([]string{"leaders", "machines"}, "zone %s has none of the %d nodes: want at least %d nodes%v",
 				l.Names[z], r.Machines, slices.Max(l.Leaders)+1, hint)
 		}
 	}
@@ -122,8 +121,8 @@ func findZones(setting string, list zones.List, known []string) (indexes []int, 
 	for _, name := range list.Names {
 		z := slices.Index(known, name)
 		if z < 0 {
-			return nil, conflictf([]string{setting, "network"}, "%s: the network has no zone %q%s: want one of %s, or another %v",
-				setting, name, names.Suggestion(name, known), strings.Join(known, ", "), message.Setting("network"))
+			return nil, conflictf([]string{setting, "network"}, "the network has no zone %q%s: want one of %s, or another %v",
+				name, names.Suggestion(name, known), strings.Join(known, ", "), message.Setting("network"))
 		}
 		indexes = append(indexes, z)
 	}

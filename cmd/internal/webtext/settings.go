@@ -175,6 +175,8 @@ var settingLabels = map[string]string{
 	"maximize": "Objective",
 	"minimize": "Objective",
 	"metric":   "Rank by",
+
+	"print-spec": "All settings", // the dialog that corresponds to this option
 }
 
 // valueLabels has the readable names of choices, and of numbers with a special meaning.

@@ -3,27 +3,21 @@ package webtext
 
 import "interleave/internal/base/message"
 
-// Browser is the web UI's renderer. It names a setting by its label under More settings, in quotation marks.
+// Browser is the web UI's renderer. It names a setting or an option by its label in the forms, in quotation marks.
 var Browser message.Renderer = render
-
-// optionLabels has the controls of the page that correspond to options of the command line. An option without one is
-// shown as its flag.
-var optionLabels = map[string]string{"budget": "budget", "print-spec": "More settings"}
 
 func render(p message.Part) string {
 	switch {
 	case !p.ShownBy(message.Browser):
 		return ""
-	case p.Kind == message.KindSetting && p.Value == "":
-		return "“" + p.Text + "”"
-	case p.Kind == message.KindSetting:
-		return "“" + p.Text + "” " + p.Value
-	case p.Kind == message.KindOption && optionLabels[p.Text] != "":
-		return optionLabels[p.Text]
-	case p.Kind == message.KindOption:
-		return message.OptionValue(p.Text, p.Value).String()
-	default:
+	case p.Kind != message.KindSetting && p.Kind != message.KindOption:
 		return p.Text
+	case p.Value == "":
+		return "“" + SettingLabel(p.Text) + "”"
+	case p.Value == "0": // The user must type the number, not its meaning.
+		return "“" + SettingLabel(p.Text) + ": 0”"
+	default:
+		return "“" + SettingLabel(p.Text) + ": " + SettingValue(p.Text, p.Value) + "”"
 	}
 }
 

@@ -4,11 +4,19 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"interleave/internal/base/names"
 )
 
 // Errorf is like fmt.Errorf, but keeps the references of its arguments for Of.
 func Errorf(format string, args ...any) error {
 	return &formattedError{fmt.Errorf(format, args...), interpolate(format, args)}
+}
+
+// ErrorIn is like Errorf, for an error in the value of a setting or an option. The error begins with that name and a
+// colon, and a form can show it beside the field.
+func ErrorIn(name, format string, args ...any) error {
+	return Errorf("%v: %w", Name(names.Shown(name), ""), Errorf(format, args...))
 }
 
 type formattedError struct {

@@ -1,9 +1,9 @@
 // Package message builds text that refers to settings, so that the command line and the web UI can each name a
 // setting in their own way. A reference is an argument of the format:
 //
-//	message.Errorf("replicas: %d exceeds the number of nodes: raise %v", n, message.Setting("nodes"))
+//	message.ErrorIn("replicas", "%d exceeds the number of nodes: raise %v", n, message.Setting("nodes"))
 //
-// The command line prints this as "… raise --nodes", and the web UI as "… raise “nodes”". String and Error give
+// The command line prints this as "… raise --nodes", and the web UI as "… raise “Nodes”". String and Error give
 // the command line's text, which is also the one that results store. The web UI's Renderer is in
 // cmd/internal/webtext.
 //
@@ -64,6 +64,11 @@ func SettingValue(name, value string) Message {
 	return Message{{Kind: KindSetting, Text: name, Value: value}}
 }
 
+// Name is like SettingValue, except that the command line shows no dashes, as in "retry fixed". value may be "".
+func Name(setting, value string) Message {
+	return Either(Text(strings.TrimSuffix(setting+" "+value, " ")), SettingValue(setting, value))
+}
+
 // Option refers to a flag that is not a setting, such as "budget" of simulate tune.
 func Option(name string) Message { return OptionValue(name, "") }
 
@@ -96,7 +101,7 @@ func (m Message) only(f FrontEnd) (restricted Message) {
 // ShownBy reports whether a front end shows the part.
 func (p Part) ShownBy(f FrontEnd) bool { return p.Only == 0 || p.Only == f }
 
-// Use returns the advice to give a setting a value: "use --mpl 2", or "set “mpl” to 2". value may be "".
+// Use returns the advice to give a setting a value: "use --mpl 2", or "set “Multiprogramming level” to 2". value may be "".
 func Use(name, value string) Message {
 	set := Sprintf("set %v", Setting(name))
 	if value != "" {

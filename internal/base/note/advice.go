@@ -48,7 +48,7 @@ func (c Changes) Message() message.Message {
 func (c Changes) String() string { return c.Message().String() }
 
 // Advise returns the changes as an instruction. On the command line, that is the verb followed by the flags. In the
-// web UI, it is a step for each setting, as in "set “retry” to immediate and clear “backoff”".
+// web UI, it is a step for each setting, as in "set “Retry policy” to immediate and clear “First backoff”".
 func (c Changes) Advise(verb string) message.Message {
 	var steps []message.Message
 	for _, x := range c.List() {

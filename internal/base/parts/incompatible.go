@@ -20,5 +20,6 @@ func (e *IncompatibleError) Error() string { return e.Message().String() }
 
 // Message returns the error with its references to settings.
 func (e *IncompatibleError) Message() message.Message {
-	return message.Sprintf("%s: %s cannot be used with %s %s, which %s: want %v", names.Shown(e.Setting), e.Value, e.Other, e.OtherValue, e.Reason, e.Want)
+	return message.Sprintf("%v: %s cannot be used with %v, which %s: want %v",
+		message.Name(names.Shown(e.Setting), ""), e.Value, message.Name(e.Other, e.OtherValue), e.Reason, e.Want)
 }

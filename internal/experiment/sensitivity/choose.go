@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/experiment/search"
 	"interleave/sim/spec"
@@ -24,12 +25,12 @@ func chooseTrials(questions []*question, o Options) error {
 	}
 	variables, err := assumptions(questions[0].sampler.spec, &runs[0]).Resolve(o.Vary, runs)
 	if err != nil {
-		return fmt.Errorf("vary: %w", err)
+		return message.ErrorIn("vary", "%w", err)
 	}
 	var named []string
 	for _, v := range variables {
 		if err := addNamed(questions, v); err != nil {
-			return fmt.Errorf("vary: %w", err)
+			return message.ErrorIn("vary", "%w", err)
 		}
 		named = append(named, v.Matches...)
 	}

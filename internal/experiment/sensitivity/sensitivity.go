@@ -91,14 +91,14 @@ func newPlan(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	case err != nil:
 		return nil, err
 	case seed > maxSeed:
-		return nil, fmt.Errorf("seed: %d is not allowed: want a seed up to %d, from which sensitivity derives the seeds of its runs", seed, maxSeed)
+		return nil, message.ErrorIn("seed", "%d is not allowed: want a seed up to %d, from which sensitivity derives the seeds of its runs", seed, maxSeed)
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with sensitivity: add them to a command that it prints")
 	case atPeak && o.Vary == nil:
-		return nil, message.Errorf("clients: peak needs a search over load for each protocol under each alternative, which takes too long for all of them: "+
+		return nil, message.ErrorIn("clients", "peak needs a search over load for each protocol under each alternative, which takes too long for all of them: "+
 			"want %v with the settings to try, or a number of clients", message.Option("vary"))
 	case atPeak && by.Metric().Total:
-		return nil, fmt.Errorf("metric: %s grows with the length of a run, which varies with its peak load: want another metric, or a number of clients", by.Metric())
+		return nil, message.ErrorIn("metric", "%s grows with the length of a run, which varies with its peak load: want another metric, or a number of clients", by.Metric())
 	}
 	p := &Plan{sampler: newSampler(s, by, seed)}
 	if len(ofFirstSeed) < len(runs) {
@@ -113,7 +113,7 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 		return by, nil
 	}
 	if by, err = rank.Parse(name, nil); err != nil {
-		return by, fmt.Errorf("metric: %w", err)
+		return by, message.ErrorIn("metric", "%w", err)
 	}
 	for i := range runs {
 		if err := search.CheckMetrics(&runs[i], by.Metric()); err != nil {

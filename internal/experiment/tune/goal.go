@@ -1,7 +1,6 @@
 package tune
 
 import (
-	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/metric"
@@ -33,7 +32,7 @@ func newGoal(o *Options) (*goal, error) {
 	for _, text := range o.SubjectTo {
 		all, err := metric.Constraint.Parse(reports.KnownMetrics(), text)
 		if err != nil {
-			return nil, fmt.Errorf("subject-to: %q: %w", text, err)
+			return nil, message.ErrorIn("subject-to", "%q: %w", text, err)
 		}
 		for _, c := range all {
 			g.require(c)
@@ -55,7 +54,7 @@ func parseObjective(o *Options) (metric.Metric, error) {
 	flag, text, better := "maximize", o.Maximize, metric.Higher
 	switch {
 	case o.Maximize != "" && o.Minimize != "":
-		return metric.Metric{}, message.Errorf("minimize: cannot be used with %v: want one objective, and %v for the other metric",
+		return metric.Metric{}, message.ErrorIn("minimize", "cannot be used with %v: want one objective, and %v for the other metric",
 			message.Option("maximize"), message.Option("subject-to"))
 	case o.Minimize != "":
 		flag, text, better = "minimize", o.Minimize, metric.Lower
@@ -65,13 +64,13 @@ func parseObjective(o *Options) (metric.Metric, error) {
 	m, err := reports.KnownMetrics().Parse(text)
 	switch {
 	case err != nil:
-		return m, fmt.Errorf("%s: %w", flag, err)
+		return m, message.ErrorIn(flag, "%w", err)
 	case m.Better == metric.Neither:
-		return m, fmt.Errorf("%s: %s has no best value: want a metric of performance, such as throughput, p99 or starved", flag, m)
+		return m, message.ErrorIn(flag, "%s has no best value: want a metric of performance, such as throughput, p99 or starved", m)
 	case m.Better != better && better == metric.Higher:
-		return m, message.Errorf("maximize: lower is better for %s: want %v", m, message.OptionValue("minimize", m.String()))
+		return m, message.ErrorIn("maximize", "lower is better for %s: want %v", m, message.OptionValue("minimize", m.String()))
 	case m.Better != better:
-		return m, message.Errorf("minimize: higher is better for %s: want %v", m, message.OptionValue("maximize", m.String()))
+		return m, message.ErrorIn("minimize", "higher is better for %s: want %v", m, message.OptionValue("maximize", m.String()))
 	}
 	return m, nil
 }

@@ -34,7 +34,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 		}
 		switch {
 		case given && named:
-			return nil, fmt.Errorf("vary: %s is also given a value, which fixes it: want only one of them", one.name)
+			return nil, message.ErrorIn("vary", "%s is also given a value, which fixes it: want only one of them", one.name)
 		case given && one.activeIn(&base):
 			sp.fixed = append(sp.fixed, one)
 		case given:
@@ -45,7 +45,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 			}
 		case sp.selectsIsolation(&one):
 			if named {
-				return nil, message.Errorf("vary: %s changes the isolation that %s guarantees: want %v, for a search of each",
+				return nil, message.ErrorIn("vary", "%s changes the isolation that %s guarantees: want %v, for a search of each",
 					one.name, base.Protocol, message.SettingValue("param", one.name+"=VALUES"))
 			}
 		case named:
@@ -81,7 +81,7 @@ func (sp *space) checkBackoff(listed []string) error {
 	limits := choices("backoff-max")
 	for _, v := range listed {
 		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
-			return message.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer %v",
+			return message.ErrorIn("vary", "backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer %v",
 				v, strings.Join(limits, ","), message.Setting("backoff-max"))
 		}
 	}
@@ -102,13 +102,13 @@ func (sp *space) addChosen(one setting, asked variation) error {
 	for _, value := range one.values {
 		r := sp.base.Clone()
 		if err := one.set(&r, value); err != nil {
-			return fmt.Errorf("vary: %w", err)
+			return message.ErrorIn("vary", "%w", err)
 		}
 		if _, err := r.ProtocolParams(); err != nil {
-			return fmt.Errorf("vary: %w", err)
+			return message.ErrorIn("vary", "%w", err)
 		}
 		if asked.listed != nil && !sp.keepsIsolation(&one, value) {
-			return message.Errorf("vary: %s=%s changes the isolation that %s guarantees: want %v, for a search of its own",
+			return message.ErrorIn("vary", "%s=%s changes the isolation that %s guarantees: want %v, for a search of its own",
 				one.name, value, r.Protocol, message.SettingValue("param", one.name+"="+value))
 		}
 	}
@@ -116,7 +116,7 @@ func (sp *space) addChosen(one setting, asked variation) error {
 		one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool { return magnitude(v) >= float64(sp.base.Clients) })
 	}
 	if one.weight = 1; !sp.add(one) {
-		return fmt.Errorf("vary: %s has no other value to try under %s: want %[1]s=VALUES that differ in effect from the default", one.name, sp.base.Protocol)
+		return message.ErrorIn("vary", "%s has no other value to try under %s: want %[1]s=VALUES that differ in effect from the default", one.name, sp.base.Protocol)
 	}
 	return nil
 }
@@ -146,7 +146,7 @@ func (sp *space) dropInactive(refuse bool) error {
 		}):
 			kept = append(kept, one)
 		case refuse:
-			return fmt.Errorf("vary: %s has no effect with %s %s: want another %[2]s, or vary it too", one.name, one.dependsOn, valueIn(&sp.base, one.dependsOn, one.param))
+			return message.ErrorIn("vary", "%s has no effect with %s %s: want another %[2]s, or vary it too", one.name, one.dependsOn, valueIn(&sp.base, one.dependsOn, one.param))
 		}
 	}
 	sp.settings = kept

@@ -86,7 +86,7 @@ type tuning struct {
 func Expand(s *spec.Spec) ([]spec.Run, error) {
 	seeds := strings.Split(s.Get("seed"), ",")
 	if seed, _ := strconv.ParseUint(seeds[0], 10, 64); len(seeds) > 1 || seed > maxSeed {
-		return nil, fmt.Errorf("seed: %s is not allowed: want one seed up to %d, from which tune derives the seeds of its runs", units.Values(seeds), maxSeed)
+		return nil, message.ErrorIn("seed", "%s is not allowed: want one seed up to %d, from which tune derives the seeds of its runs", units.Values(seeds), maxSeed)
 	}
 	s.MaxRuns = maxSearches
 	runs, err := s.Expand()
@@ -105,12 +105,13 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	vary, err := parseVariations(s, runs, o.Vary)
 	switch least := racing.MinBudget(g.references()); {
 	case err != nil:
-		return nil, fmt.Errorf("vary: %w", err)
+		return nil, message.ErrorIn("vary", "%w", err)
 	case o.Budget < least:
-		return nil, fmt.Errorf("budget: %d is too small: want at least %d runs (%d, and as many again for each relative constraint)", o.Budget, least, racing.MinBudget(0))
+		return nil, message.ErrorIn("budget", "%d is too small: want at least %d runs (%d, and as many again for each relative constraint)", o.Budget, least, racing.MinBudget(0))
 	case slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }):
-		return nil, errors.New("clients: peak cannot be used with tune, because each configuration would need a search of its own: " +
-			"want at least the number of clients that simulate run --clients peak reports; tune then searches the multiprogramming level below it")
+		return nil, message.ErrorIn("clients", "peak cannot be used with tune, because each configuration would need a search of its own: "+
+			"want at least the number of clients that %v reports; tune then searches the multiprogramming level below it",
+			message.Either(message.Sprintf("simulate run %v", message.SettingValue("clients", "peak")), message.Text("a comparison at peak load")))
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with tune: add them to the command that it prints")
 	}
