@@ -4,9 +4,10 @@ package main
 
 import (
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/webwatch"
 )
 
 func methods() []webapi.Method {
-	return webwatch.Methods()
+	return append(webwatch.Methods(), webform.CoreMethods()...)
 }

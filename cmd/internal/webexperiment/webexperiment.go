@@ -9,8 +9,6 @@
 //	page ─ execute {job} ──────► any worker ──► {result}
 //	page ─ record {results} ───► coordinator ─► step {view, and the next jobs once all have results}
 //	page ─ download {file} ────► coordinator ─► {data}
-//
-// The question import converts a user's files to a link.
 package webexperiment
 
 import (
@@ -28,13 +26,10 @@ import (
 // question is a request of the page. Ask determines which of the other fields apply.
 type question struct {
 	Ask     string         `json:"ask"`
-	Link    string         `json:"link"`    // start, import
+	Link    string         `json:"link"`    // start
 	Job     string         `json:"job"`     // execute
 	Results map[int]string `json:"results"` // record: by the job's index in its batch
 	File    string         `json:"file"`    // download
-	Files   []upload       `json:"files"`   // import
-	Regions string         `json:"regions"` // import
-	Table   int            `json:"table"`   // import: counted from 1, or 0
 }
 
 // Worker answers the questions that one web worker receives. The zero value is ready to use.
@@ -54,8 +49,6 @@ func (w *Worker) Answer(ctx context.Context, text string, progress func(done, to
 		answer, err = w.start(q.Link)
 	case q.Ask == "execute":
 		answer, err = execute(ctx, q.Job, progress)
-	case q.Ask == "import":
-		answer, err = importFiles(q.Link, q.Files, selection(q.Table, q.Regions))
 	case q.Ask != "record" && q.Ask != "download":
 		return "", false
 	case w.experiment == nil:

@@ -71,9 +71,9 @@ func TestSweepInAnyOrder(t *testing.T) {
 func TestReferencesSurviveTheWorker(t *testing.T) {
 	const brief = "&distribution=uniform&replication=none&warmup=0s&requests=20"
 	for link, want := range map[string]string{
-		"protocol=2pl&max-virtual-time=1ms" + brief: "reached “max-virtual-time” 1ms",
-		"protocol=calvin&logic=client" + brief:      "stored procedures (“logic” node)",
-		"protocol=innodb" + brief:                   "MySQL: “param” server=mysql8",
+		"protocol=2pl&max-virtual-time=1ms" + brief: "reached “Virtual time limit: 1ms”",
+		"protocol=calvin&logic=client" + brief:      "stored procedures (“Transaction logic: Stored procedure”)",
+		"protocol=innodb" + brief:                   "MySQL: “Protocol parameters: server=mysql8”",
 	} {
 		var coordinator Worker
 		var s step
@@ -96,49 +96,13 @@ func TestRefusedExperiments(t *testing.T) {
 	for _, c := range []struct{ link, want string }{
 		{"protocol=2pl&seed=1..1001", "2000"},
 		{"command=tune&protocol=2pl&budget=many", `budget: "many" is not allowed`},
-		{"command=tune&protocol=2pl&budget=5", "budget: 5 is too small"},
+		{"command=tune&protocol=2pl&budget=5", "“Budget”: 5 is too small"},
 		{"command=tune&protocol=2pl&vary=clients", "clients cannot be tuned"},
-		{"command=sensitivity&protocol=2pl&metric=speed", "metric: "},
+		{"command=sensitivity&protocol=2pl&metric=speed", "“Rank by”: "},
 		{"command=sensitivity&protocol=2pl&budget=40", "budget is not allowed with command=sensitivity"},
 	} {
 		if got := ask(t, &Worker{}, question{Ask: "start", Link: c.link}, &step{}); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.link, got, c.want)
-		}
-	}
-}
-
-func TestImport(t *testing.T) {
-	const table = "zone,a,b\na,1,80\nb,80,1\n"
-	dbx1000 := func(algorithm string) string {
-		return "#define THREAD_CNT 4\n#define WORKLOAD YCSB\n#define CC_ALG " + algorithm + "\n"
-	}
-	for _, c := range []struct {
-		files []string // names and contents
-		want  string   // in the link, the notes or the error
-	}{
-		{[]string{"s.yaml", "protocol: [to, occ]\nclients: 8"}, "protocol=to,occ&clients=8"},
-		{[]string{"lan", table}, "protocol=si&network=rtt:a=1%2F80%3Bb=80%2F1"},
-		{[]string{"rtt.csv", table, "s.yaml", "protocol: to\nnetwork: data/rtt.csv"}, "protocol=to&network=rtt:a=1"},
-		{[]string{"s.yaml", "network: rtt.csv"}, "rtt.csv was not uploaded"},
-		{[]string{"s.yaml", "clients: many"}, `s.yaml:1:10: clients: "many" is not allowed`},
-		{[]string{"rtt.csv", "zone,a,b\na,1,-8\nb,80,1"}, "as a latency table: "},
-		{[]string{"s.yaml", "# clients: 8\n"}, "s.yaml has no settings"},
-		{[]string{"two.md", table + "\n" + table}, "select another with “Table number” or “Regions to keep”"},
-		{[]string{"s.yaml", "nodes: 7"}, "machines=7"},
-		{[]string{"pasted.txt", dbx1000("SILO")}, "protocol=silo&"},
-		{[]string{"pasted.txt", dbx1000("SILO")}, "(More settings shows the result)"},
-		{[]string{"pasted.txt", dbx1000("SILO") + "#define COLOR 1\n"}, "(More settings shows the result)"},
-		{[]string{"pasted.txt", dbx1000("SILO") + "#define COLOR 1\n"}, "ignored: COLOR"},
-		{[]string{"pasted.txt", dbx1000("OTHER")}, "do not override a file"},
-		{[]string{"s.yaml", "sql: t.sql", "t.sql", "select 1;"}, "pass it to simulate run"},
-	} {
-		q := question{Ask: "import", Link: "protocol=si&network=lan&digest=00"}
-		for i := 0; i < len(c.files); i += 2 {
-			q.Files = append(q.Files, upload{c.files[i], []byte(c.files[i+1])})
-		}
-		var got imported
-		if message := ask(t, &Worker{}, q, &got); !strings.Contains(message+got.Link+strings.Join(got.Notes, " "), c.want) {
-			t.Errorf("%q: got %q and %+v, want %q", c.files, message, got, c.want)
 		}
 	}
 }

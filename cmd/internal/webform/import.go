@@ -1,6 +1,9 @@
-package webexperiment
+//go:build !webcore
+
+package webform
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,6 +12,7 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
@@ -40,17 +44,26 @@ func (u uploads) Open(name string) (fs.File, error) {
 	return nil, fmt.Errorf("%s was not uploaded: choose it together with the spec", name)
 }
 
-// imported is the answer to import.
+type importParams struct {
+	Link    string  `json:"link"` // the current one
+	Files   uploads `json:"files"`
+	Regions string  `json:"regions"` // to keep from a latency table
+	Table   int     `json:"table"`   // counted from 1, or 0
+}
+
+// imported is the result of an import.
 type imported struct {
-	Link  string   `json:"link"`
-	Table bool     `json:"table"` // the file was a latency table, so the link keeps the other settings
-	Notes []string `json:"notes,omitempty"`
+	Link    string   `json:"link"`
+	Table   bool     `json:"table"` // the file was a latency table, so the link keeps the other settings
+	Summary string   `json:"summary"`
+	Notes   []string `json:"notes"`
 }
 
 // importFiles converts files to a link. If one of them is a spec or a testbed configuration, it replaces all settings,
 // and the others are the files that it names. Otherwise, the only file must be a latency table, which replaces the
 // network of the current link.
-func importFiles(current string, files uploads, part rtttable.Selection) (*imported, error) {
+func importFiles(_ context.Context, p importParams, _ webapi.Progress) (*imported, error) {
+	files, part := p.Files, selection(p.Table, p.Regions)
 	refusals := []error{errors.New("the input cannot be read")}
 	for _, f := range files {
 		s := spec.New()
@@ -72,7 +85,7 @@ func importFiles(current string, files uploads, part rtttable.Selection) (*impor
 	if len(files) == 1 {
 		matrix, notes, err := readTable(files[0], part)
 		if err == nil {
-			return withNetwork(current, matrix, notes)
+			return withNetwork(p.Link, matrix, notes)
 		}
 		refusals = append(refusals, fmt.Errorf("as a latency table: %w", err))
 	}
@@ -97,7 +110,7 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 			notes = append(notes, name+" has no effect in the web UI")
 		}
 	}
-	return &imported{Link: link.String(), Notes: notes}, nil
+	return &imported{Link: link.String(), Summary: "The file has replaced all settings.", Notes: notes}, nil
 }
 
 // selection returns the part of a latency table that the form's fields select. Commas or + separate the regions.
@@ -142,7 +155,7 @@ func withNetwork(current, matrix string, notes []string) (*imported, error) {
 		return nil, err
 	}
 	fields = slices.DeleteFunc(fields, func(f weblink.Field) bool {
-		return f.Name == "network" || f.Name == "digest" || f.Name == "version"
+		return f.Name == "network" || f.Name == "regions" || f.Name == "digest" || f.Name == "version"
 	})
 	address := weblink.Format(append(fields, weblink.Field{Name: "network", Value: matrix}))
 	link, err := live.ParseLink(address)
@@ -156,5 +169,6 @@ func withNetwork(current, matrix string, notes []string) (*imported, error) {
 	if n, nodes := zones.Count(matrix), runs[0].Machines; n > nodes {
 		notes = append(notes, webtext.Browser.Sprintf("only %d of the %d regions have a node: raise %v to put one in each", nodes, n, message.Setting("nodes")))
 	}
-	return &imported{Link: address, Table: true, Notes: notes}, nil
+	const summary = "The table has replaced the network. The other settings are unchanged."
+	return &imported{Link: address, Table: true, Summary: summary, Notes: notes}, nil
 }

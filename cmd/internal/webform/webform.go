@@ -1,4 +1,5 @@
-// Package webform describes the settings for the forms of the web UI.
+//go:build !webcore
+
 package webform
 
 import (
@@ -7,11 +8,10 @@ import (
 	"interleave/cmd/internal/webapi"
 )
 
-// StartData is what the forms show before the simulator has loaded.
-type StartData struct{}
-
-// Start computes the StartData, when the site is built.
-func Start(context.Context) (*StartData, error) { return &StartData{}, nil }
+// Start computes the Catalog, when the site is built.
+func Start(context.Context) (*Catalog, error) { return newCatalog() }
 
 // Methods returns the methods that the forms call.
-func Methods() []webapi.Method { return nil }
+func Methods() []webapi.Method {
+	return append(CoreMethods(), webapi.NewMethod("settings.import", importFiles))
+}

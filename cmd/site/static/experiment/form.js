@@ -1,0 +1,74 @@
+// The side panel of the Experiment view, with its dialogs.
+
+import {h} from '../lib/dom.js'
+import {SettingsDialog} from '../settings/dialog.js'
+import {Panel} from '../settings/panel.js'
+import {Plan} from '../settings/plan.js'
+import {Settings} from '../settings/settings.js'
+
+/** @import {Link} from '../lib/link.js' */
+
+export class Form {
+	#settings
+	#plan
+	#dialog
+	#onRun
+
+	/**
+	 * @param {object} options
+	 * @param {import('../settings/api.js').Start} options.settings
+	 * @param {() => void} options.onChange asks the view to redraw; the link may have changed
+	 * @param {(link: Link) => void} options.onRun
+	 */
+	constructor({settings, onChange, onRun}) {
+		this.#onRun = onRun
+		this.#settings = new Settings(settings, 'full', onChange)
+		this.#plan = new Plan(this.#settings)
+		this.#dialog = new SettingsDialog(this.#settings, link => this.#plan.update(link), link => {
+			this.open(link)
+			onRun(this.link)
+		})
+	}
+
+	/**
+	 * Shows a link. It does not call onChange.
+	 * @param {Link} link
+	 */
+	open(link) { this.#plan.open(link) }
+
+	/** What the form holds. It always has the field command. */
+	get link() { return this.#plan.link }
+
+	/** @param {{running: boolean, onStop: () => void}} options */
+	render({running, onStop}) {
+		const panel = new Panel(this.#settings, this.#plan, this.#dialog)
+		const onsubmit = (/** @type {Event} */ event) => {
+			event.preventDefault()
+			this.#run()
+		}
+		const button = (/** @type {string} */ label, /** @type {() => void} */ onclick) => h('button', {type: 'button', class: 'link', onclick}, label)
+		return h('aside', {class: 'panel', 'aria-label': 'Settings of the experiment'},
+			h('form', {class: 'plan', novalidate: true, onsubmit},
+				panel.sections(),
+				h('section', {class: 'go', key: 'go'},
+					panel.remainingProblem(),
+					h('button', {type: 'button', id: 'form-run', class: 'button primary large', onclick: running ? onStop : () => this.#run()},
+						running ? 'Stop' : this.#settings.describe(this.link)?.action || 'Run'),
+					h('button', {hidden: true}), // Enter in a field runs the experiment, and never stops it.
+					h('p', {class: 'note'}, button('All settings', () => this.#dialog.open()), ' · ', button('Import a file', () => this.#dialog.openImport())),
+				),
+			),
+			this.#dialog.render(this.link),
+		)
+	}
+
+	#run() {
+		if (!this.#settings.describe(this.link)?.problem) {
+			this.#onRun(this.link)
+			return
+		}
+		document.getElementById('form-problem')?.scrollIntoView({block: 'center'})
+		const invalid = document.querySelector('.plan [aria-invalid=true]')
+		if (invalid instanceof HTMLElement) invalid.focus()
+	}
+}

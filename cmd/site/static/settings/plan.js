@@ -1,0 +1,156 @@
+// The experiment that the side panel edits: a link, and the edits that change several of its fields together.
+
+import {Link} from '../lib/link.js'
+import {protocolsOf} from './protocols.js'
+import {valuesOf} from './settings.js'
+
+/** @import {Setting} from './api.js' */
+
+/**
+ * Plan holds a link. Its other fields never affect what runs. They keep a control in its place while the user edits it,
+ * and bring back values that an edit has displaced.
+ */
+export class Plan {
+	link = new Link()
+	/** @type {Setting | undefined} the setting under Vary, even if it has only one value at the moment */
+	varied
+	/** @type {string[]} the protocols that have a checkbox */
+	listed = []
+
+	#settings
+	/** @type {string[] | undefined} the values that the varied setting had before it was varied */
+	#displaced
+	/** @type {Map<string, {link: Link, varied?: Setting}>} the plan as it was when the user last left each task */
+	#earlier = new Map()
+	#isRedrawPending = false
+
+	/** @param {import('./settings.js').Settings} settings */
+	constructor(settings) { this.#settings = settings }
+
+	get task() {
+		const {tasks} = this.#settings.catalog
+		return tasks.find(task => task.command === this.link.get('command')) ?? tasks[0]
+	}
+
+	get isComparison() { return this.task === this.#settings.catalog.tasks[0] }
+
+	get isAtPeak() { return this.link.get('clients') === 'peak' }
+
+	/** The settings that can be varied, with the common ones first. */
+	get variables() {
+		const settings = this.#settings, all = new Set([...settings.catalog.common.map(name => settings.get(name)), ...settings.catalog.settings])
+		return [...all].filter(setting => setting === this.varied || setting.canVary && settings.applies(this.link, setting))
+	}
+
+	/** @param {Link} link */
+	open(link) {
+		this.link = link.get('command') ? link : new Link([['command', 'run'], ...link.without('view', 'command').fields])
+		this.varied = this.#displaced = undefined
+		this.listed = protocolsOf(this.#settings, link)
+		this.#earlier.clear()
+		if (this.isComparison) this.varied = this.#swept()[0]
+	}
+
+	/**
+	 * Takes a changed link. If a change of the workload has removed the varied setting, another takes its place.
+	 * @param {Link} link
+	 */
+	update(link) {
+		const before = this.link, {varied} = this, protocols = protocolsOf(this.#settings, link)
+		this.link = link.get('protocol') ? link : link.with('protocol', protocols.join())
+		this.listed = [...new Set([...this.listed, ...protocols])]
+		if (before.get('clients') === 'peak' && !this.isAtPeak && this.task.command !== 'tune') this.link = this.link.without('subject-to')
+		if (varied && valuesOf(before, varied).length > 0 && valuesOf(link, varied).length === 0) {
+			this.varied = this.#displaced = undefined
+			if (!this.#settings.applies(link, varied) && this.#swept().length === 0) this.vary(this.#firstVariable())
+		}
+		if (this.isComparison) this.varied ??= this.#swept()[0]
+		this.#changed()
+	}
+
+	/**
+	 * @param {Setting} setting
+	 * @param {string[]} values
+	 */
+	set(setting, values) {
+		const {varied} = this
+		this.update(this.#settings.change(this.link, setting, values))
+		if (setting === varied) this.varied = varied
+	}
+
+	/**
+	 * Gives the varied setting a single value again, and varies another.
+	 * @param {Setting | undefined} setting
+	 */
+	vary(setting) {
+		if (this.varied) this.set(this.varied, this.#displaced ?? [this.varied.typical])
+		this.varied = setting
+		this.#changed()
+		this.#displaced = undefined
+		if (!setting || this.#swept().includes(setting)) return
+		this.#displaced = valuesOf(this.link, setting)
+		if (setting.sweep.length > 0) this.set(setting, [setting.sweep.join()])
+	}
+
+	/**
+	 * Replaces the fields of the current task with those that the next had when the user left it, or with its first ones.
+	 * @param {import('./api.js').Task} next
+	 */
+	chooseTask(next) {
+		const {task} = this, earlier = this.#earlier.get(next.command)
+		if (next === task) return
+		this.#earlier.set(task.command, {link: this.link, varied: this.varied})
+		this.vary(undefined)
+		if (next.command === 'tune' && this.isAtPeak) this.set(this.#settings.get('clients'), [])
+		const own = earlier?.link.fields.filter(field => next.fields.includes(field[0])) ?? new Link(next.start).fields
+		this.link = new Link([...this.link.withSetting('command', next.command).without(...task.fields, ...next.fields).fields, ...own])
+		this.varied = undefined
+		if (!this.isComparison) return
+		const wanted = earlier ? earlier.varied : this.#swept()[0] ?? this.#firstVariable()
+		if (!wanted || !this.#settings.applies(this.link, wanted)) return
+		this.vary(wanted)
+		if (earlier) this.set(wanted, valuesOf(earlier.link, wanted))
+	}
+
+	/** The number of seeds, or NaN if they are not whole numbers and simple ranges. */
+	get runs() {
+		const count = (/** @type {string} */ part) => {
+			const [first, last = first] = part.split('..').map(Number)
+			return last - first + 1
+		}
+		return this.#seeds.reduce((sum, part) => sum + count(part), 0)
+	}
+
+	set runs(count) {
+		const first = BigInt(/^\d+/.exec(this.#seeds[0])?.[0] ?? 1)
+		this.update(this.link.withSetting('seed', count > 1 ? `${first}..${first + BigInt(count - 1)}` : `${first}`))
+	}
+
+	/** Reports whether the number of runs says all about the seeds. */
+	get hasUsualSeeds() {
+		const seeds = this.#seeds
+		return this.isComparison && (seeds.join() === `1..${this.runs}` || seeds.every((seed, i) => seed === `${i + 1}`))
+	}
+
+	/** An edit can have several steps, and the view must see only its result. */
+	#changed() {
+		if (this.#isRedrawPending) return
+		this.#isRedrawPending = true
+		queueMicrotask(() => {
+			this.#isRedrawPending = false
+			this.#settings.redraw()
+		})
+	}
+
+	get #seeds() { return (this.link.getAll('seed').join() || this.#settings.get('seed').default).split(/\s*,\s*/) }
+
+	#firstVariable() { return this.variables.find(setting => setting.name !== 'clients' || !this.isAtPeak) }
+
+	/** Returns the settings that have a list or a range. The comma in uniform:1ms,3ms separates no values. */
+	#swept() {
+		return this.variables.filter(setting => {
+			const values = valuesOf(this.link, setting)
+			return values.length > 1 || setting.control !== 'lines' && /\.\.|^[^:]*,|,.*:/.test(values[0] ?? '')
+		})
+	}
+}
