@@ -7,8 +7,8 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/webcore"
 )
 
 // A Question is what the page asks. Ask says which of the other fields count.
@@ -69,13 +69,28 @@ func (p *Page) compare(ctx context.Context, q *Question, progress func(done, tot
 
 // meet first repeats the runs of the timelines if this Page did not make them, as after a restart of the worker.
 func (p *Page) meet(ctx context.Context, q *Question) (*Meeting, error) {
-	if webcore.Enabled {
-		return nil, webcore.Exit()
-	}
 	if q.Link != "" && q.Link != p.link {
 		if _, err := p.compare(ctx, q, nil); err != nil {
 			return nil, err
 		}
 	}
 	return p.Meet(q.Run, q.Across, q.Down)
+}
+
+// needsChart reports whether a link is better shown as a chart. An exercise is judged on its timelines.
+func (l Link) needsChart() bool {
+	s, runs, err := l.Open()
+	return err == nil && l.Goal == "" && timelines.NeedChart(s, runs)
+}
+
+func explain(ctx context.Context, link string) (*timelines.Sequences, error) {
+	l, err := ParseLink(link)
+	if err != nil {
+		return nil, err
+	}
+	_, runs, err := l.Open()
+	if err != nil {
+		return nil, err
+	}
+	return timelines.Follow(ctx, runs)
 }

@@ -1,28 +1,28 @@
+//go:build !webcore
+
 package live
 
 import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"interleave/cmd/internal/conflict"
+	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
-	"interleave/internal/base/zones"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
-	"interleave/sim/spec"
 	"interleave/txnproto"
 )
 
-// maxTimelines is the number of timelines beyond which a browser becomes slow.
-const maxTimelines = 50
+// transactionsInPicture is the number of uncontended transactions that fit in a row of a picture.
+const transactionsInPicture = 30
 
 // A Comparison is what the page shows of some runs.
 type Comparison struct {
@@ -61,233 +61,114 @@ type Run struct {
 	SpanNS     int64     `json:"span_ns"` // the length of time that Picture shows
 }
 
-// A Page is what one page has asked for. It keeps the last comparison, so that the page
-// can ask for what happened at a place of the picture.
+// A Page answers the questions of the web UI of version 0.5. It keeps its last comparison for Meet.
+//
+// Deprecated: The web UI no longer uses it. Run the result of [Link.Open] with [interleave/sim].
 type Page struct {
-	kept []played
+	kept []*timelines.Recording
 	link string // of the kept runs
 }
 
-// played is a run with what its clients did.
-type played struct {
-	run spec.Run
-	*recorder
-}
-
-// Open returns the spec and the runs of a link, or the reason why the web UI rejects it.
-func (l Link) Open() (*spec.Spec, []spec.Run, error) {
-	s, err := l.Spec()
-	if err != nil {
-		return nil, nil, err
-	}
-	runs, err := s.Expand()
-	if err != nil {
-		return s, nil, err
-	}
-	if len(runs) > weblink.MaxRuns || l.Goal != "" && len(runs) > maxTimelines {
-		return s, runs, fmt.Errorf("link: the settings expand to %d runs: want at most %d in the web UI, or %d in an exercise", len(runs), weblink.MaxRuns, maxTimelines)
-	}
-	if l.point == "" {
-		return s, runs, nil
-	}
-	i, err := strconv.Atoi(l.point)
-	if err != nil || i < 0 || i >= len(runs) {
-		return s, nil, fmt.Errorf("link: point %q is not allowed: want the index of one of the %d runs", l.point, len(runs))
-	}
-	return s, runs[i : i+1], nil
-}
-
-// needsChart reports whether a link is better shown as a chart than as timelines: it has many runs, or it sweeps a
-// number. An exercise is judged on its timelines.
-func (l Link) needsChart() bool {
-	s, runs, err := l.Open()
-	if err != nil || l.Goal != "" || l.point != "" {
-		return false
-	}
-	return len(runs) > maxTimelines || slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool {
-		numeric := f.Kind == spec.KindWhole || f.Kind == spec.KindNumber || f.Kind == spec.KindDuration || f.Kind == spec.KindDist
-		return numeric && (len(s.Texts(f.Name)) > 1 || f.Kind != spec.KindDist && strings.Contains(s.Get(f.Name), ","))
-	})
-}
-
-// Compare carries out the runs of a link. Progress is told how much of how many parts is
-// done; it may be nil.
+// Compare executes the runs of a link. progress, which may be nil, receives the number of runs that are done.
 func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total float64)) (*Comparison, error) {
 	s, runs, err := l.Open()
 	if err != nil {
 		return nil, err
 	}
-	if len(runs) > maxTimelines {
-		return nil, fmt.Errorf("link: the settings expand to %d runs: want at most %d timelines", len(runs), maxTimelines)
+	if err := timelines.CheckCount(runs); err != nil {
+		return nil, err
 	}
-	c := &Comparison{Version: sim.Version}
-	var minSpan time.Duration
-	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
-		minSpan = faultSpan
-	}
-	var results []*reports.Result
-	var kept []played
+	kept, results, spans := make([]*timelines.Recording, len(runs)), make([]*reports.Result, len(runs)), make([]time.Duration, len(runs))
 	for i := range runs {
-		recorder := newRecorder(&runs[i])
-		opt := sim.Options{Timeline: timeline.New(recorder)}
-		if progress != nil {
-			opt.Progress = func(done, total int64) {
-				progress(float64(i)+float64(done)/float64(max(total, 1)), float64(len(runs)))
+		kept[i], err = timelines.Record(ctx, runs, i, transactionsInPicture, func(fraction float64) {
+			if progress != nil {
+				progress(float64(i)+fraction, float64(len(runs)))
 			}
-		}
-		r, err := sim.Run(ctx, runs[i], opt)
+		})
 		if err != nil {
 			return nil, err
 		}
-		recorder.shorten(max(spanOf(&runs[i], r), minSpan))
-		results, kept = append(results, r), append(kept, played{runs[i], recorder})
+		results[i], spans[i] = kept[i].Result, kept[i].Span()
 	}
-	differ, own := differences(runs, results), runtext.OwnSettingsAmong(results)
-	for i, r := range results {
-		c.Runs = append(c.Runs, describe(&runs[i], differ[i], own[i], r))
+	notes := timelines.Notes(s, results)
+	c := &Comparison{
+		Version: sim.Version, Same: l.Verdict(results), Theta: timelines.Theta(&runs[0]), Asked: l.Judge(s, results),
+		Notes: notes.Notes, MoreNotes: notes.MoreNotes, NamesSettings: notes.NamesSettings,
 	}
-	notes := listNotes(s, results, own)
-	c.Notes, c.MoreNotes, c.NamesSettings = notes.Notes, notes.MoreNotes, notes.NamesSettings
-	if c.Theta = runs[0].Get("theta"); c.Theta == "" || runs[0].Get("distribution") == "uniform" {
-		c.Theta = "0"
+	differences, own := timelines.Differences(runs, results), runtext.OwnSettingsAmong(results)
+	for i, span := range timelines.Align(spans, results) {
+		kept[i].Shorten(span)
+		c.Runs = append(c.Runs, describe(kept[i], differences[i], own[i]))
 	}
-	alignSpans(kept, results)
-	p.kept = kept
-	p.draw(c)
-	c.Same, c.Asked = l.Verdict(results), l.Judge(s, results)
-	made := LinkTo(s)
-	made.Task, made.point = l.Task, l.point
-	if c.Command = weblink.Command("run", made.settingFields()); l.point != "" {
+	l.Settings = LinkTo(s).Settings
+	c.SpanNS, c.Link, c.Command = c.Runs[0].SpanNS, l.Ran(results).String(), weblink.Command("run", l.settingFields())
+	if l.point != "" {
 		c.Command = results[0].Command
 	}
-	c.Link = made.Ran(results).String()
-	p.link = c.Link
+	p.kept, p.link = kept, c.Link
 	return c, nil
 }
 
-// listNotes returns the notes on the settings and on the runs. own has an element for each result.
-func listNotes(s *spec.Spec, results []*reports.Result, own []runtext.OwnSettings) (list webtext.NoteList) {
-	list.Add(s.NoteMessages()...)
-	w := runtext.Writer{Set: runset.New(results)}
-	list.AddText(w.Describe(whyUnfinished)...)
-	for i, r := range results {
-		if text := describeOwnSettings(r, own[i]); text != "" {
-			list.AddText(text)
-		}
-	}
-	list.AddResults(results)
-	return list
-}
-
-// whyUnfinished explains a run in which the requests of some class do not finish. It returns "" for other runs.
-func whyUnfinished(r *reports.Result) string {
-	why := runtext.Uncommitted(r)
-	if why == "" && r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
-		return "no request finished in the measurement window: the run is too short"
-	}
-	return why
-}
-
-// describeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".
-func describeOwnSettings(r *reports.Result, own runtext.OwnSettings) string {
-	if own.Others == nil {
-		return ""
-	}
-	return r.Protocol() + " runs with " + strings.Join(own.Others, ", ")
-}
-
-func describe(run *spec.Run, differs []Setting, own runtext.OwnSettings, r *reports.Result) Run {
+func describe(recording *timelines.Recording, differences []weblink.Field, own runtext.OwnSettings) Run {
+	run, r := recording.Run, recording.Result
 	d := Run{
-		Name: run.Protocol + own.Qualifier, Protocol: run.Protocol, Qualifier: own.Qualifier, Differs: differs, Throughput: r.Throughput, Commits: reports.FormatRate(r.Throughput), Aborts: reports.FormatShare(r.AbortRatio),
-		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: []string{},
+		Name: run.Protocol + own.Qualifier, Protocol: run.Protocol, Qualifier: own.Qualifier, Differs: []Setting{},
+		Throughput: r.Throughput, Commits: reports.FormatRate(r.Throughput), Aborts: reports.FormatShare(r.AbortRatio), Starved: r.StarvedCount,
+		Digest: r.Digest, Promise: r.Isolation.Promised, Failed: timelines.Failure(r), SpanNS: recording.Span().Nanoseconds(),
 	}
-	for _, text := range []string{whyUnfinished(r), describeOwnSettings(r, own)} {
-		if text != "" {
-			d.Notes = append(d.Notes, text)
-		}
-	}
+	d.Notes = slices.DeleteFunc([]string{timelines.WhyUnfinished(r), timelines.DescribeOwnSettings(r, own)}, func(n string) bool { return n == "" })
 	for _, n := range r.TypedNotes() {
 		d.Notes = append(d.Notes, webtext.Browser.Render(n.Message(*r.Messages())))
 	}
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
 	}
-	for _, set := range differs {
-		d.Name += ", " + words(set.Name) + strings.ReplaceAll(set.Value, "\n", " ")
+	for _, f := range differences {
+		d.Differs = append(d.Differs, Setting(f))
+		d.Name += ", " + prefixOf(f.Name) + strings.ReplaceAll(f.Value, "\n", " ")
 	}
 	if protocol, ok := txnproto.ProtocolNamed(run.Protocol); ok {
 		d.Help = protocol.Help
 	}
-	if r.Verdict.Failed() {
-		d.Failed = string(r.Verdict) + ": " + webtext.Browser.Render(r.Messages().Lookup(r.Why))
-	}
+	picture := timeline.Clients{From: recording.From, To: recording.To, Runs: []timeline.Lines{{
+		Name: d.Name, Note: d.Commits + " txn/s", Clients: run.Clients, Attempts: recording.Attempts,
+	}}}
+	d.Picture = picture.Lines()
 	return d
 }
 
-func (p *Page) draw(c *Comparison) {
-	for i := range p.kept {
-		k := &p.kept[i]
-		picture := timeline.Clients{From: k.From, To: k.To, Runs: []timeline.Lines{{
-			Name: c.Runs[i].Name, Note: c.Runs[i].Commits + " txn/s", Clients: k.run.Clients, Attempts: k.Attempts,
-		}}}
-		c.Runs[i].Picture, c.Runs[i].SpanNS = picture.Lines(), k.span().Nanoseconds()
-	}
-	c.SpanNS = c.Runs[0].SpanNS
-}
-
-// differences returns the settings of each run that are not the same in all, but for the
-// protocol and its own settings.
-func differences(runs []spec.Run, results []*reports.Result) [][]Setting {
-	all := make([][]Setting, len(runs))
-	for i := range all {
-		all[i] = []Setting{}
-	}
-	for _, setting := range spec.RunSettings() {
-		values, distinct := make([]string, len(runs)), map[string]bool{}
-		for i := range runs {
-			if !impliedByProtocol(&runs[i], setting) {
-				values[i] = runs[i].Get(setting)
-				distinct[values[i]] = true
-			}
-		}
-		if len(distinct) < 2 || setting == "protocol" || isProtocolDefault(setting, runs, results) {
-			continue
-		}
-		for i, value := range values {
-			if zones.IsMatrix(value) {
-				value = zones.Label(value)
-			}
-			if value != "" {
-				all[i] = append(all[i], Setting{setting, value})
-			}
-		}
-	}
-	return all
-}
-
-// isProtocolDefault reports whether a protocol has its own default for a setting that is not swept.
-func isProtocolDefault(setting string, runs []spec.Run, results []*reports.Result) bool {
-	own, values := false, map[string]string{}
-	for i := range runs {
-		r := &runs[i]
-		if value, seen := values[r.Protocol]; seen && value != r.Get(setting) {
-			return false
-		}
-		values[r.Protocol] = r.Get(setting)
-		own = own || results[i].Execution != nil && results[i].Execution.Defaults[setting] != ""
-	}
-	return own
-}
-
-// impliedByProtocol reports whether a system fixes the setting, or it is the skew of clocks that are not used.
-func impliedByProtocol(r *spec.Run, setting string) bool {
-	return r.FixedSettings()[setting] != "" || setting == "clock-skew" && r.Get("timestamps") != "clock"
-}
-
-// words is the name of a setting in front of its value, where that does not speak for itself.
-func words(setting string) string {
+// prefixOf returns the name of a setting to put before its value, unless the value is clear without it.
+func prefixOf(setting string) string {
 	if setting == "distribution" || setting == "param" || setting == "network" || setting == "replication" {
 		return ""
 	}
 	return names.Shown(setting) + " "
+}
+
+// A Meeting is a wait or an abort of T1, as a schedule on the keys that it shares with the transactions that caused it.
+type Meeting struct {
+	Schedule string `json:"schedule"`
+	Protocol string `json:"protocol"`
+	Told     string `json:"told"` // what happened in the run
+}
+
+// Meet returns the conflict at a place of the picture of the i-th run. across and down are fractions of its width and
+// height. If across is negative, Meet chooses a conflict.
+func (p *Page) Meet(i int, across, down float64) (*Meeting, error) {
+	if i < 0 || i >= len(p.kept) {
+		return nil, fmt.Errorf("run: %d is not allowed: want the index of one of the %d runs shown", i, len(p.kept))
+	}
+	var place *conflict.Place
+	if across >= 0 {
+		place = &conflict.Place{X: across, Y: down}
+	}
+	found, err := conflict.Find(p.kept[i].Run, &p.kept[i].Stretch, place)
+	if err != nil {
+		return nil, err
+	}
+	r, err := conflict.Reproduce(found)
+	if err != nil {
+		return nil, err
+	}
+	return &Meeting{Schedule: r.Schedule, Protocol: found.Protocol, Told: r.Story}, nil
 }

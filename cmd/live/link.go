@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strconv"
 	"strings"
 
+	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
 	"interleave/reports"
 	"interleave/sim"
@@ -37,6 +39,9 @@ type Setting struct {
 func ParseLink(address string) (Link, error) {
 	fields, err := weblink.Parse(address)
 	if err != nil {
+		return Link{}, err
+	}
+	if fields, err = weblink.OfRuns(fields); err != nil {
 		return Link{}, err
 	}
 	if _, err := weblink.ExperimentOf(fields); err != nil {
@@ -167,6 +172,29 @@ func (l Link) Spec() (*spec.Spec, error) {
 		}
 	}
 	return s, nil
+}
+
+// Open returns the spec and the runs of a link, or the reason why the web UI rejects it.
+func (l Link) Open() (*spec.Spec, []spec.Run, error) {
+	s, err := l.Spec()
+	if err != nil {
+		return nil, nil, err
+	}
+	runs, err := s.Expand()
+	if err != nil {
+		return s, nil, err
+	}
+	if len(runs) > weblink.MaxRuns || l.Goal != "" && len(runs) > timelines.MaxRuns {
+		return s, runs, fmt.Errorf("link: the settings expand to %d runs: want at most %d in the web UI, or %d in an exercise", len(runs), weblink.MaxRuns, timelines.MaxRuns)
+	}
+	if l.point == "" {
+		return s, runs, nil
+	}
+	i, err := strconv.Atoi(l.point)
+	if err != nil || i < 0 || i >= len(runs) {
+		return s, nil, fmt.Errorf("link: point %q is not allowed: want the index of one of the %d runs", l.point, len(runs))
+	}
+	return s, runs[i : i+1], nil
 }
 
 // Ran returns the link with the digest of what its runs did.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/cmd/internal/weblink"
 	"interleave/sim/spec"
 )
 
@@ -23,6 +24,18 @@ func TestLinkKeepsTheRunsOfItsSpec(t *testing.T) {
 		linked, err := link.Spec()
 		if err != nil || len(commands(s)) == 0 || !slices.Equal(commands(linked), commands(s)) {
 			t.Errorf("%q: %s has other runs: %v", text, link, err)
+		}
+	}
+}
+
+func TestLinkNamesItsView(t *testing.T) {
+	for address, want := range map[string]string{ // order: each is tried alone
+		"#view=watch":                     weblink.DefaultWatch,
+		"#view=watch&protocol=occ&tour=2": "protocol=occ",
+		"#view=experiment&protocol=occ":   "protocol=occ",
+	} {
+		if l, err := ParseLink(address); err != nil || l.String() != want {
+			t.Errorf("%s is read as %s (%v), want %s", address, l, err, want)
 		}
 	}
 }

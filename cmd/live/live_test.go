@@ -128,12 +128,15 @@ func TestExerciseCodeDependsOnDefaultCosts(t *testing.T) {
 
 func TestRefusedLinks(t *testing.T) {
 	for link, want := range map[string]string{ // order: each is tried alone
-		"":                     "link: no settings found",
-		"theta=high":           `theta: "high" is not allowed`,
-		"protocl=2pl":          "protocl",
-		"data-dir=x":           "link: data-dir names a file",
-		"sql=/etc/hostname":    "sql: /etc/hostname is a file",
-		"schema=/etc/hostname": "schema: /etc/hostname is a file",
+		"":           "link: no settings found",
+		"theta=high": `(Zipfian skew)”: "high" is not allowed`,
+		"view=schedule&schedule=r1(x)&protocol=2pl":       "pass its text to simulate schedule",
+		"view=labs&lab=two-transfers":                     "use simulate lab two-transfers",
+		"view=manual&protocol=2pl":                        `view "manual" is not allowed`,
+		"protocl=2pl":                                     "protocl",
+		"data-dir=x":                                      "link: data-dir names a file",
+		"sql=/etc/hostname":                               "sql: /etc/hostname is a file",
+		"schema=/etc/hostname":                            "schema: /etc/hostname is a file",
 		"workload=sql&workload-param=sql=/etc/hostname":   "/etc/hostname is a file",
 		"protocol=2pl&seed=1..51":                         "link: the settings expand to 102 runs",
 		"protocol=2pl&seed=1..1001":                       "expand to 2002 runs: want at most 2000",
@@ -144,7 +147,7 @@ func TestRefusedLinks(t *testing.T) {
 		"protocol=2pl&goal=cpus>1":                        `goal: "cpus>1" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=slider":     `fixed: "slider" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=slider=1":   `fixed: "slider" is not allowed`,
-		"protocol=2pl&goal=throughput>1&fixed=theta=high": `fixed: theta: "high" is not allowed`,
+		"protocol=2pl&goal=throughput>1&fixed=theta=high": `fixed: “Contention (Zipfian skew)”: "high" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=theta,":     `fixed: "" is not allowed`,
 		"protocol=2pl&goal=throughput>1&free=slider":      `free: "slider" is not allowed`,
 		"protocol=2pl&fixed=theta":                        "fixed, free: allowed only in a link with a goal",
@@ -156,39 +159,22 @@ func TestRefusedLinks(t *testing.T) {
 	}
 }
 
-// What a click opens shows the wait, or says why it does not, or shows why an attempt was
-// thrown away.
+// Package webwatch tests the conflicts of all protocols.
 func TestMeet(t *testing.T) {
 	p := &Page{}
-	compare(t, p, strings.Replace(small, "2pl,occ", "2pl,to,occ,2pl-nowait", 1))
-	for i, protocol := range []string{"2pl", "to", "occ", "2pl-nowait"} {
-		opened, seen, lost := 0, 0, 0
-		for down := 0.02; down < 1; down += 0.08 {
-			for across := 0.05; across < 1; across += 0.1 {
-				m, err := p.Meet(i, across, down)
-				if err != nil {
-					continue
-				}
-				opened++
-				steps, err := StepThrough(m.Schedule, m.Protocol)
-				if err != nil {
-					t.Fatalf("%s: %v", m.Schedule, err)
-				}
-				if strings.Contains(m.Told, "aborted after a conflict") && (strings.Contains(steps.Report, "ABORTED") || strings.Contains(steps.Report, "REJECTED")) {
-					lost++
-				} else if strings.Contains(steps.Report, "wait") && m.seen {
-					seen++
-				} else if !strings.Contains(m.Told, "still committing") {
-					t.Errorf("%s: %s\nbut nobody waits in %s:\n%s", protocol, m.Told, m.Schedule, steps.Report)
-				}
-			}
+	compare(t, p, small)
+	for i, want := range []struct{ told, report string }{{"waited", "waiting for T2"}, {"aborted after a conflict", "ABORTED"}} {
+		m, err := p.Meet(i, -1, 0)
+		if err != nil {
+			t.Fatal(err)
 		}
-		if waits := protocol == "2pl" || protocol == "to"; waits && seen == 0 || protocol != "2pl" && lost == 0 {
-			t.Errorf("%s: %d opened, %d show a wait, and %d an attempt that is thrown away", protocol, opened, seen, lost)
+		steps, err := StepThrough(m.Schedule, m.Protocol)
+		if err != nil || !strings.Contains(m.Told, want.told) || !strings.Contains(steps.Report, want.report) {
+			t.Errorf("%+v gives %+v (%v), want %q", m, steps, err, want)
 		}
-		if _, err := p.Meet(i, -1, 0); err != nil {
-			t.Errorf("%s: %v", protocol, err)
-		}
+	}
+	if m, err := p.Meet(0, 0.5, 0.5); err != nil || !strings.Contains(m.Told, "T1 (client 12)") {
+		t.Errorf("the middle of the picture has %+v (%v), want a conflict of client 12", m, err)
 	}
 }
 

@@ -1,0 +1,94 @@
+package conflict
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/internal/course/trace"
+	"interleave/internal/render/label"
+	"interleave/sim/stepwise"
+	"interleave/txnproto"
+	"interleave/txnproto/schedule"
+)
+
+// A Reproduction is a schedule in which T1 waits or aborts as it did in a run.
+type Reproduction struct {
+	Schedule string
+	Story    string // what happened in the run, and how the schedule departs from that
+}
+
+// Reproduce returns the simplest schedule of the first candidate that has one. It executes schedules with the protocol's
+// default parameters.
+func Reproduce(found *Candidates) (*Reproduction, error) {
+	e := executor{found.Protocol, map[string][]trace.Step{}}
+	for i := range found.Conflicts {
+		c := &found.Conflicts[i]
+		for _, a := range arrangements {
+			if d := (&draft{Candidate: c, arrangement: a, keys: c.keys()}); e.shows(d) && e.simplify(d) {
+				return &Reproduction{d.String(), d.story()}, nil
+			}
+		}
+	}
+	return nil, fmt.Errorf("no conflict of this timeline can be reproduced in a schedule under %s: a schedule runs on one node, "+
+		"and its commits take no time", label.ProtocolName(found.Protocol))
+}
+
+// An executor executes drafts under one protocol. Most candidates give the same few schedules, so it keeps their steps.
+type executor struct {
+	protocol string
+	steps    map[string][]trace.Step // by schedule; nil if the protocol refuses it
+}
+
+func (e executor) execute(d *draft) []trace.Step {
+	text := d.String()
+	if steps, ok := e.steps[text]; ok {
+		return steps
+	}
+	e.steps[text] = nil
+	if s, err := schedule.Parse(text); err == nil {
+		if r, err := stepwise.Run(e.protocol, nil, s, stepwise.Options{}); err == nil {
+			e.steps[text] = r.Trace
+		}
+	}
+	return e.steps[text]
+}
+
+// shows reports whether the candidate's conflict occurs in the draft.
+func (e executor) shows(d *draft) bool { return slices.ContainsFunc(e.execute(d), d.isConflict) }
+
+func (d *draft) isConflict(s trace.Step) bool {
+	switch {
+	case s.Txn != 1:
+		return false
+	case d.Reason == "":
+		return s.Decision == trace.Blocked && s.Reason.Item == schedule.Item(d.item(d.Key)) &&
+			slices.ContainsFunc(s.Reason.Blockers, func(b trace.Blocker) bool { return b.Txn == 2 && !b.Wounded })
+	case d.isWithPendingCommit(): // No commit is ever pending in a schedule, so T1 finds it complete.
+		return s.Decision == trace.Aborted
+	default:
+		return s.Decision == trace.Aborted && s.Reason.Kind == trace.Cause(d.Reason)
+	}
+}
+
+func (c *Candidate) isWithPendingCommit() bool { return c.Reason == txnproto.Pending.String() }
+
+// simplify removes the keys without which the conflict still occurs, and writes plain reads if that changes no decision.
+// It returns false if the candidate's own key can be removed, because the draft then shows another conflict.
+func (e executor) simplify(d *draft) bool {
+	for _, key := range slices.Backward(d.Candidate.keys()) {
+		smaller := *d
+		smaller.keys = slices.DeleteFunc(slices.Clone(d.keys), func(k Key) bool { return k == key })
+		if e.shows(&smaller) {
+			if key == d.Key {
+				return false
+			}
+			*d = smaller
+		}
+	}
+	plain := *d
+	plain.plainReads = true
+	if e.shows(&plain) && slices.EqualFunc(e.execute(d), e.execute(&plain), func(a, b trace.Step) bool { return a.Txn == b.Txn && a.Decision == b.Decision }) {
+		*d = plain
+	}
+	return true
+}

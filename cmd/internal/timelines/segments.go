@@ -1,0 +1,74 @@
+package timelines
+
+import (
+	"slices"
+	"time"
+
+	"interleave/reports/timeline"
+	"interleave/sim/event"
+)
+
+// ticks is the number of units into which Segments divides the span.
+const ticks = 10_000
+
+// Segments is a timeline in compact form, with the segments of each state of a client.
+type Segments struct {
+	From  time.Duration `json:"from"` // since the clients started
+	Rows  int           `json:"rows"`
+	Ticks int           `json:"ticks"` // the length of a row
+
+	Work       []Segment `json:"work"`  // of attempts that commit, or that their programs roll back
+	Abort      []Segment `json:"abort"` // of attempts that abort
+	Unfinished []Segment `json:"unfinished"`
+	Wait       []Segment `json:"wait"`
+	Backoff    []Segment `json:"backoff"` // from an abort to the client's next attempt
+}
+
+// A Segment is a row, a start and a length.
+type Segment [3]int
+
+// Segments returns the timeline of the recording.
+func (r *Recording) Segments() Segments {
+	clients := timeline.Shown(r.Run.Clients)
+	s := Segments{From: time.Duration(r.From), Rows: len(clients), Ticks: ticks}
+	tick := func(t event.Time) int {
+		return int(ticks * float64(min(max(t, r.From), r.To).Sub(r.From)) / float64(max(r.Span(), 1)))
+	}
+	for row, client := range clients {
+		add := func(list *[]Segment, from, to event.Time) {
+			if length := tick(to) - tick(from); length > 0 {
+				*list = append(*list, Segment{row, tick(from), length})
+			}
+		}
+		at, retrying := r.From, r.retrying[client]
+		for _, a := range slices.DeleteFunc(slices.Clone(r.Attempts), func(a *timeline.Attempt) bool { return a.Client != client }) {
+			if retrying {
+				add(&s.Backoff, at, a.Begin)
+			}
+			at = a.Begin
+			for _, w := range a.Waits { // The waits at several shards can overlap.
+				add(s.workOf(a), at, w.Begin)
+				add(&s.Wait, max(at, w.Begin), w.End)
+				at = max(at, w.End)
+			}
+			add(s.workOf(a), at, a.End)
+			at, retrying = a.End, r.isRetried(a)
+		}
+		if retrying {
+			add(&s.Backoff, at, r.end())
+		}
+	}
+	return s
+}
+
+// workOf returns the list for the time in which an attempt does not wait.
+func (s *Segments) workOf(a *timeline.Attempt) *[]Segment {
+	switch a.Ending {
+	case timeline.Aborted:
+		return &s.Abort
+	case timeline.Unfinished:
+		return &s.Unfinished
+	default:
+		return &s.Work
+	}
+}

@@ -1,0 +1,45 @@
+package weblink
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
+)
+
+// DefaultWatch is the comparison that the web UI opens with. Its runs choose their own lengths.
+const DefaultWatch = "protocol=2pl,to,occ&distribution=zipfian&theta=0.9&replication=quorum"
+
+// Value returns the last value of a field, or "".
+func Value(fields []Field, name string) (value string) {
+	for _, f := range fields {
+		if f.Name == name {
+			value = f.Value
+		}
+	}
+	return value
+}
+
+// OfRuns returns the fields of a link without those that select a view or a question of the tour. If no others remain,
+// it returns the view's default. For a view that shows no runs, it returns an error that names the right command.
+func OfRuns(fields []Field) ([]Field, error) {
+	rest := slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return f.Name == "view" || f.Name == "tour" })
+	switch view := Value(fields, "view"); view {
+	case "", "experiment":
+		return rest, nil
+	case "watch":
+		if len(rest) == 0 {
+			return Parse(DefaultWatch)
+		}
+		return rest, nil
+	case "schedule":
+		return nil, errors.New("link: it is for the Schedule view, and has no runs: pass its text to simulate schedule")
+	case "labs":
+		return nil, fmt.Errorf("link: it is for the Labs view, and has no runs: use simulate lab %s", input.Printable(shell.Quote(cmp.Or(Value(fields, "lab"), "NAME"))))
+	default:
+		return nil, fmt.Errorf("link: view %q is not allowed: want watch or experiment", view)
+	}
+}
