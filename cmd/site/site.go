@@ -60,7 +60,7 @@ func newSection[S any](folder string, start func(context.Context) (*S, error), m
 }
 
 var sections = []section{
-	newSection("watch", webwatch.Start, webwatch.Methods),
+	newSection("watch", webwatch.Start, func() []webapi.Method { return append(webwatch.Methods(), webwatch.ScheduleMethods()...) }),
 	newSection("experiment", webexperiment.Start, webexperiment.Methods),
 	newSection("schedule", webschedule.Start, webschedule.Methods),
 	newSection("labs", weblabs.Start, weblabs.Methods),

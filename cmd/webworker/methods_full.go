@@ -14,5 +14,5 @@ import (
 )
 
 func methods() []webapi.Method {
-	return slices.Concat(webwatch.Methods(), webschedule.Methods(), weblabs.Methods(), webform.Methods(), webexperiment.Methods())
+	return slices.Concat(webwatch.Methods(), webwatch.ScheduleMethods(), webschedule.Methods(), weblabs.Methods(), webform.Methods(), webexperiment.Methods())
 }

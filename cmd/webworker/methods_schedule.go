@@ -5,8 +5,9 @@ package main
 import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
+	"interleave/cmd/internal/webwatch"
 )
 
 func methods() []webapi.Method {
-	return webschedule.Methods()
+	return append(webschedule.Methods(), webwatch.ScheduleMethods()...)
 }

@@ -1,17 +1,90 @@
-// Package webwatch implements the web UI's Watch view.
+// Package webwatch implements the web UI's Watch view, which shows the runs of a link side by side, as timelines.
+//
+// The methods keep no state, so that any worker can answer any call:
+//
+//	watch.plan ─► watch.preview and watch.run, for each card in parallel ─► watch.summarize
+//	watch.conflicts ─► watch.inspect, in the build that has schedules ─► a link of the Schedule view
 package webwatch
 
 import (
 	"context"
 
+	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/weblink"
 )
 
+// Methods returns the methods that the core build has.
+func Methods() []webapi.Method {
+	return []webapi.Method{
+		webapi.NewMethod("watch.plan", plan),
+		webapi.NewMethod("watch.preview", preview),
+		webapi.NewMethod("watch.run", run),
+		webapi.NewMethod("watch.summarize", summarize),
+		webapi.NewMethod("watch.conflicts", findConflicts),
+		webapi.NewMethod("watch.follow", follow),
+	}
+}
+
+// ScheduleMethods returns the methods that execute schedules.
+func ScheduleMethods() []webapi.Method {
+	return []webapi.Method{webapi.NewMethod("watch.inspect", inspect)}
+}
+
 // StartData is what the view shows before the simulator has loaded.
-type StartData struct{}
+type StartData struct {
+	Comparison Comparison           `json:"comparison"`
+	Protocols  map[string]Character `json:"protocols"`
+	Tour       []Question           `json:"tour"`
+	Goals      []GoalKind           `json:"goals"`
+	// FreeChoices are the settings that a new exercise can let students change.
+	FreeChoices []FreeChoice `json:"freeChoices"`
+}
+
+// A Comparison has the results of all calls for one link.
+type Comparison struct {
+	Plan     Plan      `json:"plan"`
+	Outcomes []Outcome `json:"outcomes"`
+	Summary  Summary   `json:"summary"`
+}
 
 // Start computes the StartData, when the site is built.
-func Start(context.Context) (*StartData, error) { return &StartData{}, nil }
+func Start(ctx context.Context) (*StartData, error) {
+	c, err := compare(ctx, weblink.DefaultWatch)
+	if err != nil {
+		return nil, err
+	}
+	return &StartData{Comparison: *c, Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
+}
 
-// Methods returns the methods that the view calls.
-func Methods() []webapi.Method { return nil }
+// compare makes the calls that the page makes for a link.
+func compare(ctx context.Context, link string) (*Comparison, error) {
+	ignore := func(float64) {}
+	p, err := plan(ctx, linkParams{link}, ignore)
+	if err != nil {
+		return nil, err
+	}
+	c, params := &Comparison{Plan: *p}, summaryParams{Link: link}
+	for i := range p.Cards {
+		o, err := run(ctx, runParams{link, i}, ignore)
+		if err != nil {
+			return nil, err
+		}
+		c.Outcomes, params.Runs = append(c.Outcomes, *o), append(params.Runs, o.Finished)
+	}
+	s, err := summarize(ctx, params, ignore)
+	if err != nil {
+		return nil, err
+	}
+	c.Summary = *s
+	return c, nil
+}
+
+// follow returns the sequence charts of "Follow one transaction".
+func follow(ctx context.Context, params linkParams, _ webapi.Progress) (*timelines.Sequences, error) {
+	o, err := open(params.Link)
+	if err != nil {
+		return nil, err
+	}
+	return timelines.Follow(ctx, o.runs)
+}

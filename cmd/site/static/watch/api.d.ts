@@ -3,8 +3,243 @@
 export type Start = StartData
 
 export type Methods = {
+	'watch.plan': {params: LinkParams, result: Plan}
+	'watch.preview': {params: PreviewParams, result: Segments}
+	'watch.run': {params: RunParams, result: Outcome}
+	'watch.summarize': {params: SummaryParams, result: Summary}
+	'watch.conflicts': {params: ConflictParams, result: Candidates}
+	'watch.follow': {params: LinkParams, result: Sequences}
+	'watch.inspect': {params: Candidates, result: LinkParams}
+}
+
+export interface Anchor {
+	link: string
+	text: string
+}
+
+export interface Assignment {
+	goal: string
+	rules: string
+	editable: Array<string>
+}
+
+export interface Axis {
+	span: number
+	length: number
+	unit: string
+	ticks: Array<Tick>
+}
+
+export interface Candidate {
+	txns: Array<Txn>
+	reason: string
+	waited: number
+	key: number
+	keyNames: Array<string>
+	assumed: boolean
+	substitute: boolean
+}
+
+export interface Candidates {
+	protocol: string
+	conflicts: Array<Candidate>
+}
+
+export interface Card {
+	key: string
+	protocol: string
+	variant: string
+	hasSchedules: boolean
+}
+
+export interface Character {
+	abbreviation: string
+	summary: string
+}
+
+export interface Comparison {
+	plan: Plan
+	outcomes: Array<Outcome>
+	summary: Summary
+}
+
+export interface ConflictParams {
+	link: string
+	run: number
+	from: number
+	span: number
+	place?: Place
+}
+
+export interface Contention {
+	theta: number
+	label: string
+	adjustable: boolean
+}
+
+export interface Finished {
+	result: string
+	span: number
+}
+
+export interface FreeChoice {
+	label: string
+	settings: Array<string>
+}
+
+export interface GoalKind {
+	label: string
+	prefix: string
+	suffix: string
+}
+
+export interface Grade {
+	code: string
+	solved: boolean
+	verdict: string
+	reached: Array<boolean>
+}
+
+export interface LinkParams {
+	link: string
+}
+
+export interface NoteList {
+	notes?: Array<string>
+	more_notes?: Array<string>
+	names_settings?: boolean
+}
+
+export interface Op {
+	access: number
+	key: number
+	at: number
+}
+
+export interface Outcome {
+	readings: Array<Reading>
+	overhead: Overhead
+	failure: string
+	timeline: Segments
+	axis: Axis
+	finished: Finished
+}
+
+export interface Overhead {
+	share: string
+	text: string
+}
+
+export interface Phrase {
+	text: string
+	protocol?: string
+}
+
+export interface Place {
+	x: number
+	y: number
+}
+
+export interface Plan {
+	link: string
+	needsChart: boolean
+	cards: Array<Card>
+	contention: Contention
+	protocols: Array<string>
+	isPoint: boolean
+	chart: Anchor
+	rows: string
+	exercise?: Assignment
+}
+
+export interface PreviewParams {
+	link: string
+	run: number
+	span: number
+}
+
+export interface Question {
+	setup: string
+	ask: string
+	link: string
+	choices: Array<string>
+	metric: number
+	answer: number
+	explanation: string
+}
+
+export interface Reading {
+	value: number
+	text: string
+	unit: string
+	detail: string
+}
+
+export interface RunParams {
+	link: string
+	run: number
+}
+
+export interface Segments {
+	from: number
+	rows: number
+	ticks: number
+	work: Array<Array<number>>
+	abort: Array<Array<number>>
+	unfinished: Array<Array<number>>
+	wait: Array<Array<number>>
+	backoff: Array<Array<number>>
+}
+
+export interface Sequences {
+	headings: Array<string>
+	rows: Array<Array<string>>
+	note: string
+	pictures: Array<string>
+}
+
+export interface Standing {
+	variant: string
+	axis: Axis
+	leads: Array<boolean>
 }
 
 export interface StartData {
-	
+	comparison: Comparison
+	protocols: Record<string, Character>
+	tour: Array<Question>
+	goals: Array<GoalKind>
+	freeChoices: Array<FreeChoice>
+}
+
+export interface Summary {
+	link: string
+	command: string
+	answer: Array<Array<Phrase>>
+	cards: Array<Standing>
+	starved: string
+	provenance: string
+	differs: boolean
+	notes: NoteList
+	grade?: Grade
+}
+
+export interface SummaryParams {
+	link: string
+	runs: Array<Finished>
+}
+
+export interface Tick {
+	at: number
+	text: string
+}
+
+export interface Txn {
+	client: number
+	seniority: number
+	ops: Array<Op>
+	aborted: boolean
+	begin: number
+	commitRequest: number
+	end: number
 }

@@ -1,9 +1,228 @@
-import {h, render} from '../lib/dom.js'
+// The Watch view: the runs of a link side by side, as timelines with their metrics. Package webwatch is its other half.
+
+import {loadStart} from '../lib/catalog.js'
+import {toast} from '../lib/components.js'
+import {h, messageOf, render} from '../lib/dom.js'
+import {Link} from '../lib/link.js'
+import {taskStatus} from '../lib/task.js'
+import {card} from './card.js'
+import {details} from './details.js'
+import {assignmentCard, copyLink, exerciseDialog} from './exercise.js'
+import {Inspector} from './inspector.js'
+import {definitions, scores} from './metrics.js'
+import {Playback} from './playback.js'
+import {Runner} from './runner.js'
+import {runsOf, sharedAxis} from './runs.js'
+import {SequencesDialog} from './sequences.js'
+import {slider} from './slider.js'
+import {ComparisonState} from './state.js'
+import {legend} from './timeline.js'
+import {Tour} from './tour.js'
+
+/**
+ * @import {Router, View} from '../main.js'
+ * @import {Start} from './api.js'
+ */
 
 /**
  * @param {HTMLElement} root
- * @returns {import('../main.js').View}
+ * @param {Start} start
+ * @param {Router} router
+ * @returns {View}
  */
-export function createView(root) {
-	return {open: () => render(root, h('main', {}, h('h1', {}, 'This view is under construction')))}
+export const createView = (root, start, router) => new WatchView(root, start, router)
+
+class WatchView {
+	#root
+	#start
+	#router
+	#state
+	#playback
+	#inspector
+	#sequences
+	#tour
+	/** @type {import('../settings/dialog.js').SettingsDialog | undefined} is loaded when it is first opened */
+	#settings
+	#isCreatingExercise = false
+	/** The link to which the tour returns. */
+	#beforeTour = new Link('view=watch')
+
+	/**
+	 * @param {HTMLElement} root
+	 * @param {Start} start
+	 * @param {Router} router
+	 */
+	constructor(root, start, router) {
+		const draw = () => this.#draw(), runner = new Runner(start.comparison)
+		this.#root = root
+		this.#start = start
+		this.#router = router
+		this.#state = new ComparisonState(start.comparison, runner, router, draw)
+		this.#playback = new Playback(root, draw)
+		this.#inspector = new Inspector(runner, draw)
+		this.#sequences = new SequencesDialog(draw)
+		this.#tour = new Tour(start.tour, {onChange: draw, onQuestion: link => this.#ask(link), onClose: () => this.#closeTour()})
+	}
+
+	/** @param {Link} link */
+	open(link) {
+		this.#inspector.dismiss()
+		this.#closeDialogs()
+		scrollTo(0, 0)
+		const question = this.#tour.open(link)
+		if (question) this.#state.show(question)
+		else if (link.without('view', 'tour').fields.length === 0) this.#state.showDefault()
+		else this.#state.open(link.without('tour'))
+	}
+
+	/** @param {boolean} visible */
+	setVisible(visible) {
+		this.#playback.setVisible(visible)
+		if (visible) return
+		this.#inspector.dismiss()
+		this.#closeDialogs()
+	}
+
+	#closeDialogs() {
+		for (const dialog of this.#root.querySelectorAll('dialog')) dialog.close()
+	}
+
+	/** @param {Link} question */
+	#ask(question) {
+		if (!this.#tour.active) {
+			this.#beforeTour = new Link(location.hash || 'view=watch')
+			this.#router.push(question)
+		}
+		this.open(question)
+	}
+
+	#closeTour() {
+		this.#router.replace(this.#beforeTour)
+		this.open(this.#beforeTour)
+		document.getElementById('start-tour')?.focus()
+	}
+
+	/** Ends what belongs to the runs that are shown, before a control changes them. */
+	#beforeChange() {
+		this.#tour.active = false
+		this.#inspector.dismiss()
+	}
+
+	/** @param {string} theta */
+	#setContention(theta) {
+		this.#beforeChange()
+		this.#state.setContention(theta)
+	}
+
+	/** @param {string[]} protocols */
+	#setProtocols(protocols) {
+		this.#beforeChange()
+		this.#state.show(this.#state.base.withSetting('protocol', protocols.join(',')))
+	}
+
+	/** @param {string} group */
+	async #openSettings(group) {
+		try {
+			const [{Settings}, {SettingsDialog}, start] =
+				await Promise.all([import('../settings/settings.js'), import('../settings/dialog.js'), loadStart('settings')])
+			this.#settings ??= new SettingsDialog(new Settings(start, 'core', () => this.#draw()), link => {
+				this.#beforeChange()
+				this.#state.showOrChart(link)
+			})
+			this.#settings.open(group)
+			this.#draw()
+		} catch (error) {
+			toast(`The settings cannot be loaded (${messageOf(error)}).`)
+		}
+	}
+
+	/** @param {boolean} isCreating */
+	#setCreatingExercise(isCreating) {
+		this.#isCreatingExercise = isCreating
+		this.#draw()
+	}
+
+	/** @param {Link} exercise */
+	async #createExercise(exercise) {
+		this.#isCreatingExercise = false
+		await this.#state.show(exercise.without('digest'))
+		scrollTo(0, 0)
+		const summary = this.#state.current?.summary
+		if (summary?.grade) copyLink(summary.link)
+	}
+
+	#draw() {
+		const state = this.#state, tour = this.#tour, {plan} = state
+		const runs = runsOf(state.current, state.previous, this.#start.protocols)
+		/** @type {import('./card.js').CardContext} */
+		const context = {
+			runs,
+			disclosure: tour.disclosure,
+			protocols: tour.active ? [] : plan.protocols,
+			onProtocols: protocols => this.#setProtocols(protocols),
+			onInspect: (run, place) => this.#inspector.inspect(state.link, run, place),
+			onHover: place => this.#playback.scrub(place.x),
+			inspection: run => this.#inspector.render(run),
+		}
+		render(this.#root, h('main', {'data-state': state.task.state},
+			this.#heading(),
+			h('div', {class: 'card drive'}, slider(state.contention, theta => this.#setContention(theta)), this.#playback.render(sharedAxis(runs))),
+			this.#answer(),
+			scores(runs, tour.disclosure),
+			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
+			legend(plan, runs.some(run => run.recording?.timeline.unfinished.length), !tour.active),
+			definitions((state.current?.summary ?? state.previous.summary).starved),
+			!tour.active && details(state.current?.summary, plan.chart, this.#actions()),
+			this.#dialogs(),
+		))
+	}
+
+	#heading() {
+		const {plan, current} = this.#state
+		if (this.#tour.active) return this.#tour.render()
+		if (plan.exercise) return assignmentCard(plan.exercise, current?.summary, () => this.#openSettings('Workload'))
+		return h('div', {class: 'hero'},
+			h('div', {},
+				h('h1', {}, 'What happens when transactions conflict?'),
+				h('p', {}, 'Interleave simulates a distributed database to compare concurrency control protocols on the same workload.'),
+			),
+			this.#tour.invitation(),
+			this.#tour.startButton('link'),
+		)
+	}
+
+	#answer() {
+		const summary = this.#tour.active ? undefined : this.#state.current?.summary
+		const sentences = summary?.answer.map(phrases => [phrases.map(({text, protocol}) => protocol ? h('b', {}, text) : text), ' '])
+		return h('div', {class: 'answer'},
+			taskStatus(this.#state.task, 'Simulating'),
+			h('p', {role: 'status'}, sentences),
+			summary?.differs && h('p', {class: 'note'}, summary.provenance),
+		)
+	}
+
+	#actions() {
+		const {plan, current, link} = this.#state, disabled = !current
+		const settings = [
+			{id: 'protocols', label: 'Protocols', onclick: () => this.#openSettings('Protocols')},
+			{id: 'settings', label: 'Settings', onclick: () => this.#openSettings('Workload')},
+		]
+		return [
+			...plan.isPoint ? [] : settings,
+			{id: 'follow', label: 'Follow one transaction', disabled, onclick: () => this.#sequences.open(link)},
+			{id: 'create-exercise', label: 'Create an exercise', disabled, onclick: () => this.#setCreatingExercise(true)},
+		]
+	}
+
+	#dialogs() {
+		const {plan, link} = this.#state
+		return [
+			this.#settings?.render(link, {isEditable: name => plan.exercise?.editable.includes(name) ?? true}),
+			this.#sequences.render(),
+			this.#isCreatingExercise && exerciseDialog(this.#start, link, {
+				onCreate: exercise => this.#createExercise(exercise),
+				onClose: () => this.#setCreatingExercise(false),
+			}),
+		]
+	}
 }

@@ -1,0 +1,55 @@
+package webwatch
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/render/label"
+	"interleave/internal/render/ranktext"
+	"interleave/reports/result"
+	"interleave/sim/spec"
+)
+
+// metrics are those of an Outcome's readings, in order.
+var metrics = []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
+
+func conclude(results []*result.Result) (conclusions []*rank.Conclusion) {
+	for _, by := range metrics {
+		conclusions = append(conclusions, rank.Conclude(by, results))
+	}
+	return conclusions
+}
+
+// answer returns the sentence above the cards. If there are no two protocols to compare, it names those that are left out
+// because of their isolation level.
+func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence) {
+	var wording ranktext.Wording
+	if theta, ok := commonSkew(runs); ok {
+		wording.Context = "at contention " + theta
+	}
+	if slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested) {
+		return []ranktext.Sentence{append(wording.Overall(conclusions...), ranktext.Phrase{Text: "."})}
+	}
+	var weaker []string
+	for _, s := range conclusions[0].Standings {
+		for i := range s.Variants {
+			v := &s.Variants[i]
+			protocol := v.Runs[0].Setting("protocol")
+			if (s.Mark(v) == rank.MarkWeaker || v.Exclusion() == rank.NoIsolation) && !slices.Contains(weaker, protocol) {
+				weaker = append(weaker, protocol)
+				sentences = append(sentences, ranktext.Sentence{{Text: label.ProtocolTitle(protocol) + " is not serializable, so it is not ranked."}})
+			}
+		}
+	}
+	return sentences
+}
+
+// leads reports, for each metric, whether a run is significantly better than all that it is compared with.
+func leads(r *result.Result, conclusions []*rank.Conclusion) (best []bool) {
+	for _, c := range conclusions {
+		best = append(best, slices.ContainsFunc(c.Standings, func(s rank.Standing) bool {
+			return s.Best() != "" && slices.ContainsFunc(s.Leaders[0].Runs, func(leader *result.Result) bool { return leader.Command == r.Command })
+		}))
+	}
+	return best
+}

@@ -1,0 +1,50 @@
+package webwatch
+
+import (
+	"context"
+	"time"
+
+	"interleave/cmd/internal/conflict"
+	"interleave/cmd/internal/timelines"
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/weblink"
+)
+
+type conflictParams struct {
+	runParams
+	// From and Span are the period that the timeline shows.
+	From  time.Duration   `json:"from"`
+	Span  time.Duration   `json:"span"`
+	Place *conflict.Place `json:"place,omitempty"` // nil leaves the choice of a conflict open
+}
+
+// findConflicts repeats the start of a run, and returns the conflicts that inspect chooses from.
+func findConflicts(ctx context.Context, params conflictParams, _ webapi.Progress) (*conflict.Candidates, error) {
+	o, err := openRun(params.Link, params.Run)
+	if err != nil {
+		return nil, err
+	}
+	if err := conflict.Check(&o.runs[params.Run]); err != nil {
+		return nil, err
+	}
+	r, err := timelines.Replay(ctx, &o.runs[params.Run], params.From, params.Span)
+	if err != nil {
+		return nil, err
+	}
+	return conflict.Find(r.Run, &r.Stretch, params.Place)
+}
+
+// inspect returns the link of a schedule that shows one of the conflicts.
+func inspect(_ context.Context, found conflict.Candidates, _ webapi.Progress) (*linkParams, error) {
+	r, err := conflict.Reproduce(&found)
+	if err != nil {
+		return nil, err
+	}
+	return &linkParams{weblink.Format([]weblink.Field{
+		{Name: "view", Value: "schedule"},
+		{Name: "schedule", Value: r.Schedule},
+		{Name: "protocol", Value: found.Protocol},
+		{Name: "run", Value: "2"}, // the simulator's run, if the textbook's differs
+		{Name: "note", Value: r.Story},
+	})}, nil
+}

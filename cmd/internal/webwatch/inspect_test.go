@@ -1,0 +1,112 @@
+package webwatch
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/cmd/internal/conflict"
+	"interleave/cmd/internal/weblink"
+	"interleave/sim/stepwise"
+	"interleave/txnproto"
+	"interleave/txnproto/schedule"
+)
+
+const contended = "&distribution=zipfian&theta=0.9&replication=quorum"
+
+// inspectAt returns the fields of the link that a click opens. A nil place stands for the button.
+func inspectAt(t *testing.T, link string, place *conflict.Place) ([]weblink.Field, error) {
+	t.Helper()
+	found, err := findConflicts(t.Context(), conflictParams{runParams{link, 0}, 30 * time.Millisecond, 50 * time.Millisecond, place}, nil)
+	if err != nil {
+		return nil, err
+	}
+	opened, err := inspect(t.Context(), *found, nil)
+	if err != nil {
+		return nil, err
+	}
+	return weblink.Parse(opened.Link)
+}
+
+var toldWait = regexp.MustCompile(`T1 \(client \d+\) waited .* for T2 \(client \d+\) because of a conflict on (\w) `)
+
+// checkSchedule executes the schedule of a link as the Schedule view does, and checks that what its note tells happens.
+func checkSchedule(t *testing.T, fields []weblink.Field) {
+	t.Helper()
+	text, note := weblink.Value(fields, "schedule"), weblink.Value(fields, "note")
+	s, err := schedule.Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := stepwise.Run(weblink.Value(fields, "protocol"), nil, s, stepwise.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wait := toldWait.FindStringSubmatch(note)
+	if !slices.ContainsFunc(r.Steps, func(s stepwise.Step) bool {
+		if wait != nil {
+			return s.Txn == 1 && s.Event == stepwise.StepWaits && s.Over == wait[1] && slices.Contains(s.For, 2)
+		}
+		return s.Txn == 1 && s.Event == stepwise.StepAborted && (strings.Contains(note, helpOf(s.Reason)) || strings.Contains(note, "was committing"))
+	}) {
+		t.Errorf("%s\nbut under %s, %s gives: %s", note, r.Protocol, text, r.Brief())
+	}
+}
+
+func helpOf(reason string) string {
+	reasons := txnproto.Reasons()
+	return reasons[slices.IndexFunc(reasons, func(r txnproto.AbortReason) bool { return r.String() == reason })].Help()
+}
+
+// checkProtocol checks the conflict of the button, and those at some places of the timeline. It returns how many of the
+// clicks have opened the very conflict that they selected.
+func checkProtocol(t *testing.T, protocol string, clicks int) (exact int) {
+	t.Helper()
+	link := "protocol=" + protocol + contended
+	fields, err := inspectAt(t, link, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkSchedule(t, fields)
+	for row := range clicks {
+		fields, err := inspectAt(t, link, &conflict.Place{X: 0.1, Y: (float64(row) + 0.5) / 24})
+		if err != nil {
+			if !strings.Contains(err.Error(), "there is no conflict here") {
+				t.Error(err)
+			}
+			continue
+		}
+		checkSchedule(t, fields)
+		note := weblink.Value(fields, "note")
+		if strings.Contains(note, "the nearest one") {
+			continue
+		}
+		if exact++; !strings.Contains(note, fmt.Sprintf("T1 (client %d)", row)) {
+			t.Errorf("a click in the row of client %d opens: %s", row, note)
+		}
+	}
+	return exact
+}
+
+func TestInspect(t *testing.T) {
+	for _, protocol := range []string{"2pl", "to", "occ"} {
+		if checkProtocol(t, protocol, 5) == 0 {
+			t.Errorf("%s: no click has opened its own conflict", protocol)
+		}
+	}
+}
+
+func TestNothingToInspect(t *testing.T) {
+	for link, want := range map[string]string{ // order: each is tried alone
+		"protocol=spanner" + contended:                    "Spanner models a whole distributed system",
+		"protocol=none" + contended:                       "this timeline has no conflict",
+		"protocol=2pl&clients=1&per-client=3" + contended: "this timeline has no conflict",
+	} {
+		if _, err := inspectAt(t, link, nil); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", link, err, want)
+		}
+	}
+}

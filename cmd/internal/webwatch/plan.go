@@ -1,0 +1,150 @@
+package webwatch
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/cmd/internal/conflict"
+	"interleave/cmd/internal/timelines"
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/units"
+	"interleave/reports/timeline"
+	"interleave/sim/spec"
+)
+
+// A Plan is what the view can show of a link before any run has finished.
+type Plan struct {
+	Link string `json:"link"` // in canonical form, without a digest
+	// NeedsChart reports that the link is better shown by the Experiment view. If it has too many runs for timelines, the
+	// plan has no cards.
+	NeedsChart bool       `json:"needsChart"`
+	Cards      []Card     `json:"cards"`
+	Contention Contention `json:"contention"`
+	// Protocols are the values of the setting protocol. The list is empty if the cards cannot switch to others.
+	Protocols []string `json:"protocols"`
+	IsPoint   bool     `json:"isPoint"` // the link selects one run of a sweep
+	// Chart leads to the Experiment view. Its Link is "" if no chart applies.
+	Chart    Anchor      `json:"chart"`
+	Rows     string      `json:"rows"` // says what a row of a timeline is
+	Exercise *Assignment `json:"exercise,omitempty"`
+}
+
+// A Card is the place of one run.
+type Card struct {
+	Key      string `json:"key"` // equal for runs with equal outcomes
+	Protocol string `json:"protocol"`
+	Variant  string `json:"variant"` // the settings in which the run differs from the others
+	// HasSchedules is false for the model of a system, whose conflicts cannot be inspected.
+	HasSchedules bool `json:"hasSchedules"`
+}
+
+// Contention is the state of the slider.
+type Contention struct {
+	Theta      float64 `json:"theta"`
+	Label      string  `json:"label"`
+	Adjustable bool    `json:"adjustable"`
+}
+
+// An Anchor is a link with its text.
+type Anchor struct {
+	Link string `json:"link"`
+	Text string `json:"text"`
+}
+
+func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error) {
+	o, err := open(params.Link)
+	if err != nil {
+		return nil, err
+	}
+	p := &Plan{Link: o.canonical().String(), NeedsChart: o.link.Goal == "" && timelines.NeedChart(o.spec, o.runs), IsPoint: o.isPoint}
+	if len(o.runs) > timelines.MaxRuns {
+		return p, nil
+	}
+	p.Exercise, p.Rows = assignmentOf(o), describeRows(o.runs)
+	canSwitch := !o.isPoint && o.spec.Texts("rows") == nil && o.spec.Texts("together") == nil && p.Exercise.allows("protocol")
+	hasFaults := slices.ContainsFunc(o.runs, func(r spec.Run) bool { return r.HasFaults() }) // They lengthen every timeline.
+	for i, differences := range timelines.Differences(o.runs, nil) {
+		r := &o.runs[i]
+		p.Cards = append(p.Cards, Card{
+			Key: fmt.Sprint(r.Command(), " ", hasFaults), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
+		})
+		if canSwitch && !slices.Contains(p.Protocols, r.Protocol) {
+			p.Protocols = append(p.Protocols, r.Protocol)
+		}
+	}
+	p.Contention, p.Chart = contentionOf(o), chartOf(o)
+	p.Contention.Adjustable = p.Contention.Adjustable && p.Exercise.allows("theta")
+	return p, nil
+}
+
+func skewed(theta string) []weblink.Field {
+	return []weblink.Field{{Name: "distribution", Value: "zipfian"}, {Name: "theta", Value: theta}}
+}
+
+// hasSkew reports whether the Zipfian skew is a setting of the link's runs.
+func hasSkew(o *opened) bool {
+	const theta = "0.5"
+	changed, err := open(weblink.Format(o.settings(skewed(theta)...)))
+	if err != nil {
+		return false
+	}
+	got, ok := commonSkew(changed.runs)
+	return ok && got == theta
+}
+
+func contentionOf(o *opened) Contention {
+	c := Contention{Label: "Contention", Adjustable: !o.isPoint && hasSkew(o)}
+	if theta, ok := commonSkew(o.runs); ok {
+		c.Label += " " + theta
+		c.Theta, _ = strconv.ParseFloat(theta, 64) // The spec has parsed it.
+	}
+	return c
+}
+
+// commonSkew returns the Zipfian skew of the runs, if they all have the same one.
+func commonSkew(runs []spec.Run) (theta string, ok bool) {
+	theta = timelines.Theta(&runs[0])
+	return theta, !slices.ContainsFunc(runs, func(r spec.Run) bool {
+		keys := r.Get("distribution")
+		return timelines.Theta(&r) != theta || keys != "zipfian" && keys != "uniform"
+	})
+}
+
+func chartOf(o *opened) Anchor {
+	sweep := weblink.Experiment{Command: "run"}.Fields()
+	switch {
+	case o.isPoint:
+		return Anchor{weblink.Format(append(sweep, o.settings()...)), "Chart the whole sweep"}
+	case hasSkew(o):
+		levels := append(skewed("0,0.3,0.6,0.9,1.2"), weblink.Field{Name: "seed", Value: "1..3"})
+		return Anchor{weblink.Format(append(sweep, o.settings(levels...)...)), "Chart all levels of contention"}
+	default:
+		return Anchor{}
+	}
+}
+
+func describeRows(runs []spec.Run) string {
+	clients := runs[0].Clients
+	switch shown := len(timeline.Shown(clients)); {
+	case clients == 1 || runs[0].Rate > 0 || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Clients != clients }):
+		return "Each row is a client"
+	case shown < clients:
+		return fmt.Sprintf("The rows are %d of %s clients", shown, units.Count(uint64(clients)))
+	default:
+		return fmt.Sprintf("Each row is one of %d clients", clients)
+	}
+}
+
+// describeSettings returns a text such as "Shards: 2 · Network: Three zones".
+func describeSettings(fields []weblink.Field) string {
+	texts := make([]string, len(fields))
+	for i, f := range fields {
+		texts[i] = webtext.SettingLabel(f.Name) + ": " + strings.ReplaceAll(webtext.SettingValue(f.Name, f.Value), "\n", " ")
+	}
+	return strings.Join(texts, " · ")
+}

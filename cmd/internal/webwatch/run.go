@@ -1,0 +1,125 @@
+package webwatch
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"interleave/cmd/internal/timelines"
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webresult"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
+	"interleave/reports"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// transactionsInRow is the number of uncontended transactions that fit in a row of a card's timeline.
+const transactionsInRow = 20
+
+type runParams struct {
+	Link string `json:"link"`
+	Run  int    `json:"run"` // the index of a card
+}
+
+// An Outcome is what a card shows of its run. It does not depend on the other runs.
+type Outcome struct {
+	Readings []Reading          `json:"readings"` // one for each of the four metrics
+	Overhead Overhead           `json:"overhead"`
+	Failure  string             `json:"failure"`
+	Timeline timelines.Segments `json:"timeline"`
+	Axis     Axis               `json:"axis"`
+	Finished Finished           `json:"finished"`
+}
+
+// Finished is the part of an Outcome that the page passes on to watch.summarize.
+type Finished struct {
+	Result string        `json:"result"` // see package webresult
+	Span   time.Duration `json:"span"`
+}
+
+// A Reading is the value of a metric.
+type Reading struct {
+	Value float64 `json:"value"` // for the length of its bar
+	Text  string  `json:"text"`
+	Unit  string  `json:"unit"`
+	// Detail has the confidence interval or the counts behind the value, or is "".
+	Detail string `json:"detail"`
+}
+
+// Overhead is the dominant part of latency, as a sentence that begins with Share.
+type Overhead struct {
+	Share string `json:"share"` // "" if conflicts are negligible
+	Text  string `json:"text"`
+}
+
+func run(ctx context.Context, params runParams, progress webapi.Progress) (*Outcome, error) {
+	o, err := openRun(params.Link, params.Run)
+	if err != nil {
+		return nil, err
+	}
+	recording, err := timelines.Record(ctx, o.runs, params.Run, transactionsInRow, progress)
+	if err != nil {
+		return nil, err
+	}
+	r := recording.Result
+	encoded, err := webresult.Encode(r)
+	return &Outcome{
+		Readings: readingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
+		Timeline: recording.Segments(), Axis: axisOf(recording.Span()), Finished: Finished{encoded, recording.Span()},
+	}, err
+}
+
+type previewParams struct {
+	runParams
+	Span time.Duration `json:"span"` // of the timeline
+}
+
+// preview returns the timeline of a run, which takes a small part of the time that its metrics take.
+func preview(ctx context.Context, params previewParams, _ webapi.Progress) (*timelines.Segments, error) {
+	o, err := openRun(params.Link, params.Run)
+	if err != nil {
+		return nil, err
+	}
+	recording, err := timelines.Replay(ctx, &o.runs[params.Run], o.runs[params.Run].Warmup, params.Span)
+	if err != nil {
+		return nil, err
+	}
+	return new(recording.Segments()), nil
+}
+
+// readingsOf returns throughput, abort rate, p99 latency and starvation.
+func readingsOf(r *result.Result) []Reading {
+	undefined := Reading{Text: "–", Detail: "No request finished."}
+	throughput := Reading{Value: r.Throughput, Text: units.Rate(r.Throughput), Unit: "txn/s"}
+	if i := r.Confidence.Throughput; i.Known() {
+		throughput.Detail = "95% confidence interval: ±" + units.Rate(i.Half) + " txn/s"
+	}
+	if r.Unsteady != "" {
+		throughput.Text, throughput.Detail = reports.Doubt+throughput.Text, "The run is too short, or not in steady state."
+	}
+	aborts, p99 := undefined, undefined
+	if attempts := r.FinishedAttempts(); attempts > 0 {
+		aborts = Reading{Value: r.AbortRatio, Text: units.Share(r.AbortRatio), Detail: units.Quantity(r.AbortedAttempts, "attempt", "attempts") + " aborted"}
+	}
+	if r.Committed > 0 {
+		p99 = Reading{Value: float64(r.Latency.P99NS), Detail: "median: " + units.Time(r.Latency.P50NS)}
+		p99.Text, p99.Unit, _ = strings.Cut(units.Time(r.Latency.P99NS), " ")
+	}
+	// The runs choose their own lengths, so only the share can be compared.
+	starved := Reading{Value: r.Starved, Text: units.Share(r.Starved), Detail: units.Count(r.StarvedCount) + " of " + units.Quantity(r.Requests(), "transaction", "transactions")}
+	return []Reading{throughput, aborts, p99, starved}
+}
+
+func describeOverhead(r *result.Result) Overhead {
+	if r.Committed == 0 {
+		return Overhead{Text: "No transaction committed"}
+	}
+	o := rank.NewVariant(r.Protocol(), rank.By{}, []*result.Result{r}).MainOverhead()
+	if o.Share == 0 {
+		return Overhead{Text: "Conflicts add little latency"}
+	}
+	part := map[wire.Part]string{wire.PartLockWait: "lock waits", wire.PartBackoff: "backoff", wire.PartLostAttempts: "aborted attempts"}[o.Part]
+	return Overhead{units.Share(o.Share), "of latency is " + part}
+}

@@ -1,0 +1,123 @@
+package webwatch
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/cmd/internal/timelines"
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webresult"
+	"interleave/cmd/internal/webtext"
+	"interleave/cmd/live"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/units"
+	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
+	"interleave/reports"
+	"interleave/reports/result"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+type summaryParams struct {
+	Link string     `json:"link"`
+	Runs []Finished `json:"runs"`
+}
+
+// A Summary is what the view shows once all runs have finished.
+type Summary struct {
+	Link    string              `json:"link"` // with the digest of the runs
+	Command string              `json:"command"`
+	Answer  []ranktext.Sentence `json:"answer"`
+	Cards   []Standing          `json:"cards"`
+	Starved string              `json:"starved"` // defines the metric
+	// Provenance says whether the runs are those of the link's digest. Differs is set if they are not.
+	Provenance string           `json:"provenance"`
+	Differs    bool             `json:"differs"`
+	Notes      webtext.NoteList `json:"notes"`
+	Grade      *Grade           `json:"grade,omitempty"`
+}
+
+// Standing is the part of a card that depends on the other runs.
+type Standing struct {
+	Variant string `json:"variant"` // replaces that of the Card
+	Axis    Axis   `json:"axis"`    // no longer than that of the Outcome
+	Leads   []bool `json:"leads"`   // for each Reading
+}
+
+func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Summary, error) {
+	o, err := open(params.Link)
+	if err != nil {
+		return nil, err
+	}
+	if len(params.Runs) != len(o.runs) {
+		return nil, fmt.Errorf("runs: %d results are not allowed: want one for each of the %d runs", len(params.Runs), len(o.runs))
+	}
+	results, spans := make([]*result.Result, len(o.runs)), make([]time.Duration, len(o.runs))
+	for i, r := range params.Runs {
+		if results[i], err = webresult.Decode(r.Result); err != nil {
+			return nil, err
+		}
+		spans[i] = r.Span
+	}
+	s := &Summary{
+		Link: o.canonical().Ran(results).String(), Command: weblink.Command("run", o.settings()),
+		Starved: describeStarvation(o.runs, results), Notes: timelines.Notes(o.spec, results), Grade: gradeOf(o, results),
+	}
+	if o.isPoint {
+		s.Command = results[0].Command
+	}
+	if slices.ContainsFunc(results, func(r *result.Result) bool { return r.Unsteady != "" }) {
+		s.Notes.AddText("The sign " + reports.Doubt + " marks a run that is too short, or not in steady state.")
+	}
+	s.Provenance, s.Differs = describeProvenance(o.link, results)
+
+	conclusions := conclude(results)
+	s.Answer = answer(o.runs, conclusions)
+	differences, own := timelines.Differences(o.runs, results), runtext.OwnSettingsAmong(results)
+	for i, span := range timelines.Align(spans, results) {
+		variant := strings.TrimSpace(describeSettings(differences[i]) + own[i].Qualifier)
+		s.Cards = append(s.Cards, Standing{Variant: variant, Axis: axisOf(span), Leads: leads(results[i], conclusions)})
+	}
+	return s, nil
+}
+
+func describeProvenance(link live.Link, results []*result.Result) (text string, differs bool) {
+	switch link.Verdict(results) {
+	case live.Same:
+		return "Reproduced exactly in your browser by Interleave " + sim.Version + ".", false
+	case live.OtherVersion:
+		return "The results differ from the original: the link is from Interleave " + link.Version + ", and this is " + sim.Version + ".", true
+	case live.Different:
+		return "The results differ from the original: the link was edited, or comes from another build of this version.", true
+	default:
+		return "Simulated by Interleave " + sim.Version + ".", false
+	}
+}
+
+// describeStarvation says when a transaction counts as starved.
+func describeStarvation(runs []spec.Run, results []*result.Result) string {
+	var thresholds []int64
+	for _, r := range results {
+		for _, class := range r.Classes {
+			if s := class.Starvation; s != nil && s.Threshold != nil && s.Threshold.AfterNS > 0 {
+				thresholds = append(thresholds, s.Threshold.AfterNS)
+			}
+		}
+	}
+	if thresholds == nil {
+		return "share that was given up"
+	}
+	text := "took over " + units.Time(slices.Min(thresholds))
+	if highest := units.Time(slices.Max(thresholds)); highest != units.Time(slices.Min(thresholds)) {
+		text += " to " + highest
+	}
+	if !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.StarvationAfter != 0 }) {
+		text += fmt.Sprintf(" (%d× the time without contention)", metric.StarvationFactor)
+	}
+	return text
+}

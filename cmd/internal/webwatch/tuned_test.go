@@ -1,0 +1,3 @@
+package webwatch
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,96 @@
+//go:build slow
+
+package webwatch
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+
+	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webresult"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+	"interleave/txnproto"
+)
+
+func TestInspectUnderEveryProtocol(t *testing.T) {
+	for _, p := range txnproto.AllProtocols() {
+		if p.System == nil && p.Name != "none" {
+			t.Run(p.Name, func(t *testing.T) {
+				t.Parallel()
+				checkProtocol(t, p.Name, 3)
+			})
+		}
+	}
+}
+
+// resultsOf returns the results of a comparison, and fails the test if one has a warning.
+func resultsOf(t *testing.T, c *Comparison) (results []*result.Result) {
+	t.Helper()
+	for _, o := range c.Outcomes {
+		r, err := webresult.Decode(o.Finished.Result)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, n := range r.TypedNotes() {
+			if n.Category == note.Remark || n.Category == note.Warning {
+				t.Errorf("%s: %s", r.Command, n.Text)
+			}
+		}
+		results = append(results, r)
+	}
+	return results
+}
+
+func TestDefaultComparison(t *testing.T) {
+	t.Parallel()
+	c := mustCompare(t, weblink.DefaultWatch)
+	resultsOf(t, c)
+	const want = "At contention 0.9, timestamp ordering has the highest throughput, but two-phase locking has the lowest abort rate, p99 latency and starved share."
+	if got := answerText(c); got != want {
+		t.Errorf("the answer is %q, want %q", got, want)
+	}
+	if c.Plan.Link != weblink.DefaultWatch {
+		t.Errorf("the slider would not find the default among the comparisons that it has seen: its link becomes %s", c.Plan.Link)
+	}
+}
+
+// The answer of each question is significantly higher than the other choices. In a tie, no choice is.
+func TestTour(t *testing.T) {
+	first, err := plan(t.Context(), linkParams{weblink.DefaultWatch}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, q := range tour() {
+		t.Run(strconv.Itoa(i+1), func(t *testing.T) {
+			t.Parallel()
+			c := mustCompare(t, q.Link)
+			if len(q.Choices) != len(c.Outcomes)+1 {
+				t.Fatalf("%d choices for %d runs", len(q.Choices), len(c.Outcomes))
+			}
+			by := metrics[q.Metric]
+			var variants []*rank.Variant
+			for _, r := range resultsOf(t, c) {
+				variants = append(variants, rank.NewVariant(r.Command, by, []*result.Result{r}))
+			}
+			isHigher := func(a, b *rank.Variant) bool {
+				if !a.Value.Known() { // A run with faults has no confidence interval.
+					return a.Value.Mean > 1.5*b.Value.Mean
+				}
+				return a.Value.Mean > b.Value.Mean && (a.Beats(b) || b.Beats(a))
+			}
+			for j, a := range variants {
+				for k, b := range variants {
+					if j == q.Answer && k != j && !isHigher(a, b) || q.Answer == len(variants) && isHigher(a, b) {
+						t.Errorf("the answer is %q, but %s has %v and %s has %v", q.Choices[q.Answer], q.Choices[j], a.Value, q.Choices[k], b.Value)
+					}
+				}
+			}
+			if q.Answer < len(variants) && slices.Contains(first.Cards, c.Plan.Cards[q.Answer]) {
+				t.Error("the default comparison shows the answer")
+			}
+		})
+	}
+}

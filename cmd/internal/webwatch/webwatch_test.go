@@ -1,0 +1,215 @@
+package webwatch
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/cmd/internal/timelines"
+
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/render/ranktext"
+	"interleave/txnproto"
+)
+
+const small = "protocol=2pl,occ&distribution=zipfian&theta=0.9&replication=quorum&requests=150&warmup=50ms"
+
+func mustCompare(t *testing.T, link string) *Comparison {
+	t.Helper()
+	c, err := compare(t.Context(), link)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func mustPlan(t *testing.T, link string) *Plan {
+	t.Helper()
+	p, err := plan(t.Context(), linkParams{link}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func answerText(c *Comparison) string { return strings.Join(ranktext.Strings(c.Summary.Answer), " ") }
+
+func TestLinkRepeatsItsRuns(t *testing.T) {
+	first := mustCompare(t, small).Summary
+	for link, want := range map[string]string{ // order: each is tried alone
+		first.Link:             "Reproduced exactly",
+		first.Link + "&seed=2": "the link was edited",
+	} {
+		if s := mustCompare(t, link).Summary; !strings.Contains(s.Provenance, want) || s.Differs != (link != first.Link) {
+			t.Errorf("%s: %q, want %q", link, s.Provenance, want)
+		}
+	}
+}
+
+// A closed-loop client without think time is always in exactly one state.
+func TestSegmentsFillEachRow(t *testing.T) {
+	for _, o := range mustCompare(t, small).Outcomes {
+		s := o.Timeline
+		if len(s.Work) == 0 || len(s.Abort) == 0 || len(s.Backoff) == 0 {
+			t.Errorf("%d segments of work, %d of aborts and %d of backoff: want some of each", len(s.Work), len(s.Abort), len(s.Backoff))
+		}
+		all, ends := slices.Concat(s.Work, s.Abort, s.Unfinished, s.Wait, s.Backoff), make([]int, s.Rows)
+		slices.SortFunc(all, func(a, b timelines.Segment) int { return a[1] - b[1] })
+		for _, segment := range all {
+			row, start, length := segment[0], segment[1], segment[2]
+			if start != ends[row] {
+				t.Fatalf("row %d: a segment ends at %d, and the next starts at %d", row, ends[row], start)
+			}
+			ends[row] += length
+		}
+		if want := slices.Repeat([]int{s.Ticks}, 24); !slices.Equal(ends, want) {
+			t.Errorf("the rows end at %v, want %d", ends, s.Ticks)
+		}
+	}
+}
+
+func TestPreviewIsTheTimelineOfItsRun(t *testing.T) {
+	for i, o := range mustCompare(t, small).Outcomes {
+		got, err := preview(t.Context(), previewParams{runParams{small, i}, o.Axis.Span}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(o.Timeline, *got); diff != "" {
+			t.Errorf("run %d: %s", i, diff)
+		}
+	}
+}
+
+// With 100 clients, the warm-up is 800 ms unless the run finds that it can do with less.
+func TestTimelineOfARunThatShortensItsWarmup(t *testing.T) {
+	s := mustCompare(t, "protocol=none&distribution=uniform&replication=none&clients=100&requests=300").Outcomes[0].Timeline
+	if s.From >= 800*time.Millisecond || len(s.Work) == 0 {
+		t.Errorf("the timeline starts at %v, and has %d segments of work", s.From, len(s.Work))
+	}
+}
+
+func TestPlan(t *testing.T) {
+	type controls struct {
+		NeedsChart, Slider, Switch bool
+		Label, Chart               string
+	}
+	const levels = "Chart all levels of contention"
+	for link, want := range map[string]controls{ // order: each is tried alone
+		small:                                  {false, true, true, "Contention 0.9", levels},
+		"protocol=2pl&distribution=uniform":    {false, true, true, "Contention 0", levels},
+		"protocol=2pl":                         {false, true, true, "Contention", levels},
+		"protocol=2pl&workload=tpcc":           {false, false, true, "Contention", ""},
+		small + "&clients=4,8":                 {true, true, true, "Contention 0.9", levels},
+		small + "&clients=4,8&point=1":         {false, false, false, "Contention 0.9", "Chart the whole sweep"},
+		small + "&seed=1..30":                  {NeedsChart: true},
+		small + "&goal=starved<1&free=mpl":     {false, false, false, "Contention 0.9", levels},
+		small + "&goal=starved<1&fixed=theta":  {false, false, true, "Contention 0.9", levels},
+		small + "&goal=starved<1&clients=8,16": {false, true, true, "Contention 0.9", levels},
+	} {
+		p := mustPlan(t, link)
+		got := controls{p.NeedsChart, p.Contention.Adjustable, p.Protocols != nil, p.Contention.Label, p.Chart.Text}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: %s", link, diff)
+		}
+		if p.Chart.Link != "" && !mustPlan(t, p.Chart.Link).NeedsChart {
+			t.Errorf("%s: %s is no sweep", link, p.Chart.Link)
+		}
+	}
+}
+
+func TestCardsNameWhatDiffers(t *testing.T) {
+	var got []string
+	for _, card := range mustCompare(t, "protocol=2pl,calvin&distribution=uniform&replication=quorum&clients=1&per-client=1&shards=1,2").Summary.Cards {
+		got = append(got, card.Variant)
+	}
+	shards := webtext.SettingLabel("shards")
+	want := []string{shards + ": 1", shards + ": 1 (stored procedures)", shards + ": 2", shards + ": 2 (stored procedures)"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestAnswerNamesWhatItLeavesOut(t *testing.T) {
+	got := answerText(mustCompare(t, strings.Replace(small, "occ", "si", 1)))
+	if want := "Snapshot isolation is not serializable, so it is not ranked."; got != want {
+		t.Errorf("the answer is %q, want %q", got, want)
+	}
+}
+
+func TestRunWithoutCommitsHasNoLatency(t *testing.T) {
+	c := mustCompare(t, "protocol=2pl&distribution=uniform&replication=quorum&warmup=0s&duration=1us")
+	if p99 := c.Outcomes[0].Readings[2]; p99.Text != "–" || !strings.Contains(strings.Join(c.Summary.Notes.Notes, " "), "too short") {
+		t.Errorf("p99 is %+v, and the notes are %q", p99, c.Summary.Notes.Notes)
+	}
+}
+
+func TestExercise(t *testing.T) {
+	c := mustCompare(t, small+"&goal=throughput>=1,abort_ratio<=50%25&free=protocol")
+	if got, want := c.Plan.Exercise.Goal, "Goal: throughput of at least 1 txn/s and abort rate of at most 50%"; got != want {
+		t.Errorf("the goal is %q, want %q", got, want)
+	}
+	if g := c.Summary.Grade; !g.Solved || !slices.Equal(g.Reached, []bool{true, false}) {
+		t.Errorf("got %+v, want only 2pl to abort less than half of its attempts", g)
+	}
+	edited := mustCompare(t, strings.Replace(c.Summary.Link, "&theta=0.9", "&theta=0.5", 1)).Summary.Grade
+	if edited.Solved || edited.Code != c.Summary.Grade.Code || !strings.Contains(edited.Verdict, "is fixed at 0.9, but was changed to 0.5") {
+		t.Errorf("with another skew: %+v", edited)
+	}
+	for _, kind := range goalKinds() {
+		for _, choice := range freeChoices() {
+			goal := strings.ReplaceAll(kind.Prefix+"5"+kind.Suffix, "%", "%25")
+			if a := mustPlan(t, small+"&goal="+goal+"&free="+strings.Join(choice.Settings, ",")).Exercise; !strings.Contains(a.Rules, choice.Label) {
+				t.Errorf("%s: the rules are %q, want %s", goal, a.Rules, choice.Label)
+			}
+		}
+	}
+}
+
+func TestAxis(t *testing.T) {
+	for span, want := range map[time.Duration]string{ // order: each is tried alone
+		100 * time.Millisecond:   "0|25|50|75|100 ms",
+		500 * time.Microsecond:   "0|100|200|300|400|500 µs",
+		2500 * time.Millisecond:  "0|0.5|1|1.5|2|2.5 s",
+		37219 * time.Microsecond: "0|10|20|37.2 ms",
+	} {
+		var labels []string
+		for _, tick := range axisOf(span).Ticks {
+			labels = append(labels, tick.Text)
+		}
+		if got := strings.Join(labels, "|"); got != want {
+			t.Errorf("%v: got %s, want %s", span, got, want)
+		}
+	}
+}
+
+func TestEveryProtocolHasACharacter(t *testing.T) {
+	all := characters()
+	for _, p := range txnproto.AllProtocols() {
+		if all[p.Name].Summary == "" {
+			t.Errorf("%s has no summary", p.Name)
+		}
+	}
+}
+
+func TestBrowserIsNotToldToPassFlags(t *testing.T) {
+	flag := regexp.MustCompile(`[ (]--[a-z]+`)
+	for settings, setting := range map[string]string{ // order: each is tried alone
+		"replicas=5":                                      "nodes",
+		"replication=none&requests=20&warmup=0s":          "warmup",
+		"replication=none&max-virtual-time=1ms&warmup=0s": "max-virtual-time",
+	} {
+		var text string
+		if c, err := compare(t.Context(), "protocol=2pl&distribution=uniform&"+settings); err != nil {
+			text = webtext.Error(err)
+		} else {
+			text = c.Outcomes[0].Failure + strings.Join(c.Summary.Notes.Notes, " ")
+		}
+		if want := "“" + webtext.SettingLabel(setting); flag.MatchString(text) || !strings.Contains(text, want) {
+			t.Errorf("%s: want %s and no flag in: %s", settings, want, text)
+		}
+	}
+}

@@ -1,0 +1,90 @@
+// The card of one run.
+
+import {catalog} from '../lib/catalog.js'
+import {icon, marker, sentence} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {readings} from './metrics.js'
+import {timeline} from './timeline.js'
+
+/**
+ * @import {Child} from '../lib/dom.js'
+ * @import {Place} from './api.js'
+ * @import {Run} from './runs.js'
+ */
+
+/**
+ * @typedef {object} CardContext
+ * @property {Run[]} runs
+ * @property {import('./metrics.js').Disclosure} disclosure
+ * @property {string[]} protocols those that are compared; empty if they cannot change
+ * @property {(protocols: string[]) => void} onProtocols
+ * @property {(run: Run, place?: Place) => void} onInspect
+ * @property {(place: Place) => void} onHover
+ * @property {(run: Run) => Child} inspection the state of the search for a conflict
+ */
+
+/**
+ * @param {Run} run
+ * @param {CardContext} context
+ */
+export function card(run, context) {
+	const {outcome, stale, recording, staleRecording, axis} = run
+	const name = [run.title, run.variant].filter(Boolean).join(', ')
+	const onSelect = (/** @type {Place} */ place) => context.onInspect(run, place)
+	return h('section', {class: 'card run', 'aria-label': name},
+		h('header', {class: 'row'},
+			h('h2', {class: 'row'}, marker(run.style), h('span', {}, run.title, run.abbreviation && h('small', {}, run.abbreviation))),
+			context.protocols.length > 0 && protocolSwitch(run, context),
+		),
+		h('div', {class: 'about'},
+			h('p', {class: 'muted'}, run.summary),
+			run.variant && h('p', {}, h('b', {}, run.variant)),
+			run.meetsGoal !== undefined && h('p', {class: run.meetsGoal ? 'good' : 'bad'}, run.meetsGoal ? '✓ Goal met' : '✗ Goal not met'),
+			!stale && outcome?.failure && h('p', {class: 'bad'}, `Failed. ${sentence(outcome.failure)}`),
+		),
+		readings(run, context.runs, context.disclosure),
+		h('div', {class: 'timeline'},
+			h('div', {class: staleRecording && 'stale', inert: staleRecording}, recording && axis
+				? timeline(recording, axis, `Timeline of the clients: ${name}`, {onSelect, onHover: context.onHover})
+				: h('p', {class: 'pending muted'}, 'No result yet'),
+			),
+			context.inspection(run),
+		),
+		footer(run, name, context),
+	)
+}
+
+/**
+ * @param {Run} run
+ * @param {string} name
+ * @param {CardContext} context
+ */
+function footer(run, name, {disclosure, onInspect}) {
+	const overhead = run.stale || disclosure.concealed ? undefined : run.outcome?.overhead
+	const disabled = run.staleRecording || !run.recording
+	const inspect = {type: 'button', class: 'link push', 'aria-label': `Inspect a conflict: ${name}`, disabled, onclick: () => onInspect(run)}
+	return h('footer', {class: 'row'},
+		h('span', {}, overhead && [h('b', {}, overhead.share), ` ${overhead.text}`]),
+		run.hasSchedules ? h('button', inspect, 'Inspect a conflict') : h('span', {class: 'muted push'}, 'System model: no schedule'),
+	)
+}
+
+/**
+ * A list of all protocols, which lies invisibly over the card's heading. Choosing one that another card has swaps the two.
+ * @param {Run} run
+ * @param {CardContext} context
+ */
+function protocolSwitch({protocol: own, index}, {protocols, onProtocols}) {
+	const onchange = (/** @type {{target: HTMLSelectElement}} */ {target: {value}}) =>
+		onProtocols(protocols.map(name => name === own ? value : name === value ? own : name).filter(Boolean))
+	return [
+		h('select', {'aria-label': `Protocol of card ${index + 1}`, title: 'Change the protocol', value: own, onchange},
+			protocolOptions(),
+			protocols.length > 1 && h('option', {value: ''}, 'Remove this protocol'),
+		),
+		h('span', {class: 'push muted row'}, icon('down')),
+	]
+}
+
+const protocolOptions = () => [...Map.groupBy(catalog.protocols, protocol => protocol.family)].map(([family, protocols]) =>
+	h('optgroup', {label: family}, protocols.map(({name, title}) => h('option', {value: name}, title))))

@@ -1,0 +1,68 @@
+// The four metrics: on a card, in the table of a narrow screen, and their definitions.
+
+import {marker} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+
+/** @import {Run} from './runs.js' */
+
+/** The metrics, in the order of an outcome's readings. */
+const metrics = [
+	{name: 'Throughput', short: 'txn/s', meaning: 'commits per second'},
+	{name: 'Abort rate', short: 'Aborts', meaning: 'share of attempts that abort'},
+	{name: 'p99 latency', short: 'p99', meaning: '99% finish sooner'},
+	{name: 'Starved', short: 'Starved', meaning: ''},
+]
+
+/**
+ * How the tour presents the metrics.
+ * @typedef {{concealed: boolean, asked?: number}} Disclosure
+ */
+
+/**
+ * The metrics of a run. The bars of a metric have the same scale on all cards.
+ * @param {Run} run
+ * @param {Run[]} runs
+ * @param {Disclosure} disclosure
+ */
+export const readings = (run, runs, {concealed, asked}) => h('dl', {class: `metrics ${run.stale ? 'stale' : ''}`, inert: run.stale},
+	metrics.map(({name}, i) => {
+		const reading = concealed ? undefined : run.outcome?.readings[i]
+		const highest = Math.max(...runs.map(other => other.outcome?.readings[i].value ?? 0))
+		return h('div', {class: i === asked && 'asked'},
+			h('dt', {}, name),
+			h('dd', {title: reading?.detail},
+				reading?.text ?? (concealed ? '?' : '…'), reading?.unit && h('small', {}, ` ${reading.unit}`),
+				h('span', {class: `bar ${run.style.colour}`, style: `--share: ${reading && highest > 0 ? reading.value / highest : 0}`}),
+			),
+		)
+	}),
+)
+
+/**
+ * The metrics of all runs in one table, for a screen that shows only one card at a time.
+ * @param {Run[]} runs
+ * @param {Disclosure} disclosure
+ */
+export function scores(runs, {concealed}) {
+	/** @type {(run: Run, i: number) => import('../lib/dom.js').Child} */
+	const cell = (run, i) => {
+		const reading = run.outcome?.readings[i]
+		if (concealed || !reading) return concealed ? '?' : '…'
+		return [h(run.leads[i] ? 'b' : 'span', {}, reading.text), reading.unit && reading.unit !== metrics[i].short && ` ${reading.unit}`]
+	}
+	return h('div', {class: `card narrow scores ${concealed ? 'concealed' : ''}`}, h('table', {class: 'table'},
+		h('thead', {}, h('tr', {}, h('td'), metrics.map(({short}) => h('th', {scope: 'col'}, short)))),
+		h('tbody', {}, runs.map(run => h('tr', {class: run.stale && 'stale', inert: run.stale},
+			h('th', {scope: 'row'}, h('span', {class: 'row'},
+				marker(run.style), h('span', {}, run.title, run.variant && h('small', {}, run.variant)),
+			)),
+			metrics.map((_, i) => h('td', {}, cell(run, i))),
+		))),
+	))
+}
+
+/** @param {string} starved the definition of starvation, which depends on the runs */
+export const definitions = starved => h('ul', {class: 'terms note'},
+	h('li', {}, 'Over the whole run:'),
+	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${meaning || starved}`)),
+)

@@ -1,0 +1,122 @@
+// Runs the comparison of a link on several workers, and remembers the results.
+
+import {Simulator} from '../lib/simulator.js'
+
+/**
+ * @import {Link} from '../lib/link.js'
+ * @import {CallOptions} from '../lib/simulator.js'
+ * @import {Axis, Comparison, Methods, Outcome, Plan, Segments, Summary} from './api.js'
+ */
+
+/**
+ * A timeline with the axis for which it was recorded.
+ * @typedef {{timeline: Segments, axis: Axis}} Recording
+ */
+
+/**
+ * A comparison whose runs may not all have finished. A run can have a preview before it has an outcome.
+ * @typedef {{plan: Plan, outcomes: (Outcome | undefined)[], previews?: (Recording | undefined)[], summary?: Summary}} PartialComparison
+ */
+
+/** One worker for each card of the default comparison. */
+const workerCount = 3
+/** This is enough for every position of the slider under several protocols. */
+const cacheSize = 100
+
+/** @param {import('../lib/builds.js').Build} build */
+const createPool = build => Array.from({length: workerCount}, () => /** @type {Simulator<Methods>} */ (new Simulator(build)))
+
+export class Runner {
+	#core = createPool('core')
+	#full = createPool('full')
+	/** @type {Map<string, Comparison>} by link */
+	#comparisons = new Map()
+	/** @type {Map<string, Outcome>} by the key of a card */
+	#outcomes = new Map()
+
+	/** @param {Comparison} first the default comparison */
+	constructor(first) {
+		this.#comparisons.set(first.plan.link, first)
+		first.plan.cards.forEach((card, i) => this.#outcomes.set(card.key, first.outcomes[i]))
+	}
+
+	/** Starts the workers, so that the first move of the slider need not wait for them. */
+	preload() {
+		for (const worker of this.#core) worker.preload()
+	}
+
+	/**
+	 * Returns the workers for a link. Raft, which is the default, and SQL need the full build. A wrong guess costs only a
+	 * download, because a worker with the core build replaces itself.
+	 * @param {Link} link
+	 */
+	workersFor(link) {
+		const needsFull = !/^(quorum|none)$/.test(link.get('replication')) || link.get('sql') !== ''
+		return needsFull ? this.#full : this.#core
+	}
+
+	/** @param {Link} link */
+	cached(link) { return this.#comparisons.get(String(link)) }
+
+	/**
+	 * @param {Link} link
+	 * @param {CallOptions} options
+	 */
+	plan(link, options) { return this.workersFor(link)[0].call('watch.plan', {link: String(link)}, options) }
+
+	/**
+	 * Executes the runs of a plan.
+	 * @param {Link} link
+	 * @param {Plan} plan
+	 * @param {Required<CallOptions> & {previewAxis?: Axis}} options with previewAxis, timelines come before their metrics
+	 * @param {(partial: PartialComparison) => void} onChange is called at the start, and after each preview and run
+	 * @returns {Promise<Comparison>}
+	 */
+	async run(link, plan, {signal, onProgress, previewAxis}, onChange) {
+		const workers = this.workersFor(link), text = String(link)
+		// A digest asks for the runs to be repeated.
+		const known = plan.cards.map(card => link.get('digest') ? undefined : this.#outcomes.get(card.key))
+		const fractions = known.map(outcome => Number(outcome !== undefined))
+		/** @type {Recording[]} */
+		const previews = []
+		const partial = {plan, outcomes: known, previews}
+		onChange(partial)
+
+		/** @param {number} run */
+		const execute = async run => {
+			const worker = workers[run % workers.length], params = {link: text, run}
+			/** @type {CallOptions} */
+			const options = {signal, onProgress: ({phase, fraction}) => {
+				if (phase === 'run') fractions[run] = fraction
+				onProgress({phase, fraction: phase === 'run' ? fractions.reduce((sum, f) => sum + f) / fractions.length : fraction})
+			}}
+			if (previewAxis) {
+				previews[run] = {timeline: await worker.call('watch.preview', {...params, span: previewAxis.span}, options), axis: previewAxis}
+				onChange(partial)
+			}
+			const outcome = await worker.call('watch.run', params, options)
+			remember(this.#outcomes, plan.cards[run].key, outcome)
+			known[run] = outcome
+			fractions[run] = 1
+			onChange(partial)
+			return outcome
+		}
+		const outcomes = await Promise.all(known.map((outcome, run) => outcome ?? execute(run)))
+		const summary = await workers[0].call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
+		const comparison = {plan, outcomes, summary}
+		remember(this.#comparisons, text, comparison)
+		return comparison
+	}
+}
+
+/**
+ * Adds an entry to a cache, and evicts the oldest if the cache is full.
+ * @template Value
+ * @param {Map<string, Value>} cache
+ * @param {string} key
+ * @param {Value} value
+ */
+function remember(cache, key, value) {
+	cache.set(key, value)
+	if (cache.size > cacheSize) cache.delete([...cache.keys()][0])
+}

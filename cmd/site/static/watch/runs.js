@@ -1,0 +1,64 @@
+// Combines the plan, the finished runs and the previous comparison into what each card shows.
+
+import {protocolNamed} from '../lib/catalog.js'
+
+/**
+ * @import {Axis, Card, Character, Comparison, Outcome} from './api.js'
+ * @import {PartialComparison, Recording} from './runner.js'
+ */
+
+/**
+ * @typedef {object} RunState
+ * @property {number} index
+ * @property {string} title
+ * @property {import('../lib/api.js').Style} style
+ * @property {Outcome | undefined} outcome
+ * @property {boolean} stale the outcome belongs to earlier settings
+ * @property {Recording | undefined} recording
+ * @property {boolean} staleRecording
+ * @property {Axis | undefined} axis
+ * @property {boolean[]} leads
+ * @property {boolean | undefined} meetsGoal
+ *
+ * @typedef {Card & Character & RunState} Run
+ */
+
+/**
+ * @param {PartialComparison | undefined} current is undefined until the link has a plan
+ * @param {Comparison} previous fills in for the runs that have not finished
+ * @param {Record<string, Character>} characters
+ * @returns {Run[]}
+ */
+export function runsOf(current, previous, characters) {
+	return (current ?? previous).plan.cards.map((card, index) => {
+		const protocol = protocolNamed(card.protocol)
+		if (!protocol) throw new Error(`the catalog lacks the protocol ${card.protocol}`)
+		const fresh = current?.outcomes[index], standing = current?.summary?.cards[index]
+		const outcome = fresh ?? (previous.plan.cards[index]?.protocol === card.protocol ? previous.outcomes[index] : undefined)
+		const freshRecording = fresh ?? current?.previews?.[index], recording = freshRecording ?? outcome
+		return {
+			...card,
+			...characters[card.protocol],
+			index,
+			title: protocol.title,
+			style: protocol.style,
+			variant: standing?.variant ?? card.variant,
+			outcome,
+			stale: outcome !== fresh,
+			recording,
+			staleRecording: recording !== freshRecording,
+			axis: standing?.axis ?? recording?.axis,
+			leads: standing?.leads ?? [],
+			meetsGoal: current?.summary?.grade?.reached[index],
+		}
+	})
+}
+
+/**
+ * Returns the axis of the timelines, if they all have the same.
+ * @param {Run[]} runs
+ */
+export function sharedAxis(runs) {
+	const axes = runs.flatMap(run => run.axis ?? [])
+	return axes.every(axis => axis.span === axes[0].span) ? axes.at(0) : undefined
+}

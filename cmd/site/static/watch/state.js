@@ -1,0 +1,131 @@
+// The link that the view shows, and how far its comparison has got.
+
+import {Link} from '../lib/link.js'
+import {Task} from '../lib/task.js'
+
+/**
+ * @import {Comparison, Contention} from './api.js'
+ * @import {PartialComparison, Runner} from './runner.js'
+ */
+
+/** While the slider moves, a position is simulated only if it lasts this long. */
+const settleMs = 150
+
+export class ComparisonState {
+	link
+	/** @type {PartialComparison | undefined} belongs to link, and is undefined until that has a plan */
+	current
+	/** The last complete comparison, whose link may be another. */
+	previous
+	/** @type {Task<void>} */
+	task
+
+	/** @type {string | undefined} the slider's position, until the link has a plan */
+	#movedTo
+	#first
+	#runner
+	#router
+	#onChange
+
+	/**
+	 * @param {Comparison} first the default comparison
+	 * @param {Runner} runner
+	 * @param {import('../main.js').Router} router
+	 * @param {() => void} onChange
+	 */
+	constructor(first, runner, router, onChange) {
+		this.#first = this.previous = this.current = first
+		this.#runner = runner
+		this.#router = router
+		this.#onChange = onChange
+		this.link = new Link(first.plan.link)
+		this.task = new Task(onChange)
+	}
+
+	/** The plan of the cards that are shown. */
+	get plan() { return (this.current ?? this.previous).plan }
+
+	/** The link to which a control applies its change. A link that was refused is no basis. */
+	get base() { return !this.current && this.task.state === 'failed' ? new Link(this.plan.link) : this.link }
+
+	/** @returns {Contention} */
+	get contention() {
+		const moved = this.current ? undefined : this.#movedTo
+		return moved === undefined ? this.plan.contention : {theta: Number(moved), label: `Contention ${moved}`, adjustable: true}
+	}
+
+	/** Shows the default comparison, and leaves the address as it is. */
+	showDefault() {
+		this.link = new Link(this.#first.plan.link)
+		this.previous = this.current = this.#first
+		this.task.set(undefined)
+		this.#runner.preload()
+	}
+
+	/**
+	 * Shows a link that has nothing to do with the previous one. The default fills in until it has results.
+	 * @param {Link} link
+	 */
+	open(link) {
+		this.previous = this.#first
+		this.showOrChart(link)
+	}
+
+	/** @param {string} theta */
+	setContention(theta) {
+		const link = this.base.without('tour').withSetting('distribution', 'zipfian').withSetting('theta', theta)
+		this.#load(link, {theta})
+	}
+
+	/**
+	 * Shows the runs of a link as timelines.
+	 * @param {Link} link
+	 */
+	show(link) { return this.#load(link, {}) }
+
+	/**
+	 * Is like show, but passes the link to the Experiment view if it needs a chart.
+	 * @param {Link} link
+	 */
+	showOrChart(link) { return this.#load(link, {mayChart: true}) }
+
+	/**
+	 * @param {Link} link
+	 * @param {{theta?: string, mayChart?: boolean}} options theta is set if the slider has made the link
+	 */
+	async #load(link, {theta, mayChart}) {
+		this.link = link
+		this.current = undefined
+		this.#movedTo = theta
+		this.#router.replace(link)
+		const cached = this.#runner.cached(link)
+		if (cached && !(mayChart && cached.plan.needsChart)) {
+			this.#complete(cached)
+			this.task.set(undefined)
+			return
+		}
+		await this.task.run(async options => {
+			if (theta !== undefined) await new Promise(resolve => { setTimeout(resolve, settleMs) })
+			const plan = await this.#runner.plan(link, options)
+			if (plan.needsChart && (mayChart || plan.cards.length === 0)) {
+				this.#router.redirect(link.without('view').with('command', 'run'))
+				return
+			}
+			// Other settings may call for another axis, which only their results tell.
+			const previewAxis = mayChart ? undefined : this.previous.summary.cards[0].axis
+			this.#complete(await this.#runner.run(link, plan, {...options, previewAxis}, partial => {
+				if (options.signal.aborted) return
+				this.current = partial
+				this.#onChange()
+			}))
+		})
+	}
+
+	/** @param {Comparison} comparison */
+	#complete(comparison) {
+		this.previous = this.current = comparison
+		if (this.link.get('tour')) return
+		this.link = new Link(comparison.summary.link)
+		this.#router.replace(this.link)
+	}
+}

@@ -1,0 +1,108 @@
+// The tour: the user predicts the result of some runs from their timelines, and then sees their metrics.
+
+import {icon} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {Link} from '../lib/link.js'
+
+/** @import {Question} from './api.js' */
+
+export class Tour {
+	/** Whether a question is shown. */
+	active = false
+	#index = 0
+	/** @type {Map<number, number>} the user's choice for each answered question */
+	#predictions = new Map()
+	#questions
+	#handlers
+
+	/**
+	 * @param {Question[]} questions
+	 * @param {{onChange: () => void, onQuestion: (link: Link) => void, onClose: () => void}} handlers
+	 */
+	constructor(questions, handlers) {
+		this.#questions = questions
+		this.#handlers = handlers
+	}
+
+	/**
+	 * Shows the question that a link names in its field tour, and returns the link of that question's runs. For any other
+	 * link, it closes the tour and returns undefined.
+	 * @param {Link} link
+	 */
+	open(link) {
+		const index = Number(link.get('tour')) - 1
+		this.active = index in this.#questions
+		if (!this.active) return undefined
+		this.#index = index
+		return this.#linkOf(index)
+	}
+
+	/** @returns {import('./metrics.js').Disclosure} */
+	get disclosure() {
+		if (!this.active) return {concealed: false}
+		return {concealed: !this.#predictions.has(this.#index), asked: this.#questions[this.#index].metric}
+	}
+
+	/** @param {'button' | 'link'} appearance */
+	startButton(appearance) {
+		const props = appearance === 'button' ? {id: 'start-tour', class: 'button primary large'} : {class: 'link shortcut narrow'}
+		return h('button', {type: 'button', ...props, onclick: () => this.#go(this.#index)}, this.#index > 0 ? 'Resume the tour →' : 'Start the tour →')
+	}
+
+	invitation() {
+		return h('p', {class: 'invitation wide'}, this.startButton('button'), h('small', {}, `${this.#questions.length} short questions`))
+	}
+
+	render() {
+		const index = this.#index, question = this.#questions[index], prediction = this.#predictions.get(index)
+		const isLast = index === this.#questions.length - 1
+		const focus = (/** @type {HTMLElement} */ heading) => queueMicrotask(() => heading.focus({preventScroll: true}))
+		const next = {type: 'button', id: 'next', class: `button ${prediction === undefined ? '' : 'primary'}`}
+		return h('section', {class: 'card question', 'aria-label': 'Tour'},
+			h('div', {},
+				h('small', {}, `Question ${index + 1} of ${this.#questions.length}`),
+				h('p', {id: 'setup'}, question.setup),
+				h('h1', {key: index, tabindex: -1, 'aria-describedby': 'setup', ref: focus}, question.ask),
+			),
+			h('div', {},
+				h('div', {class: 'choices', role: 'group', 'aria-label': 'Your prediction'}, question.choices.map((_, choice) => this.#choice(choice))),
+				h('p', {class: 'explanation', role: 'status'}, prediction === undefined
+					? h('span', {class: 'muted'}, 'Predict from the timelines. The metrics appear afterwards.')
+					: [prediction === question.answer ? h('b', {class: 'good'}, 'Correct. ') : h('b', {class: 'bad'}, 'Not quite. '), question.explanation],
+				),
+			),
+			h('div', {class: 'row turn'},
+				h('button', {type: 'button', class: 'button', disabled: index === 0, onclick: () => this.#go(index - 1)}, 'Back'),
+				h('button', {...next, onclick: () => isLast ? this.#finish() : this.#go(index + 1)}, isLast ? 'Finish' : 'Next →'),
+				h('button', {type: 'button', class: 'button', 'aria-label': 'Close the tour', onclick: this.#handlers.onClose}, icon('close')),
+			),
+		)
+	}
+
+	/** @param {number} choice */
+	#choice(choice) {
+		const {choices, answer} = this.#questions[this.#index], prediction = this.#predictions.get(this.#index)
+		const isAnswered = prediction !== undefined, isActual = isAnswered && choice === answer
+		const onclick = () => {
+			if (isAnswered) return
+			this.#predictions.set(this.#index, choice)
+			this.#handlers.onChange()
+		}
+		return h('button', {type: 'button', class: isActual && 'actual', 'aria-pressed': choice === prediction, 'aria-disabled': isAnswered, onclick},
+			choices[choice],
+			isActual ? h('small', {}, '✓ What happened') : choice === prediction && h('small', {}, 'Your prediction'),
+		)
+	}
+
+	/** @param {number} index */
+	#linkOf(index) { return new Link(this.#questions[index].link).with('tour', String(index + 1)) }
+
+	/** @param {number} index */
+	#go(index) { this.#handlers.onQuestion(this.#linkOf(index)) }
+
+	#finish() {
+		this.#index = 0
+		this.#predictions.clear()
+		this.#handlers.onClose()
+	}
+}

@@ -1,0 +1,249 @@
+//go:build slow && unix
+
+package site
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"interleave/cmd/live"
+	"interleave/internal/testutil/browser"
+	"interleave/reports"
+	"interleave/sim"
+)
+
+// briefRuns are settings that the core build simulates quickly.
+const briefRuns = "distribution=zipfian&theta=0.9&replication=quorum&requests=200&warmup=50ms"
+
+const (
+	watchIsDone = "document.querySelector('.watch main')?.dataset.state == 'done'"
+	reproduced  = "Reproduced exactly"
+)
+
+// A meter serves the web UI, and records the size of each response body. A test can take over single files.
+type meter struct {
+	site http.Handler
+
+	mu        sync.Mutex
+	sent      map[string]int // by path
+	overrides map[string]http.HandlerFunc
+}
+
+// openMetered shows a link in a browser that prefers reduced motion, since playback would only use up the CPU.
+func openMetered(t *testing.T, link string) (*browser.Page, *meter) {
+	t.Helper()
+	m := &meter{site: Handler(built(t)), sent: map[string]int{}, overrides: map[string]http.HandlerFunc{}}
+	address := listen(t, m)
+	p := browser.Start(t, browser.Chromium, browser.Look{Width: 1280, Height: 800, Still: true})
+	p.Open(address + "#" + link)
+	return p, m
+}
+
+func (m *meter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	response := httptest.NewRecorder()
+	m.site.ServeHTTP(response, r)
+	m.mu.Lock()
+	m.sent[r.URL.Path] += response.Body.Len()
+	override := m.overrides[r.URL.Path]
+	m.mu.Unlock()
+	if override != nil {
+		override(w, r)
+	} else {
+		m.site.ServeHTTP(w, r)
+	}
+}
+
+// override makes h answer the requests for a file. A nil h ends that.
+func (m *meter) override(file string, h http.HandlerFunc) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.overrides["/"+file] = h
+}
+
+// bytes returns the bytes sent of one file, and of all.
+func (m *meter) bytes(file string) (one, all int) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, n := range m.sent {
+		all += n
+	}
+	return m.sent["/"+file], all
+}
+
+// withDigest returns a link with the digest of its runs, as this program executes them.
+func withDigest(t *testing.T, address string) string {
+	t.Helper()
+	link, err := live.ParseLink(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, runs, err := link.Open()
+	if err != nil {
+		t.Fatal(err)
+	}
+	results := make([]*reports.Result, len(runs))
+	for i := range runs {
+		if results[i], err = sim.Run(t.Context(), runs[i], sim.Options{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return link.Ran(results).String()
+}
+
+// choose selects an option, as the browser's own list would.
+func choose(p *browser.Page, selector, value string) {
+	p.Eval("void Object.assign(document.querySelector("+quote(selector)+"), {value: "+quote(value)+"}).dispatchEvent(new Event('change'))", nil)
+}
+
+func TestWatchFirstView(t *testing.T) {
+	t.Parallel()
+	p, m := openMetered(t, "view=none")
+
+	// The page is complete while the simulator is still on its way.
+	arrive := make(chan struct{})
+	m.override("core.bin", func(w http.ResponseWriter, r *http.Request) {
+		select {
+		case <-arrive:
+			m.site.ServeHTTP(w, r)
+		case <-r.Context().Done():
+		}
+	})
+	visit(p, "")
+	p.Wait(shows(".answer", "timestamp ordering has the highest throughput") + " && document.querySelectorAll('.rows svg').length == 3")
+	audit(t, p)
+	p.Click("#play")
+	p.Wait("+document.querySelector('.clock b').textContent < 90")
+	p.Click("#play")
+	p.Drag("#contention", 0.7, 0)
+	p.Wait(shows(".answer", "Loading the simulator") + " && document.querySelectorAll('.metrics.stale').length == 3")
+
+	close(arrive)
+	p.Wait(shows(".answer", "At contention 0,") + " && location.hash.includes('digest=') && !document.querySelector('.stale')")
+	core, all := m.bytes("core.bin")
+	t.Logf("the first view takes %d bytes, of which the core build has %d", all, core)
+	if all >= 4e6 {
+		t.Errorf("the first view takes %d bytes: want under 4 MB", all)
+	}
+
+	choose(p, ".run:nth-child(2) select", "mvto")
+	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=2pl,mvto,occ') && " + watchIsDone)
+
+	p.Click("#start-tour")
+	p.Wait(shows(".question", "Question 1 of") + " && " + watchIsDone + " && !" + shows(".metrics", "txn/s"))
+	p.Click(".choices button:last-child")
+	p.Wait(shows(".explanation", "Correct.") + " && " + shows(".metrics", "txn/s"))
+	audit(t, p)
+	p.Click("[aria-label='Close the tour']")
+	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && !document.querySelector('.question')")
+
+	visit(p, "view=watch")
+	p.Wait(shows(".answer", "At contention 0.9,"))
+	p.Click(".run:nth-child(3) footer button")
+	p.Wait(shows(".schedule", "aborted after a conflict with T2") + " && location.hash.includes('protocol=occ')")
+	if full, _ := m.bytes("simulator.bin"); full > 0 {
+		t.Error("the page has downloaded the full build")
+	}
+}
+
+func TestWatchLinks(t *testing.T) {
+	t.Parallel()
+	p, _ := openMetered(t, withDigest(t, "protocol=si,ssi&"+briefRuns))
+	p.Wait(shows(".provenance", reproduced))
+
+	// Each release has recorded the link of one run. The defaults have changed since, but not the meaning of a link.
+	releases, _ := filepath.Glob("../simulate/cli/fixtures/*/link.txt")
+	if len(releases) < 4 {
+		t.Errorf("only these releases have a link: %q", releases)
+	}
+	for _, file := range releases {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, link, _ := strings.Cut(strings.TrimSpace(string(text)), "#")
+		want := "the link is from Interleave " + filepath.Base(filepath.Dir(file))
+		if strings.HasSuffix(withDigest(t, link), link[strings.Index(link, "digest="):]) {
+			want = reproduced
+		}
+		visit(p, link)
+		p.Wait("location.hash.includes('defaults=" + filepath.Base(filepath.Dir(file)) + "') && " + shows(".provenance", want))
+	}
+
+	visit(p, "protocol=2pl&theta=high")
+	p.Wait(shows(".status.failed", `"high" is not allowed`) + " && document.querySelector('.rows').closest('.stale')")
+	audit(t, p)
+	visit(p, "protocol=2pl&replication=quorum&requests=100000000")
+	p.Wait(shows(".status", "Simulating"))
+	p.Click(".status button")
+	p.Wait(shows(".status", "Stopped."))
+
+	visit(p, "protocol=2pl&clients=2,4&point=1&"+briefRuns)
+	p.Wait(watchIsDone + " && " + shows(".legend", "one of 4 clients"))
+	visit(p, "protocol=2pl&clients=2,4&"+briefRuns+"&version=0.5.0&digest=00")
+	p.Wait("document.querySelector('#view .experiment') && location.hash.includes('command=run')")
+}
+
+func TestWatchExercise(t *testing.T) {
+	t.Parallel()
+	p, _ := openMetered(t, "protocol=2pl&"+briefRuns)
+	p.Wait(shows(".provenance", "Simulated"))
+	p.Eval("void (navigator.clipboard.writeText = async text => { window.copied = text })", nil)
+	p.Click("#create-exercise")
+	p.Click("[name=target]")
+	p.Type("650")
+	audit(t, p)
+	p.Press("Enter")
+	p.Wait(shows(".assignment", "at least 650 txn/s") + " && " + shows(".grade", "Not solved yet") + " && window.copied == location.href")
+	p.Wait("document.querySelector('#contention').disabled && !document.querySelector('#start-tour')")
+	code := p.Text(".assignment code")
+
+	choose(p, ".run select", "calvin")
+	p.Wait(shows(".grade", "✓ Solved") + " && " + shows(".assignment code", code))
+	audit(t, p)
+	p.Eval("void (location.hash = location.hash.replace('&theta=0.9', '&theta=0.5'))", nil)
+	p.Wait(shows(".grade", "is fixed at 0.9, but was changed to 0.5"))
+}
+
+func TestWatchLoadsFullBuildOnDemand(t *testing.T) {
+	t.Parallel()
+	const full = "simulator.bin"
+	p, m := openMetered(t, "protocol=to&"+briefRuns)
+	p.Wait(shows(".provenance", "Simulated"))
+
+	raft := withDigest(t, "protocol=2pl&distribution=uniform&think=200ms&fault=crash:leader0@200ms%2B1s,slow-disk=10:n2@1s")
+	m.override(full, http.NotFound)
+	visit(p, raft)
+	p.Wait(shows(".status.failed", "The simulator cannot be loaded (simulator.bin: 404"))
+	visit(p, "protocol=occ&"+briefRuns)
+	p.Wait(watchIsDone + " && " + shows(".run", "Optimistic"))
+
+	// The second attempt stalls halfway.
+	data, resume := built(t)[full], make(chan struct{})
+	m.override(full, func(w http.ResponseWriter, r *http.Request) {
+		_, _ = w.Write(data[:len(data)/2])
+		select {
+		case <-resume:
+			_, _ = w.Write(data[len(data)/2:])
+		case <-r.Context().Done():
+		}
+	})
+	visit(p, raft)
+	p.Wait(shows(".status", "Loading the simulator") + " && Math.abs(document.querySelector('.status progress').value - 0.5) < 0.01")
+	close(resume)
+	p.Wait(shows(".provenance", reproduced))
+
+	// The page expects the core build to run this link. That build then asks for the full one.
+	visit(p, withDigest(t, "protocol=postgres&replication=none&workload=sql&workload-param=sql=tpcb-like&requests=50"))
+	p.Wait(shows(".run", "PostgreSQL") + " && " + shows(".provenance", reproduced))
+
+	visit(p, "protocol=occ&commit=parallel&"+briefRuns)
+	p.Wait(watchIsDone + " && " + shows(".run", "Optimistic"))
+	p.Click("#follow")
+	p.Wait(shows(".sequence svg", "writes-durable") + " && document.querySelectorAll('dialog tr').length == 2")
+	audit(t, p)
+}
