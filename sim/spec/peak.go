@@ -76,7 +76,7 @@ func parseCondition(text string) (metric.Conjunction, error) {
 func PeakCondition(r *Run) (metric.Conjunction, error) { return parseCondition(r.SubjectTo) }
 
 // ErrPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
-var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only the simulate command does: want a number")
+var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only simulate run and the web UI's Experiment view do: want a number")
 
 // PeakRequests is the minimum automatic window of a run at its peak, or of its pooled seeds together. It keeps the
 // noise of a peak under contention to about the tolerance of the search.
@@ -155,12 +155,19 @@ func checkConditionMetric(r *Run, m metric.Metric) error {
 		return fmt.Errorf("%s is measured only under faults: want a metric such as p99", m)
 	case m.Total:
 		return fmt.Errorf("%s grows with the length of a run, which varies with the load: want a metric such as p99 or %[1]s/commit", m)
-	case m.NeedsZones():
+	default:
+		return CheckMetricScope(r, m)
+	}
+}
+
+// CheckMetricScope rejects a metric of a transaction class or a zone that the run does not report.
+func CheckMetricScope(r *Run, m metric.Metric) error {
+	if m.NeedsZones() {
 		return m.CheckZones(r.ReportedZones())
 	}
 	w, err := r.NewWorkload()
 	if err != nil {
-		return nil // checkWorkload reports it
+		return nil // Validate reports it
 	}
 	return m.CheckClass(slices.Concat(w.Classes(), r.ReportedLocalities()))
 }

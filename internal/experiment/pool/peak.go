@@ -13,22 +13,18 @@ import (
 	"interleave/sim/spec"
 )
 
-// peakFinder gives the jobs that ask for their peak a number of clients.
-type peakFinder struct {
-	searches map[string]*loadsearch.Peak // by Key
-	// failed has, for a result that fails a check, its run.
-	failed map[*reports.Result]spec.Run
-}
+// PeakStage names the searches for peak load in a progress display.
+const PeakStage = "searching for peak load"
 
-// executeFunc executes jobs in a pool, with or without a store.
-type executeFunc func(Pool, []Job) ([]*reports.Result, error)
+// ProbeExecutor returns the result of each run of one round of the searches for peak load, in order. progress says how
+// far the searches are.
+type ProbeExecutor func(progress string, probes []Job) ([]*reports.Result, error)
 
-// resolvePeaks returns the jobs, with each that asks for its peak at the load that a search finds. Jobs that differ only
-// in their seed or length share a search. execute executes the runs of the searches.
-func (p Pool) resolvePeaks(ctx context.Context, jobs []Job, execute executeFunc) ([]Job, error) {
-	finder := peakFinder{map[string]*loadsearch.Peak{}, map[*reports.Result]spec.Run{}}
-	var searches []*loadsearch.Search
-	searchOf := make([]*loadsearch.Peak, len(jobs))
+// ResolvePeaks returns the jobs, with each that asks for its peak at the load that a search finds. Jobs that differ only
+// in their seed or length share a search.
+func ResolvePeaks(jobs []Job, execute ProbeExecutor) ([]Job, error) {
+	var searches []*loadsearch.Peak
+	jobsOf := map[string][]int{} // by the Key of their search
 	for i := range jobs {
 		if !jobs[i].Spec.Peak {
 			continue
@@ -38,68 +34,95 @@ func (p Pool) resolvePeaks(ctx context.Context, jobs []Job, execute executeFunc)
 			return nil, err
 		}
 		key := s.Key()
-		if finder.searches[key] == nil {
-			finder.searches[key], searches = s, append(searches, &s.Search)
+		if jobsOf[key] == nil {
+			searches = append(searches, s)
 		}
-		searchOf[i] = finder.searches[key]
+		jobsOf[key] = append(jobsOf[key], i)
 	}
-	if searches == nil {
-		return jobs, nil
-	}
-	if err := finder.search(ctx, p, searches, execute); err != nil {
+	failed, err := runPeakSearches(searches, execute)
+	if err != nil {
 		return nil, err
 	}
 	jobs = slices.Clone(jobs)
-	for i, s := range searchOf {
-		if s != nil {
-			finder.resolve(&jobs[i], s)
+	for _, s := range searches {
+		peak, failure := s.Outcome(), failed.firstOf(s)
+		for _, i := range jobsOf[s.Key()] {
+			jobs[i].setPeak(peak, failure)
 		}
 	}
 	return jobs, nil
 }
 
-// search completes the searches. The model of Raft executes their runs.
-func (f peakFinder) search(ctx context.Context, p Pool, searches []*loadsearch.Search, execute executeFunc) error {
-	status, shared := p.Log.(*Status)
-	if !shared {
-		status = NewStatus(p.Log)
-		defer status.Stop()
-	}
-	p.Log, p.Isolate = status, false
-	round := 0
-	return loadsearch.Run(searches, func(runs []spec.Run, active int) ([]*reports.Result, error) {
-		if round++; !shared {
-			status.ShowStage("searching for peak load", fmt.Sprintf("%d of %s done, round %d", len(searches)-active, units.Plural(len(searches), "row"), round))
+// failedProbes has, for each result that fails a check, its run.
+type failedProbes map[*reports.Result]*spec.Run
+
+// firstOf returns the failed run of a search with the lowest load, or nil.
+func (f failedProbes) firstOf(s *loadsearch.Peak) *spec.Run {
+	for _, r := range s.Results() {
+		if f[r] != nil {
+			return f[r]
 		}
+	}
+	return nil
+}
+
+// runPeakSearches completes the searches. The model of Raft executes their runs.
+func runPeakSearches(peaks []*loadsearch.Peak, execute ProbeExecutor) (failedProbes, error) {
+	var searches []*loadsearch.Search
+	for _, p := range peaks {
+		searches = append(searches, &p.Search)
+	}
+	failed, round := failedProbes{}, 0
+	return failed, loadsearch.Run(searches, func(runs []spec.Run, active int) ([]*reports.Result, error) {
+		round++
 		jobs := NewJobs(runs)
 		for i := range jobs {
 			if suitsModel(&runs[i]) {
 				jobs[i].Mode = OnModel
 			}
 		}
-		results, err := execute(p, jobs)
-		if err := cmp.Or(err, ctx.Err()); err != nil {
+		results, err := execute(fmt.Sprintf("%d of %s done, round %d", len(searches)-active, units.Plural(len(searches), "row"), round), jobs)
+		if err != nil {
 			return nil, err
 		}
 		for i, r := range results {
 			if FailedCheck(r) {
-				f.failed[r] = runs[i]
+				failed[r] = &runs[i]
 			}
 		}
 		return results, nil
 	})
 }
 
-// resolve sets the load of a job. If a run of its search failed a check, the job repeats that run instead, so that the
+// setPeak sets the load of a job. If a run of its search failed a check, the job repeats that run instead, so that the
 // failure is reported like any other.
-func (f peakFinder) resolve(j *Job, s *loadsearch.Peak) {
-	peak := s.Outcome()
+func (j *Job) setPeak(peak result.Peak, failure *spec.Run) {
 	peak.Command = j.Spec.Command()
 	j.Spec, j.Peak = spec.AtLoad(&j.Spec, peak.Clients), &peak
-	for _, r := range s.Results() {
-		if run, failed := f.failed[r]; failed {
-			j.Spec, peak.Clients, peak.Shape, peak.Limit, peak.Resource = run, run.Clients, result.PeakNone, "", ""
-			return
-		}
+	if failure != nil {
+		j.Spec, peak.Clients, peak.Shape, peak.Limit, peak.Resource = *failure, failure.Clients, result.PeakNone, "", ""
 	}
+}
+
+// executeFunc executes jobs in a pool, with or without a store.
+type executeFunc func(Pool, []Job) ([]*reports.Result, error)
+
+// resolvePeaks is ResolvePeaks with a display of its progress. execute executes the runs of the searches.
+func (p Pool) resolvePeaks(ctx context.Context, jobs []Job, execute executeFunc) ([]Job, error) {
+	if !slices.ContainsFunc(jobs, func(j Job) bool { return j.Spec.Peak }) {
+		return jobs, nil
+	}
+	status, shared := p.Log.(*Status)
+	if !shared {
+		status = NewStatus(p.Log)
+		defer status.Stop()
+	}
+	p.Log, p.Isolate = status, false
+	return ResolvePeaks(jobs, func(progress string, probes []Job) ([]*reports.Result, error) {
+		if !shared {
+			status.ShowStage(PeakStage, progress)
+		}
+		results, err := execute(p, probes)
+		return results, cmp.Or(err, ctx.Err())
+	})
 }

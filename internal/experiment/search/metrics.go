@@ -2,7 +2,6 @@ package search
 
 import (
 	"fmt"
-	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/message"
@@ -11,24 +10,16 @@ import (
 
 // CheckMetrics refuses a metric by which runs like r cannot be compared.
 func CheckMetrics(r *spec.Run, metrics ...metric.Metric) error {
-	workload, err := r.NewWorkload()
-	if err != nil {
-		return err
-	}
 	for _, m := range metrics {
-		if err := checkMetric(m, r, slices.Concat(workload.Classes(), r.ReportedLocalities())); err != nil {
+		if err := checkMetric(m, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func checkMetric(m metric.Metric, r *spec.Run, classes []string) error {
-	err := m.CheckClass(classes)
-	if m.NeedsZones() {
-		err = m.CheckZones(r.ReportedZones())
-	}
-	switch {
+func checkMetric(m metric.Metric, r *spec.Run) error {
+	switch err := spec.CheckMetricScope(r, m); {
 	case err != nil:
 		return err
 	case m.NeedsBaseline():

@@ -18,6 +18,20 @@ import (
 // Executor returns the result of each job, in order. stage names the batch for a progress display.
 type Executor func(stage string, jobs []pool.Job) ([]*reports.Result, error)
 
+// WithPeaks returns an executor that also accepts jobs that ask for their peak load, as a pool.Pool does. probe executes
+// the runs that search for it, and execute the jobs at the loads found.
+func WithPeaks(execute, probe Executor) Executor {
+	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
+		jobs, err := pool.ResolvePeaks(jobs, func(progress string, probes []pool.Job) ([]*reports.Result, error) {
+			return probe(pool.PeakStage+" ("+progress+")", probes)
+		})
+		if err != nil {
+			return nil, err
+		}
+		return execute(stage, jobs)
+	}
+}
+
 // Sampler collects runs into batches, and executes each distinct run only once.
 type Sampler struct {
 	Execute Executor
