@@ -44,7 +44,8 @@ func ParseLink(address string) (Link, error) {
 	if fields, err = weblink.OfRuns(fields); err != nil {
 		return Link{}, err
 	}
-	if _, err := weblink.ExperimentOf(fields); err != nil {
+	experiment, err := weblink.ExperimentOf(fields)
+	if err != nil {
 		return Link{}, err
 	}
 	var l Link
@@ -66,7 +67,7 @@ func ParseLink(address string) (Link, error) {
 		case "point":
 			l.point = value
 		default:
-			if !weblink.IsExperimentField(name) {
+			if experiment.IsSetting(name) {
 				l.Settings = append(l.Settings, Setting(f))
 			}
 		}

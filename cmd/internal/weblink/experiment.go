@@ -28,9 +28,13 @@ type Experiment struct {
 	Flags   []Field // the flags of that subcommand, other than settings
 }
 
-// IsExperimentField reports whether a field describes the experiment or its display, and so is not a setting.
-func IsExperimentField(name string) bool {
-	return name == commandField || name == chartField || isFlag(name)
+// IsSetting reports whether a field is a setting, and so describes neither the experiment nor its display. The field
+// subject-to is a flag of tune, and otherwise the condition of a search for peak load.
+func (e Experiment) IsSetting(name string) bool {
+	if name == "subject-to" {
+		return e.Command != "tune"
+	}
+	return name != commandField && name != chartField && !isFlag(name)
 }
 
 // ExperimentOf returns the experiment of a link. Without the field command, it is a sweep.
@@ -39,7 +43,10 @@ func ExperimentOf(fields []Field) (Experiment, error) {
 	for _, f := range fields {
 		if f.Name == commandField {
 			e.Command = f.Value
-		} else if isFlag(f.Name) {
+		}
+	}
+	for _, f := range fields {
+		if isFlag(f.Name) && !e.IsSetting(f.Name) {
 			e.Flags = append(e.Flags, f)
 		}
 	}
@@ -77,3 +84,6 @@ func (e Experiment) Value(flag string) string {
 	}
 	return values[len(values)-1]
 }
+
+// DefaultExperiment is what the Experiment view runs first. Its runs have their automatic length.
+const DefaultExperiment = "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.3,0.6,0.9,1.2&seed=1..3"

@@ -28,11 +28,11 @@ func Value(fields []Field, name string) (value string) {
 func OfRuns(fields []Field) ([]Field, error) {
 	rest := slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return f.Name == "view" || f.Name == "tour" })
 	switch view := Value(fields, "view"); view {
-	case "", "experiment":
+	case "":
 		return rest, nil
-	case "watch":
+	case "watch", "experiment":
 		if len(rest) == 0 {
-			return Parse(DefaultWatch)
+			return Parse(map[string]string{"watch": DefaultWatch, "experiment": DefaultExperiment}[view])
 		}
 		return rest, nil
 	case "schedule":

@@ -141,7 +141,7 @@ func TestPeakIsRefusedWithTheReason(t *testing.T) {
 		"--per-client 5":               "cannot be used with per-client",
 		"--until p99>1s":               "which is a search too",
 		"--follow 3":                   "cannot be traced",
-		"--print-link":                 "find the peak first",
+		"--wall":                       "find the peak first",
 		"--subject-to p99":             "want METRIC OPERATOR VALUE",
 		"--subject-to deadlocks<5":     "grows with the length",
 		"--subject-to unavailable<1s":  "only under faults",

@@ -81,7 +81,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if err := cmd.checkMetrics(c, all); err != nil {
 		return err
 	}
-	if name := firstEnabled(c, "fixes", "print-link", "wall"); name != "" && hasPeaks(all) {
+	if name := firstEnabled(c, "fixes", "wall"); name != "" && hasPeaks(all) {
 		return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", name)
 	}
 	cmd.output.noteUnusedMetric()
