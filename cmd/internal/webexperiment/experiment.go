@@ -1,7 +1,7 @@
 package webexperiment
 
 import (
-	"context"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,10 +9,13 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webresult"
 	"interleave/cmd/live"
 	"interleave/internal/base/message"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -21,10 +24,10 @@ import (
 // plan is a validated experiment of any kind.
 type plan struct {
 	maxRuns int // 0 if the number of runs is not known in advance
-	notes   []string
 	run     func(search.Executor) (*outcome, error)
-	// preview shows an incomplete batch, in which missing results are nil. It is optional, and may return nil.
-	preview func([]*reports.Result) *outcome
+	// preview returns what to show until run returns. results belong to the current batch, and those of unfinished jobs
+	// are nil. It is empty while the batch searches for peak load.
+	preview func(results []*reports.Result) *view
 }
 
 var planners = map[string]func(*spec.Spec, weblink.Experiment) (*plan, error){
@@ -33,14 +36,19 @@ var planners = map[string]func(*spec.Spec, weblink.Experiment) (*plan, error){
 
 // step is the coordinator's answer to start and record.
 type step struct {
-	Jobs    []job         `json:"jobs,omitempty"` // a new batch, in the order in which to execute it
-	MaxRuns int           `json:"maxRuns"`
-	View    *view         `json:"view,omitempty"`
-	Done    bool          `json:"done"`
-	Link    string        `json:"link"` // it has a digest once Done is set
-	Command string        `json:"command"`
-	Version string        `json:"version"`
-	Same    live.Sameness `json:"same"` // how the results compare with those of the link that was opened
+	Jobs  []job  `json:"jobs"` // a new batch, in the order in which to execute it
+	Done  bool   `json:"done"`
+	View  view   `json:"view"`
+	Stage string `json:"stage"` // what the batch is for
+	Count string `json:"count"` // says how many runs have finished
+	// FractionBefore and FractionPerJob place the batch on a progress bar. If the number of runs is unknown, each batch
+	// fills the bar once.
+	FractionBefore float64 `json:"fractionBefore"`
+	FractionPerJob float64 `json:"fractionPerJob"`
+
+	Link         string  `json:"link"` // in canonical form; it has a digest once Done is set
+	Command      string  `json:"command"`
+	Reproduction *remark `json:"reproduction,omitzero"` // compares the results with the digest of the link that was opened
 }
 
 type job struct {
@@ -48,19 +56,29 @@ type job struct {
 	Job   string `json:"job"`   // a pool.Job; the page caches results by this text, so it depends only on the run
 }
 
+// batch is a list of jobs that the plan waits for.
+type batch struct {
+	stage   string
+	jobs    []pool.Job
+	results []*reports.Result // nil for a job that has not finished
+	probes  bool              // its runs search for peak load
+}
+
 // experiment executes a plan as a coroutine, which is suspended while the page executes a batch.
 type experiment struct {
-	plan    *plan
-	kind    weblink.Experiment
-	opened  live.Link // as the page gave it
-	link    live.Link // in canonical form
-	next    func() ([]pool.Job, bool)
-	stop    func()
-	notes   []message.Message // on the settings
-	batch   []*reports.Result // nil for a job that has not finished
-	digests []*reports.Result // of the earlier batches; they have no other field
-	outcome *outcome
-	err     error
+	plan   *plan
+	kind   weblink.Experiment
+	opened live.Link         // as the page gave it
+	link   live.Link         // in canonical form
+	notes  []message.Message // on the settings
+
+	next     func() (batch, bool)
+	stop     func()
+	batch    batch
+	finished int               // the runs of the earlier batches
+	digests  []*reports.Result // of those runs, except for probes; they have no other field
+	outcome  *outcome
+	err      error
 }
 
 func newExperiment(address string) (*experiment, error) {
@@ -79,36 +97,46 @@ func newExperiment(address string) (*experiment, error) {
 		return nil, err
 	}
 	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
-	e.next, e.stop = iter.Pull(func(yield func([]pool.Job) bool) {
-		e.outcome, e.err = e.plan.run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
-			if e.batch = make([]*reports.Result, len(jobs)); len(jobs) > 0 && !yield(jobs) {
-				return nil, errors.New("stopped")
-			}
-			for _, r := range e.batch {
-				e.digests = append(e.digests, &reports.Result{Digest: r.Digest})
-			}
-			return e.batch, nil
-		})
+	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
+		e.outcome, e.err = e.plan.run(search.WithPeaks(e.executor(yield, false), e.executor(yield, true)))
 	})
 	return e, nil
 }
 
+// executor returns the executor that suspends the plan until the page has executed the jobs.
+func (e *experiment) executor(yield func(batch) bool, probes bool) search.Executor {
+	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
+		results := make([]*reports.Result, len(jobs))
+		if len(jobs) > 0 && !yield(batch{stage, jobs, results, probes}) {
+			return nil, errors.New("stopped")
+		}
+		if e.finished += len(jobs); !probes {
+			for _, r := range results {
+				e.digests = append(e.digests, &reports.Result{Digest: r.Digest})
+			}
+		}
+		return results, nil
+	}
+}
+
 // advance resumes the plan until it has another batch, or an outcome.
 func (e *experiment) advance() (*step, error) {
-	jobs, more := e.next()
-	if e.err != nil {
+	var more bool
+	if e.batch, more = e.next(); e.err != nil {
 		return nil, e.err
 	}
 	if !more {
-		e.link, e.batch = e.link.Ran(e.digests), nil
-		s := e.step(e.outcome)
-		s.Done, s.Same = true, e.opened.Verdict(e.digests)
+		e.link = e.link.Ran(e.digests)
+		e.outcome.Add(e.notes...)
+		s := e.step(&e.outcome.view)
+		s.Done, s.Reproduction = true, e.reproduction()
 		return s, nil
 	}
-	s := e.step(nil)
-	for _, i := range bySeed(jobs) {
-		jobs[i].Part = "" // It differs between coordinators, and a browser writes no files.
-		text, err := json.Marshal(jobs[i])
+	s := e.preview()
+	for _, i := range executionOrder(e.batch.jobs) {
+		j := e.batch.jobs[i]
+		j.Part = "" // It differs between coordinators, and a browser writes no files.
+		text, err := json.Marshal(j)
 		if err != nil {
 			return nil, err
 		}
@@ -117,57 +145,96 @@ func (e *experiment) advance() (*step, error) {
 	return s, nil
 }
 
+// executionOrder returns the indexes of jobs, ordered by seed, so that a chart has all its points early. The two ends
+// of a sweep come first, because they tend to determine its axes. A replay on hashicorp/raft takes several times as long
+// as another run, so it must not come last.
+func executionOrder(jobs []pool.Job) []int {
+	order := make([]int, len(jobs))
+	for i := range order {
+		order[i] = i
+	}
+	pass := func(i int) uint64 {
+		switch {
+		case i == 0, i == len(jobs)-1:
+			return 0
+		case jobs[i].Mode == pool.OnBoth:
+			return uint64(jobs[0].Spec.Seed) + 1
+		default:
+			return uint64(jobs[i].Spec.Seed) + 1
+		}
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(pass(a), pass(b)) })
+	return order
+}
+
 // record stores results of the current batch.
-func (e *experiment) record(results map[int]string) (*step, error) {
-	for i, text := range results { // order: each has its own slot
-		if i < 0 || i >= len(e.batch) {
-			return nil, fmt.Errorf("results: %d is not allowed: want the index of one of the %d jobs", i, len(e.batch))
+func (e *experiment) record(finished []finishedJob) (*step, error) {
+	results := e.batch.results
+	for _, f := range finished {
+		if f.Index < 0 || f.Index >= len(results) {
+			return nil, fmt.Errorf("results: %d is not allowed: want the index of one of the %d jobs", f.Index, len(results))
 		}
 		var err error
-		if e.batch[i], err = decodeResult(text); err != nil {
+		if results[f.Index], err = webresult.Decode(f.Result); err != nil {
 			return nil, err
 		}
 	}
-	switch {
-	case !slices.Contains(e.batch, nil):
-		return e.advance()
-	case e.plan.preview != nil:
-		return e.step(e.plan.preview(e.batch)), nil
-	default:
-		return e.step(nil), nil
+	if slices.Contains(results, nil) {
+		return e.preview(), nil
 	}
+	return e.advance()
 }
 
-// step describes the experiment, with a view of o unless that is nil.
-func (e *experiment) step(o *outcome) *step {
+// preview returns the step of an incomplete batch.
+func (e *experiment) preview() *step {
+	var results []*reports.Result
+	if !e.batch.probes {
+		results = e.batch.results
+	}
+	s := e.step(e.plan.preview(results))
+	s.Stage = prose.Capitalized(cmp.Or(e.batch.stage, "simulating"))
+	done := e.finished
+	for _, r := range e.batch.results {
+		if r != nil {
+			done++
+		}
+	}
+	total := e.plan.maxRuns
+	if total == 0 {
+		s.Count, s.FractionPerJob = units.Plural(done, "run")+" finished", 1/float64(len(e.batch.jobs))
+		return s
+	}
+	bound := ""
+	if total > e.finished+len(e.batch.jobs) {
+		bound = "at most "
+	}
+	s.Count = fmt.Sprintf("%d of %s%s finished", done, bound, units.Plural(total, "run"))
+	s.FractionBefore, s.FractionPerJob = float64(e.finished)/float64(total), 1/float64(total)
+	return s
+}
+
+func (e *experiment) step(v *view) *step {
 	var settings []weblink.Field
 	for _, s := range e.link.Settings {
 		settings = append(settings, weblink.Field(s))
 	}
-	s := &step{
-		MaxRuns: e.plan.maxRuns, Version: sim.Version,
+	return &step{
+		View:    *v,
 		Link:    weblink.Format(e.kind.Fields()) + "&" + e.link.String(),
 		Command: weblink.Command(e.kind.Command, append(settings, e.kind.Flags...)),
 	}
-	if o != nil {
-		s.View = o.view()
-		s.View.Add(e.notes...)
-		s.View.AddText(e.plan.notes...)
-		s.View.AddText(o.notes...)
-		s.View.AddResults(o.results)
-	}
-	return s
 }
 
-// file is the answer to download.
-type file struct {
-	Data []byte `json:"data"`
-}
-
-func (e *experiment) download(ctx context.Context, name string) (*file, error) {
-	if e.outcome == nil {
-		return nil, errors.New("the experiment has not finished")
+// reproduction returns nil if the link that was opened has no digest.
+func (e *experiment) reproduction() *remark {
+	switch e.opened.Verdict(e.digests) {
+	case live.Same:
+		return &remark{"The results match the link exactly.", toneGood}
+	case live.OtherVersion:
+		return &remark{"The results differ from the original: the link is from version " + e.opened.Version + ", and this is " + sim.Version + ".", toneBad}
+	case live.Different:
+		return &remark{"The results differ from the original: the link was edited, or comes from another build of this version.", toneBad}
+	default:
+		return nil
 	}
-	data, err := e.outcome.file(ctx, name)
-	return &file{data}, err
 }

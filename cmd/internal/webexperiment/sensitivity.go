@@ -1,61 +1,129 @@
 package webexperiment
 
 import (
-	"context"
 	"io"
 	"slices"
+	"strings"
 
+	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/sensitivity"
 	"interleave/internal/render/sensreport"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
-	"interleave/reports/page"
+	htmlpage "interleave/reports/page"
+	"interleave/reports/result"
 	"interleave/sim/spec"
+	"interleave/txnproto/history"
 )
 
 func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
-	runs, err := sensitivity.Expand(s)
+	analysis, err := webform.PlanSensitivity(s, e)
 	if err != nil {
 		return nil, err
 	}
-	analysis, err := sensitivity.New(s, runs, sensitivity.Options{Metric: e.Value("metric"), Vary: e.Values("vary")})
-	if err != nil {
-		return nil, err
-	}
-	return &plan{notes: analysis.Notes, run: func(execute search.Executor) (*outcome, error) {
+	preview := searchPreview("Testing the ranking",
+		"The test ranks the protocols under your settings, and then tries other values of each assumption on short runs.",
+		"It confirms every reversal of the ranking on fresh seeds.")
+	return &plan{preview: preview, run: func(execute search.Executor) (*outcome, error) {
 		report, err := analysis.Run(execute)
 		if err != nil {
 			return nil, err
 		}
-		return sensitivityOutcome(report), nil
+		o := sensitivityOutcome(report)
+		o.AddText(analysis.Notes...)
+		return o, nil
 	}}, nil
 }
 
 func sensitivityOutcome(r *sensreport.Report) *outcome {
-	o := &outcome{
-		charts:  charts.Tornadoes(r),
-		notes:   r.Notes(),
-		figures: func(string) ([]figures.File, error) { return figures.Sensitivity(r) },
-		files: []resultFile{
-			{"report.html", func(_ context.Context, w io.Writer) error { return page.WriteSensitivity(w, r) }},
-			{"results.json", func(_ context.Context, w io.Writer) error { return r.WriteJSON(w) }},
-		},
-	}
+	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Sensitivity(r) }}
+	o.offerReport(func(w io.Writer) error { return htmlpage.WriteSensitivity(w, r) }, r.WriteJSON)
+	o.Method = r.Effort() + ". A reversal counts only if it is significant on fresh seeds."
+	o.AddText(r.Notes()...)
 	for _, f := range r.Failures {
-		o.summary = slices.Concat(o.summary, blocks("failure", f.Verdict), blocks("command", f.Command))
+		o.Failures = slices.Concat(o.Failures, blocks("failure", "A run failed a check, with the verdict "+f.Verdict+":"), blocks("command", f.Command))
 	}
 	detail := sensreport.Full
 	detail.Wording = webtext.Browser
+	named, tornadoes := r.Renamed(func(id string) string { return nameOf(id).inSentence() }), charts.Tornadoes(r)
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		o.summary = slices.Concat(o.summary, blocks("heading", q.Scenario), blocks("text", r.Heading(q)))
-		for _, s := range r.Sections(q, detail) {
-			o.summary = slices.Concat(o.summary, blocks("text", s.Text), table(s.Table))
+		p := page{Title: q.Scenario, Charts: []chart{ranking(r, q), tornado(&tornadoes[i], &named.Questions[i])}}
+		for j, s := range named.Sections(&named.Questions[i], detail) {
+			text := sentenceCase(s.Text)
+			if j == 0 && q.Second == "" { // The text introduces a table.
+				p.Heading = "What moves the " + r.Title + " of " + named.Questions[i].First
+			} else if j == 0 {
+				p.Heading, text = asHeading(text), ""
+			}
+			p.Blocks = slices.Concat(p.Blocks, blocks("text", text), table(s.Table))
 		}
-		o.details = slices.Concat(o.details, blocks("heading", q.Scenario), blocks("text", q.Findings(detail)...), blocks("command", q.Command))
+		p.Sections = []section{{Title: "Details and commands", Blocks: slices.Concat(blocks("text", named.Questions[i].Findings(detail)...),
+			blocks("text", sensreport.ReproductionAdvice), blocks("command", q.Command))}}
+		o.Pages = append(o.Pages, p)
 	}
 	return o
+}
+
+// tornado shows the exported figure of a question, and says how to read it.
+func tornado(exported *charts.Chart, q *sensreport.Question) chart {
+	c := figure(exported, "Effect of each assumption")
+	if q.Second != "" {
+		c.Conclusion = "Each bar shows how far other values move the margin of " + q.First + " over " + q.Second + "."
+	}
+	return c
+}
+
+// ranking shows the protocols under the given settings, the best first.
+func ranking(r *sensreport.Report, q *sensreport.Question) chart {
+	var e extent
+	var names []seriesName
+	for _, row := range q.Ranking {
+		e.add(row.Value)
+		name := nameOf(row.Protocol)
+		if name.weak = row.Weaker; row.Qualifier != "" {
+			name.details = append(name.details, strings.Trim(row.Qualifier, " ()"))
+		}
+		names = append(names, name)
+	}
+	m, err := result.KnownMetrics().Parse(r.Metric)
+	if err != nil { // A counter of a protocol
+		m = metric.Metric{Unit: metric.Number}
+	}
+	series, scale := newSeriesSet(names), newValueScale(e, m.Unit, r.Format, false)
+	c := chart{Title: sentenceCase(r.Title), Unit: "under your settings, best first", Ticks: scale.ticks(), Groups: []barGroup{{}}}
+	for _, row := range q.Ranking {
+		shown := bar{Series: series.byID[row.Protocol], Value: value{Text: row.Unranked}, Pale: row.Weaker}
+		if row.Unranked == "" {
+			shown.Value = scale.value(row.Value)
+		}
+		c.Groups[0].Bars = append(c.Groups[0].Bars, shown)
+	}
+	if slices.ContainsFunc(names, func(n seriesName) bool { return n.weak }) {
+		c.Footnotes = []string{"* weaker isolation than the others"}
+	}
+	c.Conclusion = order(q, names)
+	return c
+}
+
+// order states the order of the ranked protocols, as in "Silo is ahead of TicToc, which is level with Calvin."
+func order(q *sensreport.Question, names []seriesName) string {
+	var steps []string
+	for i, name := range names[1:] {
+		if next := q.Ranking[i+1]; next.Unranked != "" || next.Isolation == history.NoLevel.String() {
+			break
+		}
+		relation := "is level with "
+		if q.Ranking[i].LeadsNext {
+			relation = "is ahead of "
+		}
+		steps = append(steps, relation+name.inSentence())
+	}
+	if steps == nil {
+		return ""
+	}
+	return sentenceCase(names[0].inSentence() + " " + strings.Join(steps, ", which ") + ".")
 }

@@ -1,45 +1,37 @@
 package webexperiment
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 
+	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/tune"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/tunereport"
+	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
-	"interleave/reports/page"
+	htmlpage "interleave/reports/page"
 	"interleave/sim/spec"
 )
 
 func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
-	options := tune.Options{
-		Maximize: e.Value("maximize"), Minimize: e.Value("minimize"), SubjectTo: e.Values("subject-to"), Vary: e.Values("vary"),
-		Budget: tune.DefaultBudget,
-	}
-	if text := e.Value("budget"); text != "" {
-		var err error
-		if options.Budget, err = strconv.Atoi(text); err != nil || options.Budget > weblink.MaxRuns {
-			return nil, fmt.Errorf("budget: %q is not allowed: want a number of runs up to %d", text, weblink.MaxRuns)
-		}
-	}
-	runs, err := tune.Expand(s)
+	searches, err := webform.PlanTuning(s, e)
 	if err != nil {
 		return nil, err
 	}
-	searches, err := tune.New(s, runs, options)
-	if err != nil {
-		return nil, err
-	}
-	return &plan{maxRuns: searches.Budget(), run: func(execute search.Executor) (*outcome, error) {
-		report, err := searches.Run(execute)
+	preview := searchPreview("Searching for the best settings",
+		"The search measures many settings on a few runs each, and repeats the promising ones.",
+		"It then compares its choice with the default on fresh seeds, so that a lucky run cannot pass for a gain.")
+	return &plan{maxRuns: searches.Budget(), preview: preview, run: func(execute search.Executor) (*outcome, error) {
+		// The stages of a tuning only repeat its budget.
+		report, err := searches.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) { return execute("tuning", jobs) })
 		if err != nil {
 			return nil, err
 		}
@@ -47,29 +39,160 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	}}, nil
 }
 
+// searchPreview returns the preview of a search, which has nothing to draw before its end.
+func searchPreview(heading string, steps ...string) func([]*reports.Result) *view {
+	return func([]*reports.Result) *view {
+		return &view{Pages: []page{{Heading: heading, Blocks: blocks("text", steps...)}}}
+	}
+}
+
 func tuningOutcome(r *tunereport.Report) *outcome {
-	o := &outcome{
-		summary: blocks("heading", r.Title()),
-		notes:   r.Notes(),
-		figures: func(string) ([]figures.File, error) { return figures.Tuning(r) },
-		files: []resultFile{
-			{"report.html", func(_ context.Context, w io.Writer) error { return page.WriteTuning(w, r) }},
-			{"results.json", func(_ context.Context, w io.Writer) error { return r.WriteJSON(w) }},
-		},
-	}
-	for _, g := range charts.Tuning(r) {
-		o.charts = append(o.charts, g.Charts...)
-	}
-	for _, searches := range r.Scenarios() {
-		scenario := searches[0].Scenario
-		o.summary = slices.Concat(o.summary, blocks("heading", scenario), table(r.Summary(searches, layout.Styler{})), blocks("text", r.Lead(scenario)))
-		for _, b := range searches {
-			o.summary = slices.Concat(o.summary, blocks("heading", b.Name()), blocks("text", webtext.Browser.RenderAll(r.Findings(b))...), table(r.Details(b)))
-			if len(b.Failures) > 0 {
-				o.summary = slices.Concat(o.summary, blocks("failure", b.FailureText()), blocks("command", b.Failures[0].Command))
-			}
-			o.details = slices.Concat(o.details, blocks("heading", b.Name()+" "+scenario), blocks("text", b.Search()), blocks("command", b.Command))
+	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Tuning(r) }}
+	o.offerReport(func(w io.Writer) error { return htmlpage.WriteTuning(w, r) }, r.WriteJSON)
+	o.Method = fmt.Sprintf("%s. Mean of %d runs on fresh seeds with 95%% confidence intervals.", r.Title(), r.Best[0].Seeds)
+	o.AddText(r.Notes()...)
+	var names []seriesName
+	for i := range r.Best {
+		b := &r.Best[i]
+		name := nameOf(b.Label())
+		name.weak = !b.Serializable()
+		if names = append(names, name); len(b.Failures) > 0 {
+			o.Failures = slices.Concat(o.Failures, blocks("failure", name.inSentence()+": "+b.FailureText()), blocks("command", b.Failures[0].Command))
 		}
 	}
+	series, exported := newSeriesSet(names), charts.Tuning(r)
+	for i, searches := range r.Scenarios() {
+		o.Pages = append(o.Pages, tuning{r, searches, series, exported[i].Charts}.page())
+	}
 	return o
+}
+
+// tuning makes the page of the searches of one scenario.
+type tuning struct {
+	*tunereport.Report
+	searches []*tunereport.Best
+	series   seriesSet
+	exported []charts.Chart
+}
+
+func (t tuning) page() page {
+	scenario := t.searches[0].Scenario
+	p := page{Title: scenario, Heading: t.verdict(), Charts: []chart{t.gains(&t.Metrics[0]), t.gains(&t.Metrics[1])}}
+	p.Charts[0].Conclusion = t.Lead(scenario)
+	p.Blocks = slices.Concat(table(t.summary()), table(t.settings()))
+	effects, details := section{Title: "Effect of each setting"}, section{Title: "Details and commands"}
+	for i := range t.exported {
+		switch e := &t.exported[i]; e.Kind {
+		case "effects":
+			effects.Charts = append(effects.Charts, figure(e, "Effects"))
+		case "pareto":
+			details.Charts = append(details.Charts, figure(e, "All settings that were tried"))
+		}
+	}
+	for _, b := range t.searches {
+		title := t.series.byID[b.Label()].Title
+		if b.Status == tunereport.Infeasible || b.Status == tunereport.Inconclusive || b.Status == tunereport.Unstable {
+			p.Caveats = append(p.Caveats, blocks("text", title+": "+webtext.Browser.Render(t.Findings(b)[0]))...)
+		}
+		if rows := table(t.Details(b)); rows != nil {
+			effects.Blocks = slices.Concat(effects.Blocks, blocks("heading", title), rows)
+		}
+		details.Blocks = slices.Concat(details.Blocks, blocks("heading", title), blocks("text", prose.Capitalized(b.Search())+"."),
+			blocks("text", webtext.Browser.RenderAll(t.Findings(b))...), blocks("command", b.Command))
+	}
+	if effects.Blocks != nil {
+		p.Sections = append(p.Sections, effects)
+	}
+	p.Sections = append(p.Sections, details)
+	return p
+}
+
+// verdict says for which protocols tuning helps.
+func (t tuning) verdict() string {
+	having := func(statuses ...tunereport.Status) (names []string) {
+		for _, b := range t.searches {
+			if slices.Contains(statuses, b.Status) {
+				names = append(names, nameOf(b.Label()).inSentence())
+			}
+		}
+		if len(names) > 1 && len(names) == len(t.searches) {
+			return []string{"every protocol"}
+		}
+		return names
+	}
+	improved, feasible := having(tunereport.Improved), having(tunereport.Feasible)
+	switch objective := t.Metrics[0].Title; {
+	case improved != nil:
+		return "Tuning improves the " + objective + " of " + prose.JoinAnd(improved)
+	case feasible != nil:
+		return "Tuning finds acceptable settings for " + prose.JoinAnd(feasible)
+	case having(tunereport.NotSignificant, tunereport.Unchanged) == nil:
+		return "Tuning found no acceptable settings"
+	default:
+		return "Tuning found no significant gain in " + objective + " over the defaults"
+	}
+}
+
+var tuningUnits = map[string]metric.Unit{tunereport.Rate: metric.Rate, tunereport.Time: metric.Time, tunereport.Share: metric.Share, "": metric.Number}
+
+// gains compares the default and the tuned configuration of each protocol.
+func (t tuning) gains(m *tunereport.Metric) chart {
+	var e extent
+	for _, b := range t.searches {
+		e.add(b.Default.Metrics[m.Name])
+		e.add(b.Tuned.Metrics[m.Name])
+	}
+	scale := newValueScale(e, tuningUnits[m.Unit], m.Format, false)
+	c := chart{Title: sentenceCase(m.Title), Unit: direction(m.Maximize), Ticks: scale.ticks()}
+	for _, b := range t.searches {
+		s := t.series.byID[b.Label()]
+		group := barGroup{Label: s.Title}
+		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
+			s.Title = []string{"Default", "Tuned"}[i]
+			s.Short = s.Title
+			shown := bar{Series: s, Value: value{Text: "rejected"}, Pale: i == 0}
+			if v, ok := config.Metrics[m.Name]; ok {
+				shown.Value = scale.value(v)
+			}
+			group.Bars = append(group.Bars, shown)
+		}
+		c.Groups = append(c.Groups, group)
+	}
+	for i := range t.exported {
+		if e := &t.exported[i]; e.Kind == "tuned" && e.Of == m.Name {
+			c.Files = append(c.Files, chartFile{Name: e.FileName()})
+		}
+	}
+	return c
+}
+
+func direction(higherIsBetter bool) string {
+	if higherIsBetter {
+		return "higher is better"
+	}
+	return "lower is better"
+}
+
+// summary is the command line's table with full names, and without the two values that the chart has.
+func (t tuning) summary() *layout.Table {
+	table := t.Summary(t.searches, layout.Styler{})
+	table.Heads = slices.Delete(table.Heads, 1, 3)
+	for i, b := range t.searches {
+		table.Rows[i] = slices.Replace(table.Rows[i], 0, 3, t.series.byID[b.Label()].Title)
+	}
+	return table
+}
+
+// settings lists the settings that the searches have changed.
+func (t tuning) settings() *layout.Table {
+	table := &layout.Table{Heads: []string{"Tuned setting", "Default", "Tuned"}, Names: 1}
+	for _, b := range t.searches {
+		if len(b.Effects) > 0 {
+			table.Add(t.series.byID[b.Label()].Title)
+		}
+		for _, e := range b.Effects {
+			table.Add(webtext.SettingLabel(e.Setting), webtext.SettingValue(e.Setting, e.Default), webtext.SettingValue(e.Setting, e.Tuned))
+		}
+	}
+	return table
 }

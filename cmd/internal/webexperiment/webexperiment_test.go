@@ -1,93 +1,320 @@
 package webexperiment
 
 import (
-	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/message"
+	"interleave/internal/experiment/pool"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
 )
 
-// ask returns the error message of an answer, and otherwise decodes the answer.
-func ask(t *testing.T, w *Worker, q question, answer any) (message string) {
+// brief makes runs take a few milliseconds.
+const brief = "&keys=50&ops=2&replication=none&requests=20&warmup=0s"
+
+func finish(t *testing.T, j job) finishedJob {
 	t.Helper()
-	text, _ := json.Marshal(q)
-	got, ok := w.Answer(t.Context(), string(text), nil)
-	var failure struct{ Error string }
-	if !ok || json.Unmarshal([]byte(got), &failure) != nil || json.Unmarshal([]byte(got), answer) != nil {
-		t.Fatalf("%s: got %q", text, got)
+	executed, err := execute(t.Context(), executeParams{j.Job}, func(float64) {})
+	if err != nil {
+		t.Fatal(err)
 	}
-	return failure.Error
+	return finishedJob{j.Index, executed.Result}
+}
+
+// run executes an experiment as the page does, and returns its first and its last step.
+func run(t *testing.T, link string) (c *coordinator, first, last *step) {
+	t.Helper()
+	c = &coordinator{}
+	first, err := c.start(t.Context(), startParams{link}, nil)
+	for last = first; err == nil && !last.Done; {
+		var p recordParams
+		for _, j := range last.Jobs {
+			p.Results = append(p.Results, finish(t, j))
+		}
+		last, err = c.record(t.Context(), p, nil)
+	}
+	if err != nil {
+		t.Fatalf("%s: %v", link, err)
+	}
+	return c, first, last
+}
+
+func runsOf(t *testing.T, address string) []spec.Run {
+	t.Helper()
+	link, err := live.ParseLink(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, runs, err := link.Open()
+	if err != nil {
+		t.Fatalf("%s: %v", address, err)
+	}
+	return runs
+}
+
+// inPool executes the runs of a link as the command line does.
+func inPool(t *testing.T, address string) []*reports.Result {
+	t.Helper()
+	results, err := pool.Pool{Engine: sim.Run, Parallel: 1, Log: t.Output()}.Run(t.Context(), pool.NewJobs(runsOf(t, address)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results
+}
+
+func (c *coordinator) mustDownload(t *testing.T, name string) string {
+	t.Helper()
+	file, err := c.download(t.Context(), downloadParams{name}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(file.Data)
 }
 
 func TestSweepInAnyOrder(t *testing.T) {
-	var coordinator Worker
-	var s step
-	const settings = "protocol=2pl,occ&distribution=uniform&keys=50&clients=4,2&replication=none&requests=20&warmup=0s&seed=1,2"
-	if message := ask(t, &coordinator, question{Ask: "start", Link: settings}, &s); message != "" || len(s.Jobs) != 8 {
-		t.Fatalf("%d jobs: %s", len(s.Jobs), message)
+	const link = "protocol=2pl,occ&distribution=uniform&clients=4,2&seed=1,2" + brief
+	var c coordinator
+	s, err := c.start(t.Context(), startParams{link}, nil)
+	if err != nil || len(s.Jobs) != 8 {
+		t.Fatalf("got %+v and %v, want 8 jobs", s, err)
 	}
-	for jobs := s.Jobs; len(jobs) > 0; jobs = jobs[:len(jobs)-1] {
-		if message := ask(t, &coordinator, question{Ask: "download", File: "data.csv"}, &file{}); message == "" || s.Done {
+	points := s.View.Pages[0].Sweep.Points
+	for i, j := range slices.Backward(s.Jobs) {
+		if _, err := c.download(t.Context(), downloadParams{"data.csv"}, nil); err == nil || s.Done {
 			t.Fatal("the sweep is complete too early")
 		}
-		last, executed := jobs[len(jobs)-1], execution{}
-		ask(t, &Worker{}, question{Ask: "execute", Job: last.Job}, &executed)
-		ask(t, &coordinator, question{Ask: "record", Results: map[int]string{last.Index: executed.Result}}, &s)
+		p := s.View.Pages[0]
+		if want := fmt.Sprintf("%d of 8 runs finished", 7-i); s.Count != want || p.Charts[0].Conclusion != "" || p.Heading != "Comparing 2 protocols" {
+			t.Errorf("got %q, %q and %q, want %q and no conclusion", s.Count, p.Heading, p.Charts[0].Conclusion, want)
+		}
+		if len(p.Sweep.Points) != len(points) || p.Sweep.Points[1].At != points[1].At {
+			t.Errorf("the axis has changed from %v to %v", points, p.Sweep.Points)
+		}
+		if s, err = c.record(t.Context(), recordParams{[]finishedJob{finish(t, j)}}, nil); err != nil {
+			t.Fatal(err)
+		}
 	}
 
-	link, _ := live.ParseLink(s.Link)
-	if c, err := new(live.Page).Compare(t.Context(), link, nil); err != nil || c.Same != live.Same {
-		t.Errorf("%s does not reproduce the sweep: %v", s.Link, err)
+	results := inPool(t, link)
+	if made, _ := live.ParseLink(s.Link); made.Verdict(results) != live.Same {
+		t.Errorf("%s does not reproduce the sweep", s.Link)
 	}
-	const command = "simulate run --protocol 2pl,occ --distribution uniform --keys 50 --clients 4,2 --replication none --requests 20 --warmup 0s --seed 1,2"
+	const command = "simulate run --protocol 2pl,occ --distribution uniform --keys 50 --ops 2 --clients 4,2 --replication none --requests 20 --warmup 0s --seed 1,2"
 	if s.Command != command {
 		t.Errorf("got %s, want %s", s.Command, command)
 	}
-	// The markers of a line are in the order of the x axis, whatever the order of the runs.
-	_, runs, _ := link.Open()
-	clients := map[string][]int{}
-	for _, p := range s.View.Charts[0].Points {
-		clients[runs[p.Run].Protocol] = append(clients[runs[p.Run].Protocol], runs[p.Run].Clients)
-		if want := "clients " + runs[p.Run].Get("clients"); !strings.Contains(p.Name, want) {
-			t.Errorf("the point %q is not named after %s", p.Name, want)
+	// The points of a line are in the order of the axis, whatever the order of the runs.
+	p := s.View.Pages[0]
+	for _, scene := range reports.NewOverview(results).Scenes {
+		for _, e := range scene.Entries {
+			series, point := slices.Index([]string{"2pl", "occ"}, e.Name), slices.Index([]string{"2", "4"}, scene.Values[0])
+			if got, want := p.Charts[0].Lines[series][point].Text, reports.FormatRate(e.Throughput.Mean); strings.TrimPrefix(got, reports.Doubt) != want {
+				t.Errorf("%s with %s: got a throughput of %s, want %s", e.Name, scene.Title, got, want)
+			}
 		}
 	}
-	if diff := cmp.Diff(map[string][]int{"2pl": {2, 4}, "occ": {2, 4}}, clients); diff != "" {
-		t.Error(diff)
+	for _, chart := range p.Charts {
+		if chart.Conclusion == "" || len(chart.Files) != 1 || !strings.Contains(c.mustDownload(t, chart.Files[0].Name+".csv"), results[0].Digest) {
+			t.Errorf("%s lacks its conclusion or its figure: %+v", chart.Title, chart)
+		}
 	}
 	if notes := strings.Join(s.View.Notes, "\n"); strings.Count(notes, "warm-up of 0s is too short") != 1 {
 		t.Errorf("want one note on the warm-up, got:\n%s", notes)
 	}
-	if len(s.View.MoreNotes) != 7 || !s.View.NamesSettings {
-		t.Errorf("want the notes of the other runs, and the hint on settings, got %+v", s.View.NoteList)
+}
+
+// outline describes each page by its axis and its series, or by its groups of bars.
+func outline(v *view) (pages []string) {
+	for _, p := range v.Pages {
+		var items []string
+		if p.Sweep != nil {
+			items = append(items, p.Title, p.Sweep.Title)
+			for _, point := range p.Sweep.Points {
+				items = append(items, point.Label)
+			}
+			for _, s := range p.Sweep.Series {
+				items = append(items, s.Short)
+			}
+		}
+		for _, g := range p.Charts[0].Groups {
+			items = append(items, fmt.Sprintf("%d bars %s", len(g.Bars), g.Label))
+		}
+		pages = append(pages, strings.Join(strings.Fields(strings.Join(items, " ")), " "))
+	}
+	return pages
+}
+
+func TestLayout(t *testing.T) {
+	for _, c := range []struct {
+		link          string
+		want, preview []string // preview is nil if it equals want
+	}{
+		{link: "protocol=2pl,occ&distribution=uniform", want: []string{"2 bars"}},
+		{
+			link: "protocol=2pl,calvin&distribution=zipfian&theta=0.9,0", want: []string{"Zipfian keys Contention (Zipfian skew) 0 0.9 2PL Calvin (stored procedures)"},
+			preview: []string{"Contention (Zipfian skew) 0 0.9 2PL Calvin"},
+		},
+		{
+			link: "protocol=2pl&distribution=uniform&logic=client,node",
+			want: []string{"1 bars Transaction logic: Interactive client 1 bars Transaction logic: Stored procedure"},
+		},
+		{link: "protocol=to&distribution=uniform&clients=2,3&shards=1,2", want: []string{"Shards: 1 Clients 2 3 TO", "Shards: 2 Clients 2 3 TO"}},
+		{
+			link: "protocol=2pl&distribution=uniform&retry=fixed,immediate&think=1ms,2ms",
+			want: []string{"Think time 1ms 2ms 2PL (retry=fixed) 2PL (retry=immediate)"},
+		},
+		{link: "protocol=to&distribution=uniform,zipfian&theta=0.5,0.9", want: []string{"Zipfian keys Contention (Zipfian skew) 0.5 0.9 TO", "1 bars Uniform keys"}},
+		{link: "protocol=2pl,spanner&distribution=uniform&clock-skew=1ms,2ms", want: []string{"Clock skew 1ms 2ms 2PL Spanner"}},
+	} {
+		_, first, last := run(t, c.link+brief)
+		if diff := cmp.Diff(c.want, outline(&last.View)); diff != "" {
+			t.Errorf("%s: %s", c.link, diff)
+		}
+		if c.preview == nil {
+			c.preview = c.want
+		}
+		if diff := cmp.Diff(c.preview, outline(&first.View)); diff != "" {
+			t.Errorf("%s, before its runs: %s", c.link, diff)
+		}
+	}
+}
+
+// The links of a sweep together show exactly its runs on the first seed.
+func TestTimelineLinks(t *testing.T) {
+	for _, link := range []string{
+		"protocol=2pl,occ&distribution=zipfian&theta=0,0.9&seed=3,4",
+		"protocol=2pl,occ",
+		"protocol=2pl&distribution=uniform&param=2pl.victim=oldest,youngest&clients=2,3",
+		"protocol=2pl,spanner&distribution=uniform&clock-skew=1ms,2ms",
+		"protocol=2pl,to&distribution=uniform&clients=2,3&shards=1,2&together=clients,shards",
+	} {
+		_, _, last := run(t, link+brief)
+		p := last.View.Pages[0]
+		var links []string
+		for _, g := range p.Charts[0].Groups {
+			links = append(links, g.Timelines)
+			for _, b := range g.Bars {
+				links = append(links, b.Value.Timelines)
+			}
+		}
+		for _, line := range p.Charts[0].Lines {
+			for i, v := range line {
+				links = append(links, v.Timelines, p.Sweep.Points[i].Timelines)
+			}
+		}
+		got, want := map[string]bool{}, map[string]bool{}
+		for _, l := range slices.DeleteFunc(links, func(l string) bool { return l == "" }) {
+			for _, r := range inPool(t, l) {
+				got[r.Digest] = true
+			}
+		}
+		results := inPool(t, link+brief)
+		for _, r := range results {
+			if r.Setting("seed") == results[0].Setting("seed") {
+				want[r.Digest] = true
+			}
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: the links are %q: %s", link, links, diff)
+		}
+	}
+}
+
+func TestDefaultExperiment(t *testing.T) {
+	start, err := Start(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff([]string{"Contention (Zipfian skew) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
+		t.Error(diff)
+	}
+	first, _ := new(coordinator).start(t.Context(), startParams{start.Link}, nil)
+	if n := strings.Count(fmt.Sprint(first.Jobs), `"mode":"model"`); len(first.Jobs) != 45 || n != 43 {
+		t.Errorf("the model of Raft executes %d of %d runs: want all of 45 but the two that are replayed", n, len(first.Jobs))
+	}
+}
+
+func TestPeakLoad(t *testing.T) {
+	const link = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
+	c, first, last := run(t, link)
+	if !strings.HasPrefix(first.Stage, "Searching for peak load") {
+		t.Errorf("the first stage is %q", first.Stage)
+	}
+	results := inPool(t, link)
+	var want strings.Builder
+	if err := reports.WriteCSV(&want, results); err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(want.String(), c.mustDownload(t, "data.csv")); diff != "" {
+		t.Error(diff)
+	}
+	if made, _ := live.ParseLink(last.Link); made.Verdict(results) != live.Same {
+		t.Errorf("the digest of %s is not that of the reported runs", last.Link)
+	}
+	charts := last.View.Pages[0].Charts
+	if len(charts) != 6 || charts[0].SVG == "" {
+		t.Fatalf("got %d charts, beginning with %q: want two load curves and four metrics", len(charts), charts[0].Title)
+	}
+	if watched := runsOf(t, charts[2].Groups[0].Bars[0].Value.Timelines); len(watched) != 1 || watched[0].Clients != results[0].Peak.Clients {
+		t.Errorf("the timelines are not at the peak of %d clients", results[0].Peak.Clients)
+	}
+}
+
+func TestReproduction(t *testing.T) {
+	const link = "protocol=to&distribution=uniform" + brief
+	_, _, made := run(t, link)
+	if made.Reproduction != nil {
+		t.Errorf("a link without a digest got %q", made.Reproduction.Text)
+	}
+	for opened, want := range map[string]string{
+		made.Link:                         "match the link",
+		made.Link + "&clients=3":          "was edited",
+		link + "&version=0.4.0&digest=00": "from version 0.4.0",
+	} {
+		if _, _, last := run(t, opened); !strings.Contains(last.Reproduction.Text, want) {
+			t.Errorf("%s: got %q, want %q", opened, last.Reproduction.Text, want)
+		}
 	}
 }
 
 // A result's JSON has only the command line's text, and the downloads must keep that.
-func TestReferencesSurviveTheWorker(t *testing.T) {
-	const brief = "&distribution=uniform&replication=none&warmup=0s&requests=20"
+func TestFailedRun(t *testing.T) {
+	c, _, last := run(t, "protocol=2pl&distribution=uniform&max-virtual-time=1ms"+brief)
+	if want := webtext.Browser.Render(message.SettingValue("max-virtual-time", "1ms")); !strings.Contains(fmt.Sprint(last.View.Failures), want) {
+		t.Errorf("want %s in %v", want, last.View.Failures)
+	}
+	if got := *last.View.Checks; got != (remark{"1 of 1 run failed.", toneBad}) || !last.View.Pages[0].Charts[0].Groups[0].Bars[0].Value.Failed {
+		t.Errorf("the failure is not marked: %v", got)
+	}
+	if report := c.mustDownload(t, "report.html"); !strings.Contains(report, "--max-virtual-time") || strings.Contains(report, "“") {
+		t.Error("the report lacks the wording of the command line")
+	}
+}
+
+// The charts of a search offer files that exist, and its heading uses full names.
+func TestSearches(t *testing.T) {
+	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
-		"protocol=2pl&max-virtual-time=1ms" + brief: "reached “Virtual time limit: 1ms”",
-		"protocol=calvin&logic=client" + brief:      "stored procedures (“Transaction logic: Stored procedure”)",
-		"protocol=innodb" + brief:                   "MySQL: “Protocol parameters: server=mysql8”",
+		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control",
+		"command=sensitivity&protocol=2pl,occ&vary=clients": "Two-phase locking is ahead of optimistic concurrency control.",
 	} {
-		var coordinator Worker
-		var s step
-		var executed execution
-		ask(t, &coordinator, question{Ask: "start", Link: link}, &s)
-		ask(t, &Worker{}, question{Ask: "execute", Job: s.Jobs[0].Job}, &executed)
-		ask(t, &coordinator, question{Ask: "record", Results: map[int]string{0: executed.Result}}, &s)
-		if shown := fmt.Sprint(s.View.Summary, s.View.Notes); !strings.Contains(shown, want) {
-			t.Errorf("%s: want %q in %s", link, want, shown)
+		c, first, last := run(t, link+settings)
+		p := last.View.Pages[0]
+		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
+			t.Errorf("%s: got %q, want %q", link, shown, want)
 		}
-		var report file
-		ask(t, &coordinator, question{Ask: "download", File: "report.html"}, &report)
-		if len(report.Data) == 0 || strings.Contains(string(report.Data), "“") {
-			t.Errorf("%s: the report is empty, or has the wording of the web UI", link)
+		if csv := c.mustDownload(t, p.Charts[1].Files[0].Name+".csv"); strings.Count(csv, "\n") < 3 {
+			t.Errorf("%s: the chart's data is %q", link, csv)
 		}
 	}
 }
@@ -96,13 +323,34 @@ func TestRefusedExperiments(t *testing.T) {
 	for _, c := range []struct{ link, want string }{
 		{"protocol=2pl&seed=1..1001", "2000"},
 		{"command=tune&protocol=2pl&budget=many", `budget: "many" is not allowed`},
-		{"command=tune&protocol=2pl&budget=5", "“Budget”: 5 is too small"},
+		{"command=tune&protocol=2pl&budget=5", "budget: 5 is too small"},
 		{"command=tune&protocol=2pl&vary=clients", "clients cannot be tuned"},
-		{"command=sensitivity&protocol=2pl&metric=speed", "“Rank by”: "},
+		{"command=tune&protocol=2pl&clients=peak", "peak cannot be used with tune"},
+		{"protocol=2pl&clients=4&subject-to=p99<5ms", "peak"},
+		{"command=sensitivity&protocol=2pl&metric=speed", "metric: "},
 		{"command=sensitivity&protocol=2pl&budget=40", "budget is not allowed with command=sensitivity"},
 	} {
-		if got := ask(t, &Worker{}, question{Ask: "start", Link: c.link}, &step{}); !strings.Contains(got, c.want) {
-			t.Errorf("%s: got %q, want %q", c.link, got, c.want)
+		if _, err := new(coordinator).start(t.Context(), startParams{c.link}, nil); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s: got %v, want %q", c.link, err, c.want)
+		}
+	}
+}
+
+func TestHalfWidth(t *testing.T) {
+	for _, c := range []struct {
+		mean, half float64
+		unit       metric.Unit
+		want       string
+	}{
+		{459, 19.04, metric.Rate, "19"},
+		{22286, 2051, metric.Rate, "2,051"},
+		{0.336, 0.036, metric.Share, "3.6"},
+		{206e6, 70.6e6, metric.Time, "71"},
+		{1.5e9, 120e6, metric.Time, "0.12"},
+		{9.13e6, 4e3, metric.Time, "0.004"},
+	} {
+		if got := halfWidth(stats.Interval{Mean: c.mean, Half: c.half}, c.unit); got != c.want {
+			t.Errorf("%v ± %v: got %s, want %s", c.mean, c.half, got, c.want)
 		}
 	}
 }

@@ -3,8 +3,182 @@
 export type Start = StartData
 
 export type Methods = {
+	'experiment.start': {params: StartParams, result: Step}
+	'experiment.execute': {params: ExecuteParams, result: Execution}
+	'experiment.record': {params: RecordParams, result: Step}
+	'experiment.download': {params: DownloadParams, result: FileContent}
+}
+
+export interface Bar {
+	series: Series
+	value: Value
+	pale: boolean
+}
+
+export interface BarGroup {
+	label: string
+	timelines?: string
+	bars: Array<Bar>
+}
+
+export interface Block {
+	kind: string
+	text: string
+	rows: Array<Array<string>>
+	names?: number
+	prose?: number
+}
+
+export interface Chart {
+	title: string
+	unit: string
+	conclusion: string
+	footnotes: Array<string>
+	files: Array<ChartFile>
+	ticks: Array<Tick>
+	lines: Array<Array<Value>>
+	groups: Array<BarGroup>
+	svg: string
+}
+
+export interface ChartFile {
+	name: string
+	label: string
+}
+
+export interface Download {
+	name: string
+	label: string
+}
+
+export interface DownloadParams {
+	file: string
+}
+
+export interface ExecuteParams {
+	job: string
+}
+
+export interface Execution {
+	result: string
+}
+
+export interface FileContent {
+	data: string
+}
+
+export interface FinishedJob {
+	index: number
+	result: string
+}
+
+export interface Job {
+	index: number
+	job: string
+}
+
+export interface Mark {
+	at: number
+	low: number
+	high: number
+}
+
+export interface Page {
+	title: string
+	heading: string
+	caveats: Array<Block>
+	sweep?: SweepAxis
+	charts: Array<Chart>
+	blocks: Array<Block>
+	sections: Array<Section>
+}
+
+export interface Point {
+	at: number
+	label: string
+	tick: boolean
+	timelines?: string
+}
+
+export interface RecordParams {
+	results: Array<FinishedJob>
+}
+
+export interface Remark {
+	text: string
+	tone: string
+}
+
+export interface Section {
+	title: string
+	charts: Array<Chart>
+	blocks: Array<Block>
+	open: boolean
+}
+
+export interface Series {
+	title: string
+	short: string
+	style: Style
+	weak: boolean
 }
 
 export interface StartData {
-	
+	link: string
+	first: Step
+}
+
+export interface StartParams {
+	link: string
+}
+
+export interface Step {
+	jobs: Array<Job>
+	done: boolean
+	view: View
+	stage: string
+	count: string
+	fractionBefore: number
+	fractionPerJob: number
+	link: string
+	command: string
+	reproduction?: Remark
+}
+
+export interface Style {
+	colour: string
+	dash: string
+	marker: string
+}
+
+export interface SweepAxis {
+	title: string
+	points: Array<Point>
+	cursor: number
+	series: Array<Series>
+}
+
+export interface Tick {
+	at: number
+	label: string
+}
+
+export interface Value {
+	text: string
+	half: string
+	mark?: Mark
+	unsteady?: boolean
+	failed?: boolean
+	timelines?: string
+}
+
+export interface View {
+	pages: Array<Page>
+	method: string
+	checks?: Remark
+	failures: Array<Block>
+	files: Array<Download>
+	notes?: Array<string>
+	more_notes?: Array<string>
+	names_settings?: boolean
 }

@@ -1,9 +1,171 @@
+// The Experiment view: connects the form, the runs and the results.
+
+import {loadStart} from '../lib/catalog.js'
+import {download, panelShortcut, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
+import {ExperimentRunner} from '../lib/experiment.js'
+import {Link} from '../lib/link.js'
+import {Task, taskStatus} from '../lib/task.js'
+import {Form} from './form.js'
+import {Results} from './results.js'
+
+/** @import {Start, Step} from './api.js' */
+/** @import {Router, View} from '../main.js' */
+
+const settings = await loadStart('settings')
 
 /**
  * @param {HTMLElement} root
- * @returns {import('../main.js').View}
+ * @param {Start} start
+ * @param {Router} router
+ * @returns {View}
  */
-export function createView(root) {
-	return {open: () => render(root, h('main', {}, h('h1', {}, 'This view is under construction')))}
+export const createView = (root, start, router) => new ExperimentView(root, start, router)
+
+/**
+ * Returns what determines the runs of a link.
+ * @param {Link} link
+ */
+const settingsOf = link => String(link.without('view', 'chart', 'digest', 'version'))
+
+/**
+ * @param {string} label
+ * @param {() => void} onclick
+ */
+const linkButton = (label, onclick) => h('button', {type: 'button', class: 'link', onclick}, label)
+
+class ExperimentView {
+	#root
+	#start
+	#router
+	#runner = new ExperimentRunner()
+	#form = new Form({settings, onChange: () => this.#edit(), onRun: () => this.#submit()})
+	#results = new Results({onChange: () => this.#draw(), onDownload: file => this.#download(file)})
+	/** @type {Task<Step>} */
+	#experiment = new Task(() => this.#draw())
+	/** @type {Task<void>} */
+	#export = new Task(() => this.#draw())
+
+	#link = new Link() // the experiment that was last started, as the address has it
+	#settings = '' // of the form at that time
+	/** @type {Step | undefined} what is shown */
+	#step
+	#stepIsCurrent = false // it belongs to the experiment that was last started
+	#addressIsDraft = false // the current entry of the history has settings that have not been run
+
+	/**
+	 * @param {HTMLElement} root
+	 * @param {Start} start
+	 * @param {Router} router
+	 */
+	constructor(root, start, router) {
+		this.#root = root
+		this.#start = start
+		this.#router = router
+	}
+
+	/** @param {Link} link */
+	open(link) {
+		const isDefault = settingsOf(link.without('command')) === '' && ['', 'run'].includes(link.get('command'))
+		const opened = isDefault ? new Link(this.#start.link) : link.without('view', 'chart').with('command', link.get('command') || 'run')
+		this.#form.open(opened)
+		this.#addressIsDraft = false
+		this.#run(opened, isDefault ? this.#start.first : null)
+	}
+
+	get #edited() { return settingsOf(this.#form.link) !== this.#settings }
+
+	/** Records the form in the address. The first change adds an entry to the history, so that Back returns to the results. */
+	#edit() {
+		if (this.#edited && !this.#addressIsDraft) {
+			this.#addressIsDraft = true
+			this.#router.push(this.#form.link)
+		} else if (this.#addressIsDraft) {
+			this.#router.replace(this.#edited ? this.#form.link : this.#link)
+		}
+		this.#draw()
+	}
+
+	#submit() {
+		this.#edit()
+		this.#addressIsDraft = false
+		scrollTo(0, 0) // On a narrow screen, the results precede the form.
+		if (this.#edited) this.#run(this.#form.link)
+		else if (this.#experiment.state === 'done') toast('These results are up to date.')
+		else this.#run(this.#link)
+	}
+
+	/**
+	 * @param {Link} link
+	 * @param {Step | null} first what to show until the simulator has planned the runs
+	 */
+	#run(link, first = null) {
+		const continues = this.#stepIsCurrent && link === this.#link
+		this.#link = link
+		this.#settings = settingsOf(this.#form.link)
+		this.#stepIsCurrent = continues || first !== null
+		this.#step = first ?? this.#step
+		this.#router.replace(link)
+		this.#export.set(undefined)
+		this.#experiment.run(async options => {
+			const last = await this.#runner.run(String(link), step => this.#show(step), options)
+			options.signal.throwIfAborted()
+			this.#link = new Link(last.link)
+			if (!this.#addressIsDraft) this.#router.replace(this.#link)
+			this.#show(last)
+			return last
+		})
+	}
+
+	/** @param {Step} step */
+	#show(step) {
+		if (!this.#stepIsCurrent) this.#results.reset()
+		this.#step = step
+		this.#stepIsCurrent = true
+		this.#draw()
+	}
+
+	/** @param {string} file */
+	#download(file) {
+		this.#export.run(async ({signal, onProgress}) => {
+			onProgress({phase: 'run', fraction: 0})
+			const content = await this.#runner.file(file)
+			if (!signal.aborted) download(file, content)
+		})
+	}
+
+	#draw() {
+		const {state} = this.#experiment, edited = this.#edited
+		const step = this.#stepIsCurrent || state === 'running' ? this.#step : undefined
+		render(this.#root, h('div', {class: 'split'},
+			h('main', {'data-state': state},
+				panelShortcut('Settings'),
+				edited && step && h('p', {class: 'notice', role: 'status'},
+					'The settings have changed, so these results are out of date. ', linkButton('Run the new settings', () => this.#submit())),
+				this.#results.render(step, {stale: edited || !this.#stepIsCurrent, status: this.#status()}),
+				h('div', {class: 'export-status'}, taskStatus(this.#export, 'Preparing the file')),
+			),
+			// The next action after a change is to run it, even if the last experiment has not ended.
+			this.#form.render({running: state === 'running' && !edited, onStop: () => this.#experiment.cancel()}),
+		))
+	}
+
+	/** Shows the progress of the runs, or why they have ended early. */
+	#status() {
+		const task = this.#experiment, step = this.#stepIsCurrent ? this.#step : undefined
+		if (task.state === 'cancelled' && step && !step.done) {
+			return h('div', {class: 'status cancelled'},
+				h('span', {role: 'status'}, `Stopped: ${step.count}. Conclusions need all runs.`),
+				!this.#edited && linkButton('Continue', () => this.#submit()),
+			)
+		}
+		if (task.state === 'running' && task.progress?.phase === 'run' && step && !step.done) {
+			return h('div', {class: 'status running'},
+				h('span', {}, h('span', {role: 'status'}, step.stage), `: ${step.count}`),
+				h('progress', {'aria-label': step.stage, max: 1, value: task.progress.fraction}),
+				linkButton('Stop', () => task.cancel()),
+			)
+		}
+		return taskStatus(task, 'Planning the runs')
+	}
 }

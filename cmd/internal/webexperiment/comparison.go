@@ -1,0 +1,191 @@
+package webexperiment
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
+	"interleave/internal/render/summary"
+	"interleave/reports"
+	"interleave/reports/charts"
+	"interleave/reports/result"
+)
+
+// comparison makes the pages of a finished sweep.
+type comparison struct {
+	plotter
+	classes  []measure
+	exported []charts.Chart
+}
+
+// comparisonView shows the results of a sweep. exported has the figures that the command line writes for them.
+func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks) *view {
+	ranked := rank.Compare(rank.ByThroughput, results)
+	configurations, names := configurationsOf(ranked)
+	c := comparison{newPlotter(names, timelines), classMeasures(results[0]), exported}
+	c.cover(configurations, slices.Concat(mainMeasures, c.classes))
+
+	text := summary.Narrate(ranked, results, webtext.Browser)
+	details := section{Title: "Details", Blocks: slices.Concat(
+		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
+		titled("Summary", text.Headline),
+		titled("Starvation", text.Starved),
+	)}
+	v := &view{Method: method(configurations), Checks: checks(ranked), Failures: blocks("failure", text.Failures)}
+	for _, panel := range panelsOf(configurations) {
+		p := c.page(&panel)
+		p.Sections = append(p.Sections, details)
+		v.Pages = append(v.Pages, p)
+	}
+	v.AddResults(results)
+	if where, found := ranktext.LatencyBoundScope(ranked); found {
+		v.Add(message.Sprintf("At this load, the ranking%s reflects latency. To compare capacity, use %v.", where, message.SettingValue("clients", result.PeakLoad)))
+	}
+	return v
+}
+
+func configurationsOf(ranked *rank.Comparison) (all []*configuration, names []seriesName) {
+	protocols := runset.Protocols(ranked.Results)
+	asGiven := func(a, b rank.Variant) int {
+		return slices.Index(protocols, a.Runs[0].Protocol()) - slices.Index(protocols, b.Runs[0].Protocol())
+	}
+	for _, conf := range ranked.Configurations {
+		c := &configuration{values: conf.Values}
+		for _, v := range slices.SortedStableFunc(slices.Values(conf.Variants), asGiven) {
+			c.variants = append(c.variants, variant{id: v.ID, runs: v.Runs})
+			names = append(names, seriesName{v.ID, v.Runs[0].Protocol(), v.Details, !v.Serializable()})
+		}
+		all = append(all, c)
+	}
+	return all, names
+}
+
+// wording names settings as the form does.
+var wording = ranktext.Wording{Setting: func(setting, values string) string {
+	switch setting {
+	case "theta":
+		return "skew " + values
+	case "clients", "keys", "shards":
+		return prose.Counted(values, strings.TrimSuffix(setting, "s"))
+	default:
+		return "“" + webtext.SettingLabel(setting) + "” " + webtext.SettingValue(setting, values)
+	}
+}}
+
+// page concludes from the runs of the panel alone, so that each sentence is about the chart beside it.
+func (c *comparison) page(panel *panel) page {
+	p, runs := c.plotter.page(panel), panel.runs()
+	var conclusions []*rank.Conclusion
+	for i, m := range mainMeasures {
+		conclusion := rank.Conclude(m.by, runs)
+		conclusions = append(conclusions, conclusion)
+		p.Charts[i].Conclusion = strings.Join(ranktext.Strings(wording.Conclusion(conclusion)), " ")
+		p.Charts[i].Files = c.files(runs, m)
+	}
+	p.Heading = asHeading(wording.Overall(conclusions...).String())
+	writer := runtext.Writer{Set: runset.New(runs), Printer: prose.Printer{Wording: webtext.Browser}}
+	p.Caveats = blocks("text", slices.Concat(writer.Uncommitted(), ranktext.PeakCaveats(conclusions[0].Comparison))...)
+
+	if p.Sweep != nil {
+		p.Sweep.Cursor = widestSpread(panel.configurations)
+	}
+	p.Sections = []section{{Title: "Values", Blocks: table(c.valueTable(panel, conclusions))}}
+	if c.classes != nil {
+		byClass := section{Title: "By class of transaction"}
+		for _, m := range c.classes {
+			chart := c.chart(panel, m)
+			chart.Files = c.files(runs, m)
+			byClass.Charts = append(byClass.Charts, chart)
+		}
+		p.Sections = append(p.Sections, byClass)
+	}
+	c.addLoadCurves(&p, panel)
+	return p
+}
+
+// widestSpread returns the index of the configuration in which the throughputs differ most.
+func widestSpread(configurations []*configuration) (index int) {
+	widest := 0.0
+	for i, c := range configurations {
+		least, most := math.Inf(1), 0.0
+		for j := range c.variants {
+			if v, ok := throughput.of(&c.variants[j]); ok {
+				least, most = min(least, v.Mean), max(most, v.Mean)
+			}
+		}
+		if most-least > widest {
+			index, widest = i, most-least
+		}
+	}
+	return index
+}
+
+// valueTable has a row for each variant of each configuration, and a column for each main measure.
+func (c *comparison) valueTable(panel *panel, conclusions []*rank.Conclusion) *layout.Table {
+	t := &layout.Table{Heads: []string{"Protocol", throughput.title + " (txn/s)", abortRate.title, latency.title, starvation.title}, Names: 1}
+	for _, conf := range panel.configurations {
+		if title := conf.title(""); title != "" {
+			t.Add(title)
+		}
+		for _, v := range conf.variants {
+			row := []string{c.series.byID[v.id].Title}
+			for i, m := range mainMeasures {
+				cell := c.cell(panel, conf, v.id, m)
+				if isBest(conclusions[i], conf, v) {
+					cell = "best " + cell
+				}
+				row = append(row, cell)
+			}
+			t.Add(row...)
+		}
+	}
+	return t
+}
+
+// isBest reports whether v beats all others in its configuration. A conclusion on one panel has its own configurations,
+// so they are matched by their runs.
+func isBest(conclusion *rank.Conclusion, conf *configuration, v variant) bool {
+	same := func(a variant, b rank.Variant) bool {
+		return a.runs[0].RequestedCommand() == b.Runs[0].RequestedCommand()
+	}
+	foreign := func(b rank.Variant) bool {
+		return !slices.ContainsFunc(conf.variants, func(a variant) bool { return same(a, b) })
+	}
+	return slices.ContainsFunc(conclusion.Standings, func(s rank.Standing) bool {
+		return s.Best() != "" && same(v, s.Leaders[0]) && !slices.ContainsFunc(s.Variants, foreign)
+	})
+}
+
+// files returns the exported figures of a measure over the runs.
+func (c *comparison) files(runs []*reports.Result, m measure) (files []chartFile) {
+	for _, e := range c.figuresOf(runs, m.kind) {
+		if e.Of == m.class || e.Of == "" && m.class == metric.All {
+			files = append(files, chartFile{e.FileName(), e.Caption()})
+		}
+	}
+	return files
+}
+
+// figuresOf returns the exported figures of a kind that show any of the runs.
+func (c *comparison) figuresOf(runs []*reports.Result, kind string) (all []*charts.Chart) {
+	commands := map[string]bool{}
+	for _, r := range runs {
+		commands[r.RequestedCommand()] = true
+	}
+	shown := func(row charts.Row) bool { return len(row.Runs) > 0 && commands[row.Runs[0].RequestedCommand()] }
+	for i := range c.exported {
+		if e := &c.exported[i]; e.Kind == kind && slices.ContainsFunc(e.Data.Rows, shown) {
+			all = append(all, e)
+		}
+	}
+	return all
+}

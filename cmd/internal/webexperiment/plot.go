@@ -1,0 +1,137 @@
+package webexperiment
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/reports"
+)
+
+// plotter turns the panels of a sweep into pages.
+type plotter struct {
+	series    seriesSet
+	extents   map[measure]extent // shared by all panels, so that they can be compared
+	timelines *timelineLinks
+}
+
+func newPlotter(names []seriesName, timelines *timelineLinks) plotter {
+	return plotter{newSeriesSet(names), map[measure]extent{}, timelines}
+}
+
+// cover extends the axes to the values of the configurations.
+func (p *plotter) cover(configurations []*configuration, measures []measure) {
+	for _, m := range measures {
+		e := p.extents[m]
+		for _, c := range configurations {
+			for i := range c.variants {
+				if v, ok := m.of(&c.variants[i]); ok {
+					e.add(v)
+				}
+			}
+		}
+		p.extents[m] = e
+	}
+}
+
+// page returns the charts of the main measures, without any conclusion.
+func (p *plotter) page(panel *panel) page {
+	out := page{Title: panel.title}
+	if panel.axis != "" {
+		out.Sweep = panel.sweepAxis()
+		for _, id := range p.series.in(panel) {
+			out.Sweep.Series = append(out.Sweep.Series, p.series.byID[id])
+		}
+		for i, c := range panel.configurations {
+			out.Sweep.Points[i].Timelines = p.timelines.ofConfiguration(c)
+		}
+	}
+	for _, m := range mainMeasures {
+		out.Charts = append(out.Charts, p.chart(panel, m))
+	}
+	return out
+}
+
+func (p *plotter) scale(panel *panel, m measure) valueScale {
+	return newValueScale(p.extents[m], m.definition.Unit, m.definition.FormatCell, panel.axis != "")
+}
+
+func (p *plotter) chart(panel *panel, m measure) chart {
+	scale := p.scale(panel, m)
+	c := chart{Title: m.title, Unit: m.unitOver(panel.runs()), Ticks: scale.ticks(), Footnotes: p.footnotes(panel)}
+	if scale.Logarithmic {
+		c.Unit += ", log scale"
+	}
+	if panel.axis != "" {
+		for _, id := range p.series.in(panel) {
+			var line []value
+			for _, conf := range panel.configurations {
+				line = append(line, p.value(conf, id, m, scale))
+			}
+			c.Lines = append(c.Lines, line)
+		}
+		return c
+	}
+	for _, conf := range panel.configurations {
+		group := barGroup{Label: conf.title(""), Timelines: p.timelines.ofConfiguration(conf)}
+		for _, v := range conf.variants {
+			s := p.series.byID[v.id]
+			group.Bars = append(group.Bars, bar{Series: s, Value: p.value(conf, v.id, m, scale), Pale: s.Weak})
+		}
+		c.Groups = append(c.Groups, group)
+	}
+	return c
+}
+
+func (p *plotter) value(c *configuration, id string, m measure, scale valueScale) value {
+	v := c.variant(id)
+	switch {
+	case v == nil:
+		return value{Text: "–"}
+	case len(v.runs) == 0:
+		return value{Text: "…"}
+	}
+	out := value{Text: "–"}
+	if mean, ok := m.of(v); ok {
+		out = scale.value(mean)
+		if out.Unsteady = isUnsteady(*v); out.Unsteady {
+			out.Text = reports.Doubt + out.Text
+		}
+	}
+	if out.Failed = hasFailed(*v); out.Failed {
+		out.Half = "failed"
+	}
+	if p.timelines.bySeries(c) {
+		out.Timelines = p.timelines.ofRun(v.runs[0])
+	}
+	return out
+}
+
+func isUnsteady(v variant) bool { return !v.missing && runset.NotSteady(v.runs) }
+
+func hasFailed(v variant) bool {
+	return slices.ContainsFunc(v.runs, func(r *reports.Result) bool { return r.Verdict.Failed() })
+}
+
+// footnotes explains the symbols of a panel's charts.
+func (p *plotter) footnotes(panel *panel) (notes []string) {
+	note := func(text string, applies func(variant) bool) {
+		if slices.ContainsFunc(panel.configurations, func(c *configuration) bool { return slices.ContainsFunc(c.variants, applies) }) {
+			notes = append(notes, text)
+		}
+	}
+	note("* weaker than serializable", func(v variant) bool { return p.series.byID[v.id].Weak })
+	note(reports.Doubt+" too short or not in steady state", isUnsteady)
+	note("× a run failed", func(v variant) bool { return panel.axis != "" && hasFailed(v) })
+	note("Each value is at its own peak load", func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
+	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {
+		notes = append(notes, "A name links to its timelines")
+	}
+	return notes
+}
+
+// cell returns a value with its interval as text.
+func (p *plotter) cell(panel *panel, c *configuration, id string, m measure) string {
+	v := p.value(c, id, m, p.scale(panel, m))
+	return strings.TrimSpace(v.Text + " " + v.Half)
+}

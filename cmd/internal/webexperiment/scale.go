@@ -1,0 +1,145 @@
+package webexperiment
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/units"
+	"interleave/reports/draw"
+)
+
+// wideRange is the ratio of the highest value to the lowest from which an axis is logarithmic.
+const wideRange = 8
+
+// extent is the range of values that an axis must cover. The zero value is empty.
+type extent struct {
+	lowest, highest float64 // of the positive means
+	least, most     float64 // of their confidence intervals
+}
+
+func (e *extent) add(v stats.Interval) {
+	if v.Mean <= 0 {
+		return
+	}
+	// An interval can extend below 0, which a logarithmic axis cannot show.
+	low, high := max(v.Mean-max(v.Half, 0), v.Mean/2), v.Mean+max(v.Half, 0)
+	if e.most == 0 {
+		e.lowest, e.least = v.Mean, low
+	}
+	*e = extent{min(e.lowest, v.Mean), max(e.highest, v.Mean), min(e.least, low), max(e.most, high)}
+}
+
+// valueScale is the axis of a metric's values.
+type valueScale struct {
+	*draw.Scale
+	unit   metric.Unit
+	format func(float64) string
+}
+
+// newValueScale returns a scale from 0. Only lines can have a logarithmic one instead, and only for times.
+func newValueScale(e extent, unit metric.Unit, format func(float64) string, lines bool) valueScale {
+	const steps, maxLogTicks, smallestShare = 5, 6, 0.01
+	s := valueScale{draw.UpTo(e.most, steps, 0, 1), unit, format}
+	switch {
+	case unit == metric.Share:
+		s.Scale = draw.UpTo(min(max(e.most, smallestShare), 1), steps, 0, 1)
+	case e.most == 0:
+		s.Marks = []float64{0}
+	case unit == metric.Time && lines && e.highest > wideRange*e.lowest:
+		if s.Scale = draw.ByFactors(e.least, e.most, 0, 1); len(s.Marks) > maxLogTicks {
+			s.Marks = slices.DeleteFunc(s.Marks, func(v float64) bool { return !isPowerOfTen(v) })
+		}
+	}
+	return s
+}
+
+func isPowerOfTen(v float64) bool { return math.Abs(math.Log10(v)-math.Round(math.Log10(v))) < 1e-6 }
+
+func (s valueScale) ticks() (all []tick) {
+	for _, v := range s.Marks {
+		all = append(all, tick{s.position(v), tickLabel(v, s.unit)})
+	}
+	return all
+}
+
+// position is precise to a fraction of a pixel.
+func (s valueScale) position(v float64) float64 { return math.Round(1e4*s.At(v)) / 1e4 }
+
+func (s valueScale) value(v stats.Interval) value {
+	half := max(v.Half, 0)
+	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), s.position(v.Mean - half), s.position(v.Mean + half)}}
+	if v.Half != stats.NoInterval {
+		out.Half = "±" + halfWidth(v, s.unit)
+	}
+	return out
+}
+
+// halfWidth formats the half-width of an interval to follow its mean: in the same unit, which it omits, and with as
+// many decimals.
+func halfWidth(v stats.Interval, unit metric.Unit) string {
+	if unit == metric.Share {
+		return strings.TrimSuffix(units.Percent(v.Half), "%")
+	}
+	perUnit := 1.0
+	for unit == metric.Time && v.Mean >= 1000*perUnit && perUnit < 1e9 {
+		perUnit *= 1000
+	}
+	switch mean, half := v.Mean/perUnit, v.Half/perUnit; {
+	case mean >= 100 && half >= 1:
+		return units.Count(uint64(math.Round(half)))
+	case mean >= 10 && half >= 0.1:
+		return strconv.FormatFloat(half, 'f', 1, 64)
+	case half >= 0.01 || half == 0:
+		return strconv.FormatFloat(half, 'f', 2, 64)
+	default:
+		return strconv.FormatFloat(half, 'g', 1, 64)
+	}
+}
+
+// tickLabel formats a round value without trailing zeros.
+func tickLabel(v float64, unit metric.Unit) string {
+	number := func(x float64) string { return strconv.FormatFloat(x, 'g', 6, 64) }
+	switch {
+	case unit == metric.Share:
+		return number(100*v) + "%"
+	case v == 0:
+		return "0"
+	case unit == metric.Time && v >= 1e9-1:
+		return number(v/1e9) + " s"
+	case unit == metric.Time && v >= 1e6-1:
+		return number(v/1e6) + " ms"
+	case unit == metric.Time:
+		return number(v/1e3) + " µs"
+	case v >= 1e6:
+		return number(v/1e6) + " M"
+	case v >= 1000:
+		return units.Count(uint64(math.Round(v)))
+	default:
+		return number(v)
+	}
+}
+
+// placePoints positions the values of a swept setting, which are ascending. The axis is logarithmic if they would crowd
+// at the low end of a linear one, and the setting allows it.
+func placePoints(xs []float64, labels []string, mayBeLogarithmic bool) []point {
+	const characterWidth = 7.0 / 270 // as a fraction of the narrowest axis
+	from, to := xs[0], xs[len(xs)-1]
+	crowded := from > 0 && to >= wideRange*from && stats.Median(xs)-from < (to-from)/3
+	s := valueScale{Scale: &draw.Scale{From: from, To: to, End: 1, Logarithmic: mayBeLogarithmic && crowded}}
+	var points []point
+	free := math.Inf(-1) // where the last label ends
+	for i, x := range xs {
+		p := point{At: s.position(x), Label: labels[i]}
+		half := characterWidth * float64(utf8.RuneCountInString(p.Label)+1) / 2
+		if p.Tick = p.At-half >= free; p.Tick {
+			free = p.At + half
+		}
+		points = append(points, p)
+	}
+	return points
+}

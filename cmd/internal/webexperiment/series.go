@@ -1,0 +1,83 @@
+package webexperiment
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/render/label"
+	"interleave/internal/render/seriesstyle"
+)
+
+// seriesName identifies a protocol with its parts and parameters.
+type seriesName struct {
+	id       string // as the exported figures have it, so that both choose the same style
+	protocol string
+	details  []string
+	weak     bool
+}
+
+// nameOf splits a label such as "2pl commit=staged", which begins with a protocol.
+func nameOf(id string) seriesName {
+	words := strings.Fields(id)
+	return seriesName{id: id, protocol: words[0], details: words[1:]}
+}
+
+// inSentence returns the full name, as in "two-phase locking (victim=oldest)".
+func (n seriesName) inSentence() string { return n.withDetails(label.ProtocolName(n.protocol)) }
+
+func (n seriesName) withDetails(name string) string {
+	if len(n.details) == 0 {
+		return name
+	}
+	return name + " (" + strings.Join(n.details, ", ") + ")"
+}
+
+// acronyms are the protocols whose registered names are read in capitals.
+var acronyms = []string{"2pl", "to", "occ", "mvto", "mv2pl", "si", "ssi", "rc"}
+
+// short returns a name that fits in the readout of a narrow chart.
+func (n seriesName) short() string {
+	title := label.ProtocolTitle(n.protocol)
+	switch {
+	case slices.Contains(acronyms, n.protocol):
+		return n.withDetails(strings.ToUpper(n.protocol))
+	case strings.Contains(title, " "):
+		return n.withDetails(n.protocol)
+	default:
+		return n.withDetails(title)
+	}
+}
+
+// seriesSet has the series of an experiment.
+type seriesSet struct {
+	ids  []string // in order of first appearance
+	byID map[string]series
+}
+
+// newSeriesSet ignores repeated names.
+func newSeriesSet(names []seriesName) seriesSet {
+	protocolOf := map[string]string{}
+	for _, n := range names {
+		protocolOf[n.id] = n.protocol
+	}
+	styles, set := seriesstyle.Assign(protocolOf), seriesSet{byID: map[string]series{}}
+	for _, n := range names {
+		if _, known := set.byID[n.id]; known {
+			continue
+		}
+		s := series{Title: n.withDetails(label.ProtocolTitle(n.protocol)), Short: n.short(), Style: webtext.NewStyle(styles[n.id]), Weak: n.weak}
+		if n.weak {
+			s.Title, s.Short = s.Title+" *", s.Short+" *"
+		}
+		set.ids, set.byID[n.id] = append(set.ids, n.id), s
+	}
+	return set
+}
+
+// in returns the series that have a variant in the panel.
+func (s seriesSet) in(p *panel) []string {
+	return slices.DeleteFunc(slices.Clone(s.ids), func(id string) bool {
+		return !slices.ContainsFunc(p.configurations, func(c *configuration) bool { return c.variant(id) != nil })
+	})
+}

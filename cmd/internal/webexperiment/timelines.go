@@ -1,0 +1,113 @@
+package webexperiment
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/cmd/internal/weblink"
+	"interleave/cmd/live"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// timelineLinks makes the links to Watch for the runs of a sweep. They show the first seed.
+type timelineLinks struct {
+	settings []weblink.Field // of the sweep
+	runs     []spec.Run
+	swept    []string // the settings that a link must narrow down
+	// listed says that the sweep selects among the combinations of its settings, so that only an index identifies a run.
+	listed bool
+	index  map[string]int // of each finished run, by its command
+}
+
+func newTimelineLinks(s *spec.Spec, runs []spec.Run) *timelineLinks {
+	l := &timelineLinks{runs: runs, listed: s.Texts("together") != nil || s.Texts("rows") != nil, index: map[string]int{}}
+	for _, setting := range live.LinkTo(s).Settings {
+		l.settings = append(l.settings, weblink.Field(setting))
+	}
+	for _, name := range spec.RunSettings() {
+		given := s.Texts(name) != nil || name == "distribution" // whose default is a list
+		if given && slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Get(name) != runs[0].Get(name) }) {
+			l.swept = append(l.swept, name)
+		}
+	}
+	return l
+}
+
+// record notes the results, which are in the order of the runs and may be nil.
+func (l *timelineLinks) record(results []*reports.Result) {
+	for i, r := range results {
+		if r != nil {
+			l.index[r.RequestedCommand()] = i
+		}
+	}
+}
+
+// bySeries reports whether each variant of a configuration needs a link of its own. At peak load, their clients differ.
+func (l *timelineLinks) bySeries(c *configuration) bool {
+	return l.listed || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
+}
+
+// ofConfiguration returns "" unless the variants share a link, and each has a finished run.
+func (l *timelineLinks) ofConfiguration(c *configuration) string {
+	if l.bySeries(c) || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) == 0 }) {
+		return ""
+	}
+	var runs []*spec.Run
+	for _, v := range c.variants {
+		runs = append(runs, &l.runs[l.index[v.runs[0].RequestedCommand()]])
+	}
+	return weblink.Format(l.narrow(runs))
+}
+
+// ofRun returns "" if no link can describe the run.
+func (l *timelineLinks) ofRun(r *reports.Result) string {
+	i := l.index[r.RequestedCommand()]
+	switch {
+	case l.listed && r.Peak != nil:
+		return ""
+	case l.listed:
+		return weblink.Format(with(l.settings, "point", strconv.Itoa(i)))
+	case r.Peak != nil:
+		return weblink.Format(with(with(l.narrow([]*spec.Run{&l.runs[i]}), "subject-to"), "clients", r.Clients()))
+	default:
+		return weblink.Format(l.narrow([]*spec.Run{&l.runs[i]}))
+	}
+}
+
+// narrow returns the settings of the sweep, with a single value for each swept one on which the runs agree.
+func (l *timelineLinks) narrow(runs []*spec.Run) []weblink.Field {
+	fields := l.settings
+	for _, name := range l.swept {
+		var values []string
+		for _, r := range runs {
+			if r.Uses(name) && !slices.Contains(values, r.Get(name)) {
+				values = append(values, r.Get(name))
+			}
+		}
+		switch {
+		case name == "seed":
+			fields = with(fields, name, l.runs[0].Get(name))
+		case len(values) <= 1:
+			fields = with(fields, name, strings.Split(strings.Join(values, ""), "\n")...) // A parameter has a line of its own.
+		}
+	}
+	if runs[0].PoolsSeeds() { // A single seed would otherwise get a longer run.
+		fields = with(fields, "run-length", runs[0].RunLength)
+	}
+	if !slices.ContainsFunc(runs, func(r *spec.Run) bool { return r.Replication != "raft" || !sim.HasExactModel(r) }) {
+		fields = with(fields, "replication", "quorum") // It gives the same timelines in a fraction of the time.
+	}
+	return fields
+}
+
+// with returns a copy of fields that has other values of one field.
+func with(fields []weblink.Field, name string, values ...string) []weblink.Field {
+	fields = slices.DeleteFunc(slices.Clone(fields), func(f weblink.Field) bool { return f.Name == name })
+	for _, v := range values {
+		fields = append(fields, weblink.Field{Name: name, Value: v})
+	}
+	return fields
+}

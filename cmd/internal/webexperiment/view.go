@@ -1,0 +1,203 @@
+package webexperiment
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
+	"interleave/reports/charts"
+	"interleave/reports/draw"
+)
+
+// view is what the page shows of an experiment of any kind.
+type view struct {
+	Pages    []page     `json:"pages"`  // at least one; the user sees one at a time
+	Method   string     `json:"method"` // how the values were measured
+	Checks   *remark    `json:"checks,omitzero"`
+	Failures []block    `json:"failures"`
+	Files    []download `json:"files"` // that cover the whole experiment
+	webtext.NoteList
+}
+
+// page has the charts of the configurations that can be shown together.
+type page struct {
+	Title    string     `json:"title"`   // the settings that distinguish it from the other pages
+	Heading  string     `json:"heading"` // the conclusion, once all runs have finished
+	Caveats  []block    `json:"caveats"` // on the heading
+	Sweep    *sweepAxis `json:"sweep,omitzero"`
+	Charts   []chart    `json:"charts"`
+	Blocks   []block    `json:"blocks"`
+	Sections []section  `json:"sections"`
+}
+
+// section is a part of a page that is folded away at first.
+type section struct {
+	Title  string  `json:"title"`
+	Charts []chart `json:"charts"`
+	Blocks []block `json:"blocks"`
+	Open   bool    `json:"open"` // it is unfolded instead
+}
+
+// remark is a sentence on whether the results can be trusted.
+type remark struct {
+	Text string `json:"text"`
+	Tone tone   `json:"tone"`
+}
+
+// tone is a CSS class.
+type tone string
+
+const (
+	toneGood    tone = "good"
+	toneNeutral tone = "muted"
+	toneBad     tone = "bad"
+)
+
+// download is a file, with the name and the bytes that the command line writes.
+type download struct {
+	Name  string `json:"name"`
+	Label string `json:"label"`
+}
+
+// chart has either Lines, Groups or an SVG. A position is a fraction of an axis, from 0 to 1.
+type chart struct {
+	Title      string      `json:"title"`
+	Unit       string      `json:"unit"`
+	Conclusion string      `json:"conclusion"`
+	Footnotes  []string    `json:"footnotes"`
+	Files      []chartFile `json:"files"`
+
+	Ticks  []tick     `json:"ticks"` // of the values
+	Lines  [][]value  `json:"lines"` // by the series and the point of the page's sweepAxis
+	Groups []barGroup `json:"groups"`
+	SVG    string     `json:"svg"` // an exported figure, with its title, legend and footnotes
+}
+
+// chartFile is an exported figure, which can be downloaded as SVG, PDF and CSV.
+type chartFile struct {
+	Name  string `json:"name"`  // without an extension
+	Label string `json:"label"` // distinguishes it from the other figures of a chart
+}
+
+// sweepAxis is the horizontal axis and the series that the line charts of a page share.
+type sweepAxis struct {
+	Title  string   `json:"title"`
+	Points []point  `json:"points"`
+	Cursor int      `json:"cursor"` // the point to select first, or -1
+	Series []series `json:"series"`
+}
+
+// point is one value of the swept setting.
+type point struct {
+	At        float64 `json:"at"`
+	Label     string  `json:"label"`
+	Tick      bool    `json:"tick"`                // the axis has room for the label
+	Timelines string  `json:"timelines,omitempty"` // a link of Watch
+}
+
+// series is a protocol, with its parts and parameters if they vary.
+type series struct {
+	Title string        `json:"title"`
+	Short string        `json:"short"`
+	Style webtext.Style `json:"style"`
+	Weak  bool          `json:"weak"` // it guarantees less than serializability
+}
+
+type tick struct {
+	At    float64 `json:"at"`
+	Label string  `json:"label"`
+}
+
+// value is a mean with its confidence interval.
+type value struct {
+	Text      string `json:"text"`
+	Half      string `json:"half"`          // the half-width of the interval, or "" if there is none
+	Mark      *mark  `json:"mark,omitzero"` // nil if there is nothing to draw
+	Unsteady  bool   `json:"unsteady,omitempty"`
+	Failed    bool   `json:"failed,omitempty"`
+	Timelines string `json:"timelines,omitempty"` // a link of Watch, if its point or group has none
+}
+
+// mark has the positions of a mean and of the ends of its interval.
+type mark struct {
+	At   float64 `json:"at"`
+	Low  float64 `json:"low"`
+	High float64 `json:"high"`
+}
+
+type barGroup struct {
+	Label     string `json:"label"`
+	Timelines string `json:"timelines,omitempty"` // a link of Watch
+	Bars      []bar  `json:"bars"`
+}
+
+type bar struct {
+	Series series `json:"series"`
+	Value  value  `json:"value"`
+	Pale   bool   `json:"pale"`
+}
+
+// block is a heading, a paragraph, a failure, a command or a table. In its text, names are in backquotes.
+type block struct {
+	Kind string     `json:"kind"`
+	Text string     `json:"text"`
+	Rows [][]string `json:"rows"` // of a table, beginning with its headings; a row of one cell is a subheading
+	// Names and Prose are the numbers of a table's first and last columns that have text rather than numbers.
+	Names int `json:"names,omitempty"`
+	Prose int `json:"prose,omitempty"`
+}
+
+// blocks returns a block of the given kind for each text that is not empty.
+func blocks(kind string, texts ...string) (all []block) {
+	for _, text := range texts {
+		if text != "" {
+			all = append(all, block{Kind: kind, Text: text})
+		}
+	}
+	return all
+}
+
+// titled returns paragraphs under a heading, unless there are none.
+func titled(heading string, texts []string) []block {
+	if len(texts) == 0 {
+		return nil
+	}
+	return append(blocks("heading", heading), blocks("text", texts...)...)
+}
+
+// table returns a block for t, unless it is empty.
+func table(t *layout.Table) []block {
+	if t == nil || len(t.Rows) == 0 {
+		return nil
+	}
+	rows := append([][]string{slices.Clone(t.Heads)}, t.Rows...)
+	for i, head := range rows[0] {
+		rows[0][i] = sentenceCase(head)
+	}
+	for i, row := range rows {
+		if len(row) == 1 {
+			rows[i] = []string{sentenceCase(row[0])}
+		}
+	}
+	return []block{{Kind: "table", Rows: rows, Names: t.Names, Prose: t.Prose}}
+}
+
+// figure returns a chart that shows an exported figure as it is.
+func figure(c *charts.Chart, title string) chart {
+	canvas, height := c.Alone()
+	return chart{Title: title, SVG: canvas.SVG(draw.Width, height, c.Label()), Files: []chartFile{{Name: c.FileName()}}}
+}
+
+// asHeading removes the full stop of a sentence.
+func asHeading(sentence string) string { return strings.TrimSuffix(sentence, ".") }
+
+// sentenceCase capitalizes a text, unless it begins with a word that is always in lower case, such as p99.
+func sentenceCase(text string) string {
+	if text == "" || strings.HasPrefix(text, "etcd") || len(text) > 1 && unicode.IsDigit(rune(text[1])) {
+		return text
+	}
+	return prose.Capitalized(text)
+}

@@ -1,0 +1,153 @@
+//go:build slow && unix
+
+package site
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"interleave/internal/testutil/browser"
+)
+
+// experimentDone is true once the Experiment view shows complete results that belong to its form.
+const experimentDone = "document.querySelector('.experiment main[data-state=done] .results:not(.stale)') != null"
+
+// openExperiment follows a link, and waits for its results.
+func openExperiment(p *browser.Page, link, inCommand string) {
+	visit(p, link)
+	p.Wait(experimentDone + " && " + shows(".sections > .command", inCommand))
+}
+
+// experimentCLI executes the commands that the Experiment view shows.
+type experimentCLI struct {
+	t   *testing.T
+	bin string
+}
+
+func newExperimentCLI(t *testing.T) experimentCLI {
+	bin := t.TempDir()
+	if out, err := exec.Command("go", "build", "-o", bin, "interleave/cmd/simulate").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return experimentCLI{t, bin}
+}
+
+// run executes a shell command in an empty directory, and returns that directory and the output.
+func (c experimentCLI) run(command string) (dir, output string) {
+	c.t.Helper()
+	sh := exec.Command("sh", "-c", command)
+	sh.Dir, sh.Env = c.t.TempDir(), append(os.Environ(), "PATH="+c.bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	out, err := sh.CombinedOutput()
+	if err != nil {
+		c.t.Fatalf("%s: %v\n%s", command, err, out)
+	}
+	return sh.Dir, string(out)
+}
+
+// expectDownloads executes the command of the page with further flags. The page's downloads must have the same bytes as
+// the files that it writes.
+func (c experimentCLI) expectDownloads(p *browser.Page, flags string, files ...string) {
+	c.t.Helper()
+	dir, _ := c.run(p.Text(".sections > .command code") + " " + flags)
+	for _, file := range files {
+		want, err := os.ReadFile(filepath.Join(dir, file))
+		if err != nil {
+			c.t.Fatal(err)
+		}
+		name := filepath.Base(file)
+		button := "[data-file='" + name + "']"
+		p.Click(".menu:has(" + button + ") > summary")
+		if got := p.Download(button, name); got != string(want) {
+			c.t.Errorf("%s differs from the command's:\ngot  %.500q\nwant %.500q", name, got, want)
+		}
+	}
+}
+
+// expectLink checks that the command line reproduces the page's link.
+func (c experimentCLI) expectLink(p *browser.Page) {
+	c.t.Helper()
+	var link string
+	p.Eval("location.href", &link)
+	if _, out := c.run("simulate run --link '" + link + "'"); !strings.Contains(out, "results match the link") {
+		c.t.Errorf("the command does not confirm %s:\n%s", link, out)
+	}
+}
+
+// The course assignment, with shortened runs: compare three protocols as contention varies, sweep and tune the backoff,
+// and hand in the graphs. Peak load and the test of a ranking share its browser.
+func TestExperimentAssignment(t *testing.T) {
+	t.Parallel()
+	cli := newExperimentCLI(t)
+	p := open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
+	p.Wait(experimentDone + " && " + shows(".method", "All 12 runs passed"))
+	p.Wait("[...document.querySelectorAll('.conclusion')].filter(e => e.textContent.endsWith('.') && !e.matches('.pending')).length == 4")
+	audit(t, p)
+	const throughput = "figures/throughput-zipfian-keys"
+	cli.expectDownloads(p, "--out .", throughput+".svg", throughput+".pdf", "figures/latency-zipfian-keys.csv", "data.csv", "spec.yaml", "report.html")
+	cli.expectLink(p)
+
+	// One cursor moves in all four charts.
+	cursorAt := func(theta string) string {
+		return "document.querySelectorAll('.readout p a[href*=\"theta=" + theta + "&\"]').length == 4"
+	}
+	p.Eval("document.querySelector('.plot [role=slider]').focus()", nil)
+	p.Press("Home")
+	p.Wait(cursorAt("0"))
+	p.Press("ArrowRight")
+	p.Wait(cursorAt("0.9"))
+
+	// A change marks the results as stale, and Back returns to them.
+	p.Click(".panel input[type=checkbox]:checked")
+	p.Wait(shows(".notice", "out of date") + " && document.querySelector('.results.stale') != null")
+	p.Click("#form-run")
+	p.Wait(experimentDone + " && " + shows(".method", "All 8 runs passed"))
+	p.Eval("history.back()", nil)
+	p.Wait(experimentDone + " && " + shows(".method", "All 12 runs passed") + " && " + shows(".method", "match the link"))
+
+	const small = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
+	p.Resize(390, 664)
+	openExperiment(p, "command=tune&protocol=occ&vary=backoff,backoff-max&budget=40"+small, "simulate tune")
+	p.Wait(shows("h1", "Tuning") + " && document.documentElement.scrollWidth <= innerWidth")
+	audit(t, p)
+	cli.expectDownloads(p, "--figures . --html report.html", "tuned-throughput.csv", "tuned-throughput.pdf", "report.html")
+
+	openExperiment(p, "command=sensitivity&protocol=2pl,occ&vary=clients"+small, "simulate sensitivity")
+	p.Wait(shows("h1", "The ranking") + " && document.documentElement.scrollWidth <= innerWidth")
+	audit(t, p)
+	cli.expectDownloads(p, "--figures . --html report.html", "sensitivity-throughput.svg", "report.html")
+
+	const peak = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
+	openExperiment(p, "command=run&"+peak, "--clients peak")
+	p.Wait("document.querySelector('.chart h2').textContent == 'Load curve'")
+	audit(t, p)
+	cli.expectDownloads(p, "--out .", "figures/load-curve-p99.svg", "data.csv")
+	cli.expectLink(p)
+}
+
+func TestExperimentReleasedLinkAndStop(t *testing.T) {
+	t.Parallel()
+	// Release 0.4.0 printed this link. It has no command, and opens as a chart because it sweeps a number.
+	p := open(t, "protocol=2pl,occ&distribution=uniform&clients=2,4&replication=none&requests=50&version=0.4.0&digest=4dda05bdb147d73f")
+	p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+
+	visit(p, "command=run&protocol=occ&clients=many")
+	p.Wait(shows(".head .status.failed", `"many" is not allowed`) + " && document.querySelector('.results') == null")
+
+	// The last run does not end. The others stay on the charts, but nothing is concluded from them.
+	const twoPoints = "document.querySelectorAll('.chart:first-child .dot').length == 2 && document.querySelectorAll('.conclusion.pending').length == 4"
+	visit(p, "command=run&protocol=occ&distribution=uniform&replication=none&requests=50,100,100000000")
+	p.Wait(shows(".head .status", "2 of 3 runs finished") + " && " + twoPoints)
+	p.Click(".head .status button")
+	p.Wait(shows(".head .status", "Stopped: 2 of 3") + " && " + twoPoints)
+	audit(t, p)
+	p.Eval(`new MutationObserver(() => {
+		window.firstCount ??= document.querySelector('.head .running')?.textContent.match(/\d of 3/)?.[0]
+	}).observe(document.querySelector('.head'), {subtree: true, childList: true, characterData: true})`, nil)
+	p.Click(".head .status button")
+	p.Wait("window.firstCount == '2 of 3'")
+	p.Click(".head .status button")
+	p.Wait(shows(".head .status", "Stopped"))
+}

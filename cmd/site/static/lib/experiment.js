@@ -1,0 +1,101 @@
+// Executes experiments. Package webexperiment plans them and analyses their results; this module only passes jobs and
+// results between the workers.
+
+import {Simulator} from './simulator.js'
+import {WorkerPool} from './workerpool.js'
+
+/** @import {FinishedJob, Methods, Step} from '../experiment/api.js' */
+/** @import {CallOptions} from './simulator.js' */
+
+const redrawIntervalMs = 300
+const maxCachedResults = 2000
+
+/** ExperimentRunner executes one experiment at a time, and keeps the files of the last one. */
+export class ExperimentRunner {
+	/** @type {Simulator<Methods>} Its calls take no signal, because cancelling one would discard its state. */
+	#coordinator = new Simulator('full')
+	/** @type {Map<string, string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
+	#cache = new Map()
+
+	/**
+	 * Executes the experiment of a link, and returns its last step.
+	 * @param {string} link
+	 * @param {(step: Step) => void} onStep receives the earlier steps
+	 * @param {Required<CallOptions>} options
+	 */
+	async run(link, onStep, {signal, onProgress}) {
+		/** @type {WorkerPool<Methods>} */
+		const pool = new WorkerPool('full')
+		signal.addEventListener('abort', () => pool.close())
+		try {
+			let step = await this.#coordinator.call('experiment.start', {link}, {onProgress})
+			while (!step.done) {
+				signal.throwIfAborted()
+				// A batch that is in the cache is done at once, and showing its start would only flicker.
+				if (!step.jobs.some(({job}) => this.#cache.has(job))) onStep(step)
+				step = await this.#runBatch(step, pool, onStep, {signal, onProgress})
+			}
+			return step
+		} finally {
+			pool.close()
+		}
+	}
+
+	/**
+	 * Returns the step that follows a batch.
+	 * @param {Step} first
+	 * @param {WorkerPool<Methods>} pool
+	 * @param {(step: Step) => void} onStep
+	 * @param {Required<CallOptions>} options
+	 */
+	async #runBatch({jobs, fractionBefore, fractionPerJob}, pool, onStep, {signal, onProgress}) {
+		/** @type {FinishedJob[]} results that the coordinator has not received yet */
+		const unsent = []
+		const missing = jobs.filter(({index, job}) => {
+			const result = this.#cache.get(job)
+			if (result) unsent.push({index, result})
+			return !result
+		})
+		const fractions = jobs.map(() => 0) // of each job
+		for (const {index} of unsent) fractions[index] = 1
+		const executed = pool.forEach(missing, async ({index, job}, worker) => {
+			const {result} = await worker.call('experiment.execute', {job}, {signal, onProgress: ({fraction}) => { fractions[index] = fraction }})
+			fractions[index] = 1
+			this.#remember(job, result)
+			unsent.push({index, result})
+		})
+		for (let pauseMs = 0; ;) {
+			await Promise.race([executed, new Promise(resolve => setTimeout(resolve, pauseMs))])
+			signal.throwIfAborted()
+			const began = performance.now()
+			onProgress({phase: 'run', fraction: fractionBefore + fractionPerJob * fractions.reduce((sum, fraction) => sum + fraction)})
+			if (unsent.length > 0) {
+				const step = await this.#coordinator.call('experiment.record', {results: unsent.splice(0)})
+				signal.throwIfAborted()
+				if (step.done || step.jobs.length > 0) return step
+				onStep(step)
+			}
+			// Drawing competes with the runs for the CPUs, so it gets at most a fifth of one.
+			pauseMs = Math.max(redrawIntervalMs, 4 * (performance.now() - began))
+		}
+	}
+
+	/**
+	 * @param {string} job
+	 * @param {string} result
+	 */
+	#remember(job, result) {
+		const [oldest] = this.#cache.keys()
+		if (this.#cache.size >= maxCachedResults) this.#cache.delete(oldest)
+		this.#cache.set(job, result)
+	}
+
+	/**
+	 * Returns a file of the last experiment, which must have finished.
+	 * @param {string} file
+	 */
+	async file(file) {
+		const {data} = await this.#coordinator.call('experiment.download', {file})
+		return Uint8Array.from(atob(data), character => character.charCodeAt(0))
+	}
+}
