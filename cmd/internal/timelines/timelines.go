@@ -24,6 +24,9 @@ func CheckCount(runs []spec.Run) error {
 // NeedChart reports whether the runs of a spec are better shown as a chart than as timelines: they are many, or they
 // sweep a number.
 func NeedChart(s *spec.Spec, runs []spec.Run) bool {
+	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
+		return true // Only the Experiment view searches for peak load.
+	}
 	return len(runs) > MaxRuns || len(runs) > 1 && slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool {
 		numeric := f.Kind == spec.KindWhole || f.Kind == spec.KindNumber || f.Kind == spec.KindDuration || f.Kind == spec.KindDist
 		return numeric && (len(s.Texts(f.Name)) > 1 || f.Kind != spec.KindDist && strings.Contains(s.Get(f.Name), ","))

@@ -8,7 +8,6 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/live"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -68,11 +67,7 @@ func (l *linkReporter) preparePrinting(baseURL string, s *spec.Spec, runs []spec
 // the results match those recorded in --link, and whether they solve that link's exercise.
 func (l *linkReporter) report(s *spec.Spec, results []*reports.Result) (printed bool) {
 	if l.baseURL != "" {
-		link := l.link.Ran(results).String()
-		if runset.New(results).HasPeak() { // Only the Experiment view searches for peak load.
-			link = weblink.Format(weblink.Experiment{Command: "run"}.Fields()) + "&" + link
-		}
-		fmt.Fprintln(l.env.out, l.baseURL+"#"+link)
+		fmt.Fprintln(l.env.out, l.baseURL+"#"+l.link.Ran(results).String())
 		return true
 	}
 	switch l.link.Verdict(results) {
