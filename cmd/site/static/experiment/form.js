@@ -1,8 +1,10 @@
 // The side panel of the Experiment view, with its dialogs.
 
 import {h} from '../lib/dom.js'
+import {linkButton} from '../settings/controls.js'
 import {SettingsDialog} from '../settings/dialog.js'
-import {Panel} from '../settings/panel.js'
+import {Fields} from '../settings/fields.js'
+import {sections} from '../settings/panel.js'
 import {Plan} from '../settings/plan.js'
 import {Settings} from '../settings/settings.js'
 
@@ -41,24 +43,26 @@ export class Form {
 
 	/** @param {{running: boolean, onStop: () => void}} options */
 	render({running, onStop}) {
-		const panel = new Panel(this.#settings, this.#plan, this.#dialog)
+		const dialog = this.#dialog, fields = new Fields(this.#settings, this.#plan, dialog)
+		const onclick = running ? onStop : () => this.#run()
 		const onsubmit = (/** @type {Event} */ event) => {
 			event.preventDefault()
 			this.#run()
 		}
-		const button = (/** @type {string} */ label, /** @type {() => void} */ onclick) => h('button', {type: 'button', class: 'link', onclick}, label)
 		return h('aside', {class: 'panel', 'aria-label': 'Settings of the experiment'},
 			h('form', {class: 'plan', novalidate: true, onsubmit},
-				panel.sections(),
+				sections(fields),
 				h('section', {class: 'go', key: 'go'},
-					panel.remainingProblem(),
-					h('button', {type: 'button', id: 'form-run', class: 'button primary large', onclick: running ? onStop : () => this.#run()},
+					fields.unclaimedProblem(),
+					h('button', {type: 'button', id: 'form-run', class: 'button primary large', onclick},
 						running ? 'Stop' : this.#settings.describe(this.link)?.action || 'Run'),
 					h('button', {hidden: true}), // Enter in a field runs the experiment, and never stops it.
-					h('p', {class: 'note'}, button('All settings', () => this.#dialog.open()), ' · ', button('Import a file', () => this.#dialog.openImport())),
+					h('p', {class: 'note'},
+						linkButton('All settings', () => dialog.open()), ' · ', linkButton('Import a file', () => dialog.openImport()),
+					),
 				),
 			),
-			this.#dialog.render(this.link),
+			dialog.render(this.link),
 		)
 	}
 

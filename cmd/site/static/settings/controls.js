@@ -15,11 +15,21 @@ import {h} from '../lib/dom.js'
  * @property {Props} props of the element, such as its id
  */
 
+const verbatim = {autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'}
+
 /**
  * Returns a handler of the event change that passes on the value of the control.
  * @param {(value: string) => void} handler
  */
 export const withValue = handler => (/** @type {{target: HTMLInputElement}} */ event) => handler(event.target.value.trim())
+
+/**
+ * A button that looks like a link.
+ * @param {string} text
+ * @param {() => void} onclick
+ * @param {string} [label] for screen readers, if the text is not enough
+ */
+export const linkButton = (text, onclick, label) => h('button', {type: 'button', class: 'link', 'aria-label': label, onclick}, text)
 
 /**
  * A checkbox with its label.
@@ -49,8 +59,8 @@ export const toggled = (list, item, included) => [...list.filter(other => other 
  * @param {string} [unit]
  */
 export function textInput(value, onChange, props, unit) {
-	const input = h('input', {type: 'text', value, onchange: withValue(onChange), autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', ...props})
-	return h('span', {class: 'input'}, input, unit && h('small', {}, unit))
+	const input = h('input', {type: 'text', value, onchange: withValue(onChange), ...verbatim, ...props})
+	return h('span', {class: 'input', key: props.id}, input, unit && h('small', {}, unit))
 }
 
 /**
@@ -59,17 +69,31 @@ export function textInput(value, onChange, props, unit) {
  */
 export function control(field) {
 	const {setting, state, values, onChange, props} = field
-	const isSingleChoice = values.length === 0 || values.length === 1 && setting.choices.some(choice => choice.value === values[0])
+	const isSingleChoice = values.length === 0 || setting.choices.some(choice => choice.value === values.join())
 	if (setting.control === 'choice' && isSingleChoice) return select(field, setting.sweep.length > 0)
 	if (setting.control === 'checkbox' && isSingleChoice) {
 		const byDefault = setting.choices.find(choice => choice.label === state.default)?.value
 		const set = (/** @type {boolean} */ checked) => onChange(String(checked) === byDefault ? [] : [String(checked)])
 		return checkbox((values[0] ?? byDefault) === 'true', set, props)
 	}
-	// A single number may have thousands separators, whereas a list has a space after each comma.
-	const isGrouped = (/** @type {string} */ text) => setting.control === 'integer' && /^\d{1,3}(,\d{3})+$/.test(text)
-	return listInput({...field, onChange: texts => onChange(texts.map(text => isGrouped(text) ? text.replaceAll(',', '') : text))})
+	return setting.control === 'integer' ? integerInput(field) : listInput(field)
 }
+
+/**
+ * A single integer has thousands separators, whereas a list has a space after each comma.
+ * @param {Field} field
+ */
+function integerInput({setting, state, values, onChange, props}) {
+	const text = /^[1-9]\d*$/.test(values.join()) && setting.name !== 'seed' ? BigInt(values[0]).toLocaleString('en') : listText(values)
+	const set = (/** @type {string} */ typed) => onChange([/^\d{1,3}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed])
+	return textInput(text, set, {placeholder: state.default, ...props}, setting.unit)
+}
+
+/**
+ * Puts a space after each comma, except within a distribution such as uniform:1ms,3ms.
+ * @param {string[]} values
+ */
+const listText = values => values.map(value => value.includes(':') ? value : value.replaceAll(/,\s*/g, ', ')).join(', ')
 
 /**
  * A text input for any number of values.
@@ -79,10 +103,10 @@ export function listInput({setting, state, values, onChange, props}) {
 	const common = {placeholder: state.default, ...props}
 	if (setting.control === 'lines') {
 		const onchange = withValue(text => onChange(text.split('\n').map(line => line.trim())))
-		return h('textarea', {rows: Math.max(2, values.length), value: values.join('\n'), onchange, spellcheck: 'false', ...common})
+		return h('textarea', {rows: Math.max(2, values.length), value: values.join('\n'), onchange, ...verbatim, ...common})
 	}
 	const isPercent = setting.control === 'percent'
-	const text = values.map(value => value.includes(':') ? value : value.replaceAll(/,\s*/g, ', ')).join(setting.control === 'text' ? ' and ' : ', ')
+	const text = setting.control === 'text' ? values.join(' and ') : listText(values)
 	return textInput(isPercent ? toPercent(text) : text, typed => onChange([isPercent ? fromPercent(typed) : typed]), common, setting.unit)
 }
 
@@ -104,7 +128,8 @@ export function select({setting, state, values, onChange, props}, offerSeveral =
 		...offerSeveral ? [{value: several, label: setting.open ? 'Other values…' : 'Several values…'}] : [],
 	]
 	const onchange = withValue(value => onChange([value === several ? setting.sweep.join() : value]))
-	return h('select', {value: choices[chosen]?.value ?? given, onchange, ...props}, options.map(({value, label}) => h('option', {value}, label)))
+	return h('select', {value: choices[chosen]?.value ?? given, onchange, ...props},
+		options.map(({value, label}) => h('option', {value}, label)))
 }
 
 /** Matches each number of a list that has no percent sign. */
@@ -117,7 +142,9 @@ const toPercent = text => text.replaceAll(bareNumbers, number => `${Number((100 
  * The simulator reads both 0.8 and 80%. Numbers without a sign are percentages too if one of them exceeds 1.
  * @param {string} text
  */
-const fromPercent = text => text.match(bareNumbers)?.some(number => Number(number) > 1) ? text.replaceAll(bareNumbers, '$&%') : text
+function fromPercent(text) {
+	return text.match(bareNumbers)?.some(number => Number(number) > 1) ? text.replaceAll(bareNumbers, '$&%') : text
+}
 
 /**
  * The text of a problem, with a button for each other setting that it names.
@@ -127,6 +154,6 @@ const fromPercent = text => text.match(bareNumbers)?.some(number => Number(numbe
  * @param {(name: string) => void} show
  */
 export function problemText({text, related}, id, settings, show) {
-	const button = (/** @type {string} */ name) => h('button', {type: 'button', class: 'link', onclick: () => show(name)}, `Go to ${settings.label(name)}`)
-	return h('p', {id, class: 'problem', role: 'alert'}, sentence(text), related.filter(name => settings.find(name)).map(name => [' ', button(name)]))
+	const button = (/** @type {string} */ name) => [' ', linkButton(`Go to ${settings.label(name)}`, () => show(name))]
+	return h('p', {id, class: 'problem', role: 'alert'}, sentence(text), related.filter(name => settings.find(name)).map(button))
 }

@@ -3,7 +3,7 @@
 import {catalog} from '../lib/catalog.js'
 import {dialog, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
-import {control, problemText, withValue} from './controls.js'
+import {control, linkButton, problemText, withValue} from './controls.js'
 import {ImportDialog} from './import.js'
 import {protocolList, protocolsOf} from './protocols.js'
 import {valuesOf} from './settings.js'
@@ -31,13 +31,7 @@ export class SettingsDialog {
 	}
 
 	/** @param {string} [group] such as "Cluster" */
-	open(group = 'Workload') {
-		this.#isOpen = true
-		this.#group = group
-		this.#search = ''
-		this.#settings.redraw()
-		document.querySelector('.all-settings .list-of-settings')?.scrollTo(0, 0)
-	}
+	open(group = 'Workload') { this.#show(group, '') }
 
 	/** @param {string} name of the setting that gets the focus */
 	openAt(name) {
@@ -62,6 +56,19 @@ export class SettingsDialog {
 	}
 
 	/**
+	 * @param {string} group
+	 * @param {string} search takes precedence over the group
+	 */
+	#show(group, search) {
+		this.#isOpen = true
+		this.#group = group
+		this.#search = search
+		this.#settings.redraw()
+		document.querySelector('.list-of-settings')?.scrollTo(0, 0)
+		requestAnimationFrame(() => document.querySelector('.all-settings [aria-pressed=true]')?.scrollIntoView({block: 'nearest'}))
+	}
+
+	/**
 	 * @param {Link} link
 	 * @param {(name: string) => boolean} isEditable
 	 */
@@ -69,14 +76,11 @@ export class SettingsDialog {
 		const all = this.#settings.catalog.settings, editable = all.filter(setting => isEditable(setting.name))
 		const groups = Map.groupBy(editable, setting => setting.group)
 		const current = groups.has(this.#group) ? this.#group : editable[0]?.group
-		const shown = editable.filter(setting => this.#search ? this.#isFound(setting) : setting.group === current)
+		const shown = this.#search ? this.#found(editable) : groups.get(current) ?? []
 		const problem = this.#settings.describe(link)?.problem
-		const oninput = withValue(text => {
-			this.#search = text
-			this.#settings.redraw()
-		})
+		const oninput = withValue(text => this.#show(this.#group, text))
 		return h('div', {class: 'all-settings'},
-			h('input', {type: 'search', value: this.#search, oninput, placeholder: 'Search settings and protocols', 'aria-label': 'Search', autofocus: true}),
+			h('input', {type: 'search', value: this.#search, oninput, placeholder: 'Search', 'aria-label': 'Search', autofocus: true}),
 			h('nav', {'aria-label': 'Groups of settings'}, [...groups].map(([group, members]) => {
 				const changed = members.filter(setting => valuesOf(link, setting).length > 0).length
 				return h('button', {type: 'button', 'aria-pressed': !this.#search && group === current, onclick: () => this.open(group)},
@@ -91,7 +95,7 @@ export class SettingsDialog {
 					&& this.#problem({...problem, related: [problem.field, ...problem.related]}),
 				h('div', {class: 'row'},
 					editable.length === all.length
-						? h('button', {type: 'button', class: 'link', onclick: () => this.openImport()}, 'Import a file')
+						? linkButton('Import a file', () => this.openImport())
 						: h('small', {}, 'The exercise fixes the other settings.'),
 					h('form', {method: 'dialog', class: 'push'}, h('button', {class: 'button primary'}, 'Done')),
 				),
@@ -105,9 +109,18 @@ export class SettingsDialog {
 		return this.#search.toLowerCase().split(/\s+/).every(word => text.includes(word.replace(/^--/, '')))
 	}
 
-	/** @param {Setting} setting */
-	#isFound({name, alias, label, group, help, choices}) {
-		return name === 'protocol' ? this.#foundProtocols().length > 0 : this.#matches(label, alias, group, help, ...choices.map(choice => choice.label))
+	/**
+	 * Returns the settings that match the search, starting with those whose names match.
+	 * @param {Setting[]} settings
+	 */
+	#found(settings) {
+		const byName = settings.filter(({name, label, alias}) => (
+			name === 'protocol' ? this.#foundProtocols().length > 0 : this.#matches(label, alias)
+		))
+		const byText = settings.filter(({name, label, group, help, choices}) => (
+			name !== 'protocol' && this.#matches(label, group, help, ...choices.map(choice => choice.label))
+		))
+		return [...new Set([...byName, ...byText])]
 	}
 
 	#foundProtocols() { return catalog.protocols.filter(({name, title, family}) => this.#matches('protocols', name, title, family)) }
@@ -126,23 +139,25 @@ export class SettingsDialog {
 		const settings = this.#settings, id = `setting-${setting.name}`
 		const values = valuesOf(link, setting), state = settings.state(link, setting), problem = settings.describe(link)?.problem
 		const isSet = values.length > 0, applies = settings.applies(link, setting), invalid = problem?.field === setting.name
-		const onChange = (/** @type {string[]} */ changed) => this.#onChange(settings.change(link, setting, changed))
-		const reset = () => {
-			onChange([])
-			document.getElementById(id)?.focus()
+		const onChange = (/** @type {string[]} */ changed) => {
+			this.#onChange(settings.change(link, setting, changed))
+			// The change may remove the element that has the focus.
+			requestAnimationFrame(() => document.activeElement === document.body && document.getElementById(id)?.focus())
 		}
-		const props = {id, disabled: !applies && !isSet, 'aria-invalid': invalid, 'aria-describedby': `${id}-help${invalid ? ' setting-problem' : ''}`}
+		const describedBy = invalid ? `setting-problem ${id}-help` : `${id}-help`
+		const props = {id, disabled: !applies && !isSet, 'aria-invalid': invalid, 'aria-describedby': describedBy}
+		const allowed = (setting.choices.length === 0 || setting.open) && ` Allowed: ${setting.allowed}.`
 		return h('div', {class: 'setting', key: setting.name},
 			h('div', {},
 				h('div', {class: 'row'}, h('label', {for: id}, setting.label), h('code', {}, setting.alias)),
-				h('p', {id: `${id}-help`, class: 'note'}, setting.help, (setting.choices.length === 0 || setting.open) && ` Allowed: ${setting.allowed}.`),
+				h('p', {id: `${id}-help`, class: 'note'}, setting.help, allowed),
 				state.parameters && parameterList(state.parameters),
 			),
 			h('div', {},
 				control({setting, state, values, onChange, props}),
 				h('p', {class: 'note'},
 					applies ? `Default: ${state.default}` : 'This benchmark does not have it.',
-					isSet && [' · ', h('button', {type: 'button', class: 'link', 'aria-label': `Reset ${setting.label}`, onclick: reset}, 'Reset')],
+					isSet && [' · ', linkButton('Reset', () => onChange([]), `Reset ${setting.label}`)],
 				),
 				applies && state.unused && h('p', {class: 'note'}, 'No effect with the other settings'),
 			),

@@ -39,22 +39,24 @@ export class ImportDialog {
 			this.#isOpen = false
 			this.#task.set(undefined)
 		}
-		const onsubmit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+		const onsubmit = async (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+			const form = event.target
 			event.preventDefault()
-			this.#task.run(options => this.#import(event.target, link, options))
+			await this.#task.run(options => this.#import(form, link, options))
+			form.lastElementChild?.scrollIntoView({block: 'nearest'})
 		}
 		const result = this.#task.stale ? undefined : this.#task.result
 		return dialog('Import a file', close, h('form', {class: 'import', onsubmit, oninput: keepLatestSource},
 			h('p', {}, 'Use a spec file, a table of round-trip times between regions, or a configuration of DBx1000, Deneva or BenchBase. ',
 				'It does not leave your browser.'),
-			h('label', {}, 'Choose files', h('small', {}, 'If a spec names a latency table, choose both.'), h('input', {type: 'file', name: 'files', multiple: true})),
+			input('Files', 'If a spec names a latency table, choose both.', {type: 'file', name: 'files', multiple: true}),
 			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', rows: 7, spellcheck: 'false'})),
 			h('div', {class: 'table-options'},
-				h('label', {}, 'Regions to keep', h('small', {}, 'Of a latency table, separated by commas'), h('input', {type: 'text', name: 'regions', placeholder: 'All'})),
-				h('label', {}, 'Table number', h('small', {}, 'If the text has several tables'), h('input', {type: 'number', name: 'table', min: 1, placeholder: 'Automatic'})),
+				input('Regions to keep', 'Of a latency table, separated by commas', {type: 'text', name: 'regions', placeholder: 'All'}),
+				input('Table number', 'If the text has several tables', {type: 'number', name: 'table', min: 1, placeholder: 'Automatic'}),
 			),
 			taskStatus(this.#task, 'Reading'),
-			h('div', {class: 'outcome', role: 'status'}, result && [h('b', {}, result.summary), h('ul', {}, result.notes.map(note => h('li', {}, sentence(note))))]),
+			h('div', {class: 'outcome', role: 'status'}, result && outcome(result)),
 			h('div', {class: 'row'},
 				h('button', {class: `button push ${result ? '' : 'primary'}`}, 'Import'),
 				result && h('button', {type: 'button', class: 'button primary', onclick: closeDialog}, 'Done'),
@@ -69,9 +71,10 @@ export class ImportDialog {
 	 */
 	async #import(form, link, options) {
 		const data = new FormData(form), text = String(data.get('text'))
-		const files = text.trim() ? [new File([text], 'pasted.txt')] : data.getAll('files').filter(file => file instanceof File).filter(file => file.name)
+		const chosen = data.getAll('files').filter(file => file instanceof File).filter(file => file.name)
+		const files = await Promise.all((text.trim() ? [new File([text], 'pasted.txt')] : chosen).map(encode))
 		if (files.length === 0) throw new Error('Choose a file or paste a text.')
-		const params = {link: String(link), files: await Promise.all(files.map(encode)), regions: String(data.get('regions')), table: Number(data.get('table'))}
+		const params = {link: String(link), files, regions: String(data.get('regions')), table: Number(data.get('table'))}
 		/** @type {Simulator<Methods>} */
 		const simulator = new Simulator('full')
 		const result = await simulator.call('settings.import', params, options).finally(() => simulator.close())
@@ -83,6 +86,16 @@ export class ImportDialog {
 		return result
 	}
 }
+
+/**
+ * @param {string} label
+ * @param {string} help
+ * @param {import('../lib/dom.js').Props} props
+ */
+const input = (label, help, props) => h('label', {}, label, h('small', {}, help), h('input', props))
+
+/** @param {Imported} result */
+const outcome = ({summary, notes}) => [h('b', {}, summary), h('ul', {}, notes.map(note => h('li', {}, sentence(note))))]
 
 /** @param {{target: Element}} event */
 const closeDialog = ({target}) => target.closest('dialog')?.close()

@@ -2,7 +2,7 @@
 
 import {Link} from '../lib/link.js'
 import {protocolsOf} from './protocols.js'
-import {valuesOf} from './settings.js'
+import {splitList, valuesOf} from './settings.js'
 
 /** @import {Setting} from './api.js' */
 
@@ -38,9 +38,23 @@ export class Plan {
 
 	/** The settings that can be varied, with the common ones first. */
 	get variables() {
-		const settings = this.#settings, all = new Set([...settings.catalog.common.map(name => settings.get(name)), ...settings.catalog.settings])
+		const settings = this.#settings, {catalog} = settings
+		const all = new Set([...catalog.common.map(name => settings.get(name)), ...catalog.settings])
 		return [...all].filter(setting => setting === this.varied || setting.canVary && settings.applies(this.link, setting))
 	}
+
+	/** The settings that a search offers to try, except those that the link leaves no room for. */
+	get candidates() {
+		return this.task.candidates.filter(name => {
+			const setting = this.#settings.get(name), isReplaced = setting.replaces.some(other => this.link.get(other))
+			return this.#settings.applies(this.link, setting) && !isReplaced && !(name === 'clients' && this.isAtPeak)
+		})
+	}
+
+	/** What a search tries: names, or NAME=VALUES. The latter has commas of its own, and so is a field by itself. */
+	get tried() { return this.link.getAll('vary').flatMap(value => value.includes('=') ? [value] : splitList([value])) }
+
+	set tried(all) { this.setField('vary', all.filter(one => !one.includes('=')).join(), ...all.filter(one => one.includes('='))) }
 
 	/** @param {Link} link */
 	open(link) {
@@ -56,7 +70,7 @@ export class Plan {
 	 * @param {Link} link
 	 */
 	update(link) {
-		const before = this.link, {varied} = this, protocols = protocolsOf(this.#settings, link)
+		const before = this.link, {varied, candidates} = this, protocols = protocolsOf(this.#settings, link)
 		this.link = link.get('protocol') ? link : link.with('protocol', protocols.join())
 		this.listed = [...new Set([...this.listed, ...protocols])]
 		if (before.get('clients') === 'peak' && !this.isAtPeak && this.task.command !== 'tune') this.link = this.link.without('subject-to')
@@ -65,6 +79,7 @@ export class Plan {
 			if (!this.#settings.applies(link, varied) && this.#swept().length === 0) this.vary(this.#firstVariable())
 		}
 		if (this.isComparison) this.varied ??= this.#swept()[0]
+		this.#stopTrying(candidates.filter(name => !this.candidates.includes(name)))
 		this.#changed()
 	}
 
@@ -77,6 +92,13 @@ export class Plan {
 		this.update(this.#settings.change(this.link, setting, values))
 		if (setting === varied) this.varied = varied
 	}
+
+	/**
+	 * Changes a field without the rules of the settings.
+	 * @param {string} name
+	 * @param {string[]} values
+	 */
+	setField(name, ...values) { this.update(this.link.withSetting(name, ...values)) }
 
 	/**
 	 * Gives the varied setting a single value again, and varies another.
@@ -105,6 +127,7 @@ export class Plan {
 		const own = earlier?.link.fields.filter(field => next.fields.includes(field[0])) ?? new Link(next.start).fields
 		this.link = new Link([...this.link.withSetting('command', next.command).without(...task.fields, ...next.fields).fields, ...own])
 		this.varied = undefined
+		this.#stopTrying(next.candidates.filter(name => !this.candidates.includes(name)))
 		if (!this.isComparison) return
 		const wanted = earlier ? earlier.varied : this.#swept()[0] ?? this.#firstVariable()
 		if (!wanted || !this.#settings.applies(this.link, wanted)) return
@@ -123,13 +146,18 @@ export class Plan {
 
 	set runs(count) {
 		const first = BigInt(/^\d+/.exec(this.#seeds[0])?.[0] ?? 1)
-		this.update(this.link.withSetting('seed', count > 1 ? `${first}..${first + BigInt(count - 1)}` : `${first}`))
+		this.setField('seed', count > 1 ? `${first}..${first + BigInt(count - 1)}` : `${first}`)
 	}
 
 	/** Reports whether the number of runs says all about the seeds. */
 	get hasUsualSeeds() {
 		const seeds = this.#seeds
 		return this.isComparison && (seeds.join() === `1..${this.runs}` || seeds.every((seed, i) => seed === `${i + 1}`))
+	}
+
+	/** @param {string[]} names */
+	#stopTrying(names) {
+		if (this.tried.some(name => names.includes(name))) this.tried = this.tried.filter(name => !names.includes(name))
 	}
 
 	/** An edit can have several steps, and the view must see only its result. */
@@ -142,7 +170,7 @@ export class Plan {
 		})
 	}
 
-	get #seeds() { return (this.link.getAll('seed').join() || this.#settings.get('seed').default).split(/\s*,\s*/) }
+	get #seeds() { return splitList([this.link.getAll('seed').join() || this.#settings.get('seed').default]) }
 
 	#firstVariable() { return this.variables.find(setting => setting.name !== 'clients' || !this.isAtPeak) }
 

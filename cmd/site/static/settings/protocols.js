@@ -4,6 +4,7 @@ import {catalog, protocolNamed} from '../lib/catalog.js'
 import {marker, sentence, toast} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {checkbox, toggled} from './controls.js'
+import {splitList} from './settings.js'
 
 /** @import {Link} from '../lib/link.js' */
 /** @import {Settings} from './settings.js' */
@@ -15,7 +16,7 @@ import {checkbox, toggled} from './controls.js'
  */
 export function protocolsOf(settings, link) {
 	const text = link.getAll('protocol').join() || settings.get('protocol').default
-	return text === 'all' ? catalog.protocols.map(protocol => protocol.name) : [...new Set(text.split(/\s*,\s*/))]
+	return text === 'all' ? catalog.protocols.map(protocol => protocol.name) : [...new Set(splitList([text]))]
 }
 
 /**
@@ -45,8 +46,8 @@ export function protocolList(protocols, chosen, onChange) {
 	return [...Map.groupBy(protocols, protocol => protocol.family)].map(([family, members]) => h('fieldset', {class: 'family', key: family},
 		h('legend', {}, family),
 		members.map(({name, help}) => h('div', {key: name},
-			h('div', {class: 'row'}, protocolChoice(name, chosen, onChange, {id: `choose-${name}`}), h('code', {}, name)),
-			h('p', {class: 'note'}, sentence(help)),
+			protocolChoice(name, chosen, onChange, {id: `choose-${name}`}),
+			h('p', {class: 'note'}, h('code', {}, name), ' ', sentence(help)),
 		)),
 	))
 }

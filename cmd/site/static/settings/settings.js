@@ -11,8 +11,15 @@ import {Task} from '../lib/task.js'
  * @param {Link} link
  * @param {Setting} setting
  */
-export const valuesOf = (link, {name, alias}) => link.fields.filter(field => field[0] === name || field[0] === alias).map(field => field[1])
+export const valuesOf = (link, {name, alias}) => [...new Set([name, alias])].flatMap(field => link.getAll(field))
 
+/**
+ * Returns the items of comma-separated lists.
+ * @param {string[]} lists
+ */
+export const splitList = lists => lists.flatMap(list => list.split(',')).map(item => item.trim())
+
+/** Settings joins the catalogue with the simulator's description of the link that a form shows. */
 export class Settings {
 	/** @readonly */
 	catalog
@@ -86,7 +93,7 @@ export class Settings {
 	 * @param {Setting} setting
 	 */
 	applies(link, {workloads}) {
-		const chosen = this.#workloadOf(link).split(/\s*,\s*/)
+		const chosen = splitList([this.#workloadOf(link)])
 		return workloads.length === 0 || chosen.some(name => workloads.includes(name) || !(name in this.catalog.states))
 	}
 
@@ -130,7 +137,7 @@ export class Settings {
 	 * @param {Need} need
 	 */
 	#meets(link, {setting, oneOf}) {
-		const given = link.getAll(setting).flatMap(value => value.split(/\s*,\s*/))
+		const given = splitList(link.getAll(setting))
 		return given.length > 0 ? given.some(value => oneOf.includes(value)) : oneOf.includes(this.get(setting).default)
 	}
 
