@@ -86,7 +86,7 @@ func (s *Spec) AlternativesTo(r *Run, name, values string) ([]Alternative, error
 		return s.alternativesToSetting(r, f, values)
 	}
 	if unknown != nil {
-		return nil, fmt.Errorf("%w: want a setting of simulate run, or a parameter of a selected protocol or of the workload", unknown)
+		return nil, fmt.Errorf("%w: want a setting of a run, or a parameter of a selected protocol or of the workload", unknown)
 	}
 	p := &parameters[slices.IndexFunc(parameters, func(p parameter) bool { return p.change.Param == name })]
 	if values == "" {

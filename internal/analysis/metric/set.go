@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 )
 
 // Set is the metrics, of class All, that expressions can name.
@@ -71,7 +72,8 @@ func (s Set) find(name string) (Metric, bool) {
 // unknown returns the error for a name that is not in s. It lists the metrics only if it cannot tell which was meant.
 func (s Set) unknown(text string) error {
 	if meant := s.Meant(text); meant != nil {
-		return fmt.Errorf("metric %q is unknown (did you mean \"%s\"?): want a metric that simulate list metrics names", text, strings.Join(meant, `" or "`))
+		return message.Errorf("metric %q is unknown (did you mean \"%s\"?)%v", text, strings.Join(meant, `" or "`),
+			message.CommandLineOnly(": want a metric that simulate list metrics names"))
 	}
 	return fmt.Errorf("metric %q is unknown: want NAME or CLASS.NAME with one of %s; or, without a class, %s",
 		text, strings.Join(s.choices(true), ", "), strings.Join(s.choices(false), ", "))

@@ -109,7 +109,7 @@ func (q *question) addAs(t *trial, assumption, designChoice bool) (added []*tria
 // assumptions allows every parameter, and the settings that have alternatives in a run r of s.
 func assumptions(s *spec.Spec, r *spec.Run) search.Scope {
 	return search.Scope{
-		Want: "a setting of simulate run, or a parameter of a selected protocol or of the workload",
+		Want: "a setting of a run, or a parameter of a selected protocol or of the workload",
 		Refuse: func(name string) (err error) {
 			if slices.Contains(spec.RunSettings(), name) {
 				_, err = s.AlternativesTo(r, name, "")

@@ -81,8 +81,9 @@ func (q *Question) loadText(detail Detail) string {
 	default:
 		answer = "the ranking holds"
 	}
-	return fmt.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, use simulate run with %s.",
-		l.From, l.To, unit, answer, detail.Wording.Render(advice))
+	comparison := message.Either(message.Text("use simulate run"), message.Text("choose the task “Compare”"))
+	return detail.Wording.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, %v with %v.",
+		l.From, l.To, unit, answer, comparison, advice)
 }
 
 func (l *Load) validate() error {

@@ -175,7 +175,7 @@ func (b *Best) FailureText() string {
 // Findings explains the status, and gives the outcome of each constraint.
 func (r *Report) Findings(b *Best) (lines []message.Message) {
 	add := func(format string, args ...any) { lines = append(lines, message.Sprintf(format, args...)) }
-	repeat := message.Sprintf("repeat simulate tune with a larger %v", message.Option("budget"))
+	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	switch {
 	case b.Status == Unstable:
 		add("No stable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
