@@ -13,15 +13,18 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
+	"interleave/internal/render/seriesstyle"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )
 
 // Description is what the simulator makes of a link. If the link has a problem, the other fields may be empty.
 type Description struct {
-	Action  string           `json:"action"` // the label of the button that runs the link
-	States  map[string]State `json:"states,omitempty"`
-	Problem *Problem         `json:"problem"`
+	Action string           `json:"action"` // the label of the button that runs the link
+	States map[string]State `json:"states,omitempty"`
+	// Styles has the style of each protocol in the link's charts. It is not the protocol's own if two would look alike.
+	Styles  map[string]webtext.Style `json:"styles,omitempty"`
+	Problem *Problem                 `json:"problem"`
 }
 
 // Problem is the reason why a link cannot run.
@@ -51,7 +54,7 @@ func describe(_ context.Context, p describeParams, _ webapi.Progress) (*Descript
 	}
 	runs, err := runsOf(link)
 	if err == nil {
-		d.States = statesOfLink(link, runs)
+		d.States, d.Styles = statesOfLink(link, runs), stylesOf(runs)
 		d.Action, err = action(p.Link, link, runs)
 	}
 	if err != nil {
@@ -67,6 +70,14 @@ func runsOf(link live.Link) ([]spec.Run, error) {
 	}
 	s.MaxRuns = weblink.MaxRuns
 	return s.Expand()
+}
+
+func stylesOf(runs []spec.Run) map[string]webtext.Style {
+	styles := map[string]webtext.Style{}
+	for protocol, style := range seriesstyle.AssignByName(valuesIn(runs, "protocol")) { // order: each has its own entry
+		styles[protocol] = webtext.NewStyle(style)
+	}
+	return styles
 }
 
 // action validates the experiment of a link whose settings are valid, and says what running it does.

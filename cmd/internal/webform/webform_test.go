@@ -152,6 +152,16 @@ func TestStates(t *testing.T) {
 	}
 }
 
+func TestProtocolsHaveDistinctMarkers(t *testing.T) {
+	owners := map[string]string{}
+	for protocol, style := range described(t, "protocol=2pl,to,occ,silo,occ-forward").Styles {
+		owners[style.Marker] = protocol
+	}
+	if len(owners) != 5 {
+		t.Errorf("five protocols have the markers %v", owners)
+	}
+}
+
 func TestProblems(t *testing.T) {
 	for _, c := range []struct {
 		link string

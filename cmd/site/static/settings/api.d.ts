@@ -28,6 +28,7 @@ export interface DescribeParams {
 export interface Description {
 	action: string
 	states?: Record<string, State>
+	styles?: Record<string, Style>
 	problem: Problem | null
 }
 
@@ -92,6 +93,12 @@ export interface State {
 	value?: string
 	unused?: boolean
 	parameters?: Array<Parameter>
+}
+
+export interface Style {
+	colour: string
+	dash: string
+	marker: string
 }
 
 export interface Task {

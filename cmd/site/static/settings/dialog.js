@@ -128,7 +128,7 @@ export class SettingsDialog {
 	/** @param {Link} link */
 	#protocols(link) {
 		const onChange = (/** @type {string[]} */ chosen) => this.#onChange(link.withSetting('protocol', chosen.join()))
-		return protocolList(this.#foundProtocols(), protocolsOf(this.#settings, link), onChange)
+		return protocolList(this.#foundProtocols(), {settings: this.#settings, chosen: protocolsOf(this.#settings, link), onChange})
 	}
 
 	/**

@@ -37,7 +37,7 @@ function protocolSection(fields) {
 	const onChange = (/** @type {string[]} */ names) => plan.setField('protocol', plan.listed.filter(name => names.includes(name)).join())
 	return h('section', {key: 'protocols'},
 		h('h2', {}, 'Protocols', linkButton('Add another', () => dialog.open('Protocols'))),
-		plan.listed.map(name => protocolChoice(name, chosen, onChange, {id: `form-protocol-${name}`})),
+		plan.listed.map(name => protocolChoice(name, {settings, chosen, onChange}, `form-protocol-${name}`)),
 		fields.claim('protocol'),
 	)
 }

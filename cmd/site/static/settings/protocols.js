@@ -8,6 +8,7 @@ import {splitList} from './settings.js'
 
 /** @import {Link} from '../lib/link.js' */
 /** @import {Settings} from './settings.js' */
+/** @typedef {{settings: Settings, chosen: string[], onChange: (chosen: string[]) => void}} Selection */
 
 /**
  * Returns the names of the protocols that a link runs.
@@ -22,31 +23,29 @@ export function protocolsOf(settings, link) {
 /**
  * The checkbox of a protocol. The last one cannot be cleared.
  * @param {string} name
- * @param {string[]} chosen
- * @param {(chosen: string[]) => void} onChange
- * @param {{id: string}} props
+ * @param {Selection} selection
+ * @param {string} id
  */
-export function protocolChoice(name, chosen, onChange, props) {
-	const protocol = protocolNamed(name)
+export function protocolChoice(name, {settings, chosen, onChange}, id) {
+	const protocol = protocolNamed(name), style = settings.styleOf(name) ?? protocol?.style
 	const toggle = (/** @type {boolean} */ checked) => {
 		const others = toggled(chosen, name, checked)
 		if (others.length === 0) toast('Choose another protocol first.')
 		onChange(others.length > 0 ? others : chosen)
 	}
-	return checkbox(chosen.includes(name), toggle, props, protocol && marker(protocol.style), protocol?.title ?? name)
+	return checkbox(chosen.includes(name), toggle, {id}, style && marker(style), protocol?.title ?? name)
 }
 
 /**
  * Protocols by family, with their descriptions.
  * @param {import('../lib/api.js').Protocol[]} protocols
- * @param {string[]} chosen
- * @param {(chosen: string[]) => void} onChange
+ * @param {Selection} selection
  */
-export function protocolList(protocols, chosen, onChange) {
+export function protocolList(protocols, selection) {
 	return [...Map.groupBy(protocols, protocol => protocol.family)].map(([family, members]) => h('fieldset', {class: 'family', key: family},
 		h('legend', {}, family),
 		members.map(({name, help}) => h('div', {key: name},
-			protocolChoice(name, chosen, onChange, {id: `choose-${name}`}),
+			protocolChoice(name, selection, `choose-${name}`),
 			h('p', {class: 'note'}, h('code', {}, name), ' ', sentence(help)),
 		)),
 	))

@@ -88,6 +88,12 @@ export class Settings {
 	}
 
 	/**
+	 * Returns the style of a protocol in the charts of the link that was last described.
+	 * @param {string} protocol
+	 */
+	styleOf(protocol) { return this.#describing.result?.description.styles?.[protocol] }
+
+	/**
 	 * Reports whether a workload of the link has a setting.
 	 * @param {Link} link
 	 * @param {Setting} setting
