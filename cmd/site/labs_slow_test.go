@@ -75,7 +75,8 @@ func TestLabs(t *testing.T) {
 	p.Click(".labs footer a")
 	runLab(t, p, "conversion-deadlock")
 	p.Click(".selector button:nth-child(3)")
-	p.Wait(`document.querySelector('.run a.button').hash.includes('update-lock=u')`)
+	p.Click(".run a.button")
+	p.Wait(shows(".schedule .command", "update-lock=u"))
 
 	// This one simulates SQL scripts on Raft, with a crash.
 	visit(p, "view=labs&lab=crash")

@@ -154,9 +154,7 @@ func (p *Prediction) holding(all []Outcome) []int {
 	return indexes
 }
 
-// reads reports whether any answer depends on the outcome with that title.
-func (p *Prediction) reads(title string) bool {
-	return slices.ContainsFunc(p.Answers, func(a Answer) bool {
-		return slices.ContainsFunc(a.conditions, func(c condition) bool { return c.reads(title) })
-	})
+// hasCondition reports whether any answer has a condition that matches. A nil Prediction has none.
+func (p *Prediction) hasCondition(matches func(condition) bool) bool {
+	return p != nil && slices.ContainsFunc(p.Answers, func(a Answer) bool { return slices.ContainsFunc(a.conditions, matches) })
 }

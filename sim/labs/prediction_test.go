@@ -13,11 +13,12 @@ func playWithAnswer(t *testing.T, when string) (*Lab, []Outcome, error) {
 	t.Helper()
 	text := `
 question: Why?
-run: {distribution: uniform, replication: none, warmup: 0s, clients: 1}
+run: {replication: none, warmup: 0s, clients: 1}
 cases:
   - {name: cycle, protocol: 2pl, schedule: w1(x) w2(y) w1(y) w2(x) c1 c2}
-  - {name: few, protocol: 2pl, run: {per-client: 2}}
-  - {name: many, protocol: 2pl, run: {per-client: 10}}
+  - {name: few, protocol: 2pl, run: {distribution: uniform, per-client: 2}}
+  - {name: many, protocol: 2pl, run: {distribution: uniform, per-client: 10}}
+  - {name: logged, run: {schema: t.sql, sql: add.sql, per-client: 1}}
 tables: [{values: [commits, waits]}]
 predict:
   question: Well?
@@ -25,7 +26,11 @@ predict:
     - {text: One, verdict: It holds., when: ` + when + `}
     - {text: Two, verdict: Never., when: {cycle: [commits = T9]}}
 `
-	l := &Lab{files: fstest.MapFS{fileName: {Data: []byte(text)}}}
+	l := &Lab{files: fstest.MapFS{
+		fileName:  {Data: []byte(text)},
+		"t.sql":   {Data: []byte("create table t (n int primary key);")},
+		"add.sql": {Data: []byte("insert into t values (1);")},
+	}}
 	if err := l.read(); err != nil {
 		t.Fatal(err)
 	}
@@ -44,6 +49,7 @@ func TestConditions(t *testing.T) {
 		`{cycle: [aborts has deadlock, aborts lacks T1]}`:        true,
 		`{cycle: [aborts has deadlock], few: [commits lacks 2]}`: false,
 		`{many: [commits > 9, commits < 11]}`:                    true,
+		`{logged: [log has commit]}`:                             true,
 		`{many: [commits > 10]}`:                                 false,
 		`{few: [commits < many]}`:                                true,
 		`{few: [commits > many]}`:                                false,
@@ -79,7 +85,7 @@ func TestDecisiveCells(t *testing.T) {
 func TestBadPredictions(t *testing.T) {
 	for when, want := range map[string]string{
 		`{}`:                         "predict: answer 1: want a text, a verdict and at least one condition",
-		`{loop: [waits = none]}`:     `no case "loop": want one of ["cycle" "few" "many"]`,
+		`{loop: [waits = none]}`:     `no case "loop": want one of ["cycle" "few" "many" "logged"]`,
 		`{cycle: [waits is none]}`:   `condition "waits is none": want a value, one of =,`,
 		`{cycle: [wait = none]}`:     `value "wait": want one of aborts,`,
 		`{few: [commits > several]}`: "want a number after >, or one of the cases",

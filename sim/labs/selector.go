@@ -59,8 +59,11 @@ func (s selector) cell(o *Outcome) string {
 	}
 }
 
-// selects reports whether any table has the named value.
+// selects reports whether any table or condition has the named value.
 func (l *Lab) selects(name string) bool {
+	if l.Predict.hasCondition(func(c condition) bool { return c.value.name == name }) {
+		return true
+	}
 	return slices.ContainsFunc(l.Tables, func(t Table) bool {
 		all, _ := t.selectors() // validated by Open
 		return slices.ContainsFunc(all, func(s selector) bool { return s.name == name })

@@ -20,7 +20,7 @@ func (l *Lab) Inputs() ([]labreport.Case, error) {
 	var all []labreport.Case
 	for c, column := range l.variants() {
 		in := labreport.Case{Name: c.Name, Variant: column.Name, Protocol: c.protocol(column), Params: sorted(c.params(column))}
-		in.Asked = l.Predict != nil && l.Predict.reads(title(c.Name, column.Name))
+		in.Asked = l.Predict.hasCondition(func(test condition) bool { return test.reads(title(c.Name, column.Name)) })
 		var err error
 		switch {
 		case c.Steps != "":
