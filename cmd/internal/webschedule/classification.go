@@ -1,6 +1,7 @@
 package webschedule
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -74,5 +75,20 @@ func classTables(c *schedule.Classification) []Table {
 	for _, a := range c.Anomalies {
 		anomalies.Rows = append(anomalies.Rows, row(prose.Capitalized(a.Name), a.Code.String(), sentence(a.Because)))
 	}
-	return []Table{classes, anomalies}
+	orders := Table{Title: "Equivalent serial orders", Rows: [][]Cell{row("Conflict equivalent", orderList(c.ConflictOrders))}}
+	if len(c.Graph.Txns) <= schedule.MaxViewTxns {
+		orders.Rows = append(orders.Rows, row("View equivalent", orderList(c.ViewOrders)))
+	}
+	return []Table{classes, orders, anomalies}
+}
+
+func orderList(orders schedule.Orders) string {
+	var list []string
+	for _, order := range orders.List {
+		list = append(list, schedule.JoinTxns(order, " "))
+	}
+	if orders.More || orders.Count > len(list) {
+		list = append(list, "and more")
+	}
+	return cmp.Or(strings.Join(list, "; "), "none")
 }

@@ -20,12 +20,14 @@ func disciplineVerdicts(d *exercise.Discipline) []Verdict {
 	case d.Legal.Holds:
 		v = newVerdict(caption, "Legal", Good, "No request conflicts with a lock that is held.")
 	default:
-		v = newVerdict(caption, "Not legal", Bad, sentence(d.Legal.Because))
+		v = newVerdict(caption, "Illegal", Bad, sentence(d.Legal.Because))
 	}
 	switch s := d.Serializable; {
 	case s == nil || s.NotChecked:
+	case s.Holds && d.Legal.Holds:
+		v.Headline.Text += " and serializable"
 	case s.Holds:
-		v.Headline.Text += ", serializable"
+		v.Headline.Text += ", but serializable"
 	default:
 		v.Headline = Phrase{v.Headline.Text + ", not serializable", Bad}
 	}

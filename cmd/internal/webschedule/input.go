@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/webcore"
 	"interleave/txnproto"
@@ -42,6 +43,10 @@ type document struct {
 	reading scheduleinput.Reading
 }
 
+// sqlKeyword tells SQL from the start of a textbook schedule, such as begin(T1), which must not load the SQL engine
+// while it is being typed.
+var sqlKeyword = lazyregexp.New(`(?i)\b(?:select|create|insert|update|delete|values|show|pragma)\b`)
+
 func read(r Request) (*document, error) {
 	opt := scheduleinput.Options{NeedsTextbook: r.Retry || len(r.Params) > 0}
 	if r.Protocol != "" {
@@ -55,6 +60,9 @@ func read(r Request) (*document, error) {
 	case scheduleinput.RepCRec:
 		d.input, err = readRepCRec(r.Text)
 	case scheduleinput.Sessions:
+		if !sqlKeyword().MatchString(r.Text) {
+			return nil, errors.New("nothing reads or writes yet: add an operation such as r1(x), or a statement such as A: select 1")
+		}
 		if webcore.Enabled {
 			return nil, webcore.Exit()
 		}

@@ -62,18 +62,32 @@ func (in *sessionsInput) run(s settings) (*Result, error) {
 	if len(all) == 1 || outcomes == nil {
 		return &Result{Runs: []Run{in.convert(all[0])}, Report: all[0].Text(in.script) + all[0].AccessPathsText()}, nil
 	}
-	remark := fmt.Sprintf("The script has %d interleavings, of which %d are infeasible. One is shown for each outcome.", len(all), infeasible)
-	result := &Result{Report: sessions.OutcomesText(all)}
+	return &Result{Runs: in.outcomeRuns(outcomes, len(all), infeasible), Report: sessions.OutcomesText(all)}, nil
+}
+
+// outcomeRuns has one interleaving of each outcome. The first run's summary stands for them all.
+func (in *sessionsInput) outcomeRuns(outcomes []sessions.Outcome, total, infeasible int) (runs []Run) {
+	remark := fmt.Sprintf("The script has %d interleavings. One is shown for each outcome.", total)
+	if infeasible > 0 {
+		remark += fmt.Sprintf(" Infeasible, because a blocked session would have to go on: %d.", infeasible)
+	}
+	var anomalies []string
+	anomalous := 0
 	for _, o := range outcomes {
 		run := in.convert(o.First)
-		run.Name, run.Remark = fmt.Sprintf("%d of %d: %s", o.Orders, len(all), o.First.Describe()), remark
-		result.Runs = append(result.Runs, run)
+		run.Name, run.Remark = fmt.Sprintf("%d of %d: %s", o.Orders, total, o.First.Describe()), remark
+		if runs = append(runs, run); run.outcome.Isolation.Tone == Bad {
+			anomalies, anomalous = appendNew(anomalies, run.outcome.Isolation.Text), anomalous+o.Orders
+		}
 	}
+	summary := &runs[0].outcome
 	if len(outcomes) > 1 {
-		first := &result.Runs[0].outcome
-		first.Headline = fmt.Sprintf("%d outcomes; most often: %s", len(outcomes), first.Headline)
+		summary.Headline = fmt.Sprintf("%d outcomes; most often: %s", len(outcomes), summary.Headline)
 	}
-	return result, nil
+	if anomalous > 0 {
+		summary.Isolation = Phrase{fmt.Sprintf("%s in %d of %d", strings.Join(anomalies, ", "), anomalous, total), Bad}
+	}
+	return runs
 }
 
 func (in *sessionsInput) convert(r *sessions.Result) Run {

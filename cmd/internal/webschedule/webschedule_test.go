@@ -70,8 +70,8 @@ func TestExamplesShowWhatTheyAreNamedFor(t *testing.T) {
 		"Timestamps":          "Not serializable | Lost update, dirty write | T1 aborts: write too late",
 		"Multiversion":        "Not serializable | Dirty read | T1 and T2 abort",
 		"Commit bits":         "Serializable | Dirty read, dirty write | T1 aborts: read too late",
-		"Lock requests":       "Not legal, not serializable | T1 is not two-phase | T1 and T2 wait",
-		"Granularity":         "Legal, serializable | Well formed and two-phase | Nothing waits or aborts",
+		"Lock requests":       "Illegal, not serializable | T1 is not two-phase | T1 and T2 wait",
+		"Granularity":         "Legal and serializable | Well formed and two-phase | Nothing waits or aborts",
 		"Validation":          "T1 | T2 aborts: validation",
 		"Letters":             "Not serializable | Lost update, dirty write | T2 waits, both commit",
 		"SQL sessions":        "Not serializable | Lost update | B waits",
@@ -174,6 +174,7 @@ func TestProblems(t *testing.T) {
 		{Request{Text: "# 𝑇\nr₁(x) q2(y)"}, "Line 2, column 7: unknown operation", "q2"},
 		{Request{Text: "begin(T1)\nW(T1,x99,1)\ndump()"}, "line 2: variable", "W(T1,x99,1)"},
 		{Request{Text: "r1("}, "Line 1, column 4", ""},
+		{Request{Text: "begin(T1)"}, "reads or writes", ""},
 		{Request{}, "no operations", ""},
 		{Request{Text: lostUpdate, Params: []string{"victim=nobody"}}, "youngest", ""},
 	} {
@@ -231,6 +232,21 @@ func TestSQLDeadlock(t *testing.T) {
 	}
 	if g := steps[at].WaitsFor; len(g.Edges) != 2 || !g.Nodes[0].Victim || steps[at+1].WaitsFor.Edges != nil {
 		t.Errorf("waits-for graphs: %+v, then %+v", g, steps[at+1].WaitsFor)
+	}
+}
+
+func TestSQLInterleavings(t *testing.T) {
+	const spec = `setup { create table t (id int primary key, n int); insert into t values (1, 0); }
+session a
+setup { begin; }
+step a1 { select n from t; }
+step a2 { update t set n = 1; commit; }
+session b
+step b1 { update t set n = 2; }`
+	// Of the three interleavings, only a1 b1 a2 loses an update.
+	runs := mustRespond(t, Request{Text: spec}).Runs
+	if len(runs) != 3 || runs[0].Verdicts[0].Headline.Text != "Serializable" || runs[0].outcome.Isolation != (Phrase{"lost update in 1 of 3", Bad}) {
+		t.Errorf("%d runs, of which the first has %+v and %+v", len(runs), runs[0].Verdicts, runs[0].outcome)
 	}
 }
 

@@ -98,11 +98,11 @@ func (n narrator) action() string {
 	case a == Begin:
 		return "begins"
 	case a == Lock:
-		return fmt.Sprintf("gets %s on %s%s", lockName(n.Op.Mode), items, n.qualification(layout.Styler{}))
+		return fmt.Sprintf("gets %s on %s%s", lockName(n.Op.Mode), items, n.remark())
 	case n.Decision == Released && a == Downgrade:
-		return fmt.Sprintf("downgrades its lock on %s%s", items, n.qualification(layout.Styler{}))
+		return fmt.Sprintf("downgrades its lock on %s%s", items, n.remark())
 	case n.Decision == Released:
-		return fmt.Sprintf("releases %s on %s%s", lockName(n.Held), items, n.qualification(layout.Styler{}))
+		return fmt.Sprintf("releases %s on %s%s", lockName(n.Held), items, n.remark())
 	case a == Unlock, a == Downgrade:
 		return fmt.Sprintf("releases nothing, and %s on %s", n.done(layout.Styler{}), items)
 	case a.reads(), a.writes():
@@ -149,6 +149,18 @@ func (n narrator) cover() string {
 		return " under " + lockName(mode)
 	}
 	return ""
+}
+
+// remark is the suffix of a grant or a release.
+func (n narrator) remark() string {
+	switch r := &n.Reason; r.Kind {
+	case MissingIntention:
+		return fmt.Sprintf(", although the intention rules require %s(%s) first", r.Mode, r.Item)
+	case LockedChild:
+		return fmt.Sprintf(", although the intention rules require it to release %s(%s) first", r.Mode, r.Item)
+	default:
+		return n.qualification(layout.Styler{})
+	}
 }
 
 // releases is the suffix of a transaction's end, if that frees locks.

@@ -62,7 +62,7 @@ function editor({link, problem, current, onEdit}) {
 				'aria-invalid': Boolean(problem), 'aria-describedby': 'schedule-hint',
 			}),
 		),
-		h('p', {id: 'schedule-hint', class: 'note'}, h('span', {class: 'hint'}, 'Type or paste. Results update at once.'),
+		h('p', {id: 'schedule-hint', class: 'note'}, 'Type or paste. Results update at once.',
 			problem && h('span', {class: 'problem bad'}, problem.message)),
 	)
 }

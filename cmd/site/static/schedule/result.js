@@ -31,7 +31,7 @@ export const verdicts = (all, onDetails) => h('section', {class: 'verdict', 'ari
  */
 export const notes = (texts, appearance) => texts.length > 0 && h('ul', {class: appearance}, texts.map(text => h('li', {}, text)))
 
-/** Longer names than this, or more runs, need a menu instead of buttons. */
+/** More runs than this, or longer names, need a menu instead of buttons. */
 const maxSegments = 4, maxSegmentLength = 16
 
 /**
@@ -76,7 +76,7 @@ export const tableCards = tables => tables.length > 0 && h('div', {class: 'table
 /** @param {Outcome} outcome */
 export function protocolTitle({protocol, title}) {
 	const style = protocolNamed(protocol)?.style
-	return [style && marker(style), ' ', title]
+	return [style && marker(style), title]
 }
 
 /**

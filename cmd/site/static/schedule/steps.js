@@ -83,21 +83,25 @@ function stepItem(run, index, player) {
 	)
 }
 
-/** @type {Step | undefined} */
-let revealed
-
 /**
- * Scrolls the lanes, but not the page, to the current step when that has changed.
+ * Scrolls the lanes, but not the page, if the current step is at their edge or beyond it.
  * @param {HTMLElement} root
- * @param {Step | undefined} step
  */
-export function revealCurrentStep(root, step) {
+export function revealCurrentStep(root) {
 	const track = root.querySelector('.track'), op = root.querySelector('[aria-current=step] .op')
-	if (!track || !op || !root.isConnected || step === revealed) return
-	revealed = step
+	if (!track || !op) return
 	const outer = track.getBoundingClientRect(), inner = op.getBoundingClientRect()
 	track.scrollBy({
-		left: inner.left + inner.width / 2 - (outer.left + outer.width / 2),
-		top: inner.top + inner.height / 2 - (outer.top + outer.height / 2),
+		left: distanceToCentre([inner.left, inner.right], [outer.left, outer.right]),
+		top: distanceToCentre([inner.top, inner.bottom], [outer.top, outer.bottom]),
 	})
 }
+
+/** The names of the lanes cover this much of one edge. */
+const edgeMargin = 60
+
+/**
+ * Returns the distance that centres one interval in another, or 0 if it is well inside already.
+ * @type {(inner: [number, number], outer: [number, number]) => number}
+ */
+const distanceToCentre = ([from, to], [min, max]) => from > min + edgeMargin && to < max - edgeMargin ? 0 : (from + to - min - max) / 2

@@ -87,7 +87,8 @@ class ScheduleView {
 
 	/** @param {boolean} visible */
 	setVisible(visible) {
-		if (!visible) this.#player.pause()
+		if (visible) revealCurrentStep(this.#root)
+		else this.#player.pause()
 	}
 
 	get #isStale() { return this.#response.stale || Boolean(this.#response.result?.problem) }
@@ -156,7 +157,7 @@ class ScheduleView {
 	#linkUnder = protocol => this.#link.with('protocol', protocol).without('param', 'run', 'note')
 
 	#draw() {
-		const link = this.#link, result = this.#result, problem = this.#response.stale ? undefined : this.#response.result?.problem
+		const link = this.#link, result = this.#result, problem = this.#response.result?.problem
 		const runIndex = Math.max(0, Math.min(Number.parseInt(link.get('run')) || 1, result?.runs.length ?? 0) - 1)
 		this.#player.show(result?.runs[runIndex]?.steps ?? [], link.get('step'))
 		render(this.#root, h('div', {class: 'split'},
@@ -164,12 +165,14 @@ class ScheduleView {
 				h('h1', {class: 'visually-hidden'}, 'Schedule'),
 				panelShortcut('Edit the schedule'),
 				taskStatus(this.#response, 'Running the schedule'),
-				problem && h('p', {class: 'status failed', role: 'alert'}, h('span', {}, sentence(problem.message))),
+				problem && h('p', {class: `status failed ${this.#response.stale ? 'stale' : ''}`, role: 'alert'}, h('span', {}, sentence(problem.message))),
 				link.get('note') && h('p', {class: 'notice origin'}, link.get('note')),
 				result && h('div', {class: this.#isStale ? 'result stale' : 'result', inert: this.#isStale}, this.#resultContent(result, runIndex)),
 			),
 			panel({
-				link, problem, controls: this.#controls, current: this.#isStale ? undefined : this.#player.step?.span,
+				link, controls: this.#controls,
+				problem: this.#response.stale ? undefined : problem,
+				current: this.#isStale ? undefined : this.#player.step?.span,
 				examples: this.#start.examples.map(example => ({...example, href: exampleLink(example).href})),
 				hasDiagrams: !this.#isStale && Boolean(result?.hasDiagrams),
 				onEdit: edited => this.#edit(edited),
@@ -177,7 +180,7 @@ class ScheduleView {
 				onDialog: name => this.#showDialog(name),
 			}),
 		), this.#dialogContent())
-		revealCurrentStep(this.#root, this.#player.step)
+		revealCurrentStep(this.#root)
 	}
 
 	/**
