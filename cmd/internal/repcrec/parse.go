@@ -29,6 +29,7 @@ type LineError struct {
 	Err  error
 }
 
+// Error returns the mistake after the number of its line.
 func (e *LineError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
 
 // A test starts from the initial database.

@@ -1,6 +1,6 @@
 package webschedule
 
-// Example is an input, with a protocol under which it shows what its title says.
+// Example is an input, with the protocol under which it opens.
 type Example struct {
 	Group    string `json:"group"`
 	Title    string `json:"title"`

@@ -71,6 +71,7 @@ type Problem struct {
 	Span    *Span  `json:"span,omitempty"`
 }
 
+// Error returns the message.
 func (p *Problem) Error() string { return p.Message }
 
 func problemOf(text string, err error) *Problem {

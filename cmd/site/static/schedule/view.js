@@ -154,7 +154,7 @@ class ScheduleView {
 	}
 
 	/** @param {string} protocol */
-	#linkUnder = protocol => this.#link.with('protocol', protocol).without('param', 'run', 'note')
+	#linkUnder = protocol => this.#link.with('protocol', protocol).without('param', 'run')
 
 	#draw() {
 		const link = this.#link, result = this.#result, problem = this.#response.result?.problem
