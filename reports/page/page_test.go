@@ -103,6 +103,39 @@ func TestBars(t *testing.T) {
 	}
 }
 
+func TestEachChartHasItsOwnConclusion(t *testing.T) {
+	var results []*reports.Result
+	for _, theta := range []float64{0, 0.9} {
+		for _, protocol := range []string{"2pl", "occ"} {
+			r := result(protocol, "serializable", 1000, map[string]any{"theta": theta})
+			if theta > 0 && protocol == "occ" {
+				r.Throughput, r.Latency.P99NS, r.Starved = 2000, 9e7, 0.1
+			}
+			r.Confidence.P99NS, r.Confidence.Starved = &reports.Interval{Half: 1e6}, &reports.Interval{Half: 0.01}
+			r.StarvedCount = uint64(100 * r.Starved)
+			results = append(results, r)
+		}
+	}
+	page := write(t, results)
+	figures := strings.Split(page, "<figure>")
+	for chart, want := range map[string]string{ // order: independent cases
+		"Abort rate":       "The protocols tie in abort rate.",
+		"p99 latency":      "Two-phase locking (<b>2pl</b>) has the lowest p99 latency at theta 0.9, by 3.0×.",
+		"Starved requests": "Two-phase locking (<b>2pl</b>) has the lowest starved share at theta 0.9",
+	} {
+		at := slices.IndexFunc(figures, func(f string) bool { return strings.Contains(f, `aria-label="`+chart) })
+		if at < 0 {
+			t.Fatalf("no chart of %s", chart)
+		}
+		if figure, _, _ := strings.Cut(svg.ReplaceAllString(figures[at], ""), "</figure>"); !strings.Contains(figure, want) {
+			t.Errorf("%s: want %s in %s", chart, want, figure)
+		}
+	}
+	if opening, _, _ := strings.Cut(page, "</section>"); !strings.Contains(opening, "has the highest throughput at theta 0.9, by 2.0×.") {
+		t.Error("the opening chart lacks the conclusion on throughput")
+	}
+}
+
 // TestLines: a numeric setting of several values is an axis, in the order of its values.
 func TestLines(t *testing.T) {
 	sorted := map[string][]any{"theta": {0, 0.5, 0.9}, "clients": {8, 16, 64}, "think": {"0s", "500µs", "2ms"}}

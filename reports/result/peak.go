@@ -1,6 +1,10 @@
 package result
 
-import "strconv"
+import (
+	"strconv"
+
+	"interleave/internal/analysis/metric"
+)
 
 // PeakLoad is the value of the setting clients that asks for the load with the highest throughput.
 const PeakLoad = "peak"
@@ -18,6 +22,13 @@ type Peak struct {
 	Curve []LoadPoint `json:"curve"`
 	// Command repeats the search and the run. Result.Command repeats only the run.
 	Command string `json:"command"`
+}
+
+// Condition returns the comparisons of SubjectTo. It returns nil if there are none, or if one of them names a metric that
+// this build lacks.
+func (p *Peak) Condition() metric.Conjunction {
+	all, _ := metric.Threshold.Parse(KnownMetrics(), p.SubjectTo)
+	return all
 }
 
 // PeakShape says what happens at loads above a peak.

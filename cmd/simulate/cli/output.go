@@ -138,13 +138,8 @@ func (o *output) markPart() {
 	}
 }
 
-func (o *output) printPartJSON(results []*reports.Result) (err error) {
-	var by rank.By
-	if ranking := o.metrics.rank.by; !ranking.Default() {
-		if by, err = rank.Parse(ranking.Metric().String(), results); err != nil {
-			return err
-		}
-	}
+func (o *output) printPartJSON(results []*reports.Result) error {
+	by := rank.ByMetric(o.metrics.rank.by.Metric())
 	return export.WritePartJSON(o.env.out, by, results, commitFor(results), new(runresult.Part(o.part)))
 }
 

@@ -104,7 +104,6 @@ func samePath(x, y *result.Result) bool {
 // confidence interval, it simply compares the means.
 func (v Variant) exceeds(other *Variant) bool {
 	o := *other
-	v.samples, o.samples = nil, nil
 	v.evaluate(By{})
 	o.evaluate(By{})
 	if !v.Value.Known() || !o.Value.Known() {

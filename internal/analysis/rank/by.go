@@ -24,13 +24,28 @@ var (
 func Parse(name string, results []*result.Result) (By, error) {
 	m, err := result.KnownMetrics(results...).Parse(name)
 	switch {
-	case err != nil, m == result.ThroughputMetric.Metric:
+	case err != nil:
 		return By{}, err
 	case m.Better == metric.Neither:
 		return By{}, metric.WantError(fmt.Sprintf("a metric for which higher or lower is better, such as throughput or p99; %s only describes a run", m))
 	default:
-		return By{m}, nil
+		return ByMetric(m), nil
 	}
+}
+
+// ByMetric returns the ranking by m. REQUIRES: higher or lower values of m are better.
+func ByMetric(m metric.Metric) By {
+	if m == result.ThroughputMetric.Metric {
+		return By{}
+	}
+	return By{m}
+}
+
+// OfClass returns the ranking by the same metric of one transaction class.
+func (by By) OfClass(class string) By {
+	m := by.Metric()
+	m.Class = class
+	return ByMetric(m)
 }
 
 // Default reports whether the ranking is by the throughput of all requests.

@@ -31,15 +31,9 @@ func (v *Variant) latencyBound() bool {
 	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }
 
-// MissedConditions returns the comparisons of its peak's condition that the mean of the variant's runs does not meet,
-// although the runs of the search did.
-func (v *Variant) MissedConditions() (missed metric.Conjunction) {
-	p := v.Runs[0].Peak
-	if p == nil || p.SubjectTo == "" || p.Shape == result.PeakNone {
-		return nil
-	}
-	all, _ := metric.Threshold.Parse(result.KnownMetrics(), p.SubjectTo) // nil for a metric that this build lacks
-	for _, c := range all {
+// Missed returns the comparisons of a condition that the mean of the variant's runs does not meet.
+func (v *Variant) Missed(condition metric.Conjunction) (missed metric.Conjunction) {
+	for _, c := range condition {
 		if value, defined := metric.Mean(c.Metric, v.Runs); defined && !c.Holds(value) {
 			missed = append(missed, c)
 		}

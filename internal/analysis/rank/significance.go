@@ -19,10 +19,15 @@ const (
 	NegligibleShare = 0.005
 )
 
-// Negligible reports whether two values of the metric are so close that they tie, however precisely they are known.
-func (by By) Negligible(x, y float64) bool {
+// Negligible reports whether two values are so close that they tie, however precisely they are known.
+func Negligible(unit metric.Unit, x, y float64) bool {
 	difference := math.Abs(x - y)
-	return difference <= NegligibleRatio*math.Abs(x+y)/2 || by.Metric().Unit == metric.Share && difference <= NegligibleShare
+	return difference <= NegligibleRatio*math.Abs(x+y)/2 || unit == metric.Share && difference <= NegligibleShare
+}
+
+// Differs reports whether the difference between the values of v and o is more than negligible.
+func (v *Variant) Differs(o *Variant) bool {
+	return !Negligible(v.By.Metric().Unit, v.Value.Mean, o.Value.Mean)
 }
 
 // Beats reports whether v has a lead over o that is statistically significant and not negligible. A seed gives
@@ -34,7 +39,7 @@ func (v *Variant) Beats(o *Variant) bool {
 	case !o.Ranked():
 		return true
 	default:
-		return v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && !v.By.Negligible(v.Value.Mean, o.Value.Mean) && v.leads(o)
+		return v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o)
 	}
 }
 
@@ -50,13 +55,20 @@ func (v *Variant) leads(o *Variant) bool {
 	if !o.Value.Known() {
 		return v.By.Default() && v.Value.Mean > clearLead*o.Value.Mean
 	}
-	if d, pairs := v.lead(o); pairs > 1 {
-		// A count often has the same difference for every seed by chance. The sample variance is then 0 and the
-		// t-test does not apply, so use the sign test, which needs six differences of the same sign.
-		const signTestPairs = 6
-		return d.Mean-d.Half > 0 && (d.Half > 0 || v.By.Metric().Unit != metric.Count || pairs >= signTestPairs)
+	// A count often has the same difference for every seed by chance. The sample variance is then 0 and the t-test does
+	// not apply. Use the sign test, which needs six differences of the same sign or, for a share of the requests, the
+	// intervals, which allow for the number of requests.
+	const signTestPairs, roundingError = 6, 1e-9
+	m := v.By.Metric()
+	d, pairs := v.lead(o)
+	switch constant := d.Half <= roundingError*math.Abs(d.Mean); {
+	case pairs < 2, constant && m.OfRequests:
+		return float64(v.By.Sign()*(v.Value.Mean-o.Value.Mean)) > v.Value.Half+o.Value.Half
+	case constant && m.Unit == metric.Count:
+		return d.Mean > 0 && pairs >= signTestPairs
+	default:
+		return d.Mean > d.Half
 	}
-	return float64(v.By.Sign()*(v.Value.Mean-o.Value.Mean)) > v.Value.Half+o.Value.Half
 }
 
 // lead returns v's mean improvement over o on their common seeds, and the number of those seeds.

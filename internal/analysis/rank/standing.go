@@ -52,7 +52,7 @@ func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
 		return Untested, 0
 	}
 	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
-	differs := func(v Variant) bool { return !top.By.Negligible(top.Value.Mean, v.Value.Mean) }
+	differs := func(v Variant) bool { return top.Differs(&v) }
 	switch n := len(level); {
 	case slices.ContainsFunc(level, func(v Variant) bool { return differs(v) && !v.Value.Known() }):
 		return Untested, 0

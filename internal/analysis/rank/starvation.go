@@ -27,7 +27,7 @@ func (c *Comparison) WorstStarvation() (*result.Result, *result.Class) {
 type StarvationRange struct {
 	Configuration *Configuration
 	Best, Worst   VariantOutcome
-	Tied          int // the number of variants whose starved share does not differ significantly from the lowest
+	Tied          int // the number of variants that the one with the lowest starved share does not beat
 }
 
 // VariantOutcome is the outcome of a class under a variant.
@@ -37,7 +37,7 @@ type VariantOutcome struct {
 }
 
 // StarvationRange compares the variants for the class and configuration with the largest starved share. It
-// returns nil unless the confidence intervals of the lowest and the highest starved share are disjoint.
+// returns nil unless the variant with the lowest starved share beats the one with the highest.
 func (c *Comparison) StarvationRange() *StarvationRange {
 	var in *Configuration
 	class, most := "", 0.0
@@ -55,17 +55,21 @@ func (c *Comparison) StarvationRange() *StarvationRange {
 	}
 	var all []VariantOutcome
 	for _, v := range in.Contenders() {
-		all = append(all, VariantOutcome{&v, v.class(class)})
+		if v.evaluate(ByStarved.OfClass(class)); v.Ranked() {
+			all = append(all, VariantOutcome{&v, v.class(class)})
+		}
+	}
+	if len(all) < 2 {
+		return nil
 	}
 	slices.SortStableFunc(all, func(x, y VariantOutcome) int { return cmp.Compare(x.Starved.Mean, y.Starved.Mean) })
-	below := func(x, y result.Interval) bool { return x.Known() && y.Known() && x.Mean+x.Half < y.Mean-y.Half }
 	s := &StarvationRange{Configuration: in, Best: all[0], Worst: all[len(all)-1], Tied: 1}
-	if !below(all[0].Starved, s.Worst.Starved) {
+	if !all[0].Variant.Beats(s.Worst.Variant) {
 		return nil
 	}
 	// The p99 latency breaks a tie for the lowest starved share.
 	for _, o := range all[1:] {
-		if !below(all[0].Starved, o.Starved) {
+		if !all[0].Variant.Beats(o.Variant) {
 			if s.Tied++; o.P99NS.Mean < s.Best.P99NS.Mean {
 				s.Best = o
 			}

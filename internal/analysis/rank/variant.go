@@ -34,7 +34,7 @@ func NewVariant(name string, by By, runs []*result.Result) *Variant {
 
 // evaluate sets the value by which v is ranked.
 func (v *Variant) evaluate(by By) {
-	v.By = by
+	v.By, v.samples, v.Undefined = by, nil, false
 	var values []float64
 	for _, r := range v.Runs {
 		i, defined := by.of(r)

@@ -93,7 +93,7 @@ func (t *conclusionText) soleLeads() []Sentence {
 	if clauses == nil {
 		return nil
 	}
-	return []Sentence{join(clauses, ", and ")}
+	return []Sentence{joinClauses(clauses)}
 }
 
 func prefixed(prefix, text string) string {
@@ -252,7 +252,7 @@ func (t *conclusionText) exclusions() (all []Sentence) {
 			clauses = append(clauses, t.wording.name(&x.Variant).add(" "+e.one+t.places.where(x.Standings)))
 		}
 		if clauses != nil {
-			all = append(all, join(clauses, ", and "))
+			all = append(all, joinClauses(clauses))
 		}
 	}
 	return all

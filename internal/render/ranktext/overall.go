@@ -82,9 +82,9 @@ func (w Wording) leaderOfEachMetric(leaders []leader) Sentence {
 		clauses = append(clauses, w.names(l.Leaders).add(verb+prose.JoinAnd(bests)))
 	}
 	if len(clauses) == 2 {
-		return join(clauses, ", but ")
+		return join(clauses, "", ", but ")
 	}
-	return join(clauses, ", and ")
+	return joinClauses(clauses)
 }
 
 func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence {

@@ -32,7 +32,7 @@ func peakCaveat(v *rank.Variant) string {
 		return ""
 	}
 	clients := units.Quantity(uint64(p.Clients), "client", "clients")
-	switch missed := v.MissedConditions(); {
+	switch missed := v.Missed(p.Condition()); {
 	case p.Shape == result.PeakRising:
 		return "has no peak: its throughput still rises at " + clients + ", where the search ends"
 	case p.Shape == result.PeakNone && p.SubjectTo != "":

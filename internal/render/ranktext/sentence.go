@@ -73,19 +73,27 @@ func (s Sentence) capitalized() Sentence {
 	return s
 }
 
-// join joins items with commas, and puts last before the last item.
-func join(items []Sentence, last string) (s Sentence) {
+// join joins items with a separator, which is last before the last item.
+func join(items []Sentence, separator, last string) (s Sentence) {
 	for i, item := range items {
 		switch i {
 		case 0:
 		case len(items) - 1:
 			s = s.add(last)
 		default:
-			s = s.add(", ")
+			s = s.add(separator)
 		}
 		s = append(s, item...)
 	}
 	return s
+}
+
+// joinClauses joins clauses that may have lists of their own.
+func joinClauses(clauses []Sentence) Sentence {
+	if len(clauses) > 2 {
+		return join(clauses, "; ", "; and ")
+	}
+	return join(clauses, "", ", and ")
 }
 
 // name returns the full name of a variant, as in "two-phase locking (victim=oldest)".
@@ -112,5 +120,5 @@ func (w Wording) names(variants []rank.Variant) Sentence {
 	for i := range variants {
 		all = append(all, w.name(&variants[i]))
 	}
-	return join(all, " and ")
+	return join(all, ", ", " and ")
 }

@@ -1,0 +1,88 @@
+package ranktext
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/rank"
+	"interleave/reports/result"
+)
+
+// run has a throughput and a p99 latency that are known to ±1.
+func run(protocol string, clients int, throughput, p99 float64, changes ...func(*result.Result)) *result.Result {
+	r := &result.Result{
+		Spec:    fmt.Appendf(nil, `{"protocol":%q,"clients":%d,"seed":1}`, protocol, clients),
+		Verdict: result.VerdictOK, Isolation: result.Isolation{Promised: "serializable"}, Throughput: throughput, Committed: 1000,
+		Latency:    result.Latency{P99NS: int64(p99)},
+		Confidence: result.Confidence{Batches: 20, Throughput: result.Interval{Mean: throughput, Half: 1}, P99NS: &result.Interval{Mean: p99, Half: 1}},
+	}
+	for _, change := range changes {
+		change(r)
+	}
+	return r
+}
+
+func TestConclusionAndOverall(t *testing.T) {
+	unstable := func(r *result.Result) { r.Unstable = true }
+	failed := func(r *result.Result) { r.Verdict = result.VerdictIsolation }
+	unisolated := func(r *result.Result) { r.Isolation.Promised = "none" }
+	atPeak := func(r *result.Result) { r.Peak = &result.Peak{Clients: 8} }
+	victim := func(name string) func(*result.Result) {
+		return func(r *result.Result) {
+			r.Spec = fmt.Appendf(nil, `{"protocol":"2pl","param":{"2pl.victim":%q}}`, name)
+		}
+	}
+	for _, c := range []struct {
+		results             []*result.Result
+		throughput, overall string
+	}{
+		{nil, "", ""},
+		{
+			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 800, 300)},
+			"Timestamp ordering has the highest throughput: 800 txn/s, a lead of 1.6×.",
+			"Timestamp ordering has the highest throughput, but two-phase locking has the lowest p99 latency",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 1000, 1000), run("to", 8, 1004, 1010)},
+			"The protocols tie in throughput.", "The protocols tie in every metric",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 500, 100), run("2pl", 16, 500, 100), run("to", 16, 800, 300)},
+			"Timestamp ordering has the highest throughput at 16 clients, by 1.6×. At 8, the protocols tie.",
+			"At 16 clients, the best protocol depends on the metric",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 900, 100), run("to", 8, 600, 200), run("2pl", 16, 900, 100, unstable), run("to", 16, 800, 300)},
+			"Two-phase locking has the highest throughput at 8 clients (by 1.5×), and timestamp ordering at 16. " +
+				"Two-phase locking does not sustain the load at 16.",
+			"The best protocol depends on the settings",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 900, 100, failed), run("etcd", 8, 600, 200)},
+			"The throughput under etcd is 600 txn/s. Two-phase locking has a failed run.", "The throughput under etcd is 600 txn/s",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 900, 100, unstable)},
+			"Two-phase locking does not sustain the load.", "Two-phase locking does not sustain the load",
+		},
+		{
+			[]*result.Result{run("none", 8, 900, 50, unisolated, atPeak), run("etcd", 8, 600, 100, atPeak), run("calvin", 8, 570, 200, atPeak)},
+			"At peak load among serializable protocols, etcd has the highest throughput: 600 txn/s, a lead of 5%.",
+			"At peak load among serializable protocols, etcd has the highest throughput and the lowest p99 latency",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 900, 100, victim("oldest")), run("2pl", 8, 900, 200, victim("youngest"))},
+			"The variants tie in throughput.", "Two-phase locking (victim=oldest) has the lowest p99 latency",
+		},
+	} {
+		w := Wording{Setting: func(setting, values string) string { return values + " " + setting }}
+		throughput, p99 := rank.Conclude(rank.ByThroughput, c.results), rank.Conclude(rank.ByP99, c.results)
+		if got := strings.Join(Strings(w.Conclusion(throughput)), " "); got != c.throughput {
+			t.Errorf("%s\nwant %s", got, c.throughput)
+		}
+		if got := w.Overall(throughput, p99).String(); got != c.overall {
+			t.Errorf("%s\nwant %s", got, c.overall)
+		}
+	}
+}
