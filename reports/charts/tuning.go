@@ -20,7 +20,7 @@ func Tuning(r *tunereport.Report) []Group {
 	var groups []Group
 	var all []Chart
 	for _, searches := range r.Scenarios() {
-		t := tuning{searches, seriesstyle.Assign(protocolOf)}
+		t := tuning{r, searches, seriesstyle.Assign(protocolOf)}
 		objective, other := &r.Metrics[0], &r.Metrics[1]
 		g := Group{Title: searches[0].Scenario}
 		for _, c := range []*Chart{t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)} {
@@ -42,6 +42,7 @@ func Tuning(r *tunereport.Report) []Group {
 
 // tuning holds the searches of one scenario.
 type tuning struct {
+	report   *tunereport.Report
 	searches []*tunereport.Best
 	styles   map[string]int
 }
@@ -158,7 +159,7 @@ func (t *tuning) effects(m *tunereport.Metric) *Chart {
 	c.Data = Table{Heads: plainRow("protocol", "setting", "default", "tuned", "seeds", m.Name+"_change", "half_width", "rejected_without").Cells, Left: 4}
 	var bars []intervalBar
 	for _, b := range t.searches {
-		for _, e := range b.Effects {
+		for _, e := range t.report.EffectsOf(b) {
 			bar, mean, half := intervalBar{name: b.Name() + " " + e.Setting + "=" + e.Tuned, text: m.Effect(&e), search: b}, "", ""
 			if v, ok := e.Change[m.Name]; ok {
 				bar.text = m.MeanDifference(v)

@@ -28,6 +28,7 @@ func TestDefaultMissesWithinTheNoise(t *testing.T) {
 	}{
 		{0, tunereport.Feasible, "Default: missed (101 ms, bound 100 ms)"},
 		{10, tunereport.NotSignificant, "Default: missed, within the noise (101 ms, bound 100 ms)"},
+		{10, tunereport.NotSignificant, "default may be feasible"},
 	} {
 		o := Options{Budget: 40, Vary: []string{"mpl"}, SubjectTo: []string{"p99 < 100ms"}}
 		report, _ := tuned(t, "--protocol occ", o, func(r *spec.Run, result *reports.Result) {
@@ -71,6 +72,47 @@ func TestEffectsStateTheirSeeds(t *testing.T) {
 	}
 	if want := fmt.Sprintf("95%% CI, %d seeds", n); !strings.Contains(html.String(), want) {
 		t.Errorf("no chart says %q", want)
+	}
+}
+
+// The only tuned setting gains 0, 4, … 16 commits plus an offset on the five fresh seeds. As the offset grows, the gain
+// first becomes significant alone, and then also after the correction for three searches.
+func TestOneDifferenceHasOneVerdict(t *testing.T) {
+	statuses := map[tunereport.Status]int{}
+	for offset := range uint64(5) {
+		report, _ := tuned(t, "--protocol 2pl,to,occ", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
+			if r.Get("mpl") != "0" {
+				result.Committed += 4*(uint64(r.Seed)%5) + 2*offset
+			}
+		})
+		for _, searches := range report.Scenarios() {
+			summary := report.Summary(searches, layout.Styler{})
+			for i, b := range searches {
+				change, effect := summary.Rows[i][3], report.Details(b).Rows[0][3]
+				if statuses[b.Status]++; b.Status != tunereport.Improved {
+					change = "(" + change + ")"
+				}
+				if effect != change {
+					t.Errorf("%s is %s, but its only effect is %s: want %s", b.Protocol, b.Status, effect, change)
+				}
+			}
+		}
+	}
+	if statuses[tunereport.Improved] == 0 || statuses[tunereport.NotSignificant] == 0 {
+		t.Errorf("want both verdicts: %v", statuses)
+	}
+}
+
+func TestNegligibleLeadIsATie(t *testing.T) {
+	for percent, want := range map[uint64]string{1: "and two-phase locking (2pl) tie.", 10: "timestamp ordering (to) leads two-phase locking (2pl) by"} {
+		report, _ := tuned(t, "--protocol 2pl,to", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
+			if r.Protocol == "to" {
+				result.Committed += result.Committed * percent / 100
+			}
+		})
+		if text := textOf(report); !strings.Contains(text, want) {
+			t.Errorf("want %q in: %s", want, text)
+		}
 	}
 }
 

@@ -16,9 +16,6 @@ import (
 	"interleave/sim"
 )
 
-// alpha bounds the probability that any interval of a family misses its value (Bonferroni).
-const alpha = 0.05
-
 var unitNames = map[metric.Unit]string{metric.Rate: tunereport.Rate, metric.Time: tunereport.Time, metric.Share: tunereport.Share}
 
 func (p *Plan) report() *tunereport.Report {
@@ -203,7 +200,7 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 			values[i] = append(values[i], v)
 		}
 	}
-	difference := stats.PairedInterval(values[0], values[1], alpha/float64(pairs))
+	difference := stats.PairedInterval(values[0], values[1], tunereport.Alpha/float64(pairs))
 	return []tunereport.Lead{{
 		Scenario: scenario, First: first.base.Protocol + first.parts, Second: second.base.Protocol + second.parts,
 		Difference: difference, Significant: sign*difference.Mean > difference.Half,

@@ -64,3 +64,16 @@ func ProtocolTitle(protocol string) string {
 	}
 	return strings.ToUpper(name[:1]) + name[1:]
 }
+
+// FullName returns the full name of a protocol, followed by the name of one of its variants in a table, as in "two-phase
+// locking (2pl parallel)". It omits whichever of the two adds nothing.
+func FullName(protocol, variant string) string {
+	switch name := ProtocolName(protocol); {
+	case name == protocol:
+		return variant
+	case strings.EqualFold(name, variant):
+		return name
+	default:
+		return name + " (" + variant + ")"
+	}
+}

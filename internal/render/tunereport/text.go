@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
@@ -85,6 +87,9 @@ func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
 		if b.Status == Feasible && b.Default.Rejected != "" {
 			result = "now stable"
 		}
+		if b.Status == NotSignificant && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }) {
+			result = "default may be feasible" // the doubt is about the constraint, and the change may well be significant
+		}
 		if b.Status == Improved || b.Status == Feasible {
 			result = style.Good(result)
 		} else if b.Status == Infeasible || b.Status == Unstable {
@@ -140,11 +145,34 @@ func (r *Report) Lead(scenario string) string {
 	if at < 0 {
 		return ""
 	}
-	l := r.Leads[at]
-	if !l.Significant {
-		return fmt.Sprintf("Tuned, %s and %s do not differ significantly.", l.First, l.Second)
+	l, m := r.Leads[at], &r.Metrics[0]
+	first, second := r.tuned(scenario, l.First), r.tuned(scenario, l.Second)
+	x, y := label.FullName(first.Protocol, l.First), label.FullName(second.Protocol, l.Second)
+	switch {
+	case m.negligible(first.Tuned.Metrics[m.Name].Mean, second.Tuned.Metrics[m.Name].Mean):
+		return fmt.Sprintf("After tuning, %s and %s tie.", x, y)
+	case !l.Significant:
+		return fmt.Sprintf("After tuning, %s and %s do not differ significantly.", x, y)
+	default:
+		lead := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
+		return fmt.Sprintf("After tuning, %s leads %s by %s.", x, y, m.interval(lead, " percentage points"))
 	}
-	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}, " percentage points"))
+}
+
+// tuned returns the search with this label in a scenario. It is empty if a damaged report lacks that search.
+func (r *Report) tuned(scenario, name string) Best {
+	if at := slices.IndexFunc(r.Best, func(b Best) bool { return b.Scenario == scenario && b.Label() == name }); at >= 0 {
+		return r.Best[at]
+	}
+	return Best{}
+}
+
+// negligible reports whether two values of the metric would tie in a ranking.
+func (m *Metric) negligible(x, y float64) bool {
+	if m.Unit == Share {
+		return rank.Negligible(metric.Share, x, y)
+	}
+	return rank.Negligible(metric.Number, x, y)
 }
 
 // Search says how many configurations and runs the search tried, and how many configurations it rejected and
@@ -192,7 +220,7 @@ func (r *Report) Findings(b *Best) (lines []message.Message) {
 	if b.Lost >= 0.01 {
 		add("It gives up or turns away %s of the requests, which its latencies leave out.", units.Percent(b.Lost))
 	}
-	for _, e := range b.Effects {
+	for _, e := range r.EffectsOf(b) {
 		m := &r.Metrics[0]
 		if c, measured := e.Change[m.Name]; measured && len(r.Constraints) == 0 && math.Abs(c.Mean) > c.Half && (c.Mean < 0) == m.Maximize {
 			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
@@ -264,7 +292,7 @@ func EffectSeeds(searches []*Best) string {
 func (r *Report) Details(b *Best) *layout.Table {
 	metrics := r.Metrics[:2]
 	t := &layout.Table{Heads: []string{"setting", "default", "tuned", metrics[0].Name + " effect", metrics[1].Name + " effect"}, Names: 1}
-	for _, e := range b.Effects {
+	for _, e := range r.EffectsOf(b) {
 		row := []string{e.Setting, e.Default, e.Tuned}
 		for _, m := range metrics {
 			row = append(row, m.Effect(&e))
@@ -291,7 +319,7 @@ func (m *Metric) Effect(e *Effect) string {
 
 // Notes says how the values were measured.
 func (r *Report) Notes() []string {
-	notes := []string{fmt.Sprintf("Default and tuned: means over %d fresh seeds with 95%% confidence intervals; each command reproduces the tuned values. Changes are paired by seed", r.Best[0].Seeds)}
+	notes := []string{fmt.Sprintf("Default and tuned: means over %d fresh seeds with 95%% confidence intervals; each command reproduces the tuned values. Changes and effects are paired by seed", r.Best[0].Seeds)}
 	if len(r.Best) > 1 {
 		notes[0] += fmt.Sprintf(" and corrected for %d searches", len(r.Best))
 	}
@@ -302,7 +330,7 @@ func (r *Report) Notes() []string {
 		}
 	}
 	seeds := EffectSeeds(slices.Concat(r.Scenarios()...))
-	add(seeds != "", "Effect: tuned, minus tuned with that one setting at its default, over "+seeds+"; in brackets if not significant (95%, uncorrected).")
+	add(seeds != "", "Effect: tuned, minus tuned with that one setting at its default, over "+seeds+"; in brackets if not significant.")
 	var library, all int
 	for i := range r.Best {
 		library, all = library+r.Best[i].LibraryRuns, all+r.Best[i].Runs

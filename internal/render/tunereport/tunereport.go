@@ -4,6 +4,7 @@ package tunereport
 
 import (
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,6 +16,9 @@ import (
 // FormatVersion is the version of the JSON. It increases when a field changes its meaning, but not
 // when one is added. Release 0.3.0 wrote version 1 without recording it.
 const FormatVersion = 1
+
+// Alpha bounds the probability that any interval of a family misses its value (Bonferroni).
+const Alpha = 0.05
 
 // Report is the result of all searches.
 type Report struct {
@@ -123,7 +127,7 @@ type Effect struct {
 	Default         string                    `json:"default"`
 	Tuned           string                    `json:"tuned"`
 	Seeds           int                       `json:"seeds"`
-	Change          map[string]stats.Interval `json:"change,omitempty"` // nil if not measured, or rejected
+	Change          map[string]stats.Interval `json:"change,omitempty"` // uncorrected 95% intervals; nil if not measured, or rejected
 	RejectedWithout string                    `json:"rejected_without,omitempty"`
 }
 
@@ -189,6 +193,24 @@ func (r *Report) Scenarios() [][]*Best {
 		}
 	}
 	return groups
+}
+
+// EffectsOf returns the effects of a search, with intervals at the confidence level of Best.Change. If one setting was
+// tuned, its effect is the same difference as that change, so the two must be shown with the same test.
+func (r *Report) EffectsOf(b *Best) []Effect {
+	const maxDegrees = 1000 // bounds the work for a damaged report
+	effects := slices.Clone(b.Effects)
+	for i, e := range effects {
+		df := min(max(e.Seeds-1, 1), maxDegrees)
+		widening := stats.StudentQuantile(Alpha/2/float64(len(r.Best)), df) / stats.StudentQuantile(Alpha/2, df)
+		effects[i].Change = maps.Clone(e.Change)
+		for _, m := range r.Metrics {
+			if change, measured := e.Change[m.Name]; measured {
+				effects[i].Change[m.Name] = stats.Interval{Mean: change.Mean, Half: change.Half * widening}
+			}
+		}
+	}
+	return effects
 }
 
 // WriteJSON writes the report as indented JSON.
