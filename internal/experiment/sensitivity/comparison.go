@@ -105,7 +105,7 @@ func (c *comparison) leads(level float64) bool {
 
 // negligible reports whether both variants are ranked, and so close that they tie in every ranking.
 func (c *comparison) negligible() bool {
-	return isRanked(c.a) && isRanked(c.b) && c.a.By.Negligible(c.a.Value.Mean, c.b.Value.Mean)
+	return isRanked(c.a) && isRanked(c.b) && !c.a.Differs(c.b)
 }
 
 // exclusionOf is like v.Exclusion, but ranks a variant with a failed run. An analysis reports such runs itself; see

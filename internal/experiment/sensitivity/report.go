@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
@@ -114,6 +115,11 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	}
 	if !c.undefined() {
 		a.Margin = new(c.ratio(noise))
+	}
+	for _, v := range []*rank.Variant{c.b, c.a} {
+		if why := exclusion(v); why != "" {
+			a.Unranked = v.Name + ": " + why
+		}
 	}
 	if len(q.rows) == 1 {
 		a.Result, a.Reason = c.a.Value.Mean, exclusion(c.a)

@@ -114,6 +114,8 @@ type Alternative struct {
 	Refusal  string   `json:"refusal,omitempty"` // the reason of the first of them
 	Margin   *Ratio   `json:"margin,omitempty"`  // nil unless it was tried with both leading protocols
 	Result   float64  `json:"result,omitempty"`  // with a single protocol, its metric
+	// Unranked says which of the two leading protocols is not ranked, and why. Margin is then only a score.
+	Unranked string `json:"unranked,omitempty"`
 }
 
 // Reversal is a significant change in the order of two protocols.

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
+	"interleave/txnproto/history"
 )
 
 // Detail selects how much of a report is shown, and how it names settings and commands.
@@ -92,11 +93,22 @@ func (r *Report) Heading(q *Question) string {
 		case i == len(q.Ranking)-1:
 		case row.LeadsNext:
 			text += ", ahead of"
+		case !q.Ranking[i+1].ranked():
+			text += ";"
 		default:
 			text += ", level with"
 		}
 	}
 	return text
+}
+
+// ranked reports whether the row takes part in the ranking.
+func (r *Row) ranked() bool { return r.Unranked == "" && r.Isolation != history.NoLevel.String() }
+
+// HasMargin reports whether Margin is a ratio of two values. It is not if one of the two leading protocols is unstable,
+// or has no valid value for another reason.
+func (q *Question) HasMargin() bool {
+	return !slices.ContainsFunc(q.Ranking, func(r Row) bool { return (r.Protocol == q.First || r.Protocol == q.Second) && r.Unranked != "" })
 }
 
 // render returns the Flags or the Refusal of an alternative in the wording of detail.
@@ -302,7 +314,11 @@ func (r *Report) EffectTable(q *Question, detail Detail) *layout.Table {
 	}
 	for i, a := range q.LargestEffects() {
 		if i-moreThanReversals < detail.reversals && (detail.full || a.Margin.Seeds == q.Margin.Seeds) { // the others are estimates
-			t.Add(q.render(a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), a.Margin.asChange())
+			change := "–"
+			if q.HasMargin() && a.Reason == "" {
+				change = a.Margin.asChange()
+			}
+			t.Add(q.render(a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
 		}
 	}
 	return t
@@ -346,8 +362,8 @@ func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 	}
 	var largest []string
 	for _, a := range q.LargestEffects() {
-		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil {
-			largest = append(largest, prose.Unbroken(q.render(a.Flags, detail)+" ("+a.Margin.String()+")"))
+		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil && q.HasMargin() {
+			largest = append(largest, prose.Unbroken(q.render(a.Flags, detail)+" ("+cmp.Or(a.Unranked, a.Margin.String())+")"))
 		}
 	}
 	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), largest)
