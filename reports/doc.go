@@ -10,7 +10,7 @@
 //	internal/analysis/collect   the Collector
 //	internal/analysis/stats     means, confidence intervals and hypothesis tests
 //	internal/analysis/runset    the settings that vary among runs, and means over seeds
-//	internal/analysis/rank      rankings, crossovers and the choice among fixes
+//	internal/analysis/rank      rankings, conclusions, crossovers and the choice among fixes
 //	internal/analysis/regress   regression tests and thresholds
 //	internal/render/summary     the summary ([WriteAnswer])
 //	internal/render/details     all tables ([WriteTable])

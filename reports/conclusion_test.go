@@ -1,0 +1,323 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+)
+
+// wide is a width at which no table omits a column.
+const wide = 200
+
+var mainMetrics = []string{"throughput", "abort_ratio", "p99", "starved"}
+
+// measured is a run with the given values of mainMetrics, each known to ±precision of itself.
+func measured(protocol, settings string, seed int, values [4]float64, precision float64) *Result {
+	r := point(protocol, settings, seed, values[0], precision*values[0])
+	r.AbortRatio, r.Latency.P99NS, r.Starved, r.Committed = values[1], int64(values[2]), values[3], 100_000
+	r.Confidence.AbortRatio = Interval{Mean: values[1], Half: precision * values[1]}
+	r.Confidence.P99NS = &Interval{Mean: values[2], Half: precision * values[2]}
+	r.Confidence.Starved = &Interval{Mean: values[3], Half: precision * values[3]}
+	if protocol == "si" || protocol == "rc" {
+		r.Isolation.Promised = "snapshot-isolation"
+	} else if protocol == "none" {
+		r.Isolation.Promised = "none"
+	}
+	return r
+}
+
+// The means are those of the course walkthrough, and the seeds differ so little that every difference is significant.
+func TestCourseConclusions(t *testing.T) {
+	var all []*Result
+	for protocol, points := range map[string][5][4]float64{ // order: the results are sorted below
+		"2pl": {{3539, 0, 9.1e6, 0}, {3550, 0, 9.15e6, 0}, {3333, 0.0004, 16.5e6, 0}, {459, 0.336, 206e6, 0.008}, {182, 0.825, 379e6, 0.201}},
+		"to":  {{3533, 0.0003, 8.99e6, 0}, {3547, 0.0005, 9.25e6, 0}, {3420, 0.014, 13.1e6, 0}, {818, 0.478, 573e6, 0.029}, {306, 0.698, 1430e6, 0.077}},
+		"occ": {{3512, 0.029, 11.5e6, 0}, {3529, 0.03, 11.7e6, 0}, {3204, 0.161, 19.8e6, 0}, {569, 0.639, 709e6, 0.056}, {257, 0.73, 1320e6, 0.117}},
+	} {
+		for i, values := range points {
+			for seed := range 3 {
+				for m := range values {
+					values[m] *= 1.0001
+				}
+				all = append(all, measured(protocol, fmt.Sprintf(`"distribution":"zipfian","theta":%.3g`, 0.3*float64(i)), seed, values, 0.01))
+			}
+		}
+	}
+	slices.SortFunc(all, func(x, y *Result) int { return strings.Compare(string(x.Spec), string(y.Spec)) })
+	for i, want := range []string{
+		"Timestamp ordering (to) has the highest throughput from theta 0.6 on, by up to 1.4×. Up to 0.3, the protocols tie.",
+		"Two-phase locking (2pl) has the lowest abort rate at theta 0.6 and 0.9 (by up to 14.2 pp), " +
+			"and timestamp ordering (to) at 1.2 (by 3.2 pp). Up to 0.3, the two share the lead.",
+		"Timestamp ordering (to) has the lowest p99 latency at theta 0.6 (by 1.3×), " +
+			"and two-phase locking (2pl) from 0.9 on (by up to 3.5×). Up to 0.3, the two share the lead.",
+		"Two-phase locking (2pl) has the lowest starved share at theta 0.9 (by 2.1 pp), " +
+			"and timestamp ordering (to) at 1.2 (by 4.0 pp). Up to 0.6, no request starves.",
+	} {
+		if got := rankedSummary(t, rankedBy(t, mainMetrics[i]), all); !strings.Contains(oneLine(got), want) || strings.Contains(got, "add seeds") {
+			t.Errorf("want %s in\n%s", want, got)
+		}
+	}
+}
+
+// cell is a configuration of a random sweep: its values of ops and keys.
+type cell [2]int
+
+// randomSweep has leads of all sizes, and runs that are unstable, failed, missing or without confidence intervals.
+func randomSweep(random *rand.Rand) (all []*Result, cells []cell) {
+	protocols := []string{"2pl", "to", "occ", "mvto", "si", "rc", "none"}
+	random.Shuffle(len(protocols), func(i, j int) { protocols[i], protocols[j] = protocols[j], protocols[i] })
+	protocols = protocols[:1+random.IntN(5)]
+	seeds, keys := 1+2*random.IntN(2), []int{1, 1, 1, 1, 2, 3}[random.IntN(6)]
+	for i := range keys * []int{1, 1, 2, 2, 4, 6}[random.IntN(6)] {
+		cells = append(cells, cell{1 + i/keys, 1 + i%keys})
+	}
+	for _, at := range cells {
+		spread, noise, rarity := math.Pow(10, -3*random.Float64()), math.Pow(10, -1-3*random.Float64()), math.Pow(10, -3*random.Float64())
+		for _, protocol := range protocols {
+			means := [4]float64{1000, 0.3 * rarity, 1e7, 0.2 * rarity}
+			for m := range means {
+				means[m] *= 1 + spread*float64(random.IntN(3))
+			}
+			for seed := range seeds {
+				values := means
+				for m := range values {
+					values[m] *= 1 + noise*random.Float64()
+				}
+				r := measured(protocol, fmt.Sprintf(`"ops":%d,"keys":%d`, at[0], at[1]), seed, values, noise)
+				switch random.IntN(40 * seeds) {
+				case 0:
+					r.Unstable = true
+				case 1:
+					r.Verdict = VerdictIsolation
+				case 2:
+					r.Confidence.P99NS.Half, r.Confidence.Throughput.Half = stats.NoInterval, stats.NoInterval
+				case 3:
+					if protocol != protocols[0] {
+						continue
+					}
+				}
+				all = append(all, r)
+			}
+		}
+	}
+	return all, cells
+}
+
+var (
+	columnGap  = regexp.MustCompile(`\s\s+`)
+	barsTitle  = regexp.MustCompile(`^(?:ops (\d))?(?:, )?(?:keys (\d))?$`)
+	sharedRow  = regexp.MustCompile(`(?m)^\w+((?: +\d\b ){0,2}).* shared$`)
+	clauseGap  = regexp.MustCompile(`, and |; `)
+	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|untested|No two|ranges from`)
+	layoutSign = regexp.MustCompile(`vs best|\nprotocol | \\ `)
+	quoted     = regexp.MustCompile("`(\\w+)`")
+	counted    = regexp.MustCompile(`(?i)in (\d+) of \d+ configurations`)
+	ranges     = regexp.MustCompile(`(?i)\b(from|up to|at) (?:(ops|keys) )?(\d(?:(?:, | and | to )\d\b)*)( on)?`)
+	margin     = regexp.MustCompile(`(,| \()\s?by .*|: .*`)
+)
+
+// marksIn reads the protocols that the bars, the table or the grid of a summary mark as best.
+func marksIn(summary string) map[cell]string {
+	marks, at := map[cell]string{}, cell{1, 1}
+	var heads []string
+	number := func(text string) int { n, _ := strconv.Atoi(text); return max(n, 1) }
+	for line := range strings.Lines(summary) {
+		columns := columnGap.Split(strings.TrimSpace(line), -1)
+		name, _, _ := strings.Cut(line, " ")
+		switch title := barsTitle.FindStringSubmatch(strings.TrimSpace(line)); {
+		case title != nil:
+			at, heads = cell{number(title[1]), number(title[2])}, nil
+		case strings.Contains(line, " by keys"):
+			at[0] = 0 // the columns are values of keys
+		case columns[0] == "protocol" || strings.Contains(columns[0], `\`):
+			heads = columns
+		case heads == nil && strings.Contains(line, " best ") && !strings.Contains(line, "vs best"):
+			marks[at] = name
+		case len(heads) == len(columns):
+			for i, text := range columns[1:] {
+				row, column := number(columns[0]), number(heads[1+i])
+				switch isName := slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, text); {
+				case isName && heads[0] == `ops \ keys`:
+					marks[cell{row, column}] = text
+				case isName:
+					marks[cell{column, row}] = text
+				case strings.HasPrefix(text, "best ") && at[0] == 0:
+					marks[cell{1, column}] = name
+				case strings.HasPrefix(text, "best "):
+					marks[cell{column, 1}] = name
+				}
+			}
+		}
+	}
+	return marks
+}
+
+// placesIn reads the configurations that a clause is about. If it only counts them, it returns nil and that count.
+func placesIn(clause string, cells []cell) (places []cell, count int) {
+	if m := counted.FindStringSubmatch(clause); m != nil {
+		count, _ = strconv.Atoi(m[1])
+		return nil, count
+	}
+	places = slices.Clone(cells)
+	for _, m := range ranges.FindAllStringSubmatch(margin.ReplaceAllString(clause, ""), -1) {
+		axis, list := 0, m[3]
+		if m[2] == "keys" || cells[len(cells)-1][0] == 1 {
+			axis = 1
+		}
+		list = map[string]string{"from": list + " to 9", "up to": "0 to " + list, "at": list}[strings.ToLower(m[1])]
+		items := strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ")
+		places = slices.DeleteFunc(places, func(c cell) bool {
+			digit := byte('0' + c[axis])
+			return !slices.ContainsFunc(items, func(item string) bool { return item[0] <= digit && digit <= item[len(item)-1] })
+		})
+	}
+	return places, len(places)
+}
+
+// disagreement returns how the sentences of a conclusion contradict or omit the marks of a table, or "".
+func disagreement(sentences []string, marks map[cell]string, cells []cell) string {
+	stated := 0
+	for _, s := range sentences {
+		if strings.Contains(s, " has the highest ") || strings.Contains(s, " has the lowest ") {
+			for _, clause := range clauseGap.Split(s, -1) {
+				name, marked := quoted.FindStringSubmatch(clause)[1], 0
+				for _, at := range cells {
+					if marks[at] == name {
+						marked++
+					}
+				}
+				places, count := placesIn(clause, cells)
+				if stated += count; count != marked || slices.ContainsFunc(places, func(at cell) bool { return marks[at] != name }) {
+					return "the table does not mark exactly this: " + clause
+				}
+			}
+		} else if noLeader.MatchString(s) {
+			if places, _ := placesIn(s, cells); slices.ContainsFunc(places, func(at cell) bool { return marks[at] != "" }) {
+				return "a mark contradicts this: " + s
+			}
+		}
+	}
+	if stated != len(marks) {
+		return fmt.Sprintf("%d of %d marks are stated", stated, len(marks))
+	}
+	return ""
+}
+
+// The test reads both the marks and the conclusion from the text that a user sees.
+func TestConclusionsAgreeWithMarks(t *testing.T) {
+	const sweeps = 100
+	random, layouts := rand.New(rand.NewPCG(1, 2)), map[string]int{}
+	for sweep := range sweeps {
+		results, cells := randomSweep(random)
+		for _, name := range mainMetrics {
+			by := rankedBy(t, name)
+			var b strings.Builder
+			if err := by.WriteAnswer(&b, results, wide); err != nil {
+				t.Fatal(err)
+			}
+			summary, overview := b.String(), by.NewOverview(results)
+			marks, layout := marksIn(summary), layoutSign.FindString(summary)
+			layouts[layout] += len(marks)
+			problem := cmp.Or(
+				disagreement(overview.Answer, marks, cells), unstatedSharedLeads(t, by, results, overview.Answer, cells),
+				missingCrossover(by.Crossovers(results), marks, overview), undeservedMark(marks, overview),
+			)
+			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
+			if layout != "vs best" && len(marks) > 0 && !strings.Contains(oneLine(summary), first) {
+				problem = "the summary lacks the conclusion"
+			}
+			if problem != "" {
+				t.Fatalf("sweep %d by %s: %s\nmarks: %v\n%s\n%s", sweep, name, problem, marks, strings.Join(overview.Answer, "\n"), summary)
+			}
+		}
+	}
+	for _, layout := range []string{"vs best", "\nprotocol ", ` \ `} {
+		if layouts[layout] < 50 {
+			t.Errorf("too few marks in the layout with %q: %v", layout, layouts)
+		}
+	}
+}
+
+// unstatedSharedLeads compares the sentences on shared leads with the ranking table of the details.
+func unstatedSharedLeads(t *testing.T, by Ranking, results []*Result, sentences []string, cells []cell) string {
+	if by.Default() { // it has no ranking table
+		return ""
+	}
+	var b strings.Builder
+	if err := by.WriteTable(&b, results, wide); err != nil {
+		t.Fatal(err)
+	}
+	marked, stated := map[string]bool{}, 0
+	for _, row := range sharedRow.FindAllStringSubmatch(b.String(), -1) {
+		marked[oneLine(row[1])] = true
+	}
+	for _, s := range sentences {
+		if strings.Contains(s, "share the lead") || strings.Contains(s, " tie for ") {
+			_, count := placesIn(s, cells)
+			stated += count
+		}
+	}
+	if stated != len(marked) {
+		return fmt.Sprintf("%d shared leads are stated, and %d marked", stated, len(marked))
+	}
+	return ""
+}
+
+// validEntries returns the entries of a configuration whose runs have not failed.
+func validEntries(o *Overview, at cell) (all []Entry) {
+	for _, s := range o.Scenes {
+		if r := s.Entries[0].Runs[0]; r.Setting("ops") == strconv.Itoa(at[0]) && r.Setting("keys") == strconv.Itoa(at[1]) {
+			all = slices.Clone(s.Entries)
+		}
+	}
+	return slices.DeleteFunc(all, func(e Entry) bool {
+		return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Verdict.Failed() })
+	})
+}
+
+// undeservedMark looks for a marked protocol that is invalid, or not clearly better than a stable one at its level.
+func undeservedMark(marks map[cell]string, o *Overview) string {
+	m := o.Ranking.Metric()
+	for at, name := range marks { // order: any such mark fails the test
+		stable := slices.DeleteFunc(validEntries(o, at), func(e Entry) bool {
+			return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Unstable || r.UpperBound() })
+		})
+		if len(stable) == 0 || stable[0].Name != name {
+			return fmt.Sprintf("%s is not first at %v", name, at)
+		}
+		for _, e := range stable[1:] {
+			lead := float64(m.Better) * (stable[0].Value.Mean - e.Value.Mean)
+			if e.Serializable == stable[0].Serializable && (lead < 0.0198*e.Value.Mean || m.Unit == metric.Share && lead < 0.005) {
+				return fmt.Sprintf("the lead of %s over %s at %v is negligible", name, e.Name, at)
+			}
+		}
+	}
+	return ""
+}
+
+// missingCrossover looks for adjacent values of ops at which different protocols are marked, but no crossover is reported.
+func missingCrossover(crossovers []Crossover, marks map[cell]string, o *Overview) string {
+	passed := func(name string, at cell) bool {
+		return slices.ContainsFunc(validEntries(o, at), func(e Entry) bool { return e.Name == name })
+	}
+	for from, before := range marks { // order: any omission fails the test
+		to := cell{from[0] + 1, from[1]}
+		after := marks[to]
+		reported := func(x Crossover) bool {
+			return x.Setting == "ops" && x.Overtaken == before && x.Protocol == after && x.From == strconv.Itoa(from[0]) && x.To == strconv.Itoa(to[0])
+		}
+		if after != "" && after != before && passed(after, from) && passed(before, to) && !slices.ContainsFunc(crossovers, reported) {
+			return fmt.Sprintf("no crossover between %v and %v", from, to)
+		}
+	}
+	return ""
+}
