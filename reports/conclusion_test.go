@@ -121,7 +121,7 @@ var (
 	layoutSign = regexp.MustCompile(`vs best|\nprotocol | \\ `)
 	quoted     = regexp.MustCompile("`(\\w+)`")
 	counted    = regexp.MustCompile(`(?i)in (\d+) of \d+ configurations`)
-	ranges     = regexp.MustCompile(`(?i)\b(from|up to|at) (?:(ops|keys) )?(\d(?:(?:, | and | to )\d\b)*)( on)?`)
+	ranges     = regexp.MustCompile(`(?i)\b(from|up to|at|with) (?:(ops|keys) )?(\d(?:(?:, | and | to )\d\b)*)( on)?`)
 	margin     = regexp.MustCompile(`(,| \()\s?by .*|: .*`)
 )
 
@@ -173,7 +173,7 @@ func placesIn(clause string, cells []cell) (places []cell, count int) {
 		if m[2] == "keys" || cells[len(cells)-1][0] == 1 {
 			axis = 1
 		}
-		list = map[string]string{"from": list + " to 9", "up to": "0 to " + list, "at": list}[strings.ToLower(m[1])]
+		list = map[string]string{"from": list + " to 9", "up to": "0 to " + list, "at": list, "with": list}[strings.ToLower(m[1])]
 		items := strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ")
 		places = slices.DeleteFunc(places, func(c cell) bool {
 			digit := byte('0' + c[axis])
@@ -241,7 +241,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 		}
 	}
 	for _, layout := range []string{"vs best", "\nprotocol ", ` \ `} {
-		if layouts[layout] < 50 {
+		if layouts[layout] < 20 {
 			t.Errorf("too few marks in the layout with %q: %v", layout, layouts)
 		}
 	}

@@ -96,7 +96,7 @@ func TestCrossoverOfTwoSettings(t *testing.T) {
 	if got := fmt.Sprint(Ranking{}.Crossovers(all)); got != want {
 		t.Errorf("got %s", got)
 	}
-	if got := rankedSummary(t, Ranking{}, all); !strings.Contains(oneLine(got), "and b at theta 0.9, at fsync 2ms (by 1.5×).") {
+	if got := rankedSummary(t, Ranking{}, all); !strings.Contains(oneLine(got), "and b at theta 0.9 with fsync 2ms (by 1.5×).") {
 		t.Error(got)
 	}
 }

@@ -22,6 +22,8 @@ func TestBest(t *testing.T) {
 		v.Runs[0].Unsteady = "the run is too short"
 		return v
 	}
+	unstable := contender("c", "serializable", 300, stats.NoInterval)
+	unstable.Runs[0].Unstable = true
 	for _, c := range []struct {
 		name string
 		all  []Variant
@@ -35,6 +37,8 @@ func TestBest(t *testing.T) {
 		{"another is unsteady", []Variant{unsteady(60), contender("b", "serializable", 100, 4)}, ""},
 		{"another is unsteady and far behind", []Variant{unsteady(40), contender("b", "serializable", 100, 4)}, "b"},
 		{"the first is unsteady", []Variant{unsteady(300), contender("b", "serializable", 100, 4)}, ""},
+		{"the other is unstable", []Variant{unstable, contender("b", "serializable", 100, 4)}, "b"},
+		{"a negligible lead", []Variant{contender("a", "serializable", 1000, 1), contender("b", "serializable", 1019, 1)}, ""},
 		{"nobody to beat", []Variant{contender("a", "serializable", 90, 4), weak}, ""},
 	} {
 		if got := (&Configuration{Variants: c.all}).Standing().Best(); got != c.best {

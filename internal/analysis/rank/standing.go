@@ -48,13 +48,11 @@ func (conf *Configuration) Standing() Standing {
 // outcomeOf returns the outcome among two or more variants in rank order, and the number of leaders.
 func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
 	top := &rivals[0]
-	if !top.Value.Known() {
-		return Untested, 0
-	}
 	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
 	differs := func(v Variant) bool { return top.Differs(&v) }
+	untested := func(v Variant) bool { return differs(v) && !v.Value.Known() }
 	switch n := len(level); {
-	case slices.ContainsFunc(level, func(v Variant) bool { return differs(v) && !v.Value.Known() }):
+	case !top.Value.Known(), slices.ContainsFunc(level, untested):
 		return Untested, 0
 	case n == len(rivals) && !slices.ContainsFunc(level, differs):
 		return Tie, 0

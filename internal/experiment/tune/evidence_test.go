@@ -104,7 +104,7 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 }
 
 func TestNegligibleLeadIsATie(t *testing.T) {
-	for percent, want := range map[uint64]string{1: "and two-phase locking (2pl) tie.", 10: "timestamp ordering (to) leads two-phase locking (2pl) by"} {
+	for percent, want := range map[uint64]string{1: "and two-phase locking (2pl) tie.", 10: "timestamp ordering (to) leads two-phase locking (2pl) by"} { // order: independent cases
 		report, _ := tuned(t, "--protocol 2pl,to", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
 			if r.Protocol == "to" {
 				result.Committed += result.Committed * percent / 100

@@ -249,7 +249,11 @@ func (t *conclusionText) exclusions() (all []Sentence) {
 		}
 		var clauses []Sentence
 		for _, x := range excluded {
-			clauses = append(clauses, t.wording.name(&x.Variant).add(" "+e.one+t.places.where(x.Standings)))
+			where := t.places.where(x.Standings)
+			if clauses == nil || where == "" {
+				where = " " + e.one + where
+			}
+			clauses = append(clauses, t.wording.name(&x.Variant).add(where))
 		}
 		if clauses != nil {
 			all = append(all, joinClauses(clauses))

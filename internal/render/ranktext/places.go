@@ -34,15 +34,16 @@ func (p *places) where(standings []rank.Standing) string {
 	case !ok || slices.ContainsFunc(region, func(ranges []rank.Range) bool { return len(ranges) > maxRanges }):
 		return " in " + strconv.Itoa(len(standings)) + " of " + strconv.Itoa(len(p.Configurations)) + " configurations"
 	}
-	var phrases []string
+	text, at := "", "at "
 	for _, ranges := range region {
-		phrases = append(phrases, p.setting(ranges))
+		text, at = text+" "+p.setting(ranges, at), "with "
 	}
-	return " " + strings.Join(phrases, ", ")
+	return text
 }
 
-// setting describes the ranges of one setting, as in "with uniform keys and up to theta 0.3".
-func (p *places) setting(ranges []rank.Range) string {
+// setting describes the ranges of one setting, as in "with uniform keys and up to theta 0.3". at is the preposition
+// for a list of numbers.
+func (p *places) setting(ranges []rank.Range, at string) string {
 	var unordered, phrases []string
 	for len(ranges) > 0 {
 		n := 1
@@ -52,7 +53,7 @@ func (p *places) setting(ranges []rank.Range) string {
 		if scale := ranges[0].Scale; len(scale) == 1 {
 			unordered = append(unordered, p.value(scale[0]))
 		} else {
-			phrases = append(phrases, p.alongScale(ranges[:n]))
+			phrases = append(phrases, p.alongScale(ranges[:n], at))
 		}
 		ranges = ranges[n:]
 	}
@@ -71,7 +72,7 @@ func (p *places) value(v runset.Value) string {
 }
 
 // alongScale describes ranges of the same numeric scale.
-func (p *places) alongScale(ranges []rank.Range) string {
+func (p *places) alongScale(ranges []rank.Range, at string) string {
 	scale, values := ranges[0].Scale, ranges[0].Values
 	if first, last := values[0], values[len(values)-1]; len(ranges) == 1 && 1 < len(values) && len(values) < len(scale) {
 		switch {
@@ -91,7 +92,7 @@ func (p *places) alongScale(ranges []rank.Range) string {
 			items = append(items, number(v))
 		}
 	}
-	return "at " + p.numbers(scale, prose.JoinAnd(items))
+	return at + p.numbers(scale, prose.JoinAnd(items))
 }
 
 func number(v runset.Value) string {

@@ -50,7 +50,7 @@ func TestPlacesCoverExactlyTheirConfigurations(t *testing.T) {
 		{"network", "lan*,wan", "with network lan", "with network wan"},
 		{"workload-param", "remote=0.1,remote=0.5*,remote=0.9*", "from workload-param remote=0.5 on", "at 0.1"},
 		{"ops/keys", "1/5,1/50,4/5*", "at ops 4", "at ops 1"},
-		{"ops/keys", "1/5,1/50,4/5*,4/50", "at ops 4, at keys 5", "in 3 of 4 configurations"},
+		{"ops/keys", "1/5,1/50,4/5*,4/50", "at ops 4 with keys 5", "in 3 of 4 configurations"},
 	} {
 		conclusion := sweepOf(c.settings, c.confs).Conclusion()
 		p := places{Comparison: conclusion.Comparison}
