@@ -84,6 +84,9 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	if q.Second == "" {
 		c.Title, c.Note = "Relative "+r.Title+" of "+q.First, "Above 1 is better. Error bars: 95% CI"
 	}
+	if !q.HasMargin() {
+		c.notes = []string{"A protocol is not ranked under the given settings, so margins are not ratios"}
+	}
 	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
 	var names []string
 	for _, s := range swings {

@@ -48,6 +48,7 @@ func (conf *Configuration) Standing() Standing {
 // outcomeOf returns the outcome among two or more variants in rank order, and the number of leaders.
 func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
 	top := &rivals[0]
+	// The variants that top does not beat are level with it.
 	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
 	differs := func(v Variant) bool { return top.Differs(&v) }
 	untested := func(v Variant) bool { return differs(v) && !v.Value.Known() }
