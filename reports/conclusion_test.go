@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 )
 
@@ -229,7 +230,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 			layouts[layout] += len(marks)
 			problem := cmp.Or(
 				disagreement(overview.Answer, marks, cells), unstatedSharedLeads(t, by, results, overview.Answer, cells),
-				missingCrossover(by.Crossovers(results), marks, overview), undeservedMark(marks, overview),
+				missingCrossover(rank.Compare(by.by, results).Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
 			)
 			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
 			if layout != "vs best" && len(marks) > 0 && !strings.Contains(oneLine(summary), first) {
@@ -305,15 +306,16 @@ func undeservedMark(marks map[cell]string, o *Overview) string {
 }
 
 // missingCrossover looks for adjacent values of ops at which different protocols are marked, but no crossover is reported.
-func missingCrossover(crossovers []Crossover, marks map[cell]string, o *Overview) string {
+func missingCrossover(crossovers []rank.Crossover, marks map[cell]string, o *Overview) string {
 	passed := func(name string, at cell) bool {
 		return slices.ContainsFunc(validEntries(o, at), func(e Entry) bool { return e.Name == name })
 	}
 	for from, before := range marks { // order: any omission fails the test
 		to := cell{from[0] + 1, from[1]}
 		after := marks[to]
-		reported := func(x Crossover) bool {
-			return x.Setting == "ops" && x.Overtaken == before && x.Protocol == after && x.From == strconv.Itoa(from[0]) && x.To == strconv.Itoa(to[0])
+		reported := func(x rank.Crossover) bool {
+			setting, low, high := x.Range()
+			return setting == "ops" && x.Overtaken == before && x.Winner == after && low == strconv.Itoa(from[0]) && high == strconv.Itoa(to[0])
 		}
 		if after != "" && after != before && passed(after, from) && passed(before, to) && !slices.ContainsFunc(crossovers, reported) {
 			return fmt.Sprintf("no crossover between %v and %v", from, to)

@@ -68,7 +68,7 @@ func TestCrossovers(t *testing.T) {
 		}, ""},
 		{"unsorted", "throughput", changed(twoProtocols("ops", -20, -10, 10), func(all []*Result) { all[0], all[4] = all[4], all[0] }), "b>a 2-3"},
 		{"failed run", "throughput", changed(twoProtocols("ops", -20, -10, 10), func(all []*Result) { all[2].Verdict = VerdictIsolation }), "b>a 1-3"},
-		{"unstable run", "throughput", changed(twoProtocols("ops", -20, -10), func(all []*Result) { all[2].Unstable = true }), "b>a 1-2"},
+		{"unstable run", "throughput", changed(twoProtocols("ops", -20, -10), func(all []*Result) { all[2].Unstable = true }), ""},
 		{"weaker", "throughput", changed(twoProtocols("ops", -20, 20), func(all []*Result) { all[1].Isolation, all[3].Isolation = Isolation{}, Isolation{} }), ""},
 		{"0 is unlimited", "throughput", append(twoProtocols("mpl", -20, -20), point("a", `"mpl":0`, 1, 100, 2), point("b", `"mpl":0`, 1, 150, 2)), "b>a 2-0"},
 		{"not numeric", "throughput", []*Result{
@@ -101,9 +101,9 @@ func TestCrossoverOfTwoSettings(t *testing.T) {
 	}
 }
 
-// At ops 1, the differences 8, 10, 12 give t = 8.7 with 2 degrees of freedom, so p = 0.0065. The table marks that lead
-// however many values are swept, so it always makes a crossover.
-func TestMarkedLeadsMakeACrossover(t *testing.T) {
+// At ops 1, the differences 8, 10, 12 give t = 8.7 with 2 degrees of freedom, so p = 0.0065. The table marks that lead,
+// so the conclusion states it. It confirms a crossover at a level of 0.05/2, but not at 0.05/10.
+func TestUnconfirmedCrossover(t *testing.T) {
 	for _, points := range []int{2, 10} {
 		var all []*Result
 		for i := range points {
@@ -115,13 +115,13 @@ func TestMarkedLeadsMakeACrossover(t *testing.T) {
 				all = append(all, point("a", at, seed, 100, stats.NoInterval), point("b", at, seed, b, stats.NoInterval))
 			}
 		}
-		if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, "a has the highest throughput at ops 1 (by 1.1×), and b ") || len(Ranking{}.Crossovers(all)) != 1 {
+		if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, "a has the highest throughput at ops 1 (by 1.1×), and b ") || (len(Ranking{}.Crossovers(all)) == 1) != (points == 2) {
 			t.Errorf("crossovers %v in\n%s", Ranking{}.Crossovers(all), got)
 		}
 	}
 }
 
-// The hardest case is a real lead at one end and ties elsewhere. If negligible differences counted, one of ten
+// The hardest case is a real lead at one end and ties elsewhere. Without a correction, one of ten
 // ties would be a significant reversal in 1 − 0.975¹⁰ = 22% of sweeps.
 func TestFalseCrossoverRate(t *testing.T) {
 	const sweeps, points, seeds = 300, 11, 3

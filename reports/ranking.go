@@ -29,10 +29,10 @@ func (by Ranking) Default() bool { return by.by.Default() }
 // Metric returns the metric of the ranking.
 func (by Ranking) Metric() metric.Metric { return by.by.Metric() }
 
-// Crossovers returns the places where one protocol overtakes another. Those that change which protocol
+// Crossovers returns the statistically significant crossovers among the results. Those that change which protocol
 // is best overall come first. docs/sweeps.md describes the test.
 func (by Ranking) Crossovers(results []*Result) []Crossover {
-	return rank.StoredCrossovers(by.by, results)
+	return rank.ConfirmedCrossovers(by.by, results)
 }
 
 // WriteAnswer writes the one-screen summary of the results, with the protocols ranked by the metric of this

@@ -48,7 +48,7 @@ func TestFalseCrossovers(t *testing.T) {
 				}
 				claims += min(len(by.Crossovers(all)), 1)
 			}
-			const most = 38 // a chance of 2.5% at each of six values makes 14%; this adds two standard errors
+			const most = 16 // 5% plus two standard errors
 			if t.Logf("%s, %d seeds: %d false crossovers in %d sweeps", name, n, claims, sweeps); claims > most {
 				t.Errorf("want at most %d", most)
 			}

@@ -14,7 +14,8 @@ type Crossover struct {
 	Winner, Overtaken string // the names of the variants that lead in To and in From
 	Axis              int    // the index of the setting in Comparison.Swept
 	From, To          *Configuration
-	leading           int // how many of the two variants rank first where they lead
+	before, after     *streak // the leads of Overtaken and of Winner
+	leading           int     // how many of the two variants rank first where they lead
 }
 
 // Range returns the setting along which the order reverses, and its values before and after the crossover. If
@@ -75,6 +76,7 @@ func (c *Comparison) series(axis int) (all [][]*Configuration) {
 func crossoversOf(x, y string, line []*Configuration, axis int) (all []Crossover) {
 	var from *Configuration // the last configuration in which one of them leads
 	var leader string
+	current := &streak{tests: len(line)}
 	for _, conf := range line {
 		winner, loser := conf.Variant(x), conf.Variant(y)
 		if winner == nil || loser == nil || winner.Serializable() != loser.Serializable() {
@@ -86,8 +88,11 @@ func crossoversOf(x, y string, line []*Configuration, axis int) (all []Crossover
 			continue
 		}
 		if leader == loser.Name {
-			all = append(all, newCrossover(winner.Name, loser.Name, axis, from, conf))
+			c := newCrossover(winner.Name, loser.Name, axis, from, conf)
+			c.before, c.after = current, &streak{tests: len(line)}
+			all, current = append(all, c), c.after
 		}
+		current.leads = append(current.leads, [2]*Variant{winner, loser})
 		from, leader = conf, winner.Name
 	}
 	return all
@@ -121,16 +126,4 @@ func (c *Crossover) stored(m metric.Metric) result.Crossover {
 		}
 	}
 	return out
-}
-
-// StoredCrossovers returns the crossovers among the results, in the form that result files store.
-func StoredCrossovers(by By, results []*result.Result) (all []result.Crossover) {
-	const least = 4 // two protocols at two values
-	if len(results) < least {
-		return nil
-	}
-	for _, c := range Compare(by, results).Applicable().Crossovers() {
-		all = append(all, c.stored(by.Metric()))
-	}
-	return all
 }

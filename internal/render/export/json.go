@@ -19,7 +19,7 @@ func WritePartJSON(w io.Writer, by rank.By, results []*result.Result, commit str
 	if results == nil {
 		results = []*result.Result{}
 	}
-	b, err := json.MarshalIndent(result.File{Version: result.FormatVersion, Commit: commit, Part: part, OverSeeds: runset.MeansOverSeeds(results), Crossovers: rank.StoredCrossovers(by, results), Runs: result.WithLosses(results)}, "", "  ")
+	b, err := json.MarshalIndent(result.File{Version: result.FormatVersion, Commit: commit, Part: part, OverSeeds: runset.MeansOverSeeds(results), Crossovers: rank.ConfirmedCrossovers(by, results), Runs: result.WithLosses(results)}, "", "  ")
 	if err != nil {
 		return err
 	}
