@@ -11,6 +11,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
+	"interleave/internal/base/webcore"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -109,6 +110,9 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 func (r *run) simulate() error {
 	if !r.library {
 		return r.execute()
+	}
+	if webcore.Enabled {
+		return webcore.Exit()
 	}
 	if r.opt.Progress != nil {
 		forward, stop := forwardProgress(r.opt.Progress)
