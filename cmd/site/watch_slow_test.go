@@ -182,6 +182,15 @@ func TestWatchLinks(t *testing.T) {
 	p.Click(".status button")
 	p.Wait(shows(".status", "Stopped."))
 
+	visit(p, "protocol=2pl&"+briefRuns)
+	p.Wait(watchIsDone)
+	p.Click("#settings")
+	p.Wait("document.querySelector('#setting-ops')")
+	p.Click("#setting-ops")
+	p.Type("3")
+	p.Press("Enter")
+	p.Wait("location.hash.includes('ops=3') && location.hash.includes('digest=')")
+
 	visit(p, "protocol=2pl&clients=2,4&point=1&"+briefRuns)
 	p.Wait(watchIsDone + " && " + shows(".legend", "one of 4 clients"))
 	visit(p, "protocol=2pl&clients=2,4&"+briefRuns+"&version=0.5.0&digest=00")

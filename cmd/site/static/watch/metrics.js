@@ -10,7 +10,7 @@ const metrics = [
 	{name: 'Throughput', short: 'txn/s', meaning: 'commits per second'},
 	{name: 'Abort rate', short: 'Aborts', meaning: 'share of attempts that abort'},
 	{name: 'p99 latency', short: 'p99', meaning: '99% finish sooner'},
-	{name: 'Starved', short: 'Starved', meaning: ''},
+	{name: 'Starved', short: 'Starved', meaning: 'took far longer than without contention'},
 ]
 
 /**
@@ -61,8 +61,8 @@ export function scores(runs, {concealed}) {
 	))
 }
 
-/** @param {string} starved the definition of starvation, which depends on the runs */
+/** @param {string | undefined} starved the exact definition of starvation, which depends on the results */
 export const definitions = starved => h('ul', {class: 'terms note'},
 	h('li', {}, 'Over the whole run:'),
-	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${meaning || starved}`)),
+	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${name === 'Starved' && starved ? starved : meaning}`)),
 )

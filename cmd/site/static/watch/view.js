@@ -171,7 +171,7 @@ class WatchView {
 			scores(runs, tour.disclosure),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(run => run.recording?.timeline.unfinished.length), !tour.active),
-			definitions((state.current?.summary ?? state.previous.summary).starved),
+			definitions(state.current?.summary?.starved),
 			!tour.active && details(state.current?.summary, plan.chart, this.#actions()),
 			this.#dialogs(),
 		))
