@@ -21,8 +21,8 @@ func CheckCount(runs []spec.Run) error {
 	return nil
 }
 
-// NeedChart reports whether the runs of a spec are better shown as a chart than as timelines: they are many, or they
-// sweep a number.
+// NeedChart reports whether the runs of a spec are better shown as a chart than as timelines: they are many, sweep a
+// number or ask for peak load.
 func NeedChart(s *spec.Spec, runs []spec.Run) bool {
 	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		return true // Only the Experiment view searches for peak load.

@@ -128,6 +128,7 @@ func (e *experiment) advance() (*step, error) {
 	if !more {
 		e.link = e.link.Ran(e.digests)
 		e.outcome.Add(e.notes...)
+		e.outcome.qualifyHeadings()
 		s := e.step(&e.outcome.view)
 		s.Done, s.Reproduction = true, e.reproduction()
 		return s, nil

@@ -1,6 +1,7 @@
 package webexperiment
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -19,19 +20,16 @@ const wideRange = 8
 // extent is the range of values that an axis must cover. The zero value is empty.
 type extent struct {
 	lowest, highest float64 // of the positive means
-	least, most     float64 // of their confidence intervals
+	least, most     float64 // of the confidence intervals
 }
 
 func (e *extent) add(v stats.Interval) {
-	if v.Mean <= 0 {
+	half := max(v.Half, 0)
+	if e.most = max(e.most, v.Mean+half); v.Mean <= 0 {
 		return
 	}
-	// An interval can extend below 0, which a logarithmic axis cannot show.
-	low, high := max(v.Mean-max(v.Half, 0), v.Mean/2), v.Mean+max(v.Half, 0)
-	if e.most == 0 {
-		e.lowest, e.least = v.Mean, low
-	}
-	*e = extent{min(e.lowest, v.Mean), max(e.highest, v.Mean), min(e.least, low), max(e.most, high)}
+	low := max(v.Mean-half, v.Mean/2) // An interval can extend below 0, which a logarithmic axis cannot show.
+	e.lowest, e.highest, e.least = min(cmp.Or(e.lowest, v.Mean), v.Mean), max(e.highest, v.Mean), min(cmp.Or(e.least, low), low)
 }
 
 // valueScale is the axis of a metric's values.
@@ -43,11 +41,13 @@ type valueScale struct {
 
 // newValueScale returns a scale from 0. Only lines can have a logarithmic one instead, and only for times.
 func newValueScale(e extent, unit metric.Unit, format func(float64) string, lines bool) valueScale {
-	const steps, maxLogTicks, smallestShare = 5, 6, 0.01
+	const steps, maxLogTicks, emptyShare = 5, 6, 0.1
 	s := valueScale{draw.UpTo(e.most, steps, 0, 1), unit, format}
 	switch {
+	case unit == metric.Share && e.highest == 0: // The intervals around 0 must not fill the chart.
+		s.Scale = draw.UpTo(min(max(e.most, emptyShare), 1), steps, 0, 1)
 	case unit == metric.Share:
-		s.Scale = draw.UpTo(min(max(e.most, smallestShare), 1), steps, 0, 1)
+		s.Scale = draw.UpTo(min(e.most, 1), steps, 0, 1)
 	case e.most == 0:
 		s.Marks = []float64{0}
 	case unit == metric.Time && lines && e.highest > wideRange*e.lowest:

@@ -22,6 +22,16 @@ type view struct {
 	webtext.NoteList
 }
 
+// qualifyHeadings says to which page each conclusion applies, if there are several.
+func (v *view) qualifyHeadings() {
+	if len(v.Pages) == 1 {
+		return
+	}
+	for i := range v.Pages {
+		v.Pages[i].Heading += " — " + v.Pages[i].Title
+	}
+}
+
 // page has the charts of the configurations that can be shown together.
 type page struct {
 	Title    string     `json:"title"`   // the settings that distinguish it from the other pages

@@ -301,16 +301,16 @@ func TestFailedRun(t *testing.T) {
 	}
 }
 
-// The charts of a search offer files that exist, and its heading uses full names.
+// The charts of a search offer files that exist, and its text uses full names.
 func TestSearches(t *testing.T) {
 	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
 		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control",
-		"command=sensitivity&protocol=2pl,occ&vary=clients": "Two-phase locking is ahead of optimistic concurrency control.",
+		"command=sensitivity&protocol=2pl,occ&vary=clients": "Optimistic concurrency control overtakes two-phase locking",
 	} {
 		c, first, last := run(t, link+settings)
 		p := last.View.Pages[0]
-		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
+		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion, p.Blocks); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
 			t.Errorf("%s: got %q, want %q", link, shown, want)
 		}
 		if csv := c.mustDownload(t, p.Charts[1].Files[0].Name+".csv"); strings.Count(csv, "\n") < 3 {
@@ -351,6 +351,20 @@ func TestHalfWidth(t *testing.T) {
 	} {
 		if got := halfWidth(stats.Interval{Mean: c.mean, Half: c.half}, c.unit); got != c.want {
 			t.Errorf("%v ± %v: got %s, want %s", c.mean, c.half, got, c.want)
+		}
+	}
+}
+
+// No interval is cut off at the top of its axis, not even one around 0.
+func TestScaleCoversIntervals(t *testing.T) {
+	for _, values := range [][]stats.Interval{{{Mean: 0, Half: 0.15}}, {{Mean: 0.001}, {Mean: 0, Half: 0.015}}, {{Mean: 0.5, Half: 0.3}}} {
+		var e extent
+		for _, v := range values {
+			e.add(v)
+		}
+		last := values[len(values)-1]
+		if s := newValueScale(e, metric.Share, reports.FormatShare, true); s.To < last.Mean+last.Half-1e-9 {
+			t.Errorf("the axis of %v ends at %v", values, s.To)
 		}
 	}
 }
