@@ -1,0 +1,97 @@
+//go:build slow && unix
+
+package site
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/internal/testutil/browser"
+)
+
+// tinyRuns keeps an experiment short, because the view runs each link that it opens.
+const tinyRuns = "replication=none&requests=20&warmup=0s"
+
+// enter replaces the text of an input, as a user would.
+func enter(p *browser.Page, selector, text string) {
+	p.Eval("(e => { e.focus(); e.select() })(document.querySelector("+quote(selector)+"))", nil)
+	p.Type(text)
+	p.Press("Tab")
+}
+
+// waitForFields waits until the address has the given fields. A field without a value must be absent.
+func waitForFields(p *browser.Page, fields ...string) {
+	for _, field := range fields {
+		name, value, _ := strings.Cut(field, "=")
+		p.Wait("new URLSearchParams(location.hash.slice(1)).getAll(" + quote(name) + ").join() === " + quote(value))
+	}
+}
+
+func TestSettings(t *testing.T) {
+	t.Parallel()
+	p := open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
+	p.Wait(shows("#form-run", "Run 4 simulations"))
+	p.Wait("document.querySelector('#form-keys').placeholder === '100,000'")
+	p.Wait(shows(".others li", "Nodes"))
+	audit(t, p)
+
+	t.Log("An error stands beside its field, and the link keeps the invalid text.")
+	enter(p, "#form-clients", "many")
+	p.Wait(shows(".fields .problem", `“Clients”: "many" is not allowed`))
+	p.Wait("document.querySelector('#form-clients').ariaInvalid === 'true'")
+	waitForFields(p, "clients=many", "nodes=2", "theta=0,0.9")
+	audit(t, p)
+	enter(p, "#form-clients", "8")
+	enter(p, "#form-keys", "20,000")
+	enter(p, "#form-read", "80")
+	waitForFields(p, "clients=8", "keys=20000", "read=80%")
+	p.Wait(shows("#form-run", "Run 4 simulations"))
+
+	t.Log("A setting that is no longer varied gets its earlier value back.")
+	choose(p, "#form-varied", "keys")
+	waitForFields(p, "keys=100,1000,10000,100000", "theta=0.9")
+	choose(p, "#form-varied", "theta")
+	waitForFields(p, "keys=20000", "theta=0,0.3,0.6,0.9,1.2")
+
+	t.Log("Each task has its own fields.")
+	p.Click(".segments button:nth-child(2)")
+	waitForFields(p, "command=tune", "theta=0.9", "vary=backoff,backoff-max")
+	p.Wait(shows("#form-run", "Run up to 80 simulations"))
+	audit(t, p)
+	p.Click(".segments button:nth-child(1)")
+	waitForFields(p, "command=run", "theta=0,0.3,0.6,0.9,1.2", "vary=", "budget=")
+
+	t.Log("A benchmark without skew varies the clients instead.")
+	choose(p, "#form-workload", "queue")
+	waitForFields(p, "theta=", "distribution=", "read=", "clients=4,8,16,32,64")
+	p.Wait(shows("#form-run", "Run 10 simulations"))
+
+	t.Log("The dialog finds protocols and settings.")
+	p.Click(".plan h2 .link")
+	p.Click("#choose-2pl-nowait")
+	waitForFields(p, "protocol=2pl,occ,2pl-nowait")
+	audit(t, p)
+	enter(p, ".all-settings [type=search]", "longest")
+	p.Wait(shows(".setting", "Default: 100ms"))
+	enter(p, "#setting-backoff-max", "5ms")
+	waitForFields(p, "backoff-max=5ms")
+	audit(t, p)
+
+	t.Log("A latency table replaces only the network, and a spec replaces everything.")
+	importText := func(text string) {
+		p.Click(".all-settings footer .link")
+		p.Eval("void (document.querySelector('.import textarea').value = "+quote(text)+")", nil)
+		audit(t, p)
+		p.Click(".import .button")
+		p.Wait("!document.querySelector('.import')")
+	}
+	importText("zone,a,b\na,1,80\nb,80,1\n")
+	waitForFields(p, "network=rtt:a=1/80;b=80/1", "backoff-max=5ms")
+	importText("protocol: to\nworkload: queue\nreplication: none\nrequests: 20\nwarmup: 0s\nmpl: 2\n")
+	waitForFields(p, "protocol=to", "mpl=2", "network=", "backoff-max=")
+	p.Click(".all-settings .primary")
+	p.Wait("!document.querySelector('dialog')")
+
+	p.Click("[aria-label='Remove Multiprogramming level']")
+	waitForFields(p, "mpl=", "protocol=to")
+}
