@@ -100,6 +100,7 @@ func Fields() []Field {
 //  4. Run go generate ./internal/base/settingtable, which copies the row for the packages that read results, and
 //     regenerate the reference: go test -tags slow ./cmd/simulate/cli -run TestReference -rewrite. If a golden
 //     file lists all settings, regenerate it too (see CONTRIBUTING.md).
+//  5. Give it, and each of its choices, a readable name for the web UI in cmd/internal/webtext/settings.go.
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // table is a list of settings.

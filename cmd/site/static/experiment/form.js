@@ -4,7 +4,7 @@ import {h} from '../lib/dom.js'
 import {linkButton} from '../settings/controls.js'
 import {SettingsDialog} from '../settings/dialog.js'
 import {Fields} from '../settings/fields.js'
-import {sections} from '../settings/panel.js'
+import {othersShortcut, sections} from '../settings/panel.js'
 import {Plan} from '../settings/plan.js'
 import {Settings} from '../settings/settings.js'
 
@@ -58,6 +58,7 @@ export class Form {
 						running ? 'Stop' : this.#settings.describe(this.link)?.action || 'Run'),
 					h('button', {hidden: true}), // Enter in a field runs the experiment, and never stops it.
 					h('p', {class: 'note'},
+						othersShortcut(fields),
 						linkButton('All settings', () => dialog.open()), ' · ', linkButton('Import a file', () => dialog.openImport()),
 					),
 				),

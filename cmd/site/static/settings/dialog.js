@@ -87,7 +87,7 @@ export class SettingsDialog {
 					group, changed > 0 && h('small', {}, `${changed} set`))
 			})),
 			h('div', {class: 'list-of-settings', tabindex: 0, role: 'group', 'aria-label': this.#search ? 'Search results' : current},
-				shown.map(setting => setting.name === 'protocol' ? this.#protocols(link) : this.#row(link, setting)),
+				shown.map(setting => setting.name === 'protocol' ? this.#protocols(link) : this.#row(link, setting, isEditable)),
 				shown.length === 0 && h('p', {class: 'muted', role: 'status'}, 'No setting matches.'),
 			),
 			h('footer', {},
@@ -134,13 +134,18 @@ export class SettingsDialog {
 	/**
 	 * @param {Link} link
 	 * @param {Setting} setting
+	 * @param {(name: string) => boolean} isEditable
 	 */
-	#row(link, setting) {
+	#row(link, setting, isEditable) {
 		const settings = this.#settings, id = `setting-${setting.name}`
 		const values = valuesOf(link, setting), state = settings.state(link, setting), problem = settings.describe(link)?.problem
 		const isSet = values.length > 0, applies = settings.applies(link, setting), invalid = problem?.field === setting.name
 		const onChange = (/** @type {string[]} */ changed) => {
-			this.#onChange(settings.change(link, setting, changed))
+			// In an exercise, the rules must not change a setting that the student cannot change back.
+			const adjusted = settings.change(link, setting, changed)
+			const isIntact = (/** @type {Setting} */ other) => valuesOf(adjusted, other).join() === valuesOf(link, other).join()
+			const isAllowed = settings.catalog.settings.every(other => isEditable(other.name) || isIntact(other))
+			this.#onChange(isAllowed ? adjusted : link.withSetting(setting.name, ...changed))
 			// The change may remove the element that has the focus.
 			requestAnimationFrame(() => document.activeElement === document.body && document.getElementById(id)?.focus())
 		}

@@ -83,8 +83,11 @@ export class Fields {
 	 */
 	claim(name) {
 		this.#shown.add(name)
-		return this.#problem?.field === name && this.#takeProblem(this.#problem)
+		return this.problemOf(name)
 	}
+
+	/** @param {string} name */
+	problemOf(name) { return this.#problem?.field === name && this.#takeProblem(this.#problem) }
 
 	/** Returns the names of the link's fields that are not shown. */
 	unclaimed() { return [...new Set(this.link.fields.map(field => field[0]))].filter(name => !this.#shown.has(name)) }

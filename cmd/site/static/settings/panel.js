@@ -134,7 +134,17 @@ function skewRows(fields) {
  */
 function otherSection(fields) {
 	const items = fields.unclaimed().map(name => otherItem(fields, name))
-	return items.length > 0 && h('section', {key: 'others'}, h('h2', {}, 'Other settings'), h('ul', {class: 'others'}, items))
+	return items.length > 0 && h('section', {id: 'form-others'}, h('h2', {}, 'Other settings'), h('ul', {class: 'others'}, items))
+}
+
+/**
+ * A button that leads to the other settings, which are often out of sight. The sections must have been made first.
+ * @param {Fields} fields
+ */
+export function othersShortcut(fields) {
+	const count = fields.unclaimed().length
+	const show = () => document.getElementById('form-others')?.scrollIntoView({block: 'center'})
+	return count > 0 && [linkButton(count === 1 ? '1 other setting' : `${count} other settings`, show), ' · ']
 }
 
 /**
@@ -153,6 +163,6 @@ function otherItem(fields, name) {
 		setting ? linkButton(label, () => dialog.openAt(name)) : h('span', {}, label),
 		h('span', {class: 'value', title: value}, value),
 		h('button', {type: 'button', class: 'remove', 'aria-label': `Remove ${label}`, onclick: remove}, icon('close')),
-		fields.claim(setting?.name ?? name),
+		fields.problemOf(setting?.name ?? name),
 	)
 }
