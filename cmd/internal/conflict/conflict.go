@@ -20,6 +20,8 @@ import (
 type Candidates struct {
 	Protocol  string      `json:"protocol"`
 	Conflicts []Candidate `json:"conflicts"`
+	// Selected reports that the user has selected a conflict.
+	Selected bool `json:"selected"`
 }
 
 // A Candidate is a wait or an abort, with a group of transactions that may explain it. A conflict can have several

@@ -16,6 +16,8 @@ type draft struct {
 	keys []Key // those that the schedule accesses
 	// plainReads writes a read for update as a read, which is the notation of textbooks.
 	plainReads bool
+	// deferredWrites puts writes just before their commit, where an optimistic protocol makes them visible.
+	deferredWrites bool
 }
 
 // An arrangement places the begins and the commits, which take time in a run and none in a schedule.
@@ -78,7 +80,7 @@ func (d *draft) item(key Key) string {
 	return ""
 }
 
-// A step is an operation in the notation of schedules, with the time that determines its position.
+// A step is one or more operations in the notation of schedules, with the time that determines its position.
 type step struct {
 	at   event.Time
 	text string
@@ -110,13 +112,18 @@ func (d *draft) stepsOf(i int) (steps []step) {
 	case beginByAge:
 		steps = append(steps, step{event.Time(t.Seniority - len(d.Txns)), begin})
 	}
+	var deferred []string
 	for _, op := range t.Ops {
 		if item := d.item(op.Key); item != "" {
 			if d.plainReads && op.Access == readForUpdate {
 				op.Access = read
 			}
 			last = max(last, op.At) // Pipelined operations can overtake each other.
-			steps = append(steps, step{last, fmt.Sprintf(formats[op.Access], i+1, item)})
+			if text := fmt.Sprintf(formats[op.Access], i+1, item); d.deferredWrites && op.Access == write {
+				deferred = append(deferred, text)
+			} else {
+				steps = append(steps, step{last, text})
+			}
 		}
 	}
 	end := step{t.End, fmt.Sprintf("c%d", i+1)}
@@ -130,6 +137,6 @@ func (d *draft) stepsOf(i int) (steps []step) {
 	case d.commit == commitOthersFirst && i > 0 && t.CommitRequest <= d.Txns[0].End:
 		end.at = last
 	}
-	end.at = max(end.at, last)
+	end.at, end.text = max(end.at, last), strings.Join(append(deferred, end.text), " ")
 	return append(steps, end)
 }

@@ -76,7 +76,7 @@ func Find(run *spec.Run, s *timeline.Stretch, place *Place) (*Candidates, error)
 	} else if incidents = byDistance(run, s, *place, waits, aborts); incidents == nil {
 		return nil, errors.New("there is no conflict here: click a wait (violet) or an aborted attempt (red)")
 	}
-	found := &Candidates{Protocol: run.Protocol}
+	found := &Candidates{Protocol: run.Protocol, Selected: place != nil}
 	for i, c := range incidents {
 		for _, candidate := range candidatesOf(c, s.Attempts) {
 			candidate.Substitute = place != nil && i > 0

@@ -1,6 +1,7 @@
 package conflict
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -17,26 +18,50 @@ type Reproduction struct {
 	Story    string // what happened in the run, and how the schedule departs from that
 }
 
-// Reproduce returns the simplest schedule of the first candidate that has one. It executes schedules with the protocol's
-// default parameters.
+// Reproduce returns the simplest schedule of the first candidate that has one. If that is an abort which the user has not
+// selected, it prefers another whose schedule is not serializable, and so shows why the abort is necessary. It executes
+// schedules with the protocol's default parameters.
 func Reproduce(found *Candidates) (*Reproduction, error) {
 	e := executor{found.Protocol, map[string][]trace.Step{}}
+	var chosen *draft
 	for i := range found.Conflicts {
 		c := &found.Conflicts[i]
-		for _, a := range arrangements {
-			if d := (&draft{Candidate: c, arrangement: a, keys: c.keys()}); e.shows(d) && e.simplify(d) {
-				return &Reproduction{d.String(), d.story()}, nil
-			}
+		if chosen != nil && (found.Selected || chosen.Reason == "" || c.Reason != chosen.Reason) {
+			break
 		}
+		d := e.draftOf(c)
+		if d != nil && d.Reason != "" && !found.Selected && !d.isSerializable() {
+			chosen = d
+			break
+		}
+		chosen = cmp.Or(chosen, d)
 	}
-	return nil, fmt.Errorf("no conflict of this timeline can be reproduced in a schedule under %s: a schedule runs on one node, "+
-		"and its commits take no time", label.ProtocolName(found.Protocol))
+	if chosen == nil {
+		return nil, fmt.Errorf("no conflict of this timeline can be reproduced in a schedule under %s: a schedule runs on one node, "+
+			"and its commits take no time", label.ProtocolName(found.Protocol))
+	}
+	return &Reproduction{chosen.String(), chosen.story()}, nil
+}
+
+func (d *draft) isSerializable() bool {
+	s, err := schedule.Parse(d.String())
+	return err == nil && schedule.Classify(s, schedule.Options{}).Finding(schedule.ConflictSerializable).Holds == schedule.Yes
 }
 
 // An executor executes drafts under one protocol. Most candidates give the same few schedules, so it keeps their steps.
 type executor struct {
 	protocol string
 	steps    map[string][]trace.Step // by schedule; nil if the protocol refuses it
+}
+
+// draftOf returns the simplest draft that shows a candidate's conflict, or nil.
+func (e executor) draftOf(c *Candidate) *draft {
+	for _, a := range arrangements {
+		if d := (&draft{Candidate: c, arrangement: a, keys: c.keys()}); e.shows(d) && e.simplify(d) {
+			return d
+		}
+	}
+	return nil
 }
 
 func (e executor) execute(d *draft) []trace.Step {
@@ -72,7 +97,7 @@ func (d *draft) isConflict(s trace.Step) bool {
 
 func (c *Candidate) isWithPendingCommit() bool { return c.Reason == txnproto.Pending.String() }
 
-// simplify removes the keys without which the conflict still occurs, and writes plain reads if that changes no decision.
+// simplify removes the keys without which the conflict still occurs, and brings the rest closer to a textbook's notation.
 // It returns false if the candidate's own key can be removed, because the draft then shows another conflict.
 func (e executor) simplify(d *draft) bool {
 	for _, key := range slices.Backward(d.Candidate.keys()) {
@@ -84,6 +109,11 @@ func (e executor) simplify(d *draft) bool {
 			}
 			*d = smaller
 		}
+	}
+	deferred := *d
+	deferred.deferredWrites = true
+	if (d.Reason == txnproto.Validation.String() || d.isWithPendingCommit()) && e.shows(&deferred) {
+		*d = deferred
 	}
 	plain := *d
 	plain.plainReads = true

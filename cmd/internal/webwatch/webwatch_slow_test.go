@@ -5,8 +5,10 @@ package webwatch
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
+	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webresult"
 	"interleave/internal/analysis/rank"
@@ -51,6 +53,16 @@ func TestDefaultComparison(t *testing.T) {
 	const want = "At contention 0.9, timestamp ordering has the highest throughput, but two-phase locking has the lowest abort rate, p99 latency and starved share."
 	if got := answerText(c); got != want {
 		t.Errorf("the answer is %q, want %q", got, want)
+	}
+	// The first conflict that a visitor inspects under OCC is one that has to abort.
+	occ := c.Outcomes[2]
+	found, err := findConflicts(t.Context(), conflictParams{runParams{weblink.DefaultWatch, 2}, occ.Timeline.From, occ.Axis.Span, nil}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := conflict.Reproduce(found)
+	if err != nil || !strings.HasSuffix(r.Schedule, "w2(x) c2 w1(x) c1") || !strings.Contains(r.Schedule, "r1(x)") {
+		t.Errorf("OCC's conflict is %+v (%v), want a lost update", r, err)
 	}
 	if c.Plan.Link != weblink.DefaultWatch {
 		t.Errorf("the slider would not find the default among the comparisons that it has seen: its link becomes %s", c.Plan.Link)

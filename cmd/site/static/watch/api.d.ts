@@ -43,6 +43,7 @@ export interface Candidate {
 export interface Candidates {
 	protocol: string
 	conflicts: Array<Candidate>
+	selected: boolean
 }
 
 export interface Card {

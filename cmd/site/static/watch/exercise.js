@@ -21,6 +21,7 @@ export const copyLink = link => copy('Link', new URL(`#${link}`, location.href).
  */
 export function assignmentCard({goal, rules}, summary, onSettings) {
 	const grade = summary?.grade
+	const onCopy = () => summary && copyLink(summary.link)
 	return h('section', {class: 'card assignment', 'aria-label': 'Exercise'},
 		h('div', {},
 			h('small', {}, 'Exercise ', h('code', {}, grade?.code)),
@@ -30,7 +31,7 @@ export function assignmentCard({goal, rules}, summary, onSettings) {
 		),
 		h('div', {class: 'row'},
 			h('button', {type: 'button', class: 'button', onclick: onSettings}, 'Change settings'),
-			h('button', {type: 'button', class: 'button primary', disabled: !summary, onclick: () => summary && copyLink(summary.link)}, 'Copy link'),
+			h('button', {type: 'button', class: 'button primary', disabled: !summary, onclick: onCopy}, 'Copy link'),
 		),
 	)
 }

@@ -33,8 +33,9 @@ export class SequencesDialog {
 	render() {
 		const sequences = this.#task.result
 		return this.#isOpen && dialog('Follow one transaction', () => this.#close(),
-			h('p', {class: 'muted'}, 'These are the messages of one transaction on an idle cluster. It reads and writes one row on each of two shards, ',
-				'or two rows if there is one shard. Time runs down. The orange line is the critical path: the steps that the client waits for.'),
+			h('p', {class: 'muted'}, 'These are the messages of one transaction on an idle cluster. ',
+				'It reads and writes one row on each of two shards, or two rows if there is one shard. ',
+				'Time runs down. The orange line is the critical path: the steps that the client waits for.'),
 			taskStatus(this.#task, 'Simulating'),
 			sequences && [
 				h('div', {class: 'scroll', tabindex: 0, role: 'group', 'aria-label': 'Counts'}, h('table', {class: 'table'},

@@ -46,7 +46,8 @@ export class Tour {
 	/** @param {'button' | 'link'} appearance */
 	startButton(appearance) {
 		const props = appearance === 'button' ? {id: 'start-tour', class: 'button primary large'} : {class: 'link shortcut narrow'}
-		return h('button', {type: 'button', ...props, onclick: () => this.#go(this.#index)}, this.#index > 0 ? 'Resume the tour →' : 'Start the tour →')
+		const label = this.#index > 0 ? 'Resume the tour →' : 'Start the tour →'
+		return h('button', {type: 'button', ...props, onclick: () => this.#go(this.#index)}, label)
 	}
 
 	invitation() {
@@ -65,7 +66,9 @@ export class Tour {
 				h('h1', {key: index, tabindex: -1, 'aria-describedby': 'setup', ref: focus}, question.ask),
 			),
 			h('div', {},
-				h('div', {class: 'choices', role: 'group', 'aria-label': 'Your prediction'}, question.choices.map((_, choice) => this.#choice(choice))),
+				h('div', {class: 'choices', role: 'group', 'aria-label': 'Your prediction'},
+					question.choices.map((_, choice) => this.#choice(choice)),
+				),
 				h('p', {class: 'explanation', role: 'status'}, prediction === undefined
 					? h('span', {class: 'muted'}, 'Predict from the timelines. The metrics appear afterwards.')
 					: [prediction === question.answer ? h('b', {class: 'good'}, 'Correct. ') : h('b', {class: 'bad'}, 'Not quite. '), question.explanation],
@@ -88,7 +91,8 @@ export class Tour {
 			this.#predictions.set(this.#index, choice)
 			this.#handlers.onChange()
 		}
-		return h('button', {type: 'button', class: isActual && 'actual', 'aria-pressed': choice === prediction, 'aria-disabled': isAnswered, onclick},
+		const state = {class: isActual && 'actual', 'aria-pressed': choice === prediction, 'aria-disabled': isAnswered}
+		return h('button', {type: 'button', ...state, onclick},
 			choices[choice],
 			isActual ? h('small', {}, '✓ What happened') : choice === prediction && h('small', {}, 'Your prediction'),
 		)
