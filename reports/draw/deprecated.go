@@ -16,9 +16,4 @@ func Dash(i int) string {
 // Mark returns the i-th protocol's marker, centred on a point.
 //
 // Deprecated: Use [Marker], which has more shapes.
-func Mark(i int, x, y float64) Path { return ScaledMark(i, x, y, 1) }
-
-// ScaledMark is like Mark, with the marker's size multiplied by scale.
-//
-// Deprecated: Use [Marker], which has more shapes.
-func ScaledMark(i int, x, y, scale float64) (p Path) { return Marker(i%Markers, x, y, scale) }
+func Mark(i int, x, y float64) Path { return Marker(i%Markers, x, y, 1) }

@@ -3,7 +3,7 @@
 import {loadStart} from '../lib/catalog.js'
 import {download, panelShortcut, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
-import {ExperimentRunner} from '../lib/experiment.js'
+import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Form} from './form.js'

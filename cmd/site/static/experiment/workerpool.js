@@ -1,6 +1,6 @@
 // Executes independent jobs in parallel, on one worker for each CPU core.
 
-import {Simulator} from './simulator.js'
+import {Simulator} from '../lib/simulator.js'
 
 // Each worker has its own heap, so the limit saves memory on machines with many cores.
 const maxWorkers = Math.min(Math.max(navigator.hardwareConcurrency || 2, 2), 8)
@@ -14,7 +14,7 @@ export class WorkerPool {
 	/** @type {Simulator<Methods>[]} */
 	#workers = []
 
-	/** @param {import('./builds.js').Build} build */
+	/** @param {import('../lib/builds.js').Build} build */
 	constructor(build) { this.#build = build }
 
 	/**

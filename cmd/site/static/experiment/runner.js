@@ -1,11 +1,11 @@
 // Executes experiments. Package webexperiment plans them and analyses their results; this module only passes jobs and
 // results between the workers.
 
-import {Simulator} from './simulator.js'
+import {Simulator} from '../lib/simulator.js'
 import {WorkerPool} from './workerpool.js'
 
-/** @import {FinishedJob, Methods, Step} from '../experiment/api.js' */
-/** @import {CallOptions} from './simulator.js' */
+/** @import {FinishedJob, Methods, Step} from './api.js' */
+/** @import {CallOptions} from '../lib/simulator.js' */
 
 const redrawIntervalMs = 300
 const maxCachedResults = 2000
