@@ -83,7 +83,8 @@ func setting(s *reports.Scene, name string) string {
 // values, because the names of figure files must not change.
 var axisParams = []string{"multi-home", "foreign-home"}
 
-// axisOf names the numeric setting with the most values, or returns "" if there is none.
+// axisOf names the numeric setting with the most values, or returns "" if there is none. It ignores a setting that
+// varies only together with another, as the number of keys does with the workload, because that makes no line.
 func axisOf(o *reports.Overview) string {
 	candidates := slices.Clone(o.Heads)
 	if at := slices.Index(candidates, "distribution"); at >= 0 {
@@ -103,7 +104,7 @@ func axisOf(o *reports.Overview) string {
 				break
 			}
 		}
-		if len(values) > most {
+		if len(values) > most && slices.ContainsFunc(panelsAlong(o, name), func(p panel) bool { return p.xs != nil }) {
 			axis, most = name, len(values)
 		}
 	}

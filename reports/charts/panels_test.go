@@ -28,3 +28,18 @@ func TestMultiHomeIsAnAxis(t *testing.T) {
 		t.Errorf("got the panels %q, want %q", got, want)
 	}
 }
+
+func TestSettingThatFollowsTheWorkloadIsNoAxis(t *testing.T) {
+	var all []*reports.Result
+	for _, workload := range []string{`"workload":"ycsb","keys":100000`, `"workload":"smallbank","keys":18000`} {
+		for _, rate := range []int{500, 2000} {
+			all = append(all, &reports.Result{
+				Spec:    fmt.Appendf(nil, `{"protocol":"2pl",%s,"rate":%d,"seed":1}`, workload, rate),
+				Command: "simulate run", Verdict: reports.VerdictOK, Committed: 1, Throughput: 1,
+			})
+		}
+	}
+	if got := axisOf(reports.NewOverview(all)); got != "rate" {
+		t.Errorf("got the axis %q, want rate", got)
+	}
+}
