@@ -118,8 +118,9 @@ var (
 	barsTitle  = regexp.MustCompile(`^(?:ops (\d))?(?:, )?(?:keys (\d))?$`)
 	sharedRow  = regexp.MustCompile(`(?m)^\w+((?: +\d\b ){0,2}).* shared$`)
 	clauseGap  = regexp.MustCompile(`, and |; `)
-	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|untested|No two|ranges from`)
+	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|negligible|untested|No two|ranges from`)
 	layoutSign = regexp.MustCompile(`vs best|\nprotocol | \\ `)
+	restricted = regexp.MustCompile(`^Among [^,]* that (sustain the load|can be ranked),`)
 	quoted     = regexp.MustCompile("`(\\w+)`")
 	counted    = regexp.MustCompile(`(?i)in (\d+) of \d+ configurations`)
 	ranges     = regexp.MustCompile(`(?i)\b(from|up to|at|with) (?:(ops|keys) )?(\d(?:(?:, | and | to )\d\b)*)( on)?`)
@@ -231,6 +232,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 			problem := cmp.Or(
 				disagreement(overview.Answer, marks, cells), unstatedSharedLeads(t, by, results, overview.Answer, cells),
 				missingCrossover(rank.Compare(by.by, results).Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
+				unqualifiedLead(marks, overview),
 			)
 			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
 			if layout != "vs best" && len(marks) > 0 && !strings.Contains(oneLine(summary), first) {
@@ -299,6 +301,25 @@ func undeservedMark(marks map[cell]string, o *Overview) string {
 			lead := float64(m.Better) * (stable[0].Value.Mean - e.Value.Mean)
 			if e.Serializable == stable[0].Serializable && (lead < 0.0198*e.Value.Mean || m.Unit == metric.Share && lead < 0.005) {
 				return fmt.Sprintf("the lead of %s over %s at %v is negligible", name, e.Name, at)
+			}
+		}
+	}
+	return ""
+}
+
+// unqualifiedLead looks for a marked protocol with a worse value than another at its level, in a conclusion that does not
+// say who competes.
+func unqualifiedLead(marks map[cell]string, o *Overview) string {
+	if restricted.MatchString(o.Answer[0]) {
+		return ""
+	}
+	better := float64(o.Ranking.Metric().Better)
+	for at, name := range marks { // order: any such mark fails the test
+		entries := validEntries(o, at)
+		leader := entries[slices.IndexFunc(entries, func(e Entry) bool { return e.Name == name })]
+		for _, e := range entries {
+			if e.Serializable == leader.Serializable && !e.Runs[0].UpperBound() && better*e.Value.Mean > better*leader.Value.Mean {
+				return fmt.Sprintf("%s has a better value than %s at %v", e.Name, name, at)
 			}
 		}
 	}

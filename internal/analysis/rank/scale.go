@@ -93,9 +93,10 @@ func (c *Comparison) Region(standings []Standing) (region Region, ok bool) {
 	if c.countWithin(allowed) != len(standings) {
 		return nil, false
 	}
-	for axis, values := range allowed {
+	// A setting can follow from an earlier one, as the number of keys does from the workload. Keep the earlier one.
+	for axis, values := range slices.Backward(allowed) {
 		if allowed[axis] = nil; len(allowed) == 1 || c.countWithin(allowed) != len(standings) {
-			allowed[axis], region = values, append(region, c.ranges(axis, values))
+			allowed[axis], region = values, slices.Insert(region, 0, c.ranges(axis, values))
 		}
 	}
 	return region, true

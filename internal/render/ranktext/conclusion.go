@@ -14,7 +14,7 @@ import (
 	"interleave/reports/result"
 )
 
-// maxDetailed is the maximum number of leads of one kind, or of excluded variants, that are stated in full. Beyond that,
+// maxDetailed is the maximum number of leads of one kind, or of groups of excluded variants, that are stated in full. Beyond that,
 // sole leads lose their margins, and the others are merged into one statement.
 const maxDetailed = 2
 
@@ -25,7 +25,7 @@ func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
 	if len(c.Standings) == 0 {
 		return nil
 	}
-	t := &conclusionText{c, w, places{Comparison: c.Comparison, wording: w}}
+	t := w.text(c)
 	var all []Sentence
 	if c.Contested() {
 		all = slices.Concat(t.soleLeads(), t.sharedLeads(), t.ties(), t.untested())
@@ -33,30 +33,44 @@ func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
 		all = t.uncontested()
 	}
 	all = slices.Concat(all, t.exclusions(), t.isolation())
-	all[0] = w.opened(c, all[0])
+	all[0] = t.opened(all[0])
 	for i := range all {
 		all[i] = all[i].capitalized().add(".")
 	}
 	return all
 }
 
-// opened puts the conditions under which a conclusion holds before its first sentence.
-func (w Wording) opened(c *rank.Conclusion, s Sentence) Sentence {
+// opening returns the conditions under which conclusions about the same results hold, or "".
+func (w Wording) opening(conclusions []*rank.Conclusion) string {
 	conditions := []string{w.Context}
-	if load, _ := c.Shared("clients"); load == result.PeakLoad {
+	if load, _ := conclusions[0].Shared("clients"); load == result.PeakLoad {
 		conditions = append(conditions, "at peak load")
 	}
-	switch levels := isolationOf(c); {
-	case !c.Contested() || !levels.outsiders:
-	case !levels.weaker:
-		conditions = append(conditions, "among serializable protocols")
-	case !levels.serializable:
-		conditions = append(conditions, "among protocols with isolation")
+	conditions = append(conditions, field(conclusions))
+	return strings.Join(strings.Fields(strings.Join(conditions, " ")), " ")
+}
+
+// field says who competes, as in "among serializable protocols", if a table has values that the conclusions disregard.
+func field(conclusions []*rank.Conclusion) string {
+	var passedOver []rank.Variant
+	for _, c := range conclusions {
+		passedOver = append(passedOver, c.PassedOver()...)
 	}
-	if opening := strings.Join(strings.Fields(strings.Join(conditions, " ")), " "); opening != "" {
-		return append(plain(opening+", "), s...)
+	restriction := ""
+	if slices.ContainsFunc(passedOver, func(v rank.Variant) bool { return v.Exclusion() != rank.Collapsed }) {
+		restriction = " that can be ranked"
+	} else if passedOver != nil {
+		restriction = " that sustain the load"
 	}
-	return s
+	levels := isolationOf(conclusions[0])
+	switch outsiders := levels.outsiders && conclusions[0].Contested(); {
+	case outsiders && !levels.weaker:
+		return "among serializable protocols" + restriction
+	case outsiders && !levels.serializable:
+		return "among protocols with isolation" + restriction
+	default:
+		return prefixed("among protocols", restriction)
+	}
 }
 
 // conclusionText makes the sentences of one conclusion, without their capital letters and full stops. They must be
@@ -65,6 +79,20 @@ type conclusionText struct {
 	*rank.Conclusion
 	wording Wording
 	places  places
+	opening string // precedes the first sentence
+}
+
+// text starts a text about the first of the conclusions, under the conditions of all of them.
+func (w Wording) text(conclusions ...*rank.Conclusion) *conclusionText {
+	first := conclusions[0]
+	return &conclusionText{first, w, places{Comparison: first.Comparison, wording: w}, w.opening(conclusions)}
+}
+
+func (t *conclusionText) opened(first Sentence) Sentence {
+	if t.opening == "" {
+		return first
+	}
+	return append(plain(t.opening+", "), first...)
 }
 
 func (t *conclusionText) soleLeads() []Sentence {
@@ -140,7 +168,7 @@ func (t *conclusionText) sharedLeads() (all []Sentence) {
 		case len(leads) == 1 && len(sole) == 2 && l.IsOf(slices.Concat(sole[0].Leaders, sole[1].Leaders)):
 			state(plain("the two"), l.Standings)
 		case len(l.Leaders) > prose.MaxListed:
-			state(plain(strconv.Itoa(len(l.Leaders))+" "+t.rivals()), l.Standings)
+			state(plain("the top "+strconv.Itoa(len(l.Leaders))+" "+t.rivals()), l.Standings)
 		default:
 			state(t.wording.names(l.Leaders), l.Standings)
 		}
@@ -155,12 +183,16 @@ func standingsOf(leads []rank.Lead) (all []rank.Standing) {
 	return all
 }
 
-// at puts the place where a clause holds before it, unless it holds everywhere.
+// at adds the place where a clause holds, unless it holds everywhere. The place comes first, unless the opening does.
 func (t *conclusionText) at(standings []rank.Standing, clause Sentence) Sentence {
-	if len(standings) == len(t.Standings) {
+	switch {
+	case len(standings) == len(t.Standings):
 		return clause
+	case t.opening != "" && !t.places.used:
+		return clause.add(t.places.where(standings))
+	default:
+		return append(plain(strings.TrimSpace(t.places.where(standings))+", "), clause...)
 	}
-	return append(plain(strings.TrimSpace(t.places.where(standings))+", "), clause...)
 }
 
 // rival returns the noun for what is compared.
@@ -191,6 +223,8 @@ func (t *conclusionText) ties() []Sentence {
 		return []Sentence{t.at(level, plain("no lead"+about+" is significant"))}
 	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
 		return []Sentence{t.at(level, plain(absences[t.By]))}
+	case len(t.Leads) == 0 && isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
+		return []Sentence{t.at(level, plain("differences"+about+" are negligible"))}
 	default:
 		return []Sentence{t.at(level, plain("the "+t.rivals()+" tie"+about))}
 	}
@@ -201,7 +235,14 @@ func (t *conclusionText) untested() []Sentence {
 	if len(untested) == 0 {
 		return nil
 	}
-	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": a confidence interval is missing")}
+	steady := func(s rank.Standing) bool { // a run that is not in steady state has no interval, however many seeds there are
+		return !slices.ContainsFunc(s.Others, func(v rank.Variant) bool { return v.Ranked() && v.Unsteady() && !v.Value.Known() })
+	}
+	reason := "a run is not in steady state"
+	if slices.ContainsFunc(untested, steady) {
+		reason = "a confidence interval is missing"
+	}
+	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": " + reason)}
 }
 
 // uncontested gives the range of the values of the only contender. It returns nil if no value is valid.
@@ -244,16 +285,26 @@ func (t *conclusionText) exclusions() (all []Sentence) {
 	for _, e := range exclusionVerbs {
 		excluded := t.Excluded(e.reason)
 		if len(excluded) > maxDetailed {
-			all = append(all, plain(strconv.Itoa(len(excluded))+" "+t.rivals()+" "+e.many+" in at least one configuration"))
+			var variants []rank.Variant
+			for _, x := range excluded {
+				variants = append(variants, x.Variants...)
+			}
+			all = append(all, t.at(t.Excluding(e.reason, variants...), plain("at least one "+t.rival()+" "+e.one)))
 			continue
 		}
 		var clauses []Sentence
 		for _, x := range excluded {
-			where := t.places.where(x.Standings)
-			if clauses == nil || where == "" {
-				where = " " + e.one + where
+			who, verb := t.wording.names(x.Variants), e.one
+			if len(x.Variants) > 1 {
+				verb = e.many
 			}
-			clauses = append(clauses, t.wording.name(&x.Variant).add(where))
+			if len(x.Variants) > prose.MaxListed {
+				who = plain(strconv.Itoa(len(x.Variants)) + " " + t.rivals())
+			}
+			if clauses == nil {
+				who = who.add(" " + verb)
+			}
+			clauses = append(clauses, who.add(t.places.where(x.Standings)))
 		}
 		if clauses != nil {
 			all = append(all, joinClauses(clauses))

@@ -54,9 +54,29 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100), run("to", 8, 600, 200), run("2pl", 16, 900, 100, unstable), run("to", 16, 800, 300)},
-			"Two-phase locking has the highest throughput at 8 clients (by 1.5×), and timestamp ordering at 16. " +
-				"Two-phase locking does not sustain the load at 16.",
-			"The best protocol depends on the settings",
+			"Among protocols that sustain the load, two-phase locking has the highest throughput at 8 clients (by 1.5×), " +
+				"and timestamp ordering at 16. Two-phase locking does not sustain the load at 16.",
+			"Among protocols that sustain the load, the best protocol depends on the settings",
+		},
+		{
+			[]*result.Result{
+				run("etcd", 8, 500, 100), run("calvin", 8, 500, 100), run("silo", 8, 500, 100),
+				run("etcd", 16, 900, 100), run("calvin", 16, 600, 900, unstable), run("silo", 16, 500, 900, unstable),
+				run("etcd", 32, 900, 900, unstable), run("calvin", 32, 600, 900, unstable), run("silo", 32, 500, 900, unstable),
+			},
+			"etcd has the highest throughput at 16 clients. At 8, the protocols tie. " +
+				"Calvin and Silo do not sustain the load from 16 on, and etcd at 32.",
+			"etcd is the only clear leader, in throughput and p99 latency",
+		},
+		{
+			[]*result.Result{run("silo", 8, 900, 50, failed), run("etcd", 8, 600, 100), run("calvin", 8, 300, 100)},
+			"Among protocols that can be ranked, etcd has the highest throughput: 600 txn/s, a lead of 2.0×. Silo has a failed run.",
+			"Among protocols that can be ranked, etcd has the highest throughput",
+		},
+		{
+			[]*result.Result{run("none", 8, 900, 50, unisolated), run("etcd", 8, 600, 100), run("calvin", 8, 601, 100)},
+			"Among serializable protocols, differences in throughput are negligible.",
+			"Among serializable protocols, the differences are negligible in every metric",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, failed), run("etcd", 8, 600, 200)},

@@ -15,7 +15,7 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	if len(first.Standings) == 0 {
 		return nil
 	}
-	t := &conclusionText{first, w, places{Comparison: first.Comparison, wording: w}}
+	t := w.text(conclusions...)
 	leaders := leadersIn(conclusions, (*rank.Conclusion).SoleLeads)
 	if leaders == nil && len(first.Standings) == 1 {
 		leaders = leadersIn(conclusions, (*rank.Conclusion).SharedLeads)
@@ -33,7 +33,7 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	default:
 		line = t.dependence(conclusions)
 	}
-	return w.opened(first, line).capitalized()
+	return t.opened(line).capitalized()
 }
 
 // leader is a variant, or a group of variants, with the metrics in which it leads somewhere.
@@ -92,6 +92,8 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 		return !slices.ContainsFunc(conclusions, func(c *rank.Conclusion) bool { return len(c.Having(outcome)) < len(c.Standings) })
 	}
 	switch {
+	case everywhere(rank.Tie) && isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
+		return plain("the differences are negligible in every metric")
 	case everywhere(rank.Tie):
 		return plain("the " + t.rivals() + " tie in every metric")
 	case everywhere(rank.Untested):

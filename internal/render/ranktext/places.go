@@ -20,11 +20,13 @@ type places struct {
 	*rank.Comparison
 	wording Wording
 	named   bool // the only scale has been named
+	used    bool // the text has stated a place
 }
 
 // where describes exactly the configurations of the standings, as in " from theta 0.6 on". It counts them if they have
 // no short description, and returns "" if nothing is swept.
 func (p *places) where(standings []rank.Standing) string {
+	p.used = true
 	region, ok := p.Region(standings)
 	switch {
 	case len(p.Configurations) == 1:
@@ -34,33 +36,45 @@ func (p *places) where(standings []rank.Standing) string {
 	case !ok || slices.ContainsFunc(region, func(ranges []rank.Range) bool { return len(ranges) > maxRanges }):
 		return " in " + strconv.Itoa(len(standings)) + " of " + strconv.Itoa(len(p.Configurations)) + " configurations"
 	}
-	text, at := "", "at "
+	text, at, with := "", "at ", "with "
 	for _, ranges := range region {
-		text, at = text+" "+p.setting(ranges, at), "with "
+		text += " " + p.setting(ranges, at, with)
+		if at == "with " && !isOpenEnded(ranges) || slices.ContainsFunc(ranges, isUnordered) {
+			with = "and " // as in "at theta 1 with ops 4 and clients 16"
+		}
+		at = with
 	}
 	return text
 }
 
-// setting describes the ranges of one setting, as in "with uniform keys and up to theta 0.3". at is the preposition
-// for a list of numbers.
-func (p *places) setting(ranges []rank.Range, at string) string {
+// setting describes the ranges of one setting, as in "with uniform keys and up to theta 0.3". The description opens with
+// the word at if it lists numbers, and with the word with if it lists other values.
+func (p *places) setting(ranges []rank.Range, at, with string) string {
 	var unordered, phrases []string
-	for len(ranges) > 0 {
+	for _, r := range ranges {
+		if isUnordered(r) {
+			unordered = append(unordered, p.value(r.Scale[0]))
+		}
+	}
+	if unordered != nil {
+		phrases, at = []string{with + prose.JoinAnd(unordered)}, "at "
+	}
+	for ranges = slices.DeleteFunc(slices.Clone(ranges), isUnordered); len(ranges) > 0; {
 		n := 1
 		for n < len(ranges) && ranges[n].Scale[0] == ranges[0].Scale[0] {
 			n++
 		}
-		if scale := ranges[0].Scale; len(scale) == 1 {
-			unordered = append(unordered, p.value(scale[0]))
-		} else {
-			phrases = append(phrases, p.alongScale(ranges[:n], at))
-		}
-		ranges = ranges[n:]
-	}
-	if unordered != nil {
-		phrases = slices.Insert(phrases, 0, "with "+prose.JoinAnd(unordered))
+		phrases, ranges, at = append(phrases, p.alongScale(ranges[:n], at)), ranges[n:], "at "
 	}
 	return strings.Join(phrases, " and ")
+}
+
+func isUnordered(r rank.Range) bool { return len(r.Scale) == 1 }
+
+// isOpenEnded reports whether the ranges are a single one of several values, which reaches just one end of its scale.
+func isOpenEnded(ranges []rank.Range) bool {
+	scale, values := ranges[0].Scale, ranges[0].Values
+	return len(ranges) == 1 && len(values) > 1 && (values[0] == scale[0]) != (values[len(values)-1] == scale[len(scale)-1])
 }
 
 // value names a value that is alone on its scale.
@@ -74,13 +88,11 @@ func (p *places) value(v runset.Value) string {
 // alongScale describes ranges of the same numeric scale.
 func (p *places) alongScale(ranges []rank.Range, at string) string {
 	scale, values := ranges[0].Scale, ranges[0].Values
-	if first, last := values[0], values[len(values)-1]; len(ranges) == 1 && 1 < len(values) && len(values) < len(scale) {
-		switch {
-		case last == scale[len(scale)-1]:
-			return "from " + p.numbers(scale, number(first)) + " on"
-		case first == scale[0]:
-			return "up to " + p.numbers(scale, number(last))
+	if isOpenEnded(ranges) {
+		if values[0] == scale[0] {
+			return "up to " + p.numbers(scale, number(values[len(values)-1]))
 		}
+		return "from " + p.numbers(scale, number(values[0])) + " on"
 	}
 	var items []string
 	for _, r := range ranges {

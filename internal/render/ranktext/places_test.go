@@ -51,6 +51,9 @@ func TestPlacesCoverExactlyTheirConfigurations(t *testing.T) {
 		{"workload-param", "remote=0.1,remote=0.5*,remote=0.9*", "from workload-param remote=0.5 on", "at 0.1"},
 		{"ops/keys", "1/5,1/50,4/5*", "at ops 4", "at ops 1"},
 		{"ops/keys", "1/5,1/50,4/5*,4/50", "at ops 4 with keys 5", "in 3 of 4 configurations"},
+		{"ops/keys/clients", "1/5/8*,1/5/9,1/6/8,2/5/8", "at ops 1 with keys 5 and clients 8", "in 3 of 4 configurations"},
+		{"network/ops", "lan/1*,lan/2,wan/1,wan/2", "with network lan and ops 1", "in 3 of 4 configurations"},
+		{"workload/keys", "ycsb/100*,bank/10", "with workload ycsb", "with workload bank"},
 	} {
 		conclusion := sweepOf(c.settings, c.confs).Conclusion()
 		p := places{Comparison: conclusion.Comparison}
