@@ -48,9 +48,12 @@ func withUnit(name, unit string) string {
 
 // label formats a tick. If any tick of the axis is abbreviated, all from 1,000 on are.
 func (a axis) label(v float64) string {
+	if v < 0 {
+		return "−" + a.label(-v)
+	}
 	perUnit := cmp.Or(a.perUnit, 1)
 	x := v / perUnit
-	if x >= 1000 && x < abbreviateFrom && slices.ContainsFunc(a.Marks, func(mark float64) bool { return mark/perUnit >= abbreviateFrom }) {
+	if x >= 1000 && x < abbreviateFrom && slices.ContainsFunc(a.Marks, func(mark float64) bool { return math.Abs(mark)/perUnit >= abbreviateFrom }) {
 		return tickLabel(x/1e3) + " k"
 	}
 	return tickLabel(x)
