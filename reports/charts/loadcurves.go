@@ -143,7 +143,9 @@ func measuredPoint(load float64, scene *reports.Scene, e *reports.Entry) loadPoi
 			p.excluded = result.LoadFailed
 			return p
 		case runset.Saturated, runset.GrowingBacklog:
-			p.excluded = result.LoadUnstable
+			if r.Unstable || !runset.FewArrived(r) {
+				p.excluded = result.LoadUnstable
+			}
 		case runset.Sustained:
 		}
 	}

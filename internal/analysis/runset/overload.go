@@ -1,6 +1,7 @@
 package runset
 
 import (
+	"math"
 	"strconv"
 
 	"interleave/reports/result"
@@ -34,6 +35,17 @@ func OverloadOf(r *result.Result) Overload {
 	default:
 		return Sustained
 	}
+}
+
+// FewArrived reports whether chance explains why a short run is Saturated: it completed the requests that did arrive,
+// and their number is plausible for a Poisson process. OverloadOf makes no such allowance, because a stored search for
+// a limit must take the same steps when it is replayed.
+func FewArrived(r *result.Result) bool {
+	const deviations = 4
+	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64)
+	expected, completed := rate*float64(r.WindowNS)/1e9, float64(r.Requests()-r.Unfinished)
+	return completed > 0 && completed >= minCompletedShare*float64(r.Requests()+r.TurnedAway) &&
+		expected-completed <= deviations*math.Sqrt(expected)
 }
 
 // CompletionRate returns the requests per second that ended in the window, with any outcome.
