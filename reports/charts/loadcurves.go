@@ -143,9 +143,7 @@ func measuredPoint(load float64, scene *reports.Scene, e *reports.Entry) loadPoi
 			p.excluded = result.LoadFailed
 			return p
 		case runset.Saturated, runset.GrowingBacklog:
-			if r.Unstable || !runset.FewArrived(r) {
-				p.excluded = result.LoadUnstable
-			}
+			p.excluded = result.LoadUnstable
 		case runset.Sustained:
 		}
 	}

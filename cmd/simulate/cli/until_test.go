@@ -19,6 +19,7 @@ func loaded(n *atomic.Int64) pool.Engine {
 		n.Add(1)
 		out := result(r, reports.VerdictOK)
 		out.WindowNS, out.Committed, out.Throughput = 1e9, uint64(min(r.Rate, 700)), 100*float64(r.Clients)
+		out.Unfinished = uint64(r.Rate) - out.Committed
 		out.Latency.P99NS = int64(r.Clients) * 1e6
 		if r.Protocol == "to" {
 			out.Latency.P99NS *= 3

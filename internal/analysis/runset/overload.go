@@ -28,7 +28,7 @@ func OverloadOf(r *result.Result) Overload {
 	switch {
 	case r.Verdict.Failed():
 		return Failed
-	case CompletionRate(r) < minCompletedShare*rate:
+	case CompletionRate(r) < minCompletedShare*rate && !fewArrived(r, rate):
 		return Saturated
 	case r.Unstable:
 		return GrowingBacklog
@@ -37,12 +37,10 @@ func OverloadOf(r *result.Result) Overload {
 	}
 }
 
-// FewArrived reports whether chance explains why a short run is Saturated: it completed the requests that did arrive,
-// and their number is plausible for a Poisson process. OverloadOf makes no such allowance, because a stored search for
-// a limit must take the same steps when it is replayed.
-func FewArrived(r *result.Result) bool {
+// fewArrived reports whether chance explains why a short run falls short of its arrival rate: it completed the requests
+// that did arrive, and their number is plausible for a Poisson process.
+func fewArrived(r *result.Result, rate float64) bool {
 	const deviations = 4
-	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64)
 	expected, completed := rate*float64(r.WindowNS)/1e9, float64(r.Requests()-r.Unfinished)
 	return completed > 0 && completed >= minCompletedShare*float64(r.Requests()+r.TurnedAway) &&
 		expected-completed <= deviations*math.Sqrt(expected)

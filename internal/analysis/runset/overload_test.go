@@ -6,24 +6,24 @@ import (
 	"interleave/reports/result"
 )
 
-func TestFewArrived(t *testing.T) {
+func TestFewArrivalsAreNoOverload(t *testing.T) {
 	for _, c := range []struct {
 		seconds                           int64
 		committed, unfinished, turnedAway uint64
-		want                              bool
+		want                              Overload
 	}{
-		{1, 85, 1, 0, true}, // only 86 of the expected 100 requests arrived
-		{1, 85, 15, 0, false},
-		{1, 85, 1, 14, false},
-		{1, 0, 0, 0, false},
-		{100, 8500, 1, 0, false},
+		{1, 85, 1, 0, Sustained}, // only 86 of the expected 100 requests arrived
+		{1, 85, 15, 0, Saturated},
+		{1, 85, 1, 14, Saturated},
+		{1, 0, 0, 0, Saturated},
+		{100, 8500, 1, 0, Saturated},
 	} {
 		r := &result.Result{
 			Spec: []byte(`{"rate":100}`), Verdict: result.VerdictOK, WindowNS: c.seconds * 1e9,
 			Committed: c.committed, Unfinished: c.unfinished, TurnedAway: c.turnedAway,
 		}
-		if got := FewArrived(r); got != c.want {
-			t.Errorf("%+v: got %t", c, got)
+		if got := OverloadOf(r); got != c.want {
+			t.Errorf("%+v: got %d", c, got)
 		}
 	}
 }
