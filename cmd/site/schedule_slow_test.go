@@ -79,7 +79,7 @@ func stepThroughDeadlock(t *testing.T, p *browser.Page) {
 func stepThroughWriteSkew(t *testing.T, p *browser.Page) {
 	p.Click(".examples li:nth-child(4) a")
 	waitForSchedule(p, ".verdict b.bad", "Not serializable: write skew")
-	for _, want := range []string{"T1 reads y=1", "T2 reads x=1", "T2 reads y=1", "T1 writes x=0", "T2 writes y=0", "T1 commits", "not serializable"} {
+	for _, want := range []string{"T2 reads x=1", "T1 writes x=2", "T2 writes y=1", "T1 commits", "not serializable"} {
 		p.Press("ArrowRight")
 		waitForSchedule(p, ".explain", want)
 	}
@@ -90,7 +90,7 @@ func stepThroughWriteSkew(t *testing.T, p *browser.Page) {
 	p.Wait("!document.querySelector('dialog')")
 	p.Click(".download")
 	p.Wait("document.querySelector('[data-file]') !== null")
-	if svg := p.Download("[data-file='timeline.svg']", "timeline.svg"); !strings.Contains(svg, "w(y=0)") {
+	if svg := p.Download("[data-file='timeline.svg']", "timeline.svg"); !strings.Contains(svg, "w(y=x)") {
 		t.Errorf("the timeline lacks the last write:\n%s", svg)
 	}
 	p.Press("Escape")

@@ -53,15 +53,27 @@ func abortCause(s *trace.Step) string {
 		return "read too late"
 	case kind.Is(txnproto.TSOrder):
 		return "write too late"
-	case kind.Is(txnproto.Cascade):
-		return "cascading rollback"
-	case kind.Is(txnproto.SSIPivot):
-		return "dangerous structure"
-	case kind.Is(txnproto.WaitDie), kind.Is(txnproto.NoWait):
-		return string(kind)
 	default:
-		return strings.ReplaceAll(string(kind), "-", " ")
+		return cmp.Or(abortCauses[string(kind)], strings.ReplaceAll(string(kind), "-", " "))
 	}
+}
+
+// abortCauses rewords the abort reasons whose names do not explain themselves.
+var abortCauses = map[string]string{
+	"abandoned":      "transaction record expired",
+	"cascade":        "cascading rollback",
+	"empty-range":    "no valid commit timestamp",
+	"no-wait":        "lock conflict",
+	"pending":        "conflict with a committing transaction",
+	"raw":            "read-write conflict",
+	"raw-and-war":    "read-write conflicts in both directions",
+	"reconnaissance": "mispredicted read/write set",
+	"reserved":       "row reserved at a higher priority",
+	"ssi-pivot":      "dangerous structure",
+	"uncertainty":    "read in the uncertainty interval",
+	"wait-die":       "lock conflict with an older transaction",
+	"waw":            "write conflict",
+	"wounded":        "wounded by an older transaction",
 }
 
 // headline names the most important event, such as "T2 aborts in a deadlock".

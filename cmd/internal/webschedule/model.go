@@ -1,5 +1,7 @@
 package webschedule
 
+import "interleave/cmd/internal/webtext"
+
 // Result is the answer to any kind of input under one protocol.
 type Result struct {
 	// Written are the verdicts on the input as it is written, whatever a protocol does with it.
@@ -30,8 +32,6 @@ type Run struct {
 	Verdicts []Verdict `json:"verdicts"`
 	Lanes    []Lane    `json:"lanes"`
 	Steps    []Step    `json:"steps"`
-	// Count is the number of operations. An operation that waits or is retried has several steps.
-	Count int `json:"count"`
 	// Transcript is set if the operations are too long to stand side by side.
 	Transcript bool     `json:"transcript"`
 	Tables     []Table  `json:"tables"` // the state at the end
@@ -53,6 +53,9 @@ type Step struct {
 	ID string `json:"id"`
 	// Number is the operation's position in the input, or 0 if the input has no such operation.
 	Number int `json:"number"`
+	// Position stands beside the controls, and Moment above the state. Neither goes back when an operation resumes.
+	Position string `json:"position"`
+	Moment   string `json:"moment"`
 	// Again says why an operation has another step, such as "resumed".
 	Again string `json:"again"`
 	Lane  int    `json:"lane"`
@@ -99,11 +102,12 @@ type Verdict struct {
 
 // Outcome summarizes a result, for a comparison of protocols.
 type Outcome struct {
-	Protocol  string `json:"protocol"`
-	Title     string `json:"title"`
-	Headline  string `json:"headline"`
-	Values    string `json:"values"`
-	Isolation Phrase `json:"isolation"`
+	Protocol  string         `json:"protocol"`
+	Title     string         `json:"title"`
+	Headline  string         `json:"headline"`
+	Values    string         `json:"values"`
+	Isolation Phrase         `json:"isolation"`
+	Style     *webtext.Style `json:"style,omitempty"` // only among the few cards
 }
 
 // Table has a heading in the first cell of each row. Empty is shown if it has no rows.

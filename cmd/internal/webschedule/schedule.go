@@ -123,13 +123,27 @@ func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	}.convert()
 	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
 	for _, name := range r.AnomalyNames {
-		check.anomalies = appendNew(check.anomalies, name)
+		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
 	}
 	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), r.FinalText(), check)
 	if run.Notes = r.Notes; r.Server != "" {
 		run.Notes = append(run.Notes, r.Server+".")
 	}
 	return run
+}
+
+// textbookName tells a non-repeatable read of one item from read skew across two. The history checker has one name for
+// both. executed is nil unless the run is equivalent to a single-version schedule.
+func textbookName(anomaly string, executed *schedule.Classification) string {
+	if anomaly != history.GSingle.Title() || executed == nil {
+		return anomaly
+	}
+	for _, code := range []schedule.Code{schedule.A5A, schedule.A2} {
+		if at := slices.IndexFunc(executed.Anomalies, func(a schedule.Anomaly) bool { return a.Code == code }); at >= 0 {
+			return executed.Anomalies[at].Name
+		}
+	}
+	return anomaly
 }
 
 // withUnreached adds a step for each operation that a run has not reached, because the simulator's trace omits those.

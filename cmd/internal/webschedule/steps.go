@@ -179,13 +179,13 @@ func laneWaits(edges []schedule.WaitEdge, txns []schedule.Txn) (waits []wait) {
 	return waits
 }
 
-// number sets the steps' IDs and the count of operations. An operation's first step is not one that comes again.
+// number sets the steps' IDs and positions. An operation's first step is not one that comes again.
 func (r *Run) number() {
 	seen := map[int]bool{0: true}
 	last, since := 0, 0
 	for i := range r.Steps {
 		s := &r.Steps[i]
-		if r.Count = max(r.Count, s.Number); seen[s.Number] {
+		if seen[s.Number] {
 			since++
 			s.ID = fmt.Sprintf("%d.%d", last, since)
 			continue
@@ -193,6 +193,34 @@ func (r *Run) number() {
 		seen[s.Number], last, since = true, s.Number, 0
 		if s.ID = strconv.Itoa(s.Number); s.Again == "resumed" {
 			s.Again = ""
+		}
+	}
+	r.setPositions()
+}
+
+// setPositions counts by the highest operation reached so far, which a step of an earlier operation follows.
+func (r *Run) setPositions() {
+	count, reached := 0, 0
+	for i := range r.Steps {
+		count = max(count, r.Steps[i].Number)
+	}
+	for i := range r.Steps {
+		s := &r.Steps[i]
+		reached = max(reached, s.Number)
+		s.Position, s.Moment = fmt.Sprintf("After step %d", reached), fmt.Sprintf("after step %d", reached)
+		switch {
+		case reached == 0:
+			s.Position, s.Moment = "Before step 1", "before step 1"
+		case s.Number == reached:
+			s.Position = strings.TrimSuffix(fmt.Sprintf("Step %d of %d, %s", reached, count, s.Again), ", ")
+			s.Moment = fmt.Sprintf("at step %d", reached)
+		case s.Number == 0:
+		case s.Again == "resumed":
+			s.Position += fmt.Sprintf(": step %d resumes", s.Number)
+		case s.Again == "":
+			s.Position += fmt.Sprintf(": the outcome of step %d", s.Number)
+		default:
+			s.Position += fmt.Sprintf(": %s of step %d", s.Again, s.Number)
 		}
 	}
 }

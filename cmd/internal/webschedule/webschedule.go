@@ -110,55 +110,6 @@ func respondUnder(in *document, r Request, protocol string) *Response {
 	return &Response{Controls: controls, Result: result}
 }
 
-// CompareRequest asks for the outcomes under a few other protocols, or under all.
-type CompareRequest struct {
-	Request
-	Shown string `json:"shown"` // the protocol whose result is shown, which the few leave out
-	All   bool   `json:"all"`
-}
-
-// Comparison has the outcomes under protocols with their default parameters.
-type Comparison struct {
-	Outcomes []Outcome `json:"outcomes"`
-	// Total is the number of protocols in a comparison of all.
-	Total int `json:"total"`
-}
-
-// maxCards is the number of other protocols that the view shows at once.
-const maxCards = 5
-
-func compare(ctx context.Context, r CompareRequest, progress webapi.Progress) (*Comparison, error) {
-	in, err := read(r.Request)
-	if err != nil {
-		return nil, err
-	}
-	// A production system needs the full build, so it runs only if the user selects it.
-	names := slices.DeleteFunc(in.protocols(), isSystem)
-	c := &Comparison{Total: len(names)}
-	if !r.All {
-		names = slices.DeleteFunc(in.favourites(), func(name string) bool { return name == r.Shown })
-		names = names[:min(len(names), maxCards)]
-	}
-	for i, name := range names {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		var outcome Outcome
-		switch result, err := in.run(settings{protocol: name, retry: r.Retry && in.canRetry(name)}); {
-		case err != nil:
-			outcome.Headline = "Cannot run this input"
-		case len(result.Runs) == 0:
-			return &Comparison{}, nil
-		default:
-			outcome = result.Runs[0].outcome
-		}
-		outcome.Protocol, outcome.Title = name, protocolTitle(name)
-		c.Outcomes = append(c.Outcomes, outcome)
-		progress(float64(i+1) / float64(len(names)))
-	}
-	return c, nil
-}
-
 // Diagram is an SVG file, with the name that simulate schedule --svg gives it.
 type Diagram struct {
 	File  string `json:"file"`

@@ -63,7 +63,7 @@ func TestExamplesShowWhatTheyAreNamedFor(t *testing.T) {
 	want := map[string]string{
 		"Lost update":         "Not serializable | Lost update, dirty write | T2 aborts in a deadlock",
 		"Dirty read":          "Serializable, not recoverable | Dirty read of an undone write | T2 waits",
-		"Non-repeatable read": "Not serializable | Non-repeatable read | Not serializable: read skew",
+		"Non-repeatable read": "Not serializable | Non-repeatable read | Not serializable: non-repeatable read",
 		"Write skew":          "Not serializable | Write skew | Not serializable: write skew",
 		"Phantom":             "Not serializable | Phantom | Not serializable: phantom",
 		"Deadlock":            "Not serializable | Dirty write | T2 aborts in a deadlock",
@@ -247,6 +247,51 @@ step b1 { update t set n = 2; }`
 	runs := mustRespond(t, Request{Text: spec}).Runs
 	if len(runs) != 3 || runs[0].Verdicts[0].Headline.Text != "Serializable" || runs[0].outcome.Isolation != (Phrase{"lost update in 1 of 3", Bad}) {
 		t.Errorf("%d runs, of which the first has %+v and %+v", len(runs), runs[0].Verdicts, runs[0].outcome)
+	}
+}
+
+func TestPositionNeverGoesBack(t *testing.T) {
+	var got []string
+	for _, s := range mustRespond(t, Request{Text: lostUpdate}).Runs[0].Steps[3:6] {
+		got = append(got, s.Position+" | "+s.Moment)
+	}
+	want := []string{"Step 4 of 6 | at step 4", "After step 4: step 3 resumes | after step 4", "Step 5 of 6 | at step 5"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReadSkewKeepsItsName(t *testing.T) {
+	run := mustRespond(t, Request{Text: "r1(x) w2(x) w2(y) c2 r1(y) c1", Protocol: "rc"}).Runs[0]
+	if got := run.outcome.Isolation.Text; got != "read skew" {
+		t.Errorf("got %q, want read skew", got)
+	}
+}
+
+func TestCompareWriteSkew(t *testing.T) {
+	request := examples[slices.IndexFunc(examples, func(e Example) bool { return e.Title == "Write skew" })].request()
+	cards, err := compare(t.Context(), CompareRequest{Request: request, Shown: "si"}, func(float64) {})
+	if err != nil || cards.Outcomes[0].Protocol != "ssi" {
+		t.Fatalf("cards: %+v, %v", cards, err)
+	}
+	seen := map[string]bool{}
+	for _, o := range cards.Outcomes {
+		if seen[o.Style.Colour] || seen[o.Style.Marker] {
+			t.Errorf("%s repeats a colour or a marker", o.Protocol)
+		}
+		seen[o.Style.Colour], seen[o.Style.Marker] = true, true
+	}
+	all, err := compare(t.Context(), CompareRequest{Request: request, All: true}, func(float64) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range all.Outcomes {
+		if swapped := o.Values == "x=2, y=1"; swapped != (o.Isolation.Tone == Bad) {
+			t.Errorf("the values do not show whether there is write skew: %+v", o)
+		}
+		if o.Protocol == "innodb" && o.Title != "InnoDB (default: repeatable read)" {
+			t.Errorf("the title %q lacks the isolation level", o.Title)
+		}
 	}
 }
 

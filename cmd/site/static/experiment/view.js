@@ -1,7 +1,7 @@
 // The Experiment view: connects the form, the runs and the results.
 
 import {loadStart} from '../lib/catalog.js'
-import {download, panelShortcut, toast} from '../lib/components.js'
+import {download, panelShortcut, split, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
@@ -137,7 +137,7 @@ class ExperimentView {
 	#draw() {
 		const {state} = this.#experiment, edited = this.#edited
 		const step = this.#stepIsCurrent || state === 'running' ? this.#step : undefined
-		render(this.#root, h('div', {class: 'split'},
+		render(this.#root, split(
 			h('main', {'data-state': state},
 				panelShortcut('Settings'),
 				edited && step && h('p', {class: 'notice', role: 'status'},

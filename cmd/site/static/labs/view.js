@@ -1,6 +1,6 @@
 // The Labs view: the list of labs, and one lab from its prediction to its explanation.
 
-import {commandBar, panelShortcut, shareButton} from '../lib/components.js'
+import {commandBar, panelShortcut, shareButton, split} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Simulator} from '../lib/simulator.js'
 import {Attempt} from './attempt.js'
@@ -80,6 +80,7 @@ export function createView(root, {labs}, router) {
 		const {lab, task} = attempt, actions = actionsOf(attempt)
 		const next = attempts[(attempts.indexOf(attempt) + 1) % attempts.length]
 		return h('main', {key: lab.name},
+			panelShortcut('All labs'),
 			heading(lab),
 			predictStage(attempt, actions),
 			runStage(attempt, actions),
@@ -98,11 +99,7 @@ export function createView(root, {labs}, router) {
 	)
 
 	function draw() {
-		render(root, h('div', {class: 'split'},
-			panelShortcut('All labs'),
-			current ? labPage(current) : missingPage(),
-			labList(attempts, current, done, startOver),
-		))
+		render(root, split(current ? labPage(current) : missingPage(), labList(attempts, current, done, startOver)))
 	}
 
 	return {open}

@@ -101,6 +101,20 @@ export function dialog(title, onClose, ...content) {
 	)
 }
 
+/** Moves the focus to the view's main part. */
+export function focusMain() {
+	const main = document.querySelector('main')
+	if (main) Object.assign(main, {tabIndex: -1}).focus({preventScroll: true})
+}
+
+/**
+ * The layout of a view with a side panel. The panel comes first, as on a wide screen, after a link that skips it.
+ * @param {Child} main
+ * @param {Child} panel
+ */
+export const split = (main, panel) => h('div', {class: 'split'},
+	h('button', {type: 'button', class: 'button skip', onclick: focusMain}, 'Skip the side panel'), panel, main)
+
 /**
  * A link to the side panel, which follows the results on a narrow screen.
  * @param {string} label

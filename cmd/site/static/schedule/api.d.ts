@@ -33,6 +33,7 @@ export interface CompareRequest {
 export interface Comparison {
 	outcomes: Array<Outcome>
 	total: number
+	note: string
 }
 
 export interface Controls {
@@ -61,6 +62,7 @@ export interface Example {
 	title: string
 	text: string
 	protocol: string
+	note: string
 }
 
 export interface Graph {
@@ -86,6 +88,7 @@ export interface Outcome {
 	headline: string
 	values: string
 	isolation: Phrase
+	style?: Style
 }
 
 export interface Param {
@@ -143,7 +146,6 @@ export interface Run {
 	verdicts: Array<Verdict>
 	lanes: Array<Lane>
 	steps: Array<Step>
-	count: number
 	transcript: boolean
 	tables: Array<Table>
 	notes: Array<string>
@@ -163,6 +165,8 @@ export interface StartData {
 export interface Step {
 	id: string
 	number: number
+	position: string
+	moment: string
 	again: string
 	lane: number
 	op: string
@@ -176,6 +180,12 @@ export interface Step {
 	output?: Table
 	state: Array<Table>
 	waitsFor?: Graph
+}
+
+export interface Style {
+	colour: string
+	dash: string
+	marker: string
 }
 
 export interface Table {

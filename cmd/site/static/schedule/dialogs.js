@@ -1,10 +1,9 @@
 // The dialogs of the view.
 
-import {dialog, download} from '../lib/components.js'
+import {dialog, download, focusMain} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {taskStatus} from '../lib/task.js'
 import {allNotation, notationList} from './notation.js'
-import {protocolTitle} from './result.js'
 import {phrase, table} from './table.js'
 
 /** @import {Link} from '../lib/link.js' */
@@ -31,18 +30,18 @@ export const notationDialog = onClose => dialog('Notation', onClose,
  * @param {(protocol: string) => Link} linkUnder
  * @param {() => void} onClose
  */
-export const comparisonDialog = (task, linkUnder, onClose) => dialog('Under all protocols', onClose,
+export const comparisonDialog = (task, linkUnder, onClose) => dialog('Comparison of protocols', onClose,
 	taskStatus(task, 'Comparing'),
 	task.result && h('div', {class: 'scroll'}, h('table', {class: 'table comparison'},
 		h('thead', {}, h('tr', {}, ['Protocol', 'Outcome', 'At the end', 'Isolation'].map(head => h('th', {scope: 'col'}, head)))),
 		h('tbody', {}, task.result.outcomes.map(outcome => h('tr', {},
-			h('th', {scope: 'row'}, h('a', {href: linkUnder(outcome.protocol).href, onclick: onClose}, protocolTitle(outcome))),
+			h('th', {scope: 'row'}, h('a', {href: linkUnder(outcome.protocol).href, onclick: () => { onClose(); focusMain() }}, outcome.title)),
 			h('td', {}, outcome.headline),
 			h('td', {}, outcome.values),
 			h('td', {}, phrase(outcome.isolation)),
 		))),
 	)),
-	h('p', {class: 'note'}, 'Each protocol has its default parameters.'),
+	h('p', {class: 'note'}, task.result?.note),
 )
 
 /**

@@ -1,5 +1,6 @@
 // The side panel: the editor, the protocol with its parameters, and the examples.
 
+import {protocolNamed} from '../lib/catalog.js'
 import {shareButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {basicNotation, notationList} from './notation.js'
@@ -20,6 +21,23 @@ import {basicNotation, notationList} from './notation.js'
  * @property {(protocol: string) => void} onProtocol
  * @property {(name: import('./view.js').DialogName) => void} onDialog
  */
+
+/**
+ * Returns the controls as a link describes them, for the time until the simulator answers.
+ * @param {Link} link
+ * @param {Controls | undefined} previous
+ * @returns {Controls}
+ */
+export function controlsOf(link, previous) {
+	const protocol = link.get('protocol'), known = previous?.protocols ?? []
+	const choice = {name: protocol, title: protocolNamed(protocol)?.title ?? (protocol || 'Default'), group: 'From the link'}
+	const params = link.getAll('param').map(text => text.split('=')).map(([name, value = '']) => ({name, value, default: '', help: '', choices: []}))
+	return {
+		protocol, params,
+		protocols: known.some(({name}) => name === protocol) ? known : [choice, ...known],
+		canRetry: link.get('retry') === 'true' || Boolean(previous?.canRetry),
+	}
+}
 
 /** @param {PanelProps} props */
 export function panel(props) {

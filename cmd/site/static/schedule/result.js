@@ -1,17 +1,15 @@
 // The parts of a result around the debugger: verdicts, notes, the protocol's state and the other protocols.
 
-import {protocolNamed} from '../lib/catalog.js'
-import {marker} from '../lib/components.js'
+import {focusMain, marker} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {taskStatus} from '../lib/task.js'
 import {graph} from './graph.js'
-import {stepName} from './steps.js'
 import {phrase, table} from './table.js'
 
 /** @import {Child} from '../lib/dom.js' */
 /** @import {Link} from '../lib/link.js' */
 /** @import {Task} from '../lib/task.js' */
-/** @import {Comparison, Graph, Outcome, Run, Step, Table, Verdict} from './api.js' */
+/** @import {Comparison, Graph, Run, Step, Table, Verdict} from './api.js' */
 
 /**
  * @param {Verdict[]} all
@@ -62,7 +60,7 @@ const graphCard = (g, moment) => card(g.title, moment, [graph(g), h('p', {class:
  * @param {Graph | undefined} precedence
  */
 export function stateCards(step, precedence) {
-	const moment = !step ? '' : step.number > 0 ? `at step ${step.number}` : stepName(step)
+	const moment = step?.moment ?? ''
 	return h('div', {class: 'state'},
 		step?.state.map(t => card(t.title, moment, table(t))),
 		step?.waitsFor && graphCard(step.waitsFor, moment),
@@ -72,12 +70,6 @@ export function stateCards(step, precedence) {
 
 /** @param {Table[]} tables */
 export const tableCards = tables => tables.length > 0 && h('div', {class: 'tables'}, tables.map(t => card(t.title, '', table(t))))
-
-/** @param {Outcome} outcome */
-export function protocolTitle({protocol, title}) {
-	const style = protocolNamed(protocol)?.style
-	return [style && marker(style), title]
-}
 
 /**
  * @param {Task<Comparison>} task
@@ -90,10 +82,11 @@ export function otherProtocols(task, linkUnder, onCompareAll) {
 		h('header', {class: 'row'},
 			h('h2', {}, 'Under other protocols'),
 			(task.state === 'failed' || !task.result) && taskStatus(task, 'Comparing'),
-			total > outcomes.length + 1 && h('button', {type: 'button', class: 'link push note', onclick: onCompareAll}, `Compare all ${total}`),
+			total > outcomes.length + 1 && h('button', {type: 'button', class: 'link push note', onclick: onCompareAll}, `Compare ${total} protocols`),
 		),
-		h('div', {class: task.stale && 'stale', inert: task.stale}, outcomes.map(outcome => h('a', {class: 'card', href: linkUnder(outcome.protocol).href},
-			h('b', {}, protocolTitle(outcome)),
+		h('div', {class: task.stale && 'stale', inert: task.stale}, outcomes.map(outcome => h('a',
+			{class: 'card', href: linkUnder(outcome.protocol).href, onclick: focusMain},
+			h('b', {}, outcome.style && marker(outcome.style), outcome.title),
 			h('span', {}, outcome.headline),
 			h('span', {class: 'muted'}, outcome.values, outcome.values && outcome.isolation.text && ' · ', phrase(outcome.isolation)),
 		))),

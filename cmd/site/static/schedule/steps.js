@@ -4,7 +4,7 @@ import {icon} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {table} from './table.js'
 
-/** @import {Run, Step} from './api.js' */
+/** @import {Run} from './api.js' */
 /** @import {Player} from './player.js' */
 
 /** On a narrow screen, time runs downwards. */
@@ -32,16 +32,6 @@ export function stepper(run, player) {
 }
 
 /**
- * Names a step, such as "step 3, resumed". An event that is no operation follows the step before it.
- * @param {Step} step
- */
-export function stepName(step) {
-	if (step.number > 0) return [`step ${step.number}`, step.again].filter(Boolean).join(', ')
-	const previous = Number.parseInt(step.id)
-	return previous > 0 ? `after step ${previous}` : 'before step 1'
-}
-
-/**
  * The buttons are never disabled, so that they keep the focus at either end.
  * @param {Run} run
  * @param {Player} player
@@ -53,8 +43,7 @@ function controls(run, player) {
 		h('button', {type: 'button', class: 'button primary', 'aria-disabled': isAtEnd, onclick: () => player.goTo(index + 1)}, 'Step', icon('step')),
 		h('button', {type: 'button', class: 'button play', onclick: () => player.toggle()},
 			icon(isPlaying ? 'pause' : 'play'), isPlaying ? 'Pause' : isAtEnd ? 'Replay' : 'Play'),
-		h('span', {class: 'position wide'},
-			h('b', {}, step.number > 0 ? `step ${step.number}` : stepName(step)), ` of ${run.count}`, step.again && `, ${step.again}`),
+		h('span', {class: 'position wide'}, step.position),
 		h('small', {class: 'push wide'}, h('kbd', {}, '←'), ' back ', h('kbd', {}, '→'), ' step ', h('kbd', {}, 'space'), ' play'),
 	)
 }

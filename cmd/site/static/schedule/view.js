@@ -1,13 +1,13 @@
 // The Schedule view: a step debugger for schedules, exercises and SQL sessions. The link holds all that the user has
 // typed and chosen, and package webschedule computes all that is shown.
 
-import {commandBar, panelShortcut, sentence} from '../lib/components.js'
+import {commandBar, panelShortcut, sentence, split} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {comparisonDialog, detailsDialog, diagramsDialog, notationDialog} from './dialogs.js'
-import {panel} from './panel.js'
+import {controlsOf, panel} from './panel.js'
 import {Player} from './player.js'
 import {notes, otherProtocols, runChooser, stateCards, tableCards, verdicts} from './result.js'
 import {revealCurrentStep, stepper, verticalLanes} from './steps.js'
@@ -80,6 +80,7 @@ class ScheduleView {
 		this.#link = hasText ? link : link.with('schedule', example.get('schedule'))
 		if (!hasText && !link.get('protocol')) this.#link = this.#link.with('protocol', example.get('protocol'))
 		this.#dialog = undefined
+		this.#controls = controlsOf(this.#link, this.#controls)
 		this.#compute()
 		this.#simulator.preload()
 		scrollTo(0, 0)
@@ -102,6 +103,13 @@ class ScheduleView {
 		this.#link = link.get('schedule') ? link : new Link([...link.without('schedule').fields, ['schedule', '']])
 		this.#router.replace(this.#link)
 		this.#compute()
+	}
+
+	/** @param {string} protocol */
+	#chooseProtocol(protocol) {
+		const link = this.#linkUnder(protocol)
+		this.#controls = controlsOf(link, this.#controls)
+		this.#edit(link)
 	}
 
 	/** @param {string} step */
@@ -158,15 +166,16 @@ class ScheduleView {
 
 	#draw() {
 		const link = this.#link, result = this.#result, problem = this.#response.result?.problem
+		const note = link.get('note') || this.#start.examples.find(example => example.text === link.get('schedule'))?.note
 		const runIndex = Math.max(0, Math.min(Number.parseInt(link.get('run')) || 1, result?.runs.length ?? 0) - 1)
 		this.#player.show(result?.runs[runIndex]?.steps ?? [], link.get('step'))
-		render(this.#root, h('div', {class: 'split'},
+		render(this.#root, split(
 			h('main', {},
 				h('h1', {class: 'visually-hidden'}, 'Schedule'),
 				panelShortcut('Edit the schedule'),
 				taskStatus(this.#response, 'Running the schedule'),
 				problem && h('p', {class: `status failed ${this.#response.stale ? 'stale' : ''}`, role: 'alert'}, h('span', {}, sentence(problem.message))),
-				link.get('note') && h('p', {class: 'notice origin'}, link.get('note')),
+				note && h('p', {class: 'notice origin'}, note),
 				result && h('div', {class: this.#isStale ? 'result stale' : 'result', inert: this.#isStale}, this.#resultContent(result, runIndex)),
 			),
 			panel({
@@ -176,7 +185,7 @@ class ScheduleView {
 				examples: this.#start.examples.map(example => ({...example, href: exampleLink(example).href})),
 				hasDiagrams: !this.#isStale && Boolean(result?.hasDiagrams),
 				onEdit: edited => this.#edit(edited),
-				onProtocol: protocol => this.#edit(this.#linkUnder(protocol)),
+				onProtocol: protocol => this.#chooseProtocol(protocol),
 				onDialog: name => this.#showDialog(name),
 			}),
 		), this.#dialogContent())
