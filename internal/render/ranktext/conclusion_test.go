@@ -93,7 +93,12 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, victim("oldest")), run("2pl", 8, 900, 200, victim("youngest"))},
-			"The variants tie in throughput.", "Two-phase locking (victim=oldest) has the lowest p99 latency",
+			"The variants tie in throughput.", "The variants tie in throughput; two-phase locking (victim=oldest) has the lowest p99 latency",
+		},
+		{
+			[]*result.Result{run("etcd", 8, 900, 100), run("calvin", 8, 900, 200), run("silo", 8, 500, 300)},
+			"etcd and Calvin tie for the highest throughput.",
+			"etcd and Calvin tie for the highest throughput; etcd has the lowest p99 latency",
 		},
 	} {
 		w := Wording{Setting: func(setting, values string) string { return values + " " + setting }}

@@ -8,8 +8,8 @@ import (
 )
 
 // Overall sums up conclusions about the same results, one for each metric, in a line without a full stop. For a single
-// configuration, it names the leader in each metric. For a sweep, it says what the best protocol depends on. It returns
-// nil if no run has finished. REQUIRES: there is at least one conclusion.
+// configuration, it names the leader in each metric, and covers the first metric even if that has no leader. For a sweep, it
+// says what the best protocol depends on. It returns nil if no run has finished. REQUIRES: there is at least one conclusion.
 func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	first := conclusions[0]
 	if len(first.Standings) == 0 {
@@ -28,12 +28,25 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 		line = t.withoutLeader(conclusions)
 	case len(first.Standings) == 1:
 		line = w.leaderOfEachMetric(leaders)
+		if leaders[0].metrics[0] != first.By {
+			line = t.before(line)
+		}
 	case len(leaders) == 1:
 		line = w.names(leaders[0].Leaders).add(" is the only clear leader, in " + titles(leaders[0].metrics))
 	default:
 		line = t.dependence(conclusions)
 	}
 	return t.opened(line).capitalized()
+}
+
+// before puts the outcome in the text's own metric before a line about the other metrics.
+// REQUIRES: there is a single configuration, in which no variant leads alone.
+func (t *conclusionText) before(others Sentence) Sentence {
+	own := slices.Concat(t.sharedLeads(), t.ties(), t.untested(), t.uncontested(), t.exclusions())
+	if own == nil {
+		return others
+	}
+	return slices.Concat(own[0], plain("; "), others)
 }
 
 // leader is a variant, or a group of variants, with the metrics in which it leads somewhere.
@@ -98,6 +111,8 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 		return plain("the " + t.rivals() + " tie in every metric")
 	case everywhere(rank.Untested):
 		return plain("the differences are untested, because confidence intervals are missing")
+	case len(t.Standings) == 1 && len(conclusions) > 1:
+		return t.before(plain("no other metric has a clear leader"))
 	default:
 		return plain("none of the " + t.rivals() + " has a significant lead over all others")
 	}
