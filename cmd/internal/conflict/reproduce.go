@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"interleave/internal/course/trace"
 	"interleave/internal/render/label"
@@ -16,6 +17,7 @@ import (
 type Reproduction struct {
 	Schedule string
 	Story    string // what happened in the run, and how the schedule departs from that
+	Step     string // the wait or the abort, as the field step of a link names it
 }
 
 // Reproduce returns the simplest schedule of the first candidate that has one. If that is an abort which the user has not
@@ -40,7 +42,28 @@ func Reproduce(found *Candidates) (*Reproduction, error) {
 		return nil, fmt.Errorf("no conflict of this timeline can be reproduced in a schedule under %s: a schedule runs on one node, "+
 			"and its commits take no time", label.ProtocolName(found.Protocol))
 	}
-	return &Reproduction{chosen.String(), chosen.story()}, nil
+	steps := e.execute(chosen)
+	return &Reproduction{chosen.String(), chosen.story(), stepID(steps[:slices.IndexFunc(steps, chosen.isConflict)+1])}, nil
+}
+
+// stepID names the last of some steps: "4" is the first step of operation 4, and "4.1" is the event after it.
+func stepID(steps []trace.Step) string {
+	operation, events := 0, 0
+	for i, s := range steps {
+		switch {
+		case s.Number > operation:
+			operation, events = s.Number, 0
+		case s.ImplicitBegin():
+		case s.Decision == trace.Aborted && i > 0 && steps[i-1].Txn == s.Txn && steps[i-1].Reason.Cycle != nil:
+			// A wait that aborts its own transaction is one step.
+		default:
+			events++
+		}
+	}
+	if events == 0 {
+		return strconv.Itoa(operation)
+	}
+	return fmt.Sprintf("%d.%d", operation, events)
 }
 
 func (d *draft) isSerializable() bool {

@@ -45,6 +45,7 @@ func inspect(_ context.Context, found conflict.Candidates, _ webapi.Progress) (*
 		{Name: "schedule", Value: r.Schedule},
 		{Name: "protocol", Value: found.Protocol},
 		{Name: "run", Value: "2"}, // the simulator's run, if the textbook's differs
+		{Name: "step", Value: r.Step},
 		{Name: "note", Value: r.Story},
 	})}, nil
 }

@@ -1,6 +1,7 @@
 package webwatch
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -9,7 +10,9 @@ import (
 	"time"
 
 	"interleave/cmd/internal/conflict"
+	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webschedule"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
@@ -54,6 +57,30 @@ func checkSchedule(t *testing.T, fields []weblink.Field) {
 	}) {
 		t.Errorf("%s\nbut under %s, %s gives: %s", note, r.Protocol, text, r.Brief())
 	}
+	want := "aborted"
+	if wait != nil {
+		want = "T2"
+	}
+	if lane, step := openedStep(t, fields); lane != "T1" || !strings.Contains(step.Outcome, want) && step.Lead != "Deadlock" {
+		t.Errorf("%s\nbut under %s, %s opens at step %s: %s", note, r.Protocol, text, step.ID, step.Sentence)
+	}
+}
+
+// openedStep returns the step that the Schedule view shows for a link, and the name of its transaction.
+func openedStep(t *testing.T, fields []weblink.Field) (string, webschedule.Step) {
+	t.Helper()
+	request := fmt.Sprintf(`{"method":"schedule.run","params":{"text":%q,"protocol":%q}}`, weblink.Value(fields, "schedule"), weblink.Value(fields, "protocol"))
+	var response struct{ Result webschedule.Response }
+	if err := json.Unmarshal([]byte(webapi.Serve(t.Context(), webschedule.Methods(), request, nil)), &response); err != nil {
+		t.Fatal(err)
+	}
+	runs := response.Result.Result.Runs
+	run := runs[len(runs)-1]
+	i := slices.IndexFunc(run.Steps, func(s webschedule.Step) bool { return s.ID == weblink.Value(fields, "step") })
+	if i < 0 {
+		t.Fatalf("%s names no step", weblink.Format(fields))
+	}
+	return run.Lanes[run.Steps[i].Lane].Name, run.Steps[i]
 }
 
 func helpOf(reason string) string {
