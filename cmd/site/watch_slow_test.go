@@ -175,7 +175,7 @@ func TestWatchLinks(t *testing.T) {
 	}
 
 	visit(p, "protocol=2pl&theta=high")
-	p.Wait(shows(".status.failed", `"high" is not allowed`) + " && document.querySelector('.rows').closest('.stale')")
+	p.Wait(shows(".status.failed", `"high" is not allowed`) + " && !document.querySelector('.rows') && !" + shows(".metrics", "txn/s"))
 	audit(t, p)
 	visit(p, "protocol=2pl&replication=quorum&requests=100000000")
 	p.Wait(shows(".status", "Simulating"))
@@ -207,13 +207,15 @@ func TestWatchExercise(t *testing.T) {
 	p.Type("650")
 	audit(t, p)
 	p.Press("Enter")
-	p.Wait(shows(".assignment", "at least 650 txn/s") + " && " + shows(".grade", "Not solved yet") + " && window.copied == location.href")
+	p.Wait(shows(".assignment", "at least 650 txn/s") + " && " + shows(".grade", "Not solved yet") + " && window.copied.includes('goal=')")
 	p.Wait("document.querySelector('#contention').disabled && !document.querySelector('#start-tour')")
 	code := p.Text(".assignment code")
 
 	choose(p, ".run select", "calvin")
 	p.Wait(shows(".grade", "✓ Solved") + " && " + shows(".assignment code", code))
 	audit(t, p)
+	p.Click(".actions a")
+	p.Wait(shows(".grade", "Not solved yet") + " && " + shows(".assignment code", code))
 	p.Eval("void (location.hash = location.hash.replace('&theta=0.9', '&theta=0.5'))", nil)
 	p.Wait(shows(".grade", "is fixed at 0.9, but was changed to 0.5"))
 }

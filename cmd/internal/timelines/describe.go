@@ -65,7 +65,7 @@ func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	list.AddText(w.Describe(WhyUnfinished)...)
 	for i, own := range runtext.OwnSettingsAmong(results) {
 		if text := DescribeOwnSettings(results[i], own); text != "" {
-			list.AddText(text)
+			list.AddBackground(text)
 		}
 	}
 	list.AddResults(results)

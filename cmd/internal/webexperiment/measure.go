@@ -24,7 +24,7 @@ type measure struct {
 var (
 	throughput = measure{&result.ThroughputMetric, rank.ByThroughput, metric.All, "throughput", "Throughput", "commits per second"}
 	abortRate  = measure{&result.AbortRateMetric, rank.ByAbortRate, metric.All, "aborts", "Abort rate", "share of attempts that abort"}
-	latency    = measure{&result.P99Metric, rank.ByP99, metric.All, "latency", "p99 latency", "99% finish sooner"}
+	latency    = measure{&result.P99Metric, rank.ByP99, metric.All, "latency", "p99 latency", "99% of transactions are faster"}
 	starvation = measure{&result.StarvedMetric, rank.ByStarved, metric.All, "starvation", "Starvation", "share over the starvation threshold"}
 
 	mainMeasures = []measure{throughput, abortRate, latency, starvation}

@@ -2,10 +2,12 @@ package webtext
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
@@ -18,6 +20,8 @@ type NoteList struct {
 	MoreNotes []string `json:"more_notes,omitempty"`
 	// NamesSettings reports that a note refers to a setting, so that the page says where the settings are.
 	NamesSettings bool `json:"names_settings,omitempty"`
+
+	background []string // those of Notes that describe the model, and warn of nothing
 }
 
 // Add appends the messages that are not yet in the list.
@@ -34,18 +38,45 @@ func (l *NoteList) AddText(texts ...string) {
 	}
 }
 
+// AddBackground is AddText for a note that describes the model, and warns of nothing.
+func (l *NoteList) AddBackground(text string) {
+	l.AddText(text)
+	l.background = append(l.background, text)
+}
+
+// FoldBackground moves the notes that warn of nothing to MoreNotes.
+func (l *NoteList) FoldBackground() {
+	for _, text := range l.background {
+		if i := slices.Index(l.Notes, text); i >= 0 {
+			l.Notes, l.MoreNotes = slices.Delete(l.Notes, i, i+1), append(l.MoreNotes, text)
+		}
+	}
+}
+
 // AddResults appends the notes of the results, merged as on the command line.
 func (l *NoteList) AddResults(results []*result.Result) {
 	w := runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Wording: l.render}}
 	seen := map[note.Kind]bool{}
 	for _, n := range w.Notes() {
-		if n.Category == note.Remark && seen[n.Kind] {
-			l.MoreNotes = append(l.MoreNotes, n.Text)
-		} else {
-			l.AddText(n.Text)
+		switch text := withoutLabel(n); {
+		case n.Category == note.Remark && seen[n.Kind]:
+			l.MoreNotes = append(l.MoreNotes, text)
+		case slices.Contains([]note.Category{note.Departure, note.Placement, note.Replication, note.Server}, n.Category):
+			l.AddBackground(text)
+		default:
+			l.AddText(text)
 		}
 		seen[n.Kind] = true
 	}
+}
+
+// withoutLabel returns the text of a note without the label that it has on the command line, such as "departure: ".
+func withoutLabel(n result.Note) string {
+	text := strings.TrimPrefix(n.Text, string(n.Category)+": ")
+	if rest, ok := strings.CutPrefix(text, n.Args.Protocol+" "); ok {
+		return label.ProtocolTitle(n.Args.Protocol) + " " + rest
+	}
+	return text
 }
 
 // render is Browser, and also sets NamesSettings.

@@ -68,6 +68,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 		Link: o.canonical().Ran(results).String(), Command: weblink.Command("run", o.settings()),
 		Starved: describeStarvation(o.runs, results), Notes: timelines.Notes(o.spec, results), Grade: gradeOf(o, results),
 	}
+	s.Notes.FoldBackground()
 	if o.isPoint {
 		s.Command = results[0].Command
 	}

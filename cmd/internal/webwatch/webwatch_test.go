@@ -140,6 +140,16 @@ func TestAnswerNamesWhatItLeavesOut(t *testing.T) {
 	}
 }
 
+func TestBackgroundNotesAreFolded(t *testing.T) {
+	notes := mustCompare(t, small).Summary.Notes
+	isDeparture := func(text string) bool {
+		return strings.HasPrefix(text, "Optimistic concurrency control is a single-node design")
+	}
+	if slices.ContainsFunc(notes.Notes, isDeparture) || !slices.ContainsFunc(notes.MoreNotes, isDeparture) {
+		t.Errorf("want OCC's departure from its paper among the folded notes only, got %q and %q", notes.Notes, notes.MoreNotes)
+	}
+}
+
 func TestRunWithoutCommitsHasNoLatency(t *testing.T) {
 	c := mustCompare(t, "protocol=2pl&distribution=uniform&replication=quorum&warmup=0s&duration=1us")
 	if p99 := c.Outcomes[0].Readings[2]; p99.Text != "–" || !strings.Contains(strings.Join(c.Summary.Notes.Notes, " "), "too short") {

@@ -48,6 +48,7 @@ export function card(run, context) {
 				? timeline(recording, axis, `Timeline of the clients: ${name}`, {onSelect, onHover: context.onHover})
 				: h('p', {class: 'pending muted'}, 'No result yet'),
 			),
+			run.hasSchedules && h('p', {class: 'hint', 'aria-hidden': true}, 'Click a wait or an abort to inspect it'),
 			context.inspection(run),
 		),
 		footer(run, name, context),

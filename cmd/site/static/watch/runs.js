@@ -3,8 +3,8 @@
 import {protocolNamed} from '../lib/catalog.js'
 
 /**
- * @import {Axis, Card, Character, Comparison, Outcome} from './api.js'
- * @import {PartialComparison, Recording} from './runner.js'
+ * @import {Axis, Card, Character, Outcome} from './api.js'
+ * @import {Recording} from './runner.js'
  */
 
 /**
@@ -24,17 +24,17 @@ import {protocolNamed} from '../lib/catalog.js'
  */
 
 /**
- * @param {PartialComparison | undefined} current is undefined until the link has a plan
- * @param {Comparison} previous fills in for the runs that have not finished
+ * @param {import('./state.js').ComparisonState} state
  * @param {Record<string, Character>} characters
  * @returns {Run[]}
  */
-export function runsOf(current, previous, characters) {
-	return (current ?? previous).plan.cards.map((card, index) => {
+export function runsOf({plan, current, previous, staleOutcomes}, characters) {
+	return plan.cards.map((card, index) => {
 		const protocol = protocolNamed(card.protocol)
 		if (!protocol) throw new Error(`the catalog lacks the protocol ${card.protocol}`)
 		const fresh = current?.outcomes[index], standing = current?.summary?.cards[index]
-		const outcome = fresh ?? (previous.plan.cards[index]?.protocol === card.protocol ? previous.outcomes[index] : undefined)
+		const before = previous.plan.cards.at(index)
+		const outcome = fresh ?? (before?.protocol === card.protocol && before.variant === card.variant ? staleOutcomes[index] : undefined)
 		const freshRecording = fresh ?? current?.previews?.[index], recording = freshRecording ?? outcome
 		return {
 			...card,

@@ -22,6 +22,8 @@ export class ComparisonState {
 
 	/** @type {string | undefined} the slider's position, until the link has a plan */
 	#movedTo
+	/** Whether the link has nothing to do with previous, whose results must then not be shown. */
+	#isUnrelated = false
 	#first
 	#runner
 	#router
@@ -45,30 +47,40 @@ export class ComparisonState {
 	/** The plan of the cards that are shown. */
 	get plan() { return (this.current ?? this.previous).plan }
 
+	/** The results that are shown as stale, from a change of settings until the first new run finishes. */
+	get staleOutcomes() { return this.#isUnrelated || this.current?.outcomes.some(Boolean) ? [] : this.previous.outcomes }
+
+	/** Whether the cards merely hold the place of those of a link that has no plan yet. */
+	get isBlank() { return this.#isUnrelated && !this.current }
+
 	/** The link to which a control applies its change. A link that was refused is no basis. */
 	get base() { return !this.current && this.task.state === 'failed' ? new Link(this.plan.link) : this.link }
 
 	/** @returns {Contention} */
 	get contention() {
 		const moved = this.current ? undefined : this.#movedTo
-		return moved === undefined ? this.plan.contention : {theta: Number(moved), label: `Contention ${moved}`, adjustable: true}
+		if (moved !== undefined) return {theta: Number(moved), label: `Contention ${moved}`, adjustable: true}
+		return this.isBlank ? {theta: Number(this.link.get('theta')) || 0, label: 'Contention', adjustable: true} : this.plan.contention
 	}
 
 	/** Shows the default comparison, and leaves the address as it is. */
 	showDefault() {
 		this.link = new Link(this.#first.plan.link)
 		this.previous = this.current = this.#first
+		this.#isUnrelated = false
 		this.task.set(undefined)
 		this.#runner.preload()
 	}
 
 	/**
-	 * Shows a link that has nothing to do with the previous one. The default fills in until it has results.
+	 * Shows a link that has nothing to do with the previous one.
 	 * @param {Link} link
+	 * @param {{mayChart: boolean}} options see showOrChart
 	 */
-	open(link) {
+	open(link, options) {
 		this.previous = this.#first
-		this.showOrChart(link)
+		this.#isUnrelated = true
+		this.#load(link, options)
 	}
 
 	/** @param {string} theta */
@@ -124,6 +136,7 @@ export class ComparisonState {
 	/** @param {Comparison} comparison */
 	#complete(comparison) {
 		this.previous = this.current = comparison
+		this.#isUnrelated = false
 		if (this.link.get('tour')) return
 		this.link = new Link(comparison.summary.link)
 		this.#router.replace(this.link)

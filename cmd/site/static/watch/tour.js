@@ -54,7 +54,8 @@ export class Tour {
 		return h('p', {class: 'invitation wide'}, this.startButton('button'), h('small', {}, `${this.#questions.length} short questions`))
 	}
 
-	render() {
+	/** @param {boolean} hasResults whether the metrics of all runs are shown, which the verdict waits for */
+	render(hasResults) {
 		const index = this.#index, question = this.#questions[index], prediction = this.#predictions.get(index)
 		const isLast = index === this.#questions.length - 1
 		const focus = (/** @type {HTMLElement} */ heading) => queueMicrotask(() => heading.focus({preventScroll: true}))
@@ -67,12 +68,9 @@ export class Tour {
 			),
 			h('div', {},
 				h('div', {class: 'choices', role: 'group', 'aria-label': 'Your prediction'},
-					question.choices.map((_, choice) => this.#choice(choice)),
+					question.choices.map((_, choice) => this.#choice(choice, hasResults)),
 				),
-				h('p', {class: 'explanation', role: 'status'}, prediction === undefined
-					? h('span', {class: 'muted'}, 'Predict from the timelines. The metrics appear afterwards.')
-					: [prediction === question.answer ? h('b', {class: 'good'}, 'Correct. ') : h('b', {class: 'bad'}, 'Not quite. '), question.explanation],
-				),
+				h('p', {class: 'explanation', role: 'status'}, this.#verdict(hasResults)),
 			),
 			h('div', {class: 'row turn'},
 				h('button', {type: 'button', class: 'button', disabled: index === 0, onclick: () => this.#go(index - 1)}, 'Back'),
@@ -82,10 +80,21 @@ export class Tour {
 		)
 	}
 
-	/** @param {number} choice */
-	#choice(choice) {
+	/** @param {boolean} hasResults */
+	#verdict(hasResults) {
+		const {answer, explanation} = this.#questions[this.#index], prediction = this.#predictions.get(this.#index)
+		if (prediction === undefined) return h('span', {class: 'muted'}, 'Predict from the timelines. The metrics appear afterwards.')
+		if (!hasResults) return h('span', {class: 'muted'}, 'The answer appears when all runs have finished.')
+		return [prediction === answer ? h('b', {class: 'good'}, 'Correct. ') : h('b', {class: 'bad'}, 'Not quite. '), explanation]
+	}
+
+	/**
+	 * @param {number} choice
+	 * @param {boolean} hasResults
+	 */
+	#choice(choice, hasResults) {
 		const {choices, answer} = this.#questions[this.#index], prediction = this.#predictions.get(this.#index)
-		const isAnswered = prediction !== undefined, isActual = isAnswered && choice === answer
+		const isAnswered = prediction !== undefined, isActual = isAnswered && hasResults && choice === answer
 		const onclick = () => {
 			if (isAnswered) return
 			this.#predictions.set(this.#index, choice)

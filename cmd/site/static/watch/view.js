@@ -1,6 +1,6 @@
 // The Watch view: the runs of a link side by side, as timelines with their metrics. Package webwatch is its other half.
 
-import {loadStart} from '../lib/catalog.js'
+import {catalog, loadStart} from '../lib/catalog.js'
 import {toast} from '../lib/components.js'
 import {h, messageOf, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
@@ -46,6 +46,8 @@ class WatchView {
 	#isCreatingExercise = false
 	/** The link to which the tour returns. */
 	#beforeTour = new Link('view=watch')
+	/** The link that was last opened or created. In an exercise, Reset returns to it. */
+	#opened = new Link('view=watch')
 
 	/**
 	 * @param {HTMLElement} root
@@ -69,10 +71,11 @@ class WatchView {
 		this.#inspector.dismiss()
 		this.#closeDialogs()
 		scrollTo(0, 0)
+		this.#opened = link
 		const question = this.#tour.open(link)
-		if (question) this.#state.show(question)
+		if (question) this.#state.open(question, {mayChart: false})
 		else if (link.without('view', 'tour').fields.length === 0) this.#state.showDefault()
-		else this.#state.open(link.without('tour'))
+		else this.#state.open(link.without('tour'), {mayChart: true})
 	}
 
 	/** @param {boolean} visible */
@@ -143,17 +146,17 @@ class WatchView {
 	}
 
 	/** @param {Link} exercise */
-	async #createExercise(exercise) {
+	#createExercise(exercise) {
 		this.#isCreatingExercise = false
-		await this.#state.show(exercise.without('digest'))
+		this.#opened = exercise.without('digest').with('version', exercise.get('version') || catalog.version)
+		copyLink(String(this.#opened))
+		this.#state.show(this.#opened)
 		scrollTo(0, 0)
-		const summary = this.#state.current?.summary
-		if (summary?.grade) copyLink(summary.link)
 	}
 
 	#draw() {
 		const state = this.#state, tour = this.#tour, {plan} = state
-		const runs = runsOf(state.current, state.previous, this.#start.protocols)
+		const runs = runsOf(state, this.#start.protocols)
 		/** @type {import('./card.js').CardContext} */
 		const context = {
 			runs,
@@ -164,7 +167,7 @@ class WatchView {
 			onHover: place => this.#playback.scrub(place.x),
 			inspection: run => this.#inspector.render(run),
 		}
-		render(this.#root, h('main', {'data-state': state.task.state},
+		render(this.#root, h('main', {class: state.isBlank && 'blank', 'data-state': state.task.state},
 			this.#heading(),
 			h('div', {class: 'card drive'}, slider(state.contention, theta => this.#setContention(theta)), this.#playback.render(sharedAxis(runs))),
 			this.#answer(),
@@ -172,14 +175,14 @@ class WatchView {
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(run => run.recording?.timeline.unfinished.length), !tour.active),
 			definitions(state.current?.summary?.starved),
-			!tour.active && details(state.current?.summary, plan.chart, this.#actions()),
+			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? this.#opened.href : '#view=watch'),
 			this.#dialogs(),
 		))
 	}
 
 	#heading() {
 		const {plan, current} = this.#state
-		if (this.#tour.active) return this.#tour.render()
+		if (this.#tour.active) return this.#tour.render(current?.summary !== undefined)
 		if (plan.exercise) return assignmentCard(plan.exercise, current?.summary, () => this.#openSettings('Workload'))
 		return h('div', {class: 'hero'},
 			h('div', {},
