@@ -232,7 +232,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 			problem := cmp.Or(
 				disagreement(overview.Answer, marks, cells), unstatedSharedLeads(t, by, results, overview.Answer, cells),
 				missingCrossover(rank.Compare(by.by, results).Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
-				unqualifiedLead(marks, overview),
+				unqualifiedLead(marks, overview), unnamedWeaker(overview, cells),
 			)
 			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
 			if layout != "vs best" && len(marks) > 0 && !strings.Contains(oneLine(summary), first) {
@@ -320,6 +320,22 @@ func unqualifiedLead(marks map[cell]string, o *Overview) string {
 		for _, e := range entries {
 			if e.Serializable == leader.Serializable && !e.Runs[0].UpperBound() && better*e.Value.Mean > better*leader.Value.Mean {
 				return fmt.Sprintf("%s has a better value than %s at %v", e.Name, name, at)
+			}
+		}
+	}
+	return ""
+}
+
+// unnamedWeaker looks for a weaker protocol that ran beside a serializable one, and that the conclusion does not name.
+func unnamedWeaker(o *Overview, cells []cell) string {
+	for _, at := range cells {
+		entries := validEntries(o, at)
+		if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Serializable }) {
+			continue
+		}
+		for _, e := range entries {
+			if !e.Serializable && !e.Runs[0].UpperBound() && !strings.Contains(strings.Join(o.Answer, " "), "`"+e.Name+"`") {
+				return e.Name + " is not named"
 			}
 		}
 	}

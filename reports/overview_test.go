@@ -23,11 +23,15 @@ func TestOverviewAnswer(t *testing.T) {
 	const strong, weak = "serializable", "snapshot isolation"
 	for want, results := range map[string][]*Result{
 		"The throughput under two-phase locking (`2pl`) is 500 txn/s.": {run("2pl", strong, 0, 500, 9)},
-		"The throughput under two-phase locking (`2pl`) ranges from 100 txn/s to 500 txn/s. The other protocols are weaker than serializable.": {
+		"The throughput under two-phase locking (`2pl`) ranges from 100 txn/s to 500 txn/s. " +
+			"Snapshot isolation (`si`), which is not serializable, has a higher throughput than two-phase locking (`2pl`) at theta 0 and 1 (by up to 7.0×).": {
 			run("2pl", strong, 0, 500, 9), run("si", weak, 0, 700, 9), run("2pl", strong, 1, 100, 9), run("si", weak, 1, 700, 9),
 		},
 		"Snapshot isolation (`si`) has the highest throughput: 700 txn/s, a lead of 1.4×. All of these protocols are weaker than serializable.": {run("rc", weak, 0, 500, 9), run("si", weak, 0, 700, 9)},
-		"Among serializable protocols, optimistic concurrency control (`occ`) has the highest throughput: 500 txn/s, a lead of 1.7×.":           {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
+		"Among serializable protocols, optimistic concurrency control (`occ`) has the highest throughput: 500 txn/s, a lead of 1.7×. " +
+			"Snapshot isolation (`si`), which is not serializable, has a higher throughput than optimistic concurrency control (`occ`) (by 1.4×).": {
+			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9),
+		},
 		"No lead in throughput is significant.": {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
 		"Differences in throughput are untested: a confidence interval is missing.": {
 			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, stats.NoInterval),

@@ -32,7 +32,7 @@ func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
 	} else {
 		all = t.uncontested()
 	}
-	all = slices.Concat(all, t.exclusions(), t.isolation())
+	all = slices.Concat(all, t.exclusions(), t.weaker(), t.isolation())
 	all[0] = t.opened(all[0])
 	for i := range all {
 		all[i] = all[i].capitalized().add(".")
@@ -44,10 +44,19 @@ func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
 func (w Wording) opening(conclusions []*rank.Conclusion) string {
 	conditions := []string{w.Context}
 	if load, _ := conclusions[0].Shared("clients"); load == result.PeakLoad {
-		conditions = append(conditions, "at peak load")
+		conditions = append(conditions, "at peak load"+prefixed(" with ", peakCondition(conclusions[0].Results)))
 	}
 	conditions = append(conditions, field(conclusions))
 	return strings.Join(strings.Fields(strings.Join(conditions, " ")), " ")
+}
+
+// peakCondition returns the condition that the peaks of all results had to meet, or "".
+func peakCondition(results []*result.Result) string {
+	differs := func(r *result.Result) bool { return r.Peak == nil || r.Peak.SubjectTo != results[0].Peak.SubjectTo }
+	if slices.ContainsFunc(results, differs) {
+		return ""
+	}
+	return results[0].Peak.SubjectTo
 }
 
 // field says who competes, as in "among serializable protocols", if a table has values that the conclusions disregard.
@@ -104,11 +113,7 @@ func (t *conclusionText) soleLeads() []Sentence {
 			clause = clause.add(" has the " + Superlative(t.By))
 		}
 		clause = clause.add(t.places.where(l.Standings))
-		margin := marginText(l)
-		if len(l.Standings) > 1 && margin != "" {
-			margin = "up to " + margin
-		}
-		switch {
+		switch margin := largestMarginText(l); {
 		case len(t.Standings) == 1:
 			clause = clause.add(": " + formatInSentence(t.By, l.Leaders[0].Value.Mean) + prefixed(", a lead of ", margin))
 		case len(leads) == 1:
@@ -129,6 +134,14 @@ func prefixed(prefix, text string) string {
 		return ""
 	}
 	return prefix + text
+}
+
+// largestMarginText is like marginText, but begins with "up to" if the lead has several margins.
+func largestMarginText(l rank.Lead) string {
+	if len(l.Standings) > 1 {
+		return prefixed("up to ", marginText(l))
+	}
+	return marginText(l)
 }
 
 // marginText formats the largest margin of a lead over the runner-up, or returns "" if it has none.
@@ -338,8 +351,8 @@ func (t *conclusionText) isolation() []Sentence {
 		return []Sentence{plain("all of these " + t.rivals() + " are weaker than serializable")}
 	case l.outsiders && l.weaker:
 		return []Sentence{plain("weaker " + t.rivals() + " are ranked only where none is serializable")}
-	case l.outsiders && !t.Contested():
-		return []Sentence{plain("the other " + t.rivals() + " are weaker than serializable")}
+	case l.outsiders && !t.Contested() && t.Weaker() == nil:
+		return []Sentence{plain("runs without isolation are not ranked")}
 	default:
 		return nil
 	}

@@ -27,6 +27,8 @@ func TestConclusionAndOverall(t *testing.T) {
 	unstable := func(r *result.Result) { r.Unstable = true }
 	failed := func(r *result.Result) { r.Verdict = result.VerdictIsolation }
 	unisolated := func(r *result.Result) { r.Isolation.Promised = "none" }
+	weak := func(r *result.Result) { r.Isolation.Promised = "snapshot-isolation" }
+	limited := func(r *result.Result) { r.Peak = &result.Peak{Clients: 8, SubjectTo: "p99 < 50 ms"} }
 	atPeak := func(r *result.Result) { r.Peak = &result.Peak{Clients: 8} }
 	victim := func(name string) func(*result.Result) {
 		return func(r *result.Result) {
@@ -38,6 +40,29 @@ func TestConclusionAndOverall(t *testing.T) {
 		throughput, overall string
 	}{
 		{nil, "", ""},
+		{
+			[]*result.Result{run("silo", 8, 500, 100), run("si", 8, 400, 100, weak), run("silo", 16, 500, 100), run("si", 16, 600, 100, weak)},
+			"The throughput under Silo is 500 txn/s. Snapshot isolation, which is not serializable, " +
+				"has a higher throughput than Silo at 16 clients (by 1.2×), and a lower one at 8 (by 1.2×).",
+			"Snapshot isolation, which is not serializable, has a higher throughput than Silo at 16 clients, and a lower one at 8",
+		},
+		{
+			[]*result.Result{run("silo", 8, 500, 100), run("si", 8, 501, 900, weak), run("rc", 8, 900, 100, weak, unstable)},
+			"The throughput under Silo is 500 txn/s. Snapshot isolation, which is not serializable, does not differ significantly. " +
+				"Read committed is not serializable.",
+			"Snapshot isolation, which is not serializable, has a higher p99 latency than Silo",
+		},
+		{
+			[]*result.Result{run("silo", 8, 600, 100), run("etcd", 8, 300, 100), run("si", 8, 400, 100, weak)},
+			"Among serializable protocols, Silo has the highest throughput: 600 txn/s, a lead of 2.0×. " +
+				"Snapshot isolation, which is not serializable, has no significant lead.",
+			"Among serializable protocols, Silo has the highest throughput",
+		},
+		{
+			[]*result.Result{run("silo", 8, 600, 100, limited)},
+			"At peak load with p99 < 50 ms, the throughput under Silo is 600 txn/s.",
+			"At peak load with p99 < 50 ms, the throughput under Silo is 600 txn/s",
+		},
 		{
 			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 800, 300)},
 			"Timestamp ordering has the highest throughput: 800 txn/s, a lead of 1.6×.",

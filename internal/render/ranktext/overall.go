@@ -23,7 +23,9 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	var line Sentence
 	switch {
 	case !slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested):
-		line = slices.Concat(t.uncontested(), t.exclusions())[0]
+		if line = w.firstContrast(conclusions); line == nil {
+			line = slices.Concat(t.uncontested(), t.exclusions())[0]
+		}
 	case leaders == nil:
 		line = t.withoutLeader(conclusions)
 	case len(first.Standings) == 1:

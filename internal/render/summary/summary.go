@@ -41,7 +41,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	room := prose.ScreenLines - strings.Count(heading+remarks(plain, briefAll), "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands.
-	if conclusion.Contested() && (!body.isBars || len(conclusion.SoleLeads()) > 1) {
+	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1) {
 		headline = s.Sentences(ranktext.Headline(conclusion))
 		if !body.isBars {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
