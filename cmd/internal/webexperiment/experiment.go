@@ -41,8 +41,7 @@ type step struct {
 	View  view   `json:"view"`
 	Stage string `json:"stage"` // what the batch is for
 	Count string `json:"count"` // says how many runs have finished
-	// FractionBefore and FractionPerJob place the batch on a progress bar. If the number of runs is unknown, each batch
-	// fills the bar once.
+	// FractionBefore and FractionPerJob place the batch on a progress bar. Both are 0 if the number of runs is unknown.
 	FractionBefore float64 `json:"fractionBefore"`
 	FractionPerJob float64 `json:"fractionPerJob"`
 
@@ -194,6 +193,9 @@ func (e *experiment) preview() *step {
 	}
 	s := e.step(e.plan.preview(results))
 	s.Stage = prose.Capitalized(cmp.Or(e.batch.stage, "simulating"))
+	if e.batch.probes {
+		s.Stage = "Searching for peak load"
+	}
 	done := e.finished
 	for _, r := range e.batch.results {
 		if r != nil {
@@ -202,7 +204,7 @@ func (e *experiment) preview() *step {
 	}
 	total := e.plan.maxRuns
 	if total == 0 {
-		s.Count, s.FractionPerJob = units.Plural(done, "run")+" finished", 1/float64(len(e.batch.jobs))
+		s.Count = units.Plural(done, "run") + " finished"
 		return s
 	}
 	bound := ""

@@ -19,6 +19,10 @@ func (c *comparison) addLoadCurves(p *page, panel *panel) {
 		curves = append(curves, curve)
 	}
 	peaks := table(c.peakTable(panel))
+	if peaks != nil && curves != nil {
+		curves[0].Conclusion = "The peak is the fewest clients that come within 2% of the highest acceptable throughput, or within " +
+			"its noise. A ring can therefore lie short of the maximum of its curve."
+	}
 	switch {
 	case peaks != nil && len(panel.configurations) == 1:
 		p.Charts, p.Blocks = append(curves, p.Charts...), peaks

@@ -83,6 +83,9 @@ func (s valueScale) value(v stats.Interval) value {
 // many decimals.
 func halfWidth(v stats.Interval, unit metric.Unit) string {
 	if unit == metric.Share {
+		if percent := 100 * v.Half; percent > 0 && percent < 0.1 {
+			return strconv.FormatFloat(max(percent, 0.01), 'f', 2, 64)
+		}
 		return strings.TrimSuffix(units.Percent(v.Half), "%")
 	}
 	perUnit := 1.0

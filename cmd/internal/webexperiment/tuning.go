@@ -3,6 +3,7 @@ package webexperiment
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 
 	"interleave/cmd/internal/webform"
@@ -10,6 +11,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/prose"
@@ -79,6 +81,7 @@ func (t tuning) page() page {
 	scenario := t.searches[0].Scenario
 	p := page{Title: scenario, Heading: t.verdict(), Charts: []chart{t.gains(&t.Metrics[0]), t.gains(&t.Metrics[1])}}
 	p.Charts[0].Conclusion = t.Lead(scenario)
+	t.addChanges(&p.Charts[0])
 	p.Blocks = slices.Concat(table(t.summary()), table(t.settings()))
 	effects, details := section{Title: "Effect of each setting"}, section{Title: "Details and commands"}
 	for i := range t.exported {
@@ -123,13 +126,47 @@ func (t tuning) verdict() string {
 	improved, feasible := having(tunereport.Improved), having(tunereport.Feasible)
 	switch objective := t.Metrics[0].Title; {
 	case improved != nil:
-		return "Tuning improves the " + objective + " of " + prose.JoinAnd(improved)
+		return "Tuning improves the " + objective + " of " + prose.JoinAnd(improved) + t.largestGain()
 	case feasible != nil:
 		return "Tuning finds acceptable settings for " + prose.JoinAnd(feasible)
 	case having(tunereport.NotSignificant, tunereport.Unchanged) == nil:
 		return "Tuning found no acceptable settings"
 	default:
 		return "Tuning found no significant gain in " + objective + " over the defaults"
+	}
+}
+
+// largestGain returns the size of the significant gains, as in " by up to 3.3%". It is "" if a default has the value 0.
+func (t tuning) largestGain() string {
+	m, format := &t.Metrics[0], units.Percent
+	var gains []float64
+	for _, b := range t.searches {
+		if b.Status != tunereport.Improved {
+			continue
+		}
+		base := b.Default.Metrics[m.Name].Mean
+		if m.Unit == tunereport.Share {
+			base, format = 1, units.Points
+		}
+		if b.Change == nil || base == 0 {
+			return ""
+		}
+		gains = append(gains, math.Abs(b.Change.Mean/base))
+	}
+	if len(gains) > 1 {
+		return " by up to " + format(slices.Max(gains))
+	}
+	return " by " + format(gains[0])
+}
+
+// addChanges puts the interval that each verdict rests on beside the bars of the objective.
+func (t tuning) addChanges(c *chart) {
+	for i, b := range t.searches {
+		if b.Change != nil && b.Tuned.Settings != "" {
+			c.Groups[i].Label += ": " + t.Metrics[0].Difference(*b.Change)
+			c.Footnotes = []string{"The test is on the differences paired by seed, whose interval follows the name. " +
+				"A gain can be significant even if the intervals of the bars overlap."}
+		}
 	}
 }
 

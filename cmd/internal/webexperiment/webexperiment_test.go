@@ -247,8 +247,8 @@ func TestDefaultExperiment(t *testing.T) {
 func TestPeakLoad(t *testing.T) {
 	const link = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
 	c, first, last := run(t, link)
-	if !strings.HasPrefix(first.Stage, "Searching for peak load") {
-		t.Errorf("the first stage is %q", first.Stage)
+	if first.Stage != "Searching for peak load" || first.FractionPerJob != 0 {
+		t.Errorf("the first stage is %q, and a job is %v of an unknown total", first.Stage, first.FractionPerJob)
 	}
 	results := inPool(t, link)
 	var want strings.Builder
@@ -305,7 +305,7 @@ func TestFailedRun(t *testing.T) {
 func TestSearches(t *testing.T) {
 	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
-		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control",
+		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control by ",
 		"command=sensitivity&protocol=2pl,occ&vary=clients": "Optimistic concurrency control overtakes two-phase locking",
 	} {
 		c, first, last := run(t, link+settings)
@@ -345,6 +345,7 @@ func TestHalfWidth(t *testing.T) {
 		{459, 19.04, metric.Rate, "19"},
 		{22286, 2051, metric.Rate, "2,051"},
 		{0.336, 0.036, metric.Share, "3.6"},
+		{0, 0.0003, metric.Share, "0.03"},
 		{206e6, 70.6e6, metric.Time, "71"},
 		{1.5e9, 120e6, metric.Time, "0.12"},
 		{9.13e6, 4e3, metric.Time, "0.004"},

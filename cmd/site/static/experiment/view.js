@@ -162,7 +162,9 @@ class ExperimentView {
 		if (task.state === 'running' && task.progress?.phase === 'run' && step && !step.done) {
 			return h('div', {class: 'status running'},
 				h('span', {}, h('span', {role: 'status'}, step.stage), `: ${step.count}`),
-				h('progress', {'aria-label': step.stage, max: 1, value: task.progress.fraction}),
+				step.fractionPerJob > 0
+					? h('progress', {'aria-label': step.stage, max: 1, value: task.progress.fraction})
+					: h('progress', {'aria-label': step.stage, key: 'indeterminate'}),
 				linkButton('Stop', () => task.cancel()),
 			)
 		}

@@ -99,22 +99,29 @@ const groupSection = ({dialog}, group, ...rows) => h('section', {key: group},
  */
 function loadRows(fields) {
 	const {link, plan, settings} = fields, clients = settings.get('clients')
-	if (plan.task.command === 'tune' || plan.varied === clients || !settings.applies(link, clients)) return fields.rows('clients')
-	const setPeak = (/** @type {boolean} */ checked) => plan.set(clients, checked ? ['peak'] : [])
+	if (plan.task.command === 'tune' || !settings.applies(link, clients)) return fields.rows('clients')
+	const setPeak = (/** @type {boolean} */ checked) => {
+		if (plan.varied === clients) plan.vary(undefined) // The search varies the clients itself.
+		plan.set(clients, checked ? ['peak'] : [])
+	}
 	const peak = checkbox(plan.isAtPeak, setPeak, {id: 'form-peak'}, 'Run each protocol at its peak load')
 	return plan.isAtPeak ? [peak, fields.claim('clients'), limitRow(fields)] : [fields.rows('clients'), peak]
 }
 
 /**
- * The latency limit of a search for peak load. Any other condition is edited as a whole.
+ * The latency limit of a search for peak load, in milliseconds unless it has a unit. Any other condition is edited as
+ * a whole, under the label that its errors use.
  * @param {Fields} fields
  */
 function limitRow(fields) {
 	const condition = fields.link.getAll('subject-to').join(' and ')
-	const limit = condition && /^p99\s*<\s*([^=<>]+)$/.exec(condition)?.[1]
+	const limit = condition && /^p99\s*<\s*([\d.]+\s*[nuµm]?s)$/.exec(condition)?.[1]
 	if (limit === undefined) return fields.textRow('subject-to', 'None')
-	const props = {...fields.props('subject-to'), placeholder: 'None, or 50ms'}
-	const input = textInput(limit, text => fields.plan.setField('subject-to', text && `p99<${text}`), props)
+	const props = {...fields.props('subject-to'), placeholder: 'None'}
+	const withUnit = (/** @type {string} */ text) => /^[\d.]+$/.test(text) ? `${text}ms` : text
+	const set = (/** @type {string} */ text) => fields.plan.setField('subject-to', text && `p99<${withUnit(text)}`)
+	const shown = limit.replace(/\s*ms$/, '')
+	const input = textInput(shown, set, props, shown.endsWith('s') ? undefined : 'ms')
 	return [h('label', {for: props.id}, 'p99 latency limit'), input, fields.claim('subject-to')]
 }
 

@@ -21,13 +21,24 @@ export function protocolsOf(settings, link) {
 }
 
 /**
+ * Returns a protocol's usual style. If two chosen protocols have the same colour, only the simulator knows which keeps it.
+ * @param {string} name
+ * @param {string[]} chosen
+ */
+function presumedStyle(name, chosen) {
+	const style = protocolNamed(name)?.style
+	const clashes = (/** @type {string} */ other) => other !== name && protocolNamed(other)?.style.colour === style?.colour
+	return chosen.includes(name) && chosen.some(clashes) ? undefined : style
+}
+
+/**
  * The checkbox of a protocol. The last one cannot be cleared.
  * @param {string} name
  * @param {Selection} selection
  * @param {string} id
  */
 export function protocolChoice(name, {settings, chosen, onChange}, id) {
-	const protocol = protocolNamed(name), style = settings.styleOf(name) ?? protocol?.style
+	const protocol = protocolNamed(name), style = settings.styleOf(name) ?? presumedStyle(name, chosen)
 	const toggle = (/** @type {boolean} */ checked) => {
 		const others = toggled(chosen, name, checked)
 		if (others.length === 0) toast('Choose another protocol first.')
