@@ -23,10 +23,12 @@ package site
 import (
 	"context"
 	"embed"
+	"errors"
 	"fmt"
 	"io/fs"
 	"reflect"
 	"strings"
+	"sync"
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webexperiment"
@@ -92,9 +94,32 @@ func Files(ctx context.Context) (map[string][]byte, error) {
 			return nil, err
 		}
 	}
+	if err := addSliderPositions(ctx, files); err != nil {
+		return nil, err
+	}
 	files["pictures.css"] = []byte(draw.CSS())
 	files["index.html"], err = newCatalog(files).fill(files["index.html"])
 	return files, err
+}
+
+// addSliderPositions adds the precomputed comparisons of the Watch view.
+func addSliderPositions(ctx context.Context, files map[string][]byte) error {
+	positions := webwatch.Positions()
+	contents, errs := make([][]byte, len(positions)), make([]error, len(positions))
+	var running sync.WaitGroup
+	for i, p := range positions {
+		running.Go(func() {
+			var comparison *webwatch.Comparison
+			if comparison, errs[i] = webwatch.Compare(ctx, p.Link); errs[i] == nil {
+				contents[i], errs[i] = webapi.Marshal(comparison)
+			}
+		})
+	}
+	running.Wait()
+	for i, p := range positions {
+		files[p.File] = contents[i]
+	}
+	return errors.Join(errs...)
 }
 
 // read returns the files below a folder, except for the declarations that only the type checker needs.

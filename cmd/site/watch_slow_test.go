@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"interleave/cmd/internal/webwatch"
 	"interleave/cmd/live"
 	"interleave/internal/testutil/browser"
 	"interleave/reports"
@@ -120,18 +121,28 @@ func TestWatchFirstView(t *testing.T) {
 	p.Wait("+document.querySelector('.clock b').textContent < 90")
 	p.Click("#play")
 	p.Drag("#contention", 0.7, 0)
-	p.Wait(shows(".answer", "Loading the simulator") + " && document.querySelectorAll('.metrics.stale').length == 3")
-
-	close(arrive)
 	p.Wait(shows(".answer", "At contention 0,") + " && location.hash.includes('digest=') && !document.querySelector('.stale')")
+	for _, theta := range strings.Fields("0.1 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9 1 1.1 1.2 1.3") {
+		p.Press("ArrowRight")
+		p.Wait(shows(".answer", "At contention "+theta+",") + " && " + watchIsDone)
+	}
+	p.Press("Home")
+	p.Wait(shows(".answer", "At contention 0,"))
+
+	// Another protocol has to be simulated.
+	choose(p, ".run:nth-child(2) select", "mvto")
+	p.Wait(shows(".answer", "Loading the simulator") + " && document.querySelectorAll('.metrics.stale').length == 3")
+	close(arrive)
+	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=2pl,mvto,occ') && " + watchIsDone)
 	core, all := m.bytes("core.bin")
+	for _, position := range webwatch.Positions() { // The first view does not include them.
+		size, _ := m.bytes(position.File)
+		all -= size
+	}
 	t.Logf("the first view takes %d bytes, of which the core build has %d", all, core)
 	if all >= 4e6 {
 		t.Errorf("the first view takes %d bytes: want under 4 MB", all)
 	}
-
-	choose(p, ".run:nth-child(2) select", "mvto")
-	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=2pl,mvto,occ') && " + watchIsDone)
 
 	p.Click("#start-tour")
 	p.Wait(shows(".question", "Question 1 of") + " && " + watchIsDone + " && !" + shows(".metrics", "txn/s"))

@@ -90,7 +90,7 @@ func comparedTitle(protocol string) string {
 	return protocolTitle(protocol)
 }
 
-// assignStyles gives the outcomes distinct colours and markers.
+// assignStyles gives each outcome the style that its protocol has everywhere, or none if that resembles another card's.
 func (c *Comparison) assignStyles() {
 	protocols := map[string]string{}
 	for _, o := range c.Outcomes {
@@ -98,7 +98,8 @@ func (c *Comparison) assignStyles() {
 	}
 	styles := seriesstyle.Assign(protocols)
 	for i, o := range c.Outcomes {
-		style := webtext.NewStyle(styles[o.Protocol])
-		c.Outcomes[i].Style = &style
+		if style := styles[o.Protocol]; style == seriesstyle.Of(o.Protocol) {
+			c.Outcomes[i].Style = new(webtext.NewStyle(style))
+		}
 	}
 }

@@ -276,6 +276,9 @@ func TestCompareWriteSkew(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, o := range cards.Outcomes {
+		if o.Style == nil {
+			continue
+		}
 		if seen[o.Style.Colour] || seen[o.Style.Marker] {
 			t.Errorf("%s repeats a colour or a marker", o.Protocol)
 		}

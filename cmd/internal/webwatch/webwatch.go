@@ -34,6 +34,7 @@ func ScheduleMethods() []webapi.Method {
 // StartData is what the view shows before the simulator has loaded.
 type StartData struct {
 	Comparison Comparison           `json:"comparison"`
+	Positions  []Position           `json:"positions"`
 	Protocols  map[string]Character `json:"protocols"`
 	Tour       []Question           `json:"tour"`
 	Goals      []GoalKind           `json:"goals"`
@@ -50,15 +51,15 @@ type Comparison struct {
 
 // Start computes the StartData, when the site is built.
 func Start(ctx context.Context) (*StartData, error) {
-	c, err := compare(ctx, weblink.DefaultWatch)
+	c, err := Compare(ctx, weblink.DefaultWatch)
 	if err != nil {
 		return nil, err
 	}
-	return &StartData{Comparison: *c, Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
+	return &StartData{Comparison: *c, Positions: Positions(), Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
 }
 
-// compare makes the calls that the page makes for a link.
-func compare(ctx context.Context, link string) (*Comparison, error) {
+// Compare makes the calls that the page makes for a link.
+func Compare(ctx context.Context, link string) (*Comparison, error) {
 	ignore := func(float64) {}
 	p, err := plan(ctx, linkParams{link}, ignore)
 	if err != nil {

@@ -20,7 +20,7 @@ const small = "protocol=2pl,occ&distribution=zipfian&theta=0.9&replication=quoru
 
 func mustCompare(t *testing.T, link string) *Comparison {
 	t.Helper()
-	c, err := compare(t.Context(), link)
+	c, err := Compare(t.Context(), link)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -213,7 +213,7 @@ func TestBrowserIsNotToldToPassFlags(t *testing.T) {
 		"replication=none&max-virtual-time=1ms&warmup=0s": "max-virtual-time",
 	} {
 		var text string
-		if c, err := compare(t.Context(), "protocol=2pl&distribution=uniform&"+settings); err != nil {
+		if c, err := Compare(t.Context(), "protocol=2pl&distribution=uniform&"+settings); err != nil {
 			text = webtext.Error(err)
 		} else {
 			text = c.Outcomes[0].Failure + strings.Join(c.Summary.Notes.Notes, " ")

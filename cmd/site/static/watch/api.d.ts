@@ -153,6 +153,11 @@ export interface Plan {
 	exercise?: Assignment
 }
 
+export interface Position {
+	link: string
+	file: string
+}
+
 export interface PreviewParams {
 	link: string
 	run: number
@@ -207,6 +212,7 @@ export interface Standing {
 
 export interface StartData {
 	comparison: Comparison
+	positions: Array<Position>
 	protocols: Record<string, Character>
 	tour: Array<Question>
 	goals: Array<GoalKind>

@@ -1,11 +1,11 @@
 // Runs the comparison of a link on several workers, and remembers the results.
 
+import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 
 /**
- * @import {Link} from '../lib/link.js'
  * @import {CallOptions} from '../lib/simulator.js'
- * @import {Axis, Comparison, Methods, Outcome, Plan, Segments, Summary} from './api.js'
+ * @import {Axis, Comparison, Methods, Outcome, Plan, Segments, Start, Summary} from './api.js'
  */
 
 /**
@@ -26,6 +26,12 @@ const cacheSize = 100
 /** @param {import('../lib/builds.js').Build} build */
 const createPool = build => Array.from({length: workerCount}, () => /** @type {Simulator<Methods>} */ (new Simulator(build)))
 
+/**
+ * Returns a key that does not depend on the order of a link's settings.
+ * @param {Link | string} link
+ */
+const keyOf = link => JSON.stringify(new Link(String(link)).fields.toSorted(([a], [b]) => a.localeCompare(b)))
+
 export class Runner {
 	#core = createPool('core')
 	#full = createPool('full')
@@ -33,14 +39,34 @@ export class Runner {
 	#comparisons = new Map()
 	/** @type {Map<string, Outcome>} by the key of a card */
 	#outcomes = new Map()
+	/** @type {Map<string, string>} the files of the precomputed comparisons, by link */
+	#files
 
-	/** @param {Comparison} first the default comparison */
-	constructor(first) {
-		this.#comparisons.set(first.plan.link, first)
-		first.plan.cards.forEach((card, i) => this.#outcomes.set(card.key, first.outcomes[i]))
+	/** @param {Start} start */
+	constructor({comparison, positions}) {
+		this.#files = new Map(positions.map(({link, file}) => [keyOf(link), file]))
+		this.#add(comparison)
 	}
 
-	/** Starts the workers, so that the first move of the slider need not wait for them. */
+	/** @param {Comparison} comparison */
+	#add(comparison) {
+		remember(this.#comparisons, keyOf(comparison.plan.link), comparison)
+		comparison.plan.cards.forEach((card, i) => remember(this.#outcomes, card.key, comparison.outcomes[i]))
+	}
+
+	/**
+	 * Downloads the comparison of a link, if it was computed when the site was built.
+	 * @param {Link} link
+	 * @returns {Promise<Comparison | undefined>} undefined also if the download fails, since the runs can be simulated
+	 */
+	async precomputed(link) {
+		const file = this.#files.get(keyOf(link))
+		const comparison = file && await fetch(file).then(response => response.json()).catch(() => undefined)
+		if (comparison) this.#add(comparison)
+		return comparison
+	}
+
+	/** Starts the workers, so that the first change of a protocol or a setting need not wait for them. */
 	preload() {
 		for (const worker of this.#core) worker.preload()
 	}
@@ -56,7 +82,7 @@ export class Runner {
 	}
 
 	/** @param {Link} link */
-	cached(link) { return this.#comparisons.get(String(link)) }
+	cached(link) { return this.#comparisons.get(keyOf(link)) }
 
 	/**
 	 * @param {Link} link
@@ -104,7 +130,7 @@ export class Runner {
 		const outcomes = await Promise.all(known.map((outcome, run) => outcome ?? execute(run)))
 		const summary = await workers[0].call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
 		const comparison = {plan, outcomes, summary}
-		remember(this.#comparisons, text, comparison)
+		remember(this.#comparisons, keyOf(link), comparison)
 		return comparison
 	}
 }

@@ -117,6 +117,12 @@ export class ComparisonState {
 			return
 		}
 		await this.task.run(async options => {
+			const precomputed = await this.#runner.precomputed(link)
+			options.signal.throwIfAborted()
+			if (precomputed) {
+				this.#complete(precomputed)
+				return
+			}
 			if (theta !== undefined) await new Promise(resolve => { setTimeout(resolve, settleMs) })
 			const plan = await this.#runner.plan(link, options)
 			if (plan.needsChart && (mayChart || plan.cards.length === 0)) {

@@ -55,7 +55,7 @@ class WatchView {
 	 * @param {Router} router
 	 */
 	constructor(root, start, router) {
-		const draw = () => this.#draw(), runner = new Runner(start.comparison)
+		const draw = () => this.#draw(), runner = new Runner(start)
 		this.#root = root
 		this.#start = start
 		this.#router = router
