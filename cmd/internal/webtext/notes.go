@@ -2,7 +2,6 @@ package webtext
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
@@ -58,7 +57,7 @@ func (l *NoteList) AddResults(results []*result.Result) {
 	w := runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Wording: l.render}}
 	seen := map[note.Kind]bool{}
 	for _, n := range w.Notes() {
-		switch text := withoutLabel(n); {
+		switch text := l.textOf(n, results); {
 		case n.Category == note.Remark && seen[n.Kind]:
 			l.MoreNotes = append(l.MoreNotes, text)
 		case slices.Contains([]note.Category{note.Departure, note.Placement, note.Replication, note.Server}, n.Category):
@@ -70,13 +69,15 @@ func (l *NoteList) AddResults(results []*result.Result) {
 	}
 }
 
-// withoutLabel returns the text of a note without the label that it has on the command line, such as "departure: ".
-func withoutLabel(n result.Note) string {
-	text := strings.TrimPrefix(n.Text, string(n.Category)+": ")
-	if rest, ok := strings.CutPrefix(text, n.Args.Protocol+" "); ok {
-		return label.ProtocolTitle(n.Args.Protocol) + " " + rest
+// textOf returns the text of a note about the results. A departure from a published design begins with the protocol's
+// full name, instead of the command line's label.
+func (l *NoteList) textOf(n result.Note, results []*result.Result) string {
+	i := slices.IndexFunc(results, func(r *result.Result) bool { return r.Protocol() == n.Args.Protocol })
+	if n.Kind != note.DesignDeparture || i < 0 {
+		return n.Text
 	}
-	return text
+	detail := results[i].Messages().Lookup(n.Args.Detail)
+	return label.ProtocolTitle(n.Args.Protocol) + " " + message.Renderer(l.render).Render(detail)
 }
 
 // render is Browser, and also sets NamesSettings.
