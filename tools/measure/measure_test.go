@@ -191,3 +191,12 @@ func TestInterruptStopsServers(t *testing.T) {
 		})
 	}
 }
+
+// Two requests have 4 and 6 message delays, and each stalls for 300 ms in a different try.
+func TestCountDelaysIgnoresStalls(t *testing.T) {
+	const ms = time.Millisecond
+	near, far := []time.Duration{5 * ms, 7 * ms}, [][]time.Duration{{345 * ms, 67 * ms}, {85 * ms, 427 * ms}}
+	if got := countDelays(near, far, 0); got != 5 {
+		t.Errorf("got %v delays, want 5", got)
+	}
+}

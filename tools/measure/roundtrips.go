@@ -87,25 +87,40 @@ func (p probe) checkRoundTrips(delay time.Duration) (float64, error) {
 		return 0, err
 	}
 	var counted float64
+	var far [][]time.Duration                                                 // at the larger delay of each try
 	fastest := slices.Repeat([]time.Duration{math.MaxInt64}, countedRequests) // at the smaller delay
 	for try := range countTries {
-		step := delayStep << try
 		near, errNear := p.latencies(delay, countedRequests)
-		far, errFar := p.latencies(delay+step, countedRequests)
+		latest, errFar := p.latencies(delay+delayStep<<try, countedRequests)
 		if err := cmp.Or(errNear, errFar); err != nil {
 			return 0, err
 		}
-		counted = 0
-		for i := range countedRequests {
+		far = append(far, latest)
+		for i := range fastest {
 			fastest[i] = min(fastest[i], near[i])
-			counted += math.Round(float64(far[i]-fastest[i])/float64(step)) / countedRequests
 		}
-		if math.Abs(counted-model) < 0.5/countedRequests {
-			return counted / 2, nil
+		// Steady noise spoils the tries with small steps, and a stall of the disk one request of any try.
+		for first := range far {
+			if counted = countDelays(fastest, far, first); math.Abs(counted-model) < 0.5/countedRequests {
+				return counted / 2, nil
+			}
 		}
 	}
 	return 0, fmt.Errorf("the model does not describe this system: a request takes %.2f round trips on the real servers, and %.2f in %s",
 		counted/2, model/2, p.run.Command())
+}
+
+// countDelays returns the mean number of message delays of the requests. A stall only adds time, so each request has its
+// lowest count in the tries from first on.
+func countDelays(near []time.Duration, far [][]time.Duration, first int) (mean float64) {
+	for i := range near {
+		lowest := math.Inf(1)
+		for try := first; try < len(far); try++ {
+			lowest = min(lowest, math.Round(float64(far[try][i]-near[i])/float64(delayStep<<try)))
+		}
+		mean += lowest / float64(len(near))
+	}
+	return mean
 }
 
 // modelDelays returns the mean number of message delays on the critical path of the first n requests.
