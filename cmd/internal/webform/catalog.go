@@ -5,12 +5,12 @@ package webform
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
+	"interleave/internal/render/prose"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )
@@ -132,7 +132,7 @@ func newSetting(f *spec.Field, group string, base *spec.Spec, run *spec.Run) Set
 	help := webtext.Browser.Render(f.HelpMessage())
 	s := Setting{
 		Name: f.Name, Alias: names.Shown(f.Name), Label: webtext.SettingLabel(f.Name), Unit: unitOf[f.Name], Group: group,
-		Help: strings.ToUpper(help[:1]) + help[1:] + ".", Allowed: f.Allowed(), Control: controlOf(f), Open: f.Times, Default: f.Default,
+		Help: prose.Capitalized(help) + ".", Allowed: f.Allowed(), Control: controlOf(f), Open: f.Times, Default: f.Default,
 		CanVary: f.Many && f.Name != "protocol" && f.Name != "seed", Typical: typicalValues[f.Name],
 		Workloads: workloadsWith(f), Needs: needsOf(f, run), Replaces: replacedBy(f.Name),
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/render/prose"
 )
 
 // protocolNames has the full names of the built-in protocols, as they stand inside a sentence.
@@ -62,7 +63,7 @@ func ProtocolTitle(protocol string) string {
 	if name == protocol {
 		return name
 	}
-	return strings.ToUpper(name[:1]) + name[1:]
+	return prose.Capitalized(name)
 }
 
 // FullName returns the full name of a protocol, followed by the name of one of its variants in a table, as in "two-phase

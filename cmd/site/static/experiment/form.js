@@ -1,7 +1,7 @@
 // The side panel of the Experiment view, with its dialogs.
 
 import {h} from '../lib/dom.js'
-import {linkButton} from '../settings/controls.js'
+import {linkButton} from '../lib/components.js'
 import {SettingsDialog} from '../settings/dialog.js'
 import {Fields} from '../settings/fields.js'
 import {othersShortcut, sections} from '../settings/panel.js'

@@ -1,6 +1,7 @@
 // Executes experiments. Package webexperiment plans them and analyses their results; this module only passes jobs and
 // results between the workers.
 
+import {Cache} from '../lib/cache.js'
 import {Simulator} from '../lib/simulator.js'
 import {WorkerPool} from './workerpool.js'
 
@@ -14,8 +15,8 @@ const maxCachedResults = 2000
 export class ExperimentRunner {
 	/** @type {Simulator<Methods>} Its calls take no signal, because cancelling one would discard its state. */
 	#coordinator = new Simulator('full')
-	/** @type {Map<string, string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
-	#cache = new Map()
+	/** @type {Cache<string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
+	#cache = new Cache(maxCachedResults)
 
 	/**
 	 * Executes the experiment of a link, and returns its last step.
@@ -61,7 +62,7 @@ export class ExperimentRunner {
 		const executed = pool.forEach(missing, async ({index, job}, worker) => {
 			const {result} = await worker.call('experiment.execute', {job}, {signal, onProgress: ({fraction}) => { fractions[index] = fraction }})
 			fractions[index] = 1
-			this.#remember(job, result)
+			this.#cache.set(job, result)
 			unsent.push({index, result})
 		})
 		for (let pauseMs = 0; ;) {
@@ -78,16 +79,6 @@ export class ExperimentRunner {
 			// Drawing competes with the runs for the CPUs, so it gets at most a fifth of one.
 			pauseMs = Math.max(redrawIntervalMs, 4 * (performance.now() - began))
 		}
-	}
-
-	/**
-	 * @param {string} job
-	 * @param {string} result
-	 */
-	#remember(job, result) {
-		const [oldest] = this.#cache.keys()
-		if (this.#cache.size >= maxCachedResults) this.#cache.delete(oldest)
-		this.#cache.set(job, result)
 	}
 
 	/**

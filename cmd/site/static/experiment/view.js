@@ -1,7 +1,7 @@
 // The Experiment view: connects the form, the runs and the results.
 
 import {loadStart} from '../lib/catalog.js'
-import {download, panelShortcut, split, toast} from '../lib/components.js'
+import {download, linkButton, panelShortcut, split, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
@@ -27,12 +27,6 @@ export const createView = (root, start, router) => new ExperimentView(root, star
  * @param {Link} link
  */
 const settingsOf = link => String(link.without('view', 'chart', 'digest', 'version'))
-
-/**
- * @param {string} label
- * @param {() => void} onclick
- */
-const linkButton = (label, onclick) => h('button', {type: 'button', class: 'link', onclick}, label)
 
 class ExperimentView {
 	#root

@@ -57,6 +57,14 @@ export async function copy(what, text) {
 }
 
 /**
+ * A button that looks like a link.
+ * @param {string} text
+ * @param {() => void} onclick
+ * @param {string} [label] for screen readers, if the text is not enough
+ */
+export const linkButton = (text, onclick, label) => h('button', {type: 'button', class: 'link', 'aria-label': label, onclick}, text)
+
+/**
  * A button that copies the page's address.
  * @param {'button' | 'link'} appearance
  */

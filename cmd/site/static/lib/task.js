@@ -1,6 +1,6 @@
 // The state of an asynchronous computation, and how it is shown.
 
-import {sentence} from './components.js'
+import {linkButton, sentence} from './components.js'
 import {h, messageOf} from './dom.js'
 
 /** @import {CallOptions, Progress} from './simulator.js' */
@@ -101,7 +101,6 @@ export class Task {
  */
 export function taskStatus(task, activity) {
 	const {state, progress} = task
-	const button = (/** @type {string} */ label, /** @type {() => void} */ onclick) => h('button', {type: 'button', class: 'link', onclick}, label)
 	const text = {
 		done: '',
 		running: progress?.phase === 'run' ? `${activity}…` : 'Loading the simulator…',
@@ -111,7 +110,7 @@ export function taskStatus(task, activity) {
 	return h('div', {class: `status ${state}`, 'data-state': state},
 		h('span', {role: 'status'}, text),
 		state === 'running' && h('progress', {'aria-label': text, max: 1, value: progress?.fraction ?? 0}),
-		state === 'running' && button('Stop', () => task.cancel()),
-		(state === 'failed' || state === 'cancelled') && button('Try again', () => task.retry()),
+		state === 'running' && linkButton('Stop', () => task.cancel()),
+		(state === 'failed' || state === 'cancelled') && linkButton('Try again', () => task.retry()),
 	)
 }

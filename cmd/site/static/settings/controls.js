@@ -1,6 +1,6 @@
 // The input of a setting, and the conversion between its text and the values of a link.
 
-import {sentence} from '../lib/components.js'
+import {linkButton, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 
 /** @import {Props} from '../lib/dom.js' */
@@ -22,14 +22,6 @@ const verbatim = {autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false
  * @param {(value: string) => void} handler
  */
 export const withValue = handler => (/** @type {{target: HTMLInputElement}} */ event) => handler(event.target.value.trim())
-
-/**
- * A button that looks like a link.
- * @param {string} text
- * @param {() => void} onclick
- * @param {string} [label] for screen readers, if the text is not enough
- */
-export const linkButton = (text, onclick, label) => h('button', {type: 'button', class: 'link', 'aria-label': label, onclick}, text)
 
 /**
  * A checkbox with its label.

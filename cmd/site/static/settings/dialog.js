@@ -1,9 +1,9 @@
 // The dialog with all settings. Each change takes effect at once.
 
 import {catalog} from '../lib/catalog.js'
-import {dialog, sentence} from '../lib/components.js'
+import {dialog, linkButton, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
-import {control, linkButton, problemText, withValue} from './controls.js'
+import {control, problemText, withValue} from './controls.js'
 import {ImportDialog} from './import.js'
 import {protocolList, protocolsOf} from './protocols.js'
 import {valuesOf} from './settings.js'

@@ -1,8 +1,8 @@
 // The sections of the Experiment view's side panel.
 
-import {icon} from '../lib/components.js'
+import {icon, linkButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
-import {checkbox, linkButton, listInput, textInput, toggled, withValue} from './controls.js'
+import {checkbox, listInput, textInput, toggled, withValue} from './controls.js'
 import {protocolChoice, protocolsOf} from './protocols.js'
 import {searchSections} from './search.js'
 import {splitList} from './settings.js'

@@ -1,5 +1,6 @@
 // Runs the comparison of a link on several workers, and remembers the results.
 
+import {Cache} from '../lib/cache.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 
@@ -35,10 +36,10 @@ const keyOf = link => JSON.stringify(new Link(String(link)).fields.toSorted(([a]
 export class Runner {
 	#core = createPool('core')
 	#full = createPool('full')
-	/** @type {Map<string, Comparison>} by link */
-	#comparisons = new Map()
-	/** @type {Map<string, Outcome>} by the key of a card */
-	#outcomes = new Map()
+	/** @type {Cache<Comparison>} by link */
+	#comparisons = new Cache(cacheSize)
+	/** @type {Cache<Outcome>} by the key of a card */
+	#outcomes = new Cache(cacheSize)
 	/** @type {Map<string, string>} the files of the precomputed comparisons, by link */
 	#files
 
@@ -50,8 +51,8 @@ export class Runner {
 
 	/** @param {Comparison} comparison */
 	#add(comparison) {
-		remember(this.#comparisons, keyOf(comparison.plan.link), comparison)
-		comparison.plan.cards.forEach((card, i) => remember(this.#outcomes, card.key, comparison.outcomes[i]))
+		this.#comparisons.set(keyOf(comparison.plan.link), comparison)
+		comparison.plan.cards.forEach((card, i) => this.#outcomes.set(card.key, comparison.outcomes[i]))
 	}
 
 	/**
@@ -121,7 +122,7 @@ export class Runner {
 				onChange(partial)
 			}
 			const outcome = await worker.call('watch.run', params, options)
-			remember(this.#outcomes, plan.cards[run].key, outcome)
+			this.#outcomes.set(plan.cards[run].key, outcome)
 			known[run] = outcome
 			fractions[run] = 1
 			onChange(partial)
@@ -130,19 +131,7 @@ export class Runner {
 		const outcomes = await Promise.all(known.map((outcome, run) => outcome ?? execute(run)))
 		const summary = await workers[0].call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
 		const comparison = {plan, outcomes, summary}
-		remember(this.#comparisons, keyOf(link), comparison)
+		this.#comparisons.set(keyOf(link), comparison)
 		return comparison
 	}
-}
-
-/**
- * Adds an entry to a cache, and evicts the oldest if the cache is full.
- * @template Value
- * @param {Map<string, Value>} cache
- * @param {string} key
- * @param {Value} value
- */
-function remember(cache, key, value) {
-	cache.set(key, value)
-	if (cache.size > cacheSize) cache.delete([...cache.keys()][0])
 }
