@@ -1,4 +1,4 @@
-# The workload of docs/nightly-job.md: three protocols, with and without skew, on five seeds.
+# The workload of docs/guides/nightly.md: three protocols, with and without skew, on five seeds.
 version: 0.6.0
 protocol: [2pl, to, occ]
 distribution: [uniform, zipfian]

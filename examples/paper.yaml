@@ -1,4 +1,4 @@
-# The experiment of docs/paper.md.
+# The experiment of docs/guides/paper.md.
 version: 0.6.0
 question: Which protocol tolerates skew best when transactions span shards?
 protocol: [2pl, 2pl-woundwait, occ, mvto]

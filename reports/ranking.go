@@ -30,7 +30,7 @@ func (by Ranking) Default() bool { return by.by.Default() }
 func (by Ranking) Metric() metric.Metric { return by.by.Metric() }
 
 // Crossovers returns the statistically significant crossovers among the results. Those that change which protocol
-// is best overall come first. docs/sweeps.md describes the test.
+// is best overall come first. docs/concepts/statistics.md describes the test.
 func (by Ranking) Crossovers(results []*Result) []Crossover {
 	return rank.ConfirmedCrossovers(by.by, results)
 }

@@ -19,7 +19,7 @@ import (
 	"interleave/workloads/sql"
 )
 
-// finalChecks checks a finished run for everything but isolation. docs/results.md defines the checks.
+// finalChecks checks a finished run for everything but isolation. docs/reference/checks.md defines the checks.
 type finalChecks struct {
 	spec      *spec.Run
 	report    *reporter

@@ -8,7 +8,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The latency of a transaction must be the number of message delays that docs/model.md gives, for each combination of
+// The latency of a transaction must be the number of message delays that docs/concepts/model.md gives, for each combination of
 // commit protocol, write path and read path. The transaction reads and writes one row at each of two shards.
 func TestMessageDelaysOfParts(t *testing.T) {
 	const roundTrip = 2

@@ -48,7 +48,7 @@
 //
 // # Run length
 //
-// docs/measurement.md describes how the warm-up and the window are extended automatically, and length.go implements
+// docs/concepts/statistics.md describes how the warm-up and the window are extended automatically, and length.go implements
 // the rules. The warm-up is limited to a number of requests; if --requests is given, the limit is twice its value.
 // The warm-up also ends after 1.5 million operations (including those of aborted attempts), after a third of
 // --duration, or after a tenth of --max-virtual-time. The window ends at the latest after 3 million operations, or
@@ -80,7 +80,7 @@
 //
 // # Progress under faults
 //
-// The type liveness checks the conditions in docs/faults.md. Whether progress is required depends only on the faults
+// The type liveness checks the conditions in docs/reference/checks.md. Whether progress is required depends only on the faults
 // and the placement of replicas, never on the nodes' state. A replica counts as running unless it is crashed, killed
 // or paused.
 //

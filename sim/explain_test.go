@@ -50,7 +50,7 @@ func textOf(c *sequence.Chart) string {
 }
 
 // Explain must count the critical path of each commit protocol correctly. The expected values come from the two tables
-// in the section "Commit protocols" of docs/model.md.
+// in the section "Commit protocols" of docs/concepts/model.md.
 func TestExplainCountsOfParts(t *testing.T) {
 	delays := map[string][3]int{
 		"immediate lease": {16, 14, 14}, "immediate read-index": {20, 18, 18},
@@ -117,7 +117,7 @@ func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	}
 }
 
-// The expected values are counted from the published descriptions of the systems; see docs/systems.md. The first
+// The expected values are counted from the published descriptions of the systems; see docs/concepts/systems.md. The first
 // three numbers of a case are the round trips, log writes and waits on the critical path. The fourth is the number
 // of log writes until the last lock is released.
 func TestExplainCountsOfSystems(t *testing.T) {

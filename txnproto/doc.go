@@ -53,7 +53,7 @@
 // map iteration order, use Host.Now, [Timers] and [RandHost].
 //
 // The examples (example*_test.go) are complete protocols. Test yours with conformance.Run, and see
-// docs/write-a-protocol.md for a module to copy.
+// docs/guides/write-a-protocol.md for a module to copy.
 //
 // # Optional features
 //

@@ -4,7 +4,7 @@
 // A [Result] holds every measurement once, under the name that it has in JSON. Times are whole
 // nanoseconds, and their names end in NS. Ratios lie between 0 and 1 unless stated otherwise. All
 // values are in virtual time, and are equal for equal runs, except for Result.Wall. JSON names and their
-// meanings do not change; see [FormatVersion] and docs/result-json.md.
+// meanings do not change; see [FormatVersion] and docs/reference/result-json.md.
 //
 // A result decodes its settings lazily, so it is not safe for concurrent use until a setting has been read once.
 //

@@ -5,7 +5,7 @@ import (
 	"interleave/internal/base/note"
 )
 
-// Note is a remark on a run, with the fields Kind, Category, Args and Text. docs/result-json.md
+// Note is a remark on a run, with the fields Kind, Category, Args and Text. docs/reference/result-json.md
 // lists the kinds and their arguments.
 type Note = note.Note
 

@@ -16,7 +16,7 @@ import (
 	"testing"
 )
 
-// TestInstallations follows docs/install.md. Unlike scripts/release it builds with the
+// TestInstallations follows docs/guides/install.md. Unlike scripts/release it builds with the
 // user's GOFLAGS, so that dependencies come from the build cache.
 func TestInstallations(t *testing.T) {
 	home := t.TempDir()

@@ -17,7 +17,7 @@ const (
 	mixedClasses  = "short:9:ops=4;long:1:ops=40"
 
 	// coverageFile has one row for each configuration and kind of command. Shares are in percent.
-	coverageFile    = "docs/coverage.csv"
+	coverageFile    = "docs/evidence/coverage.csv"
 	coverageColumns = "set,workload,protocol,run_length,seeds,mean_requests,runs_with_intervals," +
 		"throughput,mean_latency,p99,p99_intervals,starved_share,p99_bias"
 

@@ -20,7 +20,7 @@ import (
 
 const (
 	geoTitle      = "## Geo-replication\n"
-	geoFigureFile = "docs/geo.svg"
+	geoFigureFile = "docs/images/geo.svg"
 
 	geoRegions = 8
 	// unsaturatedClients is the most clients per region at which the measured systems are not limited by their CPUs.

@@ -1,5 +1,5 @@
 // Command validity measures what theory and publications expect of the simulator, and
-// writes docs/validity.md:
+// writes docs/evidence/validation.md:
 //
 //	go run ./scripts/validity
 //
@@ -37,7 +37,7 @@ import (
 	"interleave/sim"
 )
 
-const pageFile = "docs/validity.md"
+const pageFile = "docs/evidence/validation.md"
 
 func main() {
 	sim.TuneProcess()

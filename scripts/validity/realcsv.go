@@ -10,7 +10,7 @@ import (
 )
 
 // cellsFile has one row for each cell, as measured and as predicted.
-const cellsFile = "docs/measured.csv"
+const cellsFile = "docs/evidence/measured.csv"
 
 var (
 	realMetrics   = []metric.Metric{comparedThroughput, comparedAborts, comparedP99, comparedOutage}

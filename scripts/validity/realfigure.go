@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	figureFile    = "docs/measured.svg"
+	figureFile    = "docs/images/measured.svg"
 	maxDrawnError = 40 // percent
 
 	measuredThroughput = "Measured throughput (txn/s)"

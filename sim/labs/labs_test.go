@@ -115,13 +115,13 @@ func TestColour(t *testing.T) {
 }
 
 func TestValuesAreDocumented(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/labs.md")
+	doc, err := os.ReadFile("../../docs/reference/labs.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, v := range values { // order: each is checked alone
 		if usage := strings.TrimSpace(name + " " + v.argument); !strings.Contains(string(doc), "`"+usage+"`") {
-			t.Errorf("docs/labs.md does not describe %q", usage)
+			t.Errorf("docs/reference/labs.md does not describe %q", usage)
 		}
 	}
 }

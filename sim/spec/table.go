@@ -223,7 +223,7 @@ func workloadFields() []Field {
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.ScriptsName, Group: groupWorkload, Want: "file names separated by +",
-			Help: "pgbench scripts to run, with optional weights: transfer.sql@3+report.sql@1 (see docs/sql.md)",
+			Help: "pgbench scripts to run, with optional weights: transfer.sql@3+report.sql@1 (see docs/reference/sql.md)",
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.SchemaName, Group: groupWorkload, Want: "a file",

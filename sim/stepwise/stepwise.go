@@ -183,7 +183,7 @@ type Result struct {
 	Input        string            `json:"schedule"`
 	Transactions []Txn             `json:"transactions"`
 	Steps        []Step            `json:"steps"`
-	// Trace has the same steps with typed decisions, reasons and states; see docs/schedule-json.md.
+	// Trace has the same steps with typed decisions, reasons and states; see docs/reference/schedule-json.md.
 	Trace []trace.Step `json:"trace"`
 	// TimestampUse is what timestamps decide under the protocol: order, age, victim or nothing.
 	TimestampUse TimestampUse `json:"timestamp_use,omitempty"`

@@ -30,7 +30,7 @@
 // Package twophase is the reference implementation. A protocol without a vote, in which the shards
 // execute whole transactions, is an [Executor].
 //
-// docs/write-a-commit-protocol.md is the guide, and package conformance the test suite.
+// docs/guides/write-a-commit-protocol.md is the guide, and package conformance the test suite.
 //
 // # Optional features
 //

@@ -1,5 +1,5 @@
 // Package protocols registers the built-in protocols. To add one, import its package here;
-// see docs/write-a-protocol.md.
+// see docs/guides/write-a-protocol.md.
 package protocols
 
 import (

@@ -15,7 +15,7 @@ import (
 	"interleave/sim/event"
 )
 
-// Parse reads a schedule in the notation of docs/schedules.md, which [Schedule.String] also
+// Parse reads a schedule in the notation of docs/reference/schedules.md, which [Schedule.String] also
 // produces. The error is a *SyntaxError that points at the first token that does not fit.
 //
 // # Alternative notations

@@ -92,7 +92,7 @@ create trigger g after delete on c for each row execute function f();`
 	if !ok {
 		t.Fatalf("got %v", err)
 	}
-	const common = `unsupported features (see docs/sql.md):
+	const common = `unsupported features (see docs/reference/sql.md):
   type point
       d:1:46
   function foo

@@ -163,7 +163,7 @@ func (r *reader) terminate(pending sql.Source, command string) error {
 	case `\aset`:
 		r.capture(rest, true)
 	case `\shell`, `\setshell`, `\startpipeline`, `\syncpipeline`, `\endpipeline`:
-		r.refused.Add(r.Name, r.at, &sql.Error{Code: sql.NotSupported, Text: word + " is not supported (see docs/sql.md)"})
+		r.refused.Add(r.Name, r.at, &sql.Error{Code: sql.NotSupported, Text: word + " is not supported (see docs/reference/sql.md)"})
 	default:
 		if pending.Text != "" {
 			mistakef("missing semicolon after the preceding statement")

@@ -53,7 +53,7 @@ func TestMistakes(t *testing.T) {
 	for text, want := range map[string]string{
 		"\\set x 1 +\nselect 1;":                      `f:1: \set x 1 +: syntax error at end of expression`,
 		"\n\n\\set x 1 ) 2\nselect 1;":                `f:3: \set x 1 ) 2: syntax error at or near ")"`,
-		"select 1;\n\\shell ls":                       `f:2:1: ERROR:  0A000: \shell is not supported (see docs/sql.md)`,
+		"select 1;\n\\shell ls":                       `f:2:1: ERROR:  0A000: \shell is not supported (see docs/reference/sql.md)`,
 		"\\if 1\nselect 1;":                           `f: \if without matching \endif`,
 		"select 1;\n\\endif":                          `f:2: \endif: \endif without matching \if`,
 		"select 1\n\\set x 2":                         `f:2: \set x 2: missing semicolon after the preceding statement`,

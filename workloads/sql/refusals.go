@@ -152,9 +152,9 @@ func (r *Refusals) Error() string {
 		}
 		places[feature] = append(places[feature], p)
 	}
-	text := fmt.Sprintf("%d unsupported features (see docs/sql.md):", len(features))
+	text := fmt.Sprintf("%d unsupported features (see docs/reference/sql.md):", len(features))
 	if len(features) == 1 {
-		text = "1 unsupported feature (see docs/sql.md):"
+		text = "1 unsupported feature (see docs/reference/sql.md):"
 	}
 	for _, feature := range features[:min(len(features), maxFeatures)] {
 		var words []string

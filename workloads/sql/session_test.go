@@ -24,13 +24,13 @@ func TestErrorsNamePlace(t *testing.T) {
 		"select *\n  from t whree id = 1":        `f.sql:3:16: ERROR:  42601: syntax error at or near "id"`, // whree could be an alias
 		"select 1 +":                             `f.sql:2:11: ERROR:  42601: syntax error at end of input`,
 		"\nselect w\nfrom t":                     `f.sql:3:8: ERROR:  42703: column "w" does not exist`,
-		"select v from t\nexcept select 1":       "f.sql:3:1: ERROR:  0A000: EXCEPT is not supported (see docs/sql.md)",
-		"select rank() over (order by v) from t": "f.sql:2:15: ERROR:  0A000: a window function is not supported (see docs/sql.md)",
+		"select v from t\nexcept select 1":       "f.sql:3:1: ERROR:  0A000: EXCEPT is not supported (see docs/reference/sql.md)",
+		"select rank() over (order by v) from t": "f.sql:2:15: ERROR:  0A000: a window function is not supported (see docs/reference/sql.md)",
 		"-- why\ninsert into t values (1, 2, 3)": "f.sql:3:13: ERROR:  42601: INSERT has more expressions than target columns",
 		"insert into t values (1, 1), (1, 2)":    `f.sql:2: insert into t values (1, 1), (1, 2): ERROR:  23505: duplicate key value violates unique constraint "t_pkey": (id)=(1) already exists`,
-		"listen x":                               "f.sql:2:1: ERROR:  0A000: LISTEN is not supported (see docs/sql.md)",
+		"listen x":                               "f.sql:2:1: ERROR:  0A000: LISTEN is not supported (see docs/reference/sql.md)",
 		"select :x":                              "f.sql:2: select :x: ERROR:  42P02: variable :x has not been set",
-		"create table u (a point)":               "f.sql:2:19: ERROR:  0A000: type point is not supported (see docs/sql.md)",
+		"create table u (a point)":               "f.sql:2:19: ERROR:  0A000: type point is not supported (see docs/reference/sql.md)",
 		"create table t (a int)":                 `f.sql:2:14: ERROR:  42P07: relation "t" already exists`,
 	} {
 		d := &Database{}

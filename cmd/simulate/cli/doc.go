@@ -26,7 +26,7 @@
 // Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
 // constructor returns the cobra command, and its run method does the work. To add a subcommand,
 // write such a file and add one line to subcommands in root.go. The help, the manual page and shell
-// completion are derived from that list. Then regenerate docs/cli.md and the golden files, as
+// completion are derived from that list. Then regenerate docs/reference/commands.md and the golden files, as
 // CONTRIBUTING.md describes.
 //
 // Subcommands share these components:

@@ -15,7 +15,7 @@ import (
 )
 
 // TestDocumentedCommands runs the console blocks of the manual, and checks their exit codes, the
-// output shown below them and the pictures they write to docs. See CONTRIBUTING.md.
+// output shown below them and the pictures they write to docs/images. See CONTRIBUTING.md.
 func TestDocumentedCommands(t *testing.T) {
 	exe, err := os.Executable()
 	bin := t.TempDir()
@@ -28,11 +28,11 @@ func TestDocumentedCommands(t *testing.T) {
 	for _, page := range manualPages(t) {
 		text := readPage(t, page)
 		examples := consoleExamples(text)
-		if len(examples) == 0 || page == "docs/validity.md" { // scripts/validity runs that page
+		if len(examples) == 0 || page == "docs/evidence/validation.md" { // scripts/validity runs that page
 			continue
 		}
 		total += len(examples)
-		t.Run(filepath.Base(page), func(t *testing.T) { runPage(t, page, text, examples) })
+		t.Run(strings.TrimPrefix(page, "docs/"), func(t *testing.T) { runPage(t, page, text, examples) })
 	}
 	if total < 30 {
 		t.Errorf("found only %d console blocks", total)
@@ -41,7 +41,7 @@ func TestDocumentedCommands(t *testing.T) {
 
 func runPage(t *testing.T, page, text string, examples []consoleExample) {
 	dir := t.TempDir()
-	if err := errors.Join(os.CopyFS(dir+"/examples", os.DirFS(checkout+"/examples")), os.Mkdir(dir+"/docs", 0o700)); err != nil {
+	if err := errors.Join(os.CopyFS(dir+"/examples", os.DirFS(checkout+"/examples")), os.MkdirAll(dir+"/docs/images", 0o700)); err != nil {
 		t.Fatal(err)
 	}
 	var updated strings.Builder
@@ -58,13 +58,13 @@ func runPage(t *testing.T, page, text string, examples []consoleExample) {
 		}
 	}
 	expectPage(t, page, updated.String()+text[copied:])
-	pictures, _ := filepath.Glob(dir + "/docs/*")
+	pictures, _ := filepath.Glob(dir + "/docs/images/*")
 	for _, path := range pictures {
 		drawn, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		expectPage(t, "docs/"+filepath.Base(path), string(drawn))
+		expectPage(t, "docs/images/"+filepath.Base(path), string(drawn))
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"interleave/workloads"
 )
 
-// TestLimitsPage checks docs/limits.md against the constants that bound workloads, files and
+// TestLimitsPage checks docs/reference/limits.md against the constants that bound workloads, files and
 // commands. The ranges of settings and parameters are in the pages that TestReference generates.
 func TestLimitsPage(t *testing.T) {
 	read := func(name string) string {
@@ -23,7 +23,7 @@ func TestLimitsPage(t *testing.T) {
 		}
 		return string(text)
 	}
-	page := strings.Split(strings.NewReplacer(",", "", "\n  ", " ").Replace(read("docs/limits.md")), "\n")
+	page := strings.Split(strings.NewReplacer(",", "", "\n  ", " ").Replace(read("docs/reference/limits.md")), "\n")
 	want := func(row string, limit float64) {
 		plain := func(x float64) string { return regexp.QuoteMeta(strconv.FormatFloat(x, 'f', -1, 64)) }
 		stated := regexp.MustCompile(`^- [^:]*` + row + `[^:]*:.* (` + plain(limit) + `|` + plain(limit/(1<<20)) + ` MiB)\b`)

@@ -12,7 +12,7 @@ import (
 	"interleave/sim"
 )
 
-// TestPeakAgainstGrid repeats the table of docs/sweeps.md. Each grid has steps of about 25%, or 5% under a condition, and a
+// TestPeakAgainstGrid repeats the table of docs/evidence/searches.md. Each grid has steps of about 25%, or 5% under a condition, and a
 // seed that neither the search nor the reported run uses.
 func TestPeakAgainstGrid(t *testing.T) {
 	const (

@@ -30,9 +30,9 @@ const generatedMarker = "<!-- Generated from here on: go test ./cmd/simulate/cli
 // TestReference generates the reference pages from the registries.
 func TestReference(t *testing.T) {
 	for page, generate := range map[string]func(io.Writer){
-		"docs/protocols.md": protocolReference,
-		"docs/cli.md":       commandReference,
-		"docs/spec.md":      settingReference,
+		"docs/reference/protocols.md": protocolReference,
+		"docs/reference/commands.md":  commandReference,
+		"docs/reference/settings.md":  settingReference,
 	} {
 		introduction, _, _ := strings.Cut(readPage(t, page), generatedMarker)
 		var generated strings.Builder
@@ -72,9 +72,9 @@ func protocolReference(w io.Writer) {
 		}
 		fmt.Fprintf(w, ". Source: %s\n", asSentence(p.Source))
 		if p.New == nil {
-			fmt.Fprintln(w, "It runs only under [full replication](geo-replication.md).")
+			fmt.Fprintln(w, "It runs only under [full replication](../concepts/systems.md#geo-replication).")
 		} else if p.System != nil {
-			fmt.Fprintf(w, "A [whole system](systems.md#%s), with `%s`.\n", p.Name, fixedFlags(p))
+			fmt.Fprintf(w, "A [whole system](../concepts/systems.md#%s), with `%s`.\n", p.Name, fixedFlags(p))
 		}
 		var params []listEntry
 		for _, param := range p.Params {
@@ -82,7 +82,7 @@ func protocolReference(w io.Writer) {
 		}
 		lists.write(w, p.Name, "Parameters", params)
 	}
-	fmt.Fprint(w, "\n## Commit protocols\n\nSelect one with `--commit`, or [compare several](sweeps.md#compare-parts-of-a-system).\n")
+	fmt.Fprint(w, "\n## Commit protocols\n\nSelect one with `--commit`, or [compare several](../guides/experiments.md#compare-parts-of-a-system).\n")
 	for _, p := range atomiccommit.Protocols() {
 		fmt.Fprintf(w, "\n### %s\n\n%s\n\nSource: %s\n", p.Name, asSentence(p.Help), asSentence(p.Source))
 		if refusals := refusalsOf(p); refusals != nil {
@@ -182,7 +182,7 @@ func commandReference(w io.Writer) {
 			flags = append(flags, e)
 		})
 		if takesSettings {
-			fmt.Fprintln(w, "Also accepts the [settings](spec.md#settings) as flags.")
+			fmt.Fprintln(w, "Also accepts the [settings](settings.md#settings) as flags.")
 		}
 		lists.write(w, c.Name(), "Flags", flags)
 	}
@@ -257,7 +257,7 @@ func settingReference(w io.Writer) {
 // TestReferenceOfResultJSON checks that the nested lists of the page give exactly the fields of each
 // object. An object that occurs in several places is described in one.
 func TestReferenceOfResultJSON(t *testing.T) {
-	_, text, _ := strings.Cut(readPage(t, "docs/result-json.md"), "\n## Result\n")
+	_, text, _ := strings.Cut(readPage(t, "docs/reference/result-json.md"), "\n## Result\n")
 	text, _, _ = strings.Cut(text, "\n## CSV\n")
 	item := regexp.MustCompile("(?m)^( *)- (`[^`]+`†?(?:,\\s+`[^`]+`†?)*)")
 	documented := map[string][]string{} // by the path of the object
@@ -279,7 +279,7 @@ func TestReferenceOfResultJSON(t *testing.T) {
 			fields = append(fields, documented[path]...)
 		}
 		if diff := cmp.Diff(slices.Sorted(slices.Values(fields)), slices.Sorted(slices.Values(object.fields))); diff != "" {
-			t.Errorf("docs/result-json.md, %s at %q (-documented +actual):\n%s", name, object.paths, diff)
+			t.Errorf("docs/reference/result-json.md, %s at %q (-documented +actual):\n%s", name, object.paths, diff)
 		}
 	}
 }

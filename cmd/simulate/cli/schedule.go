@@ -60,7 +60,7 @@ A schedule can also be SQL, with a session name before each statement:
   A: begin; A: update t set n = 1; B: select n from t; A: commit;
 --file also accepts PostgreSQL isolation tester specs, and the test files of the
 RepCRec course project.
-See docs/schedules.md for the full notation.
+See docs/reference/schedules.md for the full notation.
 `
 
 // scheduleCommand implements simulate schedule. Its input is a textbook schedule, a lock or validation

@@ -43,7 +43,7 @@ func TestColours(t *testing.T) {
 
 // TestResultsPage: the page on reading results explains every reason for an abort.
 func TestResultsPage(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/results.md")
+	text, err := os.ReadFile("../../../docs/reference/abort-reasons.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@
 //	               └─► Crossover of two variants
 //
 // A lead must be statistically significant, and not negligible. The test is paired by seed if there are several seeds,
-// and otherwise uses the runs' own confidence intervals. docs/sweeps.md describes it.
+// and otherwise uses the runs' own confidence intervals. docs/concepts/statistics.md describes it.
 //
 // The package also finds main overheads and the recommended fix. It returns typed values, and no text except the names
 // of variants; package ranktext puts them into words.

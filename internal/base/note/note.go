@@ -2,9 +2,9 @@
 //
 // A note is a Kind with Args. Its text is derived from them once, by Kind.With, and is only for
 // reading: code decides by Kind, Category and Args. The names of kinds and arguments are part of
-// the result JSON (docs/result-json.md), so they must not change. The wording may.
+// the result JSON (docs/reference/result-json.md), so they must not change. The wording may.
 //
-// To add a note, define its kind in kinds.go, list it in docs/result-json.md, and report
+// To add a note, define its kind in kinds.go, list it in docs/reference/result-json.md, and report
 // kind.With(args) from the run. A note that gives advice needs a case in sim/advice_test.go, which
 // follows it.
 //

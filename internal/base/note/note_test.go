@@ -69,7 +69,7 @@ func TestKindOfALaterRelease(t *testing.T) {
 
 // The manual lists each kind with its category and the arguments that its text depends on.
 func TestKindsAreDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/result-json.md")
+	manual, err := os.ReadFile("../../../docs/reference/result-json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestKindsAreDocumented(t *testing.T) {
 		}
 		for _, word := range want {
 			if !strings.Contains(row, word) {
-				t.Errorf("docs/result-json.md has no row for `%s` with %s", kind, word)
+				t.Errorf("docs/reference/result-json.md has no row for `%s` with %s", kind, word)
 			}
 		}
 	}

@@ -7,7 +7,7 @@
 //	the Ledger's Demand, device totals ► CheckCosts   lower bounds on what the commits cost
 //	requests, replies, outcomes ─────► Service   progress, availability
 //
-// docs/results.md defines the checks, and docs/faults.md the metrics.
+// docs/reference/checks.md defines the checks, and docs/concepts/faults.md the metrics.
 //
 // # Outages
 //

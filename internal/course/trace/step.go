@@ -6,7 +6,7 @@
 //
 //	r1(q) blocked ──▶ w3(q) aborted ──▶ r1(q) granted, resumed
 //
-// The names of fields and the values of enumerations in JSON are stable. docs/schedule-json.md lists them.
+// The names of fields and the values of enumerations in JSON are stable. docs/reference/schedule-json.md lists them.
 package trace
 
 import "interleave/txnproto/schedule"

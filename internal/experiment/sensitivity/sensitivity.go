@@ -18,7 +18,7 @@
 //	thresholds    three values on the way to each     3           short
 //
 // A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
-// breaks the tie. The fresh seeds take no part in choosing what to confirm. docs/sensitivity.md has the tests.
+// breaks the tie. The fresh seeds take no part in choosing what to confirm. docs/concepts/statistics.md has the tests.
 package sensitivity
 
 import (

@@ -3,7 +3,7 @@ package diag
 import "interleave/internal/sql/sqltext"
 
 // RefusalSuffix follows the name of the feature in the text of a refusal.
-const RefusalSuffix = " is not supported (see docs/sql.md)"
+const RefusalSuffix = " is not supported (see docs/reference/sql.md)"
 
 // Refusal returns the refusal of a feature at an offset in the statement, or at -1 for no position.
 func Refusal(at int, feature string) *Error {

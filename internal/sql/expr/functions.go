@@ -58,7 +58,7 @@ func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, strin
 }
 
 // functions is the table of all built-in functions but the aggregates. To add a function, add an entry, list
-// it in docs/sql.md, and test it in workloads/sql/testdata/basics.sql.
+// it in docs/reference/sql.md, and test it in workloads/sql/testdata/basics.sql.
 var functions map[string]function
 
 func init() {

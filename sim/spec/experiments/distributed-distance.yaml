@@ -7,13 +7,13 @@ setup: >
   is idle. The workload follows Deneva's scripts: 10 accesses, theta 0.6; half of the transactions
   are read-only, and the others write half of their rows. Keys are Zipfian within each partition.
   Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. CPU costs are
-  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/experiments.md lists
+  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/studies.md lists
   the other differences.
 answer: >
   With 50 clients per server, a 10 ms delay leaves the CPUs idle. It costs 2pl-nowait, which needs a
   round trip per remote operation, 90% of its throughput, and calvin about two thirds. The delay
   costs much less if there are enough clients to keep the CPUs busy, as at the published load
-  (docs/experiments.md). calvin leads even without a delay, because it spends less CPU time on
+  (docs/reference/studies.md). calvin leads even without a delay, because it spends less CPU time on
   messages.
 figures: [throughput, latency]
 

@@ -5,7 +5,7 @@ setup: >
   and a copy of all rows. A transaction writes 10 rows. Half of the transactions are multi-home and,
   independently, half use two partitions. cpu-sequence and cpu-schedule are fitted to the measured
   throughput with 1,000 clients per region, and fsync to the latency of one client. They describe
-  the authors' implementation, not the designs. docs/validity.md has the errors. For Gaia's TPC-C
+  the authors' implementation, not the designs. docs/evidence/validation.md has the errors. For Gaia's TPC-C
   deployment, add --workload tpcc --workload-param warehouses=1200; the costs were not fitted to it.
 answer: >
   With 10 clients per region, detock is over twice as fast as calvin, and slog about 1.6 times,

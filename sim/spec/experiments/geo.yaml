@@ -5,7 +5,7 @@ setup: >
   clients each. A transaction updates 10 rows of its client's region, or 5 of them and 5 of another
   region. calvin, slog and detock keep a copy of all rows in every region and replicate
   asynchronously, so they can lose commits with a region. spanner and cockroach replicate each
-  shard synchronously in three regions, and batch their reads. docs/geo-replication.md describes
+  shard synchronously in three regions, and batch their reads. docs/concepts/systems.md describes
   the deployment.
 answer: >
   Without multi-home transactions, slog and detock commit within the region, and are about 5 times

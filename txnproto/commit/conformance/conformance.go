@@ -12,7 +12,7 @@
 // service crashes too, as does the timestamp oracle. Further runs without faults test the controller on
 // hot rows, and with scans and inserts. A system with fewer shards omits the faults of those that it lacks.
 //
-// A run must pass all checks of docs/results.md, which include that every branch and coordination
+// A run must pass all checks of docs/reference/checks.md, which include that every branch and coordination
 // ends, and must leave no kept record behind. For a protocol of another module, a failed cost check is
 // logged as a warning.
 package conformance

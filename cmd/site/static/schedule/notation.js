@@ -1,4 +1,4 @@
-// A short reference of the notation. docs/schedules.md is the complete one.
+// A short reference of the notation. docs/reference/schedules.md is the complete one.
 
 import {h} from '../lib/dom.js'
 
