@@ -1,5 +1,5 @@
 // Package calreport is the result of simulate calibrate: measured and predicted metrics, the fitted costs, and the
-// accuracy of the predictions. It writes them as JSON and as text. docs/guides/calibration.md lists the JSON fields.
+// accuracy of the predictions. It writes them as JSON and as text. docs/reference/calibration.md has the JSON fields.
 package calreport
 
 import (

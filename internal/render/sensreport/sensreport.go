@@ -1,5 +1,5 @@
 // Package sensreport defines the result of simulate sensitivity, and writes it as JSON and as text.
-// docs/reference/sweeps.md describes the fields.
+// docs/reference/sensitivity.md describes the fields.
 package sensreport
 
 import (
