@@ -13,7 +13,8 @@
 //
 // # Fixes
 //
-// docs/reference/sql.md describes the fixes that --fixes compares, and which one is recommended. These are the finer rules:
+// docs/reference/sql-fixes.md describes the fixes that --fixes compares, and which one is recommended. These are the
+// finer rules:
 //
 //   - The serial runs that test a rewrite see only the start time.
 //   - The rewrites that lock in key order use FOR NO KEY UPDATE where FOR UPDATE would needlessly block PostgreSQL's
