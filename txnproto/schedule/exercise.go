@@ -13,8 +13,9 @@ import (
 // maxExerciseText is the size limit of the notations that only ParseExercise reads, in bytes.
 const maxExerciseText = 64 << 10
 
-// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md: transactions that are named
-// by letters, lock requests and validation steps. A text that Parse accepts has the same meaning here.
+// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md and lock-exercises.md:
+// transactions that are named by letters, lock requests and validation steps. A text that Parse accepts has the same
+// meaning here.
 //
 // A lock or validation exercise is not a Schedule. For one, only the second result is set, in the
 // internal form that simulate schedule runs. Otherwise that result is nil.
