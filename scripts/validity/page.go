@@ -60,7 +60,7 @@ func writePage(w io.Writer, commit string, findings []finding) {
 	fmt.Fprintf(w, introduction, hold, len(findings), commit, seeds)
 	row := 0
 	for _, s := range sections {
-		fmt.Fprintf(w, "\n## %s\n\n", s.title)
+		fmt.Fprintf(w, "\n### %s\n\n", s.title)
 		if s.intro != "" {
 			fmt.Fprintln(w, paragraph(s.intro))
 		}

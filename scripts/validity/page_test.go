@@ -8,6 +8,21 @@ import (
 	"testing"
 )
 
+// TestSummaryQuotesThePage: the summary is fixed text, so it must be edited when a section is measured again.
+func TestSummaryQuotesThePage(t *testing.T) {
+	text, err := os.ReadFile("../../" + pageFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	summary, body, _ := strings.Cut(string(text), "\n## Real systems\n")
+	for _, figure := range regexp.MustCompile(`\d[\d.]*%|\d+ of \d+`).FindAllString(summary, -1) {
+		// The table of coverage has no percent signs.
+		if !regexp.MustCompile(`[^\d.]` + regexp.QuoteMeta(strings.TrimSuffix(figure, "%")) + `(%| to | \| | expectations)`).MatchString(body) {
+			t.Errorf("no section has the summary's figure %s: update text/realsystems.txt and %s", figure, pageFile)
+		}
+	}
+}
+
 // TestPageNamesEveryRow: the page has each claim and no others, and -commands numbers them alike. Its
 // figures may be older than the program.
 func TestPageNamesEveryRow(t *testing.T) {

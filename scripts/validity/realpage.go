@@ -43,11 +43,11 @@ func summaryTable(sets map[string][]measuredCell) string {
 			100*throughput.Largest, 100*accuracyOf(cells, comparedAborts).Largest, 100*accuracyOf(cells, comparedP99).Median)
 	}
 	all := func(*measuredCell) bool { return true }
-	row("**Contended, with a delay**", sets[contendedSet], all)
+	row("**Held-out cells**", sets[heldOutSet], all)
+	row("**Development cells**", sets[contendedSet], all)
 	for _, v := range variants {
 		row(v, sets[contendedSet], func(c *measuredCell) bool { return c.variant() == v })
 	}
-	row("**Held out**", sets[heldOutSet], all)
 	row("One client, with a delay", sets[otherSet], func(c *measuredCell) bool { return c.delay() > 0 })
 	row("No delay", sets[otherSet], func(c *measuredCell) bool { return c.delay() == 0 })
 	return b.String()

@@ -11,7 +11,7 @@ import (
 // This file has the costs of single-threaded stages; see txnproto.Stage.
 //
 // The defaults are the times of the work that these threads do for every transaction in the authors' implementations:
-// a sequencer decodes, encodes and frees it, and a scheduler decodes and frees it. docs/concepts/model.md has the measurement.
+// a sequencer decodes, encodes and frees it, and a scheduler decodes and frees it. docs/evidence/validation.md has the measurement.
 
 func cpuSequenceField() Field {
 	return stageField(txnproto.CPUSequence, "sequencer", Field{

@@ -1,5 +1,5 @@
 // Command measure runs one spec twice, on real servers and in the simulator, and compares the results.
-// scripts/measure builds and starts it, and docs/evidence/validation.md describes its use. It needs Linux.
+// scripts/measure builds and starts it, and docs/guides/calibration.md describes its use. It needs Linux.
 //
 //	calibrate          one client, two delays: message, CPU and fsync costs       calibrate.go
 //	count round trips  refuse a workload whose critical path is not the model's   roundtrips.go
