@@ -50,7 +50,7 @@ func textOf(c *sequence.Chart) string {
 }
 
 // Explain must count the critical path of each commit protocol correctly. The expected values come from the two tables
-// in the section "Commit protocols" of docs/concepts/model.md.
+// in the section "Replication and commit" of docs/concepts/model.md.
 func TestExplainCountsOfParts(t *testing.T) {
 	delays := map[string][3]int{
 		"immediate lease": {16, 14, 14}, "immediate read-index": {20, 18, 18},
