@@ -13,7 +13,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// This file has the rules that end the warm-up and the measurement window. docs/concepts/statistics.md describes the rules,
+// This file has the rules that end the warm-up and the measurement window. docs/concepts/statistics.md outlines the rules,
 // and scripts/validity measures the coverage of the resulting confidence intervals. The rules do not affect the
 // simulated events: a run has the same digest if the warm-up and the number of requests that the rules chose are
 // given explicitly.

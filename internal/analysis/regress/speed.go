@@ -27,9 +27,9 @@ const slowdown = 1.1
 const speedAlpha = 0.005
 
 // MeasureSpeed compares the CPU times of one or more pairs of processes. The two processes of a pair ran
-// concurrently, so other load on the machine affects both. Factor is the Hodges-Lehmann estimate of the ratios
-// on a logarithmic scale, which a few outliers hardly affect. oldResults and newResults are the output of one of
-// the pairs.
+// one right after the other, so other load on the machine affects both. Factor is the Hodges-Lehmann estimate of
+// the ratios on a logarithmic scale, which a few outliers hardly affect. oldResults and newResults are the output of
+// one of the pairs.
 func MeasureSpeed(old, new []time.Duration, oldResults, newResults []*result.Result) Speed {
 	logs := make([]float64, len(old))
 	for i := range old {
