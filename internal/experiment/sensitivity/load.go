@@ -83,8 +83,8 @@ func (q *question) searchLoads() (err error) {
 
 // climb adds and screens the steps of the ladder in one direction, for as long as a further step could reverse a lead.
 // It returns those that some row accepts. A lead is followed while one of its two rows gains. To save time, it is
-// dropped earlier in three cases: two rows have changed places and it is not a lead of the first row; its second row has
-// stopped gaining and is behind by a factor of two (see settles); or another row has taken over (see keepTakeover).
+// dropped earlier in three cases: two rows have changed places and it is not a lead of the first row; its second row
+// has stopped gaining and is behind by a factor of two (settles); or another row has taken over (keepTakeover).
 func (q *question) climb(up bool) (steps []*trial, _ error) {
 	previous, load, settled := q.given, q.ladder.given, make([]bool, len(q.leads))
 	for len(steps) == 0 || len(steps) < maxLoadSteps && slices.Contains(settled, false) {
