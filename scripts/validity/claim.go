@@ -17,6 +17,7 @@ type claim struct {
 	says, source string
 
 	runs  []string // flags of `simulate run` without the seeds
+	seeds int      // how many seeds each of the runs has, if not the usual number
 	judge judge
 
 	schedules []trial
@@ -50,12 +51,14 @@ type fate struct{ protocol, said string }
 
 const undisturbed = "no wait or abort"
 
+func (c *claim) seedCount() int { return cmp.Or(c.seeds, seeds) }
+
 // check measures the claim.
 func (c *claim) check() finding {
 	if len(c.schedules) > 0 {
 		return tried(c.schedules)
 	}
-	s, err := measure(c.runs)
+	s, err := measure(c.runs, c.seedCount())
 	if err != nil {
 		return failed(err)
 	}

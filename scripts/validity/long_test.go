@@ -5,13 +5,14 @@ package main
 import (
 	"errors"
 	"math"
+	"slices"
 	"testing"
 )
 
-// TestClaimsHold measures every claim. One that is known not to hold, and says why, may
+// TestClaimsHold measures every claim and every explanation of a ranking. One that is known not to hold, and says why, may
 // go on so.
 func TestClaimsHold(t *testing.T) {
-	for _, s := range sections {
+	for _, s := range slices.Concat(sections, explanations) {
 		for i := range s.claims {
 			c := &s.claims[i]
 			t.Run(c.says, func(t *testing.T) {

@@ -8,9 +8,12 @@
 // intervals instead of the claims, and with -real it predicts the stored runs of real servers.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
 // published measurements across regions. With -shortened it compares shortened runs with those of full length.
+// With -rankings it tests the manual's explanations of rankings, and writes docs/evidence/rankings.md;
+// -commands and -only then apply to those.
 //
 //	claims.go    the claims, each with its source, its runs and its judge
 //	claim.go     what a claim is, and the judges
+//	explanations.go, rankings.go  explanations of rankings with their experiments; their judge and page
 //	theory.go    what theory expects, in formulas
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
@@ -46,13 +49,18 @@ func main() {
 	shortened := flag.Bool("shortened", false, "measure the bias and the coverage of shortened runs instead of the claims")
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")
 	geo := flag.Bool("geo", false, "predict the published measurements of calvin, slog and detock instead of measuring the claims")
+	rankings := flag.Bool("rankings", false, "test the explanations of rankings instead of the claims")
 	commands := flag.Bool("commands", false, "print the command lines of each row of the page, and run nothing")
 	set := flag.String("import", "", "store the measured runs of the result files given, in this `set`")
 	flag.Parse()
 	chosen, err := regexp.Compile(*only)
+	claims, write := sections, writeClaims
+	if *rankings {
+		claims, write = explanations, writeRankings
+	}
 	switch {
 	case *commands:
-		writeCommands(os.Stdout)
+		writeCommands(os.Stdout, claims)
 	case *set != "":
 		err = importMeasured(measuredFile, *set, flag.Args())
 	case *servers:
@@ -64,7 +72,9 @@ func main() {
 	case *shortened:
 		err = runShortened()
 	case err == nil:
-		err = run(chosen, *only == "")
+		if findings := check(claims, chosen); *only == "" {
+			err = write(findings)
+		}
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "validity:", err)
@@ -72,12 +82,8 @@ func main() {
 	}
 }
 
-// run checks the chosen claims, and writes the page when asked to.
-func run(chosen *regexp.Regexp, write bool) error {
-	commit, err := measuredCommit()
-	if err != nil {
-		return err
-	}
+// check measures the chosen claims, and prints each finding.
+func check(sections []section, chosen *regexp.Regexp) []finding {
 	var findings []finding
 	for _, s := range sections {
 		for i := range s.claims {
@@ -94,8 +100,14 @@ func run(chosen *regexp.Regexp, write bool) error {
 			fmt.Printf("%s: %s\n  %s\n", verdict, c.says, strings.ReplaceAll(f.shown, lineBreak, "\n  "))
 		}
 	}
-	if !write {
-		return nil
+	return findings
+}
+
+// writeClaims updates the page with the findings of all claims.
+func writeClaims(findings []finding) error {
+	commit, err := measuredCommit()
+	if err != nil {
+		return err
 	}
 	var page bytes.Buffer
 	writePage(&page, commit, findings)

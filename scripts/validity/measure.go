@@ -97,10 +97,10 @@ var slots = make(chan struct{}, runtime.GOMAXPROCS(0))
 
 // measure carries out the runs of each line of settings, and returns their series in the
 // order in which the settings are given.
-func measure(lines []string) ([]series, error) {
+func measure(lines []string, seeds int) ([]series, error) {
 	var all []series
 	for _, line := range lines {
-		runs, err := expand(line)
+		runs, err := runsOf(line + seedFlag(seeds))
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", line, err)
 		}
@@ -128,15 +128,19 @@ func measure(lines []string) ([]series, error) {
 	return all, nil
 }
 
-// expand returns the runs of one line of settings.
-func expand(line string) ([]spec.Run, error) { return runsOf(line + seedFlag()) }
-
-// runsOf returns the runs of flags, each followed by its value.
+// runsOf returns the runs of flags, each followed by its value, except for --pipeline. The value of --spec
+// is a built-in study.
 func runsOf(flags string) ([]spec.Run, error) {
 	s := spec.New()
-	words := strings.Fields(flags)
+	words := strings.Fields(strings.ReplaceAll(flags, "--pipeline", "--pipeline true"))
 	for i := 0; i+1 < len(words); i += 2 {
-		if err := s.Set(strings.TrimPrefix(words[i], "--"), words[i+1]); err != nil {
+		var err error
+		if name, value := strings.TrimPrefix(words[i], "--"), words[i+1]; name == "spec" {
+			err = s.Load(value, spec.Experiment(value))
+		} else {
+			err = s.Set(name, value)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -144,7 +148,7 @@ func runsOf(flags string) ([]spec.Run, error) {
 }
 
 // seedFlag asks for each of the seeds.
-func seedFlag() string { return fmt.Sprintf(" --seed 1..%d", seeds) }
+func seedFlag(seeds int) string { return fmt.Sprintf(" --seed 1..%d", seeds) }
 
 // carryOut returns the results of runs in their order, whichever ends first.
 func carryOut(runs []spec.Run) ([]*reports.Result, error) {

@@ -84,7 +84,7 @@ func writePage(w io.Writer, commit string, findings []finding) {
 }
 
 // writeCommands writes the command lines of every row of the page, as a shell script.
-func writeCommands(w io.Writer) {
+func writeCommands(w io.Writer, sections []section) {
 	row := 0
 	for _, s := range sections {
 		for i := range s.claims {
@@ -99,7 +99,7 @@ func (c *claim) commands() string {
 	var b strings.Builder
 	for _, flags := range c.runs {
 		var options []string // each a flag with its value
-		for _, word := range strings.Fields(flags + seedFlag()) {
+		for _, word := range strings.Fields(flags + seedFlag(c.seedCount())) {
 			switch {
 			case strings.HasPrefix(word, "--"):
 				options = append(options, word)

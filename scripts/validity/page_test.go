@@ -32,7 +32,7 @@ func TestPageNamesEveryRow(t *testing.T) {
 	}
 	page, rows := string(text), 0
 	var commands strings.Builder
-	writeCommands(&commands)
+	writeCommands(&commands, sections)
 	for _, s := range sections {
 		for i := range s.claims {
 			c := &s.claims[i]

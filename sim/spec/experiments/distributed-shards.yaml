@@ -13,9 +13,9 @@ answer: >
   A second server per transaction halves the throughput of 2pl-nowait and mvto, because each remote
   operation needs a request and a reply. calvin exchanges its reads only once, and leads with 2
   servers per transaction; with free messages (--cpu-message 0s) it trails both. With 8 it falls
-  behind them, because every server that writes executes the whole transaction. Touching 8 servers
-  instead of 1 costs all three about 70% of their throughput. The CPUs are the bottleneck, so the
-  values depend on the simulator's CPU costs.
+  behind them, because every server that writes must process the reads of all the others. Touching 8
+  servers instead of 1 costs all three about 70% of their throughput. The CPUs are the bottleneck, so
+  the values depend on the simulator's CPU costs.
 figures: [throughput, latency]
 
 protocol: [2pl-nowait, 2pl-waitdie, to, mvto, occ, calvin]

@@ -12,7 +12,7 @@ setup: >
 answer: >
   Writing half of the rows costs 2pl-nowait about a third of its read-only throughput, mvto about
   half, and calvin about 60%. The losses reflect CPU cost rather than conflicts: the CPUs are
-  saturated, and a read-modify-write is two operations here.
+  saturated, and the losses are about as large without skew.
 figures: [throughput, aborts]
 
 protocol: [2pl-nowait, 2pl-waitdie, to, mvto, occ, calvin]
