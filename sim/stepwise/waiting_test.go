@@ -2,7 +2,7 @@ package stepwise
 
 import "testing"
 
-// The expected outcomes follow from the sources under "Who waits for whom" in docs/concepts/systems.md.
+// The expected outcomes follow from "Waiting rules" and the sources in docs/reference/systems.md.
 func TestWhoWaitsForWhom(t *testing.T) {
 	for _, c := range []struct {
 		name, schedule string

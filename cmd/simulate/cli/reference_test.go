@@ -74,7 +74,7 @@ func protocolReference(w io.Writer) {
 		if p.New == nil {
 			fmt.Fprintln(w, "It runs only under [full replication](../concepts/systems.md#geo-replication).")
 		} else if p.System != nil {
-			fmt.Fprintf(w, "A [whole system](../concepts/systems.md#%s), with `%s`.\n", p.Name, fixedFlags(p))
+			fmt.Fprintf(w, "A [whole system](systems.md#%s), with `%s`.\n", p.Name, fixedFlags(p))
 		}
 		var params []listEntry
 		for _, param := range p.Params {

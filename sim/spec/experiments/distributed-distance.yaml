@@ -13,8 +13,8 @@ answer: >
   With 50 clients per server, a 10 ms delay leaves the CPUs idle. It costs 2pl-nowait, which needs a
   round trip per remote operation, 90% of its throughput, and calvin about two thirds. The delay
   costs much less if there are enough clients to keep the CPUs busy, as at the published load
-  (docs/reference/studies.md). calvin leads even without a delay, because it spends less CPU time on
-  messages.
+  (docs/evidence/published-results.md). calvin leads even without a delay, because it spends less CPU
+  time on messages.
 figures: [throughput, latency]
 
 protocol: [2pl-nowait, 2pl-waitdie, to, mvto, occ, calvin]
