@@ -43,8 +43,8 @@ type Protocol struct {
 	// AwaitsRetries declares that other transactions wait until an aborted one is retried. The report
 	// then warns about clients that back off or have a retry limit.
 	AwaitsRetries bool
-	// System, if set, makes the protocol a complete transaction system. It then runs only on a
-	// cluster, and not in schedules. Package commit/conformance tests it.
+	// System, if set, makes the protocol a complete transaction system. It then runs on a cluster
+	// and in textbook schedules, but not in SQL sessions. Package commit/conformance tests it.
 	System System
 	// Defaults replaces the defaults of settings with those under which the design's authors run it,
 	// such as "logic": "node". The settings can be logic, leader-sync and full-replication. A copy of a built-in protocol
