@@ -1,11 +1,14 @@
 # The experiment of docs/guides/paper.md.
 version: 0.6.0
-question: Which protocol tolerates skew best when transactions span shards?
-protocol: [2pl, 2pl-woundwait, occ, mvto]
+question: Does MVTO or wound-wait locking tolerate skew better?
+protocol: [mvto, 2pl-woundwait]
 distribution: zipfian
-theta: [0, 0.6, 0.9]
+theta: 0..1.2:0.3
+ops: 4
 workload-param:
   txn-shards: 2
-clients: 24
+cpus: 1
+replication: quorum
+clients: peak
 seed: 1..5
-figures: [throughput, aborts, latency]
+figures: [throughput, aborts, load-curve, time]
