@@ -35,6 +35,7 @@ var smallBankInfo = Info{
 // savings with which there was none.
 type smallBank struct {
 	FuncWorkload
+	weights   classWeights
 	chooser   rng.Chooser
 	stepper   stepper
 	byShard   shardChoice
@@ -71,6 +72,7 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	if err != nil {
 		return nil, err
 	}
+	w.weights = weights
 	w.FuncWorkload = FuncWorkload{
 		Names: smallBankNames,
 		Keys:  2 * customers, Bytes: p.Int("value-bytes"), Body: w.run,

@@ -43,6 +43,7 @@ const tpccMix = "new-order=45,payment=43,order-status=4,delivery=4,stock-level=4
 // value-bytes. Those that never change, such as prices, follow from the key.
 type tpcc struct {
 	FuncWorkload
+	weights        classWeights
 	warehouses     int64
 	clients        int
 	terminals      terminals
@@ -78,7 +79,7 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		return nil, err
 	}
 	w := &tpcc{
-		warehouses: int64(p.Int("warehouses")), clients: clients, terminals: terminals{shared: clients == 1},
+		weights: weights, warehouses: int64(p.Int("warehouses")), clients: clients, terminals: terminals{shared: clients == 1},
 		remoteLines: p.Float("remote-lines"), remotePayments: p.Float("remote-payments"),
 		population: newPopulation(), delivered: map[place]*frontier{},
 		warehouse: newTable(columns{62}), district: newTable(columns{24, 38}), customer: newTable(columns{-24, 24, 7, 7}),

@@ -1,0 +1,45 @@
+package workloads
+
+import (
+	"interleave/internal/base/note"
+	"interleave/txnproto"
+)
+
+// A workload drifts if its own transactions keep changing what later ones do, so that a longer run measures something
+// else. The workloads in this file declare their drift from their parameters, because a run of the default length is too
+// short to detect it: SmallBank then rolls back about two requests, and a long run several percent.
+//
+// bank has no note. Its rollbacks also become more frequent, but its throughput and latency do not change measurably.
+// docs/evidence/searches.md has the measurements.
+
+// drift returns the note of a workload that drifts for the given reason.
+func drift(reason string) []note.Note {
+	return []note.Note{note.WorkloadDrifts.With(note.Args{Detail: reason})}
+}
+
+// Notes reports drift if the mix has a transaction that rolls back for lack of money. The others execute the same
+// operations whatever the balances are.
+func (w *smallBank) Notes(txnproto.View) []note.Note {
+	if w.weights[classTransactSavings]+w.weights[classSendPayment] == 0 {
+		return nil
+	}
+	return drift("accounts run empty")
+}
+
+// Notes reports drift if Deliveries remove orders faster than New-Orders add them. A Delivery takes one order from each
+// district, and has little to do once there are none. Under the standard mix, the backlog grows instead, at no cost.
+func (w *tpcc) Notes(txnproto.View) []note.Note {
+	if tpccDistricts*w.weights[classDelivery] <= w.weights[classNewOrder] {
+		return nil
+	}
+	return drift("undelivered orders run out")
+}
+
+// Notes reports drift if the hot keys follow the inserts of several generators. Each generator estimates the newest key
+// from its own inserts. These estimates diverge like random walks, so the generators share ever fewer hot keys.
+func (w *ycsb) Notes(txnproto.View) []note.Note {
+	if w.grower == nil || !w.mix.has(txnproto.Insert) || w.clients == 1 {
+		return nil
+	}
+	return drift("the clients' newest keys move apart")
+}
