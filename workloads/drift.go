@@ -27,7 +27,7 @@ func (w *smallBank) Notes(txnproto.View) []note.Note {
 }
 
 // Notes reports drift if Deliveries remove orders faster than New-Orders add them. A Delivery takes one order from each
-// district, and has little to do once there are none. Under the standard mix, the backlog grows instead, at no cost.
+// district, and writes nothing once there are none. Under the standard mix, the backlog grows instead, at no cost.
 func (w *tpcc) Notes(txnproto.View) []note.Note {
 	if tpccDistricts*w.weights[classDelivery] <= w.weights[classNewOrder] {
 		return nil
