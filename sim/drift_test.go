@@ -13,30 +13,33 @@ func TestOnlyDriftingWorkloadsSaySo(t *testing.T) {
 		smallBank = "workload=smallbank workload-param=transactions="
 		tpcc      = "workload=tpcc workload-param=transactions="
 	)
-	for _, c := range []struct{ flags, reason string }{
-		{"workload=smallbank", "accounts run empty"},
-		{"workload=smallbank workload-param=variant=benchbase", "accounts run empty"},
-		{smallBank + "balance=70,send-payment=30", "accounts run empty"},
-		{smallBank + "balance=1,amalgamate=1,write-check=1", ""},
-		{"workload=tpcc", ""},
-		{tpcc + "new-order=1,payment=1", ""},
-		{tpcc + "new-order=9,delivery=1", "undelivered orders run out"},
-		{"mix=d", "the clients' newest keys move apart"},
-		{"mix=d rate=1000", ""},
-		{"distribution=latest", ""},
-		{"distribution=uniform read=0.5 insert=0.5", ""},
-		{"distribution=zipfian", ""},
-		{"workload=bank", ""},
+	for _, c := range []struct {
+		flags  string
+		drifts bool
+	}{
+		{"workload=smallbank", true},
+		{"workload=smallbank workload-param=variant=benchbase", true},
+		{smallBank + "balance=70,send-payment=30", true},
+		{smallBank + "balance=1,amalgamate=1,write-check=1", false},
+		{"workload=tpcc", false},
+		{tpcc + "new-order=1,payment=1", false},
+		{tpcc + "new-order=9,delivery=1", true},
+		{"mix=d", true},
+		{"mix=d rate=1000", false},
+		{"distribution=latest", false},
+		{"distribution=uniform read=0.5 insert=0.5", false},
+		{"distribution=zipfian", false},
+		{"workload=bank", false},
 	} {
 		r := runFlags(t, strings.Fields("protocol=2pl replication=quorum clients=3 warmup=1ms requests=10 "+c.flags))
 		n, found := note.Find(r.TypedNotes(), note.WorkloadDrifts)
-		if n.Args.Detail != c.reason || found && n.Category != note.Bias {
-			t.Errorf("%s: got the note %+v, want a bias with the reason %q", c.flags, n, c.reason)
+		if found != c.drifts || found && n.Category != note.Bias {
+			t.Errorf("%s: got the note %+v; want a bias: %t", c.flags, n, c.drifts)
 		}
 	}
 }
 
-// Each note must be true: the same number of requests gives another result after a longer warm-up.
+// The note must be true: the same number of requests gives another result after a longer warm-up.
 func TestDeclaredDriftIsReal(t *testing.T) {
 	const common = "protocol=occ replication=none check=false requests=1000 "
 	run := func(flags string) *reports.Result { return runFlags(t, strings.Fields(common+flags)) }

@@ -12,34 +12,28 @@ import (
 // bank has no note. Its rollbacks also become more frequent, but its throughput and latency do not change measurably.
 // docs/evidence/searches.md has the measurements.
 
-// drift returns the note of a workload that drifts for the given reason.
-func drift(reason string) []note.Note {
-	return []note.Note{note.WorkloadDrifts.With(note.Args{Detail: reason})}
-}
-
-// Notes reports drift if the mix has a transaction that rolls back for lack of money. The others execute the same
-// operations whatever the balances are.
-func (w *smallBank) Notes(txnproto.View) []note.Note {
-	if w.weights[classTransactSavings]+w.weights[classSendPayment] == 0 {
+// driftIf returns the note on drift if the workload drifts.
+func driftIf(drifts bool) []note.Note {
+	if !drifts {
 		return nil
 	}
-	return drift("accounts run empty")
+	return []note.Note{note.WorkloadDrifts.Note()}
+}
+
+// Notes reports drift if the mix has a transaction that rolls back for lack of money, because ever more accounts are
+// empty. The other transactions execute the same operations whatever the balances are.
+func (w *smallBank) Notes(txnproto.View) []note.Note {
+	return driftIf(w.weights[classTransactSavings]+w.weights[classSendPayment] > 0)
 }
 
 // Notes reports drift if Deliveries remove orders faster than New-Orders add them. A Delivery takes one order from each
 // district, and writes nothing once there are none. Under the standard mix, the backlog grows instead, at no cost.
 func (w *tpcc) Notes(txnproto.View) []note.Note {
-	if tpccDistricts*w.weights[classDelivery] <= w.weights[classNewOrder] {
-		return nil
-	}
-	return drift("undelivered orders run out")
+	return driftIf(tpccDistricts*w.weights[classDelivery] > w.weights[classNewOrder])
 }
 
 // Notes reports drift if the hot keys follow the inserts of several generators. Each generator estimates the newest key
 // from its own inserts. These estimates diverge like random walks, so the generators share ever fewer hot keys.
 func (w *ycsb) Notes(txnproto.View) []note.Note {
-	if w.grower == nil || !w.mix.has(txnproto.Insert) || w.clients == 1 {
-		return nil
-	}
-	return drift("the clients' newest keys move apart")
+	return driftIf(w.grower != nil && w.mix.has(txnproto.Insert) && w.clients > 1)
 }

@@ -189,9 +189,7 @@ var (
 	ShortBackoff = define("short-backoff", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: retries abort each other, and %v", BackoffAdvice(a.Args))
 	})
-	WorkloadDrifts = define("workload-drifts", Bias, func(a fields) message.Message {
-		return message.Sprintf("bias: the workload drifts as %v, so results depend on the length of the run, and confidence intervals do not cover that", a.Detail)
-	})
+	WorkloadDrifts      = define("workload-drifts", Bias, fixed("bias: results depend on run length (the workload drifts); CIs do not cover that"))
 	PrioritiesIgnored   = define("priorities-ignored", Bias, fixed("bias: priorities have no effect"))
 	NoCongestionControl = define("no-congestion-control", Bias, fixed("bias: congestion control is not modelled, so throughput may be too high"))
 )
