@@ -106,6 +106,3 @@ func LongestTimer(c *Cluster) time.Duration { return c.shared.LongestTimer }
 
 // LatchStats returns the use of the rows' latches since the last ResetStats; see Config.Latch.
 func LatchStats(c *Cluster) hardware.LatchStats { return c.shared.Latches.Stats(c.loop.Now()) }
-
-// Threads returns the threads of the stages that have run on a node; see txnproto.Stage.
-func Threads(c *Cluster, n txnproto.NodeID) []*hardware.Thread { return c.nodes[n].hw.Threads }

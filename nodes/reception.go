@@ -30,7 +30,7 @@ func (c *costModel) costsMessageCPU(k wire.MsgKind) bool {
 	}
 }
 
-// ServerOf returns the hardware of a node, on which the replication charges its messages.
+// ServerOf returns the hardware of a node. The replication charges its messages there, and a run reads its statistics.
 func ServerOf(c *Cluster, n txnproto.NodeID) *hardware.Server { return &c.nodes[n].hw }
 
 // chargeSender charges the machine at from, if any, for m. It returns the delay after which m leaves.

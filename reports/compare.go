@@ -83,6 +83,7 @@ func (c *Changes) WriteText(w io.Writer, width int) error {
 }
 
 // WriteSummary is like WriteText, but shows only the largest changes if the text does not fit one screen.
+// It is part of the simulator's implementation.
 func (c *Changes) WriteSummary(w io.Writer, width int) error {
 	_, err := io.WriteString(w, c.view(w, width).Summary())
 	return err

@@ -197,7 +197,7 @@ func (r *run) assemble() error {
 		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
-		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: s.StageTimes(), Home: homeOf(r.workload),
+		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages), Home: homeOf(r.workload),
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(r.zones.OfClient(int(c))))
 		},
@@ -266,7 +266,7 @@ func (r *run) makeClients(info workloads.Info) {
 	total := s.FiniteRequests()
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
-		Retry: s.RetryPolicy(), RetryBuffer: s.BufferedRetries(), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
+		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
 		AtOnce:  s.PerClient > 0,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
@@ -359,4 +359,13 @@ func homeOf(w txnproto.Workload) func(txnproto.ClientID) (txnproto.Key, bool) {
 		return h.Home
 	}
 	return nil
+}
+
+// bufferedRetries returns how many of a client's requests may await their retries while it runs others, or 0 if it
+// sleeps through each backoff.
+func bufferedRetries(s *spec.Run) int {
+	if s.RetryBuffer <= 1 || !s.Uses("retry-buffer") {
+		return 0
+	}
+	return s.RetryBuffer
 }

@@ -46,16 +46,16 @@ func (m *costMeter) collect() {
 		work := m.cluster.Work(n)
 		m.charges.PageReads += work.PageReads
 		m.charges.PageWrites += work.PageWrites
-		m.charges.Messages += work.AllMessageCPU()
+		m.charges.Messages += work.MessageCPU + work.ReplicationCPU
 		m.charges.Apply += work.ApplyCPU
-		for _, t := range nodes.Threads(m.cluster, n) {
+		for _, t := range nodes.ServerOf(m.cluster, n).Threads {
 			m.charges.Stages += t.Charged
 		}
 	}
 	for i, s := range m.cluster.Services() {
 		add(s.CPU(), s.Disk())
 		work := nodes.ServiceWork(m.cluster, i)
-		m.charges.Messages += work.AllMessageCPU()
+		m.charges.Messages += work.MessageCPU + work.ReplicationCPU
 	}
 	for kind, k := range m.cluster.Config().Net.Stats().Kinds {
 		if k.MachineEnds > 0 && nodes.CostsCPU(m.cluster, wire.MsgKind(kind)) {
@@ -115,7 +115,7 @@ func chargeableEnds(r *run) uint64 {
 // shortestRetryDelay returns audit.Hardware.RetryDelay. It is 0 if the run has neither timer slack nor a retry buffer,
 // or if it has faults, which can cut a backoff short.
 func shortestRetryDelay(s *spec.Run) (d time.Duration) {
-	policy, buffered := s.RetryPolicy(), s.BufferedRetries() > 0
+	policy, buffered := s.RetryPolicy(), bufferedRetries(s) > 0
 	if policy.TimerSlack == 0 && !buffered || s.HasFaults() {
 		return 0
 	}

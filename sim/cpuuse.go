@@ -51,14 +51,15 @@ type machineLoad struct {
 
 func machineLoadOf(service string, w nodes.Work, cpu station.CPUStats, stages []stageLoad) machineLoad {
 	settings := []string{"cpu-message", "cpu-apply"}
-	times := map[string]time.Duration{"cpu-message": w.AllMessageCPU(), "cpu-apply": w.ApplyCPU}
+	messages := w.MessageCPU + w.ReplicationCPU
+	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU}
 	checks := w.ControlCPU
 	for _, l := range stages {
 		setting, d := string(l.stage.Cost), l.fixedTime
 		settings, times[setting], checks = append(settings, setting), times[setting]+d, checks-d
 	}
 	l := machineLoad{service: service, CPUStats: cpu, checks: checks}
-	most := max(cpu.Busy-w.AllMessageCPU()-w.ControlCPU-w.ApplyCPU, checks, 0)
+	most := max(cpu.Busy-messages-w.ControlCPU-w.ApplyCPU, checks, 0)
 	for _, setting := range settings {
 		if times[setting] > most {
 			l.mainCost, most = setting, times[setting]

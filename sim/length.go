@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/engine/clienthook"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -214,7 +215,7 @@ func (l *runLength) overloaded(open []client.OpenRequest) bool {
 }
 
 // mostStarted returns the largest number of requests that can be open without queueing for a client.
-func mostStarted(s *spec.Run) int { return s.Clients * max(s.BufferedRetries(), 1) }
+func mostStarted(s *spec.Run) int { return s.Clients * max(bufferedRetries(s), 1) }
 
 // openWindow ends the warm-up and starts the measurement.
 func (l *runLength) openWindow() {
@@ -371,8 +372,8 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 
 // noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
 func (l *runLength) noteBeforeStart(report *reporter, a lengthAdvisor) {
-	if l.spec.Rate == 0 && a.warmup < client.StartSpread {
-		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: client.StartSpread, Changes: a.steady(0)})
+	if l.spec.Rate == 0 && a.warmup < clienthook.StartSpread {
+		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: clienthook.StartSpread, Changes: a.steady(0)})
 	}
 }
 

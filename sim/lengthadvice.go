@@ -7,9 +7,9 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
+	"interleave/internal/engine/clienthook"
 	"interleave/reports"
 	"interleave/sim/spec"
-	"interleave/txnproto/client"
 )
 
 // lengthAdvisor advises settings that lengthen a run that was too short.
@@ -64,8 +64,8 @@ func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 // times the mean age of the requests, and at least minWarmup. The advised window is at least
 // windowAges times the mean age.
 func (a lengthAdvisor) steady(minWarmup time.Duration) note.Changes {
-	if a.spec.Rate == 0 && a.warmup < client.StartSpread {
-		minWarmup = max(minWarmup, 2*client.StartSpread)
+	if a.spec.Rate == 0 && a.warmup < clienthook.StartSpread {
+		minWarmup = max(minWarmup, 2*clienthook.StartSpread)
 	}
 	return a.withoutPrecision(a.atLeast(max(minWarmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }

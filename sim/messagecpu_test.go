@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -20,7 +21,7 @@ func TestMessagesLimitThroughput(t *testing.T) {
 		r := runInMemory(t, saturated+settings)
 		demand := 4*10 + 4*2 + messages*8
 		wantNear(t, "throughput with "+settings, r.Throughput, 1e6/demand)
-		use := r.Resources.BusiestCPU().Use
+		use := runset.BusiestCPU(r).Use
 		wantNear(t, "share of operations", use.Operations, 4*10/demand)
 		wantNear(t, "share of concurrency control", use.ConcurrencyControl, 4*2/demand)
 		wantNear(t, "share of messages", use.Messages, messages*8/demand)

@@ -94,17 +94,6 @@ func TestFollowRequestsThroughRetryBuffer(t *testing.T) {
 	}
 }
 
-func TestRetryBufferNeedsStatelessClients(t *testing.T) {
-	for settings, want := range map[string]int{ // order: the cases are independent
-		"protocol=2pl": 4, "protocol=postgres": 4, "protocol=cockroach": 0, "protocol=etcd": 0, "protocol=postgres workload=sql logic=client": 0,
-	} {
-		run := specOf(t, strings.Fields(settings)...)[0]
-		if run.RetryBuffer = 4; run.BufferedRetries() != want {
-			t.Errorf("%s: the buffer holds %d requests, want %d", settings, run.BufferedRetries(), want)
-		}
-	}
-}
-
 // Aria's batches wait for retries only with its fallback.
 func TestRetryBufferUnderAria(t *testing.T) {
 	const settings = manyAborts + "protocol=aria logic=client per-client=20 "

@@ -48,7 +48,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 		return nil, err
 	}
 	if s.Peak {
-		return nil, spec.ErrPeakUnresolved
+		return nil, errPeakUnresolved
 	}
 	estimate := footprint.Of(&s)
 	if err := estimate.Check(); err != nil {
@@ -179,3 +179,6 @@ func (r *run) describe() error {
 	r.result.Execution = r.execution()
 	return nil
 }
+
+// errPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
+var errPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only simulate run and the web UI's Experiment view do: want a number")

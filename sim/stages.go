@@ -7,6 +7,7 @@ import (
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/spec"
 	"interleave/sim/station"
 	"interleave/txnproto"
 )
@@ -21,7 +22,7 @@ type stageLoad struct {
 
 // stageLoads returns the load on each of a node's threads that has had work in the window.
 func stageLoads(r *run, n txnproto.NodeID) (loads []stageLoad) {
-	for _, t := range nodes.Threads(r.cluster, n) {
+	for _, t := range nodes.ServerOf(r.cluster, n).Threads {
 		if s := t.Queue.Stats(); s.Busy > 0 {
 			s.Window = r.cluster.CPU(n).Stats().Window // the thread may have started during the window
 			loads = append(loads, stageLoad{t.Stage, t.Shard, r.cluster.Config().StageTimes[t.Stage] * time.Duration(s.Jobs), s})
@@ -60,4 +61,16 @@ func (l stageLoad) saturatedNote() note.Note {
 		setting = string(l.stage.Cost)
 	}
 	return note.StageSaturated.With(note.Args{Subject: l.stage.Name, Setting: setting})
+}
+
+// stageTimes returns the CPU time per transaction of each of the stages.
+func stageTimes(s *spec.Run, stages []txnproto.Stage) map[txnproto.Stage]time.Duration {
+	costs := map[txnproto.StageCost]time.Duration{
+		txnproto.CPUSequence: s.CPUSequence, txnproto.CPUSchedule: s.CPUSchedule, txnproto.CPUApply: s.CPUApply,
+	}
+	times := map[txnproto.Stage]time.Duration{}
+	for _, stage := range stages {
+		times[stage] = costs[stage.Cost]
+	}
+	return times
 }

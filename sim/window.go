@@ -48,7 +48,7 @@ func (w *window) reset() {
 func (w *window) clientsLaw(s *spec.Run, length time.Duration) reports.Law {
 	paused, buffered := w.clients.Paused()-w.pausedBefore, w.clients.Buffered()-w.bufferedBefore
 	law := reports.ClientsLaw(s.Clients, length, w.collector.OpenTime()-buffered+paused)
-	if s.BufferedRetries() > 0 {
+	if bufferedRetries(s) > 0 {
 		law.Name = "clients = throughput × (latency − time in the retry buffer + idle time)"
 	}
 	return law

@@ -1,8 +1,6 @@
 package txnproto
 
-import (
-	"interleave/internal/base/message"
-)
+import "interleave/internal/base/message"
 
 // Departure is a difference between a model and the design that it follows, which can change a
 // comparison. A run that exercises it says so in its output.
@@ -24,7 +22,7 @@ func (d Departure) WithSetting(name, value string) Departure {
 	return d
 }
 
-// Message returns Text with its reference to a setting.
+// Message returns Text with its reference to a setting. It is part of the simulator's implementation.
 func (d Departure) Message() message.Message { return d.messages.Lookup(d.Text) }
 
 // RunSummary describes a finished run. Its counts cover the measurement window.

@@ -1,7 +1,5 @@
 package txnproto
 
-import "strings"
-
 // Inspector is implemented by a controller that reports its locks, timestamps and versions as values.
 // simulate schedule prints them in JSON.
 type Inspector interface {
@@ -39,45 +37,10 @@ type LockState struct {
 	Waiting   bool
 }
 
-// SameLock reports whether l and o are entries of one lock.
-func (l LockState) SameLock(o LockState) bool {
-	return l.Scope == o.Scope && l.Key == o.Key && l.End == o.End
-}
-
 // RowState has the timestamps of a row. A multiversion protocol reports one for each version, oldest first.
 type RowState struct {
 	Key      Key
 	RTS, WTS Timestamp
 	// Uncommitted are the open transactions that have written the row or version.
 	Uncommitted []TxnID
-}
-
-// LockTable formats locks on rows, gaps and tables for a Describer, one line per lock:
-//
-//	x: T1 X | waiting: T2 S, T3 S
-func (n *Names) LockTable(locks []LockState) string {
-	var b strings.Builder
-	for i, l := range locks {
-		first, sep := i == 0 || !l.SameLock(locks[i-1]), ", "
-		if first {
-			name := string(l.Scope)
-			if l.Scope == ScopeRow {
-				name = n.Key(l.Key)
-			}
-			b.WriteString(name + ":")
-			sep = " "
-		}
-		if l.Waiting && (first || !locks[i-1].Waiting) {
-			sep = " | waiting: "
-		}
-		mode := l.Mode
-		if l.Gap != "" {
-			mode = strings.TrimPrefix(mode+"+gap:"+l.Gap, "+")
-		}
-		b.WriteString(sep + n.Txn(l.Txn) + " " + mode)
-		if i == len(locks)-1 || !l.SameLock(locks[i+1]) {
-			b.WriteByte('\n')
-		}
-	}
-	return b.String()
 }

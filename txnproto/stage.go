@@ -16,8 +16,8 @@ import (
 // A run reports the utilization of each stage, and names a saturated one as its bottleneck. The cost check requires
 // that every transaction that commits writes has passed through each stage at least once.
 type Stage struct {
-	Name string // a noun in lower case, unique within the protocol
-	Cost StageCost
+	Name string    // a noun in lower case, unique within the protocol
+	Cost StageCost // if empty, the stage spends only the time of its checks
 }
 
 // StageCost is the name of the setting that gives a stage's CPU time per transaction.
@@ -25,7 +25,6 @@ type StageCost string
 
 // The costs of a stage. Several stages can have the same one.
 const (
-	ChecksOnly  StageCost = "" // the stage spends only the time of its checks
 	CPUSequence StageCost = "cpu-sequence"
 	CPUSchedule StageCost = "cpu-schedule"
 	CPUApply    StageCost = "cpu-apply" // is a time per row, so call Process for each row
@@ -54,7 +53,7 @@ type StageHost interface {
 
 // checkStages reports a stage that has no name of its own, or an unknown cost.
 func checkStages(stages []Stage) error {
-	costs := []StageCost{ChecksOnly, CPUSequence, CPUSchedule, CPUApply}
+	costs := []StageCost{"", CPUSequence, CPUSchedule, CPUApply}
 	for i, s := range stages {
 		if s.Name == "" || slices.ContainsFunc(stages[:i], func(earlier Stage) bool { return earlier.Name == s.Name }) {
 			return fmt.Errorf("stage %d has the name %q: want one that is unique and not empty", i+1, s.Name)

@@ -60,6 +60,7 @@ type Clash struct {
 func (c *Clash) Error() string { return c.Err.Error() }
 
 // Message returns the error with its references to settings, for the web UI.
+// It is part of the simulator's implementation.
 func (c *Clash) Message() message.Message { return message.Of(c.Err) }
 
 func clashf(params []string, format string, args ...any) error {

@@ -14,6 +14,7 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/names"
+	"interleave/internal/base/note"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/timeline"
@@ -26,19 +27,15 @@ const transactionsInPicture = 30
 
 // A Comparison is what the page shows of some runs.
 type Comparison struct {
-	Link    string   `json:"link"`    // to exactly these runs
-	Command string   `json:"command"` // that repeats them
-	Version string   `json:"version"`
-	Same    Sameness `json:"same"`    // as the link that was asked for says
-	Theta   string   `json:"theta"`   // skew of the keys: 0 where all are alike
-	SpanNS  int64    `json:"span_ns"` // of the first run
-	Runs    []Run    `json:"runs"`
-	Notes   []string `json:"notes,omitempty"` // on the settings and the runs, each once
-	// MoreNotes has the remarks on single runs whose kind already occurs in Notes.
-	MoreNotes []string `json:"more_notes,omitempty"`
-	// NamesSettings reports that a note refers to a setting.
-	NamesSettings bool      `json:"names_settings,omitempty"`
-	Asked         *Exercise `json:"asked,omitempty"` // by a link that is an exercise
+	Link    string    `json:"link"`    // to exactly these runs
+	Command string    `json:"command"` // that repeats them
+	Version string    `json:"version"`
+	Same    Sameness  `json:"same"`    // as the link that was asked for says
+	Theta   string    `json:"theta"`   // skew of the keys: 0 where all are alike
+	SpanNS  int64     `json:"span_ns"` // of the first run
+	Runs    []Run     `json:"runs"`
+	Notes   []string  `json:"notes,omitempty"` // on the settings and the runs, each once
+	Asked   *Exercise `json:"asked,omitempty"` // by a link that is an exercise
 }
 
 // A Run is one run on the page.
@@ -93,7 +90,7 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	notes := timelines.Notes(s, results)
 	c := &Comparison{
 		Version: sim.Version, Same: l.Verdict(results), Theta: timelines.Theta(&runs[0]), Asked: l.Judge(s, results),
-		Notes: notes.Notes, MoreNotes: notes.MoreNotes, NamesSettings: notes.NamesSettings,
+		Notes: slices.Concat(notes.Notes, notes.MoreNotes),
 	}
 	differences, own := timelines.Differences(runs, results), runtext.OwnSettingsAmong(results)
 	for i, span := range timelines.Align(spans, results) {
@@ -118,7 +115,7 @@ func describe(recording *timelines.Recording, differences []weblink.Field, own r
 	}
 	d.Notes = slices.DeleteFunc([]string{timelines.WhyUnfinished(r), timelines.DescribeOwnSettings(r, own)}, func(n string) bool { return n == "" })
 	for _, n := range r.TypedNotes() {
-		d.Notes = append(d.Notes, webtext.Browser.Render(n.Message(*r.Messages())))
+		d.Notes = append(d.Notes, webtext.Browser.Render(note.Message(n, *r.Messages())))
 	}
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true

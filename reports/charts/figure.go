@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/svgtext"
 	"interleave/reports/draw"
 )
 
@@ -14,7 +15,7 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const captionHeight = 24
 	out, y := &draw.Canvas{}, 0.0
 	if caption := c.Caption(); caption != "" {
-		y = out.Title(caption) + captionHeight
+		y = svgtext.Title(out, caption) + captionHeight
 	}
 	y = drawLegend(out, c.Legend, y)
 	out.Place(c.Canvas, 0, y)
@@ -47,7 +48,7 @@ func drawLegend(c *draw.Canvas, legend []Sample, y float64) float64 {
 			x, y = 0, y+lineHeight
 		}
 		c.Place(&sample.Canvas, x, y)
-		for j, line := range draw.Wrapped(sample.Text, draw.Width-sample.Width-textGap) {
+		for j, line := range svgtext.Wrap(sample.Text, draw.Width-sample.Width-textGap) {
 			if j > 0 {
 				y += nameLine
 			}
@@ -62,7 +63,7 @@ func drawLegend(c *draw.Canvas, legend []Sample, y float64) float64 {
 // its height.
 func withTitle(title string, picture *draw.Canvas, height float64) (*draw.Canvas, float64) {
 	c := &draw.Canvas{}
-	extra := c.Title(title)
+	extra := svgtext.Title(c, title)
 	c.Place(picture, 0, extra)
 	return c, height + extra
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -133,7 +134,7 @@ func (m *measure) tooltip(e *reports.Entry, under string) string {
 		text += ", " + under
 	}
 	if isAtPeak(*e) {
-		text += ", " + prose.Counted(e.Runs[0].Clients(), "client")
+		text += ", " + prose.Counted(runset.Clients(e.Runs[0]), "client")
 	}
 	text += ": " + m.name + " " + m.value(e)
 	if v := m.of(e); v.Known() {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/safecsv"
 	"interleave/reports"
 )
@@ -95,7 +96,7 @@ func peakColumn(scenes []*reports.Scene) []column {
 	if !anyEntry(isAtPeak, scenes...) {
 		return nil
 	}
-	return []column{{plain("load"), func(e *reports.Entry) Cell { return plain(e.Runs[0].Clients()) }}}
+	return []column{{plain("load"), func(e *reports.Entry) Cell { return plain(runset.Clients(e.Runs[0])) }}}
 }
 
 func displayName(e *reports.Entry) string {

@@ -59,18 +59,6 @@ func TestBoxesTouch(t *testing.T) {
 	}
 }
 
-func TestWrapped(t *testing.T) {
-	for text, want := range map[string]string{
-		"ops 4":                    "ops 4",
-		"ops 4, mpl 32":            "ops 4,|mpl 32",
-		"network a/very/long/path": "network|a/very/lon|g/path",
-	} {
-		if got := strings.Join(Wrapped(text, TextWidth("0123456789")+1), "|"); got != want {
-			t.Errorf("%q is wrapped as %q, want %q", text, got, want)
-		}
-	}
-}
-
 // TestGreyPrint: without colours, all markers, line styles and outcomes of work differ.
 func TestGreyPrint(t *testing.T) {
 	markers, dashes := map[string]bool{}, map[string]bool{}

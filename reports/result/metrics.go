@@ -34,7 +34,7 @@ var (
 		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
 		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
-	PeakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
+	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
 
 	ThroughputLostMetric = define("throughput_lost", metric.Share, lower, "share of throughput lost against the same run under --fault none",
@@ -122,7 +122,7 @@ var runMetrics = []Definition{
 	define("outages", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Outages)) })),
 	define("longest_outage_ns", metric.Time, lower, "longest time without a commit after a fault; 0 without an outage", ofFaults((*Availability).longestOutage)).notInCSV(),
 	define("failovers", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
-	PeakClientsMetric, ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
+	peakClientsMetric, ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
 }
 
 func defineLatency(statistic string, of func(*Class) int64) Definition {

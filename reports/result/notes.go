@@ -16,6 +16,7 @@ func (r *Result) AddNotes(notes ...Note) {
 
 // Messages returns the references to settings in Why, Isolation.Note and the details of the notes, which the web UI
 // needs to name those settings as its page does. JSON has only the text, so a result that was read has none.
+// It is part of the simulator's implementation.
 func (r *Result) Messages() *message.Catalog { return &r.messages }
 
 // TypedNotes returns a Note for each element of Notes. A note that is missing from NoteDetails is reconstructed

@@ -1,11 +1,5 @@
 package result
 
-import (
-	"strconv"
-
-	"interleave/internal/analysis/metric"
-)
-
 // PeakLoad is the value of the setting clients that asks for the load with the highest throughput.
 const PeakLoad = "peak"
 
@@ -22,13 +16,6 @@ type Peak struct {
 	Curve []LoadPoint `json:"curve"`
 	// Command repeats the search and the run. Result.Command repeats only the run.
 	Command string `json:"command"`
-}
-
-// Condition returns the comparisons of SubjectTo. It returns nil if there are none, or if one of them names a metric that
-// this build lacks.
-func (p *Peak) Condition() metric.Conjunction {
-	all, _ := metric.Threshold.Parse(KnownMetrics(), p.SubjectTo)
-	return all
 }
 
 // PeakShape says what happens at loads above a peak.
@@ -76,23 +63,7 @@ const (
 	LoadCondition LoadExclusion = "condition" // the runs do not meet Peak.SubjectTo
 )
 
-// Clients returns the number of clients as text. Unlike Setting("clients"), it is a number for a run at its peak too.
-func (r *Result) Clients() string {
-	if r.Peak != nil {
-		return strconv.Itoa(r.Peak.Clients)
-	}
-	return r.Setting("clients")
-}
-
-// RequestedCommand returns the command that asked for the run. It is Command, unless a search chose the load.
-func (r *Result) RequestedCommand() string {
-	if r.Peak != nil {
-		return r.Peak.Command
-	}
-	return r.Command
-}
-
-// AtPeak returns a copy of the result as that of a search for peak load.
+// AtPeak returns a copy of the result as that of a search for peak load. It is part of the simulator's implementation.
 func (r *Result) AtPeak(p Peak) *Result {
 	c := *r
 	c.Peak, c.specRead = &p, nil

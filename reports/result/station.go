@@ -28,16 +28,6 @@ type CPUUse struct {
 	Replication        float64 `json:"replication"`         // its messages, and applying the log at followers
 }
 
-// BusiestCPU returns the station with the highest utilization among those that have a Use, or nil.
-func (r *Resources) BusiestCPU() (busiest *Station) {
-	for i := range r.Stations {
-		if s := &r.Stations[i]; s.Use != nil && (busiest == nil || s.Utilisation > busiest.Utilisation) {
-			busiest = s
-		}
-	}
-	return busiest
-}
-
 // StationKind is the type of device that a station models.
 type StationKind string
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -126,7 +127,7 @@ func (p *Plan) choose() {
 }
 
 func clientsOf(r *reports.Result) int {
-	n, _ := strconv.Atoi(r.Clients())
+	n, _ := strconv.Atoi(runset.Clients(r))
 	return max(n, 1)
 }
 

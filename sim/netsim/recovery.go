@@ -32,7 +32,7 @@ type recovery struct {
 	connections []*connection // indexed like Net.links; nil until the link is used
 	segments    []segment
 	free        []uint32
-	tracer      Tracer // nil unless SetTracer was called
+	tracer      tracer // nil unless SetTracer was called
 
 	hDepart, hRetransmit event.HandlerID
 }
@@ -56,7 +56,7 @@ type segment struct {
 	conn    *connection
 	handler event.HandlerID
 	arg     uint64
-	resume  func(schedule func()) // from Tracer.Postpone; nil without a tracer
+	resume  func(schedule func()) // from tracer.Postpone; nil without a tracer
 
 	latency time.Duration // of the transmission that is not lost
 	arrives event.Time    // the earliest possible arrival; it is final once lost is false
@@ -69,16 +69,16 @@ type segment struct {
 	timer        event.Timer
 }
 
-// A Tracer records which event causes which. It would otherwise attribute a message's arrival to the event that
+// A tracer records which event causes which. It would otherwise attribute a message's arrival to the event that
 // schedules it, which under Config.FastRetransmit is not the event that sent the message.
-type Tracer interface {
+type tracer interface {
 	// Postpone is called when a message is sent. It must call depart, which schedules an event that is internal to
 	// the network. The message's arrival is later scheduled within a call of resume.
 	Postpone(depart func()) (resume func(schedule func()))
 }
 
 // SetTracer reports the messages that are sent from now on to t.
-func (n *Net) SetTracer(t Tracer) {
+func (n *Net) SetTracer(t tracer) {
 	if n.recovery != nil {
 		n.recovery.tracer = t
 	}

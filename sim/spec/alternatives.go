@@ -36,7 +36,7 @@ func (c Change) Name() string { return cmp.Or(c.Param, c.Setting) }
 // Flag returns the change as a flag of simulate run.
 func (c Change) Flag() string { return c.Message().String() }
 
-// Message returns the change as a reference to its setting.
+// Message returns the change as a reference to its setting. It is part of the simulator's implementation.
 func (c Change) Message() message.Message {
 	name := names.Shown(c.Setting)
 	flag := message.SettingValue(name, shell.Quote(c.argument()))
@@ -59,6 +59,7 @@ type Alternative struct {
 	From    string   // the subject's value in the run, as a number if it has that form
 	Whole   bool     // the subject's values are integers
 	// Enabling says that the accompanying changes only make the subject take effect, and suit any of its values.
+	// It is part of the simulator's implementation.
 	Enabling bool
 }
 
@@ -258,7 +259,7 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 }
 
 // GivenAssumptions returns the settings and parameters that the run r uses, and that Alternatives leaves alone because
-// s gives them, with their values in r.
+// s gives them, with their values in r. It is part of the simulator's implementation.
 func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.variable() && f.usedIn(r) && s.gives(Change{Setting: f.Name}) {
@@ -276,7 +277,7 @@ func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 // IsDesignChoice reports whether a change alters the design of the run's protocol, rather than an assumption under
 // which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
 // for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic, and for the parts of
-// a whole system, such as spanner's read path.
+// a whole system, such as spanner's read path. It is part of the simulator's implementation.
 func (r *Run) IsDesignChoice(c Change) bool {
 	protocol := txnproto.MustProtocol(r.Protocol)
 	if c.Setting == "param" {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"interleave/internal/base/quantity"
 )
 
 // A comma separates the values of a sweep, but users also write it as a thousands separator (1,000) or a decimal
@@ -33,7 +35,7 @@ func (n *notes) warnOfCommas(f *Field, text string, values []string, err error) 
 	case err != nil:
 		return fmt.Errorf("%w (a comma separates values: for %s, did you mean %s?)", err, text, others)
 	default:
-		n.readings = append(n.readings, Ambiguity{text, readings})
+		n.readings = append(n.readings, quantity.Ambiguity{Text: text, Others: readings})
 		n.addAmbiguous(f, fmt.Sprintf("%s is read as %d values (%s), not as %s", text, len(values), strings.Join(values, " and "), others))
 	}
 	return err

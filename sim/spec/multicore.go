@@ -94,12 +94,3 @@ func otherRetryBuffers(f *Field, r *Run) []Alternative {
 	}
 	return offOrTypical("10")(f, r)
 }
-
-// BufferedRetries returns how many of a client's requests may await their retries while it runs others, or 0 if it
-// sleeps through each backoff.
-func (r *Run) BufferedRetries() int {
-	if r.RetryBuffer <= 1 || !r.Uses("retry-buffer") {
-		return 0
-	}
-	return r.RetryBuffer
-}

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/quantity"
 	"interleave/internal/base/registry"
 )
 
@@ -18,17 +19,11 @@ type notes struct {
 	// ambiguous lists the parameters whose values were parsed as a sweep but may have been meant as one value.
 	// Parameters are validated only once the runs are known, so the list is kept to explain a later error.
 	ambiguous []ambiguousParam
-	readings  []Ambiguity
+	readings  []quantity.Ambiguity
 }
 
-// Ambiguity is text that was read as a list, although its commas may be decimal marks or thousands separators.
-type Ambiguity struct {
-	Text   string   // as it was given, such as 0,5
-	Others []string // the other valid readings, such as 0.5
-}
-
-// Ambiguities returns the lists of numbers that Notes warns of.
-func (s *Spec) Ambiguities() []Ambiguity { return s.notes.readings }
+// Ambiguities returns the lists of numbers that Notes warns of. It is part of the simulator's implementation.
+func (s *Spec) Ambiguities() []quantity.Ambiguity { return s.notes.readings }
 
 type ambiguousParam struct {
 	name           string // without the PROTOCOL. prefix

@@ -1,13 +1,13 @@
 package spec
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/peakload"
 	"interleave/internal/base/message"
 	"interleave/reports/result"
 )
@@ -60,30 +60,17 @@ func subjectToField() Field {
 	return f
 }
 
-// parseCondition parses a value of subject-to. The empty condition always holds.
+// parseCondition is like peakload.ParseCondition, but its error names the setting.
 func parseCondition(text string) (metric.Conjunction, error) {
-	if text == "" {
-		return nil, nil
-	}
-	all, err := metric.Threshold.Parse(result.KnownMetrics(), text)
+	all, err := peakload.ParseCondition(text)
 	if err != nil {
 		return nil, message.ErrorIn(subjectToName, "%q: %w", text, err)
 	}
 	return all, nil
 }
 
-// PeakCondition returns the parsed value of SubjectTo.
-func PeakCondition(r *Run) (metric.Conjunction, error) { return parseCondition(r.SubjectTo) }
-
-// ErrPeakUnresolved is the error for a run that must have a number of clients, but has Peak set.
-var ErrPeakUnresolved = errors.New("clients: peak needs a search over several runs, which only simulate run and the web UI's Experiment view do: want a number")
-
-// PeakRequests is the minimum automatic window of a run at its peak, or of its pooled seeds together. It keeps the
-// noise of a peak under contention to about the tolerance of the search.
-const PeakRequests = 18_000
-
 // AtLoad returns the run that a search for peak load reports for r, given the number of clients that it found. The
-// minimum warm-up and window follow the load, unless they were given.
+// minimum warm-up and window follow the load, unless they were given. It is part of the simulator's implementation.
 func AtLoad(r *Run, clients int) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = clients, false, ""
@@ -92,6 +79,7 @@ func AtLoad(r *Run, clients int) Run {
 }
 
 // AtPeak is the inverse of AtLoad: it returns the run that searches for its load, under a condition or "".
+// It is part of the simulator's implementation.
 func AtPeak(r *Run, subjectTo string) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = baseClients, true, subjectTo
@@ -115,7 +103,7 @@ func (f *Field) minimumAtPeak(r *Run) string {
 	if f.Name != extendRequests || r.Peak {
 		return f.defaultIn(r)
 	}
-	least := PeakRequests
+	least := peakload.Requests
 	if r.PoolsSeeds() {
 		least /= PooledSeeds
 	}
@@ -139,7 +127,7 @@ func (v *validator) checkPeak() error {
 	case info.Clients > 0 || info.Requests > 0:
 		return inapplicablef("clients", "workload", "peak cannot be used with workload %s, which has a fixed set of requests: want a number", r.Workload)
 	}
-	all, err := PeakCondition(r)
+	all, err := parseCondition(r.SubjectTo)
 	for _, m := range all.Metrics() {
 		if err := checkConditionMetric(r, m); err != nil {
 			return message.ErrorIn(subjectToName, "%w", err)
@@ -161,6 +149,7 @@ func checkConditionMetric(r *Run, m metric.Metric) error {
 }
 
 // CheckMetricScope rejects a metric of a transaction class or a zone that the run does not report.
+// It is part of the simulator's implementation.
 func CheckMetricScope(r *Run, m metric.Metric) error {
 	if m.NeedsZones() {
 		return m.CheckZones(r.ReportedZones())

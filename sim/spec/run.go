@@ -69,7 +69,7 @@ type Run struct {
 	CPUStep        time.Duration
 	CPUMessage     time.Duration // to send or to receive a message
 	CPUApply       time.Duration // for a follower to apply one row
-	CPUSequence    time.Duration // per transaction in a sequencer; see StageTimes
+	CPUSequence    time.Duration // per transaction in a sequencer
 	CPUSchedule    time.Duration // per transaction in a scheduler
 	Latch          time.Duration // how long a row's latch is held; 0 means no latches
 	BatchChecks    string        // serial or background; see ChecksInBackground
@@ -101,14 +101,14 @@ type Run struct {
 	FreshKeys   bool
 
 	TimerSlack    time.Duration // added to each sleep before a retry
-	RetryBuffer   int           // see BufferedRetries
+	RetryBuffer   int           // requests of a client that may await their retries
 	RetryDiscount float64       // the fraction of CPUOp that a repeated operation saves
 
 	Precision          float64       // relative half-width of throughput's confidence interval that ends the run; 0 disables it
 	Requests           int           // requests to measure after the warm-up; 0 if Duration applies; see ExtendsRequests
 	Duration           time.Duration // length of the run, including the warm-up; 0 if Requests applies
 	Warmup             time.Duration // see ExtendsWarmup
-	Shorten            bool          // see ShortestLength
+	Shorten            bool          // a run that reaches steady state early may use less than Warmup and Requests
 	RunLength          string        // single or pooled; see PoolsSeeds
 	MaxVirtualTime     time.Duration
 	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency

@@ -33,7 +33,7 @@ func shortenField() Field {
 }
 
 // ShortestLength returns the minimum warm-up and number of requests of a run that reaches steady state early. They are
-// Warmup and Requests unless Shorten applies.
+// Warmup and Requests unless Shorten applies. It is part of the simulator's implementation.
 func ShortestLength(r *Run) (warmup time.Duration, requests int) {
 	switch {
 	case !r.Shorten || !meetsAll(r, shortenable):

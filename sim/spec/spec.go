@@ -31,6 +31,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/experiment/testbed"
 )
 
 // Spec holds all settings of one comparison. Settings with several values are swept: there is one
@@ -48,21 +49,14 @@ type Spec struct {
 	notes     notes
 	workloads workloadCache
 	unread    []string // the ignored settings of a testbed's configuration
-	converted Conversion
+	converted testbed.Origin
 	// unselected has the spec file's parameters of the protocols that do not run. Expand moves them out of given.
 	unselected assignments
 }
 
-// Conversion describes how the configuration of a testbed was read.
-type Conversion struct {
-	// Summary is the note that names the testbed and counts the ignored settings. It is one of Spec.Notes.
-	Summary string
-	// Long reports that the file determines the length of the runs, and that they take long to simulate.
-	Long bool
-}
-
 // Conversion returns the zero value unless the spec was loaded from the configuration of a testbed.
-func (s *Spec) Conversion() Conversion { return s.converted }
+// It is part of the simulator's implementation.
+func (s *Spec) Conversion() testbed.Origin { return s.converted }
 
 // New returns the spec of the default comparison.
 func New() *Spec { return &Spec{given: assignments{}, overrides: overrides{}} }
@@ -180,4 +174,5 @@ func (s *Spec) tryExpand() ([]Run, error) {
 func (s *Spec) Notes() []string { return message.Strings(s.notes.messages) }
 
 // NoteMessages returns Notes with their references to settings, for the web UI.
+// It is part of the simulator's implementation.
 func (s *Spec) NoteMessages() []message.Message { return s.notes.messages }

@@ -50,15 +50,3 @@ func (r *Run) stages() []txnproto.Stage {
 	}
 	return p.Stages
 }
-
-// StageTimes returns the CPU time per transaction of each stage that the run's protocol declares.
-func (r *Run) StageTimes() map[txnproto.Stage]time.Duration {
-	costs := map[txnproto.StageCost]time.Duration{
-		txnproto.CPUSequence: r.CPUSequence, txnproto.CPUSchedule: r.CPUSchedule, txnproto.CPUApply: r.CPUApply,
-	}
-	times := map[txnproto.Stage]time.Duration{}
-	for _, s := range r.stages() {
-		times[s] = costs[s.Cost]
-	}
-	return times
-}

@@ -556,7 +556,7 @@ type UnknownField struct{ Name, Nearest string }
 // Error implements error.
 func (e *UnknownField) Error() string { return e.Message().String() }
 
-// Message returns the error for either front end.
+// Message returns the error for either front end. It is part of the simulator's implementation.
 func (e *UnknownField) Message() message.Message {
 	if e.Nearest != "" {
 		return message.Sprintf(`unknown field "%s": did you mean "%s"?`, e.Name, e.Nearest)

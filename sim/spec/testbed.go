@@ -51,7 +51,7 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	}
 	summary := message.Sprintf("%s: read as a %s configuration; %s (%v shows %v)", name, config.Testbed, ignored, message.Option("print-spec"), shown)
 	s.notes.addf("%v", summary)
-	s.converted = Conversion{Summary: summary.String(), Long: config.Long}
+	s.converted = testbed.Origin{Summary: summary.String(), Long: config.Long}
 	if config.Long {
 		s.notes.addf("%s: the file asks for a long run; %v gives a quicker estimate", name, message.SettingValue("requests", "20000"))
 	}

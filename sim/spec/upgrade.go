@@ -32,7 +32,7 @@ func upgraderOf(given assignments) upgrader {
 }
 
 // FixesTuningWindows reports whether the spec's version is one in which simulate tune did not plan the lengths of its
-// runs. A search of such a spec repeats the runs of that version.
+// runs. A search of such a spec repeats the runs of that version. It is part of the simulator's implementation.
 func (s *Spec) FixesTuningWindows() bool { return upgraderOf(s.given).release.fixedTuningWindows }
 
 func (u upgrader) applies(c *formerDefault, r *Run) bool {

@@ -18,6 +18,7 @@ import (
 	"interleave/internal/base/webcore"
 	"interleave/internal/course/textbook"
 	"interleave/internal/course/trace"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/innodbserver"
 	"interleave/sim/event"
 	"interleave/sim/spec"
@@ -124,13 +125,11 @@ func abortStep(reason txnproto.AbortReason) Step {
 	return Step{Event: StepAborted, Reason: reason.String(), reason: reason}
 }
 
-// The values of ItemRead.State and schedule.ItemValue.State. They are part of the JSON format.
+// Values of ItemRead.State and schedule.ItemValue.State. They are part of the JSON format.
 const (
-	stateKnown    = trace.Known
-	stateFraction = trace.Fraction
-	stateUnknown  = trace.Unknown
-	stateAbsent   = trace.Absent
-	stateSkipped  = trace.Skipped
+	stateKnown   = trace.Known
+	stateAbsent  = trace.Absent
+	stateSkipped = trace.Skipped
 )
 
 // The values of ItemRead.From that are not transactions. They are part of the JSON format.
@@ -216,6 +215,7 @@ type Result struct {
 	Server    string     `json:"server,omitempty"`    // that the protocol models, and how to select another
 	Notes     []string   `json:"notes,omitempty"`
 	// AnomalyNames has the usual name of each of Anomalies, such as write skew.
+	// It is part of the simulator's implementation.
 	AnomalyNames []string `json:"-"`
 
 	schedule *schedule.Schedule
@@ -244,7 +244,7 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	if err != nil {
 		return nil, err
 	}
-	if !Supports(p) {
+	if execmode.NeedsRegions(p) {
 		return nil, fmt.Errorf("protocol: %s needs a replica in each of several regions, and a schedule runs on one node: use simulate run, or calvin", p.Name)
 	}
 	if p.System != nil {
@@ -282,9 +282,6 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	}
 	return out, nil
 }
-
-// Supports reports whether a protocol can run schedules. One that needs full replication, such as slog, cannot.
-func Supports(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] == "" }
 
 // notesOn says what was made of s for running it.
 func notesOn(s, full *schedule.Schedule, steps []Step) []string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/course/trace"
 	"interleave/txnproto/schedule"
 )
 
@@ -21,7 +22,7 @@ func summarize(r *Result) string {
 		}
 	}
 	var parts []string
-	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), r.FinalText()} {
+	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), trace.FinalText(r.Final)} {
 		if part != "" {
 			parts = append(parts, part)
 		}

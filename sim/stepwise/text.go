@@ -74,7 +74,7 @@ func (t *report) timestamps() {
 }
 
 // FirstTimestamps returns those of the first attempts in ascending order, or nil if the protocol
-// has had no use for them.
+// has had no use for them. It is part of the simulator's implementation.
 func (r *Result) FirstTimestamps() []schedule.Timestamp {
 	if r.TimestampUse == TimestampsUnused || r.schedule == nil {
 		return nil
@@ -109,7 +109,7 @@ func (t *report) ends() {
 	if r.Stuck {
 		t.fact(t.style.Bad("stalled"), "no transaction can proceed: "+r.Waits.String())
 	}
-	if final := r.FinalText(); final != "" {
+	if final := trace.FinalText(r.Final); final != "" {
 		t.fact("final values", final)
 	}
 	if r.Executed != nil {
@@ -151,27 +151,6 @@ func (x Txn) notRunText() string {
 
 // fact writes words behind the name of what they tell.
 func (t *report) fact(name, words string) { trace.WriteFact(&t.Text, name, words) }
-
-// FinalText lists the final values, or returns "" if all are unknown.
-func (r *Result) FinalText() string {
-	var out []string
-	unknown := 0
-	for _, v := range r.Final {
-		switch v.State {
-		case stateKnown, stateFraction:
-			out = append(out, string(v.Item)+"="+v.Number())
-		case stateUnknown:
-			out = append(out, string(v.Item)+"=unknown")
-			unknown++
-		default:
-			out = append(out, string(v.Item)+" absent")
-		}
-	}
-	if unknown == len(out) {
-		return ""
-	}
-	return strings.Join(out, ", ")
-}
 
 // classText names the classes that the executed schedule is in.
 func (r *Result) classText() string {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
@@ -138,7 +139,7 @@ func (c *Clients) Start() {
 			c.pause(c.sessions[i], 0)
 			continue
 		}
-		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(StartSpread))
+		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(clienthook.StartSpread))
 		// A client begins with a think time. Otherwise all clients would start their first requests at once.
 		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
 		c.pause(c.sessions[i], at)

@@ -7,10 +7,6 @@ import (
 	"interleave/txnproto"
 )
 
-// StartSpread is the interval over which the start times of a closed loop's clients are spread, so
-// that they do not run in lockstep.
-const StartSpread = time.Millisecond
-
 // pause schedules the next request of a closed loop's client after the think time d.
 func (c *Clients) pause(s *session, d time.Duration) {
 	now := c.loop.Now()

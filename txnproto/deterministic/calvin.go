@@ -7,6 +7,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/deterministic/internal/locktable"
+	"interleave/txnproto/deterministic/internal/stages"
 	"interleave/txnproto/deterministic/replica"
 )
 
@@ -19,7 +20,7 @@ func init() {
 		DropReadOnly: true, Sequenced: true, CoordinatorLog: true, Reads: txnproto.ReadsLocked, OrdersGlobally: true,
 		Defaults: map[string]string{"logic": "node"},
 		Avoids:   map[txnproto.Cost]string{txnproto.CostCommitCPU: "needs no commit request or decision for a stored procedure"},
-		Stages:   []txnproto.Stage{replica.SequencerStage, replica.SchedulerStage},
+		Stages:   []txnproto.Stage{stages.Sequencer, stages.Scheduler},
 		Params: []txnproto.Param{{
 			Name: "epoch", Kind: txnproto.ParamDuration, Default: "10ms",
 			Min: float64(time.Microsecond), Max: float64(10 * time.Second),
@@ -184,7 +185,7 @@ func (c *calvin) requestLocks(ref txnRef) {
 	}
 	t.stage = scheduled
 	c.locks.Acquire(ref, t.claims)
-	t.turn = replica.SchedulerStage.Process(c.host, len(t.claims))
+	t.turn = stages.Scheduler.Process(c.host, len(t.claims))
 	if c.locks.HoldsAll(ref) {
 		c.resume(t)
 	} else if t.op != nil {

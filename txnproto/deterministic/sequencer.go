@@ -6,7 +6,7 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/deterministic/replica"
+	"interleave/txnproto/deterministic/internal/stages"
 )
 
 var (
@@ -97,7 +97,7 @@ func (s *sequencer) currentEpoch() uint64 { return s.epochAt(s.host.Now()) }
 func (s *sequencer) add(tx *txnproto.Txn, op *txnproto.Op) {
 	*txnproto.BySlot(&s.callers, tx) = caller{tx.ID, tx, op}
 	ready := s.host.Now()
-	if turn := replica.SequencerStage.Process(s.host, 0); turn.Work > 0 {
+	if turn := stages.Sequencer.Process(s.host, 0); turn.Work > 0 {
 		tx.Turn, ready = turn, turn.Done
 	}
 	if len(s.queued) == 0 && s.epochAt(ready) == s.currentEpoch() {

@@ -20,24 +20,23 @@ const maxExerciseText = 64 << 10
 // A lock or validation exercise is not a Schedule. For one, only the second result is set, in the
 // internal form that simulate schedule runs. Otherwise that result is nil.
 func ParseExercise(text string) (*Schedule, *notation.Exercise, error) {
-	source, err := ParseSource(text)
-	return source.Schedule, source.Exercise, err
+	s, exercise, _, err := ParseSource(text)
+	return s, exercise, err
 }
 
-// Source is a parsed text, for an editor that shows where each operation was written.
-type Source struct {
-	// Either Schedule or Exercise is set. The steps of an exercise have their own places in the text.
-	Schedule *Schedule
-	Exercise *notation.Exercise
-	// Spans has the place of each of Schedule.Ops.
-	Spans []notation.Span
+// parseResult has either a schedule or an exercise.
+type parseResult struct {
+	schedule *Schedule
+	exercise *notation.Exercise // its steps have their own places in the text
+	spans    []notation.Span    // the place of each of schedule.Ops
 }
 
-// ParseSource is like [ParseExercise], and also returns the places of the operations.
-func ParseSource(text string) (Source, error) {
+// ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
+// It is part of the simulator's implementation.
+func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
 	source, err := parseExercise(text)
 	if err == nil || len(text) > maxExerciseText {
-		return source, err
+		return source.schedule, source.exercise, source.spans, err
 	}
 	// The letter is the mistake if it labels a step, or if the text is valid with capitals.
 	if capitals, name := notation.Capitalize(plainText{text: text}.code()); name != nil {
@@ -45,17 +44,17 @@ func ParseSource(text string) (Source, error) {
 			err = errorAt(text, name.From, name.To, "%s", name.Msg)
 		}
 	}
-	return Source{}, err
+	return nil, nil, nil, err
 }
 
-func parseExercise(text string) (Source, error) {
+func parseExercise(text string) (parseResult, error) {
 	tooLong := len(text) > maxExerciseText
 	start := text
 	if tooLong { // its start shows whether it is an exercise, which is then refused without reading the rest
 		start = text[:max(0, strings.LastIndexAny(text[:maxExerciseText], " \n,;"))]
 	}
 	source, refusal := parseSchedule(start)
-	ordinary := func() (Source, error) {
+	ordinary := func() (parseResult, error) {
 		if tooLong {
 			return parseSchedule(text)
 		}
@@ -75,7 +74,7 @@ func parseExercise(text string) (Source, error) {
 	}
 	hierarchy, edits, mistake := notation.ReadHierarchy(plain.code())
 	if mistake != nil {
-		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
+		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
 	}
 	plain = plain.edited(edits)
 	edits, names, mistake := notation.Number(plain.code())
@@ -89,16 +88,16 @@ func parseExercise(text string) (Source, error) {
 	}
 	switch {
 	case mistake != nil:
-		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
+		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
 	case found.Kind == notation.Ordinary && edits == nil:
 		return ordinary()
 	case tooLong:
-		return Source{}, errorAt(text, maxExerciseText, maxExerciseText, "the exercise is longer than %d bytes", maxExerciseText)
+		return parseResult{}, errorAt(text, maxExerciseText, maxExerciseText, "the exercise is longer than %d bytes", maxExerciseText)
 	case found.Kind == notation.Ordinary:
 		plain.stamps.lettered = names != nil
 		source, err := plain.parseWhole(text)
 		if err == nil {
-			source.Schedule.TxnNames = names
+			source.schedule.TxnNames = names
 		} else if names != nil {
 			err.(*SyntaxError).Msg += ". " + namesNote(names)
 		}
@@ -106,7 +105,7 @@ func parseExercise(text string) (Source, error) {
 	}
 	e, mistake := plainText{text: plain.text, origin: offsets(len(plain.text)), latex: plain.latex}.exercise(found)
 	if mistake != nil {
-		return Source{}, failure(mistake.From, mistake.To, mistake.Msg)
+		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
 	}
 	if names != nil {
 		e.Notes = slices.Insert(e.Notes, 0, namesNote(names))
@@ -115,7 +114,7 @@ func parseExercise(text string) (Source, error) {
 		at := step.Span()
 		e.Steps[i] = step.At(plain.origin[at.From], plain.origin[at.To])
 	}
-	return Source{Exercise: e}, nil
+	return parseResult{exercise: e}, nil
 }
 
 // offsets returns the origins of a text that has not been changed.

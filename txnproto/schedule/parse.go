@@ -83,33 +83,33 @@ import (
 // it is rejected. The canonical forms have a transaction number: let1(A=A-50), let1(t=r(A)) and display1(A).
 func Parse(text string) (*Schedule, error) {
 	source, err := parseSchedule(text)
-	return source.Schedule, err
+	return source.schedule, err
 }
 
-func parseSchedule(text string) (Source, error) {
+func parseSchedule(text string) (parseResult, error) {
 	if len(text) > MaxText {
-		return Source{}, errorAt(text[:MaxText], MaxText, MaxText, "the schedule is longer than %d bytes", MaxText)
+		return parseResult{}, errorAt(text[:MaxText], MaxText, MaxText, "the schedule is longer than %d bytes", MaxText)
 	}
 	if !utf8.ValidString(text) {
 		i := strings.IndexRune(text, utf8.RuneError)
-		return Source{}, errorAt(text, i, i, "not valid UTF-8")
+		return parseResult{}, errorAt(text, i, i, "not valid UTF-8")
 	}
 	blanked, err := blankFillers(text)
 	if err != nil {
-		return Source{}, err
+		return parseResult{}, err
 	}
 	return withoutMarkup(blanked).parseWhole(text)
 }
 
 // parseWhole reads the plain form of text, and reports errors at their places in text.
-func (t plainText) parseWhole(text string) (Source, error) {
+func (t plainText) parseWhole(text string) (parseResult, error) {
 	plain, err := t.withoutTimestamps()
 	if err == nil {
 		var p *parser
 		if p, err = plain.parseWithHeader(); err == nil {
-			source := Source{Schedule: &p.out}
+			source := parseResult{schedule: &p.out}
 			for _, at := range p.spans {
-				source.Spans = append(source.Spans, notation.Span{From: plain.origin[at.from], To: plain.origin[at.to]})
+				source.spans = append(source.spans, notation.Span{From: plain.origin[at.from], To: plain.origin[at.to]})
 			}
 			return source, nil
 		}
@@ -118,7 +118,7 @@ func (t plainText) parseWhole(text string) (Source, error) {
 	if what, _, _ := strings.Cut(e.Msg, ":"); !strings.Contains(strings.ToLower(e.Msg), "timestamp") && aboutAge().MatchString(e.source) {
 		e.Msg = what + ": " + declareStamps
 	}
-	return Source{}, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
+	return parseResult{}, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
 }
 
 // parseWithHeader reads the text, which may begin with lists of its transactions and items.

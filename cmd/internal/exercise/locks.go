@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/course/notation"
 	"interleave/internal/course/trace"
+	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 	"interleave/txnproto/locking"
 	"interleave/txnproto/schedule"
@@ -35,7 +36,7 @@ type lockRun struct {
 
 func runLocks(h *host) {
 	r := &lockRun{host: h, table: h.controller.(lockTable), request: make([]int, len(h.txns)), deferred: make([][]int, len(h.txns))}
-	h.onBlocked, h.describe = r.blocks, func(n *txnproto.Names) string { return n.LockTable(r.table.Requests()) }
+	h.onBlocked, h.describe = r.blocks, func(n *txnproto.Names) string { return lockstate.Format(n, r.table.Requests()) }
 	h.inspect, r.rules = r.currentState, granularityOf(h.exercise)
 	for i, s := range h.exercise.Steps {
 		if t := h.txn(s); t.State == blocked {

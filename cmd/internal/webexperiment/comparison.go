@@ -155,7 +155,7 @@ func (c *comparison) valueTable(panel *panel, conclusions []*rank.Conclusion) *l
 // so they are matched by their runs.
 func isBest(conclusion *rank.Conclusion, conf *configuration, v variant) bool {
 	same := func(a variant, b rank.Variant) bool {
-		return a.runs[0].RequestedCommand() == b.Runs[0].RequestedCommand()
+		return runset.RequestedCommand(a.runs[0]) == runset.RequestedCommand(b.Runs[0])
 	}
 	foreign := func(b rank.Variant) bool {
 		return !slices.ContainsFunc(conf.variants, func(a variant) bool { return same(a, b) })
@@ -179,9 +179,9 @@ func (c *comparison) files(runs []*reports.Result, m measure) (files []chartFile
 func (c *comparison) figuresOf(runs []*reports.Result, kind string) (all []*charts.Chart) {
 	commands := map[string]bool{}
 	for _, r := range runs {
-		commands[r.RequestedCommand()] = true
+		commands[runset.RequestedCommand(r)] = true
 	}
-	shown := func(row charts.Row) bool { return len(row.Runs) > 0 && commands[row.Runs[0].RequestedCommand()] }
+	shown := func(row charts.Row) bool { return len(row.Runs) > 0 && commands[runset.RequestedCommand(row.Runs[0])] }
 	for i := range c.exported {
 		if e := &c.exported[i]; e.Kind == kind && slices.ContainsFunc(e.Data.Rows, shown) {
 			all = append(all, e)

@@ -7,6 +7,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/live"
+	"interleave/internal/analysis/runset"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -40,7 +41,7 @@ func newTimelineLinks(s *spec.Spec, runs []spec.Run) *timelineLinks {
 func (l *timelineLinks) record(results []*reports.Result) {
 	for i, r := range results {
 		if r != nil {
-			l.index[r.RequestedCommand()] = i
+			l.index[runset.RequestedCommand(r)] = i
 		}
 	}
 }
@@ -57,21 +58,21 @@ func (l *timelineLinks) ofConfiguration(c *configuration) string {
 	}
 	var runs []*spec.Run
 	for _, v := range c.variants {
-		runs = append(runs, &l.runs[l.index[v.runs[0].RequestedCommand()]])
+		runs = append(runs, &l.runs[l.index[runset.RequestedCommand(v.runs[0])]])
 	}
 	return weblink.Format(l.narrow(runs))
 }
 
 // ofRun returns "" if no link can describe the run.
 func (l *timelineLinks) ofRun(r *reports.Result) string {
-	i := l.index[r.RequestedCommand()]
+	i := l.index[runset.RequestedCommand(r)]
 	switch {
 	case l.listed && r.Peak != nil:
 		return ""
 	case l.listed:
 		return weblink.Format(with(l.settings, "point", strconv.Itoa(i)))
 	case r.Peak != nil:
-		return weblink.Format(with(with(l.narrow([]*spec.Run{&l.runs[i]}), "subject-to"), "clients", r.Clients()))
+		return weblink.Format(with(with(l.narrow([]*spec.Run{&l.runs[i]}), "subject-to"), "clients", runset.Clients(r)))
 	default:
 		return weblink.Format(l.narrow([]*spec.Run{&l.runs[i]}))
 	}

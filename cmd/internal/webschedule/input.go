@@ -72,15 +72,15 @@ func read(r Request) (*document, error) {
 }
 
 func readTextbook(text string) (input, error) {
-	switch source, err := schedule.ParseSource(text); {
+	switch s, e, spans, err := schedule.ParseSource(text); {
 	case err != nil:
 		return nil, err
-	case source.Exercise != nil:
-		return &exerciseInput{text: text, exercise: source.Exercise}, nil
-	case len(source.Schedule.Ops) == 0:
+	case e != nil:
+		return &exerciseInput{text: text, exercise: e}, nil
+	case len(s.Ops) == 0:
 		return nil, errors.New("the schedule has no operations: type some, such as r1(x) w2(x) c1 c2, or choose an example")
 	default:
-		return newScheduleInput(text, source), nil
+		return newScheduleInput(text, s, spans), nil
 	}
 }
 

@@ -7,8 +7,10 @@ import (
 
 	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
+	"interleave/internal/course/notation"
 	"interleave/internal/course/textbook"
 	"interleave/internal/course/trace"
+	"interleave/internal/engine/execmode"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -22,10 +24,10 @@ type scheduleInput struct {
 	classify func() *schedule.Classification
 }
 
-func newScheduleInput(text string, source schedule.Source) *scheduleInput {
-	in := &scheduleInput{schedule: source.Schedule}
+func newScheduleInput(text string, s *schedule.Schedule, spans []notation.Span) *scheduleInput {
+	in := &scheduleInput{schedule: s}
 	in.classify = sync.OnceValue(func() *schedule.Classification { return schedule.Classify(in.schedule, schedule.Options{}) })
-	for _, at := range source.Spans {
+	for _, at := range spans {
 		in.spans = append(in.spans, spanOf(text, at.From, at.To))
 	}
 	return in
@@ -36,7 +38,7 @@ func (*scheduleInput) kind() string { return "a schedule" }
 func (*scheduleInput) protocols() []string {
 	names := scheduleinput.ScheduleProtocols()
 	for _, p := range txnproto.AllProtocols() {
-		if p.System != nil && stepwise.Supports(p) {
+		if p.System != nil && !execmode.NeedsRegions(p) {
 			names = append(names, p.Name)
 		}
 	}
@@ -125,7 +127,7 @@ func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	for _, name := range r.AnomalyNames {
 		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
 	}
-	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), r.FinalText(), check)
+	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), trace.FinalText(r.Final), check)
 	if run.Notes = r.Notes; r.Server != "" {
 		run.Notes = append(run.Notes, r.Server+".")
 	}

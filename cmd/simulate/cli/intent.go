@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/quantity"
 	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/sim/labs"
@@ -383,14 +384,14 @@ func guessValues(_ *cobra.Command, line commandLine) (g guess) {
 }
 
 // noteOtherReadings prints the commands in which the commas of an accepted list of numbers are part of one number.
-func noteOtherReadings(env *environment, c *cobra.Command, ambiguities []spec.Ambiguity) {
+func noteOtherReadings(env *environment, c *cobra.Command, ambiguities []quantity.Ambiguity) {
 	if ambiguities == nil {
 		return
 	}
 	typed := splitCommandLine(c, env.args)
 	lines := []commandLine{typed}
 	for i, f := range typed.flags {
-		at := slices.IndexFunc(ambiguities, func(a spec.Ambiguity) bool { return f.value == a.Text || strings.HasSuffix(f.value, "="+a.Text) })
+		at := slices.IndexFunc(ambiguities, func(a quantity.Ambiguity) bool { return f.value == a.Text || strings.HasSuffix(f.value, "="+a.Text) })
 		if at < 0 {
 			continue
 		}

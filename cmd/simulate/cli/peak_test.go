@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
@@ -42,8 +43,8 @@ func TestEachRowRunsAtItsOwnPeak(t *testing.T) {
 	}
 	for _, r := range results {
 		want := map[string]string{"2pl": "64", "to": "16"}[r.Protocol()]
-		if r.Clients() != want || !strings.Contains(string(r.Spec), `"clients": `+want+",") || !strings.Contains(r.Peak.Command, "--clients peak") {
-			t.Errorf("%s has %s clients, want %s: %s", r.Protocol(), r.Clients(), want, r.Spec)
+		if runset.Clients(r) != want || !strings.Contains(string(r.Spec), `"clients": `+want+",") || !strings.Contains(r.Peak.Command, "--clients peak") {
+			t.Errorf("%s has %s clients, want %s: %s", r.Protocol(), runset.Clients(r), want, r.Spec)
 		}
 	}
 	if added := three - one; added != 4 {

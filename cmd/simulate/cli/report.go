@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
@@ -140,7 +141,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		}
 		build := buildAt(path)
 		for i, r := range upgrade.Results(results) {
-			if key := r.RequestedCommand() + "\n" + r.Digest; !seen[key] {
+			if key := runset.RequestedCommand(r) + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
 				all = append(all, results[i])
 				sources = append(sources, provenance{path, r.Version, r.Commit(), build})

@@ -63,7 +63,7 @@ func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result)
 func storedSweep(paths []string, results []*reports.Result) string {
 	first := runset.Arguments(formerdefaults.PinnedCommand(results[0]))
 	if results[0].Peak != nil {
-		first = runset.Arguments(results[0].RequestedCommand())
+		first = runset.Arguments(runset.RequestedCommand(results[0]))
 	}
 	switch {
 	case results[0].Measured != nil:

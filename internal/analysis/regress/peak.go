@@ -16,7 +16,7 @@ type LoadChange struct {
 }
 
 // Moved reports whether the numbers of clients differ. Only throughput is then tested.
-func (l *LoadChange) Moved() bool { return l.Old.Clients() != l.New.Clients() }
+func (l *LoadChange) Moved() bool { return runset.Clients(l.Old) != runset.Clients(l.New) }
 
 // loadChangeOf returns nil if no search chose the loads, or if both searches had the same outcome.
 func loadChangeOf(p pair) *LoadChange {
@@ -42,7 +42,7 @@ func failedSearch(r *result.Result) bool { return r.Peak != nil && r.Verdict.Fai
 // chose.
 func (p pair) followsPeak(setting string) bool {
 	both := runset.Set{Results: []*result.Result{p.old, p.new}}
-	return p.old.Clients() != p.new.Clients() && both.FollowsPeak(setting)
+	return runset.Clients(p.old) != runset.Clients(p.new) && both.FollowsPeak(setting)
 }
 
 // atDifferentLoads takes the changes of a configuration whose load has moved, and keeps only the test of throughput.

@@ -17,7 +17,7 @@ type Flag struct{ Name, Value string }
 
 // Flags returns the flags of the command that asked for a run, without their quotes.
 func Flags(r *result.Result) (flags []Flag) {
-	for _, f := range strings.Split(r.RequestedCommand(), " --")[1:] {
+	for _, f := range strings.Split(RequestedCommand(r), " --")[1:] {
 		at := strings.IndexAny(f+" ", " =")
 		flags = append(flags, Flag{names.Resolve(f[:at]), strings.Trim(f[min(at+1, len(f)):], "'")})
 	}
@@ -32,9 +32,9 @@ func WasGiven(r *result.Result, setting string) bool {
 // CommandFor returns the command that repeats runs that differ only in their seeds, with any search for their load.
 func CommandFor(runs []*result.Result) string {
 	if len(runs) == 1 {
-		return runs[0].RequestedCommand()
+		return RequestedCommand(runs[0])
 	}
-	command := seedFlag.ReplaceAllString(runs[0].RequestedCommand(), "")
+	command := seedFlag.ReplaceAllString(RequestedCommand(runs[0]), "")
 	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
 		command += " --run-length single" // the default with this many seeds is pooled
 	}
@@ -51,3 +51,11 @@ var seedFlag = regexp.MustCompile(` --seed \d+`)
 
 // Arguments returns a command that repeats runs, without the leading "simulate run".
 func Arguments(command string) string { return strings.TrimPrefix(command, "simulate run ") }
+
+// RequestedCommand returns the command that asked for a run. It is r.Command, unless a search chose the load.
+func RequestedCommand(r *result.Result) string {
+	if r.Peak != nil {
+		return r.Peak.Command
+	}
+	return r.Command
+}

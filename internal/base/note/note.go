@@ -112,9 +112,9 @@ func (k Kind) With(args Args) Note {
 	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(fields{args, message.Text(args.Detail)}).String()}
 }
 
-// Message returns the text of the note with its references to settings. details has those of Args.Detail. A note
+// Message returns the text of n with its references to settings. details has those of Args.Detail. A note
 // that another release or module worded has no references.
-func (n Note) Message(details message.Catalog) message.Message {
+func Message(n Note, details message.Catalog) message.Message {
 	if d := n.Kind.definition(); d != nil {
 		if m := d.text(fields{n.Args, details.Lookup(n.Args.Detail)}); m.String() == n.Text {
 			return m

@@ -1,5 +1,5 @@
 // Package quantity scales the values of numeric settings: integers, numbers, durations and distributions of
-// durations.
+// durations. It also describes numbers whose text has several readings.
 package quantity
 
 import (
@@ -81,4 +81,10 @@ func Between(from, to Quantity, n int) (values []string) {
 		}
 	}
 	return values
+}
+
+// Ambiguity is text that was read as a list, although its commas may be decimal marks or thousands separators.
+type Ambiguity struct {
+	Text   string   // as it was given, such as 0,5
+	Others []string // the other valid readings, such as 0.5
 }

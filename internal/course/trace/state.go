@@ -3,7 +3,9 @@ package trace
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
 )
@@ -93,7 +95,7 @@ func OmitsStates(ops, items, txns int) string {
 // LockTable converts a controller's locks.
 func LockTable(locks []txnproto.LockState, item func(txnproto.Key) schedule.Item, txn func(txnproto.TxnID) schedule.Txn) (table []LockQueue) {
 	for i, l := range locks {
-		if i == 0 || !l.SameLock(locks[i-1]) {
+		if i == 0 || !lockstate.Same(l, locks[i-1]) {
 			q := LockQueue{Scope: l.Scope, Holders: []LockRequest{}, Queue: []LockRequest{}}
 			switch l.Scope {
 			case txnproto.ScopeRow:
@@ -253,4 +255,25 @@ func (t *TxnState) access(s *Step) {
 			add(&t.ReadSet, v.Item)
 		}
 	}
+}
+
+// FinalText lists the final values, or returns "" if all are unknown.
+func FinalText(final []schedule.ItemValue) string {
+	var out []string
+	unknown := 0
+	for _, v := range final {
+		switch v.State {
+		case Known, Fraction:
+			out = append(out, string(v.Item)+"="+v.Number())
+		case Unknown:
+			out = append(out, string(v.Item)+"=unknown")
+			unknown++
+		default:
+			out = append(out, string(v.Item)+" absent")
+		}
+	}
+	if unknown == len(out) {
+		return ""
+	}
+	return strings.Join(out, ", ")
 }

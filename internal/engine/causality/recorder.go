@@ -124,8 +124,9 @@ func (r *Recorder) Send(from, to Lane, name string, delay time.Duration, named b
 	r.next = &point{lane: to, edge: edge{kind: Message, name: name, from: from, delay: delay, named: named}}
 }
 
-// Postpone implements netsim.Tracer. The event that depart schedules is recorded without a cause, which keeps it out
-// of charts. The event that is scheduled within resume is recorded as if the current event had scheduled it now.
+// Postpone is called by the network; see netsim.Net.SetTracer. The event that depart schedules is recorded without a
+// cause, which keeps it out of charts. The event that is scheduled within resume is recorded as if the current event had
+// scheduled it now.
 func (r *Recorder) Postpone(depart func()) (resume func(schedule func())) {
 	cause, described := r.current, r.next
 	r.scheduleAs(&point{}, nil, depart)

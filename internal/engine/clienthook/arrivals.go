@@ -1,5 +1,7 @@
 package clienthook
 
+import "time"
+
 // Arrivals refines how an open loop assigns its arrivals to regions, generators and sessions.
 type Arrivals struct {
 	// Cycle is the number of clients after which their assignment to regions repeats. The regions receive
@@ -20,3 +22,7 @@ type OriginSetter interface {
 	// client of a closed loop, which is in the arrival's region. The number can exceed the number of sessions.
 	SetOrigin(client uint64)
 }
+
+// StartSpread is the interval over which the start times of a closed loop's clients are spread, so
+// that they do not run in lockstep.
+const StartSpread = time.Millisecond

@@ -1,4 +1,5 @@
-// Package clienthook declares the optional callbacks of client.Config that only the simulator implements.
+// Package clienthook declares the optional callbacks of client.Config that only the simulator implements, and what
+// else the simulator must know about its clients.
 package clienthook
 
 import "interleave/txnproto"

@@ -61,3 +61,6 @@ func Epoch(p *txnproto.Protocol, params txnproto.Params) (time.Duration, bool) {
 // ReleasesEarly reports whether p releases locks at a transaction's lock point, before the commit.
 // This is independent of the mode.
 func ReleasesEarly(p *txnproto.Protocol) bool { return p.Exposes() }
+
+// NeedsRegions reports whether a protocol runs only under full replication, as slog does. It then cannot run a schedule.
+func NeedsRegions(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] != "" }

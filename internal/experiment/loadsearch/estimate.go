@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
-	"interleave/sim/spec"
 )
 
 // estimate is what the search for a peak knows about one load.
@@ -108,7 +108,7 @@ func test(c metric.Comparison, results []*result.Result) (holds, borderline bool
 		}
 	}
 	mean, stdErr := stats.MeanAndError(values)
-	margin := float64(stdErr * math.Sqrt(1+min(float64(commitsOf(results))/spec.PeakRequests, float64(len(results)))))
+	margin := float64(stdErr * math.Sqrt(1+min(float64(commitsOf(results))/peakload.Requests, float64(len(results)))))
 	holdsAt := func(offset float64) bool { return c.Holds(max(mean+offset, 0)) }
 	doubt := margin + float64(2*stdErr)
 	return holdsAt(margin) && holdsAt(-margin), len(results) < minSeeds || holdsAt(doubt) != holdsAt(-doubt)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/peakload"
 	"interleave/internal/base/exit"
 	"interleave/reports/result"
 	"interleave/sim/rng"
@@ -32,7 +33,7 @@ type Peak struct {
 
 // NewPeak returns the search for a run that has Peak set.
 func NewPeak(r *spec.Run) (*Peak, error) {
-	condition, err := spec.PeakCondition(r)
+	condition, err := peakload.ParseCondition(r.SubjectTo)
 	if err != nil {
 		return nil, exit.Bad(err)
 	}

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/peakload"
 	"interleave/reports/result"
-	"interleave/sim/spec"
 )
 
 // These are shares of the highest throughput.
@@ -21,7 +21,7 @@ const (
 	minSeeds, maxSeeds = 4, 16
 	// A load with enoughCommits gets no more seeds. It is then known better than the reported run will be, and under
 	// convoys a precise throughput would take many times as long.
-	enoughCommits = 2 * spec.PeakRequests
+	enoughCommits = 2 * peakload.Requests
 	// shortRun is the number of commits below which a run costs next to nothing.
 	shortRun = 5000
 	// loadResolution is the ratio between the chosen load and the next lower one that was measured.

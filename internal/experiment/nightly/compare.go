@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
@@ -177,15 +178,15 @@ func repeatsAll(old, tonight []*reports.Result) bool {
 func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress.Report {
 	commands, matched := map[string]bool{}, map[string]bool{}
 	for _, r := range tonight {
-		commands[r.RequestedCommand()] = true
+		commands[runset.RequestedCommand(r)] = true
 	}
 	kept := slices.DeleteFunc(slices.Clone(old), func(r *reports.Result) bool {
 		repeat := formerdefaults.Command(r)
-		matched[r.RequestedCommand()], matched[repeat] = true, true
-		return !commands[r.RequestedCommand()] && !commands[repeat]
+		matched[runset.RequestedCommand(r)], matched[repeat] = true, true
+		return !commands[runset.RequestedCommand(r)] && !commands[repeat]
 	})
 	if len(kept) > 0 {
-		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[r.RequestedCommand()] })
+		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[runset.RequestedCommand(r)] })
 	}
 	old, tonight = formerdefaults.Explicit(old, tonight)
 	return regress.CompareNearest(old, tonight, tolerance)
@@ -219,10 +220,10 @@ func sameSeries(a, b *reports.Result) bool {
 func split(results, others []*reports.Result) (only, both []*reports.Result) {
 	commands := map[string]bool{}
 	for _, r := range others {
-		commands[r.RequestedCommand()] = true
+		commands[runset.RequestedCommand(r)] = true
 	}
 	for _, r := range results {
-		if commands[r.RequestedCommand()] {
+		if commands[runset.RequestedCommand(r)] {
 			both = append(both, r)
 		} else {
 			only = append(only, r)

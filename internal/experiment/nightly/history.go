@@ -13,7 +13,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/reports"
-	"interleave/reports/result"
 )
 
 // historyVersion is the format of an entry. It goes up when an older program would misread a
@@ -50,6 +49,9 @@ type summary struct {
 	ProtocolMetrics map[string]float64 `json:"protocol_metrics,omitempty"`
 }
 
+// peakClientsMetric is the name of the metric that gives the load of a peak.
+const peakClientsMetric = "peak_clients"
+
 // value returns a charted metric by its name in CSV.
 func (s *summary) value(name string) float64 {
 	switch name {
@@ -57,7 +59,7 @@ func (s *summary) value(name string) float64 {
 		return s.Throughput
 	case "latency_p99_ns":
 		return s.P99NS
-	case result.PeakClientsMetric.Name:
+	case peakClientsMetric:
 		return float64(s.PeakClients)
 	default:
 		return s.ProtocolMetrics[name]

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
@@ -72,7 +73,7 @@ func TestPeakAlarms(t *testing.T) {
 		var loads []string
 		for build := range equivalent {
 			same = append(same, peakOfBuild(t, c.spec, build, nil))
-			loads = append(loads, same[build][0].Clients())
+			loads = append(loads, runset.Clients(same[build][0]))
 		}
 		for build := range slower {
 			worse = append(worse, peakOfBuild(t, c.spec, equivalent+build, c.change))

@@ -101,7 +101,7 @@ func listRuns(prefix string, runs []*reports.Result) (lines []string) {
 	var commands []string
 	groups := map[string][]*reports.Result{}
 	for _, x := range runs {
-		command := strings.TrimSpace(strings.Replace(x.RequestedCommand()+" ", " --seed "+x.Setting("seed")+" ", " ", 1))
+		command := strings.TrimSpace(strings.Replace(runset.RequestedCommand(x)+" ", " --seed "+x.Setting("seed")+" ", " ", 1))
 		if groups[command] == nil {
 			commands = append(commands, command)
 		}

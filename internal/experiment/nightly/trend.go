@@ -14,9 +14,9 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/internal/render/seriesstyle"
+	"interleave/internal/render/svgtext"
 	"interleave/reports"
 	"interleave/reports/draw"
-	"interleave/reports/result"
 )
 
 //go:embed trend.html
@@ -38,7 +38,7 @@ func charted(nights []entry) metric.Set {
 			maps.Copy(own, s.ProtocolMetrics)
 		}
 	}
-	all := metric.Set{known.MustParse("throughput"), known.MustParse("p99"), result.PeakClientsMetric.Metric}
+	all := metric.Set{known.MustParse("throughput"), known.MustParse("p99"), known.MustParse(peakClientsMetric)}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		if m, err := known.ParseStored(name); err == nil {
 			m.Name = name
@@ -162,7 +162,7 @@ func lines(m metric.Metric, scenario string, styles map[string]int, nights []ent
 			}
 			if first > 0 {
 				l.values[n], l.hints[n] = v/first, strings.Replace(m.Format(v), "/s", " txn/s", 1)
-				if clients := nights[n].Runs[at].PeakClients; clients > 0 && m.Name != result.PeakClientsMetric.Name {
+				if clients := nights[n].Runs[at].PeakClients; clients > 0 && m.Name != peakClientsMetric {
 					l.hints[n] += " at " + units.Plural(clients, "client")
 				}
 			}
@@ -240,7 +240,7 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 		c.End()
 	}
 	var titled draw.Canvas
-	extra := titled.Title(title)
+	extra := svgtext.Title(&titled, title)
 	titled.Place(&c, 0, extra)
 	return template.HTML(titled.SVG(draw.Width, bottom+22+extra, title))
 }

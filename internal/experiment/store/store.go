@@ -17,6 +17,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/units"
@@ -101,7 +102,7 @@ func (s *Sweep) load(r *spec.Run, build string) (*result.Result, error) {
 	case errors.Is(err, fs.ErrNotExist), err == nil && by != build:
 	case errors.As(err, &unreadable):
 		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
-	case err != nil || stored.RequestedCommand() != r.Command():
+	case err != nil || runset.RequestedCommand(stored) != r.Command():
 		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, PreviousDir))
 	case stored.RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
 	default:

@@ -113,3 +113,11 @@ func Read(name string, data []byte, overrides Overrides) (*Config, error) {
 	}
 	return &c.Config, nil
 }
+
+// Origin describes the configuration of a testbed from which a spec was read.
+type Origin struct {
+	// Summary is the note that names the testbed and counts the ignored settings. It is one of the spec's notes.
+	Summary string
+	// Long reports that the file determines the length of the runs, and that they take long to simulate.
+	Long bool
+}

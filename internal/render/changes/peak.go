@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -17,7 +18,7 @@ func loadText(l *regress.LoadChange) string {
 	if was == nil || is == nil {
 		return loadOf(l.Old) + " → " + loadOf(l.New)
 	}
-	text := prose.Counted(l.New.Clients(), "client")
+	text := prose.Counted(runset.Clients(l.New), "client")
 	if l.Moved() {
 		text = units.Count(uint64(was.Clients)) + " → " + text
 	}
@@ -31,9 +32,9 @@ func loadText(l *regress.LoadChange) string {
 
 func loadOf(r *result.Result) string {
 	if r.Peak == nil {
-		return "a fixed load of " + prose.Counted(r.Clients(), "client")
+		return "a fixed load of " + prose.Counted(runset.Clients(r), "client")
 	}
-	return "a peak at " + prose.Counted(r.Clients(), "client")
+	return "a peak at " + prose.Counted(runset.Clients(r), "client")
 }
 
 // loadChanges names the configurations whose peak has changed, and says what that means for the tests. It names at most

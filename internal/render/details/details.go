@@ -63,7 +63,7 @@ func (t runTables) summary() string {
 		}
 		cells := t.QualifiedLabel(r)
 		if peaks {
-			cells = append(cells, r.Clients())
+			cells = append(cells, runset.Clients(r))
 		}
 		cells = append(cells, prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
 			prose.OrDash(r.Committed, units.Time(r.Latency.P50NS)), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS)),

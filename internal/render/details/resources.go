@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
@@ -66,7 +67,7 @@ func (t runTables) cpuUse() string {
 	g := t.Table("resource", "busy", "operations", "control", "messages", "replication")
 	g.Names++
 	for _, r := range t.Simulated() {
-		if s := r.Resources.BusiestCPU(); s != nil {
+		if s := runset.BusiestCPU(r); s != nil {
 			g.Add(append(t.Label(r), s.Name, units.Share(s.Utilisation), units.Share(s.Use.Operations), units.Share(s.Use.ConcurrencyControl),
 				units.Share(s.Use.Messages), units.Share(s.Use.Replication))...)
 		}

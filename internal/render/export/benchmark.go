@@ -44,7 +44,7 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 			b.WriteString(" " + prose.Exact(f.Value(r, metric.All)) + " " + f.unit)
 		}
 		if r.Peak != nil {
-			b.WriteString(" " + r.Clients() + " clients")
+			b.WriteString(" " + runset.Clients(r) + " clients")
 		}
 		b.WriteString("\n")
 	}

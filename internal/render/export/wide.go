@@ -125,7 +125,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result) error {
 		for _, name := range wideSettings {
 			row = append(row, r.ExactSetting(name))
 		}
-		row[slices.Index(wideSettings, "clients")] = r.Clients()
+		row[slices.Index(wideSettings, "clients")] = runset.Clients(r)
 		for _, name := range wideMetrics {
 			row = append(row, wideCell(r, name))
 		}

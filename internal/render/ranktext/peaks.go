@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -32,7 +33,8 @@ func peakCaveat(v *rank.Variant) string {
 		return ""
 	}
 	clients := units.Quantity(uint64(p.Clients), "client", "clients")
-	switch missed := v.Missed(p.Condition()); {
+	condition, _ := peakload.ParseCondition(p.SubjectTo) // nil if it names a metric that this build lacks
+	switch missed := v.Missed(condition); {
 	case p.Shape == result.PeakRising:
 		return "has no peak: its throughput still rises at " + clients + ", where the search ends"
 	case p.Shape == result.PeakNone && p.SubjectTo != "":

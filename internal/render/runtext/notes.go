@@ -30,7 +30,7 @@ func namesProtocol(n result.Note) bool {
 func (w *Writer) notesOf(r *result.Result) []result.Note {
 	notes := r.TypedNotes()
 	for i, n := range notes {
-		notes[i].Text = w.Wording.Render(n.Message(*r.Messages()))
+		notes[i].Text = w.Wording.Render(note.Message(n, *r.Messages()))
 	}
 	return notes
 }

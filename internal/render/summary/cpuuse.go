@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
@@ -15,14 +16,14 @@ import (
 func (s *screen) saturatedCPU() string {
 	var fastest *result.Result
 	for _, r := range s.Results {
-		if slices.ContainsFunc(r.NoteDetails, namesSaturatedCPU) && r.Resources.BusiestCPU() != nil && (fastest == nil || r.Throughput > fastest.Throughput) {
+		if slices.ContainsFunc(r.NoteDetails, namesSaturatedCPU) && runset.BusiestCPU(r) != nil && (fastest == nil || r.Throughput > fastest.Throughput) {
 			fastest = r
 		}
 	}
 	if fastest == nil {
 		return ""
 	}
-	station := fastest.Resources.BusiestCPU()
+	station := runset.BusiestCPU(fastest)
 	part := func(name string, share float64) string { return prose.Unbroken(name + " " + units.Share(share)) }
 	return fmt.Sprintf("Load on %s under %s: %s, %s, %s, %s", station.Name, s.runs.Name(fastest),
 		part("operations", station.Use.Operations), part("concurrency control", station.Use.ConcurrencyControl),

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
@@ -19,7 +20,7 @@ var clientsColumn = contextColumn{[2]string{"", "clients"}, 7, func(v *rank.Vari
 	if p := v.Runs[0].Peak; p != nil {
 		return units.Count(uint64(p.Clients))
 	}
-	return v.Runs[0].Clients()
+	return runset.Clients(v.Runs[0])
 }}
 
 var limitColumn = remarkColumn{[2]string{"", "limited by"}, func(v *rank.Variant, _ layout.Styler) string {

@@ -33,9 +33,6 @@ func (w *Work) CPU() time.Duration {
 	return w.UsefulCPU + w.WastedCPU + w.RolledBackCPU + w.LostCPU + w.SharedCPU + w.PendingCPU + w.MessageCPU + w.ReplicationCPU + w.ApplyCPU
 }
 
-// AllMessageCPU is the time spent on sending and receiving, for transactions and for replication.
-func (w *Work) AllMessageCPU() time.Duration { return w.MessageCPU + w.ReplicationCPU }
-
 func (w *Work) addMessage(t Traffic, d time.Duration) {
 	if t == Replication {
 		w.ReplicationCPU += d

@@ -7,6 +7,7 @@ import (
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/deterministic/internal/stages"
 	"interleave/txnproto/wire"
 )
 
@@ -103,7 +104,7 @@ func (*logged) Name() string { return "logged batch" }
 // AddToBatch sends an entry on its way to the log of this shard's region. The entries of one shard keep their order.
 func (l *homeLog) AddToBatch(e Entry) {
 	ready := l.s.Host.Now()
-	if turn := SequencerStage.Process(l.s.Host, 0); turn.Work > 0 {
+	if turn := stages.Sequencer.Process(l.s.Host, 0); turn.Work > 0 {
 		e.Waits[wire.PartCPUService] += turn.Work
 		e.Waits[wire.PartCPUQueue] += turn.Done.Sub(ready) - turn.Work
 		ready = turn.Done

@@ -7,6 +7,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/commit/twophase"
+	"interleave/txnproto/deterministic/internal/stages"
 )
 
 // Declare completes a protocol that has home regions, and runs only under --full-replication. It adds the parameters
@@ -16,7 +17,7 @@ func Declare(p txnproto.Protocol) *txnproto.Protocol {
 	p.Sequenced, p.DropReadOnly, p.Reads = true, true, txnproto.ReadsLocked
 	p.Defaults = map[string]string{"logic": "node", "full-replication": "async"}
 	p.Avoids = map[txnproto.Cost]string{txnproto.CostCommitCPU: "needs no commit request or decision for a stored procedure"}
-	p.Stages = slices.Concat([]txnproto.Stage{SequencerStage, SchedulerStage}, p.Stages)
+	p.Stages = slices.Concat([]txnproto.Stage{stages.Sequencer, stages.Scheduler}, p.Stages)
 	p.System = &commit.System{Commit: twophase.Protocol} // it runs only on a cluster; no shard ever votes
 	p.Params = slices.Concat([]txnproto.Param{
 		Interval("epoch", "5ms", "interval over which a shard batches transactions for its region's log"),

@@ -7,6 +7,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/deterministic/internal/locktable"
+	"interleave/txnproto/deterministic/internal/stages"
 )
 
 // scheduler requests locks in the order of each home's log. Each home has its own lock table, because a range lock
@@ -58,7 +59,7 @@ func (c *scheduler) schedule(l *logged) {
 		t.txn, t.part = e.Txn, e.partOf(s.Partition)
 		claims := c.claimsOfHome(t.part, l.home)
 		locks.Acquire(t.ref, claims)
-		t.turn = SchedulerStage.Process(s.Host, len(claims))
+		t.turn = stages.Scheduler.Process(s.Host, len(claims))
 		t.entries++
 		last := t.entries == len(t.part.homes)
 		if s.design.Requested != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 )
 
@@ -105,7 +106,7 @@ func (t *Table) Describe(b *strings.Builder, n *txnproto.Names, id func(Ref) txn
 	if t.mode == WholeShard {
 		keys = &txnproto.Names{Txns: n.Txn, Keys: func(txnproto.Key) string { return "shard" }}
 	}
-	b.WriteString(keys.LockTable(t.queued(id)))
+	b.WriteString(lockstate.Format(keys, t.queued(id)))
 	last := Ref(0)
 	for _, r := range t.ranges {
 		if r.owner != last {

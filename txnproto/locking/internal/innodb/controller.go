@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/deadlock"
 	"interleave/txnproto/locking/internal/lockmgr"
@@ -193,7 +194,7 @@ func (c *Controller) HoldsLocks() bool {
 }
 
 // Describe implements txnproto.Describer.
-func (c *Controller) Describe(n *txnproto.Names) string { return n.LockTable(c.table.locks()) }
+func (c *Controller) Describe(n *txnproto.Names) string { return lockstate.Format(n, c.table.locks()) }
 
 // Inspect implements txnproto.Inspector.
 func (c *Controller) Inspect(s *txnproto.State) { s.Locks = append(s.Locks, c.table.locks()...) }

@@ -257,7 +257,7 @@ func (tab *lockTable) locks() (locks []txnproto.LockState) {
 	for _, q := range queues {
 		var waiting []txnproto.LockState
 		for _, l := range q {
-			if entry := l.modes().State(l.key, l.txn.id, l.waiting); l.waiting {
+			if entry := lockmgr.StateOf(l.modes(), l.key, l.txn.id, l.waiting); l.waiting {
 				waiting = append(waiting, entry)
 			} else if l.extent != insertIntention {
 				locks = append(locks, entry)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 )
 
@@ -29,20 +30,20 @@ func (tab *Table) Locks() (locks []txnproto.LockState) {
 	slices.SortFunc(entries, func(a, b *Entry) int { return cmp.Compare(a.Key, b.Key) })
 	for _, e := range entries {
 		for r := range e.Holders() {
-			locks = append(locks, r.Held.State(e.Key, r.Txn.ID, false))
+			locks = append(locks, StateOf(r.Held, e.Key, r.Txn.ID, false))
 		}
 		for r := range e.Waiters() {
-			locks = append(locks, r.Want.State(e.Key, r.Txn.ID, true))
+			locks = append(locks, StateOf(r.Want, e.Key, r.Txn.ID, true))
 		}
 	}
 	return locks
 }
 
 // Describe formats the table, one line per key.
-func (tab *Table) Describe(n *txnproto.Names) string { return n.LockTable(tab.Locks()) }
+func (tab *Table) Describe(n *txnproto.Names) string { return lockstate.Format(n, tab.Locks()) }
 
-// State returns l as an entry of the lock on k.
-func (l Lock) State(k txnproto.Key, txn txnproto.TxnID, waiting bool) txnproto.LockState {
+// StateOf returns l as an entry of the lock on k.
+func StateOf(l Lock, k txnproto.Key, txn txnproto.TxnID, waiting bool) txnproto.LockState {
 	s := txnproto.LockState{Scope: txnproto.ScopeRow, Key: k, Txn: txn, Waiting: waiting}
 	switch k {
 	case Supremum:

@@ -1,0 +1,25 @@
+package runset
+
+import (
+	"strconv"
+
+	"interleave/reports/result"
+)
+
+// Clients returns a run's number of clients as text. Unlike r.Setting("clients"), it is a number for a run at its peak too.
+func Clients(r *result.Result) string {
+	if r.Peak != nil {
+		return strconv.Itoa(r.Peak.Clients)
+	}
+	return r.Setting("clients")
+}
+
+// BusiestCPU returns the station with the highest utilization among those that have a Use, or nil.
+func BusiestCPU(r *result.Result) (busiest *result.Station) {
+	for i := range r.Resources.Stations {
+		if s := &r.Resources.Stations[i]; s.Use != nil && (busiest == nil || s.Utilisation > busiest.Utilisation) {
+			busiest = s
+		}
+	}
+	return busiest
+}
