@@ -20,6 +20,8 @@ const (
 	contended  = "--distribution zipfian --theta 0.9 --logic node --replication quorum --warmup 200ms --requests 4000"
 	longReads  = "--classes reader:1:ops=100,read=1;writer:9:ops=4,rmw=1 --keys 2000 --distribution uniform --warmup 200ms" + quorum
 	starvation = "--spec starvation --retry fixed --warmup 30ms --duration 100ms"
+	guideKeys  = "--replication quorum --distribution zipfian --theta 0.9 --warmup 1s --requests 5000"
+	paperGuide = guideKeys + " --ops 4 --cpus 1 --clients 40 --workload-param txn-shards=2"
 	oneServer  = "--protocol 2pl --replication none --shards 1 --nodes 1 --replicas 1 --warmup 0s --distribution uniform --requests 500"
 )
 
@@ -29,7 +31,7 @@ var (
 )
 
 // explanations are the reasons that the manual, the studies and the labs give for rankings.
-var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained}
+var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained, guidesExplained}
 
 var systemsExplained = section{
 	title: "Systems across regions",
@@ -210,5 +212,26 @@ var settingsExplained = section{
 			"the log costs nothing (`--replication none --fsync 0s`)", throughput,
 			rivals("--protocol tidb --distribution uniform --clients 1 --classes all:1:ops=2,rmw=1,op-think=1ms --workload-param txn-shards=2 --requests 500",
 				"--param async-commit=true", "--param async-commit=false", "--replication quorum", "--replication none --fsync 0s")),
+	},
+}
+
+var guidesExplained = section{
+	title: "Guides",
+	intro: "These rows use the settings of [An experiment for a paper](../guides/paper.md) and " +
+		"[A course project](../guides/course-project.md), at theta 0.9.",
+	claims: []claim{
+		refuted(explanation("`mvto` beats `2pl-woundwait` because it reads old versions",
+			"single-version `to` replaces `mvto`", throughput,
+			lines(paperGuide, "--protocol mvto", "--protocol 2pl-woundwait", "--protocol to", "--protocol 2pl-woundwait")),
+			"These transactions are short, and `to` does as well without old versions. The next row has the cause."),
+		explanation("`mvto` beats `2pl-woundwait` because reads take shared locks under `2pl-woundwait`",
+			"there are no plain reads (`--rmw 1`)", throughput,
+			rivals(paperGuide, "--protocol mvto", "--protocol 2pl-woundwait", "", "--rmw 1")),
+		explanation("Under `2pl`, a backoff of 100 ms beats one of 1 ms because it shortens the lock queues",
+			"the queues are short anyway (`--mpl 8`)", throughput,
+			rivals(guideKeys+" --protocol 2pl", "--backoff 100ms", "--backoff 1ms", "", "--mpl 8")),
+		explanation("Under `occ`, a backoff of 1 ms beats one of 100 ms because the long one leaves clients idle",
+			"another client takes each free slot (`--clients 96 --mpl 8`)", throughput,
+			rivals(guideKeys+" --protocol occ", "--backoff 1ms", "--backoff 100ms", "", "--clients 96 --mpl 8")),
 	},
 }
