@@ -90,5 +90,5 @@ import "embed"
 //go:embed txnproto/waitlist/*[^e]st.go
 //go:embed txnproto/wire/*[^t].go
 //go:embed workloads/*/*[^t].go workloads/*/*[^s]t.go
-//go:embed workloads/*[^t].go
+//go:embed workloads/*[^t].go workloads/*[^s]t.go
 var source embed.FS
