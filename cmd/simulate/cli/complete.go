@@ -20,6 +20,8 @@ func addCompletionCommand(root *cobra.Command) {
 	root.InitDefaultCompletionCmd()
 	if c, _, err := root.Find([]string{"completion"}); err == nil {
 		c.Short = "Print a shell completion script"
+		c.Long = "Print a completion script for bash, fish, powershell or zsh. The help of each\nshell says how to install its script."
+		c.Example = "  source <(simulate completion bash)\n  simulate completion zsh --help"
 		c.Args = cobra.ArbitraryArgs
 		c.RunE = func(c *cobra.Command, args []string) error {
 			if len(args) > 0 {
@@ -29,6 +31,8 @@ func addCompletionCommand(root *cobra.Command) {
 		}
 		for _, shell := range c.Commands() {
 			shell.Args = noArgs
+			// Some lines of Cobra's texts are wider than the help.
+			shell.Long = strings.NewReplacer("\n\t", "\n  ", "#### ", "", "you can install it via your OS's", "install it with your").Replace(shell.Long)
 		}
 	}
 }

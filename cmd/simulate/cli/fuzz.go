@@ -59,11 +59,11 @@ while commits are in flight.`,
 	countVar(c, &cmd.runs, "runs", 1, math.MaxInt32, "number of cases, in all parts together; unlimited if only --minutes is given")
 	c.Flags().Var(minutesFlag(&cmd.minutes), "minutes", "start no case after this much wall-clock time")
 	c.Flags().Var(seedFlag(&cmd.seed), "seed", "random seed that the cases are drawn from")
-	c.Flags().StringSliceVar(&cmd.protocols, "protocol", nil, "protocols to test (default: all)")
+	c.Flags().StringSliceVar(&cmd.protocols, "protocol", nil, "`protocols` to test (default: all)")
 	for _, part := range parts.All {
-		c.Flags().StringSlice(part, nil, "values of this setting of simulate run to test (default: drawn at random)")
+		c.Flags().StringSlice(part, nil, "`values` of the setting "+part+" to test (default: drawn at random)")
 	}
-	c.Flags().StringSliceVar(&cmd.faultKinds, "fault-kinds", nil, "kinds of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
+	c.Flags().StringSliceVar(&cmd.faultKinds, "fault-kinds", nil, "`kinds` of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
 	c.Flags().Var(&cmd.part, "part", "execute one part of the cases, such as 2/4 for the second of four, or auto as in simulate run")
 	jobsVar(c, &cmd.jobs, "cases")
 	c.Flags().BoolVar(&cmd.keepGoing, "keep-going", false, "list all failures, grouped by message, instead of shrinking the first")

@@ -60,11 +60,15 @@ func configureHelp(root *cobra.Command) {
 // it would add every flag of run.
 func writeOverview(w io.Writer, root *cobra.Command) {
 	fmt.Fprint(w, rootIntro)
+	width := 0
+	for _, name := range commandNames(root) {
+		width = max(width, len(name))
+	}
 	for _, g := range root.Groups() {
 		fmt.Fprintf(w, "\n%s\n", g.Title)
 		for _, c := range root.Commands() {
 			if c.GroupID == g.ID && c.IsAvailableCommand() {
-				describe(w, "  %-10s  ", c.Name(), c.Short)
+				describe(w, "  %s  ", fmt.Sprintf("%-*s", width, c.Name()), c.Short)
 			}
 		}
 	}

@@ -61,7 +61,7 @@ func prepareForManual(c *cobra.Command) {
 	c.InitDefaultHelpFlag()
 	c.Flags().VisitAll(func(f *pflag.Flag) {
 		f.Hidden = f.Hidden || f.Name == "help"
-		if f.Name == "jobs" {
+		if f.Name == "jobs" || f.Name == "parallel" {
 			f.DefValue = "the number of CPUs"
 		}
 	})

@@ -61,7 +61,7 @@ type output struct {
 // define adds the flags to c.
 func (o *output) define(c *cobra.Command) {
 	o.format = formatAnswer
-	choiceVar(c, &o.format, "format", formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
+	choiceVar(c, &o.format, "format", formats, "output `format`: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
 	c.Flags().BoolVar(&o.details, "details", false, "show all metrics (same as --format table)")
 	o.metrics.define(c)
 	o.files.define(c)

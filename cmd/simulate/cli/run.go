@@ -40,6 +40,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run",
 		Short: "Simulate a workload and compare protocols (default command)",
+		Long:  runIntro,
 		Args:  noArgs,
 		RunE:  cmd.run,
 	}
@@ -48,15 +49,15 @@ func newRunCommand(env *environment) *cobra.Command {
 	cmd.output.define(c)
 	jobsVar(c, &cmd.jobs, "runs")
 	c.Flags().Var(&cmd.follow, "follow", "trace one request through its attempts: a request number, or worst")
-	outputVar(c, &cmd.svg, "svg", svgOutput, "write a timeline of the clients, or of the --follow request, to this SVG file")
-	outputVar(c, &cmd.trace, "trace", traceOutput, "write an event trace to this file in Chrome trace format, for viewing in Perfetto")
+	outputVar(c, &cmd.svg, "svg", svgOutput, "write a timeline of the clients, or of the --follow request, to this SVG `file`")
+	outputVar(c, &cmd.trace, "trace", traceOutput, "write an event trace to this `file` in Chrome trace format, for viewing in Perfetto")
 	c.Flags().BoolVar(&cmd.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
-	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, CSV data, PDF figures and an HTML report in this directory; repeating or extending the command executes only the missing runs")
+	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, CSV data, PDF figures and an HTML report in this `directory`; repeating or extending the command executes only the missing runs")
 	c.Flags().Var(&cmd.until, "until", "find the highest load before a condition such as 'p99 > 50ms' is met; varies the number of clients, or the arrival rate in an open loop")
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")
 	cmd.part.define(c, "sweep or search")
 	c.Flags().BoolVar(&cmd.printSpec, "print-spec", false, "print the settings as a spec file instead of running")
-	c.Flags().StringVar(&cmd.printLink, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base URL given as --print-link=URL")
+	c.Flags().StringVar(&cmd.printLink, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base `URL` given as --print-link=URL")
 	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + defaultWebAddress + "/"
 	return c
 }

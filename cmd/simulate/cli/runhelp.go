@@ -82,6 +82,15 @@ var commonFlags = []struct {
 	}},
 }
 
+// withDefault appends a flag's default to its help. It omits a default that says nothing: an empty one, that of a
+// switch that is off, and the value "default", whose meaning the help has to explain.
+func withDefault(help, value string) string {
+	if slices.Contains([]string{"", "false", "default"}, value) {
+		return help
+	}
+	return help + " (default " + value + ")"
+}
+
 // printRunHelp prints the short help for -h, and the full help for --help and the help command.
 func printRunHelp(c *cobra.Command, args []string) {
 	if slices.Contains(args, "-h") && !slices.Contains(args, "--help") {
@@ -99,8 +108,8 @@ func printShortRunHelp(c *cobra.Command) {
 		fmt.Fprintf(w, "\n%s:\n", group.heading)
 		for _, flag := range group.flags {
 			name, help := flag[0], flag[1]
-			if f := c.Flags().Lookup(name); isSetting(f) && f.DefValue != "" {
-				help += " (default " + f.DefValue + ")"
+			if f := c.Flags().Lookup(name); isSetting(f) {
+				help = withDefault(help, f.DefValue)
 			}
 			describe(w, "  --%-13s ", name, help)
 		}
@@ -111,18 +120,14 @@ func printShortRunHelp(c *cobra.Command) {
 // printFullRunHelp lists every flag of run under its heading, with its default.
 func printFullRunHelp(c *cobra.Command) {
 	w := c.OutOrStdout()
-	fmt.Fprint(w, runIntro)
+	fmt.Fprint(w, c.Long)
 	group := ""
 	for _, f := range spec.Fields() {
 		if f.Group != group {
 			group = f.Group
 			fmt.Fprintf(w, "\n%s:\n", group)
 		}
-		help := f.Help
-		if f.Default != "" {
-			help += " (default " + f.Default + ")"
-		}
-		describe(w, "  --%-22s ", names.Shown(f.Name), help)
+		describe(w, "  --%-22s ", names.Shown(f.Name), withDefault(f.Help, f.Default))
 	}
 	fmt.Fprint(w, "\nInput, execution and output:\n")
 	c.Flags().VisitAll(func(f *pflag.Flag) {
@@ -130,10 +135,7 @@ func printFullRunHelp(c *cobra.Command) {
 			return
 		}
 		_, help := pflag.UnquoteUsage(f)
-		if f.DefValue != "" && f.DefValue != "false" {
-			help += " (default " + f.DefValue + ")"
-		}
-		describe(w, "  --%-22s ", f.Name, help)
+		describe(w, "  --%-22s ", f.Name, withDefault(help, f.DefValue))
 	})
 	fmt.Fprint(w, runFooter)
 }

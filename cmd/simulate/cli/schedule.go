@@ -84,6 +84,7 @@ func newScheduleCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "schedule SCHEDULE",
 		Short: "Classify a textbook schedule and run it under each protocol",
+		Long:  scheduleHelp,
 		RunE:  cmd.run,
 	}
 	c.SetHelpFunc(printScheduleHelp)
@@ -102,7 +103,7 @@ func newScheduleCommand(env *environment) *cobra.Command {
 
 // printScheduleHelp puts the examples before the flags.
 func printScheduleHelp(c *cobra.Command, _ []string) {
-	fmt.Fprintf(c.OutOrStdout(), "%s.\n\n%s\nFlags:\n%s", c.Short, scheduleHelp, c.LocalFlags().FlagUsagesWrapped(helpWidth))
+	fmt.Fprintf(c.OutOrStdout(), "%s.\n\n%s\nFlags:\n%s", c.Short, c.Long, c.LocalFlags().FlagUsagesWrapped(helpWidth))
 }
 
 func (cmd *scheduleCommand) run(_ *cobra.Command, args []string) error {

@@ -137,8 +137,8 @@ type searchCommand struct {
 func (cmd *searchCommand) define(c *cobra.Command) {
 	cmd.format = formatAnswer
 	jobsVar(c, &cmd.jobs, "runs")
-	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
-	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, the report and its figures in this directory, for simulate verify; repeating the command executes only the missing runs")
+	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output `format`: answer (summary) or json")
+	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, the report and its figures in this `directory`, for simulate verify; repeating the command executes only the missing runs")
 	cmd.part.define(c, "search")
 }
 
