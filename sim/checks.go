@@ -105,6 +105,15 @@ func (c *finalChecks) failFindings(f audit.Findings) {
 	report(reports.VerdictStaleRead, f.Staleness)
 }
 
+// The checks that package result does not name. The comments of both sets appear in the manual.
+const (
+	stalenessCheck   = "staleness"    // a committed transaction has missed no write that is older than its staleness bound
+	writesCheck      = "writes"       // an installed version has the value that the program wrote or computed
+	exactlyOnceCheck = "exactly-once" // no shard installs an attempt twice, and no committed transaction is executed again
+	atomicityCheck   = "atomicity"    // an attempt installs all of its writes or none, nothing else, and nothing if it was reported as aborted
+	durabilityCheck  = "durability"   // every write of an acknowledged commit is installed, and the final state is the initial one plus the newest installed versions
+)
+
 // skip is the reason why a check was skipped. The zero value means that the check ran.
 type skip struct {
 	reason result.SkipReason
@@ -139,12 +148,12 @@ func (c *finalChecks) list(progressSkipped skip) {
 	add(result.IsolationCheck, unchecked, reports.VerdictIsolation)
 	add(result.ReadsCheck, always, reports.VerdictWrongRead)
 	if c.stalenessChecked {
-		add("staleness", always, reports.VerdictStaleRead)
+		add(stalenessCheck, always, reports.VerdictStaleRead)
 	}
-	add("writes", always, reports.VerdictWrongWrite)
-	add("durability", unsettled, reports.VerdictDurability)
-	add("exactly-once", always, reports.VerdictExactlyOnce)
-	add("atomicity", unsettled, reports.VerdictAtomicity)
+	add(writesCheck, always, reports.VerdictWrongWrite)
+	add(durabilityCheck, unsettled, reports.VerdictDurability)
+	add(exactlyOnceCheck, always, reports.VerdictExactlyOnce)
+	add(atomicityCheck, unsettled, reports.VerdictAtomicity)
 	if c.replicated {
 		add(result.ReplicasCheck, unsettled, reports.VerdictReplicasDiffer)
 	}

@@ -14,23 +14,23 @@ type AbortReason uint8
 // The predefined reasons. NumReasons never changes; RegisterReason returns values above it.
 const (
 	NoReason          AbortReason = iota
-	Deadlock                      // victim of a deadlock
-	WaitDie                       // younger than the holder, under wait-die
-	Wounded                       // wounded by an older transaction
-	NoWait                        // the lock was held, under no-wait
+	Deadlock                      // chosen as the victim of a deadlock
+	WaitDie                       // under wait-die, an older transaction held or awaited the requested lock
+	Wounded                       // under wound-wait, preempted by an older transaction
+	NoWait                        // a lock was held, and the protocol never waits
 	LockTimeout                   // waited longer than the lock timeout
-	TSOrder                       // arrived too late under timestamp ordering
-	Validation                    // failed backward validation: the read set has changed
-	WriteConflict                 // first updater or first committer wins
-	SSIPivot                      // pivot of a dangerous structure
+	TSOrder                       // a transaction with a later timestamp had accessed the row
+	Validation                    // failed backward validation: the read set changed before commit
+	WriteConflict                 // a concurrent transaction updated the row first or, with conflict=first-committer, committed first
+	SSIPivot                      // serializable snapshot isolation found two consecutive anti-dependencies
 	Cascade                       // read from a transaction that aborted
-	LeaderChange                  // its locks or other state were lost in a leader change
-	RPCTimeout                    // a node did not answer
-	CannotLock                    // the row was locked, under NOWAIT
-	Constraint                    // constraint violation
-	Reconnaissance                // the read/write set differs from the predicted one
-	Pending                       // conflicts with a transaction that has validated but is undecided
-	ForwardValidation             // its write set overlaps the read set of an active transaction
+	LeaderChange                  // its locks or other state were lost in a node failure or a leader change
+	RPCTimeout                    // a shard did not reply in time
+	CannotLock                    // a lock was held, and the statement does not wait, as with NOWAIT
+	Constraint                    // violated a constraint
+	Reconnaissance                // the predicted read/write set was stale
+	Pending                       // conflicted with a validated transaction that awaits its commit decision
+	ForwardValidation             // its write set overlapped the read set of an active transaction
 	NumReasons
 )
 

@@ -23,18 +23,16 @@ import (
 // CSV keeps the hyphens. A result file includes the declaration, so report and compare need not
 // link the protocol.
 type Counter struct {
-	Name string `json:"name"` // lower-case letters, digits and hyphens
-	Help string `json:"help"` // a phrase that defines it
-	// Unit is a count by default.
-	Unit CounterUnit `json:"unit,omitempty"`
-	// Combine is the sum over shards by default.
-	Combine Combine `json:"combine,omitempty"`
-	// Better is required for --metric, tune objectives and regression tests.
+	Name    string      `json:"name"`              // the name, of lower-case letters, digits and hyphens
+	Help    string      `json:"help"`              // a phrase that defines it
+	Unit    CounterUnit `json:"unit,omitempty"`    // the unit of the counter, which is a count by default
+	Combine Combine     `json:"combine,omitempty"` // how the values of the shards are aggregated, which is their sum by default
+	// Better is the direction of an improvement. It is required for --metric, tune objectives and regression tests.
 	Better Direction `json:"better,omitempty"`
-	// Gauge marks an instantaneous value, such as a queue length. Any other counter is a total that
-	// grows with the length of the run, so runs are compared by its value per commit.
+	// Gauge is true for an instantaneous value, such as a queue length. Any other counter is a total that grows with
+	// the length of the run, so runs are compared by its value per commit.
 	Gauge bool `json:"gauge,omitempty"`
-	// Diagnostic omits the counter from simulate compare and simulate nightly. It can still rank runs.
+	// Diagnostic is true if simulate compare and simulate nightly omit the counter. It can still rank runs.
 	Diagnostic bool `json:"diagnostic,omitempty"`
 }
 

@@ -210,7 +210,7 @@ func (m *mix) parseClass(text string, base class) error {
 	return nil
 }
 
-// maxClasses bounds the classes of one workload: more make no readable report.
+// maxClasses limits the classes in --classes. More would make no readable report.
 const maxClasses = 32
 
 func (m *mix) add(c class, weight float64) {

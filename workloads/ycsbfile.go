@@ -44,7 +44,7 @@ func (n Note) In(file string) string {
 	return file + ": " + n.Text
 }
 
-// maxYCSBBytes bounds a property file.
+// maxYCSBBytes limits the bytes of a YCSB property file.
 const maxYCSBBytes = 1 << 20
 
 // LoadYCSB reads the property file at path.

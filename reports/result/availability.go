@@ -12,64 +12,63 @@ import (
 type Availability struct {
 	Faults []Fault `json:"faults"` // the faults that started, in order
 
-	UnavailableNS int64    `json:"unavailable_ns"` // total length of Outages
-	Outages       []Outage `json:"outages"`
+	UnavailableNS int64    `json:"unavailable_ns"` // the total length of the outages
+	Outages       []Outage `json:"outages"`        // the periods in which clients waited for a shard that completed no transaction
 	// MinOutageNS is the shortest gap between completed transactions that counts as an outage. If there was no
 	// outage, it is an upper bound on every gap since the first fault.
 	MinOutageNS int64 `json:"min_outage_ns"`
 
-	// DegradedNS is the time, outside Outages, in which throughput was below 70% of Baseline by more
-	// than the run's noise. It is nil if Baseline is 0, and in results from before version 0.4.0.
+	// DegradedNS is the time, outside outages, in which throughput was below 70% of the baseline by more than the run's
+	// noise. It is set since version 0.4, unless the baseline is 0.
 	DegradedNS *int64 `json:"degraded_ns,omitempty"`
-	// RecoveryNS is the time to recover, and 0 if there was neither an outage nor degraded time. It is
-	// nil if throughput did not recover, or if Baseline is 0.
+	// RecoveryNS is the time to recover, and 0 if there was neither an outage nor degraded time. It is null if
+	// throughput did not recover, or if the baseline is 0.
 	RecoveryNS *int64 `json:"recovery_ns"`
-	// Baseline is the completed transactions per second before the first fault. It is 0 if that
-	// period is too short to determine DegradedNS and RecoveryNS.
+	// Baseline is the number of completed transactions per second before the first fault. It is 0 if that period is too
+	// short to determine the degraded time and the time to recover.
 	Baseline    float64      `json:"baseline_throughput"`
-	LastingLoss *LastingLoss `json:"lasting_loss,omitempty"`
+	LastingLoss *LastingLoss `json:"lasting_loss,omitempty"` // set if throughput stayed low after the faults, for a known cause
 
-	Failovers []Failover `json:"failovers"`
-	// Transfers are the leader changes that returned a shard to a preferred zone.
-	Transfers []Failover `json:"leader_transfers,omitempty"`
+	Failovers []Failover `json:"failovers"`                  // the leader changes
+	Transfers []Failover `json:"leader_transfers,omitempty"` // the leader changes that returned a shard to a zone of --leaders
 	// ElectionTimeoutNS is the election timeout setting in effect. Each actual timeout is drawn at random between
 	// this value and twice this value.
 	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
 
-	// ThroughputLost is 1 - (throughput / throughput of the same run without faults). Because it depends on
-	// another run, it is nil until WithLosses sets it for output.
+	// ThroughputLost is 1 - (throughput / throughput of the same run without faults), which can be negative. It is set
+	// only in the output of a comparison that has both runs.
 	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
 	faultFree      float64  // the throughput of the same run without faults
 }
 
 // Fault is one fault that was injected.
 type Fault struct {
-	Name    string `json:"name"`    // kind and target, as in the plan
-	Targets string `json:"targets"` // the affected nodes, with roles such as leader0 resolved
-	FromNS  int64  `json:"from_ns"`
-	ToNS    int64  `json:"to_ns"` // when it healed, or the end of the window
+	Name    string `json:"name"`    // its kind and target, as in the plan
+	Targets string `json:"targets"` // the affected nodes or clients, with roles such as leader0 resolved
+	FromNS  int64  `json:"from_ns"` // when it started
+	ToNS    int64  `json:"to_ns"`   // when it healed, or the end of the window
 }
 
 // Outage is a period in which clients waited for a shard that completed no transaction.
 type Outage struct {
-	FromNS int64 `json:"from_ns"`
-	ToNS   int64 `json:"to_ns"`
+	FromNS int64 `json:"from_ns"` // when the outage began
+	ToNS   int64 `json:"to_ns"`   // when it ended
 }
 
 // LastingLoss is a loss of throughput that outlasted the faults, and whose cause is known.
 type LastingLoss struct {
-	Before float64 `json:"throughput_before"` // before the first fault
-	After  float64 `json:"throughput_after"`  // after the last fault, failover and outage
-	Cause  string  `json:"cause"`
+	Before float64 `json:"throughput_before"` // the throughput before the first fault
+	After  float64 `json:"throughput_after"`  // the throughput after the last fault, failover and outage
+	Cause  string  `json:"cause"`             // why it stayed low
 }
 
 // Failover is one leader change.
 type Failover struct {
-	Shard      string `json:"shard"`
-	From       string `json:"from"` // the old leader
-	To         string `json:"to"`
-	ElectedNS  int64  `json:"elected_ns"`
-	DurationNS int64  `json:"duration_ns"` // since the old leader stopped committing
+	Shard      string `json:"shard"`       // the shard, or the elected service
+	From       string `json:"from"`        // the old leader
+	To         string `json:"to"`          // the new leader, which can be the same machine
+	ElectedNS  int64  `json:"elected_ns"`  // when the new leader took over
+	DurationNS int64  `json:"duration_ns"` // the failover time, since the old leader stopped committing
 }
 
 // SetAvailability stores a in r. If a fault was injected, the run is not expected to reach a steady state.

@@ -9,14 +9,13 @@ import (
 // Confidence holds 95% confidence intervals by the method of batch means. The window is divided into
 // batches of equal length, and the intervals are corrected for the autocorrelation of their means.
 type Confidence struct {
-	Batches    int      `json:"batches"`  // 0 if too few requests completed for a confidence interval
-	BatchNS    int64    `json:"batch_ns"` // the length of a batch
-	Throughput Interval `json:"throughput"`
-	LatencyNS  Interval `json:"latency_ns"` // mean latency
-	AbortRatio Interval `json:"abort_ratio"`
-	// P99NS and Starved are nil in results before version 0.3.
-	P99NS   *Interval `json:"latency_p99_ns,omitempty"`
-	Starved *Interval `json:"starved,omitempty"`
+	Batches    int       `json:"batches"`                  // the number of batches; 0 if too few requests completed
+	BatchNS    int64     `json:"batch_ns"`                 // the length of a batch
+	Throughput Interval  `json:"throughput"`               // the interval of throughput
+	LatencyNS  Interval  `json:"latency_ns"`               // the interval of the mean latency
+	AbortRatio Interval  `json:"abort_ratio"`              // the interval of the abort rate
+	P99NS      *Interval `json:"latency_p99_ns,omitempty"` // the interval of the p99 latency; since version 0.3
+	Starved    *Interval `json:"starved,omitempty"`        // the interval of the starved share; since version 0.3
 }
 
 // Withdraw marks every half-width as unknown, and keeps the means.
@@ -56,8 +55,8 @@ type Interval struct {
 func (i Interval) Known() bool { return i.Half != stats.NoInterval }
 
 type intervalJSON struct {
-	Mean float64  `json:"mean"`
-	Half *float64 `json:"half_width"`
+	Mean float64  `json:"mean"`       // the estimate
+	Half *float64 `json:"half_width"` // the half-width of the interval; null if it cannot be estimated
 }
 
 // MarshalJSON writes null for an unknown half-width.

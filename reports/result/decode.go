@@ -16,9 +16,9 @@ var ErrNewerFormat = errors.New("unsupported result format")
 // Limits of a result file. A typical run has 12 kB and 500 values; the largest runs are those that include their
 // SQL text.
 const (
-	maxFileRuns  = 100_000
-	maxRunBytes  = 32 << 20
-	maxRunValues = 500_000
+	maxFileRuns  = 100_000  // runs in a result file
+	maxRunBytes  = 32 << 20 // bytes of one run in a result file or in --out
+	maxRunValues = 500_000  // JSON values of one run in a result file or in --out
 )
 
 // ReadJSON reads a result file in this or an older version of the format. It accepts UTF-8 and UTF-16

@@ -7,54 +7,53 @@ const FormatVersion = 1
 
 // File is the content of a result file. The fields that may differ between builds come first.
 type File struct {
-	Version    int         `json:"version"`        // the FormatVersion of the writer
-	Commit     string      `json:"commit"`         // the source revision of the writer, or "" if it is unknown
-	Part       *Part       `json:"part,omitempty"` // set if the file has only the runs of one --part
+	Version int `json:"version"` // the version of the format, which is 1; a reader refuses a newer one
+	// Commit is the source revision of the program that wrote the file. It is empty if it is unknown, as under go run.
+	Commit string `json:"commit"`
+	Part   *Part  `json:"part,omitempty"` // the part that the file covers, if it has only the runs of one --part
+	// OverSeeds has the means over seeds, with an entry for each set of runs that differ only in their seed.
 	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
-	Crossovers []Crossover `json:"crossovers,omitempty"`
-	Runs       []*Result   `json:"runs"`
+	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
+	Runs       []*Result   `json:"runs"`                 // one result for each run
 }
 
 // Part identifies one of the parts into which --part divides a sweep.
 type Part struct {
-	Index int `json:"index"` // from 1
-	Count int `json:"count"`
+	Index int `json:"index"` // the number of this part, from 1
+	Count int `json:"count"` // the number of parts
 }
 
 // SeedMeans has the means of a group of runs that differ only in their seeds.
 type SeedMeans struct {
-	Protocol string `json:"protocol"`
-	// Settings has the group's values of the settings that vary in the comparison.
-	Settings map[string]string `json:"settings,omitempty"`
-	Seeds    []string          `json:"seeds"`
-	// Base is the protocol from which each SeedFigure.Difference is measured: the first protocol that ran with
-	// these settings.
+	Protocol string            `json:"protocol"`           // the protocol of the runs
+	Settings map[string]string `json:"settings,omitempty"` // the runs' values of the settings that vary in the comparison
+	Seeds    []string          `json:"seeds"`              // the seeds of the runs
+	// Base is the baseline from which each difference is measured: the first protocol that ran with these settings.
 	Base string `json:"difference_from,omitempty"`
-	// BaseParts has the base protocol's values of the settings commit, write-path and read-path, if these vary.
+	// BaseParts is the baseline's values of the settings commit, write-path and read-path, if these vary.
 	BaseParts map[string]string `json:"difference_from_parts,omitempty"`
-	Figures   []SeedFigure      `json:"figures"`
+	Figures   []SeedFigure      `json:"figures"` // one entry for each class and metric
 }
 
 // SeedFigure is the mean of one metric over the seeds, with its 95% confidence interval by Student's t.
 type SeedFigure struct {
-	Class  string   `json:"class"`
-	Metric string   `json:"metric"`
-	Mean   Interval `json:"value"`
-	// Difference is the mean difference from the base. It is paired by seed, because a seed gives every
-	// protocol the same transactions.
+	Class  string   `json:"class"`  // a transaction class, or "all"
+	Metric string   `json:"metric"` // the name of the metric, as in CSV
+	Mean   Interval `json:"value"`  // the mean over the seeds, with its 95% confidence interval
+	// Difference is the mean difference from the baseline. It is paired by seed, because a seed gives every protocol
+	// the same transactions.
 	Difference *Interval `json:"difference,omitempty"`
 }
 
 // Crossover is a reversal of the order of two protocols along a numeric setting. Overtaken has a
 // statistically significant lead at the value From, and Protocol has one at the higher value To.
 type Crossover struct {
-	Protocol  string `json:"protocol"`
-	Overtaken string `json:"overtaken"`
-	Class     string `json:"class"`
-	Metric    string `json:"metric"`
-	Setting   string `json:"setting"`
-	From      string `json:"from"`
-	To        string `json:"to"`
-	// Settings has the values of the other swept settings.
-	Settings map[string]string `json:"settings,omitempty"`
+	Protocol  string            `json:"protocol"`           // the protocol that leads at the higher value
+	Overtaken string            `json:"overtaken"`          // the protocol that leads at the lower value
+	Class     string            `json:"class"`              // a transaction class, or "all"
+	Metric    string            `json:"metric"`             // the name of the metric, as in CSV
+	Setting   string            `json:"setting"`            // the swept setting
+	From      string            `json:"from"`               // the lower of the two values that bracket the crossover
+	To        string            `json:"to"`                 // the higher of these values
+	Settings  map[string]string `json:"settings,omitempty"` // the values of the other swept settings
 }

@@ -7,11 +7,11 @@ import (
 
 // Law is a consistency check: a relation that must hold between the measurements of every run.
 type Law struct {
-	Name      string  `json:"name"`
-	Expected  float64 `json:"expected"`
-	Measured  float64 `json:"measured"`
+	Name      string  `json:"name"`      // the relation that must hold
+	Expected  float64 `json:"expected"`  // the value of one side of the relation
+	Measured  float64 `json:"measured"`  // the value of the other side
 	Tolerance float64 `json:"tolerance"` // the largest error that requests crossing the window's edges can explain
-	OK        bool    `json:"ok"`
+	OK        bool    `json:"ok"`        // whether the two sides differ by no more than the tolerance
 }
 
 // NewLaw returns a consistency check with its outcome.

@@ -39,10 +39,10 @@ var (
 
 	ThroughputLostMetric = define("throughput_lost", metric.Share, lower, "share of throughput lost against the same run under --fault none",
 		ofFaults(func(a *Availability) *float64 { return a.ThroughputLost }))
-	UnavailableMetric = define("unavailable_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return &a.UnavailableNS })).titled("unavailable time")
-	FailoverMetric    = define("failover_max_ns", metric.Time, lower, "", ofFaults((*Availability).longestFailover).simulatedOnly()).titled("longest failover").aliased("failover")
-	RecoveryMetric    = define("recovery_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return a.RecoveryNS }).simulatedOnly()).titled("time to recover")
-	DegradedMetric    = define("degraded_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return a.DegradedNS })).titled("degraded time")
+	UnavailableMetric = define("unavailable_ns", metric.Time, lower, "total length of the outages", ofFaults(func(a *Availability) *int64 { return &a.UnavailableNS })).titled("unavailable time")
+	FailoverMetric    = define("failover_max_ns", metric.Time, lower, "duration of the longest failover; undefined without one", ofFaults((*Availability).longestFailover).simulatedOnly()).titled("longest failover").aliased("failover")
+	RecoveryMetric    = define("recovery_ns", metric.Time, lower, "longest time from the start of a fault until its outage and degraded time have ended", ofFaults(func(a *Availability) *int64 { return a.RecoveryNS }).simulatedOnly()).titled("time to recover")
+	DegradedMetric    = define("degraded_ns", metric.Time, lower, "time outside outages in which throughput was below 70% of its mean before the first fault", ofFaults(func(a *Availability) *int64 { return a.DegradedNS })).titled("degraded time")
 )
 
 // classMetrics are measured for each transaction class and for all requests.
@@ -67,11 +67,11 @@ var classMetrics = []Definition{
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),
 	defineTotal("starved_other_ns", lower, "remaining time of starved requests", ofStarvation(func(k *Class) int64 { return k.Starvation.OtherNS }).simulatedOnly()),
-	define("starvation_after_ns", metric.Time, neither, "", ofStarvation(func(k *Class) int64 { return k.Starvation.Threshold.AfterNS }).
+	define("starvation_after_ns", metric.Time, neither, "the latency above which a request of the class is starved", ofStarvation(func(k *Class) int64 { return k.Starvation.Threshold.AfterNS }).
 		onlyIf(func(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Threshold != nil })).titled("starvation threshold"),
-	define("attempts_mean", metric.Number, lower, "", ofClass(func(k *Class) float64 { return k.Attempts.Mean })).titled("mean attempts").sampledIf(hasCommits),
-	define("attempts_p99", metric.Count, lower, "", ofClass(func(k *Class) int64 { return k.Attempts.P99 })).titled("p99 attempts").sampledIf(hasCommits),
-	define("attempts_max", metric.Count, lower, "", ofClass(func(k *Class) int64 { return k.Attempts.Max })).titled("max attempts").sampledIf(hasCommits),
+	define("attempts_mean", metric.Number, lower, "mean number of attempts of a committed request", ofClass(func(k *Class) float64 { return k.Attempts.Mean })).titled("mean attempts").sampledIf(hasCommits),
+	define("attempts_p99", metric.Count, lower, "99th percentile of the attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.P99 })).titled("p99 attempts").sampledIf(hasCommits),
+	define("attempts_max", metric.Count, lower, "most attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.Max })).titled("max attempts").sampledIf(hasCommits),
 	defineTotal("aborted_attempts", lower, "number of aborted attempts", ofClass(func(k *Class) uint64 { return k.Aborted })).notInCSV(),
 }
 
@@ -89,7 +89,7 @@ var runMetrics = []Definition{
 	define("wasted_work", metric.Share, lower, "CPU and disk time of aborted attempts, as a share of that of all attempts", ofNodes(func(r *Result) float64 { return r.WastedWork })),
 	define("longest_wait_ns", metric.Time, lower, "longest time a client waited without a commit", ofRun(func(r *Result) int64 { return r.LongestWaitNS })),
 	define("oldest_unfinished_ns", metric.Time, lower, "age of the oldest unfinished request", ofRun(func(r *Result) int64 { return r.OldestNS })).notInCSV(),
-	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),
+	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client, in a closed loop: 1 if all n clients commit equally often, and 1/n if only one commits", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),
 	define("fairness_classes", metric.Share, higher, "Jain's fairness index of commits per class", ofOptional(func(r *Result) *float64 { return r.Fairness.Classes })).titled("class fairness"),
 	define("age_ratio", metric.Number, lower, "p99 latency / p50 latency", ofRun(func(r *Result) float64 { return r.AgeRatio })).sampledIf(hasCommits),
 	defineTotal("operations", neither, "operations processed by concurrency control, counted once per shard; includes blocked prepares and sequencing requests (calvin)",
@@ -101,27 +101,27 @@ var runMetrics = []Definition{
 	define("queue_max", metric.Count, lower, "maximum wait queue length seen by a blocked operation", ofNodes(func(r *Result) int { return r.QueueMax })).titled("max queue length").notInCSV(),
 	defineTotal("deadlocks", lower, "cycles detected in the waits-for graph", ofNodes(func(r *Result) uint64 { return r.Deadlocks })),
 	defineTotal("false_deadlocks", lower, "phantom deadlocks: cycles that no longer existed when the abort reached the victim", ofNodes(func(r *Result) uint64 { return r.FalseDeadlocks })),
-	defineTotal("message_count", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.MessageCount })),
-	defineTotal("message_bytes", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.MessageBytes })),
+	defineTotal("message_count", lower, "number of messages", ofNodes(func(r *Result) uint64 { return r.Resources.MessageCount })),
+	defineTotal("message_bytes", lower, "total size of the messages, in bytes", ofNodes(func(r *Result) uint64 { return r.Resources.MessageBytes })),
 	defineTotal("cross_zone_bytes", lower, "bytes sent from one zone to another", ofZones(func(z *Zones) uint64 { return z.CrossZoneBytes })).titled("bytes between zones"),
 	define("cross_zone_bytes_per_commit", metric.Number, lower, "cross_zone_bytes / committed requests",
 		ofZones(func(z *Zones) float64 { return z.CrossZoneBytesPerCommit })).titled("bytes between zones per commit").sampledIf(hasCommits),
-	defineTotal("log_entries", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.LogEntries })),
-	defineTotal("log_batches", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.LogBatches })),
-	defineTotal("fsyncs", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.Fsyncs })),
-	defineTotal("elections", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.Elections })),
+	defineTotal("log_entries", lower, "entries appended to the replicated logs", ofNodes(func(r *Result) uint64 { return r.Resources.LogEntries })),
+	defineTotal("log_batches", lower, "batches in which log entries were written", ofNodes(func(r *Result) uint64 { return r.Resources.LogBatches })),
+	defineTotal("fsyncs", lower, "syncs of log disks", ofNodes(func(r *Result) uint64 { return r.Resources.Fsyncs })),
+	defineTotal("elections", lower, "leader elections", ofNodes(func(r *Result) uint64 { return r.Resources.Elections })),
 	define("follower_read_share", metric.Share, higher, "--read-path follower: share of the operations of read-only transactions that followers served",
 		ofFollowerReads((*FollowerReads).FollowerShare)),
 	define("staleness_mean_ns", metric.Time, lower, "--read-path follower: mean age of the oldest acknowledged write that a read-only transaction missed; 0 for one that missed none",
 		ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMeanNS })).titled("mean staleness"),
-	define("staleness_max_ns", metric.Time, lower, "--read-path follower: the greatest such age", ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMaxNS })).titled("max staleness"),
+	define("staleness_max_ns", metric.Time, lower, "--read-path follower: the greatest age of an acknowledged write that a read-only transaction missed", ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMaxNS })).titled("max staleness"),
 	define("region_loss", metric.Count, lower, "--full-replication async: the most acknowledged transactions that the loss of one region would have lost",
 		ofRegionLoss(func(l *RegionLoss) uint64 { return l.Transactions })).titled("transactions at risk"),
 	define("region_loss_window_ns", metric.Time, lower, "--full-replication async: the longest time until a second region had an acknowledged transaction",
 		ofRegionLoss(func(l *RegionLoss) int64 { return l.WindowNS })).titled("data loss window"),
-	define("outages", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Outages)) })),
+	define("outages", metric.Count, lower, "periods in which clients waited for a shard that completed no transaction", ofFaults(func(a *Availability) *int { return new(len(a.Outages)) })),
 	define("longest_outage_ns", metric.Time, lower, "longest time without a commit after a fault; 0 without an outage", ofFaults((*Availability).longestOutage)).notInCSV(),
-	define("failovers", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
+	define("failovers", metric.Count, lower, "leader changes", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
 	peakClientsMetric, ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
 }
 

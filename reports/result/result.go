@@ -20,25 +20,25 @@ type Verdict string
 
 // The verdicts.
 const (
-	VerdictOK               Verdict = "ok"
+	VerdictOK               Verdict = "ok"                 // every check passed
 	VerdictIsolation        Verdict = "isolation"          // the history violates the guaranteed isolation level
 	VerdictInvariant        Verdict = "invariant"          // the final state breaks the workload's invariant
 	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard have different final states
-	VerdictModelDiffers     Verdict = "model-differs"      // the quorum model and hashicorp/raft gave different results
+	VerdictModelDiffers     Verdict = "model-differs"      // the exact model of Raft and a replay on hashicorp/raft gave different results
 	VerdictWrongRead        Verdict = "wrong-read"         // a read returned a value that its version does not hold
 	VerdictStaleRead        Verdict = "stale-read"         // a read missed a write that is older than the staleness bound
 	VerdictWrongWrite       Verdict = "wrong-write"        // an installed value is not the one written
 	VerdictDurability       Verdict = "durability"         // an acknowledged or installed write was lost
 	VerdictExactlyOnce      Verdict = "exactly-once"       // a transaction was applied twice
 	VerdictAtomicity        Verdict = "atomicity"          // a transaction was applied in part, or despite its abort
-	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck after all faults had healed
-	VerdictCost             Verdict = "cost"               // the simulator charged less than a lower bound; see CostBound
-	VerdictLaw              Verdict = "law"                // a consistency check failed; see Law
+	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck although the faults allowed progress, or commits or replicas did not settle
+	VerdictCost             Verdict = "cost"               // the simulator charged less than a lower bound on the costs
+	VerdictLaw              Verdict = "law"                // a consistency check between metrics failed, such as Little's law
 	VerdictDeadlocked       Verdict = "deadlocked"         // all requests are blocked, and no event can unblock them
 	VerdictStalled          Verdict = "stalled"            // no event is scheduled, or no request completes
 	VerdictLivelocked       Verdict = "livelocked"         // attempts keep aborting, and almost no request completes
 	VerdictVirtualTimeBound Verdict = "virtual-time-bound" // --max-virtual-time was reached first
-	VerdictCutShort         Verdict = "cut-short"          // interrupted
+	VerdictCutShort         Verdict = "cut-short"          // the run was interrupted
 )
 
 // Failed reports whether the verdict makes the command exit with 1.
@@ -50,6 +50,9 @@ func (v Verdict) NoProgress() bool {
 }
 
 // Result is everything measured in one run.
+//
+// The manual describes its fields with the texts of [Fields], and the fields of the types within it with their
+// comments.
 type Result struct {
 	Spec    json.RawMessage `json:"spec"`              // the settings, in the format of a spec file
 	Command string          `json:"command"`           // the command line that repeats the run
@@ -174,12 +177,12 @@ type Result struct {
 
 // Isolation is the outcome of the isolation check.
 type Isolation struct {
-	Promised     string    `json:"promised"`
-	Found        string    `json:"found"` // the strongest level that the history satisfies, or Unchecked
-	Exact        bool      `json:"exact"` // the check covered the whole history
-	Note         string    `json:"note,omitempty"`
-	Transactions uint64    `json:"transactions"`
-	Anomalies    []Anomaly `json:"anomalies"`
+	Promised     string    `json:"promised"`       // the level that the protocol guarantees
+	Found        string    `json:"found"`          // the strongest level that the history satisfies, or "unchecked"
+	Exact        bool      `json:"exact"`          // whether the check covered the whole history
+	Note         string    `json:"note,omitempty"` // a caveat about the check
+	Transactions uint64    `json:"transactions"`   // the number of transactions checked, including the warm-up
+	Anomalies    []Anomaly `json:"anomalies"`      // one entry for each kind of anomaly that occurred
 }
 
 // Unchecked is Isolation.Found of a run whose history was not checked.
@@ -187,11 +190,10 @@ const Unchecked = "unchecked"
 
 // Anomaly is one kind of isolation anomaly, with its smallest dependency cycle.
 type Anomaly struct {
-	Name  string   `json:"name"`
-	Count uint64   `json:"count"`
-	Cycle []string `json:"cycle"` // a line for each edge, with its explanation
-	// AtLeast says that counting stopped at a limit, so Count is a lower bound.
-	AtLeast bool `json:"at_least,omitempty"`
+	Name    string   `json:"name"`               // the kind of anomaly
+	Count   uint64   `json:"count"`              // the number of its occurrences
+	Cycle   []string `json:"cycle"`              // the shortest dependency cycle, with one line for each edge
+	AtLeast bool     `json:"at_least,omitempty"` // true if counting stopped at a limit, so that the count is a lower bound
 }
 
 // BrokenInvariant is the name of the Anomaly that records a violated workload invariant in a run that
@@ -205,14 +207,14 @@ func (r *Result) UpperBound() bool { return r.Isolation.Promised == history.NoLe
 // Latency summarizes a latency histogram. Percentiles have three significant digits; the count, sum,
 // mean and maximum are exact.
 type Latency struct {
-	Count  uint64 `json:"count"`
-	MeanNS int64  `json:"mean_ns"`
-	P50NS  int64  `json:"p50_ns"`
-	P90NS  int64  `json:"p90_ns"`
-	P99NS  int64  `json:"p99_ns"`
-	P999NS int64  `json:"p99.9_ns"`
-	MaxNS  int64  `json:"max_ns"`
-	SumNS  int64  `json:"sum_ns"`
+	Count  uint64 `json:"count"`    // the number of values
+	MeanNS int64  `json:"mean_ns"`  // their exact mean
+	P50NS  int64  `json:"p50_ns"`   // the median, to three significant digits
+	P90NS  int64  `json:"p90_ns"`   // the 90th percentile, to three significant digits
+	P99NS  int64  `json:"p99_ns"`   // the 99th percentile, to three significant digits
+	P999NS int64  `json:"p99.9_ns"` // the 99.9th percentile, to three significant digits
+	MaxNS  int64  `json:"max_ns"`   // the exact maximum
+	SumNS  int64  `json:"sum_ns"`   // the exact sum
 }
 
 // Breakdown is the total latency of all committed requests, by component. The components sum to
@@ -253,49 +255,50 @@ func (b *Breakdown) UnmarshalJSON(data []byte) error {
 
 // Attempts is the distribution of attempts per committed request.
 type Attempts struct {
-	P50  int64   `json:"p50"`
-	P99  int64   `json:"p99"`
-	Max  int64   `json:"max"`
-	Mean float64 `json:"mean"`
+	P50  int64   `json:"p50"`  // the median number of attempts of a committed request
+	P99  int64   `json:"p99"`  // the 99th percentile
+	Max  int64   `json:"max"`  // the maximum
+	Mean float64 `json:"mean"` // the mean
 }
 
 // Starved describes one starved request.
 type Starved struct {
-	Request  uint64 `json:"request"`
-	Client   int32  `json:"client"`
-	Class    string `json:"class"`
-	Attempts int    `json:"attempts"`
-	AgeNS    int64  `json:"age_ns"` // from arrival to its end, or to the end of the run
-	Ended    string `json:"ended"`  // the outcome, such as committed, given up or unfinished
-	Reason   string `json:"reason"` // the reason for its last abort, or "none"
+	Request  uint64 `json:"request"`  // the number of the request, which --follow takes
+	Client   int32  `json:"client"`   // the number of its client
+	Class    string `json:"class"`    // its transaction class
+	Attempts int    `json:"attempts"` // the number of its attempts
+	AgeNS    int64  `json:"age_ns"`   // the time from its arrival to its end, or to the end of the run
+	Ended    string `json:"ended"`    // its outcome, such as "committed", "given up" or "unfinished"
+	Reason   string `json:"reason"`   // the reason for its last abort, or "none"
 }
 
 // Fairness holds Jain's fairness indices of commits. An index is 1 for equal shares, and 1/n if one of n clients
 // or classes has all commits.
 type Fairness struct {
-	Clients *float64 `json:"clients"` // null in an open loop
-	Classes *float64 `json:"classes"` // null where the workload has one class
+	Clients *float64 `json:"clients"` // the index of the commits per client; null in an open loop
+	Classes *float64 `json:"classes"` // the index of the commits per class; null if the workload has one class
 }
 
 // Class has the metrics of one transaction class, or of one group of clients.
 type Class struct {
-	Name          string            `json:"name"`
-	Committed     uint64            `json:"committed"`
-	RolledBack    uint64            `json:"rolled_back"`
-	GivenUp       uint64            `json:"given_up"`
-	Unfinished    uint64            `json:"unfinished"`
-	Starved       uint64            `json:"starved"`
-	StarvedAborts map[string]uint64 `json:"starved_aborts"` // the aborts of the starved requests, by reason
-	Starvation    *Starvation       `json:"starvation,omitempty"`
-	AttemptsDone  uint64            `json:"attempts_done"` // finished attempts
-	Aborted       uint64            `json:"aborted_attempts"`
-	AbortRatio    float64           `json:"abort_ratio"`
-	Aborts        map[string]uint64 `json:"aborts"`
-	OpsMean       float64           `json:"ops_mean"` // mean operations per committed transaction
-	Attempts      Attempts          `json:"attempts"`
-	Latency       Latency           `json:"latency"`
-	AttemptMean   int64             `json:"attempt_mean_ns"` // mean duration of a finished attempt, aborted or not
-	Breakdown     Breakdown         `json:"breakdown"`
+	Name          string            `json:"name"`                 // the name of the class or group
+	Committed     uint64            `json:"committed"`            // requests that committed
+	RolledBack    uint64            `json:"rolled_back"`          // requests that the application rolled back
+	GivenUp       uint64            `json:"given_up"`             // requests abandoned at the retry limit
+	Unfinished    uint64            `json:"unfinished"`           // requests in progress at the end
+	Starved       uint64            `json:"starved"`              // the number (not the share) of starved requests
+	StarvedAborts map[string]uint64 `json:"starved_aborts"`       // the aborts of the starved requests, by reason
+	Starvation    *Starvation       `json:"starvation,omitempty"` // the threshold and the causes of starvation; since version 0.3
+	AttemptsDone  uint64            `json:"attempts_done"`        // finished attempts
+	Aborted       uint64            `json:"aborted_attempts"`     // aborted attempts
+	AbortRatio    float64           `json:"abort_ratio"`          // aborted attempts / (aborted + committed attempts)
+	Aborts        map[string]uint64 `json:"aborts"`               // aborted attempts by reason
+	// OpsMean is the mean number of operations of a committed transaction. A read-modify-write counts as two.
+	OpsMean     float64   `json:"ops_mean"`
+	Attempts    Attempts  `json:"attempts"`        // attempts per committed request
+	Latency     Latency   `json:"latency"`         // the latency of committed requests
+	AttemptMean int64     `json:"attempt_mean_ns"` // the mean duration of a finished attempt, aborted or not
+	Breakdown   Breakdown `json:"breakdown"`       // the total latency of committed requests, by component
 }
 
 // ClientQuarters is the number of groups in Result.ClientGroups, unless there are fewer clients than groups.
@@ -304,63 +307,63 @@ const ClientQuarters = 4
 // ClientGroup has the metrics of the clients whose initial clock offset lies between AheadFromNS and
 // AheadToNS, inclusive.
 type ClientGroup struct {
-	AheadFromNS int64 `json:"ahead_from_ns"`
-	AheadToNS   int64 `json:"ahead_to_ns"`
+	AheadFromNS int64 `json:"ahead_from_ns"` // the lowest initial clock offset in the group
+	AheadToNS   int64 `json:"ahead_to_ns"`   // the highest initial clock offset in the group
 	Class
 }
 
 // CycleLength counts the deadlocks of one length.
 type CycleLength struct {
 	Transactions int    `json:"transactions"` // the length of the cycle; 15 means 15 or more
-	Count        uint64 `json:"count"`
+	Count        uint64 `json:"count"`        // the number of deadlocks of that length
 }
 
 // HotKey is a contended key. Its counts are exact if the key has been tracked since its first conflict,
 // and are lower bounds otherwise.
 type HotKey struct {
-	Key    uint64 `json:"key"`
-	Name   string `json:"name,omitempty"` // set if the workload names its keys
-	Waits  uint64 `json:"waits"`
-	WaitNS int64  `json:"wait_ns"`
-	Aborts uint64 `json:"aborts"`
+	Key    uint64 `json:"key"`            // the number of the key
+	Name   string `json:"name,omitempty"` // its name, if the workload names its keys
+	Waits  uint64 `json:"waits"`          // lock waits for the key since it was first tracked
+	WaitNS int64  `json:"wait_ns"`        // the total duration of these waits
+	Aborts uint64 `json:"aborts"`         // aborts on the key since it was first tracked
 	// MissedAtMost is an upper bound on the key's conflicts before it was tracked.
 	MissedAtMost uint64 `json:"missed_at_most"`
 }
 
 // Resources is the run's resource usage in the window.
 type Resources struct {
-	Stations     []Station `json:"stations"`
-	Messages     []Traffic `json:"messages"` // by kind
-	MessageCount uint64    `json:"message_count"`
-	MessageBytes uint64    `json:"message_bytes"`
-	LogEntries   uint64    `json:"log_entries"`
-	LogBatches   uint64    `json:"log_batches"`
-	Fsyncs       uint64    `json:"fsyncs"`
-	Elections    uint64    `json:"elections"`
-	LeaderlessNS int64     `json:"leaderless_ns"`
-	Snapshots    uint64    `json:"snapshots"`
+	Stations     []Station `json:"stations"`      // one entry for each pool of CPUs, disk and single-threaded stage
+	Messages     []Traffic `json:"messages"`      // one entry for each kind of message
+	MessageCount uint64    `json:"message_count"` // the number of messages of all kinds
+	MessageBytes uint64    `json:"message_bytes"` // their total size
+	LogEntries   uint64    `json:"log_entries"`   // entries appended to the replicated logs
+	LogBatches   uint64    `json:"log_batches"`   // batches in which these entries were written
+	Fsyncs       uint64    `json:"fsyncs"`        // syncs of log disks
+	Elections    uint64    `json:"elections"`     // leader elections
+	LeaderlessNS int64     `json:"leaderless_ns"` // time without a leader
+	Snapshots    uint64    `json:"snapshots"`     // Raft snapshots
 }
 
 // Traffic counts messages of one kind.
 type Traffic struct {
-	Kind  string `json:"kind"`
-	Count uint64 `json:"count"`
-	Bytes uint64 `json:"bytes"`
+	Kind  string `json:"kind"`  // the kind of message
+	Count uint64 `json:"count"` // the number of such messages
+	Bytes uint64 `json:"bytes"` // their total size
 }
 
 // AccessPath records how a SQL statement read a table, either to evaluate the statement or to enforce a foreign
 // key.
 type AccessPath struct {
-	Statement string `json:"statement"` // an excerpt
-	Table     string `json:"table"`
-	Method    string `json:"method"` // "index scan" or "sequential scan"
-	Index     string `json:"index,omitempty"`
+	Statement string `json:"statement"`       // an excerpt of a SQL statement
+	Table     string `json:"table"`           // a table that it read
+	Method    string `json:"method"`          // "index scan" or "sequential scan"
+	Index     string `json:"index,omitempty"` // the index of an index scan
 }
 
 // Measurement marks a result that comes from real servers. The result's Spec is that of the simulated run that
 // predicts it. The result has only the metrics that clients can observe; see docs/reference/result-json.md.
 type Measurement struct {
-	System  string `json:"system"`   // name and version of the servers
+	System  string `json:"system"`   // the name and version of the servers
 	DelayNS int64  `json:"delay_ns"` // the network delay injected on every link, in each direction
 	// CPUUtilization is the CPU utilization of the one machine that all servers and clients shared.
 	CPUUtilization float64 `json:"cpu_utilization"`
@@ -368,16 +371,15 @@ type Measurement struct {
 
 // Execution records the choices of a run's protocol that are not in its Spec or its FixedSettings.
 type Execution struct {
-	// Commit is the atomic commit protocol, or NoCommitProtocol. It is "" if the protocol models a real system, or
-	// if there is only one shard.
-	Commit string `json:"commit,omitempty"`
-	// Predeclared says that transactions lock or sequence their read/write sets before they execute.
-	Predeclared bool `json:"predeclared,omitempty"`
-	// Pipelined says that clients sent independent operations together.
-	Pipelined bool `json:"pipelined,omitempty"`
+	// Commit is the atomic commit protocol that ran, or "none" under deterministic execution. It is not set if the
+	// protocol models a whole system, or if there is only one shard.
+	Commit      string `json:"commit,omitempty"`
+	Predeclared bool   `json:"predeclared,omitempty"` // true if transactions lock or sequence their read/write sets before they execute
+	Pipelined   bool   `json:"pipelined,omitempty"`   // true if clients sent independent operations together
 	// Defaults are the protocol's own defaults that are in effect.
 	Defaults map[string]string `json:"defaults,omitempty"`
-	// Unused names the settings, among leader-sync, service-failover and batch-checks, that cannot affect the run.
+	// Unused is the list of the settings, among leader-sync, service-failover and batch-checks, that cannot affect the
+	// run.
 	Unused []string `json:"unused,omitempty"`
 }
 
@@ -396,18 +398,16 @@ type RegionLoss struct {
 
 // FollowerReads describes the declared read-only transactions of a run with --read-path follower.
 type FollowerReads struct {
-	// Operations in the window, by where they were served.
-	AtFollowers uint64 `json:"at_followers"`
-	AtLeaders   uint64 `json:"at_leaders"`
-	// Redirected counts the operations that a replica refused, because it was behind their snapshot.
-	Redirected uint64 `json:"redirected"`
+	AtFollowers uint64 `json:"at_followers"` // operations that followers served
+	AtLeaders   uint64 `json:"at_leaders"`   // operations that leaders served
+	Redirected  uint64 `json:"redirected"`   // operations that a replica refused, because it was behind their snapshot
 
-	Transactions uint64 `json:"transactions"` // the number that committed
+	Transactions uint64 `json:"transactions"` // read-only transactions that committed
 	Stale        uint64 `json:"stale"`        // those that missed a write acknowledged before they began
-	// A transaction's staleness is the age, at its start, of the oldest acknowledged write that it missed. It is 0
-	// if the transaction missed none.
+	// StalenessMeanNS is the mean staleness. A transaction's staleness is the age, at its start, of the oldest
+	// acknowledged write that it missed, or 0 if it missed none.
 	StalenessMeanNS int64 `json:"staleness_mean_ns"`
-	StalenessMaxNS  int64 `json:"staleness_max_ns"`
+	StalenessMaxNS  int64 `json:"staleness_max_ns"` // the maximum staleness
 }
 
 // Served returns the number of operations that followers and leaders served.
@@ -419,23 +419,23 @@ func (f *FollowerReads) FollowerShare() float64 { return stats.Ratio(f.AtFollowe
 // OverTime is the time series of commits and aborts. It divides the window into at most 64 steps of
 // equal length, and omits a final partial step.
 type OverTime struct {
-	StepNS  int64    `json:"step_ns"` // the length of a step
-	Commits []uint64 `json:"commits"`
-	Aborts  []uint64 `json:"aborted_attempts"`
+	StepNS  int64    `json:"step_ns"`          // the length of a step
+	Commits []uint64 `json:"commits"`          // the commits in each step
+	Aborts  []uint64 `json:"aborted_attempts"` // the aborted attempts in each step
 }
 
 // Wall has the measurements that depend on the machine that ran the simulation.
 type Wall struct {
-	ElapsedNS  int64   `json:"elapsed_ns"`
-	RequestsPS float64 `json:"requests_per_s"` // completed requests per wall second
-	EntriesPS  float64 `json:"entries_per_s"`  // log entries per wall second
-	Events     uint64  `json:"events"`
-	CheckNS    int64   `json:"check_ns"` // spent in the checker
-	HeapBytes  uint64  `json:"heap_bytes"`
+	ElapsedNS  int64   `json:"elapsed_ns"`     // the wall-clock time of the run
+	RequestsPS float64 `json:"requests_per_s"` // completed requests per wall-clock second
+	EntriesPS  float64 `json:"entries_per_s"`  // log entries per wall-clock second
+	Events     uint64  `json:"events"`         // the number of events that the simulator processed
+	CheckNS    int64   `json:"check_ns"`       // the time spent in the isolation checker
+	HeapBytes  uint64  `json:"heap_bytes"`     // the size of the heap
 	// Repeats counts runs discarded because preemption may have disturbed them.
 	//
 	// Deprecated: It is 0 except in results stored by 0.1.
-	Repeats int `json:"repeats"`
+	Repeats int `json:"repeats"` // deprecated; always 0 since version 0.2
 }
 
 // Commit returns the source revision of the program that wrote the file from which the result was read,

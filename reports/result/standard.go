@@ -8,18 +8,17 @@ import (
 
 // Standard has the metrics that the specification of a benchmark, such as TPC-C, requires.
 type Standard struct {
-	Counts    string  `json:"counts"`     // what PerMinute counts, such as "new orders"
-	PerMinute float64 `json:"per_minute"` // requests that committed or rolled themselves back, per virtual minute
-	// Responses are by transaction class.
-	Responses []Response `json:"response_times"`
+	Counts    string     `json:"counts"`         // the transactions that the benchmark counts, such as "new orders"
+	PerMinute float64    `json:"per_minute"`     // those that committed or rolled themselves back, per virtual minute
+	Responses []Response `json:"response_times"` // one entry for each transaction class
 }
 
 // Response is the 90th percentile of the response time of one class, with the benchmark's limit for it.
 type Response struct {
-	Class   string `json:"class"`
-	P90NS   int64  `json:"p90_ns"`
-	LimitNS int64  `json:"limit_ns"`
-	OK      bool   `json:"ok"` // within the limit; also true without commits
+	Class   string `json:"class"`    // the transaction class
+	P90NS   int64  `json:"p90_ns"`   // its p90 latency
+	LimitNS int64  `json:"limit_ns"` // the benchmark's limit for that latency
+	OK      bool   `json:"ok"`       // whether the limit is met; also true without commits
 }
 
 // SetStandard computes the metrics that the workload's benchmark defines.

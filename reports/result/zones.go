@@ -11,29 +11,29 @@ import (
 type Zones struct {
 	// Clients has the metrics of the clients of each zone, under the name of the zone.
 	Clients []Class `json:"clients"`
-	// Locality has the metrics of the local, foreign and multi-home requests that have ended, under those names. It
-	// is nil unless the run has home regions.
-	Locality []Class `json:"locality,omitempty"`
-	// CrossZoneBytes were sent from one zone to another in the window, for any purpose.
-	CrossZoneBytes          uint64        `json:"cross_zone_bytes"`
-	CrossZoneBytesPerCommit float64       `json:"cross_zone_bytes_per_commit"`
-	Traffic                 []ZoneTraffic `json:"traffic"` // CrossZoneBytes by pair of zones, without zeros
-	// Placement has an entry for each shard, followed by one for each service. It is nil before version 0.5.
+	// Locality has the metrics of the local, foreign and multi-home requests that have ended, under those names. It is
+	// set only if the run has home regions.
+	Locality                []Class       `json:"locality,omitempty"`
+	CrossZoneBytes          uint64        `json:"cross_zone_bytes"`            // bytes sent from one zone to another, for any purpose
+	CrossZoneBytesPerCommit float64       `json:"cross_zone_bytes_per_commit"` // these bytes per committed request
+	Traffic                 []ZoneTraffic `json:"traffic"`                     // these bytes for each pair of zones that sent any
+	// Placement is the placement at the start of the run, with an entry for each shard and then for each service. It is
+	// set since version 0.5.
 	Placement []Placement `json:"placement,omitempty"`
 }
 
 // ZoneTraffic is the bytes that one zone sent to another.
 type ZoneTraffic struct {
-	From  string `json:"from"`
-	To    string `json:"to"`
-	Bytes uint64 `json:"bytes"`
+	From  string `json:"from"`  // the zone that sent
+	To    string `json:"to"`    // the zone that received
+	Bytes uint64 `json:"bytes"` // the number of bytes
 }
 
 // Placement gives the location, at the start of a run, of a shard's replicas or of a service's machine.
 type Placement struct {
-	Name  string   `json:"name"`            // such as s1 or oracle
+	Name  string   `json:"name"`            // the shard or service, such as s1 or oracle
 	Zones []string `json:"zones"`           // the zone of each replica, starting with the leader
-	Nodes []string `json:"nodes,omitempty"` // in the same order; nil for a service, which has its own machine
+	Nodes []string `json:"nodes,omitempty"` // their nodes, in the same order; none for a service, which has its own machine
 }
 
 // SetZoneBytes records the bytes sent from each zone (row) to each zone (column). It does nothing

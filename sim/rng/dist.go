@@ -30,7 +30,7 @@ const LongestDraw = time.Duration(1) << 60
 // LongestParam is the largest duration that a Dist accepts as a parameter, 1000 hours.
 const LongestParam = param.MaxDuration
 
-// MaxSigma bounds the sigma of Lognormal.
+// MaxSigma limits the sigma of a lognormal distribution.
 const MaxSigma = 5.0
 
 // Dist is a distribution of durations. It is small and may be copied, because its tables are immutable.

@@ -8,7 +8,7 @@ import (
 	"interleave/workloads/sql"
 )
 
-// MaxOrders bounds how many orders are tried where a script names none.
+// MaxOrders limits the permutations.
 const MaxOrders = 20_000
 
 // AllOrders are the orders in which the steps can come where each session keeps its own. The error
@@ -73,7 +73,7 @@ func (s *Script) RunOrders(name string, given map[string]string, orders [][]int,
 // CheckRuns refuses a number of runs whose results, each as large as sample, would take too much
 // memory together.
 func (s *Script) CheckRuns(sample *Result, runs int) error {
-	const limit = 10_000_000
+	const limit = 10_000_000 // statements and result rows, over all permutations and protocols
 	rows := len(sample.Events)
 	for i := range sample.Events {
 		rows += len(sample.Events[i].Rows)

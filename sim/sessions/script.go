@@ -44,10 +44,10 @@ type Step struct {
 
 // Limits of a script. Every order loads the setup again and reads all tables at its end.
 const (
-	maxBytes    = 1 << 20
-	maxSessions = 1000
-	maxSteps    = 10_000
-	maxRows     = 1_000_000
+	maxBytes    = 1 << 20   // bytes of a session script
+	maxSessions = 1000      // sessions
+	maxSteps    = 10_000    // steps
+	maxRows     = 1_000_000 // rows and index entries in the setup
 )
 
 func (s *Script) checkSize() error {

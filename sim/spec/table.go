@@ -70,7 +70,7 @@ const (
 	maxClients  = 10_000_000
 	maxMachines = 1000
 	maxCount    = 1e12
-	maxRuns     = 100_000
+	maxRuns     = 100_000 // runs of a sweep, and values of one setting
 )
 
 // shorthands is the set of workload parameters that have a setting of their own.

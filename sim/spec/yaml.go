@@ -20,7 +20,7 @@ import (
 // MaxSpecBytes is the maximum size of a spec file, not counting the SQL embedded in it.
 const MaxSpecBytes = yamlfile.MaxBytes
 
-// MaxFileBytes is the maximum size of a spec file, including its embedded SQL.
+// MaxFileBytes limits the bytes of a saved spec with embedded SQL, and of spec.yaml and SHA256SUMS in --out.
 const MaxFileBytes = 64 << 20
 
 // Load reads the contents of a spec file into s. The file is a YAML mapping from each setting to a

@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// maxLineBytes limits the length of a line. It allows a scan of millions of rows.
+	// maxLineBytes limits the bytes of any other line of a history file. It allows a scan of millions of rows.
 	maxLineBytes = 1 << 28
-	// maxHeaderBytes limits the length of the header, which contains a spec.
+	// maxHeaderBytes limits the bytes of the header of a history file.
 	maxHeaderBytes = 1 << 23
 	// minPrefixBytes limits how long the Reader waits for the end of a line that does not begin like a JSON object.
 	// After this many bytes, the Reader rejects the line.
@@ -135,7 +135,7 @@ func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err e
 // next advances to the next line that is not blank. After maxBlankBytes of blank lines it stops at a
 // blank line, which the caller rejects. Endless white space therefore cannot hang the reader.
 func (r *Reader) next() bool {
-	const maxBlankBytes = 1 << 16
+	const maxBlankBytes = 1 << 16 // bytes of consecutive blank lines in a history file
 	blank := 0
 	for r.line++; r.in.Scan(); r.line++ {
 		if blank += len(r.in.Bytes()) + 1; blank > maxBlankBytes || len(bytes.TrimSpace(r.in.Bytes())) > 0 {

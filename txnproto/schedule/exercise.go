@@ -10,7 +10,7 @@ import (
 	"interleave/internal/course/notation"
 )
 
-// maxExerciseText is the size limit of the notations that only ParseExercise reads, in bytes.
+// maxExerciseText limits the bytes of an exercise with lock requests, validation steps or letters as names.
 const maxExerciseText = 64 << 10
 
 // ParseExercise is [Parse] with the further notations of docs/reference/schedules.md and lock-exercises.md:

@@ -34,7 +34,7 @@ type Factor struct {
 const (
 	maxDecimals = 18
 	maxNesting  = 20     // parentheses
-	maxOperands = 10_000 // in all expressions of a text
+	maxOperands = 10_000 // operands in all expressions together
 )
 
 // String returns the expression as it is written: x+5-y*0.1.

@@ -217,7 +217,7 @@ type Orders struct {
 	More  bool `json:"more,omitempty"`
 }
 
-// countLimit bounds the enumeration of serial orders.
+// countLimit limits the equivalent serial orders of a schedule that are counted.
 const countLimit = 10000
 
 // topological enumerates the orders of the graph's transactions that keep all edges.

@@ -8,8 +8,12 @@ import (
 
 // Bounds of the searches over serial orders. Beyond them the finding is Unknown.
 const (
-	MaxViewTxns       = 20 // view serializability: time and memory grow as 2^n
-	MaxFinalStateTxns = 7  // final-state serializability: time grows as n!
+	// MaxViewTxns limits the transactions of a schedule whose view serializability is decided. Time and memory grow as
+	// 2^n.
+	MaxViewTxns = 20
+	// MaxFinalStateTxns limits the transactions of a schedule whose final-state serializability is decided. Time grows
+	// as n!.
+	MaxFinalStateTxns = 7
 )
 
 // viewProblem is what a serial order has to reproduce: for each transaction, where

@@ -11,14 +11,14 @@ const (
 	PartNetwork      Part = iota // messages between client and nodes
 	PartCPUQueue                 // waiting for a CPU
 	PartCPUService               // CPU service time
-	PartLockWait                 // any wait that a controller imposed
+	PartLockWait                 // any wait that concurrency control imposed
 	PartDisk                     // the leader's own log write of the commit record
 	PartReplication              // the further wait until a majority has the commit record, and delays due to failover
-	PartCommit                   // any time in the commit protocol that no other Part counts
-	PartBackoff                  // between attempts
+	PartCommit                   // any time in the commit protocol that no other component counts
+	PartBackoff                  // backoff between attempts
 	PartAdmission                // waiting for a free session or for admission
 	PartThink                    // pauses of the program inside the transaction
-	PartLostAttempts             // attempts that aborted
+	PartLostAttempts             // attempts that aborted, including their lock waits
 	PartTimestamp                // round trips to the timestamp oracle, and waits for a clock to reach a timestamp
 	PartDataDisk                 // waiting for data disks, and reading or writing pages
 	NumParts

@@ -12,7 +12,7 @@ import (
 
 // Every interleaving of an example loads its setup again, so the setup must be small.
 const (
-	maxExampleRows        = 300
+	maxExampleRows        = 300 // rows and index entries that a script accesses, for --fixes to show an example conflict
 	maxExampleSchemaBytes = 4096
 )
 

@@ -45,8 +45,8 @@ func FindFiles(list string, exists func(name string) bool) ([]File, error) {
 }
 
 const (
-	maxScripts   = 1000
-	maxPathParts = 16 // between the plus signs of one path
+	maxScripts   = 1000 // scripts of one spec
+	maxPathParts = 16   // between the plus signs of one path
 )
 
 // match is an existing file that consecutive parts of a list name.

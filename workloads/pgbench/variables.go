@@ -17,7 +17,7 @@ type variable struct {
 	set   bool
 }
 
-const maxVariables = 10_000
+const maxVariables = 10_000 // variables in the scripts of one spec
 
 // names numbers the variables of all scripts.
 type names struct{ list []string }

@@ -14,7 +14,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// MaxRuns is the size of the largest sweep, and of the largest tuning budget, that the web UI accepts.
+// MaxRuns limits the runs of a sweep or a search in the browser.
 const MaxRuns = 2000
 
 // Field is one name=value pair of a link.

@@ -13,7 +13,7 @@ import (
 	"interleave/workloads/sql"
 )
 
-// maxInterleavings is the upper limit on the interleavings tried for one example.
+// maxInterleavings limits the interleavings of two scripts that --fixes tries.
 const maxInterleavings = 1000
 
 // conflictText shows two executions of the scripts that conflict, or returns "" if none is found.

@@ -136,7 +136,7 @@ func countVar(c *cobra.Command, count *int, name string, lowest, highest int, he
 	c.Flags().Var(countFlag(count, lowest, highest, ""), name, help)
 }
 
-// maxProcesses is the upper limit of the flags that count processes.
+// maxProcesses limits the value of --jobs, of verify's --parallel and of compare's --pairs.
 const maxProcesses = 4096
 
 // defaultJobs is the default of --jobs.

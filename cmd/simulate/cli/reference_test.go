@@ -1,43 +1,53 @@
 package cli
 
+// The files reference*_test.go generate the parts of docs/reference whose facts are in the code. This one fills the
+// pages and writes Markdown, referencesource_test.go reads comments and constants, and each of the others generates
+// one kind of content.
+
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"maps"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/google/go-cmp/cmp"
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
-	"interleave/internal/base/names"
-	"interleave/reports"
+	"interleave/internal/base/layout"
 	"interleave/sim/spec"
-	"interleave/txnproto"
-	atomiccommit "interleave/txnproto/commit"
-	"interleave/workloads"
 )
 
-const generatedMarker = "<!-- Generated from here on: go test ./cmd/simulate/cli -run TestReference -rewrite -->\n"
+// generatedPart matches a generated part of a page. The groups are its opening comment, its name and its end.
+var generatedPart = regexp.MustCompile(`(?s)(<!-- Generated \(([a-z -]+)\): [^\n]*-->\n).*?(<!-- End of the generated part -->|\z)`)
 
-// TestReference generates the reference pages from the registries.
+// TestReference generates the reference from the registries, the constants and their comments.
 func TestReference(t *testing.T) {
-	for page, generate := range map[string]func(io.Writer){
-		"docs/reference/protocols.md": protocolReference,
-		"docs/reference/commands.md":  commandReference,
-		"docs/reference/settings.md":  settingReference,
-	} {
-		introduction, _, _ := strings.Cut(readPage(t, page), generatedMarker)
-		var generated strings.Builder
-		generate(&generated)
-		expectPage(t, page, introduction+generatedMarker+generated.String())
+	src := source{t}
+	generators := map[string]func(io.Writer){
+		"commands": commandReference, "settings": settingReference, "protocols": protocolReference,
+		"workloads": workloadOverview, "workload parameters": workloadParameters,
+		"metrics": src.metricReference, "counters": src.counterReference, "abort reasons": src.reasonReference,
+		"checks": src.checkReference, "verdicts": src.verdictReference, "real-time order": realTimeReference,
+		"fields": src.fieldReference, "notes": src.noteReference, "columns": src.columnReference, "wide columns": wideReference,
+		"limits": src.limitReference, "memory": src.memoryReference,
+	}
+	for _, page := range manualPages(t) {
+		expectPage(t, page, generatedPart.ReplaceAllStringFunc(readPage(t, page), func(part string) string {
+			m := generatedPart.FindStringSubmatch(part)
+			generate := generators[m[2]]
+			if generate == nil {
+				t.Fatalf("%s: the generated part %q is unknown or repeated", page, m[2])
+			}
+			delete(generators, m[2])
+			var text strings.Builder
+			generate(&text)
+			if m[3] != "" {
+				text.WriteString("\n")
+			}
+			return m[1] + text.String() + m[3]
+		}))
+	}
+	for name := range generators { // order: each is reported alone
+		t.Errorf("no page has the generated part %q", name)
 	}
 }
 
@@ -48,269 +58,68 @@ func markdownCode(s string) string {
 	return "`" + s + "`"
 }
 
-func asSentence(s string) string {
-	return strings.ToUpper(s[:1]) + strings.TrimSuffix(s[1:], ".") + "."
-}
+func codeList(words []string) string { return markdownCode(strings.Join(words, "`, `")) }
 
-// shortenValues drops the examples that error messages need and a table would repeat.
-var shortenValues = strings.NewReplacer("one of ", "", "a duration such as 10ms or 1.5s, from ", "", "an integer from ", "", "a number from ", "").Replace
+// literal matches the parts of a help text or a comment that are not prose: code spans, pages of the manual, quoted
+// values, flags with the word after them, lists, and names with underscores. Its last alternative is the characters that
+// Markdown would interpret.
+var literal = regexp.MustCompile("`[^`]*`" + `|docs/reference/[a-z-]+\.md|"[^"]+"|\B'[^']+'\B|\B--[a-z][a-z-]*(?:=\w+| [a-z][a-z-]*\b)?|` +
+	`simulate list [a-z]+|\b[\w.]+_\w+\b|[<*]`)
 
-func protocolReference(w io.Writer) {
-	all := txnproto.AllProtocols()
-	var waitClauses []string
-	for _, p := range all {
-		if p.WaitClauses {
-			waitClauses = append(waitClauses, markdownCode(p.Name))
+// markdown converts a help text or a comment to one line of Markdown.
+func markdown(text string) string {
+	return literal.ReplaceAllStringFunc(oneLine(text), func(s string) string {
+		if page, ok := strings.CutPrefix(s, "docs/reference/"); ok {
+			return fmt.Sprintf("[%s](%[1]s)", page)
 		}
-	}
-	fmt.Fprintf(w, "\n`NOWAIT` and `SKIP LOCKED` are supported by %s.\n", strings.Join(waitClauses, ", "))
-	var lists referenceLists
-	for _, p := range all {
-		fmt.Fprintf(w, "\n### %s\n\n%s\n\nIsolation: %s", p.Name, asSentence(p.Help), p.Promise)
-		if len(p.Anomalies) > 0 {
-			fmt.Fprintf(w, "; allows %s", strings.Join(p.Anomalies, ", "))
+		if len(s) == 1 {
+			return `\` + s
 		}
-		fmt.Fprintf(w, ". Source: %s\n", asSentence(p.Source))
-		if p.New == nil {
-			fmt.Fprintln(w, "It runs only under [full replication](../concepts/systems.md#geo-replication).")
-		} else if p.System != nil {
-			fmt.Fprintf(w, "A [whole system](systems.md#%s), with `%s`.\n", p.Name, fixedFlags(p))
+		if flag, word, ok := strings.Cut(s, " "); ok && s[0] == '-' && !isValueOf(flag[2:], word) {
+			return markdownCode(flag) + " " + word
 		}
-		var params []listEntry
-		for _, param := range p.Params {
-			params = append(params, parameterEntry(param))
+		if strings.ContainsAny(s[:1], "`\"'") {
+			s = s[1 : len(s)-1]
 		}
-		lists.write(w, p.Name, "Parameters", params)
-	}
-	fmt.Fprint(w, "\n## Commit protocols\n\nSelect one with `--commit`, or [compare several](../guides/experiments.md#compare-parts-of-a-system).\n")
-	for _, p := range atomiccommit.Protocols() {
-		fmt.Fprintf(w, "\n### %s\n\n%s\n\nSource: %s\n", p.Name, asSentence(p.Help), asSentence(p.Source))
-		if refusals := refusalsOf(p); refusals != nil {
-			fmt.Fprintf(w, "\nRefuses: %s.\n", strings.Join(refusals, "; "))
-		}
-	}
+		return markdownCode(s)
+	})
 }
 
-// listEntry describes a flag, setting or parameter.
-type listEntry struct {
-	name, argument, defaultValue, values, help string
-}
-
-func (e listEntry) write(w io.Writer) {
-	var notes []string
-	if strings.Contains(e.defaultValue, " ") { // a description instead of a value
-		notes = append(notes, "default: "+e.defaultValue)
-	} else if e.defaultValue != "" {
-		notes = append(notes, "default "+markdownCode(e.defaultValue))
-	}
-	if e.values != "" && !e.helpGivesValues() {
-		notes = append(notes, e.values)
-	}
-	head := markdownCode(strings.TrimSpace(e.name + " " + e.argument))
-	if notes != nil {
-		head += " (" + strings.Join(notes, "; ") + ")"
-	}
-	fmt.Fprintf(w, "- %s: %s\n", head, strings.NewReplacer("<", `\<`, "*", `\*`).Replace(oneLine(e.help)))
-}
-
-// helpGivesValues reports whether the help says that the value is a fraction, or names every choice.
-func (e listEntry) helpGivesValues() bool {
-	if e.values == "0 to 1" {
-		return strings.Contains(e.help, "fraction of")
-	}
-	words := strings.FieldsFunc(e.help, func(r rune) bool { return strings.ContainsRune(" ,;:()", r) })
-	return !slices.ContainsFunc(strings.Split(e.values, ", "), func(v string) bool { return !slices.Contains(words, v) })
-}
-
-// referenceLists describes each entry once, in the first section that has it.
-type referenceLists []referenceList
-
-type referenceList struct {
-	section string
-	entries []listEntry
-}
-
-func (lists *referenceLists) write(w io.Writer, section, kind string, entries []listEntry) {
-	for _, earlier := range *lists {
-		var shared []string
-		entries = slices.DeleteFunc(entries, func(e listEntry) bool {
-			same := slices.Contains(earlier.entries, e)
-			if same {
-				shared = append(shared, markdownCode(e.name))
-			}
-			return same
+// isValueOf reports whether the word that follows a flag in a text is its value.
+func isValueOf(flag, word string) bool {
+	return slices.Contains([]string{"clients peak", "fault none", "format table", "format json"}, flag+" "+word) ||
+		slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool {
+			return f.Name == flag && f.Choices != nil && slices.Contains(f.Choices(), word)
 		})
-		if shared != nil {
-			fmt.Fprintf(w, "%s as for [`%s`](#%[2]s): %s.\n", kind, earlier.section, strings.Join(shared, ", "))
-		}
-	}
-	*lists = append(*lists, referenceList{section, entries})
-	if len(entries) > 0 {
-		fmt.Fprintln(w)
-	}
-	for _, e := range entries {
-		e.write(w)
-	}
 }
 
-func commandReference(w io.Writer) {
-	root := newRootCommand(&environment{out: io.Discard})
-	root.InitDefaultCompletionCmd()
-	// The default command comes first, so that it describes the flags that it shares.
-	commands := slices.Clone(root.Commands())
-	run := slices.IndexFunc(commands, func(c *cobra.Command) bool { return c.Name() == "run" })
-	var lists referenceLists
-	for _, c := range slices.Concat(commands[run:run+1], commands[:run], commands[run+1:]) {
-		if !c.IsAvailableCommand() {
-			continue
-		}
-		prepareForManual(c)
-		fmt.Fprintf(w, "\n## %s\n\n`%s`\n\n%s\n", c.Name(), c.UseLine(), asSentence(c.Short))
-		var flags []listEntry
-		takesSettings := false
-		c.Flags().VisitAll(func(f *pflag.Flag) {
-			_, setting := f.Value.(*fieldFlag)
-			takesSettings = takesSettings || setting
-			if setting || f.Hidden {
-				return
-			}
-			e := listEntry{name: "--" + f.Name}
-			e.argument, e.help = pflag.UnquoteUsage(f)
-			if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue) {
-				e.defaultValue = f.DefValue
-			}
-			flags = append(flags, e)
-		})
-		if takesSettings {
-			fmt.Fprintln(w, "Also accepts the [settings](settings.md#settings) as flags.")
-		}
-		lists.write(w, c.Name(), "Flags", flags)
+// sentence is like markdown, and makes the text a sentence. It does not capitalize a name such as p99.
+func sentence(text string) string {
+	text = strings.TrimSuffix(markdown(text), ".") + "."
+	if first, _, _ := strings.Cut(text, " "); strings.ContainsAny(first, "0123456789=") {
+		return text
 	}
+	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// helpGivesSyntax lists the settings whose help says all that their allowed values do.
-var helpGivesSyntax = strings.Fields("protocol sql schema holds start-time ycsb-file leaders client-zones fault crash data-dir history")
-
-// settingValues returns the allowed values of f, except what the page says of all settings of its kind.
-func settingValues(f *spec.Field) string {
-	switch {
-	case slices.Contains(helpGivesSyntax, f.Name):
-		return ""
-	case f.Times:
-		return strings.Join(f.Choices(), ", ")
-	case f.Kind == spec.KindDuration && f.Min > 0:
-		return "at least " + time.Duration(f.Min).String()
-	case slices.Contains([]spec.FieldKind{spec.KindBool, spec.KindDuration, spec.KindDist, spec.KindBytes, spec.KindMap}, f.Kind):
-		return ""
-	}
-	return shortenValues(f.Allowed())
+// paragraph writes a paragraph of Markdown, in lines of at most 120 columns.
+func paragraph(w io.Writer, text string) {
+	fmt.Fprintf(w, "\n%s\n", strings.Join(layout.Hang("", text, 120), "\n"))
 }
 
-const anyDuration = "a duration from 0s to 1000h"
-
-func parameterEntry(p txnproto.Param) listEntry {
-	values := shortenValues(p.Allowed())
-	if p.Kind == txnproto.ParamString || p.Kind == txnproto.ParamBool || values == "a number" || values == anyDuration { // the help or the page says it
-		values = ""
-	}
-	values = strings.TrimPrefix(values, "a duration from ")
-	return listEntry{name: p.Name, defaultValue: p.Default, values: values, help: p.Description()}
-}
-
-func settingReference(w io.Writer) {
-	var groups []string
-	settingDefaults := map[string]string{}
-	for _, f := range spec.Fields() {
-		settingDefaults[f.Name] = f.Default
-		if !slices.Contains(groups, f.Group) {
-			groups = append(groups, f.Group)
-		}
-	}
-	for _, group := range groups {
-		fmt.Fprintf(w, "\n### %s\n\n", group)
-		for _, f := range spec.Fields() {
-			if f.Group == group {
-				listEntry{name: names.Shown(f.Name), defaultValue: f.Default, values: settingValues(&f), help: f.Help}.write(w)
-			}
-		}
-	}
-	fmt.Fprint(w, "\n## Workload parameters\n\nSet these with `--workload-param NAME=VALUE`. See also [Workloads](workloads.md).\n")
-	var lists referenceLists
-	for _, k := range workloads.Workloads() {
-		var own []listEntry
-		var defaults []string
-		for _, p := range k.Params {
-			if override, isSetting := settingDefaults[p.Name]; !isSetting {
-				own = append(own, parameterEntry(p))
-			} else if p.Default != "" && override == "" {
-				defaults = append(defaults, markdownCode(names.Shown(p.Name)+": "+p.Default))
-			}
-		}
-		fmt.Fprintf(w, "\n### %s\n\n%s\n", k.Name, asSentence(k.Help))
-		if defaults != nil {
-			fmt.Fprintf(w, "Defaults: %s.\n", strings.Join(defaults, ", "))
-		}
-		lists.write(w, k.Name, "Parameters", own)
-	}
-}
-
-// TestReferenceOfResultJSON checks that the nested lists of the page give exactly the fields of each
-// object. An object that occurs in several places is described in one.
-func TestReferenceOfResultJSON(t *testing.T) {
-	_, text, _ := strings.Cut(readPage(t, "docs/reference/result-json.md"), "\n## Result\n")
-	text, _, _ = strings.Cut(text, "\n## CSV\n")
-	item := regexp.MustCompile("(?m)^( *)- (`[^`]+`†?(?:,\\s+`[^`]+`†?)*)")
-	documented := map[string][]string{} // by the path of the object
-	paths := []string{""}               // by depth
-	for _, m := range item.FindAllStringSubmatch(text, -1) {
-		depth := len(m[1]) / 2
-		names := strings.Fields(strings.NewReplacer("`", "", ",", "", "†", "").Replace(m[2]))
-		documented[paths[depth]] = append(documented[paths[depth]], names...)
-		paths = append(paths[:depth+1], paths[depth]+"."+names[0])
-	}
-	objects := map[string]*jsonObject{}
-	jsonFields(t, reflect.TypeFor[reports.Result](), "", objects)
-	jsonFields(t, reflect.TypeFor[reports.SeedMeans](), ".over_seeds", objects)
-	jsonFields(t, reflect.TypeFor[reports.Crossover](), ".crossovers", objects)
-	objects["Result"].fields = append(objects["Result"].fields, "over_seeds", "crossovers") // listed after those of a run
-	for name, object := range objects {
-		var fields []string
-		for _, path := range object.paths {
-			fields = append(fields, documented[path]...)
-		}
-		if diff := cmp.Diff(slices.Sorted(slices.Values(fields)), slices.Sorted(slices.Values(object.fields))); diff != "" {
-			t.Errorf("docs/reference/result-json.md, %s at %q (-documented +actual):\n%s", name, object.paths, diff)
-		}
-	}
-}
-
-// jsonObject has the JSON field names of a Go type, and the paths at which it occurs.
-type jsonObject struct{ fields, paths []string }
-
-// jsonFields collects typ and the types in it, by type name.
-func jsonFields(t *testing.T, typ reflect.Type, path string, objects map[string]*jsonObject) {
-	if typ.Kind() == reflect.Pointer || typ.Kind() == reflect.Slice || typ.Kind() == reflect.Array && typ.Elem().Kind() == reflect.Struct {
-		jsonFields(t, typ.Elem(), path, objects)
+// table writes a Markdown table. It omits the columns that are empty in every row, and a table without rows.
+func table(w io.Writer, heads string, rows [][]string) {
+	if len(rows) == 0 {
 		return
 	}
-	var fields []string
-	if custom, ok := reflect.Zero(typ).Interface().(json.Marshaler); ok {
-		var object map[string]any
-		data, err := custom.MarshalJSON()
-		if err := errors.Join(err, json.Unmarshal(data, &object)); err != nil {
-			t.Fatal(err)
-		}
-		fields = slices.Collect(maps.Keys(object))
-	} else if typ.Kind() == reflect.Struct {
-		for f := range typ.Fields() {
-			if name, _, _ := strings.Cut(f.Tag.Get("json"), ","); name != "" && name != "-" {
-				fields = append(fields, name)
-				jsonFields(t, f.Type, path+"."+name, objects)
+	names := strings.Split(heads, ", ")
+	fmt.Fprintln(w)
+	for _, row := range append([][]string{names, slices.Repeat([]string{"---"}, len(names))}, rows...) {
+		for i, cell := range row {
+			if slices.ContainsFunc(rows, func(r []string) bool { return r[i] != "" }) {
+				fmt.Fprintf(w, "| %s ", strings.ReplaceAll(cell, "|", `\|`))
 			}
 		}
+		fmt.Fprintln(w, "|")
 	}
-	if objects[typ.Name()] == nil {
-		objects[typ.Name()] = &jsonObject{fields: fields}
-	}
-	objects[typ.Name()].paths = append(objects[typ.Name()].paths, path)
 }

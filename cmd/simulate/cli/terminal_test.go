@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"interleave/reports"
-	"interleave/txnproto"
 )
 
 // TestScreen: a file has the same width everywhere, unless the user wants another one, and no
@@ -37,19 +36,6 @@ func TestColours(t *testing.T) {
 		(&environment{out: &out, terminal: terminal{colours: colours}}).show(text)
 		if out.String() != want {
 			t.Errorf("colours %v: %q, want %q", colours, out.String(), want)
-		}
-	}
-}
-
-// TestResultsPage: the page on reading results explains every reason for an abort.
-func TestResultsPage(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/reference/abort-reasons.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for r := txnproto.AbortReason(1); r < txnproto.NumReasons; r++ {
-		if !strings.Contains(string(text), "`"+r.String()+"`") {
-			t.Errorf("the reason %s is not explained", r)
 		}
 	}
 }

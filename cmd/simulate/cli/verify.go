@@ -25,7 +25,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// maxRepetitions is the upper limit of --runs. Each repetition may need a directory of its own.
+// maxRepetitions limits the repetitions of a run by verify (--runs). Each repetition may need a directory of its
+// own.
 const maxRepetitions = 100_000
 
 // verifyCommand implements simulate verify.

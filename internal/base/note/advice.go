@@ -10,7 +10,7 @@ import (
 // Change is a setting that a note advises changing.
 type Change struct {
 	Setting string `json:"setting"`         // the name of a flag, without dashes
-	Value   string `json:"value,omitempty"` // as on the command line; "" advises omitting the flag
+	Value   string `json:"value,omitempty"` // its new value, as on the command line; none if the flag should be omitted
 }
 
 // Changes is one piece of advice: settings to change together. It is an array whose unused elements are zero,

@@ -11,15 +11,17 @@ import (
 // Retired kinds. No run reports them any more, because simulate sensitivity measures these effects, but the results of
 // releases up to 0.4 still have them.
 var (
-	// FreeTimestamps marks a run that would be noticeably slower with a timestamp oracle.
+	// FreeTimestamps is only in results up to version 0.4, for a run that a timestamp oracle would slow noticeably.
 	FreeTimestamps = define("free-timestamps", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: the timestamp counter is free%v; --timestamps oracle adds a round trip", a.scope(", which favours ", ""))
 	})
-	// ImmediateWrites marks a run whose protocol gains nothing from the round trips of its writes.
+	// ImmediateWrites is only in results up to version 0.4, for a protocol that gains nothing from the round trips of
+	// its writes.
 	ImmediateWrites = define("immediate-writes", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: a round trip per write%v; try --write-path buffered", a.scope(" handicaps ", ""))
 	})
-	// CoordinatorLog marks a run whose protocol has chosen a faster commit protocol than two-phase commit.
+	// CoordinatorLog is only in results up to version 0.4, for a protocol that chose a faster commit protocol than
+	// two-phase commit.
 	CoordinatorLog = define("coordinator-log", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: coordinator-log commit by default%v; --commit two-phase compares like with like", a.scope(", which favours ", ""))
 	})

@@ -10,11 +10,13 @@ import (
 	"interleave/internal/base/units"
 )
 
-// Other is a note of which only the text is known. Decode gives it the category that it recognizes.
+// Other is a note of which only the text is known, such as one from a workload of another module. If the text
+// begins with the prefix of a category, the note has that category.
 var Other = define("other", Remark, detail(""))
 
 // Notes on the length and the steady state of the measurement.
 var (
+	// Unsteady gives the reason why the run is not in steady state.
 	Unsteady = define("unsteady", Remark, func(a fields) message.Message {
 		return message.Sprintf("%v%v", a.Detail, optional("; ", a.advice(), ""))
 	})
@@ -38,6 +40,7 @@ var (
 		return message.Sprintf("the 95%% confidence interval of throughput did not narrow to ±%s%%%v",
 			strconv.FormatFloat(float64(100*a.Share), 'g', 3, 64), use(a))
 	})
+	// ArrivalsRejected has the count of these arrivals too.
 	ArrivalsRejected = define("arrivals-rejected", Remark, func(a fields) message.Message {
 		return message.Sprintf("%s of the arrivals were rejected at %v, and are not counted in latency or starvation", units.Share(a.Share), a.settingValue())
 	})
@@ -106,6 +109,7 @@ var (
 
 // Notes on what the protocol and the workload model.
 var (
+	// ScriptFailures counts the failures of SQL scripts, including those of the warm-up.
 	ScriptFailures = define("script-failures", Remark, func(a fields) message.Message {
 		if a.Count == 1 {
 			return message.Sprintf("1 script execution failed: %v", a.Detail)
@@ -115,19 +119,23 @@ var (
 	JobsPending = define("jobs-pending", Remark, func(a fields) message.Message {
 		return message.Sprintf("%d of %d jobs were still pending when the run ended", a.Count, a.Total)
 	})
+	// Unmodelled names something that the workload accepts but does not model.
 	Unmodelled = define("unmodelled", Caveat, func(a fields) message.Message {
 		return message.Sprintf("caveat%v: %v", a.scope(" (", ")"), a.Detail)
 	})
+	// LibraryRuns is a note of a comparison, never of a run.
 	LibraryRuns = define("library-runs", Replication, func(a fields) message.Message {
 		return message.Sprintf("replication: hashicorp/raft executed %d of %d runs, its exact model the others", a.Count, a.Total)
 	})
+	// RegionLoss is a note of a comparison, never of a run.
 	RegionLoss = define("region-loss", Replication, func(a fields) message.Message {
 		if a.Count == 0 {
 			return message.Sprintf("async: %s can lose commits with a region, although none was at risk here", a.Protocol)
 		}
 		return message.Sprintf("async: losing a region would lose up to %s of %s, up to %s old", units.Plural(int(a.Count), "commit"), a.Protocol, units.Duration(a.Duration.Round(time.Millisecond)))
 	})
-	ModelledServer  = define("modelled-server", Server, detail("innodb models "))
+	ModelledServer = define("modelled-server", Server, detail("innodb models "))
+	// DesignDeparture names a difference between the protocol and its published design.
 	DesignDeparture = define("design-departure", Departure, func(a fields) message.Message {
 		return message.Sprintf("departure: %s %v", a.Protocol, a.Detail)
 	})
@@ -141,6 +149,7 @@ const Saturated = 0.9
 
 // Notes on saturated resources.
 var (
+	// CPUSaturated has the setting that accounts for the most CPU time.
 	CPUSaturated = define("cpu-saturated", Bottleneck, func(a fields) message.Message {
 		settings := []string{"cpus"}
 		if a.Setting != "" {
@@ -148,12 +157,15 @@ var (
 		}
 		return bottleneck("a node's CPUs are saturated", settings...)(a)
 	})
+	// ServiceSaturated has the setting that accounts for most of the service's CPU time.
 	ServiceSaturated = define("service-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("the single CPU of the service "+a.Subject+" is saturated", a.Setting)(a)
 	})
+	// OracleSaturated has a setting only if messages account for most of the oracle's CPU time.
 	OracleSaturated = define("oracle-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("the timestamp oracle is saturated", cmp.Or(a.Setting, "oracle-service"))(a)
 	})
+	// StageSaturated has the setting that accounts for most of the stage's time.
 	StageSaturated = define("stage-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("a shard's single-threaded "+a.Subject+" is saturated", a.Setting)(a)
 	})
@@ -163,7 +175,9 @@ var (
 	LatchSaturated     = define("latch-saturated", Bottleneck, bottleneck("the latch of a hot row is saturated", "latch"))
 	FsyncBound         = define("fsync-bound", Bottleneck, bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync"))
 	AdmissionSaturated = define("admission-saturated", Bottleneck, bottleneck("the admission limit is saturated", "mpl"))
-	ClientsSaturated   = define("clients-saturated", Bottleneck, func(a fields) message.Message {
+	// ClientsSaturated has a subject and advice only if arrivals queue in some zones but not in all. The subject is the
+	// slowest of these zones.
+	ClientsSaturated = define("clients-saturated", Bottleneck, func(a fields) message.Message {
 		if a.Subject == "" {
 			return bottleneck("all clients are busy, so arrivals queue", "clients")(a)
 		}
@@ -176,6 +190,7 @@ var (
 
 // Notes on settings that distort a comparison.
 var (
+	// ZonesWithoutNodes has advice too.
 	ZonesWithoutNodes = define("zones-without-nodes", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: some of the %d zones have clients but no node (%v covers all)",
 			a.Total, message.SettingValue("nodes", strconv.FormatUint(a.Total, 10)))
@@ -186,6 +201,7 @@ var (
 	AwaitsRetries = define("awaits-retries", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: all transactions wait for each retry%v", use(a))
 	})
+	// ShortBackoff has the longest backoff as its duration.
 	ShortBackoff = define("short-backoff", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: retries abort each other, and %v", BackoffAdvice(a.Args))
 	})

@@ -4,9 +4,9 @@
 // reading: code decides by Kind, Category and Args. The names of kinds and arguments are part of
 // the result JSON (docs/reference/result-json.md), so they must not change. The wording may.
 //
-// To add a note, define its kind in kinds.go, list it in docs/reference/result-json.md, and report
-// kind.With(args) from the run. A note that gives advice needs a case in sim/advice_test.go, which
-// follows it.
+// To add a note, define its kind in kinds.go, report kind.With(args) from the run, and regenerate
+// the reference. That shows the text of each kind, and its comment if it has one. A note that gives
+// advice needs a case in sim/advice_test.go, which follows it.
 //
 // Decode is the only function that inspects wording. It serves
 // results that older releases stored, and text from other modules.
@@ -22,26 +22,26 @@ import (
 
 // Note is one remark on a run.
 type Note struct {
-	Kind     Kind     `json:"kind"`
-	Category Category `json:"category"`
-	Args     Args     `json:"args,omitzero"`
-	Text     string   `json:"text"`
+	Kind     Kind     `json:"kind"`          // what the note says
+	Category Category `json:"category"`      // how reports treat it
+	Args     Args     `json:"args,omitzero"` // the values that it is about
+	Text     string   `json:"text"`          // its entry in the run's notes
 }
 
 // Args holds the values that a note is about. Each kind uses a few of the fields.
 type Args struct {
-	Protocol string        `json:"protocol,omitempty"`
-	Setting  string        `json:"setting,omitempty"` // the name of a flag, without dashes
-	Value    string        `json:"value,omitempty"`   // of the setting, as on the command line
-	Subject  string        `json:"subject,omitempty"` // a fault, node, client, class or part, by name
-	Count    uint64        `json:"count,omitempty"`
-	Total    uint64        `json:"total,omitempty"` // what Count is a part of
-	Share    float64       `json:"share,omitempty"` // between 0 and 1
-	Duration time.Duration `json:"duration_ns,omitempty"`
-	Limit    time.Duration `json:"limit_ns,omitempty"` // what Duration is compared with
-	Detail   string        `json:"detail,omitempty"`   // free text, such as a reason or an error
-	Advice   string        `json:"advice,omitempty"`   // Changes as text, which Kind.With sets
-	Changes  Changes       `json:"changes,omitzero"`   // the settings that the note advises; results before 0.6 have only Advice
+	Protocol string        `json:"protocol,omitempty"`    // the name of a protocol
+	Setting  string        `json:"setting,omitempty"`     // the name of a flag, without dashes
+	Value    string        `json:"value,omitempty"`       // the value of the setting, as on the command line
+	Subject  string        `json:"subject,omitempty"`     // a fault, node, client, class or part, by name
+	Count    uint64        `json:"count,omitempty"`       // a number
+	Total    uint64        `json:"total,omitempty"`       // the number that the count is a part of
+	Share    float64       `json:"share,omitempty"`       // a share between 0 and 1
+	Duration time.Duration `json:"duration_ns,omitempty"` // a time
+	Limit    time.Duration `json:"limit_ns,omitempty"`    // the time that the duration is compared with
+	Detail   string        `json:"detail,omitempty"`      // free text, such as a reason or an error
+	Advice   string        `json:"advice,omitempty"`      // the flags to change, as text; set only if a change is expected to help
+	Changes  Changes       `json:"changes,omitzero"`      // the same advice as data; since version 0.6
 
 	// Scope names the rows of a comparison that the note applies to. See Note.For.
 	Scope string `json:"-"`

@@ -2,10 +2,7 @@ package note
 
 import (
 	"encoding/json"
-	"os"
-	"strings"
 	"testing"
-	"time"
 )
 
 // The texts are those in results that release 0.4.0 stored.
@@ -67,48 +64,12 @@ func TestKindOfALaterRelease(t *testing.T) {
 	}
 }
 
-// The manual lists each kind with its category and the arguments that its text depends on.
-func TestKindsAreDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/reference/result-json.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	each := []Args{
-		{Protocol: "x"},
-		{Setting: "x"},
-		{Value: "x"},
-		{Subject: "x"},
-		{Count: 7},
-		{Total: 7},
-		{Share: 0.5},
-		{Duration: time.Second},
-		{Limit: time.Second},
-		{Detail: "x"},
-		{Advice: "x"},
-	}
+func TestKindsAreDistinct(t *testing.T) {
 	seen := map[Kind]bool{}
 	for _, kind := range Kinds() {
 		if seen[kind] {
 			t.Errorf("%s is defined twice", kind)
 		}
 		seen[kind] = true
-		var row string
-		for line := range strings.Lines(string(manual)) {
-			if cells := strings.Split(line, "|"); len(cells) > 3 && strings.Contains(cells[1], "`"+string(kind)+"`") {
-				row = line
-			}
-		}
-		want := []string{string(kind.Note().Category)}
-		for _, args := range each {
-			if kind.With(args).Text != kind.Note().Text {
-				text, _ := json.Marshal(args)
-				want = append(want, "`"+strings.Split(string(text), `"`)[1]+"`")
-			}
-		}
-		for _, word := range want {
-			if !strings.Contains(row, word) {
-				t.Errorf("docs/reference/result-json.md has no row for `%s` with %s", kind, word)
-			}
-		}
 	}
 }

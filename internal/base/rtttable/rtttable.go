@@ -26,9 +26,9 @@ import (
 
 // Limits of the input.
 const (
-	MaxBytes = 1 << 20
-	maxLines = 50_000
-	maxNames = 1000 // of one table; at most zones.MaxZones of them can be in use
+	MaxBytes = 1 << 20 // bytes of a network file
+	maxLines = 50_000  // lines of a network file
+	maxNames = 1000    // of one table; at most zones.MaxZones of them can be in use
 )
 
 // Selection chooses a part of a file. The zero value is the first table, with all its usable zones.

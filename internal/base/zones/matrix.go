@@ -33,7 +33,7 @@ const (
 	// MaxRoundTrip is the upper limit of a round trip in a matrix.
 	MaxRoundTrip = 10 * time.Second
 
-	// MaxZones is the upper limit of the zones in a matrix.
+	// MaxZones limits the zones of a network.
 	MaxZones = 100
 
 	maxNameBytes = 80

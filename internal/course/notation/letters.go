@@ -10,8 +10,8 @@ import (
 	"interleave/internal/base/lazyregexp"
 )
 
-// MaxLetters is how many transactions may be named by letters. Each then gets a number of one digit,
-// which keeps the rows of a table aligned.
+// MaxLetters limits the transactions that are named by letters. Each then gets a number of one digit, which keeps
+// the rows of a table aligned.
 const MaxLetters = 9
 
 const (

@@ -19,7 +19,7 @@ const None = "none"
 // Form describes the syntax of a plan.
 const Form = "KIND[=VALUE]:TARGET@TIME[+DURATION], such as partition:leader0@1s+2s"
 
-// maxTerms bounds the faults of a plan and the targets of a side.
+// maxTerms limits the faults in a fault plan, and the targets on one side of a fault.
 const maxTerms = 1000
 
 // Fault is one planned fault.

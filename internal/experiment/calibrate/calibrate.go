@@ -32,8 +32,8 @@ import (
 
 // Limits of the file.
 const (
-	MaxBytes = 16 << 20
-	maxRows  = 10_000
+	MaxBytes = 16 << 20 // bytes of a table of measurements for calibrate
+	maxRows  = 10_000   // rows of a table of measurements for calibrate
 )
 
 // Options are the flags of simulate calibrate, as the user wrote them.

@@ -18,13 +18,13 @@ import (
 
 // Live heap per item, measured on amd64 and rounded down. TestEstimateIsALowerBound checks them.
 const (
-	clientBytes      = 1150
-	requestBytes     = 250 // an open request, without its operations
-	attemptBytes     = 700 // its messages and its state at a node
-	linkBytes        = 48  // a pair of machines
-	dataDiskBytes    = 350
-	raftReplicaBytes = 48_000
-	opBytes          = 24 // of a ycsb request
+	clientBytes      = 1150   // a client
+	requestBytes     = 250    // an open request, without its operations
+	attemptBytes     = 700    // an attempt's messages and its state at a node
+	linkBytes        = 48     // an ordered pair of machines
+	dataDiskBytes    = 350    // a data disk
+	raftReplicaBytes = 48_000 // a replica under hashicorp/raft
+	opBytes          = 24     // an operation of an open ycsb request
 )
 
 // Estimate is the least memory that a run needs.

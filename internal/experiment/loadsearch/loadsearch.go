@@ -13,7 +13,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// MaxLoad is the highest load that a search tries.
+// MaxLoad limits the load that --until or a search for the peak tries.
 const MaxLoad = 100_000
 
 // Search measures one row of a comparison at the loads that its rule chooses.

@@ -49,7 +49,7 @@ const (
 	stagingDir     = ".staging/night"
 	stagingFile    = ".staging/file"
 
-	maxHistoryBytes = 64 << 20
+	maxHistoryBytes = 64 << 20 // bytes of the history.jsonl of a nightly job
 )
 
 var errLocked = errors.New("locked by another nightly job")

@@ -83,7 +83,7 @@ func ReadRun(name string) (*result.Result, string, error) {
 // Size limits in an --out directory.
 const (
 	maxStoredText  = spec.MaxFileBytes // a run, the spec or the checksums
-	maxStoredBytes = 4 << 30           // the data, the report or a figure
+	maxStoredBytes = 4 << 30           // bytes of data.csv, report.html or a figure that verify reads
 )
 
 // statStored refuses oversized files, and devices and pipes, which may never end.

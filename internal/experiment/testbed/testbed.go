@@ -20,7 +20,7 @@ import (
 	"interleave/internal/base/message"
 )
 
-// MaxBytes is the maximum size of a configuration.
+// MaxBytes limits the bytes of a testbed configuration.
 const MaxBytes = 1 << 20
 
 // Format is the syntax of a configuration.

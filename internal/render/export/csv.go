@@ -11,6 +11,16 @@ import (
 	"interleave/reports/result"
 )
 
+// The columns of WriteCSV that follow the seed.
+const (
+	columnVerdict   = "verdict"    // the run's verdict; exclude runs other than "ok" from analysis
+	columnKind      = "kind"       // what the row describes: one run, or an aggregate over seeds
+	columnClass     = "class"      // a transaction class, "all", a client zone such as "zone:tokyo", or a locality such as "multi-home"
+	columnMetric    = "metric"     // the name of the metric
+	columnValue     = "value"      // its value; times are in nanoseconds, and shares range from 0 to 1
+	columnHalfWidth = "half_width" // the half-width of its 95% confidence interval; empty if there is none
+)
+
 // The kinds of a row of WriteCSV.
 const (
 	rowRun        = "run"        // a metric of one run
@@ -23,7 +33,7 @@ const (
 func WriteCSV(w io.Writer, results []*result.Result) error {
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
-	out.Write(slices.Concat(columns, []string{"verdict", "kind", "class", "metric", "value", "half_width"}, appended))
+	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended))
 	write := func(r *result.Result, seed, verdict, kind, class, metric string, value, half float64) {
 		row := make([]string, 0, len(columns)+6+len(appended))
 		for _, n := range columns {

@@ -52,7 +52,7 @@ const (
 	ZeroOffset = 1 << (OffsetBits - 1) // the offset of the value 0
 	rankBits   = 18
 	RowBits    = 24
-	MaxRanges  = 127
+	MaxRanges  = 127 // tables and indexes of a schema
 )
 
 // AllocateRange gives an index its key range. The argument rows is true for the primary index.

@@ -3,6 +3,7 @@ package ddl
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/pgplex/pgparser/nodes"
 
@@ -13,10 +14,12 @@ import (
 	"interleave/internal/sql/value"
 )
 
+const maxIndexColumns = 8 // columns of an index
+
 // AddIndex adds an index to a table, with entries for the existing rows.
 func (c *Compiler) AddIndex(t *catalog.Table, x *catalog.Index) {
-	if len(x.Columns) > 8 {
-		c.Unsupported("", "an index on more than 8 columns")
+	if len(x.Columns) > maxIndexColumns {
+		c.Unsupported("", "an index on more than "+strconv.Itoa(maxIndexColumns)+" columns")
 	}
 	c.DB.AllocateRange(t, x, false)
 	t.Indexes = append(t.Indexes, x)

@@ -98,7 +98,8 @@ func (c *Reporter) RefuseOn(on Systems, word, feature string) {
 // CountExpression enforces a limit on the size of a plan. The planner compiles the subqueries of a condition
 // repeatedly, so nesting them takes exponential time.
 func (c *Reporter) CountExpression() {
-	limit := 200_000 + 4*len(c.Text)
+	const maxExpressions = 200_000 // expressions in a query plan, plus four for each byte of SQL
+	limit := maxExpressions + 4*len(c.Text)
 	if c.Log.compiled++; c.Log.compiled > limit {
 		Raise(LimitExceeded, "subqueries nested too deeply: the plan exceeds the limit of %d expressions", limit)
 	}

@@ -92,8 +92,9 @@ func init() {
 			return value.NewText(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0])))))
 		}),
 		"repeat": scalar(2, params{textParam, integerParam}, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
-			if min(max(a[1].Int(), 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
-				diag.Raise(diag.TooLarge, "the result of repeat is longer than the limit of 1 MiB")
+			const maxRepeatBytes = 1 << 20 // bytes of the result of the function repeat
+			if min(max(a[1].Int(), 0), 2*maxRepeatBytes)*int64(len(text(a[0]))) > maxRepeatBytes {
+				diag.Raise(diag.TooLarge, "the result of repeat is longer than the limit of %d MiB", maxRepeatBytes>>20)
 			}
 			return value.NewText(strings.Repeat(text(a[0]), int(max(a[1].Int(), 0))))
 		}),

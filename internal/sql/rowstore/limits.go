@@ -7,12 +7,14 @@ import (
 
 // Resource limits. They are fixed, so that a statement has the same outcome on every machine.
 const (
-	MaxExamined  = 10_000_000  // rows that one statement examines
-	MaxAudited   = 200_000_000 // rows that a query on the initial or final state examines
-	MaxMemory    = 512 << 20   // estimated bytes that one Usage may reach
-	MaxValue     = 16 << 20    // bytes of a computed string
-	MaxColumns   = 1600        // columns of a table, as in PostgreSQL
-	MaxFromItems = 60
+	MaxExamined = 10_000_000  // rows that one statement examines
+	MaxAudited  = 200_000_000 // rows that a query on the initial or final state examines, such as --invariant
+	// MaxMemory limits the bytes (estimated) of the stored rows, and of a statement's result, sort, grouping, writes or
+	// computed text, each. Each has its own Usage.
+	MaxMemory    = 512 << 20
+	MaxValue     = 16 << 20 // bytes of a computed string
+	MaxColumns   = 1600     // columns of a table (as in PostgreSQL)
+	MaxFromItems = 60       // tables in a FROM clause
 )
 
 // CheckExamined raises an error if a statement examines more rows than its limit.

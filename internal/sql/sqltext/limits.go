@@ -2,14 +2,14 @@ package sqltext
 
 import "fmt"
 
-// MaxBytes bounds all SQL files of a spec together.
+// MaxBytes limits the bytes of all SQL files of one spec.
 const MaxBytes = 16 << 20
 
 // These bound the size and the depth of a syntax tree, which is compiled recursively.
 const (
-	maxTokens           = 4_000_000
-	maxExpressionTokens = 20_000 // tokens in one list item, including those of the items that enclose it
-	maxNesting          = 1000
+	maxTokens           = 4_000_000 // tokens in a statement
+	maxExpressionTokens = 20_000    // tokens in an expression, including those of the expressions that enclose it
+	maxNesting          = 1000      // levels of nested parentheses
 )
 
 // CheckSize refuses a statement or an expression that is too large to parse.

@@ -11,11 +11,11 @@ import (
 // The parser is quadratic in nesting and in keys, and copies each node's path. Aliases expand
 // exponentially. The lexer is linear, so its tokens are checked first.
 const (
-	MaxBytes    = 1 << 20 // of a file, and of its content once aliases are expanded
-	maxNesting  = 16
-	maxKeys     = 5000
-	maxKeyBytes = 128
-	maxTokens   = 250_000
+	MaxBytes    = 1 << 20 // bytes of a spec file or lab file, also once its aliases are expanded
+	maxNesting  = 16      // levels of nesting in a YAML file
+	maxKeys     = 5000    // keys in a YAML file
+	maxKeyBytes = 128     // bytes of a key in a YAML file
+	maxTokens   = 250_000 // tokens in a YAML file
 )
 
 // checkBounds returns the first token that exceeds a limit.

@@ -1,0 +1,176 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/internal/base/note"
+	"interleave/internal/render/export"
+	runresult "interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// jsonObjects writes a section for each kind of object in a result file. A section is named after the first path at
+// which its object occurs.
+type jsonObjects struct {
+	source
+	headings map[reflect.Type]string
+}
+
+func (s source) fieldReference(w io.Writer) {
+	o := jsonObjects{s, map[reflect.Type]string{}}
+	o.headings[reflect.TypeFor[runresult.Result]()] = "Result"
+	o.headings[reflect.TypeFor[runresult.Interval]()] = "Confidence interval"
+	o.headings[reflect.TypeFor[runresult.Class]()] = "`classes`"
+	o.write(w, reflect.TypeFor[runresult.File](), "## The file", "")
+	fmt.Fprint(w, "\n### Confidence interval\n")
+	mean, half := s.named("reports/result/confidence.go", "Mean")[0], s.named("reports/result/confidence.go", "Half")[0]
+	table(w, "Field, Type, Description", [][]string{{"`mean`", "number", s.describe(mean)}, {"`half_width`", "number", s.describe(half)}})
+	o.write(w, reflect.TypeFor[runresult.Result](), "## Result", "")
+}
+
+// write writes the section of a type, followed by those of the objects that first occur in it. prefix is its path.
+func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string) {
+	fmt.Fprintf(w, "\n%s\n", heading)
+	if typ == reflect.TypeFor[runresult.Breakdown]() {
+		var names []string
+		for p := range wire.NumParts {
+			names = append(names, p.String()+"_ns")
+		}
+		paragraph(w, "The [components of latency](metrics.md#components-of-latency) sum to `latency.sum_ns`: "+codeList(names)+".")
+		return
+	}
+	var rows [][]string
+	var nested strings.Builder
+	comments := o.fieldComments(typ)
+	for f := range typ.Fields() {
+		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if f.Anonymous {
+			paragraph(w, "An entry has all the fields of "+o.link(f.Type)+", and these:")
+		}
+		if name == "" || name == "-" {
+			continue
+		}
+		kind, element := jsonType(f.Type)
+		if kind == "object" || kind == "list of objects" {
+			if heading := markdownCode(prefix + name); o.headings[element] == "" || o.headings[element] == heading {
+				o.headings[element] = heading
+				o.write(&nested, element, "### "+heading, prefix+name+".")
+			}
+			kind = strings.TrimSuffix(strings.TrimSuffix(kind, "object"), "objects") + o.link(element)
+		}
+		if options != "" {
+			kind += ", optional"
+		}
+		rows = append(rows, []string{markdownCode(name), kind, o.describe(comments[f.Name]) + o.enumeration(element)})
+	}
+	table(w, "Field, Type, Description", rows)
+	fmt.Fprint(w, nested.String())
+}
+
+func (o jsonObjects) link(typ reflect.Type) string {
+	return fmt.Sprintf("[%s](#%s)", o.headings[typ], anchors("# " + o.headings[typ])[0])
+}
+
+// filesOf returns the pattern of the files of the package that declares a type.
+func filesOf(typ reflect.Type) string {
+	return strings.TrimPrefix(typ.PkgPath(), "interleave/") + "/*.go"
+}
+
+// fieldComments returns the fields of a struct by Go name. Those of a run have the texts of simulate list fields.
+func (s source) fieldComments(typ reflect.Type) map[string]declaration {
+	fields := map[string]declaration{}
+	for i, d := range s.ofType(filesOf(typ), typ.Name()) {
+		if typ == reflect.TypeFor[runresult.Result]() {
+			d.comment = runresult.Fields()[i].Help
+		}
+		fields[d.name] = d
+	}
+	return fields
+}
+
+// enumeration lists the constants of a string type, each on its own line of a table cell.
+func (s source) enumeration(typ reflect.Type) (text string) {
+	if typ == reflect.TypeFor[runresult.Verdict]() {
+		return " See [Verdicts](checks.md#verdicts)."
+	}
+	if typ.Kind() != reflect.String || typ.PkgPath() == "" {
+		return ""
+	}
+	for _, d := range s.ofType(filesOf(typ), typ.Name()) {
+		if value := stringValue(d.value); value != "" {
+			text += strings.TrimSuffix("<br>"+markdownCode(value)+": "+markdown(d.comment), ": ")
+		}
+	}
+	return text
+}
+
+// jsonType names the JSON type of a Go type. It also returns the type behind any pointers and lists.
+func jsonType(typ reflect.Type) (kind string, element reflect.Type) {
+	switch k := typ.Kind(); {
+	case typ.Name() == "RawMessage" || k == reflect.Map:
+		return "map", typ
+	case k == reflect.Struct || typ == reflect.TypeFor[runresult.Breakdown]():
+		return "object", typ
+	case k == reflect.Pointer:
+		return jsonType(typ.Elem())
+	case k == reflect.Slice || k == reflect.Array:
+		kind, element = jsonType(typ.Elem())
+		return "list of " + kind + "s", element
+	case k == reflect.String:
+		return "string", typ
+	case k == reflect.Bool:
+		return "boolean", typ
+	case k == reflect.Float64:
+		return "number", typ
+	}
+	return "integer", typ
+}
+
+// sampleArgs are arguments that can be recognized in the text of a note, where argumentIn matches them. Each group of
+// that expression is named after its argument.
+var (
+	sampleArgs = note.Args{
+		Protocol: "PROTOCOL", Setting: "SETTING", Value: "VALUE", Subject: "SUBJECT", Detail: "DETAIL",
+		Count: 701, Total: 702, Share: 0.73, Duration: 704 * time.Millisecond, Limit: 705 * time.Millisecond,
+		Changes: note.Changes{}.Set("ADVICE", "X"),
+	}
+	argumentIn = regexp.MustCompile(`(?P<protocol>PROTOCOL)|(?P<setting>--SETTING)|(?P<value>VALUE)|(?P<subject>SUBJECT)|(?P<detail>DETAIL)|` +
+		`(?P<count>701)|(?P<total>702)|(?P<share>73(?:\.0)?%)|(?P<duration_ns>704 ?ms)|(?P<limit_ns>705 ?ms)|(?P<advice>--ADVICE X)`)
+)
+
+func (s source) noteReference(w io.Writer) {
+	remarks := map[string]string{}
+	for _, d := range s.named("internal/base/note/*.go", `[A-Z]\w+`) {
+		if predicate, ok := strings.CutPrefix(d.doc, d.name+" "); ok && d.owner == "" {
+			remarks[stringValue(d.value)] = sentence("It " + predicate)
+		}
+	}
+	var rows [][]string
+	for _, kind := range note.Kinds() {
+		n := kind.With(sampleArgs)
+		text := argumentIn.ReplaceAllStringFunc(n.Text, func(sample string) string {
+			group := 1 + slices.Index(argumentIn.FindStringSubmatch(sample)[1:], sample)
+			return markdownCode("{" + argumentIn.SubexpNames()[group] + "}")
+		})
+		rows = append(rows, []string{markdownCode(string(kind)), string(n.Category), markdown(text), remarks[string(kind)]})
+	}
+	slices.SortFunc(rows, slices.Compare)
+	table(w, "Kind, Category, Text, Remark", rows)
+}
+
+func (s source) columnReference(w io.Writer) {
+	table(w, "Column, Content", s.values(s.named("internal/render/export/csv.go", `column[A-Z]\w+`)))
+	table(w, "Kind of row, Content", s.values(s.named("internal/render/export/csv.go", `row[A-Z]\w+`)))
+}
+
+func wideReference(w io.Writer) {
+	var header strings.Builder
+	_ = export.WriteWideCSV(&header, nil) // A strings.Builder does not fail.
+	paragraph(w, codeList(strings.Split(strings.TrimSpace(header.String()), ","))+".")
+}

@@ -1,0 +1,116 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	runresult "interleave/reports/result"
+	"interleave/txnproto"
+	"interleave/txnproto/history"
+	"interleave/txnproto/wire"
+)
+
+func (s source) metricReference(w io.Writer) {
+	const perClass, parts, perRun, faults = "Metrics of requests", "Components of latency", "Metrics of the whole run", "Metrics of faults"
+	units := [...]string{metric.Rate: "rate", metric.Time: "time", metric.Share: "share", metric.Number: "number", metric.Count: "count"}
+	components := map[string]string{}
+	for p, d := range s.ofType("txnproto/wire/parts.go", "Part")[:wire.NumParts] {
+		components["breakdown_"+wire.Part(p).String()] = d.comment
+	}
+	inCSV := runresult.CSVMetrics(nil)
+	rows := map[string][][]string{}
+	for _, m := range runresult.KnownMetrics() {
+		if strings.HasPrefix(m.Name, metric.CounterPrefix) || strings.HasPrefix(m.Name, metric.ReasonPrefix) && m.Total {
+			continue // These have tables of their own.
+		}
+		group, name, unit, better, csv := perRun, markdownCode(m.Short), units[m.Unit], "", ""
+		switch {
+		case components[m.Short] != "":
+			group = parts
+		case m.PerClass:
+			group = perClass
+		case m.Faults:
+			group = faults
+		}
+		if m.Alias != "" {
+			name += " or " + markdownCode(m.Alias)
+		}
+		if m.Total {
+			unit = "total " + unit
+		}
+		if m.Better != metric.Neither {
+			better = m.Better.String()
+		}
+		if slices.ContainsFunc(inCSV, func(d runresult.Definition) bool { return d.Name == m.Name }) {
+			csv = markdownCode(m.Name)
+		}
+		rows[group] = append(rows[group], []string{name, sentence(cmp.Or(components[m.Short], m.Help, m.Title())), unit, better, csv})
+	}
+	for _, group := range []string{perClass, parts, perRun, faults} {
+		fmt.Fprintf(w, "\n### %s\n", group)
+		table(w, "Metric, Definition, Kind, Better, In CSV", rows[group])
+	}
+}
+
+func (s source) counterReference(w io.Writer) {
+	packages, order := s.registrars()
+	var rows [][]string
+	for _, c := range txnproto.Counters() {
+		rows = append(rows, []string{markdownCode(c.Name), strings.Join(packages[c.Name], ", "), sentence(c.Help), string(c.Unit), string(c.Better)})
+	}
+	slices.SortFunc(rows, func(a, b []string) int { // A definition can refer to the one before it.
+		return cmp.Or(cmp.Compare(a[1], b[1]), slices.Index(order, a[0])-slices.Index(order, b[0]))
+	})
+	table(w, "Counter, Family, Definition, Unit, Better", rows)
+}
+
+func (s source) reasonReference(w io.Writer) {
+	constants := s.ofType("txnproto/abortreason.go", "AbortReason")
+	packages, _ := s.registrars()
+	var common, own [][]string
+	for _, r := range txnproto.Reasons() {
+		if name := r.String(); r < txnproto.NumReasons {
+			common = append(common, []string{markdownCode(name), s.describe(constants[r])})
+		} else {
+			own = append(own, []string{markdownCode(name), strings.Join(packages[name], ", "), sentence(r.Help())})
+		}
+	}
+	fmt.Fprint(w, "\n### Common reasons\n")
+	table(w, "Reason, Meaning", common)
+	fmt.Fprint(w, "\n### Reasons of particular protocols\n")
+	table(w, "Reason, Family, Meaning", own)
+}
+
+func (s source) checkReference(w io.Writer) {
+	rows := s.values(append(s.named("reports/result/checks.go", `\w+Check`), s.named("sim/checks.go", `\w+Check`)...))
+	slices.SortFunc(rows, slices.Compare)
+	table(w, "Check, Requirement", rows)
+}
+
+func (s source) verdictReference(w io.Writer) {
+	table(w, "Verdict, Meaning", s.values(s.ofType("reports/result/result.go", "Verdict")))
+}
+
+func realTimeReference(w io.Writer) {
+	var always, underFaults, unlessClocks []string
+	for _, p := range txnproto.AllProtocols() {
+		switch {
+		case p.Promise == history.StrictSerializable.String():
+			always = append(always, p.Name)
+		case !p.RealTime:
+		case p.Draws&txnproto.DrawsBegin == 0:
+			underFaults = append(underFaults, p.Name)
+		default:
+			unlessClocks = append(unlessClocks, p.Name)
+		}
+	}
+	table(w, "Checked as strict serializable, Protocols", [][]string{
+		{"in every run, because they guarantee that level", codeList(always)},
+		{"in runs with faults, where they guarantee `serializable`", codeList(underFaults)},
+		{"the same, unless they use `--timestamps clock`", codeList(unlessClocks)},
+	})
+}
