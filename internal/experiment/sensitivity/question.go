@@ -76,6 +76,7 @@ func (q *question) analyze() error {
 			return err
 		}
 	}
+	q.each(q.trials, holds, q.recheck)
 	return nil
 }
 
@@ -265,6 +266,21 @@ func (q *question) screeningOutcome(c *comparison, p pair) finding {
 		return finding{state: open}
 	default:
 		return tie(c)
+	}
+}
+
+// recheck withdraws the finding that a lead holds if all screening seeds together contradict it. One clear seed
+// settles a lead, but later steps can add others, on which the leader falls behind or collapses.
+func (q *question) recheck(t *trial, p pair, f *finding) {
+	if q.isTie(p) || !t.isScreened(p) || t.isConfirmed(p) {
+		return
+	}
+	switch c := q.screening(t, p); {
+	case c.repeats(q.screening(q.given, p)):
+	case !isRanked(c.a):
+		*f = finding{state: undecided, reason: c.a.Name + " does not make steady progress on every seed"}
+	case c.score() <= 0:
+		*f = finding{state: undecided, reason: "the seeds disagree on the order of " + c.a.Name + " and " + c.b.Name}
 	}
 }
 

@@ -246,6 +246,28 @@ func TestCollapse(t *testing.T) {
 	}
 }
 
+// The first seed of the screening shows a clear lead, and a later one contradicts it.
+func TestLaterSeedsCanContradictALead(t *testing.T) {
+	for want, contradict := range map[string]func(*reports.Result){
+		"2pl does not make steady progress on every seed": func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked },
+		"the seeds disagree on the order of 2pl and occ":  func(r *reports.Result) { r.Throughput = 100 },
+	} {
+		runs := 0
+		r := analyze(t, twoProtocols, varying("ops=25"), noisy(func(r *spec.Run, out *reports.Result) {
+			if r.Protocol == "occ" {
+				out.Throughput = 500
+			} else if r.Get("ops") == "25" {
+				if runs++; runs > 1 {
+					contradict(out)
+				}
+			}
+		}))
+		if a := r.Questions[0].Alternatives[0]; a.Status != sensreport.Undecided || a.Reason != want {
+			t.Errorf("got %+v, want undecided because %s", a, want)
+		}
+	}
+}
+
 func TestAsynchronousReplicationCannotWin(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("clients=96"), noisy(func(r *spec.Run, out *reports.Result) {
 		if r.Protocol == "occ" {
