@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/units"
 	"interleave/internal/render/sensreport"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
+	"interleave/sim/rng"
 )
 
 // maxTornadoRows is the number of settings that a tornado chart shows. Its table has all alternatives.
@@ -190,10 +192,14 @@ func tornadoTable(q *sensreport.Question) Table {
 }
 
 // valueLabel lists the values of an alternative. It uses commas, because a plus sign between numbers reads as a sum.
+// A distribution whose text would be cut off is given by its mean, after a tilde.
 func valueLabel(a *sensreport.Alternative) string {
 	values := make([]string, len(a.Changes))
 	for i, c := range a.Changes {
 		values[i] = c.Value
+		if d, err := rng.ParseDist(c.Value); err == nil && draw.TextWidth(c.Value) > valueRoom {
+			values[i] = "~" + units.Time(int64(d.Mean()))
+		}
 	}
 	return strings.Join(values, ", ")
 }
