@@ -5,6 +5,7 @@ package interleave
 import "embed"
 
 //go:embed go.mod go.sum
+//go:embed docs/README.md docs/*/*.* CHANGELOG.md CONTRIBUTING.md CITATION.cff
 //go:embed cmd/internal/*/*[^t].go cmd/internal/*/*[^s]t.go cmd/internal/*/*[^e]st.go
 //go:embed cmd/live/*[^t].go
 //go:embed cmd/webworker/*[^t].go

@@ -1,9 +1,6 @@
 package site
 
 import (
-	"strings"
-
-	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/webcore"
@@ -36,10 +33,4 @@ func newCatalog(files map[string][]byte) *catalog {
 		}
 	}
 	return c
-}
-
-// fill replaces the placeholders of index.html.
-func (c *catalog) fill(page []byte) ([]byte, error) {
-	encoded, err := webapi.Marshal(c) // JSON escapes <, so no text can end the script element.
-	return []byte(strings.NewReplacer("{{catalog}}", string(encoded), "{{version}}", c.Version).Replace(string(page))), err
 }

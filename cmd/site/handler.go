@@ -18,8 +18,8 @@ var acceptsGzip = regexp.MustCompile(`(^|,) *gzip *(,|$)`)
 func Handler(files map[string][]byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := strings.TrimPrefix(r.URL.Path, "/")
-		if name == "" {
-			name = "index.html"
+		if strings.HasSuffix(r.URL.Path, "/") || name == "" {
+			name += "index.html"
 		}
 		data, ok := files[name]
 		if !ok {

@@ -5,6 +5,7 @@
 //	watch/ experiment/ schedule/ labs/
 //	                       one view each, with start.json, which it shows before the simulator has loaded
 //	settings/              the forms of the settings
+//	manual/                the manual as static pages, and its search
 //	core.bin               the simulator as compressed WebAssembly, with only what Watch needs first
 //	schedule.bin           the same with textbook schedules
 //	simulator.bin          the full simulator, with Raft, SQL, labs and experiments
@@ -37,6 +38,7 @@ import (
 	"interleave/cmd/internal/webschedule"
 	"interleave/cmd/internal/webwatch"
 	"interleave/reports/draw"
+	"interleave/sim"
 )
 
 //go:generate go test -run TestTypeDeclarations -rewrite
@@ -97,8 +99,11 @@ func Files(ctx context.Context) (map[string][]byte, error) {
 	if err := addSliderPositions(ctx, files); err != nil {
 		return nil, err
 	}
+	if err := addManual(files); err != nil {
+		return nil, err
+	}
 	files["pictures.css"] = []byte(draw.CSS())
-	files["index.html"], err = newCatalog(files).fill(files["index.html"])
+	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, newCatalog(files)})
 	return files, err
 }
 

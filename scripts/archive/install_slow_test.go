@@ -22,10 +22,10 @@ func TestInstallations(t *testing.T) {
 	home := t.TempDir()
 	checkout := filepath.Join(home, "interleave")
 	// Files that the test itself reads invalidate its cached result.
-	for _, dir := range []string{"cmd", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
+	for _, dir := range []string{"cmd", "docs", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
 		check(t, os.CopyFS(filepath.Join(checkout, dir), os.DirFS("../../"+dir)))
 	}
-	copyFiles(t, checkout, "go.mod", "go.sum", "source.go", "source_embed.go")
+	copyFiles(t, checkout, "go.mod", "go.sum", "source.go", "source_embed.go", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff")
 	t.Setenv("GOBIN", home)
 	flags := strings.TrimSpace(run(t, checkout, "go", "env", "GOFLAGS")) + " -ldflags=-s"
 	if !strings.Contains(flags, "-trimpath") { // the copy misses the cache, and compiles faster without inlining
@@ -105,6 +105,7 @@ func useCommand(t *testing.T, simulate string) {
 	url := expect(t, `http://127\.0\.0\.1:\d+/`, line)
 	expect(t, `"protocols":`, string(get(t, url)))
 	expect(t, `createView`, string(get(t, url+"watch/view.js")))
+	expect(t, `A course project`, string(get(t, url+"manual/")))
 	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
 	for _, name := range []string{"core.bin", "schedule.bin", "simulator.bin"} {
 		module, err := gzip.NewReader(bytes.NewReader(get(t, url+name)))

@@ -75,6 +75,7 @@ var places = []struct {
 
 	{".", layerCommands}, // the embedded source
 	{"cmd", layerCommands},
+	{"internal/manual", layerCommands},
 	{"examples", layerCommands},
 	{"scripts", layerCommands},
 	{"tools/against", layerCommands},

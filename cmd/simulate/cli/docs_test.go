@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/internal/manual"
 )
 
 const checkout = "../../.."
@@ -88,7 +90,8 @@ func TestGuideQuotesTheExample(t *testing.T) {
 func TestManualLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
 	sourcePath := regexp.MustCompile("`((?:cmd|docs|examples|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w/-]+\\.(?:go|md|js|html|sql|yaml))`")
-	for _, page := range manualPages(t) {
+	pointers, _ := fs.Glob(os.DirFS(checkout), "docs/[a-z]*.md")
+	for _, page := range append(manualPages(t), pointers...) {
 		prose := codeBlock.ReplaceAllString(readPage(t, page), "")
 		for _, m := range link.FindAllStringSubmatch(prose, -1) {
 			target := page
@@ -109,12 +112,41 @@ func TestManualLinks(t *testing.T) {
 	}
 }
 
+// Messages, comments and examples name pages of the manual, and not the pointers that remain for released messages.
+func TestSourceNamesPages(t *testing.T) {
+	pages, named := manualPages(t), 0
+	pageName := regexp.MustCompile(`docs/[\w/-]+\.md`)
+	for _, root := range strings.Fields("cmd examples internal nodes reports scripts sim txnproto workloads") {
+		err := fs.WalkDir(os.DirFS(checkout), root, func(file string, entry fs.DirEntry, err error) error {
+			switch {
+			case err != nil:
+				return err
+			case entry.Name() == "fixtures": // written by releases
+				return fs.SkipDir
+			case entry.IsDir() || strings.HasSuffix(file, "_test.go"):
+				return nil
+			}
+			for _, page := range pageName.FindAllString(readPage(t, file), -1) {
+				if named++; !slices.Contains(pages, page) {
+					t.Errorf("%s names %s, which is not a page of the manual", file, page)
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			t.Error(err)
+		}
+	}
+	if named == 0 {
+		t.Error("no file names a page")
+	}
+}
+
 // anchors returns the link fragments of a page's headings.
 func anchors(text string) []string {
-	punctuation := regexp.MustCompile(`[^\pL\d _-]`)
 	var all []string
 	for _, m := range regexp.MustCompile(`(?m)^#+ (.*)`).FindAllStringSubmatch(text, -1) {
-		all = append(all, strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
+		all = append(all, manual.Anchor(m[1]))
 	}
 	return all
 }

@@ -1,0 +1,57 @@
+package site
+
+import (
+	"maps"
+	"strings"
+
+	"interleave"
+	"interleave/cmd/internal/webapi"
+	"interleave/internal/manual"
+	"interleave/sim"
+)
+
+// manualPage is the data of templates/manual.html.
+type manualPage struct {
+	frame
+	*manual.Page
+	Parts []manual.Part
+	Root  string // the root of the site, relative to the page
+}
+
+// searchEntry is one section of the manual in manual/search.json.
+type searchEntry struct {
+	Part    string `json:"part"`
+	Page    string `json:"page"`
+	Heading string `json:"heading"`
+	URL     string `json:"url"`
+	Text    string `json:"text"`
+}
+
+// addManual adds the pages of the manual, the files that they link to, and the index for searching them.
+func addManual(files map[string][]byte) error {
+	m, err := manual.Render(interleave.Source())
+	if err != nil {
+		return err
+	}
+	maps.Copy(files, m.Files)
+	pages := []*manual.Page{m.Contents}
+	var index []searchEntry
+	for _, part := range m.Parts {
+		for _, group := range part.Groups {
+			pages = append(pages, group.Pages...)
+			for _, page := range group.Pages {
+				for _, s := range page.Sections {
+					index = append(index, searchEntry{part.Title, page.Label, s.Heading, s.URL, s.Text})
+				}
+			}
+		}
+	}
+	for _, page := range pages {
+		root := strings.Repeat("../", strings.Count(page.URL, "/"))
+		if files[page.URL], err = execute("manual.html", manualPage{frame{sim.Version, true}, page, m.Parts, root}); err != nil {
+			return err
+		}
+	}
+	files["manual/search.json"], err = webapi.Marshal(index)
+	return err
+}

@@ -1,0 +1,95 @@
+// The search box of the manual's pages, which are otherwise static. While it has a query, the results replace the page.
+
+import {h, messageOf, render} from '../lib/dom.js'
+import {patternsOf, search} from './search.js'
+
+const maxResults = 30
+
+const input = /** @type {HTMLInputElement} */ (document.getElementById('query'))
+const results = /** @type {HTMLElement} */ (document.getElementById('results'))
+const article = /** @type {HTMLElement} */ (document.querySelector('article'))
+
+/** @type {Promise<import('./search.js').Section[]> | undefined} */
+let index
+
+async function loadIndex() {
+	const response = await fetch('manual/search.json')
+	if (!response.ok) throw new Error(`HTTP status ${response.status}`)
+	return response.json()
+}
+
+async function showResults() {
+	const query = input.value, patterns = patternsOf(query)
+	results.hidden = !patterns.length
+	if (results.hidden) return
+	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
+	try {
+		const sections = await (index ??= loadIndex())
+		if (query !== input.value) return
+		const found = search(sections, patterns)
+		render(results,
+			h('h1', {class: 'visually-hidden'}, 'Search results'),
+			h('p', {role: 'status'}, summary(found.length)),
+			h('ol', {}, found.slice(0, maxResults).map(({section, excerpt}) => h('li', {},
+				h('a', {href: section.url.replace('#', `?${new URLSearchParams({highlight: query})}#`), onclick: clear}, section.heading),
+				h('small', {}, `${section.part} › ${section.page}`),
+				h('p', {}, excerpt)))))
+		highlight(results, patterns)
+	} catch (error) {
+		index = undefined
+		render(results, h('p', {role: 'status'}, `The search index cannot be loaded (${messageOf(error)}). Check the connection and type again.`))
+	}
+}
+
+/** @param {number} count */
+function summary(count) {
+	if (count === 0) return 'No section contains all of these words.'
+	if (count > maxResults) return `These are the best ${maxResults} of ${count} matching sections.`
+	return count === 1 ? 'One section matches.' : `${count} sections match.`
+}
+
+function clear() {
+	input.value = ''
+	results.hidden = true
+}
+
+/**
+ * Highlights the matches in an element, where the browser can, and returns them.
+ * @param {HTMLElement} element
+ * @param {RegExp[]} patterns
+ */
+function highlight(element, patterns) {
+	const ranges = [], walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+	for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+		const text = node.nodeValue ?? ''
+		for (const match of patterns.flatMap(p => [...text.matchAll(p)])) {
+			const range = new Range()
+			range.setStart(node, match.index)
+			range.setEnd(node, match.index + match[0].length)
+			ranges.push(range)
+		}
+	}
+	CSS.highlights?.set('match', new Highlight(...ranges))
+	return ranges
+}
+
+// A result leads to its heading. If the first match below that heading is out of view, the page scrolls on to it.
+function showMatches() {
+	const ranges = highlight(article, patternsOf(new URLSearchParams(location.search).get('highlight') ?? ''))
+	const heading = document.querySelector('article :target')
+	const first = heading && ranges.find(range => range.comparePoint(heading, 0) < 0)
+	if (first && first.getBoundingClientRect().bottom > innerHeight) first.startContainer.parentElement?.scrollIntoView({block: 'center'})
+}
+
+// The table of contents scrolls by itself, and is longer than most windows.
+function showCurrentPage() {
+	const link = document.querySelector('#contents [aria-current]')
+	if (link instanceof HTMLElement) link.closest('nav')?.scrollTo(0, link.offsetTop - innerHeight * 0.6)
+}
+
+input.addEventListener('input', showResults)
+input.addEventListener('keydown', event => {
+	if (event.key === 'Enter' && !results.hidden) results.querySelector('a')?.click()
+})
+addEventListener('load', showMatches)
+showCurrentPage()
