@@ -189,6 +189,7 @@ func (c *Change) large(tolerance float64) bool {
 	case c.sign > 0:
 		return c.New*largeFactor < c.Old
 	case c.resolution != nil:
+		// A fault metric can be 0 in the baseline, and without the floor any rise would then be large.
 		return c.New > max(c.Old, c.floor)*largeTailFactor
 	default:
 		return c.New > c.Old*largeFactor
