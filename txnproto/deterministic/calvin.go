@@ -27,7 +27,7 @@ func init() {
 			Help: "interval over which a sequencer batches transactions",
 		}, {
 			Name: "locks", Kind: txnproto.ParamChoice, Default: string(locktable.Shared), Choices: []string{string(locktable.Shared), string(locktable.Exclusive), string(locktable.WholeShard)},
-			Help: "shared = readers share row locks; exclusive = readers lock rows exclusively; shard = one exclusive lock per shard, so execution is serial",
+			Help: "lock modes: shared = readers share row locks; exclusive = readers lock rows exclusively; shard = one exclusive lock per shard, so execution is serial",
 		}, {
 			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
 			Deprecated: "use --commit",

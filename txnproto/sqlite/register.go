@@ -18,7 +18,7 @@ func init() {
 		Params: []txnproto.Param{
 			{
 				Name: "journal_mode", Kind: txnproto.ParamChoice, Default: "delete", Choices: []string{"delete", "wal"},
-				Help: "delete (rollback journal: readers block a commit) or wal (write-ahead log: readers do not block the writer)",
+				Help: "journal mode: delete (rollback journal: readers block a commit) or wal (write-ahead log: readers do not block the writer)",
 			},
 			{
 				Name: "busy_timeout", Kind: txnproto.ParamDuration, Default: "0s",

@@ -28,7 +28,7 @@ func TestReference(t *testing.T) {
 		"metrics": src.metricReference, "counters": src.counterReference, "abort reasons": src.reasonReference,
 		"checks": src.checkReference, "verdicts": src.verdictReference, "real-time order": realTimeReference,
 		"fields": src.fieldReference, "notes": src.noteReference, "columns": src.columnReference, "wide columns": wideReference,
-		"limits": src.limitReference, "memory": src.memoryReference,
+		"limits": src.limitReference,
 	}
 	for _, page := range manualPages(t) {
 		expectPage(t, page, generatedPart.ReplaceAllStringFunc(readPage(t, page), func(part string) string {
@@ -63,12 +63,12 @@ func codeList(words []string) string { return markdownCode(strings.Join(words, "
 // literal matches the parts of a help text or a comment that are not prose: code spans, pages of the manual, quoted
 // values, flags with the word after them, lists, and names with underscores. Its last alternative is the characters that
 // Markdown would interpret.
-var literal = regexp.MustCompile("`[^`]*`" + `|docs/reference/[a-z-]+\.md|"[^"]+"|\B'[^']+'\B|\B--[a-z][a-z-]*(?:=\w+| [a-z][a-z-]*\b)?|` +
-	`simulate list [a-z]+|\b[\w.]+_\w+\b|[<*]`)
+var literal = regexp.MustCompile("`[^`]*`" + `|docs/reference/[a-z-]+\.md|"[^"]+"|\B'[^']+'\B|\B--[a-z][a-z-]*(?:=\w+| [a-z][a-z0-9-]*\b)?|` +
+	`simulate (?:list [a-z]+|run|check|compare|nightly|serve|verify)\b|\b[\w.]+_\w+(?:\.[a-z]+)?\b|[<*]`)
 
 // markdown converts a help text or a comment to one line of Markdown.
 func markdown(text string) string {
-	return literal.ReplaceAllStringFunc(oneLine(text), func(s string) string {
+	text = literal.ReplaceAllStringFunc(oneLine(text), func(s string) string {
 		if page, ok := strings.CutPrefix(s, "docs/reference/"); ok {
 			return fmt.Sprintf("[%s](%[1]s)", page)
 		}
@@ -83,11 +83,12 @@ func markdown(text string) string {
 		}
 		return markdownCode(s)
 	})
+	return strings.ReplaceAll(text, "` `", " ") // A command and its flags form one code span.
 }
 
 // isValueOf reports whether the word that follows a flag in a text is its value.
 func isValueOf(flag, word string) bool {
-	return slices.Contains([]string{"clients peak", "fault none", "format table", "format json"}, flag+" "+word) ||
+	return slices.Contains([]string{"clients peak", "fault none", "format table", "format json", "format csv-wide", "spec hot-row", "spec cmsc624"}, flag+" "+word) ||
 		slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool {
 			return f.Name == flag && f.Choices != nil && slices.Contains(f.Choices(), word)
 		})

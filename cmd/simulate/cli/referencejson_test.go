@@ -47,6 +47,7 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 	}
 	var rows [][]string
 	var nested strings.Builder
+	metrics := map[string][]string{} // by JSON type
 	comments := o.fieldComments(typ)
 	for f := range typ.Fields() {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -57,6 +58,10 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 			continue
 		}
 		kind, element := jsonType(f.Type)
+		if typ == reflect.TypeFor[runresult.Result]() && (kind == "integer" || kind == "number") {
+			metrics[kind] = append(metrics[kind], name)
+			continue
+		}
 		if kind == "object" || kind == "list of objects" {
 			if heading := markdownCode(prefix + name); o.headings[element] == "" || o.headings[element] == heading {
 				o.headings[element] = heading
@@ -70,6 +75,10 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 		rows = append(rows, []string{markdownCode(name), kind, o.describe(comments[f.Name]) + o.enumeration(element)})
 	}
 	table(w, "Field, Type, Description", rows)
+	if len(metrics) > 0 {
+		paragraph(w, "The other fields are [metrics](metrics.md#definitions), with `_ns` appended to the names of times.")
+		table(w, "Type, Fields", [][]string{{"integer", codeList(metrics["integer"])}, {"number", codeList(metrics["number"])}})
+	}
 	fmt.Fprint(w, nested.String())
 }
 

@@ -114,11 +114,3 @@ func formatLimit(quantity string, n int64) string {
 	}
 	return units.Count(uint64(n)) + unit
 }
-
-func (s source) memoryReference(w io.Writer) {
-	var rows [][]string
-	for _, d := range s.named("internal/experiment/footprint/footprint.go", `[a-z]\w+Bytes`) {
-		rows = append(rows, []string{strings.TrimSuffix(s.describe(d), "."), units.Count(uint64(s.number(d.value)))})
-	}
-	table(w, "Item, Bytes", rows)
-}

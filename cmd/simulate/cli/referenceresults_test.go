@@ -22,12 +22,13 @@ func (s source) metricReference(w io.Writer) {
 		components["breakdown_"+wire.Part(p).String()] = d.comment
 	}
 	inCSV := runresult.CSVMetrics(nil)
+	var notInCSV []string
 	rows := map[string][][]string{}
 	for _, m := range runresult.KnownMetrics() {
 		if strings.HasPrefix(m.Name, metric.CounterPrefix) || strings.HasPrefix(m.Name, metric.ReasonPrefix) && m.Total {
 			continue // These have tables of their own.
 		}
-		group, name, unit, better, csv := perRun, markdownCode(m.Short), units[m.Unit], "", ""
+		group, name, unit, better := perRun, markdownCode(m.Short), units[m.Unit], ""
 		switch {
 		case components[m.Short] != "":
 			group = parts
@@ -45,14 +46,15 @@ func (s source) metricReference(w io.Writer) {
 		if m.Better != metric.Neither {
 			better = m.Better.String()
 		}
-		if slices.ContainsFunc(inCSV, func(d runresult.Definition) bool { return d.Name == m.Name }) {
-			csv = markdownCode(m.Name)
+		if !slices.ContainsFunc(inCSV, func(d runresult.Definition) bool { return d.Name == m.Name }) {
+			notInCSV = append(notInCSV, m.Short)
 		}
-		rows[group] = append(rows[group], []string{name, sentence(cmp.Or(components[m.Short], m.Help, m.Title())), unit, better, csv})
+		rows[group] = append(rows[group], []string{name, sentence(cmp.Or(components[m.Short], m.Help, m.Title())), unit, better})
 	}
+	paragraph(w, "[CSV output](result-json.md#metrics) has all metrics except "+codeList(notInCSV)+".")
 	for _, group := range []string{perClass, parts, perRun, faults} {
 		fmt.Fprintf(w, "\n### %s\n", group)
-		table(w, "Metric, Definition, Kind, Better, In CSV", rows[group])
+		table(w, "Metric, Definition, Kind, Better", rows[group])
 	}
 }
 
@@ -79,9 +81,9 @@ func (s source) reasonReference(w io.Writer) {
 			own = append(own, []string{markdownCode(name), strings.Join(packages[name], ", "), sentence(r.Help())})
 		}
 	}
-	fmt.Fprint(w, "\n### Common reasons\n")
+	fmt.Fprint(w, "\n## Common reasons\n")
 	table(w, "Reason, Meaning", common)
-	fmt.Fprint(w, "\n### Reasons of particular protocols\n")
+	fmt.Fprint(w, "\n## Reasons of particular protocols\n")
 	table(w, "Reason, Family, Meaning", own)
 }
 

@@ -80,7 +80,7 @@ func (tables *optionTables) write(w io.Writer, name, anchor, kind string, option
 var shortenValues = strings.NewReplacer("one of ", "", "a duration such as 10ms or 1.5s, from ", "", "an integer from ", "", "a number from ", "").Replace
 
 // helpGivesSyntax lists the settings whose help says all that their allowed values do.
-var helpGivesSyntax = strings.Fields("protocol sql schema holds start-time ycsb-file leaders client-zones fault crash data-dir history")
+var helpGivesSyntax = strings.Fields("protocol subject-to network regions sql schema holds start-time ycsb-file leaders client-zones fault crash data-dir history")
 
 // settingValues returns the allowed values of f, except what the page says of all settings of its kind.
 func settingValues(f *spec.Field) string {

@@ -40,7 +40,7 @@ var (
 		return message.Sprintf("the 95%% confidence interval of throughput did not narrow to ±%s%%%v",
 			strconv.FormatFloat(float64(100*a.Share), 'g', 3, 64), use(a))
 	})
-	// ArrivalsRejected has the count of these arrivals too.
+	// ArrivalsRejected also has the number of rejected arrivals as its count.
 	ArrivalsRejected = define("arrivals-rejected", Remark, func(a fields) message.Message {
 		return message.Sprintf("%s of the arrivals were rejected at %v, and are not counted in latency or starvation", units.Share(a.Share), a.settingValue())
 	})
@@ -149,7 +149,7 @@ const Saturated = 0.9
 
 // Notes on saturated resources.
 var (
-	// CPUSaturated has the setting that accounts for the most CPU time.
+	// CPUSaturated names the setting that accounts for the most CPU time.
 	CPUSaturated = define("cpu-saturated", Bottleneck, func(a fields) message.Message {
 		settings := []string{"cpus"}
 		if a.Setting != "" {
@@ -157,7 +157,7 @@ var (
 		}
 		return bottleneck("a node's CPUs are saturated", settings...)(a)
 	})
-	// ServiceSaturated has the setting that accounts for most of the service's CPU time.
+	// ServiceSaturated names the setting that accounts for most of the service's CPU time.
 	ServiceSaturated = define("service-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("the single CPU of the service "+a.Subject+" is saturated", a.Setting)(a)
 	})
@@ -165,7 +165,7 @@ var (
 	OracleSaturated = define("oracle-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("the timestamp oracle is saturated", cmp.Or(a.Setting, "oracle-service"))(a)
 	})
-	// StageSaturated has the setting that accounts for most of the stage's time.
+	// StageSaturated names the setting that accounts for most of the stage's time.
 	StageSaturated = define("stage-saturated", Bottleneck, func(a fields) message.Message {
 		return bottleneck("a shard's single-threaded "+a.Subject+" is saturated", a.Setting)(a)
 	})
@@ -190,7 +190,7 @@ var (
 
 // Notes on settings that distort a comparison.
 var (
-	// ZonesWithoutNodes has advice too.
+	// ZonesWithoutNodes also has advice, which its text omits.
 	ZonesWithoutNodes = define("zones-without-nodes", Bias, func(a fields) message.Message {
 		return message.Sprintf("bias: some of the %d zones have clients but no node (%v covers all)",
 			a.Total, message.SettingValue("nodes", strconv.FormatUint(a.Total, 10)))

@@ -5,6 +5,9 @@
 // A table is a matrix, full or triangular, or a list of pairs. Only the values between the zones in use are
 // converted, so a gap elsewhere is not an error. A note reports whatever is mirrored or left out.
 //
+// Without a selection, a zone is dropped if it has no data, or only a row or only a column of a full matrix. A large
+// table also loses a few zones with missing values (matrix.go).
+//
 // Where two readings are plausible, the error names both. That applies to the column of a list (column.go), the
 // quantity and unit (caption.go, unit.go), the two triangles of a matrix (symmetry.go) and the spelling of a zone
 // (spelling.go).

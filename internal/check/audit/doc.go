@@ -9,6 +9,29 @@
 //
 // docs/reference/checks.md defines the checks, and docs/concepts/faults.md the metrics.
 //
+// # Cost bounds
+//
+// CheckCosts compares these totals with lower bounds. A row counts once per transaction, and all reads of a
+// transaction that scans count as one row. Demand says which commits are sampled.
+//
+//   - CPU time: cpu-op for each row read and each row written, cpu-check for each row written, and cpu-commit for
+//     each commit with writes. retry-discount reduces cpu-op only for transactions that commit in a retry.
+//   - Row checks: one for each row written, unless cpu-check is 0.
+//   - CPU time for messages, without faults: cpu-message at each end of a message that is a machine, from the
+//     network's own count, less the messages in flight or superseded.
+//   - CPU time at followers: cpu-apply for each row written, at the followers that a majority needs.
+//   - Stage time: the time per transaction of each stage, for each commit with writes that no leader change may
+//     have interrupted. The bound on CPU time includes it.
+//   - Latch time and page writes: latch and page-io for each row written, except by transactions in progress at a
+//     leader change.
+//   - Retry delay, with timer-slack or retry-buffer and without faults: the shortest backoff for each retry, plus
+//     the slack unless there is a buffer.
+//   - Page reads: page-io for each row read that misses the buffer pool.
+//   - Wait for forced page writes: one page-io within each transaction that writes.
+//   - Log syncs: one at a majority of replicas for each sampled commit.
+//   - Log bytes: each written row at a majority of replicas.
+//   - Commit latency: for each sampled commit, a sync and the round trip to the follower that completes a majority.
+//
 // # Outages
 //
 // A gap is a period in which clients need some shard, and no transaction that uses it commits or

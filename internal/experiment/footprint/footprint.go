@@ -2,7 +2,7 @@
 //
 // The estimate is a lower bound, so a run that it rejects cannot fit. It counts what a run
 // allocates at its start, and leaves out what depends on the course of the run: rows, versions,
-// queues and the history.
+// queues and the history. The slow tests, run with -v, print it beside the live memory.
 package footprint
 
 import (

@@ -37,7 +37,7 @@ func init() {
 			replica.Interval("resolver-interval", "40ms", "interval at which a shard exchanges its dependencies and resolves deadlocks"),
 			{
 				Name: "ordering", Kind: txnproto.ParamChoice, Default: opportunistic, Choices: []string{opportunistic, "arrival"},
-				Help: "opportunistic = homes hold a multi-home transaction until it should have reached the farthest of them; arrival = they log it at once",
+				Help: "when homes log a multi-home transaction: opportunistic = they hold it until it should have reached the farthest of them; arrival = at once",
 			},
 			{
 				Name: "overshoot", Kind: txnproto.ParamDuration, Default: "2ms", Max: float64(10 * time.Second),

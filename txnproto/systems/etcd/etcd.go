@@ -15,11 +15,11 @@ func init() {
 		Params: []txnproto.Param{
 			{
 				Name: "client", Kind: txnproto.ParamChoice, Default: "txn", Choices: []string{"txn", "stm"},
-				Help: "txn (one batched read, then a guarded commit) or stm (the client library's STM, which reads one key at a time)",
+				Help: "how clients run a transaction: txn (one batched read, then a guarded commit) or stm (the client library's STM, which reads one key at a time)",
 			},
 			{
 				Name: "reads", Kind: txnproto.ParamChoice, Default: "linearizable", Choices: []string{"linearizable", "serializable"},
-				Help: "linearizable (confirmed by ReadIndex) or serializable (from a member's local state, which may be stale)",
+				Help: "consistency of reads: linearizable (confirmed by ReadIndex) or serializable (from a member's local state, which may be stale)",
 			},
 		},
 		New:        newStore,
