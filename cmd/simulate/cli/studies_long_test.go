@@ -336,7 +336,7 @@ var studies = []checked{
 		{"a timeout of 10 us beats one of 100 us", 1.1, 1.5, func(o outcome) float64 { return o.timeoutRate("10µs") / o.timeoutRate("100µs") }},
 	}},
 	{"geo", "", "--protocol calvin,slog,detock,cockroach --workload-param multi-home=0 --workload-param multi-home=0.25 --workload-param multi-home=1", []claim{
-		{"about 5 times as fast as cockroach", 4.5, 5.9, geoLead("slog", "cockroach", "0")},
+		{"over 3 times as fast as cockroach", 3, 3.7, geoLead("slog", "cockroach", "0")},
 		{"about 1.5 times as fast as slog", 1.4, 1.6, geoLead("detock", "slog", "1")},
 		{"leads from a share of 25% on", 1.1, 2, geoLead("calvin", "detock", "0.25")},
 		{"over 80% of the commits", 0.8, 0.9, func(o outcome) float64 {

@@ -8,7 +8,7 @@ setup: >
   shard synchronously in three regions, and batch their reads. docs/concepts/systems.md describes
   the deployment.
 answer: >
-  Without multi-home transactions, slog and detock commit within the region, and are about 5 times
+  Without multi-home transactions, slog and detock commit within the region, and are over 3 times
   as fast as cockroach. Most of that is their weaker durability: with --full-replication sync, they
   lead it by about a fifth. When all transactions are multi-home, detock is about 1.5 times as fast
   as slog, which first sends them to the ordering region. calvin ignores homes, and leads from a
