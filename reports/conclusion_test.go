@@ -264,7 +264,7 @@ func unstatedSharedLeads(t *testing.T, by Ranking, results []*Result, sentences 
 		marked[oneLine(row[1])] = true
 	}
 	for _, s := range sentences {
-		if strings.Contains(s, "share the lead") || strings.Contains(s, " tie for ") {
+		if strings.Contains(s, "share the lead") {
 			_, count := placesIn(s, cells)
 			stated += count
 		}

@@ -39,7 +39,7 @@ func TestOverviewAnswer(t *testing.T) {
 		"Optimistic concurrency control (`occ`) has the highest throughput at theta 0 and 1, by up to 1.7×.": {
 			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("2pl", strong, 1, 30, 9), run("occ", strong, 1, 50, 9),
 		},
-		"Timestamp ordering (`to`) and multiversion timestamp ordering (`mvto`) tie for the highest throughput at theta 0.7 and 1. " +
+		"Timestamp ordering (`to`) and multiversion timestamp ordering (`mvto`) share the lead in throughput at theta 0.7 and 1. " +
 			"At 0.8, two-phase locking (`2pl`), timestamp ordering (`to`) and multiversion timestamp ordering (`mvto`) share the lead. " +
 			"Up to 0.5, the protocols tie.": {
 			run("2pl", strong, 0, 500, 9), run("to", strong, 0, 501, 9), run("mvto", strong, 0, 499, 9),

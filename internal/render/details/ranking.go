@@ -41,7 +41,7 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 			g.Add(slices.Concat([]string{v.Name}, conf.Texts(), []string{ranktext.ValueText(&v), half, place})...)
 		}
 	}
-	notes := []string{"best: significant lead; shared: tie for the lead; weaker: " + ranktext.WeakerHeading}
+	notes := []string{"best: significant lead; shared: shares the lead; weaker: " + ranktext.WeakerHeading}
 	for _, note := range ranktext.Caveats(c, nil) {
 		notes = append(notes, strings.ReplaceAll(note, "`", ""))
 	}

@@ -167,7 +167,7 @@ func (t *conclusionText) sharedLeads() (all []Sentence) {
 	leads, sole := t.SharedLeads(), t.SoleLeads()
 	state := func(who Sentence, standings []rank.Standing) {
 		if len(sole) == 0 && all == nil {
-			all = append(all, who.add(" tie for the "+Superlative(t.By)+t.places.where(standings)))
+			all = append(all, who.add(" share the lead in "+t.By.Metric().Title()+t.places.where(standings)))
 		} else {
 			all = append(all, t.at(standings, who.add(" share the lead")))
 		}

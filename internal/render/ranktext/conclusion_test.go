@@ -122,8 +122,8 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("etcd", 8, 900, 100), run("calvin", 8, 900, 200), run("silo", 8, 500, 300)},
-			"etcd and Calvin tie for the highest throughput.",
-			"etcd and Calvin tie for the highest throughput; etcd has the lowest p99 latency",
+			"etcd and Calvin share the lead in throughput.",
+			"etcd and Calvin share the lead in throughput; etcd has the lowest p99 latency",
 		},
 	} {
 		w := Wording{Setting: func(setting, values string) string { return values + " " + setting }}

@@ -82,9 +82,9 @@ func titles(metrics []rank.By) string {
 func (w Wording) leaderOfEachMetric(leaders []leader) Sentence {
 	var clauses []Sentence
 	for _, l := range leaders {
-		verb := " has "
 		if len(l.Leaders) > 1 {
-			verb = " tie for "
+			clauses = append(clauses, w.names(l.Leaders).add(" share the lead in "+titles(l.metrics)))
+			continue
 		}
 		var bests []string
 		for i, by := range l.metrics {
@@ -94,7 +94,7 @@ func (w Wording) leaderOfEachMetric(leaders []leader) Sentence {
 				bests = append(bests, "the "+Superlative(by))
 			}
 		}
-		clauses = append(clauses, w.names(l.Leaders).add(verb+prose.JoinAnd(bests)))
+		clauses = append(clauses, w.names(l.Leaders).add(" has "+prose.JoinAnd(bests)))
 	}
 	if len(clauses) == 2 {
 		return join(clauses, "", ", but ")
