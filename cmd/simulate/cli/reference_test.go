@@ -63,7 +63,7 @@ func codeList(words []string) string { return markdownCode(strings.Join(words, "
 // literal matches the parts of a help text or a comment that are not prose: code spans, pages of the manual, quoted
 // values, flags with the word after them, lists, and names with underscores. Its last alternative is the characters that
 // Markdown would interpret.
-var literal = regexp.MustCompile("`[^`]*`" + `|docs/reference/[a-z-]+\.md|"[^"]+"|\B'[^']+'\B|\B--[a-z][a-z-]*(?:=\w+| [a-z][a-z0-9-]*\b)?|` +
+var literal = regexp.MustCompile("`[^`]*`" + `|docs/reference/[a-z-]+\.md|"[^"]+"|\B'[^']+'\B|\B--[a-z][a-z-]*(?:=\w+| [a-z][a-z0-9-]*\b| [A-Z]{2,}\b| \d+\.\.\d+)?|` +
 	`simulate (?:list [a-z]+|run|check|compare|nightly|serve|verify)\b|\b[\w.]+_\w+(?:\.[a-z]+)?\b|[<*]`)
 
 // markdown converts a help text or a comment to one line of Markdown.
@@ -86,9 +86,10 @@ func markdown(text string) string {
 	return strings.ReplaceAll(text, "` `", " ") // A command and its flags form one code span.
 }
 
-// isValueOf reports whether the word that follows a flag in a text is its value.
+// isValueOf reports whether the word that follows a flag in a text is its value. A placeholder or a range always is.
 func isValueOf(flag, word string) bool {
-	return slices.Contains([]string{"clients peak", "fault none", "format table", "format json", "format csv-wide", "spec hot-row", "spec cmsc624"}, flag+" "+word) ||
+	return word == strings.ToUpper(word) ||
+		slices.Contains([]string{"clients peak", "fault none", "format table", "format json", "format csv-wide", "spec hot-row", "spec cmsc624"}, flag+" "+word) ||
 		slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool {
 			return f.Name == flag && f.Choices != nil && slices.Contains(f.Choices(), word)
 		})
