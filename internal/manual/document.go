@@ -126,7 +126,7 @@ func (d *document) plainText(root ast.Node) string {
 				plain = append(plain, ' ')
 			}
 		case *tableast.TableCell:
-			if entering && node.PreviousSibling() != nil {
+			if entering && node.PreviousSibling() != nil && node.HasChildren() {
 				plain = append(plain, " · "...)
 			}
 		case *ast.Paragraph, *ast.TextBlock, *tableast.TableHeader, *tableast.TableRow:
