@@ -46,6 +46,9 @@ func runPage(t *testing.T, page, text string, examples []consoleExample) {
 	}
 	var updated strings.Builder
 	copied := 0
+	if os.Getenv("CI_LONG") == "" {
+		examples = slices.DeleteFunc(examples, consoleExample.slow)
+	}
 	for _, e := range examples {
 		engine := "brief"
 		if e.checked() || slices.ContainsFunc(examples, func(o consoleExample) bool { return o.checked() && (e.feeds(o) || o.feeds(e)) }) {
@@ -98,9 +101,12 @@ var (
 	writtenFiles = regexp.MustCompile(` (?:>|--out|--history) +([\w./-]+)`)
 )
 
+// slow reports whether the block is too slow for every run of CI.
+func (e consoleExample) slow() bool { return strings.Contains(e.commands, "# slow") }
+
 // checked reports whether the page depends on the results, so that runs cannot be shortened.
 func (e consoleExample) checked() bool {
-	return e.to > 0 || exitComment.MatchString(e.commands) || strings.Contains(e.commands, " docs/")
+	return e.to > 0 || e.slow() || exitComment.MatchString(e.commands) || strings.Contains(e.commands, " docs/")
 }
 
 // feeds reports whether e writes a file that other names.
