@@ -7,22 +7,27 @@ import "testing"
 func TestManualTab(t *testing.T) {
 	t.Parallel()
 	p := open(t, "view=labs")
-	p.Click(".top nav a:last-child")
+	follow := func(selector string) { // unlike Click, waits for the new page
+		var address string
+		p.Eval("document.querySelector("+quote(selector)+").href", &address)
+		p.Open(address)
+	}
+	follow(".top nav a:last-child")
 	p.Wait(shows("article h2", "Guides"))
-	p.Click(`#contents a[href$="guides/paper.html"]`)
-	p.Wait(shows("#contents [aria-current]", "paper") + " && document.readyState === 'complete'")
+	follow(`#contents a[href$="guides/paper.html"]`)
+	p.Wait(shows("#contents [aria-current]", "paper"))
 	audit(t, p)
 
 	p.Click("#query")
 	p.Type("--election-timeout")
 	p.Wait(shows("#results li", "Settings and spec files"))
 	audit(t, p)
-	p.Click(`#results a[href*="reference/settings.html"]`)
+	follow(`#results a[href*="reference/settings.html"]`)
 	p.Wait(`[...CSS.highlights.get('match') ?? []].some(range => {
 		const box = range.getBoundingClientRect()
 		return range.startContainer.parentElement.closest('article') && box.top > 0 && box.bottom < innerHeight
 	})`)
 
-	p.Click(`.top [data-view=labs]`)
+	follow(`.top [data-view=labs]`)
 	p.Wait(`document.querySelector('.labs') !== null`)
 }
