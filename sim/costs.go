@@ -46,7 +46,7 @@ func (m *costMeter) collect() {
 		work := m.cluster.Work(n)
 		m.charges.PageReads += work.PageReads
 		m.charges.PageWrites += work.PageWrites
-		m.charges.Messages += work.MessageCPU + work.ReplicationCPU
+		m.charges.Messages += allMessageCPU(&work)
 		m.charges.Apply += work.ApplyCPU
 		for _, t := range nodes.ServerOf(m.cluster, n).Threads {
 			m.charges.Stages += t.Charged
@@ -55,7 +55,7 @@ func (m *costMeter) collect() {
 	for i, s := range m.cluster.Services() {
 		add(s.CPU(), s.Disk())
 		work := nodes.ServiceWork(m.cluster, i)
-		m.charges.Messages += work.MessageCPU + work.ReplicationCPU
+		m.charges.Messages += allMessageCPU(&work)
 	}
 	for kind, k := range m.cluster.Config().Net.Stats().Kinds {
 		if k.MachineEnds > 0 && nodes.CostsCPU(m.cluster, wire.MsgKind(kind)) {

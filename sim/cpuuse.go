@@ -27,6 +27,9 @@ func cpuUse(w *nodes.Work, cpu station.CPUStats) *result.CPUUse {
 	}
 }
 
+// allMessageCPU returns the time spent on sending and receiving, for transactions and for replication.
+func allMessageCPU(w *nodes.Work) time.Duration { return w.MessageCPU + w.ReplicationCPU }
+
 // messageCPUFor estimates a node's time for the messages of the attempts that took the given CPU time. Message time is not
 // attributed to attempts, so it is divided in the proportions of the time that is.
 func messageCPUFor(w *nodes.Work, attempts time.Duration) time.Duration {
@@ -51,7 +54,7 @@ type machineLoad struct {
 
 func machineLoadOf(service string, w nodes.Work, cpu station.CPUStats, stages []stageLoad) machineLoad {
 	settings := []string{"cpu-message", "cpu-apply"}
-	messages := w.MessageCPU + w.ReplicationCPU
+	messages := allMessageCPU(&w)
 	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU}
 	checks := w.ControlCPU
 	for _, l := range stages {
