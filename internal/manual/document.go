@@ -34,7 +34,7 @@ func parse(source fs.FS, file string) (*document, error) {
 	return &document{file, markdown, root}, nil
 }
 
-// render returns the page of the document, and adds the pictures and data that it links to to files.
+// render returns the page of the document, and adds the images and data that it links to to files.
 func (d *document) render(source fs.FS, files map[string][]byte) (*Page, error) {
 	page := &Page{URL: urlOf(d.file), Sections: d.sections()}
 	err := ast.Walk(d.root, func(node ast.Node, entering bool) (status ast.WalkStatus, err error) {
@@ -104,7 +104,7 @@ func Anchor(heading string) string {
 	return strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(heading), ""), " ", "-")
 }
 
-// plainText returns the text of a node without markup. It omits pictures, and the output of commands.
+// plainText returns the text of a node without markup. It omits images, and the output of commands.
 func (d *document) plainText(root ast.Node) string {
 	var plain []byte
 	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // returns no error

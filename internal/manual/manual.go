@@ -22,7 +22,7 @@ const contentsFile = "docs/README.md"
 type Manual struct {
 	Contents *Page
 	Parts    []Part
-	Files    map[string][]byte // the pictures and data that the pages link to, by URL
+	Files    map[string][]byte // the images and data that the pages link to, by URL
 }
 
 // Part is a section of the table of contents, such as the guides.

@@ -244,7 +244,7 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	if err != nil {
 		return nil, err
 	}
-	if execmode.NeedsRegions(p) {
+	if execmode.NeedsFullReplication(p) {
 		return nil, fmt.Errorf("protocol: %s needs a replica in each of several regions, and a schedule runs on one node: use simulate run, or calvin", p.Name)
 	}
 	if p.System != nil {

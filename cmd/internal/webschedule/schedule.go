@@ -38,7 +38,7 @@ func (*scheduleInput) kind() string { return "a schedule" }
 func (*scheduleInput) protocols() []string {
 	names := scheduleinput.ScheduleProtocols()
 	for _, p := range txnproto.AllProtocols() {
-		if p.System != nil && !execmode.NeedsRegions(p) {
+		if p.System != nil && !execmode.NeedsFullReplication(p) {
 			names = append(names, p.Name)
 		}
 	}

@@ -62,5 +62,6 @@ func Epoch(p *txnproto.Protocol, params txnproto.Params) (time.Duration, bool) {
 // This is independent of the mode.
 func ReleasesEarly(p *txnproto.Protocol) bool { return p.Exposes() }
 
-// NeedsRegions reports whether a protocol runs only under full replication, as slog does. It then cannot run a schedule.
-func NeedsRegions(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] != "" }
+// NeedsFullReplication reports whether a protocol runs only with a replica in every region, as slog does. It then
+// cannot run a schedule.
+func NeedsFullReplication(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] != "" }
