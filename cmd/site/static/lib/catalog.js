@@ -1,5 +1,7 @@
 // What all views know about this version of the simulator. Package site writes it into index.html.
 
+import {fetchJSON} from './fetch.js'
+
 /** @type {import('./api.js').Start} */
 export const catalog = JSON.parse(document.getElementById('catalog')?.textContent ?? '')
 
@@ -11,8 +13,4 @@ export const protocolNamed = name => catalog.protocols.find(protocol => protocol
  * @param {string} folder
  * @returns {Promise<any>} the type Start of the folder's api.d.ts
  */
-export async function loadStart(folder) {
-	const response = await fetch(`${folder}/start.json`)
-	if (!response.ok) throw new Error(`${folder}/start.json: ${response.status} ${response.statusText}`)
-	return response.json()
-}
+export const loadStart = folder => fetchJSON(`${folder}/start.json`)

@@ -1,6 +1,7 @@
 // The search box of the manual's pages, which are otherwise static. While it has a query, the results replace the page.
 
 import {h, messageOf, render} from '../lib/dom.js'
+import {fetchJSON} from '../lib/fetch.js'
 import {patternsOf, search} from './search.js'
 
 const maxResults = 30
@@ -12,19 +13,13 @@ const article = /** @type {HTMLElement} */ (document.querySelector('article'))
 /** @type {Promise<import('./search.js').Section[]> | undefined} */
 let index
 
-async function loadIndex() {
-	const response = await fetch('manual/search.json')
-	if (!response.ok) throw new Error(`HTTP status ${response.status}`)
-	return response.json()
-}
-
 async function showResults() {
 	const query = input.value, patterns = patternsOf(query)
 	results.hidden = !patterns.length
 	if (results.hidden) return
 	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
 	try {
-		const sections = await (index ??= loadIndex())
+		const sections = await (index ??= fetchJSON('manual/search.json'))
 		if (query !== input.value) return
 		const found = search(sections, patterns)
 		render(results,

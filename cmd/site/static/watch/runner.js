@@ -1,6 +1,7 @@
 // Runs the comparison of a link on several workers, and remembers the results.
 
 import {Cache} from '../lib/cache.js'
+import {fetchJSON} from '../lib/fetch.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 
@@ -62,7 +63,7 @@ export class Runner {
 	 */
 	async precomputed(link) {
 		const file = this.#files.get(keyOf(link))
-		const comparison = file && await fetch(file).then(response => response.json()).catch(() => undefined)
+		const comparison = file && await fetchJSON(file).catch(() => undefined)
 		if (comparison) this.#add(comparison)
 		return comparison
 	}
