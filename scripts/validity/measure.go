@@ -128,14 +128,19 @@ func measure(lines []string, seeds int) ([]series, error) {
 	return all, nil
 }
 
-// runsOf returns the runs of flags, each followed by its value, except for --pipeline. The value of --spec
-// is a built-in study.
+// runsOf returns the runs of flags. A flag without a value is a switch that is on. The value of --spec is a
+// built-in study.
 func runsOf(flags string) ([]spec.Run, error) {
 	s := spec.New()
-	words := strings.Fields(strings.ReplaceAll(flags, "--pipeline", "--pipeline true"))
-	for i := 0; i+1 < len(words); i += 2 {
+	words := strings.Fields(flags)
+	for i := 0; i < len(words); i++ {
+		name, value := strings.TrimPrefix(words[i], "--"), "true"
+		if i+1 < len(words) && !strings.HasPrefix(words[i+1], "--") {
+			i++
+			value = words[i]
+		}
 		var err error
-		if name, value := strings.TrimPrefix(words[i], "--"), words[i+1]; name == "spec" {
+		if name == "spec" {
 			err = s.Load(value, spec.Experiment(value))
 		} else {
 			err = s.Set(name, value)
