@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
 	"interleave/sim/spec"
 )
 
@@ -101,7 +102,7 @@ func sentence(text string) string {
 	if first, _, _ := strings.Cut(text, " "); strings.ContainsAny(first, "0123456789=") {
 		return text
 	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return prose.Capitalized(text)
 }
 
 // paragraph writes a paragraph of Markdown, in lines of at most 120 columns.

@@ -30,6 +30,12 @@ type declaration struct {
 
 var commentSubject = regexp.MustCompile(`^\w+ (is|are|has|limits the) `)
 
+// sourceFiles returns the files of the checkout that match a pattern, except tests.
+func sourceFiles(pattern string) []string {
+	paths, _ := filepath.Glob(filepath.Join(checkout, pattern))
+	return slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") })
+}
+
 // declarations returns those of the files that match a pattern, in the order of the source.
 func (s source) declarations(pattern string) (all []declaration) {
 	add := func(name *ast.Ident, owner string, value ast.Expr, doc, trailing *ast.CommentGroup) {
@@ -39,8 +45,7 @@ func (s source) declarations(pattern string) (all []declaration) {
 		}
 		all = append(all, declaration{name.Name, owner, value, text, comment})
 	}
-	paths, _ := filepath.Glob(filepath.Join(checkout, pattern))
-	for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
+	for _, path := range sourceFiles(pattern) {
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			s.t.Fatal(err)
@@ -149,8 +154,7 @@ var registration = regexp.MustCompile(`(?:RegisterReason\(|[cC]ounter\(|Counter\
 func (s source) registrars() (dirs map[string][]string, order []string) {
 	dirs = map[string][]string{}
 	for _, pattern := range []string{"nodes", "txnproto/*", "txnproto/*/*", "txnproto/*/*/*"} {
-		paths, _ := filepath.Glob(filepath.Join(checkout, pattern, "*.go"))
-		for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
+		for _, path := range sourceFiles(pattern + "/*.go") {
 			text, err := os.ReadFile(path)
 			if err != nil {
 				s.t.Fatal(err)
