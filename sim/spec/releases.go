@@ -119,6 +119,8 @@ var releases = []release{{
 	fixedTuningWindows: true,
 }, {
 	version: "0.6.0",
+}, {
+	version: "0.7.0",
 }}
 
 // baselineRelease is the release whose defaults stored data relies on; see baselineDefault.
