@@ -263,7 +263,7 @@ const snapshotEvery = 16384
 
 func (r *run) makeClients(info workloads.Info) {
 	s := &r.spec
-	total := s.FiniteRequests()
+	total := r.totalRequests()
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,

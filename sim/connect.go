@@ -14,12 +14,13 @@ func (r *run) connect() {
 	protocolTimer := longestProtocolTimer(r.protocol, r.params)
 	r.reporter = reporter{failures: map[reports.Verdict]string{}, hasFaults: len(r.faults.plan) > 0}
 	r.driver = driver{
-		loop: r.loop, clients: r.clients, clientCount: s.Clients, total: uint64(s.FiniteRequests()),
+		loop: r.loop, clients: r.clients, clientCount: s.Clients, total: uint64(r.totalRequests()),
 		interrupted: r.interrupted,
 		onLateInterrupt: func() {
 			r.fail(reports.VerdictCutShort, "interrupted after %d requests, while waiting for in-flight commits", r.clients.Ended())
 		},
 	}
+	r.driver.work, _ = r.workload.(exhaustibleWorkload)
 	r.window = window{
 		loop: r.loop, clients: r.clients, cluster: r.cluster, collector: r.collector, ledger: r.ledger,
 		costs:   costMeter{cluster: r.cluster, logs: r.repl},

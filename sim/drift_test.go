@@ -24,7 +24,7 @@ func TestOnlyDriftingWorkloadsSaySo(t *testing.T) {
 		{"workload=tpcc", false},
 		{tpcc + "new-order=1,payment=1", false},
 		{tpcc + "new-order=9,delivery=1", true},
-		{"mix=d", true},
+		{"mix=d", false},
 		{"mix=d rate=1000", false},
 		{"distribution=latest", false},
 		{"distribution=uniform read=0.5 insert=0.5", false},
@@ -48,7 +48,21 @@ func TestDeclaredDriftIsReal(t *testing.T) {
 	if early, late := run(smallBank+"warmup=2ms"), run(smallBank+"warmup=300ms"); late.RolledBack < 2*early.RolledBack+10 {
 		t.Errorf("SmallBank rolls back %d requests early and %d late", early.RolledBack, late.RolledBack)
 	}
-	if early, late := run("mix=d warmup=2ms"), run("mix=d warmup=500ms"); late.AbortRatio > 0.7*early.AbortRatio {
-		t.Errorf("the abort rate of workload D is %.2f early and %.2f late", early.AbortRatio, late.AbortRatio)
+}
+
+// Under latest, requests draw only keys whose inserts have ended. Workload D has no other writes, so on one shard it
+// has no conflicts. With updates, it has as many late in a run as early.
+func TestLatestKeysDoNotDrift(t *testing.T) {
+	const common = "protocol=occ replication=none shards=1 requests=1000 "
+	run := func(flags string) *reports.Result { return runFlags(t, strings.Fields(common+flags)) }
+	for _, load := range []string{"think=0s", "think=exp:5ms", "rate=5000"} {
+		if r := run("mix=d warmup=2ms " + load); r.AbortedAttempts != 0 {
+			t.Errorf("%s: workload D has %d aborts", load, r.AbortedAttempts)
+		}
+	}
+	const updates = "distribution=latest theta=0.99 read=0.85 insert=0.05 rmw=0.1 "
+	early, late := run(updates+"warmup=30ms").AbortRatio, run(updates+"warmup=500ms").AbortRatio
+	if early == 0 || late < 0.8*early || late > 1.25*early {
+		t.Errorf("the abort rate is %.2f early and %.2f late", early, late)
 	}
 }

@@ -35,7 +35,8 @@ type driver struct {
 	loop            *event.Loop
 	clients         *client.Clients
 	clientCount     int
-	total           uint64 // number of requests in a finite workload; 0 if there is no limit
+	total           uint64              // number of requests in a finite workload; 0 if there is no limit
+	work            exhaustibleWorkload // nil unless the workload can run out of work
 	interrupted     func() bool
 	onLateInterrupt func() // called on an interrupt that arrives after the run has ended
 
@@ -48,9 +49,11 @@ func (d *driver) elapsed() time.Duration { return d.loop.Now().Sub(d.began) }
 
 func (d *driver) ended() bool { return d.stop != notStopped }
 
-// allDone reports whether all requests of a finite workload have ended. The measurement window ends with the last
-// request, so that the think time after that request does not count as time without a commit.
-func (d *driver) allDone() bool { return d.total > 0 && d.clients.Ended() >= d.total }
+// allDone reports whether a finite workload has no requests or no work left. The measurement window ends at that
+// moment, so that neither think time nor polling after it counts as time without a commit.
+func (d *driver) allDone() bool {
+	return d.total > 0 && d.clients.Ended() >= d.total || d.work != nil && d.work.Exhausted()
+}
 
 // end stops the run at the current event.
 func (d *driver) end(why stopReason) {

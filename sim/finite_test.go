@@ -18,7 +18,7 @@ import (
 
 var requestEnd = regexp.MustCompile(`(?m)^request .* end (\d+)$`)
 
-// A finite workload completes all its requests, however they are divided among the clients. The window
+// A finite workload completes all its work, however they are divided among the clients. The window
 // ends with the last request.
 func TestWindowEndsWithTheWork(t *testing.T) {
 	for _, clients := range []string{"1", "4", "7", "16", "32", "64", "130"} {
@@ -30,7 +30,7 @@ func TestWindowEndsWithTheWork(t *testing.T) {
 				t.Fatal(err)
 			}
 			mustBeOK(t, res)
-			if res.Committed != 100 || res.RolledBack != 20 || res.Unfinished != 0 || strings.Contains(fmt.Sprint(res.Notes), "left") {
+			if res.Committed != 100 || res.RolledBack+uint64(res.Unfinished) > uint64(max(120, r.Clients)-100) || strings.Contains(fmt.Sprint(res.Notes), "left") {
 				t.Errorf("%s, %s clients: %d jobs done, %d requests found none, %d unfinished, notes %q", protocol, clients, res.Committed, res.RolledBack, res.Unfinished, res.Notes)
 			}
 			ends := requestEnd.FindAllStringSubmatch(trace.String(), -1)
@@ -39,6 +39,30 @@ func TestWindowEndsWithTheWork(t *testing.T) {
 				t.Errorf("%s, %s clients: the run ended at %d, its last request at %d", protocol, clients, res.VirtualNS, last)
 			}
 		}
+	}
+}
+
+// Requests or time beyond what the jobs need do not change the throughput.
+func TestPollsDoNotLengthenTheWindow(t *testing.T) {
+	throughput := func(settings string) float64 {
+		res := runOne(t, specOf(t, strings.Fields("workload=queue workload-param=wait=block replication=quorum clients=8 "+settings)...)[0])
+		mustBeOK(t, res)
+		return res.Throughput
+	}
+	for _, c := range []struct{ common, enough, surplus string }{
+		{"protocol=2pl", "requests=120", "requests=2000"},
+		{"protocol=occ", "requests=120", "requests=2000"},
+		{"protocol=occ keys=10", "requests=12", ""},
+		{"protocol=occ", "per-client=100", "per-client=500"},
+		{"protocol=occ max-attempts=1", "requests=5000", "requests=10000"},
+		{"protocol=2pl rate=300", "requests=120", "duration=10s"},
+	} {
+		if want, got := throughput(c.common+" "+c.enough), throughput(c.common+" "+c.surplus); got != want {
+			t.Errorf("%s: %.0f/s with %q, but %.0f/s with %q", c.common, got, c.surplus, want, c.enough)
+		}
+	}
+	if locking, optimistic := throughput("protocol=2pl requests=2000"), throughput("protocol=occ requests=2000"); locking <= optimistic {
+		t.Errorf("2pl takes %.0f jobs/s and occ, whose workers back off, %.0f", locking, optimistic)
 	}
 }
 

@@ -30,7 +30,7 @@ func (r *run) noteRunLength(open []client.OpenRequest) {
 	case res.Verdict.Failed():
 		res.MarkUnsteady("the run ended with the verdict " + string(res.Verdict))
 		res.Overloaded = res.Overloaded && res.Committed > 0
-	case r.driver.total > 0, len(r.faults.injector.Log()) > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
+	case r.driver.total > 0, r.driver.allDone(), len(r.faults.injector.Log()) > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
 		// These runs are unsteady by design, because of a finite workload, a fault or a failover, so do not flag
 		// them.
 		res.Unsteady, res.Unstable = "", false

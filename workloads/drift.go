@@ -31,9 +31,3 @@ func (w *smallBank) Notes(txnproto.View) []note.Note {
 func (w *tpcc) Notes(txnproto.View) []note.Note {
 	return driftIf(tpccDistricts*w.weights[classDelivery] > w.weights[classNewOrder])
 }
-
-// Notes reports drift if the hot keys follow the inserts of several generators. Each generator estimates the newest key
-// from its own inserts. These estimates diverge like random walks, so the generators share ever fewer hot keys.
-func (w *ycsb) Notes(txnproto.View) []note.Note {
-	return driftIf(w.grower != nil && w.mix.has(txnproto.Insert) && w.clients > 1)
-}

@@ -59,6 +59,7 @@ type queue struct {
 	think      rng.Dist
 
 	finished frontier // the index: finished.next is the first pending job
+	taken    uint64   // the number of requests that have committed
 	clients  int
 	programs int // created so far, which is the most requests that were open at once
 }
@@ -88,6 +89,12 @@ func (w *queue) Committed(puts []txnproto.Put) {
 		w.finished.finish(puts[i].Key)
 	}
 }
+
+// EnoughRequests returns the number of jobs plus a fifth, which is the margin that queueRequests has.
+func (w *queue) EnoughRequests() int { return int(w.jobs + (w.jobs+4)/5) }
+
+// Exhausted reports whether no job is pending, and the workers have learned that their jobs committed.
+func (w *queue) Exhausted() bool { return w.taken >= w.jobs && uint64(w.finished.next) == w.jobs }
 
 // Check implements txnproto.Workload: every job is there and none was done twice.
 func (w *queue) Check(final txnproto.View) error {
@@ -156,6 +163,13 @@ type queueProgram struct {
 	found     bool
 	done      bool
 	pacer     pacer
+}
+
+// RequestEnded implements clienthook.EndObserver.
+func (p *queueProgram) RequestEnded(committed bool) {
+	if committed {
+		p.gen.w.taken++
+	}
 }
 
 // Class implements txnproto.Program.

@@ -41,7 +41,7 @@ func TestProgramsDoNotDependOnWhatHappens(t *testing.T) {
 		given map[string]string
 	}{
 		{"ycsb", map[string]string{"insert": "0.1", "scan": "0.1", "rmw": "0.2", "delete": "0.1", "distribution": "zipfian", "theta": "1.2", "keys": "50"}},
-		{"ycsb", map[string]string{"mix": "d", "distribution": "latest", "keys": "100"}},
+		{"ycsb", map[string]string{"mix": "b", "distribution": "latest", "keys": "100"}}, // with inserts, the keys follow other clients
 		{"ycsb", map[string]string{"distribution": "moving-hotspot", "every": "7", "keys": "100"}},
 		{"ycsb", map[string]string{"classes": "short:3:ops=1-4;long:1:ops=30,scan=0.5", "keys": "1000"}},
 		{"bank", map[string]string{"keys": "20", "audit": "0.2", "audit-keys": "5", "distribution": "zipfian"}},

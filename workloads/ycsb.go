@@ -87,20 +87,17 @@ func shareParams() []txnproto.Param {
 // ycsb is the workload of independent operations. Each goes to the database once, but for
 // a read-modify-write, which reads a row and then writes it, as in YCSB. Rows are numbers,
 // and writes set new random ones, whatever was read. A key that is not there
-// (deleted, or under `latest` not inserted yet) is read as absent.
+// (deleted, or its insert failed) is read as absent.
 //
-// A new row's key follows from who inserts it; see newKey. So no two insert one key,
-// whatever becomes of their transactions, and an insert keeps its key over retries. Under
-// `latest` others may write a row before its client inserts it: then inserts are writes,
-// which do not mind.
+// No two requests insert the same key, and an insert keeps its key over retries; see newKey.
 type ycsb struct {
 	mix        mix
 	keys       uint64
 	clients    uint64
 	chooser    rng.Chooser
 	stepper    stepper
-	grower     rng.Grower // the chooser, if it follows the inserts
-	upserts    bool       // rows to be inserted may have been written by others
+	grower     rng.Grower  // the chooser, if it follows the inserts
+	newest     *newestKeys // set if grower is
 	scanMin    uint64
 	scans      rng.Chooser
 	valueBytes int
@@ -135,7 +132,9 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	}
 	w.stepper = newStepper(p, w.chooser, clients, w.mix.opsMax())
 	w.grower, _ = w.chooser.(rng.Grower)
-	w.upserts = w.grower != nil && (w.mix.has(txnproto.Write) || w.mix.has(txnproto.Modify) || w.mix.has(txnproto.Delete))
+	if w.grower != nil {
+		w.newest = newNewestKeys(w.keys)
+	}
 	if err := w.setWrites(p); err != nil {
 		return nil, err
 	}
@@ -306,6 +305,10 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	if !ok {
 		p = &ycsbProgram{}
 	}
+	if newest := g.w.newest; newest != nil {
+		newest.acknowledge(p.ops) // The caller may have skipped the recycled program, or not reported its end.
+		p.drawable = newest.drawable()
+	}
 	p.gen, p.origin, p.n, p.inserted, p.wait = g, g.origin, g.next, g.inserted, g.w.wait
 	g.inserted += p.draw()
 	p.together = g.w.together && g.w.mix.classes[p.class].think.IsZero()
@@ -333,6 +336,7 @@ type ycsbProgram struct {
 	origin   origin
 	n        uint64
 	inserted uint64 // rows that the generator's programs before this one insert
+	drawable uint64 // if the chooser follows the inserts, the number of keys when the request began
 	fresh    int    // the attempt whose keys these are; 0: those of the first
 	from     int    // of those handed out together, the first; the last is before at
 	ops      []ycsbOp
@@ -399,9 +403,6 @@ func (p *ycsbProgram) drawShape() (inserts uint64) {
 			op.value = txnproto.Value(s.Uint64() >> 1)
 			op.key = w.newKey(p.inserted+inserts, p.gen.client)
 			inserts++
-			if w.upserts {
-				op.kind = txnproto.Write
-			}
 		case txnproto.Scan:
 			op.length = uint32(w.scanMin + w.scans.Next(s))
 		case txnproto.NumOpKinds:
@@ -420,7 +421,12 @@ func (p *ycsbProgram) drawShape() (inserts uint64) {
 // newKey is the key of a client's n-th insert. The n-th of all clients take the next keys
 // together, shuffled each time anew: a client's keys must not follow a pattern that
 // placement among the shards has as well, or all of them are on one shard.
+//
+// If the chooser follows the inserts, all clients share one counter instead, so that they agree on the newest key.
 func (w *ycsb) newKey(n, client uint64) txnproto.Key {
+	if w.newest != nil {
+		return w.newest.issue()
+	}
 	return txnproto.Key(w.keys + n*w.clients + (client+rng.Hash(newKeys, n)%w.clients)%w.clients)
 }
 
@@ -430,11 +436,8 @@ const newKeys = 0x6e6577 // sets the draws apart from others
 func (p *ycsbProgram) drawKeys() {
 	w := p.gen.w
 	w.stepper.step(p.gen.client, p.n)
-	firstNew := w.keys + p.inserted*w.clients
 	if w.grower != nil {
-		// The newest row is the last that clients as fast as this one have
-		// inserted. What others really have would depend on the protocol.
-		w.grower.SetN(min(firstNew, rng.MaxKeys))
+		w.grower.SetN(min(p.drawable, rng.MaxKeys))
 	}
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if w.byShard.parts != nil {
@@ -443,7 +446,7 @@ func (p *ycsbProgram) drawKeys() {
 	}
 	for i := range p.ops {
 		op := &p.ops[i]
-		if uint64(op.key) >= firstNew { // an insert, though with upserts its kind is Write
+		if op.kind == txnproto.Insert {
 			continue
 		}
 		k, err := w.draws.distinct.Next(w.chooser, s)
@@ -454,6 +457,13 @@ func (p *ycsbProgram) drawKeys() {
 	}
 	if w.hotOp > 0 {
 		updateHotRow(p.ops, w.hotOp-1, s)
+	}
+}
+
+// RequestEnded implements clienthook.EndObserver.
+func (p *ycsbProgram) RequestEnded(bool) {
+	if newest := p.gen.w.newest; newest != nil {
+		newest.acknowledge(p.ops)
 	}
 }
 

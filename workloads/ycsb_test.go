@@ -1,6 +1,7 @@
 package workloads
 
 import (
+	"fmt"
 	"math"
 	"reflect"
 	"slices"
@@ -200,32 +201,26 @@ func TestScanLengths(t *testing.T) {
 	}
 }
 
-// TestInsertsNeverMeet: no two clients insert one key, and inserted keys are dense.
-func TestInsertsNeverMeet(t *testing.T) {
+// Under latest, the inserts of all clients take consecutive keys, and the reads of all clients follow them.
+func TestClientsShareTheNewestKey(t *testing.T) {
 	const clients, n = 3, 200
 	w := mustNew(t, "ycsb", map[string]string{"mix": "d", "distribution": "latest", "keys": "1000"}, clients)
-	seen := map[txnproto.Key]bool{}
-	newest := 0
+	next, newest := txnproto.Key(1000), 0
 	for c := range txnproto.ClientID(clients) {
-		inserted := txnproto.Key(0)
-		for _, p := range programs(t, w, 1, "client", c, n) {
-			bound := 1000 + inserted*clients
-			for _, op := range p {
-				if op.Kind != txnproto.Insert {
-					if op.Key >= bound {
-						t.Fatalf("read of key %d, the newest is %d", op.Key, bound-1)
-					}
-					if op.Key+20 >= bound {
-						newest++
-					}
-					continue
+		g := w.Generator(1, fmt.Sprint("client/", c), c)
+		for range n {
+			bound, p := next, g.Next(nil).(*ycsbProgram)
+			for _, op := range p.ops {
+				switch {
+				case op.kind == txnproto.Insert && op.key == next:
+					next++
+				case op.kind == txnproto.Insert || op.key >= bound:
+					t.Fatalf("%v of key %d, the newest is %d", op.kind, op.key, bound-1)
+				case op.key+20 >= bound:
+					newest++
 				}
-				if from := 1000 + inserted*clients; op.Key < from || op.Key >= from+clients || seen[op.Key] {
-					t.Fatalf("insert of key %d, want a new one from %d on", op.Key, from)
-				}
-				seen[op.Key] = true
-				inserted++
 			}
+			p.RequestEnded(true)
 		}
 	}
 	if newest < clients*n*10/4 {
@@ -249,21 +244,19 @@ func TestInsertsFollowNoPattern(t *testing.T) {
 	}
 }
 
-// TestLatestMayWriteBeforeTheInsert: what others have updated already is no obstacle.
-func TestLatestMayWriteBeforeTheInsert(t *testing.T) {
-	for distribution, want := range map[string]txnproto.OpKind{"latest": txnproto.Write, "uniform": txnproto.Insert} {
-		w := mustNew(t, "ycsb", map[string]string{"insert": "0.5", "update": "0.5", "keys": "50", "distribution": distribution}, 2)
-		found := false
-		for _, p := range programs(t, w, 1, "client", 0, 20) {
-			for _, op := range p {
-				if found = found || op.Key >= 50; op.Key >= 50 && distribution == "uniform" && op.Kind != want || distribution == "latest" && op.Kind == txnproto.Insert {
-					t.Fatalf("%s: %v of key %d, want %v", distribution, op.Kind, op.Key, want)
-				}
-			}
-		}
-		if !found {
-			t.Errorf("%s: nothing was inserted", distribution)
-		}
+// As in YCSB, the newest key does not pass an insert in progress, but it does pass a failed one.
+func TestNewestKeyWaitsForEarlierInserts(t *testing.T) {
+	w := mustNew(t, "ycsb", map[string]string{"insert": "1", "ops": "1", "keys": "50", "distribution": "latest"}, 1)
+	g := w.Generator(1, "arrivals", 0)
+	next := func() *ycsbProgram { return g.Next(nil).(*ycsbProgram) }
+	first, second := next(), next()
+	second.RequestEnded(true)
+	if got := next().drawable; got != 50 {
+		t.Errorf("%d keys can be drawn during the first insert, want 50", got)
+	}
+	first.RequestEnded(false)
+	if got := next().drawable; got != 52 {
+		t.Errorf("%d keys can be drawn after two inserts, want 52", got)
 	}
 }
 
@@ -315,8 +308,7 @@ func TestLatestWithNoRoomToGrow(t *testing.T) {
 	}
 }
 
-// An insert that is issued as a write must still go to its new key.
-func TestUpsertsKeepTheirKeys(t *testing.T) {
+func TestInsertsAmongDeletesKeepTheirKeys(t *testing.T) {
 	for _, distribution := range []string{"latest", "latest-exponential"} {
 		w := mustNew(t, "ycsb", map[string]string{"insert": "0.5", "delete": "0.5", "keys": "50", "distribution": distribution}, 1)
 		next := txnproto.Key(50)

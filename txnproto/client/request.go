@@ -3,6 +3,7 @@ package client
 import (
 	"time"
 
+	"interleave/internal/engine/clienthook"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -258,6 +259,9 @@ func (r *request) end(e Ending) {
 		LastTry: s.attempt.begin, End: s.now(), Parts: r.parts, Reason: r.lastAbort,
 	}
 	rec.Blocked, rec.Restarting = r.delays()
+	if p, ok := r.prog.(clienthook.EndObserver); ok {
+		p.RequestEnded(e == EndCommitted)
+	}
 	c.requestEnded(rec)
 	c.admission.release(s)
 	c.scheduleNext(s)

@@ -1,0 +1,21 @@
+package sim
+
+// exhaustibleWorkload is a workload with a fixed amount of work. Once that is done, further requests can only poll, so
+// they must not lengthen the measurement window.
+type exhaustibleWorkload interface {
+	// EnoughRequests returns a number of requests that completes the work, provided that none is given up.
+	EnoughRequests() int
+	// Exhausted reports whether the clients have completed the work.
+	Exhausted() bool
+}
+
+// totalRequests returns the number of requests that the clients of a finite run share equally, or 0 for any other run.
+func (r *run) totalRequests() int {
+	total := r.spec.FiniteRequests()
+	// Surplus requests would raise each client's share. A few clients could then do all the work while the others back
+	// off, so the result would depend on the size of the surplus.
+	if w, ok := r.workload.(exhaustibleWorkload); ok && r.spec.PerClient == 0 && r.spec.MaxAttempts == 0 {
+		return min(total, max(w.EnoughRequests(), r.spec.Clients))
+	}
+	return total
+}
