@@ -154,7 +154,7 @@ const formerStart = "2000-01-01 00:00:00"
 // hasDefaultFractions reports whether r is a YCSB run whose operation fractions are set neither
 // explicitly nor by a core mix.
 func (a assignments) hasDefaultFractions(r *Run) bool {
-	fractions := workloadParamKeys([]string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"})
+	fractions := workloadParamKeys(operationKinds)
 	return registry.Is(registry.Workload, r.Workload, "ycsb") && workloads.CoreDistribution(r.WorkloadParam["mix"]) == "" && !slices.ContainsFunc(fractions, a.has)
 }
 

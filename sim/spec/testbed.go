@@ -4,6 +4,7 @@ package spec
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"interleave/internal/base/message"
@@ -19,23 +20,18 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	if testbed.Detect(data) == testbed.None {
 		return false, nil
 	}
-	overrides := testbed.Overrides{}
-	for _, key := range sortedKeys(s.given) {
-		if s.given[key].source == fromTestbed {
-			delete(s.given, key) // from an earlier configuration
-		} else {
-			overrides[key] = s.given[key].values
+	maps.DeleteFunc(s.given, func(_ string, a assignment) bool { return a.source == fromTestbed }) // from an earlier configuration
+	changing := withoutRestated(s.given, func(flags assignments) []Run {
+		trial := &Spec{Files: s.Files, MaxRuns: s.MaxRuns, given: flags, overrides: overrides{}}
+		if _, err := trial.convert(name, data, flags); err != nil {
+			return nil
 		}
-	}
-	config, err := testbed.Read(name, data, overrides)
+		runs, _ := trial.Expand() // The other flags may resolve an error.
+		return runs
+	})
+	config, err := s.convert(name, data, changing)
 	if err != nil {
 		return true, err
-	}
-	p := s.parser(fromTestbed)
-	for _, setting := range config.Settings {
-		if err := p.setKey(setting.Key, setting.Value); err != nil {
-			return true, fmt.Errorf("%s: %w", name, err)
-		}
 	}
 	s.unread = config.IgnoredNames
 	ignored := fmt.Sprintf("%d of its settings are ignored", config.Ignored)
@@ -68,5 +64,27 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 		s.notes.addf("%s: approximated: %v", name, m)
 		setup += fmt.Sprintf(" (%d) %s.", i+1, m.String())
 	}
-	return true, p.setKey("setup", setup)
+	return true, s.parser(fromTestbed).setKey("setup", setup)
+}
+
+// convert adds the settings of a configuration that s lacks. changing are the flags that override the file.
+func (s *Spec) convert(name string, data []byte, changing assignments) (*testbed.Config, error) {
+	overrides := testbed.Overrides{}
+	for _, key := range sortedKeys(changing) {
+		overrides[key] = changing[key].values
+	}
+	config, err := testbed.Read(name, data, overrides)
+	if err != nil {
+		return nil, err
+	}
+	p := s.parser(fromTestbed)
+	for _, setting := range config.Settings {
+		if s.given[setting.Key].source > fromTestbed {
+			continue // a flag restates it
+		}
+		if err := p.setKey(setting.Key, setting.Value); err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+	}
+	return config, nil
 }

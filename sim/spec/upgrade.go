@@ -55,6 +55,20 @@ func (u upgrader) formerDefault(setting string, r *Run) string {
 	return ""
 }
 
+// wasDefault reports whether a key of assignments had the default value in an earlier release. It leaves out the
+// defaults of particular workloads, such as the keys of ycsb, which mean nothing to the others.
+func wasDefault(key, value string) bool {
+	name, isParam := strings.CutPrefix(key, "param.")
+	return slices.ContainsFunc(releases, func(r release) bool {
+		return slices.ContainsFunc(r.defaults, func(d formerDefault) bool {
+			if _, short, ofProtocol := strings.Cut(d.setting, "."); ofProtocol {
+				return isParam && (name == d.setting || name == short) && value == d.value
+			}
+			return key == d.setting && value == d.value && (d.applies == nil || !shorthands[key])
+		})
+	})
+}
+
 // applyParams applies the former defaults to the protocol parameters that r leaves unset.
 func (u upgrader) applyParams(r *Run) {
 	for i := range u.defaults {

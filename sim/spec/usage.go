@@ -2,18 +2,21 @@ package spec
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 
 // usage compares the given settings with those that the runs use. A setting that no run uses is an
-// error, unless its value is the one in effect anyway. If only some runs use it, the others ignore it.
+// error, unless its value is the one in effect anyway or a former default. If only some runs use it, the others
+// ignore it.
 type usage struct {
 	given assignments
 	runs  []Run
@@ -24,6 +27,16 @@ func (u usage) check() error {
 	if err := u.checkRunLength(); err != nil {
 		return err
 	}
+	for _, err := range u.unused() {
+		if u.formerDefaultNote(err) == "" {
+			return err
+		}
+	}
+	return u.checkExtend()
+}
+
+// unused returns an error for each setting or parameter that no run uses.
+func (u usage) unused() (errs []error) {
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		for _, k := range u.given.paramKeys(f) {
@@ -31,23 +44,36 @@ func (u usage) check() error {
 			if f.Name == "param" {
 				check = u.checkParam
 			}
-			if err := check(k, strings.TrimPrefix(k, f.Name+".")); err != nil {
-				return err
-			}
+			errs = append(errs, check(k, strings.TrimPrefix(k, f.Name+".")))
 		}
 		if v := u.given.get(f.Name); !u.given.has(f.Name) || v == f.Default || v == f.neutral {
 			continue
 		}
-		if err := cmp.Or(u.checkFixed(f), u.checkRequirements(f)); err != nil {
-			return err
-		}
+		errs = append(errs, cmp.Or(u.checkFixed(f), u.checkRequirements(f)))
 		if f.shorthand {
-			if err := u.checkWorkloadParam(f.Name, f.Name); err != nil {
-				return err
-			}
+			errs = append(errs, u.checkWorkloadParam(f.Name, f.Name))
 		}
 	}
-	return u.checkExtend()
+	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
+}
+
+// formerDefaultNote returns the note that replaces an error of unused if the user has given a former default, and
+// otherwise "". A script can thus add such a value to all its commands to keep its results.
+func (u usage) formerDefaultNote(err error) string {
+	c, ok := errors.AsType[*conflict](err)
+	if !ok {
+		return ""
+	}
+	key, cause := c.overridable[0], c.overriders[len(c.overriders)-1]
+	given := u.given[key]
+	if given.source < fromSpecFile || len(given.values) != 1 || !wasDefault(key, given.values[0]) {
+		return ""
+	}
+	// A value such as theta describes the experiment, so between a flag and a file, the usual precedence decides.
+	if shorthands[key] && u.given.has(cause) && u.given[cause].source != given.source {
+		return ""
+	}
+	return fmt.Sprintf("%s, a former default, has no effect with %s %s", u.given.describe(key), names.Shown(cause), u.inEffect(cause))
 }
 
 func anyRun(runs []Run, is func(*Run) bool) bool {
@@ -184,6 +210,11 @@ func (u usage) checkExtend() error {
 // notes returns a note for each given setting that some protocols ignore. A setting that a system fixes gets a
 // note only if no run uses the setting; otherwise the report already shows the difference between the protocols.
 func (u usage) notes() (texts []string) {
+	for _, err := range u.unused() {
+		if text := u.formerDefaultNote(err); text != "" {
+			texts = append(texts, text)
+		}
+	}
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		if !u.given.has(f.Name) || !f.dependsOnProtocol() && !slices.Contains(fixable, f.Name) {

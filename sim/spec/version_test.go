@@ -140,3 +140,27 @@ func TestVersionThatIgnoredASettingStillAcceptsIt(t *testing.T) {
 		t.Errorf("page-writes is %s, want later", r.PageWrites)
 	}
 }
+
+// The changelog advises former defaults as flags, so each is accepted even where it has no effect.
+func TestFormerDefaultsAreAccepted(t *testing.T) {
+	for _, d := range upgraderOf(assignments{versionName: {values: []string{releases[0].version}}}).defaults {
+		flags := []string{d.setting + "=" + d.value}
+		_, short, isParam := strings.Cut(d.setting, ".")
+		if isParam {
+			flags = []string{"param=" + flags[0], "param=" + short + "=" + d.value}
+		}
+		for _, flag := range flags {
+			for _, others := range []string{"seed=1", "replication=none", "distribution=uniform", "protocol=etcd", "rate=100"} {
+				s, runs := convert(t, "seed: 1", others, flag)
+				f, _ := fieldNamed(d.setting)
+				unused := isParam || d.value != f.Default && !anyRun(runs, func(r *Run) bool { return f.usedIn(r) || r.fixes(f.Name) })
+				if unused && !strings.Contains(strings.Join(s.Notes(), "\n"), "a former default, has no effect") {
+					t.Errorf("%s %s: notes %q", others, flag, s.Notes())
+				}
+			}
+		}
+	}
+	if _, runs := convert(t, "clients: 400\nthink: 1ms", "shorten=false"); runs[0].Think.IsZero() {
+		t.Error("a former default without effect has overridden the spec file")
+	}
+}

@@ -82,7 +82,8 @@ func (d dbx1000) setParams(protocol string, threads int64) {
 	switch protocol {
 	case "2pl":
 		copyParam("lock-timeout", "TIMEOUT", timeout)
-		if after := d.nanoseconds("DL_LOOP_DETECT", 0); after > 0 && !d.overridden("param.detect", "param.2pl.detect") {
+		detect := slices.Concat(d.overrides["param.detect"], d.overrides["param.2pl.detect"])
+		if after := d.nanoseconds("DL_LOOP_DETECT", 0); after > 0 && (len(detect) == 0 || slices.Contains(detect, "wait")) {
 			d.setParam(protocol, "detect", "wait")
 			d.setParam(protocol, "detect-after", after)
 		}

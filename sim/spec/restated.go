@@ -1,0 +1,101 @@
+//go:build !webcore
+
+package spec
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/param"
+	"interleave/txnproto"
+)
+
+// withoutRestated returns the flags that change a testbed's configuration. The others only restate a value that the
+// runs have anyway. The conversion must not see those, because a flag can replace a whole group of the file's settings.
+// runsWith returns the runs of the configuration under some of the flags, or nil if it is then invalid.
+func withoutRestated(flags assignments, runsWith func(assignments) []Run) assignments {
+	// The protocol and the workload come first, because they select the parts of the file that apply.
+	keys := slices.DeleteFunc(append([]string{"protocol", "workload"}, sortedKeys(flags)...), func(k string) bool { return !flags.has(k) })
+	changing := assignments{}
+	// firstUnmet returns a flag that the runs do not follow unless it is added to changing, or "".
+	firstUnmet := func() string {
+		if len(changing) == len(flags) {
+			return ""
+		}
+		runs := runsWith(maps.Clone(changing))
+		for _, key := range keys {
+			if !changing.has(key) && !allHave(runs, key, flags[key].values) {
+				return key
+			}
+		}
+		return ""
+	}
+	for key := firstUnmet(); key != ""; key = firstUnmet() {
+		changing[key] = flags[key]
+	}
+	// A flag may restate a value that the file derives from a flag that was added after it.
+	for _, key := range sortedKeys(changing) {
+		delete(changing, key)
+		if len(flags[key].values) > 1 || firstUnmet() != "" {
+			changing[key] = flags[key]
+		}
+	}
+	return changing
+}
+
+// allHave reports whether some run uses a key of assignments, and all such runs have the one value in values.
+func allHave(runs []Run, key string, values []string) bool {
+	anyUses := false
+	for i := range runs {
+		uses, equal := runs[i].hasValue(key, values[0])
+		if uses && !equal {
+			return false
+		}
+		anyUses = anyUses || uses
+	}
+	return anyUses && len(values) == 1
+}
+
+// hasValue reports whether the run uses a key of assignments, and if so, whether value is in effect.
+func (r *Run) hasValue(key, value string) (uses, equal bool) {
+	if name, ok := strings.CutPrefix(key, "param."); ok {
+		name = strings.TrimPrefix(name, r.Protocol+".")
+		return paramHasValue(txnproto.MustProtocol(r.Protocol).Params, name, r.Param[r.Protocol+"."+name], value)
+	}
+	if name, ok := strings.CutPrefix(key, "workload-param."); ok || shorthands[key] {
+		if share, ok := r.operationShare(name); ok {
+			given, err := strconv.ParseFloat(value, 64)
+			return true, err == nil && math.Abs(given-share) < 1e-9 // a remainder such as 1 - 0.9 is rounded
+		}
+		declared, equal := paramHasValue(workloadParams(r.Workload), name, r.WorkloadParam[name], value)
+		return declared && r.workload().uses(name), equal
+	}
+	f, err := fieldNamed(key)
+	if err != nil || f.About || !f.usedIn(r) && !r.fixes(key) {
+		return false, false
+	}
+	restated := r.Clone()
+	return true, f.set(&restated, value) == nil && f.get(&restated) == f.get(r)
+}
+
+// paramHasValue is hasValue for a parameter. current is its value in the run, or "" for the default.
+func paramHasValue(declared []txnproto.Param, name, current, value string) (uses, equal bool) {
+	d := param.Find(declared, name)
+	return d != nil, d != nil && d.Canonical(cmp.Or(current, d.Default)) == d.Canonical(value)
+}
+
+// operationShare returns the fraction of a kind of operation, such as read, even if the run only implies it.
+func (r *Run) operationShare(kind string) (share float64, ok bool) {
+	if !slices.Contains(operationKinds, kind) || r.WorkloadParam["classes"] != "" {
+		return 0, false
+	}
+	w, _ := r.NewWorkload() // Expand has validated the run
+	if mix, ok := w.(interface{ Share(string) (float64, bool) }); ok {
+		return mix.Share(kind)
+	}
+	return 0, false
+}
