@@ -1,6 +1,8 @@
 package nodes
 
 import (
+	"slices"
+
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -13,6 +15,10 @@ type admissionQueue struct {
 	n       *Node
 	waiting []heldRequest // in order of arrival; a wake-up is pending unless it is empty
 	hWake   event.HandlerID
+
+	used         bool // a transaction has arrived
+	usedAsLeader bool // a transaction has arrived while the node led a shard
+	delayed      bool // a transaction has waited
 }
 
 type heldRequest struct {
@@ -36,6 +42,8 @@ func (q *admissionQueue) holds(m *wire.Message) bool {
 }
 
 func (q *admissionQueue) push(m *wire.Message) {
+	q.used = true
+	q.usedAsLeader = q.usedAsLeader || slices.ContainsFunc(q.n.leaderships, func(l *leadership) bool { return l != nil })
 	q.waiting = append(q.waiting, heldRequest{m, q.n.c.loop.Now()})
 	if len(q.waiting) == 1 {
 		q.admit()
@@ -55,6 +63,7 @@ func (q *admissionQueue) admit() {
 	n, now := q.n, q.n.c.loop.Now()
 	for len(q.waiting) > 0 {
 		if free := n.hw.CPU.NextFree(); free >= now {
+			q.delayed = true
 			n.c.loop.At(free+1, q.hWake, uint64(n.hw.Epoch))
 			return
 		}
@@ -74,4 +83,19 @@ func (q *admissionQueue) drop() {
 		q.n.c.pool.Free(r.m)
 	}
 	q.waiting = nil
+}
+
+// AdmissionEffect reports whether Config.AdmitWhenIdle has delayed a transaction. It also counts the nodes that started
+// transactions without leading a shard. Their CPUs execute no operations, so they admit however busy the shards are.
+// It is part of the simulator's implementation.
+func AdmissionEffect(c *Cluster) (delayed bool, withoutShard int) {
+	for _, n := range c.nodes {
+		if q := n.admission; q != nil && q.used {
+			delayed = delayed || q.delayed
+			if !q.usedAsLeader {
+				withoutShard++
+			}
+		}
+	}
+	return delayed, withoutShard
 }

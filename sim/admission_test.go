@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -38,4 +39,19 @@ func TestAdmissionOnIdleCPU(t *testing.T) {
 func TestCostCheckOmitsRequestsAwaitingAdmission(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, "admission=idle-cpu", "protocol=2pl", "logic=node", "clients=100", "distribution=uniform",
 		"read=1", "shards=1", "machines=1", "replication=none", "cpus=1", "warmup=20ms", "requests=200")[0]))
+}
+
+func TestAdmissionWithoutEffectIsNoted(t *testing.T) {
+	const common = "admission=idle-cpu protocol=2pl-nowait logic=node distribution=uniform replication=none cpus=1 warmup=1ms requests=50 "
+	for settings, want := range map[string]string{
+		"shards=1 machines=3 clients=30":          "at nodes that lead no shard",
+		"shards=2 machines=3 clients=30":          "at nodes that lead no shard",
+		"shards=1 machines=1 clients=1 think=1ms": "(no transaction arrived at busy CPUs)",
+		"shards=3 machines=3 clients=30":          "",
+	} { // order: the cases are independent
+		notes := runOne(t, specOf(t, strings.Fields(common+settings)...)[0]).Notes
+		if strings.Contains(strings.Join(notes, "\n"), "--admission has no effect "+want) != (want != "") {
+			t.Errorf("%s: notes %q, want %q", settings, notes, want)
+		}
+	}
 }

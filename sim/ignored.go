@@ -56,6 +56,7 @@ var ignoreRules = []struct {
 	{"serve", func(r *run) string {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "(no operation waited or aborted)")
 	}},
+	{"admission", whyAdmissionIsImmediate},
 	{"pipeline", whyNotPipelined},
 	{"commit", whyNoCommitProtocol},
 	{"read-path", whyNoReadPath},
@@ -157,6 +158,14 @@ func followersApplied(r *run) bool {
 		}
 	}
 	return false
+}
+
+func whyAdmissionIsImmediate(r *run) string {
+	delayed, withoutShard := nodes.AdmissionEffect(r.cluster)
+	if withoutShard > 0 {
+		return "at nodes that lead no shard (a node waits only for its own CPUs)"
+	}
+	return when(!delayed, "(no transaction arrived at busy CPUs)")
 }
 
 func whyNodesAreIdle(r *run) string {
