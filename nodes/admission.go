@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"slices"
+	"time"
 
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -19,6 +20,9 @@ type admissionQueue struct {
 	used         bool // a transaction has arrived
 	usedAsLeader bool // a transaction has arrived while the node led a shard
 	delayed      bool // a transaction has waited
+
+	// startingUntil is when the last admitted transaction will have had the chance to occupy a CPU.
+	startingUntil event.Time
 }
 
 type heldRequest struct {
@@ -62,7 +66,7 @@ func (q *admissionQueue) wake(epoch uint64) {
 func (q *admissionQueue) admit() {
 	n, now := q.n, q.n.c.loop.Now()
 	for len(q.waiting) > 0 {
-		if free := n.hw.CPU.NextFree(); free >= now {
+		if free := max(n.hw.CPU.NextFree(), q.startingUntil); free >= now {
 			q.delayed = true
 			n.c.loop.At(free+1, q.hWake, uint64(n.hw.Epoch))
 			return
@@ -70,6 +74,11 @@ func (q *admissionQueue) admit() {
 		next := q.waiting[0]
 		q.waiting = q.waiting[1:]
 		next.m.Parts[wire.PartAdmission] += now.Sub(next.arrival)
+		// A request whose reception is free leaves the CPU idle until its first operation arrives. That must not admit
+		// the whole queue, so each CPU starts only one transaction in that time.
+		if !next.m.Unreceived {
+			q.startingUntil = now.Add(n.c.cfg.Net.Config().Loopback.Mean() / time.Duration(n.c.cfg.CPUs))
+		}
 		n.enqueue(next.m)
 	}
 }

@@ -174,10 +174,10 @@ func (c *costModel) cpuOp(tx *txnproto.Info) *rng.Dist {
 	return &c.classCPUOp[tx.Class]
 }
 
-// opService returns the CPU time of one operation. One that only takes a lock has none: it costs just the
-// controller's check.
+// opService returns the CPU time of one operation. One that accesses no row has none: a lock costs just the
+// controller's check, and a position in the global order costs the sequencer's time.
 func (c *costModel) opService(m *wire.Message, op *txnproto.Op, draw uint64) time.Duration {
-	if op.OnlyLocks() {
+	if op.OnlyLocks() || op.Kind == txnproto.Sequence || op.Kind == txnproto.Begin {
 		return 0
 	}
 	d := c.discounted(m, c.cpuOp(&m.Tx).At(draw))
@@ -206,8 +206,8 @@ func (c *costModel) service(m *wire.Message) time.Duration {
 			d += c.opService(m, &m.Ops[i+1], rng.Hash(draw, uint64(i)))
 		}
 		return d
-	case wire.MsgRequest: // the node begins a transaction
-		return c.cpuOp(&m.Tx).At(c.serviceDraw(m))
+	case wire.MsgRequest: // the procedure's operations are charged at their shards
+		return 0
 	case wire.MsgCommit:
 		return c.cfg.CPUCommit.At(c.serviceDraw(m))
 	case wire.MsgControl, wire.MsgRows:

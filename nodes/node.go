@@ -148,7 +148,6 @@ func (n *Node) onServed(m *wire.Message) {
 		return
 	}
 	if m.Kind == wire.MsgRequest { // a stored procedure, which the client's session executes at this node
-		n.hw.Work.SharedCPU += m.Bill()
 		n.c.clients.Deliver(m)
 		return
 	}

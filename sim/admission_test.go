@@ -23,7 +23,7 @@ func TestAdmissionOnIdleCPU(t *testing.T) {
 		{"idle-cpu", 18 * time.Millisecond, 9 * time.Millisecond},
 	} {
 		r := runOne(t, specOf(t, "admission="+c.admission, "protocol=2pl", "logic=node", "clients=3", "per-client=1",
-			"distribution=uniform", "ops=2", "read=1", "shards=1", "machines=1", "replication=none", "network=0s", "fsync=0s",
+			"distribution=uniform", "ops=3", "read=1", "shards=1", "machines=1", "replication=none", "network=0s", "fsync=0s",
 			"cpus=1", "cpu-op=1ms", "cpu-commit=0s", "cpu-check=0s", "cpu-message=0s", "cpu-apply=0s", "cpu-step=0s")[0])
 		mustBeOK(t, r)
 		latency := time.Duration(r.Latency.SumNS).Round(time.Microsecond)

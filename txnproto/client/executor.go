@@ -34,6 +34,9 @@ type deterministicExecutor struct {
 	cache               rowCache
 	purged              []txnproto.Row // placeholders for the purged tombstones in the predeclared ranges
 	batchRows, scanRows []txnproto.Row // buffers that are reused for the results of batches and scans
+	accessed            []bool         // parallel to cache.rows: whether an operation has accessed the row
+	revisited           []txnproto.Key // the buffer for wire.Ran.Revisited
+	puts                []txnproto.Put // the buffer for wire.Ran.Puts
 }
 
 // execute runs the program, and returns its outcome and its writes.
@@ -44,13 +47,18 @@ func (e *deterministicExecutor) execute(rows []txnproto.Row) wire.Ran {
 	}
 	rows, e.purged = rows[:n], rows[n:]
 	e.cache.load(rows)
+	e.accessed = append(e.accessed[:0], make([]bool, n)...)
+	e.revisited, e.puts = e.revisited[:0], e.puts[:0]
 	ran := e.runProgram()
 	e.cache.load(nil)
 	for i := range rows {
 		if r := &rows[i]; r.Own && ran.Outcome == txnproto.Committed {
-			ran.Puts = append(ran.Puts, txnproto.Put{Key: r.Key, Value: r.Value, Deleted: !r.Exists})
+			e.puts = append(e.puts, txnproto.Put{Key: r.Key, Value: r.Value, Deleted: !r.Exists})
 		}
 	}
+	// The lists are copied, because other shards use them after the client has moved on.
+	ran.Puts = append(ran.Puts, e.puts...)
+	ran.Revisited = append(ran.Revisited, e.revisited...)
 	return ran
 }
 
@@ -128,6 +136,10 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 		}
 		return s.c.result(txnproto.Result{Row: txnproto.Row{Key: op.Key}}), txnproto.NoReason
 	}
+	if e.accessed[at] {
+		e.revisited = append(e.revisited, op.Key)
+	}
+	e.accessed[at] = true
 	return e.cache.apply(op, at)
 }
 

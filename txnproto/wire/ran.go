@@ -13,4 +13,6 @@ type Ran struct {
 	Reason  txnproto.AbortReason // the cause of an abort
 	Puts    []txnproto.Put       // the program's writes, in key order
 	Pause   time.Duration        // the program's total think time
+	// Revisited has the key of each operation on a row that an earlier operation of the program has accessed.
+	Revisited []txnproto.Key
 }

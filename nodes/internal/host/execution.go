@@ -23,10 +23,11 @@ type execution struct {
 	m    *wire.Message
 	next step
 
-	claims  []txnproto.Claim // being read
-	scanned int              // rows in their ranges
-	result  commit.Result
-	flushed int // of result.Puts, those that need no forced page write any more
+	claims    []txnproto.Claim // being read
+	scanned   int              // rows in their ranges
+	result    commit.Result
+	revisited []txnproto.Key // see wire.Ran
+	flushed   int            // of result.Puts, those that need no forced page write any more
 }
 
 // step is what an execution does when its message is next served.
@@ -198,6 +199,7 @@ func (x *execution) Run(sets []*commit.ReadSet) {
 	x.bookRowWait(sets)
 	ran := c.Programs.Run(c.clients, &x.in.Tx, sets)
 	x.result = commit.Result{Outcome: ran.Outcome, Reason: ran.Reason, Wrote: int32(len(ran.Puts)), Puts: ran.Puts}
+	x.revisited = ran.Revisited
 	if ran.Pause > 0 {
 		m.Parts[wire.PartThink] += ran.Pause
 		c.Recorder.Describe(event.KindThinkTime)
@@ -235,13 +237,13 @@ func (x *execution) bookRowWait(sets []*commit.ReadSet) {
 	}
 }
 
-// runService returns the CPU time of the program and of its local writes.
-func (x *execution) runService() time.Duration {
+// runService returns the CPU time of the program's operations on local rows. It omits the first operation on each
+// row, which readService has charged.
+func (x *execution) runService() (d time.Duration) {
 	op := x.r.h.c.cfg.CPUOp(&x.in.Tx)
-	d := op.At(rng.Hash(x.m.Key, 1<<32))
-	for i := range x.result.Puts {
-		if x.isLocal(x.result.Puts[i].Key) {
-			d += op.At(rng.Hash(x.m.Key, 1<<32+1+uint64(i)))
+	for i, k := range x.revisited {
+		if x.isLocal(k) {
+			d += op.At(rng.Hash(x.m.Key, 1<<32+uint64(i)))
 		}
 	}
 	return d
