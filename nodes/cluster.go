@@ -63,7 +63,7 @@ func NewCluster(cfg Config) *Cluster {
 	}
 	c.costs = costModel{
 		cfg: &c.cfg, valueBytes: cfg.Workload.ValueBytes(), classCPUOp: cfg.cpuOpByClass(), serviceKey: cfg.Seed.Key("service"),
-		storeOf: c.storeOf,
+		storeOf: c.storeOf, workOf: func(n txnproto.NodeID) *Work { return &c.nodes[n].hw.Work },
 	}
 	c.costs.classesDiffer = slices.ContainsFunc(c.costs.classCPUOp, func(d rng.Dist) bool { return !d.Equal(cfg.CPUOp) })
 	c.net = transport{

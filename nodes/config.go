@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"cmp"
 	"time"
 
 	"interleave/internal/engine/fault"
@@ -68,7 +69,7 @@ type Config struct {
 
 	CPUs      int           // processors of a node
 	CPUOp     rng.Dist      // service time of an operation, unless its class has one
-	CPURow    time.Duration // of each further row that a scan covers
+	CPURow    time.Duration // of each row that a scan covers
 	CPUCommit rng.Dist      // of a commit, a prepare and a decision; its mean also that of a message between controllers
 	CPUCheck  time.Duration // of a row that a controller checks; see txnproto.Work
 	CPUStep   time.Duration // of an entry that it passes
@@ -84,6 +85,10 @@ type Config struct {
 	RetryDiscount float64
 	Disk          station.DiskConfig
 	Pages         PageConfig
+	// LogBatch is the maximum number of a shard's log entries in one sync or message; 0 means 64.
+	LogBatch int
+	// GCInterval is how often the shards learn Clients.OldestTS; 0 means 1 ms.
+	GCInterval time.Duration
 	// ServeGranted says that an operation is served when it is granted, and not when it arrives.
 	ServeGranted bool
 	// BackgroundChecks says that the operations of one message do not wait for the CPU time of their checks.
@@ -121,6 +126,8 @@ type Config struct {
 	OneTable bool
 }
 
+const defaultGCInterval = time.Millisecond
+
 func (cfg *Config) messageCosts() hardware.MessageCosts {
 	return hardware.MessageCosts{Message: cfg.CPUMessage, Apply: cfg.CPUApply}
 }
@@ -142,6 +149,7 @@ func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
 		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, Latch: cfg.Latch, RowBytes: costs.rowBytes(),
 		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: costs.classesDiffer && cfg.CommitProtocol.Services != nil,
+		GCInterval: cmp.Or(cfg.GCInterval, defaultGCInterval),
 		StageTimes: cfg.StageTimes, Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks,
 	}
 }

@@ -20,7 +20,8 @@ type costModel struct {
 	classesDiffer bool                          // a class has its own; see host.Config.ChargeInstalls
 	serviceKey    uint64                        // see serviceDraw
 	storeOf       func(txnproto.ShardID) *Store // at its leader, or nil
-	gaveDiscount  bool                          // see discounted
+	workOf        func(txnproto.NodeID) *Work
+	gaveDiscount  bool // see discounted
 }
 
 const (
@@ -118,8 +119,7 @@ func (c *costModel) resultBytes(op *txnproto.Op, r *txnproto.Result) int {
 // rowBytes returns what a row adds to the size of a reply.
 func (c *costModel) rowBytes() int { return 8 + c.valueBytes }
 
-// scanned estimates how many rows of shard s a scan covers. It assumes that keys are spread evenly over the
-// shards, and counts the rows if the keys have gaps.
+// scanned estimates how many rows of shard s a scan covers.
 func (c *costModel) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 	store := c.storeOf(s)
 	if store == nil {
@@ -182,7 +182,9 @@ func (c *costModel) opService(m *wire.Message, op *txnproto.Op, draw uint64) tim
 	}
 	d := c.discounted(m, c.cpuOp(&m.Tx).At(draw))
 	if op.Kind == txnproto.Scan || op.Kind == txnproto.Reconnoitre {
-		d += c.cfg.CPURow * time.Duration(c.scanned(m.Shard, op))
+		rows := c.cfg.CPURow * time.Duration(c.scanned(m.Shard, op))
+		c.workOf(m.Node).ScanCPU += rows
+		d += rows
 	}
 	return d
 }

@@ -47,10 +47,7 @@ type followerReads struct {
 
 // A follower learns that an entry is committed from the next one, so without other writes its closed
 // timestamp is up to two intervals and a round of replication old.
-const (
-	closesPerStaleness = 5
-	minCloseInterval   = time.Millisecond
-)
+const closesPerStaleness = 5
 
 // startClosing closes timestamps at intervals, for the rest of a leader's term or of the run.
 //
@@ -68,7 +65,7 @@ func (f *followerReads) startClosing(l *leadership) {
 		if l.host.PendingCloses() < closesPerStaleness {
 			l.host.CloseTimestamp()
 		}
-		f.c.loop.After(max(f.c.cfg.Staleness/closesPerStaleness, minCloseInterval), tick, 0)
+		f.c.loop.After(max(f.c.cfg.Staleness/closesPerStaleness, 1), tick, 0)
 	}
 	tick = l.Register("leader.close", event.KindTimer, closeTimestamp)
 	closeTimestamp(0)

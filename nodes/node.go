@@ -135,11 +135,21 @@ func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 		n.c.pool.Free(m)
 		return
 	}
+	if m.Kind == wire.MsgRequest && n.sequencerReceives(m) {
+		start, done = now, now.Add(done.Sub(start))
+	}
 	m.Parts[wire.PartCPUQueue] += start.Sub(now)
 	m.Parts[wire.PartCPUService] += done.Sub(start)
 	m.Served = done
 	n.occupy(m, done, wire.PartCPUQueue)
 	n.c.loop.At(done, n.c.events.served, m.Index())
+}
+
+// sequencerReceives reports whether a request is received by the sequencer's thread, which like any stage loads the CPUs
+// without waiting for them. Otherwise no request could join the next batch while the current one executes. A request
+// whose operations are free does wait, because nothing else would hold it to the capacity of the CPUs.
+func (n *Node) sequencerReceives(m *wire.Message) bool {
+	return n.c.cfg.InOrder && !n.c.costs.cpuOp(&m.Tx).IsZero()
 }
 
 // onServed passes a message that the CPU has served to the host of its shard.

@@ -64,8 +64,8 @@ func (f *seriesFilter) submitOnce(cpu *station.CPU, m *wire.Message, d time.Dura
 
 // admitToLink reports false if an earlier message of m's series has yet to begin its transmission. idleAt is
 // when the link will have sent all that it has.
-func (f *seriesFilter) admitToLink(m *wire.Message, from, to netsim.Site, now, idleAt event.Time) bool {
-	if idleAt.Sub(now) < minLinkBacklog {
+func (f *seriesFilter) admitToLink(m *wire.Message, from, to netsim.Site, now, idleAt event.Time, rpcTimeout time.Duration) bool {
+	if idleAt.Sub(now) < rpcTimeout/backlogsPerTimeout {
 		return true
 	}
 	id := seriesID{series: m.Series, kind: m.Kind, sender: m.From, receiver: m.Shard, from: from, to: to}
@@ -76,5 +76,6 @@ func (f *seriesFilter) admitToLink(m *wire.Message, from, to netsim.Site, now, i
 	return true
 }
 
-// minLinkBacklog tells a congested link from one that is sending a burst.
-const minLinkBacklog = time.Millisecond
+// backlogsPerTimeout tells a congested link from one that is sending a burst: its backlog is at least the RPC timeout
+// divided by this.
+const backlogsPerTimeout = 200

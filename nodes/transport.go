@@ -69,7 +69,7 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 		t.multicast(m, from, delay)
 		return event.Never
 	}
-	if inSeries(m) && !t.series.admitToLink(m, from, to, t.loop.Now(), t.net.IdleAt(from, to)) {
+	if inSeries(m) && !t.series.admitToLink(m, from, to, t.loop.Now(), t.net.IdleAt(from, to), t.costs.cfg.RPCTimeout) {
 		t.pool.Free(m)
 		return event.Never
 	}

@@ -42,3 +42,6 @@ func (n *Node) crash() {
 		}
 	}
 }
+
+// CollectedGarbage reports whether Config.GCInterval has applied to any shard.
+func CollectedGarbage(c *Cluster) bool { return c.shared.CollectedGarbage() }

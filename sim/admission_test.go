@@ -9,7 +9,7 @@ import (
 )
 
 // TestAdmissionOnIdleCPU runs three transactions, A, B and C, that arrive together at one CPU. Each transaction
-// consists of three CPU jobs of 1 ms: its start and two reads.
+// consists of three reads of 1 ms.
 //
 //	Admission  Order of the jobs  End times (ms)  Waits for admission (ms)
 //	immediate  A B C A B C A B C  7, 8, 9         0, 0, 0

@@ -27,9 +27,6 @@ import (
 	"interleave/workloads/sql"
 )
 
-// rowCPU is the CPU time that a scan takes for each row.
-const rowCPU = time.Microsecond
-
 // run holds the simulated system and the components that control the simulation. The package comment describes the
 // phases of a run.
 type run struct {
@@ -192,8 +189,8 @@ func (r *run) assemble() error {
 		Loop: r.loop, Net: r.net, Seed: s.Seed, Workload: r.workload, Placement: r.placement,
 		Shards: s.Shards, Replicas: s.CopiesOfShard(), Machines: s.Machines, ReplicaNodes: replicaNodes(r.zones, s), ParallelLeaderSync: s.SyncsInParallel(),
 		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: s.LeaderReads(), Staleness: s.MaxStaleness(),
-		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: rowCPU, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
-		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply,
+		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
+		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
 		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
@@ -268,7 +265,7 @@ func (r *run) makeClients(info workloads.Info) {
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
-		AtOnce:  s.PerClient > 0,
+		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
 	}

@@ -37,8 +37,8 @@ func TestCalvinUncontendedLatency(t *testing.T) {
 	if got, want := each(wire.PartDisk), 2*500*time.Microsecond; got != want {
 		t.Errorf("disk %v, want %v: the batch and the commit", got, want)
 	}
-	if got, want := each(wire.PartCPUService), (1+4)*20*time.Microsecond+30*time.Microsecond+6*time.Microsecond; got != want {
-		t.Errorf("processor %v, want %v: the place, the operations, the commit, the sequencer", got, want)
+	if got, want := each(wire.PartCPUService), 4*20*time.Microsecond+30*time.Microsecond+6*time.Microsecond; got != want {
+		t.Errorf("processor %v, want %v: the operations, the commit, the sequencer", got, want)
 	}
 	// Calvin needs one more round trip than 2pl.
 	network := func(r *reports.Result) float64 {
@@ -180,8 +180,8 @@ func TestCalvinAtNodes(t *testing.T) {
 	if got, want := each(wire.PartDisk), 500*time.Microsecond; got != want {
 		t.Errorf("disk %v, want %v: the batch", got, want)
 	}
-	if got, want := each(wire.PartCPUService), (1+1+4+1+4)*20*time.Microsecond+(6+5)*time.Microsecond; got != want {
-		t.Errorf("processor %v, want %v: the request, the place, four reads, the program, four writes, the sequencer, the scheduler", got, want)
+	if got, want := each(wire.PartCPUService), (4+4)*20*time.Microsecond+(6+5)*time.Microsecond; got != want {
+		t.Errorf("processor %v, want %v: four reads, four writes, the sequencer, the scheduler", got, want)
 	}
 	if got := each(wire.PartCommit); got != 0 {
 		t.Errorf("%v for a vote", got)

@@ -47,6 +47,7 @@ func (m *costMeter) collect() {
 		m.charges.PageReads += work.PageReads
 		m.charges.PageWrites += work.PageWrites
 		m.charges.Messages += allMessageCPU(&work)
+		m.charges.Scans += work.ScanCPU
 		m.charges.Apply += work.ApplyCPU
 		for _, t := range nodes.ServerOf(m.cluster, n).Threads {
 			m.charges.Stages += t.Charged
@@ -81,6 +82,10 @@ func costBounds(r *run) (bounds []result.CostBound) {
 	}
 	h.Latch, h.RetryDiscount, h.RetryDelay = r.cluster.Config().Latch, s.RetryDiscount, shortestRetryDelay(s)
 	h.CPUMessage, h.MessageEnds, h.CPUApply, h.Followers = s.CPUMessage, chargeableEnds(r), s.CPUApply, h.Replicas/2
+	// The rows of a scan are estimated from the leader's store, which a follower read may lack during a fault.
+	if !s.HasFaults() || s.LeaderReads() != nodes.ReadFollower {
+		h.CPURow, h.Shards = s.CPURow, uint64(s.Shards)
+	}
 	for _, stage := range r.protocol.Stages {
 		h.Stages += r.cluster.Config().StageTimes[stage]
 	}

@@ -53,16 +53,16 @@ type machineLoad struct {
 }
 
 func machineLoadOf(service string, w nodes.Work, cpu station.CPUStats, stages []stageLoad) machineLoad {
-	settings := []string{"cpu-message", "cpu-apply"}
+	settings := []string{"cpu-message", "cpu-apply", "cpu-row"}
 	messages := allMessageCPU(&w)
-	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU}
+	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU, "cpu-row": w.ScanCPU}
 	checks := w.ControlCPU
 	for _, l := range stages {
 		setting, d := string(l.stage.Cost), l.fixedTime
 		settings, times[setting], checks = append(settings, setting), times[setting]+d, checks-d
 	}
 	l := machineLoad{service: service, CPUStats: cpu, checks: checks}
-	most := max(cpu.Busy-messages-w.ControlCPU-w.ApplyCPU, checks, 0)
+	most := max(cpu.Busy-messages-w.ControlCPU-w.ApplyCPU-w.ScanCPU, checks, 0)
 	for _, setting := range settings {
 		if times[setting] > most {
 			l.mainCost, most = setting, times[setting]

@@ -465,7 +465,7 @@ func TestSingleClientLatency(t *testing.T) {
 				t.Errorf("%d commits of %d requests were asked for", commits, res.Committed)
 			}
 			if protocol == "calvin" {
-				perRequest += (20 + 6) * time.Microsecond // the request to the sequencer, and its thread
+				perRequest += 6 * time.Microsecond // the sequencer's thread
 			}
 			want := time.Duration(res.Committed)*perRequest + commits*30*time.Microsecond
 			if got := time.Duration(res.Breakdown[2]); got != want {

@@ -38,6 +38,12 @@ var ignoreRules = []struct {
 	}},
 	{"cpu-check", func(r *run) string { return when(r.cluster.Control().Checks == 0, "(no row was checked)") }},
 	{"cpu-step", func(r *run) string { return when(r.cluster.Control().Steps == 0, "(no list was traversed)") }},
+	{"cpu-row", func(r *run) string { return when(r.spec.CPURow > 0 && !scannedRows(r), "(no row was scanned)") }},
+	{"gc-interval", func(r *run) string { return when(!nodes.CollectedGarbage(r.cluster), "(no old versions were kept)") }},
+	{"start-spread", func(r *run) string {
+		return cmp.Or(when(r.spec.Rate > 0, "(the loop is open)"), when(r.spec.PerClient > 0, "(clients with a fixed number of requests start at once)"))
+	}},
+	{"local-latency", whyNoLocalLatency},
 	{"cpu-apply", func(r *run) string {
 		if slices.ContainsFunc(r.protocol.Stages, func(s txnproto.Stage) bool { return s.Cost == txnproto.CPUApply }) {
 			return when(r.spec.CPUApply > 0 && busiestStage(r).Busy == 0, "(no row was applied)")
@@ -52,6 +58,9 @@ var ignoreRules = []struct {
 	}},
 	{"cpu-commit", func(r *run) string {
 		return when(r.cluster.Config().InOrder && r.spec.Shards == 1, whyLogicNode(r, "needs no commit protocol"))
+	}},
+	{"serve", func(r *run) string {
+		return when(r.cluster.Config().InOrder, whyLogicNode(r, "executes a transaction only once it has all its locks"))
 	}},
 	{"serve", func(r *run) string {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "(no operation waited or aborted)")
@@ -148,12 +157,29 @@ func whyReplicasDoNotMatter(r *run) string {
 	return when(reason != "", "on commits (it "+reason+")")
 }
 
-func followersApplied(r *run) bool {
-	if r.window.costs.charges.Apply > 0 { // before the window
-		return true
+func whyNoLocalLatency(r *run) string {
+	switch {
+	case r.spec.HasFormerDefault("local-latency"): // every spec of an earlier version has it, without having asked for it
+		return ""
+	case !r.net.UsedLoopback():
+		return "(no message stayed within a node)"
+	default:
+		return when(r.net.Config().Loopback.Mean() < r.spec.LocalLatency, "beyond the latency of the network")
 	}
+}
+
+func followersApplied(r *run) bool {
+	return r.window.costs.charges.Apply > 0 || anyNodeInWindow(r, func(w *nodes.Work) bool { return w.ApplyCPU > 0 })
+}
+
+func scannedRows(r *run) bool {
+	return r.window.costs.charges.Scans > 0 || anyNodeInWindow(r, func(w *nodes.Work) bool { return w.ScanCPU > 0 })
+}
+
+// anyNodeInWindow tests the work that the costMeter has not yet collected.
+func anyNodeInWindow(r *run, did func(*nodes.Work) bool) bool {
 	for n := range txnproto.NodeID(r.spec.Machines) {
-		if nodes.ServerOf(r.cluster, n).Work.ApplyCPU > 0 {
+		if did(&nodes.ServerOf(r.cluster, n).Work) {
 			return true
 		}
 	}

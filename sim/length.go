@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
-	"interleave/internal/engine/clienthook"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -372,8 +371,8 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 
 // noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
 func (l *runLength) noteBeforeStart(report *reporter, a lengthAdvisor) {
-	if l.spec.Rate == 0 && a.warmup < clienthook.StartSpread {
-		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: clienthook.StartSpread, Changes: a.steady(0)})
+	if l.spec.Rate == 0 && a.warmup < a.startSpread() {
+		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: a.startSpread(), Changes: a.steady(0)})
 	}
 }
 

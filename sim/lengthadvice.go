@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"time"
@@ -64,8 +65,8 @@ func (a lengthAdvisor) longerBy(factor float64) note.Changes {
 // times the mean age of the requests, and at least minWarmup. The advised window is at least
 // windowAges times the mean age.
 func (a lengthAdvisor) steady(minWarmup time.Duration) note.Changes {
-	if a.spec.Rate == 0 && a.warmup < clienthook.StartSpread {
-		minWarmup = max(minWarmup, 2*clienthook.StartSpread)
+	if a.spec.Rate == 0 && a.warmup < a.startSpread() {
+		minWarmup = max(minWarmup, 2*a.startSpread())
 	}
 	return a.withoutPrecision(a.atLeast(max(minWarmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
@@ -98,4 +99,8 @@ func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
 		gap = max(gap, 1/a.spec.Rate)
 	}
 	return a.atLeast(0, float64(windowAges*gap))
+}
+
+func (a lengthAdvisor) startSpread() time.Duration {
+	return cmp.Or(a.spec.StartSpread, clienthook.StartSpread)
 }

@@ -49,6 +49,10 @@ var (
 	faster  = falls("latency", meanLatency)
 	changes = effect{"the events to change", func(before, after *reports.Result) bool { return before.Digest != after.Digest }}
 
+	// Most protocols never traverse their garbage, which then costs only memory.
+	changesCollection = effect{changes.name, func(before, after *reports.Result) bool {
+		return before.Setting("protocol") != "ssi" || before.Digest != after.Digest
+	}}
 	changesRetries = effect{"the events to change, if any attempt aborts", func(before, after *reports.Result) bool {
 		return before.AbortedAttempts == 0 || before.Digest != after.Digest
 	}}
@@ -83,6 +87,12 @@ func probes() []probe {
 		{"cpu-schedule", "5us", "20ms", "", slower},
 		{"cpu-message", "5us", "1ms", "", changes},
 		{"cpu-apply", "3us", "20ms", "cpus=1", changes},
+		{"cpu-row", "1us", "1ms", "scan=1 ops=1", slower},
+		{"cpu-row", "1us", "1ms", "", slower},
+		{"local-latency", "0s", "20ms", "logic=node", slower},
+		{"local-latency", "0s", "20ms", "logic=node network=0s", slower},
+		{"log-batch", "64", "1", busy + "shards=1 update=1 think=exp:50ms fsync=50ms", changes},
+		{"gc-interval", "1ms", "1s", conflicts, changesCollection},
 		{"latch", "0s", "5ms", conflicts, changes},
 		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
 		{"retry-buffer", "0", "4", conflicts + "retry=fixed backoff=20ms", changesRetries},

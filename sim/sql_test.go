@@ -93,9 +93,9 @@ commit;`,
 		"2pl", "occ", "si", "rc", "ssi", "calvin", "to", "tictoc", "2pl-waitdie", "postgres", "si" + firstCommitter, "ssi" + firstCommitter,
 	} {
 		shards := "shards=3"
-		// Test si and postgres on one shard only. With several shards, they release the lock on a foreign key's parent
+		// Test si, rc and postgres on one shard only. With several shards, they release the lock on a foreign key's parent
 		// row before the transaction commits.
-		if protocol == "si" || protocol == "postgres" {
+		if protocol == "si" || protocol == "rc" || protocol == "postgres" {
 			shards = "shards=1"
 		}
 		r := runWith(t, append(strings.Fields("protocol="+protocol), shards, "sql=order.sql@2+move.sql+leave.sql", "schema=shop.sql",

@@ -1,6 +1,8 @@
 package replication
 
 import (
+	"cmp"
+
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/sim/event"
@@ -30,6 +32,7 @@ type Config struct {
 	replicaNodes  [][]txnproto.NodeID // as in nodes.Config
 	followerReads bool                // followers apply each entry as soon as they know that it is committed
 	fixedLeaders  bool                // the first leaders are never replaced, as nodes.Config.Geography requires
+	logBatch      int                 // as in nodes.Config
 	parallelSync  bool                // as nodes.Config.ParallelLeaderSync
 }
 
@@ -38,10 +41,16 @@ func Under(c *nodes.Cluster) Config {
 	n := c.Config()
 	return Config{
 		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines, replicaNodes: n.ReplicaNodes,
-		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults, cpus: cpusOf(c),
+		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults, cpus: cpusOf(c), logBatch: n.LogBatch,
 		followerReads: n.ReadPath == nodes.ReadFollower, parallelSync: n.ParallelLeaderSync, fixedLeaders: n.Geography != nil,
 	}
 }
+
+// defaultBatch is hashicorp/raft's default for MaxAppendEntries.
+const defaultBatch = 64
+
+// maxBatch returns the maximum number of entries in a batch and in a pipelined message.
+func (c *Config) maxBatch() int { return cmp.Or(c.logBatch, defaultBatch) }
 
 // sendsBeforeSync reports whether a leader sends a batch when it starts to write it.
 func (c *Config) sendsBeforeSync() bool { return c.parallelSync && c.Replicas > 1 }

@@ -9,7 +9,7 @@
 //
 //	leader     gathers proposals while its disk writes the previous batch
 //	           writes the batch ─► sends it to each follower, and writes the next
-//	follower   writes the batch, at most 64 entries to a sync ─► responds
+//	follower   writes the batch, at most LogBatch entries to a sync ─► responds
 //	leader     commits what a majority has on disk, itself included, and applies it
 //
 // A follower applies an entry when a later message shows that it is committed. Each request and response costs CPU
@@ -40,7 +40,7 @@
 //
 // # Catching up under Raft
 //
-// A follower that has been unreachable receives 64 entries a round trip. A replica takes a snapshot every 16,384
+// A follower that has been unreachable receives one batch a round trip. A replica takes a snapshot every 16,384
 // entries and keeps 1,024 older ones; a follower that needs more is sent the snapshot. Its size is that of the rows
 // written since the start, their values and their old versions. It shares the link with other traffic, and the
 // follower writes it to its log disk before it continues. Taking a snapshot, and reading one or the log from disk,

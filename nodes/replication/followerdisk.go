@@ -7,11 +7,12 @@ import (
 	"interleave/sim/station"
 )
 
-// followerDisk passes a replica's writes to its node's disk, in order and at most quorumBatch
+// followerDisk passes a replica's writes to its node's disk, in order and at most maxBatch
 // entries to a sync. A follower in hashicorp/raft syncs one AppendEntries of at most that many
 // entries before it reads the next, and the leader fills the next with what has accumulated.
 type followerDisk struct {
-	disk *station.Disk
+	disk     *station.Disk
+	maxBatch int
 	// hResume(arg) must call resume.
 	hResume event.HandlerID
 	arg     uint64
@@ -51,7 +52,7 @@ func (d *followerDisk) submit(w *followerWrite) bool {
 		if next := d.disk.NextSync(); next != d.sync {
 			d.sync, d.used = next, 0
 		}
-		room := quorumBatch - d.used
+		room := d.maxBatch - d.used
 		if w.entries <= room {
 			d.used += w.entries
 			d.disk.Write(w.bytes, w.h, w.arg)
@@ -61,7 +62,7 @@ func (d *followerDisk) submit(w *followerWrite) bool {
 			return false
 		}
 		part := w.bytes / w.entries * room
-		w.entries, w.bytes, d.used = w.entries-room, w.bytes-part, quorumBatch
+		w.entries, w.bytes, d.used = w.entries-room, w.bytes-part, d.maxBatch
 		d.disk.Write(part, d.hResume, d.arg)
 	}
 }
@@ -69,7 +70,7 @@ func (d *followerDisk) submit(w *followerWrite) bool {
 // dropFront removes the first n elements of a queue. A short queue keeps its memory, and a long
 // one, such as a slow follower's, is not copied.
 func dropFront[T any](queue []T, n int) []T {
-	if len(queue)-n <= quorumBatch {
+	if len(queue)-n <= defaultBatch {
 		return slices.Delete(queue, 0, n)
 	}
 	clear(queue[:n])

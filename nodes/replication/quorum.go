@@ -64,9 +64,6 @@ type quorumReplica struct {
 	untilSnapshot uint64 // entries to apply before its next snapshot
 }
 
-// quorumBatch is the maximum number of entries in a batch.
-const quorumBatch = 64
-
 // NewQuorum returns the model with leaders that need no election. It implements Replication.
 func NewQuorum(cfg Config) *Quorum {
 	q := &Quorum{cfg: cfg}
@@ -114,7 +111,7 @@ func (q *Quorum) Start() error {
 		for i := range g.replicas {
 			r := &g.replicas[i]
 			r.node, r.hasTerm, r.untilSnapshot = q.cfg.replicaNode(s, i), q.election == nil, q.snapshotEvery
-			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
+			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), maxBatch: q.cfg.maxBatch(), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
 			if i == 0 || q.cfg.followerReads {
 				r.machine = q.cfg.Host.Machine(g.shard, r.node)
 			}
@@ -145,7 +142,7 @@ func (q *Quorum) proposeNoop(g *quorumGroup) { q.propose(g, &nodes.Entry{Kind: n
 
 func (q *Quorum) propose(g *quorumGroup, e *nodes.Entry) {
 	more := e.More
-	if g.backlog.len == 0 && g.last-g.writeTo < quorumBatch {
+	if g.backlog.len == 0 && g.last-g.writeTo < uint64(q.cfg.maxBatch()) {
 		g.add(e, e.Size(q.cfg.ValueBytes), false)
 	} else {
 		g.backlog.push(e)
@@ -177,7 +174,7 @@ func (q *Quorum) maybeStartBatch(g *quorumGroup) {
 	if g.writing || g.allStored() {
 		return
 	}
-	for g.backlog.len > 0 && g.last-g.writeTo < quorumBatch {
+	for g.backlog.len > 0 && g.last-g.writeTo < uint64(q.cfg.maxBatch()) {
 		e := freelist.Record(&q.spare)
 		g.backlog.pop(e)
 		g.add(e, e.Size(q.cfg.ValueBytes), true)

@@ -49,7 +49,7 @@ func (a *quorumAppends) replicate(g *quorumGroup, stored uint64) {
 // sendUpTo sends follower r the next batch of the entries up to index, if it lacks any.
 func (a *quorumAppends) sendUpTo(g *quorumGroup, r int, index uint64) {
 	follower := &g.replicas[r]
-	from, last := follower.sent, min(index, follower.sent+quorumBatch)
+	from, last := follower.sent, min(index, follower.sent+uint64(follower.maxBatch))
 	if last == from {
 		return
 	}

@@ -184,7 +184,7 @@ func TestQuorumBatches(t *testing.T) {
 		t.Errorf("one of three entries is charged %v of a sync of %v", b.applied[1].DiskShare, diskTime)
 	}
 	b = newQuorumBench(t, 3, false)
-	for txn := range txnproto.TxnID(1 + 2*quorumBatch) {
+	for txn := range txnproto.TxnID(1 + 2*defaultBatch) {
 		b.propose(1 + txn)
 	}
 	b.loop.Run()
@@ -274,7 +274,7 @@ func TestQuorumBacklog(t *testing.T) {
 			b.q.Propose(0, 0, e)
 		}
 		b.loop.Run()
-		if b.made > 2*quorumBatch || len(b.free) != b.made {
+		if b.made > 2*defaultBatch || len(b.free) != b.made {
 			t.Errorf("round %d: %d entries were made, and %d are free", round, b.made, len(b.free))
 		}
 	}

@@ -32,7 +32,7 @@ func (a *applier) reportApplied() int {
 	for i := range applied {
 		a.report(&applied[i])
 	}
-	if r.cfg.Release != nil && len(applied) <= 4*raftMaxBatch { // the large buffer of a log replay is not kept
+	if r.cfg.Release != nil && len(applied) <= 4*r.cfg.maxBatch() { // the large buffer of a log replay is not kept
 		r.spareApplied = applied
 	}
 	if r.settled != nil {

@@ -74,8 +74,9 @@ func (rep *replica) copyTime() time.Duration {
 		roundTrip = max(roundTrip, r.net.roundTrip(netsim.Site(rep.node), netsim.Site(p.node)))
 	}
 	disk := r.cfg.Disk(rep.node).Config()
-	messages := time.Duration(entries / raftMaxBatch)
-	syncs := messages + time.Duration(snapshot/(raftMaxBatch*snapshotEntryBytes))
+	batch := int64(r.cfg.maxBatch())
+	messages := time.Duration(int64(entries) / batch)
+	syncs := messages + time.Duration(snapshot/(batch*snapshotEntryBytes))
 	return messages*roundTrip + syncs*disk.Sync.Mean() +
 		event.TransferTime(bytes, r.cfg.Net.Config().BytesPerSecond) + event.TransferTime(bytes, disk.BytesPerSecond)
 }

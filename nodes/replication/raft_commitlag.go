@@ -10,7 +10,7 @@ import "github.com/hashicorp/raft"
 // its instance is given the leader's commit index in larger steps, unless followers serve reads.
 
 // maxCommitLag bounds how many entries a follower may not know to be committed.
-const maxCommitLag = raftMaxBatch / 2
+const maxCommitLag = defaultBatch / 2
 
 // mayWithhold reports whether the commit index of req can wait for a later request.
 func (s *rpcServer) mayWithhold(req *raft.AppendEntriesRequest) bool {

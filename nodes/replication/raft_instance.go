@@ -14,11 +14,6 @@ import (
 // requires that twice this value is still a valid Duration.
 const neverTimeout = 100 * 365 * 24 * time.Hour
 
-// raftMaxBatch is the maximum number of entries in a batch and in a pipelined message. The library
-// dequeues up to MaxAppendEntries+1 proposals at once. No more than that are ever queued, so
-// goroutine scheduling cannot split a batch.
-const raftMaxBatch = quorumBatch
-
 // instance is a running hashicorp/raft node. A replica gets a new one when it restarts or steps down.
 // The methods serve, respond and propose each give it one input and wait until it is quiescent; the
 // caller must then call replica.processOutput.
@@ -64,7 +59,9 @@ func (inst *instance) libraryConfig() *raft.Config {
 	c.Logger = hclog.NewNullLogger()
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = neverTimeout, neverTimeout, neverTimeout
 	c.CommitTimeout, c.SnapshotInterval = neverTimeout, neverTimeout
-	c.MaxAppendEntries = raftMaxBatch
+	// The library dequeues up to MaxAppendEntries+1 proposals at once. No more than that are ever queued, so
+	// goroutine scheduling cannot split a batch.
+	c.MaxAppendEntries = inst.cfg.maxBatch()
 	c.BatchApplyCh = true
 	c.TrailingLogs = inst.cfg.TrailingLogs
 	c.NoLegacyTelemetry = true

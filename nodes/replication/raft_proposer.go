@@ -61,7 +61,7 @@ func (p *proposer) maybeStartBatch() {
 	if p.writing || len(p.pending) == 0 || rep.transfer.inProgress() {
 		return
 	}
-	n := min(len(p.pending), raftMaxBatch)
+	n := min(len(p.pending), rep.cfg.maxBatch())
 	p.batch = append(p.batch[:0], p.pending[:n]...)
 	p.pending = slices.Delete(p.pending, 0, n)
 	p.writing = true

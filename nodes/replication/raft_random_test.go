@@ -34,7 +34,7 @@ func randomScenario(seed int) (sc raftScenario, healed time.Duration) {
 	sc.clients = sc.shards * (1 + d.below(4))
 	sc.think = timeout/20 + d.upTo(timeout/2)
 	if d.below(16) == 0 { // backlogs of more than one batch
-		sc.clients, sc.think = 2*raftMaxBatch, timeout
+		sc.clients, sc.think = 2*defaultBatch, timeout
 	}
 	sc.latency, sc.sync = rng.Exponential(d.upTo(timeout/50)), rng.Exponential(d.upTo(timeout/50))
 	if d.below(3) > 0 {

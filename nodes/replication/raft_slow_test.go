@@ -42,7 +42,7 @@ func TestRaftManyRandomFaultsWithParallelSync(t *testing.T) {
 // A new leader's first messages to a follower that is behind end at every offset from the first
 // entry of its term.
 func TestRaftNewLeaderCatchesUpInAnyOrder(t *testing.T) {
-	for behind := raftMaxBatch - 6; behind < raftMaxBatch+6; behind++ {
+	for behind := defaultBatch - 6; behind < defaultBatch+6; behind++ {
 		sc := oneShard(faultWindow{kind: crash, nodes: []int{2}, length: testTimeout}, faultWindow{kind: crash, nodes: []int{0}, at: testTimeout})
 		sc.clients, sc.think = behind, 3*testTimeout/2
 		plain := sc.run(t, nil)

@@ -258,7 +258,7 @@ func (t *transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	// If a resent call had been allowed to fail, the library would have sent the whole backlog in
 	// single calls. Refusing the pipeline has the same effect.
 	peer := t.peer(target)
-	if t.rep.client.takeResent(peer) && t.rep.store.last().index > t.rep.leader.followers[peer.ordinal].match+raftMaxBatch {
+	if t.rep.client.takeResent(peer) && t.rep.store.last().index > t.rep.leader.followers[peer.ordinal].match+uint64(t.rep.cfg.maxBatch()) {
 		return nil, raft.ErrPipelineReplicationNotSupported
 	}
 	return &pipeline{t: t, target: target, opened: time.Now(), out: make(chan raft.AppendFuture, 4)}, nil
@@ -295,7 +295,7 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 	// last entry that it finds in req.
 	for next := *req; ; {
 		c := p.newCall(new(next), new(raft.AppendEntriesResponse))
-		c.fill(p.t.rep.store)
+		c.fill(p.t.rep)
 		req.Entries = c.Request().Entries
 		last := req.Entries[len(req.Entries)-1]
 		if err := p.t.enqueue(p.target, c); err != nil || p.t.rep.store.last().index == last.Index {
@@ -334,7 +334,7 @@ func (c *call) normalize() {
 	if c.pipe != nil {
 		return // no goroutine waits, and the next message begins where this one ended
 	}
-	c.fill(c.from.store)
+	c.fill(c.from)
 	// The library reuses the request while copies of it may still be on the network.
 	frozen := *req
 	c.request = &frozen
@@ -343,9 +343,9 @@ func (c *call) normalize() {
 // fill adds entries up to a full batch. A message never ends just before the first entry of a
 // term: whether the library would send that one next, or open a pipeline first, depends on which
 // goroutine ran first when it became leader.
-func (c *call) fill(s *raftStore) {
-	req := c.Request()
-	for l := s.next(c.index); l != nil && (len(req.Entries) < raftMaxBatch || l.Type == raft.LogNoop); l = s.next(c.index) {
+func (c *call) fill(leader *replica) {
+	req, s := c.Request(), leader.store
+	for l := s.next(c.index); l != nil && (len(req.Entries) < leader.cfg.maxBatch() || l.Type == raft.LogNoop); l = s.next(c.index) {
 		req.Entries = append(req.Entries, l)
 		c.count(l, s.valueBytes)
 	}

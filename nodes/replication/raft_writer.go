@@ -29,7 +29,8 @@ type heldPacket struct {
 }
 
 // attach connects the writer to a disk. Every handler is called with arg, and hResume must call resume.
-func (w *logWriter) attach(disk *station.Disk, hResume event.HandlerID, arg uint64) {
+func (w *logWriter) attach(disk *station.Disk, maxBatch int, hResume event.HandlerID, arg uint64) {
+	w.disk.maxBatch = maxBatch
 	w.disk.disk, w.disk.hResume, w.disk.arg = disk, hResume, arg
 }
 

@@ -113,6 +113,8 @@ var settingTitles = map[string][2]string{
 	"cpu-apply":      {"CPU time per applied row"},
 	"cpu-schedule":   {"Scheduler time per transaction"},
 	"cpu-sequence":   {"Sequencer time per transaction"},
+	"cpu-row":        {"CPU time per scanned row"},
+	"local-latency":  {"Latency within a node"},
 	"cpu-step":       {"CPU time per list entry"},
 	"cpus":           {"CPUs per node"},
 	"data-disks":     {"Data disks per node"},

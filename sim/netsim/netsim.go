@@ -98,7 +98,8 @@ func (c *Config) RoundTrip(a, b Zone) time.Duration {
 	return min(c.Latency[a][b].Mean(), rng.LongestParam) + min(c.Latency[b][a].Mean(), rng.LongestParam)
 }
 
-// LongestRoundTrip returns the longest RoundTrip between a zone with a machine and any zone.
+// LongestRoundTrip returns the longest RoundTrip between a zone with a machine and any zone, or the round trip
+// within a machine if that is longer.
 func (c *Config) LongestRoundTrip() (longest time.Duration) {
 	for from := range Zone(len(c.Zones)) {
 		if slices.Contains(c.Sites[:c.Machines], from) {
@@ -107,7 +108,7 @@ func (c *Config) LongestRoundTrip() (longest time.Duration) {
 			}
 		}
 	}
-	return longest
+	return max(longest, 2*min(c.Loopback.Mean(), rng.LongestParam))
 }
 
 // Validate returns an error that names the first invalid field of c.
@@ -184,6 +185,8 @@ type Net struct {
 	routes []route // indexed by from*zones + to; the last is the loopback
 
 	recovery *recovery // nil unless the network has both Loss and FastRetransmit
+
+	usedLoopback bool
 
 	arrive  event.HandlerID
 	flights []flight
@@ -282,6 +285,9 @@ func (n *Net) linkIndex(from, to Site) int { return int(from)*len(n.sites) + int
 // Config returns the network's configuration, which the caller must not modify.
 func (n *Net) Config() *Config { return &n.cfg }
 
+// UsedLoopback reports whether any site has sent a message to itself.
+func (n *Net) UsedLoopback() bool { return n.usedLoopback }
+
 // Zone returns the zone of s.
 func (n *Net) Zone(s Site) Zone { return n.cfg.Sites[s] }
 
@@ -342,6 +348,8 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 				at = at.Add(l.timeouts(losses))
 			}
 		}
+	} else {
+		n.usedLoopback = true
 	}
 	k.machineEnds += l.machines
 	departs, latency := at.Add(m.Delay), l.latency.At(hash)

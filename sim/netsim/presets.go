@@ -108,7 +108,7 @@ var regionJitter = rng.Lognormal(1, 0.05)
 const regionBytesPerSecond = 125_000_000
 
 const (
-	// presetLoopback is the latency between two processes on one machine.
+	// presetLoopback is the latency between two processes on one machine. A run replaces it by its setting local-latency.
 	presetLoopback = 10 * time.Microsecond
 	// presetRetransmit is the minimum that Linux adds to the smoothed round-trip time to get its
 	// retransmission timeout.

@@ -254,7 +254,7 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 		}
 	}
 	return slices.DeleteFunc(all, func(a Alternative) bool {
-		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, s.gives)
+		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, s.gives) || s.KeepsConstant(a.Changes[0].Name())
 	})
 }
 

@@ -106,6 +106,17 @@ func TestAlternativesOfZeros(t *testing.T) {
 	}
 }
 
+func TestFormerConstantsVaryOnlyInLaterVersions(t *testing.T) {
+	for _, name := range []string{"cpu-row", "local-latency", "gc-interval", "log-batch", "innodb.purge-delay"} {
+		for settings, want := range map[string]bool{"protocol=innodb": true, "protocol=innodb version=0.6.0": false} {
+			s, r := specWith(t, settings)
+			if got := slices.ContainsFunc(s.Alternatives(r), func(a Alternative) bool { return a.Changes[0].Name() == name }); got != want {
+				t.Errorf("%s: %s varies: %t, want %t", settings, name, got, want)
+			}
+		}
+	}
+}
+
 func TestDesignChoices(t *testing.T) {
 	for _, c := range []struct {
 		settings string
@@ -137,7 +148,7 @@ func TestDesignChoices(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"foundationdb.spread-logs", "postgres.plan", "spanner.epsilon-ratio"}; !slices.Equal(assumptions, want) {
+	if want := []string{"foundationdb.spread-logs", "innodb.purge-delay", "postgres.plan", "spanner.epsilon-ratio", "sqlite.busy-sleep"}; !slices.Equal(assumptions, want) {
 		t.Errorf("the parameters %q are assumptions, want %q", assumptions, want)
 	}
 }

@@ -23,8 +23,9 @@ import (
 // becomes the value, so storing or printing a run does not depend on the file.
 
 const (
-	networkName  = "network"
-	orMatrixFile = ", or a CSV file of round-trip times"
+	networkName      = "network"
+	localLatencyName = "local-latency"
+	orMatrixFile     = ", or a CSV file of round-trip times"
 
 	// matrixPattern matches a matrix and the name of a file with an extension.
 	matrixPattern = `^` + zones.MatrixPrefix + `|\.[a-zA-Z]+([#:].*)?$`
@@ -74,6 +75,13 @@ func regionDelayField() Field {
 	return f
 }
 
+func localLatencyField() Field {
+	return durationField(Field{
+		Name: localLatencyName, Group: groupCluster, alternatives: usualOr("10µs"), Default: "0s", omitDefault: true,
+		help: message.Sprintf("latency of a message within a node, as from a stored procedure to a local shard; if %v is a shorter latency, that applies instead", message.Setting(networkName)),
+	}, func(r *Run) *time.Duration { return &r.LocalLatency })
+}
+
 var (
 	severalZones = requirement{setting: networkName, want: "a network of several zones", met: func(r *Run) bool { return r.hasZones(2) }}
 	threeZones   = requirement{setting: networkName, want: "a network of three or more zones", met: func(r *Run) bool { return r.hasZones(3) }}
@@ -88,10 +96,17 @@ func (r *Run) hasZones(n int) bool {
 	return slices.ContainsFunc(netsim.Presets(), func(p netsim.PresetInfo) bool { return p.Name == r.Network && len(p.Zones) >= n })
 }
 
-// Topology returns the sites of the run's network and the latencies between them, including RegionDelay, and
-// how it recovers from a loss. It does not apply Loss or Bandwidth.
+// Topology returns the sites of the run's network and the latencies between them, including RegionDelay and
+// LocalLatency, and how it recovers from a loss. It does not apply Loss or Bandwidth.
 func (r *Run) Topology() (netsim.Config, error) {
 	net, err := netsim.DelayedPreset(r.Network, r.Machines, r.RegionDelay)
+	net.Loopback = rng.Constant(r.LocalLatency)
+	// A single latency describes all messages, so one that stays within its node is no slower.
+	if r.LocalLatency > 0 {
+		if latency, err := rng.ParseDist(r.Network); err == nil && latency.Mean() < r.LocalLatency {
+			net.Loopback = latency
+		}
+	}
 	net.RetransmitTimeout = cmp.Or(r.RetransmitTimeout, net.RetransmitTimeout)
 	net.FastRetransmit = r.Loss > 0 && r.LossRecovery != recoveryTimeout
 	return net, err

@@ -16,6 +16,8 @@ type release struct {
 	protocols string
 	// defaults are those that the next release changed. They apply to this release and to all earlier ones.
 	defaults []formerDefault
+	// constants are the settings and parameters that the next release made of constants; see Spec.KeepsConstant.
+	constants string
 
 	// The remaining fields describe behaviour that is not the default of a setting. They apply only to the releases
 	// that set them.
@@ -119,6 +121,10 @@ var releases = []release{{
 	fixedTuningWindows: true,
 }, {
 	version: "0.6.0",
+	defaults: []formerDefault{
+		{localLatencyName, "10µs", nil},
+	},
+	constants: "cpu-row local-latency gc-interval log-batch detock.probe-interval innodb.purge-delay sqlite.busy-sleep",
 }, {
 	version: "0.7.0",
 }}

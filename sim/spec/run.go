@@ -55,6 +55,7 @@ type Run struct {
 	Network        string        // a preset, a latency or a matrix; see netsim.Preset
 	Regions        string        // "", or the same as Network, if its zones are home regions
 	RegionDelay    time.Duration // added to the round trip between different zones
+	LocalLatency   time.Duration // of a message within a node; see Topology
 	Leaders        string        // zones joined by +; "" or "any" means no preference
 	Followers      string        // nearest or next; "" means nearest
 	ClientZones    string        // zones joined by +, each with an optional :WEIGHT; "" or "all" means every zone
@@ -64,6 +65,7 @@ type Run struct {
 	Serve          string // when an operation is served: arrived or granted
 	Admission      string // when a node starts a new stored procedure: immediate or idle-cpu
 	CPUOp          rng.Dist
+	CPURow         time.Duration // for each row that a scan covers
 	CPUCommit      rng.Dist
 	CPUCheck       time.Duration
 	CPUStep        time.Duration
@@ -72,8 +74,10 @@ type Run struct {
 	CPUSequence    time.Duration // per transaction in a sequencer
 	CPUSchedule    time.Duration // per transaction in a scheduler
 	Latch          time.Duration // how long a row's latch is held; 0 means no latches
+	GCInterval     time.Duration // 0 means the default
 	BatchChecks    string        // serial or background; see ChecksInBackground
 	Fsync          rng.Dist
+	LogBatch       int      // entries; 0 means the default
 	DiskBandwidth  int64    // bytes per second; 0 means unlimited
 	PageIO         rng.Dist // data disk latency; zero means an in-memory database
 	DataDisks      int      // per node; 0 means unlimited
@@ -108,6 +112,7 @@ type Run struct {
 	Requests           int           // requests to measure after the warm-up; 0 if Duration applies; see ExtendsRequests
 	Duration           time.Duration // length of the run, including the warm-up; 0 if Requests applies
 	Warmup             time.Duration // see ExtendsWarmup
+	StartSpread        time.Duration // 0 means the default
 	Shorten            bool          // a run that reaches steady state early may use less than Warmup and Requests
 	RunLength          string        // single or pooled; see PoolsSeeds
 	MaxVirtualTime     time.Duration

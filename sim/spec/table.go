@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
+	"interleave/internal/engine/clienthook"
 	"interleave/nodes"
 	"interleave/sim/clock"
 	"interleave/sim/rng"
@@ -371,6 +372,7 @@ func clusterFields() []Field {
 		regionsField(),
 		networkField(),
 		regionDelayField(),
+		localLatencyField(),
 		leadersField(),
 		followersField(),
 		clientZonesField(),
@@ -392,6 +394,7 @@ func clusterFields() []Field {
 			Help: "when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)",
 		}, func(r *Run) *string { return &r.Admission }),
 		distField(Field{Name: "cpu-op", Group: groupCluster, alternatives: usualValues, Default: "exp:10µs", Help: "CPU time per operation, without its messages (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
+		durationField(Field{Name: "cpu-row", Group: groupCluster, alternatives: usualValues, Default: "1µs", omitDefault: true, Help: "CPU time per row that a scan covers"}, func(r *Run) *time.Duration { return &r.CPURow }),
 		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
 		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
 		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
@@ -400,12 +403,17 @@ func clusterFields() []Field {
 		cpuSequenceField(),
 		cpuScheduleField(),
 		latchField(),
+		positiveDurationField(Field{
+			Name: "gc-interval", Group: groupCluster, alternatives: usualValues, Default: "1ms",
+			Help: "how often shards learn the timestamp of the oldest running transaction, below which they discard versions and read sets",
+		}, func(r *Run) *time.Duration { return &r.GCInterval }),
 		choiceField(Field{
 			Name: batchChecksName, Group: groupCluster, alternatives: usualValues, Default: checksSerial, omitDefault: true,
 			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},
 			help: message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
 		}, func(r *Run) *string { return &r.BatchChecks }),
 		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
+		logBatchField(),
 		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, alternatives: otherDiskBandwidths, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
 		distField(Field{Name: "page-io", Group: groupCluster, alternatives: usualOr("100µs"), Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
 		intField(Field{Name: "data-disks", Group: groupCluster, alternatives: listed("0"), Default: "1", Max: 4096, requires: []requirement{diskResident}, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
@@ -416,6 +424,23 @@ func clusterFields() []Field {
 			Help: "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites }),
 	}
+}
+
+func logBatchField() Field {
+	f := intField(Field{
+		Name: "log-batch", Group: groupCluster, alternatives: usualValues, Default: "64", Min: 1, Max: 1024, omitDefault: true,
+		Help: "maximum number of a shard's log entries in one sync or message; the default and the limit are those of hashicorp/raft",
+	}, func(r *Run) *int { return &r.LogBatch })
+	f.get = unsetIfZero(f.get, "0")
+	return f
+}
+
+// positiveDurationField completes a duration that cannot be 0s. In a Run, 0 stands for its default.
+func positiveDurationField(f Field, p func(*Run) *time.Duration) Field {
+	f.Min, f.omitDefault = 1, true
+	f = durationField(f, p)
+	f.get = unsetIfZero(f.get, "0s")
+	return f
 }
 
 func faultFields() []Field {
@@ -480,6 +505,10 @@ func measureFields() []Field {
 			Name: "warmup", Group: groupMeasure, Default: units.Duration(baseWarmup),
 			Help: fmt.Sprintf("virtual time before measurement starts; the default is raised to %v times the clients if there are over %d, and then adapts to the run", warmupPerClient, baseClients),
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
+		positiveDurationField(Field{
+			Name: "start-spread", Group: groupMeasure, Default: units.Duration(clienthook.StartSpread),
+			Help: "the clients of a closed loop start at random times within this interval, so that they do not run in lockstep",
+		}, func(r *Run) *time.Duration { return &r.StartSpread }),
 		extendField(),
 		shortenField(),
 		runLengthField(),

@@ -35,6 +35,21 @@ func upgraderOf(given assignments) upgrader {
 // runs. A search of such a spec repeats the runs of that version. It is part of the simulator's implementation.
 func (s *Spec) FixesTuningWindows() bool { return upgraderOf(s.given).release.fixedTuningWindows }
 
+// KeepsConstant reports whether a setting or parameter was a constant in the spec's version, and the spec does not give it.
+// A search varies it only on request, so that a stored search repeats its runs. It is part of the simulator's implementation.
+func (s *Spec) KeepsConstant(name string) bool {
+	return !s.given.has(name) && slices.ContainsFunc(releases[s.given.releaseIndex():], func(r release) bool {
+		return slices.Contains(strings.Fields(r.constants), name)
+	})
+}
+
+// HasFormerDefault reports whether a setting has the default that it had in every run of an earlier release. It is part
+// of the simulator's implementation.
+func (r *Run) HasFormerDefault(setting string) bool {
+	f, err := fieldNamed(setting)
+	return err == nil && f.baselineDefault() != "" && f.get(r) == f.baselineDefault()
+}
+
 func (u upgrader) applies(c *formerDefault, r *Run) bool {
 	return c.applies == nil || c.applies(u.given, r)
 }

@@ -40,6 +40,7 @@ func Rules() []Rule {
 		{"float-math", "floating-point functions are those that agree on every processor", checkMath},
 		{"methods", "no type of nodes, txnproto/client or sim has over 50 methods", checkMethods},
 		{"setting-default", "the default of a setting is written only in the table of settings", checkDefaults},
+		{"fixed-duration", "a time in the engine comes from a setting, or is listed with the reason why not", checkDurations},
 		{"literal-flag", "a message that the web UI can show refers to settings by typed values", checkFlags},
 		{"lost-reference", "a message is not formatted with package fmt", checkLostReferences},
 		{"text-search", "no code searches or rewrites the text of an error, a note or a verdict", checkSearches},

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -139,7 +140,7 @@ func (c *Clients) Start() {
 			c.pause(c.sessions[i], 0)
 			continue
 		}
-		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(clienthook.StartSpread))
+		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(cmp.Or(c.cfg.StartSpread, clienthook.StartSpread)))
 		// A client begins with a think time. Otherwise all clients would start their first requests at once.
 		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
 		c.pause(c.sessions[i], at)

@@ -53,7 +53,9 @@ type Config struct {
 	RPCTimeout time.Duration // how long a client waits for a node that does not reply
 	PerClient  int           // closed loop: each client stops after this many requests; 0 is unlimited
 	AtOnce     bool          // closed loop: all clients start at the same time, without an initial think time
-	Total      int           // closed loop: the clients stop after this many requests in total; 0 is unlimited
+	// StartSpread is the interval within which the clients of a closed loop start, unless AtOnce is set; 0 means 1 ms.
+	StartSpread time.Duration
+	Total       int // closed loop: the clients stop after this many requests in total; 0 is unlimited
 	// OneByOne sends each operation in a separate message, even if the operation's row is cached. Every operation
 	// then appears in the recorded schedule.
 	OneByOne   bool

@@ -1,6 +1,10 @@
 package commit
 
-import "interleave/txnproto"
+import (
+	"time"
+
+	"interleave/txnproto"
+)
 
 // Effect is what a record does to the shard's replicated state. Writes become visible only through
 // these, so the checker sees every one.
@@ -42,8 +46,10 @@ type Record struct {
 	// Extends makes a Stage keep the writes of the one that it replaces, so that Puts need only the new ones.
 	Extends bool
 	// Unforced makes it wait for the shard's next forced record, whose log write it shares, or for
-	// 200 ms. Any other record is forced: it starts a log write unless one is in progress.
+	// MaxDelay. Any other record is forced: it starts a log write unless one is in progress.
 	Unforced bool
+	// MaxDelay is the longest wait of an unforced record and of those that join it; 0 means 200 ms.
+	MaxDelay time.Duration
 	// Data is the protocol's own content.
 	Data []byte
 }

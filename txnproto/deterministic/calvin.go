@@ -270,7 +270,7 @@ func (c *calvin) Finish(tx *txnproto.Txn, _ txnproto.Outcome) {
 // transaction is then skipped in that batch, and takes no locks.
 func (c *calvin) ignoreInBatch(tx *txnproto.Txn) {
 	if tx.Place == 0 || tx.Place.Epoch() > c.order.scheduled {
-		c.txns.addTombstone(tx.ID, c.host.Now())
+		c.txns.addTombstone(tx.ID, c.host.Now(), tombstoneTTL(c.sequencer.epochLength))
 	}
 }
 

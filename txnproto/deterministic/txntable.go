@@ -52,9 +52,11 @@ type tombstone struct {
 	expires event.Time
 }
 
-// tombstoneTTL exceeds any message delay. A batch that arrives even later comes from a deposed leader,
-// and is ignored anyway.
-const tombstoneTTL = 10 * time.Second
+// tombstoneTTL returns a time that exceeds the wait for an epoch and any message delay. A batch that arrives even later
+// comes from a deposed leader, and is ignored anyway.
+func tombstoneTTL(epochLength time.Duration) time.Duration {
+	return max(10*time.Second, 1000*epochLength)
+}
 
 func newTxnTable() txnTable { return txnTable{all: make([]txnState, 1)} }
 
@@ -108,11 +110,11 @@ func (tt *txnTable) remove(ref txnRef) {
 }
 
 // addTombstone adds a tombstone for id, and drops those that have expired.
-func (tt *txnTable) addTombstone(id txnproto.TxnID, now event.Time) {
+func (tt *txnTable) addTombstone(id txnproto.TxnID, now event.Time, ttl time.Duration) {
 	for len(tt.tombstones) > 0 && tt.tombstones[0].expires < now {
 		tt.tombstones = tt.tombstones[1:]
 	}
-	tt.tombstones = append(tt.tombstones, tombstone{id, now.Add(tombstoneTTL)})
+	tt.tombstones = append(tt.tombstones, tombstone{id, now.Add(ttl)})
 }
 
 // takeTombstone removes the tombstone of id, and reports whether there was one.

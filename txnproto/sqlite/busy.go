@@ -17,7 +17,7 @@ type busy struct {
 
 const forEver = time.Duration(-1)
 
-// pauses are those of sqliteDefaultBusyCallback, in milliseconds. The last one is repeated.
+// pauses are those of sqliteDefaultBusyCallback, as multiples of the first. The last one is repeated.
 var pauses = []time.Duration{1, 2, 5, 10, 15, 20, 25, 25, 25, 50, 50, 100}
 
 // patience is what b has for op. Who holds a lock already does not wait for more, unless it wants
@@ -41,8 +41,8 @@ func (c *controller) patienceToCommit(tx *txnproto.Txn) busy {
 }
 
 // pause returns how long to sleep before the next try, and false when there is none.
-func (w *busy) pause() (time.Duration, bool) {
-	d := pauses[min(w.tries, len(pauses)-1)] * time.Millisecond
+func (w *busy) pause(first time.Duration) (time.Duration, bool) {
+	d := pauses[min(w.tries, len(pauses)-1)] * first
 	if w.most != forEver {
 		d = min(d, w.most-w.waited)
 	}
@@ -74,7 +74,7 @@ func (c *controller) isBusy(b *txnState, why txnproto.AbortReason) txnproto.Answ
 		if b.tries == 0 && b.most != 0 {
 			c.host.Blocked(b.tx, c.over(b), c.inTheWay(b))
 		}
-		if d, again := b.pause(); again {
+		if d, again := b.pause(c.busySleep); again {
 			b.timer, b.waits = c.host.After(d, uint64(b.tx.Slot)), true
 			return txnproto.Waiting
 		}

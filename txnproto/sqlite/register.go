@@ -28,6 +28,10 @@ func init() {
 				Name: "transaction", Kind: txnproto.ParamChoice, Default: begins[0], Choices: begins,
 				Help: "default BEGIN mode of transactions that may write; deferred acquires locks at the first read and the first write",
 			},
+			{
+				Name: "busy-sleep", Kind: txnproto.ParamDuration, Default: "1ms", Min: float64(time.Microsecond), Max: float64(time.Minute), Assumption: true,
+				Help: "first sleep before a busy lock is retried; later ones grow to 100 times this, as in SQLite's default busy handler",
+			},
 		},
 		Versioning:    txnproto.VersionByCommit,
 		Draws:         txnproto.DrawsCommit,
@@ -43,11 +47,12 @@ func init() {
 type settings struct {
 	wal         bool
 	busyTimeout time.Duration
+	busySleep   time.Duration
 	begin       txnproto.DatabaseLock
 }
 
 func settingsOf(p txnproto.Params) settings {
-	s := settings{wal: p.Choice("journal_mode") == "wal", busyTimeout: p.Duration("busy_timeout")}
+	s := settings{wal: p.Choice("journal_mode") == "wal", busyTimeout: p.Duration("busy_timeout"), busySleep: p.Duration("busy-sleep")}
 	for i, name := range begins {
 		if name == p.Choice("transaction") {
 			s.begin = txnproto.DatabaseLock(i)

@@ -121,6 +121,7 @@ var settingLabels = map[string]string{
 
 	"loss":               "Packet loss",
 	"loss-recovery":      "Loss recovery",
+	"local-latency":      "Latency within a node",
 	"retransmit-timeout": "Retransmission timeout",
 	"bandwidth":          "Network bandwidth",
 
@@ -130,6 +131,9 @@ var settingLabels = map[string]string{
 	"cpu-op":       "CPU time per operation",
 	"cpu-commit":   "CPU time per commit",
 	"cpu-check":    "CPU time per check",
+	"cpu-row":      "CPU time per scanned row",
+	"gc-interval":  "Garbage collection interval",
+	"log-batch":    "Log entries per batch",
 	"cpu-step":     "CPU time per list entry",
 	"cpu-message":  "CPU time per message",
 	"cpu-apply":    "CPU time per applied row",
@@ -155,6 +159,7 @@ var settingLabels = map[string]string{
 	"precision":           "Target precision",
 	"requests":            "Measured requests",
 	"duration":            "Run duration",
+	"start-spread":        "Spread of start times",
 	"warmup":              "Warm-up",
 	"extend":              "Extend until steady",
 	"shorten":             "Shorten steady runs",

@@ -52,6 +52,8 @@ var changes = []change{
 
 	{release: "0.6", added: copyStages}, // before any row that pairs the stations by position
 	{release: "0.6", added: copyCPUUse},
+
+	{release: "0.7", added: copyScanBound},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -108,6 +110,14 @@ func copyCPUUse(stored, repeated *result.Result) {
 		if s := &stored.Resources.Stations[i]; s.Use == nil {
 			s.Use = repeated.Resources.Stations[i].Use
 		}
+	}
+}
+
+// copyScanBound inserts the cost check's bound on the CPU time of scans, at the position that it has in repeated.
+func copyScanBound(stored, repeated *result.Result) {
+	ofScans := func(b result.CostBound) bool { return b.Name == "CPU time for scans" }
+	if i := slices.IndexFunc(repeated.Costs, ofScans); i >= 0 && i <= len(stored.Costs) && !slices.ContainsFunc(stored.Costs, ofScans) {
+		stored.Costs = slices.Insert(slices.Clone(stored.Costs), i, repeated.Costs[i])
 	}
 }
 

@@ -10,7 +10,9 @@ import (
 
 // Hardware is the configuration that the costs of a Demand follow from.
 type Hardware struct {
-	CPUOp      []rng.Dist // by class
+	CPUOp      []rng.Dist    // by class
+	CPURow     time.Duration // for each row of a scan
+	Shards     uint64        // that a scan may be divided among
 	CPUCommit  rng.Dist
 	CPUCheck   time.Duration
 	CPUMessage time.Duration // at each end of a message that is a machine
@@ -48,6 +50,7 @@ type Hardware struct {
 type Charges struct {
 	CPU, PageReads, PageWrites time.Duration
 	Messages, Apply            time.Duration // the parts of CPU for messages, and for the rows that followers apply
+	Scans                      time.Duration // the part of CPU for the rows of scans
 	Latches                    time.Duration // for which they were held
 	Stages                     time.Duration // the work of the stages' threads
 	Checks                     uint64        // the controllers' own count, for which the CPUs are charged
@@ -81,6 +84,7 @@ func CheckCosts(d *Demand, h *Hardware, c Charges) []CostBound {
 	copies := h.unless(txnproto.CostLogSync, 1+h.unless(txnproto.CostReplication, uint64(h.Replicas/2)))
 	all := []CostBound{
 		timed("CPU time", h.cpuTime(d), c.CPU),
+		timed("CPU time for scans", h.scanTime(d), c.Scans),
 		{"row checks", txnproto.UnitCount, h.unless(txnproto.CostCheckCPU, checked), c.Checks},
 		timed("CPU time for messages", time.Duration(h.MessageEnds)*h.CPUMessage, c.Messages),
 		timed("CPU time at followers", time.Duration(h.unless(txnproto.CostReplication, d.RowsStored)*uint64(h.Followers))*h.CPUApply, c.Apply),
@@ -117,6 +121,14 @@ func (h *Hardware) cpuTime(d *Demand) time.Duration {
 	sum.add(h.unless(txnproto.CostCommitCPU, d.WriteCommits), term{dist: h.CPUCommit})
 	sum.add(h.unless(txnproto.CostCheckCPU, d.RowsWritten), term{dist: rng.Constant(h.CPUCheck)})
 	return sum.lowerBound() + time.Duration(float64(retried.lowerBound())*(1-h.RetryDiscount)) + h.stageTime(d)
+}
+
+// scanTime bounds the time for the rows of scans. A shard pays for an estimate of its rows, so the bound counts only one
+// shard's even share of each scan, rounded down.
+func (h *Hardware) scanTime(d *Demand) time.Duration {
+	shards := max(h.Shards, 1)
+	rounding := min(d.Scans*(shards-1), d.RowsScanned)
+	return time.Duration(h.unless(txnproto.CostOperationCPU, (d.RowsScanned-rounding)/shards)) * h.CPURow
 }
 
 // stageTime bounds the work of the stages. Every transaction that commits writes passes through each of them.

@@ -47,6 +47,16 @@ func TestBoundsOfConstantCosts(t *testing.T) {
 	check("commit latency", 200*ms)
 }
 
+// Ten scans of 11 rows give each of three shards at least 3 rows.
+func TestBoundOfScans(t *testing.T) {
+	for shards, rows := range map[uint64]uint64{1: 110, 3: 30, 20: 0} {
+		bounds := boundsOf(Demand{Scans: 10, RowsScanned: 110}, Hardware{CPURow: time.Microsecond, Shards: shards})
+		if got := bounds["CPU time for scans"]; got != 1000*rows {
+			t.Errorf("%d shards: bound %d ns, want %d µs", shards, got, rows)
+		}
+	}
+}
+
 func TestRandomSumStaysAboveItsBound(t *testing.T) {
 	random := rng.Seed(1).Stream("sums")
 	for _, text := range []string{"exp:1ms", "lognormal:1ms,3", "uniform:0s,2ms", "empirical:0s,1ms*99", "empirical:1us*999,1s"} {

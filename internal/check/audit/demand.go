@@ -20,6 +20,9 @@ type Demand struct {
 	BlindWrites uint64 // those written and not read
 	MostWritten uint64 // by one transaction
 
+	// Scans counts the longest scan of each transaction, and RowsScanned the rows of those; see readSet.addScan.
+	Scans, RowsScanned uint64
+
 	RetriedOperations []uint64      // by class: the Operations of the transactions that committed in a retry
 	Retries           uint64        // all that began, whatever their outcome
 	RetryDelay        time.Duration // the total time between those and the aborts before them
@@ -35,10 +38,11 @@ type Demand struct {
 
 // readSet counts the distinct rows that an attempt reads. A hash collision only lowers the count.
 type readSet struct {
-	seen       [16]uint64 // a bit for the hash of each key
-	rows       uint64
-	increments uint64 // of rows; these are also writes
-	scanned    bool
+	seen        [16]uint64 // a bit for the hash of each key
+	rows        uint64
+	increments  uint64 // of rows; these are also writes
+	scanned     bool
+	longestScan uint64 // in rows
 }
 
 func (s *readSet) bitOf(k txnproto.Key) (word *uint64, bit uint64) {
@@ -57,6 +61,24 @@ func (s *readSet) add(op *txnproto.Op, row *txnproto.Row) {
 			s.increments++
 		}
 	}
+}
+
+// addScan counts only the rows of the initial state, because others may have been inserted after the scan was charged.
+func (s *readSet) addScan(op *txnproto.Op, rows []txnproto.Row) {
+	s.scanned = s.scanned || len(rows) > 0
+	var n uint64
+	for i := range rows {
+		if r := &rows[i]; r.Exists && r.Version == 0 && !r.Own {
+			n++
+		}
+	}
+	// A scan that stops early may return more rows than it needs.
+	if op.Limit > 0 {
+		n = min(n, uint64(op.Limit))
+	} else if op.SQL.Has(txnproto.Backward) {
+		n = min(n, 1)
+	}
+	s.longestScan = max(s.longestScan, n)
 }
 
 // demandMeter accumulates a Demand.
@@ -85,6 +107,8 @@ func (m *demandMeter) committed(a *attempt, tx *txnproto.Info, began event.Time,
 	read, increments, written := a.read.rows, a.read.increments, uint64(len(a.writes))
 	if a.read.scanned { // one access to a range may have fetched them all
 		read, increments = 1, 0
+		m.Scans++
+		m.RowsScanned += a.read.longestScan
 	}
 	operations := read - min(increments, written) + written
 	*freelist.At(&m.Operations, int(tx.Class)) += operations

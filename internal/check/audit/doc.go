@@ -16,6 +16,7 @@
 //
 //   - CPU time: cpu-op for each row read and each row written, cpu-check for each row written, and cpu-commit for
 //     each commit with writes. retry-discount reduces cpu-op only for transactions that commit in a retry.
+//   - CPU time for scans: cpu-row for one shard's share of the initial rows in each transaction's longest scan.
 //   - Row checks: one for each row written, unless cpu-check is 0.
 //   - CPU time for messages, without faults: cpu-message at each end of a message that is a machine, from the
 //     network's own count, less the messages in flight or superseded.

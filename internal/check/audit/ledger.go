@@ -146,7 +146,7 @@ func (l *Ledger) Returned(tx *txnproto.Info, step txnproto.Step, act *txnproto.A
 		l.refused(a, res)
 	case act.Op.Kind == txnproto.Scan:
 		l.reads.checkScan(a, &act.Op, res.Rows)
-		a.read.scanned = a.read.scanned || len(res.Rows) > 0
+		a.read.addScan(&act.Op, res.Rows)
 	default:
 		l.performed(a, &act.Op, &res.Row)
 	}

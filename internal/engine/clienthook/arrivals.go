@@ -23,6 +23,6 @@ type OriginSetter interface {
 	SetOrigin(client uint64)
 }
 
-// StartSpread is the interval over which the start times of a closed loop's clients are spread, so
+// StartSpread is the default interval over which the start times of a closed loop's clients are spread, so
 // that they do not run in lockstep.
 const StartSpread = time.Millisecond

@@ -104,7 +104,7 @@ func unknownsOf(costs []cost, t *table, rows []*row) (all []unknown, _ error) {
 	for _, c := range costs {
 		first := len(all)
 		for _, r := range rows {
-			values, err := r.startValues(t, c.settings)
+			values, err := r.startValues(t, c)
 			if err != nil {
 				return nil, err
 			}
@@ -129,10 +129,13 @@ func unknownsOf(costs []cost, t *table, rows []*row) (all []unknown, _ error) {
 	return all, nil
 }
 
-// startValues returns the values of those settings that the row uses and that are not 0.
-func (r *row) startValues(t *table, settings []string) (values []startValue, _ error) {
+// startValues returns the values of the cost's settings that the row uses and that are not 0.
+func (r *row) startValues(t *table, c cost) (values []startValue, _ error) {
 	run := &r.runs[0]
-	for _, name := range settings {
+	for _, name := range c.settings {
+		if c.name == allCPU && r.spec.KeepsConstant(name) {
+			continue
+		}
 		value, err := rng.ParseDist(run.Get(name))
 		if name == networkName && err != nil {
 			net, err := run.Topology()

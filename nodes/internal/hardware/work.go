@@ -21,6 +21,8 @@ type Work struct {
 	MessageCPU, ReplicationCPU, ApplyCPU time.Duration
 	// ControlCPU is the time of concurrency control. It is also part of the totals by attempt, or of SharedCPU.
 	ControlCPU time.Duration
+	// ScanCPU is the time for the rows of scans. It is also part of the totals by attempt.
+	ScanCPU time.Duration
 	// PendingCPU is by how much the time spent on what is not over has grown; below 0
 	// where it has shrunk.
 	PendingCPU time.Duration

@@ -62,7 +62,7 @@ func (l *commitLog) entry(r *commit.Record) *shardlog.Entry {
 func (l *commitLog) Append(r *commit.Record) {
 	e := l.entry(r)
 	if r.Unforced {
-		l.h.proposer.proposeUnforced(e)
+		l.h.proposer.proposeUnforced(e, r.MaxDelay)
 		return
 	}
 	if co := l.h.coordinations.awaitedByClient(e.Txn); co != nil {
@@ -83,7 +83,7 @@ func (l *commitLog) Apply(r *commit.Record) {
 	}
 	e := l.entry(r)
 	if l.h.machine.RunAhead(e); r.Unforced {
-		l.h.proposer.proposeUnforced(e)
+		l.h.proposer.proposeUnforced(e, r.MaxDelay)
 	} else {
 		l.h.proposer.propose(e)
 	}

@@ -177,6 +177,7 @@ func (x *execution) flushNext() bool {
 func (x *execution) readService() time.Duration {
 	c := x.r.h.c
 	d, op := c.cfg.CPURow*time.Duration(x.scanned), c.cfg.CPUOp(&x.in.Tx)
+	x.r.h.node.Work.ScanCPU += d
 	for i := range x.claims {
 		if !x.claims[i].InRange {
 			d += op.At(rng.Hash(x.m.Key, uint64(i)))

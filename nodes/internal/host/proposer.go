@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"time"
 
 	"interleave/nodes/internal/shardlog"
@@ -22,7 +23,7 @@ type proposer struct {
 	flushAt  event.Timer
 }
 
-// unforcedDelay is the longest wait of an unforced entry, PostgreSQL's default wal_writer_delay.
+// unforcedDelay is the default of commit.Record.MaxDelay, PostgreSQL's default wal_writer_delay.
 const unforcedDelay = 200 * time.Millisecond
 
 // newEntry returns an entry about an attempt.
@@ -53,12 +54,12 @@ func (p *proposer) propose(e *shardlog.Entry) {
 }
 
 // proposeUnforced keeps e until it can share a log write.
-func (p *proposer) proposeUnforced(e *shardlog.Entry) {
+func (p *proposer) proposeUnforced(e *shardlog.Entry, maxDelay time.Duration) {
 	if p.flush.h == nil {
 		p.flush.init(p.h, "log.flush", event.KindLogFlush, func(uint64) { p.submitUnforced(false) })
 	}
 	if len(p.unforced) == 0 {
-		p.flushAt = p.flush.set(unforcedDelay, 0)
+		p.flushAt = p.flush.set(cmp.Or(maxDelay, unforcedDelay), 0)
 	}
 	p.complete(e)
 	p.unforced = append(p.unforced, e)

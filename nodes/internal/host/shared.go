@@ -41,6 +41,7 @@ type Config struct {
 
 	NodeClock  func(txnproto.NodeID) commit.LocalClock // nil: nodes have no clocks
 	RPCTimeout time.Duration
+	GCInterval time.Duration
 
 	CPUOp                     func(*txnproto.Info) *rng.Dist
 	CPURow, CPUCheck, CPUStep time.Duration
@@ -170,12 +171,13 @@ func (c *Shared) ResetStats() {
 	}
 }
 
-// oldestEvery is how long oldestTS is cached. Computing it visits every client, and a watermark may lag.
-const oldestEvery = time.Millisecond
+// CollectedGarbage reports whether any shard has asked for the oldest timestamp.
+func (c *Shared) CollectedGarbage() bool { return c.oldestAt > 0 }
 
+// oldestTS returns the watermark for garbage collection, which lags by up to Config.GCInterval.
 func (c *Shared) oldestTS() txnproto.Timestamp {
 	if now := c.loop.Now(); now >= c.oldestAt {
-		c.oldest, c.oldestAt = c.clients.OldestTS(), now.Add(oldestEvery)
+		c.oldest, c.oldestAt = c.clients.OldestTS(), now.Add(c.cfg.GCInterval)
 	}
 	return c.oldest
 }

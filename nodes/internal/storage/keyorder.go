@@ -73,12 +73,18 @@ func WrittenAfter(s *Store, lo, hi txnproto.Key, v txnproto.Version) (txnproto.K
 }
 
 // EstimateRows returns how many rows a scan of [lo, hi) visits, up to limit. Dense keys are assumed
-// to be spread evenly over the shards; sparse ones are counted.
+// to be spread evenly over the shards, unless those are ranges; sparse ones are counted.
 func EstimateRows(s *Store, lo, hi txnproto.Key, shards, limit uint64) uint64 {
 	if s.sparse != nil {
 		return s.rowsIn(lo, hi, limit)
 	}
-	return min(uint64(hi-lo)/shards, uint64(s.initial)/shards+uint64(s.inserted.Len()), limit)
+	keys := uint64(hi-lo) / shards
+	// A shard of consecutive keys has its overlap with the range, not an even share of it.
+	if _, step, belowHi := s.place.Initial(s.shard, hi); step == 1 && belowHi > 0 && lo < hi {
+		_, _, belowLo := s.place.Initial(s.shard, lo)
+		keys = belowHi - belowLo
+	}
+	return min(keys, uint64(s.initial)/shards+uint64(s.inserted.Len()), limit)
 }
 
 // rowsIn counts the shard's rows and tombstones in [lo, hi), up to limit.

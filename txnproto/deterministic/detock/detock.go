@@ -44,13 +44,18 @@ func init() {
 				Requires: txnproto.ParamCondition{Param: "ordering", Value: opportunistic},
 				Help:     "margin that is added to the estimated delay to the farthest home",
 			},
+			{
+				Name: "probe-interval", Kind: txnproto.ParamDuration, Default: "200ms",
+				Requires: txnproto.ParamCondition{Param: "ordering", Value: opportunistic},
+				Help:     "shortest interval between two measurements of the delays to the regions",
+			},
 		},
 		NewReplica: newShard,
 	}))
 }
 
 func newShard(h txnproto.Host, p txnproto.Params) txnproto.Controller {
-	o := &ordering{opportunistic: p.Choice("ordering") == opportunistic, overshoot: p.Duration("overshoot")}
+	o := &ordering{opportunistic: p.Choice("ordering") == opportunistic, overshoot: p.Duration("overshoot"), probeInterval: p.Duration("probe-interval")}
 	r := &resolver{interval: p.Duration("resolver-interval")}
 	design := replica.DesignOf(p)
 	design.Order, design.Requested = o.order, r.onRequested

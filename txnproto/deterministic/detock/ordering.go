@@ -11,11 +11,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The authors' experiments probe every 200 ms, and average ten samples.
-const (
-	probeInterval = 200 * time.Millisecond
-	probeSamples  = 10
-)
+// probeSamples is the number of delays that are averaged, as in the authors' experiments.
+const probeSamples = 10
 
 var lateEntries = txnproto.RegisterCounter(txnproto.Counter{
 	Name: "late-entries", Help: "multi-home transactions that reached a home after their timestamp", Diagnostic: true,
@@ -27,6 +24,7 @@ type ordering struct {
 	s             *replica.Shard
 	opportunistic bool
 	overshoot     time.Duration
+	probeInterval time.Duration
 
 	delays    []delayEstimate // by region
 	nextProbe event.Time
@@ -74,7 +72,7 @@ func (o *ordering) order(e replica.Entry) {
 
 func (o *ordering) probeIfDue() {
 	if s, now := o.s, o.s.Host.Now(); now >= o.nextProbe {
-		o.nextProbe = now.Add(probeInterval)
+		o.nextProbe = now.Add(o.probeInterval)
 		for r := range commit.Region(s.Geography.Regions) {
 			s.Post(s.Leader(r), probe{now})
 		}

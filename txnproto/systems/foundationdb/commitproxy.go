@@ -2,15 +2,15 @@ package foundationdb
 
 import (
 	"slices"
-	"time"
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
 
-// maxIdle is the longest time without a batch. Empty ones keep versions in step with time.
-const maxIdle = 500 * time.Millisecond
+// idleBatches is the least number of batches within the lifetime of a read version. Empty ones keep versions in step
+// with time.
+const idleBatches = 10
 
 // commitProxy takes batches of transactions through the four calls of a commit. Several batches are in
 // progress at once, but only one waits for its version.
@@ -170,7 +170,7 @@ func (p *commitProxy) report(b *batch) {
 
 func (p *commitProxy) advanceWhenIdle() {
 	seen := p.started
-	p.after(min(maxIdle, p.Setting().Params.Duration("lifetime")/10), "idle proxy", func() {
+	p.after(p.Setting().Params.Duration("lifetime")/idleBatches, "idle proxy", func() {
 		if p.started == seen && len(p.batches)+len(p.queue) == 0 {
 			p.startBatch()
 		}

@@ -2,6 +2,7 @@ package foundationdb
 
 import (
 	"slices"
+	"time"
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -85,11 +86,17 @@ type puller struct {
 	seen, popped version         // as of the last tick
 	record       commit.Record   // reused
 	backlog      backlogMeter
+	flushDelay   time.Duration // see flushesPerLifetime
 }
+
+// flushesPerLifetime is how often a storage server writes its mutations to disk within the lifetime of a read version.
+// No commit waits for that.
+const flushesPerLifetime = 25
 
 func newPuller(env commit.Env) commit.Role {
 	p := &puller{env: env, server: env.Controller().(*storageServer), gen: firstGeneration(env.Setting().Params)}
 	p.server.state = env
+	p.flushDelay = env.Setting().Params.Duration("lifetime") / flushesPerLifetime
 	return p
 }
 
@@ -139,7 +146,7 @@ func (p *puller) applyInOrder() {
 				continue
 			}
 			if p.applied = append(p.applied, m.tx); !p.env.Installed(&m.tx) {
-				p.record = commit.Record{Effect: commit.Install, Outcome: txnproto.Committed, Tx: m.tx, Puts: m.puts, Unforced: true}
+				p.record = commit.Record{Effect: commit.Install, Outcome: txnproto.Committed, Tx: m.tx, Puts: m.puts, Unforced: true, MaxDelay: p.flushDelay}
 				p.env.Apply(&p.record)
 			}
 		}

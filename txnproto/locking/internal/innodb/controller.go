@@ -1,6 +1,7 @@
 package innodb
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -22,6 +23,8 @@ type Config struct {
 	// Changed, if set, reports whether a row has a committed version that the transaction's snapshot
 	// lacks. Locking such a row aborts the transaction.
 	Changed func(*txnproto.Txn, txnproto.Key) bool
+	// PurgeDelay is the minimum time from a delete's commit to its purge; 0 means 500 µs.
+	PurgeDelay time.Duration
 	// OldestSnapshot, if set, delays the purge of the records deleted after the snapshot it returns.
 	OldestSnapshot func() txnproto.Timestamp
 }
@@ -44,6 +47,7 @@ type Controller struct {
 
 // New returns the controller of h's shard.
 func New(h txnproto.Host, config Config) *Controller {
+	config.PurgeDelay = cmp.Or(config.PurgeDelay, defaultPurgeDelay)
 	s := shard{config, h, &lockTable{mysql: config.MySQL, queues: make([]lockQueue, 1)}}
 	// Lock waits are numbered from the current time, so that their numbers exceed the previous
 	// leader's.

@@ -44,9 +44,9 @@ type pendingPurge struct {
 	due     event.Time
 }
 
-// purgeDelay is the minimum time from a delete's commit to its purge. Real purge threads vary, but
+// defaultPurgeDelay is that of Config.PurgeDelay. Real purge threads vary, but
 // transactions that waited for the deletion nearly always find the record.
-const purgeDelay = 500 * time.Microsecond
+const defaultPurgeDelay = 500 * time.Microsecond
 
 // indexMask selects the bits of a key that identify a record within its index.
 const indexMask = 1<<txnproto.RelationBits - 1
@@ -121,10 +121,10 @@ func (ix *indexes) unmark(k txnproto.Key, commit txnproto.Timestamp) {
 		ix.marked.Delete(k)
 		return
 	default:
-		ix.purges = append(ix.purges, pendingPurge{k, r.deleted, ix.host.Now().Add(purgeDelay)})
+		ix.purges = append(ix.purges, pendingPurge{k, r.deleted, ix.host.Now().Add(ix.config.PurgeDelay)})
 		if len(ix.table.queue(k)) > 1 {
 			// Purging the record may unblock a waiter, so it cannot be left to the next operation.
-			ix.host.After(purgeDelay, purgeTimer)
+			ix.host.After(ix.config.PurgeDelay, purgeTimer)
 		}
 	}
 	ix.marked.Set(k, r)

@@ -1,6 +1,8 @@
 package innodb
 
 import (
+	"time"
+
 	"interleave/txnproto"
 	"interleave/txnproto/locking"
 	"interleave/txnproto/snapshot/internal/mvcc"
@@ -47,7 +49,7 @@ func newController(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 	config := locking.NextKeys{
 		LockTimeout: p.Duration("innodb_lock_wait_timeout"), RollsBack: p.Bool("innodb_rollback_on_timeout"),
 		Gaps:  func(tx *txnproto.Txn) bool { return c.level(tx) >= txnproto.RepeatableRead },
-		MySQL: isMySQL(p), OldestSnapshot: c.views.oldest,
+		MySQL: isMySQL(p), OldestSnapshot: c.views.oldest, PurgeDelay: p.Duration("purge-delay"),
 	}
 	if c.checksSnapshot {
 		config.Changed = c.changedSinceView
@@ -87,6 +89,10 @@ func init() {
 				Name: serverParam, Kind: txnproto.ParamChoice, Default: "mariadb", Choices: []string{"mariadb", "mysql", "mysql8"},
 				Alternatives: []string{}, // another server is another product
 				Help:         "whose rules apply where the servers differ: those of MariaDB 10.11, MySQL 9.6 or MySQL 8.4; if not given, SQL that only MySQL accepts selects MySQL",
+			},
+			{
+				Name: "purge-delay", Kind: txnproto.ParamDuration, Default: "500µs", Min: 1, Max: float64(time.Hour), Assumption: true,
+				Help: "minimum time from the commit of a delete until its record is purged, and can no longer be locked",
 			},
 		},
 		Reads: txnproto.ReadsLocked,

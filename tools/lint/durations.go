@@ -1,0 +1,78 @@
+package lint
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+	"strings"
+)
+
+var (
+	// timed is the code whose times can move a result, besides package sim itself. untimed has its test suites, and the
+	// parser of schedules.
+	timed   = zone{"sim/netsim", "sim/station", "sim/clock", "nodes", "txnproto", "internal/engine", "workloads", "internal/sql/exec"}
+	untimed = zone{"txnproto/conformance", "txnproto/commit/conformance", "txnproto/controltest", "txnproto/schedule"}
+)
+
+// fixedDurations lists the declarations that may use a unit of time, as PACKAGE.NAME. docs/reference/cluster.md has
+// those that users need to know.
+var fixedDurations = []struct{ reason, names string }{
+	{"the default of a setting or a field", `clienthook.StartSpread nodes.defaultGCInterval host.unforcedDelay
+		innodb.defaultPurgeDelay netsim.presetLoopback netsim.presetRetransmit replication.defaults`},
+	{"a limit on a setting", "netsim.Validate replica.longestInterval topology.Tick"},
+	{"a conversion of units", "netsim.config pgbench.sleepUnits foundationdb.lifetime foundationdb.receive"},
+	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes"},
+	{"a threshold of a note", "foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
+	{"when a run ends, or is checked", `sim.firstPrecisionCheck sim.progressCheckEvery sim.drainTimeout sim.stallTimeout
+		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt`},
+	{"outside the measurement window", "replication.settleEvery client.closeEvery sim.idleTime sim.startSpread"},
+	{"longer than anything that it could affect", "replication.neverTimeout deterministic.tombstoneTTL"},
+	{"virtual time must advance", "pgbench.run"},
+}
+
+func checkDurations(m *Module) []Finding {
+	var listed []string
+	for _, group := range fixedDurations {
+		listed = append(listed, strings.Fields(group.names)...)
+	}
+	var out []Finding
+	for _, p := range m.Packages {
+		if p.Dir != "sim" && !timed.holds(p.Dir) || untimed.holds(p.Dir) {
+			continue
+		}
+		for _, f := range p.Files {
+			ast.Inspect(f.AST, func(n ast.Node) bool {
+				name := f.AST.Name.Name + "."
+				switch n := n.(type) {
+				case *ast.FuncDecl:
+					name += n.Name.Name
+				case *ast.ValueSpec:
+					name += n.Names[0].Name
+				default:
+					return true
+				}
+				if usesTimeUnit(p.Info, n) && !slices.Contains(listed, name) {
+					out = append(out, m.at(n.Pos(), "a fixed duration in "+name, "derive it from a setting, or list it in fixedDurations"))
+				}
+				return false
+			})
+		}
+	}
+	return out
+}
+
+// usesTimeUnit reports whether a declaration names a constant such as time.Second, other than in the range of a parameter.
+func usesTimeUnit(info *types.Info, declaration ast.Node) (found bool) {
+	ast.Inspect(declaration, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.KeyValueExpr:
+			key := types.ExprString(n.Key)
+			return key != "Min" && key != "Max"
+		case *ast.SelectorExpr:
+			c, ok := info.Uses[n.Sel].(*types.Const)
+			found = found || ok && c.Pkg().Path() == "time" && c.Type().String() == "time.Duration"
+		}
+		return true
+	})
+	return found
+}
