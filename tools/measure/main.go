@@ -59,8 +59,10 @@ func command(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if err == nil {
 		s, err = newStudy(o.system, o.settings, o.jobs, stderr)
 	}
+	var claim atomicfile.Claim
+	defer claim.Release()
 	if err == nil {
-		err = o.prepareOutput()
+		err = o.prepareOutput(&claim)
 	}
 	if err != nil {
 		report(stderr, err.Error())
@@ -173,12 +175,16 @@ func parseArgs(args []string) (*options, error) {
 const resultsFile, calibratedFile = "results.json", "calibrated.yaml"
 
 // prepareOutput fails before the measurement if its results could not be saved, or would replace others.
-func (o *options) prepareOutput() error {
+func (o *options) prepareOutput(claim *atomicfile.Claim) error {
 	if o.out == "" {
 		return nil
 	}
 	if err := os.MkdirAll(o.out, 0o777); err != nil {
 		return fmt.Errorf("out: %w", err)
+	}
+	// No two measurements have the same results, even with the same settings.
+	if err := claim.Acquire(o.out, atomicfile.OwnPart, "measurement"); err != nil {
+		return err
 	}
 	for _, name := range []string{resultsFile, calibratedFile} {
 		if _, err := os.Lstat(filepath.Join(o.out, name)); err == nil {

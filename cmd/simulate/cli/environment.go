@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
@@ -29,6 +30,8 @@ type environment struct {
 
 	cancel context.CancelFunc // cancels the command's context, as a signal does
 	grace  atomic.Int64       // the grace period, in nanoseconds
+
+	claim atomicfile.Claim // held while the command writes to its --out directory
 }
 
 // fail makes the process exit with code 1 when the command has completed.

@@ -97,6 +97,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 
 	cmd.output.suggest = cmd.suggestions(c, s, all)
 	ctx, sw := c.Context(), cmd.newSweep(s, all)
+	defer cmd.env.claim.Release()
 	defer cmd.output.files.list(cmd.env, cmd.output.format)
 	if cmd.output.format.isText() { // the other formats are read by programs
 		defer func() { listExperiment(cmd.env, cmd.out, sw.written) }()
@@ -130,7 +131,7 @@ func (cmd *runCommand) expand(s *spec.Spec) ([]spec.Run, error) {
 
 // newSweep returns the sweep of s. all holds every run of s, including those that --part does not select.
 func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
-	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Log: cmd.env.err}
+	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Claim: &cmd.env.claim, Log: cmd.env.err}
 	var modes pool.Chooser
 	switch {
 	case s.Texts("replication") != nil || cmd.trace != "" || cmd.fixes || cmd.wall: // --wall measures the library too.

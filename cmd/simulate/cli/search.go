@@ -173,6 +173,7 @@ func (cmd *searchCommand) execute(ctx context.Context, p *searchPlan) error {
 	if err != nil {
 		return err
 	}
+	defer cmd.env.claim.Release()
 	e := newSearchExecutor(cmd.env, stored, cmd.jobs)
 	defer e.status.Stop()
 	if cmd.part.isSet() {
@@ -186,6 +187,7 @@ func (cmd *searchCommand) execute(ctx context.Context, p *searchPlan) error {
 	var saveErr error
 	if cmd.out != "" { // The files come first, because printing to a closed pipe kills the process.
 		written, saveErr = p.save(cmd.env, stored.Artifact, result)
+		cmd.env.claim.Release()
 	}
 	err = result.show(cmd.env, cmd.format, &cmd.files)
 	if cmd.format.isText() {
@@ -207,5 +209,5 @@ func (p *searchPlan) storeIn(env *environment, out string, settings *settingsFla
 		return store.Sweep{}, badf("out: %w: want a writable directory", err)
 	}
 	artifact := &store.Artifact{Kind: p.kind, Dir: out, Request: request, Log: env.err}
-	return store.Sweep{Dir: filepath.Join(out, p.kind.RunsDir), Spec: p.spec, Artifact: artifact, Log: env.err}, nil
+	return store.Sweep{Dir: filepath.Join(out, p.kind.RunsDir), Spec: p.spec, Artifact: artifact, Claim: &env.claim, Log: env.err}, nil
 }

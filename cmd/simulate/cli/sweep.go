@@ -75,6 +75,7 @@ func (s *sweep) publish(ctx context.Context, results []*reports.Result, runErr e
 	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
 	experiment := s.experiment && runErr == nil && ctx.Err() == nil && s.executor.store.Whole()
 	filesErr := s.writeFiles(ctx, results, experiment)
+	s.env.claim.Release()
 	printedLink := runErr == nil && ctx.Err() == nil && s.link.report(s.spec, results)
 	if !printedLink && (len(results) > 0 || runErr == nil) {
 		s.output.markPart()

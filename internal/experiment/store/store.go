@@ -5,7 +5,7 @@
 // it, the spec, and the files derived from the results. A search has an Artifact in place of the spec.
 // Nothing is overwritten: runs of other
 // builds, damaged files and files that the user edited move to a subdirectory. Several processes
-// may use a directory at once.
+// may use a directory at once, unless they would write different contents to the same files.
 package store
 
 import (
@@ -36,7 +36,9 @@ type Sweep struct {
 	Variants bool
 	// Artifact is set for a search. It records the request before the first run is executed.
 	Artifact *Artifact
-	Log      io.Writer // receives notes
+	// Claim, if set, is acquired before the directory is changed. The command releases it after its last write.
+	Claim *atomicfile.Claim
+	Log   io.Writer // receives notes
 }
 
 // Path returns the name of r's file.
@@ -79,6 +81,9 @@ func (s *Sweep) open(build string) error {
 	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return exit.Badf("out: %w: want a writable directory", err)
 	}
+	if err := s.claim(build); err != nil {
+		return err
+	}
 	atomicfile.RemoveAbandoned(s.Dir)
 	if s.Runs == nil && Exists(s.Dir, SpecFile) {
 		return nil // rejectForeignRuns refuses the search, and the comparison stays in place
@@ -91,6 +96,19 @@ func (s *Sweep) open(build string) error {
 		err = s.archiveUnpooled(build)
 	}
 	return err
+}
+
+// claim fails if a running command writes another experiment to the directory. The stored runs cannot show that, because
+// the command may not have finished any.
+func (s *Sweep) claim(build string) error {
+	switch a := s.Artifact; {
+	case s.Claim == nil:
+		return nil
+	case a != nil:
+		return s.Claim.Acquire(a.Dir, build+a.Request, a.Name)
+	default: // A sweep also excludes the searches that would store their runs among its own.
+		return s.Claim.Acquire(s.Dir, fmt.Sprint(build, s.Variants, s.Spec.YAML()), Limits.Name, Tuning.Name, Sensitivity.Name)
+	}
 }
 
 // load returns the stored result of r, or nil if it has to be executed and can then be saved.
