@@ -104,7 +104,7 @@ func measure(lines []string, seeds int) ([]series, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", line, err)
 		}
-		results, err := carryOut(runs)
+		results, err := carryOutOnce(runs)
 		if err != nil {
 			return nil, err
 		}
@@ -158,6 +158,30 @@ func seedFlag(seeds int) string { return fmt.Sprintf(" --seed 1..%d", seeds) }
 // carryOut returns the results of runs in their order, whichever ends first.
 func carryOut(runs []spec.Run) ([]*reports.Result, error) {
 	return executeJobs(pool.NewJobs(runs), nil)
+}
+
+// claimRuns holds the results of the claims' runs, by identity. Many claims compare with the same baseline.
+var claimRuns sync.Map
+
+// carryOutOnce is like carryOut, but reuses the results of its earlier calls. The caller must not change them.
+func carryOutOnce(runs []spec.Run) ([]*reports.Result, error) {
+	missing := slices.DeleteFunc(slices.Clone(runs), func(r spec.Run) bool {
+		_, known := claimRuns.Load(r.Identity())
+		return known
+	})
+	fresh, err := carryOut(missing)
+	if err != nil {
+		return nil, err
+	}
+	for i := range missing {
+		claimRuns.Store(missing[i].Identity(), fresh[i])
+	}
+	results := make([]*reports.Result, len(runs))
+	for i := range runs {
+		r, _ := claimRuns.Load(runs[i].Identity())
+		results[i] = r.(*reports.Result)
+	}
+	return results, nil
 }
 
 // executeJobs is like carryOut, but accepts some verdicts other than ok.

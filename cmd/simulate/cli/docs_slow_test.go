@@ -46,9 +46,6 @@ func runPage(t *testing.T, page, text string, examples []consoleExample) {
 	}
 	var updated strings.Builder
 	copied := 0
-	if os.Getenv("CI_LONG") == "" {
-		examples = slices.DeleteFunc(examples, consoleExample.slow)
-	}
 	for _, e := range examples {
 		engine := "brief"
 		if e.checked() || slices.ContainsFunc(examples, func(o consoleExample) bool { return o.checked() && (e.feeds(o) || o.feeds(e)) }) {
@@ -101,7 +98,7 @@ var (
 	writtenFiles = regexp.MustCompile(` (?:>|--out|--history) +([\w./-]+)`)
 )
 
-// slow reports whether the block is too slow for every run of CI.
+// slow reports whether the block warns that it takes long. Such a search needs runs of full length.
 func (e consoleExample) slow() bool { return strings.Contains(e.commands, "# slow") }
 
 // checked reports whether the page depends on the results, so that runs cannot be shortened.

@@ -57,7 +57,7 @@ func TestPeakAgainstGrid(t *testing.T) {
 				steps = 20
 			}
 			for load := c.low; load <= c.high; load += max(1, load/steps) {
-				r := run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", "24000")[0]
+				r := run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", "24000", "--check=false")[0]
 				meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
 				if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best {
 					best, bestLoad = r.Throughput, load

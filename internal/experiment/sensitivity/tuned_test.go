@@ -1,0 +1,3 @@
+package sensitivity
+
+import _ "interleave/internal/testutil/tuned"

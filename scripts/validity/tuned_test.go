@@ -1,0 +1,3 @@
+package main
+
+import _ "interleave/internal/testutil/tuned"
