@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -22,8 +23,17 @@ func TestCompareWithAnEarlierRelease(t *testing.T) {
 			out, errs, _ := command(nil, "", "compare", stored, results)
 			return oneLine(out + errs)
 		}
-		pinned := fileText(t, path) // The run of cockroach differs: see wasCorrected.
-		if out := repeat(pinned); !strings.Contains(out, "7 of 8 runs identical to the baseline") || strings.Contains(out, "settings that differ") {
+		pinned, identical := fileText(t, path), 0
+		for _, protocol := range jsonValues(t, fileText(t, stored))[".runs[].spec.protocol"] {
+			if !wasCorrected(protocol.(string), filepath.Dir(path)) {
+				identical++
+			}
+		}
+		want := fmt.Sprintf("%d of 8 runs identical to the baseline", identical)
+		if identical == 8 {
+			want = "8 runs, identical to the baseline"
+		}
+		if out := repeat(pinned); !strings.Contains(out, want) || strings.Contains(out, "settings that differ") {
 			t.Errorf("with the version pinned: %s", out)
 		}
 		out := repeat(regexp.MustCompile(`(?m)^(version:|#).*\n`).ReplaceAllString(pinned, ""))

@@ -139,7 +139,7 @@ func TestStoredSearches(t *testing.T) {
 			t.Fatal(err)
 		}
 		pinned := filepath.Join(t.TempDir(), "tune.yaml")
-		if err := os.WriteFile(pinned, []byte("version: 0.5.0\n"+fileText(t, "inputs/tune.yaml")), 0o600); err != nil {
+		if err := os.WriteFile(pinned, []byte("version: "+max("0.5.0", filepath.Dir(path))+"\n"+fileText(t, "inputs/tune.yaml")), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		again := stdoutOf(t, words(t, "tune --spec "+pinned+" --vary victim=youngest,oldest --budget 40 --jobs 1 --format json --out "+dir)...)
@@ -152,6 +152,40 @@ func TestStoredSearches(t *testing.T) {
 				t.Errorf("%s was not kept: found %v", run, kept)
 			}
 		}
+	})
+}
+
+// verify derives the report of a search again from its stored request.
+func TestStoredRequests(t *testing.T) {
+	eachRelease(t, "*/*-request.json", func(t *testing.T, path string) {
+		dir := filepath.Dir(path)
+		wantOutput(t, "report "+dir, exitOK)
+		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "derived again from the runs: identical results")
+	})
+}
+
+func TestStoredCalibrations(t *testing.T) {
+	eachRelease(t, "calibration", func(t *testing.T, dir string) {
+		wantValues(t, fileText(t, dir+".json"), stdoutOf(t, "report", dir, "--format", "json"), "")
+		wantOutput(t, "run --print-spec --spec "+dir+"/calibrated.yaml", exitOK, "version: "+filepath.Dir(dir))
+	})
+}
+
+func TestStoredPeaks(t *testing.T) {
+	eachRelease(t, "peaks", func(t *testing.T, dir string) {
+		wantValues(t, fileText(t, filepath.Dir(dir)+"/results-peaks.json"), stdoutOf(t, "report", dir, "--format", "json"), ".runs[].peak")
+		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "1 run reproduced")
+	})
+}
+
+// A link to a search has the settings and options of the stored search of that name.
+func TestStoredExperimentLinks(t *testing.T) {
+	conclusions := map[string]string{"tune": ".best[].tuned.metrics", "sensitivity": ".questions"}
+	eachRelease(t, "*.link", func(t *testing.T, path string) {
+		search := strings.TrimSuffix(path, ".link")
+		name := filepath.Base(search)
+		again := stdoutOf(t, name, "--link", oneLine(fileText(t, path)), "--format", "json")
+		wantValues(t, fileText(t, search+".json"), again, conclusions[name])
 	})
 }
 

@@ -5,7 +5,10 @@ package cli
 import (
 	"archive/tar"
 	"compress/gzip"
+	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -14,7 +17,10 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/experiment/pool"
+	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/spec"
 )
 
 // needOwnRelease lists the stored results that this release cannot reproduce, with the reason. verify must say so.
@@ -77,7 +83,8 @@ func TestEveryReleaseHasItsManual(t *testing.T) {
 func TestFilesOfReleasedManuals(t *testing.T) {
 	eachManual(t, func(t *testing.T, release string, _ []string) {
 		paths, _ := filepath.Glob("*")
-		for _, path := range paths {
+		experiments, _ := filepath.Glob("artifact/*") // The guide to papers keeps several in one directory.
+		for _, path := range append(paths, experiments...) {
 			switch kind := kindAt(path); {
 			case kind == sweepDir, kind == searchDir, kind == resultsFile:
 				checkStoredResults(t, release, path)
@@ -113,6 +120,7 @@ func checkStoredResults(t *testing.T, release, path string) {
 
 // The stored commands still work. They write the same CSV files, in which no column has moved.
 func TestCommandsOfReleasedManuals(t *testing.T) {
+	shared := sharingRuns() // Most commands are in the manuals of several releases.
 	eachManual(t, func(t *testing.T, _ string, commands []string) {
 		stored, dir := csvHeaders(t, "."), t.TempDir()
 		if err := os.CopyFS(dir+"/examples", os.DirFS("examples")); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -127,8 +135,12 @@ func TestCommandsOfReleasedManuals(t *testing.T) {
 			// With 100 requests, about one contended run in five is reported as unstable, and tune can be left with no
 			// stable configuration.
 			line = strings.Replace(line, "tune --requests 100 ", "tune --requests 200 ", 1)
+			engine := shared
+			if strings.HasSuffix(line, "/peaks") { // The probes of a search for peak load ignore --requests.
+				engine = brief
+			}
 			line, file, redirected := strings.Cut(line, " > ")
-			out, errs, code := command(sim.Run, "", words(t, line)...)
+			out, errs, code := command(engine, "", words(t, line)...)
 			if code != exitOK {
 				t.Errorf("%s: exit %d: %s", line, code, errs)
 			}
@@ -143,6 +155,26 @@ func TestCommandsOfReleasedManuals(t *testing.T) {
 			}
 		}
 	})
+}
+
+// sharingRuns returns an engine that simulates each distinct run once, unless the run has to write a file or a timeline.
+func sharingRuns() pool.Engine {
+	stored := map[string][]byte{} // as JSON, because a command may change its results
+	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		if o.History != nil || o.Trace != nil || o.Timeline != nil {
+			return sim.Run(ctx, r, o)
+		}
+		key := fmt.Sprint(r.Identity(), o.RaftModel)
+		if text := stored[key]; text != nil {
+			res := new(reports.Result)
+			return res, json.Unmarshal(text, res)
+		}
+		res, err := sim.Run(ctx, r, o)
+		if err == nil {
+			stored[key], err = json.Marshal(res)
+		}
+		return res, err
+	}
 }
 
 // csvHeaders returns the first line of each CSV file below root, by path.

@@ -113,9 +113,6 @@ func TestReleasedCommandLine(t *testing.T) {
 func TestReleasedJSONFields(t *testing.T) {
 	ran, fields := map[string]bool{}, map[string]bool{}
 	collect := func(t *testing.T, args []string) {
-		if args[0] == "sensitivity" { // it was chosen to find a reversal under these costs
-			args = append(args, "--cpu-op", "exp:20us", "--cpu-message", "0s")
-		}
 		out, errs, _ := command(sim.Run, "", args...)
 		if out == "" {
 			t.Fatalf("%s: %s", args, errs)
@@ -136,6 +133,9 @@ func TestReleasedJSONFields(t *testing.T) {
 	eachRelease(t, "json-fields.txt", func(t *testing.T, path string) {
 		var released []string
 		for _, line := range splitLines(fileText(t, path)) {
+			if strings.HasPrefix(line, "$ sensitivity") { // Whether it finds a reversal or a tie depends on the default costs.
+				line += " --defaults " + filepath.Dir(path)
+			}
 			if args, ok := strings.CutPrefix(line, "$ "); !ok {
 				released = append(released, line)
 			} else if !ran[args] {

@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"io"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
@@ -73,6 +75,14 @@ func (cmd *reportCommand) reportReplayed(dir string, kind store.Kind) error {
 	r, err := replayStored(dir, kind)
 	if err != nil {
 		return badf("%s: cannot derive the result from the stored runs: %w: repeat the %s command, or read %s", dir, err, searchCommands[kind], kind.ReportFile())
+	}
+	// The derived JSON would name this release, although another may have made the results.
+	r.json = func(w io.Writer) error {
+		text, err := store.ReadBytes(filepath.Join(dir, kind.ReportFile()))
+		if err == nil {
+			_, err = io.WriteString(w, input.PrintableLines(strings.ReplaceAll(string(text), "\r\n", "\n")))
+		}
+		return err
 	}
 	return r.show(cmd.env, cmd.output.format, &cmd.output.files)
 }

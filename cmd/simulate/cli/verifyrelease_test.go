@@ -1,13 +1,16 @@
 package cli
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"interleave/internal/experiment/store"
+	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/spec"
 )
 
 // earlierSweep copies a sweep over two seeds of 0.4.0 to "old" in a new working directory. It returns the files, and
@@ -125,6 +128,23 @@ func TestDiffDataAllowsOnlyAdditionsAndEscapes(t *testing.T) {
 	} { // order: each is checked alone
 		if changes, err := diffData(head+stored, regenerated); err != nil || len(changes) != want {
 			t.Errorf("%q: changes %v, error %v, want %d changes", regenerated, changes, err, want)
+		}
+	}
+}
+
+// An engine with other digests stands for a release that has corrected the model.
+func TestVerifyNamesTheReleaseOfCorrectedResults(t *testing.T) {
+	corrected := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		res, err := sim.Run(ctx, r, o)
+		if err == nil {
+			res.Digest = "0" + res.Digest
+		}
+		return res, err
+	}
+	for _, name := range []string{"results.json", "results-peaks.json", "both-logics", "peaks", "limits", "tune", "calibration"} {
+		out, errs, code := command(corrected, "", "verify", "--parallel", "1", "fixtures/0.6.0/"+name)
+		if code != exitFailed || !strings.Contains(oneLine(out), "needs Interleave 0.6.0, the release that made it") {
+			t.Errorf("%s: exit %d: %s%s", name, code, out, errs)
 		}
 	}
 }

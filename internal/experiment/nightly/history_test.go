@@ -20,7 +20,7 @@ import (
 var earlierDirectories = []string{
 	"testdata/2986fd4", "testdata/438edb8",
 	"../../../cmd/simulate/cli/fixtures/0.2.0/nightly", "../../../cmd/simulate/cli/fixtures/0.3.0/nightly", "../../../cmd/simulate/cli/fixtures/0.4.0/nightly",
-	"../../../cmd/simulate/cli/fixtures/0.5.0/nightly",
+	"../../../cmd/simulate/cli/fixtures/0.5.0/nightly", "../../../cmd/simulate/cli/fixtures/0.6.0/nightly",
 }
 
 func TestEarlierHistoriesOpenWhole(t *testing.T) {
@@ -54,8 +54,9 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		must(t, os.CopyFS(f.dir, os.DirFS(source)))
 		before := f.recorded()
 		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
-		if strings.Contains(source, "0.5.0") { // With that version's defaults, its run has the same digest today.
-			f.spec += "version: 0.5.0\n"
+		// With the defaults of these releases, their runs have the same digests today.
+		if release := filepath.Base(filepath.Dir(source)); release == "0.5.0" || release == "0.6.0" {
+			f.spec += "version: " + release + "\n"
 			f.expect(nil, "tonight's results become the baseline")
 		} else {
 			f.expect(ErrRegression, "the baseline is from an incompatible version")
