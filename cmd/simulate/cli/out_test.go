@@ -85,8 +85,10 @@ func TestKilledTwiceAndResumed(t *testing.T) {
 		if err := cmd.Process.Kill(); err != nil {
 			t.Fatal(err)
 		}
-		_ = cmd.Wait()                                  // it was killed
-		if n := len(contents(t, "kept")); n != want+1 { // and the spec
+		_ = cmd.Wait() // it was killed
+		// The next command removes the claim of the killed one.
+		claim, _ := filepath.Glob("kept/.claim-*")
+		if n := len(contents(t, "kept")) - len(claim); n != want+1 { // and the spec
 			t.Fatalf("%d files, want %d", n, want+1)
 		}
 	}
