@@ -70,7 +70,7 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 // convert adds the settings of a configuration that s lacks. changing are the flags that override the file.
 func (s *Spec) convert(name string, data []byte, changing assignments) (*testbed.Config, error) {
 	overrides := testbed.Overrides{}
-	for _, key := range sortedKeys(changing) {
+	for _, key := range sortedKeys(s.given) {
 		overrides[key] = changing[key].values
 	}
 	config, err := testbed.Read(name, data, overrides)

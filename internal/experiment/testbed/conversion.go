@@ -50,7 +50,13 @@ func (c *conversion) approximatef(format string, args ...any) {
 	}
 }
 
-// overridden reports whether the user has given any of the settings.
+// stated reports whether the user has given a setting, even if only with the value that it has anyway.
+func (c *conversion) stated(key string) bool {
+	_, ok := c.overrides[key]
+	return ok
+}
+
+// overridden reports whether the user has changed any of the settings.
 func (c *conversion) overridden(keys ...string) bool {
 	return slices.ContainsFunc(keys, func(key string) bool { return c.overrides[key] != nil })
 }

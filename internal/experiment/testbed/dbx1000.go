@@ -247,16 +247,16 @@ func (d dbx1000) setHardware(partitions int64) {
 func (d dbx1000) reportCosts() {
 	var borrowed []string
 	var advice message.Message
-	if cpu := []string{"cpu-op", "cpu-commit", "cpu-check"}; slices.ContainsFunc(cpu, func(key string) bool { return !d.overridden(key) }) {
+	if cpu := []string{"cpu-op", "cpu-commit", "cpu-check"}; slices.ContainsFunc(cpu, func(key string) bool { return !d.stated(key) }) {
 		borrowed, advice = []string{"CPU costs"}, message.CommandLineOnly(" (see simulate calibrate)")
-		if d.overridden(cpu...) {
+		if slices.ContainsFunc(cpu, d.stated) {
 			borrowed[0] = "the other CPU costs"
 		}
 	}
-	if !d.overridden("latch") {
+	if !d.stated("latch") {
 		borrowed = append(borrowed, "latches")
 	}
-	if !d.overridden("retry-discount") {
+	if !d.stated("retry-discount") {
 		borrowed = append(borrowed, "cache effects")
 	}
 	const timestamps = "timestamp allocation is not modelled"

@@ -91,7 +91,8 @@ type Setting struct {
 
 // Overrides holds the settings that take precedence over the file, by Setting.Key. They also select the parts
 // of the file that apply: with the workload tpcc, for example, a header's TPC-C macros are read. A number
-// replaces the macro that it corresponds to, so that the values derived from that macro follow it.
+// replaces the macro that it corresponds to, so that the values derived from that macro follow it. A key without
+// values is a setting that the user has only restated, which affects nothing but the notes.
 type Overrides map[string][]string
 
 // Read converts a configuration whose format Detect has recognized. The result has no setting that is in
