@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -22,7 +21,6 @@ type channel struct {
 
 	sent    uint64
 	unacked []*wire.Message // by Link.Seq
-	copies  uint64          // transmissions so far; seeds their keys
 
 	received uint64
 	early    []*wire.Message // beyond a gap, by Link.Seq
@@ -55,11 +53,13 @@ func (ch *channel) send(n *Node, m *wire.Message) {
 	}
 }
 
+// transmit sends a copy of m. All copies have m's key, and thus its latency. With a latency of its own, a needless
+// retransmission could overtake the original, and failure detection would make the network faster.
 func (ch *channel) transmit(n *Node, m *wire.Message) {
-	ch.copies++
-	m = n.c.pool.Clone(m)
-	m.LeaderTerm, m.Key = ch.term, rng.Hash(m.Key, ch.copies)
-	n.toNode(ch.node, m)
+	sent := n.c.pool.Clone(m)
+	sent.LeaderTerm = ch.term
+	m.Link.Repeated = true
+	n.toNode(ch.node, sent)
 }
 
 // retransmit sends the unacknowledged messages up to seq.

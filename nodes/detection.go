@@ -27,7 +27,8 @@ func (c *Cluster) DetectFailures() {
 	if c.shared.Detecting {
 		return
 	}
-	c.shared.Detecting, c.net.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
+	c.shared.Detecting = true
+	c.net.queued = make(queuedCalls, len(c.net.servers))
 	c.net.resends = make([]repeatFilter, len(c.net.servers))
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.serving {
@@ -103,9 +104,10 @@ func (n *Node) onKeepalive(m *wire.Message) {
 	case wire.HopDirect, wire.HopDone:
 	}
 	m.Kind = wire.MsgKeepaliveReply
+	m.Busy = n.c.net.queued.has(&n.hw, m, n.c.loop.Now())
 	if m.Shard >= 0 {
 		if l := n.leaderships[m.Shard]; l != nil && l.host != nil {
-			m.Busy, m.Leader = l.host.OnKeepalive(m), l.name()
+			m.Busy, m.Leader = l.host.OnKeepalive(m) || m.Busy, l.name()
 		} else {
 			n.redirect(m)
 		}

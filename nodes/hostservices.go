@@ -57,6 +57,8 @@ func (l *leadership) Probe(s txnproto.ShardID)          { l.peers.want(s) }
 func (l *leadership) MayRepeat(s txnproto.ShardID) bool { return l.peers.mayRepeat(s) }
 func (l *leadership) IsStale(m *wire.Message) bool      { return l.peers.isStale(m) }
 
+func (l *leadership) Overdue(s txnproto.ShardID, ticks int) bool { return l.peers.overdue(s, ticks) }
+
 func (l *leadership) TermOf(s txnproto.ShardID) uint64 {
 	switch c := l.c; {
 	case c.shared.Detecting:

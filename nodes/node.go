@@ -6,6 +6,7 @@ import (
 	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
+	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -70,6 +71,7 @@ func (n *Node) admit(m *wire.Message) {
 		n.receiveInline(m)
 		n.onServed(m) // the controller sees it first, and onGranted follows
 	case n.admission.holds(m):
+		n.c.net.queued.add(&n.hw, m, event.Never)
 		n.admission.push(m)
 	default:
 		n.enqueue(m)
@@ -126,6 +128,7 @@ func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 	m.Epoch = n.hw.Epoch
 	m.Service = d
 	if d == 0 && !m.Unreceived {
+		n.c.net.queued.add(&n.hw, m, 0) // this ends a wait for admission
 		n.onServed(m)
 		return
 	}
@@ -141,6 +144,7 @@ func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 	m.Parts[wire.PartCPUQueue] += start.Sub(now)
 	m.Parts[wire.PartCPUService] += done.Sub(start)
 	m.Served = done
+	n.c.net.queued.add(&n.hw, m, done)
 	n.occupy(m, done, wire.PartCPUQueue)
 	n.c.loop.At(done, n.c.events.served, m.Index())
 }

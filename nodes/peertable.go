@@ -1,6 +1,8 @@
 package nodes
 
 import (
+	"time"
+
 	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/host"
 	"interleave/sim/event"
@@ -25,6 +27,9 @@ type peer struct {
 	greeted bool            // that leader knows that this one serves
 	wanted  bool            // an answer is overdue
 	silence int             // probes since the last reply
+	// backlog is the sum of both leaders' CPU backlogs, as a maximum over the recent probes. A probe's reply carries the
+	// peer's backlog in Service.
+	backlog time.Duration
 
 	repeatedAt        event.Time // when messages were last repeated
 	awaited, answered int32      // the first probe after that, and the newest probe answered
@@ -75,14 +80,29 @@ func (t *peerTable) want(s txnproto.ShardID) { t.peers[s].wanted = true }
 
 // mayRepeat has s probed, and reports whether overdue messages may be sent to it again now. They
 // may once a probe that followed the previous repetition is answered. On a congested link that
-// probe queues behind them, so repetitions cannot pile up.
+// probe queues behind them, so repetitions cannot pile up. Probes bypass the CPUs, so repetitions
+// also wait for as long as an answer can be queued there.
 func (t *peerTable) mayRepeat(s txnproto.ShardID) bool {
 	p, now := &t.peers[s], t.l.c.loop.Now()
 	p.wanted = true
-	if p.repeatedAt != now && p.answered >= p.awaited {
+	if p.repeatedAt != now && p.answered >= p.awaited && now >= p.repeatedAt.Add(p.queueing()) {
 		p.repeatedAt, p.awaited = now, t.probes+1
 	}
 	return p.repeatedAt == now
+}
+
+// queueing returns how long an answer from the peer can wait for CPUs. The longest exchange is a participant's wait
+// for the decision, in which two log entries are replicated, and which passes eight queues.
+func (p *peer) queueing() time.Duration { return 8 * p.backlog }
+
+// overdue has s probed if a message to it has been unanswered for host.RetryTicks, and reports whether its age in ticks
+// is more than the queues for the CPUs explain.
+func (t *peerTable) overdue(s txnproto.ShardID, ticks int) bool {
+	if ticks <= host.RetryTicks {
+		return false
+	}
+	t.want(s)
+	return time.Duration(ticks-host.RetryTicks)*topology.Tick(t.l.c.cfg.RPCTimeout) > t.peers[s].queueing()
 }
 
 // greetAll announces a leader that was elected, or has begun to serve.
@@ -160,6 +180,7 @@ func (t *peerTable) onProbe(m *wire.Message) {
 	p, asked := t.learn(m), m.Link
 	m.Kind, m.Shard, m.From, m.LeaderTerm = wire.MsgProbeReply, m.From, m.Shard, asked.Term
 	m.Link = t.header()
+	m.Service = t.l.node.hw.CPU.Backlog()
 	if p.channel.term == asked.Term {
 		m.Link.Greeted, m.Link.Seq, m.Link.Ack = true, asked.Seq, p.channel.received
 	}
@@ -172,6 +193,7 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 		return
 	}
 	p.silence, p.answered = 0, max(p.answered, m.Query)
+	p.backlog = max(m.Service+t.l.node.hw.CPU.Backlog(), p.backlog-p.backlog/8)
 	p.greeted = p.greeted || m.Link.Greeted
 	if !m.Link.Greeted || m.Link.Term != p.channel.term {
 		return

@@ -94,6 +94,7 @@ func (c *Cluster) receiveForProcedure(m *wire.Message) bool {
 	done := c.nodes[n].hw.Receive(hardware.Transactions)
 	m.Parts[wire.PartCPUService] += c.cfg.CPUMessage
 	m.Parts[wire.PartCPUQueue] += done.Sub(c.loop.Now()) - c.cfg.CPUMessage
+	c.net.queued.add(&c.nodes[n].hw, m, done)
 	c.loop.At(done, c.net.atClient, m.Index())
 	return true
 }

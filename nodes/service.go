@@ -158,6 +158,10 @@ func (l *leadership) ToService(m *wire.Message) { l.node.toNode(l.c.services.at(
 
 // receive takes a message off the network.
 func (e *serviceEnv) receive(m *wire.Message) {
+	if m.Kind == wire.MsgKeepalive {
+		e.onKeepalive(m)
+		return
+	}
 	m.Epoch = e.hw.Epoch
 	d := e.c.costs.service(m)
 	if cpu := e.cfg.Type.CPU; cpu != nil && m.Kind != wire.MsgHeartbeat {
@@ -166,15 +170,26 @@ func (e *serviceEnv) receive(m *wire.Message) {
 		e.onServed(m.Index())
 		return
 	}
-	if e.hw.Down || m.Kind == wire.MsgTimestamp && e.repeats.isRepeated(m, &e.hw, &e.c.cfg) {
+	if e.hw.Down || m.Kind == wire.MsgTimestamp && e.c.shared.Detecting && e.repeats.isRepeated(m, &e.hw, &e.c.cfg) {
 		e.c.pool.Free(m)
 		return
 	}
 	if _, done, ok := e.c.net.submitMessage(&e.hw, &e.series, m, d); ok {
+		e.c.net.queued.add(&e.hw, m, done)
 		e.c.loop.At(done, e.hServed, m.Index())
 	} else {
 		e.c.pool.Free(m)
 	}
+}
+
+// onKeepalive tells a client that its call waits for the CPU. If it does not, the client is left to time out.
+func (e *serviceEnv) onKeepalive(m *wire.Message) {
+	if !e.c.net.queued.has(&e.hw, m, e.Now()) {
+		e.c.pool.Free(m)
+		return
+	}
+	m.Kind, m.Busy = wire.MsgKeepaliveReply, true
+	e.c.net.toClient(m, e.cfg.Site, 0)
 }
 
 func (e *serviceEnv) onServed(i uint64) {

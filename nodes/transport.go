@@ -25,9 +25,9 @@ type transport struct {
 	resends    []repeatFilter     // by sending site; nil without failure detection
 	tracer     *tracer            // nil unless Trace was called
 	series     seriesFilter
+	queued     queuedCalls
 
 	atNode, atClient event.HandlerID // the events of a message's arrival
-	drainedAt        event.Time      // when the messages that were in flight at the start of failure detection have arrived
 
 	sites        []netsim.Site // by client: where its request executes
 	homes        []netsim.Site // by client: its own site
@@ -77,7 +77,7 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 		delay = t.chargeSender(m, from, to, delay)
 	}
 	var p netsim.Parcel // field by field: a literal would be built elsewhere and copied
-	p.From, p.To, p.Delay, p.FIFO = from, to, delay, t.keepsOrder(m)
+	p.From, p.To, p.Delay, p.FIFO = from, to, delay, keepsOrder(m)
 	p.Kind, p.Key, p.Handler, p.Arg = netsim.Kind(m.Kind), m.Key, h, m.Index()
 	p.Bytes = t.costs.bytes(m)
 	if t.faults != nil && !t.applyFaults(&p, m) {
@@ -94,11 +94,8 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 }
 
 // keepsOrder reports whether m must not overtake earlier messages on its link. Only messages between controllers
-// keep their order. A channel restores that by itself, but must not overtake what was sent before failure
-// detection began.
-func (t *transport) keepsOrder(m *wire.Message) bool {
-	return m.Kind == wire.MsgControl && (m.Link.Seq == 0 || t.loop.Now() <= t.drainedAt)
-}
+// keep their order. A channel's retransmissions are exempt, so that a needless one delays nothing.
+func keepsOrder(m *wire.Message) bool { return m.Kind == wire.MsgControl && !m.Link.Repeated }
 
 // multicast sends a copy of m to each machine of the service that it is for.
 func (t *transport) multicast(m *wire.Message, from netsim.Site, delay time.Duration) {

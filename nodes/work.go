@@ -35,7 +35,7 @@ func (n *Node) crash() {
 	n.hw.Crash()
 	n.admission.drop()
 	clear(n.hints)
-	clear(n.repeats.queued)
+	n.repeats = repeatFilter{}
 	for _, m := range n.c.pool.All() {
 		if m.Node == n.hw.ID {
 			n.hw.Work.LostCPU += m.Bill()

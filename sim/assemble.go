@@ -265,7 +265,7 @@ func (r *run) makeClients(info workloads.Info) {
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
-		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread,
+		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread, Reconnect: r.faults.timeouts.Election / reconnectsPerElection,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
 	}

@@ -121,7 +121,7 @@ func chargeableEnds(r *run) uint64 {
 // or if it has faults, which can cut a backoff short.
 func shortestRetryDelay(s *spec.Run) (d time.Duration) {
 	policy, buffered := s.RetryPolicy(), bufferedRetries(s) > 0
-	if policy.TimerSlack == 0 && !buffered || s.HasFaults() {
+	if policy.TimerSlack == 0 && !buffered || s.DetectsFailures() {
 		return 0
 	}
 	if policy.Policy != client.RetryAdaptive {

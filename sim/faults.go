@@ -17,8 +17,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// The type faults injects the planned faults into a run. Its fields "conditions", "leaders", "injector" and "auditor"
-// are nil in a run without a fault plan.
+// The type faults injects the planned faults into a run. Its fields "conditions" and "leaders" are nil in a run without
+// failure detection, and "injector" and "auditor" in a run without a fault plan.
 type faults struct {
 	spec     *spec.Run
 	timeouts spec.Timeouts
@@ -35,9 +35,13 @@ type faults struct {
 	falseTimeouts int // number of attempts that timed out although no fault explains the timeout
 }
 
+// reconnectsPerElection is how often in one election timeout a client tries a node that refuses connections. The client
+// is waiting for an election, so a long RPC timeout must not slow it down.
+const reconnectsPerElection = 20
+
 // planFaults parses the run's fault plan.
 func (r *run) planFaults() (err error) {
-	if r.faults.plan, err = r.spec.FaultPlan(); len(r.faults.plan) > 0 {
+	if r.faults.plan, err = r.spec.FaultPlan(); r.spec.DetectsFailures() {
 		r.faults.conditions = fault.NewConditions(r.loop, r.spec.Seed, r.spec.Machines)
 	}
 	return err
@@ -50,7 +54,7 @@ func (r *run) raftConfig() replication.RaftConfig {
 		Config: replication.Under(r.cluster), Bubble: r.bubble, DataDir: r.spec.DataDir, SnapshotEvery: snapshotEvery,
 		HeartbeatInterval: t.Heartbeat, ElectionMin: t.Election, ElectionMax: 2 * t.Election, Lease: t.Lease,
 	}
-	if len(r.faults.plan) > 0 {
+	if r.spec.DetectsFailures() {
 		r.faults.leaders = newLeaderRecorder(r.cluster)
 		cfg.Host, cfg.OnTransfer = r.faults.leaders, r.faults.leaders.onTransfer
 		if r.zones.Leaders != nil {
@@ -60,9 +64,9 @@ func (r *run) raftConfig() replication.RaftConfig {
 	return cfg
 }
 
-// start schedules the planned faults, whose times are relative to the current time.
+// start begins failure detection and schedules the planned faults, whose times are relative to the current time.
 func (f *faults) start(clients *client.Clients) (err error) {
-	if len(f.plan) == 0 {
+	if !f.spec.DetectsFailures() {
 		return nil
 	}
 	// Faults need hashicorp/raft, which the web UI's smaller WebAssembly build omits (see package webcore).
@@ -70,6 +74,9 @@ func (f *faults) start(clients *client.Clients) (err error) {
 		return webcore.Exit()
 	}
 	f.cluster.DetectFailures()
+	if len(f.plan) == 0 {
+		return nil
+	}
 	cfg := f.cluster.Config()
 	shape := f.spec.FaultShape()
 	shape.Services = namesBySite(f.cluster.Services())
@@ -184,7 +191,7 @@ func (f *faults) countTimeout() {
 
 // healingTime returns an upper bound on how long the effects of a fault last after it has healed.
 func (f *faults) healingTime() time.Duration {
-	if len(f.plan) == 0 {
+	if !f.spec.DetectsFailures() {
 		return 0
 	}
 	var sync time.Duration // a sync on a slowed disk may still be in progress

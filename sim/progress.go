@@ -211,7 +211,7 @@ func (p *progressMonitor) since(t event.Time) string {
 // isOutage reports whether the aborts are mainly due to failures, and not to contention.
 func (p *progressMonitor) isOutage(aborts tally.Aborts) bool {
 	reason := aborts.Commonest()
-	return len(p.faults.plan) > 0 && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
+	return p.spec.DetectsFailures() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
 }
 
 // restarting reports whether the open requests have kept aborting since the last completion.
@@ -309,7 +309,7 @@ func (p *progressMonitor) start(onTick func()) {
 // blocked, no active or future fault explains the blocking, and that time exceeds every timer that could end the wait.
 func (p *progressMonitor) deadlocked(still time.Duration) bool {
 	f := p.faults
-	if len(f.plan) == 0 && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
+	if !p.spec.DetectsFailures() && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
 		return false
 	}
 	disturbed := slices.ContainsFunc(f.injector.Active(), func(a fault.Fault) bool { return !a.Kind.StopsNodes() })

@@ -14,7 +14,7 @@ var errInexactModel = message.Errorf("the quorum model cannot follow hashicorp/r
 // HasExactModel reports whether the quorum model can execute a run with the same result as hashicorp/raft.
 // The model cannot inject faults, detect failures or write data files.
 func HasExactModel(s *spec.Run) bool {
-	if !s.ElectsLeaders() || s.HasFaults() || s.DataDir != "" {
+	if !s.ElectsLeaders() || s.DetectsFailures() || s.DataDir != "" {
 		return false
 	}
 	model := s.Clone()

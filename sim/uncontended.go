@@ -45,6 +45,7 @@ func pilotSpec(s *spec.Run) spec.Run {
 	p.Retry, p.MaxAttempts = client.RetryImmediate, 2
 	p.Seed, p.Check, p.DataDir, p.Requests = 1, false, "", 0
 	p.Fault, p.Crash, p.ElectionTimeout, p.Lease, p.RPCTimeout = "", "", 0, 0, 0
+	p.FailureDetection = false
 	if p.Replication == "raft" {
 		p.Replication = "quorum"
 	}

@@ -1,10 +1,9 @@
 package result
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
-
-	"interleave/internal/base/settingtable"
 )
 
 // Availability describes the effect of a run's faults on its clients. Times count from the start of the
@@ -85,17 +84,22 @@ func (r *Result) SetAvailability(a *Availability) {
 // Faulted reports whether a fault was injected during the run.
 func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
 
-// baselineKey returns a key that is equal for runs whose settings differ only in their faults, and in the
-// settings that have no effect without faults.
-func (r *Result) baselineKey() string {
+// The settings in which a run with faults may differ from its baseline. A baseline without failure detection, as up to
+// version 0.6, also lacks the timeouts.
+var (
+	faultSettings   = []string{"fault", "crash", "failure-detection", "service-failover"}
+	timeoutSettings = []string{"election-timeout", "lease", "rpc-timeout"}
+)
+
+// baselineKey returns a key that is equal for runs whose settings differ only in their faults, and in the ignored
+// settings.
+func (r *Result) baselineKey(ignored ...string) string {
 	var settings map[string]json.RawMessage
 	if json.Unmarshal(r.Spec, &settings) != nil {
 		return string(r.Spec)
 	}
-	for _, row := range settingtable.Rows {
-		if row.Name == "fault" || row.Name == "crash" || slices.Contains(row.Requires, "fault") {
-			delete(settings, row.Name)
-		}
+	for _, name := range slices.Concat(faultSettings, ignored) {
+		delete(settings, name)
 	}
 	key, _ := json.Marshal(settings) // cannot fail: the value was decoded from JSON
 	return string(key)
@@ -107,10 +111,14 @@ func WithLosses(results []*Result) []*Result {
 	if !slices.ContainsFunc(results, (*Result).Faulted) {
 		return results
 	}
-	baselines := map[string]*Result{}
+	withDetection, without := map[string]*Result{}, map[string]*Result{}
 	for _, r := range results {
-		if r.Availability == nil && !r.Verdict.Failed() && r.Throughput > 0 {
-			baselines[r.baselineKey()] = r
+		switch {
+		case r.Availability != nil || r.Verdict.Failed() || r.Throughput == 0:
+		case r.Setting("failure-detection") == "true":
+			withDetection[r.baselineKey()] = r
+		default:
+			without[r.baselineKey(timeoutSettings...)] = r
 		}
 	}
 	results = slices.Clone(results)
@@ -120,7 +128,8 @@ func WithLosses(results []*Result) []*Result {
 		}
 		run, a := *r, *r.Availability
 		a.ThroughputLost, a.faultFree = nil, 0
-		if base := baselines[r.baselineKey()]; base != nil && !r.Verdict.Failed() {
+		base := cmp.Or(withDetection[r.baselineKey()], without[r.baselineKey(timeoutSettings...)])
+		if base != nil && !r.Verdict.Failed() {
 			a.ThroughputLost, a.faultFree = new(1-r.Throughput/base.Throughput), base.Throughput
 		}
 		run.Availability, results[i] = &a, &run

@@ -63,6 +63,10 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if v := d.upgrade.formerDefault(f.Name, r); v != "" {
 		return f.splitDefault(v)
 	}
+	// Timeouts and retransmissions have a cost, which the baseline of a fault plan must have too.
+	if f.Name == failureDetectionName && d.given.hasFaultPlan() {
+		return []string{"true"}
+	}
 	if f.Name == "duration" {
 		if v := d.faultPlanDuration(r); v != "" {
 			return []string{v}

@@ -34,6 +34,20 @@ func faultField() Field {
 // HasFaults reports whether the run injects any fault, through Fault or Crash.
 func (r *Run) HasFaults() bool { return r.Crash != "" || isPlan(r.Fault) }
 
+// DetectsFailures reports whether heartbeats, keepalives and timeouts are simulated.
+func (r *Run) DetectsFailures() bool {
+	return r.HasFaults() || r.FailureDetection && raftLibrary.met(r)
+}
+
+const failureDetectionName = "failure-detection"
+
+func failureDetectionField() Field {
+	return boolField(Field{
+		Name: failureDetectionName, Group: groupFaults, Default: "false", omitDefault: true, requires: []requirement{noFault, raftLibrary},
+		Help: "simulate heartbeats and timeouts in a run without faults, as every run with faults does; true by default for the baseline of a fault plan",
+	}, func(r *Run) *bool { return &r.FailureDetection })
+}
+
 // isPlan reports whether a value of the setting fault has any faults.
 func isPlan(value string) bool { return value != "" && value != fault.None }
 

@@ -22,7 +22,7 @@ var (
 	sameKeys     = requirement{setting: "fresh-keys", want: "fresh-keys false", met: func(r *Run) bool { return !r.FreshKeys }}
 	clientLogic  = requirement{setting: "logic", want: "logic client", met: func(r *Run) bool { return r.Logic != "node" }}
 	releasedSlot = requirement{setting: "mpl-keep", want: "mpl-keep false", met: func(r *Run) bool { return r.MPL == 0 || !r.KeepPlace }}
-	noFault      = requirement{setting: "fault", want: "a run without faults", met: func(r *Run) bool { return !r.HasFaults() }}
+	noDetection  = requirement{setting: failureDetectionName, want: "a run without failure detection, which a fault plan and its baseline need", met: func(r *Run) bool { return !r.DetectsFailures() }}
 
 	// Transactions may wait for the retry of a request, whose client would be waiting for them with another. The buffer
 	// is not supported either if transactions obtain a position in a global order.
@@ -51,7 +51,7 @@ func timerSlackField() Field {
 func retryBufferField() Field {
 	return intField(Field{
 		Name: "retry-buffer", Group: groupRetry, Default: "0", Max: maxRetryBuffer, omitDefault: true,
-		requires: []requirement{delayedRetry, closedLoop, noSQLSession, clientLogic, releasedSlot, noFault, independentRetries, noClientLibrary}, assumed: true, alternatives: otherRetryBuffers,
+		requires: []requirement{delayedRetry, closedLoop, noSQLSession, clientLogic, releasedSlot, noFault, noDetection, independentRetries, noClientLibrary}, assumed: true, alternatives: otherRetryBuffers,
 		Help: "a client starts other requests during a backoff, until this many await their retries, which go first; 0 or 1 = it sleeps",
 	}, func(r *Run) *int { return &r.RetryBuffer })
 }

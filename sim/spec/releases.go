@@ -123,6 +123,7 @@ var releases = []release{{
 	version: "0.6.0",
 	defaults: []formerDefault{
 		{localLatencyName, "10µs", nil},
+		{failureDetectionName, "false", func(a assignments, _ *Run) bool { return a.hasFaultPlan() }},
 	},
 	constants: "cpu-row local-latency gc-interval log-batch detock.probe-interval innodb.purge-delay sqlite.busy-sleep",
 }, {

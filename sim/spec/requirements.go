@@ -42,7 +42,9 @@ var (
 	quorumModel     = requirement{setting: "replication", want: "replication quorum", heading: with("replication", "quorum"), met: func(r *Run) bool { return r.Replication == "quorum" }}
 	automaticWindow = requirement{setting: "extend", want: "extend requests or both", met: (*Run).ExtendsRequests}
 	severalReplicas = requirement{setting: "replicas", want: "more than one replica", met: func(r *Run) bool { return r.Replicas > 1 }}
-	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: message.Text("with faults"), met: (*Run).HasFaults}
+	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: message.Text("with faults"), met: (*Run).DetectsFailures}
+	noFault         = requirement{setting: "fault", want: "a run without faults", met: func(r *Run) bool { return !r.HasFaults() }}
+	raftLibrary     = requirement{setting: "replication", want: "replication raft", met: func(r *Run) bool { return r.Replication == "raft" }}
 
 	followerReads = requirement{
 		setting: "read-path", want: "read-path follower", heading: with("read-path", "follower"),

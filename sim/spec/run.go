@@ -91,11 +91,12 @@ type Run struct {
 	FullReplication string // off, async or sync; see FullyReplicated
 	OrderingZone    string // see Geography
 
-	Fault           string        // fault plan; "" or "none" means no faults; see FaultPlan
-	ElectionTimeout time.Duration // 0 means the default; see Timeouts
-	Lease           time.Duration // 0 means the default
-	RPCTimeout      time.Duration // 0 means the default
-	ServiceFailover bool          // the oracle and a system's services have standbys
+	Fault            string        // fault plan; "" or "none" means no faults; see FaultPlan
+	FailureDetection bool          // failure detection runs even without faults; see DetectsFailures
+	ElectionTimeout  time.Duration // 0 means the default; see Timeouts
+	Lease            time.Duration // 0 means the default
+	RPCTimeout       time.Duration // 0 means the default
+	ServiceFailover  bool          // the oracle and a system's services have standbys
 
 	Retry       client.RetryPolicy
 	Backoff     time.Duration

@@ -450,6 +450,7 @@ func faultFields() []Field {
 			Name: "crash", Group: groupFaults, Want: crashForm,
 			Help: "node crashes, comma-separated: NODE@TIME+DOWN (n1@300ms+2s crashes n1 300ms after the clients start, for 2s), or NODE@TIME for no restart",
 		}, func(r *Run) *string { return &r.Crash }),
+		failureDetectionField(),
 		timeoutField(Field{
 			Name: "election-timeout", Min: float64(minElectionTimeout), alternatives: otherElectionTimeouts,
 			Help: "a follower starts an election after 1 to 2 times this long without a heartbeat (default: " + units.Duration(defaultElectionTimeout) + ", more on slow networks)",

@@ -59,11 +59,11 @@ func timeoutField(f Field, p func(*Run) *time.Duration) Field {
 	return f
 }
 
-// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. Such a run needs the RPC
+// Timeouts returns the timeouts in effect. A run without failure detection sends no heartbeats. Such a run needs the RPC
 // timeout only on a very slow network, where another candidate can depose an initially elected leader.
 func (r *Run) Timeouts() Timeouts {
 	t := delaysOf(r).timeouts(r.ElectionTimeout, r.Lease, r.RPCTimeout)
-	if !r.HasFaults() {
+	if !r.DetectsFailures() {
 		return newTimeouts(defaultElectionTimeout, 0, t.RPC)
 	}
 	return t

@@ -109,7 +109,7 @@ func (v *validator) checkZones() (err error) {
 
 // checkFaults validates the fault plan and the timeouts.
 func (v *validator) checkFaults() error {
-	if _, err := v.run.FaultPlan(); err != nil || !v.run.HasFaults() {
+	if _, err := v.run.FaultPlan(); err != nil || !v.run.DetectsFailures() {
 		return err
 	}
 	return delaysOf(v.run).check(v.run.Timeouts())

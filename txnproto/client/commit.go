@@ -1,6 +1,8 @@
 package client
 
 import (
+	"time"
+
 	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -38,9 +40,26 @@ type committer struct {
 	strategy    commitStrategy // valid once the attempt has started to commit
 	rowsWritten int32          // the number of rows written, as reported with the outcome; -1 if unknown
 	overdue     bool           // the commit request has timed out
+
+	queried    txnproto.NodeID // the node that last answered that the outcome is undecided
+	queryDelay time.Duration   // the delay after that answer; 0 before the first
 }
 
-func (c *committer) reset() { c.rowsWritten, c.overdue, c.s.tx.CommitTS = 0, false, 0 }
+func (c *committer) reset() {
+	c.rowsWritten, c.overdue, c.s.tx.CommitTS = 0, false, 0
+	c.queryDelay = 0
+}
+
+// queryLater schedules another query for the outcome, which the given node does not know yet. The delay doubles up to
+// the RPC timeout, because the queries would otherwise add to the overload that delays the outcome.
+func (c *committer) queryLater(node txnproto.NodeID) {
+	cfg := &c.s.c.cfg
+	if node != c.queried { // a new leader is about to finish the commit
+		c.queried, c.queryDelay = node, 0
+	}
+	c.queryDelay = min(max(2*c.queryDelay, cfg.pollInterval()), cfg.RPCTimeout)
+	c.s.router.pollAfter(c.queryDelay)
+}
 
 // choosePath returns the cheapest way to commit that is correct for the attempt.
 func (c *committer) choosePath() commitpath.Path {

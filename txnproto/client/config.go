@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"time"
 
 	"interleave/internal/engine/clienthook"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -53,6 +55,9 @@ type Config struct {
 	RPCTimeout time.Duration // how long a client waits for a node that does not reply
 	PerClient  int           // closed loop: each client stops after this many requests; 0 is unlimited
 	AtOnce     bool          // closed loop: all clients start at the same time, without an initial think time
+	// Reconnect is the interval at which a client tries again after a node has refused a connection. It is at most the
+	// interval between keepalives, for which 0 stands.
+	Reconnect time.Duration
 	// StartSpread is the interval within which the clients of a closed loop start, unless AtOnce is set; 0 means 1 ms.
 	StartSpread time.Duration
 	Total       int // closed loop: the clients stop after this many requests in total; 0 is unlimited
@@ -94,3 +99,13 @@ type Config struct {
 
 // hasDriver reports whether the clients coordinate their own commits.
 func (cfg *Config) hasDriver() bool { return cfg.Commit != nil && cfg.Commit.NewDriver != nil }
+
+// reconnectInterval returns the value of Reconnect that is in effect.
+func (cfg *Config) reconnectInterval() time.Duration {
+	tick := topology.Tick(cfg.RPCTimeout)
+	return min(tick, cmp.Or(cfg.Reconnect, tick))
+}
+
+// pollInterval returns how often a client that waits for a leader consults its cache, which takes no message. It is also
+// the first delay between queries for the outcome of a commit.
+func (cfg *Config) pollInterval() time.Duration { return cfg.reconnectInterval() / 10 }

@@ -41,7 +41,7 @@ func (coordinatedCommit) onReply(s *session, m *wire.Message) {
 		}
 		s.attempt.abort(m.Reason)
 	case txnproto.Undecided:
-		s.router.pollLeader() // query again later
+		s.commit.queryLater(m.Node)
 	default:
 		panic("client: unknown outcome")
 	}

@@ -2,7 +2,6 @@ package client
 
 import (
 	"slices"
-	"time"
 
 	"interleave/internal/engine/topology"
 	"interleave/sim/event"
@@ -260,6 +259,7 @@ func (d *detector) sendKeepalives() {
 	if s.remote.active() && !young(s.request.arrival) {
 		s.router.send(d.newKeepalive(noShard, s.remote.node))
 	}
+	d.keepAliveOutsideShards()
 	if !s.state.inAttempt() || d.orphaned || young(s.attempt.begin) {
 		return
 	}
@@ -271,6 +271,21 @@ func (d *detector) sendKeepalives() {
 		if c.shard != noShard && s.branches.find(c.shard) == nil {
 			d.keepAlive(c.shard)
 		}
+	}
+}
+
+// keepAliveOutsideShards sends a keepalive for a call that has waited for a tick at the timestamp oracle, or at the node
+// that is to execute the request.
+func (d *detector) keepAliveOutsideShards() {
+	s := d.s
+	if len(d.calls) != 1 || d.calls[0].shard != noShard || s.router.elapsed() < topology.Tick(s.c.cfg.RPCTimeout) || d.isDown() {
+		return
+	}
+	switch node := d.calls[0].node; {
+	case node == noNode:
+		s.c.cluster.AskOracle(s.id, d.newKeepalive(noShard, topology.EveryMember))
+	case s.state == stateInTransit:
+		s.router.send(d.newKeepalive(noShard, node))
 	}
 }
 
@@ -310,12 +325,16 @@ func (d *detector) accept(m *wire.Message) bool {
 		return true
 	case fromHost:
 		d.onHostReply(m.Node, m.Hop == wire.HopDone)
+	case m.Shard >= 0:
+		d.leaders.learn(m)
+		d.replicas.onAlive(m.Node)
+	}
+	if !m.Busy || !s.router.isCurrent(m) {
 		return false
 	}
-	d.leaders.learn(m)
-	d.replicas.onAlive(m.Node)
 	for i := range d.calls {
-		if d.calls[i].shard == m.Shard && m.Busy && s.router.isCurrent(m) {
+		// The executing node does not say which shard's reply is in its queue.
+		if d.calls[i].shard == m.Shard || m.Shard < 0 {
 			d.calls[i].deadline = d.deadline()
 		}
 	}
@@ -334,17 +353,11 @@ func (d *detector) onReset(node txnproto.NodeID) {
 	at := max(s.now(), d.resetAt)
 	for i := range d.calls {
 		if c := &d.calls[i]; c.node == node && at < c.deadline {
-			c.deadline, d.resetAt = at, at.Add(reconnectInterval(s.c.cfg.RPCTimeout))
+			c.deadline, d.resetAt = at, at.Add(s.c.cfg.reconnectInterval())
 			d.ticking = d.ticking && d.tickAt <= at
 		}
 	}
 	d.wake()
-}
-
-// reconnectInterval returns the interval between retries after a reset. A refused connection is noticed
-// at once, so the interval is capped and does not grow with a long RPC timeout.
-func reconnectInterval(rpcTimeout time.Duration) time.Duration {
-	return min(topology.Tick(rpcTimeout), 50*time.Millisecond)
 }
 
 // onHostReply handles a node's reply to a keepalive that was addressed to the node itself, not to a shard. A reply

@@ -60,7 +60,7 @@ func (lc *leaderCache) lookup(shard txnproto.ShardID) (txnproto.NodeID, bool) {
 // search asks all replicas of shard whether they lead it.
 func (lc *leaderCache) search(shard txnproto.ShardID) {
 	s := lc.s
-	lc.entries[shard].retryAt = s.now().Add(reconnectInterval(s.c.cfg.RPCTimeout))
+	lc.entries[shard].retryAt = s.now().Add(s.c.cfg.reconnectInterval())
 	for _, node := range s.c.topology.Replicas[shard] {
 		m := s.detector.newKeepalive(shard, node)
 		m.Tx.ID = 0

@@ -10,9 +10,6 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// leaderPoll is the interval at which a client looks for a shard's leader while there is none.
-const leaderPoll = 5 * time.Millisecond
-
 // router is a session's only connection to the network. It looks up leaders, sends every message, discards stale
 // replies, passes the other replies to the session's components, and owns the timers. Under failure detection, the
 // router gets leaders and deadlines from the session's detector.
@@ -352,7 +349,7 @@ func (r *router) setTimer(d time.Duration, h event.HandlerID) {
 func (r *router) cancelTimer() { r.s.c.loop.Cancel(r.timer) }
 
 // awaitLeader postpones an operation, or a commit request, whose shard has no leader. It calls the function send
-// after the interval leaderPoll, unless the attempt has timed out by then.
+// after Config.pollInterval, unless the attempt has timed out by then.
 func (r *router) awaitLeader(send func()) {
 	r.s.state, r.postponed = stateOp, send
 	r.pollLeader()
@@ -360,10 +357,13 @@ func (r *router) awaitLeader(send func()) {
 
 // pollLeader postpones a call that has no destination yet. The delay is charged to wire.PartReplication, because
 // the client is waiting for an election.
-func (r *router) pollLeader() {
+func (r *router) pollLeader() { r.pollAfter(r.s.c.cfg.pollInterval()) }
+
+// pollAfter is pollLeader with an explicit delay.
+func (r *router) pollAfter(delay time.Duration) {
 	r.stopWaiting()
-	r.chargeFailover(leaderPoll)
-	r.setTimer(leaderPoll, r.s.c.hNoLeader)
+	r.chargeFailover(delay)
+	r.setTimer(delay, r.s.c.hNoLeader)
 }
 
 // onLeaderPoll retries the call that pollLeader postponed.

@@ -234,6 +234,8 @@ type Link struct {
 	Serving bool   // the sender has finished taking over its shard, and serves requests
 	// Greeted is set in a probe reply. It confirms that the replying leader knows that the probing leader is serving.
 	Greeted bool
+	// Repeated is set in the retransmission of a MsgControl.
+	Repeated bool
 	// Seq is the sequence number of a MsgControl, starting at 1. A probe carries the highest Seq sent so far, and the
 	// probe's reply echoes that value.
 	Seq uint64

@@ -51,6 +51,8 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 		return s.variesOnlyWhereUnused(row)
 	case setting == "shorten": // only runs with many clients use it
 		return s.variesOnlyWhereUnused(row)
+	case setting == "failure-detection": // only runs without faults use it
+		return s.variesOnlyWhereUnused(row)
 	case row.Defaultable:
 		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
 			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)

@@ -169,7 +169,7 @@ func (t *coordinationTable) tick() {
 			if !peers.Reachable(peer) {
 				t.giveUp(co)
 			}
-			if co.awaits(i) && co.ticks > RetryTicks && peers.MayRepeat(peer) {
+			if co.awaits(i) && peers.Overdue(peer, int(co.ticks)) && peers.MayRepeat(peer) {
 				co.repeat(i)
 			}
 		}

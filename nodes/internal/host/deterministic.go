@@ -150,6 +150,21 @@ func (d *deterministic) onApplied(a shardlog.Applied) {
 	d.h.executor.Written(a.Entry.Txn)
 }
 
+// progressReporter is an executor that knows whether an input of this shard is still being executed. Its clients need
+// not poll for the outcome of a transaction that is merely slow.
+type progressReporter interface {
+	InProgress(tx *txnproto.Info) bool
+}
+
+func (d *deterministic) onKeepalive(m *wire.Message) (busy bool) {
+	if d.atShards.onKeepalive(m) {
+		return true
+	}
+	// A later call than the input is a query for the outcome, whose answer may be lost.
+	e, ok := d.h.executor.(progressReporter)
+	return ok && d.h.sessions.isLatest(m) && e.InProgress(&m.Tx)
+}
+
 func (d *deterministic) tick() { d.ticking = d.h.executor.Tick() }
 
 func (d *deterministic) needsTicks() bool { return d.ticking }

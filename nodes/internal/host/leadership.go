@@ -41,6 +41,8 @@ type Peers interface {
 	Reachable(s txnproto.ShardID) bool
 	// Probe has s probed with the current tick.
 	Probe(s txnproto.ShardID)
+	// Overdue reports whether s should have answered a message of this age, given the load of both leaders.
+	Overdue(s txnproto.ShardID, ticks int) bool
 	// MayRepeat has s probed, and reports whether overdue messages may be sent to it again now.
 	MayRepeat(s txnproto.ShardID) bool
 	// IsStale reports whether the sender of control message m was replaced while m waited for the CPU.
@@ -66,7 +68,7 @@ type Scheduler interface {
 // Intervals, in ticks of a quarter of the RPC timeout. Counting ticks instead of reading a clock
 // keeps a paused node from blaming its own pause on others.
 const (
-	// RetryTicks is the age at which an unanswered prepare, decision or query is repeated.
+	// RetryTicks is the age at which an unanswered prepare, decision or query is repeated, if the CPUs are idle.
 	RetryTicks = 2
 	// expiryTicks without a message from its client abort an unprepared branch. A client that
 	// is merely cut off has given up by then.

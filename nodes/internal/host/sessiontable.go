@@ -60,16 +60,21 @@ func (t *sessionTable) endAttempt(tx *txnproto.Info) {
 
 // onReply records when the reply to a request leaves.
 func (t *sessionTable) onReply(m *wire.Message, at event.Time) {
-	if last := freelist.At(&t.latest, int(m.Tx.Client)); last.txn == m.Tx.ID && last.opSeq == m.OpSeq {
-		last.replyAt = at
+	if t.isLatest(m) {
+		t.latest[m.Tx.Client].replyAt = at
 	}
 }
 
 // onKeepalive renews the attempt of m, and reports whether its request is in progress.
 func (t *sessionTable) onKeepalive(m *wire.Message) (busy bool) {
 	t.heardFrom(m)
+	return t.isLatest(m) && t.h.Now() < t.latest[m.Tx.Client].replyAt
+}
+
+// isLatest reports whether m belongs to its client's newest request.
+func (t *sessionTable) isLatest(m *wire.Message) bool {
 	last := freelist.At(&t.latest, int(m.Tx.Client))
-	return last.txn == m.Tx.ID && last.opSeq == m.OpSeq && t.h.Now() < last.replyAt
+	return last.txn == m.Tx.ID && last.opSeq == m.OpSeq
 }
 
 func (t *sessionTable) heardFrom(m *wire.Message) {

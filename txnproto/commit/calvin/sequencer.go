@@ -62,6 +62,12 @@ func (s *sequencer) Admit(tx *txnproto.Info) bool {
 	return true
 }
 
+// InProgress reports whether the input of tx is logged and not yet settled, so that its client should keep waiting.
+func (s *sequencer) InProgress(tx *txnproto.Info) bool {
+	in := byClient(&s.clients, tx.Client).logged
+	return in != nil && in.Tx.ID == tx.ID && in.place >= s.settled
+}
+
 // propose returns the note from which a later leader recovers a batch.
 func (s *sequencer) propose(b *txnproto.Batch, submitted []commit.Input) commit.Note {
 	s.proposed = append(s.proposed, newInputs(b, submitted))
