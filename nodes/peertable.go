@@ -16,9 +16,10 @@ import (
 // answer from that peer is overdue. If the cached leader is silent, probes go to all of the
 // shard's replicas.
 type peerTable struct {
-	l      *leadership
-	peers  []peer // by shard
-	probes int32  // sent so far; a probe and its reply carry its number in Query
+	l       *leadership
+	peers   []peer        // by shard
+	probes  int32         // sent so far; a probe and its reply carry its number in Query
+	backlog time.Duration // of this node's CPU, as a recentMax over the ticks
 }
 
 type peer struct {
@@ -27,9 +28,7 @@ type peer struct {
 	greeted bool            // that leader knows that this one serves
 	wanted  bool            // an answer is overdue
 	silence int             // probes since the last reply
-	// backlog is the sum of both leaders' CPU backlogs, as a maximum over the recent probes. A probe's reply carries the
-	// peer's backlog in Service.
-	backlog time.Duration
+	backlog time.Duration   // of its CPU, as a recentMax; the reply to a probe has a sample in Service
 
 	repeatedAt        event.Time // when messages were last repeated
 	awaited, answered int32      // the first probe after that, and the newest probe answered
@@ -85,24 +84,28 @@ func (t *peerTable) want(s txnproto.ShardID) { t.peers[s].wanted = true }
 func (t *peerTable) mayRepeat(s txnproto.ShardID) bool {
 	p, now := &t.peers[s], t.l.c.loop.Now()
 	p.wanted = true
-	if p.repeatedAt != now && p.answered >= p.awaited && now >= p.repeatedAt.Add(p.queueing()) {
+	if p.repeatedAt != now && p.answered >= p.awaited && now >= p.repeatedAt.Add(t.queueing(s)) {
 		p.repeatedAt, p.awaited = now, t.probes+1
 	}
 	return p.repeatedAt == now
 }
 
-// queueing returns how long an answer from the peer can wait for CPUs. The longest exchange is a participant's wait
-// for the decision, in which two log entries are replicated, and which passes eight queues.
-func (p *peer) queueing() time.Duration { return 8 * p.backlog }
-
-// overdue has s probed if a message to it has been unanswered for host.RetryTicks, and reports whether its age in ticks
-// is more than the queues for the CPUs explain.
-func (t *peerTable) overdue(s txnproto.ShardID, ticks int) bool {
-	if ticks <= host.RetryTicks {
-		return false
+// queueing returns how long an answer from s, a shard or commit.Client, can wait for CPUs. The longest exchange is a
+// participant's wait for the decision, in which two log entries are replicated, and which passes eight queues.
+func (t *peerTable) queueing(s txnproto.ShardID) time.Duration {
+	backlog := t.backlog
+	if s >= 0 {
+		backlog += t.peers[s].backlog
 	}
-	t.want(s)
-	return time.Duration(ticks-host.RetryTicks)*topology.Tick(t.l.c.cfg.RPCTimeout) > t.peers[s].queueing()
+	return 8 * backlog
+}
+
+// recentMax adds a sample to a maximum that decays.
+func recentMax(old, sample time.Duration) time.Duration { return max(sample, old-old/8) }
+
+// overdue reports whether the age of a message to s is more than host.RetryTicks and the queues for the CPUs explain.
+func (t *peerTable) overdue(s txnproto.ShardID, ticks int) bool {
+	return time.Duration(ticks-host.RetryTicks)*topology.Tick(t.l.c.cfg.RPCTimeout) > t.queueing(s)
 }
 
 // greetAll announces a leader that was elected, or has begun to serve.
@@ -122,6 +125,7 @@ func (t *peerTable) greetAll() {
 
 // tick probes the peers that owe an answer, and reports whether there are any.
 func (t *peerTable) tick() (probing bool) {
+	t.backlog = recentMax(t.backlog, t.l.node.hw.CPU.Backlog())
 	for s := range t.peers {
 		p := &t.peers[s]
 		if p.wanted || !p.greeted || p.silence > 0 || len(p.channel.unacked) > 0 {
@@ -193,7 +197,7 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 		return
 	}
 	p.silence, p.answered = 0, max(p.answered, m.Query)
-	p.backlog = max(m.Service+t.l.node.hw.CPU.Backlog(), p.backlog-p.backlog/8)
+	p.backlog = recentMax(p.backlog, m.Service)
 	p.greeted = p.greeted || m.Link.Greeted
 	if !m.Link.Greeted || m.Link.Term != p.channel.term {
 		return

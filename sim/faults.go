@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"interleave/internal/base/note"
@@ -202,6 +203,14 @@ func (f *faults) healingTime() time.Duration {
 		sync = max(sync, s.Disk().Backlog())
 	}
 	return f.recoveryTime() + sync
+}
+
+// obstacle returns the reason why the faults in effect may prevent progress, or "".
+func (f *faults) obstacle() string {
+	if f.spec.FullyReplicated() && slices.ContainsFunc(f.injector.Active(), fault.Fault.Silences) {
+		return "leaders are not replaced under full replication"
+	}
+	return f.injector.Obstacle(min(f.timeouts.RPC, f.timeouts.Lease) / harmlessDelayDivisor)
 }
 
 // describeActive names the faults in effect, for the explanation of a stall.

@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
 	"interleave/internal/check/audit"
-	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -115,7 +114,7 @@ func (l *liveness) whyNotRequired() skip {
 	if len(l.faults.injector.Log()) == 0 {
 		return skip{result.SkipNoFault, "no fault started"}
 	}
-	if why := l.obstacle(); why != "" {
+	if why := l.faults.obstacle(); why != "" {
 		return skip{result.SkipFaultsPreventProgress, "not required, since " + why}
 	}
 	if l.detectionOff {
@@ -124,17 +123,9 @@ func (l *liveness) whyNotRequired() skip {
 	return skip{}
 }
 
-func (l *liveness) obstacle() string {
-	if l.spec.FullyReplicated() && l.faults.injector != nil && slices.ContainsFunc(l.faults.injector.Active(), fault.Fault.Silences) {
-		return "leaders are not replaced under full replication"
-	}
-	t := l.faults.timeouts
-	return l.faults.injector.Obstacle(min(t.RPC, t.Lease) / harmlessDelayDivisor)
-}
-
 // drainVerdict returns the verdict for a cluster that fails to finish its work after the measurement.
 func (l *liveness) drainVerdict() reports.Verdict {
-	if l.obstacle() != "" || len(l.faults.injector.Log()) == 0 {
+	if l.faults.obstacle() != "" || len(l.faults.injector.Log()) == 0 {
 		return reports.VerdictStalled
 	}
 	return reports.VerdictUnrecovered

@@ -210,6 +210,10 @@ func (p *progressMonitor) since(t event.Time) string {
 
 // isOutage reports whether the aborts are mainly due to failures, and not to contention.
 func (p *progressMonitor) isOutage(aborts tally.Aborts) bool {
+	// Attempts that wait for an unreachable shard hold their locks on the others, so most aborts can be conflicts.
+	if p.faults.obstacle() != "" {
+		return true
+	}
 	reason := aborts.Commonest()
 	return p.spec.DetectsFailures() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
 }

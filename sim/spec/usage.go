@@ -217,6 +217,7 @@ func (u usage) notes() (texts []string) {
 	}
 	for i := range fieldTable {
 		f := &fieldTable[i]
+		texts = append(texts, u.sweepNotes(f)...)
 		if !u.given.has(f.Name) || !f.dependsOnProtocol() && !slices.Contains(fixable, f.Name) {
 			continue
 		}
@@ -241,6 +242,28 @@ func (u usage) notes() (texts []string) {
 			texts = append(texts, overridden...)
 		case len(without) > 0:
 			texts = append(texts, fmt.Sprintf("%s has no effect with protocol %s", u.given.describe(f.Name), strings.Join(without, ", ")))
+		}
+	}
+	return texts
+}
+
+// sweepNotes returns a note for each swept setting, other than the protocol, under some of whose values f has no effect.
+// The runs then differ in more than that setting. A setting that refines one value, as clock-skew does for clocks,
+// needs no note: its requirement has a heading.
+func (u usage) sweepNotes(f *Field) (texts []string) {
+	if !u.given.has(f.Name) || u.given.get(f.Name) == f.Default || !anyRun(u.runs, f.usedIn) {
+		return nil
+	}
+	for _, req := range f.requires {
+		if req.heading != nil || req.setting == "protocol" || len(u.given[req.setting].values) < 2 {
+			continue
+		}
+		unmet := slices.DeleteFunc(slices.Clone(u.given[req.setting].values), func(value string) bool {
+			return anyRun(u.runs, func(r *Run) bool { return r.Get(req.setting) == value && req.met(r) }) ||
+				!anyRun(u.runs, func(r *Run) bool { return r.Get(req.setting) == value })
+		})
+		if len(unmet) > 0 {
+			texts = append(texts, fmt.Sprintf("%s has no effect with %s %s", u.given.describe(f.Name), names.Shown(req.setting), units.Values(unmet)))
 		}
 	}
 	return texts

@@ -41,7 +41,7 @@ type Peers interface {
 	Reachable(s txnproto.ShardID) bool
 	// Probe has s probed with the current tick.
 	Probe(s txnproto.ShardID)
-	// Overdue reports whether s should have answered a message of this age, given the load of both leaders.
+	// Overdue reports whether s, a shard or commit.Client, should have answered a message of this age, given the CPUs' load.
 	Overdue(s txnproto.ShardID, ticks int) bool
 	// MayRepeat has s probed, and reports whether overdue messages may be sent to it again now.
 	MayRepeat(s txnproto.ShardID) bool

@@ -69,6 +69,9 @@ func (r *runner) Discard(txn txnproto.TxnID) { r.h.c.Programs.Discard(txn) }
 // MayRepeat implements commit.ExecutorEnv.
 func (r *runner) MayRepeat(s txnproto.ShardID) bool { return r.h.lead.MayRepeat(s) }
 
+// Overdue reports whether a shard should have answered a message of this age, given the load of the CPUs.
+func (r *runner) Overdue(s txnproto.ShardID, ticks int) bool { return r.h.lead.Overdue(s, ticks) }
+
 // ShardOf implements commit.ExecutorEnv.
 func (r *runner) ShardOf(k txnproto.Key) txnproto.ShardID { return r.h.c.cfg.Placement.ShardOf(k) }
 

@@ -86,10 +86,8 @@ func (v *validator) onPeerServing(peer txnproto.ShardID) {
 // tick reports the branches whose decision is overdue.
 func (v *validator) tick() {
 	for _, b := range v.h.branches.slots {
-		if !b.inDoubt() || b.ticks <= RetryTicks {
-			continue
-		}
-		if peers := v.h.lead; b.coordinator == commit.Client || peers.Overdue(b.coordinator, int(b.ticks)) && peers.MayRepeat(b.coordinator) {
+		overdue := b.inDoubt() && v.h.lead.Overdue(b.coordinator, int(b.ticks))
+		if overdue && (b.coordinator == commit.Client || v.h.lead.MayRepeat(b.coordinator)) {
 			v.onOverdue(b)
 		}
 	}

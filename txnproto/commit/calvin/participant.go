@@ -155,7 +155,7 @@ func (p *participant) tick() {
 	overdue := false
 	for t := range p.all {
 		t.proceed() // it may have been settled
-		overdue = overdue || t.waiting && p.ticks-t.waitingSince > retryTicks
+		overdue = overdue || t.waiting && p.isOverdue(t)
 	}
 	if !overdue {
 		return
@@ -170,6 +170,24 @@ func (p *participant) tick() {
 			}
 		}
 	}
+}
+
+// loadAwareEnv is a commit.ExecutorEnv that knows how long messages wait for the CPUs.
+type loadAwareEnv interface {
+	Overdue(s txnproto.ShardID, ticks int) bool
+}
+
+// isOverdue reports whether t has waited so long that some of its rows may be lost.
+func (p *participant) isOverdue(t *task) bool {
+	age := p.ticks - t.waitingSince
+	if env, ok := p.env.(loadAwareEnv); ok {
+		for i := range t.in.parts {
+			if !env.Overdue(t.in.parts[i].shard, age) {
+				return false
+			}
+		}
+	}
+	return age > retryTicks
 }
 
 // rowsRequest asks for rows that are overdue.

@@ -34,10 +34,10 @@ type transaction struct {
 
 type batch struct {
 	header
-	txns    []*transaction
-	step    commit.Kind      // of the calls in progress
-	calls   []commit.Message // unanswered
-	overdue bool
+	txns  []*transaction
+	step  commit.Kind      // of the calls in progress
+	calls []commit.Message // unanswered
+	age   int              // of the calls, in halves of the timeout
 }
 
 func newCommitProxy(w *worker) *commitProxy {
@@ -81,7 +81,7 @@ func (p *commitProxy) startBatch() {
 func (p *commitProxy) call(b *batch, step commit.Kind, to txnproto.ShardID, payload commit.Payload) {
 	series := commit.Seed(rng.Hash(uint64(b.epoch), uint64(b.batch)), step, p.Address())
 	m := commit.Message{Kind: step, To: to, Payload: payload, Series: series}
-	b.step, b.calls, b.overdue = step, append(b.calls, m), false
+	b.step, b.calls, b.age = step, append(b.calls, m), 0
 	p.Send(m)
 }
 
@@ -178,14 +178,18 @@ func (p *commitProxy) advanceWhenIdle() {
 	})
 }
 
+// isRepeatedAt reports whether calls are repeated at an age. The interval doubles from one timeout to four, because the
+// repetitions add to the load of a service that is merely slow.
+func isRepeatedAt(age int) bool { return age == 2 || age == 4 || age%8 == 0 }
+
 func (p *commitProxy) repeatOverdue() {
 	for _, b := range p.batches {
-		if b.overdue {
+		b.age++
+		if isRepeatedAt(b.age) {
 			for _, m := range b.calls {
 				p.Send(m)
 			}
 		}
-		b.overdue = !b.overdue
 	}
 	p.after(p.Timeout()/2, "retransmission", p.repeatOverdue)
 }
