@@ -18,7 +18,7 @@ var withoutAlternatives = map[string]string{
 	"max-open":                            "it bounds only the backlog of an unstable run, which is not ranked",
 	"per-client":                          "it sets the length of a run",
 	"replication initial-leaders":         "they select how Raft is simulated; replicas varies the replication",
-	"fault crash":                         "a fault plan is the subject of an experiment",
+	"fault crash failure-detection":       "a fault plan is the subject of an experiment",
 }
 
 // alternativeProbes are runs that between them use every setting while it has its default.

@@ -74,7 +74,7 @@ func TestLengthOfRunsWithFaults(t *testing.T) {
 		pause + "per-client=2":             " 48 none\n",
 		pause + "fault=none requests=2000": " 2000 none\n 2000 none\n",
 		pause + "fault=none fault=loss:all@4s,crash:n1@2s": "9s  none\n9s  none\n9s  none\n",
-		pause + "fault=none election-timeout=100ms,2s":     "12s  none\n12s  none\n12s  none\n",
+		pause + "fault=none election-timeout=100ms,2s":     "12s  none\n12s  none\n12s  none\n12s  none\n", // each timeout has a baseline
 	} {
 		runs := mustExpandSweep(t, settings)
 		if got := rows(runs, "duration", "requests", "extend"); got != want {
