@@ -135,7 +135,8 @@ func (c *Cluster) registerHandlers() {
 
 // arrive passes message i from the network to its node or service.
 func (c *Cluster) arrive(i uint64) {
-	if m := c.pool.At(i); m.Shard < commit.Client {
+	m := c.net.land(i)
+	if m.Shard < commit.Client {
 		c.services.at(m.Shard).on(m.Node).receive(m)
 	} else {
 		c.nodes[m.Node].receive(m)
@@ -144,7 +145,7 @@ func (c *Cluster) arrive(i uint64) {
 
 // deliver passes message i from the network to its client.
 func (c *Cluster) deliver(i uint64) {
-	m := c.pool.At(i)
+	m := c.net.land(i)
 	if m.Unreceived && c.receiveForProcedure(m) {
 		return
 	}

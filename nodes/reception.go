@@ -95,6 +95,7 @@ func (c *Cluster) receiveForProcedure(m *wire.Message) bool {
 	m.Parts[wire.PartCPUService] += c.cfg.CPUMessage
 	m.Parts[wire.PartCPUQueue] += done.Sub(c.loop.Now()) - c.cfg.CPUMessage
 	c.net.queued.add(&c.nodes[n].hw, m, done)
+	m.Departed = done // the second delivery involves no network
 	c.loop.At(done, c.net.atClient, m.Index())
 	return true
 }

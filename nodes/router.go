@@ -10,7 +10,9 @@ import (
 // How a node sends messages. They leave after its send delay.
 
 // toClient sends m to the client of its attempt.
-func (n *Node) toClient(m *wire.Message) { n.toClientAt(n.c.loop.Now().Add(n.hw.SendDelay()), m) }
+func (n *Node) toClient(m *wire.Message) {
+	n.toClientAt(n.hw.BookSendDelay(&m.Parts, n.c.loop.Now()), m)
+}
 
 // toClientAt is toClient with an explicit departure time.
 func (n *Node) toClientAt(departs event.Time, m *wire.Message) {
@@ -21,5 +23,7 @@ func (n *Node) toClientAt(departs event.Time, m *wire.Message) {
 // toNode sends m to a node or to a service's machine.
 func (n *Node) toNode(to txnproto.NodeID, m *wire.Message) {
 	m.Node, m.Peer = to, n.hw.ID
-	n.c.net.toNode(m, netsim.Site(n.hw.ID), n.hw.SendDelay())
+	now := n.c.loop.Now()
+	departs := n.hw.BookSendDelay(&m.Parts, now)
+	n.c.net.toNode(m, netsim.Site(n.hw.ID), departs.Sub(now))
 }

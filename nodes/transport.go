@@ -76,6 +76,7 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 	if t.costs.cfg.CPUMessage > 0 {
 		delay = t.chargeSender(m, from, to, delay)
 	}
+	m.Departed = t.loop.Now().Add(delay)
 	var p netsim.Parcel // field by field: a literal would be built elsewhere and copied
 	p.From, p.To, p.Delay, p.FIFO = from, to, delay, keepsOrder(m)
 	p.Kind, p.Key, p.Handler, p.Arg = netsim.Kind(m.Kind), m.Key, h, m.Index()
@@ -91,6 +92,13 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 		t.undelivered(m)
 	}
 	return at
+}
+
+// land returns message i, which has just arrived, and records its time on the network.
+func (t *transport) land(i uint64) *wire.Message {
+	m := t.pool.At(i)
+	m.Flight += t.loop.Now().Sub(m.Departed)
+	return m
 }
 
 // keepsOrder reports whether m must not overtake earlier messages on its link. Only messages between controllers

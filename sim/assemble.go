@@ -173,7 +173,7 @@ func (r *run) assemble() error {
 	report := reports.Config{
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds(), Trace: r.tracer(), ClientZones: s.ReportedZones(),
-		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(),
+		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/base/registry"
 	"interleave/internal/check/audit"
 	"interleave/nodes"
 	"interleave/reports"
@@ -87,6 +88,18 @@ func (c *finalChecks) checkMeasurements() {
 			c.report.fail(reports.VerdictLaw, "%s: expected %v, measured %v", l.Label(), l.Expected, l.Measured)
 		}
 	}
+}
+
+// accountable returns a function that reports whether every step of a request must account for its time. Timeouts,
+// retransmissions and crashes lose time that no message reports. It returns nil for the protocols of other modules,
+// whose interfaces do not oblige them to report their delays.
+func (r *run) accountable() func() bool {
+	for _, e := range registry.Selected(r.spec.Get) {
+		if e.Kind != registry.Workload {
+			return nil
+		}
+	}
+	return func() bool { return !nodes.DetectsFailures(r.cluster) }
 }
 
 // failFindings fails the run for each violation that the audit.Ledger has found. It reports the most likely root

@@ -20,6 +20,8 @@ type attempt struct {
 	begin   event.Time
 	parts   wire.Parts // latency so far, by component
 	opsDone int        // operations of the program that have completed
+	// unaccounted is the time that parts has only as a remainder; see RequestRecord.Unaccounted.
+	unaccounted time.Duration
 
 	step txnproto.Step   // the program's latest step; maintained only for Config.Programs
 	act  txnproto.Action // the arguments of the program's latest step
@@ -45,6 +47,7 @@ const (
 func (a *attempt) start() {
 	s := a.s
 	a.begin, a.parts, a.opsDone = s.now(), wire.Parts{}, 0
+	a.unaccounted = 0
 	a.blame, a.mustFinish = blameKey, false
 	s.router.reset()
 	s.commit.reset()
@@ -213,12 +216,14 @@ func (a *attempt) abort(reason txnproto.AbortReason) {
 func (a *attempt) charge(p wire.Part, d time.Duration) { a.parts[p] += d }
 
 // chargeCall charges the attempt with the latency of the call that m answers.
-func (a *attempt) chargeCall(m *wire.Message) { a.s.router.addLatency(&a.parts, m) }
+func (a *attempt) chargeCall(m *wire.Message) { a.unaccounted += a.s.router.addLatency(&a.parts, m) }
 
 // chargeRemainder makes the latency components of a finished attempt sum to the attempt's duration. Without faults,
-// they already do. Any missing time, such as time lost on a crashed node, is charged to wire.PartReplication.
+// a remainder fails the run. With faults, it is time lost in a failover, which is charged to wire.PartReplication.
 func (a *attempt) chargeRemainder() {
-	a.parts[wire.PartReplication] += a.s.now().Sub(a.begin) - a.parts.Sum()
+	remainder := a.s.now().Sub(a.begin) - a.parts.Sum()
+	a.parts[wire.PartReplication] += remainder
+	a.unaccounted += remainder.Abs()
 }
 
 // report passes the ended attempt to the observers. The parameter more is true if the request continues with another

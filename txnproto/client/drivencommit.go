@@ -32,7 +32,8 @@ type drivenCommit struct {
 	unanswered int
 	// stamping is true while the Stamp method waits for the timestamp oracle.
 	stamping bool
-	released bool // the driver has called Release
+	// charged is the time up to which the attempt's latency is accounted for.
+	charged event.Time
 
 	// These fields are valid while a method of the driver runs.
 
@@ -67,7 +68,8 @@ func (d *drivenCommit) start(s *session) {
 	if len(s.branches.list) > 0 { // the attempt has no branches if all its reads came from a commit.Cache
 		s.branches.chooseCoordinator()
 	}
-	d.merged, d.ballots, d.drawn, d.unanswered, d.stamping, d.released = commit.Ballot{}, 0, 0, 0, false, false
+	d.merged, d.ballots, d.drawn, d.unanswered, d.stamping = commit.Ballot{}, 0, 0, 0, false
+	d.charged = s.now()
 	d.participants, d.calls = d.participants[:0], d.calls[:0]
 	for i := range s.branches.list {
 		b := &s.branches.list[i]
@@ -99,6 +101,7 @@ func (d *drivenCommit) onReply(s *session, m *wire.Message) {
 		d.driver.Reply(d, &d.inbox)
 	case d.stamping && s.router.isCurrent(m):
 		s.attempt.charge(wire.PartTimestamp, s.router.elapsed())
+		d.charged = s.now()
 		d.endRound()
 		d.onStamped(m.Tx.TS)
 	}
@@ -112,7 +115,10 @@ func (d *drivenCommit) onTimer(id uint32) {
 	}
 }
 
-func (d *drivenCommit) resolve(*session) { d.interrupt(txnproto.RPCTimeout) }
+func (d *drivenCommit) resolve(s *session) {
+	d.charged = s.now() // the router has charged the wait as a failover
+	d.interrupt(txnproto.RPCTimeout)
+}
 
 func (d *drivenCommit) interrupt(reason txnproto.AbortReason) {
 	d.endRound()
@@ -136,13 +142,21 @@ func (d *drivenCommit) endRound() {
 	s := d.s
 	if d.reply != nil {
 		s.attempt.chargeCall(d.reply)
+		d.charged = s.now()
 	}
+	d.chargeDriver()
 	for i := range d.calls {
 		d.calls[i].pending = false
 	}
 	d.unanswered, d.stamping, d.reply, d.inRound, d.leaderless = 0, false, nil, false, false
 	s.router.stopWaiting()
 	s.router.cancelTimer()
+}
+
+// chargeDriver charges the time in which the driver has waited for its own timers or out-of-band messages.
+func (d *drivenCommit) chargeDriver() {
+	d.s.attempt.charge(wire.PartCommit, d.s.now().Sub(d.charged))
+	d.charged = d.s.now()
 }
 
 func (d *drivenCommit) Participants() []commit.Participant { return d.participants }
@@ -185,7 +199,7 @@ func (d *drivenCommit) Release() {
 	s.branches.list = slices.DeleteFunc(s.branches.list, func(b branch) bool { return b.node == noNode })
 	s.branches.endAll()
 	d.participants, d.calls = d.participants[:0], d.calls[:0]
-	d.merged.Wrote, d.released = int32(len(d.Writes())), true
+	d.merged.Wrote = int32(len(d.Writes()))
 }
 
 func (d *drivenCommit) Writes() []txnproto.Op {
@@ -249,6 +263,7 @@ func (d *drivenCommit) Call(i int, out commit.Message) {
 
 func (d *drivenCommit) Submit() bool {
 	s := d.s
+	d.chargeDriver()
 	leaderless := func(p commit.Participant) bool {
 		_, known := s.router.leader(p.Shard)
 		return !known
@@ -337,9 +352,6 @@ func (d *drivenCommit) Finish(o txnproto.Outcome, reason txnproto.AbortReason) {
 	}
 	d.endRound()
 	s.branches.clear() // the driver notifies the participants
-	if d.released {
-		s.attempt.charge(wire.PartCommit, s.now().Sub(s.attempt.begin)-s.attempt.parts.Sum())
-	}
 	if o == txnproto.Aborted {
 		s.attempt.abort(reason)
 		return

@@ -128,6 +128,7 @@ func (r *router) redirectRead(refusal *wire.Message) bool {
 	}
 	m := r.newMessage(wire.MsgOp, refusal.Shard, leader)
 	m.Op, m.Key = refusal.Op, rng.Hash(refusal.Key, uint64(leader))
+	m.Parts, m.Flight = refusal.Parts, refusal.Flight // the call continues
 	if refusal.Several {
 		m.Carry(refusal.Ops)
 	}

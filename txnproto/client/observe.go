@@ -71,6 +71,9 @@ type RequestRecord struct {
 	// Blocked is the time that the request waited for locks, in all attempts. Restarting is the time spent in
 	// backoff and in aborted attempts, excluding their lock waits.
 	Blocked, Restarting time.Duration
+	// Unaccounted is the time that no step of the request has reported, or that two steps have. Parts includes a
+	// correction for it. Unless failures are being detected, any such time is a bug in the accounting.
+	Unaccounted time.Duration
 }
 
 // Watcher observes each request to a shard and its reply, for timelines and traces. A message is valid only until

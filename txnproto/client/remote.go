@@ -102,8 +102,8 @@ func (r *remote) sendStatementResult() {
 }
 
 // onStatementResult handles a statement's result at the client, and sends the next statement to the executing node.
-func (r *remote) onStatementResult() {
-	r.s.attempt.charge(wire.PartNetwork, r.s.router.elapsed())
+func (r *remote) onStatementResult(m *wire.Message) {
+	r.s.attempt.chargeCall(m)
 	r.callNode(r.node)
 }
 

@@ -32,6 +32,8 @@ type request struct {
 	queuedAt event.Time    // start of the current wait for admission
 	parts    wire.Parts    // latency so far, without the current attempt
 	lostWait time.Duration // the total time that aborted attempts waited for locks
+	// unaccounted is the time that parts has only as a remainder; see RequestRecord.Unaccounted.
+	unaccounted time.Duration
 
 	finishedTxns int                  // the number of transactions that committed or that the program rolled back
 	lastAbort    txnproto.AbortReason // the reason for the latest abort
@@ -52,6 +54,7 @@ func (r *request) open(arrival event.Time) {
 	r.conductor, _ = r.prog.(txnproto.Conductor)
 	r.arrival, r.queuedAt = arrival, arrival
 	r.parts, r.lostWait = wire.Parts{}, 0
+	r.unaccounted = 0
 	r.attempts, r.finishedTxns, r.furthest = 0, 0, 0
 	r.lastAbort, r.violatedKey = txnproto.NoReason, 0
 	s.tx = txnproto.Info{Request: id, Client: s.id, Class: r.prog.Class()}
@@ -256,7 +259,7 @@ func (r *request) end(e Ending) {
 	*rec = RequestRecord{
 		Request: s.tx.Request, Txn: s.tx.ID, Client: s.id, Class: s.tx.Class, Ending: e,
 		Attempts: r.attempts - r.finishedTxns, Ops: s.attempt.opsDone, Arrival: r.arrival, Begin: r.begin,
-		LastTry: s.attempt.begin, End: s.now(), Parts: r.parts, Reason: r.lastAbort,
+		LastTry: s.attempt.begin, End: s.now(), Parts: r.parts, Unaccounted: r.unaccounted, Reason: r.lastAbort,
 	}
 	rec.Blocked, rec.Restarting = r.delays()
 	if p, ok := r.prog.(clienthook.EndObserver); ok {
@@ -271,16 +274,15 @@ func (r *request) end(e Ending) {
 func (r *request) charge(p wire.Part, d time.Duration) { r.parts[p] += d }
 
 // chargeTransit adds the latency of m, which travelled between the client and the executing node.
-func (r *request) chargeTransit(m *wire.Message) { r.s.router.addLatency(&r.parts, m) }
+func (r *request) chargeTransit(m *wire.Message) { r.unaccounted += r.s.router.addLatency(&r.parts, m) }
 
 // chargeLostWait adds d to the time that the request's aborted attempts waited for locks.
 func (r *request) chargeLostWait(d time.Duration) { r.lostWait += d }
 
 // addAttemptParts adds the latency components of a finished attempt to the request's latency.
 func (r *request) addAttemptParts() {
-	for p, d := range &r.s.attempt.parts {
-		r.parts[p] += d
-	}
+	r.parts.Add(&r.s.attempt.parts)
+	r.unaccounted += r.s.attempt.unaccounted
 }
 
 // delays returns the request's Blocked and Restarting times so far; see RequestRecord.

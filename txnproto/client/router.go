@@ -233,8 +233,9 @@ func (r *router) pending() time.Duration {
 }
 
 // addLatency adds the current call's latency to the given latency components. The reply m reports the components of
-// the time spent at the node. The rest of the round trip counts as network time.
-func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
+// the time spent at the node. It returns by how much these and the time on the network miss the round trip. A fault
+// can cause such a difference, as when it delays a retransmission, so the difference counts as network time.
+func (r *router) addLatency(parts *wire.Parts, m *wire.Message) (unaccounted time.Duration) {
 	// The loop over the components is unrolled by hand, because this code runs for every reply and the compiler
 	// does not unroll loops. The conversion to an array pointer fails to compile if wire.NumParts changes.
 	from := (*[13]time.Duration)(&m.Parts)
@@ -245,7 +246,9 @@ func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 	}
 	reported := add(0) + add(1) + add(2) + add(3) + add(4) + add(5) + add(6) +
 		add(7) + add(8) + add(9) + add(10) + add(11) + add(12)
-	parts[wire.PartNetwork] += r.elapsed() - reported
+	remainder := r.elapsed() - reported - m.Flight
+	parts[wire.PartNetwork] += m.Flight + remainder
+	return max(remainder, -remainder)
 }
 
 // Receiving.
@@ -306,7 +309,7 @@ func (r *router) receiveRemote(m *wire.Message) {
 	switch {
 	case s.state == stateStatement && r.isCurrent(m):
 		if m.Kind == wire.MsgResult {
-			s.remote.onStatementResult()
+			s.remote.onStatementResult(m)
 			return
 		}
 		r.stopWaiting()

@@ -123,8 +123,7 @@ type Execution interface {
 	// Read fills in set with the claimed rows as they are now, and spends the time of reading them.
 	// Task.Fetched is called in a later event; claims must not change until then.
 	Read(claims []txnproto.Claim, set *ReadSet)
-	// Send sends m once, on behalf of the transaction. It fills in Tx. If m lets its receiver Run,
-	// the CPU time so far explains that part of the receiver's wait.
+	// Send sends m once, on behalf of the transaction. It fills in Tx.
 	Send(m Message)
 	// Run runs the program on the rows of all shards, and spends the time of its pauses, its logic
 	// and its writes at this shard.

@@ -68,4 +68,6 @@ type ReadSet struct {
 	ReadAt        event.Time
 	LockWait      time.Duration
 	AfterFailover bool
+	FetchedAt     event.Time
+	Latency       wire.Parts // of the transaction, up to FetchedAt
 }

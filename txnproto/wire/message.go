@@ -108,9 +108,12 @@ type Message struct {
 	Served event.Time
 	// Service is the CPU time spent on the message that has not yet been charged to an attempt; see Bill.
 	Service time.Duration
-	// Parts is the latency that the request has accumulated at the node. The client counts the rest of the round
-	// trip as network time.
+	// Parts is the latency that the request has accumulated at the node.
 	Parts Parts
+	// Flight is the time that the message, and the request that it answers, have spent on the network. Without faults,
+	// Parts and Flight add up to the round trip. Departed is when the message last left its sender.
+	Flight   time.Duration
+	Departed event.Time
 
 	// Met holds one of three timestamps, depending on Kind.
 	//

@@ -43,3 +43,10 @@ func (p *Parts) Sum() time.Duration {
 	}
 	return s
 }
+
+// Add adds each component of q to p.
+func (p *Parts) Add(q *Parts) {
+	for i, d := range q {
+		p[i] += d
+	}
+}

@@ -37,6 +37,8 @@ type Config struct {
 	// Trace, if set, receives a line for each record of the digest. The line is valid only during the
 	// call.
 	Trace func(line []byte)
+	// Accountable, if set, reports whether a request with client.RequestRecord.Unaccounted time now fails the run.
+	Accountable func() bool
 
 	// Finite used to configure the check of Little's law. It never affected a measurement.
 	//
@@ -227,7 +229,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	c.digest.request(r)
 	c.abortStreak.Reset()
 	latency := r.End.Sub(r.Arrival)
-	if r.Parts.Sum() != latency {
+	if r.Parts.Sum() != latency || r.Unaccounted != 0 && c.cfg.Accountable != nil && c.cfg.Accountable() {
 		c.badBreakdowns++
 	}
 	c.totalWaitInBreakdowns += r.Parts[wire.PartLockWait]

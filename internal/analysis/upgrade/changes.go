@@ -54,6 +54,7 @@ var changes = []change{
 	{release: "0.6", added: copyCPUUse},
 
 	{release: "0.7", added: copyScanBound},
+	{release: "0.7", redefined: copyBreakdown, measurements: "the components of latency"},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -74,6 +75,21 @@ func copyStarvation(stored, repeated *result.Result) bool {
 	stored.Unsteady, stored.Unstable = repeated.Unsteady, repeated.Unstable
 	eachClass(stored, repeated, func(stored, repeated *result.Class) {
 		stored.Starvation, stored.Starved, stored.StarvedAborts = repeated.Starvation, repeated.Starved, repeated.StarvedAborts
+	})
+	return true
+}
+
+// copyBreakdown covers release 0.7, which moved time that had counted as network time, or as that of the commit
+// protocol, to the devices and locks that caused it. Most runs have no such time, and are compared in full.
+func copyBreakdown(stored, repeated *result.Result) bool {
+	if stored.Breakdown == repeated.Breakdown {
+		return false
+	}
+	stored.Breakdown, stored.LockWaitNS = repeated.Breakdown, repeated.LockWaitNS
+	// The cause of starvation is the largest component of a request's delay.
+	stored.Starvation, stored.Starved = repeated.Starvation, repeated.Starved
+	eachClass(stored, repeated, func(stored, repeated *result.Class) {
+		stored.Breakdown, stored.Starvation = repeated.Breakdown, repeated.Starvation
 	})
 	return true
 }

@@ -50,7 +50,7 @@ func (l *batchLog) inputs(batch *txnproto.Batch) []commit.Input {
 		if b == nil {
 			panic("nodes: " + batch.Txns[i].ID.String() + " is in a batch, but does not wait for its place")
 		}
-		l.scratch = append(l.scratch, commit.Input{Tx: b.msg.Tx, Seed: b.msg.Key, Call: b.msg.OpSeq, Latency: b.msg.Parts, Since: now})
+		l.scratch = append(l.scratch, commit.Input{Tx: b.msg.Tx, Seed: b.msg.Key, Call: b.msg.OpSeq, Latency: latencyOf(b.msg), Since: now})
 		latency := &l.scratch[i].Latency
 		latency[wire.PartLockWait] += l.bookLogWait(b, latency, now.Sub(b.waitSince))
 	}

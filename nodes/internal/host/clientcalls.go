@@ -1,6 +1,8 @@
 package host
 
 import (
+	"time"
+
 	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -17,10 +19,11 @@ type clientCalls struct {
 }
 
 type clientCall struct {
-	txn   txnproto.TxnID
-	opSeq int32
-	since event.Time // when the role received it
-	parts wire.Parts // until then
+	txn    txnproto.TxnID
+	opSeq  int32
+	since  event.Time // when the role received it
+	parts  wire.Parts // until then
+	flight time.Duration
 }
 
 // IsDriverCall reports whether m comes from a commit driver that waits for the answer.
@@ -40,7 +43,7 @@ func (c *clientCalls) onKeepalive(m *wire.Message) (busy bool) {
 // onCall is called when the role receives m.
 func (c *clientCalls) onCall(m *wire.Message) {
 	if call := freelist.At(&c.latest, int(m.Tx.Client)); m.Tx.ID > call.txn || m.Tx.ID == call.txn && m.OpSeq > call.opSeq {
-		*call = clientCall{m.Tx.ID, m.OpSeq, c.h.Now(), m.Parts}
+		*call = clientCall{m.Tx.ID, m.OpSeq, c.h.Now(), m.Parts, m.Flight}
 	}
 }
 
@@ -61,7 +64,8 @@ func (c *clientCalls) send(m *wire.Message, turn txnproto.Turn) {
 	at := max(ready, turn.Done)
 	if call := freelist.At(&c.latest, int(m.Tx.Client)); call.txn == m.Tx.ID && m.Kind != wire.MsgWound && !m.OutOfBand {
 		m.OpSeq, m.Parts = call.opSeq, call.parts
-		m.Parts[wire.PartCommit] += ready.Sub(call.since)
+		m.Flight = call.flight
+		h.c.flushTimes.bookCommit(&m.Parts, m.Tx.Client, call.since, ready)
 		bookTurn(&m.Parts, ready, turn)
 		if h.c.Detecting {
 			h.sessions.onReply(m, at)

@@ -152,6 +152,7 @@ func (co *coordination) Prepare() bool {
 	if co.request != nil {
 		b.tx.ReadsAt = max(b.tx.ReadsAt, co.request.ReadsAt)
 	}
+	co.latency.bookProtocol(h)
 	h.validator.validate(b)
 	return co.tx.ID == txn
 }
@@ -307,6 +308,7 @@ func (co *coordination) sendOutcome(reason txnproto.AbortReason) {
 	m := h.c.pool.New(wire.MsgOutcome)
 	m.Tx = co.tx // alone: a tuple assignment copies it twice
 	m.Parts = co.request.Parts
+	m.Flight = co.request.Flight
 	m.OpSeq, m.Outcome, m.Reason, m.From, m.Wrote, m.Key = co.request.OpSeq, co.outcome, reason, h.shard, co.merged.Wrote, co.seed
 	m.MaxSeenTS = h.clock.maxSeen
 	co.dropRequest()

@@ -31,7 +31,7 @@ func (t *coordinationTable) open(tx *txnproto.Info, seed uint64) *coordination {
 	}
 	co.coordinationState = coordinationState{}
 	co.tx = *tx
-	co.seed, co.latency = seed, commitLatency{&t.unreported, t.h.Now()}
+	co.seed, co.latency = seed, commitLatency{&t.unreported, t.h.Now(), tx.Client}
 	t.byTxn.Put(tx.ID, co)
 	return co
 }

@@ -1,6 +1,8 @@
 package host
 
 import (
+	"time"
+
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -179,6 +181,6 @@ func (d *deterministic) install(in *commit.Input, puts []txnproto.Put, n commit.
 	d.h.proposer.applyAndPropose(e)
 }
 
-func (d *deterministic) onReply(*commit.Input, commit.Result) {}
+func (d *deterministic) onReply(*commit.Input, commit.Result, time.Duration) {}
 
 func (d *deterministic) onExecuted(*commit.Input) {}

@@ -23,6 +23,11 @@ type execution struct {
 	m    *wire.Message
 	next step
 
+	// orderWait is the part of the lock wait in m that the transaction spent waiting for its place in the order. Unlike
+	// the waits of a branch, it is not reported when it ends.
+	orderWait time.Duration
+	set       *commit.ReadSet // of the latest Read; nil before the first
+
 	claims    []txnproto.Claim // being read
 	scanned   int              // rows in their ranges
 	result    commit.Result
@@ -57,7 +62,8 @@ func (x *execution) step() {
 	switch x.next {
 	case stepStart:
 		if x.afterFailover() || x.in.Recovered {
-			m.Parts = wire.Parts{wire.PartReplication: h.Now().Sub(x.in.Since)}
+			m.Parts = x.in.Latency
+			m.Parts[wire.PartReplication] += h.Now().Sub(x.in.Since)
 		}
 		x.idle().Started(x)
 	case stepReadPages:
@@ -72,6 +78,7 @@ func (x *execution) step() {
 		x.next = stepFetched
 		h.lead.Serve(m, x.readService())
 	case stepFetched:
+		x.set.Latency, x.set.FetchedAt = m.Parts, h.Now()
 		x.idle().Fetched()
 	case stepCompute:
 		x.next, x.flushed = stepRan, 0
@@ -127,7 +134,14 @@ func (x *execution) onLocked(v txnproto.Answer) { x.idle().Locked(v.IsGranted())
 func (x *execution) Read(claims []txnproto.Claim, set *commit.ReadSet) {
 	h, m := x.r.h, x.busy()
 	x.b.state, x.b.local = branchPrepared, true // it can no longer be killed, and is never in doubt
-	set.ReadAt, set.LockWait, set.AfterFailover = h.Now(), m.Parts[wire.PartLockWait], x.afterFailover()
+	if x.set != nil && h.executor == nil {
+		// A replica reads again after it has waited for the resolution of a deadlock to change the order.
+		waited := h.Now().Sub(x.b.waitSince)
+		m.Parts[wire.PartLockWait] += waited
+		x.orderWait += waited
+	}
+	x.set = set
+	set.ReadAt, set.LockWait, set.AfterFailover = h.Now(), m.Parts[wire.PartLockWait]-x.orderWait, x.afterFailover()
 	set.Rows, x.claims, x.scanned = make([]txnproto.Row, 0, len(claims)), claims, 0
 	for i := range claims {
 		switch c := &claims[i]; {
@@ -189,9 +203,7 @@ func (x *execution) readService() time.Duration {
 // Send implements commit.Execution.
 func (x *execution) Send(out commit.Message) {
 	out.Tx = x.in.Tx
-	m := x.r.h.env.pack(&out)
-	m.Parts[wire.PartCPUQueue], m.Parts[wire.PartCPUService] = x.m.Parts[wire.PartCPUQueue], x.m.Parts[wire.PartCPUService]
-	x.r.h.lead.ToShard(m)
+	x.r.h.lead.ToShard(x.r.h.env.pack(&out))
 }
 
 // Run implements commit.Execution.
@@ -211,31 +223,28 @@ func (x *execution) Run(sets []*commit.ReadSet) {
 	x.step()
 }
 
-// bookRowWait attributes the wait for other shards' rows: first to the last reader's wait for locks
-// or for a leader, then to the CPU time of the message that has ended it. The rest is network time.
+// bookRowWait accounts for the wait for other shards' rows. The shards work in parallel, so the transaction's latency
+// so far is that of the shard whose rows have arrived last, plus that of their message.
 func (x *execution) bookRowWait(sets []*commit.ReadSet) {
-	parts, since, last := &x.m.Parts, x.b.waitSince, sets[0]
+	now := x.r.h.Now()
+	if now == x.b.waitSince {
+		return
+	}
+	transit := x.r.transit()
+	sent := now.Add(-transit.Sum())
+	// A shard sends its rows as soon as it has fetched them. Only a retransmission leaves later.
+	var last *commit.ReadSet
 	for _, set := range sets {
-		if set.ReadAt >= last.ReadAt {
+		if set.FetchedAt <= sent && (last == nil || set.FetchedAt >= last.FetchedAt) {
 			last = set
 		}
 	}
-	waited := x.r.h.Now().Sub(since)
-	d := min(max(last.ReadAt.Sub(since), 0), waited)
-	locks := min(d, last.LockWait)
-	parts[wire.PartLockWait] += locks
-	if last.AfterFailover {
-		parts[wire.PartReplication] += d - locks
-	}
-	rest := waited - d
-	if x.r.arriving == nil {
+	if last == nil || last.FetchedAt == 0 { // another module's executor may pass copies that were made before the fetch
 		return
 	}
-	for _, part := range [...]wire.Part{wire.PartCPUQueue, wire.PartCPUService} {
-		spent := min(x.r.arriving.Parts[part], rest)
-		parts[part] += spent
-		rest -= spent
-	}
+	x.m.Parts = last.Latency
+	x.m.Parts.Add(&transit)
+	x.orderWait = last.Latency[wire.PartLockWait] - last.LockWait
 }
 
 // runService returns the CPU time of the program's operations on local rows. It omits the first operation on each
@@ -264,11 +273,8 @@ func (x *execution) End(r commit.Result) { x.r.h.c.pool.Free(x.end(r)) }
 
 // Reply implements commit.Execution.
 func (x *execution) Reply(r commit.Result) {
-	x.r.results.onReply(x.in, r)
+	x.r.results.onReply(x.in, r, x.orderWait)
 	m := x.end(r)
-	for i := range m.Parts {
-		m.Parts[i] += x.in.Latency[i]
-	}
 	m.OpSeq = x.in.Call
 	x.r.reply(m, r)
 }

@@ -47,7 +47,7 @@ func (fl *flusher) start(b *branch) {
 	fl.lastOrder++
 	f := flush{b: b, order: fl.lastOrder, txn: b.tx.ID, since: h.Now().Add(h.node.SendDelay())}
 	if co := b.coordination; co != nil {
-		f.since = h.node.BookSendDelay(co.latency.parts, h.Now())
+		co.latency.onValidated(h)
 	}
 	i := freelist.Index(&fl.flushes, &fl.freeFlushes)
 	fl.flushes[i] = f
@@ -79,8 +79,9 @@ func (fl *flusher) step(i uint64) {
 	if cancelled {
 		return
 	}
+	h.c.flushTimes.record(b.tx.Client, f.since, h.Now())
 	if co := b.coordination; co != nil {
-		co.latency.parts[wire.PartDataDisk] += h.Now().Sub(f.since)
+		co.latency.bookUntil(h.Now(), wire.PartDataDisk)
 	}
 	h.validator.onAnswer(b, txnproto.Granted)
 	h.effects.drain()

@@ -37,6 +37,14 @@ func (h replicaHost) RowBytes() int { return h.runner.RowBytes() }
 // MayFail implements commit.ReplicaHost.
 func (h replicaHost) MayFail() bool { return h.runner.MayFail() }
 
+// Transit implements commit.ReplicaHost.
+func (h replicaHost) Transit(from txnproto.ShardID) wire.Parts {
+	if from == h.shard {
+		return wire.Parts{}
+	}
+	return h.runner.transit()
+}
+
 // Post implements commit.ReplicaHost.
 func (h replicaHost) Post(to txnproto.ShardID, p commit.Payload) {
 	m := h.c.pool.New(wire.MsgControl)

@@ -2,6 +2,7 @@ package host
 
 import (
 	"slices"
+	"time"
 
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
@@ -46,7 +47,7 @@ func (r *replicated) onInput(m *wire.Message) {
 		return
 	}
 	h.cpu.chargeMessage(b, m)
-	in := commit.Input{Tx: m.Tx, Seed: m.Key, Call: m.OpSeq, Latency: m.Parts, Since: h.Now()}
+	in := commit.Input{Tx: m.Tx, Seed: m.Key, Call: m.OpSeq, Latency: latencyOf(m), Since: h.Now()}
 	if !r.replica.Submit(in, slices.Clone(m.Batch.Claims)) {
 		r.refuseInput(b, m, txnproto.RPCTimeout)
 		return
@@ -74,10 +75,10 @@ func (r *replicated) install(in *commit.Input, puts []txnproto.Put, _ commit.Not
 }
 
 // onReply reports the transaction's waits in batches, which count like those for a sequencer's epoch.
-func (r *replicated) onReply(in *commit.Input, result commit.Result) {
+func (r *replicated) onReply(in *commit.Input, result commit.Result, orderWait time.Duration) {
 	h := r.h
 	if waits := h.c.cfg.Waits; waits != nil {
-		waits.WaitedForPlace(h.shard, in.Tx.ID, in.Since, in.Latency[wire.PartLockWait])
+		waits.WaitedForPlace(h.shard, in.Tx.ID, in.Since, orderWait)
 	}
 	if result.Wrote > 0 {
 		h.c.Regions.onAcknowledged(in.Tx.ID, h.shard)

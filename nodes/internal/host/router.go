@@ -10,7 +10,9 @@ import (
 type router struct{ h *Host }
 
 // toClient sends m to the client of its attempt.
-func (r router) toClient(m *wire.Message) { r.toClientAt(r.h.Now().Add(r.h.node.SendDelay()), m) }
+func (r router) toClient(m *wire.Message) {
+	r.toClientAt(r.h.node.BookSendDelay(&m.Parts, r.h.Now()), m)
+}
 
 // toClientAt is toClient with an explicit departure time.
 func (r router) toClientAt(at event.Time, m *wire.Message) {
@@ -20,9 +22,10 @@ func (r router) toClientAt(at event.Time, m *wire.Message) {
 	r.h.lead.ToClientAt(at, m)
 }
 
-// replyOutcome reuses m, whose Outcome is set, as the reply to its client.
+// replyOutcome reuses m, whose Outcome is set, as the reply to its client. The caller books the send delay, which
+// may overlap with time that it has already booked.
 func (r router) replyOutcome(m *wire.Message) {
 	m.Kind = wire.MsgOutcome
 	m.Key = rng.Hash(m.Key, uint64(wire.MsgOutcome))
-	r.toClient(m)
+	r.toClientAt(r.h.Now().Add(r.h.node.SendDelay()), m)
 }

@@ -1,6 +1,8 @@
 package host
 
 import (
+	"time"
+
 	"interleave/internal/base/freelist"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -24,8 +26,8 @@ type runner struct {
 type resultHandler interface {
 	// install commits the writes of an execution at this shard.
 	install(in *commit.Input, puts []txnproto.Put, n commit.Note)
-	// onReply is called before an execution sends its result to the client.
-	onReply(in *commit.Input, r commit.Result)
+	// onReply is called before an execution sends its result to the client; see execution.orderWait.
+	onReply(in *commit.Input, r commit.Result, orderWait time.Duration)
 	// onExecuted is called before the branch of an execution ends.
 	onExecuted(in *commit.Input)
 }
@@ -39,9 +41,25 @@ func newRunner(h *Host, results resultHandler) *runner {
 // isStep reports whether m is the message by which one of the executions advances.
 func (r *runner) isStep(m *wire.Message) bool { return m.Kind == wire.MsgRows && m.From == r.h.shard }
 
+// transit returns the latency of the arriving message since it was sent, or zero if there is none.
+func (r *runner) transit() wire.Parts {
+	if r.arriving == nil {
+		return wire.Parts{}
+	}
+	return latencyOf(r.arriving)
+}
+
+// latencyOf returns the latency that m has accumulated at the nodes and on the network.
+func latencyOf(m *wire.Message) wire.Parts {
+	parts := m.Parts
+	parts[wire.PartNetwork] += m.Flight
+	return parts
+}
+
 // reply reuses m to send an outcome to its client.
 func (r *runner) reply(m *wire.Message, result commit.Result) {
 	m.From, m.Outcome, m.Reason, m.Wrote = r.h.shard, result.Outcome, result.Reason, result.Wrote
+	r.h.node.BookSendDelay(&m.Parts, r.h.Now())
 	r.h.router.replyOutcome(m)
 }
 
@@ -55,9 +73,10 @@ func (r *runner) Execute(in *commit.Input, t commit.Task) {
 	}
 	m := h.c.pool.New(wire.MsgRows)
 	m.Tx = in.Tx
-	if m.Key = rng.Hash(in.Seed, uint64(h.shard)); r.arriving != nil {
-		m.Parts = r.arriving.Parts
-	}
+	m.Key = rng.Hash(in.Seed, uint64(h.shard))
+	m.Parts = r.transit()
+	m.Parts.Add(&in.Latency)
+	x.set, x.orderWait = nil, in.Latency[wire.PartLockWait]
 	m.Shard, m.From, m.Node, m.LeaderTerm, m.Execution = h.shard, h.shard, h.node.ID, uint32(h.term), x.slot
 	x.in, x.task, x.m, x.b = in, t, m, nil
 	x.stepAfter(0, stepStart)

@@ -106,6 +106,8 @@ type Shared struct {
 	charged []txnproto.Work         // by shard: the controller's work that the CPU has been given
 	decided uint64
 
+	flushTimes flushTimes
+
 	exposed       []txnproto.Version // by shard; see Host.NewVersion
 	lost          []lostWrites
 	takenBack     map[branchID]bool  // only with faults

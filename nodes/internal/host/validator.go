@@ -33,9 +33,9 @@ func (v *validator) validate(b *branch) {
 
 // onUnblocked continues a blocked prepare with the controller's answer.
 func (v *validator) onUnblocked(b *branch, answer txnproto.Answer) {
-	waited := v.h.branches.recordLockWait(b)
+	v.h.branches.recordLockWait(b)
 	if co := b.coordination; co != nil {
-		co.latency.parts[wire.PartLockWait] += waited
+		co.latency.bookUntil(v.h.Now(), wire.PartLockWait)
 	}
 	b.state = branchIdle
 	v.onAnswer(b, answer)

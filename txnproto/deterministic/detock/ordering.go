@@ -82,7 +82,9 @@ func (o *ordering) probeIfDue() {
 func (o *ordering) receive(from txnproto.ShardID, p commit.Payload) {
 	switch s := o.s; p := p.(type) {
 	case *stamped:
-		o.hold(p.Entry, p.due.Sub(s.Host.Now()))
+		e := p.Entry // all homes receive the same message
+		e.Waits.Add(new(s.Host.Transit(from)))
+		o.hold(e, p.due.Sub(s.Host.Now()))
 	case probe:
 		s.Post(from, probeReply{s.Host.Now().Sub(p.sent)})
 	case probeReply:

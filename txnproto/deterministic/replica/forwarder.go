@@ -5,6 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/wire"
 )
 
 // forwarder takes clients' transactions, and sends them to their homes.
@@ -24,8 +25,9 @@ type submissions struct {
 // lookup asks another partition of the region for the homes of a batch's rows. Homes do not move, so the reply only
 // costs time and bandwidth.
 type lookup struct {
-	batch *lookupBatch
-	rows  int
+	batch   *lookupBatch
+	rows    int
+	transit wire.Parts // of the request and its reply
 }
 
 type lookupReply lookup
@@ -92,13 +94,14 @@ func (f *forwarder) lookUp(entries Batch) {
 	for partition, n := range rows {
 		if n > 0 && partition != s.Partition {
 			batch.missing++
-			s.Post(s.Geography.Shard(s.Region, partition), &lookup{batch, n})
+			s.Post(s.Geography.Shard(s.Region, partition), &lookup{batch: batch, rows: n})
 		}
 	}
 }
 
 func (f *forwarder) onLookupReply(r *lookupReply) {
 	if r.batch.missing--; r.batch.missing == 0 {
+		r.batch.entries.AddWaits(r.transit) // the lookups run in parallel, so only the last counts
 		for _, e := range r.batch.entries {
 			f.forward(e)
 		}

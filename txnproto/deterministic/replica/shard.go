@@ -85,12 +85,16 @@ func (s *Shard) Deliver(from txnproto.ShardID, p commit.Payload) {
 	}
 	switch p := p.(type) {
 	case *lookup:
+		p.transit = s.Host.Transit(from)
 		s.Post(from, (*lookupReply)(p))
 	case *lookupReply:
+		p.transit.Add(new(s.Host.Transit(from)))
 		s.onLookupReply(p)
 	case *forwarded:
+		p.Waits.Add(new(s.Host.Transit(from)))
 		s.AddToBatch(Entry(*p))
 	case unlogged:
+		Batch(p).AddWaits(s.Host.Transit(from))
 		s.Log(Batch(p), s.distribute)
 	case *logged:
 		s.schedule(p)

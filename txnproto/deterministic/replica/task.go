@@ -47,9 +47,7 @@ func (*rows) Name() string { return "rows" }
 // start begins the execution, with the latency of the entry that it has waited for.
 func (t *task) start(last *Entry) {
 	t.in = t.txn.Input
-	for i, d := range last.Waits {
-		t.in.Latency[i] += d
-	}
+	t.in.Latency.Add(&last.Waits)
 	t.s.Host.Execute(&t.in, t)
 }
 

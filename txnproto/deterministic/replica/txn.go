@@ -84,7 +84,7 @@ func (s *Shard) appendHomes(homes []commit.Region, c *txnproto.Claim) []commit.R
 // Entry is a transaction on its way to and through the log of one home.
 type Entry struct {
 	*Txn
-	// Waits is the time that the entry has spent in sequencers, batches and logs. The remainder counts as network time.
+	// Waits is the time that the entry has spent in messages, sequencers, batches and logs.
 	Waits wire.Parts
 }
 
@@ -93,6 +93,13 @@ func (e *Entry) Bytes() int { return txnproto.BatchTxnBytes + len(e.claims)*txnp
 
 // Batch is a list of entries.
 type Batch []Entry
+
+// AddWaits adds to the Waits of each entry.
+func (b Batch) AddWaits(waits wire.Parts) {
+	for i := range b {
+		b[i].Waits.Add(&waits)
+	}
+}
 
 // Bytes implements commit.Payload.
 func (b Batch) Bytes() (n int) {

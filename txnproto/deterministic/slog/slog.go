@@ -63,11 +63,13 @@ func newShard(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 	return o.Shard
 }
 
-func (o *orderer) receive(_ txnproto.ShardID, p commit.Payload) {
+func (o *orderer) receive(from txnproto.ShardID, p commit.Payload) {
 	switch p := p.(type) {
 	case unordered:
+		p.AddWaits(o.Host.Transit(from))
 		o.Log(p.Batch, o.sendToHomes)
 	case ordered:
+		p.AddWaits(o.Host.Transit(from))
 		for _, e := range p.Batch {
 			o.AddToBatch(e)
 		}
