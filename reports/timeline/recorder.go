@@ -21,7 +21,8 @@ type Keeper interface {
 
 // requestKeeper is a Keeper that also needs to know which requests will not be retried.
 type requestKeeper interface {
-	requestEnded(txnproto.ClientID, txnproto.RequestID)
+	// requestEnded receives a record whose times count from the start of the clients.
+	requestEnded(client.RequestRecord)
 }
 
 // Recorder assembles attempts from the events that clients and nodes report. It is fed from the event
@@ -61,7 +62,10 @@ func (r *Recorder) UseRetryBuffers(clients int) { r.buffered = make([][]txnproto
 // RequestEnded records that a request will not be retried. It is part of the simulator's implementation.
 func (r *Recorder) RequestEnded(e *client.RequestRecord) {
 	if k, ok := r.keeper.(requestKeeper); ok {
-		k.requestEnded(e.Client, e.Request)
+		ended := *e
+		ended.Arrival, ended.Begin = r.since(e.Arrival), r.since(e.Begin)
+		ended.LastTry, ended.End = r.since(e.LastTry), r.since(e.End)
+		k.requestEnded(ended)
 	}
 	if r.buffered != nil {
 		r.buffered[e.Client] = slices.DeleteFunc(r.buffered[e.Client], func(id txnproto.RequestID) bool { return id == e.Request })

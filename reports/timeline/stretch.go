@@ -5,6 +5,7 @@ import (
 
 	"interleave/sim/event"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 )
 
 // Stretch retains the attempts that overlap a time interval. It implements Keeper, and lets the run
@@ -44,7 +45,8 @@ func (s *Stretch) Keep(a *Attempt) {
 }
 
 // requestEnded implements requestKeeper. The last abort of a request that is given up is not followed by a backoff.
-func (s *Stretch) requestEnded(client txnproto.ClientID, request txnproto.RequestID) {
+func (s *Stretch) requestEnded(r client.RequestRecord) {
+	client, request := r.Client, r.Request
 	if int(client) < len(s.pending) && s.pending[client].request == request {
 		s.pending[client] = backoff{}
 	}

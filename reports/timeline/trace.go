@@ -10,12 +10,15 @@ import (
 
 	"interleave/sim/event"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
+	"interleave/txnproto/wire"
 )
 
 // Trace writes a whole run in Chrome's trace event format, which Perfetto reads:
 //
 //	clients    a thread for each, with nested attempts, operations and waits,
-//	           and an arrow from each blocker to the wait that it caused
+//	           and an arrow from each blocker to the wait that it caused;
+//	           a span for each request, from its arrival to its end
 //	shards     operations and commits from their arrival at a shard until the reply leaves
 //
 // See "Trace Event Format", Google, 2016. Trace implements Keeper. It writes each attempt when it ends,
@@ -29,7 +32,7 @@ type Trace struct {
 	line      []byte
 	spans     []span       // the spans of the current attempt
 	enclosing []event.Time // a stack with the ends of the enclosing spans
-	ids       uint64       // the last ID given to an arrow or to a step at a shard
+	ids       uint64       // the last ID given to a request, an arrow or a step at a shard
 }
 
 // clientTrack remembers a client's latest attempts, from which arrows may start.
@@ -110,6 +113,29 @@ func (t *Trace) Keep(a *Attempt) {
 	*own = *a
 	own.Steps, own.Waits = nil, nil
 	c.n++
+}
+
+// requestEnded implements requestKeeper. It writes a span of the request's whole latency. A client's requests overlap
+// in an open loop and in a retry buffer, so they are asynchronous events.
+func (t *Trace) requestEnded(r client.RequestRecord) {
+	t.start()
+	t.ids++
+	edge := func(phase string, at event.Time) {
+		t.begin(phase, clientsProcess, threadOf(r.Client), at, "request", "request")
+		t.raw(`,"id":`, t.ids)
+	}
+	edge("b", r.Arrival)
+	t.args()
+	t.number("request", uint64(r.Request))
+	t.text("outcome", r.Ending.String())
+	for p, d := range r.Parts {
+		if d > 0 {
+			t.number(wire.Part(p).String()+"_ns", uint64(d))
+		}
+	}
+	t.end()
+	edge("e", r.End)
+	t.end()
 }
 
 // title returns the name of the attempt's slice, which is its outcome. Trace viewers choose a slice's colour by
