@@ -73,6 +73,11 @@ type Txn struct {
 	// Sequence operation is answered.
 	Claims []Claim
 
+	// ReadsFinal is set by a controller in Access while the branch holds no lock, and nothing can invalidate its reads.
+	// Under the rules ReadsLocked and ReadsFinal, such a branch then commits without Prepare, even if Protocol.Agree is
+	// set. It is for protocols in which that depends on the transaction's isolation level.
+	ReadsFinal bool
+
 	// Alone is set, from Prepare on, for a one-phase commit: this is the attempt's only branch, and its
 	// vote is the commit decision. It is not set if the commit must still wait for a timestamp oracle
 	// or a page flush. It is also set for each branch of a one-round read-only commit (ReadsValidated).

@@ -16,6 +16,12 @@ type branch struct {
 	node     txnproto.NodeID // the node to which the latest operation was sent; noNode before the first
 	arriveAt event.Time      // arrival time of the latest operation
 	locked   bool            // the branch holds a lock from a locking read or an explicit lock request
+	final    bool            // see txnproto.Txn.ReadsFinal
+}
+
+// votes reports whether the branch takes part in the commit under protocol p.
+func (b *branch) votes(p *txnproto.Protocol) bool {
+	return b.Wrote || b.locked || !commitpath.SkipsReader(p, b.final)
 }
 
 // noteOp updates the branch's flags after a successful operation. A locking read or an explicit lock request sets
@@ -77,6 +83,16 @@ func (bs *branchSet) firstWriter() int {
 	return slices.IndexFunc(bs.list, func(b branch) bool { return b.Wrote })
 }
 
+// voters returns the number of branches that take part in the commit.
+func (bs *branchSet) voters() (n int) {
+	for i := range bs.list {
+		if bs.list[i].votes(bs.s.c.cfg.Protocol) {
+			n++
+		}
+	}
+	return n
+}
+
 // callOp sends the operation message m to its shard, and adds a branch for that shard if there is none.
 func (bs *branchSet) callOp(m *wire.Message) {
 	b := bs.add(m.Shard)
@@ -102,7 +118,7 @@ func (bs *branchSet) locate(b *branch) bool {
 // than from the session, because the replies to parallel calls arrive in any order.
 func (bs *branchSet) noteReply(m *wire.Message) {
 	b := bs.find(m.Shard)
-	b.Slot = m.Slot
+	b.Slot, b.final = m.Slot, m.ReadsFinal
 	switch {
 	case m.Several:
 		for i := range m.Results {
@@ -151,7 +167,7 @@ func (bs *branchSet) endAll() {
 func (bs *branchSet) endReadOnly() {
 	kept := bs.list[:0]
 	for i := range bs.list {
-		if b := &bs.list[i]; b.Wrote || b.locked {
+		if b := &bs.list[i]; b.votes(bs.s.c.cfg.Protocol) {
 			kept = append(kept, *b)
 		} else {
 			bs.s.router.send(bs.newMessage(wire.MsgEnd, b))

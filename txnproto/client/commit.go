@@ -69,7 +69,7 @@ func (c *committer) choosePath() commitpath.Path {
 	case s.branches.firstWriter() >= 0:
 		return commitpath.Coordinated
 	default:
-		return commitpath.ReadOnly(s.c.cfg.Protocol, len(s.branches.list), s.tx.ReadOnly)
+		return commitpath.ReadOnly(s.c.cfg.Protocol, s.branches.voters(), s.tx.ReadOnly)
 	}
 }
 
@@ -86,11 +86,10 @@ func (c *committer) start(path commitpath.Path, oneRound, coordinated commitStra
 	case commitpath.Local:
 		c.startWith(localCommit{})
 	case commitpath.OneRound:
+		s.branches.endReadOnly()
 		c.startWith(oneRound)
 	case commitpath.Coordinated:
-		if commitpath.SkipsReaders(protocol) {
-			s.branches.endReadOnly()
-		}
+		s.branches.endReadOnly()
 		c.startWith(coordinated)
 	default:
 		panic("client: unknown commit path")

@@ -18,13 +18,18 @@ func (d *Driver) declare(a *Attempt, ops []txnproto.Op) {
 // prepare, for which the caller must call leave. Those that remain in a.participants must prepare.
 func (d *Driver) beginCommit(a *Attempt) (leaving []*Shard) {
 	ids := a.participants()
+	skips := func(id txnproto.ShardID) bool {
+		b := a.branches[id]
+		return !b.wrote && !b.locked && commitpath.SkipsReader(d.Protocol, b.tx.ReadsFinal)
+	}
 	if !slices.ContainsFunc(ids, func(id txnproto.ShardID) bool { return a.branches[id].wrote }) {
-		a.path = commitpath.ReadOnly(d.Protocol, len(ids), a.ReadOnly)
+		voters := slices.DeleteFunc(slices.Clone(ids), skips)
+		a.path = commitpath.ReadOnly(d.Protocol, len(voters), a.ReadOnly)
 	}
 	for _, id := range ids {
 		b := a.branches[id]
 		a.readsAt = max(a.readsAt, b.tx.ReadsAt)
-		if a.path == commitpath.Local || commitpath.SkipsReaders(d.Protocol) && !b.wrote && !b.locked {
+		if a.path == commitpath.Local || skips(id) {
 			b.left = true
 			leaving = append(leaving, d.Shards[id])
 		}

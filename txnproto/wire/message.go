@@ -71,6 +71,8 @@ type Message struct {
 	// Refused is set in a MsgReply if the operation has failed but the attempt continues. The Reason field holds the
 	// cause. Invariant: Refused implies Op.Try.
 	Refused bool
+	// ReadsFinal is txnproto.Txn.ReadsFinal of the branch, in a MsgReply.
+	ReadsFinal bool
 
 	// Outcomes.
 

@@ -18,7 +18,7 @@ const (
 )
 
 // ReadOnly returns the cheapest path that p allows for an attempt that has written nothing.
-// declared says that it began as read-only.
+// shards counts the branches that SkipsReader does not leave out. declared says that it began as read-only.
 func ReadOnly(p *txnproto.Protocol, shards int, declared bool) Path {
 	if shards == 0 {
 		return Local
@@ -45,10 +45,15 @@ func ReadOnly(p *txnproto.Protocol, shards int, declared bool) Path {
 	return Coordinated
 }
 
-// SkipsReaders reports whether a coordinated commit leaves out the branches that have neither
-// written nor locked. Where reads cannot be invalidated, only updated partitions are prepared (Du,
-// Elnikety and Zwaenepoel 2013).
-func SkipsReaders(p *txnproto.Protocol) bool { return p.Reads == txnproto.ReadsFinal && p.Agree == nil }
+// SkipsReader reports whether a commit leaves out a branch that has neither written nor locked. final is the branch's
+// txnproto.Txn.ReadsFinal. Where reads cannot be invalidated, only updated partitions are prepared (Du, Elnikety and
+// Zwaenepoel 2013).
+func SkipsReader(p *txnproto.Protocol, final bool) bool {
+	if p.Reads == txnproto.ReadsFinal {
+		return final || p.Agree == nil
+	}
+	return final && p.Reads == txnproto.ReadsLocked
+}
 
 // Buffered returns p as it must run when its writes are buffered; see txnproto.WritesDeferrable.
 //

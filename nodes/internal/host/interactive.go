@@ -209,6 +209,7 @@ func (x *interactive) complete(b *branch, m *wire.Message) {
 	h.cpu.chargeController(b)
 	departs := bookTurn(&m.Parts, h.node.BookSendDelay(&m.Parts, h.Now()), b.tx.Turn)
 	m.Slot, m.ReadsAt = int32(b.tx.Slot), b.tx.ReadsAt
+	m.ReadsFinal = b.tx.ReadsFinal
 	if h.c.cfg.ServeGranted && !m.Refused {
 		b.state, m.Granted = branchServing, true
 		h.lead.ServeAt(departs, m)

@@ -45,7 +45,10 @@ func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	}
 	b, level := c.Start(tx, op), c.level(tx)
 	c.views.start(tx)
-	if !locks(b, level) {
+	locking, state := locks(b, level), c.views.of(tx)
+	state.locked = state.locked || locking
+	tx.ReadsFinal = !state.locked
+	if !locking {
 		if level == txnproto.ReadUncommitted && !op.Newest {
 			op.SQL |= txnproto.Dirty
 		}

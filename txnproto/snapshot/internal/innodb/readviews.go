@@ -14,6 +14,7 @@ type readViews struct {
 
 // txnViews are the read views of one transaction. A view is 0 until it is created.
 type txnViews struct {
+	locked      bool // an operation has taken locks instead of using a view
 	started     bool
 	transaction txnproto.Version // at repeatable read and serializable
 	statement   txnproto.Version // at read committed; see statementView

@@ -22,6 +22,10 @@ func fromSQL(op *txnproto.Op) bool { return op.SQL.Has(txnproto.FromSQL) }
 func locksVersions(op *txnproto.Op) bool { return fromSQL(op) || op.Strength != txnproto.ForAnyUpdate }
 
 func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
+	plainRead := op.Named == txnproto.NotNamed && mvcc.IsRead(op) && !op.SQL.Has(txnproto.AwaitWriter)
+	state := c.txns.of(tx)
+	state.mustVote = state.mustVote || !plainRead || c.txns.serializable(tx)
+	tx.ReadsFinal = !state.mustVote
 	if op.Named != txnproto.NotNamed {
 		return c.lockNamed(tx, op)
 	}
@@ -33,7 +37,7 @@ func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	}
 	b := c.Start(tx, op)
 	c.txns.of(tx).hasRead = false
-	if mvcc.IsRead(op) && !op.SQL.Has(txnproto.AwaitWriter) {
+	if plainRead {
 		return c.Read(b, c.snapshot(b))
 	}
 	v := c.accessLocking(b)

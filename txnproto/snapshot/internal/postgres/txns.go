@@ -9,9 +9,10 @@ type txnTable struct {
 }
 
 type txnState struct {
-	hasRead bool      // the current operation read its row before it requested the lock
-	listed  bool      // the transaction is registered in writerWaits.slots
-	sql     *sqlState // allocated on first use
+	mustVote bool      // it has requested a lock, or SSI tracks it
+	hasRead  bool      // the current operation read its row before it requested the lock
+	listed   bool      // the transaction is registered in writerWaits.slots
+	sql      *sqlState // allocated on first use
 }
 
 type sqlState struct {
