@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"interleave/nodes/internal/host"
+	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/txnproto"
@@ -47,6 +48,16 @@ func (cfg *Config) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) 
 		}
 	}
 	return 0, false
+}
+
+// Peek appends the latest committed rows in the range of op, without simulating a read. It reports false if the shard
+// has no leader. It is part of the simulator's implementation.
+func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool) {
+	leader, ok := c.Leader(s)
+	if ok {
+		rows, _ = storage.ScanOp(c.machines[s][leader].Store, &op, rows)
+	}
+	return rows, ok
 }
 
 // Place implements client.Cluster.

@@ -6,7 +6,7 @@ import (
 )
 
 // departureNotes returns a note for each way in which the simulated protocol differs from its published design, if
-// the difference affected this run.
+// the difference affected this run. It also notes reconnaissance, which published evaluations often omit.
 func departureNotes(r *run) (notes []note.Note) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{
@@ -22,6 +22,9 @@ func departureNotes(r *run) (notes []note.Note) {
 		if d.Applies == nil || d.Applies(&summary) {
 			notes = append(notes, note.DesignDeparture.With(note.Args{Protocol: s.Protocol, Detail: r.text(d.Message())}))
 		}
+	}
+	if r.clients.Reconnoitred() {
+		notes = append(notes, note.Reconnaissance.With(note.Args{}))
 	}
 	return notes
 }

@@ -109,6 +109,14 @@ type Declarer interface {
 	Declare(ops []Op) []Op
 }
 
+// KeyDecider is implemented by programs that are not Declarers, but know which of their reads decide what else they
+// access. Only those need reconnaissance under Protocol.Declares and Protocol.Sequenced. In other programs, all do.
+type KeyDecider interface {
+	// DecidesKeys reports whether the key of a later operation may depend on the result of op, which belongs to the
+	// step that Next has just returned.
+	DecidesKeys(op *Op) bool
+}
+
 // Pipeliner is implemented by workloads whose programs can batch independent operations. After a
 // call of Pipeline, they do so with StepOps.
 type Pipeliner interface{ Pipeline() }

@@ -50,6 +50,8 @@ type FuncWorkload struct {
 	Level func(tx *Tx) txnproto.Level
 	// ReadOnly says which classes only read; nil is none.
 	ReadOnly func(txnproto.ClassID) bool
+	// DecidesKeys says on which reads the keys of later operations depend; nil is all. See txnproto.KeyDecider.
+	DecidesKeys func(tx *Tx, op *txnproto.Op) bool
 	// Priorities are those of the classes, by ClassID. Missing ones are 0.
 	Priorities []txnproto.Priority
 	// Pause is how long a client pauses after a request, beside its think time; nil is not at all.
@@ -172,6 +174,14 @@ func (p *funcProgram) Class() txnproto.ClassID { return p.class }
 func (p *funcProgram) OnlyReads() bool {
 	return p.gen.w.ReadOnly != nil && p.gen.w.ReadOnly(p.class)
 }
+
+// DecidesKeys implements txnproto.KeyDecider.
+func (p *funcProgram) DecidesKeys(op *txnproto.Op) bool {
+	return p.gen.w.DecidesKeys == nil || p.gen.w.DecidesKeys(&p.tx, op)
+}
+
+// keysAreKnown is FuncWorkload.DecidesKeys for programs whose keys all follow from their arguments.
+func keysAreKnown(*Tx, *txnproto.Op) bool { return false }
 
 // PauseAfter implements txnproto.Pauser.
 func (p *funcProgram) PauseAfter() time.Duration {

@@ -79,9 +79,10 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		Value: func(k txnproto.Key) txnproto.Value {
 			return txnproto.Value(100_00 + rng.Hash(0x62616e6b, uint64(k))%900_00)
 		},
-		Class:    weights.pick,
-		ReadOnly: func(c txnproto.ClassID) bool { return c == classBalance },
-		Holds:    w.accountsLeft,
+		Class:       weights.pick,
+		ReadOnly:    func(c txnproto.ClassID) bool { return c == classBalance },
+		Holds:       w.accountsLeft,
+		DecidesKeys: keysAreKnown,
 	}
 	if w.benchBase {
 		w.Value = benchBaseBalance

@@ -88,8 +88,9 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	}
 	w.FuncWorkload = FuncWorkload{
 		Names: tpccNames, Bytes: p.Int("value-bytes"), Body: w.run, Holds: w.consistent,
-		Class:    weights.pick,
-		ReadOnly: func(c txnproto.ClassID) bool { return c == classOrderStatus || c == classStockLevel },
+		Class:       weights.pick,
+		ReadOnly:    func(c txnproto.ClassID) bool { return c == classOrderStatus || c == classStockLevel },
+		DecidesKeys: tpccDecidesKeys,
 	}
 	if p.Choice("terminals") == "standard" {
 		w.Pause = terminalPause
@@ -98,6 +99,7 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	case variantBenchBase:
 		w.benchBase = &benchBaseTerminals{count: clients, turns: map[int][]int32{}}
 	case variantDBx1000, variantBamboo:
+		w.DecidesKeys = keysAreKnown
 		return newDBx1000TPCC(w, variant, weights)
 	}
 	return w, nil

@@ -250,3 +250,19 @@ func (w *tpcc) other(s *rng.Stream, home int64, share float64) int64 {
 	}
 	return (home + between(s, 1, w.warehouses-1)) % w.warehouses
 }
+
+// tpccDecidesKeys reports whether a transaction derives keys from the result of op.
+func tpccDecidesKeys(tx *Tx, op *txnproto.Op) bool {
+	switch _, table, _, _ := splitTPCCKey(op.Key); table {
+	case tableWarehouse, tableCustomer, tableItem, tableStock:
+		return false
+	case tableDistrict: // D_NEXT_O_ID
+		return tx.Class() != classPayment
+	case tableOrder: // O_C_ID
+		return tx.Class() == classDelivery
+	case tableOrderLine: // the lines to deliver, or their items
+		return op.Kind == txnproto.Scan && tx.Class() != classOrderStatus
+	default: // an index, or the queue of new orders
+		return true
+	}
+}

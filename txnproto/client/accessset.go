@@ -73,6 +73,10 @@ func (a *accessSet) onResult(r *txnproto.Result) {
 // reconnoitre reads a range at a shard without concurrency control. Under full replication, it
 // reads the copy in the session's own region.
 func reconnoitre(s *session, shard txnproto.ShardID, op *txnproto.Op, h replyHandler) {
+	s.c.reconnoitred = true
 	s.attempt.setOp(op, blameNone)
 	s.ops.sendWithoutBranch(s.remote.localCopy(shard), h)
 }
+
+// Reconnoitred reports whether any client has read rows in order to find its read/write set.
+func (c *Clients) Reconnoitred() bool { return c.reconnoitred }

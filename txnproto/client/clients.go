@@ -32,14 +32,15 @@ type Clients struct {
 	newest txnproto.Timestamp // the newest timestamp drawn from a clock
 	stale  staleSnapshots     // chooses the snapshots of follower reads, under Config.Staleness
 
-	admission  admission
-	requests   uint64 // the number of requests opened so far
-	ended      uint64 // the number of requests ended so far
-	open       int
-	pipelined  bool
-	latencySum time.Duration // the total latency of the committed requests
-	latencyN   int64
-	slowest    time.Duration // the highest latency of a request that has ended
+	admission    admission
+	requests     uint64 // the number of requests opened so far
+	ended        uint64 // the number of requests ended so far
+	open         int
+	reconnoitred bool // see Reconnoitred
+	pipelined    bool
+	latencySum   time.Duration // the total latency of the committed requests
+	latencyN     int64
+	slowest      time.Duration // the highest latency of a request that has ended
 
 	// Closed loop.
 	wakes    []event.Time  // indexed by client ID: when the client's latest think time between requests ends

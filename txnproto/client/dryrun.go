@@ -13,6 +13,9 @@ import (
 // changed in between and the program reaches an undeclared row, the attempt aborts. The next attempt repeats the
 // dry run. This is optimistic lock location prediction (Thomson et al., "Calvin: fast distributed transactions for
 // partitioned database systems", SIGMOD 2012, 3.2.1).
+//
+// Only a read on which other keys depend is reconnaissance; see txnproto.KeyDecider. A real client would not make the
+// other reads. The simulated program needs their rows in order to continue, so it gets them at once and at no cost.
 type dryRun struct {
 	s       *session
 	handler accessSetHandler
@@ -25,6 +28,13 @@ type dryRun struct {
 	op       *txnproto.Op
 	then     resultHandler
 	scanRows []txnproto.Row // the rows that the current scan has collected from the shards so far
+	peeked   []txnproto.Row // the buffer of peek
+}
+
+// rowPeeker is a Cluster that can show its rows outside the simulation.
+type rowPeeker interface {
+	// Peek appends the latest committed rows in the range of op. It reports false if the shard has no leader.
+	Peek(shard txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool)
 }
 
 // dryWrite is a row as the dry run has written it.
@@ -112,19 +122,37 @@ func (d *dryRun) run(op *txnproto.Op, then resultHandler) {
 // read asks a shard for its rows in the range [d.op.Key, end), without concurrency control.
 func (d *dryRun) read(shard txnproto.ShardID, end txnproto.Key) {
 	op := txnproto.Op{Kind: txnproto.Reconnoitre, Key: d.op.Key, End: end, Limit: d.shardLimit(d.op), SQL: d.op.SQL & txnproto.OmitPurged}
+	if d.peek(shard, &op) {
+		d.onRows(shard, d.peeked)
+		return
+	}
 	reconnoitre(d.s, shard, &op, d)
 }
 
+// peek puts the rows that the given read would return in d.peeked. It reports false if they must be read from the shard.
+func (d *dryRun) peek(shard txnproto.ShardID, read *txnproto.Op) (ok bool) {
+	program, knows := d.s.request.prog.(txnproto.KeyDecider)
+	cluster, peeks := d.s.c.cluster.(rowPeeker)
+	// The rows of a scan with a limit decide where its declared range ends.
+	if !knows || !peeks || read.Limit != 0 || program.DecidesKeys(d.op) {
+		return false
+	}
+	d.peeked, ok = cluster.Peek(d.s.remote.localCopy(shard), *read, d.peeked[:0])
+	return ok
+}
+
 // onReply handles the rows that dryRun.read has requested.
-func (d *dryRun) onReply(m *wire.Message) {
+func (d *dryRun) onReply(m *wire.Message) { d.onRows(d.s.ops.shard, m.Result.Rows) }
+
+func (d *dryRun) onRows(shard txnproto.ShardID, rows []txnproto.Row) {
 	if d.op.Kind == txnproto.Scan {
-		d.scanRows = append(d.scanRows, m.Result.Rows...)
-		d.continueScan(d.s.ops.shard)
+		d.scanRows = append(d.scanRows, rows...)
+		d.continueScan(shard)
 		return
 	}
 	var row txnproto.Row
-	if len(m.Result.Rows) > 0 {
-		row = m.Result.Rows[0]
+	if len(rows) > 0 {
+		row = rows[0]
 	}
 	d.completeRow(row)
 }

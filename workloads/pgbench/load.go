@@ -132,9 +132,10 @@ func (w *Workload) load(dialect *sql.Dialect) (read int, err error) {
 	}
 	w.FuncWorkload = workloads.FuncWorkload{
 		Names: w.Names, Bytes: o.Bytes, Body: w.run, After: w.after, Holds: w.check,
-		Class:    func(_ txnproto.ClientID, _ uint64, s *rng.Stream) txnproto.ClassID { return w.pick(s) },
-		ReadOnly: func(c txnproto.ClassID) bool { return w.scripts[c].onlyRead },
-		Level:    w.level,
+		Class:       func(_ txnproto.ClientID, _ uint64, s *rng.Stream) txnproto.ClassID { return w.pick(s) },
+		ReadOnly:    func(c txnproto.ClassID) bool { return w.scripts[c].onlyRead },
+		Level:       w.level,
+		DecidesKeys: w.decidesKeys,
 	}
 	return read, w.prepareHolds(o.Holds)
 }

@@ -32,18 +32,19 @@ type command struct {
 	source sql.Source
 	does   verb
 
-	statement *sql.Statement
-	results   bool          // \gset or \aset: the result sets variables
-	anyRows   bool          // \aset: the last row does, if there is one
-	prefix    string        // of the names of those variables
-	continues bool          // \; joins the next statement to this one
-	joined    bool          // \; joins this statement to the previous one
-	quoted    bool          // a string literal contains a variable
-	value     expression    // \set, \if, \elif; of \sleep, how many units
-	unit      time.Duration // of \sleep
-	variable  int           // \set
-	next      int           // \if and \elif: where to go on when it is false; \elif and \else after a branch: behind \endif
-	left      bool          // there is a statement or a pause here or later
+	statement   *sql.Statement
+	results     bool          // \gset or \aset: the result sets variables
+	anyRows     bool          // \aset: the last row does, if there is one
+	prefix      string        // of the names of those variables
+	continues   bool          // \; joins the next statement to this one
+	joined      bool          // \; joins this statement to the previous one
+	quoted      bool          // a string literal contains a variable
+	value       expression    // \set, \if, \elif; of \sleep, how many units
+	unit        time.Duration // of \sleep
+	variable    int           // \set
+	next        int           // \if and \elif: where to go on when it is false; \elif and \else after a branch: behind \endif
+	left        bool          // there is a statement or a pause here or later
+	decidesKeys bool          // see script.decidesKeys
 }
 
 type verb uint8
@@ -87,6 +88,7 @@ func parseScript(f File, n *names, refused *sql.Refusals, prepare func(sql.Sourc
 			continue
 		}
 		s.onlyRead = s.onlyRead && c.statement.OnlyReads()
+		c.decidesKeys = s.decidesKeys(i)
 		s.asks = s.asks || c.statement.Level != txnproto.DefaultLevel
 	}
 	if !left {

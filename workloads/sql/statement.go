@@ -48,6 +48,9 @@ func (s *Statement) compiled() *exec.Statement {
 // OnlyReads reports whether the statement writes nothing and locks nothing.
 func (s *Statement) OnlyReads() bool { return s.compiled().OnlyReads() }
 
+// KeysAreKnown reports whether the statement's parameters determine the keys that it accesses, whatever the rows contain.
+func (s *Statement) KeysAreKnown() bool { return s.compiled().KeysAreKnown() }
+
 // TakesSnapshot reports whether the statement is START TRANSACTION WITH CONSISTENT SNAPSHOT. Unlike a
 // plain BEGIN, it needs a store.
 func (s *Statement) TakesSnapshot() bool { return s.compiled().TakesSnapshot() }

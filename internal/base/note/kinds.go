@@ -135,6 +135,9 @@ var (
 		return message.Sprintf("async: losing a region would lose up to %s of %s, up to %s old", units.Plural(int(a.Count), "commit"), a.Protocol, units.Duration(a.Duration.Round(time.Millisecond)))
 	})
 	ModelledServer = define("modelled-server", Server, detail("innodb models "))
+	Reconnaissance = define("reconnaissance", Remark, func(fields) message.Message {
+		return message.Sprintf("some keys depend on the data, so transactions first find them with extra reads (reconnaissance)")
+	})
 	// DesignDeparture names a difference between the protocol and its published design.
 	DesignDeparture = define("design-departure", Departure, func(a fields) message.Message {
 		return message.Sprintf("departure: %s %v", a.Protocol, a.Detail)

@@ -83,6 +83,18 @@ func (s *Statement) OnlyReads() bool {
 	return !s.writes() && s.Define == nil && !s.LocksRows
 }
 
+// KeysAreKnown reports whether the statement's parameters determine the keys that it accesses, whatever the rows contain.
+func (s *Statement) KeysAreKnown() bool {
+	switch {
+	case len(s.Subqueries.Reads) > 0 || s.Modifying != nil:
+		return false
+	case s.Write != nil:
+		return s.Write.KeysAreKnown()
+	default:
+		return s.Query != nil && s.Query.KeysAreKnown()
+	}
+}
+
 func (s *Statement) writes() bool { return s.Write != nil || s.Modifying != nil }
 
 // ConcernsSession reports whether a statement with this verb runs without a store.
