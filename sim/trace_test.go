@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"math"
 	"testing"
 	"unicode/utf8"
@@ -53,6 +54,31 @@ func TestTraceIsWellFormed(t *testing.T) {
 				t.Errorf("%d arrows for %d waits", arrows, result.LockWaits)
 			}
 		})
+	}
+}
+
+// The spans of the requests add up to the reported latency, including the hop to the node and the wait for admission.
+func TestTraceCoversLatency(t *testing.T) {
+	run := specOf(t, "protocol=2pl-nowait", "replication=none", "logic=node", "mpl=2", "keys=50", "clients=4", "per-client=10")[0]
+	var file bytes.Buffer
+	trace := timeline.NewTrace(&file)
+	result, err := sim.Run(context.Background(), run, sim.Options{Timeline: timeline.New(trace)})
+	if err := errors.Join(err, trace.Close()); err != nil {
+		t.Fatal(err)
+	}
+	checkTrace(t, file.Bytes())
+	var parsed struct{ TraceEvents []traceEvent }
+	if err := json.Unmarshal(file.Bytes(), &parsed); err != nil {
+		t.Fatal(err)
+	}
+	edges := map[string]int64{}
+	for _, e := range parsed.TraceEvents {
+		if e.Category == "request" {
+			edges[e.Phase] += e.ns()
+		}
+	}
+	if got := edges["e"] - edges["b"]; got != result.Latency.SumNS {
+		t.Errorf("the requests' spans last %d ns, want %d", got, result.Latency.SumNS)
 	}
 }
 

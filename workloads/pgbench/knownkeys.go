@@ -36,7 +36,7 @@ func (s *script) decidesKeys(at int) bool {
 		switch text := later.source.Text; {
 		case later.does == runs && later.statement.Verb == sql.Commits && !conditional:
 			return false // to the next transaction, the variables are arguments
-		case later.does == sleeps || !usesAny(text, derived):
+		case later.does == sleeps || !mentions(text, derived):
 		case later.does == sets:
 			derived = append(derived, strings.Fields(text)[1])
 		case later.does != runs || !later.onlyStores(derived):
@@ -53,12 +53,5 @@ func (c *command) onlyStores(variables []string) bool {
 		return strings.EqualFold(word, "where") || strings.EqualFold(word, "from")
 	})
 	isUpdate := strings.EqualFold(words[0], "update") && search >= 0
-	return isUpdate && c.statement.KeysAreKnown() && !c.results && !usesAny(strings.Join(words[search:], " "), variables)
-}
-
-// usesAny reports whether text refers to one of the variables.
-func usesAny(text string, variables []string) bool {
-	return slices.ContainsFunc(strings.Split(text, ":")[1:], func(rest string) bool {
-		return slices.Contains(variables, rest[:nameLength(rest)])
-	})
+	return isUpdate && c.statement.KeysAreKnown() && !c.results && !mentions(strings.Join(words[search:], " "), variables)
 }

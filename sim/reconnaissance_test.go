@@ -1,0 +1,65 @@
+package sim_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/reports"
+	"interleave/txnproto/wire"
+)
+
+func notesReconnaissance(r *reports.Result) bool {
+	return strings.Contains(strings.Join(r.Notes, "\n"), "(reconnaissance)")
+}
+
+func TestReconnaissanceOfSQL(t *testing.T) {
+	file := func(text string) string {
+		name := filepath.Join(t.TempDir(), "test.sql")
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return name
+	}
+	schema := file("create table t (id int primary key, n int, indexed int); create index on t (indexed);" +
+		"insert into t select i, i, i from generate_series(1, 50) i;")
+	const read = "select n from t where id = :k"
+	for statements, needed := range map[string]bool{
+		read + ";":                              false,
+		"update t set n = n + 1 where id = :k;": false,
+		read + " \\gset\nupdate t set n = :n + 1 where id = :k;": false,
+		"select * from t a, t b where a.id = :k and b.id = 1;":   false,
+
+		read + " \\gset\n\\set j :n + 0\nupdate t set n = 1 where id = :j;":      true,
+		read + " \\gset\n\\if :n > 9\nupdate t set n = 1 where id = 1;\n\\endif": true,
+		"select * from t a, t b where a.id = :k and b.id = a.n;":                 true,
+		"select n from t where id = (" + read + ");":                             true,
+		"select n from t where indexed = :k;":                                    true,
+		"update t set indexed = indexed + 1 where id = :k;":                      true,
+		"delete from t where id = :k;":                                           true,
+	} {
+		script := file("\\set k random(1, 50)\nbegin;\n" + statements + "\ncommit;")
+		for _, protocol := range []string{"2pl-ordered", "calvin"} {
+			r := runOne(t, specOf(t, "protocol="+protocol, "sql="+script, "schema="+schema, "replication=none", "clients=1", "requests=10", "warmup=0s", "page-io=5ms")[0])
+			mustBeOK(t, r)
+			if notesReconnaissance(r) != needed {
+				t.Errorf("%s: %s: notes %q, want reconnaissance: %v", protocol, statements, r.Notes, needed)
+			}
+			if got := meanPart(r, wire.PartDataDisk); statements == read+";" && got != 5*time.Millisecond {
+				t.Errorf("%s: a point read takes %v at the data disk, want one page read of 5ms", protocol, got)
+			}
+		}
+	}
+}
+
+func TestReconnaissanceOfWorkloads(t *testing.T) {
+	for workload, needed := range map[string]bool{"smallbank": false, "tpcc": true} {
+		r := runFaulty(t, "protocol=calvin replication=none clients=2 requests=20 warmup=0s starvation-after=1s workload="+workload)
+		mustBeOK(t, r)
+		if notesReconnaissance(r) != needed {
+			t.Errorf("%s: notes %q, want reconnaissance: %v", workload, r.Notes, needed)
+		}
+	}
+}
