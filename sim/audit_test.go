@@ -42,7 +42,11 @@ func TestChecksPassOnEveryWritePath(t *testing.T) {
 	} {
 		r := runFaulty(t, fastFailover+settings)
 		mustBeOK(t, r)
-		if len(r.Checks) != 10 || statuses(r) != "" {
+		want := 10
+		if strings.Contains(settings, "delete") {
+			want-- // with inserts and deletes, YCSB has no invariant
+		}
+		if len(r.Checks) != want || statuses(r) != "" {
 			t.Errorf("%s: %+v", settings, r.Checks)
 		}
 	}

@@ -29,9 +29,9 @@ type finalChecks struct {
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	guarantee string        // the guaranteed isolation level
 
-	// replicated is set if each row has copies that can be compared. That is the case in a run that uses
-	// hashicorp/raft or full replication.
+	// replicated is set if each row has copies that can be compared; see run.hasCopies.
 	replicated       bool
+	hasInvariant     bool // some final state would fail the workload's check
 	stateChecked     bool // the final state was checked
 	stalenessChecked bool // staleness was checked
 	invariantSkipped skip // set if a violated invariant does not fail the run, and gives the reason
@@ -87,6 +87,26 @@ func (c *finalChecks) checkMeasurements() {
 		if !l.OK {
 			c.report.fail(reports.VerdictLaw, "%s: expected %v, measured %v", l.Label(), l.Expected, l.Measured)
 		}
+	}
+}
+
+// hasCopies reports whether the run keeps several copies of each row. The model of Raft has only the leader's.
+func (r *run) hasCopies() bool {
+	if g := r.cluster.Config().Geography; g != nil {
+		return g.Regions > 1
+	}
+	return r.library && r.spec.CopiesOfShard() > 1
+}
+
+// hasInvariant reports whether the workload's Check can fail.
+func hasInvariant(w txnproto.Workload) bool {
+	switch w := w.(type) {
+	case *workloads.FuncWorkload:
+		return w.Holds != nil
+	case interface{ HasInvariant() bool }:
+		return w.HasInvariant()
+	default:
+		return true
 	}
 }
 
@@ -170,7 +190,9 @@ func (c *finalChecks) list(progressSkipped skip) {
 	if c.replicated {
 		add(result.ReplicasCheck, unsettled, reports.VerdictReplicasDiffer)
 	}
-	add(result.InvariantCheck, cmp.Or(unsettled, c.invariantSkipped), reports.VerdictInvariant)
+	if c.hasInvariant {
+		add(result.InvariantCheck, cmp.Or(unsettled, c.invariantSkipped), reports.VerdictInvariant)
+	}
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())
 	if c.report.hasFaults {
 		verdicts := []reports.Verdict{reports.VerdictUnrecovered, reports.VerdictLivelocked}

@@ -42,5 +42,8 @@ func (r *run) connect() {
 		slowestUncontended: r.slowestUncontended, protocolTimer: protocolTimer,
 		detectionOff: detectionOff(r.protocol, r.params), skipped: skip{result.SkipNoFinalState, "the run stopped early"},
 	}
-	r.checks = finalChecks{spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, guarantee: r.guarantee, replicated: r.library || s.FullyReplicated()}
+	r.checks = finalChecks{
+		spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, guarantee: r.guarantee,
+		replicated: r.hasCopies(), hasInvariant: hasInvariant(r.workload),
+	}
 }

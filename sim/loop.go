@@ -23,6 +23,9 @@ func (r *run) execute() (err error) {
 	if err := r.assemble(); err != nil {
 		return err
 	}
+	if r.opt.plantBug != nil {
+		r.opt.plantBug(r)
+	}
 	defer r.closeWorkload()
 	defer explainPanic(r.ledger)
 	if err := r.repl.Start(); err != nil {

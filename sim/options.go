@@ -31,4 +31,7 @@ type Options struct {
 	// result is the same, except that the result's own field RaftModel is set and that the replicas are not compared
 	// with each other.
 	RaftModel bool
+
+	// plantBug, which only tests set, tampers with the assembled run.
+	plantBug func(*run)
 }

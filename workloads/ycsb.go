@@ -266,6 +266,9 @@ func (w *ycsb) Initial(txnproto.Key) txnproto.Value { return 0 }
 // ValueBytes implements txnproto.Workload.
 func (w *ycsb) ValueBytes() int { return w.valueBytes }
 
+// HasInvariant reports whether Check can fail. With both inserts and deletes, any set of keys may remain.
+func (w *ycsb) HasInvariant() bool { return !w.mix.has(txnproto.Insert) || !w.mix.has(txnproto.Delete) }
+
 // Check implements txnproto.Workload. Independent operations keep no invariant
 // over rows; what can be held of one is that its key was the workload's to write,
 // and that without deletes no initial row is missing.
