@@ -18,7 +18,8 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 		if written == 0 {
 			t.Errorf("%s: no second shard was written to: the test shows nothing", protocol)
 		}
-		if final := p.Reads == txnproto.ReadsFinal && p.Agree == nil; final != (prepares == written) {
+		byLevel := protocol == "postgres" || protocol == "innodb" // their default levels read from snapshots
+		if final := byLevel || p.Reads == txnproto.ReadsFinal && p.Agree == nil; final != (prepares == written) {
 			t.Errorf("%s: %d prepares, and %d shards had something to carry out", protocol, prepares, written)
 		}
 	}
