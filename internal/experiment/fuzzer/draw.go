@@ -125,6 +125,7 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 		}
 		d.aimAtSlowLog()
 		d.drawDelayAndWeights()
+		d.drawLate()
 		return d.rebuild()
 	}
 	if !d.drawPlan(timeouts) {
@@ -142,7 +143,19 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	d.drawServiceFailover()
 	d.drawLoad()
 	d.drawDelayAndWeights()
+	d.drawLate()
 	return nil
+}
+
+// drawLate makes the postponed draws.
+func (d *drawer) drawLate() {
+	for _, draw := range d.late {
+		draw()
+	}
+	// If CPU time is free, a procedure that retries at once on a local shard would keep virtual time from advancing.
+	if d.run.Logic == "node" && d.run.Get("retry") == "immediate" && d.run.CPUCheck == 0 {
+		d.try(setting{"local-latency", "10µs", true})
+	}
 }
 
 // timing lists the settings that the timeouts must fit, in the order of drawing.
@@ -181,6 +194,7 @@ type drawer struct {
 	c         Case
 	run       spec.Run      // of c
 	election  time.Duration // the timeout that other times are multiples of
+	late      []func()      // the postponed draws; see rule.late
 }
 
 // adapt returns the rule of a setting or workload parameter for this kind of case.
@@ -241,6 +255,11 @@ var timeoutMultiple = regexp.MustCompile(`[0-9.]+T\b`)
 
 // draw sets a flag to prefix and one of the rule's values, or leaves it at its default.
 func (d *drawer) draw(flag, prefix string, r rule) {
+	if r.late {
+		r.late = false
+		d.late = append(d.late, func() { d.draw(flag, prefix, r) })
+		return
+	}
 	if len(r.values) == 0 || d.random.Float64() >= cmp.Or(r.chance, d.density) {
 		return
 	}

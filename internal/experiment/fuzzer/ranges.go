@@ -23,6 +23,8 @@ type rule struct {
 	// chance is the probability of drawing a value. 0 means the case's density, and 1 that the
 	// default is unsuitable.
 	chance float64
+	// late postpones the draw to the end of a case. A new setting needs it, or it would change every case of every seed.
+	late bool
 	// excluded says why the setting is not drawn from the table.
 	excluded string
 }
@@ -33,6 +35,7 @@ func often(values string) rule     { return rule{values: strings.Fields(values),
 func always(values string) rule               { return rule{values: strings.Fields(values), chance: 1} }
 func excluded(reason string) rule             { return rule{excluded: reason} }
 func (r rule) withChance(chance float64) rule { r.chance = chance; return r }
+func (r rule) drawnLate() rule                { r.late = true; return r }
 
 var (
 	derived     = excluded("chosen by a step of its own")
@@ -81,10 +84,11 @@ var settingRules = map[string]rule{
 	"cpu-commit":     sometimes("0s exp:0.01T exp:0.03T"),
 	"cpu-message":    sometimes("0s 0.00002T 0.0002T 0.002T").withChance(0.5),
 	"cpu-apply":      sometimes("0s 0.00002T 0.002T").withChance(0.3),
-	"cpu-row":        sometimes("0s 0.0002T").withChance(0.1),
-	"local-latency":  sometimes("0.0002T 0.002T").withChance(0.3),
-	"gc-interval":    sometimes("0.0002T 0.1T").withChance(0.2),
-	"log-batch":      sometimes("4 8 256").withChance(0.15),
+	"cpu-row":        sometimes("0s 0.0002T").withChance(0.1).drawnLate(),
+	"local-latency":  sometimes("0.0002T 0.002T").withChance(0.3).drawnLate(),
+	"gc-interval":    sometimes("0.0002T 0.1T").withChance(0.2).drawnLate(),
+	"log-batch":      sometimes("4 8 256").withChance(0.15).drawnLate(),
+	"start-spread":   sometimes("1ns 0.1T").withChance(0.1).drawnLate(),
 	"cpu-sequence":   sometimes("0s 0.002T 0.02T"),
 	"cpu-schedule":   sometimes("0s 0.002T 0.02T"),
 	"oracle-service": sometimes("0s exp:0.01T"),
@@ -157,6 +161,10 @@ var protocolRules = map[string]rule{
 	"lookup":            always("0s 0.005T 0.05T"),
 	"resolver-interval": always("0.005T 0.05T 0.3T"),
 	"overshoot":         always("0s 0.005T 0.05T"),
+
+	"probe-interval": sometimes("0s 0.1T").drawnLate(),
+	"purge-delay":    sometimes("1ns 0.1T").drawnLate(),
+	"busy-sleep":     sometimes("100us 2ms").drawnLate(),
 }
 
 // workloadRules has the exceptions among workload parameters that have no row of their own.

@@ -53,7 +53,7 @@ func (d *drawer) drawHomes() {
 }
 
 // drawDelayAndWeights lengthens the links between zones, and gives weights to the zones of the clients. It
-// is the last step of a case, so it does not affect the other draws.
+// comes near the end of a case, so it does not affect the earlier draws.
 func (d *drawer) drawDelayAndWeights() {
 	list := d.run.ReportedZones()
 	if list == nil {
