@@ -182,7 +182,7 @@ var studiesExplained = section{
 		refuted(explanation("`distributed-writes`: writes slow `mvto` because a read-modify-write is two operations",
 			"it is one operation (`writes=atomic`)", throughput,
 			rivals(writesStudy+" --protocol mvto", "--rmw 0", "--rmw 0.5", "", "--workload-param writes=atomic")),
-			"The second operation is the smaller part of the loss, and under `calvin` it costs nothing. "+
+			"The second operation is the smaller part of the loss. "+
 				"Conflicts are not the cause either: the loss is the same at theta 0."),
 	},
 }

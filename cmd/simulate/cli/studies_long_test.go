@@ -383,13 +383,13 @@ var studies = []checked{
 	{"distributed-writes", "", "--protocol 2pl-nowait,mvto,calvin --rmw 0,0.5", []claim{
 		{"2pl-nowait about a third", 0.64, 0.7, changeOf("2pl-nowait", "rmw 0", "rmw 0.5")},
 		{"mvto about half", 0.45, 0.55, changeOf("mvto", "rmw 0", "rmw 0.5")},
-		{"calvin about 60%", 0.37, 0.43, changeOf("calvin", "rmw 0", "rmw 0.5")},
+		{"calvin about 55%", 0.42, 0.48, changeOf("calvin", "rmw 0", "rmw 0.5")},
 	}},
 	{"distributed-servers", "", "--protocol 2pl-nowait,mvto,calvin --seed 1", []claim{
 		{"no faster on two servers than on one", 0.9, 1, changeOf("2pl-nowait", "machines 1", "machines 2")},
-		{"about 4 for calvin and 2pl-nowait", 3.6, 4.4, changeOf("calvin", "machines 1", "machines 16")},
-		{"about 4 for calvin and 2pl-nowait", 3.6, 4.4, changeOf("2pl-nowait", "machines 1", "machines 16")},
-		{"about 5 for mvto", 4.5, 5.5, changeOf("mvto", "machines 1", "machines 16")},
+		{"about 3.5 for calvin", 3.2, 3.8, changeOf("calvin", "machines 1", "machines 16")},
+		{"4 for 2pl-nowait", 3.6, 4.4, changeOf("2pl-nowait", "machines 1", "machines 16")},
+		{"5 for mvto", 4.5, 5.5, changeOf("mvto", "machines 1", "machines 16")},
 	}},
 }
 

@@ -12,7 +12,7 @@ setup: >
 answer: >
   Sublinearly, because each transaction touches more servers, and so needs more messages, as the
   cluster grows. 2pl-nowait is no faster on two servers than on one. The speedup on 16 servers is
-  about 4 for calvin and 2pl-nowait, and about 5 for mvto. The CPUs are the bottleneck, so the
+  about 3.5 for calvin, 4 for 2pl-nowait and 5 for mvto. The CPUs are the bottleneck, so the
   values reflect the simulator's CPU costs rather than conflicts.
 figures: [throughput, latency]
 

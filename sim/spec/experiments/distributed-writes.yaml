@@ -11,7 +11,7 @@ setup: >
   docs/reference/studies.md lists the other differences.
 answer: >
   Writing half of the rows costs 2pl-nowait about a third of its read-only throughput, mvto about
-  half, and calvin about 60%. The losses reflect CPU cost rather than conflicts: the CPUs are
+  half, and calvin about 55%. The losses reflect CPU cost rather than conflicts: the CPUs are
   saturated, and the losses are about as large without skew.
 figures: [throughput, aborts]
 
