@@ -28,7 +28,7 @@ type peer struct {
 	greeted bool            // that leader knows that this one serves
 	wanted  bool            // an answer is overdue
 	silence int             // probes since the last reply
-	backlog time.Duration   // of its CPU, as a recentMax; the reply to a probe has a sample in Service
+	backlog time.Duration   // of its CPU, as a recentMax over the replies to probes
 
 	repeatedAt        event.Time // when messages were last repeated
 	awaited, answered int32      // the first probe after that, and the newest probe answered
@@ -184,7 +184,7 @@ func (t *peerTable) onProbe(m *wire.Message) {
 	p, asked := t.learn(m), m.Link
 	m.Kind, m.Shard, m.From, m.LeaderTerm = wire.MsgProbeReply, m.From, m.Shard, asked.Term
 	m.Link = t.header()
-	m.Service = t.l.node.hw.CPU.Backlog()
+	m.Link.Backlog = t.l.node.hw.CPU.Backlog()
 	if p.channel.term == asked.Term {
 		m.Link.Greeted, m.Link.Seq, m.Link.Ack = true, asked.Seq, p.channel.received
 	}
@@ -197,7 +197,7 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 		return
 	}
 	p.silence, p.answered = 0, max(p.answered, m.Query)
-	p.backlog = recentMax(p.backlog, m.Service)
+	p.backlog = recentMax(p.backlog, m.Link.Backlog)
 	p.greeted = p.greeted || m.Link.Greeted
 	if !m.Link.Greeted || m.Link.Term != p.channel.term {
 		return

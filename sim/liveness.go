@@ -174,6 +174,8 @@ func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progres
 		case o.Client < 0 || service.Dead(o.Client):
 		case o.Doing == "waiting for admission":
 			queued = append(queued, request)
+		case o.Doing == "on its way" && l.spec.Admission == "idle-cpu": // a node that is never idle admits nothing
+			queued = append(queued, request)
 		default:
 			running = append(running, request)
 		}

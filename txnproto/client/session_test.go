@@ -366,6 +366,27 @@ func TestOutcomeWhileAsking(t *testing.T) {
 	}
 }
 
+func TestStatusQueriesBackOff(t *testing.T) {
+	f := newFake(t, 1)
+	var asked []event.Time
+	f.answer = func(m *wire.Message) bool {
+		if m.Kind == wire.MsgOp {
+			grant(m)
+			return true
+		}
+		asked = append(asked, f.loop.Now())
+		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided
+		return true
+	}
+	f.start(always(writeKey(0), toCommit), Config{Clients: 1, PerClient: 1, RPCTimeout: 200 * ms})
+	f.run(time.Second)
+	for i, want := range []time.Duration{5, 10, 20, 40, 80, 160, 200, 200} {
+		if got := asked[i+1].Sub(asked[i]) - 2*fakeOneWay; got != want*ms {
+			t.Errorf("query %d follows after %v, want %v", i+1, got, want*ms)
+		}
+	}
+}
+
 func TestNoLeader(t *testing.T) {
 	f := newFake(t, 1)
 	f.leaders[0] = -1

@@ -245,6 +245,8 @@ type Link struct {
 	// probe's reply echoes that value.
 	Seq uint64
 	Ack uint64 // in a probe reply: every MsgControl with a Seq up to Ack has arrived
+	// Backlog is set in a probe reply. It is how long a new message would wait for the CPU of the replying leader.
+	Backlog time.Duration
 }
 
 // Index returns the message's index in its pool. An event refers to the message by this index; see Pool.At.
