@@ -18,33 +18,29 @@ import (
 // runs have anyway. The conversion must not see those, because a flag can replace a whole group of the file's settings.
 // runsWith returns the runs of the configuration under some of the flags, or nil if it is then invalid.
 func withoutRestated(flags assignments, runsWith func(assignments) []Run) assignments {
-	// The protocol and the workload come first, because they select the parts of the file that apply.
-	keys := slices.DeleteFunc(append([]string{"protocol", "workload"}, sortedKeys(flags)...), func(k string) bool { return !flags.has(k) })
 	changing := assignments{}
-	// firstUnmet returns a flag that the runs do not follow unless it is added to changing, or "".
-	firstUnmet := func() string {
-		if len(changing) == len(flags) {
-			return ""
-		}
+	for len(changing) < len(flags) {
 		runs := runsWith(maps.Clone(changing))
-		for _, key := range keys {
-			if !changing.has(key) && !allHave(runs, key, flags[key].values) {
-				return key
-			}
+		unmet := slices.DeleteFunc(sortedKeys(flags), func(key string) bool {
+			return changing.has(key) || allHave(runs, key, flags[key].values)
+		})
+		if len(unmet) == 0 {
+			break
 		}
-		return ""
-	}
-	for key := firstUnmet(); key != ""; key = firstUnmet() {
-		changing[key] = flags[key]
-	}
-	// A flag may restate a value that the file derives from a flag that was added after it.
-	for _, key := range sortedKeys(changing) {
-		delete(changing, key)
-		if len(flags[key].values) > 1 || firstUnmet() != "" {
+		// Another flag may restate a value that follows from a primary one, so those are applied one at a time.
+		if i := slices.IndexFunc(primaryKeys, func(key string) bool { return slices.Contains(unmet, key) }); i >= 0 {
+			unmet = primaryKeys[i : i+1]
+		}
+		for _, key := range unmet {
 			changing[key] = flags[key]
 		}
 	}
 	return changing
+}
+
+// primaryKeys are the settings from which a conversion derives others. Each precedes those that can follow from it.
+var primaryKeys = []string{
+	versionName, "protocol", "workload", "machines", "shards", "workload-param.warehouses", "keys", "ops", "cpus", "clients",
 }
 
 // allHave reports whether some run uses a key of assignments, and all such runs have the one value in values.
