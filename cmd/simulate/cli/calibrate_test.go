@@ -92,7 +92,7 @@ func TestCalibratedSpecKeepsTheTestbedsVariants(t *testing.T) {
 	if text := errs + string(file); strings.Contains(text, "CPU costs") || !strings.Contains(text, "latches and cache effects are those of Bamboo") || !strings.Contains(text, "Note: for aria,") {
 		t.Errorf("the notes do not describe the fitted costs:\n%s", text)
 	}
-	for _, name := range []string{"cpu-op", "cpu-commit", "cpu-check", "cpu-step"} {
+	for _, name := range []string{"cpu-op", "cpu-commit", "cpu-check", "cpu-step", "cpu-row"} {
 		_, line, _ := strings.Cut(string(file), "\n"+name+": ")
 		settings += " --" + name + " " + strings.Fields(line)[0]
 	}

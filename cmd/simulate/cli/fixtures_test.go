@@ -180,7 +180,7 @@ func TestStoredPeaks(t *testing.T) {
 
 // A link to a search has the settings and options of the stored search of that name.
 func TestStoredExperimentLinks(t *testing.T) {
-	conclusions := map[string]string{"tune": ".best[].tuned.metrics", "sensitivity": ".questions"}
+	conclusions := map[string]string{"tune": ".best[].tuned.metrics", "sensitivity": ".questions[].ranking"}
 	eachRelease(t, "*.link", func(t *testing.T, path string) {
 		search := strings.TrimSuffix(path, ".link")
 		name := filepath.Base(search)

@@ -120,7 +120,7 @@ func checkStoredResults(t *testing.T, release, path string) {
 
 // The stored commands still work. They write the same CSV files, in which no column has moved.
 func TestCommandsOfReleasedManuals(t *testing.T) {
-	shared := sharingRuns() // Most commands are in the manuals of several releases.
+	engine := sharingRuns() // Most commands are in the manuals of several releases.
 	eachManual(t, func(t *testing.T, _ string, commands []string) {
 		stored, dir := csvHeaders(t, "."), t.TempDir()
 		if err := os.CopyFS(dir+"/examples", os.DirFS("examples")); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -135,10 +135,6 @@ func TestCommandsOfReleasedManuals(t *testing.T) {
 			// With 100 requests, about one contended run in five is reported as unstable, and tune can be left with no
 			// stable configuration.
 			line = strings.Replace(line, "tune --requests 100 ", "tune --requests 200 ", 1)
-			engine := shared
-			if strings.HasSuffix(line, "/peaks") { // The probes of a search for peak load ignore --requests.
-				engine = brief
-			}
 			line, file, redirected := strings.Cut(line, " > ")
 			out, errs, code := command(engine, "", words(t, line)...)
 			if code != exitOK {

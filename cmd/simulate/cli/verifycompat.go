@@ -14,6 +14,10 @@ func ignoreBuildDifferences(stored, repeated *reports.Result) {
 	stored.Spec, stored.Command, stored.Why = repeated.Spec, repeated.Command, repeated.Why
 	stored.Notes, stored.NoteDetails, stored.Isolation.Note = repeated.Notes, repeated.NoteDetails, repeated.Isolation.Note
 	stored.Counters, stored.ReasonHelp = repeated.Counters, repeated.ReasonHelp
+	if stored.Peak != nil && repeated.Peak != nil {
+		stored.Peak = new(*stored.Peak)
+		stored.Peak.Command = repeated.Peak.Command
+	}
 	if stored.Unsteady != "" && repeated.Unsteady != "" {
 		stored.Unsteady = repeated.Unsteady
 	}

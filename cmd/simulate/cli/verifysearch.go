@@ -132,7 +132,7 @@ func (e *experiment) compareSearch(s storedSearch, derived map[string]string) (s
 }
 
 // hasFieldsOf reports whether the JSON text now has every field of the text stored with the same value, except for
-// the release that wrote it.
+// the release that wrote it and the commands, which name a former default once it has changed.
 func hasFieldsOf(now, stored string) bool {
 	var x, y any
 	return json.Unmarshal([]byte(now), &x) == nil && json.Unmarshal([]byte(stored), &y) == nil && hasValue(x, y)
@@ -143,7 +143,7 @@ func hasValue(now, stored any) bool {
 	case map[string]any:
 		fields, ok := now.(map[string]any)
 		return ok && !slices.ContainsFunc(slices.Sorted(maps.Keys(stored)), func(key string) bool {
-			return key != "version" && !hasValue(fields[key], stored[key])
+			return key != "version" && key != "command" && !hasValue(fields[key], stored[key])
 		})
 	case []any:
 		items, ok := now.([]any)
