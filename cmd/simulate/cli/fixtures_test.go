@@ -67,7 +67,25 @@ func TestStoredSpecs(t *testing.T) {
 // wasCorrected reports whether a later release corrected a protocol's model, so that no version restores the
 // digests of its stored runs.
 func wasCorrected(protocol, release string) bool {
-	return protocol == "cockroach" && release <= "0.5.0" // Reads waited behind queued writers.
+	switch protocol {
+	case "cockroach": // Reads waited behind queued writers.
+		return release <= "0.5.0"
+	case "calvin", "aria": // Stored procedures, their default since 0.5.0, paid cpu-op too often.
+		return release == "0.5.0" || release == "0.6.0"
+	default:
+		return false
+	}
+}
+
+// verifyProcedures verifies a directory with so many runs of stored procedures or of calvin. Up to 0.6.0, these paid cpu-op
+// too often, so verify must find them intact and name their release.
+func verifyProcedures(t *testing.T, dir string, runs int) {
+	t.Helper()
+	if release := filepath.Dir(dir); release <= "0.6.0" {
+		wantOutput(t, "verify "+dir, exitFailed, "needs Interleave "+release, "data.csv matches the runs", "gives other results in", "of "+plural(runs, "run"))
+		return
+	}
+	wantOutput(t, "verify "+dir, exitOK, plural(runs, "run")+" reproduced")
 }
 
 func TestFixturesAreFromTheirReleases(t *testing.T) {
@@ -87,6 +105,10 @@ func TestStoredDirectories(t *testing.T) {
 			t.Fatalf("report: exit %d: %s", code, errs)
 		}
 		wantValues(t, fileText(t, path), out, ".runs[]")
+		if filepath.Base(dir) == "out-sql" {
+			verifyProcedures(t, dir, 1)
+			return
+		}
 		wantOutput(t, "verify "+dir, exitOK, "1 run reproduced: identical events and metrics")
 	})
 	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
@@ -100,7 +122,7 @@ func TestStoredSweepsOverSeeds(t *testing.T) {
 
 func TestStoredSweepsOfChangedSettings(t *testing.T) {
 	eachRelease(t, "both-logics", func(t *testing.T, dir string) {
-		wantOutput(t, "verify "+dir, exitOK, "2 runs reproduced")
+		verifyProcedures(t, dir, 2)
 	})
 }
 
