@@ -380,8 +380,9 @@ func TestStatusQueriesBackOff(t *testing.T) {
 	}
 	f.start(always(writeKey(0), toCommit), Config{Clients: 1, PerClient: 1, RPCTimeout: 200 * ms})
 	f.run(time.Second)
+	const roundTrip = 2*fakeOneWay + 100*time.Microsecond // with the service time
 	for i, want := range []time.Duration{5, 10, 20, 40, 80, 160, 200, 200} {
-		if got := asked[i+1].Sub(asked[i]) - 2*fakeOneWay; got != want*ms {
+		if got := asked[i+1].Sub(asked[i]) - roundTrip; got != want*ms {
 			t.Errorf("query %d follows after %v, want %v", i+1, got, want*ms)
 		}
 	}
