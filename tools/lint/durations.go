@@ -18,15 +18,17 @@ var (
 // those that users need to know.
 var fixedDurations = []struct{ reason, names string }{
 	{"the default of a setting or a field", `clienthook.StartSpread nodes.defaultGCInterval host.unforcedDelay
-		innodb.defaultPurgeDelay netsim.presetLoopback netsim.presetRetransmit replication.defaults`},
-	{"a limit on a setting", "netsim.Validate replica.longestInterval topology.Tick"},
-	{"a conversion of units", "netsim.config pgbench.sleepUnits foundationdb.lifetime foundationdb.receive"},
-	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes"},
-	{"a threshold of a note", "foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
+		innodb.defaultPurgeDelay netsim.presetLoopback netsim.presetRetransmit replication.defaults fault.ClockJump fault.kinds`},
+	{"a limit on a setting", "netsim.Validate replica.longestInterval topology.Tick workloads.parseCourseTimes"},
+	{"a conversion of units, or rounding", `netsim.config pgbench.sleepUnits foundationdb.lifetime foundationdb.receive
+		postgres.OnWait fault.Draw sim.roundedUp sim.explain sim.meanAge sim.adviseLongerDuration`},
+	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes workloads.Standard workloads.terminalPause"},
+	{"a threshold of a note or a metric", "sim.minOutage sim.shortBackoff foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
 	{"when a run ends, or is checked", `sim.firstPrecisionCheck sim.progressCheckEvery sim.drainTimeout sim.stallTimeout
-		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt`},
+		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt sim.recoveryTime sim.drain`},
 	{"outside the measurement window", "replication.settleEvery client.closeEvery sim.idleTime sim.startSpread"},
 	{"longer than anything that it could affect", "replication.neverTimeout deterministic.tombstoneTTL"},
+	{"real time, to open a file", "replication.openBolt"},
 	{"virtual time must advance", "pgbench.run"},
 }
 
