@@ -13,7 +13,7 @@ import (
 )
 
 func TestAnotherBuildsFilesArePreserved(t *testing.T) {
-	files, run := olderDirectory(t)
+	files, run := olderDirectory(t, "out")
 	const again = "run --spec old/spec.yaml --out old"
 	intact := func(dir string) {
 		t.Helper()

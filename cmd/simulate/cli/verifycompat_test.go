@@ -11,10 +11,10 @@ import (
 
 // olderDirectory copies a directory of 0.2.0 to "old" in a new working directory. It returns the
 // files, and the name of the run's.
-func olderDirectory(t *testing.T) (files map[string]string, run string) {
+func olderDirectory(t *testing.T, name string) (files map[string]string, run string) {
 	t.Helper()
 	dir := t.TempDir()
-	if err := os.CopyFS(dir+"/old", os.DirFS("fixtures/0.2.0/out-sql")); err != nil {
+	if err := os.CopyFS(dir+"/old", os.DirFS("fixtures/0.2.0/"+name)); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
@@ -23,7 +23,7 @@ func olderDirectory(t *testing.T) (files map[string]string, run string) {
 }
 
 func TestVerifyTellsResultsFromRendering(t *testing.T) {
-	files, run := olderDirectory(t)
+	files, run := olderDirectory(t, "out")
 	for _, c := range []struct {
 		file, old, new string
 		resum          bool // checksums are updated, as if the release had written the change
@@ -55,7 +55,7 @@ func TestVerifyTellsResultsFromRendering(t *testing.T) {
 }
 
 func TestDirectoryCheckedOutWithCRLF(t *testing.T) {
-	files, _ := olderDirectory(t)
+	files, _ := olderDirectory(t, "out")
 	want := stdoutOf(t, "report", "old", "--details")
 	for name, text := range files { // order: each is changed alone
 		write(t, "old/"+name, strings.ReplaceAll(text, "\n", "\r\n"))
@@ -75,9 +75,9 @@ func TestSameSourceNeedsACleanCommit(t *testing.T) {
 
 // Version 0.2.0 named a run after its SQL with CRLF, and saved the spec with LF.
 func TestOlderRunsAreFoundByTheirSettings(t *testing.T) {
-	_, run := olderDirectory(t)
+	_, run := olderDirectory(t, "out-sql")
 	if err := os.Rename("old/"+run, "old/2pl-sql-0"+store.RunSuffix); err != nil {
 		t.Fatal(err)
 	}
-	wantOutput(t, "verify old", exitOK, "results unchanged")
+	wantOutput(t, "verify old", exitFailed, "gives other results in 1 of 1 run") // It is repeated; see verifyProcedures.
 }
