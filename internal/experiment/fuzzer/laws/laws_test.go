@@ -1,0 +1,61 @@
+package laws
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"testing"
+
+	_ "interleave/internal/testutil/tuned"
+	"interleave/sim/rng"
+)
+
+var (
+	seed  = flag.Uint64("seed", 1, "seed of the cases")
+	cases = flag.Int("cases", 12, "number of cases")
+)
+
+var laws = []struct {
+	name  string
+	check func(*trial)
+}{
+	{"null", nullChange},
+	{"restate", restatement},
+	{"idle", withoutConflicts},
+	{"scale", scaledTime},
+	{"device", slowerDevice},
+	{"trace", recomputedMetrics},
+}
+
+func TestLaws(t *testing.T) {
+	var mu sync.Mutex
+	exemptions := map[string]int{}
+	t.Cleanup(func() {
+		for _, reason := range slices.Sorted(maps.Keys(exemptions)) {
+			t.Logf("%4d %s", exemptions[reason], reason)
+		}
+	})
+	for n := 1; n <= *cases; n++ {
+		law := laws[(n-1)%len(laws)]
+		t.Run(fmt.Sprintf("%s-%d", law.name, n), func(t *testing.T) {
+			t.Parallel()
+			random := rng.Seed(*seed).Stream(fmt.Sprint("law case ", n))
+			const draws = 30
+			for range draws {
+				switch o := try(random, law.check).(type) {
+				case exemption:
+					mu.Lock()
+					exemptions[law.name+": "+string(o)]++
+					mu.Unlock()
+				case violation:
+					t.Fatalf("%s\nrepeat: go test ./internal/experiment/fuzzer/laws -run '%s$' -seed %d -cases %d", o, t.Name(), *seed, n)
+				default:
+					return
+				}
+			}
+			t.Fatalf("the law applies to none of %d settings", draws)
+		})
+	}
+}

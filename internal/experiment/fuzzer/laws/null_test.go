@@ -1,0 +1,62 @@
+package laws
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
+
+func nullChange(t *trial) {
+	r := t.runs(pick(t, t.draw, t.draw, t.saturated)())[0]
+	pick(t, harmlessFault, harmlessFault, idleFailureDetection, negligibleLoss, negligibleSkew, unreachedLimit)(t, r)
+}
+
+// onRaft returns r on hashicorp/raft, and with a fixed duration.
+func (t *trial) onRaft(r spec.Run) spec.Run {
+	t.exempt(r.FiniteRequests() > 0 || r.Workload == "queue", "a finite workload cannot fill a fixed duration")
+	r = t.vary(r, "replication=raft", "retry-buffer=0", fmt.Sprint("replicas=", min(r.Replicas, r.Machines)))
+	const longest = 20 * time.Second // heartbeats cost CPU time in proportion to the duration
+	return t.vary(r, fmt.Sprint("duration=", min(time.Duration(t.measure(r).WindowNS), longest)))
+}
+
+func harmlessFault(t *trial, r spec.Run) {
+	r = t.onRaft(r)
+	faults := []string{"slow-disk=1.1:n1", "delay=1µs:n1"}
+	if r.HasOracle() {
+		faults = append(faults, "slow-disk=1.1:oracle") // which adds standbys
+	}
+	at := r.Duration / pick[time.Duration](t, 2, 100)
+	runs := t.sweep(r, "fault=none", fmt.Sprintf("fault=%s@%v+%v", pick(t, faults...), at, r.Duration/1000))
+	t.agree("a harmless fault", runs[0], runs[1], 1)
+}
+
+// idleFailureDetection compares a run that has a harmless plan with an ordinary one. The baseline of a plan would hide a
+// storm of needless retries, because it has them too.
+func idleFailureDetection(t *trial, r spec.Run) {
+	r = t.onRaft(r)
+	t.exempt(r.Loss > 0, "a retransmission can outlast a timeout, and keepalives reveal a lost packet sooner")
+	const tail = math.MaxUint64 / 10_000
+	latency, err := rng.ParseDist(r.Network)
+	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
+	// A Raft leader closes its pipeline to a follower that has not answered in half an election timeout, even if the
+	// follower is merely busy.
+	t.agree("failure detection", r, t.vary(r, "election-timeout=10s", fmt.Sprintf("fault=slow-disk=1.1:n1@%v+1µs", r.Duration/2)), 1)
+}
+
+func negligibleLoss(t *trial, r spec.Run) {
+	r = t.vary(r, "loss=0")
+	t.agree("a loss of 1e-9", r, t.vary(r, "loss=1e-9"), 1)
+}
+
+func negligibleSkew(t *trial, r spec.Run) {
+	r = t.vary(r, "timestamps=clock", "clock-skew=0s")
+	t.agree("a clock skew of 1 ns", r, t.vary(r, "clock-skew=1ns"), 1)
+}
+
+func unreachedLimit(t *trial, r spec.Run) {
+	r = t.vary(r, "mpl=0")
+	t.agree("an mpl above the number of clients", r, t.vary(r, fmt.Sprint("mpl=", r.Clients+1)), 1)
+}
