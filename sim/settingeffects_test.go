@@ -53,6 +53,10 @@ var (
 	changesCollection = effect{changes.name, func(before, after *reports.Result) bool {
 		return before.Setting("protocol") != "ssi" || before.Digest != after.Digest
 	}}
+	// SQLite has one writer at a time, so no batch has a second entry.
+	changesBatches = effect{changes.name, func(before, after *reports.Result) bool {
+		return before.Setting("protocol") == "sqlite" || before.Digest != after.Digest
+	}}
 	changesRetries = effect{"the events to change, if any attempt aborts", func(before, after *reports.Result) bool {
 		return before.AbortedAttempts == 0 || before.Digest != after.Digest
 	}}
@@ -91,7 +95,7 @@ func probes() []probe {
 		{"cpu-row", "1us", "1ms", "", slower},
 		{"local-latency", "0s", "20ms", "logic=node", slower},
 		{"local-latency", "0s", "20ms", "logic=node network=0s", slower},
-		{"log-batch", "64", "1", busy + "shards=1 update=1 think=exp:50ms fsync=50ms", changes},
+		{"log-batch", "64", "1", busy + "shards=1 update=1 think=exp:50ms fsync=50ms", changesBatches},
 		{"gc-interval", "1ms", "1s", conflicts, changesCollection},
 		{"latch", "0s", "5ms", conflicts, changes},
 		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
