@@ -248,14 +248,15 @@ func (u usage) notes() (texts []string) {
 }
 
 // sweepNotes returns a note for each swept setting, other than the protocol, under some of whose values f has no effect.
-// The runs then differ in more than that setting. A setting that refines one value, as clock-skew does for clocks,
-// needs no note: its requirement has a heading.
+// The runs then differ in more than that setting. A setting that refines one value, as clock-skew does for clocks and
+// backoff for a retry policy, needs no note.
 func (u usage) sweepNotes(f *Field) (texts []string) {
 	if !u.given.has(f.Name) || u.given.get(f.Name) == f.Default || !anyRun(u.runs, f.usedIn) {
 		return nil
 	}
 	for _, req := range f.requires {
-		if req.heading != nil || req.setting == "protocol" || len(u.given[req.setting].values) < 2 {
+		refines := req.heading != nil || req.setting == "retry"
+		if refines || req.setting == "protocol" || len(u.given[req.setting].values) < 2 {
 			continue
 		}
 		unmet := slices.DeleteFunc(slices.Clone(u.given[req.setting].values), func(value string) bool {

@@ -36,7 +36,7 @@ func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
 func TestSummariesCountTheRunsOfTheLibrary(t *testing.T) {
 	const run = "run --protocol 2pl --distribution uniform --clients 2 --warmup 0s --jobs 1"
 	wantOutput(t, run+" --requests 50 --until p99>1us --seed 1..2", exitOK, "hashicorp/raft executed", "of 4 runs, its exact model the others")
-	wantOutput(t, run+" --duration 50ms --fault none --fault pause:n1@10ms+10ms --seed 1..5", exitOK, "executed 6 of 10 runs")
+	wantOutput(t, run+" --duration 50ms --fault none --fault pause:n1@10ms+10ms --failure-detection=false --seed 1..5", exitOK, "executed 6 of 10 runs")
 	wantOutput(t, "verify --protocol 2pl --distribution uniform --requests 50 --warmup 0s --runs 2", exitOK, "its model agree on 1 run")
 }
 

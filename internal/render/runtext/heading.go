@@ -90,6 +90,10 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 				text = value
 			case "run-length":
 				continue // it follows from the number of seeds, and their intervals show its effect
+			case "failure-detection":
+				if slices.ContainsFunc(w.Results, (*result.Result).Faulted) {
+					continue // it is the default of a plan's baseline
+				}
 			case "check":
 				text = "isolation not checked"
 			case "full-replication": // it does not count as varying if it differs only between protocols
