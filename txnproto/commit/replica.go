@@ -3,7 +3,6 @@ package commit
 import (
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
 )
 
 // Region is a zone of the network, numbered from 0.
@@ -62,9 +61,6 @@ type ReplicaHost interface {
 	// RowBytes and MayFail are as in [ExecutorEnv].
 	RowBytes() int
 	MayFail() bool
-	// Transit returns the latency, since its Post, of the message that is being delivered. It is zero if from is this
-	// shard. A protocol adds it to the latency of the transactions that the message carries.
-	Transit(from txnproto.ShardID) wire.Parts
 
 	// Post sends p to another shard. The messages between two shards arrive once and in order.
 	Post(to txnproto.ShardID, p Payload)

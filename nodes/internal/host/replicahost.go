@@ -37,7 +37,7 @@ func (h replicaHost) RowBytes() int { return h.runner.RowBytes() }
 // MayFail implements commit.ReplicaHost.
 func (h replicaHost) MayFail() bool { return h.runner.MayFail() }
 
-// Transit implements commit.ReplicaHost.
+// Transit implements replica.Shard.Transit.
 func (h replicaHost) Transit(from txnproto.ShardID) wire.Parts {
 	if from == h.shard {
 		return wire.Parts{}

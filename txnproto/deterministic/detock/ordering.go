@@ -83,7 +83,7 @@ func (o *ordering) receive(from txnproto.ShardID, p commit.Payload) {
 	switch s := o.s; p := p.(type) {
 	case *stamped:
 		e := p.Entry // all homes receive the same message
-		e.Waits.Add(new(s.Host.Transit(from)))
+		e.Waits.Add(new(s.Transit(from)))
 		o.hold(e, p.due.Sub(s.Host.Now()))
 	case probe:
 		s.Post(from, probeReply{s.Host.Now().Sub(p.sent)})

@@ -8,6 +8,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/deterministic/internal/locktable"
+	"interleave/txnproto/wire"
 )
 
 // Design is what distinguishes one protocol from another.
@@ -78,6 +79,20 @@ func (s *Shard) Post(to txnproto.ShardID, p commit.Payload) {
 	s.Host.Post(to, p)
 }
 
+// transitHost is a commit.ReplicaHost that measures its messages, as the engine's does.
+type transitHost interface {
+	Transit(from txnproto.ShardID) wire.Parts
+}
+
+// Transit returns the latency, since its Post, of the message that is being delivered. It is zero if from is this
+// shard. A protocol adds it to the latency of the transactions that the message carries.
+func (s *Shard) Transit(from txnproto.ShardID) wire.Parts {
+	if h, ok := s.Host.(transitHost); ok {
+		return h.Transit(from)
+	}
+	return wire.Parts{}
+}
+
 // Deliver implements commit.Replica.
 func (s *Shard) Deliver(from txnproto.ShardID, p commit.Payload) {
 	if webcore.Enabled { // that build omits full replication, and the linker can then drop most of this package
@@ -85,16 +100,16 @@ func (s *Shard) Deliver(from txnproto.ShardID, p commit.Payload) {
 	}
 	switch p := p.(type) {
 	case *lookup:
-		p.transit = s.Host.Transit(from)
+		p.transit = s.Transit(from)
 		s.Post(from, (*lookupReply)(p))
 	case *lookupReply:
-		p.transit.Add(new(s.Host.Transit(from)))
+		p.transit.Add(new(s.Transit(from)))
 		s.onLookupReply(p)
 	case *forwarded:
-		p.Waits.Add(new(s.Host.Transit(from)))
+		p.Waits.Add(new(s.Transit(from)))
 		s.AddToBatch(Entry(*p))
 	case unlogged:
-		Batch(p).AddWaits(s.Host.Transit(from))
+		Batch(p).AddWaits(s.Transit(from))
 		s.Log(Batch(p), s.distribute)
 	case *logged:
 		s.schedule(p)

@@ -66,10 +66,10 @@ func newShard(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 func (o *orderer) receive(from txnproto.ShardID, p commit.Payload) {
 	switch p := p.(type) {
 	case unordered:
-		p.AddWaits(o.Host.Transit(from))
+		p.AddWaits(o.Transit(from))
 		o.Log(p.Batch, o.sendToHomes)
 	case ordered:
-		p.AddWaits(o.Host.Transit(from))
+		p.AddWaits(o.Transit(from))
 		for _, e := range p.Batch {
 			o.AddToBatch(e)
 		}
