@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+
+	"interleave/internal/base/settingtable"
 )
 
 // Availability describes the effect of a run's faults on its clients. Times count from the start of the
@@ -84,12 +86,9 @@ func (r *Result) SetAvailability(a *Availability) {
 // Faulted reports whether a fault was injected during the run.
 func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
 
-// The settings in which a run with faults may differ from its baseline. A baseline without failure detection, as up to
-// version 0.6, also lacks the timeouts.
-var (
-	faultSettings   = []string{"fault", "crash", "failure-detection", "service-failover"}
-	timeoutSettings = []string{"election-timeout", "lease", "rpc-timeout"}
-)
+// faultSettings are those in which a run with faults may differ from its baseline. A baseline without failure detection,
+// as up to version 0.6, also lacks the timeouts.
+var faultSettings = []string{"fault", "crash", "failure-detection", "service-failover"}
 
 // baselineKey returns a key that is equal for runs whose settings differ only in their faults, and in the ignored
 // settings.
@@ -118,7 +117,7 @@ func WithLosses(results []*Result) []*Result {
 		case r.Setting("failure-detection") == "true":
 			withDetection[r.baselineKey()] = r
 		default:
-			without[r.baselineKey(timeoutSettings...)] = r
+			without[r.baselineKey(settingtable.Timeouts...)] = r
 		}
 	}
 	results = slices.Clone(results)
@@ -128,7 +127,7 @@ func WithLosses(results []*Result) []*Result {
 		}
 		run, a := *r, *r.Availability
 		a.ThroughputLost, a.faultFree = nil, 0
-		base := cmp.Or(withDetection[r.baselineKey()], without[r.baselineKey(timeoutSettings...)])
+		base := cmp.Or(withDetection[r.baselineKey()], without[r.baselineKey(settingtable.Timeouts...)])
 		if base != nil && !r.Verdict.Failed() {
 			a.ThroughputLost, a.faultFree = new(1-r.Throughput/base.Throughput), base.Throughput
 		}

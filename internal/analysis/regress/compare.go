@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/upgrade"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -132,14 +133,36 @@ func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, add
 			at[k] = i
 			groups = append(groups, runGroup{})
 		}
-		if n := news[runset.Key(r, apart, "")]; n != nil {
+		n := news[runset.Key(r, apart, "")]
+		if n == nil {
+			n = withFailureDetection(r, apart, new)
+		}
+		if n != nil {
 			groups[i].pairs = append(groups[i].pairs, pair{r, n})
-			delete(news, runset.Key(r, apart, ""))
+			delete(news, runset.Key(n, apart, ""))
 		} else {
 			groups[i].missing = append(groups[i].missing, r)
 		}
 	}
 	return groups, slices.DeleteFunc(slices.Clone(new), func(r *result.Result) bool { return news[runset.Key(r, apart, "")] != r })
+}
+
+// withFailureDetection returns the successor of a fault plan's baseline from an earlier version, or nil. That baseline
+// had no timeouts, whereas a sweep now has a baseline for each of their values. The first one takes its place.
+func withFailureDetection(old *result.Result, apart []string, new []*result.Result) *result.Result {
+	const detection = "failure-detection"
+	if old.Setting(detection) == "true" {
+		return nil
+	}
+	others := slices.DeleteFunc(slices.Clone(apart), func(name string) bool {
+		return name == detection || slices.Contains(settingtable.Timeouts, name)
+	})
+	for _, r := range new {
+		if r.Setting(detection) == "true" && minorVersion(r) != minorVersion(old) && runset.Key(r, others, "") == runset.Key(old, others, "") {
+			return r
+		}
+	}
+	return nil
 }
 
 // compare counts the identical and the different pairs of one configuration. If any pair differs, it estimates

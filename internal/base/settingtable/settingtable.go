@@ -36,6 +36,9 @@ func Named(name string) Row {
 // Default returns Row.Default of a setting.
 func Default(name string) string { return Named(name).Default }
 
+// Timeouts names the settings that only runs with failure detection have.
+var Timeouts = []string{"election-timeout", "lease", "rpc-timeout"}
+
 // ListedIfUnused names the settings that result.Execution.Unused can list, in its order. The list belongs to the result
 // format: a longer one would change the results of runs that do not give the added setting.
 var ListedIfUnused = []string{"leader-sync", "service-failover", "batch-checks"}
