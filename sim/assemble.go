@@ -173,7 +173,7 @@ func (r *run) assemble() error {
 	report := reports.Config{
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds(), Trace: r.tracer(), ClientZones: s.ReportedZones(),
-		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
+		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: accountable(r),
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)
@@ -260,7 +260,7 @@ const snapshotEvery = 16384
 
 func (r *run) makeClients(info workloads.Info) {
 	s := &r.spec
-	total := r.totalRequests()
+	total := totalRequests(s, r.workload)
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,

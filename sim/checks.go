@@ -29,7 +29,7 @@ type finalChecks struct {
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	guarantee string        // the guaranteed isolation level
 
-	// replicated is set if each row has copies that can be compared; see run.hasCopies.
+	// replicated is set if each row has copies that can be compared; see hasCopies.
 	replicated       bool
 	hasInvariant     bool // some final state would fail the workload's check
 	stateChecked     bool // the final state was checked
@@ -91,11 +91,11 @@ func (c *finalChecks) checkMeasurements() {
 }
 
 // hasCopies reports whether the run keeps several copies of each row. The model of Raft has only the leader's.
-func (r *run) hasCopies() bool {
-	if g := r.cluster.Config().Geography; g != nil {
+func hasCopies(s *spec.Run, cluster *nodes.Cluster, raftLibrary bool) bool {
+	if g := cluster.Config().Geography; g != nil {
 		return g.Regions > 1
 	}
-	return r.library && r.spec.CopiesOfShard() > 1
+	return raftLibrary && s.CopiesOfShard() > 1
 }
 
 // hasInvariant reports whether the workload's Check can fail.
@@ -113,7 +113,7 @@ func hasInvariant(w txnproto.Workload) bool {
 // accountable returns a function that reports whether every step of a request must account for its time. Timeouts,
 // retransmissions and crashes lose time that no message reports. It returns nil for the protocols of other modules,
 // whose interfaces do not oblige them to report their delays.
-func (r *run) accountable() func() bool {
+func accountable(r *run) func() bool {
 	for _, e := range registry.Selected(r.spec.Get) {
 		if e.Kind != registry.Workload {
 			return nil

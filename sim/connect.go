@@ -14,7 +14,7 @@ func (r *run) connect() {
 	protocolTimer := longestProtocolTimer(r.protocol, r.params)
 	r.reporter = reporter{failures: map[reports.Verdict]string{}, hasFaults: len(r.faults.plan) > 0}
 	r.driver = driver{
-		loop: r.loop, clients: r.clients, clientCount: s.Clients, total: uint64(r.totalRequests()),
+		loop: r.loop, clients: r.clients, clientCount: s.Clients, total: uint64(totalRequests(s, r.workload)),
 		interrupted: r.interrupted,
 		onLateInterrupt: func() {
 			r.fail(reports.VerdictCutShort, "interrupted after %d requests, while waiting for in-flight commits", r.clients.Ended())
@@ -44,6 +44,6 @@ func (r *run) connect() {
 	}
 	r.checks = finalChecks{
 		spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, guarantee: r.guarantee,
-		replicated: r.hasCopies(), hasInvariant: hasInvariant(r.workload),
+		replicated: hasCopies(s, r.cluster, r.library), hasInvariant: hasInvariant(r.workload),
 	}
 }

@@ -1,5 +1,10 @@
 package sim
 
+import (
+	"interleave/sim/spec"
+	"interleave/txnproto"
+)
+
 // exhaustibleWorkload is a workload with a fixed amount of work. Once that is done, further requests can only poll, so
 // they must not lengthen the measurement window.
 type exhaustibleWorkload interface {
@@ -10,12 +15,12 @@ type exhaustibleWorkload interface {
 }
 
 // totalRequests returns the number of requests that the clients of a finite run share equally, or 0 for any other run.
-func (r *run) totalRequests() int {
-	total := r.spec.FiniteRequests()
+func totalRequests(s *spec.Run, workload txnproto.Workload) int {
+	total := s.FiniteRequests()
 	// Surplus requests would raise each client's share. A few clients could then do all the work while the others back
 	// off, so the result would depend on the size of the surplus.
-	if w, ok := r.workload.(exhaustibleWorkload); ok && r.spec.PerClient == 0 && r.spec.MaxAttempts == 0 {
-		return min(total, max(w.EnoughRequests(), r.spec.Clients))
+	if w, ok := workload.(exhaustibleWorkload); ok && s.PerClient == 0 && s.MaxAttempts == 0 {
+		return min(total, max(w.EnoughRequests(), s.Clients))
 	}
 	return total
 }

@@ -35,8 +35,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		search, read = 20, 20
 		timeout      = 1000 + search + read
 	)
-	// The longest gap between commits may be 5 ms longer than expected. The client polls its leader cache every 5 ms,
-	// and the reply to its search for the leader can arrive just after a poll.
+	// The longest gap between commits may be 5 ms longer than expected. The gap is rounded to 5 ms,
+	// and the reply to a search for the leader can arrive just after a poll of the client's cache.
 	check := func(plan string, gap, want int) {
 		t.Helper()
 		if gap != want && gap != want+5 {
@@ -64,12 +64,13 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 
 	afterCrash := time.Duration(run("crash:n1@105ms").Availability.Failovers[0].ElectedNS)
 	// The kill at 105 ms causes a connection reset, which reaches the client at 115 ms. The client then searches for
-	// the leader, and repeats the search every 50 ms until it reaches the new leader.
+	// the leader, and repeats the search every 10 ms, a twentieth of the election timeout, until it reaches the new
+	// leader. One more search leaves before that answer arrives.
 	for _, plan := range []string{"kill:n1@105ms", "pause:n1@104ms,kill:n1@105ms"} {
 		r := run(plan)
 		elected := time.Duration(r.Availability.Failovers[0].ElectedNS)
-		at, searches := 115, 1
-		for ; time.Duration(at+10)*time.Millisecond < elected; at += 50 {
+		at, searches := 115, 2
+		for ; time.Duration(at+10)*time.Millisecond < elected; at += 10 {
 			searches++
 		}
 		check(plan, millis(r.LongestWaitNS), at-100+search+read)
@@ -86,10 +87,10 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 	}
 }
 
-// While every node refuses connections, a client tries one node every 50 ms. That makes 20 tries in the second that
-// follows the first connection reset.
+// While every node refuses connections, a client tries one node every 50 ms at the default election timeout. That
+// makes 20 tries in the second that follows the first connection reset.
 func TestRefusedClientDoesNotSpin(t *testing.T) {
-	r := runFaulty(t, singleReads+"protocol=2pl logic=node duration=1105ms fault=kill:nodes@105ms+1s")
+	r := runFaulty(t, singleReads+"protocol=2pl logic=node election-timeout=1s duration=1105ms fault=kill:nodes@105ms+1s")
 	// At the kill, each of three nodes resets its connections to the client and to the other two nodes. The request
 	// that is in flight causes one more reset.
 	const atKill = 3*3 + 1

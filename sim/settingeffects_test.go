@@ -97,6 +97,7 @@ func probes() []probe {
 		{"local-latency", "0s", "20ms", "logic=node network=0s", slower},
 		{"log-batch", "64", "1", busy + "shards=1 update=1 think=exp:50ms fsync=50ms", changesBatches},
 		{"gc-interval", "1ms", "1s", conflicts, changesCollection},
+		{"failure-detection", "false", "true", "replication=raft", rises("messages", messageCount)},
 		{"latch", "0s", "5ms", conflicts, changes},
 		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
 		{"retry-buffer", "0", "4", conflicts + "retry=fixed backoff=20ms", changesRetries},
@@ -304,7 +305,9 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 		if err != nil {
 			return "refused"
 		}
-		if !slices.ContainsFunc(notes, func(n string) bool { return strings.HasPrefix(n, p.setting+" "+p.to+" has no effect") }) {
+		if !slices.ContainsFunc(notes, func(n string) bool {
+			return strings.HasPrefix(strings.Replace(n, ", a former default,", "", 1), p.setting+" "+p.to+" has no effect")
+		}) {
 			t.Errorf("%s: accepts %s and does not use it; notes %q", protocol, p.to, notes)
 		}
 		return "reported as not applying"

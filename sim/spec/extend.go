@@ -92,8 +92,8 @@ func (d defaults) chooseExtension(r *Run) {
 	warmup, requests := !d.given.has("warmup"), !d.given.has("requests")
 	if d.given.has("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if d.upgrade.formerDefault("extend", r) == extendNone || d.given.hasFaultPlan() {
-		// Runs with faults are never extended, and a --fault none run must be comparable with them.
+	} else if d.upgrade.formerDefault("extend", r) == extendNone || d.given.detectsFailures() {
+		// Runs with failure detection are never extended, and the others of their sweep must be comparable with them.
 		warmup, requests = false, false
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))

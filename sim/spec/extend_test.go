@@ -84,3 +84,9 @@ func TestOlderPrintedSpecKeepsItsLengths(t *testing.T) {
 		t.Errorf("%s, want %s", got, want)
 	}
 }
+
+func TestSweepOfFailureDetectionHasEqualWindows(t *testing.T) {
+	if r := firstRun(t, New(), "failure-detection=false,true"); r.FailureDetection || r.ExtendsWarmup() || r.ExtendsRequests() {
+		t.Errorf("%s extends %s, want none, like the run with failure detection", r.Command(), r.Get("extend"))
+	}
+}

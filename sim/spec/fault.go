@@ -107,6 +107,11 @@ func (a assignments) hasFaultPlan() bool {
 	return slices.ContainsFunc(a["fault"].values, func(v string) bool { return v != fault.None })
 }
 
+// detectsFailures reports whether any run has a fault plan, or asks for failure detection without one.
+func (a assignments) detectsFailures() bool {
+	return a.hasFaultPlan() || slices.Contains(a[failureDetectionName].values, "true")
+}
+
 // faultPlanDuration returns the default duration of r in a spec with fault plans, or "" if no such default
 // applies. The duration covers the last fault and the recovery from it. It is the same for all fault plans and
 // timeouts of a sweep, including --fault none, so that their results are comparable.

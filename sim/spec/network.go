@@ -78,7 +78,7 @@ func regionDelayField() Field {
 func localLatencyField() Field {
 	return durationField(Field{
 		Name: localLatencyName, Group: groupCluster, alternatives: usualOr("10µs"), Default: "0s", omitDefault: true,
-		help: message.Sprintf("latency of a message within a node, as from a stored procedure to a local shard; if %v is a shorter latency, that applies instead", message.Setting(networkName)),
+		help: message.Sprintf("latency of a message within a node, as from a stored procedure to a local shard; if %v is given as a duration and is shorter, that applies instead", message.Setting(networkName)),
 	}, func(r *Run) *time.Duration { return &r.LocalLatency })
 }
 

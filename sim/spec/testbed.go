@@ -20,7 +20,8 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	if testbed.Detect(data) == testbed.None {
 		return false, nil
 	}
-	maps.DeleteFunc(s.given, func(_ string, a assignment) bool { return a.source == fromTestbed }) // from an earlier configuration
+	// order: each setting of an earlier configuration is deleted independently
+	maps.DeleteFunc(s.given, func(_ string, a assignment) bool { return a.source == fromTestbed })
 	changing := withoutRestated(s.given, func(flags assignments) []Run {
 		trial := &Spec{Files: s.Files, MaxRuns: s.MaxRuns, given: flags, overrides: overrides{}}
 		if _, err := trial.convert(name, data, flags); err != nil {

@@ -30,7 +30,8 @@ func init() {
 			},
 			{
 				Name: "busy-sleep", Kind: txnproto.ParamDuration, Default: "1ms", Min: float64(time.Microsecond), Max: float64(time.Minute), Assumption: true,
-				Help: "first sleep before a busy lock is retried; later ones grow to 100 times this, as in SQLite's default busy handler",
+				Requires: txnproto.ParamCondition{Param: "busy_timeout", Value: "0s", Above: true},
+				Help:     "first sleep before a busy lock is retried; later ones grow to 100 times this, as in SQLite's default busy handler",
 			},
 		},
 		Versioning:    txnproto.VersionByCommit,

@@ -100,7 +100,7 @@ func (f forks) probability(name string) (float64, bool) {
 func (f forks) advise(where, effect string, settings ...Setting) {
 	var flags []message.Message
 	for _, s := range settings {
-		if f.overridden(s.Key) {
+		if f.stated(s.Key) {
 			continue
 		}
 		if name, ok := strings.CutPrefix(s.Key, "workload-param."); ok {
