@@ -65,7 +65,7 @@ var fieldHelp = map[string]string{
 	"resources":           "CPU and disk utilization, messages and bytes by kind, log entries, log batches, fsyncs and leader elections",
 	"confidence":          "95% confidence intervals (batch means) of throughput, mean and p99 latency, abort rate and starved share; half_width is null if the run is not in steady state or its batches are too correlated",
 	"unsteady":            "why the run is not in steady state, if so; in CSV, 1 or 0",
-	"unstable":            "true if the request backlog kept growing; such a run is not ranked",
+	"unstable":            "true if the request backlog kept growing; such a run never leads a ranking",
 	"over_time":           "commits and aborted attempts in up to 64 equal intervals of the window; a final partial interval is omitted",
 	"costs":               "totals of CPU time, page I/O, log syncs and commit latency, beside their lower bounds; since version 0.5",
 	"laws":                "internal consistency checks, such as Little's law, and their outcomes",

@@ -11,6 +11,8 @@ type Peak struct {
 	Shape     PeakShape `json:"shape"`                // what happens at higher loads
 	Limit     PeakLimit `json:"limit,omitempty"`      // what keeps a higher load from raising throughput
 	Resource  string    `json:"resource,omitempty"`   // the name of the limiting resource or stage
+	// Headroom is an estimate of the share by which a higher load may still raise throughput, if the shape is knee.
+	Headroom float64 `json:"headroom,omitempty"`
 	// Curve has the means of the search's short runs at every load that it measured, in ascending order.
 	Curve []LoadPoint `json:"curve"`
 	// Command is the command that repeats the search and the run, whereas the run's own command repeats only the run.
@@ -25,6 +27,7 @@ const (
 	PeakPlateau   PeakShape = "plateau"   // throughput stays level
 	PeakThrashing PeakShape = "thrashing" // throughput falls, or the runs become unstable or stop making progress
 	PeakBounded   PeakShape = "bounded"   // the condition is not met
+	PeakKnee      PeakShape = "knee"      // throughput may still creep upwards, so the run is a lower bound
 	// PeakRising says that throughput still rose at the highest load that was tried, so the run is a lower bound.
 	PeakRising PeakShape = "rising" // throughput still rose at the highest load tried, so the run is a lower bound
 	// PeakNone says that no load is sustained and meets the condition. The run has the lowest load that was tried.
@@ -39,6 +42,7 @@ const (
 	LimitResource   PeakLimit = "resource" // CPUs, a disk, a link, a latch or the multiprogramming level
 	LimitStage      PeakLimit = "stage"    // a single-threaded stage
 	LimitContention PeakLimit = "contention"
+	LimitBackoff    PeakLimit = "backoff" // contention, under which further clients mostly wait to retry
 )
 
 // LoadPoint has the means over a search's runs at one load. Those runs are shorter than a reported run.
