@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
 
 func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 	const path, work = "not an upper bound for a (another request or commit path)", "not an upper bound for a (it did less or different work)"
 	set := func(setting, value string) func(_, a *Result) {
-		return func(_, a *Result) { a.Spec = executed("a", 1, result.Execution{}, setting, value).Spec }
+		return func(_, a *Result) { a.Spec = fake.Executed("a", 1, result.Execution{}, setting, value).Spec }
 	}
 	classes := func(r *Result, long uint64) {
 		r.Classes = []Class{{Name: "short", Committed: r.Committed - long}, {Name: "long", Committed: long}}
@@ -39,7 +40,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 			a.Execution.Defaults = map[string]string{"logic": "node"}
 		}, path},
 	} {
-		none, a := executed("free", 200, result.Execution{Commit: "two-phase"}), executed("a", 100, result.Execution{Commit: "two-phase"})
+		none, a := fake.Executed("free", 200, result.Execution{Commit: "two-phase"}), fake.Executed("a", 100, result.Execution{Commit: "two-phase"})
 		none.Isolation.Promised = "none"
 		c.change(none, a)
 		results := []*Result{none, a}

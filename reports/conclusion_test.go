@@ -14,60 +14,12 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/fake"
 )
 
 // wide is a width at which no table omits a column.
 const wide = 200
-
-var mainMetrics = []string{"throughput", "abort_ratio", "p99", "starved"}
-
-// measured is a run with the given values of mainMetrics, each known to ±precision of itself.
-func measured(protocol, settings string, seed int, values [4]float64, precision float64) *Result {
-	r := point(protocol, settings, seed, values[0], precision*values[0])
-	r.AbortRatio, r.Latency.P99NS, r.Starved, r.Committed = values[1], int64(values[2]), values[3], 100_000
-	r.Confidence.AbortRatio = Interval{Mean: values[1], Half: precision * values[1]}
-	r.Confidence.P99NS = &Interval{Mean: values[2], Half: precision * values[2]}
-	r.Confidence.Starved = &Interval{Mean: values[3], Half: precision * values[3]}
-	if protocol == "si" || protocol == "rc" {
-		r.Isolation.Promised = "snapshot-isolation"
-	} else if protocol == "none" {
-		r.Isolation.Promised = "none"
-	}
-	return r
-}
-
-// The means are those of the course walkthrough, and the seeds differ so little that every difference is significant.
-func TestCourseConclusions(t *testing.T) {
-	var all []*Result
-	for protocol, points := range map[string][5][4]float64{ // order: the results are sorted below
-		"2pl": {{3539, 0, 9.1e6, 0}, {3550, 0, 9.15e6, 0}, {3333, 0.0004, 16.5e6, 0}, {459, 0.336, 206e6, 0.008}, {182, 0.825, 379e6, 0.201}},
-		"to":  {{3533, 0.0003, 8.99e6, 0}, {3547, 0.0005, 9.25e6, 0}, {3420, 0.014, 13.1e6, 0}, {818, 0.478, 573e6, 0.029}, {306, 0.698, 1430e6, 0.077}},
-		"occ": {{3512, 0.029, 11.5e6, 0}, {3529, 0.03, 11.7e6, 0}, {3204, 0.161, 19.8e6, 0}, {569, 0.639, 709e6, 0.056}, {257, 0.73, 1320e6, 0.117}},
-	} {
-		for i, values := range points {
-			for seed := range 3 {
-				for m := range values {
-					values[m] *= 1.0001
-				}
-				all = append(all, measured(protocol, fmt.Sprintf(`"distribution":"zipfian","theta":%.3g`, 0.3*float64(i)), seed, values, 0.01))
-			}
-		}
-	}
-	slices.SortFunc(all, func(x, y *Result) int { return strings.Compare(string(x.Spec), string(y.Spec)) })
-	for i, want := range []string{
-		"Timestamp ordering (to) has the highest throughput from theta 0.6 on, by up to 1.4×. Up to 0.3, the protocols tie.",
-		"Two-phase locking (2pl) has the lowest abort rate at theta 0.6 and 0.9 (by up to 14.2 pp), " +
-			"and timestamp ordering (to) at 1.2 (by 3.2 pp). Up to 0.3, the two share the lead.",
-		"Timestamp ordering (to) has the lowest p99 latency at theta 0.6 (by 1.3×), " +
-			"and two-phase locking (2pl) from 0.9 on (by up to 3.5×). Up to 0.3, the two share the lead.",
-		"Two-phase locking (2pl) has the lowest starved share at theta 0.9 (by 2.1 pp), " +
-			"and timestamp ordering (to) at 1.2 (by 4.0 pp). Up to 0.6, no request starves.",
-	} {
-		if got := rankedSummary(t, rankedBy(t, mainMetrics[i]), all); !strings.Contains(oneLine(got), want) || strings.Contains(got, "add seeds") {
-			t.Errorf("want %s in\n%s", want, got)
-		}
-	}
-}
 
 // cell is a configuration of a random sweep: its values of ops and keys.
 type cell [2]int
@@ -93,7 +45,7 @@ func randomSweep(random *rand.Rand) (all []*Result, cells []cell) {
 				for m := range values {
 					values[m] *= 1 + noise*random.Float64()
 				}
-				r := measured(protocol, fmt.Sprintf(`"ops":%d,"keys":%d`, at[0], at[1]), seed, values, noise)
+				r := fake.WithMetrics(protocol, fmt.Sprintf(`"ops":%d,"keys":%d`, at[0], at[1]), seed, values, noise)
 				switch random.IntN(40 * seeds) {
 				case 0:
 					r.Unstable = true
@@ -220,7 +172,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 	random, layouts := rand.New(rand.NewPCG(1, 2)), map[string]int{}
 	for sweep := range sweeps {
 		results, cells := randomSweep(random)
-		for _, name := range mainMetrics {
+		for _, name := range fake.MainMetrics {
 			by := rankedBy(t, name)
 			var b strings.Builder
 			if err := by.WriteAnswer(&b, results, wide); err != nil {

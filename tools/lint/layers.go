@@ -57,6 +57,7 @@ var places = []struct {
 
 	{"reports/result", layerAnalysis},
 	{"internal/analysis", layerAnalysis},
+	{"internal/testutil/fake", layerAnalysis},
 	{"internal/course/trace", layerAnalysis},
 	{"internal/course/textbook", layerAnalysis},
 

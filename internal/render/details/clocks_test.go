@@ -1,26 +1,29 @@
-package reports
+package details
 
 import (
 	"bytes"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 	"unicode/utf8"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/runtext"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
 // clocked is a run of the given settings whose groups of clients have these abort ratios.
-func clocked(settings string, ratios ...float64) *Result {
-	r := play(strings.Replace(testSpec("to", "uniform", ""), `"seed":1`, `"seed":1,"timestamps":"clock","clock-skew":"10ms",`+settings, 1), 14, txnproto.TSOrder)
+func clocked(settings string, ratios ...float64) *result.Result {
+	r := fake.Collected(strings.Replace(fake.Spec("to", "uniform", ""), `"seed":1`, `"seed":1,"timestamps":"clock","clock-skew":"10ms",`+settings, 1), 14, txnproto.TSOrder)
 	for i, x := range ratios {
-		ahead := time.Duration(i-1) * ms
+		ahead := time.Duration(i-1) * time.Millisecond
 		name := units.Signed(float64(ahead), units.Time(int64(ahead.Abs())))
-		r.ClientGroups = append(r.ClientGroups, ClientGroup{AheadFromNS: int64(ahead), AheadToNS: int64(ahead), Class: Class{Name: name, AbortRatio: x}})
+		r.ClientGroups = append(r.ClientGroups, result.ClientGroup{AheadFromNS: int64(ahead), AheadToNS: int64(ahead), Class: result.Class{Name: name, AbortRatio: x}})
 	}
 	r.Breakdown[wire.PartTimestamp], r.Breakdown[wire.PartNetwork] = r.Breakdown[wire.PartNetwork], 0
 	return r
@@ -31,7 +34,7 @@ func clocked(settings string, ratios ...float64) *Result {
 func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 	const still = `"clock-drift":0,"clock-catch-up":false`
 	for _, c := range []struct {
-		run    *Result
+		run    *result.Result
 		head   string
 		blames string // "": nobody
 	}{
@@ -43,10 +46,10 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 		{clocked(`"clock-drift":0,"clock-catch-up":true`, 0.9, 0.5, 0.4, 0.1), "Offsets are initial values", ""},
 	} {
 		var out bytes.Buffer
-		if err := WriteTable(&out, []*Result{c.run}, Width); err != nil {
+		if err := Write(&out, rank.ByThroughput, []*result.Result{c.run}, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
-		prose := strings.Join(Explain(c.run), " ")
+		prose := strings.Join(runtext.Explain(c.run), " ")
 		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, c.head) {
 			t.Errorf("no heading %q in\n%s", c.head, out.String())
 		}
@@ -57,7 +60,7 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 			t.Errorf("timestamp is not explained in\n%s", out.String())
 		}
 		for line := range strings.Lines(out.String()) {
-			if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > Width && !strings.Contains(line, "trace: ") {
+			if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > layout.ScreenWidth && !strings.Contains(line, "trace: ") {
 				t.Errorf("%d columns: %s", n, line)
 			}
 		}
@@ -66,11 +69,11 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 
 // TestNotesOfAProtocolAreSaidOnce, however many of its runs have them.
 func TestNotesOfAProtocolAreSaidOnce(t *testing.T) {
-	a, b := play(testSpec("2pl", "uniform", ""), 1, txnproto.Deadlock), play(testSpec("2pl", "zipfian", "0.99"), 1, txnproto.Deadlock)
+	a, b := fake.Collected(fake.Spec("2pl", "uniform", ""), 1, txnproto.Deadlock), fake.Collected(fake.Spec("2pl", "zipfian", "0.99"), 1, txnproto.Deadlock)
 	a.Notes = []string{"2pl has no use for it", "a crash did not happen"}
 	b.Notes = a.Notes
 	var out bytes.Buffer
-	if err := WriteTable(&out, []*Result{a, b}, Width); err != nil {
+	if err := Write(&out, rank.ByThroughput, []*result.Result{a, b}, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	for text, want := range map[string]int{
@@ -81,28 +84,6 @@ func TestNotesOfAProtocolAreSaidOnce(t *testing.T) {
 	} { // order: each is a test of its own
 		if n := strings.Count(out.String(), text); n != want {
 			t.Errorf("%q %d times, want %d, in\n%s", text, n, want, out.String())
-		}
-	}
-}
-
-// TestColumnsOfWhatDiffers: sweeping the skew from none on makes one column, not one
-// for each setting that clocks without skew have no use for.
-func TestColumnsOfWhatDiffers(t *testing.T) {
-	with := func(settings string) *Result {
-		return play(strings.Replace(testSpec("to", "uniform", ""), `"seed":1`, `"seed":1,"timestamps":"clock",`+settings, 1), 1, txnproto.TSOrder)
-	}
-	none, some := with(`"clock-skew":"0s"`), with(`"clock-skew":"5ms","clock-drift":0,"clock-catch-up":false`)
-	drifting := with(`"clock-skew":"5ms","clock-drift":50,"clock-catch-up":false`)
-	for _, c := range []struct {
-		results []*Result
-		want    []string
-	}{
-		{[]*Result{none, some}, []string{"clock-skew"}},
-		{[]*Result{none, some, drifting}, []string{"clock-skew", "clock-drift"}},
-		{[]*Result{some, drifting}, []string{"clock-drift"}},
-	} {
-		if got := runset.New(c.results).Varying; !slices.Equal(got, c.want) {
-			t.Errorf("columns %v, want %v", got, c.want)
 		}
 	}
 }

@@ -1,22 +1,78 @@
-package reports
+package changes
 
 import (
+	"bytes"
 	"encoding/xml"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/regress"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/export"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/suggest"
+	"interleave/internal/sql/sqlpack"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
 )
+
+// view presents a report as simulate compare does.
+func view(report *regress.Report, width int) View {
+	return View{Report: report, Printer: prose.Printer{Width: width, Suggest: suggest.Context{Command: suggest.Compare}}}
+}
+
+func TestCompareNamesChangedFiles(t *testing.T) {
+	run := func(texts map[string]string) *result.Result {
+		return fake.Run("d", 1000, 10, sqlpack.Setting, sqlpack.Pack(slices.Sorted(maps.Keys(texts)), texts))
+	}
+	stored := func(r *result.Result) *result.Result {
+		var text bytes.Buffer
+		if err := export.WriteJSON(&text, rank.ByThroughput, []*result.Result{r}, ""); err != nil {
+			t.Fatal(err)
+		}
+		results, err := result.ReadJSON(&text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return results[0]
+	}
+	old := run(map[string]string{"a.sql": "select 1;\nselect 2;", "b.sql": "select 3;", "same.sql": "select 4;"})
+	new := run(map[string]string{"a.sql": "select 1;\n/*\n==== banner\n*/", "c\x1b.sql": "select 3;", "same.sql": "select 4;"})
+	const want = `settings that differ: file a.sql changed · file b.sql removed · file c\x1b.sql added` + "\n"
+	for _, c := range []struct {
+		old, new []*result.Result
+		want     string
+	}{
+		{[]*result.Result{old}, []*result.Result{new}, want},
+		{[]*result.Result{stored(old)}, []*result.Result{stored(new)}, want},
+		{[]*result.Result{stored(old), stored(new)}, []*result.Result{stored(old)}, "MISSING  2pl, sql-files sha256:"},
+	} {
+		report, err := regress.Compare(c.old, c.new, 0.05)
+		if err != nil {
+			t.Fatal(err)
+		}
+		junit, err := junitOf(report, true)
+		text := view(report, 120).Text() + view(report, layout.ScreenWidth).Text() + view(report, layout.ScreenWidth).Markdown() + junit
+		if err != nil || !strings.Contains(text, c.want) || strings.Contains(text, "select") {
+			t.Errorf("%v: want %q and no SQL:\n%s", err, c.want, text)
+		}
+	}
+}
 
 // oddChanges is a comparison in which one run is worse, one differs, one is the same and one
 // is missing, with names that are signs of Markdown and XML.
-func oddChanges(t *testing.T) *Changes {
+func oddChanges(t *testing.T) *regress.Report {
 	t.Helper()
-	row := func(digest string, rate float64, name string) *Result {
-		return figured(digest, rate, 1, "protocol", name)
+	row := func(digest string, rate float64, name string) *result.Result {
+		return fake.Run(digest, rate, 1, "protocol", name)
 	}
-	c, err := Compare(
-		[]*Result{row("a", 100, "<b>|*x*"), row("a", 100, "differs"), row("a", 100, "same"), row("a", 100, "gone")},
-		[]*Result{row("b", 50, "<b>|*x*"), row("b", 100, "differs"), row("a", 100, "same")}, 0.05)
+	c, err := regress.Compare(
+		[]*result.Result{row("a", 100, "<b>|*x*"), row("a", 100, "differs"), row("a", 100, "same"), row("a", 100, "gone")},
+		[]*result.Result{row("b", 50, "<b>|*x*"), row("b", 100, "differs"), row("a", 100, "same")}, 0.05)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +81,7 @@ func oddChanges(t *testing.T) *Changes {
 
 func TestJUnit(t *testing.T) {
 	for exact, failures := range map[bool]string{false: "2", true: "3"} {
-		text, err := oddChanges(t).JUnit(exact)
+		text, err := junitOf(oddChanges(t), exact)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -57,7 +113,7 @@ func TestJUnit(t *testing.T) {
 // TestMarkdown: every row of the table has as many cells as its heading, and no name is
 // taken for a sign.
 func TestMarkdown(t *testing.T) {
-	text := oddChanges(t).Markdown()
+	text := view(oddChanges(t), layout.ScreenWidth).Markdown()
 	bar := regexp.MustCompile(`(^|[^\\])\|`)
 	rows := 0
 	for line := range strings.SplitSeq(text, "\n") {
@@ -86,7 +142,7 @@ func TestJUnitFollowsAntSchema(t *testing.T) {
 		"testcase":  "name classname time",
 		"failure":   "type",
 	}
-	text, err := oddChanges(t).JUnit(true)
+	text, err := junitOf(oddChanges(t), true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,4 +161,10 @@ func TestJUnitFollowsAntSchema(t *testing.T) {
 	if !regexp.MustCompile(`timestamp="\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"`).MatchString(text) {
 		t.Errorf("want a timestamp without a time zone:\n%s", text)
 	}
+}
+
+func junitOf(report *regress.Report, exact bool) (string, error) {
+	suite := NewSuite("simulate compare")
+	suite.Add("compare", view(report, layout.ScreenWidth), exact)
+	return suite.XML()
 }

@@ -1,73 +1,59 @@
-package reports
+package regress_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
 )
 
-// side returns a result for each value, with seeds from 1, which set stores in it.
-func side(digest string, set func(*Result, int64), values ...int64) (results []*Result) {
-	for i, v := range values {
-		r := figured(digest, 100, 1, "seed", i+1)
-		set(r, v)
-		results = append(results, r)
-	}
-	return results
-}
-
-const milli = 1_000_000
-
-func withFault(r *Result, a Availability) {
-	a.Faults, a.MinOutageNS, a.Baseline = []Fault{{FromNS: 1000 * milli}}, 50*milli, 100
-	r.SetAvailability(&a)
-}
-
 func TestCompareTails(t *testing.T) {
-	bare := func(r *Result, v int64) { r.Latency.P99NS = v * milli } // as before version 0.3
-	p99 := func(half float64) func(*Result, int64) {
-		return func(r *Result, v int64) {
+	bare := func(r *result.Result, v int64) { r.Latency.P99NS = v * milli } // as before version 0.3
+	p99 := func(half float64) func(*result.Result, int64) {
+		return func(r *result.Result, v int64) {
 			bare(r, v)
-			r.Confidence.P99NS = &Interval{Mean: float64(v * milli), Half: half * float64(v*milli)}
+			r.Confidence.P99NS = &result.Interval{Mean: float64(v * milli), Half: half * float64(v*milli)}
 		}
 	}
-	outage := func(r *Result, v int64) {
-		withFault(r, Availability{UnavailableNS: v * milli, RecoveryNS: new(int64(0))})
+	outage := func(r *result.Result, v int64) {
+		fake.AddFault(r, result.Availability{UnavailableNS: v * milli, RecoveryNS: new(int64(0))})
 	}
-	recovery := func(r *Result, v int64) {
-		if withFault(r, Availability{}); v > 0 {
+	recovery := func(r *result.Result, v int64) {
+		if fake.AddFault(r, result.Availability{}); v > 0 {
 			r.Availability.RecoveryNS = new(v * milli)
 		}
 	}
-	degraded := func(r *Result, v int64) { outage(r, 1000); r.Availability.DegradedNS = new(v * milli) }
-	faultedRate := func(r *Result, v int64) { outage(r, 0); r.Throughput = float64(v) }
-	class := func(r *Result, commits int64) {
-		long := Class{Name: "long", Committed: uint64(commits), Starved: 1, Latency: Latency{P99NS: min(commits, 1) * 100 * milli}}
-		r.Classes = []Class{{Name: "short"}, long}
+	degraded := func(r *result.Result, v int64) { outage(r, 1000); r.Availability.DegradedNS = new(v * milli) }
+	faultedRate := func(r *result.Result, v int64) { outage(r, 0); r.Throughput = float64(v) }
+	class := func(r *result.Result, commits int64) {
+		long := result.Class{Name: "long", Committed: uint64(commits), Starved: 1, Latency: result.Latency{P99NS: min(commits, 1) * 100 * milli}}
+		r.Classes = []result.Class{{Name: "short"}, long}
 	}
 	// Runs without confidence intervals. Their time series has 20 steps of 500 ms.
-	steady := func(r *Result, rate int64) {
+	steady := func(r *result.Result, rate int64) {
 		r.Throughput, r.Committed, r.Confidence.Throughput.Half = float64(rate), uint64(10*rate), stats.NoInterval
-		r.OverTime = OverTime{StepNS: 500 * milli, Commits: slices.Repeat([]uint64{uint64(rate / 2)}, 20)}
+		r.OverTime = result.OverTime{StepNS: 500 * milli, Commits: slices.Repeat([]uint64{uint64(rate / 2)}, 20)}
 	}
-	stalling := func(r *Result, rate int64) { // commits 100/s between stalls
+	stalling := func(r *result.Result, rate int64) { // commits 100/s between stalls
 		steady(r, rate)
 		r.OverTime.Commits = append(slices.Repeat([]uint64{50}, int(rate/5)), make([]uint64, 20-rate/5)...)
 	}
-	noSeries := func(r *Result, rate int64) { steady(r, rate); r.OverTime = OverTime{} }
-	slowAttempts := func(r *Result, v int64) {
+	noSeries := func(r *result.Result, rate int64) { steady(r, rate); r.OverTime = result.OverTime{} }
+	slowAttempts := func(r *result.Result, v int64) {
 		r.Latency.MeanNS, r.Latency.P99NS, r.AttemptLatency.P50NS = v*milli, 2*v*milli, v*milli
 	}
-	queueing := func(r *Result, v int64) { slowAttempts(r, v); r.AttemptLatency.P50NS = 10 * milli }
-	narrowLatency := func(r *Result, v int64) {
+	queueing := func(r *result.Result, v int64) { slowAttempts(r, v); r.AttemptLatency.P50NS = 10 * milli }
+	narrowLatency := func(r *result.Result, v int64) {
 		r.Latency.MeanNS, r.Confidence.LatencyNS.Half = v*milli, 0.1*float64(v*milli)
 	}
 	const pass, regression, inconclusive = "pass", "regression", "inconclusive"
 	for _, c := range []struct {
 		name          string
-		set           func(*Result, int64)
+		set           func(*result.Result, int64)
 		old, new      []int64
 		verdict, text string
 	}{
@@ -104,40 +90,14 @@ func TestCompareTails(t *testing.T) {
 		{"nothing to test", faultedRate, []int64{100}, []int64{99}, pass, "No metric could be tested."},
 		{"a class stops committing", class, []int64{50}, []int64{0}, inconclusive, "p99 latency of long"},
 	} {
-		got, err := Compare(side("a", c.set, c.old...), side("b", c.set, c.new...), 0.05)
+		got, err := regress.Compare(fake.Seeds("a", c.set, c.old...), fake.Seeds("b", c.set, c.new...), 0.05)
 		if err != nil {
 			t.Fatal(err)
 		}
-		verdict := map[[2]bool]string{{}: pass, {true, false}: regression, {false, true}: inconclusive}[[2]bool{got.Worse, got.Inconclusive}]
-		text := strings.Join(strings.Fields(got.Text(120)), " ")
+		verdict := map[[2]bool]string{{}: pass, {true, false}: regression, {false, true}: inconclusive}[[2]bool{got.Worse(), got.Inconclusive()}]
+		text := strings.Join(strings.Fields(view(got, 120).Text()), " ")
 		if verdict != c.verdict || !strings.Contains(text, c.text) || verdict != pass && strings.Contains(text, "No statistically") {
-			t.Errorf("%s: %s, want %s and %q:\n%s", c.name, verdict, c.verdict, c.text, got.Text(120))
+			t.Errorf("%s: %s, want %s and %q:\n%s", c.name, verdict, c.verdict, c.text, view(got, 120).Text())
 		}
-	}
-}
-
-func TestInconclusiveInEveryFormat(t *testing.T) {
-	outage := func(r *Result, v int64) { withFault(r, Availability{UnavailableNS: v * milli}) }
-	old, new := side("a", outage, 300), side("b", outage, 2400)
-	c, err := Compare(old, new, 0.05)
-	if err != nil {
-		t.Fatal(err)
-	}
-	junit, err := c.JUnit(false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for text, want := range map[string]string{
-		c.Markdown():       "**INCONCLUSIVE** 2pl: unavailable time +700%\n",
-		junit:              `<error message="INCONCLUSIVE: unavailable time +700%" type="INCONCLUSIVE">`,
-		junit + " ":        `failures="0" errors="1"`,
-		c.Unconfirmed()[0]: "INCONCLUSIVE  2pl: unavailable time +700%",
-	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("want %q:\n%s", want, text)
-		}
-	}
-	if c, err := Compare(old, new, 8); err != nil || c.Inconclusive {
-		t.Errorf("inconclusive within a tolerance of 800%%: %v", err)
 	}
 }

@@ -1,0 +1,46 @@
+package summary
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/testutil/fake"
+	"interleave/internal/testutil/golden"
+	"interleave/reports/result"
+)
+
+func summaryOf(t *testing.T, results ...*result.Result) string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := Write(&b, rank.ByThroughput, results, layout.ScreenWidth); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(b.String()) {
+		if layout.Width(strings.TrimSuffix(line, "\n")) > layout.ScreenWidth && !strings.Contains(line, "reproduce:") {
+			t.Errorf("line too wide: %s", line)
+		}
+	}
+	return b.String()
+}
+
+func TestFaultSummaryGolden(t *testing.T) {
+	degraded := fake.WithFaultPlan("occ", fake.CutLeader, 1, 500)
+	degraded.Availability.RecoveryNS = nil
+	degraded.Availability.LastingLoss = &result.LastingLoss{Before: 2000, After: 1000, Cause: "leaders did not move back: n2 leads 2 shards instead of 1"}
+	degraded.Checks[2] = result.Check{Name: "progress", Status: result.CheckSkipped, Detail: "deadlock detection is off"}
+	compared := summaryOf(t, fake.WithFaultPlan("2pl", "none", 1, 1000), fake.WithFaultPlan("occ", "none", 1, 2000), fake.WithFaultPlan("2pl", fake.CutLeader, 1, 800), degraded)
+
+	failed := fake.WithFaultPlan("2pl", "crash:n1@1s", 1, 10)
+	failed.Verdict, failed.Why = result.VerdictDurability, "T7 was acknowledged as committed, but its write of key 3 on s1 was never installed"
+	failed.Checks[1] = result.Check{Name: "durability", Status: result.CheckFailed, Detail: failed.Why}
+	plans := summaryOf(t, fake.WithFaultPlan("2pl", "none", 1, 1000), fake.WithFaultPlan("2pl", fake.CutLeader, 1, 800), failed)
+
+	long := strings.Repeat(fake.CutLeader+",", 4) + fake.CutLeader
+	harmless, early := fake.WithFaultPlan("2pl", fake.CutLeader, 1, 1000), fake.WithFaultPlan("occ", fake.CutLeader, 1, 900)
+	harmless.Availability = &result.Availability{Faults: harmless.Availability.Faults, MinOutageNS: 1e7, RecoveryNS: new(int64), DegradedNS: new(int64), Baseline: 1000, ElectionTimeoutNS: 1e9}
+	early.Availability.Baseline, early.Availability.RecoveryNS, early.Availability.DegradedNS = 0, nil, nil
+	golden.Check(t, "faults.txt", strings.Join([]string{compared, plans, summaryOf(t, harmless, early), summaryOf(t, fake.WithFaultPlan("2pl", long, 1, 800))}, "----\n"))
+}
