@@ -33,29 +33,29 @@ func noisyRuns(random *rand.Rand, seeds int, mean, sd float64, intervals bool) (
 }
 
 // A true loss of the size that Forecast states is a regression in about 90% of the comparisons, and a loss of half
-// that size in far fewer.
+// that size in far fewer. Each trial applies the loss that its own baseline states, as a user would read it.
 func TestDetectableLossHasItsStatedPower(t *testing.T) {
 	const trials, mean = 3000, 1000.0
 	for _, c := range []struct {
 		seeds         int
 		sd, tolerance float64
 		intervals     bool
+		mostAtHalf    float64 // the highest power for half the loss
 	}{
-		{5, 5, 0.05, true}, // The tolerance is the limit.
-		{5, 5, 0, true},
-		{5, 30, 0.02, true}, // The variance is the limit.
-		{1, 20, 0.05, true},
-		{6, 20, 0.02, false},
+		{5, 5, 0.05, true, 0.5}, // The tolerance is the limit.
+		{5, 5, 0, true, 0.5},
+		{5, 30, 0.02, true, 0.5}, // The variance is the limit.
+		{1, 20, 0.05, true, 0.5},
+		{6, 20, 0.02, false, 0.5},
+		{3, 10, 0.02, false, 0.7}, // The variance is hardly known, so the power rises slowly with the loss.
 	} {
 		random := rand.New(rand.NewPCG(1, uint64(c.seeds)))
-		loss := 0.0
-		for range trials {
-			loss += Forecast(noisyRuns(random, c.seeds, mean, c.sd, c.intervals), c.tolerance).Power[0].DetectableLoss(c.tolerance) / trials
-		}
-		detected := func(loss float64, trials int) (share float64) {
+		detected := func(fraction float64, trials int) (share float64) {
 			for range trials {
 				rep := &Report{Tolerance: c.tolerance}
-				old, new := noisyRuns(random, c.seeds, mean, c.sd, c.intervals), noisyRuns(random, c.seeds, mean*(1-loss), c.sd, c.intervals)
+				old := noisyRuns(random, c.seeds, mean, c.sd, c.intervals)
+				loss := fraction * Forecast(old, c.tolerance).Power[0].DetectableLoss(c.tolerance)
+				new := noisyRuns(random, c.seeds, mean*(1-loss), c.sd, c.intervals)
 				pairs := make([]pair, c.seeds)
 				for i := range pairs {
 					pairs[i] = pair{old[i], new[i]}
@@ -66,10 +66,10 @@ func TestDetectableLossHasItsStatedPower(t *testing.T) {
 			}
 			return share
 		}
-		full, half := detected(loss, trials), detected(loss/2, trials/5)
-		t.Logf("%+v: a loss of %.1f%% is detected in %.0f%% of the trials, and half of it in %.0f%%", c, 100*loss, 100*full, 100*half)
-		if full < 0.87 || full > 0.95 || half > 0.5 { // the standard error is about 0.006
-			t.Errorf("%+v: want a power near 90%%, and under 50%% for half the loss", c)
+		full, half := detected(1, trials), detected(0.5, trials/5)
+		t.Logf("%+v: the stated loss is detected in %.1f%% of the trials, and half of it in %.0f%%", c, 100*full, 100*half)
+		if full < 0.88 || full > 0.95 || half > c.mostAtHalf { // the standard error is about 0.006
+			t.Errorf("%+v: want a power near 90%%, and at most mostAtHalf for half the loss", c)
 		}
 	}
 }
