@@ -180,7 +180,7 @@ func copyUnfinishedStarved(stored, repeated *result.Result) bool {
 	return true
 }
 
-// eachClass calls f with the corresponding transaction classes, client groups and zones of two results.
+// eachClass calls f with the corresponding transaction classes, client groups, zones and localities of two results.
 func eachClass(stored, repeated *result.Result, f func(stored, repeated *result.Class)) {
 	x, y := classesOf(stored), classesOf(repeated)
 	for i := range min(len(x), len(y)) {
@@ -198,6 +198,9 @@ func classesOf(r *result.Result) (classes []*result.Class) {
 	if r.Zones != nil {
 		for i := range r.Zones.Clients {
 			classes = append(classes, &r.Zones.Clients[i])
+		}
+		for i := range r.Zones.Locality {
+			classes = append(classes, &r.Zones.Locality[i])
 		}
 	}
 	return classes

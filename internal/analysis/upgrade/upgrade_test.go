@@ -46,11 +46,12 @@ func TestResult(t *testing.T) {
 		{`{` + old, `{"version":"0.1.0",` + now},
 		{`{"version":"0.4.2",` + old, `{"version":"0.4.2",` + now},
 		{`{"version":"0.5.0",` + old, `{"version":"0.5.0",` + old},
+		{`{"version":"devel",` + old, `{"version":"devel",` + old},
 		{`{"version":"0.10.0",` + old, `{"version":"0.10.0",` + old},
 	} {
 		stored, want := decode(t, c.stored), encode(t, decode(t, c.want))
 		once := Result(stored)
-		for _, got := range []*result.Result{once, Result(once)} {
+		for _, got := range []*result.Result{once, Result(once), Results([]*result.Result{stored})[0]} {
 			if diff := cmp.Diff(want, encode(t, got)); diff != "" {
 				t.Errorf("%s: (-want +got)\n%s", c.stored, diff)
 			}
@@ -62,6 +63,8 @@ func TestResult(t *testing.T) {
 }
 
 func TestComparable(t *testing.T) {
+	const scans = `{"name":"CPU time for scans"}`
+	stations := func(list string) string { return `"resources":{"stations":[` + list + `]}` }
 	for _, c := range []struct {
 		version, stored, repeated string
 		equal                     bool
@@ -80,6 +83,16 @@ func TestComparable(t *testing.T) {
 		{"0.4.0", `"availability":{"unavailable_ns":1}`, `"availability":{"unavailable_ns":2}`, false, nil},
 		{"0.4.0", `"zones":{"clients":[{"starvation":{}}]}`, `"zones":{"clients":[{"starvation":{"unfinished":1}}]}`, true, nil},
 		{"0.5.0", `"starvation":{}`, `"starvation":{"unfinished":1}`, false, nil},
+		{"0.4.0", `"starvation":{}`, `"committed":0`, false, nil},
+		{"0.4.0", `"zones":{}`, `"committed":0`, false, nil},
+		{"0.5.0", stations(`{"name":"a"},{"name":"b"}`), stations(`{"name":"a"},{"kind":"stage"},{"name":"b","use":{}},{"kind":"stage"}`), true, nil},
+		{"0.5.0", stations(``), stations(`{"name":"a"},{"kind":"stage"}`), false, nil},
+		{"0.6.0", stations(`{"kind":"stage"}`), stations(`{"kind":"stage"}`), true, nil},
+		{"0.6.0", stations(`{"use":{}}`), stations(`{"use":{"messages":1}}`), false, nil},
+		{"0.6.0", `"costs":[{}]`, `"costs":[{},` + scans + `]`, true, nil},
+		{"0.6.0", `"costs":[{}]`, `"costs":[` + scans + `,{}]`, true, nil},
+		{"0.6.0", `"costs":[{}]`, `"costs":[{},{},` + scans + `]`, false, nil},
+		{"0.7.0", `"costs":[` + scans + `]`, `"costs":[` + scans + `]`, true, nil},
 	} {
 		of := func(fields string) *result.Result { return decode(t, `{"version":"`+c.version+`",`+fields+`}`) }
 		stored, repeated := of(c.stored), of(c.repeated)
@@ -103,5 +116,25 @@ func TestComparable(t *testing.T) {
 func TestIntervalCorrected(t *testing.T) {
 	if !IntervalCorrected("starved", "0.4.0") || IntervalCorrected("starved", "0.5.0") || IntervalCorrected("throughput", "0.4.0") {
 		t.Error("want a correction only for starved, and only after 0.4.0")
+	}
+}
+
+func TestRedefinedBreakdownInEveryKindOfClass(t *testing.T) {
+	for version, want := range map[string]bool{"0.6.0": true, "0.7.0": false} {
+		with := func(b result.Breakdown) *result.Result {
+			classes := []result.Class{{Breakdown: b}}
+			return &result.Result{
+				Version: version, Breakdown: b, Classes: classes, ClientGroups: []result.ClientGroup{{Class: classes[0]}},
+				Zones: &result.Zones{Clients: classes, Locality: classes},
+			}
+		}
+		repeated := with(result.Breakdown{1, 2})
+		got, redefinitions, err := Comparable(with(result.Breakdown{3}), repeated)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(encode(t, repeated), encode(t, got)); (diff == "") != want || (redefinitions != nil) != want {
+			t.Errorf("%s: redefined %v, want equal results: %v\n%s", version, redefinitions, want, diff)
+		}
 	}
 }
