@@ -146,7 +146,7 @@ func archive(dir, label string, names []string) (string, error) {
 	for n := 2; taken(to); n++ {
 		to = fmt.Sprint(base, "-", n)
 	}
-	for _, name := range names {
+	for _, name := range append([]string{SpecFile}, names...) { // names is empty if only the spec was edited
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o777); err != nil {
 			return "", err
 		}

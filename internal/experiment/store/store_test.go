@@ -1,0 +1,163 @@
+package store
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/reports/result"
+)
+
+func TestSweepIsResumedAndExtended(t *testing.T) {
+	small := finished(t, "ops=1,2")
+	execute(t, small, build, 0)
+	wantNote(t, small.Log, "")
+	must(t, os.Remove(small.Path(&small.Runs[0])))
+	execute(t, small, build, 1)
+	wantNote(t, small.Log, "1 of 2 runs stored, 1 remaining")
+	wantFiles(t, small.Dir, ".", "RUN RUN SHA256SUMS data.csv figures/a.svg spec.yaml")
+
+	large := newSweep(t, small.Dir, "ops=1..5")
+	execute(t, large, build, 3)
+	wantFiles(t, small.Dir, ".", "RUN RUN RUN RUN RUN data.csv spec.yaml")
+	wantNote(t, large.Log, "2 of 5 runs stored, 3 remaining")
+	execute(t, small, build, 0)
+	if !large.Whole() || small.Whole() || len(plannedIn(small.Dir)) != 5 || Exists(small.Dir, PreviousDir) {
+		t.Error("the directory must belong to the larger sweep, and have no archive")
+	}
+	wantNote(t, large.Log, "")
+	wantNote(t, small.Log, "3 runs outside this sweep")
+}
+
+func TestAnotherExperimentIsRefused(t *testing.T) {
+	s := finished(t, "seed=1..3")
+	for settings, want := range map[string]string{"seed=2..4": "includes all stored runs", "seed=1": "(the stored runs use --run-length pooled)"} {
+		if err := resumeError(newSweep(t, s.Dir, settings)); !strings.HasSuffix(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %s", settings, err, want)
+		}
+	}
+	_, err := (&Sweep{Dir: s.Dir}).Resume(s.Runs, "another build")
+	wantError(t, err, "already contains a different experiment")
+	wantFiles(t, s.Dir, ".", "RUN RUN RUN SHA256SUMS data.csv figures/a.svg spec.yaml")
+}
+
+func TestVariantsStoreNoSpec(t *testing.T) {
+	s := newSweep(t, t.TempDir(), "")
+	s.Variants = true
+	execute(t, s, build, 1)
+	wantFiles(t, s.Dir, ".", "RUN")
+	wantError(t, resumeError(newSweep(t, s.Dir, "seed=2")), "1 run outside this sweep")
+}
+
+func TestRunsOfAnotherBuildAreArchived(t *testing.T) {
+	s := finished(t, "")
+	write(t, s.Dir, "notes.txt", "mine", "tuning-unfinished.json", "{}", "calibration-unfinished.json", "{}")
+	for range 3 {
+		execute(t, s, "another build", 1)
+		wantNote(t, s.Log, "moved 1 run of another build")
+		execute(t, s, build, 1)
+	}
+	wantFiles(t, s.Dir, ".", "RUN calibration-unfinished.json notes.txt spec.yaml")
+	wantFiles(t, s.Dir, buildArchive, "RUN SHA256SUMS data.csv figures/a.svg spec.yaml tuning-unfinished.json")
+	wantFiles(t, s.Dir, buildArchive+"-3", "RUN spec.yaml")
+	if got := ArchiveName("0.12.3+x"); !strings.HasPrefix(got, "0.12.3-") {
+		t.Errorf("the archive %s does not name its release", got)
+	}
+}
+
+func TestArchiveHoldsOneSpec(t *testing.T) {
+	dir := t.TempDir()
+	for i, text := range []string{"one", "one", "other"} {
+		write(t, dir, SpecFile, text, fmt.Sprint(i), "")
+		_, err := archive(dir, "x", []string{fmt.Sprint(i), "already moved"})
+		must(t, err)
+	}
+	wantFiles(t, dir, PreviousDir, "x-2/2 x-2/spec.yaml x/0 x/1 x/spec.yaml")
+}
+
+func TestThirdSeedReplacesUnpooledRuns(t *testing.T) {
+	dir := finished(t, "seed=1,2").Dir
+	wantError(t, resumeError(newSweep(t, dir, "seed=2..4")), "2 runs outside this sweep")
+	s := newSweep(t, dir, "seed=1..3")
+	execute(t, s, build, 3)
+	wantNote(t, s.Log, "moved 2 runs")
+	wantFiles(t, dir, buildArchive, "RUN RUN SHA256SUMS data.csv figures/a.svg spec.yaml")
+}
+
+func TestDamagedRunsAreRepeated(t *testing.T) {
+	s := finished(t, "ops=1..3")
+	intact, err := ReadBytes(s.Path(&s.Runs[0]))
+	must(t, err)
+	write(t, s.Dir, FileName(&s.Runs[1]), "garbage", FileName(&s.Runs[2]), string(intact))
+	execute(t, s, build, 2)
+	wantNote(t, s.Log, "is damaged")
+	must(t, writeRunFile(s.Path(&s.Runs[0]), build, atomicfile.OwnPart, intact)) // an equal file is not archived
+	wantFiles(t, s.Dir, "previous/damaged", "RUN RUN spec.yaml")
+}
+
+func TestModelOfRaftDoesNotStandInForTheLibrary(t *testing.T) {
+	s := newSweep(t, t.TempDir(), "")
+	r := resultOf(t, &s.Runs[0])
+	r.RaftModel = true
+	must(t, Save(s.Path(&s.Runs[0]), build, atomicfile.OwnPart, r))
+	execute(t, s, build, 0)
+	must(t, s.Spec.Set("replication", "raft"))
+	execute(t, s, build, 1)
+	execute(t, s, build, 0)
+}
+
+func TestEditedFilesAreBackedUp(t *testing.T) {
+	for name, want := range map[string]string{DataFile: "data.csv spec.yaml", ReportFile: "report.html spec.yaml", SpecFile: "spec.yaml"} {
+		for _, s := range []*Sweep{finished(t, ""), newSweep(t, t.TempDir(), "")} {
+			write(t, s.Dir, SpecFile, s.Spec.YAML(), name, "# mine\nprotocol: occ\n")
+			must(t, resumeError(s))
+			wantNote(t, s.Log, "backed up your "+name+" to")
+			wantFiles(t, s.Dir, "previous/edited", want)
+		}
+	}
+	dir := t.TempDir()
+	write(t, dir, "figures/bars-1.svg", "", "figures/mine.svg", "", "data.csv/in a directory", "", SumsFile, "of other files")
+	if got, want := userFiles(dir, []string{"bars"}), []string{SumsFile, "figures/bars-1.svg"}; !slices.Equal(got, want) {
+		t.Errorf("would back up %v, want %v", got, want)
+	}
+}
+
+func TestNothingIsReplacedWithoutAnArchive(t *testing.T) {
+	s := finished(t, "")
+	write(t, s.Dir, PreviousDir, "a file where the directory belongs")
+	_, err := s.Resume(s.Runs, "another build")
+	wantError(t, err, "cannot preserve the runs of another build")
+	wantError(t, resumeError(newSweep(t, s.Dir, "seed=1..3")), "cannot preserve the stored runs")
+	wantError(t, Save(s.Path(&s.Runs[0]), build, atomicfile.OwnPart, &result.Result{}), PreviousDir)
+	execute(t, s, build, 0)
+	write(t, s.Dir, DataFile, "mine")
+	wantError(t, resumeError(s), "cannot preserve data.csv")
+	wantError(t, resumeError(newSweep(t, filepath.Join(s.Dir, DataFile), "")), "want a writable directory")
+}
+
+func TestRunningSweepExcludesOthers(t *testing.T) {
+	dir := t.TempDir()
+	refused := "" // without file locks, there are no claims
+	if held := atomicfile.Lock(dir); held != nil {
+		must(t, held.Close())
+		refused = "a running command"
+	}
+	for _, c := range []struct {
+		sweep *Sweep
+		want  string
+	}{
+		{newSweep(t, dir, "ops=1"), ""},
+		{newSweep(t, dir, "ops=1"), ""},
+		{newSweep(t, dir, "ops=2"), refused},
+		{&Sweep{Dir: dir, Artifact: &Artifact{Kind: Tuning, Dir: dir}}, refused},
+		{&Sweep{Dir: dir, Artifact: &Artifact{Kind: Calibration, Dir: dir}}, ""},
+	} {
+		c.sweep.Claim = &atomicfile.Claim{}
+		t.Cleanup(c.sweep.Claim.Release)
+		wantError(t, resumeError(c.sweep), c.want)
+	}
+}
