@@ -1,6 +1,8 @@
 package collect
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"math"
 	"slices"
 	"strings"
@@ -421,6 +423,101 @@ func TestStartIsFound(t *testing.T) {
 		start, before, after := c.batches.transient(at(10_000))
 		if found := start > 0; found != (rate > 1) || found && (start < time.Second/2 || start > 2*time.Second || before < 1.5*after) {
 			t.Errorf("rate %d: a start of %v with %.0f commits/s, then %.0f", rate, start, before, after)
+		}
+	}
+}
+
+func TestOnlyCommitsAndAbortsEnterTheBatches(t *testing.T) {
+	c := newTestCollector(4, "all")
+	script(c)
+	var sum batch
+	for i := range c.batches.b {
+		sum.add(&c.batches.b[i])
+	}
+	if sum.finished != 5 || sum.aborted != 3 || sum.commits != 2 {
+		t.Errorf("%d attempts, %d aborts and %d commits, want 5, 3 and 2", sum.finished, sum.aborted, sum.commits)
+	}
+}
+
+func TestAbortStreakOutlastsTheWarmUp(t *testing.T) {
+	c := newTestCollector(4, "all")
+	script(c)
+	for _, reason := range []txnproto.AbortReason{txnproto.Deadlock, txnproto.NoWait, txnproto.NoWait} {
+		c.AttemptEnded(&client.AttemptRecord{Outcome: txnproto.Aborted, Reason: reason})
+	}
+	c.ResetWindow(at(100))
+	if n, reason := c.Barren(); n != 3 || reason != txnproto.NoWait {
+		t.Errorf("%d aborts, mostly for %v", n, reason)
+	}
+}
+
+func TestCommitGapSpansRequestsThatDoNotCommit(t *testing.T) {
+	c := newTestCollector(1, "all")
+	c.RequestEnded(&client.RequestRecord{Ending: client.EndGivenUp, End: 10})
+	c.RequestEnded(&client.RequestRecord{Ending: client.EndRolledBack, Arrival: 15, End: 35})
+	if got := c.Finish(100, []Open{{Arrival: 60}}).LongestWaitNS; got != 10+20+40 {
+		t.Errorf("got %d ns, want 70", got)
+	}
+}
+
+func TestUnaccountedTimeBreaksALawOnRequest(t *testing.T) {
+	yes, no := func() bool { return true }, func() bool { return false }
+	for i, k := range []struct {
+		unaccounted time.Duration
+		accountable func() bool
+		want        float64
+	}{{1, yes, 1}, {0, yes, 0}, {1, no, 0}, {1, nil, 0}} {
+		c := New(Config{Classes: []string{"all"}, Clients: 1, Accountable: k.accountable})
+		c.RequestEnded(&client.RequestRecord{Unaccounted: k.unaccounted})
+		if r := c.Finish(0, nil); r.Laws[0].Measured != k.want || r.Throughput != 0 {
+			t.Errorf("case %d: %+v, and a throughput of %v in an empty window", i, r.Laws[0], r.Throughput)
+		}
+	}
+}
+
+var overtaken = txnproto.RegisterReason("overtaken", "a later transaction committed first")
+
+func TestRegisteredReasonIsStoredByName(t *testing.T) {
+	c, want := newTestCollector(1, "all"), sha256.New()
+	for range 100 { // more than the digest's buffer holds
+		for _, reason := range []txnproto.AbortReason{txnproto.Deadlock, overtaken} {
+			c.AttemptEnded(&client.AttemptRecord{Outcome: txnproto.Aborted, Reason: reason})
+		}
+		c.RequestEnded(&client.RequestRecord{Reason: overtaken})
+		want.Write(slices.Concat([]byte{'R', 0, byte(txnproto.NumReasons)}, []byte("overtaken\x00"), make([]byte, 4+5*8)))
+	}
+	if c.Digest() != hex.EncodeToString(want.Sum(nil)) || cap(c.digest.buf) != digestBuffer {
+		t.Errorf("digest %s from a buffer of %d bytes, want %x", c.Digest(), cap(c.digest.buf), want.Sum(nil))
+	}
+	if got := c.Finish(1, nil).ReasonHelp; len(got) != 1 || got["overtaken"] != overtaken.Help() {
+		t.Errorf("the reasons are explained as %v", got)
+	}
+}
+
+// The oracle is Space-Saving with a linear search instead of a heap.
+func TestHotKeysEvictTheColdest(t *testing.T) {
+	for slots := 1; slots <= 20; slots++ {
+		h := newHotKeys(slots)
+		var want []hotSlot
+		for n := range uint64(200) {
+			key := txnproto.Key(rng.Hash(uint64(slots), n) % (1 + n/4))
+			i := slices.IndexFunc(want, func(s hotSlot) bool { return s.key == key })
+			if i < 0 && len(want) < slots {
+				i, want = len(want), append(want, hotSlot{key: key})
+			} else if i < 0 {
+				coldest := slices.MinFunc(want, func(a, b hotSlot) int { return int(a.count) - int(b.count) })
+				i = slices.Index(want, coldest)
+				want[i] = hotSlot{key: key, count: coldest.count, inherited: coldest.count}
+			}
+			want[i].count++
+			want[i].aborts++
+			h.aborted(key)
+			if !slices.Equal(h.slots, want) {
+				t.Fatalf("conflict %d: got %v, want %v", n, h.slots, want)
+			}
+		}
+		if top := h.hottest(slots); !slices.IsSortedFunc(top, func(a, b result.HotKey) int { return int(b.Aborts) - int(a.Aborts) }) {
+			t.Errorf("not the hottest first: %v", top)
 		}
 	}
 }

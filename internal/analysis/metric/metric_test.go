@@ -1,15 +1,16 @@
 package metric_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/internal/analysis/metric"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
-var known = reports.KnownMetrics()
+var known = result.KnownMetrics()
 
 func TestComparisons(t *testing.T) {
 	for _, c := range []struct {
@@ -63,6 +64,7 @@ func TestErrors(t *testing.T) {
 		{metric.Until, "throughput > 90% of best", "want a rate"},
 		{metric.Constraint, "throughput > 110%", "higher is better"},
 		{metric.Constraint, "p99 < 90%", "lower is better"},
+		{metric.Constraint, "p99 < 50", "want a duration, such as 50ms, or 'N% of best'"},
 		{metric.Constraint, "window > 90%", "no best value"},
 		{metric.Constraint, "aborts_per_commit < 150%", "1.5 for the absolute value, or '150% of best'"},
 	} {
@@ -120,4 +122,136 @@ func FuzzParse(f *testing.F) {
 			t.Fatalf("%v is read back as %v, %v", all, again, err)
 		}
 	})
+}
+
+func TestBoundsOfEachDialect(t *testing.T) {
+	for text, want := range map[string]string{ // the initials of the dialects that accept the text
+		"starved < 1": "TCGU", "starved < 1.01": "GU", "starved > 0": "TCGU", "starved > -0.1": "G", "starved < x%": "",
+		"deadlocks < 5/s": "U", "deadlocks < Inf": "", "p99 < 120%": "C", "latency_p99_ns < 1ms": "TCGU",
+		"throughput >= 100%": "CU", "throughput > 100%": "U", "throughput <= 100%": "U", "throughput > 0%": "CU", "throughput > -1%": "",
+		"p99 <= 100%": "C", "p99 < 100%": "", "p99 >= 100%": "",
+		"throughput > 0.9 of best": "", "throughput > x% of best": "", "aborts_per_commit < 150% of best": "C",
+	} {
+		got := ""
+		for i, d := range []metric.Dialect{metric.Threshold, metric.Constraint, metric.Goal, metric.Until} {
+			if _, err := d.Parse(known, text); err == nil {
+				got += "TCGU"[i : i+1]
+			}
+		}
+		if got != want {
+			t.Errorf("%s is accepted by %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestOperators(t *testing.T) {
+	for op, want := range map[metric.Operator][3]bool{"<": {0: true}, "<=": {0: true, 1: true}, "=": {1: true}, ">=": {1: true, 2: true}, ">": {2: true}} {
+		if got := [3]bool{op.Holds(1, 2), op.Holds(2, 2), op.Holds(3, 2)}; got != want || !metric.HasOperator(string(op)) {
+			t.Errorf("1, 2 and 3 %s 2: %v", op, got)
+		}
+	}
+}
+
+func TestMeanNeedsEveryRun(t *testing.T) {
+	runs := []values{{"all.throughput": 100}, {"all.throughput": 300}, {}}
+	for n, want := range []float64{0, 100, 200, 0} {
+		if got, defined := metric.Mean(known.MustParse("throughput"), runs[:n]); got != want || defined != (want > 0) {
+			t.Errorf("%d runs: %v, %v", n, got, defined)
+		}
+	}
+}
+
+func TestFormat(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		value float64
+		want  string
+	}{
+		{"throughput", 1200, "1,200/s"},
+		{"p99", -51e6, "−51.0 ms"},
+		{"starved", 0.125, "12.5%"},
+		{"deadlocks", 0, "0"},
+		{"deadlocks", 3, "3"},
+		{"deadlocks", 0.25, "0.25"},
+		{"deadlocks/commit", 0.001234, "0.00123"},
+		{"deadlocks/commit", 0, "0.00"},
+		{"deadlocks/commit", 1234, "1,234"},
+	} {
+		m := known.MustParse(c.name)
+		if got, cell := m.Format(c.value), m.FormatCell(c.value); got != c.want || cell != strings.TrimSuffix(c.want, "/s") {
+			t.Errorf("%+v: %q, and %q in a table", c, got, cell)
+		}
+	}
+}
+
+func TestStoredNames(t *testing.T) {
+	for _, c := range []struct {
+		name, heading, better string
+		unit                  metric.Unit
+	}{
+		{"long.p99", "p99 latency of long", "lower", metric.Time},
+		{"throughput", "Throughput", "higher", metric.Rate},
+		{"deadlocks / Commit", "Deadlocks per commit", "lower", metric.Number},
+		{"aborts_late", "Aborts late", "neither", metric.Count},
+		{"counter_stall_ns/commit", "Counter stall per commit", "neither", metric.Time},
+	} {
+		if m, err := known.ParseStored(c.name); err != nil || m.Heading() != c.heading || m.Better.String() != c.better || m.Unit != c.unit || m.Total {
+			t.Errorf("%+v: %#v, %v", c, m, err)
+		}
+	}
+	for name, want := range map[string]string{
+		"colour": "unknown", "colour/commit": "unknown", "deadlocks/hour": "unknown", ".p99": "unknown", "long_p99": "unknown", "": "unknown", "p99/commit": "want a total",
+	} {
+		if _, err := known.ParseStored(name); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", name, err, want)
+		}
+	}
+	for help, want := range map[string]string{"": "", "probes": "probes, per commit"} {
+		if got := (metric.Metric{Total: true, Help: help}).PerCommit().Help; got != want {
+			t.Errorf("help is %q, want %q", got, want)
+		}
+	}
+}
+
+func TestUnknownNameListsFamiliesOnce(t *testing.T) {
+	s := metric.Set{{Short: "aborts_per_commit", PerClass: true}}
+	for _, name := range strings.Fields("aborts_a aborts_b breakdown_a breakdown_b counter_a fsyncs") {
+		s = append(s, metric.Metric{Short: name, Total: true})
+	}
+	const want = "one of aborts_per_commit; or, without a class, aborts_REASON, breakdown_PART, counter_NAME, fsyncs"
+	if _, err := s.Parse("median"); err == nil || !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
+func TestScope(t *testing.T) {
+	for _, c := range []struct{ name, classesOrZones, want string }{
+		{"p99", "", ""},
+		{"long.p99", "short long", ""},
+		{"NewOrder.p99", "new-order", ""},
+		{"long.p99", "all", "has no classes"},
+		{"ALL.p99", "all", "unknown"},
+		{"local.p99", "local", ""},
+		{"Local.p99", "local", "unknown"},
+		{"local.p99", "long", "only with home regions"},
+		{"long.share", "long multi-home", ""},
+		{"long.share", "long", "only with home regions"},
+		{"cross_zone_bytes", "a b", ""},
+		{"cross_zone_bytes", "", "several zones"},
+		{"zone:a.p99", "a b", ""},
+		{"zone:c.p99", "b a b", "want one of a, b"},
+	} {
+		m := known.MustParse(c.name)
+		check := m.CheckClass
+		if m.NeedsZones() {
+			check = m.CheckZones
+		}
+		if err := check(strings.Fields(c.classesOrZones)); (err == nil) != (c.want == "") || !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("%+v: %v", c, err)
+		}
+	}
+	all, _ := metric.Threshold.Parse(known, "throughput_lost < 1%, recovery < 1s")
+	if m := all.Metrics(); len(m) != 2 || !m[0].NeedsBaseline() || m[1].NeedsBaseline() {
+		t.Errorf("of %v, only the first needs a baseline", m)
+	}
 }

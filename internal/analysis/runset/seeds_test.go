@@ -1,7 +1,10 @@
 package runset
 
 import (
+	"fmt"
 	"math"
+	"slices"
+	"strings"
 	"testing"
 
 	"interleave/reports/result"
@@ -28,4 +31,75 @@ func TestRareShareOverSeeds(t *testing.T) {
 			t.Errorf("%s of %s, %v: half-width %g, want %g", c.metric.Name, c.class, c.values, got.Half, c.half)
 		}
 	}
+}
+
+// seeded returns runs with the given throughputs, on consecutive seeds.
+func seeded(settings string, firstSeed int, throughputs ...uint64) (runs []*result.Result) {
+	for i, x := range throughputs {
+		r := sweep(fmt.Sprint(settings, " seed=", firstSeed+i))[0]
+		r.Committed, r.Throughput = x, float64(x)
+		r.WindowNS = 1e9
+		runs = append(runs, r)
+	}
+	return runs
+}
+
+// Two values that are 2d apart have the interval ±12.706 d.
+func TestDifferencesArePairedBySeed(t *testing.T) {
+	runs := slices.Concat(
+		seeded("protocol=lone theta=0 ops=9", 1, 5),
+		seeded("protocol=a theta=0 ops=1", 1, 100, 200, 300),
+		seeded("protocol=b theta=0 ops=1 commit=parallel", 2, 210, 330),
+		seeded("protocol=c theta=0 ops=1", 3, 10, 30), // one seed in common with a
+		seeded("protocol=b theta=1 ops=1", 1, 10, 30),
+		seeded("protocol=b theta=0 ops=2", 1, 10, 30, 99),
+	)
+	runs[len(runs)-1].Verdict = result.VerdictCutShort
+	var got []string
+	means := MeansOverSeeds(runs)
+	for _, m := range means {
+		f := m.Figures[0]
+		line := fmt.Sprintf("%s/%s %.0f", m.Protocol, m.Base, f.Mean)
+		if f.Difference != nil {
+			line += fmt.Sprintf(" by %.0f", *f.Difference)
+		}
+		got = append(got, line)
+	}
+	wantPrinted(t, "a/ {200 248}, b/a {270 762} by {20 127}, c/a {20 127}, b/ {20 127}, b/ {20 127}", strings.Join(got, ", "))
+	wantPrinted(t, "[2 3] map[commit:parallel ops:1 theta:0] map[commit:default]", means[1].Seeds, means[1].Settings, means[1].BaseParts)
+	starved := means[0].Figures[slices.IndexFunc(means[0].Figures, func(f result.SeedFigure) bool { return f.Metric == "starved" })]
+	wantPrinted(t, "0.0064", fmt.Sprintf("%.4f", starved.Mean.Half)) // 1.96² / (600 + 1.96²)
+
+	groups := New(runs).SeedGroups()
+	difference, twoSeeds := groups[2].Difference(&groups[1])
+	_, oneSeed := groups[3].Difference(&groups[1])
+	mean := groups[2].Interval(func(r *result.Result) float64 { return r.Throughput })
+	wantPrinted(t, "{270 762} {20 127} true false", fmt.Sprintf("%.0f %.0f", mean, difference), twoSeeds, oneSeed)
+}
+
+func TestLabels(t *testing.T) {
+	runs := sweep("protocol=a distribution=uniform ops=1; protocol=a distribution=zipfian theta=0.8 ops=2")
+	s := New(runs)
+	wantPrinted(t, "[protocol distribution ops] [a uniform 1] [a zipfian 0.8 2] [a]", s.LabelHeads(), s.Label(runs[0]), s.Label(runs[1]), New(runs[:1]).Label(runs[0]))
+}
+
+func TestUnsteadyRunsHaveNoInterval(t *testing.T) {
+	kinds := map[rune]*result.Result{'.': {Committed: 9}, '~': {Unsteady: "drifts"}, 'U': {Unstable: true}, 'L': {Verdict: result.VerdictLivelocked}}
+	for pattern, want := range map[string]bool{"": true, "..": true, "~..": true, "~.": false, "~~...": true, "~~..": false, "...U": false, "...L": false} {
+		var runs []*result.Result
+		for _, kind := range pattern {
+			runs = append(runs, kinds[kind])
+		}
+		if got := MetricOver(&result.StarvedMetric.Metric, "all", runs, make([]float64, len(runs))); (got.Half >= 0) != want {
+			t.Errorf("%q: %v", pattern, got)
+		}
+	}
+}
+
+func TestPooledRunsAreWeightedBySize(t *testing.T) {
+	runs := []*result.Result{
+		{Committed: 1, Breakdown: result.Breakdown{40}, Aborts: map[string]uint64{"deadlock": 1}, Classes: []result.Class{{AttemptsDone: 2}}},
+		{Committed: 3, Breakdown: result.Breakdown{60}, Aborts: map[string]uint64{"deadlock": 2, "late": 3}, Classes: []result.Class{{AttemptsDone: 8}}},
+	}
+	wantPrinted(t, "4 25ns 0.3", Committed(runs), MeanBreakdown(runs)[0], AbortShare(runs, "deadlock"))
 }

@@ -13,6 +13,7 @@ func TestHolm(t *testing.T) {
 	}{
 		{nil, []bool{}},
 		{[]float64{0.009}, []bool{true}},
+		{[]float64{0.01, 0.005}, []bool{true, true}},
 		{[]float64{0.009, 0.002, 0.5, 0.003}, []bool{false, true, false, true}},
 		{[]float64{0.003, 0.003, 0.003, 0.003}, []bool{false, false, false, false}}, // the first stops it
 		{[]float64{0.009, 0.001, 0.004, 0.003}, []bool{true, true, true, true}},
@@ -33,5 +34,18 @@ func TestSignedRank(t *testing.T) {
 	}
 	if got := signedRank(7, 0.005); got != 0 {
 		t.Errorf("seven values tell nothing at this level, and give %d", got)
+	}
+}
+
+// The pairwise means are 0, 1, 2, 3, 4, 6, 10, 11, 13 and 20. W is at most 0, 1 or 2 in 1, 2 or 3 of 16 cases.
+func TestHodgesLehmann(t *testing.T) {
+	for _, c := range []struct {
+		level, low, high float64
+		ok               bool
+	}{{0.06, 0, 20, false}, {1.0 / 16, 0, 20, true}, {2.0 / 16, 1, 13, true}, {3.0 / 16, 2, 11, true}} {
+		center, low, high, ok := HodgesLehmann([]float64{6, 0, 20, 2}, c.level)
+		if center != 5 || low != c.low || high != c.high || ok != c.ok {
+			t.Errorf("%+v: %v in [%v, %v], %v", c, center, low, high, ok)
+		}
 	}
 }
