@@ -227,3 +227,39 @@ func TestCostsWithoutEffectAreNotListed(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+// formula predicts the same throughput for every design, so each measured lead is missed.
+func TestDesignsCompeteUnderEqualConditions(t *testing.T) {
+	for _, c := range []struct {
+		table        string
+		leads, pairs int
+	}{
+		{"protocol 2pl occ to", 3, 3},
+		{"commit two-phase parallel", 1, 0},
+		{"protocol,commit 2pl,two-phase occ,parallel", 1, 0},
+		{"protocol,commit 2pl,parallel spanner,", 1, 0},
+		{"write-path immediate buffered", 1, 0},
+		{"2pl.victim youngest oldest", 1, 0},
+		{"retry,backoff immediate,1ms exponential,1ms exponential,2ms", 2, 0},
+		{"protocol,cpu-sequence 2pl, calvin,1us calvin,2us", 2, 0},
+		{"protocol,theta 2pl,0.5 occ,0.9 to,0.9", 1, 1},
+		{"commit,clients two-phase,1 parallel,2", 0, 0},
+	} {
+		lines := strings.Fields(c.table)
+		text := lines[0] + ",throughput\n"
+		for i, line := range lines[1:] {
+			text += fmt.Sprintf("%s,%d\n", line, 100<<i)
+		}
+		p, err := New("m.csv", text, NewSource("{protocol: 2pl, distribution: zipfian}"), Options{})
+		if err != nil {
+			t.Fatalf("%s: %v", c.table, err)
+		}
+		r, err := p.Run(executor(formula))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Leads != (calreport.Leads{Missed: c.leads}) || r.Pairs.Total != c.pairs {
+			t.Errorf("%s: %v and %d pairs, want %d missed and %d pairs", c.table, r.Leads, r.Pairs.Total, c.leads, c.pairs)
+		}
+	}
+}

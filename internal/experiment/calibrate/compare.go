@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/calreport"
 	"interleave/reports"
@@ -76,11 +78,13 @@ func (r *row) describe(out *calreport.Row, varying Settings) {
 		out.Settings[c.Name()] = typed
 	}
 	var label, conditions []string
+	var varied Settings
 	for _, v := range varying {
 		for _, c := range r.own {
 			if !(Settings{v}).assigns(c) {
 				continue
 			}
+			varied = append(varied, c)
 			if !r.unused.assigns(c) {
 				label = append(label, strings.TrimPrefix(names.Shown(c.Name()), out.Protocol+".")+"="+c.Value)
 			}
@@ -90,6 +94,25 @@ func (r *row) describe(out *calreport.Row, varying Settings) {
 		}
 	}
 	out.Label, out.Conditions = strings.Join(label, " "), strings.Join(conditions, " ")
+	out.Scenario = r.scenario(varied)
+}
+
+// scenario returns the conditions among the given settings of the row.
+func (r *row) scenario(settings Settings) (s calreport.Scenario) {
+	var common Settings
+	for _, c := range settings {
+		setting := settingtable.Named(c.Setting)
+		dependsOnDesign := setting.DependsOnProtocol || slices.ContainsFunc(setting.Requires, rank.IsDesign)
+		switch {
+		case rank.IsDesign(c.Setting):
+		case !dependsOnDesign:
+			common = append(common, c)
+		case r.runs[0].Uses(c.Setting):
+			s.Optional = append(s.Optional, calreport.Setting{Name: c.Name(), Value: c.Value})
+		}
+	}
+	s.Common = common.String()
+	return s
 }
 
 // varyingSettings returns the settings other than the protocol and the seed that are not the same in all rows.

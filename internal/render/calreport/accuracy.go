@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
-	"interleave/reports/result"
 )
 
 // Accuracy summarizes the errors of one metric, on the scale of Row.Error. Median, Mean and Largest ignore the sign.
@@ -45,46 +44,11 @@ func AccuracyOf(rows []Row, m metric.Metric) Accuracy {
 	return a
 }
 
-// pairMargin is how much the higher measured throughput of a pair must exceed the lower.
-const pairMargin = 0.2
-
-// Pairs counts the pairs of protocols that have the same settings and clearly different measured throughputs.
-type Pairs struct {
-	Total   int `json:"total"`
-	InOrder int `json:"in_order"` // the prediction ranks the two as the measurement does
-}
-
-// PairsOf counts the pairs among the rows that were not used for the fit.
-func PairsOf(rows []Row) (p Pairs) {
-	throughput := result.ThroughputMetric.Name
-	byConditions := map[string][]*Row{}
-	for i := range rows {
-		r := &rows[i]
-		_, isMeasured := r.Measured[throughput]
-		if _, isPredicted := r.Predicted[throughput]; r.UsedForFit || !isMeasured || !isPredicted {
-			continue
-		}
-		for _, other := range byConditions[r.Conditions] {
-			faster, slower := r, other
-			if faster.Measured[throughput] < slower.Measured[throughput] {
-				faster, slower = other, r
-			}
-			if r.Protocol == other.Protocol || faster.Measured[throughput] <= (1+pairMargin)*slower.Measured[throughput] {
-				continue
-			}
-			if p.Total++; faster.Predicted[throughput] > slower.Predicted[throughput] {
-				p.InOrder++
-			}
-		}
-		byConditions[r.Conditions] = append(byConditions[r.Conditions], r)
-	}
-	return p
-}
-
-// Summarize computes Fitted, Uncertain, Accuracy and Pairs from the other fields.
+// Summarize computes Fitted, Uncertain, Accuracy, Leads and Pairs from the other fields.
 func (r *Report) Summarize() {
 	r.Fitted, r.Uncertain = map[string]float64{}, map[string]Status{}
-	r.Accuracy, r.Pairs = map[string]Accuracy{}, PairsOf(r.Rows)
+	r.Accuracy = map[string]Accuracy{}
+	r.Leads, r.Pairs = LeadsOf(r.Rows), PairsOf(r.Rows)
 	for i, c := range r.Costs {
 		if c.Status != NoEffect {
 			r.Fitted[c.Name] = c.Factor

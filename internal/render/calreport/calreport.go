@@ -24,8 +24,9 @@ type Report struct {
 	// Costs has every cost that was to be fitted, whether the data determine it or not.
 	Costs []Cost `json:"costs"`
 	// Accuracy has an entry for each metric that was both measured and predicted in a row that was not used for
-	// the fit. Pairs counts only such rows too.
+	// the fit. Leads and Pairs count only such rows too.
 	Accuracy map[string]Accuracy `json:"accuracy"`
+	Leads    Leads               `json:"leads"`
 	Pairs    Pairs               `json:"pairs"`
 	Rows     []Row               `json:"rows"`
 	// Specs and Figures name the files of the calibrated spec and of the figures, if they were written.
@@ -107,8 +108,9 @@ type Row struct {
 	Protocol string `json:"-"`
 	// Label has the settings other than the protocol in which the rows differ.
 	Label string `json:"-"`
-	// Conditions is equal in rows that differ only in the protocol and its parameters.
-	Conditions string `json:"-"`
+	// Conditions is equal in rows that differ only in the protocol and its parameters. Only Pairs uses it.
+	Conditions string   `json:"-"`
+	Scenario   Scenario `json:"-"`
 }
 
 // Error returns the signed error of the prediction: a difference for a share such as the abort rate, and otherwise

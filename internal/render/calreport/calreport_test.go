@@ -13,7 +13,7 @@ import (
 
 func throughputRow(protocol, conditions string, measured, predicted float64) Row {
 	return Row{
-		FileRows: []int{2}, Protocol: protocol, Conditions: conditions, Label: conditions,
+		FileRows: []int{2}, Protocol: protocol, Conditions: conditions, Scenario: Scenario{Common: conditions}, Label: conditions,
 		Measured: Values{"throughput": measured, "abort_ratio": 0.25}, Predicted: Values{"throughput": predicted, "abort_ratio": 0.125},
 	}
 }

@@ -51,7 +51,7 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	switch {
 	case len(r.Accuracy) > 0:
 		p.errors()
-		p.pairs()
+		p.leads()
 	case r.count(func(row *Row) bool { return !row.UsedForFit }) == 0:
 		p.Wrap("", "There is no accuracy to report, because every row was used for the fit. Use --on to fit on some rows and predict the others.")
 	default:
@@ -222,17 +222,19 @@ func (p *page) errors() {
 	p.table(&t)
 }
 
-func (p *page) pairs() {
+func (p *page) leads() {
 	if _, compared := p.Accuracy[result.ThroughputMetric.Name]; !compared {
 		return
 	}
 	p.Line("")
-	if p.Pairs.Total == 0 {
-		p.Line("No pair of protocols differs by over 20% in measured throughput.")
-		return
+	switch p.Leads {
+	case Leads{}:
+		p.Line("No two predicted rows compare protocols under the same conditions.")
+	case Leads{Tied: p.Leads.Tied}:
+		p.Line("No throughput lead over 20% was measured or predicted.")
+	default:
+		p.Line("Throughput leads over 20%: " + p.Leads.String())
 	}
-	share := 100 * p.Pairs.InOrder / p.Pairs.Total // rounded down, so that 100% means all
-	p.Line(fmt.Sprintf("Pairs of protocols in the measured order: %d of %d (%d%%)", p.Pairs.InOrder, p.Pairs.Total, share))
 }
 
 // worstRows shows the three largest errors in the first metric, and the two largest in the second.
