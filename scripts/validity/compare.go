@@ -61,11 +61,15 @@ func selected(cells []measuredCell, keep func(*measuredCell) bool) []measuredCel
 }
 
 func accuracyOf(cells []measuredCell, m metric.Metric) calreport.Accuracy {
+	return calreport.AccuracyOf(reportRows(cells), m)
+}
+
+func reportRows(cells []measuredCell) []calreport.Row {
 	rows := make([]calreport.Row, len(cells))
 	for i := range cells {
 		rows[i] = cells[i].Row
 	}
-	return calreport.AccuracyOf(rows, m)
+	return rows
 }
 
 // within reports whether the cell's error in a metric is at most tolerance.

@@ -98,11 +98,10 @@ func geoSection(cells []measuredCell) string {
 
 	median := func(m metric.Metric) float64 { return 100 * accuracyOf(light, m).Median }
 	mean := func(cells []measuredCell) float64 { return 100 * accuracyOf(cells, comparedThroughput).Mean }
-	leads := countLeads(slices.Concat(byLoad, byShare))
 	return geoTitle + fmt.Sprintf(geoText,
 		median(comparedThroughput), median(localP50), median(multiHomeP50),
 		geoRows(byLoad, func(c *measuredCell) string { return strconv.Itoa(c.clientsPerRegion()) }),
-		mean(byShare), mean(notFitted), leads.measured, leads.reproduced, leads.spurious,
+		mean(byShare), mean(notFitted), calreport.LeadsOf(reportRows(notFitted)),
 		geoRows(byShare, func(c *measuredCell) string { return c.multiHome() }),
 		geoRows(byLoss, func(c *measuredCell) string { return c.spec.Get("loss") }))
 }

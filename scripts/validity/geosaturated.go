@@ -31,31 +31,3 @@ func scaledDown(execute search.Executor) search.Executor {
 		return results, err
 	}
 }
-
-// leadCounts counts the pairs of protocols, under equal settings, in which one has over 1.5 times the other's throughput.
-type leadCounts struct {
-	measured, reproduced int
-	spurious             int // predicted, but not measured
-}
-
-func countLeads(cells []measuredCell) (n leadCounts) {
-	const lead = 1.5
-	for _, a := range cells {
-		for _, b := range cells {
-			if a.spec.Clients != b.spec.Clients || a.multiHome() != b.multiHome() {
-				continue
-			}
-			measuredA, predictedA := a.geoValues(comparedThroughput)
-			measuredB, predictedB := b.geoValues(comparedThroughput)
-			switch measured, predicted := measuredA > lead*measuredB, predictedA > lead*predictedB; {
-			case measured && predicted:
-				n.measured, n.reproduced = n.measured+1, n.reproduced+1
-			case measured:
-				n.measured++
-			case predicted:
-				n.spurious++
-			}
-		}
-	}
-	return n
-}

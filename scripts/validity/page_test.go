@@ -8,13 +8,26 @@ import (
 	"testing"
 )
 
-// TestSummaryQuotesThePage: the summary is fixed text, so it must be edited when a section is measured again.
+// TestSummaryQuotesThePage: the summary and the README are fixed text, so they must be edited when a section is measured again.
 func TestSummaryQuotesThePage(t *testing.T) {
 	text, err := os.ReadFile("../../" + pageFile)
 	if err != nil {
 		t.Fatal(err)
 	}
 	summary, body, _ := strings.Cut(string(text), "\n## Real systems\n")
+	readme, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	totals := regexp.MustCompile(`\*\*All\*\* \| \| \d+ (\| \d+ of \d+( \| \d+){3} \|)`).FindAllStringSubmatch(body, -1)
+	if len(totals) == 0 {
+		t.Error("no table has a total of leads")
+	}
+	for _, total := range totals {
+		if leads := total[1]; !strings.Contains(summary, leads) || !strings.Contains(string(readme), leads) {
+			t.Errorf("the summary or the README lacks the held-out leads %s", leads)
+		}
+	}
 	for _, figure := range regexp.MustCompile(`\d[\d.]*%|\d+ of \d+`).FindAllString(summary, -1) {
 		// The table of coverage has no percent signs.
 		if !regexp.MustCompile(`[^\d.]` + regexp.QuoteMeta(strings.TrimSuffix(figure, "%")) + `(%| to | \| | expectations)`).MatchString(body) {

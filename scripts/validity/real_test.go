@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -31,17 +33,25 @@ func storedCells(t *testing.T, file string) (cells []measuredCell) {
 	return cells
 }
 
-// TestPageHasEveryGeoMeasurement also checks that the table and its spec are valid.
+// TestPageHasEveryGeoMeasurement also checks that the table and its spec are valid, and that the page's count of
+// leads follows from its own predictions.
 func TestPageHasEveryGeoMeasurement(t *testing.T) {
 	page, errPage := os.ReadFile("../../" + pageFile)
 	cells, err := geoCells(skipRuns)
 	if err != nil || errPage != nil || len(cells) != 12+33+9 {
 		t.Fatal(len(cells), err, errPage)
 	}
+	section := splitPage(string(page))[geoPart]
 	for _, c := range cells {
-		if row := fmt.Sprintf(" | `%s` | %.0f |", c.Protocol, c.Measured[comparedThroughput.Name]); !strings.Contains(string(page), row) {
+		row := fmt.Sprintf(" | `%s` | %.0f | ", c.Protocol, c.Measured[comparedThroughput.Name])
+		_, rest, _ := strings.Cut(section, row)
+		predicted, _, _ := strings.Cut(rest, " ")
+		if c.Predicted[comparedThroughput.Name], err = strconv.ParseFloat(predicted, 64); err != nil {
 			t.Errorf("%s lacks %q: regenerate it with go run ./scripts/validity -geo", pageFile, row)
 		}
+	}
+	if leads := regexp.MustCompile(`\d+ of \d+ right.* false`).FindString(geoSection(cells)); leads == "" || !strings.Contains(section, leads) {
+		t.Errorf("%s lacks the leads of its own tables: %q", pageFile, leads)
 	}
 }
 
