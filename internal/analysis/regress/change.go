@@ -31,17 +31,22 @@ const (
 // crash often differ by largeFactor.
 const largeFactor, largeTailFactor, largeShare = 1.5, 1.75, 0.2
 
-// minTailSeeds is the number of seeds needed to confirm a moderate change of a percentile, an outage duration or
-// a counter when the runs have no confidence intervals of their own. Such metrics often take only a few distinct
+// minTailSeeds is the number of seeds needed to confirm a moderate change of a percentile, an outage duration, a
+// rare event or a counter when the runs have no confidence intervals of their own. Such metrics often take only a few distinct
 // values, so fewer seeds can agree by chance, and give the t-test a sample variance of 0.
 const minTailSeeds = 4
+
+// The tolerance of a share is in percentage points. Below commonShare it shrinks in proportion to the share, or
+// a rare event could multiply unnoticed. It stops shrinking at rarestShare, so that a share of 0 has a tolerance too.
+const commonShare, rarestShare = 0.1, 0.001
 
 // Change is the change of one metric in one configuration, over all seeds.
 type Change struct {
 	*Metric
+	pairs                []pair  // the runs that were compared
 	Seeds                int     // the number of seeds for which both sides have the metric
 	Old, New, Difference float64 // means over the seeds
-	Scale                float64 // the denominator of a relative change: Old, or 1 for a share
+	Scale                float64 // the tolerance is a fraction of this: Old or, for a share, at most 1
 	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
 	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
@@ -56,6 +61,10 @@ type Change struct {
 
 	Assessment Assessment
 	tolerated  bool // it is a significant loss that only the tolerance keeps from being a regression
+
+	regressedBefore bool
+	// Persists is set if the change is a regression only because it was one before, and is still unresolved.
+	Persists bool
 }
 
 // withinRunDF is the number of degrees of freedom given to the variance within runs when it is pooled with the
@@ -66,7 +75,7 @@ const withinRunDF = 8
 
 // change estimates the change of the metric, without assessing it.
 func (m *Metric) change(pairs []pair) Change {
-	c := Change{Metric: m, Scale: 1, tests: 1}
+	c := Change{Metric: m, pairs: pairs, Scale: 1, tests: 1}
 	pairs = slices.DeleteFunc(slices.Clone(pairs), func(p pair) bool {
 		_, inOld := m.of(p.old)
 		_, inNew := m.of(p.new)
@@ -86,8 +95,9 @@ func (m *Metric) change(pairs []pair) Change {
 	}
 	c.Old, c.New = c.Old/float64(c.Seeds), c.New/float64(c.Seeds)
 	c.Difference = c.New - c.Old
-	if !m.Share {
-		c.Scale = c.Old
+	c.Scale = c.Old
+	if m.Share {
+		c.Scale = min(1, max(min(c.Old, c.New), rarestShare)/commonShare)
 	}
 	c.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
 	c.estimate(pairs)
@@ -202,6 +212,21 @@ func (c *Change) suspect(tolerance float64) bool {
 	return !c.secondary && c.worsened() && c.exceeds(tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
 }
 
+// unresolved reports whether the confidence interval shows a loss, and reaches beyond the tolerance. That suffices
+// for a known regression, which would otherwise come and go with the random draws. The metric was singled out in
+// advance, so the interval needs no correction for multiple tests.
+func (c *Change) unresolved(tolerance float64) bool {
+	return c.DF > 0 && c.worsened() && c.excludesZero() && math.Abs(c.Difference)+c.HalfWidth() > tolerance*c.Scale
+}
+
+// excludesZero reports whether the uncorrected 95% confidence interval excludes 0.
+func (c *Change) excludesZero() bool { return math.Abs(c.shift) > stats.Student95(c.DF)*c.err }
+
+// coarse reports whether the metric may take only a few distinct values; see minTailSeeds.
+func (c *Change) coarse() bool {
+	return c.resolution != nil || c.secondary || c.Share && max(c.Old, c.New) < commonShare
+}
+
 // assess returns the assessment of the change.
 func (c *Change) assess(significant bool, tolerance float64) Assessment {
 	switch {
@@ -213,11 +238,11 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 		return TooFewCommits
 	case c.DF == 0:
 		return SeedsNeeded
-	case math.Abs(c.shift) <= stats.Student95(c.DF)*c.err && !c.large(tolerance):
+	case !c.excludesZero() && !c.large(tolerance):
 		return NotSignificant
 	case !c.exceeds(tolerance):
 		return WithinTolerance
-	case !significant, (c.resolution != nil || c.secondary) && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance):
+	case !significant, c.coarse() && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance):
 		return TooFewSeeds
 	case c.worsened():
 		return Regression

@@ -32,8 +32,8 @@ func (*SeedMismatchError) Error() string { return "the old and the new runs have
 
 // Compare pairs each new result with the old one that has the same values of the swept settings, and tests the
 // differences. tolerance is the largest change that does not count as a regression. It is relative to the old
-// value, except for a metric that is itself a share, where it is an absolute difference. Neither old nor new may
-// be empty.
+// value, except for a metric that is itself a share, where it is an absolute difference (see commonShare).
+// Neither old nor new may be empty.
 func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = prepare(old), prepare(new)
@@ -168,6 +168,18 @@ func withFailureDetection(old *result.Result, apart []string, new []*result.Resu
 // compare counts the identical and the different pairs of one configuration. If any pair differs, it estimates
 // the change of each metric.
 func (rep *Report) compare(pairs []pair) {
+	if rep.count(pairs) {
+		rep.addChanged(pairs, comparableChanges(pairs, rep.Tolerance))
+	}
+}
+
+func (rep *Report) addChanged(pairs []pair, changes []Change) {
+	_, new := sides(pairs)
+	rep.Changed = append(rep.Changed, ChangedConfiguration{New: new, Changes: changes, Load: loadChangeOf(pairs[0])})
+}
+
+// count records the identical pairs, the different ones and the new failures. It reports whether any pair differs.
+func (rep *Report) count(pairs []pair) bool {
 	different := 0
 	for _, p := range pairs {
 		switch {
@@ -183,20 +195,13 @@ func (rep *Report) compare(pairs []pair) {
 			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, p.new))
 		}
 	}
-	old, new := sides(pairs)
 	if pairs[0].lostPeak() {
+		_, new := sides(pairs)
 		rep.Findings = append(rep.Findings, newFinding(NoPeak, new...))
 	}
 	rep.Same += len(pairs) - different
 	rep.Different += different
-	if different == 0 {
-		return
-	}
-	c := ChangedConfiguration{old: old, New: new, Changes: changesOf(pairs, rep.Tolerance), Load: loadChangeOf(pairs[0])}
-	if c.loadMoved() {
-		c.Changes = atDifferentLoads(c.Changes, pairs)
-	}
-	rep.Changed = append(rep.Changed, c)
+	return different > 0
 }
 
 // sameMeasurements reports whether two runs agree on the metrics that every release defines alike. Runs with equal
@@ -230,6 +235,9 @@ func (rep *Report) assess() {
 				at++
 			}
 			c.Assessment = c.assess(significant, rep.Tolerance)
+			if c.Assessment != Regression && c.regressedBefore && c.unresolved(rep.Tolerance) {
+				c.Assessment, c.Persists = Regression, true
+			}
 			if c.Assessment == Regression && !rep.Comparable() {
 				c.Assessment = VersionsDiffer
 			}
@@ -244,8 +252,12 @@ func (rep *Report) assess() {
 func (rep *Report) conclude(run *ChangedConfiguration) {
 	found := func(kind FindingKind, changes []*Change) Finding {
 		f := newFinding(kind, run.New...)
-		if f.Changes, f.Cause = changes, new(Cause); !run.loadMoved() {
-			f.Cause = causeOf(run.old, run.New)
+		pairs := changes[0].pairs
+		was, is := sides(pairs)
+		f.Changes, f.Command = changes, runset.CommandFor(is)
+		f.Cause = new(Cause)
+		if !pairs[0].loadMoved() {
+			f.Cause = causeOf(was, is)
 		}
 		return f
 	}

@@ -21,14 +21,23 @@ func configurations(settings []string, runs []*result.Result) (groups [][]*resul
 	return groups
 }
 
+// IsLength reports whether a setting only says how many requests a run measures.
+func IsLength(setting string) bool {
+	return setting == "requests" || setting == "extend" || setting == "run-length"
+}
+
 // nearest returns the index of the first configuration that differs from r in the fewest settings.
 func nearest(settings []string, candidates [][]*result.Result, r *result.Result) (index int) {
 	least := math.MaxInt
 	for i, runs := range candidates {
 		distance := 0
 		for _, n := range settings {
-			if n != "seed" && runs[0].Setting(n) != r.Setting(n) && !(pair{runs[0], r}).followsPeak(n) {
+			switch {
+			case n == "seed", runs[0].Setting(n) == r.Setting(n), pair{runs[0], r}.followsPeak(n):
+			case IsLength(n): // the length of a run only breaks ties
 				distance++
+			default:
+				distance += len(settings)
 			}
 		}
 		if distance < least {

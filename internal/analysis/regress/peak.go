@@ -15,7 +15,7 @@ type LoadChange struct {
 	Old, New *result.Result // a run of each side
 }
 
-// Moved reports whether the numbers of clients differ. Only throughput is then tested.
+// Moved reports whether the numbers of clients differ.
 func (l *LoadChange) Moved() bool { return runset.Clients(l.Old) != runset.Clients(l.New) }
 
 // loadChangeOf returns nil if no search chose the loads, or if both searches had the same outcome.
@@ -26,6 +26,11 @@ func loadChangeOf(p pair) *LoadChange {
 		return nil
 	}
 	return &LoadChange{p.old, p.new}
+}
+
+func (p pair) loadMoved() bool {
+	l := loadChangeOf(p)
+	return l != nil && l.Moved()
 }
 
 // lostPeak reports whether the old side has a load that is sustained and meets its condition, and the new side has none.
@@ -45,9 +50,13 @@ func (p pair) followsPeak(setting string) bool {
 	return runset.Clients(p.old) != runset.Clients(p.new) && both.FollowsPeak(setting)
 }
 
-// atDifferentLoads takes the changes of a configuration whose load has moved, and keeps only the test of throughput.
+// comparableChanges is like changesOf, but if a search has moved the load, it keeps only the test of throughput.
 // Every other metric depends on the load: a faster system peaks at more clients, where its latency may well be higher.
-func atDifferentLoads(changes []Change, pairs []pair) []Change {
+func comparableChanges(pairs []pair, tolerance float64) []Change {
+	changes := changesOf(pairs, tolerance)
+	if !pairs[0].loadMoved() {
+		return changes
+	}
 	changes[0].allowFor(choiceError(pairs, changes[0].Difference < 0))
 	changes = slices.DeleteFunc(changes, func(c Change) bool { return c.secondary })
 	for i := 1; i < len(changes); i++ {

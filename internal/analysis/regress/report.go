@@ -81,9 +81,9 @@ func newFinding(kind FindingKind, runs ...*result.Result) Finding {
 
 // ChangedConfiguration is a configuration in which the run of at least one seed has changed.
 type ChangedConfiguration struct {
-	old, New []*result.Result // paired by index
-	Changes  []Change         // throughput first
-	Load     *LoadChange      // nil unless a search chose a load, and the outcome has changed
+	New     []*result.Result
+	Changes []Change    // throughput first
+	Load    *LoadChange // nil unless a search chose a load, and the outcome has changed
 
 	// These are set only if the configuration has no finding.
 	Possible  []*Change // the unconfirmed losses
@@ -91,7 +91,14 @@ type ChangedConfiguration struct {
 	Improved  []*Change // the significant gains that exceed it
 }
 
-func (r *ChangedConfiguration) loadMoved() bool { return r.Load != nil && r.Load.Moved() }
+// SharedLoad returns the number of clients at which the metrics other than throughput were compared, or "" if that is
+// the load of New.
+func (r *ChangedConfiguration) SharedLoad() string {
+	if clients := runset.Clients(r.Changes[1].pairs[0].new); clients != runset.Clients(r.New[0]) {
+		return clients
+	}
+	return ""
+}
 
 // where returns the changes for which keep is true.
 func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {

@@ -41,6 +41,9 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		case regress.Regressed:
 			t.what = ": " + listChanges(f.Changes, func(c *regress.Change) string { return c.Name })
 			t.sized, t.why = ": "+listChanges(f.Changes, sizedChange), causeText(f.Cause)
+			if f.Changes[0].Persists {
+				t.why = strings.TrimSpace("An earlier night confirmed this loss, and it may still exceed the tolerance.\n" + t.why)
+			}
 		case regress.LargeLoss:
 			t.what = ": " + listChanges(f.Changes, sizedChange)
 			t.why = strings.TrimSpace(v.remedy(f.Changes) + "\n" + causeText(f.Cause))

@@ -99,3 +99,6 @@ func ofSeeds(runs []*result.Result) string {
 	}
 	return ", seeds " + runset.Seeds(runs, ", ")
 }
+
+// RunName returns the name that the report gives to the configuration of a run.
+func (v View) RunName(r *result.Result) string { return runName(&v.Naming, r) }

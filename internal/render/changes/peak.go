@@ -41,11 +41,19 @@ func loadOf(r *result.Result) string {
 // limit of them.
 func (v View) loadChanges(limit int) []string {
 	var items []string
-	moved := false
+	untested := false
 	for _, c := range v.Changed {
+		var facts []string
 		if c.Load != nil {
-			items, moved = append(items, runName(&v.Naming, c.New[0])+": "+loadText(c.Load)), moved || c.Load.Moved()
+			facts = append(facts, loadText(c.Load))
 		}
+		if clients := c.SharedLoad(); clients != "" {
+			facts = append(facts, "all but throughput compared at the baseline's "+prose.Counted(clients, "client"))
+		}
+		if facts != nil {
+			items = append(items, runName(&v.Naming, c.New[0])+": "+strings.Join(facts, ", "))
+		}
+		untested = untested || c.Changes[1].Assessment == regress.LoadsDiffer
 	}
 	if items == nil {
 		return nil
@@ -54,7 +62,7 @@ func (v View) loadChanges(limit int) []string {
 		items = append(items[:limit], "and "+units.Count(uint64(more))+" more")
 	}
 	lines := []string{"PEAK CHANGED  " + strings.Join(items, "; ") + "."}
-	if moved {
+	if untested {
 		lines = append(lines, "Latency, abort rate and starvation depend on the load, so they are not compared where it differs.")
 	}
 	return lines

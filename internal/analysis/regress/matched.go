@@ -1,0 +1,104 @@
+package regress
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/runset"
+	"interleave/reports/result"
+)
+
+// Sample holds the runs of one configuration, one for each seed.
+type Sample struct {
+	Runs []*result.Result
+	// AtLoad has the same runs at a load that all samples of a Match share. It equals Runs unless a search for peak
+	// load chose another one. Every metric but throughput is taken from it.
+	AtLoad []*result.Result
+}
+
+// Reference is an earlier sample, to which some metrics are held.
+type Reference struct {
+	Sample
+	Metrics []string // by Metric.Name
+}
+
+// Match is one configuration whose runs the caller has paired by index.
+type Match struct {
+	// Old is in chronological order. A metric is compared with the last reference that lists it, or else with the
+	// first. Digests and settings are compared with the last.
+	Old []Reference
+	New Sample
+	// Regressed lists the metrics in which an earlier comparison found a regression; see Change.Persists.
+	Regressed []string
+}
+
+// CompareMatched is like Compare, for one or more configurations that are already paired. All references together
+// form one family of tests, so their number does not raise the rate of false positives.
+func CompareMatched(matches []Match, tolerance float64) *Report {
+	var groups []runGroup
+	var stored, all, new []*result.Result
+	for _, m := range matches {
+		latest := m.Old[len(m.Old)-1].Runs
+		pairs := zip(latest, m.New.Runs)
+		was, is := sides(pairs)
+		stored = slices.Concat(stored, latest, m.New.Runs)
+		all = slices.Concat(all, was, is)
+		new = append(new, is...)
+		groups = append(groups, runGroup{pairs: pairs})
+	}
+	rep := newReport(all[0], new[0], tolerance)
+	for i, m := range matches {
+		pairs := groups[i].pairs
+		rep.Runs = append(rep.Runs, pairs[0].new)
+		if failedSearch(pairs[0].new) { // every seed then has the result of the search's failed run
+			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, pairs[0].new))
+			groups[i].pairs = nil
+		} else if rep.count(pairs) {
+			rep.addChanged(pairs, m.changes(tolerance))
+		}
+	}
+	settings := result.SettingNames(all)
+	rep.diffSettings(settings, runset.Distinguishing(settings, new), groups, sqlFilesOf(stored))
+	rep.assess()
+	return rep
+}
+
+func zip(old, new []*result.Result) []pair {
+	old, new = prepare(old), prepare(new)
+	pairs := make([]pair, len(new))
+	for i := range pairs {
+		pairs[i] = pair{old[i], new[i]}
+	}
+	return pairs
+}
+
+// changes returns the change of each metric since its own reference, throughput first.
+func (m *Match) changes(tolerance float64) []Change {
+	changes := m.Old[0].changesTo(m.New, tolerance)
+	for _, ref := range m.Old[1:] {
+		since := ref.changesTo(m.New, tolerance)
+		for _, name := range ref.Metrics {
+			named := func(c Change) bool { return c.Name == name }
+			// A rare event has no change if it occurs on neither side.
+			switch from, to := slices.IndexFunc(since, named), slices.IndexFunc(changes, named); {
+			case from < 0:
+				changes = slices.DeleteFunc(changes, named)
+			case to < 0:
+				changes = append(changes, since[from])
+			default:
+				changes[to] = since[from]
+			}
+		}
+	}
+	for i := range changes {
+		changes[i].regressedBefore = slices.Contains(m.Regressed, changes[i].Name)
+	}
+	return changes
+}
+
+func (s Sample) changesTo(new Sample, tolerance float64) []Change {
+	changes := comparableChanges(zip(s.Runs, new.Runs), tolerance)
+	if slices.Equal(s.Runs, s.AtLoad) && slices.Equal(new.Runs, new.AtLoad) {
+		return changes
+	}
+	return append(changes[:1], comparableChanges(zip(s.AtLoad, new.AtLoad), tolerance)[1:]...)
+}
