@@ -16,7 +16,7 @@ jobs:
       - uses: actions/setup-go@v5
         with: {go-version-file: go.mod}
       - uses: actions/cache/restore@v4
-        with: {path: nightly, key: 'nightly-${{ github.run_id }}', restore-keys: nightly-}
+        with: {path: nightly, key: 'nightly-${{ github.run_id }}-${{ github.run_attempt }}', restore-keys: nightly-}
       - if: inputs.accept
         env: {REASON: '${{ inputs.accept }}'}
         run: go run ./scripts/nightly -accept "$REASON"
@@ -25,8 +25,8 @@ jobs:
       - if: always()
         run: cat nightly/report.md >> "$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/cache/save@v4
-        with: {path: nightly, key: 'nightly-${{ github.run_id }}'}
+        uses: actions/cache/save@v4 # a key can be saved only once, so a re-run needs its own
+        with: {path: nightly, key: 'nightly-${{ github.run_id }}-${{ github.run_attempt }}'}
       - if: always()
         uses: actions/upload-artifact@v4
-        with: {name: trend, path: nightly/trend.html}
+        with: {name: 'trend-${{ github.run_attempt }}', path: nightly/trend.html}

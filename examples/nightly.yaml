@@ -3,5 +3,4 @@ version: 0.7.0
 protocol: [2pl, to, occ]
 distribution: [uniform, zipfian]
 replication: quorum
-requests: 2000
 seed: 1..5

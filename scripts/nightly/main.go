@@ -28,7 +28,6 @@ import (
 func main() {
 	dir := flag.String("dir", nightly.DefaultDir, "store results, history and reports in this `directory`")
 	matrix := flag.String("matrix", "scripts/nightly/matrix.yaml", "spec `file` of the runs to compare")
-	speed := flag.String("speed", "scripts/nightly/speed.yaml", "spec `file` for the CPU time benchmark")
 	pairs := flag.Int("pairs", programs.Pairs, "`number` of paired timings of the baseline build and the new build")
 	accept := flag.String("accept", "", "make the latest results the baseline and record this `reason` in the history")
 	var forwarded []string // the flags that simulate nightly validates
@@ -39,6 +38,8 @@ func main() {
 		}
 	}
 	flag.Func("tolerance", "allowed regression in `percent` (default 5%)", forward("tolerance"))
+	flag.Func("speed", "spec `file` for the CPU time benchmark (default: the runs of the matrix)", forward("speed"))
+	flag.Func("budget", "lengthen runs up to this `number` of million operations a night", forward("budget"))
 	flag.BoolFunc("details", "print the full report", forward("details"))
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -54,7 +55,7 @@ func main() {
 	case *pairs < 1:
 		err = fmt.Errorf("pairs: %d is not allowed: want 1 or more", *pairs)
 	default:
-		err = buildAndRun(ctx, filepath.Clean(*dir), append(forwarded, "--spec", *matrix, "--speed", *speed, "--pairs", strconv.Itoa(*pairs))...)
+		err = buildAndRun(ctx, filepath.Clean(*dir), append(forwarded, "--spec", *matrix, "--pairs", strconv.Itoa(*pairs))...)
 	}
 	var status *exec.ExitError
 	switch {

@@ -21,14 +21,14 @@ func TestMain(m *testing.M) {
 
 // A stand-in for go "builds" a script that prints its arguments.
 func TestFlagsAndExitCodes(t *testing.T) {
-	const defaults = "nightly --git --dir nightly --spec scripts/nightly/matrix.yaml --speed scripts/nightly/speed.yaml --pairs 20\n"
+	const defaults = "nightly --git --dir nightly --spec scripts/nightly/matrix.yaml --pairs 20\n"
 	for _, c := range []struct {
 		args, build, simulate string // the last two end the scripts
 		code                  int
 		output, report        string
 	}{
 		{"", "", "", 0, defaults, ""},
-		{"-dir d -matrix m -speed s -pairs 3", "", "exit 1", 1, "--dir d --spec m --speed s --pairs 3\n", ""},
+		{"-dir d -matrix m -speed s -pairs 3", "", "exit 1", 1, "--dir d --speed=s --spec m --pairs 3\n", ""},
 		{"", "", "exit 2", 2, defaults, ""},
 		{"", "", "kill -KILL $$", 2, "nightly: signal: killed", "did not complete"},
 		{"", "", "trap 'exit 130' INT; kill -TERM $PPID; while :; do sleep 0.01; done", 130, defaults, "did not complete"},

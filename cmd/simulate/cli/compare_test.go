@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/exit"
 	"interleave/sim"
 )
 
@@ -45,35 +44,16 @@ func TestCompareResults(t *testing.T) {
 	}
 }
 
-// TestCompareTailAndAvailability: a longer tail or outage does not pass, although throughput and
-// mean latency hardly change.
-func TestCompareTailAndAvailability(t *testing.T) {
+// One short run cannot confirm a much longer tail, but must not pass either.
+func TestCompareIsInconclusive(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const (
-		tail  = "--replication quorum --ops 2 --fsync "
-		crash = "--clients 2 --shards 1 --ops 1 --fsync 40ms --duration 8s --fault crash:leader0@1s+5s --election-timeout "
-	)
-	for _, c := range []struct {
-		common, old, new string
-		code             int
-		text             string
-	}{
-		{tail, "500us", "empirical:450us*1000,20ms", exitFailed, "REGRESSION 2pl under uniform keys: p99 latency"},
-		{"--seed 1..5 " + crash, "200ms", "2s", exitFailed, "unavailable time, longest failover"},
-		{crash, "200ms", "2s", exit.Inconclusive, "INCONCLUSIVE 2pl under uniform keys: "},
-	} {
-		for file, value := range map[string]string{"old": c.old, "new": c.new} {
-			out, errs, code := command(sim.Run, "", strings.Fields("run --protocol 2pl --distribution uniform --format json "+c.common+value)...)
-			if code != exitOK {
-				t.Fatal(errs)
-			}
-			if err := os.WriteFile(file, []byte(out), 0o600); err != nil {
-				t.Fatal(err)
-			}
+	old, _, _ := command(sim.Run, "", strings.Fields("run --protocol 2pl --distribution uniform --replication quorum --requests 50 --warmup 0s --format json")...)
+	for name, text := range map[string]string{"old": old, "new": strings.Replace(old, `"p99_ns": `, `"p99_ns": 9`, 1)} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
 		}
-		out, errs, code := command(sim.Run, "", "compare", "old", "new", "--details")
-		if code != c.code || !strings.Contains(strings.Join(strings.Fields(out), " "), c.text) {
-			t.Errorf("%s%s: exit %d, want %d and %q:\n%s%s", c.common, c.new, code, c.code, c.text, out, errs)
-		}
+	}
+	if out, errs, code := command(sim.Run, "", "compare", "old", "new"); code != exitInconclusive {
+		t.Errorf("exit %d, want %d:\n%s%s", code, exitInconclusive, out, errs)
 	}
 }

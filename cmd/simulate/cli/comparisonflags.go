@@ -22,7 +22,7 @@ type comparisonFlags struct {
 func (f *comparisonFlags) define(c *cobra.Command) {
 	f.tolerance, f.format = 100*regress.DefaultTolerance, "text"
 	c.Flags().Var(&scalarFlag[percentage]{&f.tolerance, "percent", "a percentage from 0 to 1000, such as 2% or 0.5%", parseTolerance},
-		"tolerance", "allowed regression in `percent` (percentage points for the abort rate)")
+		"tolerance", "allowed regression in `percent` (percentage points for the abort rate and the starved share, and less if they are below 10%)")
 	choiceVar(c, &f.format, "format", []string{"text", "markdown", "junit"}, "output `format`: text, markdown (for a pull request) or junit (for CI systems)")
 	c.Flags().BoolVar(&f.exact, "exact", false, "exit 1 if any event or written value differs from the baseline's")
 	c.Flags().BoolVar(&f.details, "details", false, "print every metric of every changed run as text, even if that takes more than one screen")

@@ -16,17 +16,14 @@ import (
 	"interleave/sim/spec"
 )
 
-// These are the built-in specs of simulate nightly. scripts/nightly has the same specs as files.
-var (
-	nightlySettings  = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}} // value: a stored baseline needs the same runs
-	nightlyBenchmark = []string{"--protocol", "2pl,to,occ,si", "--distribution", "zipfian", "--replication", "quorum"}
-)
+// nightlySettings is the built-in spec of simulate nightly. scripts/nightly has the same spec as a file.
+var nightlySettings = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}} // value: a stored baseline needs the same runs
 
 // nightlyCommand implements simulate nightly.
 type nightlyCommand struct {
 	env                      *environment
 	dir, spec, speed, accept string
-	pairs, jobs              int
+	pairs, jobs, budget      int
 	git                      bool
 	comparisonFlags
 }
@@ -36,13 +33,17 @@ func newNightlyCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "nightly",
 		Short: "Track results from night to night; exit 1 on regression",
-		Long: `Run a spec and compare the results with a fixed baseline and with the previous
-night. If this executable is not the baseline's, compare their CPU time too.
-The first results become the baseline; --accept replaces it.
+		Long: `Run a spec and compare the results with a baseline. If this executable is not
+the baseline's, compare their CPU time too. The first results become the
+baseline, and an improvement joins it once new seeds have confirmed it.
 
 A regression is a statistically significant change for the worse that exceeds
-the tolerance, as in simulate compare. Each night says how small a loss of
-throughput its seeds can detect.
+the tolerance, as in simulate compare. It fails every night until it is undone,
+or --accept replaces the baseline.
+
+If the spec gives no run length, pilot runs choose lengths that detect a loss
+near the tolerance, and later nights reuse them. Each night says how small a
+loss of throughput it can detect.
 
 The directory keeps every night's results, the latest full report (report.txt
 and report.md) and a trend page (trend.html). An interrupted job resumes.
@@ -58,9 +59,10 @@ results cannot confirm it.`,
 	}
 	outputVar(c, &cmd.dir, "dir", directoryOutput, "store results, history and reports in this `directory`")
 	inputVar(c, &cmd.spec, "spec", specValues, "spec `file` of the runs to compare; without it, every protocol with and without skew on five seeds")
-	textVar(c, &cmd.speed, "speed", "a file", "spec `file` of the CPU time benchmark; without it, four protocols with skew")
+	textVar(c, &cmd.speed, "speed", "a file", "spec `file` of the CPU time benchmark; without it, the runs of --spec are timed")
 	textVar(c, &cmd.accept, "accept", "a reason to record in the history", "make the latest results the baseline and record this `reason`, instead of running")
 	countVar(c, &cmd.pairs, "pairs", 1, maxProcesses, "number of paired timings of the baseline's executable and this one")
+	countVar(c, &cmd.budget, "budget", 1, 1_000_000, fmt.Sprintf("lengthen runs up to this many million operations a night (default: the baseline's budget, or %d)", nightly.DefaultBudget))
 	cmd.define(c)
 	jobsVar(c, &cmd.jobs, "runs")
 	c.Flags().BoolVar(&cmd.git, "git", false, "list suspect commits and bisection commands; the working directory must be a clone of the program's source")
@@ -69,7 +71,7 @@ results cannot confirm it.`,
 
 func (cmd *nightlyCommand) run(c *cobra.Command, _ []string) error {
 	if cmd.accept != "" {
-		for _, name := range givenFlags(c, "spec", "speed", "pairs", "jobs", "git", "tolerance", "exact", "format", "details") {
+		for _, name := range givenFlags(c, "spec", "speed", "pairs", "budget", "jobs", "git", "tolerance", "exact", "format", "details") {
 			cmd.env.note("--" + name + " has no effect with --accept, which runs nothing")
 		}
 	}
@@ -105,7 +107,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	if err := errors.Join(errSpec, errExecutable, errBuild); err != nil {
 		return nightly.ReportFailure(cmd.dir, err)
 	}
-	benchmark := nightlyBenchmark
+	var benchmark []string
 	if cmd.speed != "" {
 		benchmark = []string{"--spec", cmd.speed}
 		// Validate the spec now: the benchmark runs only when the executable changes, which may be months away.
@@ -116,7 +118,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	job := nightly.Job{
 		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
 		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: string(cmd.env.program.invocation),
-		Tolerance: cmd.tolerance.share(), Exact: cmd.exact,
+		Tolerance: cmd.tolerance.share(), Exact: cmd.exact, Budget: cmd.budget,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,
 	}

@@ -30,6 +30,7 @@ func TestNightlyExitCodes(t *testing.T) {
 		{sim.Run, "--spec - --tolerance 0.05", "", exitBadInput, "want a percentage from 0 to 1000, such as 2% or 0.5%"},
 		{sim.Run, "--spec - --tolerance 2%", small + "2pl", exitOK, "2%."},
 		{sim.Run, "--spec - --tolerance 2.5 --exact --format junit", small + "2pl", exitOK, `<testcase classname="baseline"`},
+		{sim.Run, "--spec - --budget 3", small + "2pl", exitOK, "--budget has no effect"},
 		{sim.Run, "--spec -", small + "occ", exitFailed, "simulate nightly --accept 'REASON'"},
 		{sim.Run, "--accept intended", "", exitOK, "New baseline: "},
 	} {
@@ -44,16 +45,10 @@ func TestNightlyExitCodes(t *testing.T) {
 }
 
 func TestNightlyDefaultsMatchTheScript(t *testing.T) {
-	var benchmark []setting
-	for pair := range slices.Chunk(nightlyBenchmark, 2) {
-		benchmark = append(benchmark, setting{strings.TrimPrefix(pair[0], "--"), pair[1]})
-	}
 	env := &environment{err: io.Discard}
-	for file, settings := range map[string][]setting{"matrix.yaml": nightlySettings, "speed.yaml": benchmark} {
-		_, want, errFile := (&settingsFlags{file: "../../../scripts/nightly/" + file}).expand(env, (*spec.Spec).Expand)
-		_, got, err := (&settingsFlags{given: settings}).expand(env, (*spec.Spec).Expand)
-		if err != nil || errFile != nil || !slices.EqualFunc(got, want, func(x, y spec.Run) bool { return x.Identity() == y.Identity() }) {
-			t.Errorf("%s differs from %v: %v, %v", file, settings, err, errFile)
-		}
+	_, want, errFile := (&settingsFlags{file: "../../../scripts/nightly/matrix.yaml"}).expand(env, (*spec.Spec).Expand)
+	_, got, err := (&settingsFlags{given: nightlySettings}).expand(env, (*spec.Spec).Expand)
+	if err != nil || errFile != nil || !slices.EqualFunc(got, want, func(x, y spec.Run) bool { return x.Identity() == y.Identity() }) {
+		t.Errorf("matrix.yaml differs from %v: %v, %v", nightlySettings, err, errFile)
 	}
 }

@@ -16,9 +16,9 @@ const (
 	changed
 )
 
-// executableSince compares tonight's executable with that of the night e.
-func (n *night) executableSince(e *entry) fileState {
-	old, errOld := os.ReadFile(n.dir.path(nightsDir, e.ID, executableFile))
+// executableSince compares tonight's executable with that of an earlier night.
+func (n *night) executableSince(id string) fileState {
+	old, errOld := os.ReadFile(n.dir.path(nightsDir, id, executableFile))
 	new, errNew := os.ReadFile(n.dir.path(stagingDir, executableFile))
 	switch {
 	case errOld != nil || errNew != nil:
@@ -28,6 +28,15 @@ func (n *night) executableSince(e *entry) fileState {
 	default:
 		return changed
 	}
+}
+
+// executableSinceBaseline is like executableSince, for the nights whose results make up the baseline.
+func (n *night) executableSinceBaseline() fileState {
+	state := n.executableSince(n.dir.baselineID)
+	if len(n.baseline.gains) > 0 || state == unchanged && n.baseline.added != nil { // they may be from another executable
+		return unknown
+	}
+	return state
 }
 
 // cause is the reason why runs differ from earlier ones. Runs are deterministic, so it is their settings and SQL

@@ -3,25 +3,29 @@ package nightly
 import (
 	"context"
 	"fmt"
-	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
-	"interleave/internal/base/shell"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/sim/programs"
-	"interleave/workloads/pgbench"
 )
 
-// night compares tonight's results with earlier ones. It writes no files.
+// night compares tonight's results with earlier ones. It changes nothing that the directory has recorded.
 type night struct {
 	job     *Job
 	dir     *directory
+	runner  *runner
+	sizer   *sizer
 	results []*reports.Result
+
+	baseline    *baseline // nil if there is none, or if errBaseline says why it is unreadable
+	errBaseline error
 
 	// reference holds the runs whose variance decides what the job can detect: the baseline's if it has all of
 	// tonight's, and otherwise tonight's.
@@ -29,13 +33,13 @@ type night struct {
 
 	entry  entry
 	report report
-	added  map[string][]*reports.Result // the new content of added.json, by night
+	files  map[string][]*reports.Result // the results that join the baseline, by the names of their files
 	// upgraded says that tonight replaces the baseline, whose version differs although its runs do not.
 	upgraded bool
 }
 
-// compare completes the entry and the report.
-func (n *night) compare(ctx context.Context) {
+// compare completes the entry and the report. It fails only if a further run cannot be executed.
+func (n *night) compare(ctx context.Context) error {
 	r, d := &n.report, n.dir
 	n.reference = n.results
 	r.failures(n.results)
@@ -48,9 +52,11 @@ func (n *night) compare(ctx context.Context) {
 		r.announce("Baseline", "No earlier results: these become the baseline.")
 	default:
 		n.entry.Baseline = base.ID
-		n.compareWithBaseline(ctx, base)
+		if err := n.compareWithBaseline(ctx, base); err != nil {
+			return err
+		}
 		if last.ID != base.ID {
-			n.compareWith("the previous night", last)
+			n.compareWithPrevious(last)
 		}
 		if n.job.Git {
 			commits := commitsBetween(last.Commit, n.entry.Commit)
@@ -58,105 +64,207 @@ func (n *night) compare(ctx context.Context) {
 		}
 	}
 	n.entry.Verdict = r.verdict().stored
-	if r.verdict().err != nil {
+	n.entry.Edit = r.edit()
+	if !r.passes() {
 		n.entry.Findings = r.reasons()
+		n.entry.Summary = strings.Join(r.briefReasons(1), "; ")
 	}
-	r.forecast = view(regress.Forecast(n.reference, n.job.Tolerance))
+	if text := n.sizer.outcome(n.results); text != "" {
+		r.inform("Run lengths", text)
+	}
+	r.forecast = r.view(regress.Forecast(n.reference, n.job.Tolerance))
+	r.shortfall = n.sizer.shortfall(n.reference, r.forecast.Report)
 	r.finish(last)
+	return nil
 }
 
 // compareWithBaseline compares metrics and CPU time. An unusable baseline is a finding.
-func (n *night) compareWithBaseline(ctx context.Context, base *entry) {
-	r := &n.report
-	switch n.compareWith("the baseline", base) {
-	case unreadable:
+func (n *night) compareWithBaseline(ctx context.Context, base *entry) error {
+	r, b, title := &n.report, n.baseline, comparedWith+base.label("the baseline")
+	if b == nil {
+		r.announce(title, unreadable+n.errBaseline.Error())
 		r.noBaseline()
-	case otherVersion:
+		return nil
+	}
+	if !sameSeries(b.own[0], n.results[0]) {
+		n.compareAcrossVersions(title)
+		return nil
+	}
+	matches, err := n.matchBaseline(ctx)
+	if err != nil {
+		return err
+	}
+	improved := n.compareMetrics(title, matches)
+	added := n.compareSpecs(title)
+	if err := n.benchmark(ctx, base); err != nil || !r.passes() {
+		return err
+	}
+	// Only a night that passes adds runs: further seeds would otherwise dilute the regression that it has found.
+	if added != nil {
+		r.paragraph("Baseline", "Tonight's results become the reference for the added runs.")
+		n.files[filepath.Join(nightsDir, base.ID, addedFile)] = slices.Concat(b.added, added)
+	}
+	return n.protect(ctx, matches, improved)
+}
+
+const unreadable = "Cannot read the stored results: "
+
+func otherVersion(stored *reports.Result) string {
+	return "The stored results are from version " + input.Printable(stored.Version) + "; this is version " + sim.Version + "."
+}
+
+// compareAcrossVersions handles a baseline with other costs or defaults.
+func (n *night) compareAcrossVersions(title string) {
+	r, old := &n.report, n.baseline.current()
+	r.paragraph(title, otherVersion(old[0]))
+	c := comparison{title: title, ofBaseline: true, View: r.view(compareVersions(old, n.results, n.job.Tolerance))}
+	n.upgraded = repeatsAll(old, n.results) && len(c.FindingLines())+len(c.UnconfirmedLines()) == 0
+	if n.upgraded {
+		r.table(c)
+		r.announce(title, "Every run of the baseline is repeated exactly, so tonight's results become the baseline.")
+	} else {
+		r.sideBySide(c)
 		r.replaceBaseline("the baseline is from an incompatible version", "Regressions cannot be detected against this baseline.")
-	case upgraded:
-		n.upgraded = true
-		r.announce(r.title, "Every run of the baseline is repeated exactly, so tonight's results become the baseline.")
-	case compared:
-		n.benchmark(ctx, base)
 	}
 }
 
-// outcome says whether an earlier night could serve as a reference.
-type outcome int
-
-const (
-	compared outcome = iota
-	unreadable
-	otherVersion // of the simulator, with other costs or defaults
-	upgraded     // the baseline is from another version, but tonight repeats all its runs exactly
-)
-
-// compareWith compares tonight's results with those of the night e. Runs are matched by their
-// commands.
-func (n *night) compareWith(which string, e *entry) outcome {
-	isBaseline := e.ID == n.entry.Baseline
-	r, title := &n.report, comparedWith+e.label(which)
-	own, addedBefore, err := n.dir.results(e.ID)
-	if err != nil {
-		r.announce(title, "Cannot read the stored results: "+err.Error())
-		return unreadable
+// matchBaseline pairs tonight's runs with the baseline's, and repeats them at its load where a peak has moved.
+func (n *night) matchBaseline(ctx context.Context) ([]regress.Match, error) {
+	var lastPassed []*reports.Result
+	if len(n.dir.regressed) > 0 {
+		lastPassed, _, _ = n.dir.results(n.dir.passedID) // the user may have deleted that night
 	}
-	old := slices.Concat(own, addedBefore)
-	if !sameSeries(old[0], n.results[0]) {
-		r.paragraph(title, "The stored results are from version "+input.Printable(old[0].Version)+"; this is version "+sim.Version+".")
-		if !isBaseline {
-			return otherVersion
+	matches := n.baseline.match(n.results)
+	for i := range matches {
+		m := &matches[i]
+		var err error
+		if m.New, err = n.runner.sample(ctx, m.New.Runs, m.Old[0].Runs); err != nil {
+			return nil, err
 		}
-		c := comparison{title: title, ofBaseline: true, View: view(compareVersions(old, n.results, n.job.Tolerance))}
-		if repeatsAll(old, n.results) && len(c.FindingLines())+len(c.UnconfirmedLines()) == 0 {
-			r.table(c)
-			return upgraded
+		n.report.failures(m.New.AtLoad)
+		// A change that is undone exactly needs no further evidence.
+		if !repeatsAll(m.New.Runs, lastPassed) {
+			m.Regressed = n.dir.regressed[keyOf(m.New.Runs[0])]
 		}
-		r.sideBySide(c)
-		return otherVersion
 	}
-	added, _ := split(n.results, old)
+	return matches, nil
+}
+
+// compareMetrics tests the runs that the baseline has too, and returns the metrics that have improved.
+func (n *night) compareMetrics(title string, matches []regress.Match) metricsOf {
+	if matches == nil {
+		return nil
+	}
+	r, d := &n.report, n.dir
+	rep := regress.CompareMatched(matches, n.job.Tolerance)
+	r.comparison(comparison{title: title, ofBaseline: true, View: r.view(rep), cause: causeOf(rep, n.executableSinceBaseline())})
+	for _, e := range slices.Backward(d.entries) {
+		if len(d.gains) > 0 && len(e.Improved) > 0 {
+			r.announce(title, "The baseline includes the improvements confirmed up to "+e.day()+".")
+			break
+		}
+	}
+	if rep.Findings != nil {
+		f, since := rep.Findings[0], d.baseline()
+		if f.Changes != nil {
+			since = d.night(d.reference(keyOf(f.Runs[0]), f.Changes[0].Name))
+		}
+		r.suspect = &suspectRange{since: since, title: since.label("the baseline"), settings: runset.Arguments(f.Command)}
+	}
+	n.entry.Regressed = assessedAs(regress.Regression, rep)
+	return assessedAs(regress.Improvement, rep)
+}
+
+// compareSpecs reports the runs that only the baseline or only tonight has, and returns the latter.
+func (n *night) compareSpecs(title string) (added []*reports.Result) {
+	r, old := &n.report, n.baseline.current()
+	added, _ = split(n.results, old)
 	removed, kept := split(old, n.results)
-	executable := n.executableSince(e)
-	if executable == unchanged && addedBefore != nil { // they may be from another executable
-		executable = unknown
+	if added == nil && n.baseline.added == nil { // added seeds may have other SQL than the rest of their configuration
+		n.reference = kept
 	}
-	explained := func(title string, changes *regress.Report) comparison {
-		return comparison{title: title, ofBaseline: isBaseline, View: view(changes), cause: causeOf(changes, executable)}
+	counts := fmt.Sprintf("Runs added to the spec since then: %d. Runs removed: %d.", len(added), len(removed))
+	switch {
+	case added != nil && removed != nil:
+		r.paragraph(title, counts)
+		rep := regress.CompareNearest(removed, added, n.job.Tolerance)
+		edits := slices.DeleteFunc(slices.Clone(rep.Settings), func(s regress.SettingChange) bool { return regress.IsLength(s.Setting) })
+		if n.sizer.tonight != nil && len(edits) > 0 { // the new lengths only follow from the edit
+			rep.Settings = edits
+		}
+		r.replacedRuns(len(removed), comparison{title: "Replaced runs", ofBaseline: true, View: r.view(rep), cause: causeOf(rep, n.executableSinceBaseline())})
+	case added != nil || removed != nil:
+		r.announce(title, counts)
 	}
-	groups := groupBySQL(own, kept)
-	for _, group := range groups {
-		_, tonight := split(n.results, group)
-		changes, err := regress.Compare(group, tonight, n.job.Tolerance)
+	r.remarks = slices.Concat(r.remarks, r.listRuns("Removed from the spec: ", removed), r.listRuns("Added to the spec: ", added))
+	return added
+}
+
+// protect repeats the improved configurations on new seeds, and makes tonight the reference of what they confirm.
+func (n *night) protect(ctx context.Context, matches []regress.Match, improved metricsOf) error {
+	const title = "Improvements"
+	r, gains := &n.report, metricsOf{}
+	for _, m := range matches {
+		key := keyOf(m.New.Runs[0])
+		if improved[key] == nil {
+			continue
+		}
+		fresh, err := n.runner.resample(ctx, m, len(n.dir.entries))
 		if err != nil {
-			r.announce(title, err.Error())
-			return unreadable
+			return err
 		}
-		r.comparison(e, explained(title, changes))
-	}
-	if added != nil || removed != nil {
-		counts := fmt.Sprintf("Runs added to the spec since then: %d. Runs removed: %d.", len(added), len(removed))
-		if isBaseline && (added == nil || removed == nil) {
-			r.announce(title, counts)
-		} else {
-			r.paragraph(title, counts)
+		r.failures(slices.Concat(fresh.Runs, fresh.AtLoad))
+		if !r.passes() {
+			clear(n.files)
+			return nil
+		}
+		if metrics := confirmed(m, fresh, improved[key], n.job.Tolerance); len(metrics) > 0 {
+			gains[key] = metrics
+			r.paragraph(title, "CONFIRMED  "+r.comparisons[0].RunName(m.New.Runs[0])+": "+strings.Join(metrics, ", "))
+			runsFile, atLoadFile := gainFiles(n.entry.Baseline, n.entry.ID, key)
+			n.files[runsFile] = m.New.Runs
+			if m.New.Runs[0].Peak != nil {
+				n.files[atLoadFile] = m.New.AtLoad
+			}
 		}
 	}
-	// Runs that replace others must not join the stored ones: a loss would pass from the next night.
-	if added != nil && removed == nil {
-		r.paragraph(title, "Tonight's results become the reference for the added runs.")
-		n.added[e.ID] = append(addedBefore, added...)
+	n.entry.Improved = gains
+	if len(gains) > 0 {
+		r.announce(title, "New seeds confirm the gain of "+units.Plural(len(gains), "configuration")+". Later nights must keep it.")
 	}
-	if isBaseline {
-		if len(kept) == len(n.results) && len(groups) == 1 {
-			n.reference = kept
-		}
-		if removed != nil && added != nil {
-			r.replacedRuns(len(removed), explained("Replaced runs", regress.CompareNearest(removed, added, n.job.Tolerance)))
-		}
-		r.remarks = slices.Concat(r.remarks, listRuns("Removed from the spec: ", removed), listRuns("Added to the spec: ", added))
+	if lucky := len(improved) - len(gains); lucky > 0 {
+		r.announce(title, "New seeds do not confirm the gain of "+units.Plural(lucky, "configuration")+", so it is not protected.")
 	}
-	return compared
+	return nil
+}
+
+// compareWithPrevious shows what has changed since the night e. It does not affect the verdict: that night may have
+// been lucky, and a loss since then would be forgotten tomorrow.
+func (n *night) compareWithPrevious(e *entry) {
+	r, label := &n.report, e.label("the previous night")
+	title := comparedWith + label
+	old, _, err := n.dir.results(e.ID)
+	if err != nil {
+		r.announce(title, unreadable+err.Error())
+		return
+	}
+	if !sameSeries(old[0], n.results[0]) {
+		r.paragraph(title, otherVersion(old[0]))
+		return
+	}
+	matches := match(old, n.results)
+	if matches == nil {
+		return
+	}
+	rep := regress.CompareMatched(matches, n.job.Tolerance)
+	if rep.Worse() && r.findings == nil || rep.Inconclusive() && r.passes() {
+		r.announce(title, "That night had better results, but they were not a confirmed improvement.")
+		return
+	}
+	r.table(comparison{title: title, View: r.view(rep), cause: causeOf(rep, n.executableSince(e.ID))})
+	if rep.Findings != nil { // this range is narrower than the baseline's
+		r.suspect = &suspectRange{since: e, title: label, settings: runset.Arguments(rep.Findings[0].Command)}
+	}
 }
 
 // repeatsAll reports whether every old result has a run tonight with the same events and written values. Early
@@ -192,74 +300,8 @@ func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress
 	return regress.CompareNearest(old, tonight, tolerance)
 }
 
-// groupBySQL separates the results that were added to a night's own after its SQL was edited.
-// Compared together, the SQL text would tell runs apart, and the older ones would count as missing.
-func groupBySQL(own, results []*reports.Result) [][]*reports.Result {
-	groups, index := make([][]*reports.Result, 1), map[string]int{}
-	for _, r := range own {
-		index[r.Setting(pgbench.FilesName)] = 0
-	}
-	for _, r := range results {
-		sql := r.Setting(pgbench.FilesName)
-		if _, ok := index[sql]; !ok {
-			index[sql], groups = len(groups), append(groups, nil)
-		}
-		groups[index[sql]] = append(groups[index[sql]], r)
-	}
-	return slices.DeleteFunc(groups, func(g []*reports.Result) bool { return g == nil })
-}
-
 // sameSeries reports whether two results come from versions with the same costs and defaults.
 func sameSeries(a, b *reports.Result) bool {
 	changes, err := regress.Compare([]*reports.Result{a}, []*reports.Result{b}, 0)
 	return err == nil && changes.Comparable()
-}
-
-// split divides results by whether others has a run with the same command. The command of a run at peak
-// load does not depend on the load that was found.
-func split(results, others []*reports.Result) (only, both []*reports.Result) {
-	commands := map[string]bool{}
-	for _, r := range others {
-		commands[runset.RequestedCommand(r)] = true
-	}
-	for _, r := range results {
-		if commands[runset.RequestedCommand(r)] {
-			both = append(both, r)
-		} else {
-			only = append(only, r)
-		}
-	}
-	return only, both
-}
-
-// benchmark compares the CPU time of the baseline's executable and tonight's.
-func (n *night) benchmark(ctx context.Context, base *entry) {
-	const title, benchmarkFailed = "CPU time compared with the baseline", "CPU time benchmark failed"
-	r, arguments := &n.report, shell.Join(n.job.Benchmark...)
-	old, new := n.dir.path(nightsDir, base.ID, executableFile), n.dir.path(stagingDir, executableFile)
-	if _, err := os.Stat(old); err != nil {
-		r.announce(title, "Cannot read the baseline's binary: "+err.Error())
-		r.needsDecision(benchmarkFailed, "CPU time cannot be compared without it.")
-		return
-	}
-	if n.executableSince(base) == unchanged {
-		r.paragraph(title, "The binaries are identical.")
-		n.entry.CPURatio = 1
-		return
-	}
-	speed, _, err := programs.Time(ctx, old, new, n.job.Benchmark, n.job.Pairs, func(int) {})
-	if err != nil {
-		r.announce(title, err.Error())
-		r.needsDecision(benchmarkFailed, "Both builds must be able to execute: simulate run "+arguments)
-		return
-	}
-	n.entry.CPURatio = speed.Factor
-	r.announce(title, speed.String())
-	if speed.Slower() {
-		r.findings = append(r.findings, title+": SLOWER  "+speed.String())
-		r.problems = append(r.problems, "the executable uses more CPU time than the baseline's")
-		if r.suspect == nil {
-			r.suspect = &suspectRange{since: base, title: base.label("the baseline"), settings: arguments, cpuTime: true}
-		}
-	}
 }

@@ -27,6 +27,7 @@ import (
 //	nights/ID/results.json    never rewritten
 //	nights/ID/report.txt      the night's report
 //	nights/ID/added.json      later nights' results for runs that were added to the spec
+//	nights/ID/improved-*      later nights' results for confirmed improvements
 //	nights/ID/interrupted/    runs of interrupted jobs that this night could not reuse
 //	nights/ID/simulate        the executable, for the baseline and the latest night
 //	unfinished/runs-HASH/     a sweep store with the runs of a night that is not yet recorded
@@ -172,16 +173,15 @@ func (d *directory) stage(executable string, results []*reports.Result, commit s
 
 // commit records the staged night. A crash before the last step leaves only complete files, which
 // no entry refers to.
-func (d *directory) commit(e entry, r *report, added map[string][]*reports.Result) error {
-	e.ID = d.newID(&e)
+func (d *directory) commit(e entry, r *report, files map[string][]*reports.Result) error {
 	if err := d.write(filepath.Join(stagingDir, "report.txt"), []byte(r.text.String())); err != nil {
 		return err
 	}
 	if err := rename(d.path(stagingDir), d.path(nightsDir, e.ID)); err != nil {
 		return err
 	}
-	for _, id := range slices.Sorted(maps.Keys(added)) {
-		if err := d.writeResults(filepath.Join(nightsDir, id, addedFile), added[id], e.Commit); err != nil {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if err := d.writeResults(name, files[name], e.Commit); err != nil {
 			return err
 		}
 	}

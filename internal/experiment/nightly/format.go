@@ -91,18 +91,16 @@ func (r *report) briefReasons(limit int) []string {
 	if more := len(r.failed) - shown; more > 0 {
 		lines = append(lines, "and "+units.Plural(more, "more failed run"))
 	}
-	if n := r.regressions(true); n > 0 {
+	if n := r.regressions(); n > 0 {
 		lines = append(lines, units.Plural(n, "configuration")+" regressed since the baseline")
-	} else if n := r.regressions(false); n > 0 {
-		lines = append(lines, units.Plural(n, "configuration")+" regressed since the previous night")
 	}
 	return append(lines, r.problems...)
 }
 
-// regressions counts the configurations that have regressed since the baseline, or since the previous night.
-func (r *report) regressions(ofBaseline bool) (n int) {
+// regressions counts the configurations that have regressed since the baseline.
+func (r *report) regressions() (n int) {
 	for _, c := range r.comparisons {
-		if c.ofBaseline == ofBaseline {
+		if c.ofBaseline {
 			n += c.Regressions()
 		}
 	}
@@ -121,7 +119,7 @@ func (r *report) sincePreviousNight(c comparison, limit int) string {
 		return units.Plural(c.Same, "run") + ", identical to the previous night\n"
 	case slices.ContainsFunc(r.comparisons, repeats):
 		return "The changes above are new since then.\n"
-	case r.regressions(true) > 0 || c.Regressions() == 0:
+	case r.regressions() > 0 || c.Regressions() == 0:
 		return fmt.Sprintf("%d of %s changed, with %s.\n", c.Different, units.Plural(c.Same+c.Different, "run"), units.Plural(c.Regressions(), "regression"))
 	default:
 		return c.Brief(limit)
@@ -133,7 +131,7 @@ func (r *report) junit() (string, error) {
 	suite := changes.NewSuite("simulate nightly")
 	problems := slices.Clone(r.problems)
 	for _, x := range r.failed {
-		problems = append(problems, "FAILED  "+x.Command)
+		problems = append(problems, "FAILED  "+r.job.command(x.Command))
 	}
 	suite.AddCheck("nightly", "checks and baseline", problems)
 	for _, c := range r.comparisons {

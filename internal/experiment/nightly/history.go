@@ -34,7 +34,16 @@ type entry struct {
 	Commits   []string  `json:"commits,omitempty"`        // since the previous night
 	CPURatio  float64   `json:"processor_time,omitempty"` // relative to the baseline
 	Runs      []summary `json:"runs,omitempty"`
+
+	Summary   string    `json:"summary,omitempty"` // the findings in one line
+	Edit      string    `json:"edit,omitempty"`    // the settings and files that differ from the baseline's
+	Regressed metricsOf `json:"regressed,omitempty"`
+	Improved  metricsOf `json:"improved,omitempty"` // only what new seeds have confirmed
+	Lengths   *lengths  `json:"lengths,omitempty"`
 }
+
+// These are the values of entry.Verdict.
+const passed, worse, inconclusive = "ok", "worse", "inconclusive"
 
 // summary holds the means over the seeds of one configuration.
 type summary struct {
@@ -109,6 +118,7 @@ func (e *entry) normalize() bool {
 // history is the content of history.jsonl.
 type history struct {
 	entries []entry
+	state   // after all entries
 	// damage says why the baseline is unknown, as a predicate of the file; "" if it is known.
 	// Any lost line may have named the baseline, so only a later acceptance clears it.
 	damage string
@@ -144,6 +154,7 @@ const deletedMarker = "{}"
 
 func (h *history) add(e entry) {
 	h.entries = append(h.entries, e)
+	h.apply(&e)
 	base := e.Baseline
 	if e.Accepted != "" {
 		base, h.damage = e.ID, ""
@@ -156,16 +167,10 @@ func (h *history) add(e entry) {
 // baseline returns the night that was accepted last, or else the first night. It returns nil if
 // there is none or it is unknown.
 func (h *history) baseline() *entry {
-	if len(h.entries) == 0 || h.damage != "" {
+	if h.damage != "" {
 		return nil
 	}
-	id := h.entries[0].ID
-	for _, e := range h.entries {
-		if e.Accepted != "" {
-			id = e.ID
-		}
-	}
-	return h.night(id)
+	return h.night(h.baselineID)
 }
 
 // latest returns the last night, or nil.

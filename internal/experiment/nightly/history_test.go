@@ -69,10 +69,7 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 				t.Errorf("%s: %s was changed", source, name)
 			}
 		}
-		page := f.file(trendFile)
-		if rows, want := strings.Count(page, `<td class="day">`), strings.Count(after[historyFile], "\n"); rows != want {
-			t.Errorf("%s: the trend has %d entries, want %d", source, rows, want)
-		}
+		wantEqual(t, source, strings.Count(f.file(trendFile), "Accepted as the baseline"), strings.Count(after[historyFile], `"accepted"`))
 	}
 }
 
@@ -112,4 +109,42 @@ func FuzzHistory(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestLostBaselineFailsUntilAccepted(t *testing.T) {
+	rewrite := func(change func(string) string) func(*fixture) {
+		return func(f *fixture) { writeFile(t, filepath.Join(f.dir, historyFile), change(f.file(historyFile))) }
+	}
+	remove := func(name string) func(*fixture) {
+		return func(f *fixture) { must(t, os.RemoveAll(filepath.Join(f.dir, name))) }
+	}
+	for _, c := range []struct {
+		lose func(*fixture)
+		want string
+	}{
+		{rewrite(func(s string) string { return s[20:] }), "is corrupt at line 1"},
+		{rewrite(func(s string) string { return s[:len(s)-20] }), "is corrupt at line 2"},
+		{rewrite(func(s string) string { return strings.Replace(s, `"id":"`, `"id":"../`, 1) }), "is corrupt at line 1"},
+		{rewrite(func(s string) string { return s[strings.Index(s, "\n")+1:] }), "has no entry for the night 2027-01-02"},
+		{rewrite(func(string) string { return "" }), "was deleted or emptied"},
+		{remove(historyFile), "was deleted or emptied"},
+		{func(f *fixture) { remove(historyFile)(f); remove(trendFile)(f) }, "was deleted or emptied"},
+		{func(f *fixture) {
+			f.accept("why")
+			rewrite(func(s string) string { return strings.Replace(s, `"why"`, `""`, 1) })(f)
+		}, "is corrupt at line 3"},
+		{remove("nights/2027-01-02T020000-unknown/" + executableFile), "Cannot read the baseline's binary"},
+		{remove(nightsDir), "Cannot read the stored results"},
+	} {
+		f := newFixture(t)
+		f.spec = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nrequests: 20\n"
+		f.engine = withRate(1000)
+		f.expect(nil)
+		f.expect(nil)
+		c.lose(f)
+		f.expect(ErrRegression, c.want, "accept a new baseline")
+		f.expect(ErrRegression, c.want)
+		f.accept("the disk was full")
+		f.expect(nil, "1 run, identical to the baseline")
+	}
 }

@@ -1,6 +1,7 @@
 // Package nightly detects regressions from one night to the next. A night runs a spec and compares
-// the results with a fixed baseline, which reveals gradual drift, and with the previous night. It
-// also benchmarks this executable against the baseline's.
+// the results with a baseline, which only confirmed improvements and the user can change; state.go
+// has these rules. It also benchmarks this executable against the baseline's. A comparison with the
+// previous night shows when a change appeared, but does not affect the verdict.
 //
 // A night is recorded by appending its entry to the history, after all its files are on disk.
 // Until then its runs are in a sweep store, from which the next job resumes. One job at a time
@@ -9,18 +10,15 @@ package nightly
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 	"time"
 
-	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -49,8 +47,9 @@ type Job struct {
 
 	Tolerance float64 // as in regress.Compare
 	Exact     bool    // a run that is not identical to the baseline's fails the night
+	Budget    int     // for the lengths of runs, in millions of operations; 0 for that of the baseline
 
-	Benchmark []string // arguments of simulate run for the CPU time benchmark
+	Benchmark []string // arguments of simulate run for the CPU time benchmark; nil to time the runs of Spec
 	Pairs     int      // of timings; at least one
 	Git       bool     // the working directory is a clone, whose log may be read
 
@@ -86,71 +85,42 @@ func (j *Job) Run(ctx context.Context) error {
 
 // record executes the runs, compares them and adds the night to the history.
 func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
-	results, err := j.execute(ctx, d)
+	x, err := newRunner(j, d)
 	if err != nil {
 		return nil, err
 	}
-	if results, err = d.stage(j.Executable, results, j.Commit); err != nil {
+	n := &night{job: j, dir: d, runner: x, report: report{job: j}, files: map[string][]*reports.Result{}}
+	if d.baseline() != nil {
+		n.baseline, n.errBaseline = d.readBaseline()
+	}
+	n.sizer = newSizer(j, &d.history, n.baseline)
+	results, err := n.sizer.execute(ctx, x)
+	if err != nil {
 		return nil, err
 	}
-	n := &night{job: j, dir: d, results: results, report: report{job: j}, added: map[string][]*reports.Result{}}
-	n.entry = entry{Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Commit: j.Commit, Tolerance: &j.Tolerance, Runs: summarize(results)}
-	n.compare(ctx)
+	if n.results, err = d.stage(j.Executable, results, j.Commit); err != nil {
+		return nil, err
+	}
+	n.entry = entry{
+		Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Commit: j.Commit, Tolerance: &j.Tolerance,
+		Lengths: n.sizer.tonight, Runs: summarize(n.sizer.asSpecified(n.results)),
+	}
+	n.entry.ID = d.newID(&n.entry)
+	err = n.compare(ctx)
 	if ctx.Err() != nil {
 		return nil, errInterrupted
 	}
-	if err := d.commit(n.entry, &n.report, n.added); err != nil || !n.upgraded {
+	if err != nil {
+		return nil, err
+	}
+	if err := d.commit(n.entry, &n.report, n.files); err != nil || !n.upgraded {
 		return &n.report, err
 	}
 	return &n.report, d.acceptLatest("upgrade to version "+sim.Version+" with identical runs", j.Now())
 }
 
-var errInterrupted = errors.New("interrupted: run again to resume")
-
-// execute returns the result of every run. It reuses those that an interrupted job of the same
-// build has stored.
-func (j *Job) execute(ctx context.Context, d *directory) ([]*reports.Result, error) {
-	jobs, identities := make([]pool.Job, len(j.Runs)), sha256.New()
-	for i, r := range j.Runs {
-		if r.History != "" || r.DataDir != "" {
-			return nil, errors.New("spec: history and data-dir are not allowed in a nightly job: want a spec without them")
-		}
-		jobs[i] = pool.NewJob(r)
-		fmt.Fprintf(identities, "%q", r.Identity())
-	}
-	// A store refuses the runs of another spec, so each spec has its own.
-	d.sweep = fmt.Sprintf("runs-%x", identities.Sum(nil)[:4])
-	sweep := &store.Sweep{Dir: d.path(unfinishedDir, d.sweep), Spec: j.Spec, Runs: j.Runs, Log: j.Pool.Log}
-	results, err := j.Pool.Resume(ctx, jobs, sweep, j.Build)
-	switch {
-	case ctx.Err() != nil:
-		return nil, errInterrupted
-	case results == nil:
-		return nil, err
-	default:
-		return results, errors.Join(err, missingRuns(j.Runs, results))
-	}
-}
-
-// missingRuns returns an error that lists the runs without a result. Such a night is not recorded:
-// the next one would not miss these runs either.
-func missingRuns(runs []spec.Run, results []*reports.Result) error {
-	const listed = 12 // no run starts after a crash, so most may be missing
-	var missing []string
-	for i, r := range results {
-		if r == nil {
-			missing = append(missing, runs[i].Command())
-		}
-	}
-	count := len(missing)
-	if count == 0 {
-		return nil
-	}
-	if count > listed {
-		missing = slices.Replace(missing, listed, count, fmt.Sprintf("and %d more", count-listed))
-	}
-	return fmt.Errorf("%d of %s produced no result:\n  %s", count, units.Plural(len(runs), "run"), strings.Join(missing, "\n  "))
-}
+// command returns a stored command as the user types it.
+func (j *Job) command(stored string) string { return suggest.Program(j.Invocation).Command(stored) }
 
 const stillRunning = "it is still running, or was killed"
 

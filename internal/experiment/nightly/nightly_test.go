@@ -22,16 +22,20 @@ const smallSpec = "distribution: uniform\nreplication: quorum\ncheck: false\nreq
 
 // fixture runs nights in this process, a day apart.
 type fixture struct {
-	t          *testing.T
-	dir, work  string
-	spec       string
-	engine     pool.Engine
-	executable string // content of the file
-	now        time.Time
-	tolerance  float64
-	exact      bool
-	format     Format
-	executed   int // runs of the last night
+	t                  *testing.T
+	dir, work          string
+	spec               string
+	engine             pool.Engine
+	executable         string // content of the file
+	now                time.Time
+	tolerance          float64
+	exact              bool
+	format             Format
+	budget             int
+	benchmark          []string
+	invocation, commit string
+	git                bool
+	executed           int // runs of the last night
 }
 
 func newFixture(t *testing.T) *fixture {
@@ -98,6 +102,7 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 		Dir: f.dir, Spec: s, Runs: runs, Executable: executable, Build: "build " + f.executable, Pairs: 3,
 		Pool:      pool.Pool{Engine: after(f.engine, func(spec.Run, *reports.Result) { f.executed++ }), Parallel: 1, Log: io.Discard},
 		Tolerance: f.tolerance, Exact: f.exact, Format: f.format,
+		Budget: f.budget, Benchmark: f.benchmark, Invocation: f.invocation, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}
 	err = j.Run(ctx)
@@ -134,7 +139,7 @@ func (f *fixture) recorded() map[string]string {
 	return files
 }
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -185,8 +190,8 @@ func TestRegressionRecursUntilAccepted(t *testing.T) {
 	f.expect(nil, "these become the baseline")
 	f.expect(nil, "3 runs, identical to the baseline", "The binaries are identical.")
 	f.engine = withFsync("5ms")
-	f.expect(ErrRegression, "the baseline, 2027-01-02: REGRESSION  2pl", "the previous night, 2027-01-03: REGRESSION  2pl", "simulate nightly --dir "+f.dir+" --accept")
-	if report := f.expect(ErrRegression); strings.Contains(report, "2027-01-04: REGRESSION") {
+	f.expect(ErrRegression, "the baseline, 2027-01-02: REGRESSION  2pl", "Compared with the previous night, 2027-01-03", "simulate nightly --dir "+f.dir+" --accept")
+	if report := f.expect(ErrRegression); !strings.Contains(report, "2027-01-04\n3 runs, identical") {
 		t.Errorf("nothing changed since the previous night:\n%s", report)
 	}
 	wantError(t, Accept(f.dir, " ", f.now, io.Discard), "want a reason")
@@ -258,7 +263,7 @@ func TestInconclusiveNightRecursUntilAccepted(t *testing.T) {
 		wantText(t, verdictOf(f.expect(ErrInconclusive, "--accept")), "Inconclusive", "INCONCLUSIVE  2pl under uniform keys: p99 latency +200%")
 	}
 	wantText(t, f.file(historyFile), `"verdict":"inconclusive"`)
-	wantText(t, f.file(trendFile), ">inconclusive<", "p99 latency")
+	wantText(t, f.file(trendFile), ">Inconclusive<", "p99 latency")
 	f.accept("a longer tail is expected")
 	f.expect(nil, "No regressions.")
 }
@@ -339,7 +344,7 @@ func TestSQLEditedAfterInterruption(t *testing.T) {
 	// The baseline now gets a run with the edited SQL beside those with the original.
 	f.spec = strings.Replace(f.spec, "1..2", "1..3", 1)
 	f.expect(nil, "Runs added to the spec since then: 1.")
-	f.expect(nil, "pay.sql changed", "1 run, identical to the baseline")
+	f.expect(nil, "pay.sql changed", "1 of 3 runs identical to the baseline")
 }
 
 func TestLeftoversOfAKilledJob(t *testing.T) {
@@ -378,19 +383,5 @@ func TestConcurrentJobIsRefused(t *testing.T) {
 	}
 	if _, err := os.Stat(filepath.Join(f.dir, stagingDir)); err != nil || !maps.Equal(before, f.recorded()) || report != f.file("report.txt") {
 		t.Errorf("a refused job changed the directory: %v", err)
-	}
-}
-
-func TestBenchmarkRunsBothExecutables(t *testing.T) {
-	f := newFixture(t)
-	f.spec = smallSpec + "protocol: 2pl\n"
-	script := "#!/bin/sh\ncat '" + f.dir + "/nights/2027-01-02T020000-unknown/results.json'\n"
-	f.executable = script
-	f.expect(nil)
-	f.executable = script + "exit 2\n"
-	f.expect(ErrRegression, "CPU time benchmark failed", "exit status 2")
-	f.executable = script + "# rebuilt\n"
-	if report, _ := f.run(t.Context()); !strings.Contains(report, "3 paired runs") { // the verdict depends on timing
-		t.Errorf("no benchmark:\n%s", report)
 	}
 }

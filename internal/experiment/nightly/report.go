@@ -42,6 +42,7 @@ type report struct {
 	announcements []announcement // the paragraphs that the summary repeats
 	outdated      int            // the number of findings that only ask for a new baseline
 	forecast      changes.View   // the power of a comparison with the baseline
+	shortfall     string         // the advice for runs that are too short for the tolerance, or ""
 }
 
 // comparison is a section of the report that compares tonight's runs with earlier ones.
@@ -55,8 +56,10 @@ type comparison struct {
 type announcement struct{ title, text string }
 
 // view presents a comparison as part of a report.
-func view(rep *regress.Report) changes.View {
-	return changes.View{Report: rep, Printer: printer}
+func (r *report) view(rep *regress.Report) changes.View {
+	v := changes.View{Report: rep, Printer: printer}
+	v.Suggest.Program = suggest.Program(r.job.Invocation)
+	return v
 }
 
 var printer = prose.Printer{Width: reports.Width, Suggest: suggest.Context{Command: suggest.Nightly}}
@@ -83,6 +86,15 @@ func (r *report) announce(title, text string) {
 	r.announcements = append(r.announcements, announcement{title, text})
 }
 
+// inform is like announce, but a summary with findings has no room for the paragraph.
+func (r *report) inform(title, text string) {
+	if r.findings == nil {
+		r.announce(title, text)
+	} else {
+		r.paragraph(title, text)
+	}
+}
+
 func (r *report) codeBlock(title, text string) {
 	r.section(title)
 	r.text.WriteString("  " + strings.ReplaceAll(text, "\n", "\n  ") + "\n")
@@ -96,21 +108,13 @@ func (r *report) replacedRuns(n int, c comparison) {
 }
 
 // listRuns returns a line for each of the first few configurations, with its seeds.
-func listRuns(prefix string, runs []*reports.Result) (lines []string) {
+func (r *report) listRuns(prefix string, runs []*reports.Result) (lines []string) {
 	const listed = 4
-	var commands []string
-	groups := map[string][]*reports.Result{}
-	for _, x := range runs {
-		command := strings.TrimSpace(strings.Replace(runset.RequestedCommand(x)+" ", " --seed "+x.Setting("seed")+" ", " ", 1))
-		if groups[command] == nil {
-			commands = append(commands, command)
-		}
-		groups[command] = append(groups[command], x)
+	groups := byConfiguration(runs)
+	for _, group := range groups[:min(listed, len(groups))] {
+		lines = append(lines, prefix+input.Printable(r.job.command(runset.CommandFor(group))))
 	}
-	for _, command := range commands[:min(listed, len(commands))] {
-		lines = append(lines, prefix+input.Printable(runset.CommandFor(groups[command])))
-	}
-	if more := len(commands) - listed; more > 0 {
+	if more := len(groups) - listed; more > 0 {
 		lines = append(lines, prefix+units.Plural(more, "more configuration"))
 	}
 	return lines
@@ -146,22 +150,28 @@ func (r *report) table(c comparison) {
 	}
 }
 
-// comparison shows the changes since the night e and records their findings.
-func (r *report) comparison(e *entry, c comparison) {
+// comparison shows the changes since the baseline and records their findings.
+func (r *report) comparison(c comparison) {
 	r.table(c)
 	for _, f := range c.FindingLines() {
 		r.findings = append(r.findings, c.title+": "+f)
 	}
 	r.remark(c, c.UnconfirmedLines())
 	r.inconclusive = r.inconclusive || c.Inconclusive()
-	// Only the baseline counts: a night that undoes a change differs from the previous one.
-	if r.job.Exact && c.ofBaseline && c.Different > 0 {
+	if r.job.Exact && c.Different > 0 {
 		r.problem("--exact: " + units.Plural(c.Different, "run") + " not identical to the baseline")
 	}
-	// The previous night is compared last, so its narrower range replaces the baseline's.
-	if c.Findings != nil {
-		r.suspect = &suspectRange{since: e, title: strings.TrimPrefix(c.title, comparedWith), settings: runset.Arguments(c.Findings[0].Command)}
+}
+
+// edit returns the settings and files that differ from the baseline's, or "".
+func (r *report) edit() string {
+	var edits []string
+	for _, c := range r.comparisons {
+		if c.ofBaseline && c.Settings != nil {
+			edits = append(edits, changes.Settings(c.Report))
+		}
 	}
+	return strings.Join(edits, " · ")
 }
 
 // problem records a finding that is not part of a comparison.
@@ -188,9 +198,9 @@ func (r *report) noBaseline() {
 // failures records the runs that failed a check, even if they also failed in the baseline.
 func (r *report) failures(results []*reports.Result) {
 	for _, x := range results {
-		if x.Verdict.Failed() {
-			r.paragraph("Failed runs", fmt.Sprintf("FAILED  %s: %s\n  reproduce: %s", x.Verdict, x.Why, x.Command))
-			r.findings, r.failed = append(r.findings, "FAILED  "+x.Command), append(r.failed, x)
+		if x.Verdict.Failed() && !slices.Contains(r.failed, x) {
+			r.paragraph("Failed runs", fmt.Sprintf("FAILED  %s: %s\n  reproduce: %s", x.Verdict, x.Why, r.job.command(x.Command)))
+			r.findings, r.failed = append(r.findings, "FAILED  "+r.job.command(x.Command)), append(r.failed, x)
 		}
 	}
 }
@@ -205,17 +215,19 @@ type verdict struct {
 func (r *report) verdict() verdict {
 	switch {
 	case r.outdated > 0 && r.outdated == len(r.findings) && !slices.ContainsFunc(r.comparisons, comparison.Worse):
-		return verdict{"worse", "The baseline no longer applies:", ErrRegression}
+		return verdict{worse, "The baseline no longer applies:", ErrRegression}
 	case r.findings != nil:
-		return verdict{"worse", "Regressions or failures:", ErrRegression}
+		return verdict{worse, "Regressions or failures:", ErrRegression}
 	case r.inconclusive:
-		return verdict{"inconclusive", "Inconclusive: large changes could not be tested.", ErrInconclusive}
+		return verdict{inconclusive, "Inconclusive: large changes could not be tested.", ErrInconclusive}
 	case r.remarks != nil:
-		return verdict{"ok", "No confirmed regressions. Changes to review:", nil}
+		return verdict{passed, "No confirmed regressions. Changes to review:", nil}
 	default:
-		return verdict{"ok", "No regressions.", nil}
+		return verdict{passed, "No regressions.", nil}
 	}
 }
+
+func (r *report) passes() bool { return r.verdict().err == nil }
 
 // reasons are the lines below the verdict's heading.
 func (r *report) reasons() []string { return slices.Concat(r.findings, r.remarks) }
@@ -258,6 +270,9 @@ const powerTitle, acceptTitle = "Statistical power", "If the change is intended"
 // night has failed or a comparison has more specific advice.
 func (r *report) power() string {
 	text := r.forecast.DetectableLoss() + " The tolerance is " + changes.Tolerance(r.job.Tolerance) + "."
+	if r.shortfall != "" {
+		return text + " " + r.shortfall
+	}
 	if r.findings != nil || slices.ContainsFunc(r.comparisons, comparison.HasAdvice) {
 		return text
 	}
@@ -266,7 +281,7 @@ func (r *report) power() string {
 
 // acceptable reports whether a new baseline would remove a reason why the night does not pass.
 func (r *report) acceptable() bool {
-	return r.problems != nil || r.inconclusive || r.regressions(true)+r.regressions(false) > 0
+	return r.problems != nil || r.inconclusive || r.regressions() > 0
 }
 
 func acceptCommand(j *Job) string {

@@ -67,12 +67,6 @@ type page struct {
 	Peaks  bool // some configuration runs at peak load
 }
 
-// row is a night, or an accepted baseline, in the table.
-type row struct {
-	entry
-	Day, Build string
-}
-
 // writeTrend writes the trend page.
 func (d *directory) writeTrend() error {
 	var nights []entry
@@ -116,11 +110,8 @@ func (d *directory) writeTrend() error {
 	if slices.Max(speed.values) > 0 {
 		p.Charts = append(p.Charts, chart("CPU time, baseline = 100%", nights, marks, []line{speed}))
 	}
-	for _, e := range slices.Backward(d.entries) {
-		if len(p.Rows) < maxNights {
-			p.Rows = append(p.Rows, row{entry: e, Day: strings.Replace(e.Time[:min(16, len(e.Time))], "T", " ", 1), Build: strings.TrimSpace(e.Simulator + " " + shortCommit(e.Commit))})
-		}
-	}
+	rows := rowsOf(d.entries)
+	p.Rows = rows[:min(maxNights, len(rows))]
 	var text bytes.Buffer
 	if err := trendTemplate.Execute(&text, p); err != nil {
 		return err

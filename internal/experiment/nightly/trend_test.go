@@ -72,3 +72,31 @@ func TestTrendUsesTheColoursOfOtherCharts(t *testing.T) {
 	wantText(t, readFile(t, d.path(trendFile)),
 		`<g class="c2"><title>occ</title><path class="line d2"`, `<g class="c1"><title>to parallel</title><path class="line d1"`, "clients 256</text>")
 }
+
+func TestTrendOpensWithItsVerdictAndShowsAnEditOnce(t *testing.T) {
+	f := oneSeed(t)
+	f.nightAt(1000, nil)
+	f.nightAt(1001, nil)
+	f.spec += "ops: 3\n"
+	for range 3 {
+		f.nightAt(500, ErrRegression)
+	}
+	top, rest, _ := strings.Cut(f.file(trendFile), "<svg")
+	wantText(t, top, `<h2 class="bad">Regression or failure</h2>`, "2027-01-07 02:00 UTC; the same for 3 nights, since 2027-01-05 02:00",
+		"<div>1 configuration regressed since the baseline; the spec has replaced 1 run of the baseline</div><div>Edit: ops 10 → 3</div>")
+	wantEqual(t, "rows and edits", []int{strings.Count(rest, `<td class="day">`), strings.Count(rest, "Edit: ")}, []int{3, 1})
+	f.accept("shorter")
+	wantText(t, f.file(trendFile), "<h2>Accepted as the baseline</h2>", "<div>shorter</div>", "new baseline: shorter")
+	f.nightAt(500, nil)
+	wantText(t, f.file(trendFile), "<h2>No regressions</h2>")
+}
+
+func TestLinesAreRelativeToTheirFirstValue(t *testing.T) {
+	var nights []entry
+	for _, s := range []summary{{Scenario: "other", P99NS: 1}, {P99NS: 4e6}, {Protocol: "other", P99NS: 1}, {P99NS: 5e6}, {P99NS: 5e6}, {P99NS: 3e6}} {
+		nights = append(nights, entry{Time: "2026-01-01T02:00:00Z", Runs: []summary{s}})
+	}
+	all := lines(reports.KnownMetrics().MustParse("p99"), "", map[string]int{"": 0}, nights)
+	wantEqual(t, "values", all[0].values, []float64{0, 1, 0, 1.25, 1.25, 0.75})
+	wantEqual(t, "markers", strings.Count(string(chart("", nights, nil, all)), `class="point"`), 3)
+}
