@@ -13,7 +13,7 @@ const (
 	meterSteps = 1000        // of one run
 )
 
-// Meter shows how far several runs are: as a bar on a terminal, or as a percentage in a Status.
+// Meter shows how far several runs are: as a bar on a terminal, or as a count in a Status.
 type Meter struct {
 	mu     sync.Mutex
 	start  time.Time
@@ -41,7 +41,11 @@ func (m *Meter) Progress(i int, done, total int64) {
 	added := max(0, int(float64(min(done, total))/float64(total)*meterSteps)-m.steps[i])
 	m.steps[i], m.sum = m.steps[i]+added, m.sum+added
 	if m.status != nil {
-		m.status.showShare(float64(m.sum) / float64(len(m.steps)*meterSteps))
+		ended := 0
+		if added > 0 && m.steps[i] == meterSteps {
+			ended = 1
+		}
+		m.status.addRuns(ended)
 		return
 	}
 	if time.Since(m.start) < meterDelay {

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"golang.org/x/term"
+
+	"interleave/internal/base/units"
 )
 
 // Status shows the progress of work that has no known end: as one changing line on a terminal, and otherwise as a
@@ -22,6 +24,7 @@ type Status struct {
 	next    time.Time // nothing is shown before this time
 	stage   string
 	text    string // follows the stage
+	runs    int    // that have ended, in all stages
 	visible bool   // the terminal's current line is the status
 	stopped bool
 }
@@ -55,23 +58,28 @@ func (s *Status) ShowStage(stage, text string) {
 		s.next = s.start.Add(meterDelay)
 	}
 	s.stage, s.text = stage, text
-	s.refresh("")
+	s.refresh()
 }
 
-// showShare adds the completed share of the current batch of runs to the status.
-func (s *Status) showShare(share float64) {
+// addRuns counts runs that have ended, and shows the status if it is due. The status has a count and no percentage,
+// because the total is unknown, and the share of one batch would go back with the next.
+func (s *Status) addRuns(ended int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.refresh(fmt.Sprintf(" (%d%%)", int(100*share)))
+	s.runs += ended
+	s.refresh()
 }
 
-// refresh shows the status with a suffix, if it is due. REQUIRES: s.mu is held.
-func (s *Status) refresh(suffix string) {
+// refresh shows the status, if it is due. REQUIRES: s.mu is held.
+func (s *Status) refresh() {
 	now := s.now()
 	if s.stopped || now.Before(s.next) {
 		return
 	}
-	elapsed, line := now.Sub(s.start).Round(time.Second), s.text+suffix
+	elapsed, line := now.Sub(s.start).Round(time.Second), s.text
+	if s.runs > 0 {
+		line += " (" + units.Plural(s.runs, "run") + " done)"
+	}
 	if s.stage != "" {
 		line = s.stage + ": " + line
 	}
