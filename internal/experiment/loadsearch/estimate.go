@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
+	"interleave/txnproto/wire"
 )
 
 // estimate is what the search for a peak knows about one load.
@@ -21,7 +22,9 @@ type estimate struct {
 	excluded    result.LoadExclusion
 	borderline  bool // more seeds may change whether the load meets the condition
 	truncated   bool // a run reached its longest warm-up or window before steady state, and overstates its throughput
+	undecided   bool // the load is excluded only because its runs are too short to show that it is stable
 	saturated   bool // a resource is saturated
+	backingOff  bool // most clients wait to retry
 	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
 	pressure float64
 }
@@ -37,6 +40,9 @@ func (e estimate) credited() float64 {
 	return e.throughput
 }
 
+// excessError returns the amount by which the standard error of the throughput exceeds the intended precision.
+func (e estimate) excessError() float64 { return max(e.stdErr-float64(precision*e.throughput), 0) }
+
 // sustained reports whether the runs are stable, whether or not they meet the condition.
 func (e estimate) sustained() bool { return e.eligible() || e.excluded == result.LoadCondition }
 
@@ -48,12 +54,14 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool {
 		return slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool { return n.Kind == note.WarmupTooShort || n.Kind == note.WindowTooShort })
 	})
+	e.backingOff = meanOf(p.results, func(r *result.Result) float64 { return r.Breakdown.Share(wire.PartBackoff) }) > backoffShare
 	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
 	switch {
 	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Verdict.Failed() }):
 		e.excluded = result.LoadFailed
 	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Unstable }):
 		e.excluded = result.LoadUnstable
+		e.undecided = runset.FirstCollapsed(p.results) == nil
 	default:
 		for _, c := range condition {
 			holds, borderline := test(c, p.results)
@@ -165,7 +173,9 @@ func limitAt(c curve, all estimates, best int) (result.PeakLimit, string) {
 		return bottleneckOf(c[best].results)
 	case all[next].saturated && !all.declines(best, next):
 		return bottleneckOf(c[next].results)
-	case !all[next].sustained() && len(c[next].results[0].Aborts) > 0,
+	case all[len(all)-1].backingOff && all.holdsUp(best):
+		return result.LimitBackoff, ""
+	case !all[next].sustained() && slices.ContainsFunc(c[next].results, func(r *result.Result) bool { return len(r.Aborts) > 0 }),
 		meanOf(c[len(c)-1].results, runset.ConflictShare) >= runset.Contended:
 		return result.LimitContention, ""
 	default:

@@ -46,7 +46,7 @@ func NewPeak(r *spec.Run) (*Peak, error) {
 		p.rule.unit = len(layout.Names)
 	}
 	p.base.Duration, p.base.Precision, p.base.History, p.base.DataDir = 0, 0, "", ""
-	p.next = func() []probe { return p.rule.next(p.estimates()) }
+	p.next = func() []probe { return p.rule.next(p.estimates().upToFailure()) }
 	p.runAt = p.probeRun
 	return p, nil
 }
@@ -80,10 +80,14 @@ func (p *Peak) estimates() estimates {
 // Outcome describes the peak, without a Command. REQUIRES: the search is complete.
 func (p *Peak) Outcome() result.Peak {
 	all := p.estimates()
-	chosen, shape := p.rule.outcome(all)
+	usable := all.upToFailure()
+	chosen, shape := p.rule.outcome(usable)
 	peak := result.Peak{Clients: all[chosen].load, SubjectTo: p.subjectTo, Shape: shape}
-	if shape == result.PeakPlateau || shape == result.PeakThrashing {
-		peak.Limit, peak.Resource = limitAt(p.curve, all, all.best())
+	if shape == result.PeakPlateau || shape == result.PeakThrashing || shape == result.PeakKnee {
+		peak.Limit, peak.Resource = limitAt(p.curve[:len(usable)], usable, usable.best())
+	}
+	if shape == result.PeakKnee {
+		peak.Headroom = usable.headroom(chosen)
 	}
 	for i, pt := range p.curve {
 		mean := func(of func(*result.Result) float64) float64 { return meanOf(pt.results, of) }

@@ -33,6 +33,11 @@ func usl(sigma, kappa float64) model {
 
 func peakRun(t *testing.T, settings ...string) *spec.Run {
 	t.Helper()
+	return &expand(t, settings...)[0]
+}
+
+func expand(t *testing.T, settings ...string) []spec.Run {
+	t.Helper()
 	s := spec.New()
 	settings = append([]string{"protocol", "2pl", "distribution", "uniform", "clients", "peak"}, settings...)
 	for i := 0; i < len(settings); i += 2 {
@@ -44,7 +49,7 @@ func peakRun(t *testing.T, settings ...string) *spec.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &runs[0]
+	return runs
 }
 
 // search finds the peak of a model whose runs have a relative standard deviation of noise. Latency follows Little's law.
@@ -64,7 +69,7 @@ func search(t *testing.T, r *spec.Run, m model, noise float64, seed uint64) (res
 				res.Latency.MeanNS = int64(1e9 * float64(run.Clients) / x)
 				res.Latency.P99NS = res.Latency.MeanNS
 				if res.Breakdown[wire.PartNetwork] = 1; noise > 0.02 {
-					res.Breakdown[wire.PartBackoff] = 4
+					res.Breakdown[wire.PartLockWait] = 4
 				}
 			}
 			results = append(results, res)
@@ -100,7 +105,11 @@ func TestPeakOfKnownCurves(t *testing.T) {
 			r := peakRun(t)
 			r.SubjectTo = c.subjectTo
 			peak, runs := search(t, r, c.model, 0, 0)
-			if peak.Clients < c.from || peak.Clients > c.to || peak.Shape != c.shape || runs > 60 {
+			budget := 60
+			if c.model(MaxLoad/100) < 0 {
+				budget += enduranceCommits / 2500
+			}
+			if peak.Clients < c.from || peak.Clients > c.to || peak.Shape != c.shape || runs > budget {
 				t.Errorf("%s at %d clients after %d runs: want %s at %d to %d", peak.Shape, peak.Clients, runs, c.shape, c.from, c.to)
 			}
 			// The noise is that of a short run under heavy contention. It costs a margin at the bound of a condition.

@@ -13,6 +13,7 @@ const (
 	tolerance = 0.02  // a load with a smaller loss is within noise of the peak
 	precision = 0.012 // the standard error to which the candidates for the peak are measured
 	minGain   = 0.03  // a smaller gain is not worth a higher load, or a look between two loads
+	kneeGain  = 0.05  // a smaller gain does not justify another doubling of clients that mostly wait in backoff
 	decline   = 0.1   // a larger loss at a higher load is thrashing
 )
 
@@ -22,6 +23,11 @@ const (
 	// A load with enoughCommits gets no more seeds. It is then known better than the reported run will be, and under
 	// convoys a precise throughput would take many times as long.
 	enoughCommits = 2 * peakload.Requests
+	// A livelock can set in at any time, so the loads just below one often survive a short run. If the search has seen a
+	// livelock, the chosen load must last for enduranceCommits, or for enduranceSeeds runs if those commit little.
+	enduranceCommits, enduranceSeeds = 5 * peakload.Requests, 128
+	// backoffShare is the share of latency above which clients count as mostly waiting in backoff.
+	backoffShare = 0.5
 	// shortRun is the number of commits below which a run costs next to nothing.
 	shortRun = 5000
 	// loadResolution is the ratio between the chosen load and the next lower one that was measured.
@@ -35,10 +41,11 @@ type estimates []estimate
 
 // peakRule chooses the measurements of a search for the peak. It takes the first of these steps that applies:
 //
-//  1. Double the load, until throughput stays level or falls, or the load is no longer eligible.
+//  1. Double the load, until throughput stays level, falls or has passed its knee, or the load is no longer eligible.
 //  2. Add seeds to the loads that may be the best, until their throughput is precise.
 //  3. Bisect the gap below the smallest load that is within tolerance of the best.
 //  4. Bisect a gap beside the best load if it can hide a higher throughput.
+//  5. If a higher load has stopped making progress, add seeds to the chosen load until it has proved its endurance.
 //
 // Every step is considered again after each measurement, so more seeds can undo a decision that noise has caused.
 // The rule assumes that the curve has one maximum, and that it is concave below it.
@@ -63,13 +70,14 @@ func (r peakRule) next(all estimates) []probe {
 		return probes
 	}
 	chosen := all.chosen(best)
+	peaked := !all.mayCreep(best) // otherwise the maximum is above all the gaps
 	gaps := []struct {
 		from int
 		open bool
 	}{
 		{chosen - 1, chosen > 0 && all.mayHideSmallerLoad(chosen, best)},
-		{best - 1, all.mayHidePeak(best-1, best)},
-		{best, all.mayHidePeak(best, best)},
+		{best - 1, peaked && all.mayHidePeak(best-1, best)},
+		{best, peaked && all.mayHidePeak(best, best)},
 	}
 	for _, gap := range gaps {
 		if !gap.open {
@@ -79,7 +87,7 @@ func (r peakRule) next(all estimates) []probe {
 			return []probe{{load, 1}}
 		}
 	}
-	return nil
+	return all.endurance(chosen)
 }
 
 // outcome returns the index of the load to report. REQUIRES: next returns nil.
@@ -94,6 +102,8 @@ func (peakRule) outcome(all estimates) (chosen int, shape result.PeakShape) {
 		return len(all) - 1, result.PeakRising
 	case slices.ContainsFunc(above, func(e estimate) bool { return e.excluded == result.LoadCondition }) && !all.levelAbove(chosen):
 		return chosen, result.PeakBounded
+	case all.mayCreep(best):
+		return chosen, result.PeakKnee
 	case all.declines(best, len(all)-1):
 		return chosen, result.PeakThrashing
 	default:
@@ -113,18 +123,37 @@ func (r peakRule) between(low, high int) int {
 	return 0
 }
 
+// upToFailure drops the loads above the lowest one that has failed. If their runs did not fail, that was luck.
+func (all estimates) upToFailure() estimates {
+	if i := slices.IndexFunc(all, func(e estimate) bool { return e.excluded == result.LoadFailed }); i >= 0 {
+		return all[:i+1]
+	}
+	return all
+}
+
+// endurance returns the next seeds that the chosen load must survive, if the highest load has failed.
+func (all estimates) endurance(chosen int) []probe {
+	e := all[chosen]
+	if all[len(all)-1].excluded != result.LoadFailed || e.commits >= enduranceCommits || e.seeds >= enduranceSeeds {
+		return nil
+	}
+	// A run that livelocks is slow to simulate, and one is enough, so the seeds come in small batches.
+	return []probe{{e.load, e.seeds + minSeeds}}
+}
+
+// below returns the throughput of the last load that is at most 1/factor of the highest, or 0.
+func (all estimates) below(factor int) float64 {
+	for _, e := range slices.Backward(all) {
+		if e.load*factor <= all[len(all)-1].load {
+			return e.throughput
+		}
+	}
+	return 0
+}
+
 // rises reports whether a load above the highest may give an eligible higher throughput.
 func (all estimates) rises() bool {
 	top := all[len(all)-1]
-	// below returns the throughput of the last load that is at most 1/factor of the highest, or 0.
-	below := func(factor int) float64 {
-		for _, e := range slices.Backward(all) {
-			if e.load*factor <= top.load {
-				return e.throughput
-			}
-		}
-		return 0
-	}
 	highest := 0
 	for i, e := range all {
 		if e.throughput > all[highest].throughput {
@@ -134,12 +163,16 @@ func (all estimates) rises() bool {
 	switch {
 	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1):
 		return false
+	case top.backingOff:
+		// Backoff acts as admission control, so the curve can creep upwards for many doublings. Each of them costs
+		// several times as much as the last, because requests need more attempts and runs take longer to settle.
+		return top.credited() > (1+kneeGain)*all.below(2)
 	case top.saturated, top.truncated:
-		return top.credited() > (1+minGain)*below(2)
+		return top.credited() > (1+minGain)*all.below(2)
 	default:
 		// While runs are short, one more doubling after the curve has levelled off tells a plateau from thrashing.
 		short := top.commits < uint64(top.seeds)*shortRun
-		return (short || top.throughput+top.stdErr > (1+minGain)*below(2)) && top.throughput > (1+minGain)*below(4)
+		return (short || top.throughput+top.excessError() > (1+minGain)*all.below(2)) && top.throughput > (1+minGain)*all.below(4)
 	}
 }
 
@@ -182,7 +215,7 @@ func (all estimates) best() int {
 // precise than intended, the excess of its standard error is tolerated too.
 func (all estimates) chosen(best int) int {
 	b := all[best]
-	least := float64((1-tolerance)*b.throughput) - max(b.stdErr-float64(precision*b.throughput), 0)
+	least := float64((1-tolerance)*b.throughput) - b.excessError()
 	return slices.IndexFunc(all, func(e estimate) bool { return e.eligible() && e.throughput >= least })
 }
 
@@ -191,11 +224,15 @@ func (all estimates) chosen(best int) int {
 func (all estimates) moreSeeds(best int) (probes []probe) {
 	chosen, highest := all.chosen(best), all[best].throughput
 	bounded := slices.ContainsFunc(all[best:], func(e estimate) bool { return e.excluded == result.LoadCondition })
+	wanted := precision * highest
+	if all.mayCreep(best) {
+		wanted *= 2 // The outcome will be only a lower bound, and these loads are the costliest to simulate.
+	}
 	for i, e := range all {
 		mayBeBetter := e.credited()+float64(2*e.stdErr) > (1+tolerance)*highest
 		candidate := e.eligible() && (i == best || i == chosen || mayBeBetter)
 		atBound := bounded && (i == chosen || i == best || i == best+1 && all.near(best, i))
-		if e.seeds < maxSeeds && e.commits < enoughCommits && (candidate && e.stdErr > precision*highest || atBound && e.borderline) {
+		if e.seeds < maxSeeds && e.commits < enoughCommits && (candidate && e.stdErr > wanted || atBound && e.borderline) {
 			probes = append(probes, probe{e.load, 2 * e.seeds})
 		}
 	}
