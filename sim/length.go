@@ -4,7 +4,9 @@ import (
 	"math"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -356,6 +358,9 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	args := note.Args{Detail: res.Unsteady}
 	a.age = max(a.age, time.Duration(res.OldestNS)) // the open requests are still getting older, so meanAge is an underestimate
 	switch {
+	case runset.TooShort(res) && len(res.NeverCommitted()) == 0 && l.spec.Rate == 0:
+		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(res.OldestNS) + ")"
+		args.Changes = a.steady(0)
 	case res.Unstable, len(res.NeverCommitted()) > 0, l.spec.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case l.collector.HasTransient(l.loop.Now()):
 		// An initial transient was found in the first half of the measurement window. Advise a warm-up as long as the

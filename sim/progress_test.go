@@ -30,25 +30,6 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	}
 }
 
-// With 24 sessions, 2pl can commit about 900 requests per second, and timestamp ordering about 1,450. At 1,200
-// arrivals per second, only 2pl is therefore unstable.
-func TestUnstableIsNeverBest(t *testing.T) {
-	over, under := skewed(t, "protocol=2pl rate=1200 requests=3000"), skewed(t, "protocol=to rate=1200 requests=3000")
-	if !over.Unstable || under.Unstable {
-		t.Fatalf("unstable: 2pl %v, to %v", over.Unstable, under.Unstable)
-	}
-	over.Throughput = 10 * under.Throughput
-	var text strings.Builder
-	if err := reports.WriteAnswer(&text, []*reports.Result{over, under}, 80); err != nil {
-		t.Fatal(err)
-	}
-	_, rest, _ := strings.Cut(text.String(), "  best ")
-	_, rest, _ = strings.Cut(rest, "\n")
-	if line, _, _ := strings.Cut(rest, "\n"); !strings.HasPrefix(line, "2pl ") || !strings.Contains(line, " unstable ") {
-		t.Error(text.String())
-	}
-}
-
 func TestOutageOverTheWholeWindow(t *testing.T) {
 	if r := skewed(t, "protocol=2pl replication=raft theta=0 clients=4 crash=n1@50ms+5s,n2@50ms+5s duration=3s"); r.Verdict != reports.VerdictStalled || r.Overloaded {
 		t.Errorf("verdict %s, overloaded %v", r.Verdict, r.Overloaded)

@@ -47,7 +47,11 @@ func peakNotes(scenes []*reports.Scene) (notes []string) {
 	for _, shape := range []struct {
 		result.PeakShape
 		note string
-	}{{result.PeakRising, "Throughput still rose at the highest load: "}, {result.PeakNone, "No load qualifies as a peak: "}} {
+	}{
+		{result.PeakRising, "Throughput still rose at the highest load: "},
+		{result.PeakKnee, "A higher load may still raise throughput: "},
+		{result.PeakNone, "No load qualifies as a peak: "},
+	} {
 		var names []string
 		for _, s := range scenes {
 			for i := range s.Entries {

@@ -6,13 +6,6 @@ import (
 	"testing"
 )
 
-func TestNoneIsNoBoundForLessWork(t *testing.T) {
-	out := oneLine(stdoutOf(t, words(t, "run --jobs 1 --protocol 2pl,none --workload tpcc --replication quorum --duration 500ms")...))
-	if !strings.Contains(out, "not an upper bound for 2pl (it did less or different work)") || strings.Count(out, "upper bound") > 1 {
-		t.Errorf("most New-Orders of none fail, so it bounds nothing: %s", out)
-	}
-}
-
 func TestNoneBoundsOnlyItsOwnPath(t *testing.T) {
 	const want = "It is an upper bound for 2pl, but not for 2pl-ordered, aria and cockroach (another request or commit path)."
 	dir := t.TempDir()

@@ -7,7 +7,7 @@ import "slices"
 type Contrast struct {
 	Better Lead // the configurations in which the weaker variant beats the serializable one
 	Worse  Lead // those in which it is beaten
-	Tested bool // in every configuration, both are ranked and have confidence intervals
+	Tested bool // in every configuration, both are ranked and have enough data
 }
 
 // Weaker returns the variants that guarantee some isolation, but do not compete because another is serializable.
@@ -33,6 +33,11 @@ func (c *Conclusion) Contrast(weaker []Variant) Contrast {
 			continue
 		}
 		out.Tested = out.Tested && strong[0].Value.Known() && weak[0].Value.Known()
+		ahead, behind := &strong[0], &weak[0]
+		if behind.Value.Mean > ahead.Value.Mean {
+			ahead, behind = behind, ahead
+		}
+		out.Tested = out.Tested && !behind.MayCatchUp(ahead)
 		out.Better.addIfBeats(s.Configuration, weak[0], strong[0])
 		out.Worse.addIfBeats(s.Configuration, strong[0], weak[0])
 	}

@@ -9,7 +9,8 @@
 // A part is a setting that, like the protocol, selects a component of the transaction system, such as its commit
 // protocol. Variants are compared only within a configuration, and serializable ones only with each other. A
 // variant is not ranked if a run collapsed (it stopped making progress or had a growing backlog) or failed, if the
-// metric is undefined, or if the variant guarantees no isolation.
+// metric is undefined, or if the variant guarantees no isolation. Too little data excludes no variant, and so makes no
+// rival the winner; see [Variant.MayCatchUp].
 //
 // There is one test, [Variant.Beats], and everything else derives from it:
 //

@@ -39,7 +39,7 @@ func (v *Variant) Beats(o *Variant) bool {
 	case !o.Ranked():
 		return true
 	default:
-		return v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o)
+		return v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o) && !o.MayCatchUp(v)
 	}
 }
 
@@ -53,7 +53,7 @@ func (v *Variant) competes() bool {
 // leads reports whether v's lead over o is statistically significant. REQUIRES: v's value has a confidence interval.
 func (v *Variant) leads(o *Variant) bool {
 	if !o.Value.Known() {
-		return v.By.Default() && v.Value.Mean > clearLead*o.Value.Mean
+		return v.farAhead(o)
 	}
 	// A count often has the same difference for every seed by chance. The sample variance is then 0 and the t-test does
 	// not apply. Use the sign test, which needs six differences of the same sign or, for a share of the requests, the

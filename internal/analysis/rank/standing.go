@@ -12,7 +12,7 @@ type Outcome int
 const (
 	Uncontested Outcome = iota // there are no two variants to compare
 	Unranked                   // no variant is ranked
-	Untested                   // a confidence interval that the test needs is missing
+	Untested                   // there is too little data: a confidence interval is missing, or a value is a lower bound
 	Tie                        // all differences from the best value are negligible
 	Undecided                  // the values differ, but no variant or group has a significant lead
 	Decided                    // one variant leads, or several share the lead
@@ -51,7 +51,9 @@ func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
 	// The variants that top does not beat are level with it.
 	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
 	differs := func(v Variant) bool { return top.Differs(&v) }
-	untested := func(v Variant) bool { return differs(v) && !v.Value.Known() }
+	untested := func(v Variant) bool {
+		return differs(v) && !v.Value.Known() || v.TooShort() || v.LowerBound() && len(level) > 1
+	}
 	switch n := len(level); {
 	case !top.Value.Known(), slices.ContainsFunc(level, untested):
 		return Untested, 0

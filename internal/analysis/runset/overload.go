@@ -37,6 +37,25 @@ func OverloadOf(r *result.Result) Overload {
 	}
 }
 
+// TooShort reports whether a run is flagged as unstable, but is too short to show that its backlog grows without bound.
+// That is so if the only evidence is that its slowest requests got older. They also do in a stable system, until the run
+// is several times as long as they take.
+func TooShort(r *result.Result) bool {
+	// conclusiveRounds is the number of requests per client after which ageing requests count as stuck.
+	const conclusiveRounds = 400
+	if !r.Unstable || r.Verdict.Failed() {
+		return false
+	}
+	ended := r.Requests() - r.Unfinished
+	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
+	// Even at capacity, the number of open requests is only a random walk with a standard deviation near √ended.
+	arrivalsPileUp := rate > 0 && (r.TurnedAway > 0 || float64(r.Unfinished) > 3*math.Sqrt(float64(ended)))
+	// Without old requests, the backlog consists of background writes.
+	ageing := r.OldestNS > r.WindowNS/4 || r.Starvation != nil && r.Starvation.Unfinished > 0
+	clients, _ := strconv.ParseUint(Clients(r), 10, 64)
+	return ageing && !arrivalsPileUp && ended < conclusiveRounds*clients
+}
+
 // fewArrived reports whether chance explains why a short run falls short of its arrival rate: it completed the requests
 // that did arrive, and their number is plausible for a Poisson process.
 func fewArrived(r *result.Result, rate float64) bool {

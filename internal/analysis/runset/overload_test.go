@@ -81,3 +81,41 @@ func TestBusiestStations(t *testing.T) {
 	}
 	wantPrinted(t, "0.8 n2", HighestUtilization(r), BusiestCPU(r).Name)
 }
+
+func TestTooShortToBeCalledUnstable(t *testing.T) {
+	openLoop := func(unfinished, turnedAway uint64) func(*result.Result) {
+		return func(r *result.Result) {
+			r.Spec = []byte(`{"clients":10,"rate":1}`)
+			r.Unfinished, r.TurnedAway = unfinished, turnedAway
+		}
+	}
+	for _, c := range []struct {
+		name   string
+		change func(*result.Result)
+		want   bool
+	}{
+		{"under 400 requests per client", func(r *result.Result) { r.Committed = 3999 }, true},
+		{"400 requests per client", func(r *result.Result) { r.Committed = 4000 }, false},
+		{"at its peak", func(r *result.Result) { r.Peak = &result.Peak{Clients: 2} }, true},
+		{"livelocked", func(r *result.Result) { r.Verdict = result.VerdictLivelocked }, false},
+		{"background writes", func(r *result.Result) { r.OldestNS = 25 }, false},
+		{"young but starved", func(r *result.Result) { r.OldestNS, r.Starvation.Unfinished = 25, 1 }, true},
+		{"retry buffers", func(r *result.Result) { r.Unfinished = 100 }, true},
+		{"queue of three deviations", openLoop(60, 0), true},
+		{"longer queue", openLoop(61, 0), false},
+		{"full queue", openLoop(10, 1), false},
+	} {
+		r := &result.Result{
+			Spec: []byte(`{"clients":10}`), Verdict: result.VerdictOK, Unstable: true, Starvation: &result.Starvation{},
+			Committed: 400, Unfinished: 10, WindowNS: 100, OldestNS: 26,
+		}
+		c.change(r)
+		seeds := []*result.Result{{}, r, {}}
+		if collapsed := FirstCollapsed(seeds) == r; TooShort(r) != c.want || collapsed == c.want || !NotSteady(seeds) {
+			t.Errorf("%s: too short %t, collapsed %t, not steady %t", c.name, TooShort(r), collapsed, NotSteady(seeds))
+		}
+		if r.Unstable = false; TooShort(r) {
+			t.Errorf("%s: a stable run is too short", c.name)
+		}
+	}
+}

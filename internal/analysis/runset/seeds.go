@@ -143,7 +143,7 @@ func MetricOver(m *metric.Metric, class string, runs []*result.Result, values []
 }
 
 // NotSteady reports whether runs that differ only in their seeds do not represent a steady state: one of them
-// has collapsed (see FirstCollapsed), or at least half are marked as unsteady. The test for a transient has
+// has collapsed or may have (see TooShort), or at least half are marked as unsteady. The test for a transient has
 // false positives, so a few marked runs among many do not count.
 func NotSteady(runs []*result.Result) bool {
 	n := 0
@@ -152,15 +152,15 @@ func NotSteady(runs []*result.Result) bool {
 			n++
 		}
 	}
-	return n > 0 && 2*n >= len(runs) || FirstCollapsed(runs) != nil
+	return n > 0 && 2*n >= len(runs) || FirstCollapsed(runs) != nil || slices.ContainsFunc(runs, TooShort)
 }
 
 // FirstCollapsed returns the first run that collapsed, that is, stopped making progress or had a growing
-// backlog. It returns nil if no run did. A collapse with one seed shows that the other seeds could collapse too,
-// so none of the runs is ranked.
+// backlog and is not TooShort. It returns nil if no run did. A collapse with one seed shows that the other seeds could
+// collapse too, so none of the runs is ranked.
 func FirstCollapsed(runs []*result.Result) *result.Result {
 	for _, r := range runs {
-		if r.Verdict.NoProgress() || r.Unstable {
+		if r.Verdict.NoProgress() || r.Unstable && !TooShort(r) {
 			return r
 		}
 	}

@@ -100,7 +100,8 @@ func (c *comparison) undefined() bool {
 
 // leads reports whether a's lead exceeds a tie, and is significant at the given level.
 func (c *comparison) leads(level float64) bool {
-	return isRanked(c.a) && !c.undefined() && c.score() > tieScore && !c.negligible() && c.pValue() <= level
+	enoughData := !c.a.TooShort() && !c.b.MayCatchUp(c.a)
+	return enoughData && isRanked(c.a) && !c.undefined() && c.score() > tieScore && !c.negligible() && c.pValue() <= level
 }
 
 // negligible reports whether both variants are ranked, and so close that they tie in every ranking.

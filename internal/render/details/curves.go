@@ -13,6 +13,7 @@ import (
 // peakOutcomes describes the load that a search chose, by the shape of the curve above it.
 var peakOutcomes = map[result.PeakShape]string{
 	result.PeakPlateau: "peak", result.PeakThrashing: "peak", result.PeakBounded: "peak", result.PeakRising: "still rising",
+	result.PeakKnee: "knee",
 }
 
 // exclusions describes why a load cannot be the peak.

@@ -16,8 +16,8 @@ func PeakLimit(p *result.Peak) string {
 		return "nothing"
 	case p.Shape == result.PeakNone:
 		return ""
-	case p.Limit == result.LimitContention:
-		return "contention"
+	case p.Limit == result.LimitContention, p.Limit == result.LimitBackoff:
+		return string(p.Limit)
 	case p.Resource == string(result.StationCPU):
 		return "CPU"
 	default:

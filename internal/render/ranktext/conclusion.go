@@ -248,14 +248,28 @@ func (t *conclusionText) untested() []Sentence {
 	if len(untested) == 0 {
 		return nil
 	}
-	steady := func(s rank.Standing) bool { // a run that is not in steady state has no interval, however many seeds there are
-		return !slices.ContainsFunc(s.Others, func(v rank.Variant) bool { return v.Ranked() && v.Unsteady() && !v.Value.Known() })
+	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": " + whyUntested(untested))}
+}
+
+// whyUntested returns the most specific reason that holds for all the standings.
+func whyUntested(standings []rank.Standing) string {
+	everywhere := func(holds func(*rank.Variant) bool) bool {
+		return !slices.ContainsFunc(standings, func(s rank.Standing) bool {
+			return !slices.ContainsFunc(s.Others, func(v rank.Variant) bool { return v.Ranked() && holds(&v) })
+		})
 	}
-	reason := "a run is not in steady state"
-	if slices.ContainsFunc(untested, steady) {
-		reason = "a confidence interval is missing"
+	switch {
+	case everywhere((*rank.Variant).TooShort):
+		return "the runs are too short"
+	case everywhere(func(v *rank.Variant) bool { return v.Unsteady() && !v.Value.Known() }):
+		return "a run is not in steady state"
+	case everywhere(func(v *rank.Variant) bool { return !v.Value.Known() }):
+		return "a confidence interval is missing"
+	case everywhere((*rank.Variant).LowerBound):
+		return "a peak is only a lower bound"
+	default:
+		return "there is too little data"
 	}
-	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": " + reason)}
 }
 
 // uncontested gives the range of the values of the only contender. It returns nil if no value is valid.
@@ -272,7 +286,7 @@ func (t *conclusionText) uncontested() []Sentence {
 	}
 	byValue := func(x, y rank.Variant) int { return cmp.Compare(x.Value.Mean, y.Value.Mean) }
 	text := func(v rank.Variant) string {
-		return prose.MarkUnsteady(v.Unsteady(), formatInSentence(t.By, v.Value.Mean))
+		return marked(&v, formatInSentence(t.By, v.Value.Mean))
 	}
 	subject := append(plain("the "+t.By.Metric().Title()+" under "), t.wording.name(&values[0])...)
 	least, most := text(slices.MinFunc(values, byValue)), text(slices.MaxFunc(values, byValue))

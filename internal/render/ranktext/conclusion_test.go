@@ -136,3 +136,34 @@ func TestConclusionAndOverall(t *testing.T) {
 		}
 	}
 }
+
+func TestTooLittleDataIsNamed(t *testing.T) {
+	short := func(r *result.Result) {
+		r.MarkUnsteady("backlog")
+		r.Unstable, r.OldestNS = true, 1
+	}
+	plateau := func(r *result.Result) { r.Peak = &result.Peak{Clients: 8, Shape: result.PeakPlateau} }
+	knee := func(r *result.Result) {
+		r.Peak = &result.Peak{Clients: 8, Shape: result.PeakKnee, Limit: result.LimitBackoff, Headroom: 0.2}
+	}
+	for _, c := range []struct {
+		results []*result.Result
+		want    string
+	}{
+		{
+			[]*result.Result{run("2pl", 8, 1756, 1), run("occ", 8, 1766, 1, short)},
+			"~1,766/s Differences in throughput are untested: the runs are too short.",
+		},
+		{
+			[]*result.Result{run("2pl", 8, 1225, 1, plateau), run("occ", 8, 1119, 1, knee)},
+			"≥1,119/s At peak load, differences in throughput are untested: a peak is only a lower bound. " +
+				"The peak throughput of `occ` is a lower bound (≥): further clients mostly wait in backoff, but may add up to 20%.",
+		},
+	} {
+		conclusion := rank.Conclude(rank.ByThroughput, c.results)
+		sentences := append(Strings(Wording{}.Conclusion(conclusion)), PeakCaveats(conclusion.Comparison)...)
+		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
+			t.Errorf("%s\nwant %s", got, c.want)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/prose"
+	"interleave/reports/result"
 )
 
 // Overall sums up conclusions about the same results, one for each metric, in a line without a full stop. For a single
@@ -111,6 +112,8 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 		return plain("the differences are negligible in every metric")
 	case everywhere(rank.Tie):
 		return plain("the " + t.rivals() + " tie in every metric")
+	case everywhere(rank.Untested) && slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil }):
+		return plain("the differences are untested, because " + whyUntested(t.Standings))
 	case everywhere(rank.Untested):
 		return plain("the differences are untested, because confidence intervals are missing")
 	case len(t.Standings) == 1 && len(conclusions) > 1:

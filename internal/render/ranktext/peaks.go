@@ -14,7 +14,7 @@ import (
 	"interleave/reports/result"
 )
 
-// PeakCaveats returns a sentence for each peak that cannot be taken at face value.
+// PeakCaveats returns sentences about the peaks that cannot be taken at face value.
 func PeakCaveats(c *rank.Comparison) (sentences []string) {
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
@@ -24,7 +24,39 @@ func PeakCaveats(c *rank.Comparison) (sentences []string) {
 			}
 		}
 	}
-	return sentences
+	return append(sentences, kneeCaveat(c)...)
+}
+
+// kneeCaveat returns one sentence for all the peaks at which a search stopped early, because a sweep can have many.
+func kneeCaveat(c *rank.Comparison) []string {
+	var names []string
+	knees, headroom, backoff := 0, 0.0, true
+	for _, conf := range c.Configurations {
+		for _, v := range conf.Variants {
+			p := v.Runs[0].Peak
+			if p == nil || p.Shape != result.PeakKnee {
+				continue
+			}
+			if name := prose.Quoted(v.PlainName); !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+			knees++
+			headroom = max(headroom, p.Headroom)
+			backoff = backoff && p.Limit == result.LimitBackoff
+		}
+	}
+	if knees == 0 {
+		return nil
+	}
+	where, reason := "", "take too long to reach a steady state"
+	if knees < len(names)*len(c.Configurations) {
+		where = " in some configurations"
+	}
+	if backoff {
+		reason = "mostly wait in backoff"
+	}
+	return []string{"The peak throughput of " + prose.JoinAnd(names) + " is a lower bound (≥)" + where + ": further clients " + reason +
+		", but may add up to " + units.Share(headroom) + "."}
 }
 
 func peakCaveat(v *rank.Variant) string {

@@ -41,12 +41,21 @@ func RankedBy(by rank.By) string {
 	return "Ranked by " + by.Metric().Title() + " (" + by.Metric().Better.String() + " is better)"
 }
 
-// ValueCell formats a variant's value for a table, and marks it if the runs are not in steady state.
+// ValueCell formats a variant's value for a table, with its marks.
 func ValueCell(v *rank.Variant) string {
 	if v.Undefined {
 		return "–"
 	}
-	return prose.MarkUnsteady(v.Unsteady(), FormatCell(v.By, v.Value.Mean))
+	return marked(v, FormatCell(v.By, v.Value.Mean))
+}
+
+// marked marks the text of v's value if that is a lower bound, or if the runs are not in steady state.
+func marked(v *rank.Variant, text string) string {
+	text = prose.MarkUnsteady(v.Unsteady(), text)
+	if v.LowerBound() {
+		return "≥" + text
+	}
+	return text
 }
 
 // ValueText is like ValueCell, but appends "/s" if the metric is a rate.

@@ -122,6 +122,7 @@ type columns struct {
 
 const (
 	ratioHead   = "vs best"
+	tooShort    = "too short"
 	minBarWidth = 4
 )
 
@@ -141,6 +142,9 @@ func (w *bodyWriter) columns() *columns {
 			cols.name, cols.value = max(cols.name, layout.Width(v.Name)), max(cols.value, layout.Width(ranktext.ValueText(v)))
 			if cols.maxValue = max(cols.maxValue, v.Value.Mean); v.Exclusion() != rank.NoIsolation {
 				cols.ratio = max(cols.ratio, len(ranktext.ExclusionText(v)))
+			}
+			if v.TooShort() {
+				cols.ratio = max(cols.ratio, len(tooShort))
 			}
 			if cell := cols.remark.cell(v, w.Style); cell != "" && !w.Faulted() {
 				cols.overhead = max(cols.overhead, len(cols.remark.heads[1]), layout.Width(cell))
@@ -199,6 +203,8 @@ func (w *columns) line(v, top *rank.Variant, best bool) string {
 	switch {
 	case !v.Ranked() && v.Exclusion() != rank.NoIsolation:
 		relative = w.style.Bad(ranktext.ExclusionText(v))
+	case v.TooShort():
+		relative = w.style.Wait(tooShort)
 	case v.OtherWork: // the two did different work, so a ratio would mislead
 	case best:
 		relative = w.style.Good("best")

@@ -1,0 +1,127 @@
+package rank
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"testing"
+	"time"
+
+	"interleave/internal/analysis/peakload"
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// spent divides a latency of 100 ns. blocked is the lock wait of the aborted attempts.
+func spent(wait, backoff, aborted, blocked time.Duration) option {
+	return func(r *result.Result) {
+		r.Breakdown = result.Breakdown{
+			wire.PartLockWait: wait, wire.PartBackoff: backoff, wire.PartLostAttempts: aborted, wire.PartNetwork: 100 - wait - backoff - aborted,
+		}
+		r.LockWaitNS = int64(wait + blocked)
+	}
+}
+
+func TestMainOverhead(t *testing.T) {
+	for i, c := range []struct {
+		run  *result.Result
+		want Overhead
+	}{
+		{run("a", 1, spent(7, 6, 6, 0)), Overhead{}},
+		{run("a", 1, spent(20, 0, 0, 0)), Overhead{wire.PartLockWait, 0.2, false}},
+		{run("a", 1, spent(7, 7, 7, 7)), Overhead{wire.PartLockWait, 0.07, false}},
+		{run("a", 1, spent(7, 8, 8, 0)), Overhead{wire.PartBackoff, 0.08, false}},
+		{run("a", 1, spent(0, 8, 50, 25)), Overhead{wire.PartLostAttempts, 0.5, false}},
+		{run("a", 1, spent(1, 8, 50, 25)), Overhead{wire.PartLockWait, 0.26, true}},
+		{run("a", 1, spent(1, 30, 20, 20)), Overhead{wire.PartBackoff, 0.3, false}},
+		{run("a", 1, spent(1, 8, 50, 90)), Overhead{wire.PartLockWait, 0.51, true}},
+		{run("a pipeline=true", 1, spent(1, 8, 50, 50)), Overhead{wire.PartLostAttempts, 0.5, false}},
+		{run("a", 1, spent(1, 8, 50, 50), func(r *result.Result) { r.GivenUp = 1 }), Overhead{wire.PartLostAttempts, 0.5, false}},
+	} {
+		got := variant(ByThroughput, c.run).MainOverhead()
+		if got.Share = math.Round(1000*got.Share) / 1000; got != c.want {
+			t.Errorf("case %d: got %+v, want %+v", i, got, c.want)
+		}
+	}
+}
+
+func TestLightLoadRanksOnlyLatency(t *testing.T) {
+	light := func(settings string, options ...option) bool {
+		return standing(ByThroughput, run("a", 1), run("b "+settings, 1, options...)).LatencyBound()
+	}
+	busy := func(share float64) option {
+		return func(r *result.Result) {
+			r.Resources.Stations = []result.Station{{Kind: result.StationCPU, Utilisation: share}}
+		}
+	}
+	noted := func(kind note.Kind) option { return func(r *result.Result) { r.AddNotes(kind.With(note.Args{})) } }
+	want(t, "true false", light("", busy(0.69)), light("", busy(0.7)))
+	want(t, "true false", light("", spent(19, 0, 0, 0)), light("", spent(20, 0, 0, 0)))
+	want(t, "true true false", light("", noted(note.EpochBound)), light("", noted(note.FsyncBound)), light("", noted(note.AdmissionSaturated)))
+	want(t, "false false false", light("rate=100"), light("per-client=5"), standing(ByThroughput, run("a", 1)).LatencyBound())
+	want(t, "false false false", light("", faulted), light("", livelocked), light("", peak(result.PeakPlateau, 0)))
+	want(t, "false true", light("", func(r *result.Result) { r.Unfinished = 0 }), light("", func(r *result.Result) { r.Unfinished = 1 }))
+	want(t, "false", light("", func(r *result.Result) { r.Measured = &result.Measurement{} }))
+}
+
+func TestMissedConditions(t *testing.T) {
+	condition, err := peakload.ParseCondition("throughput > 19 and throughput > 21 and long.p99 > 1s")
+	want(t, "throughput > 21 <nil>", variant(ByThroughput, seeds("a", 1, []float64{10, 30})...).Missed(condition), err)
+}
+
+func TestPeaksAlongASweep(t *testing.T) {
+	peaks := func(by By) (all []any) {
+		c := Compare(by, []*result.Result{
+			run("w ops=1 mpl=1", 90, weak), run("a ops=1 mpl=1", 20), run("a ops=1 mpl=2", 30), run("a ops=1 mpl=3", 30),
+			run("a ops=1 mpl=4", 10), run("a ops=1 mpl=5", 90, livelocked), run("a ops=2 mpl=1", 5),
+		})
+		for _, conf := range c.PeaksAlong(slices.Index(c.Swept, "mpl")) {
+			all = append(all, conf.Texts(), names(conf.Variants), conf.Variants[0].Runs[0].Setting("mpl"))
+		}
+		return all
+	}
+	want(t, "[1] [a] 2 [2] [a] 1", peaks(ByThroughput)...)
+	want(t, "[1] [a] 4 [2] [a] 1", peaks(ByP99)...)
+}
+
+// starving starves so many of the 1,000 requests of the class long, which has the run's p99 latency.
+func starving(n uint64) option {
+	return func(r *result.Result) {
+		r.StarvedCount, r.Starved = n, float64(n)/2000
+		r.Starvation = &result.Starvation{}
+		r.Classes = []result.Class{
+			{Name: "short", Committed: 1000, Starvation: r.Starvation},
+			{Name: "long", Committed: 1000, Starved: n, Starvation: r.Starvation, Latency: r.Latency},
+		}
+	}
+}
+
+func TestWorstStarvation(t *testing.T) {
+	r, class := compare(run("a", 1, starving(1)), run("b", 1, starving(5)), run("c", 1, starving(5)), run("d", 1, starving(9), faulted)).WorstStarvation()
+	want(t, "b long", r.Protocol(), class.Name)
+	for n := range uint64(2) {
+		r, _ = compare(run("a", 1, starving(n))).WorstStarvation()
+		want(t, fmt.Sprint(n > 0), r != nil)
+	}
+}
+
+func TestStarvationRange(t *testing.T) {
+	of := func(settings string, p99 float64, n uint64) []*result.Result {
+		return seeds(settings, 1, []float64{p99, p99}, starving(n))
+	}
+	describe := func(rows ...[]*result.Result) string {
+		s := compare(slices.Concat(rows...)...).StarvationRange()
+		if s == nil {
+			return "none"
+		}
+		return fmt.Sprintf("%s to %s, %v of %d %s, %d tied", s.Best.Variant.Name, s.Worst.Variant.Name, s.Worst.Starved.Mean, s.Worst.Committed, s.Worst.Name, s.Tied)
+	}
+	want(t, "b to a, 0.5 of 2000 long, 1 tied", describe(of("a ops=1", 1, 500), of("b ops=1", 9, 0), of("a ops=2", 1, 0), of("b ops=2", 9, 400)))
+	want(t, "c to a, 0.5 of 2000 long, 3 tied", describe(of("a", 1, 500), of("b", 9, 10), of("c", 8, 11), of("d", 8, 12)))
+	want(t, "none none none", describe(of("a", 1, 500)), describe(of("a", 1, 10), of("b", 1, 11)), describe(of("a", 1, 0), of("b", 1, 0)))
+	single := run("a", 7, starving(1))
+	want(t, "{7 -1}", variant(ByThroughput, single).Classes()[1].P99NS)
+	single.Classes = single.Classes[:1]
+	want(t, "[]", variant(ByThroughput, single).Classes())
+}
