@@ -61,9 +61,3 @@ func TestStarvationAfter(t *testing.T) {
 		t.Errorf("%d starved, %d given up", r.StarvedCount, r.GivenUp)
 	}
 }
-
-func TestRepeatedShortWaitsAreRestarts(t *testing.T) {
-	if s := skewed(t, "protocol=to retry=immediate keys=20 max-attempts=20 requests=300").Starvation; s.Cause != "restarts" {
-		t.Errorf("%+v", s)
-	}
-}

@@ -12,7 +12,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// aborting starts one client against a shard with a round trip of 2 ms, which aborts the first n attempts of each
+// aborting starts clients against a shard with a round trip of 2 ms, which aborts the first n attempts of each
 // transaction at their first operation.
 func aborting(t *testing.T, n int, w txnproto.Workload, cfg Config) *fake {
 	f := newFake(t, 1)
@@ -24,7 +24,7 @@ func aborting(t *testing.T, n int, w txnproto.Workload, cfg Config) *fake {
 		grant(m)
 		return true
 	}
-	cfg.Clients, cfg.AtOnce = 1, true
+	cfg.Clients, cfg.AtOnce = max(cfg.Clients, 1), true
 	f.start(w, cfg)
 	return f
 }
@@ -190,5 +190,13 @@ func TestStatementRetry(t *testing.T) {
 		if len(f.sent) != c.roundTrips || f.requests[0].Ops != c.ops {
 			t.Errorf("%s: %d round trips and %d operations", name, len(f.sent), f.requests[0].Ops)
 		}
+	}
+}
+
+// Two clients share one slot. Each request aborts after 2 ms, backs off for 10 ms, and commits after 4 ms more.
+func TestBackoffUnderAMultiprogrammingLimit(t *testing.T) {
+	for keep, want := range map[bool]string{false: "1@0s 2@2ms 1@12ms 2@16ms", true: "1@0s 1@12ms 2@16ms 2@28ms"} {
+		cfg := Config{Clients: 2, PerClient: 1, MPL: 1, KeepPlace: keep, Retry: Retry{Policy: RetryFixed, Base: 10 * ms}}
+		aborting(t, 1, always(readKey(0), toCommit), cfg).wantAttempts(want)
 	}
 }

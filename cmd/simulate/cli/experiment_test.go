@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,7 +9,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/base/atomicfile"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
@@ -98,47 +96,6 @@ func TestVerifyAcrossVersions(t *testing.T) {
 	out, errs, code = command(later, "", "verify", "--parallel", "1", "kept")
 	if code != exitFailed || errs != "" || !strings.Contains(out, "events match, but metrics differ (stored and now):\n  throughput: 9") {
 		t.Errorf("exit %d: %s%s", code, out, errs)
-	}
-}
-
-// TestChecksumsFitOrAreNotThere: a command that ends while it replaces the files of an
-// experiment leaves no checksums of others, and the next one completes them.
-func TestChecksumsFitOrAreNotThere(t *testing.T) {
-	dir := t.TempDir()
-	files := func(text string) map[string]string {
-		f := map[string]string{"data.csv": text, "figures/a.svg": text}
-		f[store.SumsFile] = store.Checksums(f)
-		return f
-	}
-	if err := store.ReplaceAll(dir, files("old")); err != nil {
-		t.Fatal(err)
-	}
-	figures := filepath.Join(dir, "figures")
-	if err := errors.Join(os.RemoveAll(figures), os.Symlink("nowhere", figures)); err != nil { // no file can be made there
-		t.Fatal(err)
-	}
-	if err := store.ReplaceAll(dir, files("new")); err == nil {
-		t.Fatal("written behind a link to nowhere")
-	}
-	if err := os.Remove(figures); err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(map[string]string{"data.csv": "new"}, contents(t, dir)); d != "" {
-		t.Error(d)
-	}
-	if err := store.ReplaceAll(dir, files("new")); err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(files("new"), contents(t, dir)); d != "" {
-		t.Error(d)
-	}
-	held := atomicfile.Lock(dir)
-	if held == nil {
-		t.Skip("this system has no locks")
-	}
-	defer held.Close()
-	if other := atomicfile.TryLock(dir); other != nil {
-		t.Error("two commands may write there at once")
 	}
 }
 

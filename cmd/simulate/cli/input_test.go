@@ -1,11 +1,9 @@
 package cli
 
 import (
-	"os"
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/store"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -71,30 +69,5 @@ func TestSQLLimitDuringARunIsBadInput(t *testing.T) {
 	_, errs, code := command(sim.Run, file, strings.Fields("--spec - --protocol 2pl --clients 1 --requests 1 --warmup 0s")...)
 	if code != exitBadInput || !strings.Contains(errs, "limit of 10000000 rows") {
 		t.Errorf("exit %d: %s", code, errs)
-	}
-}
-
-func TestOutKeepsUserFiles(t *testing.T) {
-	t.Chdir(t.TempDir())
-	run := func() string {
-		_, errs, _ := command(sim.Run, "", strings.Fields("--protocol 2pl --distribution uniform --replication none --requests 1 --warmup 0s --out .")...)
-		return beforeListing(errs)
-	}
-	for _, to := range []string{"previous/edited/", "previous/edited-2/"} { // a new directory, then a finished one
-		names := []string{store.SpecFile, store.DataFile}
-		for _, name := range names {
-			if err := os.WriteFile(name, []byte("# "+to), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
-		errs := run()
-		for _, name := range names {
-			if text, err := os.ReadFile(to + name); string(text) != "# "+to || !strings.Contains(errs, name) {
-				t.Errorf("%s%s: %q, %v; %s", to, name, text, err, errs)
-			}
-		}
-		if errs := run(); errs != "" {
-			t.Errorf("without edits: %s", errs)
-		}
 	}
 }

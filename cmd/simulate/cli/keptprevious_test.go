@@ -1,15 +1,11 @@
 package cli
 
 import (
-	"context"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/experiment/store"
-	"interleave/reports"
-	"interleave/sim"
-	"interleave/sim/spec"
 )
 
 func TestAnotherBuildsFilesArePreserved(t *testing.T) {
@@ -35,21 +31,4 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 	wantOutput(t, "verify old", exitOK, "identical contents")
 	intact(previous)
 	intact(previous + "-2")
-}
-
-func TestRunStoredConcurrentlyIsPreserved(t *testing.T) {
-	t.Chdir(t.TempDir())
-	const other = `{"build": "9.0.0", "version": 2}`
-	name := ""
-	racing := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-		name = store.FileName(&r)
-		write(t, "kept/"+name, other)
-		return sim.Run(ctx, r, o)
-	}
-	if _, errs, code := command(racing, "", sixRuns("--out", "kept", "--part", "1/6")...); code != exitOK {
-		t.Fatal(errs)
-	}
-	if got := fileText(t, "kept/previous/"+store.ArchiveName("9.0.0")+"/"+name); got != other {
-		t.Errorf("got %s", got)
-	}
 }

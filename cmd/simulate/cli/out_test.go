@@ -140,25 +140,16 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := contents(t, "kept")
-	var name, other string
-	for n := range want { // order: any two do
+	var name string
+	for n := range want { // order: any will do
 		if strings.HasSuffix(n, store.RunSuffix) {
-			name, other = n, name
+			name = n
 		}
 	}
 	damaged := "simulate: note: kept/" + name + " is damaged: moving it to kept/previous and repeating the run\n"
 	for text, note := range map[string]string{
 		strings.Replace(want[name], `"build": "`, `"build": "an older `, 1): "simulate: note: moved 1 run of another build to kept/previous/",
 		strings.Replace(want[name], `"throughput": `, `"throughput": 9`, 1): damaged,
-		`{"build": "older", "runs": 7}`:                                     "simulate: note: moved 1 run of another build to kept/previous/",
-		want[name][:len(want[name])/2]:                                      damaged,
-		want[name] + "{":                                                    damaged,
-		want[other]:                                                         damaged,
-		"":                                                                  damaged,
-		"null":                                                              damaged,
-		`{"runs": [null]}`:                                                  damaged,
-		`{"runs": []}`:                                                      damaged,
-		strings.Repeat("[", 1<<20):                                          damaged,
 	} {
 		if err := os.WriteFile(filepath.Join("kept", name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)

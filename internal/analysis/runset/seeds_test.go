@@ -103,3 +103,16 @@ func TestPooledRunsAreWeightedBySize(t *testing.T) {
 	}
 	wantPrinted(t, "4 25ns 0.3", Committed(runs), MeanBreakdown(runs)[0], AbortShare(runs, "deadlock"))
 }
+
+func TestMeansLeaveOutSeedsWithoutTheMetric(t *testing.T) {
+	runs := seeded("protocol=a", 1, 9, 9, 9)
+	runs[0].Classes = []result.Class{{Name: "once", Committed: 7}, {Name: "twice", Committed: 2}}
+	runs[2].Classes = []result.Class{{Name: "other", Committed: 5}, {Name: "twice", Committed: 4}}
+	got := map[string]float64{}
+	for _, f := range MeansOverSeeds(runs)[0].Figures {
+		if f.Metric == "committed" {
+			got[f.Class] = f.Mean.Mean
+		}
+	}
+	wantPrinted(t, "map[all:9 twice:3]", got)
+}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -9,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/reports/result"
 )
@@ -97,4 +99,43 @@ func TestReplaceAllRemovesOnlyStaleFigures(t *testing.T) {
 		t.Errorf("unchanged files were written again (%v)", err)
 	}
 	wantError(t, ReplaceAll(dir, withSums(map[string]string{"figures": ""})), "not a regular file")
+}
+
+// TestChecksumsFitOrAreNotThere: a command that ends while it replaces the files of an
+// experiment leaves no checksums of others, and the next one completes them.
+func TestChecksumsFitOrAreNotThere(t *testing.T) {
+	dir := t.TempDir()
+	files := func(text string) map[string]string {
+		f := map[string]string{"data.csv": text, "figures/a.svg": text}
+		f[SumsFile] = Checksums(f)
+		return f
+	}
+	if err := ReplaceAll(dir, files("old")); err != nil {
+		t.Fatal(err)
+	}
+	figures := filepath.Join(dir, "figures")
+	if err := errors.Join(os.RemoveAll(figures), os.Symlink("nowhere", figures)); err != nil { // no file can be made there
+		t.Fatal(err)
+	}
+	if err := ReplaceAll(dir, files("new")); err == nil {
+		t.Fatal("written behind a link to nowhere")
+	}
+	if err := os.Remove(figures); err != nil {
+		t.Fatal(err)
+	}
+	wantFiles(t, dir, ".", "data.csv")
+	if err := ReplaceAll(dir, files("new")); err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range files("new") {
+		wantText(t, dir, name, text)
+	}
+	held := atomicfile.Lock(dir)
+	if held == nil {
+		t.Skip("this system has no locks")
+	}
+	defer held.Close()
+	if other := atomicfile.TryLock(dir); other != nil {
+		t.Error("two commands may write there at once")
+	}
 }

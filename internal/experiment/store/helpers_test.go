@@ -138,3 +138,10 @@ func resumeError(s *Sweep) error {
 	_, err := s.Resume(s.Runs, build)
 	return err
 }
+
+func wantText(t *testing.T, dir, name, want string) {
+	t.Helper()
+	if got, err := os.ReadFile(filepath.Join(dir, name)); err != nil || string(got) != want {
+		t.Errorf("%s has %.200q, want %.200q (%v)", name, got, want, err)
+	}
+}

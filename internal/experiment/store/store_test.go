@@ -89,14 +89,40 @@ func TestThirdSeedReplacesUnpooledRuns(t *testing.T) {
 }
 
 func TestDamagedRunsAreRepeated(t *testing.T) {
-	s := finished(t, "ops=1..3")
+	s := finished(t, "ops=1,2")
+	name := FileName(&s.Runs[0])
 	intact, err := ReadBytes(s.Path(&s.Runs[0]))
 	must(t, err)
-	write(t, s.Dir, FileName(&s.Runs[1]), "garbage", FileName(&s.Runs[2]), string(intact))
-	execute(t, s, build, 2)
-	wantNote(t, s.Log, "is damaged")
-	must(t, writeRunFile(s.Path(&s.Runs[0]), build, atomicfile.OwnPart, intact)) // an equal file is not archived
-	wantFiles(t, s.Dir, "previous/damaged", "RUN RUN spec.yaml")
+	other, err := ReadBytes(s.Path(&s.Runs[1]))
+	must(t, err)
+	for _, text := range []string{
+		string(intact[:len(intact)/2]), string(intact) + "{", string(other), "", "null", `{"runs": [null]}`, `{"runs": []}`, strings.Repeat("[", 1<<20),
+	} {
+		write(t, s.Dir, name, text)
+		execute(t, s, build, 1)
+		wantNote(t, s.Log, "is damaged")
+		wantText(t, s.Dir, name, string(intact))
+		wantText(t, s.Dir, "previous/damaged/"+name, text)
+		must(t, os.RemoveAll(filepath.Join(s.Dir, PreviousDir)))
+	}
+	write(t, s.Dir, name, `{"build": "older", "runs": 7}`)
+	execute(t, s, build, 1)
+	wantNote(t, s.Log, "moved 1 run of another build")
+
+	must(t, os.Remove(s.Path(&s.Runs[0])))
+	must(t, os.Mkdir(s.Path(&s.Runs[0]), 0o777))
+	wantError(t, resumeError(s), "not a regular file")
+}
+
+func TestRunStoredConcurrentlyIsPreserved(t *testing.T) {
+	const other = `{"build": "abc", "version": 2}`
+	dir := t.TempDir()
+	write(t, dir, "a.run.json", other)
+	for range 2 { // an equal file is not archived
+		must(t, Save(filepath.Join(dir, "a.run.json"), "another build", atomicfile.OwnPart, &result.Result{}))
+	}
+	wantText(t, dir, buildArchive+"/a.run.json", other)
+	wantFiles(t, dir, PreviousDir, "RUN")
 }
 
 func TestModelOfRaftDoesNotStandInForTheLibrary(t *testing.T) {
@@ -111,12 +137,14 @@ func TestModelOfRaftDoesNotStandInForTheLibrary(t *testing.T) {
 }
 
 func TestEditedFilesAreBackedUp(t *testing.T) {
+	const edited = "# mine\nprotocol: occ\n"
 	for name, want := range map[string]string{DataFile: "data.csv spec.yaml", ReportFile: "report.html spec.yaml", SpecFile: "spec.yaml"} {
 		for _, s := range []*Sweep{finished(t, ""), newSweep(t, t.TempDir(), "")} {
-			write(t, s.Dir, SpecFile, s.Spec.YAML(), name, "# mine\nprotocol: occ\n")
+			write(t, s.Dir, SpecFile, s.Spec.YAML(), name, edited)
 			must(t, resumeError(s))
 			wantNote(t, s.Log, "backed up your "+name+" to")
 			wantFiles(t, s.Dir, "previous/edited", want)
+			wantText(t, s.Dir, "previous/edited/"+name, edited)
 		}
 	}
 	dir := t.TempDir()
