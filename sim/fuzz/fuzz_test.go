@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/testutil/tuned"
 	"interleave/sim/fuzz"
 	_ "interleave/txnproto/broken"
 )

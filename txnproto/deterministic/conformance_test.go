@@ -3,6 +3,7 @@ package deterministic
 import (
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto/conformance"
 )
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

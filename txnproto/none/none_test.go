@@ -3,6 +3,7 @@ package none
 import (
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto/conformance"
 )
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/rng"

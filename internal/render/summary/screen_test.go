@@ -16,11 +16,17 @@ import (
 // more settings take several values.
 func TestAnswerFitsOneScreen(t *testing.T) {
 	names := strings.Fields("2pl to occ si calvin mvto silo tictoc ssi rc a-protocol-of-some-length b c d e f g h i j k l")
+	collected := fake.Collected("", 3, 0)
+	with := func(spec string) *result.Result {
+		r := *collected
+		r.Spec = []byte(spec)
+		return &r
+	}
 	sweep := func(protocols int, distributions ...string) []*result.Result {
 		var all []*result.Result
 		for _, d := range distributions {
 			for _, p := range names[:protocols] {
-				all = append(all, fake.Collected(fake.Spec(p, d, ""), 3, 0))
+				all = append(all, with(fake.Spec(p, d, "")))
 			}
 		}
 		return all
@@ -32,7 +38,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 			for _, d := range many[:2] {
 				set := strings.NewReplacer(`"clients":20`, `"clients":`+clients[1:], `"keys":100000`, `"keys":`+keys)
 				for _, p := range names[:3] {
-					r := fake.Collected(set.Replace(fake.Spec(p, d, "")), 3, 0)
+					r := with(set.Replace(fake.Spec(p, d, "")))
 					if map3 = append(map3, r); keys == "100" {
 						map2 = append(map2, r)
 					}
