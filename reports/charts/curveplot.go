@@ -252,11 +252,14 @@ func (p *loadPanel) exclusionText(reason result.LoadExclusion) string {
 
 // footnotes explains the symbols that the panel uses, and what it leaves out.
 func (p *loadPanel) footnotes() (notes []string) {
-	var crosses, noPeak []string
+	var crosses, knees, noPeak []string
 	var ringed, rising, unsteady bool
 	omitted := 0
 	for i := range p.curves {
 		c := &p.curves[i]
+		if c.knee {
+			knees = append(knees, displayName(c.entry))
+		}
 		if c.peak == nil {
 			noPeak = append(noPeak, displayName(c.entry))
 		} else {
@@ -281,6 +284,7 @@ func (p *loadPanel) footnotes() (notes []string) {
 	note(ringed && p.searched, "Rings: peaks, measured again on other seeds")
 	note(ringed && !p.searched, "Rings: highest sustained throughput")
 	note(rising, "≥ no peak found: throughput is highest at the highest load")
+	note(knees != nil, kneeNote+strings.Join(knees, ", "))
 	note(crosses != nil, "× "+strings.Join(slices.Compact(slices.Sorted(slices.Values(crosses))), ", or "))
 	note(omitted > 0, "Not shown: "+units.Plural(omitted, "load")+" at which a run failed or nothing committed")
 	note(noPeak != nil, "No load qualifies as a peak: "+strings.Join(noPeak, ", "))

@@ -39,6 +39,8 @@ func isUnsteady(e reports.Entry) bool { return e.Unsteady }
 
 func isAtPeak(e reports.Entry) bool { return e.Runs[0].Peak != nil }
 
+const kneeNote = "A higher load may still raise throughput: "
+
 // peakNotes returns the footnotes of a chart whose values are measured at different loads.
 func peakNotes(scenes []*reports.Scene) (notes []string) {
 	if anyEntry(isAtPeak, scenes...) {
@@ -49,7 +51,7 @@ func peakNotes(scenes []*reports.Scene) (notes []string) {
 		note string
 	}{
 		{result.PeakRising, "Throughput still rose at the highest load: "},
-		{result.PeakKnee, "A higher load may still raise throughput: "},
+		{result.PeakKnee, kneeNote},
 		{result.PeakNone, "No load qualifies as a peak: "},
 	} {
 		var names []string

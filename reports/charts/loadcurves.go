@@ -30,6 +30,7 @@ type loadCurve struct {
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
 	peak   *loadPoint
+	knee   bool // the search stopped early, so the peak is a lower bound
 	rising bool // no higher load was measured, so the true peak may be higher
 }
 
@@ -100,7 +101,7 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 		return loadCurve{}
 	}
 	peak := e.Runs[0].Peak
-	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising}
+	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising, knee: peak.Shape == result.PeakKnee}
 	for _, at := range peak.Curve {
 		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, scene: scene}
 		for i, l := range curveLatencies {

@@ -12,7 +12,7 @@ import (
 	"interleave/sim"
 )
 
-// TestPeakAgainstGrid repeats the table of docs/evidence/searches.md. Each grid has steps of about 25%, or 5% under a condition, and a
+// TestPeakAgainstGrid repeats the further cases of docs/evidence/searches.md. Each grid has steps of about 25%, or 5% under a condition, and a
 // seed that neither the search nor the reported run uses.
 func TestPeakAgainstGrid(t *testing.T) {
 	const (
@@ -68,6 +68,9 @@ func TestPeakAgainstGrid(t *testing.T) {
 			allowed := 0.05 * best
 			if half := peak.Confidence.Throughput.Half; half > 2*allowed { // convoys; the manual reports this case
 				allowed = half
+			}
+			if peak.Throughput < best { // A lower bound may fall short by its headroom.
+				allowed = max(allowed, peak.Peak.Headroom*peak.Throughput)
 			}
 			if math.Abs(peak.Throughput-best) > allowed {
 				t.Errorf("the peak is not within %.0f/s of the best point of the grid", allowed)

@@ -90,6 +90,9 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 		case runset.Saturated:
 			return "saturated at " + units.Rate(runset.CompletionRate(r)) + "/s"
 		case runset.GrowingBacklog:
+			if runset.TooShort(r) {
+				return "too short to tell if stable"
+			}
 			return "unstable (growing backlog)"
 		case runset.Sustained:
 		}
