@@ -12,7 +12,9 @@ func TestCausesAtTheirThresholds(t *testing.T) {
 	fast.Breakdown = result.Breakdown{wire.PartNetwork: 10}
 	slow.Breakdown = result.Breakdown{wire.PartNetwork: 25, wire.PartLockWait: 14, wire.PartDisk: 71}
 	aborts := func(n uint64) *result.Result {
-		return edited(func(r *result.Result) { r.Classes, r.Aborts = []result.Class{{AttemptsDone: 1000}}, map[string]uint64{"deadlock": n} })
+		return edited(func(r *result.Result) {
+			r.Classes, r.Aborts = []result.Class{{AttemptsDone: 1000}}, map[string]uint64{"deadlock": n}
+		})
 	}
 	attempts := func(n int64) *result.Result { return edited(func(r *result.Result) { r.Attempts.P99 = n }) }
 	for i, c := range []struct {
