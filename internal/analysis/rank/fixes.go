@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
 )
 
@@ -56,6 +57,22 @@ func Fixes(all []Fix, deadlocking []string) []Fix {
 	}
 	at := slices.Index(all, chosen)
 	return slices.Insert(slices.Delete(all, at, at+1), 0, chosen)
+}
+
+// UndecidedFix returns the name of the fix that Fixes would recommend instead if the runs that are too short proved
+// stable, or "" if the recommendation does not depend on them.
+func UndecidedFix(all []Fix, deadlocking []string) string {
+	ifStable := slices.Clone(all)
+	for i, c := range all {
+		if runset.TooShort(c.Result) {
+			ifStable[i].Result = new(*c.Result)
+			ifStable[i].Result.Unstable = false
+		}
+	}
+	if name := Fixes(ifStable, deadlocking)[0].Name; name != Fixes(all, deadlocking)[0].Name {
+		return name
+	}
+	return ""
 }
 
 // withoutDeadlocks drops the fixes that can deadlock, unless all other fixes are far slower. REQUIRES: all is

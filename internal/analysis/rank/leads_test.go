@@ -112,3 +112,22 @@ func rankedBy(t *testing.T, name string) rank.By {
 	}
 	return by
 }
+
+func TestShortRunLeavesTheFixUndecided(t *testing.T) {
+	for _, c := range []struct {
+		throughput float64
+		committed  uint64
+		want       string
+	}{{200, 100, "retry"}, {50, 100, ""}, {200, 4000, ""}} {
+		ageing := &result.Result{Spec: []byte(`{"clients":10}`), Throughput: c.throughput, Unstable: true, WindowNS: 100}
+		ageing.Verdict, ageing.Committed, ageing.OldestNS = result.VerdictOK, c.committed, 90
+		all := []rank.Fix{
+			{Name: "baseline", Result: &result.Result{}},
+			{Name: "locks", Right: true, Result: &result.Result{Throughput: 100}},
+			{Name: "retry", Right: true, Result: ageing},
+		}
+		if got := rank.UndecidedFix(all, nil); got != c.want || !ageing.Unstable {
+			t.Errorf("%+v: got %q; the run is marked unstable: %t", c, got, ageing.Unstable)
+		}
+	}
+}

@@ -22,12 +22,18 @@ import (
 func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []string, width int) (best string, err error) {
 	s := layout.StylerFor(w)
 	ranked := rank.Fixes(all, deadlocking)
+	undecided := rank.UndecidedFix(all, deadlocking)
 	var conclusion string
 	switch first := &ranked[0]; {
 	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c rank.Fix) bool { return rank.InconclusiveVerdict(c.Result.Verdict) }):
 		conclusion = s.Bad("No fix is both correct and stable:") + " try a lower load or a longer run."
 	case !first.Right:
 		conclusion = s.Bad("No fix gives a correct result.")
+	case undecided != "":
+		conclusion = "Too short to tell: " + first.Name + " is correct and stable, but " + undecided + " may be better. Use more --requests."
+		if first.Name != all[0].Name {
+			best = first.Name
+		}
 	case first.Name == all[0].Name:
 		conclusion = s.Good("No fix needed:") + " the baseline is correct and no fix is significantly better."
 	default:
