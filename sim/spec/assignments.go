@@ -73,8 +73,15 @@ func (a assignments) get(name string) string {
 }
 
 // paramKeys returns the sorted keys of the given parameters of f, which is the setting param or workload-param.
-func (a assignments) paramKeys(f *Field) []string {
-	return slices.DeleteFunc(sortedKeys(a), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
+func (a assignments) paramKeys(f *Field) (keys []string) {
+	prefix := f.Name + "."
+	for k := range a { // order: the keys are sorted below
+		if strings.HasPrefix(k, prefix) {
+			keys = append(keys, k)
+		}
+	}
+	slices.Sort(keys)
+	return keys
 }
 
 // paramPairs returns the given parameters of f (param or workload-param), with one name=value pair for each
