@@ -296,7 +296,7 @@ func (p *progressMonitor) start(onTick func()) {
 		switch {
 		case idle && p.clients.AnyOpen():
 			p.driver.end(stopNoEvents)
-		case p.stalledFor >= max(stallTimeout, timeoutFactor*p.clients.Slowest(), p.faults.healingTime()) && p.clients.AnyOpen():
+		case p.stalledFor >= p.stallLimit() && p.clients.AnyOpen():
 			p.driver.end(stopStalled)
 		}
 		if !p.driver.ended() {
@@ -304,6 +304,16 @@ func (p *progressMonitor) start(onTick func()) {
 		}
 	})
 	p.loop.After(watchdogInterval, h, 0)
+}
+
+// stallLimit returns how long a run may make no progress before it counts as stalled.
+func (p *progressMonitor) stallLimit() time.Duration {
+	limit := max(stallTimeout, timeoutFactor*p.clients.Slowest(), p.faults.healingTime())
+	// A slow deadlock detector or a long lock timeout may yet end the waits.
+	if p.lockTimer > stallTimeout && p.cluster.Waiting() > 0 {
+		return max(limit, 2*p.lockTimer)
+	}
+	return limit
 }
 
 // deadlocked reports whether a run with faults or follower reads is deadlocked. Other runs detect a deadlock by an

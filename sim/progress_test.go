@@ -30,6 +30,13 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	}
 }
 
+func TestWaitForASlowDetectorIsNoStall(t *testing.T) {
+	r := skewed(t, "protocol=2pl keys=4 ops=2 rmw=1 read=0 clients=4 requests=60 warmup=0s max-virtual-time=100h param=detect=wait param=detect-after=5m")
+	if r.Verdict != reports.VerdictOK || r.VirtualNS < int64(5*time.Minute) {
+		t.Errorf("%s after %d ns, want ok after at least one detection: %s", r.Verdict, r.VirtualNS, r.Why)
+	}
+}
+
 func TestOutageOverTheWholeWindow(t *testing.T) {
 	if r := skewed(t, "protocol=2pl replication=raft theta=0 clients=4 crash=n1@50ms+5s,n2@50ms+5s duration=3s"); r.Verdict != reports.VerdictStalled || r.Overloaded {
 		t.Errorf("verdict %s, overloaded %v", r.Verdict, r.Overloaded)

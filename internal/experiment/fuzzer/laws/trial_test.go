@@ -6,6 +6,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/reports/result"
 	"interleave/sim"
@@ -56,6 +57,9 @@ func (t *trial) execute(r spec.Run, opt sim.Options) *result.Result {
 	switch {
 	case err != nil:
 		t.fail(err.Error(), r)
+	case res.Verdict == result.VerdictStalled && res.Committed == 0 && r.CPUs > 0 && r.Duration > 0 &&
+		time.Duration(r.Clients)*r.CPUOp.Mean() > time.Duration(r.CPUs)*r.Duration:
+		t.exempt(true, "the CPUs need longer than the run for the first operation of every client")
 	case res.Verdict.Failed() && res.Verdict != result.VerdictLivelocked && res.Verdict != result.VerdictVirtualTimeBound:
 		t.fail(fmt.Sprintf("%s: %s", res.Verdict, res.Why), r)
 	}
