@@ -247,7 +247,7 @@ var allAdvice = []advice{{
 }, {
 	phrase: "overtook older ones", helped: progresses,
 	more: []string{"protocol=mv2pl param=granularity=table workload=tpcc workload-param=warehouses=3 clients=12 logic=node write-path=buffered " +
-		"param=detect=wait param=victim=fewest-locks param=update-lock=u retry=immediate shards=2 replication=quorum fsync=0s requests=200 warmup=0s"},
+		"param=detect=wait param=victim=fewest-locks param=update-lock=u retry=immediate shards=2 replication=quorum fsync=0s requests=1000 warmup=0s"},
 }, {
 	phrase: "ends the stall",
 	helped: func(_, after *reports.Result) bool { return !strings.Contains(after.Why, "ends the stall") },

@@ -42,6 +42,7 @@ func meanLatency(r *reports.Result) float64  { return float64(r.Latency.MeanNS) 
 func completions(r *reports.Result) float64  { return float64(r.Committed) }
 func messageCount(r *reports.Result) float64 { return float64(r.Resources.MessageCount) }
 func cpuTime(r *reports.Result) float64      { return float64(r.Costs[0].Charged) }
+func leaderless(r *reports.Result) float64   { return float64(r.Resources.LeaderlessNS) }
 func unavailable(r *reports.Result) float64  { return float64(r.Availability.UnavailableNS) }
 
 var (
@@ -144,7 +145,10 @@ func probes() []probe {
 		{"clock-drift", "0", "100000", conflicts + "timestamps=clock clock-skew=2ms", changes},
 		{"clock-catch-up", "false", "true", conflicts + "requests=150 timestamps=clock clock-skew=20ms", changes},
 		{"replication", "none", "quorum", "network=5ms update=1", slower},
-		{"replication", "quorum", "raft", "", effect{"the replicas to be compared", func(_, after *reports.Result) bool {
+		{"replication", "quorum", "raft", "", effect{"the replicas to be compared", func(before, after *reports.Result) bool {
+			if after.Setting("full-replication") != "off" { // followers have only inputs, and no rows to compare
+				return before.Digest == after.Digest
+			}
 			return slices.ContainsFunc(after.Checks, func(c reports.Check) bool { return c.Name == "replicas" })
 		}}},
 		{"leader-sync", "serial", "parallel", "fsync=10ms update=1", faster},
@@ -168,7 +172,7 @@ func probes() []probe {
 
 		{"crash", "n1@10s+1s", "n1" + faultTime, failing, changes},
 		{"election-timeout", "50ms", "150ms", failing + crashing, rises("unavailability", unavailable)},
-		{"lease", "10ms", "45ms", failing + "fault=partition:leader0/nodes" + faultTime, changes},
+		{"lease", "10ms", "45ms", failing + "fault=partition:leader0/nodes" + faultTime, falls("the time without a leader", leaderless)},
 		{"rpc-timeout", "20ms", "300ms", failing + crashing, slower},
 		{"service-failover", "true", "false", failing + "timestamps=oracle network=three-zones fault=crash:zone=tokyo-1" + faultTime, rises("unavailability", unavailable)},
 	}
