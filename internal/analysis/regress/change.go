@@ -62,7 +62,7 @@ type Change struct {
 	Assessment Assessment
 	tolerated  bool // it is a significant loss that only the tolerance keeps from being a regression
 
-	regressedBefore bool
+	regressedBefore, fewerSeeds bool // see Match
 	// Persists is set if the change is a regression only because it was one before, and is still unresolved.
 	Persists bool
 }
@@ -206,6 +206,13 @@ func (c *Change) large(tolerance float64) bool {
 	}
 }
 
+// largeGain reports whether undoing the change would be a large loss.
+func (c *Change) largeGain(tolerance float64) bool {
+	undone := *c
+	undone.Old, undone.New, undone.Difference = c.New, c.Old, -c.Difference
+	return undone.large(tolerance)
+}
+
 // suspect reports whether the metric is worse by more than the tolerance, but no test has either confirmed or
 // ruled out a regression.
 func (c *Change) suspect(tolerance float64) bool {
@@ -216,6 +223,10 @@ func (c *Change) suspect(tolerance float64) bool {
 // for a known regression, which would otherwise come and go with the random draws. The metric was singled out in
 // advance, so the interval needs no correction for multiple tests.
 func (c *Change) unresolved(tolerance float64) bool {
+	// Dropping seeds widens the interval or removes it, which is no evidence of a recovery.
+	if c.fewerSeeds && c.worsened() && c.exceeds(tolerance) {
+		return true
+	}
 	return c.DF > 0 && c.worsened() && c.excludesZero() && math.Abs(c.Difference)+c.HalfWidth() > tolerance*c.Scale
 }
 
@@ -242,7 +253,7 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 		return NotSignificant
 	case !c.exceeds(tolerance):
 		return WithinTolerance
-	case !significant, c.coarse() && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance):
+	case !significant, c.coarse() && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance) && !c.largeGain(tolerance):
 		return TooFewSeeds
 	case c.worsened():
 		return Regression

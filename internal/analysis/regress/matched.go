@@ -19,6 +19,20 @@ type Sample struct {
 type Reference struct {
 	Sample
 	Metrics []string // by Metric.Name
+	// Counterparts has the index of each run's counterpart in the new sample. It is nil if every new run has one.
+	Counterparts []int
+}
+
+// counterparts returns the part of a new sample that is paired with r.
+func (r *Reference) counterparts(new Sample) (paired Sample) {
+	if r.Counterparts == nil {
+		return new
+	}
+	for _, i := range r.Counterparts {
+		paired.Runs = append(paired.Runs, new.Runs[i])
+		paired.AtLoad = append(paired.AtLoad, new.AtLoad[i])
+	}
+	return paired
 }
 
 // Match is one configuration whose runs the caller has paired by index.
@@ -29,6 +43,8 @@ type Match struct {
 	New Sample
 	// Regressed lists the metrics in which an earlier comparison found a regression; see Change.Persists.
 	Regressed []string
+	// FewerSeeds says that New lacks seeds which that comparison may have had.
+	FewerSeeds bool
 }
 
 // CompareMatched is like Compare, for one or more configurations that are already paired. All references together
@@ -37,10 +53,10 @@ func CompareMatched(matches []Match, tolerance float64) *Report {
 	var groups []runGroup
 	var stored, all, new []*result.Result
 	for _, m := range matches {
-		latest := m.Old[len(m.Old)-1].Runs
-		pairs := zip(latest, m.New.Runs)
+		latest := &m.Old[len(m.Old)-1]
+		pairs := zip(latest.Runs, latest.counterparts(m.New).Runs)
 		was, is := sides(pairs)
-		stored = slices.Concat(stored, latest, m.New.Runs)
+		stored = slices.Concat(stored, latest.Runs, m.New.Runs)
 		all = slices.Concat(all, was, is)
 		new = append(new, is...)
 		groups = append(groups, runGroup{pairs: pairs})
@@ -75,7 +91,7 @@ func zip(old, new []*result.Result) []pair {
 func (m *Match) changes(tolerance float64) []Change {
 	changes := m.Old[0].changesTo(m.New, tolerance)
 	for _, ref := range m.Old[1:] {
-		since := ref.changesTo(m.New, tolerance)
+		since := ref.changesTo(ref.counterparts(m.New), tolerance)
 		for _, name := range ref.Metrics {
 			named := func(c Change) bool { return c.Name == name }
 			// A rare event has no change if it occurs on neither side.
@@ -91,6 +107,7 @@ func (m *Match) changes(tolerance float64) []Change {
 	}
 	for i := range changes {
 		changes[i].regressedBefore = slices.Contains(m.Regressed, changes[i].Name)
+		changes[i].fewerSeeds = m.FewerSeeds
 	}
 	return changes
 }

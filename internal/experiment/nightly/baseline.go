@@ -88,10 +88,33 @@ type baseline struct {
 	gains      map[string][]storedGain // by configuration, oldest first
 }
 
-// storedGain is a gain with its sample. Both maps are indexed by the command of the spec's run.
+// storedGain is a gain with its sample.
 type storedGain struct {
 	gain
-	runs, atLoad map[string]*reports.Result
+	regress.Sample
+}
+
+// reference pairs the gain's runs with tonight's. Seeds that the gain lacks are left out: if another night stood in
+// for them, the difference between the two nights would count as noise.
+func (g *storedGain) reference(tonight []*reports.Result) regress.Reference {
+	ref := regress.Reference{Metrics: g.metrics}
+	pair := func(old, new int) {
+		ref.Runs = append(ref.Runs, g.Runs[old])
+		ref.AtLoad = append(ref.AtLoad, g.AtLoad[old])
+		ref.Counterparts = append(ref.Counterparts, new)
+	}
+	index := byCommand(g.Runs)
+	for i, r := range tonight {
+		if old := index[runset.RequestedCommand(r)]; old != nil {
+			pair(slices.Index(g.Runs, old), i)
+		}
+	}
+	if ref.Runs == nil { // Without a common seed, the samples are independent, and any pairing is valid.
+		for i := range min(len(g.Runs), len(tonight)) {
+			pair(i, i)
+		}
+	}
+	return ref
 }
 
 // gainFiles names the files with the two parts of a gain's sample. They are kept with the baseline, because users
@@ -124,7 +147,7 @@ func (d *directory) readBaseline() (*baseline, error) {
 func (d *directory) readGain(key string, g gain) (storedGain, error) {
 	runsFile, atLoadFile := gainFiles(d.baselineID, g.night, key)
 	runs, err := readResults(d.path(runsFile))
-	stored := storedGain{g, byCommand(runs), byCommand(runs)}
+	stored := storedGain{g, sampleOf(runs)}
 	if err != nil || runs[0].Peak == nil {
 		return stored, err
 	}
@@ -135,9 +158,7 @@ func (d *directory) readGain(key string, g gain) (storedGain, error) {
 	if len(atLoad) != len(runs) {
 		return stored, fmt.Errorf("%s: the number of runs is %d: want %d", d.path(atLoadFile), len(atLoad), len(runs))
 	}
-	for i, r := range runs {
-		stored.atLoad[runset.RequestedCommand(r)] = atLoad[i]
-	}
+	stored.AtLoad = atLoad
 	return stored, nil
 }
 
@@ -148,7 +169,7 @@ func (b *baseline) original() []*reports.Result { return slices.Concat(b.own, b.
 func (b *baseline) current() []*reports.Result {
 	all := b.original()
 	for _, gains := range b.gains { // order: configurations have no run in common
-		all = overlay(all, gains[len(gains)-1].runs)
+		all = overlay(all, byCommand(gains[len(gains)-1].Runs))
 	}
 	return all
 }
@@ -156,13 +177,28 @@ func (b *baseline) current() []*reports.Result {
 // match pairs tonight's runs with all their references.
 func (b *baseline) match(tonight []*reports.Result) []regress.Match {
 	matches := match(b.original(), tonight)
+	dropped, _ := split(b.original(), tonight)
 	for i := range matches {
 		m := &matches[i]
-		original := m.Old[0].Runs
-		for _, g := range b.gains[keyOf(original[0])] {
-			sample := regress.Sample{Runs: overlay(original, g.runs), AtLoad: overlay(original, g.atLoad)}
-			m.Old = append(m.Old, regress.Reference{Sample: sample, Metrics: g.metrics})
+		key := keyOf(m.New.Runs[0])
+		m.FewerSeeds = slices.ContainsFunc(dropped, func(r *reports.Result) bool { return keyOf(r) == key })
+		for _, g := range b.gains[key] {
+			m.Old = append(m.Old, g.reference(m.New.Runs))
 		}
 	}
 	return matches
+}
+
+// admissible returns the added runs that may join the baseline. Further seeds of a configuration may do so only while
+// it performs as it did on the baseline's night, or the difference between the two nights would count as noise.
+func admissible(added []*reports.Result, matches []regress.Match, tolerance float64) []*reports.Result {
+	unchanged := []regress.Assessment{regress.NotAssessed, regress.NotSignificant, regress.WithinTolerance}
+	differs := func(c regress.Change) bool { return c.Size() > tolerance && !slices.Contains(unchanged, c.Assessment) }
+	moved := map[string]bool{}
+	for _, m := range matches {
+		for _, changed := range regress.CompareMatched([]regress.Match{{Old: m.Old[:1], New: m.New}}, tolerance).Changed {
+			moved[keyOf(m.New.Runs[0])] = slices.ContainsFunc(changed.Changes, differs)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(added), func(r *reports.Result) bool { return moved[keyOf(r)] })
 }

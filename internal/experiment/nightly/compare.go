@@ -101,10 +101,23 @@ func (n *night) compareWithBaseline(ctx context.Context, base *entry) error {
 	}
 	// Only a night that passes adds runs: further seeds would otherwise dilute the regression that it has found.
 	if added != nil {
-		r.paragraph("Baseline", "Tonight's results become the reference for the added runs.")
-		n.files[filepath.Join(nightsDir, base.ID, addedFile)] = slices.Concat(b.added, added)
+		n.extendBaseline(added, matches)
 	}
 	return n.protect(ctx, matches, improved)
+}
+
+// extendBaseline makes tonight the reference of the added runs that can have one.
+func (n *night) extendBaseline(added []*reports.Result, matches []regress.Match) {
+	joining := admissible(added, matches, n.job.Tolerance)
+	if len(joining) > 0 {
+		n.report.paragraph("Baseline", "Tonight's results become the reference for the added runs.")
+		n.files[filepath.Join(nightsDir, n.entry.Baseline, addedFile)] = slices.Concat(n.baseline.added, joining)
+	}
+	if waiting, _ := split(added, joining); waiting != nil {
+		n.report.announce("Baseline", "Not compared: "+units.Plural(len(waiting), "run")+
+			" on added seeds, because the results have changed since the baseline. Use --accept to include them.")
+		n.reference, _ = split(n.reference, waiting)
+	}
 }
 
 const unreadable = "Cannot read the stored results: "

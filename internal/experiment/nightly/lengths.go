@@ -262,7 +262,7 @@ func (s *sizer) outcome(results []*reports.Result) string {
 		return ""
 	}
 	longer := slices.DeleteFunc(slices.Sorted(maps.Values(s.tonight.Requests)), func(requests int) bool { return requests == 0 })
-	text := "The runs keep their automatic lengths."
+	text := "The new runs keep their automatic lengths."
 	if len(longer) > 0 {
 		text = fmt.Sprintf("Pilot runs lengthened %s, to at most %s requests.", units.Plural(len(longer), "configuration"), units.Count(uint64(slices.Max(longer))))
 	}
