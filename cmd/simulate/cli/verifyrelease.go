@@ -48,7 +48,7 @@ func (e *otherReleaseError) text(path string) string {
 	if e.build != "" {
 		t.Wrap("  made by  ", "simulate "+input.Printable(e.build))
 	}
-	t.Wrap("", "The model can change between releases; CHANGELOG.md says for which runs.")
+	t.Wrap("", "Releases can change the model or a search; CHANGELOG.md says for which runs.")
 	if e.isSweep || e.isSearch { // Earlier releases verify only such directories.
 		t.Wrap("", "With Interleave "+input.Printable(e.release)+", run: simulate verify "+shell.Quote(input.Printable(path)))
 	} else {
