@@ -13,7 +13,7 @@ func sample(edits ...edit) Sample {
 
 func TestEachMetricHasItsOwnReference(t *testing.T) {
 	const throughput, tail, starved = "throughput", "p99 latency", "starved share"
-	gains := []Reference{{sample(), nil}, {sample(rate(2000), p99(2080)), []string{throughput}, nil}}
+	gains := []Reference{{Sample: sample()}, {sample(rate(2000), p99(2080)), []string{throughput}, nil}}
 	for name, c := range map[string]struct {
 		match Match
 		want  map[string]Assessment
@@ -21,15 +21,15 @@ func TestEachMetricHasItsOwnReference(t *testing.T) {
 		"a gain is lost":      {Match{Old: gains, New: sample()}, map[string]Assessment{throughput: Regression}},
 		"small losses add up": {Match{Old: gains, New: sample(rate(2000), p99(2160))}, map[string]Assessment{tail: Regression}},
 		"starvation has ended": {
-			Match{Old: []Reference{{sample(starving(0.1)), nil}, {sample(), []string{starved}, nil}}, New: sample(rate(999))},
+			Match{Old: []Reference{{Sample: sample(starving(0.1))}, {sample(), []string{starved}, nil}}, New: sample(rate(999))},
 			map[string]Assessment{throughput: WithinTolerance},
 		},
 		"only a later reference starves": {
-			Match{Old: []Reference{{sample(), nil}, {sample(starving(0.1)), []string{starved}, nil}}, New: sample()},
+			Match{Old: []Reference{{Sample: sample()}, {sample(starving(0.1)), []string{starved}, nil}}, New: sample()},
 			map[string]Assessment{starved: Improvement},
 		},
 		"a known regression": { // 49 ± 11
-			Match{Old: []Reference{{sample(withError(10)), nil}}, New: sample(withError(10), rate(951), p99(2099)), Regressed: []string{throughput}, nil},
+			Match{Old: []Reference{{Sample: sample(withError(10))}}, New: sample(withError(10), rate(951), p99(2099)), Regressed: []string{throughput}},
 			map[string]Assessment{throughput: Regression, tail: WithinTolerance},
 		},
 	} {
