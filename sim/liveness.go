@@ -117,10 +117,24 @@ func (l *liveness) whyNotRequired() skip {
 	if why := l.faults.obstacle(); why != "" {
 		return skip{result.SkipFaultsPreventProgress, "not required, since " + why}
 	}
+	if l.stalledByDeadClients() {
+		return skip{result.SkipFaultsPreventProgress, "not required, since only dead clients have requests left"}
+	}
 	if l.detectionOff {
 		return skip{result.SkipDisabled, "deadlock detection is off"}
 	}
 	return skip{}
+}
+
+// stalledByDeadClients reports whether a finite run has stalled because nobody takes over a dead client's requests.
+func (l *liveness) stalledByDeadClients() bool {
+	res := l.report.result // nil during the measurement
+	if l.driver.total == 0 || res == nil || res.Verdict != reports.VerdictStalled || !l.clients.AnyOpen() {
+		return false
+	}
+	return !slices.ContainsFunc(l.clients.Open(), func(o client.OpenRequest) bool {
+		return o.Client < 0 || !l.faults.auditor.service.Dead(o.Client)
+	})
 }
 
 // drainVerdict returns the verdict for a cluster that fails to finish its work after the measurement.

@@ -1,11 +1,13 @@
 package sim_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 )
 
@@ -34,6 +36,16 @@ func TestWaitForASlowDetectorIsNoStall(t *testing.T) {
 	r := skewed(t, "protocol=2pl keys=4 ops=2 rmw=1 read=0 clients=4 requests=60 warmup=0s max-virtual-time=100h param=detect=wait param=detect-after=5m")
 	if r.Verdict != reports.VerdictOK || r.VirtualNS < int64(5*time.Minute) {
 		t.Errorf("%s after %d ns, want ok after at least one detection: %s", r.Verdict, r.VirtualNS, r.Why)
+	}
+}
+
+func TestDeadClientKeepsItsShareOfAFiniteWorkload(t *testing.T) {
+	for _, replicas := range []string{"1", "3"} {
+		r := runFlags(t, strings.Fields("protocol=si workload=queue keys=30 clients=2 shards=1 think=100ms fault=client-death:c0@500ms duration=30s replicas="+replicas))
+		excused := slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Reason == result.SkipFaultsPreventProgress })
+		if r.Verdict != reports.VerdictStalled || !excused {
+			t.Errorf("%s replicas: %s, want a stall under which progress is not required: %+v", replicas, r.Verdict, r.Checks)
+		}
 	}
 }
 
