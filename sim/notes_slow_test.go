@@ -16,7 +16,7 @@ func TestUnsteadyRunIsNoted(t *testing.T) {
 		crashes = "distribution=uniform workload=bank requests=3000 crash=n1@200ms+500ms,n2@1500ms+1s"
 	)
 	for settings, want := range map[string]string{
-		crowd:   "1,999 requests are unfinished",
+		crowd:   "too short to tell whether it is stable", // two requests per client
 		arrival: "the arrival rate exceeds the completion rate",
 		crashes: "",
 	} { // order: the cases are independent
