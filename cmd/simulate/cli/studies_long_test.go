@@ -374,8 +374,8 @@ var studies = []checked{
 		{"it trails both", 0.7, 0.95, calvinOver("", "mvto")},
 		{"it trails both", 0.7, 0.95, calvinOver("", "2pl-nowait")},
 	}},
-	{"distributed-skew", "", "--protocol 2pl-nowait --theta 0,0.8", []claim{
-		{"costs 2pl-nowait about 12%", 0.85, 0.91, changeOf("2pl-nowait", "zipfian 0", "zipfian 0.8")},
+	{"distributed-skew", "", "--protocol 2pl-nowait --theta 0,0.6", []claim{
+		{"costs 2pl-nowait under 2%", 0.98, 1, changeOf("2pl-nowait", "zipfian 0", "zipfian 0.6")},
 	}},
 	{"distributed-skew", "", "--protocol calvin --theta 0,0.9", []claim{
 		{"loses under 2% even at 0.9", 0.98, 1.02, changeOf("calvin", "zipfian 0", "zipfian 0.9")},

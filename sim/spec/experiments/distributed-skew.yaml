@@ -10,9 +10,9 @@ setup: >
   uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/studies.md lists
   the other differences.
 answer: >
-  Theta 0.8 costs 2pl-nowait about 12% of its throughput without skew. calvin, which does not abort,
-  loses under 2% even at 0.9. Some runs with many aborts, such as that of mvto at 0.9, are not in
-  steady state, so the study does not rank the protocols at high skew.
+  Theta 0.6 costs 2pl-nowait under 2% of its throughput without skew. calvin, which does not abort,
+  loses under 2% even at 0.9. Some runs with many aborts, such as those of 2pl-nowait at 0.8, are
+  not in steady state, so the study does not rank the protocols at high skew.
 figures: [throughput, aborts]
 
 protocol: [2pl-nowait, 2pl-waitdie, to, mvto, occ, calvin]
