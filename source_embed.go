@@ -12,6 +12,7 @@ import "embed"
 //go:embed internal/analysis/collect/*[^t].go internal/analysis/collect/*[^t]est.go
 //go:embed internal/analysis/metric/*[^t].go internal/analysis/metric/*[^s]t.go
 //go:embed internal/analysis/peakload/*[^t].go
+//go:embed internal/analysis/percentile/*[^t].go
 //go:embed internal/analysis/rank/*[^t].go internal/analysis/rank/*[^s]t.go internal/analysis/rank/*[^e]st.go
 //go:embed internal/analysis/regress/*[^t].go internal/analysis/regress/*[^s]t.go internal/analysis/regress/*[^t]est.go
 //go:embed internal/analysis/runset/*[^t].go internal/analysis/runset/*[^s]t.go

@@ -291,7 +291,7 @@ func (s *Set) All() []Chart {
 	var all []Chart
 	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
-	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels)) {
+	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.scenes()))) {
 		all = append(all, g.Charts...)
 	}
 	remarks := s.Overview.OwnSettings

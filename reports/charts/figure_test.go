@@ -32,6 +32,8 @@ func TestFiguresNameTheirSettings(t *testing.T) {
 					r := *e.Runs[0]
 					r.Spec = fmt.Appendf(nil, `{"ops":%d,"network":%q,%s`, ops, network, r.Spec[1:])
 					r.Latency.MeanNS = 1e6
+					r.Classes = halfOfHundred("", 0).Classes[:1]
+					r.Classes[0].AttemptsDone = 100
 					results = append(results, &r)
 				}
 			}
@@ -43,7 +45,7 @@ func TestFiguresNameTheirSettings(t *testing.T) {
 		run := c.Data.Rows[0].Runs[0]
 		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
 		switch c.Kind {
-		case "time", "reasons", "keys", "over-time":
+		case "time", "reasons", "keys", "over-time", "latency-cdf":
 			want = append(want, "clients "+run.Setting("clients"))
 		}
 		for _, setting := range want {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/percentile"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/result"
@@ -28,7 +29,7 @@ func results(t *testing.T) []*reports.Result {
 				Isolation: reports.Isolation{Promised: []string{"serializable", "snapshot isolation"}[j]},
 				Committed: 100, Throughput: float64(1000 - 300*i + 50*j), AbortRatio: 0.25, Aborts: map[string]uint64{"deadlock": 25},
 				Latency: reports.Latency{Count: 100, P99NS: int64(1+i) * 2e6, SumNS: 5e8}, Breakdown: reports.Breakdown{1e8, 0, 0, 4e8},
-				Classes:     []reports.Class{{AttemptsDone: 100}},
+				Classes:     []reports.Class{{AttemptsDone: 100, LatencyHistogram: percentile.Of(1e6, 2e6).Encode()}},
 				HottestKeys: []reports.HotKey{{Key: 7, Waits: 5, Aborts: 25}},
 				OverTime:    reports.OverTime{StepNS: 1e7, Commits: []uint64{40, 60}, Aborts: []uint64{20, 5}},
 			})

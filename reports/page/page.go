@@ -64,6 +64,8 @@ type content struct {
 	Shortened  bool // Comparison omits its first chart, which is Opening
 	Runs       charts.Table
 
+	NoHistograms bool // some result is too old to have them
+
 	NamedHeading string
 	Named        []namedrows.Table
 }
@@ -98,7 +100,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	c := content{
 		About: about,
 		Set:   set, Script: template.JS(script), Headline: sentences(overview.Answer),
-		Comparison: set.Measures(), Runs: runs(results),
+		Comparison: set.Measures(), Runs: runs(results), NoHistograms: slices.ContainsFunc(results, (*reports.Result).LacksHistograms),
 		Weak: slices.ContainsFunc(set.Protocols, func(p charts.Protocol) bool { return !p.Serializable }),
 	}
 	c.NamedHeading, c.Named = by.NamedTables(results, rows)

@@ -158,7 +158,7 @@ func (r *Result) checkRanges() error {
 	case n < 0 || n == 1:
 		return fmt.Errorf("confidence.batches: %d is neither 0 nor at least 2", n)
 	default:
-		return nil
+		return r.checkHistograms()
 	}
 }
 

@@ -35,7 +35,8 @@ func (r *Result) starvedOf(k *Class) float64 {
 
 // Measure returns a metric of a transaction class, of "all", of a client zone such as "zone:tokyo", or of a
 // locality such as "multi-home". name is a CSV metric or a top-level number of the JSON result; the name of a
-// total may be followed by /commit to divide it by the number of commits.
+// total may be followed by /commit to divide it by the number of commits. Any percentile has a name like
+// latency_p99.99_ns.
 //
 // The value is undefined if the run lacks the class or the metric, or has no data for
 // the metric, such as latency when nothing committed. An abort reason or a counter that did not occur is 0.
@@ -89,6 +90,10 @@ func (r *Result) MeasuredClass(class string) *Class {
 func (r *Result) Definition(name string) (Definition, bool) {
 	if at := slices.IndexFunc(fixedMetrics, func(d Definition) bool { return d.Name == name }); at >= 0 {
 		return fixedMetrics[at], true
+	}
+	if p, ok := metric.ParsePercentile(name); ok {
+		d := definePercentile(p)
+		return d, d.Name == name
 	}
 	// Another run of a comparison may have an abort reason or a counter that this run lacks, so any name that
 	// could have been declared is valid. Declared names never contain an underscore.

@@ -12,11 +12,11 @@ import (
 // Every CSV metric and top-level JSON number is in the metric table, and the reverse.
 func TestMetricTable(t *testing.T) {
 	r := &Result{
-		Committed: 1, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
+		Committed: 20, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
 		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{},
 		Availability: &Availability{Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
 	}
-	r.Classes = []Class{{Name: "a", Committed: 1, Starvation: r.Starvation}, {Name: "idle"}}
+	r.Classes = []Class{{Name: "a", Committed: 20, LatencyHistogram: "KA==", Starvation: r.Starvation}, {Name: "idle"}}
 	for _, m := range KnownMetrics() {
 		_, err := KnownMetrics().Parse("a." + m.Name)
 		_, all := m.Of(r)

@@ -50,6 +50,7 @@ var classMetrics = []Definition{
 	ThroughputMetric, AbortRateMetric, MeanLatencyMetric,
 	defineLatency("p50", func(k *Class) int64 { return k.Latency.P50NS }),
 	defineLatency("p90", func(k *Class) int64 { return k.Latency.P90NS }),
+	definePercentile(95),
 	P99Metric,
 	defineLatency("p99.9", func(k *Class) int64 { return k.Latency.P999NS }),
 	defineLatency("max", func(k *Class) int64 { return k.Latency.MaxNS }),
@@ -126,9 +127,7 @@ var runMetrics = []Definition{
 }
 
 func defineLatency(statistic string, of func(*Class) int64) Definition {
-	d := define("latency_"+statistic+"_ns", metric.Time, lower, "", ofClass(of)).titled(statistic + " latency").sampledIf(hasCommits)
-	d.Short = statistic
-	return d
+	return Definition{Metric: metric.Latency(statistic), source: ofClass(of)}.sampledIf(hasCommits)
 }
 
 // breakdownMetrics are the components of latency.

@@ -299,6 +299,11 @@ type Class struct {
 	Latency     Latency   `json:"latency"`         // the latency of committed requests
 	AttemptMean int64     `json:"attempt_mean_ns"` // the mean duration of a finished attempt, aborted or not
 	Breakdown   Breakdown `json:"breakdown"`       // the total latency of committed requests, by component
+	// LatencyHistogram is the encoded histogram of the latency of committed requests. It is set since version 0.7,
+	// except in a group of clients.
+	LatencyHistogram string `json:"latency_histogram,omitempty"`
+	// UnfinishedHistogram is a histogram of the same form, with the ages of the unfinished requests.
+	UnfinishedHistogram string `json:"unfinished_histogram,omitempty"`
 }
 
 // ClientQuarters is the number of groups in Result.ClientGroups, unless there are fewer clients than groups.

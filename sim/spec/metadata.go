@@ -35,7 +35,7 @@ func metadataFields() []Field {
 		metadata(Field{Name: "answer", Kind: KindText, Want: "a sentence or two", Help: "recorded findings, and how they differ from the source; not printed with results, which may differ"}),
 		metadata(Field{Name: togetherName, Kind: KindChoice, Choices: lockstepNames, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
 		metadata(rowsField()),
-		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve", help: message.Sprintf("figures that %v writes, or none", message.Option("out"))}),
+		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf", help: message.Sprintf("figures that %v writes, or none", message.Option("out"))}),
 	}
 }
 
@@ -43,13 +43,17 @@ const noFigures = "none"
 
 func figureChoices() []string { return append(chartkind.All(), noFigures) }
 
-// Figures returns the kinds of chart to write to an output directory. A spec of version 0.3.0 or earlier has no
-// default figures, so it gets only those that it names.
+// Figures returns the kinds of chart to write to an output directory: those that the spec names, or else the default
+// ones of its version.
 func (s *Spec) Figures() []string {
-	if !s.given.has("figures") && upgraderOf(s.given).release.noDefaultFigures {
+	kinds := s.Get("figures")
+	if former := upgraderOf(s.given).release.figures; former != "" && !s.given.has("figures") {
+		kinds = former
+	}
+	if kinds == noFigures {
 		return nil
 	}
-	return slices.DeleteFunc(strings.Split(s.Get("figures"), ","), func(kind string) bool { return kind == noFigures })
+	return slices.DeleteFunc(strings.Split(kinds, ","), func(kind string) bool { return kind == noFigures })
 }
 
 const togetherName = "together"

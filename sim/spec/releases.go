@@ -22,8 +22,9 @@ type release struct {
 	// The remaining fields describe behaviour that is not the default of a setting. They apply only to the releases
 	// that set them.
 
+	figures string // those that --out wrote unless the spec named others; "" for the current default
+
 	ownYCSBDistributions bool // the skewed distributions of a ycsb-file differed from those of YCSB
-	noDefaultFigures     bool // --out wrote only the figures that the spec named
 	ignoresForcedPages   bool // page-writes=commit was accepted, and ignored, where it cannot take effect
 	prefersZoneWeights   bool // in client-zones, dc:2 was a weight even if the network had a zone dc-2
 	fixedTuningWindows   bool // tune screened with the minimum window, and gave every later run 2.5 times that
@@ -58,7 +59,7 @@ var releases = []release{{
 		{"warmup", "100ms", lengthScalesWithClients},
 	},
 	ownYCSBDistributions: true,
-	noDefaultFigures:     true,
+	figures:              noFigures,
 	ignoresForcedPages:   true,
 	fixedTuningWindows:   true,
 }, {
@@ -72,12 +73,12 @@ var releases = []release{{
 		{pgbench.StartName, formerStart, nil},
 	},
 	ownYCSBDistributions: true,
-	noDefaultFigures:     true,
+	figures:              noFigures,
 	ignoresForcedPages:   true,
 	fixedTuningWindows:   true,
 }, {
 	version:            "0.3.0",
-	noDefaultFigures:   true,
+	figures:            noFigures,
 	ignoresForcedPages: true,
 	fixedTuningWindows: true,
 }, {
@@ -104,6 +105,7 @@ var releases = []release{{
 	},
 	ignoresForcedPages: true,
 	fixedTuningWindows: true,
+	figures:            figuresWithoutCDF,
 }, {
 	version:   "0.5.0",
 	protocols: "detock slog tidb",
@@ -119,6 +121,7 @@ var releases = []release{{
 	},
 	prefersZoneWeights: true,
 	fixedTuningWindows: true,
+	figures:            figuresWithoutCDF,
 }, {
 	version: "0.6.0",
 	defaults: []formerDefault{
@@ -126,9 +129,12 @@ var releases = []release{{
 		{failureDetectionName, "false", func(a assignments, _ *Run) bool { return a.hasFaultPlan() }},
 	},
 	constants: "cpu-row local-latency gc-interval log-batch detock.probe-interval innodb.purge-delay sqlite.busy-sleep",
+	figures:   figuresWithoutCDF,
 }, {
 	version: "0.7.0",
 }}
+
+const figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"
 
 // baselineRelease is the release whose defaults stored data relies on; see baselineDefault.
 const baselineRelease = "0.5.0"

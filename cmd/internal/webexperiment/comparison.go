@@ -108,6 +108,13 @@ func (c *comparison) page(panel *panel) page {
 		}
 		p.Sections = append(p.Sections, byClass)
 	}
+	distributions := section{Title: "Latency distribution"}
+	for _, e := range c.figuresOf(runs, "latency-cdf") {
+		distributions.Charts = append(distributions.Charts, figure(e, e.Title))
+	}
+	if distributions.Charts != nil {
+		p.Sections = append(p.Sections, distributions)
+	}
 	c.addLoadCurves(&p, panel)
 	return p
 }

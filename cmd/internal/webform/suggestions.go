@@ -56,6 +56,7 @@ type Objective struct {
 
 var objectives = []Objective{
 	{"throughput", "Highest throughput", "maximize"},
+	{"p95", "Lowest p95 latency", "minimize"},
 	{"p99", "Lowest p99 latency", "minimize"},
 	{"abort_ratio", "Lowest abort rate", "minimize"},
 	{"starved", "Least starvation", "minimize"},

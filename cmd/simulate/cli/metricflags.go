@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/reports"
+	runresult "interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -50,6 +51,11 @@ func (f *metricFlags) check(scope metricScope) error {
 		return err
 	}
 	return scope.check("require", f.require.all.Metrics()...)
+}
+
+// named returns the metrics in both flags.
+func (f *metricFlags) named() []metric.Metric {
+	return append([]metric.Metric{f.rank.by.Metric()}, f.require.all.Metrics()...)
 }
 
 // rankingFlag is the value of --metric.
@@ -126,6 +132,7 @@ type metricScope struct {
 	zones    func() []string // the zones with clients; none if every network has one zone
 	faults   bool            // Some run has a fault plan.
 	baseline bool            // Some run has no fault plan.
+	old      bool            // Some result has no latency histogram.
 }
 
 func scopeOfRuns(runs []spec.Run) metricScope {
@@ -159,6 +166,7 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 }
 
 func scopeOfResults(results []*reports.Result) metricScope {
+	finished, _ := runresult.Finished(results)
 	return metricScope{
 		zones: func() (all []string) {
 			for _, r := range results {
@@ -170,6 +178,7 @@ func scopeOfResults(results []*reports.Result) metricScope {
 		},
 		faults:   slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability != nil }),
 		baseline: slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability == nil }),
+		old:      slices.ContainsFunc(finished, (*reports.Result).LacksHistograms),
 		classes: func() (all []string) {
 			for _, r := range results {
 				for _, k := range slices.Concat(r.Classes, r.LocalityClasses()) {
@@ -189,6 +198,8 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 			return badf("%s: %s is measured only in runs with faults: want runs with --fault or --crash", flag, m)
 		case m.NeedsBaseline() && !s.baseline:
 			return badf("%s: %s needs runs without faults to compare with: want --fault none as well", flag, m)
+		case m.NeedsHistogram() && s.old:
+			return badf("%s: %s needs the latency histogram, which results before version 0.7 lack: want p50, p90, p99 or p99.9, or repeat the runs", flag, m)
 		case m.NeedsZones():
 			if err := m.CheckZones(s.zones()); err != nil {
 				return badf("%s: %w", flag, err)

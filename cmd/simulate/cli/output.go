@@ -84,6 +84,9 @@ func (o *output) resolve() error {
 
 // noteUnusedMetric prints a note if --metric was given but no output depends on it.
 func (o *output) noteUnusedMetric() {
+	if o.metrics.rank.by.Metric().NeedsHistogram() && o.format != formatBench {
+		return // It adds the percentile to a CSV table.
+	}
 	if !o.metrics.rank.by.Default() && o.files.html == "" && o.files.figures == "" && o.format.isDataOnly() {
 		o.env.notef("--metric has no effect with --format %s", o.format)
 	}
@@ -107,9 +110,9 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	case formatBench:
 		return reports.WriteBenchmark(out, results)
 	case formatCSV:
-		return reports.WriteCSV(out, results)
+		return export.WriteCSV(out, results, o.metrics.named()...)
 	case formatWideCSV:
-		return reports.WriteWideCSV(out, results)
+		return export.WriteWideCSV(out, results, o.metrics.named()...)
 	case formatTable:
 		err = by.WriteTable(text, results, width)
 	case formatAnswer:
@@ -199,7 +202,11 @@ func (o *output) writeFigures(results []*reports.Result) error {
 			return nil, err
 		}
 		for _, kind := range kinds {
-			if !slices.ContainsFunc(files, func(f figures.File) bool { return strings.HasPrefix(f.Name, kind) }) {
+			switch {
+			case slices.ContainsFunc(files, func(f figures.File) bool { return strings.HasPrefix(f.Name, kind) }):
+			case kind == "latency-cdf" && scopeOfResults(results).old:
+				o.env.notef("no %s chart written: results before version 0.7 have no latency histogram", kind)
+			default:
 				o.env.notef("no %s chart written: these runs have no data for it", kind)
 			}
 		}

@@ -90,6 +90,7 @@ type Collector struct {
 	slowest slowestList
 	start   event.Time // the start of the window
 
+	lastAttempt                      histogram // the latency of the attempts that committed
 	lockWaits, turnedAway            uint64
 	lockWait                         time.Duration
 	usefulWork, wastedWork           time.Duration
@@ -123,10 +124,9 @@ type classStats struct {
 	starvedAborts tally.Aborts // the aborts of all attempts of the starved requests
 	committedOps  uint64       // the operations of the attempts that committed
 	latency       histogram
-	lastAttempt   histogram // the latency of the attempts that committed
 	attempts      histogram
 	parts         wire.Parts
-	open          uint64 // the requests that are unfinished at the end
+	openAges      []int64 // the ages of the requests that are unfinished at the end
 }
 
 // attemptStats accumulates the metrics of finished attempts.
@@ -143,7 +143,7 @@ func (s *attemptStats) add(o *attemptStats) {
 }
 
 func newClassStats() classStats {
-	return classStats{latency: newHistogram(maxLatency), lastAttempt: newHistogram(maxLatency), attempts: newHistogram(maxAttempts)}
+	return classStats{latency: newHistogram(maxLatency), attempts: newHistogram(maxAttempts)}
 }
 
 // New returns a collector whose measurement window starts at time 0.
@@ -151,7 +151,7 @@ func New(cfg Config) *Collector {
 	if len(cfg.Classes) == 0 {
 		panic("reports: a workload has at least one class")
 	}
-	c := &Collector{cfg: cfg, keys: newHotKeys(hotKeysTracked), homes: newLocalities(&cfg)}
+	c := &Collector{cfg: cfg, keys: newHotKeys(hotKeysTracked), homes: newLocalities(&cfg), lastAttempt: newHistogram(maxLatency)}
 	c.digest.init(cfg.Trace)
 	c.classes = make([]classStats, len(cfg.Classes))
 	for i := range c.classes {
@@ -184,6 +184,7 @@ func (c *Collector) ResetWindow(now event.Time) {
 	for i := range c.clients {
 		c.clients[i].commits, c.clients[i].waited = 0, 0
 	}
+	c.lastAttempt.reset()
 	c.homes.reset()
 	c.keys.reset()
 	c.batches.init(now)
@@ -249,6 +250,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	c.batches.request(r.End, starved)
 	if r.Ending == client.EndCommitted {
 		c.batches.commit(r.End, latency)
+		c.lastAttempt.record(int64(r.End.Sub(r.LastTry)))
 	}
 }
 
@@ -262,9 +264,8 @@ func (c *Collector) groupOf(client txnproto.ClientID) *classStats {
 
 func (s *classStats) reset() {
 	s.latency.reset()
-	s.lastAttempt.reset()
 	s.attempts.reset()
-	*s = classStats{latency: s.latency, lastAttempt: s.lastAttempt, attempts: s.attempts}
+	*s = classStats{latency: s.latency, attempts: s.attempts}
 }
 
 func (s *attemptStats) attemptEnded(a *client.AttemptRecord) {
@@ -289,7 +290,6 @@ func (s *classStats) requestEnded(r *client.RequestRecord) {
 	switch r.Ending {
 	case client.EndCommitted:
 		s.latency.record(int64(r.End.Sub(r.Arrival)))
-		s.lastAttempt.record(int64(r.End.Sub(r.LastTry)))
 		s.attempts.record(int64(r.Attempts))
 		s.committedOps += uint64(r.Ops)
 		for p, d := range r.Parts {

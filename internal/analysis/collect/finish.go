@@ -3,6 +3,7 @@ package collect
 import (
 	"time"
 
+	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/units"
@@ -24,7 +25,7 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
 		Committed: all.endings[client.EndCommitted], RolledBack: all.endings[client.EndRolledBack],
 		GivenUp: all.endings[client.EndGivenUp], TurnedAway: c.turnedAway,
-		Latency: all.latency.latencySummary(), AttemptLatency: all.lastAttempt.latencySummary(),
+		Latency: all.latency.latencySummary(), AttemptLatency: c.lastAttempt.latencySummary(),
 		Breakdown: result.Breakdown(all.parts), Attempts: all.attempts.attemptsSummary(),
 		// Lock waits include those that ended in an abort, and those reported by WaitedForPlace.
 		LockWaits: c.lockWaits, LockWaitNS: int64(c.lockWait),
@@ -45,7 +46,7 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 	r.AgeRatio = stats.Ratio(r.Latency.P99NS, r.Latency.P50NS)
 	r.Fairness = c.fairness()
 	for i := range c.classes {
-		r.Classes = append(r.Classes, c.classes[i].result(c.cfg.Classes[i]))
+		r.Classes = append(r.Classes, c.classes[i].resultWithHistograms(c.cfg.Classes[i]))
 		defineReasons(r, c.classes[i].aborts)
 		defineReasons(r, c.classes[i].starvedAborts)
 	}
@@ -99,7 +100,6 @@ func (s *classStats) add(o *classStats) {
 	s.starvedAborts.Merge(o.starvedAborts)
 	s.committedOps += o.committedOps
 	s.latency.add(&o.latency)
-	s.lastAttempt.add(&o.lastAttempt)
 	s.attempts.add(&o.attempts)
 }
 
@@ -110,12 +110,19 @@ func (s *classStats) decided() uint64 { return s.finished - s.endings[client.End
 func (s *classStats) result(name string) result.Class {
 	return result.Class{
 		Name: name, Committed: s.endings[client.EndCommitted], RolledBack: s.endings[client.EndRolledBack],
-		GivenUp: s.endings[client.EndGivenUp], Unfinished: s.open, Starved: s.starved,
+		GivenUp: s.endings[client.EndGivenUp], Unfinished: uint64(len(s.openAges)), Starved: s.starved,
 		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.decided()),
 		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.committedOps, s.endings[client.EndCommitted]),
 		Attempts: s.attempts.attemptsSummary(), Latency: s.latency.latencySummary(),
 		AttemptMean: int64(s.attemptTime) / int64(max(s.finished, 1)), Breakdown: result.Breakdown(s.parts),
 	}
+}
+
+// resultWithHistograms is like result, for the requests that a metric can name. It cannot name a group of clients.
+func (s *classStats) resultWithHistograms(name string) result.Class {
+	k := s.result(name)
+	k.LatencyHistogram, k.UnfinishedHistogram = s.latency.encode(), percentile.Of(s.openAges...).Encode()
+	return k
 }
 
 // unfinished counts the open requests, and returns how many of them are old: starved, or
@@ -128,7 +135,7 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		age := now.Sub(o.Arrival)
 		for _, s := range [...]*classStats{&c.classes[o.Class], c.groupOf(o.Client), c.zoneOf(o.Client)} {
 			if s != nil {
-				s.open++
+				s.openAges = append(s.openAges, int64(age))
 			}
 		}
 		c.open += now.Sub(max(o.Arrival, c.start))
@@ -199,7 +206,7 @@ func (c *Collector) zoneResults() *result.Zones {
 
 func (c *Collector) groupResults(groups []classStats, names []string) (all []result.Class) {
 	for i := range groups {
-		k := groups[i].result(names[i])
+		k := groups[i].resultWithHistograms(names[i])
 		if c.cfg.Thresholds != nil {
 			k.Starvation = withCause(groups[i].starvation)
 		}

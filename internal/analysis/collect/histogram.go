@@ -5,6 +5,7 @@ import (
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -49,11 +50,16 @@ func (h *histogram) add(o *histogram) {
 	h.max = max(h.max, o.max)
 }
 
-// at returns a percentile. The histogram gives the upper end of a bucket, so the value is capped at the
+// at returns the p-th percentile. The histogram gives the upper end of a bucket, so the value is capped at the
 // exact maximum.
-func (h *histogram) at(percentile float64) int64 {
-	return min(h.h.ValueAtPercentile(percentile), h.max)
+func (h *histogram) at(p float64) int64 {
+	// The library rounds a rank to the nearest integer instead of up, so it is given the percentile of a whole rank.
+	n := uint64(h.count())
+	return min(h.h.ValueAtPercentile(100*stats.Ratio(percentile.Rank(p, n), n)), h.max)
 }
+
+// encode returns the histogram as results store it.
+func (h *histogram) encode() string { return percentile.OfCounts(h.h.Export().Counts).Encode() }
 
 func (h *histogram) count() int64 { return h.h.TotalCount() }
 

@@ -14,8 +14,9 @@ var topics = []struct{ words, metrics string }{
 	{"abort aborts aborted conflicts conflict contention failures", "abort_ratio"},
 	{"retry retries restart restarts attempts", "attempts_mean aborts_per_commit"},
 	{"tail tail_latency", "p99"},
-	{"p95", "p90 p99"},
 	{"p999", "p99.9"},
+	{"p9999", "p99.99"},
+	{"p100", "max"},
 	{"median", "p50"},
 	{"avg average response_time delay time", "mean"},
 	{"blocking blocked wait waits waiting locks lock_wait", "blocking_ratio lock_wait_time"},
@@ -52,6 +53,9 @@ func (s Set) meant(word string) []string {
 				return known
 			}
 		}
+	}
+	if resemblesPercentile().MatchString(word) {
+		return nil // A similar number is another percentile, not another spelling.
 	}
 	var known, containing []string
 	for _, m := range s {

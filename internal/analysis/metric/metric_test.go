@@ -219,7 +219,7 @@ func TestUnknownNameListsFamiliesOnce(t *testing.T) {
 		s = append(s, metric.Metric{Short: name, Total: true})
 	}
 	const want = "one of aborts_per_commit; or, without a class, aborts_REASON, breakdown_PART, counter_NAME, fsyncs"
-	if _, err := s.Parse("median"); err == nil || !strings.HasSuffix(err.Error(), want) {
+	if _, err := s.Parse("colour"); err == nil || !strings.HasSuffix(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/percentile"
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 )
 
-// Set is the metrics, of class All, that expressions can name.
+// Set is the metrics, of class All, that expressions can name. They can also name any percentile of latency.
 type Set []Metric
 
 // Parse reads NAME or CLASS.NAME. NAME is a CSV name, with or without _ns, or a short name such as
@@ -56,6 +57,9 @@ func normalize(name string) string {
 
 func (s Set) find(name string) (Metric, bool) {
 	name = strings.Replace(normalize(name), "latency.p", "latency_p", 1) // as in JSON
+	if p, ok := ParsePercentile(name); ok {
+		return Percentile(p), true
+	}
 	for _, m := range s {
 		if name == m.Short || name == normalize(m.Name) || name+"_ns" == m.Name {
 			return m, true
@@ -71,7 +75,12 @@ func (s Set) find(name string) (Metric, bool) {
 
 // unknown returns the error for a name that is not in s. It lists the metrics only if it cannot tell which was meant.
 func (s Set) unknown(text string) error {
-	if meant := s.Meant(text); meant != nil {
+	meant := s.Meant(text)
+	if meant == nil && resemblesPercentile().MatchString(text) {
+		return fmt.Errorf("metric %q is unknown: want a percentile above p0 and below p100 with at most %d decimals, such as p95 or p99.99",
+			text, percentile.Decimals)
+	}
+	if meant != nil {
 		return message.Errorf("metric %q is unknown (did you mean \"%s\"?)%v", text, strings.Join(meant, `" or "`),
 			message.CommandLineOnly(": want a metric that simulate list metrics names"))
 	}

@@ -2,7 +2,10 @@
 package peakload
 
 import (
+	"fmt"
+
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/units"
 	"interleave/reports/result"
 )
 
@@ -15,5 +18,42 @@ func ParseCondition(text string) (metric.Conjunction, error) {
 	if text == "" {
 		return nil, nil
 	}
-	return metric.Threshold.Parse(result.KnownMetrics(), text)
+	condition, err := metric.Threshold.Parse(result.KnownMetrics(), text)
+	for _, m := range condition.Metrics() {
+		if n := requestsFor(m); n > maxRequests {
+			return nil, fmt.Errorf("%s needs %s requests in each run of the search: want a percentile that needs at most %s",
+				m, units.Count(n), units.Count(maxRequests))
+		}
+	}
+	return condition, err
+}
+
+// maxRequests limits the window that a condition may ask of each of the dozens of runs of a search.
+const maxRequests = 1_000_000
+
+// RequestsFor returns the window in which the percentiles of a condition are defined, or 0 if any window will do.
+func RequestsFor(condition metric.Conjunction) (requests int) {
+	for _, m := range condition.Metrics() {
+		requests = max(requests, int(requestsFor(m)))
+	}
+	return requests
+}
+
+// TooRare reports whether m is a percentile of a class that has less of the commits of r than RequestsFor allows for.
+func TooRare(m metric.Metric, r *result.Result) bool {
+	k := r.MeasuredClass(m.Class)
+	return m.NeedsHistogram() && k != nil && k.Committed*rarestClass < r.Committed
+}
+
+// rarestClass is the number of requests for each one of a class that a search allows for. The true share of a class is
+// not known before a run.
+const rarestClass = 20
+
+// requestsFor has a margin for chance, and for requests that do not commit.
+func requestsFor(m metric.Metric) uint64 {
+	const margin = 2
+	if m.Class == metric.All {
+		return margin * m.MinCommits()
+	}
+	return margin * rarestClass * m.MinCommits()
 }

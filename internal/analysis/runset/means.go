@@ -13,15 +13,15 @@ import (
 // MeansOverSeeds returns the means of each group of runs that differ only in their seeds. It leaves out
 // interrupted runs, and groups with one seed.
 func MeansOverSeeds(results []*result.Result) []result.SeedMeans {
-	means, _ := MeansWithRuns(results)
+	means, _ := MeansWithRuns(results, result.CSVMetrics)
 	return means
 }
 
-// MeansWithRuns is like MeansOverSeeds, but also returns the first run of each group.
-func MeansWithRuns(results []*result.Result) (out []result.SeedMeans, firstRuns []*result.Result) {
+// MeansWithRuns is like MeansOverSeeds, but also returns the first run of each group. metricsOf selects the metrics.
+func MeansWithRuns(results []*result.Result, metricsOf func([]*result.Result) []result.Definition) (out []result.SeedMeans, firstRuns []*result.Result) {
 	results, _ = result.Finished(result.WithLosses(results))
 	s := New(results)
-	groups, metrics, columns := s.SeedGroups(), result.CSVMetrics(results), s.Columns()
+	groups, metrics, columns := s.SeedGroups(), metricsOf(results), s.Columns()
 	for i := range groups {
 		g := &groups[i]
 		if len(g.Seeds) < 2 {
@@ -79,6 +79,9 @@ func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result
 			continue
 		}
 		defined := &metrics[slices.IndexFunc(metrics, func(d result.Definition) bool { return d.Name == m.Metric })]
+		if len(values) < len(g.Seeds) && defined.NeedsHistogram() {
+			continue // The seeds with enough commits are a biased sample.
+		}
 		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: MetricOver(&defined.Metric, m.Class, g.Results(), values)}
 		if len(differences) > 1 {
 			d := IntervalOver(append(g.Results(), base.Results()...), differences)

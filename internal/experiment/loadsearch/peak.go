@@ -60,7 +60,7 @@ func (p *Peak) Key() string {
 func (p *Peak) probeRun(load, seed int) (spec.Run, error) {
 	r := p.base.Clone()
 	r.Clients, r.Seed = load, firstSeed+rng.Seed(seed)
-	requests := strconv.Itoa(max(probeRequests, probeRequestsPerClient*load))
+	requests := strconv.Itoa(max(probeRequests, probeRequestsPerClient*load, peakload.RequestsFor(p.condition)))
 	for _, s := range [][2]string{{"warmup", probeWarmup}, {"requests", requests}, {"extend", "both"}, {"run-length", "pooled"}} {
 		if err := r.Set(s[0], s[1]); err != nil {
 			return r, err

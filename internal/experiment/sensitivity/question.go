@@ -129,7 +129,7 @@ func (q *question) rank() error {
 		variants[i] = q.variant(q.given, i, fresh, freshSeeds)
 	}
 	if !slices.ContainsFunc(variants, func(v *rank.Variant) bool { return !v.Undefined }) {
-		return exit.Badf("metric: %s is undefined for every protocol: want a metric that these runs have", q.sampler.by.Metric())
+		return exit.Badf("metric: %s is %s for every protocol: want a metric that these runs have", q.sampler.by.Metric(), q.sampler.by.Metric().FormatUndefined())
 	}
 	slices.SortStableFunc(q.order, func(i, j int) int {
 		a, b := variants[i], variants[j]

@@ -119,7 +119,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	for _, m := range g.metrics {
 		v, defined := m.Of(r)
 		if !defined {
-			v, s.Rejected = 0, m.String()+" is undefined"
+			v, s.Rejected = 0, m.String()+" is "+m.FormatUndefined()
 		}
 		s.Values = append(s.Values, v)
 	}

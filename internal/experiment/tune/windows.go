@@ -56,10 +56,11 @@ func newWindows(s *spec.Spec, r *spec.Run, g *goal) windows {
 //   - A constraint is relative to the best value, which would be as noisy as the value that it bounds. The same holds
 //     for the safeguard on lost requests, if requests can be given up.
 //   - A metric belongs to a class, which may be too rare to appear in every short window.
+//   - A metric is a percentile that a short window may leave undefined.
 func suitsShortWindows(r *spec.Run, g *goal) bool {
 	return slices.Contains([]string{"throughput", "mean", "p50"}, g.metrics[0].Short) &&
 		g.references() == 0 && r.MaxAttempts == 0 &&
-		!slices.ContainsFunc(g.metrics, func(m metric.Metric) bool { return m.Class != metric.All })
+		!slices.ContainsFunc(g.metrics, func(m metric.Metric) bool { return m.Class != metric.All || m.NeedsHistogram() })
 }
 
 // apply sets the window of r, which is the run of t.

@@ -4,6 +4,7 @@ import (
 	"io"
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/render/prose"
@@ -29,12 +30,12 @@ const (
 )
 
 // WriteCSV writes a row for each metric of each run and transaction class, and for the means over
-// seeds. See runset.Set.CSVColumns for the positions of the settings.
-func WriteCSV(w io.Writer, results []*result.Result) error {
+// seeds. See runset.Set.CSVColumns for the positions of the settings. It adds any percentiles among named.
+func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
 	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended))
-	write := func(r *result.Result, seed, verdict, kind, class, metric string, value, half float64) {
+	write := func(r *result.Result, seed, verdict, kind, class, name string, value, half float64) {
 		row := make([]string, 0, len(columns)+6+len(appended))
 		for _, n := range columns {
 			if n == "seed" {
@@ -47,19 +48,22 @@ func WriteCSV(w io.Writer, results []*result.Result) error {
 		if half != stats.NoInterval {
 			width = prose.Exact(half)
 		}
-		row = append(row, verdict, kind, class, metric, prose.Exact(value), width)
+		row = append(row, verdict, kind, class, name, prose.Exact(value), width)
 		for _, n := range appended {
 			row = append(row, r.ExactSetting(n))
 		}
 		out.Write(row)
 	}
-	metrics := result.CSVMetrics(results)
+	metricsOf := func(results []*result.Result) []result.Definition {
+		return withPercentiles(result.CSVMetrics(results), named)
+	}
+	metrics := metricsOf(results)
 	for _, r := range result.WithLosses(results) {
 		for _, f := range r.Values(metrics) {
 			write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
 		}
 	}
-	means, firstRuns := runset.MeansWithRuns(results)
+	means, firstRuns := runset.MeansWithRuns(results, metricsOf)
 	for i, m := range means {
 		for _, f := range m.Figures {
 			write(firstRuns[i], "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half)
@@ -70,4 +74,15 @@ func WriteCSV(w io.Writer, results []*result.Result) error {
 		}
 	}
 	return out.Flush()
+}
+
+// withPercentiles appends the percentiles among named that metrics lacks.
+func withPercentiles(metrics []result.Definition, named []metric.Metric) []result.Definition {
+	for _, m := range named {
+		if m.NeedsHistogram() && !slices.ContainsFunc(metrics, func(d result.Definition) bool { return d.Name == m.Name }) {
+			d, _ := new(result.Result).Definition(m.Name) // A percentile is defined alike in every run.
+			metrics = append(metrics, d)
+		}
+	}
+	return metrics
 }

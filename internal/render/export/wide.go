@@ -107,8 +107,8 @@ func WideHeader(settings []string) []string {
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number.
-func WriteWideCSV(w io.Writer, results []*result.Result) error {
+// clients is always a number. Any further percentiles among named come last, and are those of all requests.
+func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
 	swept := slices.DeleteFunc(slices.Concat(s.CSVColumns()), func(name string) bool {
@@ -118,6 +118,10 @@ func WriteWideCSV(w io.Writer, results []*result.Result) error {
 	peaks := s.HasPeak()
 	if peaks {
 		heads = append(heads, "peak_shape", "peak_limit", "peak_resource", "peak_subject_to")
+	}
+	percentiles := withPercentiles(nil, named)
+	for i := range percentiles {
+		heads = append(heads, percentiles[i].Name)
 	}
 	out.Write(heads)
 	for _, r := range results {
@@ -141,6 +145,9 @@ func WriteWideCSV(w io.Writer, results []*result.Result) error {
 		}
 		if peak := cmp.Or(r.Peak, &result.Peak{}); peaks {
 			row = append(row, string(peak.Shape), string(peak.Limit), peak.Resource, peak.SubjectTo)
+		}
+		for i := range percentiles {
+			row = append(row, wideCell(r, percentiles[i].Name))
 		}
 		out.Write(row)
 	}

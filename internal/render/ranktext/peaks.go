@@ -66,9 +66,15 @@ func peakCaveat(v *rank.Variant) string {
 	}
 	clients := units.Quantity(uint64(p.Clients), "client", "clients")
 	condition, _ := peakload.ParseCondition(p.SubjectTo) // nil if it names a metric that this build lacks
+	unmeasured := slices.IndexFunc(condition, func(c metric.Comparison) bool {
+		_, defined := metric.Mean(c.Metric, v.Runs)
+		return !defined && c.Metric.NeedsHistogram()
+	})
 	switch missed := v.Missed(condition); {
 	case p.Shape == result.PeakRising:
 		return "has no peak: its throughput still rises at " + clients + ", where the search ends"
+	case p.Shape == result.PeakNone && slices.ContainsFunc(condition.Metrics(), func(m metric.Metric) bool { return peakload.TooRare(m, v.Runs[0]) }):
+		return "cannot be tested for " + prose.Unbroken(p.SubjectTo) + ": the class has too few commits in the search; it is shown with " + clients
 	case p.Shape == result.PeakNone && p.SubjectTo != "":
 		return "meets " + prose.Unbroken(p.SubjectTo) + " at no load; it is shown with " + clients
 	case p.Shape == result.PeakNone:
@@ -76,6 +82,9 @@ func peakCaveat(v *rank.Variant) string {
 	case missed != nil:
 		value, _ := metric.Mean(missed[0].Metric, v.Runs)
 		return "met " + prose.Unbroken(missed[0].String()) + " in the search, but has " + prose.Unbroken(missed[0].Metric.Format(value)) + " on fresh seeds"
+	case unmeasured >= 0:
+		c := condition[unmeasured]
+		return "met " + prose.Unbroken(c.String()) + " in the search, but on fresh seeds it is " + c.Metric.FormatUndefined()
 	default:
 		return ""
 	}

@@ -49,7 +49,9 @@ func Caveats(c *rank.Comparison, wording message.Renderer) []string {
 	}
 	var all []string
 	m := c.By.Metric()
-	if undefined {
+	if undefined && m.NeedsHistogram() {
+		all = append(all, "A dash marks a value that is "+m.FormatUndefined()+".")
+	} else if undefined {
 		all = append(all, "A dash marks a value that is undefined in at least one run.")
 	}
 	if single {

@@ -99,7 +99,7 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 	}
 	var values []string
 	for _, x := range until {
-		text := "undefined"
+		text := x.Metric.FormatUndefined()
 		if v, defined := metric.Mean(x.Metric, runs); defined {
 			text = prose.Unbroken(x.Metric.Format(v))
 		}

@@ -59,7 +59,7 @@ func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text st
 // makes it look like the bound.
 func missedValue(t metric.Comparison, m regress.Miss) string {
 	if !m.Defined {
-		return "undefined"
+		return t.Metric.FormatUndefined()
 	}
 	v := m.Value
 	text := t.Metric.Format(v)

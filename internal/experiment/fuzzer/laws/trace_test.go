@@ -66,8 +66,8 @@ func (t *trial) matchesTrace(r spec.Run, res *result.Result, trace []traceEvent)
 	}
 	slices.Sort(latencies)
 	n := float64(len(latencies))
-	// HdrHistogram rounds the rank of a percentile to the nearest integer.
-	percentile := func(p float64) float64 { return latencies[int(math.Round(p*n/100))-1] }
+	percentile := func(p float64) float64 { return latencies[int(math.Ceil(p*n/100))-1] }
+	p95, _ := res.Measure("all", "latency_p95_ns")
 	const exact, threeDigits = 1e-6, 2e-3
 	for _, m := range []struct {
 		name                        string
@@ -78,6 +78,7 @@ func (t *trial) matchesTrace(r spec.Run, res *result.Result, trace []traceEvent)
 		{"total latency", sum, float64(res.Latency.SumNS), exact},
 		{"maximum latency", percentile(100), float64(res.Latency.MaxNS), exact},
 		{"median latency", percentile(50), float64(res.Latency.P50NS), threeDigits},
+		{"p95 latency", percentile(95), p95, threeDigits},
 		{"p99 latency", percentile(99), float64(res.Latency.P99NS), threeDigits},
 	} {
 		if math.Abs(m.traced-m.reported) > m.precision*m.traced {

@@ -1,0 +1,5 @@
+//go:build slow
+
+package laws
+
+func init() { recomputedRuns = 100 }

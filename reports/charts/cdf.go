@@ -1,0 +1,176 @@
+package charts
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/percentile"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/reports"
+	"interleave/reports/result"
+)
+
+// distribution has the requests of one class under one protocol, from all seeds together.
+type distribution struct {
+	entry      *reports.Entry
+	latencies  percentile.Histogram // of the committed requests
+	unfinished percentile.Histogram // the ages of the requests in progress at the end
+	maxLatency int64
+	threshold  int64  // of starvation; 0 if it is unknown
+	lost       uint64 // the requests that were given up
+}
+
+func distributionOf(e *reports.Entry, class string) distribution {
+	d := distribution{entry: e}
+	for _, r := range e.Runs {
+		k := r.Class(class)
+		if k == nil {
+			continue
+		}
+		// ReadJSON has checked both histograms.
+		latencies, _ := percentile.Decode(k.LatencyHistogram)
+		unfinished, _ := percentile.Decode(k.UnfinishedHistogram)
+		d.latencies, d.unfinished = percentile.Merge(d.latencies, latencies), percentile.Merge(d.unfinished, unfinished)
+		d.maxLatency = max(d.maxLatency, k.Latency.MaxNS)
+		d.lost += k.GivenUp
+		if k.Starvation != nil && k.Starvation.Threshold != nil {
+			d.threshold = k.Starvation.Threshold.AfterNS
+		}
+	}
+	return d
+}
+
+// at returns a percentile of latency, unless there are too few commits for it.
+func (d *distribution) at(p float64) (ns int64, defined bool) {
+	return min(d.latencies.At(p), d.maxLatency), d.latencies.Count() >= percentile.MinSamples(p)
+}
+
+func lacksHistograms(e reports.Entry) bool {
+	return slices.ContainsFunc(e.Runs, (*result.Result).LacksHistograms)
+}
+
+// LatencyCDFs draws the distribution of latency in up to four configurations. Each has a group, with a chart for each
+// class of transactions. Results before version 0.7 have none.
+func (s *Set) LatencyCDFs() []Group {
+	const most = 4
+	return s.latencyCDFs(layout.Sampled(sampleCharts(s, s.scenes()), most))
+}
+
+func (s *Set) latencyCDFs(scenes []*reports.Scene) (groups []Group) {
+	for _, scene := range scenes {
+		var g Group
+		if len(s.Overview.Scenes) > 1 {
+			g.Title = scene.Title
+		}
+		classes := scene.Entries[0].Runs[0].Classes
+		for i := range classes {
+			c, ok := s.latencyCDF(scene, classes[i].Name, len(classes) > 1)
+			if !ok {
+				continue
+			}
+			c.Under = g.Title
+			g.Charts = append(g.Charts, c)
+			g.Data = Table{c.Data.Heads, c.Data.Left, append(g.Data.Rows, c.Data.Rows...)}
+		}
+		if g.Charts != nil {
+			groups = append(groups, g)
+		}
+	}
+	return groups
+}
+
+// latencyCDF returns the chart of one class, unless it has nothing to show.
+func (s *Set) latencyCDF(scene *reports.Scene, class string, named bool) (Chart, bool) {
+	var all []distribution
+	for i := range scene.Entries {
+		if e := &scene.Entries[i]; !lacksHistograms(*e) {
+			all = append(all, distributionOf(e, class))
+		}
+	}
+	if !slices.ContainsFunc(all, func(d distribution) bool { return len(d.latencies)+len(d.unfinished) > 0 }) {
+		return Chart{}, false
+	}
+	scenes := []*reports.Scene{scene}
+	c := Chart{
+		Kind: "latency-cdf", Title: "Latency CDF", Legend: s.legend(scenes), Data: s.cdfTable(scene, class, all),
+		Note: "Lines: share of committed requests that took at most this long", notes: append(peakNotes(scenes), cdfNotes(scene, all)...),
+		captions: s.captions, weak: anyEntry(isWeak, scene), failed: failedRuns(scenes),
+	}
+	if named {
+		c.Of, c.Title = class, c.Title+" of "+class
+	}
+	picture, height := newCDFPlot(s, all).draw()
+	c.Canvas, c.Height = withTitle(c.Title, picture, height)
+	return c, true
+}
+
+// cdfNotes returns the footnotes on what the lines include and leave out.
+func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
+	var old, unsteady, empty, lost []string
+	for i := range scene.Entries {
+		if e := &scene.Entries[i]; lacksHistograms(*e) {
+			old = append(old, displayName(e))
+		}
+	}
+	for _, d := range all {
+		name := displayName(d.entry)
+		if d.entry.Unsteady {
+			unsteady = append(unsteady, name)
+		}
+		if len(d.latencies) == 0 {
+			empty = append(empty, name)
+		}
+		if d.lost > 0 {
+			lost = append(lost, units.Count(d.lost)+" under "+name)
+		}
+	}
+	list := func(heading string, items []string) {
+		if items != nil {
+			notes = append(notes, heading+": "+strings.Join(items, ", "))
+		}
+	}
+	list("No histogram in results before version 0.7", old)
+	list("Too short or not in steady state", unsteady)
+	list("No commits", empty)
+	list("Given up, and not shown", lost)
+	if anyEntry(func(e reports.Entry) bool { return len(e.Runs) > 1 }, scene) {
+		notes = append(notes, "The requests of all seeds are pooled")
+	}
+	return notes
+}
+
+// tabulated are the percentiles in the table of a chart.
+var tabulated = []float64{10, 25, 50, 75, 90, 95, 99, 99.9, 99.99}
+
+func (s *Set) cdfTable(scene *reports.Scene, class string, all []distribution) Table {
+	t := s.table(nil, nil)
+	t.Left++
+	t.Heads = append(t.Heads, plain("class"), plain("committed"))
+	for _, p := range tabulated {
+		m := metric.Percentile(p)
+		t.Heads = append(t.Heads, Cell{m.Short, m.Name})
+	}
+	t.Heads = append(t.Heads, Cell{"max", "latency_max_ns"}, Cell{"starved after", "starvation_after_ns"},
+		plain("unfinished"), Cell{"oldest", "oldest_unfinished_ns"})
+	count := func(n uint64) Cell { return Cell{units.Count(n), strconv.FormatUint(n, 10)} }
+	duration := func(ns int64, defined bool) Cell {
+		if !defined {
+			return Cell{"–", ""}
+		}
+		return Cell{units.Time(ns), strconv.FormatInt(ns, 10)}
+	}
+	for _, d := range all {
+		r := s.row(scene, d.entry)
+		r.Cells = append(r.Cells, plain(class), count(d.latencies.Count()))
+		for _, p := range tabulated {
+			r.Cells = append(r.Cells, duration(d.at(p)))
+		}
+		r.Cells = append(r.Cells, duration(d.maxLatency, len(d.latencies) > 0), duration(d.threshold, d.threshold > 0),
+			count(d.unfinished.Count()), duration(d.unfinished.At(100), len(d.unfinished) > 0))
+		t.Rows = append(t.Rows, r)
+	}
+	return t
+}

@@ -1,0 +1,62 @@
+package charts
+
+import (
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/percentile"
+	"interleave/reports"
+)
+
+// halfOfHundred fabricates a run whose class short has the latencies 1 to 50 ns for seed 0, and 51 to 100 ns for seed 1.
+// Its class long never commits.
+func halfOfHundred(protocol string, seed int64) *reports.Result {
+	var latencies []int64
+	for i := range int64(50) {
+		latencies = append(latencies, 50*seed+i+1)
+	}
+	starvation := &reports.Starvation{Threshold: &reports.Threshold{AfterNS: 80}}
+	return &reports.Result{
+		Spec: fmt.Appendf(nil, `{"protocol":%q,"seed":%d}`, protocol, seed), Verdict: reports.VerdictOK,
+		Isolation: reports.Isolation{Promised: "serializable"}, Committed: 50, Throughput: 50,
+		Classes: []reports.Class{
+			{
+				Name: "short", Committed: 50, Starvation: starvation,
+				Latency: reports.Latency{MaxNS: latencies[49]}, LatencyHistogram: percentile.Of(latencies...).Encode(),
+			},
+			{Name: "long", Unfinished: 2, GivenUp: 3, Starvation: starvation, UnfinishedHistogram: percentile.Of(5, 900+seed).Encode()},
+		},
+	}
+}
+
+func TestLatencyCDF(t *testing.T) {
+	old := halfOfHundred("to", 0)
+	old.Classes[0].LatencyHistogram = ""
+	if groups := New(reports.NewOverview([]*reports.Result{old})).LatencyCDFs(); groups != nil {
+		t.Error("a result without histograms has a chart")
+	}
+	all := New(reports.NewOverview([]*reports.Result{halfOfHundred("occ", 0), halfOfHundred("occ", 1), old})).LatencyCDFs()[0].Charts
+	for i, wants := range [][]string{
+		{"latency-cdf-short", "occ,short,100,10,25,50,75,90,95,99,,,100,80,0,,", "occ: p99 99", "starved after 80", ">99.9%<", "version 0.7: to"},
+		{"latency-cdf-long", "occ,long,0,,,,,,,,,,,80,4,901,", "occ: 4 unfinished, the oldest for 901", "No commits: occ", "6 under occ"},
+	} {
+		c := &all[i]
+		text := fmt.Sprintln(c.FileName(), c.Data.CSV(), c.Footnotes(), c.SVG())
+		for _, want := range wants {
+			if !strings.Contains(text, want) || strings.Contains(text, "NaN") {
+				t.Errorf("want %q in:\n%s", want, text)
+			}
+		}
+	}
+}
+
+func TestEachNineOfACDFHasTheSameHeight(t *testing.T) {
+	p := newCDFPlot(nil, nil)
+	for nines, percent := range []float64{0, 90, 99, 99.9} {
+		if got := 3 * (plotBottom - p.heightOf(percent)) / (plotBottom - cdfTop); math.Abs(got-float64(nines)) > 1e-9 {
+			t.Errorf("%v%% is at %v thirds of the axis, want %d", percent, got, nines)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/percentile"
+)
+
+// LacksHistograms reports whether the run is from before version 0.7, and so has requests but no histogram of them.
+// Its only percentiles are those of Latency.
+func (r *Result) LacksHistograms() bool {
+	return len(r.Classes) == 0 || slices.ContainsFunc(r.Classes, func(k Class) bool {
+		return k.Committed > 0 && k.LatencyHistogram == "" || k.Unfinished > 0 && k.UnfinishedHistogram == ""
+	})
+}
+
+// definePercentile returns the metric of a percentile that is read from the histograms.
+func definePercentile(p float64) Definition {
+	value := func(r *Result, k *Class) float64 {
+		// The last bucket ends above the maximum, which is known exactly.
+		return float64(min(r.latenciesOf(k).At(p), k.Latency.MaxNS))
+	}
+	present := func(r *Result, k *Class) bool { return k.Committed >= percentile.MinSamples(p) && !r.LacksHistograms() }
+	return Definition{Metric: metric.Percentile(p), source: ofClassIn(value).onlyIf(present)}
+}
+
+// latenciesOf returns the histogram of k. That of all requests is not stored, but merged from those of the classes.
+func (r *Result) latenciesOf(k *Class) percentile.Histogram {
+	classes := []Class{*k}
+	if k.Name == metric.All {
+		classes = r.Classes
+	}
+	all := make([]percentile.Histogram, len(classes))
+	for i := range classes {
+		all[i], _ = percentile.Decode(classes[i].LatencyHistogram) // ReadJSON has checked it.
+	}
+	return percentile.Merge(all...)
+}
+
+// checkHistograms rejects a histogram that is malformed, or that contradicts the other fields of its class.
+func (r *Result) checkHistograms() error {
+	classes := slices.Concat(r.Classes, r.regionalClasses())
+	if !slices.ContainsFunc(classes, func(k Class) bool { return k.LatencyHistogram != "" || k.UnfinishedHistogram != "" }) {
+		return nil // a result before version 0.7
+	}
+	for i := range classes {
+		k := &classes[i]
+		if err := checkHistogram(k.LatencyHistogram, k.Committed, k.Latency.MaxNS); err != nil {
+			return fmt.Errorf("latency_histogram of class %q is damaged: %w", k.Name, err)
+		}
+		if err := checkHistogram(k.UnfinishedHistogram, k.Unfinished, r.OldestNS); err != nil {
+			return fmt.Errorf("unfinished_histogram of class %q is damaged: %w", k.Name, err)
+		}
+	}
+	return nil
+}
+
+func checkHistogram(text string, requests uint64, longest int64) error {
+	switch h, err := percentile.Decode(text); {
+	case err != nil:
+		return err
+	case h.Count() != requests:
+		return fmt.Errorf("it counts %d requests: want %d", h.Count(), requests)
+	case h.At(100) > percentile.Of(max(longest, 0)).At(100):
+		return fmt.Errorf("it has a time of %d ns: want at most %d", h.At(100), longest)
+	default:
+		return nil
+	}
+}
