@@ -88,6 +88,7 @@ func TestExperimentAssignment(t *testing.T) {
 	const throughput = "figures/throughput-zipfian-keys"
 	cli.expectDownloads(p, "--out .", throughput+".svg", throughput+".pdf", "figures/latency-zipfian-keys.csv", "data.csv", "spec.yaml", "report.html")
 	cli.expectLink(p)
+	p.Wait("document.querySelectorAll('.sections .chart:has([data-file^=latency-cdf]) .line').length >= 6")
 
 	// One cursor moves in all four charts.
 	cursorAt := func(theta string) string {

@@ -47,24 +47,27 @@ func (r *Result) checkHistograms() error {
 	}
 	for i := range classes {
 		k := &classes[i]
-		if err := checkHistogram(k.LatencyHistogram, k.Committed, k.Latency.MaxNS); err != nil {
+		if err := checkHistogram(k.LatencyHistogram, k.Committed, min(k.Latency.MaxNS, percentile.MaxLatency), k.Latency.MaxNS); err != nil {
 			return fmt.Errorf("latency_histogram of class %q is damaged: %w", k.Name, err)
 		}
-		if err := checkHistogram(k.UnfinishedHistogram, k.Unfinished, r.OldestNS); err != nil {
+		if err := checkHistogram(k.UnfinishedHistogram, k.Unfinished, 0, r.OldestNS); err != nil {
 			return fmt.Errorf("unfinished_histogram of class %q is damaged: %w", k.Name, err)
 		}
 	}
 	return nil
 }
 
-func checkHistogram(text string, requests uint64, longest int64) error {
+// checkHistogram requires so many requests, the longest of which took between least and most.
+func checkHistogram(text string, requests uint64, least, most int64) error {
 	switch h, err := percentile.Decode(text); {
 	case err != nil:
 		return err
 	case h.Count() != requests:
 		return fmt.Errorf("it counts %d requests: want %d", h.Count(), requests)
-	case h.At(100) > percentile.Of(max(longest, 0)).At(100):
-		return fmt.Errorf("it has a time of %d ns: want at most %d", h.At(100), longest)
+	case h.At(100) < least:
+		return fmt.Errorf("it ends at %d ns: want at least %d", h.At(100), least)
+	case h.At(100) > percentile.Of(max(most, 0)).At(100):
+		return fmt.Errorf("it ends at %d ns: want at most %d", h.At(100), most)
 	default:
 		return nil
 	}

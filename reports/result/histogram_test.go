@@ -14,7 +14,8 @@ func TestStoredHistogramsAreChecked(t *testing.T) {
 		{"BQQC", "B?QC", `run 1, latency_histogram of class "long" is damaged: it is not base64`},
 		{"BQQC", "BQQ=", "it counts 2 requests: want 3"},
 		{`"BQQC"`, "[3]", "latency_histogram: unexpected array"},
-		{`"max_ns": 4`, `"max_ns": 3`, "it has a time of 4 ns: want at most 3"},
+		{`"max_ns": 4`, `"max_ns": 3`, "it ends at 4 ns: want at most 3"},
+		{`"max_ns": 4`, `"max_ns": 5`, "it ends at 4 ns: want at least 5"},
 		{`"unfinished": 0`, `"unfinished": 1`, "unfinished_histogram"},
 	} {
 		_, err := ReadJSON(strings.NewReader(strings.Replace(valid, c.from, c.to, 1)))

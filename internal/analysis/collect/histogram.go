@@ -1,8 +1,6 @@
 package collect
 
 import (
-	"time"
-
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"interleave/internal/analysis/percentile"
@@ -11,7 +9,7 @@ import (
 )
 
 const (
-	maxLatency  = int64(1000 * time.Hour)
+	maxLatency  = percentile.MaxLatency
 	maxAttempts = int64(1) << 31
 )
 

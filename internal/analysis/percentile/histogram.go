@@ -8,6 +8,7 @@ import (
 	"math"
 	"math/bits"
 	"slices"
+	"time"
 )
 
 // The buckets are those of an HdrHistogram with three significant digits: one for each value below 2,048, and 1,024
@@ -16,6 +17,9 @@ const (
 	bucketBits = 10
 	numBuckets = (64 - bucketBits) << bucketBits // enough for every int64
 )
+
+// MaxLatency is the latency at which a run counts all longer ones too.
+const MaxLatency = int64(1000 * time.Hour)
 
 // A Histogram counts values that are not negative. It lists the buckets that are not empty, in ascending order.
 type Histogram []Bucket

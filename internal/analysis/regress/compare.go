@@ -207,7 +207,7 @@ func (rep *Report) count(pairs []pair) bool {
 // sameMeasurements reports whether two runs agree on the metrics that every release defines alike. Runs with equal
 // digests differ in them only if a file was edited, or if the program measures the same events differently.
 func sameMeasurements(a, b *result.Result) bool {
-	return a.Committed == b.Committed && a.Throughput == b.Throughput && a.AbortRatio == b.AbortRatio && a.Latency == b.Latency
+	return a.Committed == b.Committed && a.Throughput == b.Throughput && a.AbortRatio == b.AbortRatio && upgrade.SameLatency(a, b)
 }
 
 // assess sets the Assessment of every change. All changes that can be tested form one family for Holm's

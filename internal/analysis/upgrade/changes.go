@@ -56,7 +56,7 @@ var changes = []change{
 	{release: "0.7", added: copyScanBound},
 	{release: "0.7", redefined: copyBreakdown, measurements: "the components of latency"},
 	{release: "0.7", added: copyHistograms},
-	{release: "0.7", redefined: copyPercentiles, measurements: "some percentiles"},
+	nearestRank,
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.

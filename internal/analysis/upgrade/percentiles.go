@@ -15,6 +15,21 @@ func copyHistograms(stored, repeated *result.Result) {
 	})
 }
 
+var nearestRank = change{release: "0.7", redefined: copyPercentiles, measurements: "some percentiles"}
+
+// SameLatency reports whether two results have the same latency, apart from the percentiles to which their releases
+// give different ranks.
+func SameLatency(a, b *result.Result) bool {
+	if nearestRank.isAfter(b.Version) {
+		a, b = b, a
+	}
+	older := a.Latency
+	if nearestRank.isAfter(a.Version) && !nearestRank.isAfter(b.Version) {
+		new(rankCorrection).latency(&older, &b.Latency)
+	}
+	return older == b.Latency
+}
+
 // copyPercentiles covers release 0.7, which rounds the rank of a percentile up instead of to the nearest integer. A
 // percentile whose rank is the same under both rules is still compared, and any other must not have fallen.
 func copyPercentiles(stored, repeated *result.Result) bool {

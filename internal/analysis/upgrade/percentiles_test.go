@@ -19,7 +19,11 @@ func TestOnlyACorrectedRankExcusesAPercentile(t *testing.T) {
 		{"0.7.0", 360, 213, false},
 	} {
 		stored := &result.Result{Version: c.version, Latency: result.Latency{Count: c.count, P99NS: 7}}
-		got, redefined, err := Comparable(stored, &result.Result{Latency: result.Latency{Count: c.count, P99NS: c.now}})
+		repeated := &result.Result{Version: "0.7.0", Latency: result.Latency{Count: c.count, P99NS: c.now}}
+		if SameLatency(stored, repeated) != c.excused || SameLatency(repeated, stored) != c.excused {
+			t.Errorf("%+v: SameLatency is %v", c, !c.excused)
+		}
+		got, redefined, err := Comparable(stored, repeated)
 		if err != nil || (got.Latency.P99NS == c.now) != c.excused || (redefined != nil) != c.excused {
 			t.Errorf("%+v: p99 is %d, with %v and %v", c, got.Latency.P99NS, redefined, err)
 		}
