@@ -33,8 +33,8 @@ func newCalibrateCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "calibrate FILE",
 		Short: "Fit costs to your measurements, and test the predictions",
-		Long: `Read a table with one measurement in each row, whose columns are settings and
-metrics. Fit the costs of --fit to the rows of --on, predict the other rows,
+		Long: `Read a table of measurements, whose columns are settings and metrics or
+protocols. Fit the costs of --fit to the rows of --on, predict the other rows,
 and report the errors. Without --fit, only compare. FILE is CSV, as a
 spreadsheet or --format csv-wide writes it, or - for standard input. --out
 also writes the calibrated spec.
@@ -62,6 +62,7 @@ is 1 if a run fails a check; a large error is not a failure.`,
 	c.Flags().StringArrayVar(&cmd.options.On, "on", nil, "fit only on the rows that meet this `condition`, such as clients=1 or 'clients <= 4 and protocol=2pl,occ'; may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Metric, "metric", nil, "`metrics` to fit on, comma-separated (default: throughput; latency in an open loop)")
 	c.Flags().StringArrayVar(&cmd.options.Ignore, "ignore", nil, "`columns` to ignore, comma-separated, by heading or number; may be repeated")
+	c.Flags().StringArrayVar(&cmd.options.Column, "column", nil, "`HEADING=NAME` reads a column, given by heading or number, as that setting, metric or protocol, such as 'lat=p99 (ms)'; may be repeated")
 	cmd.define(c)
 	c.Flags().BoolVar(&cmd.details, "details", false, "show every metric of every row")
 	return c

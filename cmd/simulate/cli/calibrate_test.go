@@ -104,3 +104,17 @@ func TestCalibratedSpecKeepsTheTestbedsVariants(t *testing.T) {
 	}
 	wantOutput(t, "run --spec fitted/calibrated.yaml", exitOK, "silo")
 }
+
+func TestCalibrateSuggestsAndStoresColumns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("m.csv", []byte("cores,OCC latency\n1,5\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	const line = "calibrate m.csv --distribution uniform --replication none --requests 20 --warmup 1ms"
+	wantOutput(t, line, exitBadInput, "add --column 'OCC latency=mean (UNIT)'\n")
+	r := calibrationOf(t, "", line+" --column cores=clients --column 'OCC latency=mean (ms)' --out o")
+	if row := r.Rows[0]; row.Settings["protocol"] != "occ" || row.Measured["latency_mean_ns"] != 5e6 {
+		t.Errorf("got %+v", row)
+	}
+	wantOutput(t, "verify o", exitOK, "identical results")
+}

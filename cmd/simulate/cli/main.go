@@ -12,6 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
 	"interleave/txnproto/schedule"
@@ -83,6 +85,8 @@ func describeError(err error) (message string, code int) {
 		return "schedule: " + syntax.Error(), exitBadInput
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &refusals): // The message is a list.
 		return refusals.Error(), exitBadInput
+	case errors.As(err, &badInput) && errors.As(badInput.Cause(), new(*calibrate.ColumnsError)): // Likewise.
+		return input.PrintableLines(err.Error()), exitBadInput
 	case errors.As(err, &badInput):
 		return oneLine(err.Error()), exitBadInput
 	case errors.As(err, &interrupted):

@@ -3,7 +3,10 @@
 //
 //	text ─► columns ─► measurements ─► rows ─► fit on the selected rows ─► predict all rows ─► calreport.Report
 //
-// A measurement is one row of the file (measurement.go). A row joins the measurements that differ only in their seed,
+// A heading is one of the simulator's names (column.go) or a synonym (synonym.go). One error lists all columns that
+// cannot be read (problem.go). A measurement is one row of the file, or one protocol's part of it (measurement.go).
+//
+// A row joins the measurements that differ only in their seed (repetition.go warns if they disagree),
 // and has the runs that predict them (row.go). Each row's settings are loaded together with the spec file, as flags
 // would be, so that a testbed's configuration is converted for the row's own protocol and threads (source.go).
 //
@@ -42,6 +45,7 @@ type Options struct {
 	On     []string `json:"on,omitempty"`     // conditions that select the rows of the fit; none selects all
 	Metric []string `json:"metric,omitempty"` // metrics to fit on; none lets each row choose
 	Ignore []string `json:"ignore,omitempty"` // headings or numbers of columns
+	Column []string `json:"column,omitempty"` // HEADING=NAME
 }
 
 // Plan is a validated calibration.
@@ -59,6 +63,14 @@ type Plan struct {
 // New validates a calibration against the decoded text of a file. Every error is one of the input. An error in the
 // file begins with name, and gives the row and the column.
 func New(name, text string, source Source, o Options) (*Plan, error) {
+	p, err := newPlan(name, text, source, o)
+	if _, isList := errors.AsType[*ColumnsError](err); err != nil && !isList && len(err.Error()) > maxMessageBytes {
+		return nil, errors.New(shorten(err.Error()))
+	}
+	return p, err
+}
+
+func newPlan(name, text string, source Source, o Options) (*Plan, error) {
 	if err := o.check(source); err != nil {
 		return nil, err
 	}
@@ -66,7 +78,7 @@ func New(name, text string, source Source, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	t, err := readTable(text, o.Ignore)
+	t, err := readTable(name, text, o)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -92,7 +104,10 @@ func New(name, text string, source Source, o Options) (*Plan, error) {
 	}
 	p.noteSpec(&t.notes)
 	p.noteRepetitions(&t.notes)
-	p.Notes = t.notes
+	t.noteDisagreements(p.rows, p.metrics)
+	for _, text := range t.notes {
+		p.Notes = append(p.Notes, shorten(text))
+	}
 	return p, nil
 }
 
@@ -110,6 +125,8 @@ func (p *Plan) planFit(t *table, costs []cost, o Options) (err error) {
 // noteSpec adds the notes on the settings of the rows.
 func (p *Plan) noteSpec(n *notes) {
 	unchanged := slices.Repeat([]float64{1}, len(p.unknowns))
+	var texts notes
+	rowsWith := map[string]int{}
 	for i, r := range p.rows {
 		s := r.spec
 		if fitted := testbedCosts(scaledCosts(r, p.unknowns, unchanged)); len(fitted) > 0 && s.Conversion().Summary != "" {
@@ -117,9 +134,38 @@ func (p *Plan) noteSpec(n *notes) {
 				s = e.spec
 			}
 		}
-		// The number of a testbed's ignored settings depends on the row, so only the first row's summary is shown.
-		n.add(slices.DeleteFunc(s.Notes(), func(note string) bool { return i > 0 && note == s.Conversion().Summary })...)
+		for _, text := range s.Notes() {
+			// The number of a testbed's ignored settings depends on the row, so only the first row's summary is shown.
+			if text = p.withoutSelected(text); text != "" && (i == 0 || text != s.Conversion().Summary) {
+				texts.add(text)
+				rowsWith[text]++
+			}
+		}
 	}
+	for _, text := range texts {
+		// What one row ignores may apply in the others.
+		if rows := rowsWith[text]; rows < len(p.rows) && strings.HasPrefix(text, "ignoring ") {
+			text = fmt.Sprintf("in %d of %d rows, %s", rows, len(p.rows), text)
+		}
+		n.add(text)
+	}
+}
+
+// withoutSelected corrects the note of a row's spec on the parameters of other protocols, since other rows may select
+// those. It returns "" if they select all of them, and any other note unchanged.
+func (p *Plan) withoutSelected(note string) string {
+	const unselected = "protocols that are not selected: "
+	start, list, found := strings.Cut(note, unselected)
+	if !found {
+		return note
+	}
+	protocols := slices.DeleteFunc(strings.Split(list, ", "), func(protocol string) bool {
+		return slices.ContainsFunc(p.rows, func(r *row) bool { return r.runs[0].Protocol == protocol })
+	})
+	if len(protocols) == 0 {
+		return ""
+	}
+	return start + unselected + strings.Join(protocols, ", ")
 }
 
 // noteRepetitions names the held-out rows that have the settings of a row of the fit.

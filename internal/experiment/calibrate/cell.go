@@ -67,6 +67,8 @@ var (
 	}
 )
 
+const perMinute = "/min"
+
 // scaleOf returns the factor that converts a value in a unit to the metric's own, or 0 if the unit does not fit.
 func scaleOf(unit string, m metric.Metric) float64 {
 	switch {
@@ -74,6 +76,8 @@ func scaleOf(unit string, m metric.Metric) float64 {
 		return timeUnits[strings.ToLower(unit)]
 	case m.Unit == metric.Share:
 		return map[string]float64{"": 1, "%": 0.01}[unit]
+	case m.Unit == metric.Rate && unit == perMinute:
+		return 1.0 / 60
 	case m.Unit == metric.Rate:
 		return multipliers[perSecond().ReplaceAllString(unit, "")]
 	default:
@@ -83,7 +87,7 @@ func scaleOf(unit string, m metric.Metric) float64 {
 
 // scale tells whether the heading has a unit other than a plain rate.
 func (c *column) scale() sheet.Scale {
-	return sheet.Scale(perSecond().ReplaceAllString(c.unit, "") != "")
+	return sheet.Scale(c.unit != perMinute && perSecond().ReplaceAllString(c.unit, "") != "")
 }
 
 // checkUnit refuses a unit in the heading that does not fit the column's metric.
@@ -113,5 +117,5 @@ func (c *column) valueOf(cell string) (float64, error) {
 			return x, nil
 		}
 	}
-	return 0, fmt.Errorf("%s: %.50q is not allowed: want %s", c.heading, cell, wantedValues[c.metric.Unit])
+	return 0, fmt.Errorf("%s: %q is not allowed: want %s", c.heading, excerpt(cell), wantedValues[c.metric.Unit])
 }

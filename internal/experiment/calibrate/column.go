@@ -2,8 +2,6 @@ package calibrate
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -12,7 +10,6 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/names"
-	"interleave/internal/base/shell"
 	"interleave/internal/render/export"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -25,6 +22,7 @@ type role int
 
 const (
 	ignoredColumn role = iota
+	unknownColumn
 	settingColumn
 	metricColumn
 	halfWidthColumn // of the 95% confidence interval of a metric
@@ -39,28 +37,48 @@ type column struct {
 	setting spec.Change   // without a value
 	metric  metric.Metric // of a metricColumn or a halfWidthColumn
 	unit    string        // from the heading; it applies to cells without a unit
+	// protocol is set if the column has the metric of one protocol. A row then holds several measurements.
+	protocol string
+
+	hides   string // The setting that an ignored column would otherwise give.
+	renamed bool   // The meaning comes from a synonym or from --column.
+	assumed bool   // The heading names only the protocol, and the metric is taken to be throughput.
+	// doubt says why the heading is ambiguous, if it is. The user must then pick one of the names in choices.
+	doubt   string
+	choices []string
 }
 
 // vocabulary holds the names that a heading can have.
 type vocabulary struct {
 	settings, workloadParams, protocolParams []string
 	metrics                                  metric.Set
-	wide                                     []string // the columns of csv-wide other than settings
+	metricWords                              map[string]bool   // the words in their names
+	wide                                     []string          // the columns of csv-wide other than settings
+	protocols                                map[string]string // by the key of each spelling
+	params                                   []txnproto.Param  // of all workloads and protocols
 }
 
 func newVocabulary() *vocabulary {
-	v := &vocabulary{metrics: result.KnownMetrics(), wide: export.WideHeader(nil)}
+	v := &vocabulary{metrics: result.KnownMetrics(), wide: export.WideHeader(nil), protocols: protocolSpellings()}
+	v.metricWords = map[string]bool{}
+	for _, m := range v.metrics {
+		for _, word := range letterRuns(m.PerCommit().Name + " " + m.Short + " " + m.Alias) {
+			v.metricWords[word] = true
+		}
+	}
 	for _, f := range spec.Fields() {
 		if !slices.Contains(outputSettings, f.Name) {
 			v.settings = append(v.settings, f.Name, names.Shown(f.Name))
 		}
 	}
 	for _, w := range workloads.Workloads() {
+		v.params = append(v.params, w.Params...)
 		for _, p := range w.Params {
 			v.workloadParams = append(v.workloadParams, p.Name)
 		}
 	}
 	for _, protocol := range txnproto.AllProtocols() {
+		v.params = append(v.params, protocol.Params...)
 		for _, p := range protocol.Params {
 			v.protocolParams = append(v.protocolParams, p.Name, protocol.Name+"."+p.Name)
 		}
@@ -73,7 +91,7 @@ var unitInHeading = lazyregexp.New(`(?s)^(.+?)\s*(?:[(\[]([^()\[\]]+)[)\]]|[_ ](
 
 const maxHeadingBytes = 200
 
-// column returns the meaning of a heading, if it has one.
+// column returns the meaning of a heading that is one of the simulator's own names.
 func (v *vocabulary) column(heading string) (c column, known bool) {
 	if len(heading) > maxHeadingBytes || !strings.ContainsFunc(heading, unicode.IsLetter) {
 		return c, false
@@ -99,7 +117,7 @@ func (v *vocabulary) named(name string) (c column, known bool) {
 	if setting, ok := find(name, v.settings); ok {
 		return column{role: settingColumn, setting: spec.Change{Setting: names.Resolve(setting)}}, true
 	}
-	if m, err := v.metrics.Parse(name); err == nil {
+	if m, ok := v.metric(name); ok {
 		return column{role: metricColumn, metric: m}, true
 	}
 	if of, ok := strings.CutSuffix(name, "_half_width"); ok {
@@ -117,52 +135,73 @@ func (v *vocabulary) named(name string) (c column, known bool) {
 	return column{role: map[string]role{"command": commandColumn, "verdict": verdictColumn}[other]}, known
 }
 
+// metric looks up the name of a metric. Most cells that are tried as headings are not, and Parse is slow to refuse a
+// name because it looks for a suggestion. So the words after any class are checked first.
+func (v *vocabulary) metric(name string) (_ metric.Metric, known bool) {
+	last := name[strings.LastIndexByte(name, '.')+1:]
+	if strings.ContainsAny(last, ",;") || slices.ContainsFunc(letterRuns(last), func(word string) bool { return !v.metricWords[word] }) {
+		return metric.Metric{}, false
+	}
+	m, err := v.metrics.Parse(name)
+	return m, err == nil
+}
+
+func letterRuns(text string) []string {
+	return strings.FieldsFunc(strings.ToLower(text), func(c rune) bool { return !unicode.IsLetter(c) })
+}
+
 // find returns the entry of known that name spells, ignoring case and the difference between -, _ and a space.
 func find(name string, known []string) (string, bool) {
 	name = input.Choice(name, known)
 	return name, slices.Contains(known, name)
 }
 
-// unknown returns the error for a heading that has no meaning.
-func (v *vocabulary) unknown(heading string, number int) error {
-	if heading == "" {
-		return fmt.Errorf("the column has no heading: want a setting, a parameter or a metric, or --ignore %d", number)
+// meant returns the name that an unknown heading is a misspelling of, or "".
+func (v *vocabulary) meant(heading string) string {
+	known := slices.Concat(names.AllShown(v.settings), v.workloadParams, v.protocolParams)
+	for _, m := range v.metrics {
+		known = append(known, m.Short)
 	}
-	if len(heading) > maxHeadingBytes {
-		return errors.New("the heading is too long: want a setting, a parameter or a metric")
+	unit := ""
+	if m := unitInHeading().FindStringSubmatch(excerpt(heading)); m != nil {
+		heading, unit = m[1], cmp.Or(m[2:]...)
 	}
-	name := heading
-	if m := unitInHeading().FindStringSubmatch(heading); m != nil {
-		name = m[1]
+	nearest := names.Nearest(heading, known)
+	// Each word must be near, or throughput_std would be a misspelling of throughput_lost. Short words, such as min and
+	// mix, are near by chance.
+	isNear := func(a, b string) bool {
+		return strings.EqualFold(a, b) || len(a) > 4 && names.Nearest(a, []string{b}) != ""
 	}
-	meant := v.metrics.Meant(name)
-	if synonym := v.synonym(name); synonym != "" {
-		meant = append([]string{synonym}, meant...)
-	} else if nearest := names.Nearest(name, slices.Concat(names.AllShown(v.settings), v.workloadParams, v.protocolParams)); nearest != "" {
-		meant = append(meant, nearest)
+	if nearest == "" || !slices.EqualFunc(wordsOf(heading), wordsOf(nearest), isNear) {
+		return ""
 	}
-	suggestion := ""
-	if meant != nil {
-		suggestion = fmt.Sprintf(` (did you mean "%s"?)`, strings.Join(meant, `" or "`))
-	}
-	return fmt.Errorf("%q is unknown%s: want a setting, a parameter or a metric, or --ignore %s", heading, suggestion, shell.Quote(heading))
+	return withUnit(nearest, unit)
 }
 
-// macroSettings has the setting for each macro that the testbeds' scripts commonly vary.
-var macroSettings = map[string]string{
-	"CC_ALG": "protocol", "THREAD_CNT": "clients", "ZIPF_THETA": "theta", "READ_PERC": "read", "REQ_PER_QUERY": "ops",
-	"SYNTH_TABLE_SIZE": "keys", "NUM_WH": "warehouses", "NODE_CNT": "nodes",
+// name returns the column's setting or metric as --column takes it, without a unit or a protocol.
+func (c *column) name() string {
+	switch {
+	case c.role == settingColumn:
+		return names.Shown(c.setting.Name())
+	case c.role == halfWidthColumn:
+		return c.metric.String() + "_half_width"
+	default:
+		return c.metric.String()
+	}
 }
 
-// synonym returns the setting that other tools call name, or "".
-func (v *vocabulary) synonym(name string) string {
-	if setting, isMacro := macroSettings[strings.ToUpper(name)]; isMacro {
-		return setting
+// meaning describes how the cells are read, with the unit that applies even if the heading has none.
+func (c *column) meaning() string {
+	switch {
+	case c.role == ignoredColumn:
+		return "a label"
+	case c.role == commandColumn, c.role == verdictColumn:
+		return "a column of csv-wide"
+	case c.role == settingColumn:
+		return withUnit(c.name(), c.unit)
 	}
-	if hints := names.Hints(name, v.settings); len(hints) > 0 {
-		return hints[0].Name
-	}
-	return ""
+	implied := map[metric.Unit]string{metric.Rate: "/s", metric.Share: "0 to 1"}
+	return strings.TrimSpace(c.protocol + " " + withUnit(c.name(), cmp.Or(c.unit, implied[c.metric.Unit])))
 }
 
 // gives reports whether a settingColumn can hold the setting or parameter of a change.
@@ -172,5 +211,5 @@ func (c *column) gives(setting spec.Change) bool {
 
 // sameAs reports whether two columns give the same quantity.
 func (c *column) sameAs(other column) bool {
-	return c.role != ignoredColumn && c.role == other.role && c.setting == other.setting && c.metric == other.metric
+	return c.role != ignoredColumn && c.role == other.role && c.setting == other.setting && c.metric == other.metric && c.protocol == other.protocol
 }

@@ -42,7 +42,9 @@ func (t *table) observationsOf(rows []*row, measured []metric.Metric, args []str
 	for _, arg := range args {
 		for name := range strings.SplitSeq(arg, ",") {
 			m, err := result.KnownMetrics().Parse(name)
-			if err != nil {
+			if c := t.renamedColumn(name); c != nil && c.role == metricColumn {
+				m = c.metric
+			} else if err != nil {
 				return nil, err
 			}
 			if !slices.Contains(measured, m) || slices.Contains(chosen, m) {
@@ -79,7 +81,7 @@ func (t *table) observationsOf(rows []*row, measured []metric.Metric, args []str
 func (t *table) checkPositive(r *row, m metric.Metric) error {
 	for _, one := range r.measurements {
 		if x, measured := one.values[m]; measured && x == 0 {
-			i := slices.IndexFunc(t.columns, func(c column) bool { return c.role == metricColumn && c.metric == m })
+			i := slices.IndexFunc(t.columns, func(c column) bool { return c.role == metricColumn && c.metric == m && c.protocol == one.protocol })
 			return cellError(one.Number, i, fmt.Errorf("%s is 0, which has no relative error: want a positive value, or an --on that excludes the row", m))
 		}
 	}

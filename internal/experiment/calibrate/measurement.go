@@ -10,7 +10,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
-	"interleave/internal/base/names"
 	"interleave/internal/base/sheet"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
@@ -29,9 +28,10 @@ type table struct {
 	notes        notes
 }
 
-// measurement is one row of the file.
+// measurement is one row of the file, or the part of a row that is about one protocol.
 type measurement struct {
 	sheet.Row
+	protocol       string   // of its columns, if each protocol has its own
 	settings       Settings // from the columns of settings
 	command        Settings // from the column command, or nil
 	values, halves map[metric.Metric]float64
@@ -58,39 +58,46 @@ func (t *table) settingError(m *measurement, setting spec.Change, err error) err
 	return atRow(m.Number, err)
 }
 
-func readTable(text string, ignore []string) (*table, error) {
+// readTable reads the text of the file called name.
+func readTable(name, text string, o Options) (*table, error) {
 	if len(text) > MaxBytes {
 		return nil, &input.TooLargeError{Limit: MaxBytes}
 	}
 	t := &table{vocabulary: newVocabulary()}
-	cells, err := sheet.Read(text, func(heading string) bool { _, known := t.vocabulary.column(heading); return known })
+	h, err := findHeader(name, text, t.vocabulary, o)
 	if err != nil {
 		return nil, err
 	}
+	cells := h.cells
 	if len(cells.Rows) > maxRows {
 		return nil, fmt.Errorf("row %d is beyond the limit: want at most %d measurements", cells.Rows[maxRows].Number, maxRows)
 	}
 	if t.header = cells.Header.Number; cells.Titles > 0 {
 		t.notes.add(fmt.Sprintf("ignoring %s above the header, which is row %d", units.Plural(cells.Titles, "row"), t.header))
 	}
-	if err := t.readHeader(cells, ignore); err != nil {
+	if err := h.interpret(o); err != nil {
 		return nil, err
 	}
+	if err := h.check(); err != nil {
+		return nil, err
+	}
+	t.columns = h.columns
+	t.notes.add(h.notes()...)
 	if cells.MixesMarks() {
 		t.notes.add("the file has both decimal points and decimal commas, and both are read as decimal marks")
 	}
 	var empty []string
 	for _, row := range cells.Rows {
-		m := &measurement{Row: row, values: map[metric.Metric]float64{}, halves: map[metric.Metric]float64{}}
-		for i := range t.columns {
-			if err := m.read(cells, &t.columns[i], i); err != nil {
-				return nil, cellError(row.Number, i, err)
-			}
+		measurements, err := h.measurementsOf(row)
+		if err != nil {
+			return nil, err
 		}
-		if len(m.values) == 0 {
+		if measurements == nil {
 			empty = append(empty, strconv.Itoa(row.Number))
-		} else {
-			t.measurements = append(t.measurements, m)
+		}
+		t.measurements = append(t.measurements, measurements...)
+		if len(t.measurements) > maxRows {
+			return nil, fmt.Errorf("row %d is beyond the limit: want at most %d measurements", row.Number, maxRows)
 		}
 	}
 	if t.measurements == nil {
@@ -102,60 +109,43 @@ func readTable(text string, ignore []string) (*table, error) {
 	return t, nil
 }
 
-func (t *table) readHeader(cells *sheet.Table, ignore []string) error {
-	ignored, err := ignoredColumns(cells.Header.Cells, ignore)
-	if err != nil {
-		return err
+func newMeasurement(row sheet.Row, protocol string) *measurement {
+	m := &measurement{Row: row, protocol: protocol, values: map[metric.Metric]float64{}, halves: map[metric.Metric]float64{}}
+	if protocol != "" {
+		m.settings.Add(protocolName, protocol)
 	}
-	for i, heading := range cells.Header.Cells {
-		c, known := t.vocabulary.column(heading)
-		isEmpty := heading == "" && !slices.ContainsFunc(cells.Rows, func(r sheet.Row) bool { return r.Cells[i] != "" })
-		switch earlier := slices.IndexFunc(t.columns, c.sameAs); {
-		case ignored[i] || isEmpty:
-			c = column{heading: heading}
-			cells.Ignore(i)
-		case !known:
-			err = t.vocabulary.unknown(heading, i+1)
-		case earlier >= 0:
-			err = fmt.Errorf("%q repeats column %d: want each setting and metric once, or --ignore %d", heading, earlier+1, i+1)
-		default:
-			err = c.checkUnit()
-		}
-		if err != nil {
-			return cellError(t.header, i, err)
-		}
-		t.columns = append(t.columns, c)
-	}
-	return nil
+	return m
 }
 
-// ignoredColumns returns the positions of the columns that the arguments of --ignore name.
-func ignoredColumns(headings, args []string) (map[int]bool, error) {
-	ignored := map[int]bool{}
-	mark := func(name string) (found bool) {
-		name = strings.TrimSpace(name)
-		for i, heading := range headings {
-			if _, same := find(name, []string{heading}); same || name == strconv.Itoa(i+1) {
-				ignored[i], found = true, true
-			}
-		}
-		return found
-	}
-	for _, arg := range args {
-		if mark(arg) { // a heading may contain a comma
-			continue
-		}
-		for name := range strings.SplitSeq(arg, ",") {
-			if !mark(name) {
-				return nil, fmt.Errorf("ignore: %q is not a column%s: want a heading, or a number from 1 to %d", name, names.Suggestion(name, headings), len(headings))
-			}
+// measurementsOf returns the measurement in a row or, if protocols have their own columns, one for each protocol.
+// It leaves out those without a value.
+func (h *header) measurementsOf(row sheet.Row) (all []*measurement, _ error) {
+	var protocols []string
+	for _, c := range h.columns {
+		if !slices.Contains(protocols, c.protocol) {
+			protocols = append(protocols, c.protocol)
 		}
 	}
-	return ignored, nil
+	for _, protocol := range protocols {
+		m := newMeasurement(row, protocol)
+		for i := range h.columns {
+			c := &h.columns[i]
+			if c.protocol != "" && c.protocol != protocol {
+				continue
+			}
+			if err := m.read(h, c, i); err != nil {
+				return nil, cellError(row.Number, i, err)
+			}
+		}
+		if len(m.values) > 0 {
+			all = append(all, m)
+		}
+	}
+	return all, nil
 }
 
 // read adds the cell of column c, which is at position i.
-func (m *measurement) read(cells *sheet.Table, c *column, i int) error {
+func (m *measurement) read(h *header, c *column, i int) error {
 	cell := m.Cells[i]
 	switch {
 	case cell == "" || c.role == ignoredColumn:
@@ -169,9 +159,12 @@ func (m *measurement) read(cells *sheet.Table, c *column, i int) error {
 		}
 		return nil
 	}
-	number, err := cells.Number(m.Row, i, c.scale())
+	number, err := h.cells.Number(m.Row, i, c.scale())
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.heading, err)
+	}
+	if c.setting.Setting == protocolName && !strings.ContainsAny(cell, ",:") { // these marks belong to lists
+		number = cmp.Or(h.vocabulary.protocol(wordsOf(cell)), number)
 	}
 	switch {
 	case c.role == settingColumn:
@@ -221,7 +214,7 @@ var leadingMetrics = []metric.Metric{result.ThroughputMetric.Metric, result.Abor
 func (t *table) comparableMetrics(rows []*row) (metrics []metric.Metric, _ error) {
 	var totals []string
 	for i, c := range t.columns {
-		if c.role != metricColumn {
+		if c.role != metricColumn || slices.Contains(metrics, c.metric) {
 			continue
 		}
 		measured := slices.DeleteFunc(slices.Clone(rows), func(r *row) bool { return r.values(c.metric) == nil })

@@ -59,14 +59,17 @@ func (t *table) parseCondition(text string) (condition, error) {
 	}
 	c := condition{op: parts.Op}
 	named, known := t.vocabulary.column(parts.Name)
+	if renamed := t.renamedColumn(parts.Name); renamed != nil {
+		named, known = *renamed, true
+	}
 	switch label := t.ignoredColumn(parts.Name); {
 	case label >= 0:
 		c.values = strings.Split(strings.ReplaceAll(parts.Value, ", ", ","), ",")
 		c.valueOf = func(m *measurement, _ *spec.Run) string { return m.Cells[label] }
 	case !known || named.role != settingColumn || isParam(named.setting) && named.setting.Param == "":
 		suggestion := names.Suggestion(parts.Name, t.vocabulary.settings)
-		if synonym := t.vocabulary.synonym(parts.Name); synonym != "" {
-			suggestion = fmt.Sprintf(" (did you mean %q?)", synonym)
+		if synonym, ok := t.vocabulary.translate(parts.Name); ok && synonym.role == settingColumn {
+			suggestion = didYouMean(synonym.name())
 		}
 		return c, fmt.Errorf("%q is not a setting%s: want a setting, a parameter or an ignored column", parts.Name, suggestion)
 	default:
@@ -93,6 +96,16 @@ func (t *table) ignoredColumn(heading string) int {
 	return slices.IndexFunc(t.columns, func(c column) bool {
 		return c.role == ignoredColumn && c.heading != "" && input.Choice(heading, []string{c.heading}) == c.heading
 	})
+}
+
+// renamedColumn returns the renamed column with a heading, or nil.
+func (t *table) renamedColumn(heading string) *column {
+	for i, c := range t.columns {
+		if _, same := find(heading, []string{c.heading}); same && c.renamed {
+			return &t.columns[i]
+		}
+	}
+	return nil
 }
 
 // canonicalValues parses a list or a range as a sweep does.

@@ -45,9 +45,9 @@ var tableCases = []struct{ text, want string }{
 	{"duration,deadlocks\n1s,2\n", "deadlocks[2]"},
 
 	{"clinets,throughput\n1,2\n", `m.csv: row 1, column 1: "clinets" is unknown (did you mean "clients"?)`},
-	{"threads,tps,protocol\n1,2,occ\n", `did you mean "clients"?`},
-	{"CC_ALG,throughput\nSILO,2\n", `"CC_ALG" is unknown (did you mean "protocol"?)`},
-	{"clients,tps\n1,2\n", `column 2: "tps" is unknown (did you mean "throughput" or "ops"?)`},
+	{"threads,tps,protocol\n1,2,occ\n", "clients 1 protocol occ throughput[2]"},
+	{"CC_ALG,throughput\nSILO,2\n", "protocol silo throughput[2]"},
+	{"clients,tps\n1,2\n", "clients 1 throughput[2]"},
 	{",clients,throughput\n0,1,2\n", "column 1: the column has no heading"},
 	{"abort_rate,abort_ratio\n0,0\n", `column 2: "abort_ratio" repeats column 1`},
 	{"clients,throughput\n1,2\nmany,3\n", `row 3, column 1: clients: "many" is not allowed`},
@@ -198,7 +198,7 @@ func TestCPUHasEveryCPUCostThatIsNotNamed(t *testing.T) {
 
 // checkTable requires that a text is refused with its position, or gives finite values in range.
 func checkTable(t *testing.T, text string) {
-	table, err := readTable(text, nil)
+	table, err := readTable("m.csv", text, Options{})
 	if err != nil {
 		if message := err.Error(); !strings.HasPrefix(message, "row ") && !strings.Contains(message, "is empty") {
 			t.Errorf("%q: the error names no row: %v", text, err)

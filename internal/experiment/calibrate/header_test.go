@@ -1,0 +1,191 @@
+package calibrate
+
+import (
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/shell"
+)
+
+// wantAll requires each part in a text, however the text is wrapped. A part that begins with ! must be absent.
+func wantAll(t *testing.T, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		text, absent := strings.CutPrefix(part, "!")
+		if strings.Contains(strings.Join(strings.Fields(got), " "), text) == absent {
+			t.Errorf("want %s in:\n%.2000s", part, got)
+		}
+	}
+}
+
+func TestSynonyms(t *testing.T) {
+	v := newVocabulary()
+	for want, headings := range map[string]string{
+		"protocol":                    "CC_ALG|Algorithm|cc|Concurrency Control",
+		"clients":                     "threads|THREAD_CNT|#Threads|numClients|Number of threads|nthreads|Terminals",
+		"theta":                       "ZIPF_THETA|skew|zipf",
+		"warehouses":                  "NUM_WH",
+		"read":                        "READ_PERC|read_ratio",
+		"read (%)":                    "read_pct|Read ratio (%)",
+		"duration (s)":                "duration_sec",
+		"throughput (/s)":             "TPS|throughput_tps|txn/s|txn_s|Transactions/s|Throughput (requests/second)|avg_tps|tput_median|commits_per_sec",
+		"throughput (k/s)":            "KTPS|tput (K txn/s)|throughput_ktps",
+		"throughput (M/s)":            "Mtxn/s|Throughput (10^6 txns/sec)|Throughput (million txn/s)",
+		"throughput (/min)":           "TPM",
+		"new-order.throughput (/min)": "tpmC|NOPM",
+		"abort_ratio (%)":             "abort_rate_pct|Aborts (%)|abortPercentage",
+		"abort_ratio (0 to 1)":        "AbortRate|avg_abort_rate",
+		"mean (us)":                   "avg_latency_us|AverageLatency(us)|Avg. response time in µs",
+		"p50 (ms)":                    "Median Latency (millisecond)|p50ms|lat_50_ms",
+		"p99 (ms)":                    "99th Percentile Latency (ms)|latency_ms_p99|avg_p99_ms|99% latency (ms)",
+		"p99.9 (ns)":                  "p999_ns|p99_9_latency_ns|99.9th (ns)",
+		"2pl-nowait throughput (/s)":  "NO_WAIT|NoWait|2PL-NO_WAIT|tps_no_wait",
+		"silo p99 (us)":               "Silo p99 (us)|p99_silo_us",
+		"to throughput (M/s)":         "T/O (Mtps)",
+		"a label":                     "run|trial_id",
+		"ambiguous":                   "aborts|ops/sec|Throughput(ops/sec)|QPS|cores|write_ratio|tail_latency_ms",
+		"unknown":                     "throughput_std|min_latency_ms|max_tps|tps_per_thread|aborts/s|txns|50ms|90%|Silo+|mvcc|latency (cycles)|Throughput (MB/s)|target_tps",
+	} {
+		for heading := range strings.SplitSeq(headings, "|") {
+			c, known := v.translate(heading)
+			got := c.meaning()
+			if !known {
+				got = "unknown"
+			} else if c.doubt != "" {
+				got = "ambiguous"
+			}
+			if got != want {
+				t.Errorf("%s: got %s, want %s", heading, got, want)
+			}
+		}
+	}
+}
+
+// optionsOf returns the options that flags give.
+func optionsOf(flags string) (o Options) {
+	lists := map[string]*[]string{"--column": &o.Column, "--ignore": &o.Ignore, "--fit": &o.Fit, "--on": &o.On, "--metric": &o.Metric}
+	for args := shell.Split(flags); len(args) > 0; args = args[2:] {
+		*lists[args[0]] = append(*lists[args[0]], args[1])
+	}
+	return o
+}
+
+// savedTable is a file, its flags, and the parts that wantAll expects in its plan, separated by |.
+type savedTable struct{ text, flags, want string }
+
+func checkSaved(t *testing.T, tables []savedTable) {
+	t.Helper()
+	for _, c := range tables {
+		wantAll(t, describePlan(c.text, optionsOf(c.flags)), strings.Split(c.want, "|")...)
+	}
+}
+
+func TestHeadingsAsSaved(t *testing.T) {
+	checkSaved(t, []savedTable{
+		{
+			"protocol,clients,throughput_tps,abort_rate_pct,avg_latency_us\nocc,2,9000,0.1,221\n", "",
+			`throughput[9000] abort_ratio[0.001] latency_mean_ns[221000]|reading "avg_latency_us" as mean (us)|!"clients"`,
+		},
+		{"CC_ALG,threads,TPS\nWaitDie,1,5\nSILO,2,6\n", "--fit cpu --on threads=1 --metric TPS", "2pl-waitdie clients 1 throughput[5] FIT protocol silo clients 2 throughput[6] reading"},
+		{"# first try\n#threads,tpm\n4,600\n", "", "clients 4 throughput[10]"},
+		{"terminals,tps\n4,5\n", "", "clients 4"},
+		{"sys,n,y\nocc,4,5\n", "--column sys=protocol --column 2=clients --column 'y=throughput (k/s)'", "protocol occ clients 4 throughput[5000]"},
+		{"speed (Mtps),wait_us\n2,3\n", "--column 1=throughput --column 2=p99", "throughput[2e+06] latency_p99_ns[3000]"},
+		{"speed (Kops/s)\n2\n", "--column 1=throughput", `the unit "Kops" is not allowed`},
+		// These tables need no synonym, so none may change them.
+		{"workload,terminals,throughput\ntpcc,standard,5\n", "", "terminals=standard|!reading"},
+		{"Threads,TPS,Silo\na,b,throughput\nocc,silo,5\n", "--ignore a,b", "throughput[5]|!reading"},
+	})
+}
+
+func TestColumnForEachProtocol(t *testing.T) {
+	checkSaved(t, []savedTable{
+		{"clients,NO_WAIT,SILO\n1,9100,8800\n4,35000,34100\n", "", "protocol 2pl-nowait clients 1 throughput[9100] protocol silo clients 1 throughput[8800] " +
+			`protocol 2pl-nowait clients 4 throughput[35000] protocol silo clients 4 throughput[34100] reading "NO_WAIT" as 2pl-nowait throughput (/s)`},
+		{"threads,TIMESTAMP,MVCC\n1,9100,-\n2,,7000\n", "", "protocol to clients 1 throughput[9100] protocol mvto clients 2 throughput[7000] reading"},
+		{"occ_tps,occ_p99_ms,to_tps\n5,2,6\n", "", "protocol occ throughput[5] latency_p99_ns[2e+06] protocol to throughput[6] latency_p99_ns[] reading"},
+		{"OCC,Ours\n2,3\n", "--column 'OCC=p99 (us)' --column 'Ours=silo p99 (us)'", "protocol occ latency_p99_ns[2000] protocol silo latency_p99_ns[3000]"},
+		{"clients,OCC,SILO\n1,0.4,999\n", "", "--column 'OCC=METRIC (UNIT)'|--column 'SILO=METRIC (UNIT)'"},
+		{"Latency in us\nclients,OCC,SILO\n1,4000,5000\n", "", "not the metric and its unit"},
+		{"clients,OCC,SILO\n1,4000,0\n", "--fit cpu", "row 2, column 3: throughput is 0"},
+		{"protocol,SILO\nocc,5000\n", "", "another column gives the protocol"},
+		{"SILO,abort_rate\n5000,0.1\n", "", `"abort_rate" names no protocol`},
+		{"Timestamp,tps\n1700000000,5\n", "", "--ignore Timestamp|!names no protocol"},
+	})
+}
+
+func TestAllAmbiguousColumnsAreListed(t *testing.T) {
+	const text = "host,cores,ops/sec,latency,abort_rate,throughput_std,mode\na,4,900,2,35,7,fast\n"
+	checkSaved(t, []savedTable{
+		{text, "", "7 columns|--column cores=clients or --column cores=cpus|--column ops/sec=throughput|--column 'latency=mean (UNIT)'|" +
+			"--column 'abort_rate=abort_ratio (%)'|--ignore host,throughput_std,mode|!throughput_lost"},
+		{
+			text, "--column cores=clients --column ops/sec=throughput --column 'latency=mean (ms)' --column 'abort_rate=abort_ratio (%)' --ignore host,throughput_std,mode",
+			"clients 4 throughput[900] abort_ratio[0.35] latency_mean_ns[2e+06]",
+		},
+		{"threads,clients,tps\n1,2,3\n", "", `"threads" repeats column 2`},
+		{"NODE_CNT,THREAD_CNT,tput\n2,4,3\n", "", "may be a number for each node"},
+		{text, "--column host", "want HEADING=NAME"},
+		{text, "--column hosts=nodes", `"hosts" is not a column (did you mean "host"?)`},
+		{text, "--column cores=clinets", `did you mean "clients"?`},
+		{text, "--column cores=clients --ignore 2", "named twice"},
+		{text, "--column 'latency=mean (UNIT)'", `the unit "UNIT" is not allowed`},
+		{"x,x,tps\n1,2,3\n", "--column x=clients", "columns 1 and 2"},
+	})
+}
+
+func TestDisagreeingRepetitions(t *testing.T) {
+	checkSaved(t, []savedTable{
+		{"threads,throughput\n1,9000\n2,9100\n", "--fit cpu --ignore threads", `ignored column "threads", such as 2,3, are averaged|read as clients`},
+		{"threads,throughput\n1,9000\n1,9100\n", "--ignore threads", "!averaged"},
+		{"load,throughput\n1,9000\n2,18000\n4,36000\n", "--ignore load", `rows 2,3,4 are averaged|9,000/s to 36,000/s|("load")|!outlier`},
+		{"timestamp,throughput\n1,490\n2,480\n", "--ignore timestamp", "!averaged"},
+		{"run,throughput\n1,490\n2,2\n3,490\n4,495\n", "", "throughput[490 2 490 495]|1 outlier|median of 490/s|/s in row 3|!--column"},
+		{"throughput\n490\n0\n", "", "rows 2,3 are averaged"},
+		{"throughput,p99\n490,2ms\n490,2ms\n490,7ms\n", "", "ms in row 4"},
+		{"abort_rate\n0.1\n1\n0.1\n", "", "% in row 3"},
+		{"throughput\n100\n100\n151\n", "", "151/s in row 4"},
+		{"throughput,p99,max\n100,2ms,2ms\n100,2ms,2ms\n150,6ms,1s\n", "", "!row"},
+		{"OCC,SILO,TO,SI\n5000,5000,5000,5000\n5000,5000,5000,5000\n2,2,2,2\n", "", "mean silo throughput|also disagree with their repetitions: 4"},
+	})
+}
+
+// Under formula, a request takes 110 µs of CPU time and 100 µs of fsync. With twice the CPU time, a client commits
+// 3,125 requests per second.
+func TestFitOnThreads(t *testing.T) {
+	_, report := calibrated(t, "threads,OCC\n1,3125\n2,6250\n4,12500\n", optionsOf("--fit cpu"), formula)
+	if math.Abs(report.Fitted["cpu"]-2) > 0.02 {
+		t.Errorf("got %v", report.Fitted)
+	}
+}
+
+func TestSpecIsIgnoredOnlyWhereNoRowUsesIt(t *testing.T) {
+	source := NewSource(strings.Replace(oneServer, "{", "{theta: 0.7, param: {2pl.victim: oldest, aria.batch-size: 10}, ", 1))
+	for rows, want := range map[string]string{
+		"2pl,zipfian,1\naria,zipfian,1": "!ignoring",
+		"2pl,zipfian,1\nocc,zipfian,1":  "not selected: aria|!2pl|!rows",
+		"2pl,zipfian,1\naria,uniform,1": "in 1 of 2 rows, ignoring theta",
+	} {
+		p, err := New("m.csv", "protocol,distribution,throughput\n"+rows, source, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		wantAll(t, strings.Join(p.Notes, "\n"), strings.Split(want, "|")...)
+	}
+}
+
+func TestErrorsHaveExcerptsOfLongCells(t *testing.T) {
+	for _, layout := range []string{
+		"clients,throughput\n%s,1\n", "protocol,throughput\n%s,1\n", "clients,throughput\n1,%s\n", "2pl.victim,throughput\n%s,1\n",
+		"%s,throughput\n1,1\n", "throughput,%s\n1\n", "throughput,command\n1,simulate run --clients %s\n",
+	} {
+		for _, piece := range []string{"y", "é "} {
+			got := describePlan(fmt.Sprintf(layout, strings.Repeat(piece, 3000)), Options{})
+			if len(got) > 1000 || !strings.HasPrefix(got, "m.csv: row ") {
+				t.Errorf("%q: got %d bytes: %.300s", layout, len(got), got)
+			}
+		}
+	}
+}

@@ -1,0 +1,196 @@
+package calibrate
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
+	"interleave/internal/base/units"
+)
+
+// ColumnsError lists every column that cannot be read, with the flags that would settle it. Its text has several lines.
+type ColumnsError struct {
+	header   int // the number of the header's row
+	problems []problem
+}
+
+// problem is why one column cannot be read.
+type problem struct {
+	err   error    // with its position
+	flags []string // alternative uses of --column
+	// ignore is the argument of --ignore for the column, unless it has values that are worth correcting.
+	ignore string
+}
+
+// Error implements error.
+func (e *ColumnsError) Error() string {
+	var lines, ignore []string
+	if len(e.problems) > 1 {
+		lines = append(lines, fmt.Sprintf("row %d: %s cannot be read:", e.header, units.Plural(len(e.problems), "column")))
+	}
+	needsUnit := false
+	for _, p := range e.problems {
+		text := input.Printable(shorten(p.err.Error()))
+		if len(e.problems) == 1 {
+			lines = append(lines, text)
+		} else {
+			lines = append(lines, layout.Fill("  ", "    ", strings.Fields(text), layout.ScreenWidth)...)
+		}
+		lead := "    add "
+		for _, flag := range p.flags {
+			lines = append(lines, lead+flag)
+			lead = "     or "
+			needsUnit = needsUnit || strings.Contains(flag, "(UNIT)")
+		}
+		if p.ignore != "" && p.flags != nil {
+			lines = append(lines, lead+"--ignore "+shell.Quote(p.ignore))
+		} else if p.ignore != "" {
+			ignore = append(ignore, p.ignore)
+		}
+	}
+	if needsUnit {
+		lines = append(lines, "UNIT is s, ms, us or ns for a time, /s, k/s, M/s or /min for a rate, or %.")
+	}
+	if ignore != nil {
+		lines = append(lines, "If a column has a setting, a metric or a protocol's results, name it with",
+			"--column 'HEADING=NAME'. Leave out the others:", "    --ignore "+shell.Quote(strings.Join(ignore, ",")))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// check returns a ColumnsError if any column cannot be read.
+func (h *header) check() error {
+	e := &ColumnsError{header: h.cells.Header.Number}
+	for i := range h.columns {
+		if p := h.headingProblem(i); p.err != nil {
+			p.err = cellError(e.header, i, p.err)
+			e.problems = append(e.problems, p)
+		} else if p := h.cellProblem(i); p.err != nil {
+			e.problems = append(e.problems, p)
+		}
+	}
+	if e.problems == nil {
+		return nil
+	}
+	return e
+}
+
+// headingProblem returns the problem with the heading at position i. Its err is nil if there is none.
+func (h *header) headingProblem(i int) problem {
+	c := &h.columns[i]
+	heading := excerpt(c.heading)
+	p := problem{ignore: h.reference(i)}
+	hasProtocolColumn := slices.ContainsFunc(h.columns, func(o column) bool { return o.setting.Setting == protocolName })
+	isWide := !hasProtocolColumn && slices.ContainsFunc(h.columns, func(o column) bool { return o.protocol != "" })
+	switch other := h.preferredTo(i); {
+	case c.role == unknownColumn && heading == "":
+		p.err = fmt.Errorf("the column has no heading: want one, or its number %d in a flag", i+1)
+	case c.role == unknownColumn:
+		meant := h.vocabulary.meant(c.heading)
+		p.err = fmt.Errorf("%q is unknown%s", heading, didYouMean(meant))
+		if meant != "" {
+			p.flags = []string{h.columnFlag(i, meant)}
+		}
+	case c.protocol != "" && hasProtocolColumn:
+		p.err = fmt.Errorf("%q names a protocol, but another column gives the protocol of each row", heading)
+	case c.doubt != "":
+		p.err = fmt.Errorf("%q %s", heading, c.doubt)
+		for _, name := range c.choices {
+			p.flags = append(p.flags, h.columnFlag(i, withUnit(name, h.neededUnit(i))))
+		}
+	case other >= 0:
+		p.err = fmt.Errorf("%q repeats column %d: want each setting and metric once", heading, other+1)
+	case isWide && c.protocol == "" && (c.role == metricColumn || c.role == halfWidthColumn):
+		p.err = fmt.Errorf("%q names no protocol, although other metrics do", heading)
+	case c.checkUnit() != nil:
+		p.err = c.checkUnit()
+		p.flags = []string{h.columnFlag(i, withUnit(c.name(), "UNIT"))}
+	}
+	return p
+}
+
+// preferredTo returns the position of a column that makes the one at position i redundant, or -1. One of the
+// simulator's own names is preferred to a synonym, and otherwise the first column.
+func (h *header) preferredTo(i int) int {
+	c := &h.columns[i]
+	for j, o := range h.columns {
+		precedes := c.renamed && !o.renamed || c.renamed == o.renamed && j < i
+		if precedes && c.sameAs(o) && o.doubt == "" && (o.role != settingColumn || h.suits(&o, j)) {
+			return j
+		}
+	}
+	return -1
+}
+
+// cellProblem returns the problem with the first invalid cell of the column at position i. Its err is nil if there is
+// none.
+func (h *header) cellProblem(i int) (p problem) {
+	c := &h.columns[i]
+	p.err = h.firstError(c, i)
+	switch {
+	case p.err != nil && h.neededUnit(i) != c.unit:
+		p.flags = []string{h.columnFlag(i, withUnit(c.name(), h.neededUnit(i)))}
+	case c.role == settingColumn && !h.suits(c, i):
+		p.ignore = h.reference(i)
+		if p.err == nil {
+			p.err = cellError(h.cells.Header.Number, i, fmt.Errorf("%q has no value that the parameter %s allows", excerpt(c.heading), c.name()))
+		}
+	}
+	return p
+}
+
+// firstError returns the error of the first cell at position i that is invalid under the meaning c.
+func (h *header) firstError(c *column, i int) error {
+	for _, row := range h.cells.Rows {
+		if err := newMeasurement(row, "").read(h, c, i); err != nil {
+			return cellError(row.Number, i, err)
+		}
+	}
+	return nil
+}
+
+// neededUnit returns "UNIT" if the cells at position i are valid only with a unit of time, "%" if they are valid only
+// as percentages, and otherwise the unit that the column has.
+func (h *header) neededUnit(i int) string {
+	c := h.columns[i]
+	if c.unit != "" || c.assumed || h.firstError(&c, i) == nil {
+		return c.unit
+	}
+	isValidIn := func(unit string) bool {
+		c.unit = unit
+		return c.checkUnit() == nil && h.firstError(&c, i) == nil
+	}
+	switch {
+	case isValidIn("ms"):
+		return "UNIT"
+	case isValidIn("%"):
+		return "%"
+	default:
+		return ""
+	}
+}
+
+// reference returns the name of a column in a flag: its heading, or its number if the heading would not do.
+func (h *header) reference(i int) string {
+	heading := h.columns[i].heading
+	isPlain := heading != "" && input.Printable(excerpt(heading)) == heading && !strings.Contains(heading, ",") && heading[0] != '-'
+	if isPlain && len(positionsOf(h.cells.Header.Cells, heading)) == 1 {
+		return heading
+	}
+	return strconv.Itoa(i + 1)
+}
+
+func (h *header) columnFlag(i int, name string) string {
+	return "--column " + shell.Quote(h.reference(i)+"="+name)
+}
+
+func didYouMean(name string) string {
+	if name == "" {
+		return ""
+	}
+	return fmt.Sprintf(" (did you mean %q?)", name)
+}
