@@ -170,7 +170,7 @@ func (v *vocabulary) meant(heading string) string {
 	// Each word must be near, or throughput_std would be a misspelling of throughput_lost. Short words, such as min and
 	// mix, are near by chance.
 	isNear := func(a, b string) bool {
-		return strings.EqualFold(a, b) || len(a) > 4 && names.Nearest(a, []string{b}) != ""
+		return strings.EqualFold(a, b) || len(a) > 4 && strings.EqualFold(a[:1], b[:1]) && names.Nearest(a, []string{b}) != ""
 	}
 	if nearest == "" || !slices.EqualFunc(wordsOf(heading), wordsOf(nearest), isNear) {
 		return ""

@@ -45,8 +45,8 @@ func TestSynonyms(t *testing.T) {
 		"silo p99 (us)":               "Silo p99 (us)|p99_silo_us",
 		"to throughput (M/s)":         "T/O (Mtps)",
 		"a label":                     "run|trial_id",
-		"ambiguous":                   "aborts|ops/sec|Throughput(ops/sec)|QPS|cores|write_ratio|tail_latency_ms",
-		"unknown":                     "throughput_std|min_latency_ms|max_tps|tps_per_thread|aborts/s|txns|50ms|90%|Silo+|mvcc|latency (cycles)|Throughput (MB/s)|target_tps",
+		"ambiguous":                   "aborts|ops/sec|Throughput(ops/sec)|overall_throughput_ops_sec|QPS|cores|write_ratio|tail_latency_ms",
+		"unknown":                     "throughput_std|min_latency_ms|max_tps|tps_per_thread|aborts/s|txns|50ms|90%|Silo+|mvcc|latency (cycles)|Throughput (MB/s)|target_tps|commit_latency_us",
 	} {
 		for heading := range strings.SplitSeq(headings, "|") {
 			c, known := v.translate(heading)
@@ -120,7 +120,7 @@ func TestAllAmbiguousColumnsAreListed(t *testing.T) {
 	const text = "host,cores,ops/sec,latency,abort_rate,throughput_std,mode\na,4,900,2,35,7,fast\n"
 	checkSaved(t, []savedTable{
 		{text, "", "7 columns|--column cores=clients or --column cores=cpus|--column ops/sec=throughput|--column 'latency=mean (UNIT)'|" +
-			"--column 'abort_rate=abort_ratio (%)'|--ignore host,throughput_std,mode|!throughput_lost"},
+			"--column 'abort_rate=abort_ratio (%)'|or --ignore mode|--ignore host,throughput_std|!throughput_lost"},
 		{
 			text, "--column cores=clients --column ops/sec=throughput --column 'latency=mean (ms)' --column 'abort_rate=abort_ratio (%)' --ignore host,throughput_std,mode",
 			"clients 4 throughput[900] abort_ratio[0.35] latency_mean_ns[2e+06]",
@@ -133,6 +133,20 @@ func TestAllAmbiguousColumnsAreListed(t *testing.T) {
 		{text, "--column cores=clients --ignore 2", "named twice"},
 		{text, "--column 'latency=mean (UNIT)'", `the unit "UNIT" is not allowed`},
 		{"x,x,tps\n1,2,3\n", "--column x=clients", "columns 1 and 2"},
+	})
+}
+
+func TestForeignValuesAndLayouts(t *testing.T) {
+	const ours = "mode,cc,tps\nfast,OCC,5\nfast,Ours,6\nfast,Theirs,7\n"
+	checkSaved(t, []savedTable{
+		{ours, "", `--ignore cc=Ours,Theirs or --column Ours=PROTOCOL|unknown: "mode"`},
+		{ours, "--ignore mode --ignore cc=Theirs --column Ours=silo", "protocol occ throughput[5] protocol silo throughput[6] ignoring 1 row with cc=Theirs"},
+		{ours, "--ignore cc=Ours,Yours", "with values that the column has"},
+		{"workload,tps\nA,5\n", "", "mix a throughput[5]"},
+		{"threads,peak_ktps\n1,5\n", "", "--column 'peak_ktps=throughput (k/s)'"},
+		{"occ,1,500\nocc,2,900\n", "", "column 1: the column has no heading|--column 3=NAME"},
+		{"occ;1;5,5\nocc;1;5,5\nocc;2;9\n", "--column 1=protocol --column 2=clients --column 3=tps", "clients 1 throughput[5.5 5.5] protocol occ clients 2"},
+		{"1,5\n2,-9\n", "--column 1=clients --column 2=tps", "row 2, column 2"},
 	})
 }
 

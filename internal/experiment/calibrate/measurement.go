@@ -82,7 +82,8 @@ func readTable(name, text string, o Options) (*table, error) {
 		return nil, err
 	}
 	t.columns = h.columns
-	t.notes.add(h.notes()...)
+	h.noteMeanings()
+	t.notes.add(h.notes...)
 	if cells.MixesMarks() {
 		t.notes.add("the file has both decimal points and decimal commas, and both are read as decimal marks")
 	}

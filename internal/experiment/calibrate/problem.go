@@ -1,13 +1,16 @@
 package calibrate
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 )
@@ -20,24 +23,28 @@ type ColumnsError struct {
 
 // problem is why one column cannot be read.
 type problem struct {
-	err   error    // with its position
-	flags []string // alternative uses of --column
+	err     error    // with its position
+	unknown string   // the column's title, if all that can be said is that it is unknown
+	flags   []string // alternatives
 	// ignore is the argument of --ignore for the column, unless it has values that are worth correcting.
 	ignore string
 }
 
 // Error implements error.
 func (e *ColumnsError) Error() string {
-	var lines, ignore []string
+	var lines, ignore, unknown []string
 	if len(e.problems) > 1 {
 		lines = append(lines, fmt.Sprintf("row %d: %s cannot be read:", e.header, units.Plural(len(e.problems), "column")))
 	}
 	needsUnit := false
 	for _, p := range e.problems {
 		text := input.Printable(shorten(p.err.Error()))
-		if len(e.problems) == 1 {
+		switch {
+		case len(e.problems) == 1:
 			lines = append(lines, text)
-		} else {
+		case p.unknown != "": // a testbed's output has dozens of these
+			unknown = append(unknown, p.unknown)
+		default:
 			lines = append(lines, layout.Fill("  ", "    ", strings.Fields(text), layout.ScreenWidth)...)
 		}
 		lead := "    add "
@@ -51,6 +58,9 @@ func (e *ColumnsError) Error() string {
 		} else if p.ignore != "" {
 			ignore = append(ignore, p.ignore)
 		}
+	}
+	if unknown != nil {
+		lines = append(lines, layout.Fill("  unknown: ", "    ", unknown, layout.ScreenWidth)...)
 	}
 	if needsUnit {
 		lines = append(lines, "UNIT is s, ms, us or ns for a time, /s, k/s, M/s or /min for a rate, or %.")
@@ -88,13 +98,18 @@ func (h *header) headingProblem(i int) problem {
 	isWide := !hasProtocolColumn && slices.ContainsFunc(h.columns, func(o column) bool { return o.protocol != "" })
 	switch other := h.preferredTo(i); {
 	case c.role == unknownColumn && heading == "":
-		p.err = fmt.Errorf("the column has no heading: want one, or its number %d in a flag", i+1)
+		p.err = fmt.Errorf("the column has no heading: use its number, as in %s", h.columnFlag(i, "NAME"))
 	case c.role == unknownColumn:
-		meant := h.vocabulary.meant(c.heading)
+		meant := cmp.Or(h.vocabulary.meant(c.heading), h.missingMetric(c.heading))
 		p.err = fmt.Errorf("%q is unknown%s", heading, didYouMean(meant))
 		if meant != "" {
 			p.flags = []string{h.columnFlag(i, meant)}
+		} else {
+			p.unknown = h.title(i)
 		}
+	case c.setting.Setting == protocolName && other >= 0 && !h.suits(c, i): // such as mode beside CC_ALG
+		p.err = fmt.Errorf("%q is unknown", heading)
+		p.unknown = h.title(i)
 	case c.protocol != "" && hasProtocolColumn:
 		p.err = fmt.Errorf("%q names a protocol, but another column gives the protocol of each row", heading)
 	case c.doubt != "":
@@ -113,13 +128,33 @@ func (h *header) headingProblem(i int) problem {
 	return p
 }
 
+// missingMetric returns the metric that a part of a heading names, if the table has no other. The advice to ignore such
+// a column would leave nothing to compare.
+func (h *header) missingMetric(heading string) string {
+	if slices.ContainsFunc(h.columns, func(c column) bool { return c.role == metricColumn }) {
+		return ""
+	}
+	for run := range wordsOf(heading).cuts() {
+		if c, known := h.vocabulary.quantity(run); known && c.role == metricColumn && !c.metric.Total {
+			return withUnit(c.name(), cmp.Or(c.unit, "UNIT"))
+		}
+	}
+	return ""
+}
+
 // preferredTo returns the position of a column that makes the one at position i redundant, or -1. One of the
 // simulator's own names is preferred to a synonym, and otherwise the first column.
 func (h *header) preferredTo(i int) int {
 	c := &h.columns[i]
 	for j, o := range h.columns {
 		precedes := c.renamed && !o.renamed || c.renamed == o.renamed && j < i
-		if precedes && c.sameAs(o) && o.doubt == "" && (o.role != settingColumn || h.suits(&o, j)) {
+		if j == i || !c.sameAs(o) || o.doubt != "" {
+			continue
+		}
+		if c.role == settingColumn { // the cells show which column has the setting
+			precedes = h.suits(&o, j) && (precedes || !h.suits(c, i))
+		}
+		if precedes {
 			return j
 		}
 	}
@@ -132,6 +167,8 @@ func (h *header) cellProblem(i int) (p problem) {
 	c := &h.columns[i]
 	p.err = h.firstError(c, i)
 	switch {
+	case p.err != nil && c.setting.Setting == protocolName:
+		return h.protocolProblem(i)
 	case p.err != nil && h.neededUnit(i) != c.unit:
 		p.flags = []string{h.columnFlag(i, withUnit(c.name(), h.neededUnit(i)))}
 	case c.role == settingColumn && !h.suits(c, i):
@@ -139,6 +176,28 @@ func (h *header) cellProblem(i int) (p problem) {
 		if p.err == nil {
 			p.err = cellError(h.cells.Header.Number, i, fmt.Errorf("%q has no value that the parameter %s allows", excerpt(c.heading), c.name()))
 		}
+	}
+	return p
+}
+
+// protocolProblem lists the unknown protocols in the column at position i. A paper's table usually has one of its own.
+func (h *header) protocolProblem(i int) (p problem) {
+	c := &h.columns[i]
+	var unknown notes
+	first := 0
+	for _, row := range h.cells.Rows {
+		if newMeasurement(row, "").read(h, c, i) != nil {
+			first = cmp.Or(first, row.Number)
+			unknown.add(input.Printable(excerpt(row.Cells[i])))
+		}
+	}
+	p.err = cellError(first, i, fmt.Errorf("%s has %s, such as %q%s: want those of simulate list protocols", h.title(i),
+		units.Plural(len(unknown), "unknown protocol"), unknown[0], names.Suggestion(unknown[0], slices.Sorted(maps.Values(h.vocabulary.protocols)))))
+	p.flags = []string{"--column " + shell.Quote(unknown[0]+"=PROTOCOL")}
+	if h.suits(c, i) {
+		p.flags = slices.Insert(p.flags, 0, "--ignore "+shell.Quote(shorten(h.reference(i)+"="+strings.Join(unknown, ","))))
+	} else {
+		p.ignore = h.reference(i)
 	}
 	return p
 }
@@ -172,6 +231,14 @@ func (h *header) neededUnit(i int) string {
 	default:
 		return ""
 	}
+}
+
+// title returns the name of a column in a message.
+func (h *header) title(i int) string {
+	if h.columns[i].heading == "" {
+		return fmt.Sprintf("column %d", i+1)
+	}
+	return strconv.Quote(excerpt(h.columns[i].heading))
 }
 
 // reference returns the name of a column in a flag: its heading, or its number if the heading would not do.

@@ -1,6 +1,7 @@
 package calibrate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -89,7 +90,7 @@ func (t *table) disagreement(r *row, m metric.Metric) string {
 	var differing []string
 	for i, c := range t.columns {
 		if c.role == ignoredColumn && !c.renamed && r.differsIn(i) {
-			differing = append(differing, strconv.Quote(excerpt(c.heading)))
+			differing = append(differing, strconv.Quote(cmp.Or(excerpt(c.heading), strconv.Itoa(i+1))))
 		}
 	}
 	text += "; if a run failed, delete its values"

@@ -14,7 +14,7 @@ import (
 // Parts of the patterns below, which match the words of a heading in lower case and without separators.
 const (
 	txnWord      = `(?:txns?|txs?|trx|trans|transactions?|reqs?|requests?|commits?|committed(?:txns?)?)`
-	latencyWord  = `(?:` + txnWord + `?(?:latency|latencies|lat|resp(?:onse)?(?:time)?|rt))`
+	latencyWord  = `(?:(?:txn?|transaction|req|request)?(?:latency|latencies|lat|resp(?:onse)?(?:time)?|rt))`
 	shareWord    = `(?:rate|ratio|fraction|frac|proportion|share|probability|prob)`
 	countWord    = `(?:n|nr|no|num|number|(?:no|num|number)?of|count|cnt|total)`
 	rankWord     = `(?:p|pct|pctl|perc|percentile|(?:pct)?ile)`
@@ -41,7 +41,7 @@ func around(word, pattern string) func() *regexp.Regexp {
 
 // synonyms has the headings of testbeds, benchmark drivers and papers. The first entry that suits the unit applies.
 var synonyms = []synonym{
-	{whole(`(?:cc|concurrencycontrol)?(?:protocol|proto|alg|algo|algorithm|scheme|method|mode)(?:name)?|cc|cctype|concurrencycontrol|system|engine|db|dbms|database`), "protocol", ""},
+	{whole(`(?:cc|concurrencycontrol)?(?:protocol|proto|alg|algo|algorithm|scheme|strategy|method|mode)(?:name)?|cc|cctype|concurrencycontrol|system|engine|db|dbms|database`), "protocol", ""},
 	{around(countWord, `(?:client|worker|concurrent|virtual)?(?:clients?|threads?|thds?|workers?|terminals|connections|conns|users|sessions)|concurrency(?:level)?|vus?`), "clients", ""},
 	{around(countWord, `nodes?|servers|machines`), "nodes", ""},
 	{around(countWord, `shards?|partitions|part`), "shards", ""},
@@ -54,9 +54,10 @@ var synonyms = []synonym{
 	{whole(`read(?:perc|` + shareWord + `)`), "read", ""},
 	{whole(`(?:write|update)(?:perc|` + shareWord + `)?`), "rmw update", "may mean read-modify-writes or blind writes"},
 	{whole(`benchmark|bench`), "workload", ""},
+	{whole(`(?:ycsb)?workload`), "mix", ""}, // if its cells are not the simulator's workloads
 
 	{whole(`(?:total|overall|agg)?` + txnWord + `?(?:throughput|thruput|tput|thpt|thrpt|xput|goodput|tps)`), "throughput", ""},
-	{whole(`(?:throughput|tput)?(?:qps|(?:ops?|operations|queries)(?:per)?` + secondWord + `)|(?:throughput|tput)ops`), "throughput", "may count operations, whereas throughput counts transactions"},
+	{whole(`(?:total|overall)?(?:throughput|tput)?(?:qps|(?:ops?|operations|queries)(?:per)?` + secondWord + `)|(?:throughput|tput)ops`), "throughput", "may count operations, whereas throughput counts transactions"},
 	{whole(`(?:throughput|tput)?(?:tpmc|nopm)`), "new-order.throughput (/min)", ""},
 	{around(countWord, `commits|committed`+txnWord+`?|commit`+countWord+`|txncnt`), "committed", ""},
 	{whole(countWord + `abort(?:s|ed)?|abort(?:s|ed)?` + countWord), "aborted_attempts", ""},
