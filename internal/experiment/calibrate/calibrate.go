@@ -44,7 +44,7 @@ type Options struct {
 	Fit    []string `json:"fit,omitempty"`    // costs: NAME,NAME or NAME=per-protocol
 	On     []string `json:"on,omitempty"`     // conditions that select the rows of the fit; none selects all
 	Metric []string `json:"metric,omitempty"` // metrics to fit on; none lets each row choose
-	Ignore []string `json:"ignore,omitempty"` // headings or numbers of columns
+	Ignore []string `json:"ignore,omitempty"` // headings or numbers of columns, or HEADING=VALUE for rows
 	Column []string `json:"column,omitempty"` // HEADING=NAME
 }
 

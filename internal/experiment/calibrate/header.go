@@ -129,7 +129,10 @@ func (h *header) doubtFromContext() {
 		}
 		assumed++
 		for _, row := range h.cells.Rows {
-			if m := newMeasurement(row, ""); m.read(h, &c, i) == nil {
+			m := newMeasurement(row, "")
+			if _, err := h.cells.Number(row, i, c.scale()); err != nil {
+				largest = minPlainRate // a cell such as 9,100 has its own error, which a doubt would hide
+			} else if m.read(h, &c, i) == nil {
 				largest = max(largest, m.values[c.metric])
 			}
 		}

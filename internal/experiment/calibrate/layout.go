@@ -13,6 +13,9 @@ import (
 // commentedHeader matches the last comment before the first row, which is the header in "#threads,tps".
 var commentedHeader = lazyregexp.New(`\A((?:#.*\n|\s)*)#`)
 
+// spaces matches the gap after a cell.
+var spaces = lazyregexp.New(`([^\s#]) +`)
+
 // findHeader splits a text into cells. It tries ever wider notions of a heading, because a title may contain a synonym
 // and a row may contain a protocol, and neither must displace a header of the simulator's own names.
 func findHeader(name, text string, v *vocabulary, o Options) (*header, error) {
@@ -47,6 +50,12 @@ func readForeign(text string, v *vocabulary, isOwn func(string) bool) (*sheet.Ta
 		return err == nil && !slices.ContainsFunc(t.Header.Cells, func(cell string) bool { return cell != "" && strings.Trim(cell, "0123456789.,") == "" })
 	}
 	first, firstErr := sheet.Read(text, isKnown)
+	// Data files for gnuplot have only spaces between their cells.
+	isOneUnknownColumn := firstErr == nil && !strings.ContainsAny(text, ",;|\t") && !isKnown(first.Header.Cells[0])
+	if isOneUnknownColumn && strings.Contains(first.Rows[0].Cells[0], " ") {
+		text = spaces().ReplaceAllString(text, "$1,")
+		first, firstErr = sheet.Read(text, isKnown)
+	}
 	if isPlausible(first, firstErr) {
 		return first, nil
 	}

@@ -50,6 +50,14 @@ func (t *table) columnOf(m *measurement, setting spec.Change) int {
 	return slices.IndexFunc(t.columns, func(c column) bool { return c.role == commandColumn && m.command.assigns(setting) })
 }
 
+// isBoilerplate reports whether a setting of a measurement may be one that a testbed prints for every workload, as it
+// prints READ_PERC for TPC-C: a synonym with one value, in a table that names the workload.
+func (t *table) isBoilerplate(m *measurement, setting spec.Change) bool {
+	i := t.columnOf(m, setting)
+	return i >= 0 && t.columns[i].renamed && m.settings.has("workload") &&
+		!slices.ContainsFunc(t.measurements, func(o *measurement) bool { return o.Cells[i] != m.Cells[i] })
+}
+
 // settingError gives an error the position of the cell with a setting, or only its row if no cell has the setting.
 func (t *table) settingError(m *measurement, setting spec.Change, err error) error {
 	if i := t.columnOf(m, setting); i >= 0 {
@@ -175,7 +183,7 @@ func (m *measurement) read(h *header, c *column, i int) error {
 		}
 		m.settings = m.settings.overriddenBy(settings)
 		return err
-	case sheet.IsBlank(cell):
+	case sheet.IsBlank(cell), cell == "-nan": // as C prints 0.0/0
 	case c.role == metricColumn:
 		m.values[c.metric], err = c.valueOf(number)
 	default:

@@ -2,6 +2,7 @@ package calibrate
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -98,9 +99,13 @@ func (h *header) headingProblem(i int) problem {
 	isWide := !hasProtocolColumn && slices.ContainsFunc(h.columns, func(o column) bool { return o.protocol != "" })
 	switch other := h.preferredTo(i); {
 	case c.role == unknownColumn && heading == "":
-		p.err = fmt.Errorf("the column has no heading: use its number, as in %s", h.columnFlag(i, "NAME"))
+		p.err = errors.New("the column has no heading")
+		p.flags = []string{h.columnFlag(i, "NAME")}
 	case c.role == unknownColumn:
 		meant := cmp.Or(h.vocabulary.meant(c.heading), h.missingMetric(c.heading))
+		if guess, _ := h.vocabulary.column(meant); guess.role == settingColumn && !h.suits(&guess, i) {
+			meant = ""
+		}
 		p.err = fmt.Errorf("%q is unknown%s", heading, didYouMean(meant))
 		if meant != "" {
 			p.flags = []string{h.columnFlag(i, meant)}

@@ -248,7 +248,7 @@ func (g *grouper) checkUse(rows []*row) error {
 			checked = append(checked, c)
 			given := func(o *row) bool { return o.flags.assigns(c) }
 			unused := func(o *row) bool { return o.unused.assigns(c) }
-			if countFunc(rows, given) == countFunc(rows, unused) {
+			if countFunc(rows, given) == countFunc(rows, unused) && !g.table.isBoilerplate(r.measurements[0], c) {
 				return g.table.settingError(r.measurements[0], c, g.whyUnused(r, c))
 			}
 			g.table.notes.add(fmt.Sprintf("%s has no effect in %s", names.Shown(c.Name()), units.Plural(countFunc(rows, unused), "row")))

@@ -57,7 +57,7 @@ var synonyms = []synonym{
 	{whole(`(?:ycsb)?workload`), "mix", ""}, // if its cells are not the simulator's workloads
 
 	{whole(`(?:total|overall|agg)?` + txnWord + `?(?:throughput|thruput|tput|thpt|thrpt|xput|goodput|tps)`), "throughput", ""},
-	{whole(`(?:total|overall)?(?:throughput|tput)?(?:qps|(?:ops?|operations|queries)(?:per)?` + secondWord + `)|(?:throughput|tput)ops`), "throughput", "may count operations, whereas throughput counts transactions"},
+	{whole(`(?:total|overall)?(?:throughput|tput)?(?:qps|(?:ops?|operations|queries|events)(?:per)?` + secondWord + `)|(?:throughput|tput)ops`), "throughput", "may count operations, whereas throughput counts transactions"},
 	{whole(`(?:throughput|tput)?(?:tpmc|nopm)`), "new-order.throughput (/min)", ""},
 	{around(countWord, `commits|committed`+txnWord+`?|commit`+countWord+`|txncnt`), "committed", ""},
 	{whole(countWord + `abort(?:s|ed)?|abort(?:s|ed)?` + countWord), "aborted_attempts", ""},
