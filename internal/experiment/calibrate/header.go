@@ -76,7 +76,7 @@ func (h *header) meaningAs(heading string, i int) column {
 
 // ignoring returns the column that replaces c, at position i, under --ignore.
 func (h *header) ignoring(c column, i int) column {
-	if c.role == settingColumn && !isMethod(c.setting.Setting) && (!isParam(c.setting) || h.suits(&c, i)) {
+	if c.role == settingColumn && !isMethod(c.setting.Setting) && h.suits(&c, i) {
 		return column{role: ignoredColumn, hides: c.name()}
 	}
 	return column{role: ignoredColumn}
@@ -84,6 +84,9 @@ func (h *header) ignoring(c column, i int) column {
 
 // suits reports whether the column at position i is blank, or has a cell that is valid under the meaning c.
 func (h *header) suits(c *column, i int) bool {
+	if h.hasLongCell(i) {
+		return true
+	}
 	blank := true
 	for _, row := range h.cells.Rows {
 		if sheet.IsBlank(row.Cells[i]) {
@@ -95,6 +98,12 @@ func (h *header) suits(c *column, i int) bool {
 		}
 	}
 	return blank
+}
+
+// hasLongCell reports whether the column at position i would be slow to try under several meanings.
+func (h *header) hasLongCell(i int) bool {
+	const long = 4096
+	return slices.ContainsFunc(h.cells.Rows, func(r sheet.Row) bool { return len(r.Cells[i]) > long })
 }
 
 // checkChoice refuses a value that is not a choice of any parameter with the given name. Other kinds of parameters are
@@ -156,10 +165,17 @@ func (h *header) doubtFromContext() {
 
 // noteMeanings says how each renamed column is read.
 func (h *header) noteMeanings() {
+	var settings []string
 	for i, c := range h.columns {
 		if c.renamed {
 			h.notes.add(fmt.Sprintf("reading %s as %s", h.title(i), c.meaning()))
+		} else if c.role == settingColumn && c.name() != protocolName && c.name() != "clients" {
+			settings = append(settings, c.heading)
 		}
+	}
+	// In another tool's table, a heading such as network or ops may be a timer or a counter.
+	if settings != nil && slices.ContainsFunc(h.columns, func(c column) bool { return c.renamed }) {
+		h.notes.add("reading as the settings of the same names: " + strings.Join(settings, ", "))
 	}
 	if i := slices.IndexFunc(h.columns, func(c column) bool { return c.assumed }); i >= 0 {
 		h.notes.add("for another metric, use " + h.columnFlag(i, h.columns[i].protocol+" p99 (us)"))

@@ -221,7 +221,7 @@ func (h *header) firstError(c *column, i int) error {
 // as percentages, and otherwise the unit that the column has.
 func (h *header) neededUnit(i int) string {
 	c := h.columns[i]
-	if c.unit != "" || c.assumed || h.firstError(&c, i) == nil {
+	if c.unit != "" || c.assumed || h.hasLongCell(i) || h.firstError(&c, i) == nil {
 		return c.unit
 	}
 	isValidIn := func(unit string) bool {

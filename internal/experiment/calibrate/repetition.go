@@ -41,7 +41,7 @@ func agree(m metric.Metric, values ...float64) bool {
 // only the user knows whether a run has failed.
 func (t *table) noteDisagreements(rows []*row, metrics []metric.Metric) {
 	settings := t.noteIgnoredSettings(rows)
-	var further []string
+	var further []*measurement
 	noted := 0
 	for _, r := range rows {
 		i := slices.IndexFunc(metrics, func(m metric.Metric) bool { return r.values(m) != nil && !agree(m, r.values(m)...) })
@@ -51,11 +51,11 @@ func (t *table) noteDisagreements(rows []*row, metrics []metric.Metric) {
 			noted++
 			t.notes.add(t.disagreement(r, metrics[i]))
 		default:
-			further = append(further, numbersOf(r.suspects(metrics[i])))
+			further = append(further, r.suspects(metrics[i])...)
 		}
 	}
 	if further != nil {
-		t.notes.add("these rows also disagree with their repetitions: " + strings.Join(further, "; "))
+		t.notes.add("these rows also disagree with their repetitions: " + numbersOf(further))
 	}
 }
 
