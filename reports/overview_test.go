@@ -68,7 +68,7 @@ func TestOverviewOfClasses(t *testing.T) {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	var b strings.Builder
-	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "Starvation in class long: best with two-phase locking (2pl, victim=youngest)") {
+	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "worst first:\n  2pl victim=oldest     long 41%\n") {
 		t.Errorf("%v: %s", err, &b)
 	}
 	if k := o.Scenes[0].Entries[0].Class("long"); k == nil || k.P99NS.Mean == 0 || o.Scenes[0].Entries[0].Class("none") != nil {

@@ -68,6 +68,7 @@ type run struct {
 	pilot              *pilot          // nil unless this is a pilot run (see measureUncontended)
 	uncontended        []time.Duration // mean latency with a single client, indexed by class
 	slowestUncontended time.Duration
+	thresholds         []reports.Threshold // of starvation, indexed by class
 
 	// The remaining fields are the components that control and observe the run. The method connect initializes them.
 	reporter
@@ -118,7 +119,7 @@ func (r *run) assemble() error {
 	if w, ok := r.workload.(txnproto.Pipeliner); ok && s.Pipeline {
 		w.Pipeline()
 	}
-	protocol, params, err := protocolOf(s, r.pilot != nil)
+	protocol, params, err := protocolOf(s, r.pilot != nil && !r.pilot.ownDesign)
 	if err != nil {
 		return err
 	}
@@ -172,7 +173,7 @@ func (r *run) assemble() error {
 	r.stamping = r.newStamping()
 	report := reports.Config{
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
-		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds(), Trace: r.tracer(), ClientZones: s.ReportedZones(),
+		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
 		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: accountable(r),
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {

@@ -67,7 +67,7 @@ func (r *run) checkHistory() (*history.Result, error) {
 	for online.Retry(res) {
 		replay := &run{
 			ctx: r.ctx, spec: r.spec, opt: Options{Progress: r.opt.Progress}, retain: online.Retain,
-			uncontended: r.uncontended, slowestUncontended: r.slowestUncontended,
+			uncontended: r.uncontended, slowestUncontended: r.slowestUncontended, thresholds: r.thresholds,
 		}
 		replay.spec.DataDir = ""
 		if err := replay.simulate(); err != nil {

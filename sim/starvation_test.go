@@ -61,3 +61,19 @@ func TestStarvationAfter(t *testing.T) {
 		t.Errorf("%d starved, %d given up", r.StarvedCount, r.GivenUp)
 	}
 }
+
+func TestIdleClusterStarvesNobody(t *testing.T) {
+	const reads, fast = "read=1 rmw=0 ops=1 shards=1 ", " network=2us"
+	for name, settings := range map[string]string{
+		"distant clients": reads + "protocol=si network=five-regions clients=5",
+		"an epoch":        reads + "protocol=calvin clients=1" + fast,
+		"a batch":         reads + "protocol=foundationdb param=read-batch=50ms clients=1" + fast,
+		"a slow oracle":   reads + "protocol=to timestamps=oracle oracle-service=20ms clients=1" + fast,
+		"validation":      reads + "protocol=occ cpu-commit=100ms clients=1",
+		"rare writes":     "read=0.99 rmw=0.01 ops=1 protocol=2pl fsync=1s clients=1",
+	} {
+		if r := skewed(t, settings+" think=10ms warmup=0s requests=300"); r.StarvedCount > 0 {
+			t.Errorf("%s: %d starved, with the threshold %+v", name, r.StarvedCount, r.Starvation.Threshold)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/settingtable"
+	"interleave/internal/engine/execmode"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -17,30 +18,39 @@ import (
 
 // The uncontended latency of each transaction class is measured in a pilot run, which is a short run with one
 // client. The pilot run has the main run's workload and hardware, but a fixed protocol and seed. The starvation
-// threshold is derived from these latencies. It is therefore the same for every protocol in one execution mode, and
-// does not depend on any other run.
+// threshold is derived from these latencies, so it does not depend on any other run.
+//
+// An idle cluster must starve nobody, and a multiple of one mean does not ensure that:
+//   - A client next to the data can be a hundred times as fast as the others. Each pilot run is therefore repeated in
+//     a distant zone (see pilotZones), and the slower one counts.
+//   - A few requests of a class can be far slower than its mean, such as those that leave their region. The threshold
+//     is therefore at least idleMargin times the slowest request of any pilot run.
+//   - A design can have delays that the fixed protocol lacks, such as an epoch. It then gets a pilot run of its own,
+//     which contributes only its slowest request. Only this can make the threshold differ between the protocols of one
+//     execution mode.
 
 const (
 	pilotProtocol = "2pl"
-	pilotSamples  = 200    // a class has enough samples after this many requests
-	pilotOps      = 20_000 // a class also has enough samples after this many operations
+	pilotSamples  = 200 // a class has enough samples after this many requests
+	designSamples = 40  // the same for the pilot run of a design, which needs no precise mean
+	idleMargin    = 3
+
+	// These limits are per sample that the pilot run wants.
+	pilotOps = 100 // a class also has enough samples after this many operations
 	// pilotDraws and pilotDrawOps limit the search for rare classes (see the type pilot). The search ends after
 	// skipping pilotDraws programs, or programs with a total of pilotDrawOps operations.
-	pilotDraws   = 100_000
-	pilotDrawOps = 1e6
+	pilotDraws   = 500
+	pilotDrawOps = 5000
+
+	// designEvents ends the pilot run of a design, which may be faulty and never complete a request.
+	designEvents = 500_000
 )
 
-// pilotSpec returns the spec of the pilot run for s.
-func pilotSpec(s *spec.Run) spec.Run {
-	p, byDefault := s.Clone(), settingtable.Default
-	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, byDefault("commit"), client.FromCounter
-	p.WritePath, p.Admission, p.LeaderSync = byDefault("write-path"), byDefault("admission"), byDefault("leader-sync")
-	p.FullReplication, p.OrderingZone = byDefault("full-replication"), byDefault("ordering-zone")
-	if p.MaxStaleness() > 0 {
-		p.ReadPath = byDefault("read-path")
-	}
+// aloneSpec returns s with a single client in the given zone, and without faults.
+func aloneSpec(s *spec.Run, zone string) spec.Run {
+	p := s.Clone()
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
-	p.Priority, p.ClientZones = "", pilotZone(s)
+	p.Priority, p.ClientZones = "", zone
 	makePilotForeign(&p)
 	p.Retry, p.MaxAttempts = client.RetryImmediate, 2
 	p.Seed, p.Check, p.DataDir, p.Requests = 1, false, "", 0
@@ -52,10 +62,33 @@ func pilotSpec(s *spec.Run) spec.Run {
 	return p
 }
 
-// protocolOf returns a run's protocol and its parameters. A pilot run always uses the built-in
+// pilotSpec is like aloneSpec, but has the fixed protocol with its default parts.
+func pilotSpec(s *spec.Run, zone string) spec.Run {
+	p, byDefault := aloneSpec(s, zone), settingtable.Default
+	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, byDefault("commit"), client.FromCounter
+	p.WritePath, p.Admission, p.LeaderSync = byDefault("write-path"), byDefault("admission"), byDefault("leader-sync")
+	p.FullReplication, p.OrderingZone = byDefault("full-replication"), byDefault("ordering-zone")
+	if p.MaxStaleness() > 0 {
+		p.ReadPath = byDefault("read-path")
+	}
+	return p
+}
+
+// hasOwnDelays reports whether a request of s can wait for a timer or a service that the fixed protocol lacks, whose
+// latencies are given.
+func hasOwnDelays(s *spec.Run, fixed []idleLatency) bool {
+	// Under locking, a read-only request need not wait for the CPU time of its commit. Under validation, it does.
+	if slices.ContainsFunc(fixed, func(l idleLatency) bool { return 0 < l.mean && l.mean < s.CPUCommit.Mean() }) {
+		return true
+	}
+	p := txnproto.MustProtocol(s.Protocol)
+	return p.System != nil || execmode.Of(p).NeedsAccessSet() || s.Timestamps == client.FromOracle || s.MaxStaleness() > 0
+}
+
+// protocolOf returns a run's protocol and its parameters. If fixed is set, that is the built-in
 // pilotProtocol, even if another module has registered a replacement.
-func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, error) {
-	if pilot {
+func protocolOf(s *spec.Run, fixed bool) (*txnproto.Protocol, txnproto.Params, error) {
+	if fixed {
 		p := txnproto.BuiltinProtocol(pilotProtocol)
 		params, err := txnproto.NewParams(p.Name, p.Params, nil)
 		return p, params, err
@@ -65,58 +98,94 @@ func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, e
 	return p, params, err
 }
 
+// idleLatency describes the latency of a class on an idle cluster.
+type idleLatency struct{ mean, slowest time.Duration }
+
+func (l idleLatency) threshold() time.Duration {
+	return max(metric.StarvationFactor*l.mean, idleMargin*l.slowest)
+}
+
 // pilotKey contains everything that determines the result of a pilot run.
 type pilotKey struct {
 	identity   string
 	generators int
+	ownDesign  bool
 }
 
 // pilotCache holds the results of pilot runs, so that runs that differ only in protocol or seed share a pilot run.
 type pilotCache struct {
 	mu        sync.Mutex
-	latencies map[pilotKey][]time.Duration
+	latencies map[pilotKey][]idleLatency
 }
 
 const pilotCacheSize = 32
 
 var pilots pilotCache
 
-func (c *pilotCache) get(k pilotKey) ([]time.Duration, bool) {
+func (c *pilotCache) get(k pilotKey) ([]idleLatency, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	latencies, ok := c.latencies[k]
 	return latencies, ok
 }
 
-func (c *pilotCache) put(k pilotKey, latencies []time.Duration) {
+func (c *pilotCache) put(k pilotKey, latencies []idleLatency) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.latencies == nil || len(c.latencies) == pilotCacheSize {
-		c.latencies = map[pilotKey][]time.Duration{}
+		c.latencies = map[pilotKey][]idleLatency{}
 	}
 	c.latencies[k] = latencies
 }
 
-// measureUncontended sets the uncontended latency of each class, from a pilot run or from the cache. The
-// latency is 0 for a class that did not occur in the pilot run.
-func (r *run) measureUncontended() (err error) {
-	p := &run{ctx: r.ctx, spec: pilotSpec(&r.spec), pilot: &pilot{generators: r.generators()}}
-	key := pilotKey{p.spec.Identity(), p.pilot.generators}
-	latencies, ok := pilots.get(key)
-	if !ok {
-		if latencies, err = p.runPilot(); err != nil {
+// measureUncontended sets the uncontended latency and the starvation threshold of each class. The latency is 0 for a
+// class that did not occur in the pilot run.
+func (r *run) measureUncontended() error {
+	var idle []idleLatency
+	for i, zone := range pilotZones(&r.spec) {
+		classes, err := r.idleLatencies(pilotSpec(&r.spec, zone), &pilot{samples: pilotSamples})
+		if err != nil {
 			return err
 		}
-		if p.driver.stop != stopInterrupted {
-			pilots.put(key, latencies)
+		if i == 0 {
+			idle = make([]idleLatency, len(classes))
+			for _, c := range classes {
+				r.uncontended = append(r.uncontended, c.mean)
+			}
+		}
+		own := classes
+		if hasOwnDelays(&r.spec, classes) && r.spec.StarvationAfter == 0 {
+			if own, err = r.idleLatencies(aloneSpec(&r.spec, zone), &pilot{samples: designSamples, ownDesign: true}); err != nil {
+				return err
+			}
+		}
+		for k := range idle {
+			idle[k].mean = max(idle[k].mean, classes[k].mean)
+			idle[k].slowest = max(idle[k].slowest, classes[k].slowest, own[k].slowest)
 		}
 	}
-	r.uncontended, r.slowestUncontended = latencies, slices.Max(latencies)
+	r.slowestUncontended = slices.Max(r.uncontended)
+	r.thresholds = thresholdsOf(idle, r.spec.StarvationAfter)
 	return nil
 }
 
-// runPilot executes a pilot run, and returns the mean latency of each class.
-func (r *run) runPilot() ([]time.Duration, error) {
+// idleLatencies returns the latency of each class under s, from a pilot run or from the cache.
+func (r *run) idleLatencies(s spec.Run, observer *pilot) ([]idleLatency, error) {
+	observer.generators = r.generators()
+	key := pilotKey{s.Identity(), observer.generators, observer.ownDesign}
+	if latencies, ok := pilots.get(key); ok {
+		return latencies, nil
+	}
+	p := &run{ctx: r.ctx, spec: s, pilot: observer}
+	latencies, err := p.runPilot()
+	if err == nil && p.driver.stop != stopInterrupted {
+		pilots.put(key, latencies)
+	}
+	return latencies, err
+}
+
+// runPilot executes a pilot run, and returns the latency of each class.
+func (r *run) runPilot() ([]idleLatency, error) {
 	if err := r.assemble(); err != nil {
 		return nil, err
 	}
@@ -126,25 +195,28 @@ func (r *run) runPilot() ([]time.Duration, error) {
 	}
 	if r.driver.drive(r.cluster.Led, 1, spec.ElectionBound) {
 		r.clients.Start()
-		r.driver.drive(func() bool { return r.pilot.done() || r.driver.allDone() }, 1, rng.LongestParam)
+		events := 0
+		r.driver.drive(func() bool {
+			events++
+			return r.pilot.done() || r.driver.allDone() || r.pilot.ownDesign && events > designEvents
+		}, 1, rng.LongestParam)
 	}
-	latencies := make([]time.Duration, len(r.pilot.classes))
-	for i := range latencies {
-		latencies[i] = r.pilot.classes[i].mean()
+	latencies := make([]idleLatency, len(r.pilot.classes))
+	for i, c := range r.pilot.classes {
+		latencies[i] = idleLatency{c.mean(), c.slowest}
 	}
 	return latencies, r.repl.Close()
 }
 
-// thresholds returns the starvation threshold of each class. A class without an uncontended latency gets
-// the threshold of the slowest class.
-func (r *run) thresholds() []reports.Threshold {
-	var all []reports.Threshold
-	for _, latency := range r.uncontended {
-		after := r.spec.StarvationAfter
-		if after == 0 {
-			after = metric.StarvationFactor * cmp.Or(latency, r.slowestUncontended)
-		}
-		all = append(all, reports.Threshold{UncontendedNS: int64(latency), AfterNS: int64(after)})
+// thresholdsOf returns the starvation threshold of each class, which is given unless that is 0. A class without an
+// uncontended latency gets the threshold of the slowest class.
+func thresholdsOf(classes []idleLatency, given time.Duration) (all []reports.Threshold) {
+	var highest time.Duration
+	for _, c := range classes {
+		highest = max(highest, c.threshold())
+	}
+	for _, c := range classes {
+		all = append(all, reports.Threshold{UncontendedNS: int64(c.mean), AfterNS: int64(cmp.Or(given, c.threshold(), highest))})
 	}
 	return all
 }
@@ -154,7 +226,9 @@ func (r *run) thresholds() []reports.Threshold {
 // measured too.
 type pilot struct {
 	txnproto.Workload
-	generators int // number of generators in the main run; the workload's data may depend on this number
+	generators int  // number of generators in the main run; the workload's data may depend on this number
+	samples    int  // number of requests to measure in each class
+	ownDesign  bool // the run has the main run's protocol and parts
 	source     txnproto.Generator
 	classes    []pilotClass
 	skipped    int
@@ -164,9 +238,12 @@ type pilot struct {
 type pilotClass struct {
 	ended, committed, ops    int
 	endedTime, committedTime time.Duration
+	slowest                  time.Duration
 }
 
-func (c *pilotClass) enough() bool { return c.ended >= pilotSamples || c.ops >= pilotOps }
+func (p *pilot) needsMore(c pilotClass) bool {
+	return c.ended < p.samples && c.ops < p.samples*pilotOps
+}
 
 // mean returns the mean latency of the committed requests. It leaves out the requests that rolled back, because they
 // skip the cost of a commit. If no request committed, it returns the mean latency of all requests.
@@ -178,7 +255,7 @@ func (c *pilotClass) mean() time.Duration {
 }
 
 func (p *pilot) done() bool {
-	return p.skipped >= pilotDraws || p.skippedOps >= pilotDrawOps || !slices.ContainsFunc(p.classes, func(c pilotClass) bool { return !c.enough() })
+	return p.skipped >= p.samples*pilotDraws || p.skippedOps >= p.samples*pilotDrawOps || !slices.ContainsFunc(p.classes, p.needsMore)
 }
 
 // Generator implements txnproto.Workload.
@@ -192,7 +269,7 @@ func (p *pilot) Next(program txnproto.Program) txnproto.Program {
 	for {
 		program = p.source.Next(program)
 		c := &p.classes[program.Class()]
-		if !c.enough() || p.done() {
+		if p.needsMore(*c) || p.done() {
 			return program
 		}
 		p.skipped++
@@ -207,6 +284,7 @@ func (p *pilot) AttemptEnded(*client.AttemptRecord) {}
 func (p *pilot) RequestEnded(r *client.RequestRecord) {
 	c, latency := &p.classes[r.Class], r.End.Sub(r.Arrival)
 	c.ended, c.ops, c.endedTime = c.ended+1, c.ops+r.Ops, c.endedTime+latency
+	c.slowest = max(c.slowest, latency)
 	if r.Ending == client.EndCommitted {
 		c.committed, c.committedTime = c.committed+1, c.committedTime+latency
 	}

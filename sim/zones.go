@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -76,27 +77,38 @@ func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 	return all
 }
 
-// pilotZone returns the value of the setting client-zones for the pilot run. Usually that is the main run's value.
-// In two cases, it is instead the client zone that is farthest from the leaders: if the run places its leaders or
-// clients explicitly, and if the run is an open loop without home regions. The reason is that a client next to the
-// leaders can be a hundred times as fast as the other clients. A starvation threshold derived from that client would
-// count all the others as starved.
-func pilotZone(s *spec.Run) string {
+// pilotZones returns the values of the setting client-zones for the pilot runs.
+//
+// The first is the zone of the first client or, if the run places its leaders or clients explicitly or is an open loop
+// without home regions, the client zone that is farthest from the leaders. The second, if clients are in several zones,
+// is the client zone that is farthest from the first. By the triangle inequality, no client is then over three times as
+// far from any node or service as the farther of the two.
+func pilotZones(s *spec.Run) []string {
 	l, err := s.Zones()
-	if err != nil || len(l.Names) == 1 || l.Leaders == nil && l.Clients == nil && (s.Rate == 0 || s.ReportedLocalities() != nil) {
-		return s.ClientZones
+	if err != nil || len(l.Names) == 1 {
+		return []string{s.ClientZones}
 	}
 	net, _ := s.Topology() // s.Zones has already reported any error
-	replicas := replicaNodes(l, s)
-	farthest, longest := 0, time.Duration(-1)
-	for _, z := range l.ClientZones(s.Clients) {
-		var sum time.Duration
-		for shard := range s.Shards {
-			sum += net.RoundTrip(netsim.Zone(z), net.Sites[replicas[shard][0]])
+	farthestFrom := func(targets ...netsim.Zone) int {
+		distance := func(zone int) (sum time.Duration) {
+			for _, target := range targets {
+				sum += net.RoundTrip(netsim.Zone(zone), target)
+			}
+			return sum
 		}
-		if sum > longest {
-			farthest, longest = z, sum
-		}
+		return slices.MaxFunc(l.ClientZones(s.Clients), func(x, y int) int { return cmp.Compare(distance(x), distance(y)) })
 	}
-	return l.Names[farthest]
+	first, values := l.OfClient(0), []string{s.ClientZones}
+	if l.Leaders != nil || l.Clients != nil || s.Rate > 0 && s.ReportedLocalities() == nil {
+		var leaders []netsim.Zone
+		for _, replicas := range replicaNodes(l, s) {
+			leaders = append(leaders, net.Sites[replicas[0]])
+		}
+		first = farthestFrom(leaders...)
+		values[0] = l.Names[first]
+	}
+	if second := farthestFrom(netsim.Zone(first)); second != first {
+		values = append(values, l.Names[second])
+	}
+	return values
 }

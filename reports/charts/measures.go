@@ -1,6 +1,7 @@
 package charts
 
 import (
+	"cmp"
 	"math"
 	"strings"
 
@@ -93,6 +94,9 @@ func (s *Set) starvation() []measure {
 func (m *measure) absent(e *reports.Entry) bool {
 	if m.ranked {
 		return e.Undefined
+	}
+	if m.file == starved.file && runset.StarvedUndefined(cmp.Or(m.class, metric.All), e.Runs...) {
+		return true
 	}
 	if m.class != "" {
 		k := e.Class(m.class)

@@ -113,6 +113,7 @@ func TestEachChartHasItsOwnConclusion(t *testing.T) {
 			}
 			r.Confidence.P99NS, r.Confidence.Starved = &reports.Interval{Half: 1e6}, &reports.Interval{Half: 0.01}
 			r.StarvedCount = uint64(100 * r.Starved)
+			r.Classes[0].Committed, r.Classes[0].Starved = 100, r.StarvedCount
 			results = append(results, r)
 		}
 	}

@@ -47,6 +47,9 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		v.Pages = append(v.Pages, p)
 	}
 	v.AddResults(results)
+	for _, reason := range runtext.UndefinedStarvation(metric.All, ranked.Results) {
+		v.Add(message.Text(reason + "."))
+	}
 	if where, found := ranktext.LatencyBoundScope(ranked); found {
 		v.Add(message.Sprintf("At this load, the ranking%s reflects latency. To compare capacity, use %v.", where, message.SettingValue("clients", result.PeakLoad)))
 	}

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -59,7 +60,7 @@ func (m measure) of(v *variant) (mean stats.Interval, ok bool) {
 		}
 		return committed > 0 || m.definition.Unit != metric.Time
 	}
-	if !slices.ContainsFunc(v.runs, measured) {
+	if !slices.ContainsFunc(v.runs, measured) || m.kind == starvation.kind && runset.StarvedUndefined(m.class, v.runs...) {
 		return mean, false
 	}
 	mean = stats.Interval((&rank.Variant{Runs: v.runs}).OverSeeds(m.definition, m.class))

@@ -109,6 +109,9 @@ func readingsOf(r *result.Result) []Reading {
 	}
 	// The runs choose their own lengths, so only the share can be compared.
 	starved := Reading{Value: r.Starved, Text: units.Share(r.Starved), Detail: units.Count(r.StarvedCount) + " of " + units.Quantity(r.Requests(), "transaction", "transactions")}
+	if r.Starvation != nil && r.Starvation.Censored {
+		starved = Reading{Text: "–", Detail: "The run is too short for its starvation threshold."}
+	}
 	return []Reading{throughput, aborts, p99, starved}
 }
 

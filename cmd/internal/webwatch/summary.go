@@ -103,10 +103,12 @@ func describeProvenance(link live.Link, results []*result.Result) (text string, 
 // describeStarvation says when a transaction counts as starved.
 func describeStarvation(runs []spec.Run, results []*result.Result) string {
 	var thresholds []int64
+	raised := false // a protocol's fixed delays can raise the threshold
 	for _, r := range results {
 		for _, class := range r.Classes {
 			if s := class.Starvation; s != nil && s.Threshold != nil && s.Threshold.AfterNS > 0 {
 				thresholds = append(thresholds, s.Threshold.AfterNS)
+				raised = raised || s.Threshold.AfterNS > metric.StarvationFactor*s.Threshold.UncontendedNS
 			}
 		}
 	}
@@ -117,7 +119,7 @@ func describeStarvation(runs []spec.Run, results []*result.Result) string {
 	if highest := units.Time(slices.Max(thresholds)); highest != units.Time(slices.Min(thresholds)) {
 		text += " to " + highest
 	}
-	if !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.StarvationAfter != 0 }) {
+	if !raised && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.StarvationAfter != 0 }) {
 		text += fmt.Sprintf(" (%d× the time without contention)", metric.StarvationFactor)
 	}
 	return text

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
@@ -66,13 +67,14 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 		if err != nil {
 			return err
 		}
-		worst = slices.MaxFunc(candidates, compareStarvation)
+		var class string
+		worst, class = worstRun(candidates)
 		if run = runs[slices.Index(candidates, worst)]; worst.Peak != nil {
 			if run, err = spec.StoredRun(worst.Spec, worst.Version); err != nil {
 				return err
 			}
 		}
-		if number, err = worstRequest(ctx, sw.executor, run, worst); err != nil {
+		if number, err = worstRequest(ctx, sw.executor, run, worst, class); err != nil {
 			return err
 		}
 	}
@@ -106,19 +108,27 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 	return err
 }
 
-// worstRequest returns the most starved request of a run or, if none starved, the slowest one.
-func worstRequest(ctx context.Context, e *executor, run spec.Run, result *reports.Result) (txnproto.RequestID, error) {
-	for _, s := range result.StarvedBy {
-		if s.Attempts > 0 { // A request without attempts never left the queue.
-			return txnproto.RequestID(s.Request), nil
-		}
+// worstRequest returns the most starved request of a run or, if none starved, the slowest one. Among those that the
+// result lists, it prefers a request of the given class.
+func worstRequest(ctx context.Context, e *executor, run spec.Run, result *reports.Result, class string) (txnproto.RequestID, error) {
+	// A request without attempts never left the queue.
+	started := slices.DeleteFunc(slices.Clone(result.StarvedBy), func(s reports.Starved) bool { return s.Attempts == 0 })
+	if len(started) > 0 {
+		i := max(0, slices.IndexFunc(started, func(s reports.Starved) bool { return s.Class == class }))
+		return txnproto.RequestID(started[i].Request), nil
 	}
 	w := &timeline.Worst{From: time.Duration(result.WarmupNS)}
 	_, err := e.replay(ctx, run, w)
 	return w.Request(), err
 }
 
-// compareStarvation orders runs by starvation, as the report does, and then by maximum latency.
-func compareStarvation(x, y *reports.Result) int {
-	return cmp.Or(cmp.Compare(x.Starved, y.Starved), cmp.Compare(x.Latency.MaxNS, y.Latency.MaxNS))
+// worstRun returns the run and the class whose starvation the summary names as the worst. If it names none, as with
+// faults, the starved share of all requests decides, and then the maximum latency.
+func worstRun(results []*reports.Result) (r *reports.Result, class string) {
+	if victim, in := rank.Arrange(rank.ByThroughput, results).WorstStarvation(); in != nil {
+		return victim.Run, victim.Class
+	}
+	return slices.MaxFunc(results, func(x, y *reports.Result) int {
+		return cmp.Or(cmp.Compare(x.Starved, y.Starved), cmp.Compare(x.Latency.MaxNS, y.Latency.MaxNS))
+	}), ""
 }

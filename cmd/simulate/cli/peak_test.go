@@ -80,7 +80,7 @@ func TestPeakUnderConditions(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--subject-to p99<1ms":                           "meets p99 < 1ms at no load",
 		"--subject-to p99<1s --subject-to throughput<2k": "peak load with p99 < 1s and throughput < 2k",
-		"--subject-to throughput<2k":                     "19 10.0 ms condition",
+		"--subject-to throughput<2k":                     "19 10.0 ms 0% condition",
 	} {
 		out, errs, code := peakCommand(saturating(new(int), new([]spec.Run)), flags)
 		if text := strings.Join(strings.Fields(out), " "); code != 0 || !strings.Contains(text, want) {

@@ -30,7 +30,7 @@ func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --out kept"
 	wantOutput(t, sweep, exitOK, "1 of 10 runs")
-	wantOutput(t, sweep+" --replication raft", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
+	wantOutput(t, sweep+" --replication raft --details", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
 }
 
 func TestSummariesCountTheRunsOfTheLibrary(t *testing.T) {

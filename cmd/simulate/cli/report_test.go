@@ -13,7 +13,7 @@ import (
 	"interleave/sim"
 )
 
-var suggestedCommand = regexp.MustCompile(`(?m)(?:; trace with --follow worst|;\n  trace with --follow worst|^(?:  trace    |Test the ranking |To change a setting, )(?:.*[:\\]\n)*.*\n)`)
+var suggestedCommand = regexp.MustCompile(`(?m)(?:Trace: --follow worst|JSON: --format json|^(?:Test the ranking |To change a setting, )(?:.*[:\\]\n)*.*\n)`)
 
 // withoutCommands removes the suggestions in which the output of report differs from that of run.
 func withoutCommands(text string) string {

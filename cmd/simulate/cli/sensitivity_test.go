@@ -41,8 +41,8 @@ func TestSensitivityIsStoredAndReported(t *testing.T) {
 	// The printed command gives the same ranking.
 	_, printed, _ := strings.Cut(want, "simulate run --")
 	printed, _, _ = strings.Cut(printed, "1001..1008")
-	out, errs, _ := command(sim.Run, "", words(t, "run --"+strings.ReplaceAll(printed, "\\\n", "")+"1001..1008")...)
-	if best := strings.Fields(want)[2]; !strings.Contains(out, strings.TrimSuffix(best, ",")) || !strings.HasSuffix(out, "simulate sensitivity [the same settings]\n") {
+	out, errs, _ := command(sim.Run, "", words(t, "run --"+strings.ReplaceAll(printed, "\\\n", "")+"1001..1008 --details")...)
+	if best := strings.Fields(want)[2]; !strings.Contains(out, strings.TrimSuffix(best, "/s,")+" ±") || !strings.HasSuffix(out, "simulate sensitivity [the same settings]\n") {
 		t.Errorf("want %s and an offer of sensitivity in:\n%s%s", best, out, errs)
 	}
 }

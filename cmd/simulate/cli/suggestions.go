@@ -34,10 +34,10 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 	if !c.Flags().Changed("fault") {
 		context.Overridden = []string{"fault"}
 	}
-	if !sensitivity.Accepts(s, runs, cmd.output.metrics.rank.String()) {
+	if cmd.output.format != formatTable || !sensitivity.Accepts(s, runs, cmd.output.metrics.rank.String()) {
 		return context
 	}
-	// A long command is abbreviated, to keep the summary on one screen.
+	// A long command is abbreviated, to fit on one line.
 	const room = 40
 	line := splitCommandLine(c, cmd.env.args).as("sensitivity").without(outputFlags...)
 	if context.Sensitivity = cmd.env.program.commandLine(line.args()...); layout.Width(context.Sensitivity) > room {

@@ -15,7 +15,7 @@ import (
 
 var (
 	// printedCommand matches a command that ends its line, after a colon, a label or an indent.
-	printedCommand = regexp.MustCompile(`(?m)(?:: |^ +|^ +trace +)simulate ([a-z]+(?: .*)?)$`)
+	printedCommand = regexp.MustCompile(`(?m)(?:: |^ +)simulate ([a-z]+(?: .*)?)$`)
 	printedFlag    = regexp.MustCompile(`--([a-z][a-z-]*)(?: (FILE|json|none --fault \S+|none|worst|buffered|oracle|'[^']*'|\d[\w.%]*[\w%]|\d))?`)
 	htmlCommand    = regexp.MustCompile(`>(simulate [^<]*--[^<]*)<`)
 )
@@ -81,7 +81,7 @@ func TestSuggestionsWork(t *testing.T) {
 		"run --spec small.yaml",
 		"run --spec small.yaml --out sweep",
 		"run --spec small.yaml --metric p99 --require 'p99 < 1h' --html first.html",
-		"run --spec small.yaml --protocol occ --details",
+		"run --spec small.yaml --details",
 		"run --spec small.yaml --clients 1..21 --requests 10",
 		"run --spec small.yaml --format json > one.json",
 		"run --spec small.yaml --fsync 1ms --clients 8 --format json > other.json",
@@ -127,7 +127,7 @@ func TestSuggestionsWork(t *testing.T) {
 		}
 	}
 	t.Logf("tried %d suggestions", len(tried))
-	for _, want := range []string{"trace with --follow worst", "  trace    simulate run", "add or replace its flag in", "sweep/spec.yaml --requests ", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {
+	for _, want := range []string{"Trace: --follow worst", "  trace: simulate run", "simulate sensitivity", "add or replace its flag in", "sweep/spec.yaml --requests ", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {
 		if !strings.Contains(printed, want) {
 			t.Errorf("no command has printed %q", want)
 		}

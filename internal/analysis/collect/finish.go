@@ -141,6 +141,9 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		c.open += now.Sub(max(o.Arrival, c.start))
 		r.OldestNS = max(r.OldestNS, int64(age))
 		c.addUnfinishedWait(o, now)
+		if censors(now.Sub(c.start), c.threshold(o.Class), age) {
+			c.classes[o.Class].starvation.Censored = true
+		}
 		if c.countStarvation(&slowRequest{
 			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
 			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,

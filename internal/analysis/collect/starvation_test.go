@@ -61,3 +61,27 @@ func TestSlowestKeepsFive(t *testing.T) {
 		t.Errorf("got %v", s.list)
 	}
 }
+
+func TestStarvedShareIsUndefinedInAShortRun(t *testing.T) {
+	const window = 1000
+	for _, k := range []struct {
+		threshold int64
+		open      Open
+		defined   bool
+	}{
+		{2000, Open{Arrival: 0}, false},
+		{501, Open{Arrival: 899}, false},
+		{500, Open{Arrival: 899}, true},  // the window has two thresholds
+		{2000, Open{Arrival: 900}, true}, // no request is slow
+		{900, Open{Arrival: 0}, true},    // the request has starved
+	} {
+		c := New(Config{Classes: []string{"slow", "fast"}, Clients: 1, Thresholds: []result.Threshold{{AfterNS: k.threshold}, {AfterNS: 10}}})
+		c.RequestEnded(&client.RequestRecord{Class: 1, Attempts: 1, End: 5, Ending: client.EndCommitted})
+		r := c.Finish(window, []Open{k.open})
+		for class, want := range map[string]bool{"all": k.defined, "slow": k.defined, "fast": true} {
+			if _, defined := r.Measure(class, "starved"); defined != want {
+				t.Errorf("threshold %d, arrival at %d, class %s: defined is %v", k.threshold, k.open.Arrival, class, defined)
+			}
+		}
+	}
+}

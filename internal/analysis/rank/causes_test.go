@@ -98,12 +98,33 @@ func starving(n uint64) option {
 }
 
 func TestWorstStarvation(t *testing.T) {
-	r, class := compare(run("a", 1, starving(1)), run("b", 1, starving(5)), run("c", 1, starving(5)), run("d", 1, starving(9), faulted)).WorstStarvation()
-	want(t, "b long", r.Protocol(), class.Name)
-	for n := range uint64(2) {
-		r, _ = compare(run("a", 1, starving(n))).WorstStarvation()
-		want(t, fmt.Sprint(n > 0), r != nil)
+	worst := func(runs ...*result.Result) string {
+		v, in := compare(runs...).WorstStarvation()
+		if in == nil {
+			return "none"
+		}
+		return fmt.Sprint(v.Variant.Name, " ", v.Class, " ", v.Share)
 	}
+	want(t, "b long 0.005", worst(run("a", 1, starving(1)), run("b", 1, starving(5)), run("c", 1, starving(5)), run("d", 1, starving(9), faulted)))
+	want(t, "none", worst(run("a", 1, starving(0))))
+
+	// The share decides, and not the count.
+	manyShort := func(r *result.Result) { r.Classes[0].Committed, r.Classes[0].Starved = 100_000, 700 }
+	want(t, "a long 0.05", worst(run("a", 1, starving(50), manyShort)))
+
+	// The mean over the seeds decides, and not one seed.
+	uneven := seeds("a", 1, []float64{1, 1}, starving(0))
+	starving(300)(uneven[1])
+	steady := seeds("b", 1, []float64{1, 1}, starving(250))
+	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
+
+	// An unstable run is the worst only if its backlog consists of starved requests.
+	uneven[1].Unstable = true
+	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
+	uneven[1].Starvation.Unfinished, uneven[1].Committed = 1, 1e6
+	want(t, "a long 0.15", worst(slices.Concat(uneven, steady)...))
+	s := compare(slices.Concat(uneven, steady)...).StarvationRange()
+	want(t, "b a", s.Best.Variant.Name, s.Worst.Variant.Name)
 }
 
 func TestStarvationRange(t *testing.T) {

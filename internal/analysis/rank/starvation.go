@@ -4,23 +4,92 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
 
-// WorstStarvation returns the run with the largest starved share and its class with the most
-// starved requests, or nil. Runs with faults are left out: an outage starves every open request.
-func (c *Comparison) WorstStarvation() (*result.Result, *result.Class) {
-	var worst *result.Result
-	for _, r := range c.Results {
-		if r.StarvedCount > 0 && !r.Faulted() && (worst == nil || r.Starved > worst.Starved) {
-			worst = r
+// Victim is a transaction class of which a variant starves some requests.
+type Victim struct {
+	Variant *Variant
+	Class   string
+	Share   float64 // the starved share of the class, as a mean over the seeds
+	// Unbounded says that a run collapsed with starved requests of the class still unfinished. Each of those counts
+	// once, however long it holds up its client, so Share understates the starvation.
+	Unbounded bool
+	Cause     string         // a value of result.Starvation.Cause, over all seeds; "" if it is unknown
+	Run       *result.Result // the seed with the worst starvation of the class
+}
+
+// worseFirst orders victims: unbounded starvation first, and then by descending share.
+func worseFirst(x, y Victim) int {
+	switch {
+	case x.Unbounded == y.Unbounded:
+		return cmp.Compare(y.Share, x.Share)
+	case x.Unbounded:
+		return -1
+	default:
+		return 1
+	}
+}
+
+// victim returns the starvation of a class, whose share may be 0.
+func (v *Variant) victim(class string) Victim {
+	var worst Victim
+	var shares float64
+	var blocking, restarts, other int64
+	for _, r := range v.Runs {
+		k := cmp.Or(r.Class(class), &result.Class{})
+		s := cmp.Or(k.Starvation, &result.Starvation{})
+		seed := Victim{Variant: v, Class: class, Run: r, Share: stats.Ratio(k.Starved, k.Requests())}
+		seed.Unbounded = s.Unfinished > 0 && runset.FirstCollapsed([]*result.Result{r}) != nil
+		shares += seed.Share
+		if worst.Run == nil || worseFirst(seed, worst) < 0 {
+			worst = seed
+		}
+		if r.Measured == nil { // the clients of a real server cannot observe the causes
+			blocking += s.BlockingNS
+			restarts += s.RestartsNS
+			other += s.OtherNS
 		}
 	}
-	if worst == nil || len(c.Configurations) == 0 {
-		return nil, nil
+	switch max(blocking, restarts, other) {
+	case 0:
+	case blocking:
+		worst.Cause = result.CauseBlocking
+	case restarts:
+		worst.Cause = result.CauseRestarts
+	default:
+		worst.Cause = result.CauseOther
 	}
-	k := slices.MaxFunc(worst.Classes, func(x, y result.Class) int { return cmp.Compare(x.Starved, y.Starved) })
-	return worst, &k
+	worst.Share = shares / float64(len(v.Runs))
+	return worst
+}
+
+// Victims returns the classes that starve under each variant, ranked or not, with the worst first. Runs with faults are
+// left out: an outage starves every open request.
+func (conf *Configuration) Victims() (all []Victim) {
+	for i := range conf.Variants {
+		v := &conf.Variants[i]
+		for _, k := range v.Runs[0].Classes {
+			if victim := v.victim(k.Name); victim.Share > 0 && !v.faulted() {
+				all = append(all, victim)
+			}
+		}
+	}
+	slices.SortStableFunc(all, worseFirst)
+	return all
+}
+
+// WorstStarvation returns the worst victim of all, and its configuration. That is nil if no request starved.
+func (c *Comparison) WorstStarvation() (worst Victim, in *Configuration) {
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		if all := conf.Victims(); all != nil && worseFirst(all[0], worst) < 0 {
+			worst, in = all[0], conf
+		}
+	}
+	return worst, in
 }
 
 // StarvationRange is the best and the worst variant for the class that starves most.
@@ -36,37 +105,29 @@ type VariantOutcome struct {
 	ClassOutcome
 }
 
-// StarvationRange compares the variants for the class and configuration with the largest starved share. It
-// returns nil unless the variant with the lowest starved share beats the one with the highest.
+// StarvationRange compares the variant of WorstStarvation with the contenders, for the class that it starves. It returns
+// nil if there is only one class, or unless the contender with the lowest starved share beats that variant.
 func (c *Comparison) StarvationRange() *StarvationRange {
-	var in *Configuration
-	class, most := "", 0.0
-	for i := range c.Configurations {
-		for _, v := range c.Configurations[i].Contenders() {
-			for _, k := range v.Classes() {
-				if k.Starved.Mean > most {
-					in, class, most = &c.Configurations[i], k.Name, k.Starved.Mean
-				}
-			}
-		}
-	}
-	if in == nil {
+	victim, in := c.WorstStarvation()
+	if in == nil || len(victim.Run.Classes) == 1 {
 		return nil
+	}
+	outcome := func(v Variant) VariantOutcome {
+		v.evaluate(ByStarved.OfClass(victim.Class))
+		return VariantOutcome{&v, v.class(victim.Class)}
 	}
 	var all []VariantOutcome
 	for _, v := range in.Contenders() {
-		if v.evaluate(ByStarved.OfClass(class)); v.Ranked() {
-			all = append(all, VariantOutcome{&v, v.class(class)})
+		if o := outcome(v); o.Variant.Ranked() {
+			all = append(all, o)
 		}
 	}
-	if len(all) < 2 {
-		return nil
-	}
 	slices.SortStableFunc(all, func(x, y VariantOutcome) int { return cmp.Compare(x.Starved.Mean, y.Starved.Mean) })
-	s := &StarvationRange{Configuration: in, Best: all[0], Worst: all[len(all)-1], Tied: 1}
-	if !all[0].Variant.Beats(s.Worst.Variant) {
+	worst := outcome(*victim.Variant)
+	if all == nil || !all[0].Variant.Beats(worst.Variant) {
 		return nil
 	}
+	s := &StarvationRange{Configuration: in, Best: all[0], Worst: worst, Tied: 1}
 	// The p99 latency breaks a tie for the lowest starved share.
 	for _, o := range all[1:] {
 		if !all[0].Variant.Beats(o.Variant) {

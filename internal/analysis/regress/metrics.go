@@ -65,7 +65,11 @@ var mainMetrics = func() []*Metric {
 
 // starvedShare is the share of starved requests. It is tested only if some request starved, and only between
 // runs that use the same definition of starvation.
-var starvedShare = tested(&result.StarvedMetric)
+var starvedShare = func() *Metric {
+	m := tested(&result.StarvedMetric)
+	m.of = func(r *result.Result) (float64, bool) { return r.Measure(metric.All, result.StarvedMetric.Name) }
+	return m
+}()
 
 func commitsOf(r *result.Result) uint64 { return r.Committed }
 

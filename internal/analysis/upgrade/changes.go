@@ -54,9 +54,11 @@ var changes = []change{
 	{release: "0.6", added: copyCPUUse},
 
 	{release: "0.7", added: copyScanBound},
+	{release: "0.7", redefined: copyRaisedThresholds, measurements: "the starvation thresholds"}, // before any row that copies them
 	{release: "0.7", redefined: copyBreakdown, measurements: "the components of latency"},
 	{release: "0.7", added: copyHistograms},
 	nearestRank,
+	{release: "0.7", redefined: copyCensored},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -93,6 +95,23 @@ func copyBreakdown(stored, repeated *result.Result) bool {
 	eachClass(stored, repeated, func(stored, repeated *result.Class) {
 		stored.Breakdown, stored.Starvation = repeated.Breakdown, repeated.Starvation
 	})
+	return true
+}
+
+// copyRaisedThresholds covers release 0.7, which raised the starvation threshold for distant clients and for designs
+// with fixed delays. Other runs are compared in full.
+func copyRaisedThresholds(stored, repeated *result.Result) bool {
+	raised := false
+	eachStarvation(stored, repeated, func(stored, repeated *result.Starvation) {
+		if old, now := stored.Threshold, repeated.Threshold; old != nil && now != nil {
+			raised = raised || old.AfterNS < now.AfterNS || old.UncontendedNS < now.UncontendedNS
+		}
+	})
+	return raised && copyStarvation(stored, repeated)
+}
+
+func copyCensored(stored, repeated *result.Result) bool {
+	eachStarvation(stored, repeated, func(stored, repeated *result.Starvation) { stored.Censored = repeated.Censored })
 	return true
 }
 
@@ -172,14 +191,19 @@ func copyCheckOutcomes(stored, repeated *result.Result) {
 // copyUnfinishedStarved copies Starvation.Unfinished, which was always 0. It cannot be treated as an added field,
 // because 0 is also a valid count.
 func copyUnfinishedStarved(stored, repeated *result.Result) bool {
-	copyCount := func(stored, repeated *result.Starvation) {
+	eachStarvation(stored, repeated, func(stored, repeated *result.Starvation) { stored.Unfinished = repeated.Unfinished })
+	return true
+}
+
+// eachStarvation calls f with the starvation of two results and of their corresponding classes, wherever both have it.
+func eachStarvation(stored, repeated *result.Result, f func(stored, repeated *result.Starvation)) {
+	visit := func(stored, repeated *result.Starvation) {
 		if stored != nil && repeated != nil {
-			stored.Unfinished = repeated.Unfinished
+			f(stored, repeated)
 		}
 	}
-	copyCount(stored.Starvation, repeated.Starvation)
-	eachClass(stored, repeated, func(stored, repeated *result.Class) { copyCount(stored.Starvation, repeated.Starvation) })
-	return true
+	visit(stored.Starvation, repeated.Starvation)
+	eachClass(stored, repeated, func(stored, repeated *result.Class) { visit(stored.Starvation, repeated.Starvation) })
 }
 
 // eachClass calls f with the corresponding transaction classes, client groups, zones and localities of two results.

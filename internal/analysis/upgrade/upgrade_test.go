@@ -138,3 +138,14 @@ func TestRedefinedBreakdownInEveryKindOfClass(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyARaisedThresholdExcusesOtherStarvation(t *testing.T) {
+	run := func(threshold int64, starved uint64) *result.Result {
+		return &result.Result{Version: "0.6.0", StarvedCount: starved, Starvation: &result.Starvation{Threshold: &result.Threshold{AfterNS: threshold}}}
+	}
+	for threshold, want := range map[int64]uint64{100: 7, 101: 0} {
+		if r, _, err := Comparable(run(100, 7), run(threshold, 0)); err != nil || r.StarvedCount != want {
+			t.Errorf("threshold %d: want %d starved, got %+v, %v", threshold, want, r, err)
+		}
+	}
+}

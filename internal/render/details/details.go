@@ -37,9 +37,20 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		crossoverTable(ranked, t.Printer), t.availability(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
-		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(t.Notes()...),
+		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(t.Notes()...)+sensitivityLine(ranked, t.Printer),
 	))
 	return err
+}
+
+// sensitivityLine suggests a test of the ranking, if that has two simulated variants under the same conditions.
+func sensitivityLine(c *rank.Comparison, p prose.Printer) string {
+	ranks := slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool {
+		return len(slices.DeleteFunc(slices.Clone(conf.Variants), func(v rank.Variant) bool { return v.UpperBound() || v.Runs[0].Measured != nil })) > 1
+	})
+	if !ranks || p.Suggest.Sensitivity == "" {
+		return ""
+	}
+	return p.Style.Faint("Test the ranking under other defaults: "+p.Suggest.Sensitivity) + "\n"
 }
 
 // runTables builds the tables that have a row for each run. A method returns "" if its table would be empty.
@@ -67,7 +78,7 @@ func (t runTables) summary() string {
 		}
 		cells = append(cells, prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
 			prose.OrDash(r.Committed, units.Time(r.Latency.P50NS)), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS)),
-			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), units.Share(r.Starved), fair, r.Isolation.Found, shortDigest(r.Digest))
+			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), runtext.StarvedCell(units.Share(r.Starved), metric.All, r), fair, r.Isolation.Found, shortDigest(r.Digest))
 		g.Add(cells...)
 	}
 	return t.Titled("Summary", g)
@@ -77,7 +88,7 @@ func shortDigest(d string) string { return d[:min(len(d), 8)] }
 
 // verdicts describes the failed runs and the anomalies of the runs without isolation, and lists all notes.
 func (t runTables) verdicts() string {
-	return t.FailedRuns() + t.Sentences(t.Uncommitted()) + t.upperBoundExamples() + t.NoteLines(t.Notes())
+	return t.FailedRuns() + t.Sentences(t.Uncommitted()) + t.upperBoundExamples() + t.NoteLines(t.Notes()) + t.Sentences(runtext.UndefinedStarvation(metric.All, t.Results))
 }
 
 // upperBoundExamples shows the anomalies of the first run without isolation that has any.
@@ -174,7 +185,7 @@ func (t runTables) intervals() string {
 			return prose.Interval(result.Interval{Mean: d.Value(r, metric.All), Half: d.HalfWidth(r)}, number)
 		}
 		g.Add(append(t.Label(r), prose.OrDash(r.Committed, cell(&result.MeanLatencyMetric, prose.Time)),
-			prose.OrDash(r.Committed, cell(&result.P99Metric, prose.Time)), cell(&result.StarvedMetric, units.Share))...)
+			prose.OrDash(r.Committed, cell(&result.P99Metric, prose.Time)), runtext.StarvedCell(cell(&result.StarvedMetric, units.Share), metric.All, r))...)
 	}
 	return t.Titled("Latency and starvation, with 95% confidence intervals", g)
 }

@@ -23,7 +23,11 @@ func (t runTables) availability() string {
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return t.Titled("Availability", g, "Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as starved.")
+	return t.Titled("Availability", g,
+		"unavailable: a needed shard commits nothing",
+		"degraded: throughput is below 70% of the baseline before the fault, by more than noise",
+		"recover: from the start of a fault until both are over",
+		"Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as starved.")
 }
 
 // faultEvents lists the faults and leader changes of each run, in order of time.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
@@ -129,7 +130,7 @@ func (t runTables) classes() string {
 		for i := range r.Classes {
 			k := &r.Classes[i]
 			g.Add(append(t.Label(r), k.Name, units.Count(k.Committed), prose.OrDash(k.Committed, units.Digits(k.OpsMean)), units.Percent(k.AbortRatio),
-				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), units.Count(k.Starved),
+				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedCell(units.Count(k.Starved), k.Name, r),
 				prose.OrDash(k.Committed, units.Time(k.Latency.P50NS)), prose.OrDash(k.Committed, units.Time(k.Latency.P99NS)))...)
 		}
 	}
@@ -176,7 +177,7 @@ func (t runTables) clientGroups() string {
 		for i := range r.ClientGroups {
 			k := &r.ClientGroups[i]
 			g.Add(append(t.Label(r), k.Name, units.Count(k.Committed), units.Percent(k.AbortRatio),
-				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), units.Count(k.Starved),
+				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedCell(units.Count(k.Starved), metric.All, r),
 				prose.OrDash(k.Committed, units.Time(k.Latency.P50NS)), prose.OrDash(k.Committed, units.Time(k.Latency.P99NS)))...)
 		}
 	}

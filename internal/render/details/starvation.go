@@ -50,7 +50,7 @@ func (t runTables) starvationTable() string {
 			return []string{runtext.AttemptLimit(r), units.Count(k.Starved), "–", "–", "–", "–"}
 		}
 		share := func(ns int64) string { return serverSide(r, prose.OrDash(k.Starved, runtext.StarvationShare(s, ns))) }
-		return []string{units.Time(s.Threshold.AfterNS), units.Count(k.Starved), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), units.Count(s.ByAttempts)}
+		return []string{units.Time(s.Threshold.AfterNS), runtext.StarvedCell(units.Count(k.Starved), k.Name, r), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), units.Count(s.ByAttempts)}
 	})
 	notes := []string{
 		"lock wait, retries, other: shares of the starved requests' latency",

@@ -63,7 +63,7 @@ func wideCell(r *result.Result, name string) string {
 	}
 	d, _ := r.Definition(name)
 	switch v, present := d.Lookup(r); {
-	case !present:
+	case !present, name == result.StarvedMetric.Name && runset.StarvedUndefined(metric.All, r):
 		return ""
 	case d.Unit == metric.Count || d.Unit == metric.Time:
 		return itoa(int64(v))

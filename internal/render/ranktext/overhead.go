@@ -28,15 +28,15 @@ func OverheadCell(v *rank.Variant, style layout.Styler) string {
 	}
 }
 
-// OverheadNote returns the footnotes that the overhead cells of the variants need, one per line.
-func OverheadNote(shown []rank.Variant) string {
+// overheadNote returns the sentences that the overheads of the variants need.
+func overheadNote(shown []rank.Variant) string {
 	var notes []string
 	for i := range shown {
 		note := ""
 		if o := shown[i].MainOverhead(); o.AllWaits {
-			note = "All lock waits include those of aborted attempts.\n"
+			note = "All lock waits include those of aborted attempts. "
 		} else if o.Part == wire.PartLostAttempts {
-			note = "Time in aborted attempts includes their lock waits.\n"
+			note = "Time in aborted attempts includes their lock waits. "
 		}
 		if !slices.Contains(notes, note) {
 			notes = append(notes, note)
@@ -63,5 +63,5 @@ func Overheads(c *rank.Comparison) []string {
 	if items == nil {
 		return nil
 	}
-	return []string{strings.TrimSpace("Main overhead" + scope(c, last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + strings.ReplaceAll(OverheadNote(shown), "\n", " "))}
+	return []string{strings.TrimSpace("Main overhead" + scope(c, last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + overheadNote(shown))}
 }

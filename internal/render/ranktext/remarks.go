@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
@@ -21,6 +22,9 @@ func ClassStarvation(c *rank.Comparison) []string {
 		return nil
 	}
 	describe := func(o rank.VariantOutcome) string {
+		if !o.Variant.Ranked() { // its share and its p99 latency understate the delays
+			return besideTable.name(o.Variant).String() + ", which is not ranked (" + ExclusionText(o.Variant) + ")"
+		}
 		return besideTable.name(o.Variant).String() + " at " + units.Share(o.Starved.Mean) + " and a p99 of " + prose.Time(o.P99NS.Mean)
 	}
 	text := "Starvation in class " + prose.Quoted(s.Best.Name) + scope(c, s.Configuration) + ": best with " + describe(s.Best) + "; worst with " + describe(s.Worst) + "."
@@ -35,11 +39,14 @@ func Caveats(c *rank.Comparison, wording message.Renderer) []string {
 	if c.By.Default() {
 		return nil
 	}
+	m := c.By.Metric()
 	var undefined, single, unequal, lossy bool
 	for i := range c.Configurations {
 		first := c.Configurations[i].Variants[0].Runs[0]
 		for _, v := range c.Configurations[i].Variants {
-			undefined = undefined || v.Undefined
+			// runtext.UndefinedStarvation gives the reason for this dash.
+			explained := m.Name == result.StarvedMetric.Name && runset.StarvedUndefined(m.Class, v.Runs...)
+			undefined = undefined || v.Undefined && !explained
 			single = single || len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known()
 			lossy = lossy || slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
 			unequal = unequal || slices.ContainsFunc(v.Runs, func(r *result.Result) bool {
@@ -48,7 +55,6 @@ func Caveats(c *rank.Comparison, wording message.Renderer) []string {
 		}
 	}
 	var all []string
-	m := c.By.Metric()
 	if undefined && m.NeedsHistogram() {
 		all = append(all, "A dash marks a value that is "+m.FormatUndefined()+".")
 	} else if undefined {

@@ -18,8 +18,33 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// StarvedCount says how many requests of the class starved, and by which criterion.
-func StarvedCount(r *result.Result, k *result.Class) string {
+// StarvedCell returns the cell of a table for the starvation of a class, or a dash if that is undefined in the runs.
+func StarvedCell(cell, class string, runs ...*result.Result) string {
+	if runset.StarvedUndefined(class, runs...) {
+		return "–"
+	}
+	return cell
+}
+
+// UndefinedStarvation says why the starved share of a class, or of metric.All, is undefined. It describes the first
+// run in which it is, and returns nil if there is none.
+func UndefinedStarvation(class string, runs []*result.Result) []string {
+	for _, r := range runs {
+		if !runset.StarvedUndefined(class, r) {
+			continue
+		}
+		candidates := append([]result.Class{*r.MeasuredClass(class)}, r.Classes...)
+		for _, k := range candidates {
+			if s := k.Starvation; s != nil && s.Censored && s.Threshold != nil {
+				return []string{"Starvation is undefined: " + units.Time(r.WindowNS) + " is too short a run for a threshold of " + units.Time(s.Threshold.AfterNS)}
+			}
+		}
+	}
+	return nil
+}
+
+// starvedCount says how many requests of the class starved, and by which criterion.
+func starvedCount(r *result.Result, k *result.Class) string {
 	text := units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "request", "requests")
 	s := k.Starvation
 	switch {
@@ -57,8 +82,8 @@ func StarvingReason(k *result.Class) string {
 	return reasons[0]
 }
 
-// StarvedCause names the main cause of the class's starvation, or "" if it is unknown.
-func StarvedCause(k *result.Class, r *result.Result) string {
+// starvedCause names the main cause of the class's starvation, or "" if it is unknown.
+func starvedCause(k *result.Class, r *result.Result) string {
 	if reason := StarvingReason(k); reason != "" {
 		return "repeated aborts (" + reason + ": " + r.DescribeReason(reason) + ")"
 	}
@@ -120,7 +145,7 @@ func (w *Writer) Explain(r *result.Result) []string {
 	var lines []string
 	for i := range r.Classes {
 		if k := &r.Classes[i]; k.Starved > 0 {
-			lines = append(lines, w.ExplainClass(r, k))
+			lines = append(lines, w.explainClass(r, k))
 		}
 	}
 	if len(r.StarvedBy) == 0 {
@@ -134,13 +159,13 @@ func (w *Writer) Explain(r *result.Result) []string {
 	return append(lines, line)
 }
 
-// ExplainClass says how many requests of a class starved, and why.
-func (w *Writer) ExplainClass(r *result.Result, k *result.Class) string {
-	parts := []string{w.ClassName(r, k) + ": " + StarvedCount(r, k) + "."}
+// explainClass says how many requests of a class starved, and why.
+func (w *Writer) explainClass(r *result.Result, k *result.Class) string {
+	parts := []string{w.ClassName(r, k) + ": " + starvedCount(r, k) + "."}
 	if r.Overloaded {
 		parts = append(parts, "The system is overloaded.")
 	}
-	if cause := StarvedCause(k, r); cause != "" {
+	if cause := starvedCause(k, r); cause != "" {
 		parts = append(parts, "Cause: "+cause+".")
 	}
 	return strings.Join(append(parts, w.Wording.RenderAll(StarvationHints(r, k))...), " ")

@@ -17,7 +17,6 @@ import (
 // available; protocols that do not fit are listed afterwards with their values.
 func (w *bodyWriter) bars(room int) string {
 	rows := w.columns()
-	var listed []rank.Variant
 	var b strings.Builder
 	for i := range w.Configurations {
 		conf := &w.Configurations[i]
@@ -38,7 +37,6 @@ func (w *bodyWriter) bars(room int) string {
 		for j := range shown {
 			b.WriteString(rows.line(&shown[j], top, shown[j].Name == best))
 		}
-		listed = append(listed, shown...)
 		b.WriteString(also)
 		switch {
 		case len(weak) == 0:
@@ -46,14 +44,10 @@ func (w *bodyWriter) bars(room int) string {
 			b.WriteString(w.listValues(ranktext.WeakerHeading, weak))
 		default:
 			b.WriteString(w.Style.Faint(ranktext.WeakerHeading) + "\n")
-			listed = append(listed, weak...)
 			for j := range weak {
 				b.WriteString(rows.line(&weak[j], top, weak[j].Name == best))
 			}
 		}
-	}
-	if rows.overhead > 0 && !listsPeaks(w.Comparison) {
-		b.WriteString(w.Style.Faint(ranktext.OverheadNote(listed)))
 	}
 	return b.String()
 }
@@ -81,20 +75,29 @@ var (
 	abortColumn = contextColumn{[2]string{"abort", "rate"}, 5, func(v *rank.Variant) string {
 		return units.Share(v.Mean(func(r *result.Result) float64 { return r.AbortRatio }))
 	}}
-	p99Column = contextColumn{[2]string{"p99", "latency"}, 8, func(v *rank.Variant) string {
+	p99Column = contextColumn{[2]string{"p99", "latency"}, 7, func(v *rank.Variant) string {
 		return prose.OrDash(v.Runs[0].Committed, prose.Time(v.Mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })))
 	}}
 	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(v *rank.Variant) string { return units.Rate(v.Throughput().Mean) }}
 )
 
-func contextColumns(by rank.By) [2]contextColumn {
+// contextColumns returns the main metrics other than the ranked one. For peaks, the load takes the place of one.
+func contextColumns(by rank.By, peaks bool) [3]contextColumn {
 	switch {
+	case peaks && by.Default():
+		return [3]contextColumn{clientsColumn, p99Column, starvedColumn}
+	case peaks && by == rank.ByStarved:
+		return [3]contextColumn{clientsColumn, throughputColumn, p99Column}
+	case peaks:
+		return [3]contextColumn{clientsColumn, throughputColumn, starvedColumn}
 	case by.Default():
-		return [2]contextColumn{abortColumn, p99Column}
-	case by.Metric() == result.AbortRateMetric.Metric:
-		return [2]contextColumn{throughputColumn, p99Column}
+		return [3]contextColumn{abortColumn, p99Column, starvedColumn}
+	case by == rank.ByStarved:
+		return [3]contextColumn{throughputColumn, abortColumn, p99Column}
+	case by == rank.ByAbortRate:
+		return [3]contextColumn{throughputColumn, p99Column, starvedColumn}
 	default:
-		return [2]contextColumn{throughputColumn, abortColumn}
+		return [3]contextColumn{throughputColumn, abortColumn, starvedColumn}
 	}
 }
 
@@ -102,7 +105,7 @@ func contextColumns(by rank.By) [2]contextColumn {
 type remarkColumn struct {
 	heads [2]string
 	cell  func(*rank.Variant, layout.Styler) string
-	// required says that the column is never omitted. The table gives up its padding and wraps long names instead.
+	// required says that the column is never omitted. The table wraps long names instead.
 	required bool
 }
 
@@ -114,27 +117,25 @@ type columns struct {
 	name, value, ratio, bar, overhead int
 	maxValue                          float64 // value of the longest bar
 	by                                rank.By
-	context                           [2]contextColumn
+	context                           [3]contextColumn
 	remark                            remarkColumn
 	style                             layout.Styler
-	compact                           bool // there is no bar, and no padding beside it
+	compact                           bool // there is no bar, and the least padding
 }
 
 const (
+	ciHead      = "95% CI"
 	ratioHead   = "vs best"
 	tooShort    = "too short"
 	minBarWidth = 4
 )
 
-// columns chooses widths that fit all variants. If space is short, it omits the bars first, and then
+// columns chooses widths that fit all variants. If space is short, it omits the bars and the padding first, and then
 // the overhead.
 func (w *bodyWriter) columns() *columns {
-	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By), remark: overheadColumn}
+	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
 	if listsPeaks(w.Comparison) {
-		cols.context, cols.remark = [2]contextColumn{clientsColumn, p99Column}, limitColumn
-		if !w.By.Default() {
-			cols.context[1] = throughputColumn
-		}
+		cols.remark = limitColumn
 	}
 	for _, conf := range w.Configurations {
 		for i := range conf.Variants {
@@ -152,22 +153,33 @@ func (w *bodyWriter) columns() *columns {
 		}
 	}
 	cols.value = max(cols.value, layout.Width(w.By.Metric().String())-cols.name)
-	room := w.Width - layout.Width(cols.row("", "", "", "", "", "", ""))
-	if excess := -room - len("  "); excess > 0 { // the row ends in two spaces
-		cols.name -= excess // longer names get a line of their own
-	}
-	if cols.overhead > room && cols.remark.required {
-		cols.compact = true
-		cols.name -= max(0, cols.overhead+layout.Width(cols.row("", "", "", "", "", "", ""))-w.Width)
-		return cols
-	}
-	if cols.overhead > room {
-		cols.overhead = 0
-	}
-	if room -= cols.overhead; room >= minBarWidth {
-		cols.bar = min(room, w.Width/5)
-	}
+	cols.fit(w.Width)
 	return cols
+}
+
+// fit shrinks the columns to the width of the screen, and gives the bar what is left.
+func (w *columns) fit(width int) {
+	spare := func() int {
+		last := strings.Repeat("x", w.overhead)
+		return width - layout.Width(strings.TrimRight(w.row("", "", "", "", headLine(1), last), " "))
+	}
+	w.compact = true
+	if spare() < 0 && !w.remark.required {
+		w.overhead = 0
+	}
+	w.name += min(0, spare()) // longer names get a line of their own
+	w.compact = false
+	switch room := spare(); {
+	case room < 0:
+		w.compact = true
+	case room >= minBarWidth:
+		w.bar = min(room, width/5)
+	}
+}
+
+// headLine selects a line of the heading of a context column.
+func headLine(line int) func(contextColumn) string {
+	return func(c contextColumn) string { return c.heads[line] }
 }
 
 func (w *columns) heads() string {
@@ -175,21 +187,24 @@ func (w *columns) heads() string {
 	if w.overhead > 0 {
 		overhead, unit = w.remark.heads[0], w.remark.heads[1]
 	}
-	x, y := w.context[0].heads, w.context[1].heads
-	return endLine(w.row("", "", "", "", x[0], y[0], overhead)) + endLine(w.row(w.by.Metric().String(), "95% CI", ratioHead, "", x[1], y[1], unit))
+	return endLine(w.row("", "", "", "", headLine(0), overhead)) + endLine(w.row(w.by.Metric().String(), ciHead, ratioHead, "", headLine(1), unit))
 }
 
 func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
 
-func (w *columns) row(nameAndRate, half, ratio, bar, x, y, overhead string) string {
-	middle := layout.PadLeft(ratio, w.ratio+1) + " " + layout.Pad(bar, w.bar)
+func (w *columns) row(nameAndRate, half, ratio, bar string, context func(contextColumn) string, overhead string) string {
+	gap := "  "
 	if w.compact {
-		middle = layout.PadLeft(ratio, w.ratio)
+		gap = " "
 	}
-	return strings.Join([]string{
-		layout.PadLeft(nameAndRate, w.name+1+w.value), layout.PadLeft(half, 7), middle,
-		layout.PadLeft(x, w.context[0].width), layout.PadLeft(y, w.context[1].width), "", overhead,
-	}, " ")
+	text := layout.PadLeft(nameAndRate, w.name+1+w.value) + gap + layout.PadLeft(half, len(ciHead)) + gap + layout.PadLeft(ratio, w.ratio) + " "
+	if !w.compact {
+		text += layout.Pad(bar, w.bar) + " "
+	}
+	for _, c := range w.context {
+		text += layout.PadLeft(context(c), c.width) + gap
+	}
+	return text + overhead
 }
 
 // line returns the line of one variant, with its value relative to that of top.
@@ -215,11 +230,12 @@ func (w *columns) line(v, top *rank.Variant, best bool) string {
 		overhead = w.remark.cell(v, w.style)
 	}
 	bar := w.style.Good(blocks(max(v.Value.Mean, 0) / max(w.maxValue, 1e-9) * float64(w.bar)))
+	context := func(c contextColumn) string { return c.cell(v) }
 	above, name := "", v.Name
 	if layout.Width(name) > w.name {
 		above, name = name+"\n", ""
 	}
-	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(v), w.value), half, relative, bar, w.context[0].cell(v), w.context[1].cell(v), overhead))
+	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(v), w.value), half, relative, bar, context, overhead))
 }
 
 // blocks draws a bar of the given length, with a resolution of an eighth of a column.

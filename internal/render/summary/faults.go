@@ -19,6 +19,8 @@ import (
 // maxFaultRows is the maximum number of rows in the summary of runs with faults.
 const maxFaultRows = 40
 
+const baselineHead = "txn/s, no" + layout.NoBreak + "faults"
+
 // faultSummary returns the summary of a comparison in which faults were injected. The runs without faults appear
 // only as baselines.
 func (s *screen) faultSummary() string {
@@ -35,9 +37,9 @@ func (s *screen) faultSummary() string {
 	g := &layout.Table{Heads: []string{"protocol", "throughput (txn/s)"}, Names: 1}
 	metrics := []runtext.AvailabilityMetric{runtext.UnavailableTime, runtext.DegradedTime, runtext.LongestFailover, runtext.TimeToRecover}
 	if compared {
-		g.Heads = []string{"protocol", "txn/s, no" + layout.NoBreak + "faults", "txn/s, faults", "lost"}
+		g.Heads = []string{"protocol", baselineHead, "txn/s, faults", "lost"}
 	}
-	g.Heads = append(g.Heads, runtext.AvailabilityHeads(metrics)...)
+	g.Heads = slices.Concat(g.Heads, runtext.AvailabilityHeads(metrics), []string{"starved"})
 	for i := range shown {
 		conf := &shown[i]
 		if name := ranktext.TitleWithout(conf, omitted); name != "" {
@@ -53,13 +55,17 @@ func (s *screen) faultSummary() string {
 			g.Add(s.faultRow(&v, compared, metrics)...)
 		}
 	}
-	if compared && strings.Contains(g.Text(s.Width), "\n\n") { // the table would be split
-		dropColumn(g, 1)
+	// Rather than split the table, omit what the loss and the unavailable time already reflect.
+	for _, head := range []string{baselineHead, runtext.LongestFailover.Title} {
+		if column := slices.Index(g.Heads, head); column >= 0 && strings.Contains(g.Text(s.Width), "\n\n") {
+			dropColumn(g, column)
+		}
 	}
 	failures := s.failures()
 	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
 	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
+	remarks += s.Sentences(planned.undefinedStarvation())
 	library := runset.LibraryShare(s.Results)
 	remarks += s.Sentences(note.Texts(library))
 	if n := len(s.runs.Notes()) - len(library) - len(planned.runs.Notes()); n > 0 && failures == "" {
@@ -130,21 +136,18 @@ func (s *screen) faultRow(v *rank.Variant, compared bool, metrics []runtext.Avai
 	if row = append(row, rate); compared {
 		row = append(row, runtext.AvailabilityCells(v.Runs, runtext.ThroughputLost)...)
 	}
-	return append(row, runtext.AvailabilityCells(v.Runs, metrics...)...)
+	return slices.Concat(row, runtext.AvailabilityCells(v.Runs, metrics...), []string{starvedColumn.cell(v)})
 }
 
-// faultRemarks returns the legend of the fault table, followed by the lists of checks that passed or were skipped.
-func (s *screen) faultRemarks(compared bool) string {
-	text := "unavailable: a needed shard commits nothing; degraded: throughput is below 70% of the baseline before the fault, by more than noise; " +
-		"recover: from the start of a fault until both are over"
+// faultRemarks returns the lines below the fault table.
+func (s *screen) faultRemarks(compared bool) (text string) {
 	if timeout := electionTimeout(s.Results); timeout != "" {
-		text += "; election timeout: " + timeout
+		text = s.Wrap("Election timeout: " + timeout)
 	}
-	text = s.Style.Faint(prose.Wrap(text, s.Width, "  ")) + "\n"
 	if !compared && !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Availability == nil || r.Setting("crash") != "" }) {
 		text += s.Style.Faint(s.baselineAdvice())
 	}
-	return text + s.checkLines()
+	return text + s.skippedChecks()
 }
 
 // baselineAdvice names the flags that add a run without faults. If they would replace the plans of a spec file,

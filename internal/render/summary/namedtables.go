@@ -29,7 +29,7 @@ func WriteNamedTables(w io.Writer, by rank.By, results []*result.Result, width i
 		g := layout.Table{Heads: t.Heads, Rows: t.Rows, Names: 2}
 		texts = append(texts, strings.TrimLeft(s.Wrap(t.Title), "\n")+g.Text(s.Width))
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.checkLines()+s.closingRemarks(failures == "", briefAll))...))
+	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.skippedChecks()+s.closingRemarks(failures == "", briefAll))...))
 	return err
 }
 

@@ -31,6 +31,7 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: s.failures(),
 		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(s.runs.Notes()), Placements: s.runs.Placements(),
 	}
+	n.Notes = append(n.Notes, s.undefinedStarvation()...)
 	for _, item := range []string{s.seeds(), s.missing()} {
 		if item != "" {
 			n.Settings += " · " + item
@@ -49,8 +50,8 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 			ranktext.Caveats(ranked, wording), ranktext.Overheads(ranked))
 	}
 	n.Headline = slices.Concat(s.runs.Uncommitted(), n.Headline, s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
-	if worst, class := s.WorstStarvation(); worst != nil {
-		n.Starved = append(n.Starved, "Starvation is worst with "+s.runs.ExplainClass(worst, class))
+	if worst := ranktext.WorstStarvation(c); worst != "" {
+		n.Starved = append(n.Starved, worst+".")
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })
 		byShare = slices.DeleteFunc(byShare, (*result.Result).Faulted)
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {

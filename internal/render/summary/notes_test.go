@@ -87,8 +87,9 @@ func TestMeasuredRunIsNoRival(t *testing.T) {
 	if err := Write(&b, rank.ByThroughput, []*result.Result{predicted, measured}, 120); err != nil {
 		t.Fatal(err)
 	}
-	if screen := b.String(); strings.Contains(screen, "bias: ") || !strings.Contains(screen, "Passed: reads\n") {
-		t.Errorf("want no bias, and only the check of reads:\n%s", screen)
+	passed := newScreen(rank.Compare(rank.ByThroughput, []*result.Result{predicted, measured}), prose.Printer{}).runs.Checks(result.CheckPassed)
+	if screen := b.String(); strings.Contains(screen, "bias: ") || passed != "Passed: reads" {
+		t.Errorf("want no bias, and only the check of reads:\n%s%s", screen, passed)
 	}
 }
 
@@ -160,7 +161,7 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 		{func(rs []*result.Result) { rs[bound].Isolation.Anomalies = nil }, "isolation and data checks passed", "has anomalies"},
 		{func(rs []*result.Result) {
 			rs[bound].Checks = append(rs[bound].Checks, result.Check{Name: "invariant", Status: result.CheckSkipped, Detail: "violated"})
-		}, "Passed: reads", "Skipped"},
+		}, "checks passed", "Skipped"},
 		{notes(""), "Orders per minute: 100 to 400.", "to 500"},
 		{notes("too short", bound), "note: none (no isolation): too short", "note: none:"},
 		{notes(storedImmediateWrites, bound), "guarantees no isolation", "bias:"},

@@ -127,54 +127,60 @@ func (s *screen) remarks(notes bool, level detail) string {
 		b.WriteString(s.Wrap(text))
 	}
 	b.WriteString(s.starvation(level >= briefStarvation))
-	if text := s.saturatedCPU(); text != "" && level < briefChecks {
-		b.WriteString(s.Wrap(text))
-	}
 	b.WriteString(s.loadRemark())
 	if text := s.manyAttempts(); text != "" {
 		b.WriteString(s.Wrap(text))
 	}
-	if level < briefChecks || s.Faulted() {
-		b.WriteString(s.checkLines())
-	}
-	return b.String() + s.closingRemarks(notes, level)
+	return b.String() + s.skippedChecks() + s.closingRemarks(notes, level)
 }
 
-// checkLines names the checks that passed and those that were skipped.
-func (s *screen) checkLines() (text string) {
-	for _, status := range []result.CheckStatus{result.CheckPassed, result.CheckSkipped} {
-		if names := s.runs.Checks(status); names != "" {
-			text += s.Wrap(names)
-		}
-	}
-	return text
+// skippedChecks qualifies the heading, which says that the checks passed.
+func (s *screen) skippedChecks() string {
+	return s.Sentences([]string{s.runs.Checks(result.CheckSkipped)})
 }
 
 // closingRemarks returns the caveats, the notes that are needed to interpret the results, the first optional
-// note, and the flags and the command that show more.
+// note, and the flags that show more.
 func (s *screen) closingRemarks(notes bool, level detail) string {
 	var b strings.Builder
-	b.WriteString(s.Sentences(slices.Concat(s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(s.runs.DecisiveNotes()), followerReadsNote(s.Results))))
-	shown := s.runs.DecisiveNotes()
+	shown := s.decisiveNotes()
+	b.WriteString(s.Sentences(slices.Concat(s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(shown), followerReadsNote(s.Results))))
 	if all := s.runs.OptionalNotes(); len(all) > 0 && notes {
 		b.WriteString(s.Wrap(s.firstNote(all, level == briefAll)))
 		if level < briefAll {
 			shown = slices.Concat(all[:1], shown)
 		}
 	}
-	b.WriteString(s.Style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
-	b.WriteString(s.RerunLine(shown...))
-	if command := s.Suggest.Sensitivity; command != "" && s.ranksSimulations() {
-		b.WriteString(s.Style.Faint("Test the ranking under other defaults: "+command) + "\n")
+	last := "JSON: --format json"
+	if worst, in := s.WorstStarvation(); in != nil && worst.Run.Measured == nil && s.Suggest.Accepts("follow") {
+		last = "Trace: --follow worst"
 	}
-	return b.String()
+	b.WriteString(s.Style.Faint("All tables: --details    HTML report: --html FILE    "+last) + "\n")
+	return b.String() + s.RerunLine(shown...)
 }
 
-// ranksSimulations reports whether the results rank two simulated variants under the same conditions.
-func (s *screen) ranksSimulations() bool {
-	return slices.ContainsFunc(s.Configurations, func(conf rank.Configuration) bool {
-		return len(slices.DeleteFunc(slices.Clone(conf.Variants), func(v rank.Variant) bool { return v.UpperBound() || v.Runs[0].Measured != nil })) > 1
-	})
+// decisiveNotes returns the notes that are needed to interpret the results, without what the table already says.
+// Several departures become one note, which names their protocols.
+func (s *screen) decisiveNotes() (shown []result.Note) {
+	withoutPeak := func(r *result.Result) bool { return r.Peak == nil }
+	hasLimitColumn := listsPeaks(s.Comparison) && !slices.ContainsFunc(s.Results, withoutPeak)
+	var departures []result.Note
+	var protocols []string
+	for _, n := range s.runs.DecisiveNotes() {
+		switch {
+		case n.Kind == note.DesignDeparture:
+			departures = append(departures, n)
+			protocols = append(protocols, n.Args.Protocol)
+		case n.Category == note.Bottleneck && hasLimitColumn:
+		default:
+			shown = append(shown, n)
+		}
+	}
+	if len(departures) < 2 {
+		return append(shown, departures...)
+	}
+	text := strconv.Itoa(len(departures)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): " + prose.Unbroken("see --details")
+	return append(shown, note.Other.With(note.Args{Detail: text}))
 }
 
 // firstNote shows the most important note. If any value is marked as not in steady state, it also explains that

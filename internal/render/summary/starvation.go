@@ -1,45 +1,62 @@
 package summary
 
 import (
+	"strconv"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
-// starvation describes the starvation in the run where it is worst.
+// briefClassRows is the number of variants whose starved classes a summary shows even if it is short of space.
+const briefClassRows = 4
+
+var starvedColumn = contextColumn{[2]string{"", "starved"}, 7, func(v *rank.Variant) string {
+	return runtext.StarvedCell(units.Share(v.Mean(func(r *result.Result) float64 { return r.Starved })), metric.All, v.Runs...)
+}}
+
+// starvation says who starves and why: under each variant if there are several classes, and otherwise under the worst.
 func (s *screen) starvation(brief bool) string {
-	r, k := s.WorstStarvation()
-	if r == nil {
-		return ""
+	title, rows := ranktext.StarvedClasses(s.Comparison)
+	if rows == nil {
+		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
 	}
-	title := "Worst starvation: "
-	if r.Overloaded {
-		title = "Overloaded (most requests starved): "
+	if brief && len(rows) > briefClassRows {
+		title += " " + prose.Unbroken("("+strconv.Itoa(len(rows)-briefClassRows)+" more in --details)")
+		rows = rows[:briefClassRows]
 	}
-	title += s.runs.ClassName(r, k)
-	if brief {
-		return s.Wrap(title + "; " + prose.Unbroken(units.Share(stats.Ratio(k.Starved, k.Requests()))+" starved"))
+	width := 0
+	for _, row := range rows {
+		width = max(width, layout.Width(row[0]))
 	}
-	row := func(label, value string) string {
-		if value == "" {
-			return ""
+	text := s.Wrap(title)
+	for _, row := range rows {
+		name := prose.Unbroken("  " + layout.Pad(row[0], width) + " ")
+		text += prose.Wrap(name+" "+row[1], s.Width, "    ") + "\n"
+	}
+	return text
+}
+
+// undefinedStarvation explains a dash in place of the starved share.
+func (s *screen) undefinedStarvation() []string {
+	if m := s.By.Metric(); m.Name == result.StarvedMetric.Name {
+		return runtext.UndefinedStarvation(m.Class, s.Results)
+	}
+	for _, conf := range s.Configurations {
+		for _, v := range conf.Variants {
+			if runset.StarvedUndefined(metric.All, v.Runs...) {
+				return runtext.UndefinedStarvation(metric.All, v.Runs)
+			}
 		}
-		lead := layout.Pad("  "+label, len("  starved  "))
-		return lead + prose.Wrap(value, s.Width-len(lead), layout.Pad("", len(lead))) + "\n"
 	}
-	trace := ""
-	switch {
-	case r.Measured != nil:
-	case s.Suggest.Accepts("follow"):
-		title += "; " + prose.Unbroken("trace with --follow worst")
-	default:
-		trace = prose.WrapCommand("trace    "+s.Suggest.Repeat(r)+" --follow worst", s.Width)
-	}
-	return s.Wrap(title) + row("starved", runtext.StarvedCount(r, k)) + row("cause", runtext.StarvedCause(k, r)) + trace
+	return nil
 }
 
 // manyAttempts reports the number of requests over --starvation-attempts, if the user gave that

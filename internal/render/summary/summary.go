@@ -47,7 +47,10 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
 	}
-	sentences := slices.Concat(ranktext.ClassStarvation(s.Comparison), ranktext.SweptPeaks(s.Comparison))
+	if body.isBars || by.Metric().Name == result.StarvedMetric.Name { // other tables have no starved share
+		body.text += s.Sentences(s.undefinedStarvation())
+	}
+	sentences := ranktext.SweptPeaks(s.Comparison)
 	if !body.hasOverhead {
 		sentences = append(sentences, ranktext.Overheads(s.Comparison)...)
 	}
@@ -71,8 +74,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 type detail int
 
 const (
-	fullDetail  detail = iota
-	briefChecks        // omit the list of checks, which the heading summarizes
+	fullDetail detail = iota
 	briefStarvation
 	briefAll
 )

@@ -25,18 +25,18 @@ func (w *bodyWriter) table(room int) summaryBody {
 // sweep returns the table for the given variants, with an overhead column if that fits.
 func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 	setting, values := axisOf(w.Configurations)
-	title, note := ranktext.MetricHeading(w.By)+" by "+setting, ""
+	title := ranktext.MetricHeading(w.By) + " by " + setting
 	g, n := w.fitting(order)
 	overhead := n == len(w.Configurations) && ranktext.Overheads(w.Comparison) != nil && w.tableOf(w.Configurations, order, true).OneLine(w.Width)
 	if overhead {
-		g, note = w.tableOf(w.Configurations, order, true), w.Style.Faint(ranktext.OverheadNote(order))
+		g = w.tableOf(w.Configurations, order, true)
 		last := values[n-1]
 		if setting != "distribution" { // the name of a distribution explains itself
 			last = setting + " " + last
 		}
 		title += "; main overhead (% of latency) at " + last
 	}
-	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order) + note
+	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order)
 	return summaryBody{text: text, hasOverhead: overhead}
 }
 

@@ -3,7 +3,7 @@
 //
 //	null      a change without physical significance has no effect, in either direction
 //	restate   restating a value, or repeating a run of a sweep alone, gives the same digest
-//	idle      without conflicts nobody aborts, work is charged once, and protocols with one commit path agree
+//	idle      without conflicts nobody aborts or starves, work is charged once, and protocols with one commit path agree
 //	scale     scaling all times scales the result
 //	device    a slower device raises only its own components of latency
 //	trace     the metrics recomputed from the trace equal the reported ones

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
 func withoutConflicts(t *trial) {
-	pick(t, nobodyAborts, chargedOnce, chargedOnce, freeCPU, onePathAgrees)(t)
+	pick(t, nobodyAborts, chargedOnce, chargedOnce, freeCPU, onePathAgrees, nobodyStarves)(t)
 }
 
 var (
@@ -37,6 +38,27 @@ func nobodyAborts(t *trial) {
 	res := t.measure(r)
 	if res.AbortedAttempts > 0 {
 		t.fail(fmt.Sprint("readers abort each other: ", res.Aborts), r)
+	}
+}
+
+// nobodyStarves has either one client with any workload, or clients in every zone whose requests do not conflict.
+func nobodyStarves(t *trial) {
+	c := t.fuzzed()
+	alone := c.without("clients", "per-client", "rate", "max-open", "requests", "warmup").with(oneClient...)
+	spread := c.cluster().with(pick(t, threeReads, threeWrites, threeSQLReads)...).with("clients=5", "per-client=12", "think=exp:200ms")
+	distant := spread.without("network", "regions", "leaders", "client-zones", "ordering-zone").with("network=five-regions")
+	near := spread.without("network", "fsync").with("network=2µs", "fsync=5µs")
+	r := t.runs(pick(t, alone, spread, distant, near).without("starvation-after", "max-attempts"))[0]
+	t.starvesNobody(r)
+}
+
+func (t *trial) starvesNobody(r spec.Run) {
+	if res := t.measure(r); res.StarvedCount > 0 {
+		t.exempt(res.AbortedAttempts > 0, "a request conflicts with one that has ended, as under clock skew")
+		t.exempt(r.Clients > 1 && runset.HighestUtilization(res) > 0.25, "the hardware is so slow that a few clients queue for it")
+		heavyTail := r.Loss > 0 || strings.HasPrefix(r.Get("network"), "lognormal")
+		t.exempt(heavyTail && res.StarvedCount == 1, "the network delays one message for longer than any in the pilot run")
+		t.fail(fmt.Sprintf("an idle cluster starves %d of %d requests", res.StarvedCount, res.Requests()), r)
 	}
 }
 

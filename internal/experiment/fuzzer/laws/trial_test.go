@@ -148,6 +148,7 @@ func TestComparisonsCanFail(t *testing.T) {
 		"agree":   func(t *trial, a, b spec.Run) { t.agree("a slower CPU", a, b, 1) },
 		"restate": func(t *trial, a, b spec.Run) { t.same("a slower CPU", a, b) },
 		"idle":    func(t *trial, _, b spec.Run) { t.chargedAtMost(b, "CPU time", unitCost) },
+		"starved": func(t *trial, _, b spec.Run) { t.starvesNobody(t.vary(b, "starvation-after=1ms")) },
 		"device":  func(t *trial, a, b spec.Run) { t.raisesOnly(a, b, devices[0].parts) },
 		"trace": func(t *trial, a, b spec.Run) {
 			_, trace := t.traced(a)

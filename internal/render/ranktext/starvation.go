@@ -1,0 +1,94 @@
+package ranktext
+
+import (
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+var starvationCauses = map[string]string{
+	result.CauseBlocking: " by waiting", result.CauseRestarts: " by restarts", result.CauseOther: " by queueing",
+}
+
+// WorstStarvation says who starves most, and why. It returns "" if no request starved.
+func WorstStarvation(c *rank.Comparison) string {
+	v, conf := c.WorstStarvation()
+	if conf == nil {
+		return ""
+	}
+	text := "Worst starvation"
+	if v.Run.Overloaded {
+		text = "Overloaded (most requests starved)"
+	}
+	text += scope(c, conf) + ": " + v.Variant.PlainName
+	if len(v.Run.Classes) > 1 {
+		text += ", class " + v.Class
+	}
+	return text + ", " + units.Share(v.Share) + starvationCauses[v.Cause] + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
+}
+
+// criterion says what made the requests of a class count as starved.
+func criterion(r *result.Result, k *result.Class) string {
+	switch s := k.Starvation; {
+	case s == nil || s.Threshold == nil:
+		return " (more than " + runtext.AttemptLimit(r) + ", or unfinished)"
+	case s.OverThreshold == 0:
+		return " " + prose.Unbroken("(given up)")
+	case s.OverThreshold < k.Starved:
+		return " (given up, or latency over " + units.Time(s.Threshold.AfterNS) + ")"
+	default:
+		return " " + prose.Unbroken("(latency over "+units.Time(s.Threshold.AfterNS)+")")
+	}
+}
+
+// unbounded names the collapse that makes a victim worse than its share suggests, or returns "".
+func unbounded(v rank.Victim) string {
+	if !v.Unbounded {
+		return ""
+	}
+	return "; " + ExclusionText(v.Variant)
+}
+
+// StarvedClasses says which classes starve under each variant, and why, in the configuration with the worst starvation.
+// A row has the name of a variant and its victims, and the worst row is first. There are no rows unless the workload has
+// several classes.
+func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
+	worst, conf := c.WorstStarvation()
+	if conf == nil || len(worst.Run.Classes) == 1 {
+		return "", nil
+	}
+	var variants []*rank.Variant
+	victims := map[*rank.Variant][]rank.Victim{}
+	for _, v := range conf.Victims() {
+		if victims[v.Variant] == nil {
+			variants = append(variants, v.Variant)
+		}
+		victims[v.Variant] = append(victims[v.Variant], v)
+	}
+	for _, v := range variants {
+		rows = append(rows, [2]string{v.PlainName, victimList(victims[v])})
+	}
+	return "Starved classes" + scope(c, conf) + ", worst first:", rows
+}
+
+// victimList describes the worst classes of one variant.
+func victimList(all []rank.Victim) string {
+	const most = 2
+	var items []string
+	for _, v := range all[:min(len(all), most)] {
+		items = append(items, prose.Unbroken(v.Class+" "+units.Share(v.Share)+starvationCauses[v.Cause]))
+	}
+	if len(all) > most {
+		items = append(items, prose.Unbroken(strconv.Itoa(len(all)-most)+" more"))
+	}
+	text := strings.Join(items, ", ")
+	if all[0].Run.Overloaded {
+		text += "; overloaded"
+	}
+	return text + unbounded(all[0])
+}
