@@ -113,7 +113,7 @@ func (c *comparison) page(panel *panel) page {
 	}
 	distributions := section{Title: "Latency distribution"}
 	for _, e := range c.figuresOf(runs, "latency-cdf") {
-		distributions.Charts = append(distributions.Charts, figure(e, e.Title))
+		distributions.Charts = append(distributions.Charts, figure(e, "Percentiles"))
 	}
 	if distributions.Charts != nil {
 		p.Sections = append(p.Sections, distributions)

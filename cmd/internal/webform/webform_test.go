@@ -205,7 +205,7 @@ func TestBrowserIsNotToldToPassFlags(t *testing.T) {
 	links := []string{
 		"protocol=to-commitbit", "protocol=mysql", "clients=peak&rate=100", "clients=peak&command=tune", "clients=peak&command=sensitivity",
 		"command=tune&maximize=p99", "command=tune&maximize=throughput&minimize=p99", "command=tune&keys=100..900", "colour=red",
-		"command=tune&minimize=p98", "command=tune&vary=colour", "command=sensitivity&vary=colour", "command=sensitivity&metric=troughput",
+		"command=tune&minimize=p101", "command=tune&vary=colour", "command=sensitivity&vary=colour", "command=sensitivity&metric=troughput",
 	}
 	for _, name := range spec.RunSettings() {
 		if name != "sql" && name != "schema" { // Only the command line reads SQL files, and the error says so.

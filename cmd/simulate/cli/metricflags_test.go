@@ -30,7 +30,7 @@ func TestRequire(t *testing.T) {
 func TestMetricsAreCheckedBeforeRunning(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range [][2]string{
-		{"--metric p98", `Did you mean`},
+		{"--metric p999", `Did you mean`},
 		{"--metric window", "higher or lower is better"},
 		{"--metric lnog.p99 --classes short:9:ops=4;long:1:ops=40", "want one of long, short, all"},
 		{"--require long.p99<1s", "the workload has no classes"},
