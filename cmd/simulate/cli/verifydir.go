@@ -167,7 +167,9 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 	if differences != nil {
 		return e.changedResults(changed, sameEvents, differences[0])
 	}
-	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int { return cmp.Compare(a.Release, b.Release) })
+	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int {
+		return cmp.Or(cmp.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
+	})
 	for _, r := range slices.Compact(redefined) {
 		env.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
 	}
