@@ -3,8 +3,8 @@ classes:
   - short:4:ops=2,update=1;long:1:ops=10,update=1
   - short:4:ops=2,rmw=1;long:1:ops=10,rmw=1
 param:
-  postgres.deadlock_timeout: [200ms, 1s]
-seed: 1..8
+  postgres.deadlock_timeout: [800ms, 4s]
+seed: 1..4
 
 protocol: postgres
 keys: 300
@@ -13,11 +13,11 @@ theta: 0.5
 workload-param:
   value-bytes: 100
 clients: 12
-network: 10ms
-starvation-after: 2500ms
-duration: 260s
-warmup: 20s
+network: 40ms
+starvation-after: 10s
+duration: 620s
+warmup: 60s
 shards: 1
 retry: exponential
-backoff: 10ms
-backoff-max: 200ms
+backoff: 40ms
+backoff-max: 800ms

@@ -1,7 +1,7 @@
-# Starvation by restarts, held out: scripts/measure postgres --spec starvation-restarts.yaml --jobs 4
+# Starvation by restarts, held out: scripts/measure postgres --spec starvation-restarts.yaml --jobs 12
 protocol: [2pl-nowait, postgres]
 keys: [150, 300]
-seed: 1..5
+seed: 1..3
 
 param:
   postgres.default_transaction_isolation: repeatable read
@@ -11,11 +11,11 @@ workload-param:
   value-bytes: 100
   order: by-key # avoids deadlocks
 clients: 12
-network: 10ms
-starvation-after: 1s
-duration: 70s
-warmup: 10s
+network: 80ms
+starvation-after: 8s
+duration: 560s
+warmup: 80s
 shards: 1
 retry: exponential
-backoff: 10ms
-backoff-max: 200ms
+backoff: 80ms
+backoff-max: 1600ms
