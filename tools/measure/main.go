@@ -168,7 +168,11 @@ func parseArgs(args []string) (*options, error) {
 			return nil, err
 		}
 	}
-	return o, nil
+	var err error
+	if o.system == &postgresSystem {
+		o.system, err = postgresFor(o.settings)
+	}
+	return o, err
 }
 
 // The files of --out.
@@ -237,6 +241,8 @@ Runs a spec on a private cluster and in the simulator, and compares the results.
   --out DIR    write results.json, for simulate report, and calibrated.yaml,
                for simulate run --spec
   --jobs N     measure N runs at a time, each on its own cluster (default 1)
+  --shards 1   run one postgres server instead of three; the protocol postgres
+               then needs no lock_timeout, and can run at repeatable read
   --saturate   pin one server to one CPU and its clients to another, without
                delays, and print a table for simulate calibrate instead of a
                comparison; postgres then accepts --pipeline and --write-path

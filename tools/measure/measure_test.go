@@ -98,6 +98,8 @@ func TestOtherClients(t *testing.T) {
 		"etcd --param client=stm --retry immediate":                                  "validation",
 		"etcd --fault kill:leader0@300ms --election-timeout 200ms --rpc-timeout 10s": "validation",
 		"postgres --protocol postgres --param lock_timeout=20ms":                     "lock-timeout",
+		"postgres --protocol postgres --shards 1 --param deadlock_timeout=5ms":       "deadlock",
+		"postgres --spec testdata/repeatable-read.yaml":                              "write-conflict",
 	} {
 		t.Run(flags, func(t *testing.T) {
 			s, run := runOf(t, flags+cell)

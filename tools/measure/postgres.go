@@ -27,6 +27,20 @@ var postgresSystem = system{
 	installed: installedPostgres, start: startPostgres,
 }
 
+// postgresFor returns the deployment for the settings: three servers, or one under --shards 1.
+func postgresFor(settings *spec.Spec) (*system, error) {
+	s := postgresSystem
+	if settings.Texts("shards") == nil {
+		return &s, nil
+	}
+	shards := settings.Get("shards")
+	if shards != "1" && shards != "3" {
+		return nil, fmt.Errorf("shards: %s cannot be measured on postgres: want 1 or 3", shards)
+	}
+	s.topology = map[string]string{"shards": shards, "machines": shards, "replication": "none"}
+	return &s, nil
+}
+
 // lockPolicy is how transactions use the server's row locks to follow a protocol.
 type lockPolicy struct {
 	locksReads      bool                 // FOR SHARE
@@ -34,7 +48,11 @@ type lockPolicy struct {
 	refusal         txnproto.AbortReason // the protocol's name for a failure of NOWAIT
 	lockTimeout     time.Duration        // 0: none
 	deadlockTimeout time.Duration
+	isolation       string // the value of isolationParam
 }
+
+// isolationParam is a setting of the server, and a parameter of the protocol postgres.
+const isolationParam = "default_transaction_isolation"
 
 // longestTimeout is about the most that the server's settings accept.
 const longestTimeout = 24 * 24 * time.Hour
@@ -44,7 +62,10 @@ func lockPolicyOf(run *spec.Run) (lockPolicy, error) {
 	if err != nil {
 		return lockPolicy{}, err
 	}
-	p := lockPolicy{locksReads: true, nowait: run.WorkloadParam["wait"] == "nowait", refusal: txnproto.CannotLock, deadlockTimeout: longestTimeout}
+	p := lockPolicy{
+		locksReads: true, nowait: run.WorkloadParam["wait"] == "nowait", refusal: txnproto.CannotLock,
+		deadlockTimeout: longestTimeout, isolation: "read committed",
+	}
 	var used []string
 	switch run.Protocol {
 	case "2pl-nowait":
@@ -62,6 +83,12 @@ func lockPolicyOf(run *spec.Run) (lockPolicy, error) {
 		name := param.Name
 		switch value, given := run.Param[run.Protocol+"."+name]; {
 		case !given:
+		case name == isolationParam && value != param.Default:
+			// Independent servers share no snapshot. At serializable COMMIT can fail, which the clients do not retry.
+			if value != "repeatable read" || run.Shards > 1 {
+				return p, fmt.Errorf("param: %s=%s cannot be measured: want read committed, or repeatable read with --shards 1", name, value)
+			}
+			p.isolation = value
 		case slices.Contains(used, name):
 			if d := params.Duration(name); d%time.Millisecond != 0 || d > longestTimeout {
 				return p, fmt.Errorf("param: %s=%s cannot be measured: want whole milliseconds, up to %v", name, value, longestTimeout)
@@ -70,8 +97,13 @@ func lockPolicyOf(run *spec.Run) (lockPolicy, error) {
 			return p, fmt.Errorf("param: %s=%s cannot be measured: want its default, %s", name, value, param.Default)
 		}
 	}
-	if !p.nowait && p.lockTimeout == 0 {
-		return p, fmt.Errorf("param: %s=0s cannot be measured, because no server detects a deadlock across shards: want a timeout such as --param %[1]s=500ms, or --workload-param wait=nowait", used[0])
+	detectsDeadlocks := run.Protocol == "postgres" && run.Shards == 1
+	if !p.nowait && p.lockTimeout == 0 && !detectsDeadlocks {
+		return p, fmt.Errorf("param: %s=0s cannot be measured, because no server detects a deadlock across shards: want a timeout such as --param %[1]s=500ms, --workload-param wait=nowait, or --protocol postgres --shards 1", used[0])
+	}
+	// After deadlock_timeout, the model also finds cycles that span shards. Independent servers do not.
+	if !p.nowait && run.Shards > 1 && p.deadlockTimeout < p.lockTimeout {
+		return p, fmt.Errorf("param: deadlock_timeout=%v cannot be measured, because only the model detects a deadlock across shards: want at least lock_timeout (%v), or --shards 1", p.deadlockTimeout, p.lockTimeout)
 	}
 	return p, nil
 }
@@ -155,7 +187,7 @@ func (c *postgresCluster) start(ctx context.Context, dir string, n *network, run
 		}
 		connections := strconv.Itoa(run.Clients + 10)
 		server, err := startProcess(exec.Command(filepath.Join(programs, "postgres"), "-D", data, "-k", data, "--listen_addresses=", "--log_min_messages=fatal",
-			"--max_connections="+connections, "--max_prepared_transactions="+connections,
+			"--max_connections="+connections, "--max_prepared_transactions="+connections, "--"+isolationParam+"="+c.policy.isolation,
 			fmt.Sprint("--lock_timeout=", c.policy.lockTimeout.Milliseconds()), fmt.Sprint("--deadlock_timeout=", max(c.policy.deadlockTimeout.Milliseconds(), 1)),
 		), data+".log", syscall.SIGQUIT, owner)
 		if err != nil {

@@ -106,8 +106,15 @@ func (c *postgresConn) roundTrip() ([]txnproto.Row, error) {
 }
 
 func postgresError(e *pgproto3.ErrorResponse) error {
-	const lockNotAvailable, deadlockDetected, queryCanceled = "55P03", "40P01", "57014"
+	const (
+		serializationFailure = "40001"
+		deadlockDetected     = "40P01"
+		lockNotAvailable     = "55P03"
+		queryCanceled        = "57014"
+	)
 	switch timer := e.Routine == "ProcessInterrupts"; {
+	case e.Code == serializationFailure:
+		return abortError(txnproto.WriteConflict)
 	case e.Code == deadlockDetected:
 		return abortError(txnproto.Deadlock)
 	case timer && (e.Code == lockNotAvailable || e.Code == queryCanceled): // a timeout between two acquisitions of one wait is reported as a cancellation

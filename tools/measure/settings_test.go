@@ -35,10 +35,13 @@ func TestRefusals(t *testing.T) {
 		"etcd --workload tpcc":                    "workload: tpcc cannot be measured on etcd: want ycsb or bank",
 		"etcd --mix e":                            "cannot be measured: want only read, update and rmw",
 		"etcd --fault crash:leader0@5s":           "fault: crash:leader0@5s cannot be measured: want one kill or pause",
-		"etcd --fault kill:leader0@5s --param client=stm":             "want etcd.client=txn",
-		"postgres --protocol postgres":                                "lock_timeout=0s cannot be measured",
-		"postgres --protocol 2pl-timeout --param lock-timeout=1500us": "want whole milliseconds",
-		"postgres --param granularity=table":                          "granularity=table cannot be measured: want its default, row",
+		"etcd --fault kill:leader0@5s --param client=stm":                                            "want etcd.client=txn",
+		"postgres --protocol postgres":                                                               "lock_timeout=0s cannot be measured",
+		"postgres --protocol 2pl-timeout --param lock-timeout=1500us":                                "want whole milliseconds",
+		"postgres --protocol postgres --param lock_timeout=2s":                                       "want at least lock_timeout (2s), or --shards 1",
+		"postgres --shards 2":                                                                        "shards: 2 cannot be measured on postgres: want 1 or 3",
+		"postgres --protocol postgres --shards 1 --param default_transaction_isolation=serializable": "or repeatable read with --shards 1",
+		"postgres --param granularity=table":                                                         "granularity=table cannot be measured: want its default, row",
 	} {
 		var stderr bytes.Buffer
 		if code := command(t.Context(), strings.Fields(args), io.Discard, &stderr); code != exit.BadInput || !says(&stderr, want) {
