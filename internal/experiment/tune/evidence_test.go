@@ -143,3 +143,23 @@ func FuzzReadReport(f *testing.F) {
 		}
 	})
 }
+
+// The default's oldest request ages throughout the run. That shows instability only after 400 requests per client.
+func TestTooLittleDataIsNoWin(t *testing.T) {
+	for _, c := range []struct {
+		committed uint64
+		status    tunereport.Status
+		want      string
+	}{
+		{3999, tunereport.NotSignificant, "too little data"},
+		{4000, tunereport.Feasible, "now stable"},
+	} {
+		report, _ := tuned(t, "--protocol occ --clients 10", Options{Budget: 40, Vary: []string{"mpl"}}, func(r *spec.Run, result *reports.Result) {
+			result.Spec, _ = r.MarshalJSON()
+			result.Committed, result.OldestNS, result.Unstable = c.committed, result.WindowNS, r.Get("mpl") == "0"
+		})
+		if text := textOf(report); report.Best[0].Status != c.status || !strings.Contains(text, c.want) {
+			t.Errorf("%d commits: status %s, want %s and %q in: %s", c.committed, report.Best[0].Status, c.status, c.want, text)
+		}
+	}
+}

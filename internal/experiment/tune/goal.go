@@ -113,6 +113,9 @@ func (g *goal) references() (n int) {
 	return n
 }
 
+// unstable is the reason for rejecting a run whose backlog grows.
+const unstable = "unstable"
+
 // sample judges one run. If transient is set, the run need not be in steady state.
 func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	var s racing.Sample
@@ -128,7 +131,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	case r.Verdict.Failed():
 		s.Rejected = string(r.Verdict)
 	case r.Unstable:
-		s.Rejected = "unstable"
+		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
 	case r.Overloaded:

@@ -42,7 +42,7 @@ func (p *Plan) report() *tunereport.Report {
 func (s *tuning) report(g *goal) tunereport.Best {
 	o := s.outcome
 	b := tunereport.Best{
-		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario, Status: status(o, s.Changed(o.Winner.Point) == nil),
+		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario, Status: s.status(),
 		Isolation: s.base.Guarantees()[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
@@ -85,8 +85,8 @@ func (s *tuning) report(g *goal) tunereport.Best {
 // lost is the winner's runset.LostShare on the fresh seeds.
 func (s *tuning) lost(g *goal) float64 { return s.outcome.Winner.Values[len(g.metrics)].Mean }
 
-func status(o *racing.Outcome, untuned bool) tunereport.Status {
-	switch {
+func (s *tuning) status() tunereport.Status {
+	switch o := s.outcome; {
 	case o.Winner.Rejected != "":
 		return tunereport.Unstable
 	case clearlyMisses(&o.Winner):
@@ -95,13 +95,22 @@ func status(o *racing.Outcome, untuned bool) tunereport.Status {
 		return tunereport.Inconclusive
 	case o.Significant:
 		return tunereport.Improved
-	case untuned:
+	case s.Changed(o.Winner.Point) == nil:
 		return tunereport.Unchanged
-	case o.Default.Rejected != "" || clearlyMisses(&o.Default):
+	case o.Default.Rejected != "" && !s.tooShort(&o.Default) || clearlyMisses(&o.Default):
 		return tunereport.Feasible
 	default:
 		return tunereport.NotSignificant
 	}
+}
+
+// tooShort reports whether m is rejected as unstable, although none of its fresh runs is long enough to show that.
+func (s *tuning) tooShort(m *racing.Measured) bool {
+	var runs []*reports.Result
+	for seed := range s.outcome.Seeds {
+		runs = append(runs, s.results[freshKey(m.Point, seed)])
+	}
+	return m.Rejected == unstable && runset.FirstCollapsed(runs) == nil
 }
 
 func clearlyMisses(m *racing.Measured) bool {
@@ -117,7 +126,7 @@ func byName[T any](g *goal, values []T) map[string]T {
 }
 
 func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configuration {
-	c := tunereport.Configuration{Settings: s.changes(m.Point), Command: s.command(m.Point), Rejected: m.Rejected}
+	c := tunereport.Configuration{Settings: s.changes(m.Point), Command: s.command(m.Point), Rejected: m.Rejected, TooShort: s.tooShort(m)}
 	if m.Rejected != "" {
 		return c // its averages are not sustainable, or leave requests out
 	}
@@ -171,6 +180,9 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	pairs := 0
 	serializable := slices.ContainsFunc(r.Best, func(b tunereport.Best) bool { return b.Scenario == scenario && b.Serializable() })
 	for i, s := range p.searches {
+		if s.scenario == scenario && r.Best[i].Tuned.TooShort { // it may be the best
+			return nil
+		}
 		if s.scenario == scenario && s.outcome.Winner.Feasible() && r.Best[i].Serializable() == serializable && !r.Best[i].UpperBound() {
 			field = append(field, s)
 		}

@@ -84,10 +84,12 @@ func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
 		if b.Change != nil && b.Tuned.Settings != "" {
 			change = m.Difference(*b.Change)
 		}
-		if b.Status == Feasible && b.Default.Rejected != "" {
+		switch {
+		case b.Status == NotSignificant && b.Default.TooShort, b.Tuned.TooShort:
+			result = "too little data"
+		case b.Status == Feasible && b.Default.Rejected != "" && !b.Default.TooShort:
 			result = "now stable"
-		}
-		if b.Status == NotSignificant && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }) {
+		case b.Status == NotSignificant && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
 			result = "default may be feasible" // the doubt is about the constraint, and the change may well be significant
 		}
 		if b.Status == Improved || b.Status == Feasible {
@@ -102,6 +104,9 @@ func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
 
 // Of formats the metric's value in a configuration, or says why it has none.
 func (m *Metric) Of(c *Configuration) string {
+	if c.TooShort {
+		return "too short"
+	}
 	if c.Rejected != "" {
 		return "rejected"
 	}
@@ -205,6 +210,8 @@ func (r *Report) Findings(b *Best) (lines []message.Message) {
 	add := func(format string, args ...any) { lines = append(lines, message.Sprintf(format, args...)) }
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	switch {
+	case b.Tuned.TooShort:
+		add("The runs are too short to show that any configuration is stable; raise %v.", message.Setting("requests"))
 	case b.Status == Unstable:
 		add("No stable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == Infeasible:
@@ -214,7 +221,10 @@ func (r *Report) Findings(b *Best) (lines []message.Message) {
 	case b.Discarded != nil:
 		add("The search chose %s, which %s.", b.Discarded.Settings, r.whyDiscarded(b))
 	}
-	if b.Default.Rejected != "" && b.Tuned.Settings != "" {
+	switch {
+	case b.Default.TooShort && !b.Tuned.TooShort:
+		add("The runs are too short to show whether the default is stable, so it may be better; raise %v.", message.Setting("requests"))
+	case b.Default.Rejected != "" && !b.Default.TooShort && b.Tuned.Settings != "":
 		add("The default is rejected: %s.", b.Default.Rejected)
 	}
 	if b.Lost >= 0.01 {

@@ -57,7 +57,7 @@ type Status string
 const (
 	Improved       Status = "improved"        // significantly better than the default
 	Feasible       Status = "feasible"        // feasible, whereas the default is rejected or significantly misses a constraint
-	NotSignificant Status = "not-significant" // the gain, or the default's miss of a constraint, may be noise
+	NotSignificant Status = "not-significant" // the gain, or the default's miss of a constraint or its instability, may be noise
 	Unchanged      Status = "unchanged"       // the default is the best found
 	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
 	Infeasible     Status = "infeasible"      // significantly misses a constraint
@@ -105,6 +105,7 @@ type Configuration struct {
 	Settings string                    `json:"settings"` // the settings that differ from the default
 	Command  string                    `json:"command"`
 	Rejected string                    `json:"rejected,omitempty"`
+	TooShort bool                      `json:"too_short,omitempty"`   // rejected only because its runs are too short to show that it is stable
 	Metrics  map[string]stats.Interval `json:"metrics,omitempty"`     // nil if rejected
 	Checks   []Check                   `json:"constraints,omitempty"` // the constraints, and any safeguard that is missed
 }
