@@ -18,7 +18,7 @@ func TestPrecisionCovers(t *testing.T) {
 		{"2pl", "uniform", "2%"}, {"occ", "zipfian", "5%"}, {"2pl", "zipfian", "10%"},
 	} {
 		run := func(seed int, name, value string) *reports.Result {
-			return runPassing(t, "protocol="+c.protocol, "distribution="+c.distribution, "check=false", "seed="+strconv.Itoa(seed), name+"="+value)
+			return runPassing(t, "protocol="+c.protocol, "distribution="+c.distribution, "replication=quorum", "check=false", "seed="+strconv.Itoa(seed), name+"="+value)
 		}
 		truth := 0.0
 		for i := range 5 {

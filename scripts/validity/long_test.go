@@ -4,9 +4,12 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"testing"
+
+	"interleave/internal/testutil/golden"
 )
 
 // TestClaimsHold measures every claim and every explanation of a ranking. One that is known not to hold, and says why, may
@@ -32,12 +35,22 @@ func TestCoverage(t *testing.T) {
 	var oneSeed, fiveSeeds coverage
 	for _, protocol := range []string{"to", "si", "occ", "2pl-nowait --theta 0.99"} {
 		flags := "--distribution zipfian --protocol " + protocol
-		truth, referenceErr := referenceOf(flags, referenceRuns)
 		single, singleErr := sampleOf(flags, "single", 30)
 		pooled, pooledErr := sampleOf(flags, "pooled", pooledSeeds)
-		if err := errors.Join(referenceErr, singleErr, pooledErr); err != nil {
+		if err := errors.Join(singleErr, pooledErr); err != nil {
 			t.Fatal(err)
 		}
+		probe := fmt.Sprint(referenceRuns, referenceRequests, single[0].Digest)
+		for e := range metrics {
+			probe += fmt.Sprint(e.values(single))
+		}
+		truth := golden.LongRuns(t, "testdata/coverage.json", flags, probe, func() reference {
+			truth, err := referenceOf(flags, referenceRuns)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return truth
+		})
 		oneSeed.add(single, 1, truth)
 		fiveSeeds.add(pooled, 5, truth)
 	}

@@ -49,7 +49,7 @@ func runPage(t *testing.T, page, text string, examples []consoleExample) {
 	for _, e := range examples {
 		engine := "brief"
 		if e.checked() || slices.ContainsFunc(examples, func(o consoleExample) bool { return o.checked() && (e.feeds(o) || o.feeds(e)) }) {
-			engine = ""
+			engine = "shared"
 		}
 		printed := e.run(t, dir, engine)
 		if e.to > 0 {
@@ -132,6 +132,7 @@ func (e consoleExample) run(t *testing.T, dir, engine string) string {
 		if out, err = cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != want {
 			t.Errorf("$ %s%v, want exit status %d\n%s", line, err, want, out)
 		}
+		t.Logf("%.0f CPU s: %s", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), line)
 	}
 	return string(out)
 }

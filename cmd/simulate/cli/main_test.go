@@ -37,9 +37,15 @@ const engineVariable = "SIMULATE_TEST_ENGINE"
 func TestMain(m *testing.M) {
 	if os.Args[0] != "simulate" {
 		defaultJobs = 1 // A worker takes longer to start than a short run. Tests of workers pass --jobs.
-		os.Exit(m.Run())
+		dir, err := os.MkdirTemp("", "shared-runs-")
+		if err := errors.Join(err, os.Setenv(sharedRunsVariable, dir)); err != nil {
+			panic(err)
+		}
+		defer os.RemoveAll(dir)
+		m.Run()
+		return
 	}
-	engines := map[string]pool.Engine{"": sim.Run, "brief": brief, "panic": panics, "chatty": chatty, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
+	engines := map[string]pool.Engine{"": sim.Run, "shared": shared, "brief": brief, "panic": panics, "chatty": chatty, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
 	runProcess(engines[os.Getenv(engineVariable)])
 }
 

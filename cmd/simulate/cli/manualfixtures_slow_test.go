@@ -5,10 +5,7 @@ package cli
 import (
 	"archive/tar"
 	"compress/gzip"
-	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -16,11 +13,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/internal/experiment/pool"
-	"interleave/reports"
-	"interleave/sim"
-	"interleave/sim/spec"
 )
 
 // needOwnRelease lists the stored results that this release cannot reproduce, with the reason. verify must say so.
@@ -116,13 +108,15 @@ func checkStoredResults(t *testing.T, release, path string) {
 		t.Logf("%s needs its release: %s", path, reason)
 		return
 	}
-	wantOutput(t, "verify "+path, exitOK, "reproduced: identical events and metrics")
+	out, errs, code := command(shared, "", "verify", path)
+	if code != exitOK || !strings.Contains(strings.Join(strings.Fields(out), " "), "reproduced: identical events and metrics") {
+		t.Errorf("verify %s: exit %d:\n%s%s", path, code, out, errs)
+	}
 	t.Logf("%s is reproduced", path)
 }
 
 // The stored commands still work. They write the same CSV files, in which no column has moved.
 func TestCommandsOfReleasedManuals(t *testing.T) {
-	engine := sharingRuns() // Most commands are in the manuals of several releases.
 	eachManual(t, func(t *testing.T, _ string, commands []string) {
 		stored, dir := csvHeaders(t, "."), t.TempDir()
 		if err := os.CopyFS(dir+"/examples", os.DirFS("examples")); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -138,7 +132,7 @@ func TestCommandsOfReleasedManuals(t *testing.T) {
 			// stable configuration.
 			line = strings.Replace(line, "tune --requests 100 ", "tune --requests 200 ", 1)
 			line, file, redirected := strings.Cut(line, " > ")
-			out, errs, code := command(engine, "", words(t, line)...)
+			out, errs, code := command(shared, "", words(t, line)...) // Most commands are in the manuals of several releases.
 			if code != exitOK {
 				t.Errorf("%s: exit %d: %s", line, code, errs)
 			}
@@ -153,26 +147,6 @@ func TestCommandsOfReleasedManuals(t *testing.T) {
 			}
 		}
 	})
-}
-
-// sharingRuns returns an engine that simulates each distinct run once, unless the run has to write a file or a timeline.
-func sharingRuns() pool.Engine {
-	stored := map[string][]byte{} // as JSON, because a command may change its results
-	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-		if o.History != nil || o.Trace != nil || o.Timeline != nil {
-			return sim.Run(ctx, r, o)
-		}
-		key := fmt.Sprint(r.Identity(), o.RaftModel)
-		if text := stored[key]; text != nil {
-			res := new(reports.Result)
-			return res, json.Unmarshal(text, res)
-		}
-		res, err := sim.Run(ctx, r, o)
-		if err == nil {
-			stored[key], err = json.Marshal(res)
-		}
-		return res, err
-	}
 }
 
 // csvHeaders returns the first line of each CSV file below root, by path.

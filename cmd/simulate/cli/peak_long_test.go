@@ -3,14 +3,21 @@
 package cli
 
 import (
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/golden"
 	"interleave/reports"
 	"interleave/sim"
 )
+
+type gridPoint struct {
+	Clients    int
+	Throughput float64
+}
 
 // TestPeakAgainstGrid repeats the further cases of docs/evidence/searches.md. Each grid has steps of about 25%, or 5% under a condition, and a
 // seed that neither the search nor the reported run uses.
@@ -51,20 +58,27 @@ func TestPeakAgainstGrid(t *testing.T) {
 				search = append(search, "--subject-to", "p99 < "+strconv.FormatFloat(c.p99, 'f', -1, 64)+"ms")
 			}
 			peak := run(search...)[0]
-			best, bestLoad := 0.0, 0
 			steps := 4
 			if c.p99 > 0 { // throughput still rises steeply at the bound
 				steps = 20
 			}
-			for load := c.low; load <= c.high; load += max(1, load/steps) {
-				r := run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", "24000", "--check=false")[0]
-				meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
-				if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best {
-					best, bestLoad = r.Throughput, load
-				}
+			gridRun := func(load int, requests string) *reports.Result {
+				return run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", requests, "--check=false")[0]
 			}
+			probe := fmt.Sprint(c, gridRun(c.low, "1000").Digest, peak.Digest)
+			grid := golden.LongRuns(t, "fixtures/peak-grids.json", c.flags, probe, func() (best gridPoint) {
+				for load := c.low; load <= c.high; load += max(1, load/steps) {
+					r := gridRun(load, "24000")
+					meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
+					if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best.Throughput {
+						best = gridPoint{load, r.Throughput}
+					}
+				}
+				return best
+			})
+			best := grid.Throughput
 			t.Logf("%s, %s%s: %.0f/s at %d clients; grid: %.0f/s at %d; %+.1f%%", peak.Peak.Shape, peak.Peak.Limit, peak.Peak.Resource,
-				peak.Throughput, peak.Peak.Clients, best, bestLoad, 100*(peak.Throughput/best-1))
+				peak.Throughput, peak.Peak.Clients, best, grid.Clients, 100*(peak.Throughput/best-1))
 			allowed := 0.05 * best
 			if half := peak.Confidence.Throughput.Half; half > 2*allowed { // convoys; the manual reports this case
 				allowed = half

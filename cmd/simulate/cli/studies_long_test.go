@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"interleave/reports"
-	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -456,7 +455,8 @@ func (o outcome) mustBeDocumented(text string) {
 
 func runStudy(t *testing.T, flags string) outcome {
 	t.Helper()
-	out, errs, code := command(sim.Run, "", strings.Fields(fmt.Sprintf("run --format json --jobs %d %s", runtime.NumCPU(), flags))...)
+	t.Setenv(engineVariable, "shared") // for the workers
+	out, errs, code := command(shared, "", strings.Fields(fmt.Sprintf("run --format json --jobs %d %s", runtime.NumCPU(), flags))...)
 	if code != exitOK {
 		t.Fatalf("exit %d: %s", code, errs)
 	}
