@@ -125,6 +125,10 @@ func (p *Plan) planFit(t *table, costs []cost, o Options) (err error) {
 // noteSpec adds the notes on the settings of the rows.
 func (p *Plan) noteSpec(n *notes) {
 	unchanged := slices.Repeat([]float64{1}, len(p.unknowns))
+	var protocols []string
+	for _, r := range p.rows {
+		protocols = append(protocols, r.runs[0].Protocol)
+	}
 	var texts notes
 	rowsWith := map[string]int{}
 	for i, r := range p.rows {
@@ -134,38 +138,24 @@ func (p *Plan) noteSpec(n *notes) {
 				s = e.spec
 			}
 		}
-		for _, text := range s.Notes() {
-			// The number of a testbed's ignored settings depends on the row, so only the first row's summary is shown.
-			if text = p.withoutSelected(text); text != "" && (i == 0 || text != s.Conversion().Summary) {
+		for _, text := range s.NotesAmong(protocols) {
+			switch {
+			case text != s.Conversion().Summary:
 				texts.add(text)
 				rowsWith[text]++
+			case i == 0: // The number of a testbed's ignored settings depends on the row, so only one summary is shown.
+				texts.add(text)
+				rowsWith[text] = len(p.rows)
 			}
 		}
 	}
 	for _, text := range texts {
 		// What one row ignores may apply in the others.
-		if rows := rowsWith[text]; rows < len(p.rows) && strings.HasPrefix(text, "ignoring ") {
+		if rows := rowsWith[text]; rows < len(p.rows) {
 			text = fmt.Sprintf("in %d of %d rows, %s", rows, len(p.rows), text)
 		}
 		n.add(text)
 	}
-}
-
-// withoutSelected corrects the note of a row's spec on the parameters of other protocols, since other rows may select
-// those. It returns "" if they select all of them, and any other note unchanged.
-func (p *Plan) withoutSelected(note string) string {
-	const unselected = "protocols that are not selected: "
-	start, list, found := strings.Cut(note, unselected)
-	if !found {
-		return note
-	}
-	protocols := slices.DeleteFunc(strings.Split(list, ", "), func(protocol string) bool {
-		return slices.ContainsFunc(p.rows, func(r *row) bool { return r.runs[0].Protocol == protocol })
-	})
-	if len(protocols) == 0 {
-		return ""
-	}
-	return start + unselected + strings.Join(protocols, ", ")
 }
 
 // noteRepetitions names the held-out rows that have the settings of a row of the fit.
