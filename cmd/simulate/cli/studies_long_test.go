@@ -334,24 +334,28 @@ var studies = []checked{
 	{"timeouts", "--backoff 100us", "--protocol 2pl --param 2pl.lock-timeout=10us --param 2pl.lock-timeout=100us --seed 1", []claim{
 		{"a timeout of 10 us beats one of 100 us", 1.1, 1.5, func(o outcome) float64 { return o.timeoutRate("10µs") / o.timeoutRate("100µs") }},
 	}},
-	{"geo", "", "--protocol calvin,slog,detock,cockroach --workload-param multi-home=0 --workload-param multi-home=0.25 --workload-param multi-home=1", []claim{
-		{"over 3 times as fast as cockroach", 3, 3.7, geoLead("slog", "cockroach", "0")},
-		{"about 1.5 times as fast as slog", 1.4, 1.6, geoLead("detock", "slog", "1")},
-		{"leads from a share of 25% on", 1.1, 2, geoLead("calvin", "detock", "0.25")},
+	{"geo", "", "--protocol slog,detock --workload-param multi-home=1", []claim{
+		{"about 1.5 times as fast as slog", 1.4, 1.6, leadOver("detock", "slog")},
+	}},
+	{"geo", "", "--protocol calvin,detock --workload-param multi-home=0.25", []claim{
+		{"leads from a share of 25% on", 1.1, 2, leadOver("calvin", "detock")},
+	}},
+	{"geo", "", "--protocol calvin,slog,cockroach --workload-param multi-home=0", []claim{
+		{"over 3 times as fast as cockroach", 3, 3.7, leadOver("slog", "cockroach")},
 		{"over 80% of the commits", 0.8, 0.9, func(o outcome) float64 {
-			r := o.entry("calvin", "workload-param multi-home=0").Runs[0]
+			r := o.entry("calvin", "").Runs[0]
 			return float64(r.Zones.Clients[0].Committed+r.Zones.Clients[1].Committed) / float64(r.Committed)
 		}},
 	}},
-	{"geo", "--full-replication sync", "--protocol slog,cockroach --workload-param multi-home=0 --workload-param multi-home=1", []claim{
-		{"by about a fifth", 1.12, 1.3, geoLead("slog", "cockroach", "0")},
+	{"geo", "--full-replication sync", "--protocol slog,cockroach --workload-param multi-home=0", []claim{
+		{"by about a fifth", 1.12, 1.3, leadOver("slog", "cockroach")},
 	}},
 	{"gaia", "", "--clients 80 --requests 3000", []claim{
-		{"detock is over twice as fast as calvin", 2, 2.6, leadOverCalvin("detock")},
-		{"slog about 1.6 times", 1.5, 1.75, leadOverCalvin("slog")},
+		{"detock is over twice as fast as calvin", 2, 2.6, leadOver("detock", "calvin")},
+		{"slog about 1.6 times", 1.5, 1.75, leadOver("slog", "calvin")},
 	}},
 	{"gaia", "", "--clients 8000 --protocol calvin,slog --warmup 600ms --check=false", []claim{
-		{"by about 1.4 times", 1.3, 1.5, leadOverCalvin("slog")},
+		{"by about 1.4 times", 1.3, 1.5, leadOver("slog", "calvin")},
 	}},
 	{"distributed-distance", "", "--protocol 2pl-nowait,calvin --network 0s,10ms", []claim{
 		{"90% of its throughput", 0.08, 0.11, changeOf("2pl-nowait", "network 0s", "network 10ms")},
@@ -517,13 +521,7 @@ func TestAnswersOfStudies(t *testing.T) {
 	}
 }
 
-// geoLead is the ratio of two protocols' throughputs at a share of multi-home transactions.
-func geoLead(a, b, share string) func(outcome) float64 {
-	under := "workload-param multi-home=" + share
-	return func(o outcome) float64 { return o.rate(a, under) / o.rate(b, under) }
-}
-
-// leadOverCalvin compares the only runs of two protocols, whose kinds of full replication may differ.
-func leadOverCalvin(protocol string) func(outcome) float64 {
-	return func(o outcome) float64 { return o.peak(protocol, "") / o.peak("calvin", "") }
+// leadOver compares the only configurations of two protocols, whose kinds of full replication may differ.
+func leadOver(a, b string) func(outcome) float64 {
+	return func(o outcome) float64 { return o.peak(a, "") / o.peak(b, "") }
 }
