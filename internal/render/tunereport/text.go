@@ -69,7 +69,7 @@ func indent(text string) string {
 
 var statusTexts = map[Status]string{
 	Improved: "improved", Feasible: "now feasible", NotSignificant: "not significant", Unchanged: "default is best",
-	Inconclusive: "inconclusive", Infeasible: "infeasible", Unstable: "unstable",
+	Inconclusive: "inconclusive", Infeasible: "infeasible", Unstable: "rejected",
 }
 
 // Valid reports whether s is one of the statuses.
@@ -213,7 +213,7 @@ func (r *Report) Findings(b *Best) (lines []message.Message) {
 	case b.Tuned.TooShort:
 		add("The runs are too short to show that any configuration is stable; raise %v.", message.Setting("requests"))
 	case b.Status == Unstable:
-		add("No stable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
+		add("No acceptable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == Infeasible:
 		add("No configuration was found that meets the constraints. The closest follows.")
 	case b.Status == Inconclusive:
