@@ -41,11 +41,13 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 	t.Run("sqlite with a log", func(t *testing.T) { test(t, With(txnproto.MustProtocol("sqlite"), "journal_mode", "wal")) })
 }
 
-// quickEffort keeps the suite cheap enough to run on every protocol. The slow tests make up for it.
+// quickEffort keeps the suite cheap. The slow tests run all of it, on every protocol.
 var quickEffort = effort{preemptions: 2, hotRowRequests: 50}
 
-func TestEveryProtocolConforms(t *testing.T) {
-	eachSound(t, func(t *testing.T, p *txnproto.Protocol) { hold(t, p, quickEffort) })
+func TestMainProtocolsConform(t *testing.T) {
+	for _, name := range []string{"2pl", "to", "mvto", "occ", "si", "ssi", "calvin", "postgres"} {
+		t.Run(name, func(t *testing.T) { hold(t, txnproto.MustProtocol(name), quickEffort) })
+	}
 	// Its read skew takes a write that sees more than the reads before it: no textbook's programs.
 	t.Run("innodb of MySQL", func(t *testing.T) {
 		hold(t, With(txnproto.MustProtocol("innodb"), "innodb_snapshot_isolation", "false"), quickEffort)

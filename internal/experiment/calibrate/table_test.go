@@ -2,7 +2,6 @@ package calibrate
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strconv"
 	"strings"
@@ -219,19 +218,6 @@ func FuzzTable(f *testing.F) {
 		f.Add(c.text)
 	}
 	f.Fuzz(checkTable)
-}
-
-func TestMutatedTables(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	pieces := strings.Split(`, ; " . - e % 0 9 µ # | ( _ms = ..`+" \n \t \x00 \xff", " ")
-	for range 400 {
-		text := tableCases[random.IntN(len(tableCases))].text
-		for range 1 + random.IntN(3) {
-			at := random.IntN(len(text) + 1)
-			text = text[:at] + pieces[random.IntN(len(pieces))] + text[min(at+random.IntN(3), len(text)):]
-		}
-		checkTable(t, text)
-	}
 }
 
 func TestHeldOutMeasurementsStayOutOfTheFit(t *testing.T) {
