@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/internal/testutil/golden"
@@ -84,5 +85,27 @@ func TestPredictsRealSystems(t *testing.T) {
 	}
 	if a := accuracyOf(sets[failoverSet], comparedOutage); a.Rows < len(sets[failoverSet]) || a.Largest > 0.25 {
 		t.Errorf("want the longest gap within 25%%:\n%s", cellTable(sets[failoverSet], comparedOutage))
+	}
+}
+
+// TestPredictsStarvation predicts the held-out cells with two seeds each. Its bounds allow for the noise of so few.
+func TestPredictsStarvation(t *testing.T) {
+	var table strings.Builder
+	for line := range strings.Lines(storedStarvation(t)) {
+		if !strings.HasPrefix(line, developmentSet) && !strings.HasPrefix(line, disturbedSet) {
+			table.WriteString(strings.Replace(line, "--seed 1..20", "--seed 1..2", 1))
+		}
+	}
+	cells, err := starvationCells(table.String(), tolerating())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, class := range starvationClasses {
+		for i, bound := range []float64{0.15, 0.25, 0.04} {
+			m := classMetrics(class)[i]
+			if a := accuracyOf(cells, m); a.Rows < len(cells) || a.Median > bound {
+				t.Errorf("%s.%s: median error %.3f in %d of %d cells, want at most %v in all", class, m.Name, a.Median, a.Rows, len(cells), bound)
+			}
+		}
 	}
 }

@@ -6,6 +6,7 @@
 // With -commands it prints the command lines of each claim. With -only REGEXP it prints the claims
 // whose text matches, and writes nothing. With -coverage it measures the coverage of the confidence
 // intervals instead of the claims, and with -real it predicts the stored runs of real servers.
+// With -starvation it predicts those that have short and long transactions.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
 // published measurements across regions. With -shortened it compares shortened runs with those of full length.
 // With -rankings it tests the manual's explanations of rankings, and writes docs/evidence/rankings.md;
@@ -24,6 +25,7 @@
 //	page.go      the page, with its fixed text in text/
 //	measuredruns.go, real*.go  runs of real servers, their predictions, tables and figure
 //	saturation.go  real servers at saturation, and their table
+//	starvation.go  latency and starvation by class on PostgreSQL, and their tables
 package main
 
 import (
@@ -48,6 +50,7 @@ func main() {
 	intervals := flag.Bool("coverage", false, "measure the coverage of the confidence intervals, with the defaults of "+coverageDefaults+", instead of the claims")
 	shortened := flag.Bool("shortened", false, "measure the bias and the coverage of shortened runs instead of the claims")
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")
+	starved := flag.Bool("starvation", false, "predict the stored measurements of starvation instead of measuring the claims")
 	geo := flag.Bool("geo", false, "predict the published measurements of calvin, slog and detock instead of measuring the claims")
 	rankings := flag.Bool("rankings", false, "test the explanations of rankings instead of the claims")
 	commands := flag.Bool("commands", false, "print the command lines of each row of the page, and run nothing")
@@ -62,9 +65,11 @@ func main() {
 	case *commands:
 		writeCommands(os.Stdout, claims)
 	case *set != "":
-		err = importMeasured(measuredFile, *set, flag.Args())
+		err = importMeasured(*set, flag.Args())
 	case *servers:
 		err = runRealSystems()
+	case *starved:
+		err = runStarvation()
 	case *geo:
 		err = runGeo()
 	case *intervals:

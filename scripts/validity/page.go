@@ -28,6 +28,7 @@ const pageWidth = 100
 // The parts of the page, which are generated separately.
 const (
 	realSystemsPart = iota
+	starvationPart
 	geoPart
 	multicorePart // has only fixed text
 	claimsPart
@@ -42,7 +43,8 @@ func splitPage(page string) []string {
 	multicoreTitle, _, _ := strings.Cut(multicoreText, "\n\n")
 	geo, multicore := strings.Index(page, geoTitle), strings.Index(page, multicoreTitle)
 	shortened := strings.Index(page, shortenedTitle)
-	return []string{page[:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:shortened], page[shortened:]}
+	starved := strings.Index(page, starvationTitle)
+	return []string{page[:starved], page[starved:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:shortened], page[shortened:]}
 }
 
 func paragraph(text string) string {

@@ -94,10 +94,12 @@ func TestImport(t *testing.T) {
 	if reports.WriteJSON(&text, []*reports.Result{r}, "") != nil || os.WriteFile(results, text.Bytes(), 0o666) != nil {
 		t.Fatal("cannot write", results)
 	}
-	if err := importMeasured(stored, heldOutSet, []string{results}); err != nil {
+	table := realRuns
+	table.file = stored
+	if err := table.add(heldOutSet, []string{results}); err != nil {
 		t.Fatal(err)
 	}
-	if err := importMeasured(stored, heldOutSet, []string{results}); err == nil {
+	if err := table.add(heldOutSet, []string{results}); err == nil {
 		t.Error("the same run was stored twice")
 	}
 	read := storedCells(t, stored)
@@ -107,5 +109,37 @@ func TestImport(t *testing.T) {
 	runs[0].Seed = 1
 	if ratio := read[0].Measured[comparedThroughput.Name] / r.Throughput; read[0].spec.Identity() != runs[0].Identity() || ratio < 0.9999 || ratio > 1.0001 {
 		t.Errorf("read %+v, want the throughput %g of %s", read[0], r.Throughput, r.Command)
+	}
+}
+
+func storedStarvation(t *testing.T) string {
+	t.Helper()
+	table, err := os.ReadFile("../../" + starvationRuns.file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(table)
+}
+
+// TestPageHasEveryStarvationCell checks the section's text and its measured values. Its predictions may be older than the program.
+func TestPageHasEveryStarvationCell(t *testing.T) {
+	page, errPage := os.ReadFile("../../" + pageFile)
+	cells, err := starvationCells(storedStarvation(t), skipRuns)
+	if err != nil || errPage != nil {
+		t.Fatal(err, errPage)
+	}
+	if restarts, deadlocks := len(inSets(cells, restartsSet)), len(inSets(cells, deadlocksSet)); restarts != 4 || deadlocks != 4 {
+		t.Errorf("%d cells with restarts and %d with deadlocks, want 4 of each", restarts, deadlocks)
+	}
+	wanted := slices.DeleteFunc(slices.Collect(strings.Lines(starvationText)), func(line string) bool { return strings.HasPrefix(line, "{{") })
+	for _, c := range cells {
+		measured, _, _ := c.WithIntervals(comparedThroughput)
+		wanted = append(wanted, fmt.Sprintf("| %s | %s |", starvationCellName(&c), measured))
+	}
+	section := splitPage(string(page))[starvationPart]
+	for _, text := range wanted {
+		if !strings.Contains(section, text) {
+			t.Errorf("%s lacks %q: regenerate it with go run ./scripts/validity -starvation", pageFile, text)
+		}
 	}
 }

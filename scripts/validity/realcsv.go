@@ -42,16 +42,19 @@ func cellsCSV(sets map[string][]measuredCell) (string, error) {
 // valueFields returns the mean and the half-width of each of realMetrics, with times in seconds.
 func valueFields(means, halves calreport.Values, digits int) (fields []string) {
 	for _, m := range realMetrics {
-		for _, values := range []calreport.Values{means, halves} {
-			field := ""
-			if x, ok := values[calreport.Key(m)]; ok {
-				if m.Unit == metric.Time {
-					x /= 1e9
-				}
-				field = strconv.FormatFloat(x, 'g', digits, 64)
-			}
-			fields = append(fields, field)
-		}
+		fields = append(fields, valueField(means, m, digits), valueField(halves, m, digits))
 	}
 	return fields
+}
+
+// valueField returns the value of m, in seconds if it is a time, or "" if it is undefined.
+func valueField(values calreport.Values, m metric.Metric, digits int) string {
+	x, defined := values[calreport.Key(m)]
+	if !defined {
+		return ""
+	}
+	if m.Unit == metric.Time {
+		x /= 1e9
+	}
+	return strconv.FormatFloat(x, 'g', digits, 64)
 }
