@@ -23,6 +23,10 @@ const (
 	guideKeys  = "--replication quorum --distribution zipfian --theta 0.9 --warmup 1s --requests 5000"
 	paperGuide = guideKeys + " --ops 4 --cpus 1 --clients 40 --workload-param txn-shards=2"
 	oneServer  = "--protocol 2pl --replication none --shards 1 --nodes 1 --replicas 1 --warmup 0s --distribution uniform --requests 500"
+
+	starvationGuide = "--replication quorum --distribution zipfian --theta 0.9 --warmup 500ms --requests 2000"
+	shortAndLong    = " --classes short:9:ops=2;long:1:ops=20"
+	onlyShort       = " --classes short:1:ops=2"
 )
 
 var (
@@ -31,7 +35,7 @@ var (
 )
 
 // explanations are the reasons that the manual, the studies and the labs give for rankings.
-var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained, guidesExplained}
+var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained, guidesExplained, starvationExplained}
 
 var systemsExplained = section{
 	title: "Systems across regions",
@@ -233,5 +237,28 @@ var guidesExplained = section{
 		explanation("Under `occ`, a backoff of 1 ms beats one of 100 ms because the long one leaves clients idle",
 			"another client takes each free slot (`--clients 96 --mpl 8`)", throughput,
 			rivals(guideKeys+" --protocol occ", "--backoff 1ms", "--backoff 100ms", "", "--clients 96 --mpl 8")),
+	},
+}
+
+var starvationExplained = section{
+	title: "Short and long transactions",
+	intro: "These rows use the workload of [Who starves, and what helps](../guides/starvation.md). " +
+		"They do not compare starved shares, because those are often zero.",
+	claims: []claim{
+		explanation("Short transactions have a higher p99 under `2pl` than under `to` because they wait for long ones",
+			"all transactions are short", p99Of("short"),
+			rivals(starvationGuide, "--protocol 2pl", "--protocol to", shortAndLong, onlyShort)),
+		explanation("`to` beats `2pl` because long transactions block the others under `2pl`",
+			"all transactions are short", throughput,
+			rivals(starvationGuide, "--protocol to", "--protocol 2pl", shortAndLong, onlyShort)),
+		explanation("Long transactions have a higher p99 under `occ` than under `2pl`, whose deadlock detection spares the oldest",
+			"`victim=oldest`", p99Of("long"),
+			lines(starvationGuide+shortAndLong, "--protocol occ", "--protocol 2pl", "--protocol occ", "--protocol 2pl --param victim=oldest")),
+		explanation("With long transactions, `to` beats `occ` because its reads wait for a write that is being committed",
+			"`silo`, whose reads also wait, replaces `occ`", throughput,
+			lines(starvationGuide+shortAndLong, "--protocol to", "--protocol occ", "--protocol to", "--protocol silo")),
+		explanation("Under `occ` with `--mpl 8`, long transactions abort more often without `--mpl-keep` because others enter during a backoff",
+			"there is no backoff (`--retry immediate`)", abortsOf("long"),
+			rivals(starvationGuide+shortAndLong+" --protocol occ --mpl 8", "", "--mpl-keep", "", "--retry immediate")),
 	},
 }

@@ -21,14 +21,26 @@ var (
 
 func milliseconds(ns int64) float64 { return time.Duration(ns).Seconds() * 1000 }
 
-// readers is the transaction class of that name.
-func readers(r *reports.Result) *reports.Class {
+func p99Of(class string) figure {
+	return figure{class + " p99 latency, ms", func(r *reports.Result) float64 { return milliseconds(classNamed(r, class).Latency.P99NS) }}
+}
+
+func abortsOf(class string) figure {
+	return figure{class + " aborts per commit", func(r *reports.Result) float64 {
+		c := classNamed(r, class)
+		return float64(c.Aborted) / float64(c.Committed)
+	}}
+}
+
+func readers(r *reports.Result) *reports.Class { return classNamed(r, "reader") }
+
+func classNamed(r *reports.Result, name string) *reports.Class {
 	for i := range r.Classes {
-		if r.Classes[i].Name == "reader" {
+		if r.Classes[i].Name == name {
 			return &r.Classes[i]
 		}
 	}
-	panic("validity: the claim's runs have no class reader")
+	panic("validity: the claim's runs have no class " + name)
 }
 
 func readerPart(r *reports.Result, p wire.Part) float64 {
