@@ -14,10 +14,9 @@ type CPU struct {
 	loop *event.Loop
 
 	// idleAt is a min-heap of the times at which the servers become idle. Servers are interchangeable, so
-	// it has only as many entries as have been busy at the same time since all were last idle.
-	idleAt   []event.Time
-	lastDone event.Time // no entry of idleAt is later
-	servers  int        // 0: no limit
+	// it has only as many entries as have been busy at the same time.
+	idleAt  []event.Time
+	servers int // 0: no limit
 
 	// starts is a ring buffer of the start times of waiting jobs, in order. It has n entries, beginning at
 	// index first. Jobs that have started remain in it until the next call of prune.
@@ -62,15 +61,12 @@ func (c *CPU) Submit(service time.Duration) (start, done event.Time) {
 		panic(fmt.Sprintf("station: service of %v at %v, want at least 0", service, c.loop.Now()))
 	}
 	now := c.loop.Now()
-	if c.lastDone < now { // All servers are idle, as they mostly are, so the heap can start again.
-		c.idleAt = c.idleAt[:1]
-	} else if len(c.idleAt) != c.servers && c.idleAt[0] >= now {
+	if len(c.idleAt) != c.servers && c.idleAt[0] >= now {
 		c.addServer(now)
 	}
 	start = max(now, c.idleAt[0])
 	done = start.Add(service)
 	c.occupy(done)
-	c.lastDone = max(c.lastDone, done)
 	c.jobs++
 	c.service += service
 	if start > now {
