@@ -61,14 +61,22 @@ func (c *CPU) Submit(service time.Duration) (start, done event.Time) {
 		panic(fmt.Sprintf("station: service of %v at %v, want at least 0", service, c.loop.Now()))
 	}
 	now := c.loop.Now()
+	c.jobs++
+	c.service += service
+	// Any idle server will do, and a leaf of the heap can take the job without being moved.
+	leaves := c.idleAt[len(c.idleAt)/2:]
+	for i := range min(len(leaves), 2) {
+		if leaves[i] < now {
+			leaves[i] = now.Add(service)
+			return now, leaves[i]
+		}
+	}
 	if len(c.idleAt) != c.servers && c.idleAt[0] >= now {
 		c.addServer(now)
 	}
 	start = max(now, c.idleAt[0])
 	done = start.Add(service)
 	c.occupy(done)
-	c.jobs++
-	c.service += service
 	if start > now {
 		c.announced += start.Sub(now)
 		c.wait += start.Sub(now)
