@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -25,6 +26,7 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 	}
 	res := r.collector.Finish(now, openRecords(open, waiting))
 	res.WarmupNS = int64(r.window.from.Sub(r.driver.began))
+	runset.MarkCensored(res)
 	control := r.cluster.Control()
 	res.SetControl(&control)
 	res.SetOperations(r.cluster.Decided())

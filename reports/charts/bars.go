@@ -103,6 +103,10 @@ func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas
 		v := m.of(e)
 		c.Begin(s.class(e), m.tooltip(e, s.Caption(scene.Title)))
 		r.write(c, i, m.value(e))
+		if m.absent(e) {
+			c.End()
+			continue
+		}
 		class := "bar"
 		if !e.Serializable {
 			class += " pale"

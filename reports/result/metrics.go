@@ -33,7 +33,7 @@ var (
 	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
 		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
 		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().
-		sampledIf(func(k *Class) bool { return hasRequests(k) && starvationKnown(k) }).
+		sampledIf(hasRequests).unlessCensored().
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
@@ -63,11 +63,11 @@ var classMetrics = []Definition{
 	defineTotal("given_up", lower, "requests abandoned at the retry limit (--max-attempts)", ofClass(func(k *Class) uint64 { return k.GivenUp })),
 	define("unfinished", metric.Count, lower, "requests still in progress at the end of the run", ofClass(func(k *Class) uint64 { return k.Unfinished })),
 	StarvedMetric,
-	define("starved_censored", metric.Count, lower, "1 if the run is too short for the starvation threshold, so that a starved share of 0 is undefined, else 0",
+	define("starved_censored", metric.Count, lower, "1 if the run is too short for the starvation threshold, so that the starved share is undefined, else 0",
 		ofStarvation(func(k *Class) int { return map[bool]int{true: 1}[k.Starvation.Censored] })),
 	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
 		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).ofRequests(),
-	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).sampledIf(starvationKnown).notInCSV(),
+	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).unlessCensored().notInCSV(),
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),
 	defineTotal("starved_other_ns", lower, "remaining time of starved requests", ofStarvation(func(k *Class) int64 { return k.Starvation.OtherNS }).simulatedOnly()),

@@ -19,8 +19,8 @@ type Starvation struct {
 	Cause      string `json:"cause,omitempty"`      // the largest of the three: "blocking", "restarts" or "other"
 	ByAttempts uint64 `json:"by_attempts"`          // requests, starved or not, with more attempts than --starvation-attempts
 	Unfinished uint64 `json:"unfinished,omitempty"` // starved requests still in progress at the end; since version 0.5
-	// Censored is true if no request starved, but the window was too short for slow, unfinished requests to reach the
-	// threshold. The starved share is then undefined, although it is stored as 0; since version 0.7.
+	// Censored is true if the run was too short for the slow, unfinished requests of a class to reach its threshold. The
+	// starved share is then undefined, and its stored value is only a lower bound; since version 0.7.
 	Censored bool `json:"censored,omitempty"`
 }
 

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -118,6 +119,7 @@ func (j *journal) closeWindow() *reports.Result {
 	}
 	result := j.collector.Finish(j.now(), open)
 	result.WarmupNS, j.collector = result.VirtualNS-result.WindowNS, nil
+	runset.MarkCensored(result)
 	result.Laws = []reports.Law{} // they relate the components of latency, which a client cannot observe
 	return result
 }

@@ -143,6 +143,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		for i, r := range upgrade.Results(results) {
 			if key := runset.RequestedCommand(r) + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
+				runset.MarkCensored(results[i]) // earlier releases lack the mark
 				all = append(all, results[i])
 				sources = append(sources, provenance{path, r.Version, r.Commit(), build})
 			}

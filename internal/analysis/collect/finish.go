@@ -32,7 +32,7 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		HottestKeys: c.keys.hottest(hotKeysShown), Confidence: c.batches.confidence(now), OverTime: c.batches.overTime(now),
 		CycleLengths: []result.CycleLength{},
 	}
-	old := c.unfinished(r, now, open)
+	old := c.unfinished(r, now, c.withQueuedClasses(open))
 	r.AbortedAttempts = all.aborts.Total()
 	r.Aborts = all.aborts.ByName()
 	if r.WindowNS > 0 {
@@ -141,9 +141,6 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		c.open += now.Sub(max(o.Arrival, c.start))
 		r.OldestNS = max(r.OldestNS, int64(age))
 		c.addUnfinishedWait(o, now)
-		if censors(now.Sub(c.start), c.threshold(o.Class), age) {
-			c.classes[o.Class].starvation.Censored = true
-		}
 		if c.countStarvation(&slowRequest{
 			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
 			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,

@@ -2,7 +2,6 @@ package collect
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"interleave/internal/analysis/stats"
@@ -26,10 +25,9 @@ func addStarvation(s *result.Starvation, o *result.Starvation) {
 	s.BlockingNS += o.BlockingNS
 	s.RestartsNS += o.RestartsNS
 	s.OtherNS += o.OtherNS
-	s.Censored = s.Censored || o.Censored
 }
 
-// withCause returns a copy of s with Cause set. Observed starvation has a cause, and is never reported as censored.
+// withCause returns a copy of s with Cause set.
 func withCause(s result.Starvation) *result.Starvation {
 	switch max(s.BlockingNS, s.RestartsNS, s.OtherNS) {
 	case 0:
@@ -40,7 +38,6 @@ func withCause(s result.Starvation) *result.Starvation {
 	default:
 		s.Cause = result.CauseOther
 	}
-	s.Censored = s.Censored && s.Cause == ""
 	return &s
 }
 
@@ -94,14 +91,6 @@ func (c *Collector) threshold(class txnproto.ClassID) time.Duration {
 	return time.Duration(c.cfg.Thresholds[class].AfterNS)
 }
 
-// censors reports whether the end of the window may hide the starvation of an unfinished request. In a window of less
-// than two thresholds, most requests arrive too late to reach the threshold. That matters only if some are slow: a
-// window of ten times their age shows that they end long before it.
-func censors(window, threshold, age time.Duration) bool {
-	const thresholds, ages = 2, 10
-	return window/thresholds < threshold && window/ages < age
-}
-
 // fallbackAges returns, for each class, the age above which an unfinished request counts as starved if the
 // collector has no thresholds: ten times the median latency. An age of 0 means no limit.
 func (c *Collector) fallbackAges(r *result.Result) []time.Duration {
@@ -143,11 +132,5 @@ func (c *Collector) starvation(r *result.Result) {
 	}
 	for i := range c.groups {
 		r.ClientGroups[i].Starvation = withCause(c.groups[i].starvation)
-		r.ClientGroups[i].Starvation.Censored = r.Starvation.Censored
-	}
-	if r.Zones != nil && r.Starvation.Censored {
-		for _, k := range slices.Concat(r.Zones.Clients, r.Zones.Locality) {
-			k.Starvation.Censored = true
-		}
 	}
 }

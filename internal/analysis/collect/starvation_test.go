@@ -62,26 +62,16 @@ func TestSlowestKeepsFive(t *testing.T) {
 	}
 }
 
-func TestStarvedShareIsUndefinedInAShortRun(t *testing.T) {
-	const window = 1000
-	for _, k := range []struct {
-		threshold int64
-		open      Open
-		defined   bool
-	}{
-		{2000, Open{Arrival: 0}, false},
-		{501, Open{Arrival: 899}, false},
-		{500, Open{Arrival: 899}, true},  // the window has two thresholds
-		{2000, Open{Arrival: 900}, true}, // no request is slow
-		{900, Open{Arrival: 0}, true},    // the request has starved
-	} {
-		c := New(Config{Classes: []string{"slow", "fast"}, Clients: 1, Thresholds: []result.Threshold{{AfterNS: k.threshold}, {AfterNS: 10}}})
+// A quarter of the started requests have the first class, and half of the 80 queued arrivals are over the threshold.
+func TestQueuedArrivalsHaveTheMixOfTheWorkload(t *testing.T) {
+	c := New(Config{Classes: []string{"rare", "common"}, Clients: 1, OpenLoop: true, Thresholds: []result.Threshold{{AfterNS: 100}, {AfterNS: 100}}})
+	for range 3 {
 		c.RequestEnded(&client.RequestRecord{Class: 1, Attempts: 1, End: 5, Ending: client.EndCommitted})
-		r := c.Finish(window, []Open{k.open})
-		for class, want := range map[string]bool{"all": k.defined, "slow": k.defined, "fast": true} {
-			if _, defined := r.Measure(class, "starved"); defined != want {
-				t.Errorf("threshold %d, arrival at %d, class %s: defined is %v", k.threshold, k.open.Arrival, class, defined)
-			}
-		}
+	}
+	old, young := slices.Repeat([]Open{{Client: -1}}, 40), slices.Repeat([]Open{{Client: -1, Arrival: 990}}, 40)
+	r := c.Finish(1000, slices.Concat([]Open{{Request: 4}}, old, young))
+	got := [4]uint64{r.Classes[0].Unfinished, r.Classes[0].Starved, r.Classes[1].Unfinished, r.Classes[1].Starved}
+	if want := [4]uint64{21, 11, 60, 30}; got != want {
+		t.Errorf("unfinished and starved requests by class: %v, want %v", got, want)
 	}
 }

@@ -61,12 +61,15 @@ func (m Metric) MinCommits() uint64 {
 
 // FormatUndefined returns the text for a value that is undefined, with the reason if the metric has only one.
 func (m Metric) FormatUndefined() string {
+	if m.Name == "starved" {
+		return "undefined (the run is too short)"
+	}
 	if !m.NeedsHistogram() {
 		return "undefined"
 	}
 	commits := " commits"
 	if m.Class != All {
-		commits += " of the class"
+		commits += " of " + m.Class
 	}
 	return "undefined (a run needs " + units.Count(m.MinCommits()) + commits + ")"
 }

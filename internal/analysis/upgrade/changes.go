@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
 	"interleave/reports/result"
 )
@@ -58,7 +59,8 @@ var changes = []change{
 	{release: "0.7", redefined: copyBreakdown, measurements: "the components of latency"},
 	{release: "0.7", added: copyHistograms},
 	nearestRank,
-	{release: "0.7", redefined: copyCensored},
+	{release: "0.7", convert: runset.MarkCensored},
+	{release: "0.7", redefined: copyQueuedClasses, measurements: "the classes of queued arrivals"},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -110,9 +112,14 @@ func copyRaisedThresholds(stored, repeated *result.Result) bool {
 	return raised && copyStarvation(stored, repeated)
 }
 
-func copyCensored(stored, repeated *result.Result) bool {
-	eachStarvation(stored, repeated, func(stored, repeated *result.Starvation) { stored.Censored = repeated.Censored })
-	return true
+// copyQueuedClasses covers release 0.7. Before it, all arrivals that were still queued counted in the first class.
+func copyQueuedClasses(stored, repeated *result.Result) bool {
+	if len(stored.Classes) < 2 || len(repeated.Classes) < 2 || stored.Setting("rate") == "0" ||
+		stored.Classes[0].Unfinished <= repeated.Classes[0].Unfinished {
+		return false
+	}
+	eachClass(stored, repeated, func(stored, repeated *result.Class) { stored.Unfinished = repeated.Unfinished })
+	return copyStarvation(stored, repeated)
 }
 
 func copyAvailability(stored, repeated *result.Result) bool {

@@ -149,3 +149,14 @@ func TestOnlyARaisedThresholdExcusesOtherStarvation(t *testing.T) {
 		}
 	}
 }
+
+func TestEarlierShortRunHasNoStarvedShare(t *testing.T) {
+	s := &result.Starvation{Threshold: &result.Threshold{AfterNS: 90}}
+	stored := &result.Result{
+		Version: "0.6.0", WindowNS: 30, OldestNS: 30, Unfinished: 1, Starvation: s,
+		Classes: []result.Class{{Name: "all", Unfinished: 1, Starvation: s}},
+	}
+	if share, defined := Result(stored).Measure("all", "starved"); defined {
+		t.Errorf("the starved share is %v, want it undefined", share)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
@@ -29,7 +30,16 @@ func WorstStarvation(c *rank.Comparison) string {
 	if len(v.Run.Classes) > 1 {
 		text += ", class " + v.Class
 	}
-	return text + ", " + units.Share(v.Share) + starvationCauses[v.Cause] + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
+	return text + ", " + shareAndCause(v) + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
+}
+
+// shareAndCause returns a text such as "12% by restarts". A seed that is too short makes the share a lower bound.
+func shareAndCause(v rank.Victim) string {
+	text := units.Share(v.Share) + starvationCauses[v.Cause]
+	if runset.StarvedUndefined(v.Class, v.Variant.Runs...) {
+		return "at least " + text
+	}
+	return text
 }
 
 // criterion says what made the requests of a class count as starved.
@@ -81,7 +91,7 @@ func victimList(all []rank.Victim) string {
 	const most = 2
 	var items []string
 	for _, v := range all[:min(len(all), most)] {
-		items = append(items, prose.Unbroken(v.Class+" "+units.Share(v.Share)+starvationCauses[v.Cause]))
+		items = append(items, prose.Unbroken(v.Class+" "+shareAndCause(v)))
 	}
 	if len(all) > most {
 		items = append(items, prose.Unbroken(strconv.Itoa(len(all)-most)+" more"))

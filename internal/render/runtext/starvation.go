@@ -20,7 +20,8 @@ import (
 
 // StarvedCell returns the cell of a table for the starvation of a class, or a dash if that is undefined in the runs.
 func StarvedCell(cell, class string, runs ...*result.Result) string {
-	if runset.StarvedUndefined(class, runs...) {
+	hasRequests := func(r *result.Result) bool { return r.Requests() > 0 }
+	if runset.StarvedUndefined(class, runs...) || !slices.ContainsFunc(runs, hasRequests) {
 		return "–"
 	}
 	return cell
@@ -36,7 +37,12 @@ func UndefinedStarvation(class string, runs []*result.Result) []string {
 		candidates := append([]result.Class{*r.MeasuredClass(class)}, r.Classes...)
 		for _, k := range candidates {
 			if s := k.Starvation; s != nil && s.Censored && s.Threshold != nil {
-				return []string{"Starvation is undefined: " + units.Time(r.WindowNS) + " is too short a run for a threshold of " + units.Time(s.Threshold.AfterNS)}
+				name := r.Setting("protocol")
+				if len(r.Classes) > 1 {
+					name += ", class " + k.Name
+				}
+				return []string{"Starvation is undefined for " + name + ": a run of " + units.Time(r.WarmupNS+r.WindowNS) + " is too short; a threshold of " +
+					units.Time(s.Threshold.AfterNS) + " needs " + units.Time(runset.ThresholdsPerRun*s.Threshold.AfterNS)}
 			}
 		}
 	}

@@ -81,6 +81,31 @@ var (
 	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(v *rank.Variant) string { return units.Rate(v.Throughput().Mean) }}
 )
 
+// boundedLatencyColumn shows the first percentile that the condition of a peak bounds, if there is one. Beside such
+// a bound, p99 could look like a violation.
+func boundedLatencyColumn(condition string) (contextColumn, bool) {
+	bounds, _ := metric.Threshold.Parse(result.KnownMetrics(), condition)
+	for _, b := range bounds {
+		m := b.Metric
+		if _, ok := metric.ParsePercentile(m.Name); !ok {
+			continue
+		}
+		return contextColumn{[2]string{m.String(), "latency"}, max(p99Column.width, layout.Width(m.String())), func(v *rank.Variant) string {
+			defined := true
+			mean := v.Mean(func(r *result.Result) float64 {
+				value, ok := m.Of(r)
+				defined = defined && ok
+				return value
+			})
+			if !defined {
+				return "–"
+			}
+			return prose.Time(mean)
+		}}, true
+	}
+	return contextColumn{}, false
+}
+
 // contextColumns returns the main metrics other than the ranked one. For peaks, the load takes the place of one.
 func contextColumns(by rank.By, peaks bool) [3]contextColumn {
 	switch {
@@ -136,6 +161,9 @@ func (w *bodyWriter) columns() *columns {
 	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
 	if listsPeaks(w.Comparison) {
 		cols.remark = limitColumn
+		if bounded, ok := boundedLatencyColumn(w.Results[0].Setting("subject-to")); ok && w.By.Default() {
+			cols.context[1] = bounded
+		}
 	}
 	for _, conf := range w.Configurations {
 		for i := range conf.Variants {

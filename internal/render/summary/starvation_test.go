@@ -35,7 +35,7 @@ func TestSummaryNamesTheVictimsOfEachProtocol(t *testing.T) {
 func TestUndefinedStarvationHasItsReason(t *testing.T) {
 	r := fake.Run("a", 100, 1)
 	r.Starvation = &result.Starvation{Censored: true, Threshold: &result.Threshold{AfterNS: 40e9}}
-	const reason = "10.0 s is too short a run for a threshold of 40.0 s"
+	const reason = "a run of 10.0 s is too short; a threshold of 40.0 s needs 80.0 s"
 	for _, text := range []string{summaryLine(t, r), prose.Breakable(strings.Join(narrate([]*result.Result{r}).Notes, " "))} {
 		if !strings.Contains(text, reason) || strings.Contains(text, " 0%") {
 			t.Errorf("want no share, but %q, in %s", reason, text)
@@ -50,5 +50,14 @@ func TestSeveralDeparturesTakeOneLine(t *testing.T) {
 		if text := summaryLine(t, r); !strings.Contains(text, c[1]) || strings.Count(text, "departure") != 1 {
 			t.Errorf("want only %q in %s", c[1], text)
 		}
+	}
+}
+
+func TestPeakTableShowsTheBoundedPercentile(t *testing.T) {
+	r := fake.Run("a", 100, 1)
+	r.Peak = &result.Peak{Clients: 4, SubjectTo: "p90 < 20ms"}
+	r.Latency.Count, r.Latency.P90NS, r.Latency.P99NS = 1000, 18e6, 25e6
+	if text := summaryLine(t, r); !strings.Contains(text, "18.0 ms") || strings.Contains(text, "25.0 ms") {
+		t.Errorf("want p90 in place of p99: %s", text)
 	}
 }

@@ -213,7 +213,7 @@ func (r *Report) Findings(b *Best) (lines []message.Message) {
 	case b.Tuned.TooShort:
 		add("The runs are too short to show that any configuration is stable; raise %v.", message.Setting("requests"))
 	case b.Status == Unstable:
-		add("No acceptable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
+		add("No configuration was confirmed on fresh seeds. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == Infeasible:
 		add("No configuration was found that meets the constraints. The closest follows.")
 	case b.Status == Inconclusive:
