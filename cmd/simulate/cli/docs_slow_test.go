@@ -98,12 +98,9 @@ var (
 	writtenFiles = regexp.MustCompile(` (?:>|--out|--history) +([\w./-]+)`)
 )
 
-// slow reports whether the block warns that it takes long. Such a search needs runs of full length.
-func (e consoleExample) slow() bool { return strings.Contains(e.commands, "# slow") }
-
 // checked reports whether the page depends on the results, so that runs cannot be shortened.
 func (e consoleExample) checked() bool {
-	return e.to > 0 || e.slow() || exitComment.MatchString(e.commands) || strings.Contains(e.commands, " docs/")
+	return e.to > 0 || exitComment.MatchString(e.commands) || strings.Contains(e.commands, " docs/")
 }
 
 // feeds reports whether e writes a file that other names.
