@@ -190,11 +190,10 @@ func (c *Cluster) Waiting() int {
 	return n
 }
 
-// Delayed reports whether something takes d or longer from now on that is sure to come:
-// a message that waits for its link or is sent again, what a processor or a
-// disk has to do, or a machine's clock that somebody waits for.
+// Delayed reports whether a wait that is certain to end will last at least d longer. Such waits are for a link, a
+// retransmission, a latch, a CPU, a disk or a clock.
 func (c *Cluster) Delayed(d time.Duration) bool {
-	if c.cfg.Net.Backlog() >= d {
+	if c.cfg.Net.Backlog() >= d || c.shared.Latches.Backlog(c.loop.Now()) >= d {
 		return true
 	}
 	for _, n := range c.nodes {

@@ -39,6 +39,14 @@ func TestWaitForASlowDetectorIsNoStall(t *testing.T) {
 	}
 }
 
+// A log entry that waits for a latch is in no queue of the network, a CPU or a disk.
+func TestWaitForASlowLatchIsNoStall(t *testing.T) {
+	r := skewed(t, "protocol=2pl-ordered workload-param=delete=0.3 theta=0.8 keys=4 ops=2 clients=1 shards=1 latch=100s requests=100 warmup=0s max-virtual-time=1000h seed=573462")
+	if r.Verdict != reports.VerdictOK {
+		t.Errorf("%s: %s", r.Verdict, r.Why)
+	}
+}
+
 func TestDeadClientKeepsItsShareOfAFiniteWorkload(t *testing.T) {
 	for _, replicas := range []string{"1", "3"} {
 		r := runFlags(t, strings.Fields("protocol=si workload=queue keys=30 clients=2 shards=1 think=100ms fault=client-death:c0@500ms duration=30s replicas="+replicas))

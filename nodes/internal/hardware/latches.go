@@ -65,6 +65,14 @@ func (l *Latches) prune(now event.Time) {
 	l.pruneAt = max(2*len(l.rows), minRows)
 }
 
+// Backlog returns the time from now until all latches are free.
+func (l *Latches) Backlog(now event.Time) (longest time.Duration) {
+	for _, row := range l.rows { // order: a maximum does not depend on it
+		longest = max(longest, row.freeAt.Sub(now))
+	}
+	return longest
+}
+
 // Stats returns the statistics up to now.
 func (l *Latches) Stats(now event.Time) LatchStats {
 	stats, busiest := l.stats, time.Duration(0)
