@@ -336,9 +336,8 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 
 func isPunctuation(c rune) bool { return strings.ContainsRune(" ,:;", c) }
 
-// A slow test repeats this for every protocol.
 func TestNoSettingIsIgnoredSilently(t *testing.T) {
-	checkSettingEffects(t, []string{"2pl", "calvin"})
+	checkSettingEffects(t, []string{"2pl", "to", "occ", "calvin", "spanner"})
 }
 
 // checkSettingEffects checks every setting for costs, commit and read/write paths, placement and faults under each
