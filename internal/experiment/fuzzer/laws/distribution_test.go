@@ -97,7 +97,11 @@ func (t *trial) matchesClass(r spec.Run, res *result.Result, class string, k exa
 			t.fail(fmt.Sprintf("%s.p%v of %d commits is %v (defined: %v), want %v", class, float64(perMille)/10, n, got, defined, want), r)
 		}
 	}
-	if got, _ := res.Measure(class, "starved"); got != float64(k.starved)/float64(max(k.requests, 1)) {
+	got, _ := res.Measure(class, "starved")
+	if stored := res.MeasuredClass(class); stored.Starvation.Censored { // The metric is undefined, but the counts are exact.
+		got = float64(stored.Starved) / float64(stored.Requests())
+	}
+	if got != float64(k.starved)/float64(max(k.requests, 1)) {
 		t.fail(fmt.Sprintf("%s.starved is %v, want %d of %d", class, got, k.starved, k.requests), r)
 	}
 }
