@@ -41,11 +41,6 @@ func idleFailureDetection(t *trial, r spec.Run) {
 	const tail = math.MaxUint64 / 10_000
 	latency, err := rng.ParseDist(r.Network)
 	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
-	// If messages can be lost, a read-only participant must acknowledge the decision. On CPUs that are saturated with
-	// messages, that costs a few percent of throughput, so the law holds there only if every participant writes.
-	if r.CPUs == 1 && r.CPUMessage >= 200*time.Microsecond {
-		r = t.vary(r, "rmw=1")
-	}
 	// A Raft leader closes its pipeline to a follower that has not answered in half an election timeout, even if the
 	// follower is merely busy.
 	t.agree("failure detection", r, t.vary(r, "election-timeout=10s", fmt.Sprintf("fault=slow-disk=1.1:n1@%v+1µs", r.Duration/2)), 1)
