@@ -32,8 +32,7 @@ var (
 	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
 	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
 		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
-		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().
-		sampledIf(hasRequests).unlessCensored().
+		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().unlessCensored().
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")

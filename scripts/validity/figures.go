@@ -35,10 +35,8 @@ func abortsOf(class string) figure {
 func readers(r *reports.Result) *reports.Class { return classNamed(r, "reader") }
 
 func classNamed(r *reports.Result, name string) *reports.Class {
-	for i := range r.Classes {
-		if r.Classes[i].Name == name {
-			return &r.Classes[i]
-		}
+	if k := r.Class(name); k != nil {
+		return k
 	}
 	panic("validity: the claim's runs have no class " + name)
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
 
 	"interleave/internal/base/atomicfile"
 	"interleave/reports"
@@ -38,5 +37,5 @@ func shared(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, er
 	if err != nil {
 		return nil, err
 	}
-	return res, atomicfile.Write(path, strconv.Itoa(os.Getpid()), string(text))
+	return res, atomicfile.Write(path, atomicfile.OwnPart, string(text))
 }

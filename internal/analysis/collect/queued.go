@@ -24,15 +24,17 @@ func (c *Collector) withQueuedClasses(open []Open) []Open {
 			started[o.Class]++
 		}
 	}
+	var total int64
+	for _, n := range started {
+		total += n
+	}
 	open = slices.Clone(open)
 	for i := range open {
 		if open[i].Client >= 0 {
 			continue
 		}
-		var total int64
 		for class, n := range started {
 			credit[class] += n
-			total += n
 		}
 		next := slices.Index(credit, slices.Max(credit))
 		credit[next] -= total

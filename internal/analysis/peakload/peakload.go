@@ -45,7 +45,7 @@ func TooRare(m metric.Metric, r *result.Result) bool {
 	return m.NeedsHistogram() && k != nil && k.Committed*rarestClass < r.Committed
 }
 
-// rarestClass is the number of requests for each one of a class that a search allows for. The true share of a class is
+// rarestClass is the inverse of the smallest class share for which a search sizes its runs. The true share is
 // not known before a run.
 const rarestClass = 20
 

@@ -18,7 +18,7 @@ const (
 	numBuckets = (64 - bucketBits) << bucketBits // enough for every int64
 )
 
-// MaxLatency is the latency at which a run counts all longer ones too.
+// MaxLatency is the largest latency that a run records. Longer latencies are clamped to it.
 const MaxLatency = int64(1000 * time.Hour)
 
 // A Histogram counts values that are not negative. It lists the buckets that are not empty, in ascending order.

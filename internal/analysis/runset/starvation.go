@@ -6,8 +6,8 @@ import (
 	"interleave/reports/result"
 )
 
-// ThresholdsPerRun is the length of a run, with its warm-up, that suffices to show starvation. In a shorter one, most
-// requests arrive too late to reach the threshold.
+// ThresholdsPerRun is the minimum length of a run with its warm-up, in multiples of the starvation threshold. In a shorter
+// run, most requests arrive too late to reach the threshold.
 const ThresholdsPerRun = 2
 
 // StarvedUndefined reports whether any of the runs was too short to give a starved share for a class, or for metric.All.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -84,19 +85,13 @@ var (
 // boundedLatencyColumn shows the first percentile that the condition of a peak bounds, if there is one. Beside such
 // a bound, p99 could look like a violation.
 func boundedLatencyColumn(condition string) (contextColumn, bool) {
-	bounds, _ := metric.Threshold.Parse(result.KnownMetrics(), condition)
-	for _, b := range bounds {
-		m := b.Metric
+	bounds, _ := peakload.ParseCondition(condition) // nil if it names a metric that this build lacks
+	for _, m := range bounds.Metrics() {
 		if _, ok := metric.ParsePercentile(m.Name); !ok {
 			continue
 		}
 		return contextColumn{[2]string{m.String(), "latency"}, max(p99Column.width, layout.Width(m.String())), func(v *rank.Variant) string {
-			defined := true
-			mean := v.Mean(func(r *result.Result) float64 {
-				value, ok := m.Of(r)
-				defined = defined && ok
-				return value
-			})
+			mean, defined := metric.Mean(m, v.Runs)
 			if !defined {
 				return "–"
 			}

@@ -51,8 +51,8 @@ func (s *screen) undefinedStarvation() []string {
 	}
 	for _, conf := range s.Configurations {
 		for _, v := range conf.Variants {
-			if runset.StarvedUndefined(metric.All, v.Runs...) {
-				return runtext.UndefinedStarvation(metric.All, v.Runs)
+			if reason := runtext.UndefinedStarvation(metric.All, v.Runs); reason != nil {
+				return reason
 			}
 		}
 	}

@@ -57,7 +57,7 @@ type Status string
 const (
 	Improved       Status = "improved"        // significantly better than the default
 	Feasible       Status = "feasible"        // feasible, whereas the default is rejected or significantly misses a constraint
-	NotSignificant Status = "not-significant" // the gain, or the default's miss of a constraint or its instability, may be noise
+	NotSignificant Status = "not-significant" // the gain or the default's miss of a constraint may be noise, or its runs are too short
 	Unchanged      Status = "unchanged"       // the default is the best found
 	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
 	Infeasible     Status = "infeasible"      // significantly misses a constraint
