@@ -62,7 +62,7 @@ func (m Metric) MinCommits() uint64 {
 // FormatUndefined returns the text for a value that is undefined, with the reason if the metric has only one.
 func (m Metric) FormatUndefined() string {
 	if m.Name == "starved" {
-		return "undefined (the run is too short)"
+		return "undefined (no requests, or too short a run)"
 	}
 	if !m.NeedsHistogram() {
 		return "undefined"
