@@ -3,10 +3,14 @@ package laws
 import (
 	"fmt"
 	"math"
+	"slices"
+	"testing"
 	"time"
 
+	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
+	"interleave/txnproto/wire"
 )
 
 func nullChange(t *trial) {
@@ -41,9 +45,42 @@ func idleFailureDetection(t *trial, r spec.Run) {
 	const tail = math.MaxUint64 / 10_000
 	latency, err := rng.ParseDist(r.Network)
 	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
+	// If messages can be lost, a read-only participant of a transaction that writes must acknowledge the decision. Where
+	// messages limit the throughput, the law therefore needs transactions that write on all of their shards, or on none.
+	if res := t.measure(r); messages(res, wire.MsgDecide) > messages(res, wire.MsgAck) && slices.ContainsFunc(res.Resources.Stations, busyWithMessages) {
+		r = t.vary(r, pick(t, "rmw=1", "read=1"))
+	}
 	// A Raft leader closes its pipeline to a follower that has not answered in half an election timeout, even if the
-	// follower is merely busy.
-	t.agree("failure detection", r, t.vary(r, "election-timeout=10s", fmt.Sprintf("fault=slow-disk=1.1:n1@%v+1µs", r.Duration/2)), 1)
+	// follower is merely busy. No wait within the run is longer than the run.
+	timeout := max(10*time.Second, 2*r.Duration)
+	t.agree("failure detection", r, t.vary(r, fmt.Sprint("election-timeout=", timeout), fmt.Sprintf("fault=slow-disk=1.1:n1@%v+1µs", r.Duration/2)), 1)
+}
+
+func messages(res *result.Result, kind wire.MsgKind) uint64 {
+	for _, m := range res.Resources.Messages {
+		if m.Kind == kind.String() {
+			return m.Count
+		}
+	}
+	return 0
+}
+
+// busyWithMessages reports whether a station spends over a fifth of the time on the messages of transactions.
+func busyWithMessages(s result.Station) bool {
+	return s.Use != nil && s.Utilisation*s.Use.Messages > 0.2
+}
+
+// Here a follower's CPU queue is longer than five seconds.
+func TestFailureDetectionWithBusyFollowers(t *testing.T) {
+	outcome := try(rng.Seed(1).Stream("workload"), func(t *trial) {
+		idleFailureDetection(t, t.runs(command{
+			"protocol=mvto", "distribution=uniform", "ops=2", "rmw=1", "clients=300", "shards=2", "cpus=1", "cpu-commit=100ms",
+			"cpu-message=200µs", "duration=20s", "warmup=0s",
+		})[0])
+	})
+	if outcome != nil {
+		t.Error(outcome)
+	}
 }
 
 func negligibleLoss(t *trial, r spec.Run) {
