@@ -66,6 +66,16 @@ func TestQueuedCallsDoNotTimeOut(t *testing.T) {
 	}
 }
 
+// One CPU needs 30 s for the first operations of 300 clients.
+func TestStallAtSaturatedHardware(t *testing.T) {
+	const flags = "protocol=2pl distribution=uniform ops=2 clients=300 shards=1 replication=none cpus=1 cpu-op=100ms warmup=0s duration="
+	const advice = "--duration 4m shows whether the requests are only queued at saturated hardware"
+	if r := runOne(t, specOf(t, strings.Fields(flags+"20s")...)[0]); !strings.Contains(r.Why, advice) {
+		t.Errorf("got %q, want %q", r.Why, advice)
+	}
+	mustBeOK(t, runOne(t, specOf(t, strings.Fields(flags+"4m")...)[0]))
+}
+
 func TestOnlyEqualSettingsAreCompared(t *testing.T) {
 	const buffered = "protocol=silo distribution=zipfian retry-buffer=8 "
 	if _, err := sweepOf(t, buffered+"fault=none fault=slow-disk=1.1:n1@2s+1ms").Expand(); err == nil || !strings.Contains(err.Error(), "retry-buffer") {

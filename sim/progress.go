@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
@@ -262,7 +264,11 @@ func (p *progressMonitor) adviseLongerDuration() message.Message {
 	if p.spec.Duration == 0 || longer > p.spec.MaxVirtualTime {
 		return nil
 	}
-	return message.Sprintf(" (%v shows whether a timeout or a restart ends the stall)", message.SettingValue("duration", units.Duration(longer)))
+	question := "a timeout or a restart ends the stall"
+	if runset.HighestUtilization(p.report.result) >= note.Saturated {
+		question = "the requests are only queued at saturated hardware"
+	}
+	return message.Sprintf(" (%v shows whether %s)", message.SettingValue("duration", units.Duration(longer)), question)
 }
 
 // start schedules the watchdog, a periodic event that checks for a stall and calls onTick. start must be called when

@@ -6,8 +6,9 @@ import (
 	"math"
 	"strings"
 	"testing"
-	"time"
 
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/rng"
@@ -57,13 +58,22 @@ func (t *trial) execute(r spec.Run, opt sim.Options) *result.Result {
 	switch {
 	case err != nil:
 		t.fail(err.Error(), r)
-	case res.Verdict == result.VerdictStalled && res.Committed == 0 && r.CPUs > 0 && r.Duration > 0 &&
-		time.Duration(r.Clients)*r.CPUOp.Mean() > time.Duration(r.CPUs)*r.Duration:
-		t.exempt(true, "the CPUs need longer than the run for the first operation of every client")
+	case res.Verdict == result.VerdictStalled && onlyQueued(r, res):
+		t.exempt(true, "the queues of saturated hardware are longer than the run")
 	case res.Verdict.Failed() && res.Verdict != result.VerdictLivelocked && res.Verdict != result.VerdictVirtualTimeBound:
 		t.fail(fmt.Sprintf("%s: %s", res.Verdict, res.Why), r)
 	}
 	return res
+}
+
+// onlyQueued reports whether a stalled run had saturated hardware, and passes if it is longer.
+func onlyQueued(r spec.Run, res *result.Result) bool {
+	if r.Duration == 0 || runset.HighestUtilization(res) < note.Saturated {
+		return false
+	}
+	r.Duration *= 20
+	longer, err := sim.Run(context.Background(), r, sim.Options{RaftModel: true})
+	return err == nil && !longer.Verdict.Failed()
 }
 
 // measure returns the result of a run that others can be compared with.
