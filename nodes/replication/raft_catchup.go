@@ -38,7 +38,7 @@ func (n *raftNetwork) sendChunk(p *packet, delay time.Duration) {
 	chunk := packet{kind: packetChunk, from: p.from, to: p.to, bytes: min(p.bytes, n.chunkBytes())}
 	n.cfg.Net.SendReliably(&netsim.Parcel{
 		From: from, To: to, Kind: netsim.Kind(p.messageKind()), Bytes: chunk.bytes, Key: rng.Hash(p.key, uint64(p.bytes)),
-		FIFO: delay == 0, Delay: delay, Handler: n.hArrive, Arg: n.hold(&chunk),
+		FIFO: true, Detour: delay, Handler: n.hArrive, Arg: n.hold(&chunk),
 	})
 	next := n.cfg.Net.IdleAt(from, to)
 	p.bytes -= chunk.bytes

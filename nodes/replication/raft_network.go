@@ -165,7 +165,7 @@ func (n *raftNetwork) transmit(p *packet, delay time.Duration) {
 	m := netsim.Parcel{
 		From: from, To: to, Kind: netsim.Kind(p.messageKind()), Bytes: appendHeaderBytes, Key: p.key,
 		// A delayed packet must not block the link's other connections.
-		FIFO: p.call != nil && fate.Delay == 0, Delay: delay + fate.Delay,
+		FIFO: p.call != nil, Delay: delay, Detour: fate.Delay,
 		Handler: n.hArrive, Arg: n.hold(p),
 	}
 	if p.kind == packetRequest {

@@ -158,6 +158,9 @@ type Parcel struct {
 	// Delay is an additional delay at the sender, during which the link's transmitter is free for other
 	// messages.
 	Delay time.Duration
+	// Detour is an additional delay on the way, which holds up no other message. A later FIFO message may
+	// therefore overtake this one during its detour.
+	Detour time.Duration
 	// Key identifies the message among those of its kind on its link. Messages with equal keys have the
 	// same latency and the same losses.
 	Key uint64
@@ -358,6 +361,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 		at = max(at, l.lastFIFO+1)
 		l.lastFIFO = at
 	}
+	at, latency = at.Add(m.Detour), latency+m.Detour
 	n.latest = max(n.latest, at)
 	handler, arg := m.Handler, m.Arg
 	if !n.cfg.NeverCut {

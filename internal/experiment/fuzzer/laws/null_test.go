@@ -28,12 +28,13 @@ func (t *trial) onRaft(r spec.Run) spec.Run {
 
 func harmlessFault(t *trial, r spec.Run) {
 	r = t.onRaft(r)
-	faults := []string{"slow-disk=1.1:n1", "delay=1µs:n1"}
-	if r.HasOracle() {
-		faults = append(faults, "slow-disk=1.1:oracle") // which adds standbys
-	}
 	at := r.Duration / pick[time.Duration](t, 2, 100)
-	runs := t.sweep(r, "fault=none", fmt.Sprintf("fault=%s@%v+%v", pick(t, faults...), at, r.Duration/1000))
+	briefly := fmt.Sprintf("@%v+%v", at, r.Duration/1000)
+	faults := []string{"slow-disk=1.1:n1" + briefly, "delay=1µs:n1" + briefly, fmt.Sprint("delay=1ns:all@", at)}
+	if r.HasOracle() {
+		faults = append(faults, "slow-disk=1.1:oracle"+briefly) // which adds standbys
+	}
+	runs := t.sweep(r, "fault=none", "fault="+pick(t, faults...))
 	t.agree("a harmless fault", runs[0], runs[1], 1)
 }
 
