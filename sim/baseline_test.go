@@ -27,7 +27,12 @@ func sweepOf(t *testing.T, flags string) *spec.Spec {
 // checkHarmless requires that a disk that is 10% slower for a millisecond changes throughput by at most the given share.
 func checkHarmless(t *testing.T, flags, at string, most float64) {
 	t.Helper()
-	runs, err := sweepOf(t, flags+" distribution=uniform fault=none fault=slow-disk=1.1:n1@"+at+"+1ms").Expand()
+	checkHarmlessFault(t, flags, "slow-disk=1.1:n1@"+at+"+1ms", most)
+}
+
+func checkHarmlessFault(t *testing.T, flags, fault string, most float64) {
+	t.Helper()
+	runs, err := sweepOf(t, flags+" distribution=uniform fault=none fault="+fault).Expand()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,6 +42,9 @@ func checkHarmless(t *testing.T, flags, at string, most float64) {
 	}
 	for _, r := range result.WithLosses(results) {
 		mustBeOK(t, r)
+		if want := !strings.Contains(flags, "failure-detection=false") || r.Faulted(); (r.ExactSetting("failure-detection") == "true") != want {
+			t.Errorf("%s: want the CSV to show failure detection: %t", r.Command, want)
+		}
 		switch a := r.Availability; {
 		case a == nil:
 		case a.ThroughputLost == nil:
@@ -54,6 +62,18 @@ func TestEachTimeoutHasItsBaseline(t *testing.T) {
 
 func TestFailureDetectionDoesNotSpeedUpTheNetwork(t *testing.T) {
 	checkHarmless(t, "protocol=calvin ops=2 clients=4 network=exp:20ms duration=20s failure-detection=false", "1ms", 0.02)
+}
+
+func TestADelayDoesNotSpeedUpTheNetwork(t *testing.T) {
+	checkHarmlessFault(t, "protocol=calvin ops=2 clients=4 network=exp:20ms duration=20s", "delay=1us:all@1ms", 0.02)
+}
+
+// Each request waits longer than the RPC timeout, both at its start and at its commit.
+func TestBusyOracleServesEachRequestOnce(t *testing.T) {
+	for _, protocol := range []string{"percolator", "si timestamps=oracle"} {
+		flags := "protocol=" + protocol + " ops=2 clients=40 network=three-zones oracle-service=20ms duration=10s"
+		checkHarmlessFault(t, flags, "slow-disk=1.1:zone=tokyo-2@9s+1ms", 0.02)
+	}
 }
 
 func TestQueuedCallsDoNotTimeOut(t *testing.T) {

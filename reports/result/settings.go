@@ -136,12 +136,17 @@ func (r *Result) Protocol() string {
 	return r.Setting("protocol")
 }
 
-// ExactSetting is like Setting, but returns a network's full latency matrix instead of its label.
+// ExactSetting is like Setting, but returns a network's full latency matrix instead of its label. It also says that a run
+// with faults has failure detection, which its spec leaves implicit.
 func (r *Result) ExactSetting(name string) string {
-	if value := r.Setting(name); name != "network" && name != "regions" || value == "" || r.matrix == "" {
+	switch value := r.Setting(name); {
+	case name == "failure-detection" && r.Availability != nil:
+		return "true"
+	case (name == "network" || name == "regions") && value != "" && r.matrix != "":
+		return r.matrix
+	default:
 		return value
 	}
-	return r.matrix
 }
 
 // SettingNames returns the names of the settings that any of the results has, in order.

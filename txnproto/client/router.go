@@ -152,6 +152,7 @@ func (r *router) sendToOracle() {
 	m.WriteDeprecated()
 	r.oracle = topology.EveryMember
 	if c.cfg.Stamping.OracleMayFail {
+		m.Series = rng.Hash(uint64(r.s.tx.ID), uint64(r.opSeq)) // so that a busy oracle does not also serve the repetitions
 		c.loop.After(c.cfg.RPCTimeout, c.hOracle, r.timeoutToken())
 		if w := c.cfg.Watcher; w != nil {
 			w.Sent(m, r.s.now(), event.Never)

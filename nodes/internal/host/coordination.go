@@ -189,6 +189,9 @@ func (co *coordination) askOracle(again bool) {
 	h := co.h
 	m := h.c.pool.New(wire.MsgTimestamp)
 	m.Tx, m.From, m.Key = co.tx, h.shard, commit.Seed(co.seed, commit.Kind(wire.MsgTimestamp), h.shard)
+	if h.c.OracleMayFail {
+		m.Series = m.Key // so that a busy oracle does not also serve the repetitions
+	}
 	co.stampTicks = 0
 	h.lead.ToOracle(m, again)
 }
