@@ -91,8 +91,8 @@ func (co *coalescer) release() {
 	}
 }
 
-// canSendAt returns when the link to the leader of s will have sent all that it has and, if messages cost CPU time, a
-// CPU is free. It returns 0 if no leader is known.
+// canSendAt returns when the link to the leader of s will have sent all that it has and, if messages cost CPU time, the
+// node can work on another. It returns 0 if no leader is known.
 func (l *leadership) canSendAt(s txnproto.ShardID) event.Time {
 	to, known := l.leaderOf(s)
 	if !known {
@@ -100,7 +100,8 @@ func (l *leadership) canSendAt(s txnproto.ShardID) event.Time {
 	}
 	at := l.c.cfg.Net.IdleAt(netsim.Site(l.node.hw.ID), netsim.Site(to))
 	if l.node.hw.ChargesMessages() {
-		at = max(at, l.node.cpuFreeAt())
+		// The messages of one event leave one after another, however many CPUs are idle.
+		at = max(at, l.node.cpuFreeAt(), l.c.loop.Now().Add(l.node.hw.SendDelay()))
 	}
 	return at
 }

@@ -102,3 +102,16 @@ func TestGarbageCollectionScales(t *testing.T) {
 		t.Errorf("%.0f/s with a scaled gc-interval and %.0f/s without, want %.0f/s and clearly less", scaled, unscaled, want)
 	}
 }
+
+// Sending the empty batches of an epoch takes twenty times as long as the epoch lasts.
+func TestEmptyBatchesDoNotPileUpAtIdleCPUs(t *testing.T) {
+	latency := func(cpus string) float64 {
+		const flags = "protocol=calvin distribution=uniform replication=quorum ops=4 rmw=1 clients=1 requests=30 think=30ms param=epoch=100us cpu-message=1ms cpus="
+		return float64(runOne(t, specOf(t, strings.Fields(flags+cpus)...)[0]).Latency.MeanNS)
+	}
+	for _, cpus := range []string{"0", "1000"} {
+		if ratio := latency(cpus) / latency("4"); ratio > 1.1 {
+			t.Errorf("cpus %s: latency is %.2f times that with four CPUs", cpus, ratio)
+		}
+	}
+}
