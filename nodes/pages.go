@@ -30,7 +30,9 @@ func (n *Node) readPages(m *wire.Message) event.Time {
 
 // readPage returns when the pages that op reads are in memory, or 0 if it need not wait.
 func (n *Node) readPage(account *time.Duration, s txnproto.ShardID, op *txnproto.Op, draw uint64) event.Time {
-	if !op.Kind.Reads() || op.Kind == txnproto.Insert || op.OnlyLocks() { // a duplicate check needs only the index
+	// A duplicate check needs only the index, and a recheck finds the page that its statement has just read.
+	checksDuplicate := op.Kind == txnproto.Insert || op.SQL.Has(txnproto.AwaitWriter|txnproto.MustBeVisible)
+	if !op.Kind.Reads() || checksDuplicate || op.OnlyLocks() || op.SQL.Has(txnproto.Recheck) {
 		return 0
 	}
 	scanBytes := 0

@@ -229,7 +229,7 @@ var bugs = []bug{
 
 	{ // the rows that come with predeclared locks cost no page read
 		"locks-read-no-page", "nodes/pages.go",
-		"op.Kind == txnproto.Insert || op.OnlyLocks()", "op.Kind == txnproto.Insert || op.Kind == txnproto.LockShared || op.Kind == txnproto.LockExclusive",
+		"checksDuplicate || op.OnlyLocks()", "checksDuplicate || op.Kind == txnproto.LockShared || op.Kind == txnproto.LockExclusive",
 	},
 	{ // writes that reach a shard without a branch, as FoundationDB's do, cost no page write
 		"installs-write-no-page", "nodes/internal/host/commitlog.go",

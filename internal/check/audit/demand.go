@@ -51,7 +51,8 @@ func (s *readSet) bitOf(k txnproto.Key) (word *uint64, bit uint64) {
 }
 
 func (s *readSet) add(op *txnproto.Op, row *txnproto.Row) {
-	if row.Own || op.Kind == txnproto.Insert { // a duplicate check needs only the index
+	checksDuplicate := op.Kind == txnproto.Insert || op.SQL.Has(txnproto.AwaitWriter|txnproto.MustBeVisible)
+	if row.Own || checksDuplicate { // a duplicate check needs only the index
 		return
 	}
 	if word, bit := s.bitOf(op.Key); *word&bit == 0 {

@@ -42,8 +42,11 @@ func (w *Write) KeysAreKnown() bool {
 		if slices.ContainsFunc(t.ForeignKeys, viaIndex) {
 			return false
 		}
-		overwrites := w.Conflict.Replace || w.Conflict.Columns != nil
-		return !overwrites || removable && !slices.ContainsFunc(w.Conflict.Columns, w.isKeyColumn)
+		if w.Conflict.Replace {
+			return removable
+		}
+		// With a secondary index, the row that conflicts may have another key.
+		return w.Conflict.Columns == nil || len(t.Indexes) == 0 && !slices.ContainsFunc(w.Conflict.Columns, w.isKeyColumn)
 	case !w.Query.IsWriteSearch || !w.Query.KeysAreKnown():
 		return false
 	case w.Columns == nil: // DELETE
