@@ -43,18 +43,29 @@ type lengths struct {
 
 // sizer chooses the lengths of the runs for which the spec gives none, and reuses earlier choices.
 type sizer struct {
-	job      *Job
-	tonight  *lengths             // nil if the job does not choose lengths
-	requests map[string]int       // all choices so far, by the spec's configuration
-	open     map[string]*spec.Run // a run of the spec that has no length, by the configuration of its results
+	job       *Job
+	specified []spec.Run           // the job's runs, pooled or not as in the baseline
+	tonight   *lengths             // nil if the job does not choose lengths
+	requests  map[string]int       // all choices so far, by the spec's configuration
+	open      map[string]*spec.Run // a run of the spec that has no length, by the configuration of its results
 }
 
 // newSizer continues with the budget and the tolerance of the baseline, which may be nil, unless the job has a budget.
 func newSizer(j *Job, h *history, b *baseline) *sizer {
-	s := &sizer{job: j, requests: map[string]int{}, open: map[string]*spec.Run{}}
+	s := &sizer{job: j, specified: slices.Clone(j.Runs), requests: map[string]int{}, open: map[string]*spec.Run{}}
 	if !slices.ContainsFunc(j.Runs, s.lacksLength) {
 		return s
 	}
+	s.resume(h, b)
+	if b != nil && j.Spec.Texts("run-length") == nil {
+		s.keepPooling(b.original())
+	}
+	return s
+}
+
+// resume adopts the choices of the earlier nights that had tonight's budget and tolerance.
+func (s *sizer) resume(h *history, b *baseline) {
+	j := s.job
 	l := &lengths{cmp.Or(j.Budget, DefaultBudget), j.Tolerance, map[string]int{}}
 	if b != nil && j.Budget == 0 {
 		automatic := func(r *reports.Result) bool {
@@ -63,7 +74,7 @@ func newSizer(j *Job, h *history, b *baseline) *sizer {
 		if old := h.baseline().Lengths; old != nil {
 			l.Budget, l.Tolerance = old.Budget, old.Tolerance
 		} else if slices.ContainsFunc(b.own, automatic) {
-			return s // an earlier release recorded the baseline, and other lengths would replace its runs
+			return // an earlier release recorded the baseline, and other lengths would replace its runs
 		}
 	}
 	for _, e := range h.entries {
@@ -72,7 +83,39 @@ func newSizer(j *Job, h *history, b *baseline) *sizer {
 		}
 	}
 	s.tonight = l
-	return s
+}
+
+// keepPooling gives each configuration the value of run-length that it has in the baseline. The default depends on the
+// number of seeds, so adding or dropping one would otherwise replace the runs of all seeds.
+func (s *sizer) keepPooling(baseline []*reports.Result) {
+	inBaseline := map[string]bool{}
+	for _, r := range baseline {
+		inBaseline[keyOf(r)] = true
+	}
+	for i, r := range s.specified {
+		if !s.lacksLength(r) {
+			continue
+		}
+		for _, value := range []string{r.RunLength, "single", "pooled"} {
+			r.RunLength = value
+			if sized, err := s.sized(r); err == nil && inBaseline[commandKey(sized.Command())] {
+				s.specified[i] = r
+				break
+			}
+		}
+	}
+}
+
+// sized returns r at the length that has been chosen for it, if any.
+func (s *sizer) sized(r spec.Run) (spec.Run, error) {
+	requests := s.requests[commandKey(r.Command())]
+	if requests == 0 {
+		return r, nil
+	}
+	if err := cmp.Or(r.Set("requests", strconv.Itoa(requests)), r.Set("run-length", "single")); err != nil {
+		return r, fmt.Errorf("%s: %w", historyFile, err)
+	}
+	return r, nil
 }
 
 func (s *sizer) lacksLength(r spec.Run) bool {
@@ -95,23 +138,20 @@ func (s *sizer) execute(ctx context.Context, x *runner) ([]*reports.Result, erro
 
 // runs returns the job's runs at the lengths chosen so far, and registers the configurations that are new tonight.
 func (s *sizer) runs() ([]spec.Run, error) {
-	runs := slices.Clone(s.job.Runs)
-	for i := range runs {
-		r := &runs[i]
-		if !s.lacksLength(*r) {
+	runs := slices.Clone(s.specified)
+	for i, r := range s.specified {
+		if !s.lacksLength(r) {
 			continue
 		}
 		key := commandKey(r.Command())
-		requests, known := s.requests[key]
-		if !known && s.tonight != nil {
+		if _, known := s.requests[key]; !known && s.tonight != nil {
 			s.choose(key, 0)
 		}
-		if requests != 0 {
-			if err := cmp.Or(r.Set("requests", strconv.Itoa(requests)), r.Set("run-length", "single")); err != nil {
-				return nil, fmt.Errorf("%s: %w", historyFile, err)
-			}
+		var err error
+		if runs[i], err = s.sized(r); err != nil {
+			return nil, err
 		}
-		s.open[commandKey(r.Command())] = &s.job.Runs[i]
+		s.open[commandKey(runs[i].Command())] = &s.specified[i]
 	}
 	return runs, nil
 }
@@ -235,7 +275,7 @@ func twoDigits(x float64) int {
 func (s *sizer) asSpecified(results []*reports.Result) []*reports.Result {
 	results = slices.Clone(results)
 	for i, r := range results {
-		run := s.job.Runs[i]
+		run := s.specified[i]
 		if s.requests[commandKey(run.Command())] == 0 {
 			continue
 		}

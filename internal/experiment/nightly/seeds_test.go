@@ -59,3 +59,15 @@ func TestDroppingSeedsClearsNoRegression(t *testing.T) {
 	f.onSeeds("1").nightWithTail(150, ErrRegression)
 	f.nightWithTail(104, nil)
 }
+
+// A spec pools its seeds if it has three or more.
+func TestSeedsAcrossThePoolingLimit(t *testing.T) {
+	for _, nights := range [][]string{{"1..2", "1..5", "1..3", "1"}, {"1..4", "1..2", "1..5"}} {
+		f := newFixture(t)
+		for _, seeds := range nights {
+			f.spec = "distribution: uniform\nreplication: quorum\nprotocol: 2pl\nseed: " + seeds + "\n"
+			f.nightAt(1000, nil)
+		}
+		f.nightAt(800, ErrRegression, "throughput −20%")
+	}
+}
