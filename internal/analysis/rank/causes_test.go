@@ -125,6 +125,10 @@ func TestWorstStarvation(t *testing.T) {
 	want(t, "a long 0.15", worst(slices.Concat(uneven, steady)...))
 	s := compare(slices.Concat(uneven, steady)...).StarvationRange()
 	want(t, "b a", s.Best.Variant.Name, s.Worst.Variant.Name)
+
+	// It stays the worst if that class is too slow for the run to be called unstable.
+	uneven[1].Classes[1].Latency.MeanNS = 1
+	want(t, "true a long 0.15", variant(ByThroughput, uneven...).TooShort(), worst(slices.Concat(uneven, steady)...))
 }
 
 func TestStarvationRange(t *testing.T) {

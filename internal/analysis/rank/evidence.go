@@ -14,6 +14,14 @@ import (
 // has no confidence interval.
 func (v *Variant) TooShort() bool { return v.Ranked() && slices.ContainsFunc(v.Runs, runset.TooShort) }
 
+// LacksSamples reports whether v would be a contender, but has a run that is too short to give its percentile or its
+// starved share. Its value could then be anything.
+func (v *Variant) LacksSamples() bool {
+	m := v.By.Metric()
+	censored := m.Name == result.StarvedMetric.Name && runset.StarvedUndefined(m.Class, v.Runs...)
+	return v.Exclusion() == Undefined && !v.UpperBound() && (m.NeedsHistogram() || censored)
+}
+
 // LowerBound reports whether v's value is a peak throughput that a higher load may exceed.
 func (v *Variant) LowerBound() bool {
 	p := v.Runs[0].Peak

@@ -95,6 +95,23 @@ func TestShortRunMakesNoRivalTheWinner(t *testing.T) {
 	want(t, "2pl false", against(100, 100, 100).Best(), v.TooShort())
 }
 
+func TestTooFewSamplesMakeNoRivalTheWinner(t *testing.T) {
+	outcome := func(options ...option) Outcome {
+		starved := func(share float64) option {
+			return func(r *result.Result) {
+				r.Starved, r.Confidence.Starved = share, &result.Interval{Mean: share, Half: 0.001}
+				r.Starvation = &result.Starvation{}
+			}
+		}
+		third := run("c", 100, append([]option{starved(0.3)}, options...)...)
+		return standing(ByStarved, run("a", 100, starved(0.1)), run("b", 100, starved(0.2)), third).Outcome
+	}
+	censored := func(r *result.Result) { r.Starvation.Censored = true }
+	want(t, fmt.Sprint(Decided, Untested, Decided, Decided), outcome(), outcome(censored), outcome(censored, weak), outcome(censored, livelocked))
+	// These runs have no histogram. Without commits, a mean is undefined however long the run is.
+	want(t, "true false", variant(by(t, "p99.99"), run("a", 1)).LacksSamples(), variant(by(t, "mean"), run("a", 1, noCommits)).LacksSamples())
+}
+
 func TestLowerBoundLosesOnlyBeyondItsHeadroom(t *testing.T) {
 	outcome := func(by By, rival float64, shape result.PeakShape) string {
 		s := standing(by, run("occ", 1000, peak(shape, 0.25)), run("2pl", rival))

@@ -12,7 +12,7 @@ type Outcome int
 const (
 	Uncontested Outcome = iota // there are no two variants to compare
 	Unranked                   // no variant is ranked
-	Untested                   // there is too little data: a confidence interval is missing, or a value is a lower bound
+	Untested                   // there is too little data: a value or a confidence interval is missing, or a value is a lower bound
 	Tie                        // all differences from the best value are negligible
 	Undecided                  // the values differ, but no variant or group has a significant lead
 	Decided                    // one variant leads, or several share the lead
@@ -37,6 +37,8 @@ func (conf *Configuration) Standing() Standing {
 	switch {
 	case len(all) > 0 && !all[0].Ranked() && all[0].Exclusion() != NoIsolation:
 		s.Outcome = Unranked
+	case slices.ContainsFunc(all, func(v Variant) bool { return v.LacksSamples() }):
+		s.Outcome = Untested
 	case len(rivals) > 1:
 		var leaders int
 		s.Outcome, leaders = outcomeOf(rivals)

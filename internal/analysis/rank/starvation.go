@@ -14,7 +14,7 @@ type Victim struct {
 	Variant *Variant
 	Class   string
 	Share   float64 // the starved share of the class, as a mean over the seeds
-	// Unbounded says that a run collapsed with starved requests of the class still unfinished. Each of those counts
+	// Unbounded says that the backlog of a run grew, with starved requests of the class still unfinished. Each counts
 	// once, however long it holds up its client, so Share understates the starvation.
 	Unbounded bool
 	Cause     string         // a value of result.Starvation.Cause, over all seeds; "" if it is unknown
@@ -37,42 +37,31 @@ func worseFirst(x, y Victim) int {
 func (v *Variant) victim(class string) Victim {
 	var worst Victim
 	var shares float64
-	var blocking, restarts, other int64
+	var observed []*result.Class
 	for _, r := range v.Runs {
 		k := cmp.Or(r.Class(class), &result.Class{})
 		s := cmp.Or(k.Starvation, &result.Starvation{})
 		seed := Victim{Variant: v, Class: class, Run: r, Share: stats.Ratio(k.Starved, k.Requests())}
-		seed.Unbounded = s.Unfinished > 0 && runset.FirstCollapsed([]*result.Result{r}) != nil
+		seed.Unbounded = s.Unfinished > 0 && (runset.HasStuckRequests(r) || runset.FirstCollapsed([]*result.Result{r}) != nil)
 		shares += seed.Share
 		if worst.Run == nil || worseFirst(seed, worst) < 0 {
 			worst = seed
 		}
 		if r.Measured == nil { // the clients of a real server cannot observe the causes
-			blocking += s.BlockingNS
-			restarts += s.RestartsNS
-			other += s.OtherNS
+			observed = append(observed, k)
 		}
 	}
-	switch max(blocking, restarts, other) {
-	case 0:
-	case blocking:
-		worst.Cause = result.CauseBlocking
-	case restarts:
-		worst.Cause = result.CauseRestarts
-	default:
-		worst.Cause = result.CauseOther
-	}
+	worst.Cause = runset.StarvationCause(observed...)
 	worst.Share = shares / float64(len(v.Runs))
 	return worst
 }
 
-// Victims returns the classes that starve under each variant, ranked or not, with the worst first. Runs with faults are
-// left out: an outage starves every open request.
+// Victims returns the classes that starve under each variant, ranked or not, with the worst first.
 func (conf *Configuration) Victims() (all []Victim) {
 	for i := range conf.Variants {
 		v := &conf.Variants[i]
 		for _, k := range v.Runs[0].Classes {
-			if victim := v.victim(k.Name); victim.Share > 0 && !v.faulted() {
+			if victim := v.victim(k.Name); victim.Share > 0 {
 				all = append(all, victim)
 			}
 		}
@@ -81,12 +70,22 @@ func (conf *Configuration) Victims() (all []Victim) {
 	return all
 }
 
-// WorstStarvation returns the worst victim of all, and its configuration. That is nil if no request starved.
-func (c *Comparison) WorstStarvation() (worst Victim, in *Configuration) {
+// WorstStarvation returns the worst victim of the runs without faults, and its configuration. That is nil if no request
+// starved. Runs with faults are compared apart, because an outage starves every open request.
+func (c *Comparison) WorstStarvation() (worst Victim, in *Configuration) { return c.worstVictim(false) }
+
+// WorstStarvationWithFaults is like WorstStarvation, for the runs with faults.
+func (c *Comparison) WorstStarvationWithFaults() (worst Victim, in *Configuration) {
+	return c.worstVictim(true)
+}
+
+func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration) {
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
-		if all := conf.Victims(); all != nil && worseFirst(all[0], worst) < 0 {
-			worst, in = all[0], conf
+		for _, v := range conf.Victims() {
+			if v.Variant.faulted() == faulted && worseFirst(v, worst) < 0 {
+				worst, in = v, conf
+			}
 		}
 	}
 	return worst, in

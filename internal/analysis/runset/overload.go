@@ -2,6 +2,7 @@ package runset
 
 import (
 	"math"
+	"slices"
 	"strconv"
 
 	"interleave/reports/result"
@@ -37,12 +38,19 @@ func OverloadOf(r *result.Result) Overload {
 	}
 }
 
+// conclusiveRounds is the number of requests per client after which ageing requests count as stuck.
+const conclusiveRounds = 400
+
+// HasStuckRequests reports whether a run is flagged as unstable although its clients have completed many requests.
+func HasStuckRequests(r *result.Result) bool {
+	clients, _ := strconv.ParseUint(Clients(r), 10, 64)
+	return r.Unstable && r.Requests()-r.Unfinished >= conclusiveRounds*clients
+}
+
 // TooShort reports whether a run is flagged as unstable, but is too short to show that its backlog grows without bound.
 // That is so if the only evidence is that its slowest requests got older. They also do in a stable system, until the run
 // is several times as long as they take.
 func TooShort(r *result.Result) bool {
-	// conclusiveRounds is the number of requests per client after which ageing requests count as stuck.
-	const conclusiveRounds = 400
 	if !r.Unstable || r.Verdict.Failed() {
 		return false
 	}
@@ -52,8 +60,11 @@ func TooShort(r *result.Result) bool {
 	arrivalsPileUp := rate > 0 && (r.TurnedAway > 0 || float64(r.Unfinished) > 3*math.Sqrt(float64(ended)))
 	// Without old requests, the backlog consists of background writes.
 	ageing := r.OldestNS > r.WindowNS/4 || r.Starvation != nil && r.Starvation.Unfinished > 0
-	clients, _ := strconv.ParseUint(Clients(r), 10, 64)
-	return ageing && !arrivalsPileUp && ended < conclusiveRounds*clients
+	// The many requests of a fast class say nothing about how long those of a slow class take.
+	slowClassAges := len(r.Classes) > 1 && slices.ContainsFunc(r.Classes, func(k result.Class) bool {
+		return k.Starvation != nil && k.Starvation.Unfinished > 0 && r.WindowNS/conclusiveRounds < k.Latency.MeanNS
+	})
+	return ageing && !arrivalsPileUp && (!HasStuckRequests(r) || slowClassAges)
 }
 
 // fewArrived reports whether chance explains why a short run falls short of its arrival rate: it completed the requests

@@ -89,6 +89,12 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 			r.Unfinished, r.TurnedAway = unfinished, turnedAway
 		}
 	}
+	slowClass := func(meanNS int64, starving uint64) func(*result.Result) {
+		return func(r *result.Result) {
+			r.Committed, r.WindowNS, r.OldestNS = 4000, 4000, 5000
+			r.Classes = []result.Class{{}, {Latency: result.Latency{MeanNS: meanNS}, Starvation: &result.Starvation{Unfinished: starving}}}
+		}
+	}
 	for _, c := range []struct {
 		name   string
 		change func(*result.Result)
@@ -96,6 +102,10 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 	}{
 		{"under 400 requests per client", func(r *result.Result) { r.Committed = 3999 }, true},
 		{"400 requests per client", func(r *result.Result) { r.Committed = 4000 }, false},
+		{"under 400 latencies of the starving class", slowClass(11, 1), true},
+		{"400 latencies of the starving class", slowClass(10, 1), false},
+		{"a slow class that does not starve", slowClass(11, 0), false},
+		{"a class that never commits", slowClass(0, 1), false},
 		{"at its peak", func(r *result.Result) { r.Peak = &result.Peak{Clients: 2} }, true},
 		{"livelocked", func(r *result.Result) { r.Verdict = result.VerdictLivelocked }, false},
 		{"background writes", func(r *result.Result) { r.OldestNS = 25 }, false},

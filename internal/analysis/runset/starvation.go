@@ -60,3 +60,34 @@ func censored(s *result.Starvation) *result.Starvation {
 	}
 	return s
 }
+
+// StarvationCause returns the main cause of starvation in a class, over its results on one or more seeds. That is a value
+// of result.Starvation.Cause, or "" if it is unknown.
+func StarvationCause(seeds ...*result.Class) string {
+	var sum result.Starvation
+	var starved, givenUp uint64
+	for _, k := range seeds {
+		if s := k.Starvation; s != nil {
+			starved += k.Starved
+			givenUp += k.GivenUp
+			sum.OverThreshold += s.OverThreshold
+			sum.BlockingNS += s.BlockingNS
+			sum.RestartsNS += s.RestartsNS
+			sum.OtherNS += s.OtherNS
+		}
+	}
+	// A request that is given up within the threshold starves by its restarts, however it has spent its time.
+	mostGaveUp := 2*givenUp > starved && 2*sum.OverThreshold < starved
+	switch longest := max(sum.BlockingNS, sum.RestartsNS, sum.OtherNS); {
+	case longest == 0:
+		return ""
+	case mostGaveUp:
+		return result.CauseRestarts
+	case longest == sum.BlockingNS:
+		return result.CauseBlocking
+	case longest == sum.RestartsNS:
+		return result.CauseRestarts
+	default:
+		return result.CauseOther
+	}
+}

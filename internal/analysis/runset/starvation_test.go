@@ -42,3 +42,24 @@ func TestStarvedShareIsUndefinedInAShortRun(t *testing.T) {
 		}
 	}
 }
+
+func TestStarvationCause(t *testing.T) {
+	class := func(overThreshold uint64, blocking, restarts, other int64) *result.Class {
+		return &result.Class{Starved: 10, GivenUp: 10 - overThreshold, Starvation: &result.Starvation{OverThreshold: overThreshold, BlockingNS: blocking, RestartsNS: restarts, OtherNS: other}}
+	}
+	for i, c := range []struct {
+		seeds []*result.Class
+		want  string
+	}{
+		{[]*result.Class{{Starved: 10}}, ""},
+		{[]*result.Class{class(10, 3, 2, 2)}, result.CauseBlocking},
+		{[]*result.Class{class(10, 2, 2, 3)}, result.CauseOther},
+		{[]*result.Class{class(10, 3, 2, 0), class(10, 0, 2, 3)}, result.CauseRestarts},
+		{[]*result.Class{class(5, 9, 1, 1)}, result.CauseBlocking},
+		{[]*result.Class{class(4, 9, 1, 1)}, result.CauseRestarts}, // six of ten have reached the retry limit
+	} {
+		if got := StarvationCause(c.seeds...); got != c.want {
+			t.Errorf("case %d: got %q, want %q", i, got, c.want)
+		}
+	}
+}

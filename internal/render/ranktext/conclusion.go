@@ -255,11 +255,11 @@ func (t *conclusionText) untested() []Sentence {
 func whyUntested(standings []rank.Standing) string {
 	everywhere := func(holds func(*rank.Variant) bool) bool {
 		return !slices.ContainsFunc(standings, func(s rank.Standing) bool {
-			return !slices.ContainsFunc(s.Others, func(v rank.Variant) bool { return v.Ranked() && holds(&v) })
+			return !slices.ContainsFunc(s.Others, func(v rank.Variant) bool { return (v.Ranked() || v.LacksSamples()) && holds(&v) })
 		})
 	}
 	switch {
-	case everywhere((*rank.Variant).TooShort):
+	case everywhere(func(v *rank.Variant) bool { return v.TooShort() || v.LacksSamples() }):
 		return "the runs are too short"
 	case everywhere(func(v *rank.Variant) bool { return v.Unsteady() && !v.Value.Known() }):
 		return "a run is not in steady state"

@@ -56,12 +56,16 @@ func criterion(r *result.Result, k *result.Class) string {
 	}
 }
 
-// unbounded names the collapse that makes a victim worse than its share suggests, or returns "".
+// unbounded says what makes a victim worse than its share suggests, or returns "".
 func unbounded(v rank.Victim) string {
-	if !v.Unbounded {
+	switch {
+	case !v.Unbounded:
 		return ""
+	case v.Variant.Exclusion() == rank.Collapsed:
+		return "; " + ExclusionText(v.Variant)
+	default:
+		return "; a request is unfinished after " + units.Time(v.Run.OldestNS)
 	}
-	return "; " + ExclusionText(v.Variant)
 }
 
 // StarvedClasses says which classes starve under each variant, and why, in the configuration with the worst starvation.
@@ -69,6 +73,9 @@ func unbounded(v rank.Victim) string {
 // several classes.
 func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
 	worst, conf := c.WorstStarvation()
+	if c.Faulted() {
+		worst, conf = c.WorstStarvationWithFaults()
+	}
 	if conf == nil || len(worst.Run.Classes) == 1 {
 		return "", nil
 	}

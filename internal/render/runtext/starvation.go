@@ -41,6 +41,9 @@ func UndefinedStarvation(class string, runs []*result.Result) []string {
 				if len(r.Classes) > 1 {
 					name += ", class " + k.Name
 				}
+				if slices.ContainsFunc(runs, func(o *result.Result) bool { return o.Protocol() != r.Protocol() && runset.StarvedUndefined(class, o) }) {
+					name += ", among others"
+				}
 				return []string{"Starvation is undefined for " + name + ": a run of " + units.Time(r.WarmupNS+r.WindowNS) + " is too short; a threshold of " +
 					units.Time(s.Threshold.AfterNS) + " needs " + units.Time(runset.ThresholdsPerRun*s.Threshold.AfterNS)}
 			}
@@ -82,7 +85,7 @@ func AttemptLimit(r *result.Result) string {
 // aborts are not why they starved.
 func StarvingReason(k *result.Class) string {
 	reasons := tally.NamesByCount(k.StarvedAborts)
-	if len(reasons) == 0 || k.Starvation != nil && k.Starvation.Cause != result.CauseRestarts {
+	if len(reasons) == 0 || k.Starvation != nil && runset.StarvationCause(k) != result.CauseRestarts {
 		return ""
 	}
 	return reasons[0]
@@ -93,12 +96,13 @@ func starvedCause(k *result.Class, r *result.Result) string {
 	if reason := StarvingReason(k); reason != "" {
 		return "repeated aborts (" + reason + ": " + r.DescribeReason(reason) + ")"
 	}
-	switch s := k.Starvation; {
-	case s == nil || s.Cause == "" || r.Measured != nil:
+	s := k.Starvation
+	switch cause := runset.StarvationCause(k); {
+	case cause == "" || r.Measured != nil:
 		return ""
-	case s.Cause == result.CauseBlocking:
+	case cause == result.CauseBlocking:
 		return "lock waits (" + StarvationShare(s, s.BlockingNS) + " of their latency)"
-	case s.Cause == result.CauseRestarts:
+	case cause == result.CauseRestarts:
 		return "repeated aborts"
 	default:
 		return "queueing or service time (" + StarvationShare(s, s.OtherNS) + " of their latency)"

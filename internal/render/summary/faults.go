@@ -72,7 +72,7 @@ func (s *screen) faultSummary() string {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
 	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),
-		s.Sentences(changingLead(faulted)), remarks+planned.closingRemarks(failures == "", fullDetail))
+		s.Sentences(changingLead(faulted))+planned.starvation(true), remarks+planned.closingRemarks(failures == "", fullDetail))
 }
 
 // changingLead returns the conclusion if the lead changes hands, and otherwise nil.

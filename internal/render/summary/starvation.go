@@ -49,14 +49,7 @@ func (s *screen) undefinedStarvation() []string {
 	if m := s.By.Metric(); m.Name == result.StarvedMetric.Name {
 		return runtext.UndefinedStarvation(m.Class, s.Results)
 	}
-	for _, conf := range s.Configurations {
-		for _, v := range conf.Variants {
-			if reason := runtext.UndefinedStarvation(metric.All, v.Runs); reason != nil {
-				return reason
-			}
-		}
-	}
-	return nil
+	return runtext.UndefinedStarvation(metric.All, s.Results)
 }
 
 // manyAttempts reports the number of requests over --starvation-attempts, if the user gave that

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,6 +30,13 @@ func TestSummaryNamesTheVictimsOfEachProtocol(t *testing.T) {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
 		}
+	}
+	for _, r := range runs {
+		r.Availability = &result.Availability{}
+		r.Availability.Faults = slices.Grow(r.Availability.Faults, 1)[:1]
+	}
+	if text, want := summaryLine(t, runs...), "worst first: occ long 12% by restarts"; !strings.Contains(text, want) {
+		t.Errorf("with faults: no %q in %s", want, text)
 	}
 }
 
