@@ -23,7 +23,7 @@ const (
 	countedRequests = 6
 	// countTries bounds the repetitions of a count that disagrees with the model. Each doubles the step,
 	// and so the noise that it tolerates.
-	countTries = 5
+	countTries = 6
 )
 
 // uncontended returns the run with one client, without faults, pauses or retry delays.
