@@ -10,6 +10,7 @@ import "embed"
 //go:embed cmd/live/*[^t].go
 //go:embed cmd/webworker/*[^t].go
 //go:embed internal/analysis/collect/*[^t].go internal/analysis/collect/*[^t]est.go
+//go:embed internal/analysis/dimension/*[^t].go internal/analysis/dimension/*[^s]t.go
 //go:embed internal/analysis/metric/*[^t].go internal/analysis/metric/*[^s]t.go
 //go:embed internal/analysis/peakload/*[^t].go
 //go:embed internal/analysis/percentile/*[^t].go

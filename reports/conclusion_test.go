@@ -83,15 +83,18 @@ var (
 func marksIn(summary string) map[cell]string {
 	marks, at := map[cell]string{}, cell{1, 1}
 	var heads []string
+	byKeys := false
 	number := func(text string) int { n, _ := strconv.Atoi(text); return max(n, 1) }
 	for line := range strings.Lines(summary) {
 		columns := columnGap.Split(strings.TrimSpace(line), -1)
 		name, _, _ := strings.Cut(line, " ")
 		switch title := barsTitle.FindStringSubmatch(strings.TrimSpace(line)); {
 		case title != nil:
-			at, heads = cell{number(title[1]), number(title[2])}, nil
+			if at = (cell{number(title[1]), number(title[2])}); title[0] == "" { // a subheading does not end a table
+				heads = nil
+			}
 		case strings.Contains(line, " by keys"):
-			at[0] = 0 // the columns are values of keys
+			byKeys = true // the columns are values of keys
 		case columns[0] == "protocol" || strings.Contains(columns[0], `\`):
 			heads = columns
 		case heads == nil && strings.Contains(line, " best ") && !strings.Contains(line, "vs best"):
@@ -99,15 +102,16 @@ func marksIn(summary string) map[cell]string {
 		case len(heads) == len(columns):
 			for i, text := range columns[1:] {
 				row, column := number(columns[0]), number(heads[1+i])
-				switch isName := slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, text); {
+				leader, _, _ := strings.Cut(text, " ")
+				switch isName := slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, leader); {
 				case isName && heads[0] == `ops \ keys`:
-					marks[cell{row, column}] = text
+					marks[cell{row, column}] = leader
 				case isName:
-					marks[cell{column, row}] = text
-				case strings.HasPrefix(text, "best ") && at[0] == 0:
-					marks[cell{1, column}] = name
+					marks[cell{column, row}] = leader
+				case strings.HasPrefix(text, "best ") && byKeys:
+					marks[cell{at[0], column}] = name
 				case strings.HasPrefix(text, "best "):
-					marks[cell{column, 1}] = name
+					marks[cell{column, at[1]}] = name
 				}
 			}
 		}

@@ -1,6 +1,9 @@
 package reports
 
 import (
+	"slices"
+
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -31,6 +34,9 @@ type Overview struct {
 	Bounds string
 	// Placements has a line for each placement of leaders, followers and services in several zones.
 	Placements []string
+	// View has the dimensions of the Scenes, which correspond to its configurations, and the x-axis of the charts. It is
+	// part of the simulator's implementation.
+	View *rank.View
 }
 
 // Scene is a configuration: one combination of the values of the swept settings, with the protocols
@@ -39,7 +45,7 @@ type Scene struct {
 	Title   string   // names the values in a form that is stable between releases: "zipfian 0.8 keys"
 	Label   string   // Title for display: "zipfian keys (theta 0.8)"
 	Values  []string // one for each setting in Overview.Heads
-	Entries []Entry  // serializable protocols, then weaker ones; each group is sorted best first
+	Entries []Entry  // named rows in order; then serializable protocols and weaker ones, each best first
 }
 
 // Entry holds the results of one protocol in one configuration, over all seeds.
@@ -82,16 +88,36 @@ func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(res
 // NewOverview compares one or more results, and ranks the protocols by the metric of this ranking.
 func (by Ranking) NewOverview(results []*Result) *Overview {
 	c := rank.Compare(by.by, results)
+	v := &rank.View{Comparison: c}
+	v.Axis, _ = dimension.Longest(c.Points(), dimension.Dimension{}, false)
+	return by.overview(v, summary.Narrate(c, results, nil))
+}
+
+// ChartOverview is like NewOverview, but arranges the scenes as the charts of the command do. The values of a protocol's
+// parameter may then be scenes instead of entries. It is part of the simulator's implementation.
+func (by Ranking) ChartOverview(results []*Result) *Overview {
+	c, v := rank.Compare(by.by, results), by.view(results)
 	text := summary.Narrate(c, results, nil)
+	if !slices.Equal(c.Swept, v.Swept) { // These remarks must use the names of the legend.
+		own := summary.Narrate(v.Comparison, results, nil)
+		text.OwnSettings, text.Bounds = own.OwnSettings, own.Bounds
+	}
+	return by.overview(v, text)
+}
+
+func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
 	o := &Overview{
 		Answer: text.Headline, Settings: text.Settings, Kept: c.Passed(), Passed: text.Passed, Failures: text.Failures,
-		Notes: text.Notes, Starved: text.Starved, Heads: c.Swept, Ranking: by,
+		Notes: text.Notes, Starved: text.Starved, Heads: c.Heads, Ranking: by, View: c,
 		OwnSettings: text.OwnSettings, Bounds: text.Bounds, Placements: text.Placements,
 	}
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
-		scene := Scene{Title: ranktext.StableTitle(conf), Label: ranktext.Title(conf), Values: conf.Texts()}
-		for _, v := range conf.InRankOrder() {
+		scene := Scene{Title: ranktext.StableTitle(conf.Stored), Label: ranktext.Title(conf)}
+		for _, v := range conf.Stored {
+			scene.Values = append(scene.Values, v.Text)
+		}
+		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
 			scene.Entries = append(scene.Entries, entryOf(&v))
 		}
 		o.Scenes = append(o.Scenes, scene)

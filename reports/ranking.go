@@ -3,6 +3,7 @@ package reports
 import (
 	"io"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/details"
@@ -12,7 +13,10 @@ import (
 )
 
 // Ranking is the metric by which protocols are compared. The zero value ranks by throughput.
-type Ranking struct{ by rank.By }
+type Ranking struct {
+	by     rank.By
+	layout dimension.Layout
+}
 
 // RankBy returns the ranking by a metric such as p99 or long.starved.
 func RankBy(name string) (Ranking, error) { return RankResultsBy(name, nil) }
@@ -20,7 +24,20 @@ func RankBy(name string) (Ranking, error) { return RankResultsBy(name, nil) }
 // RankResultsBy is like RankBy, but name may also be an abort reason or a counter that occurs in results.
 func RankResultsBy(name string, results []*Result) (Ranking, error) {
 	by, err := rank.Parse(name, results)
-	return Ranking{by}, err
+	return Ranking{by: by}, err
+}
+
+// WithLayout returns the ranking with a layout for its charts and full tables. It is part of the simulator's
+// implementation.
+func (by Ranking) WithLayout(l dimension.Layout) Ranking {
+	by.layout = l
+	return by
+}
+
+// view arranges the results for the layout. The commands report a choice that names nothing before they get here.
+func (by Ranking) view(results []*Result) *rank.View {
+	v, _ := rank.NewView(by.by, results, by.layout)
+	return v
 }
 
 // Default reports whether the ranking is by the throughput of all requests.
@@ -47,20 +64,20 @@ func (by Ranking) WriteTable(w io.Writer, results []*Result, width int) error {
 	return details.Write(w, by.by, results, width)
 }
 
-// WriteTables is like WriteAnswer, but is not limited to one screen. A table has a column for each value of the
-// last swept setting, and each combination of the other settings has its own table. The protocol variants that are
+// WriteTables is like WriteAnswer, but is not limited to one screen. A table has a column for each value on the
+// x-axis of the charts, and each combination of the other settings has its own table. The protocol variants that are
 // listed in named are the first rows, in that order.
 func (by Ranking) WriteTables(w io.Writer, results []*Result, width int, named []namedrows.Row) error {
-	return summary.WriteNamedTables(w, by.by, results, width, named)
+	return summary.WriteTables(w, by.by, by.layout, namedrows.Name(named, results), width)
 }
 
-// NamedTables returns the tables of WriteTables and their common heading. It returns no tables if named is empty
-// or the runs have faults.
+// NamedTables returns the tables of WriteTables and their common heading. It returns no tables if no row is named,
+// or if the runs have faults.
 func (by Ranking) NamedTables(results []*Result, named []namedrows.Row) (heading string, tables []namedrows.Table) {
-	if len(named) == 0 {
+	if results = namedrows.Name(named, results); !namedrows.Any(results) {
 		return "", nil
 	}
-	return summary.NamedTables(rank.Compare(by.by, results), named)
+	return summary.Tables(by.view(results))
 }
 
 // WriteJSON writes the results as the function [WriteJSON] does, but finds the crossovers by the metric of this

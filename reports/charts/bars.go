@@ -3,6 +3,7 @@ package charts
 import (
 	"strings"
 
+	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -16,17 +17,35 @@ const (
 	maxNameWidth = 130.0
 )
 
-// draw charts the measure m for the panel's protocols: as lines if the panel sweeps a setting, otherwise as bars.
-func (p *panel) draw(s *Set, m *measure) Chart {
-	ends := m.valueRange(s.panels, p.xs != nil)
-	c := Chart{Kind: m.file, Under: p.title, captions: s.captions, Title: m.title()}
-	if p.xs == nil {
-		c.Canvas, c.Height = s.bars(p.scenes[0], m, ends.most)
-		return c
+// chart draws the measure m for the panel's protocols: as lines or groups of bars along its axis, or else as a bar for each.
+// Bars without an axis always have the full width.
+func (s *Set) chart(p *panel, m *measure, width float64) Chart {
+	c := Chart{Kind: m.Kind, Of: m.class, Under: p.title, captions: s.captions, Title: m.title(), Note: m.intervals(p.scenes)}
+	bars, lines := s.extentsOf(m)
+	var values axis
+	switch {
+	case p.hasLines():
+		c.Legend, values = s.legend(p.scenes), m.axis(lines.Scale(m.kind(), true, 6, plotBottom, top))
+		c.Canvas, c.Height = p.lines(s, m, values, width)
+	case p.xs != nil:
+		c.Legend, values = s.barLegend(p.scenes), m.axis(bars.Scale(m.kind(), false, 6, plotBottom, top))
+		c.Canvas, c.Height = p.groupedBars(s, m, values, width)
+	default:
+		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars)
 	}
-	c.Legend = s.legend(p.scenes)
-	c.Canvas, c.Height = p.lines(s, m, &ends)
+	c.Canvas, c.Height = withTitleWithin(values.title(), width, c.Canvas, c.Height)
+	c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
+	c.failed, c.notes = failedRuns(p.scenes), append(peakNotes(p.scenes), p.axisNotes(s)...)
 	return c
+}
+
+// extentsOf returns measure.extents over all panels, which it computes only once.
+func (s *Set) extentsOf(m *measure) (bars, lines *plot.Extent) {
+	if _, known := s.extents[m.column]; !known {
+		bars, lines = m.extents(s.panels)
+		s.extents[m.column] = [2]*plot.Extent{bars, lines}
+	}
+	return s.extents[m.column][0], s.extents[m.column][1]
 }
 
 // rows is the layout of a bar chart. Names that are too long for their column are wrapped.
@@ -92,18 +111,17 @@ func (r *rows) write(c *draw.Canvas, row int, value string) {
 
 func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.height) }
 
-// bars draws a bar of the measure m for each protocol of a configuration, on an axis that reaches at least most.
-func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas, float64) {
+// bars draws a bar of the measure m for each protocol of a configuration, on an axis that covers the extent.
+func (s *Set) bars(scene *reports.Scene, m *measure, extent *plot.Extent) (*draw.Canvas, float64, axis) {
 	r := s.protocolRows(scene)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)
-	c.Text("title", 0, 14, draw.Start, m.axis(x).title())
+	c, x := &draw.Canvas{}, extent.Scale(m.kind(), false, 4, r.nameWidth, draw.Width-valueWidth)
 	height := r.axis(c, m.axis(x))
 	for i := range scene.Entries {
 		e, y := &scene.Entries[i], r.middle(i)
-		v := m.of(e)
+		v, ok := m.of(e)
 		c.Begin(s.class(e), m.tooltip(e, s.Caption(scene.Title)))
 		r.write(c, i, m.value(e))
-		if m.absent(e) {
+		if !ok {
 			c.End()
 			continue
 		}
@@ -125,5 +143,5 @@ func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas
 		}
 		c.End()
 	}
-	return c, height
+	return c, height, m.axis(x)
 }

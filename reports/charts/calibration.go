@@ -34,7 +34,7 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 	key := calreport.Key(m)
 	c := Chart{Kind: "predicted", Of: m.String(), Title: "Predicted against measured " + m.Title(), Note: "Line: exact prediction."}
 	c.Data = Table{Heads: plainRow("row", "protocol", "settings", "used_for_fit", "measured_"+key, "predicted_"+key, "command").Cells, Left: 4}
-	p := plot{
+	p := linePlot{
 		x: calibrationAxis("Measured", m, rows, plotLeft, plotRight),
 		y: calibrationAxis("Predicted", m, rows, plotBottom, top),
 	}

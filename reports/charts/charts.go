@@ -8,11 +8,16 @@ package charts
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -35,6 +40,7 @@ type Chart struct {
 	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
+	width          float64 // 0 means draw.Width
 	captions       captions
 	weak, unsteady bool     // the chart shows * (weak isolation) or ~ (no steady state), which need footnotes
 	failed         int      // the number of compared runs that failed
@@ -44,7 +50,10 @@ type Chart struct {
 }
 
 // SVG returns the chart as an inline element of an HTML page.
-func (c *Chart) SVG() string { return c.Canvas.SVG(draw.Width, c.Height, c.Label()) }
+func (c *Chart) SVG() string { return c.Canvas.SVG(c.Width(), c.Height, c.Label()) }
+
+// Width returns the width of the chart, which is draw.Width unless it has several panels.
+func (c *Chart) Width() float64 { return cmp.Or(c.width, draw.Width) }
 
 // Label returns the chart's title with its caption.
 func (c *Chart) Label() string {
@@ -83,8 +92,14 @@ type Group struct {
 // Set is a comparison to be drawn.
 type Set struct {
 	Overview   *reports.Overview
-	Protocols  []Protocol     // in order of first appearance
+	Protocols  []Protocol     // named rows in their order, and then the others in order of first appearance
 	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.Assign
+	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
+	order      []int          // the indexes of Protocols, in the order of a legend
+	view       *rank.View
+	points     []dimension.Point                    // the values of each scene
+	bases      map[*reports.Entry][]*reports.Result // the runs of the layout's base row, beside each entry
+	extents    map[string][2]*plot.Extent           // see extentsOf
 	captions   captions
 	panels     []panel
 	loadPanels []loadPanel
@@ -113,7 +128,13 @@ func (p *Protocol) Shown() string {
 
 // New divides a comparison into charts.
 func New(o *reports.Overview) *Set {
-	s := &Set{Overview: o, captions: captions{}}
+	s := &Set{
+		Overview: o, view: cmp.Or(o.View, &rank.View{Comparison: &rank.Comparison{}}), captions: captions{}, positions: map[string]int{},
+		bases: map[*reports.Entry][]*reports.Result{}, extents: map[string][2]*plot.Extent{},
+	}
+	if s.points = s.view.Points(); len(s.points) != len(o.Scenes) { // The caller has chosen the scenes.
+		s.points = make([]dimension.Point, len(o.Scenes))
+	}
 	committed, bases := false, map[string]string{}
 	for i := range o.Scenes {
 		s.captions[o.Scenes[i].Title] = o.Scenes[i].Label
@@ -122,15 +143,19 @@ func New(o *reports.Overview) *Set {
 			committed = committed || e.Committed() > 0
 			if s.indexOf(e) < 0 {
 				s.Protocols = append(s.Protocols, protocolOf(e))
-				bases[e.Name] = e.Runs[0].Protocol()
+				bases[e.Name], s.positions[e.Name] = e.Runs[0].Protocol(), runset.RowPosition(e.Runs[0])
+			}
+			if base := entryNamed(&o.Scenes[i], s.view.Base); base != nil {
+				s.bases[e] = base.Runs
 			}
 		}
 	}
-	s.styles = seriesstyle.Assign(bases)
+	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int { return cmp.Compare(s.positions[a.Name], s.positions[b.Name]) })
+	s.styles, s.order = seriesstyle.Assign(bases), s.placesIn(s.scenes())
 	if committed {
-		s.panels = panelsAlong(o, axisOf(o))
+		s.panels = s.panelsAlong(s.view.Axis)
 	}
-	s.loadPanels = loadPanelsOf(o, s.Protocols)
+	s.loadPanels = s.loadPanelsOf()
 	for i := range s.loadPanels {
 		s.captions[s.loadPanels[i].title] = s.loadPanels[i].caption
 	}
@@ -140,7 +165,9 @@ func New(o *reports.Overview) *Set {
 	for _, k := range o.Scenes[0].Entries[0].Classes {
 		s.classes = append(s.classes, k.Name)
 	}
-	s.shared = sharedWords(s.Protocols)
+	if s.positions[s.Protocols[0].Name] == math.MaxInt { // the names of rows stay whole
+		s.shared = sharedWords(s.Protocols)
+	}
 	return s
 }
 
@@ -203,7 +230,7 @@ func (s *Set) Omitted() bool {
 }
 
 // Measures compares the protocols by throughput, abort rate and latency. It draws lines over the
-// numeric setting with the most values or, if there is none, bars.
+// x-axis of the overview or, if there is none, bars.
 func (s *Set) Measures() []Group {
 	return s.compare(s.samplePanels(s.panels), s.rankedFirst(s.compared()))
 }
@@ -243,16 +270,12 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	var groups []Group
 	for _, p := range panels {
 		g := Group{Title: p.title}
-		for i := range by {
-			m := &by[i]
-			if m.ranked && len(by) > 1 && !anyEntry(func(e reports.Entry) bool { return !e.Undefined }, p.scenes...) {
+		for _, m := range by {
+			if m.ranked && len(by) > 1 && !anyEntry(isDefined, p.scenes...) {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
-			c := p.draw(s, m)
-			c.Of, c.Note = m.class, m.intervals(p.scenes)
-			c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
-			c.failed, c.notes = failedRuns(p.scenes), peakNotes(p.scenes)
-			c.Data = s.table(p.scenes, slices.Concat(p.swept(s), peakColumn(p.scenes), m.columns()))
+			c := s.chart(&p, new(s.relative(m)), draw.Width)
+			c.Data = s.table(p.scenes, slices.Concat(p.swept(s), peakColumn(p.scenes), s.columns(m)))
 			g.Charts = append(g.Charts, c)
 		}
 		if p.xs != nil {
@@ -261,6 +284,14 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 		groups = append(groups, g)
 	}
 	return groups
+}
+
+// columns returns the columns of a measure, followed by those of its ratio if the charts show one.
+func (s *Set) columns(m measure) []column {
+	if ratio := s.relative(m); ratio.base != nil {
+		return append(m.columns(), ratio.columns()...)
+	}
+	return m.columns()
 }
 
 // Figures returns the data of Measures and Starvation as one table.
@@ -272,7 +303,7 @@ func (s *Set) Figures() Table {
 	all = s.rankedFirst(all)
 	columns := peakColumn(s.scenes())
 	for i := range all {
-		columns = append(columns, all[i].columns()...)
+		columns = append(columns, s.columns(all[i])...)
 	}
 	return s.table(s.scenes(), columns)
 }
@@ -287,9 +318,21 @@ func (s *Set) scenes() []*reports.Scene {
 
 // All returns the charts to be written as files. The charts of Measures, Starvation and LoadCurves cover every
 // configuration. The other kinds cover only the sample of configurations that the HTML report shows.
-func (s *Set) All() []Chart {
+func (s *Set) All() []Chart { return s.Selected(nil) }
+
+// Selected is like All, but returns only the given Kinds and the chart of the ranking's metric. If kinds is empty, it
+// returns all. If the layout has panels, the charts of the measures are figures of several panels.
+func (s *Set) Selected(kinds []string) []Chart {
+	omitted := func(kind string) bool {
+		return len(kinds) > 0 && !slices.Contains(kinds, kind) && slices.Contains(Kinds(), kind)
+	}
 	var all []Chart
-	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
+	var groups []Group
+	if s.view.Layout.Panels == "" {
+		groups = append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
+	} else {
+		all = s.panelled(slices.DeleteFunc(slices.Concat(s.compared(), s.starvation()), func(m measure) bool { return omitted(m.Kind) }))
+	}
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
 	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.scenes()))) {
 		all = append(all, g.Charts...)
@@ -304,5 +347,5 @@ func (s *Set) All() []Chart {
 		}
 	}
 	countDuplicates(all)
-	return all
+	return slices.DeleteFunc(all, func(c Chart) bool { return omitted(c.Kind) })
 }

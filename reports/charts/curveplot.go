@@ -83,7 +83,7 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 
 // draw draws the peaks above all curves, and their labels last, where they cover the least.
 func (p *curvePlot) draw() (*draw.Canvas, float64) {
-	frame := plot{x: p.x, y: p.y}
+	frame := linePlot{x: p.x, y: p.y}
 	p.canvas = &draw.Canvas{}
 	for _, v := range p.x.Marks {
 		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
@@ -223,7 +223,7 @@ func (p *curvePlot) labelPeak(c *loadCurve) {
 }
 
 func (p *loadPanel) loadText(load float64) string {
-	if p.axis == "rate" {
+	if p.axis.Setting == "rate" {
 		return tickLabel(load) + "/s"
 	}
 	return units.Quantity(uint64(math.Round(load)), "client", "clients")
@@ -273,7 +273,7 @@ func (p *loadPanel) footnotes() (notes []string) {
 			}
 		}
 	}
-	load := map[string]string{"clients": "number of clients", "rate": "arrival rate"}[p.axis]
+	load := map[string]string{"clients": "number of clients", "rate": "arrival rate"}[p.axis.Setting]
 	note := func(applies bool, text string) {
 		if applies {
 			notes = append(notes, text)

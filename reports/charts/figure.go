@@ -15,13 +15,13 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const captionHeight = 24
 	out, y := &draw.Canvas{}, 0.0
 	if caption := c.Caption(); caption != "" {
-		y = svgtext.Title(out, caption) + captionHeight
+		y = svgtext.TitleWithin(out, caption, c.Width()) + captionHeight
 	}
-	y = drawLegend(out, c.Legend, y)
+	y = drawLegend(out, c.Legend, y, c.Width())
 	out.Place(c.Canvas, 0, y)
 	y += c.Height
 	for _, note := range append(c.Footnotes(), c.remarks...) {
-		for _, line := range layout.Fill("", "", strings.Split(note, " "), footnoteColumns) {
+		for _, line := range layout.Fill("", "", strings.Split(note, " "), int(footnoteColumns*c.Width()/draw.Width)) {
 			out.Text("mark", 0, y+11, draw.Start, line)
 			y += 15
 		}
@@ -30,7 +30,7 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 }
 
 // drawLegend draws a legend from y downwards, and returns the y at which it ends.
-func drawLegend(c *draw.Canvas, legend []Sample, y float64) float64 {
+func drawLegend(c *draw.Canvas, legend []Sample, y, width float64) float64 {
 	const textGap, gap, lineHeight = 5.0, 12.0, 18.0
 	if len(legend) == 0 {
 		return y
@@ -44,11 +44,11 @@ func drawLegend(c *draw.Canvas, legend []Sample, y float64) float64 {
 	for i := range legend {
 		sample := &legend[i]
 		room := float64(column * math.Ceil(widthOf(sample)/column))
-		if i > 0 && x+room > draw.Width+gap {
+		if i > 0 && x+room > width+gap {
 			x, y = 0, y+lineHeight
 		}
 		c.Place(&sample.Canvas, x, y)
-		for j, line := range svgtext.Wrap(sample.Text, draw.Width-sample.Width-textGap) {
+		for j, line := range svgtext.Wrap(sample.Text, width-sample.Width-textGap) {
 			if j > 0 {
 				y += nameLine
 			}
@@ -62,8 +62,12 @@ func drawLegend(c *draw.Canvas, legend []Sample, y float64) float64 {
 // withTitle adds a title of any length to a picture that has room for one line of it. It returns the new picture and
 // its height.
 func withTitle(title string, picture *draw.Canvas, height float64) (*draw.Canvas, float64) {
+	return withTitleWithin(title, draw.Width, picture, height)
+}
+
+func withTitleWithin(title string, width float64, picture *draw.Canvas, height float64) (*draw.Canvas, float64) {
 	c := &draw.Canvas{}
-	extra := svgtext.Title(c, title)
+	extra := svgtext.TitleWithin(c, title, width)
 	c.Place(picture, 0, extra)
 	return c, height + extra
 }

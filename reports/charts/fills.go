@@ -1,6 +1,8 @@
 package charts
 
 import (
+	"math"
+
 	"interleave/reports/draw"
 	"interleave/txnproto/wire"
 )
@@ -94,7 +96,9 @@ func (t texture) draw(c *draw.Canvas, b box) {
 		addDiagonals(&lines, b, -1)
 		addDiagonals(&lines, b, 1)
 	case horizontalHatch, dotted:
-		for _, y := range []float64{b.y - 4, b.y, b.y + 4} {
+		const spacing = 4
+		for n := -math.Floor(b.halfHeight / spacing); n*spacing < b.halfHeight; n++ {
+			y := b.y + float64(n*spacing)
 			lines.Move(b.x-b.halfWidth, y)
 			lines.Line(b.x+b.halfWidth, y)
 		}

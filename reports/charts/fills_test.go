@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"strconv"
 	"testing"
 
 	"interleave/reports/draw"
@@ -107,8 +108,8 @@ func TestHatchingStaysInsideItsSegment(t *testing.T) {
 			t.Errorf("a segment of width %v has no hatching", width)
 		}
 		for _, m := range points.FindAllStringSubmatch(p.Data(), -1) {
-			x, _ := number(m[1])
-			y, _ := number(m[2])
+			x, _ := strconv.ParseFloat(m[1], 64)
+			y, _ := strconv.ParseFloat(m[2], 64)
 			if x < 10 || x > 10+width || math.Abs(y-20) > barHeight/2 {
 				t.Errorf("a segment of width %v has hatching at %v, %v", width, x, y)
 			}

@@ -37,6 +37,8 @@ func (c *Chart) Footnotes() []string {
 func isWeak(e reports.Entry) bool     { return !e.Serializable }
 func isUnsteady(e reports.Entry) bool { return e.Unsteady }
 
+func isDefined(e reports.Entry) bool { return !e.Undefined }
+
 func isAtPeak(e reports.Entry) bool { return e.Runs[0].Peak != nil }
 
 const kneeNote = "A higher load may still raise throughput: "

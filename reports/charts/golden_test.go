@@ -52,7 +52,7 @@ func TestGolden(t *testing.T) {
 				all := s.All()
 				switch d.Cmd {
 				case "axis":
-					a := s.panels[0].xAxis()
+					a, _ := s.panels[0].xAxis(draw.Width)
 					out.WriteString(a.title() + ":")
 					for i := 0; i < len(a.Marks); i += a.labelStep() {
 						out.WriteString(" " + a.label(a.Marks[i]))

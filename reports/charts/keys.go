@@ -118,7 +118,7 @@ func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 			for _, k := range hottest(e) {
 				t.Rows = append(t.Rows, Row{start.Class, append(slices.Clone(start.Cells),
 					plain(strconv.FormatUint(k.Key, 10)), plain(strconv.FormatUint(k.Waits, 10)),
-					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10))), start.Runs})
+					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10))), start.Runs, start.named})
 			}
 		}
 	}

@@ -2,17 +2,21 @@ package charts
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
-// plot is a line chart.
-type plot struct {
-	x, y  axis
-	lines []line
+// linePlot is a line chart.
+type linePlot struct {
+	x, y   axis
+	lines  []line
+	width  float64 // 0 means draw.Width; with any other, the caller adds the title, which may need several lines
+	beyond float64 // the position of an infinite x
 }
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
@@ -37,28 +41,32 @@ const (
 )
 
 // frame draws the axes and the grid.
-func (p *plot) frame() *draw.Canvas {
-	c := &draw.Canvas{}
-	c.Text("title", 0, 14, draw.Start, p.y.title())
+func (p *linePlot) frame() *draw.Canvas {
+	c, width := &draw.Canvas{}, cmp.Or(p.width, draw.Width)
+	if p.width == 0 {
+		c.Text("title", 0, 14, draw.Start, p.y.title())
+	}
 	for _, v := range p.y.Marks {
-		c.Line("grid", plotLeft, p.y.At(v), draw.Width, p.y.At(v))
+		c.Line("grid", plotLeft, p.y.At(v), width, p.y.At(v))
 		c.Text("mark", plotLeft-5, p.y.At(v)+4, draw.End, p.y.label(v))
 	}
 	var frame draw.Path
 	frame.Move(plotLeft, top)
 	frame.Line(plotLeft, plotBottom)
-	frame.Line(draw.Width, plotBottom)
+	frame.Line(width, plotBottom)
 	for _, v := range p.x.Marks {
 		frame.Move(p.x.At(v), plotBottom)
 		frame.Line(p.x.At(v), plotBottom+4)
 	}
 	c.Path("axis", frame)
 	p.x.drawLabels(c, plotBottom+17)
-	c.Text("", (plotLeft+draw.Width)/2, plotBottom+34, draw.Middle, p.x.title())
+	if title := p.x.title(); title != "" {
+		c.Text("", (plotLeft+width)/2, plotBottom+34, draw.Middle, title)
+	}
 	return c
 }
 
-func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
+func (p *linePlot) draw(s *Set) (*draw.Canvas, float64) {
 	c := p.frame()
 	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
@@ -69,14 +77,14 @@ func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
 	return c, plotHeight
 }
 
-func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
+func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 	if len(l.points) == 0 {
 		return
 	}
 	style := s.styles[l.entry.Name]
 	var path draw.Path
 	for _, at := range l.points {
-		if x, y := p.x.At(at.x), p.y.At(at.y); at.startsSegment {
+		if x, y := p.at(at.x), p.y.At(at.y); at.startsSegment {
 			path.Move(x, y)
 		} else {
 			path.Line(x, y)
@@ -85,7 +93,7 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 	c.Begin(s.class(l.entry), displayName(l.entry))
 	c.Path("line "+seriesstyle.Line(style), path)
 	for _, at := range l.points {
-		x, y := p.x.At(at.x), p.y.At(at.y)
+		x, y := p.at(at.x), p.y.At(at.y)
 		if at.half > 0 {
 			c.Line("spread", x, p.y.At(at.y-at.half), x, p.y.At(at.y+at.half))
 		}
@@ -108,44 +116,80 @@ func pointClass(serializable bool) string {
 	return "point hollow"
 }
 
-// lines compares the protocols over the values of a setting.
-func (p *panel) lines(s *Set, m *measure, e *valueRange) (*draw.Canvas, float64) {
-	y := draw.UpTo(e.most, 6, plotBottom, top)
-	if m.logarithmic && e.wide {
-		y = draw.ByFactors(e.least, e.most, plotBottom, top)
-	} else if e.negative < 0 {
-		y = draw.Covering(e.negative, e.most, 6, plotBottom, top)
-	}
-	out := plot{x: p.xAxis(), y: m.axis(y)}
+// lines compares the protocols over the numeric values of a dimension.
+func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, float64) {
+	x, scale := p.xAxis(width)
+	out := linePlot{x: x, y: y, width: width, beyond: scale.Beyond}
 	for _, protocol := range s.Protocols {
 		l := line{}
 		begins := true
 		for i, scene := range p.scenes {
 			entry := entryNamed(scene, protocol.Name)
-			if entry == nil || m.absent(entry) {
+			v, ok := reports.Interval{}, entry != nil
+			if ok {
+				v, ok = m.of(entry)
+			}
+			if !ok {
 				begins = true
 				continue
 			}
 			l.entry = entry
-			v := m.of(l.entry)
-			l.points = append(l.points, point{p.xs[i], v.Mean, v.Half, m.tooltip(l.entry, p.axis+" "+p.ticks[i]), begins, l.entry.Unsteady})
+			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(entry, p.axis.Name()+" "+p.xs[i].Tick()), begins, entry.Unsteady})
 			begins = false
 		}
 		out.lines = append(out.lines, l)
 	}
-	return out.draw(s)
+	c, height := out.draw(s)
+	if last := p.xs[len(p.xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
+		drawBeyond(c, scale, last.Tick())
+	}
+	return c, height
+}
+
+// drawBeyond labels the position of an unlimited value, and breaks the axis before it.
+func drawBeyond(c *draw.Canvas, s plot.XScale, label string) {
+	gap := (s.End + s.Beyond) / 2
+	var marks draw.Path
+	marks.Move(s.Beyond, plotBottom)
+	marks.Line(s.Beyond, plotBottom+4)
+	for _, x := range []float64{gap - 2, gap + 2} {
+		marks.Move(x-2, plotBottom+4)
+		marks.Line(x+2, plotBottom-4)
+	}
+	c.Box("hollow", gap-2, plotBottom-1, 4, 2)
+	c.Path("axis", marks)
+	c.Text("mark", s.Beyond, plotBottom+17, draw.Middle, label)
+}
+
+// at returns the position of an x.
+func (p *linePlot) at(x float64) float64 {
+	if math.IsInf(x, 1) {
+		return p.beyond
+	}
+	return p.x.At(x)
 }
 
 // legend returns a legend entry for each protocol that ran in any of the given configurations.
-func (s *Set) legend(scenes []*reports.Scene) []Sample {
-	var out []Sample
+func (s *Set) legend(scenes []*reports.Scene) (out []Sample) {
+	for _, place := range s.placesIn(scenes) {
+		out = append(out, s.Sample(place))
+	}
+	return out
+}
+
+// placesIn returns the indexes in Protocols of those that ran in any of the configurations: named rows in their order,
+// and then the others by name.
+func (s *Set) placesIn(scenes []*reports.Scene) (places []int) {
 	for place, p := range s.Protocols {
 		if anyEntry(func(e reports.Entry) bool { return e.Name == p.Name }, scenes...) {
-			out = append(out, s.Sample(place))
+			places = append(places, place)
 		}
 	}
-	slices.SortFunc(out, func(a, b Sample) int { return cmp.Compare(a.Text, b.Text) })
-	return out
+	slices.SortFunc(places, func(a, b int) int {
+		x, y := &s.Protocols[a], &s.Protocols[b]
+		return cmp.Or(cmp.Compare(s.positions[x.Name], s.positions[y.Name]), cmp.Compare(x.Shown(), y.Shown()))
+	})
+	return places
 }
 
 // Sample returns the legend entry of the protocol with the given index in Protocols.

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/result"
 )
@@ -55,10 +57,10 @@ var curveLatencies = [...]struct {
 }
 
 // loadPanelsOf returns a panel for each sweep of the load, and for each configuration that runs at peak load.
-func loadPanelsOf(o *reports.Overview, protocols []Protocol) (all []loadPanel) {
-	for _, p := range panelsAlong(o, loadSetting(o)) {
+func (s *Set) loadPanelsOf() (all []loadPanel) {
+	for _, p := range s.panelsAlong(loadAxis(s.Overview)) {
 		lp := loadPanel{panel: p, searched: p.xs == nil}
-		for _, protocol := range protocols {
+		for _, protocol := range s.Protocols {
 			var c loadCurve
 			if lp.searched {
 				c = searchedCurve(p.scenes[0], protocol.Name)
@@ -74,7 +76,7 @@ func loadPanelsOf(o *reports.Overview, protocols []Protocol) (all []loadPanel) {
 		}
 		if lp.searched {
 			runs := lp.curves[0].entry.Runs
-			lp.axis, lp.condition = "clients", runs[0].Peak.SubjectTo
+			lp.axis.Setting, lp.condition = "clients", runs[0].Peak.SubjectTo
 			// An empty condition, or one on a counter that this build lacks, has no bound to draw.
 			lp.bounds, _ = metric.Goal.Parse(result.KnownMetrics(runs...), lp.condition)
 		}
@@ -83,15 +85,16 @@ func loadPanelsOf(o *reports.Overview, protocols []Protocol) (all []loadPanel) {
 	return all
 }
 
-// loadSetting names the swept setting that raises the load, or returns "". If both are swept, the arrival rate is the
+// loadAxis returns the swept setting that raises the load, if any. If both are swept, the arrival rate is the
 // load, and the number of clients only limits the requests in service.
-func loadSetting(o *reports.Overview) string {
+func loadAxis(o *reports.Overview) (a dimension.Axis) {
 	for _, name := range []string{"rate", "clients"} {
 		if slices.Contains(o.Heads, name) {
-			return name
+			a.Setting = name
+			break
 		}
 	}
-	return ""
+	return a
 }
 
 // searchedCurve returns the curve that the search for a protocol's peak measured. It is empty if there was no search.
@@ -119,8 +122,8 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 // throughput.
 func sweptCurve(p *panel, protocol string) (c loadCurve) {
 	for i, scene := range p.scenes {
-		if e := entryNamed(scene, protocol); e != nil && p.xs[i] > 0 { // a rate of 0 is a closed loop
-			c.entry, c.points = e, append(c.points, measuredPoint(p.xs[i], scene, e))
+		if e := entryNamed(scene, protocol); e != nil && !p.xs[i].ClosedLoop() {
+			c.entry, c.points = e, append(c.points, measuredPoint(p.xs[i].Position().Magnitude, scene, e))
 		}
 	}
 	for i := range c.points {
@@ -244,7 +247,7 @@ func (s *Set) loadTable(p *loadPanel) Table {
 	t.Left += 3
 	t.Heads = append(t.Heads, measures[0].heads()...)
 	for _, l := range curveLatencies {
-		t.Heads = append(t.Heads, new(measureOf(l.Metric, l.file, nil)).heads()...)
+		t.Heads = append(t.Heads, new(measureOf(plot.Measure{By: rank.ByMetric(l.Metric)})).heads()...)
 	}
 	for i := range p.curves {
 		c := &p.curves[i]

@@ -1,12 +1,12 @@
 package charts
 
 import (
-	"cmp"
 	"math"
-	"strings"
+	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -14,24 +14,23 @@ import (
 
 // measure is a metric that is charted, with its labels.
 type measure struct {
-	name, unit  string // unit is "" for a duration
-	file        string // its name in file names
-	column      string // its name in CSV columns
-	of          func(*reports.Entry) reports.Interval
-	text        func(float64) string
-	logarithmic bool   // a line chart may use a logarithmic axis
-	share       bool   // its values do not exceed 1
-	class       string // the transaction class; "" for all requests
-	ranked      bool   // it is the metric by which protocols are ranked, Entry.Value
+	plot.Measure
+	name, unit string // unit is "" for a duration
+	column     string // its name in CSV columns
+	text       func(float64) string
+	class      string // the transaction class; "" for all requests
+	ranked     bool   // it is the metric by which protocols are ranked
+	// base returns the runs by whose value that of an entry is divided, or nil if they are missing. It is nil unless the
+	// measure is a ratio.
+	base func(*reports.Entry) []*reports.Result
 }
 
-// measureOf returns the measure of a metric, with the given file name and values.
-func measureOf(m metric.Metric, file string, of func(*reports.Entry) reports.Interval) measure {
+// measureOf returns the measure with the labels of its metric.
+func measureOf(of plot.Measure) measure {
+	m := of.By.Metric()
 	out := measure{
-		name: m.Heading(), file: file, column: m.Name, of: of,
-		unit:        [...]string{metric.Rate: "txn/s", metric.Time: "", metric.Share: "%", metric.Number: "ratio", metric.Count: "count"}[m.Unit],
-		text:        m.FormatCell,
-		logarithmic: strings.HasPrefix(m.Name, "latency_"), share: m.Unit == metric.Share,
+		Measure: of, name: m.Heading(), column: m.Name, text: m.FormatCell,
+		unit: [...]string{metric.Rate: "txn/s", metric.Time: "", metric.Share: "%", metric.Number: "ratio", metric.Count: "count"}[m.Unit],
 	}
 	if m.Class != metric.All {
 		out.column += "_" + m.Class
@@ -42,28 +41,39 @@ func measureOf(m metric.Metric, file string, of func(*reports.Entry) reports.Int
 // measures are the metrics that are charted for every comparison. The measure starved is charted only if some
 // request starved.
 var measures, starved = func() ([]measure, measure) {
-	known := reports.KnownMetrics()
-	throughput := measureOf(known.MustParse("throughput"), "throughput", func(e *reports.Entry) reports.Interval { return e.Throughput })
-	aborts := measureOf(known.MustParse("abort_ratio"), "aborts", func(e *reports.Entry) reports.Interval { return e.AbortRatio })
-	p99 := measureOf(known.MustParse("p99"), "latency", func(e *reports.Entry) reports.Interval { return e.P99NS })
-	starved := measureOf(known.MustParse("starved"), "starvation", func(e *reports.Entry) reports.Interval { return e.Starved })
+	aborts, starved := measureOf(plot.AbortRate), measureOf(plot.Starvation)
 	aborts.unit, aborts.text = "% of attempts", reports.FormatShare
 	starved.name, starved.text = "Starved requests", reports.FormatShare
-	return []measure{throughput, aborts, p99}, starved
+	return []measure{measureOf(plot.Throughput), aborts, measureOf(plot.Latency)}, starved
 }()
 
 // in returns the measure for one transaction class.
-func (m measure) in(class string, of func(*reports.ClassEntry) reports.Interval) measure {
-	m.class = class
+func (m measure) in(class string) measure {
+	m.Measure, m.class = m.In(class), class
 	m.name += ", class " + class
 	m.column += "_" + class
-	m.of = func(e *reports.Entry) reports.Interval {
-		if k := e.Class(class); k != nil {
-			return of(k)
-		}
-		return reports.Interval{}
-	}
 	return m
+}
+
+// relative returns the measure as a ratio to the base row of the layout, if there is one. A share stays as it is unless
+// it is ranked, because that of the base is often 0.
+func (s *Set) relative(m measure) measure {
+	base := slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == s.view.Base })
+	if base < 0 || m.kind() == metric.Share && !m.ranked {
+		return m
+	}
+	m.name += " relative to " + s.Protocols[base].label()
+	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
+	m.base = func(e *reports.Entry) []*reports.Result { return s.bases[e] }
+	return m
+}
+
+// kind returns the unit of the values.
+func (m *measure) kind() metric.Unit {
+	if m.base != nil {
+		return metric.Number
+	}
+	return m.By.Metric().Unit
 }
 
 // latencies returns a measure for the p99 latency of each transaction class. The p99 latency over all requests
@@ -72,7 +82,7 @@ func (s *Set) latencies() []measure {
 	p99 := measures[len(measures)-1]
 	var out []measure
 	for _, class := range s.classes {
-		out = append(out, p99.in(class, func(k *reports.ClassEntry) reports.Interval { return k.P99NS }))
+		out = append(out, p99.in(class))
 	}
 	return out
 }
@@ -81,7 +91,7 @@ func (s *Set) latencies() []measure {
 func (s *Set) starvation() []measure {
 	var out []measure
 	for _, class := range s.classes {
-		out = append(out, starved.in(class, func(k *reports.ClassEntry) reports.Interval { return k.Starved }))
+		out = append(out, starved.in(class))
 	}
 	if out == nil {
 		return []measure{starved}
@@ -89,28 +99,24 @@ func (s *Set) starvation() []measure {
 	return out
 }
 
-// absent reports whether the entry has no value for the measure. For example, latency is undefined if nothing
-// committed.
-func (m *measure) absent(e *reports.Entry) bool {
-	if m.ranked {
-		return e.Undefined
+// of returns the entry's value. ok is false if it has none. For example, latency is undefined if nothing committed.
+func (m *measure) of(e *reports.Entry) (v reports.Interval, ok bool) {
+	if m.base == nil {
+		return m.Of(e.Runs)
 	}
-	if m.file == starved.file && runset.StarvedUndefined(cmp.Or(m.class, metric.All), e.Runs...) {
-		return true
+	if base := m.base(e); base != nil {
+		return m.Ratio(e.Runs, base)
 	}
-	if m.class != "" {
-		k := e.Class(m.class)
-		return k == nil || m.logarithmic && k.Committed == 0
-	}
-	return m.logarithmic && e.Committed() == 0
+	return v, false
 }
 
 // value formats the mean.
 func (m *measure) value(e *reports.Entry) string {
-	if m.absent(e) {
+	v, ok := m.of(e)
+	if !ok {
 		return "–"
 	}
-	text := m.text(m.of(e).Mean)
+	text := m.text(v.Mean)
 	if e.Unsteady {
 		text = reports.Doubt + text
 	}
@@ -124,7 +130,7 @@ func (m *measure) axis(s *draw.Scale) axis {
 	switch {
 	case m.unit == "":
 		return timeAxis(m.name, s)
-	case m.share:
+	case m.kind() == metric.Share:
 		return axis{s, m.name, m.unit, 0.01}
 	default:
 		return axis{s, m.name, m.unit, 1}
@@ -141,7 +147,7 @@ func (m *measure) tooltip(e *reports.Entry, under string) string {
 		text += ", " + prose.Counted(runset.Clients(e.Runs[0]), "client")
 	}
 	text += ": " + m.name + " " + m.value(e)
-	if v := m.of(e); v.Known() {
+	if v, ok := m.of(e); ok && v.Known() {
 		text += " ± " + m.text(v.Half)
 	}
 	if e.Unsteady {
@@ -155,12 +161,16 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	least, most := math.MaxInt, 0 // seeds
 	for _, s := range scenes {
 		for i := range s.Entries {
-			if e := &s.Entries[i]; m.of(e).Half > 0 && !m.absent(e) {
+			e := &s.Entries[i]
+			if v, ok := m.of(e); ok && v.Half > 0 {
 				least, most = min(least, len(e.Runs)), max(most, len(e.Runs))
 			}
 		}
 	}
-	const lines = "Error bars: 95% confidence intervals"
+	lines := "Error bars: 95% confidence intervals"
+	if m.base != nil {
+		lines = "Error bars: paired 95% confidence intervals"
+	}
 	switch {
 	case most == 0:
 		return ""
@@ -173,39 +183,29 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	}
 }
 
-// valueRange is the range of values that an axis must cover.
-type valueRange struct {
-	least, most float64 // the extremes, including confidence intervals
-	negative    float64 // the lowest mean if it is negative (throughput lost can be); otherwise 0
-	wide        bool    // the means differ so much that lines need a logarithmic axis
-}
-
-// valueRange returns the range of m over all line charts if lines is set, and otherwise over all bar charts.
-// Charts of one kind use the same value axis.
-func (m *measure) valueRange(panels []panel, lines bool) valueRange {
-	out := valueRange{least: math.Inf(1)}
-	lowest, highest := math.Inf(1), 0.0
+// extents returns the range of m over all bar charts, and over all line charts. Charts of one kind use the same value axis.
+func (m *measure) extents(panels []panel) (bars, lines *plot.Extent) {
+	bars, lines = &plot.Extent{}, &plot.Extent{}
 	for i := range panels {
-		if (panels[i].xs != nil) != lines {
-			continue
+		p, extent := &panels[i], bars
+		if p.hasLines() {
+			extent = lines
 		}
-		for _, s := range panels[i].scenes {
+		for _, s := range p.scenes {
 			for j := range s.Entries {
-				v := m.of(&s.Entries[j])
-				half := max(v.Half, 0)
-				highest, out.most = max(highest, v.Mean), max(out.most, v.Mean+half)
-				out.negative = min(out.negative, v.Mean)
-				if v.Mean > 0 {
-					// A confidence interval may extend to 0, which a logarithmic axis cannot show, so its lower
-					// end is cut off at a tenth of the mean.
-					lowest, out.least = min(lowest, v.Mean), min(out.least, max(v.Mean-half, v.Mean/10))
+				if v, ok := m.of(&s.Entries[j]); ok {
+					extent.Add(v)
 				}
 			}
 		}
+		for j := range p.scenes[0].Entries {
+			first := &p.scenes[0].Entries[j]
+			if last := entryNamed(p.scenes[len(p.scenes)-1], first.Name); last != nil && p.hasLines() {
+				from, _ := m.of(first)
+				to, _ := m.of(last)
+				lines.AddGrowth(p.xs, from.Mean, to.Mean)
+			}
+		}
 	}
-	if m.share {
-		out.most = min(out.most, 1)
-	}
-	out.wide = highest > 8*lowest
-	return out
+	return bars, lines
 }

@@ -41,7 +41,7 @@ func (s *Set) OverTime() []Group {
 }
 
 func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.OverTime) []uint64) Chart {
-	var p plot
+	var p linePlot
 	last, most := 0.0, 0.0
 	for i := range scene.Entries {
 		e := &scene.Entries[i]

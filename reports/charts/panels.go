@@ -2,62 +2,116 @@ package charts
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/render/label"
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/base/names"
+	"interleave/internal/render/ranktext"
 	"interleave/reports"
 )
 
-// panel holds the configurations that one chart shows: either several that differ in one numeric setting (a line
-// chart), or a single one (a bar chart).
+// panel holds the configurations that one chart shows: either several along an axis, or a single one.
 type panel struct {
 	title, caption string // the stable name of its configurations, and its display form
-	axis           string // the setting on the x axis
+	axis           dimension.Axis
 	scenes         []*reports.Scene
-	xs             []float64 // the setting's values; nil for a single configuration
-	ticks          []string  // the same values as text
+	xs             []dimension.Value // the value of each scene on the axis; nil for a single configuration
+	rest           dimension.Point   // the values that the scenes share
 }
 
-// panelsAlong divides a comparison into panels, within each of which only the setting axis varies.
-func panelsAlong(o *reports.Overview, axis string) []panel {
-	var panels []panel
-	for i := range o.Scenes {
-		s := &o.Scenes[i]
-		x, ok := number(setting(s, axis))
-		if !ok {
-			panels = append(panels, panel{title: s.Title, caption: s.Label, scenes: []*reports.Scene{s}})
-			continue
+func (p *panel) hasLines() bool { return p.xs != nil && !p.axis.Discrete }
+
+// panelsAlong divides the comparison into panels.
+func (s *Set) panelsAlong(a dimension.Axis) (panels []panel) {
+	scenes := s.scenes()
+	for _, from := range a.Panels(s.points) {
+		first := from.Members[0]
+		p := panel{title: scenes[first].Title, caption: scenes[first].Label, xs: from.Xs, rest: from.Rest}
+		for _, i := range from.Members {
+			p.scenes = append(p.scenes, scenes[i])
 		}
-		title := titleWithout(o, s, axis, label.Stable)
-		at := slices.IndexFunc(panels, func(p panel) bool { return p.xs != nil && p.title == title })
-		if at < 0 {
-			at = len(panels)
-			panels = append(panels, panel{title: title, caption: titleWithout(o, s, axis, label.Current), axis: axis})
+		if p.xs != nil {
+			p.axis, p.title, p.caption = a, s.stableTitle(scenes[first], a, p.rest), ranktext.PointTitle(p.rest)
 		}
-		p := &panels[at]
-		place, _ := slices.BinarySearchFunc(p.xs, x, cmp.Compare[float64])
-		p.xs, p.scenes = slices.Insert(p.xs, place, x), slices.Insert(p.scenes, place, s)
-		p.ticks = slices.Insert(p.ticks, place, setting(s, axis))
-	}
-	for i := range panels {
-		if p := &panels[i]; len(p.scenes) == 1 {
-			*p = panel{title: p.scenes[0].Title, caption: p.scenes[0].Label, scenes: p.scenes}
-		}
+		panels = append(panels, p)
 	}
 	return panels
 }
 
-// swept returns a column for the setting on the x axis, unless the table already has one.
+// stableTitle names the values in rest, which the configurations along an axis share with scene.
+func (s *Set) stableTitle(scene *reports.Scene, a dimension.Axis, rest dimension.Point) string {
+	var items []string
+	for _, head := range s.Overview.Heads {
+		if at := slices.IndexFunc(rest, func(v dimension.Value) bool { return v.Setting == head }); at >= 0 {
+			items = append(items, cmp.Or(ranktext.StableTitle(rest[at:at+1]), head+" "))
+		}
+		if head != dimension.WorkloadParam {
+			continue
+		}
+		// The names of released files also have the parameters that are not swept, and settings without a value.
+		withFixed := s.view.Layout.Former || a.Within == "" && s.view.Layout.X+s.view.Layout.Panels == ""
+		var params []string
+		run := scene.Entries[0].Runs[0]
+		for _, name := range run.Params(head) {
+			d := dimension.Dimension{Setting: name, Within: head}
+			if v := rest.Of(d); v.Text != "" {
+				params = append(params, name+"="+v.Text)
+			} else if withFixed && d != a.Dimension && !slices.Contains(a.Following, d) && !slices.Contains(s.view.Following, d) {
+				params = append(params, name+"="+d.Text(run))
+			}
+		}
+		if params != nil || withFixed && run.Setting(head) == "" {
+			items = append(items, head+" "+strings.Join(params, ", "))
+		}
+	}
+	return strings.Join(items, ", ")
+}
+
+// swept returns a column for the dimension on the x-axis, unless the table already has one.
 func (p *panel) swept(s *Set) []column {
-	if p.xs == nil || slices.Contains(s.Overview.Heads, p.axis) {
+	if p.xs == nil {
 		return nil
 	}
-	return []column{{plain(p.axis), func(e *reports.Entry) Cell { return plain(e.Runs[0].Setting(p.axis)) }}}
+	return s.columnOf(p.axis)
+}
+
+// columnOf returns a column for the values of an axis, unless every table has one.
+func (s *Set) columnOf(a dimension.Axis) []column {
+	name, key := names.Resolve(a.Name()), a.Key()
+	if slices.Contains(s.Overview.Heads, name) || a.Dimension == dimension.Rows {
+		return nil
+	}
+	if a.Dimension == dimension.Keys {
+		key = name
+	}
+	return []column{{plain(name), func(e *reports.Entry) Cell { return plain(e.Runs[0].Setting(key)) }}}
+}
+
+// axisNotes returns the footnotes that say what else changes along the axis, and what does not.
+func (p *panel) axisNotes(s *Set) (notes []string) {
+	if p.xs == nil {
+		return nil
+	}
+	var following, constant []string
+	for _, d := range slices.Concat(p.axis.Following, s.view.Following) {
+		if d.Text(p.scenes[0].Entries[0].Runs[0]) != d.Text(p.scenes[len(p.scenes)-1].Entries[0].Runs[0]) {
+			following = append(following, d.Name())
+		}
+	}
+	for i := range p.scenes[0].Entries {
+		e := &p.scenes[0].Entries[i]
+		if last := entryNamed(p.scenes[len(p.scenes)-1], e.Name); last != nil && len(p.scenes) > 1 && last.Runs[0] == e.Runs[0] {
+			constant = append(constant, displayName(e))
+		}
+	}
+	if following != nil {
+		notes = append(notes, "Also varied: "+strings.Join(following, ", "))
+	}
+	if constant != nil {
+		notes = append(notes, "Run once for all values of "+p.axis.Name()+": "+strings.Join(slices.Sorted(slices.Values(constant)), ", "))
+	}
+	return notes
 }
 
 // entryNamed returns a protocol's entry in a configuration, or nil if the protocol did not run in it.
@@ -66,80 +120,4 @@ func entryNamed(scene *reports.Scene, protocol string) *reports.Entry {
 		return &scene.Entries[at]
 	}
 	return nil
-}
-
-// setting returns the value of a setting in a configuration. Some protocols may not use the setting, so the value
-// comes from the first protocol that does.
-func setting(s *reports.Scene, name string) string {
-	for i := range s.Entries {
-		if value := s.Entries[i].Runs[0].Setting(name); value != "" {
-			return value
-		}
-	}
-	return ""
-}
-
-// axisParams are the workload parameters that can be on the x axis. Any other keeps a chart for each of its
-// values, because the names of figure files must not change.
-var axisParams = []string{"multi-home", "foreign-home"}
-
-// axisOf names the numeric setting with the most values, or returns "" if there is none. It ignores a setting that
-// varies only together with another, as the number of keys does with the workload, because that makes no line.
-func axisOf(o *reports.Overview) string {
-	candidates := slices.Clone(o.Heads)
-	if at := slices.Index(candidates, "distribution"); at >= 0 {
-		candidates[at] = "theta" // theta is the numeric parameter within the distribution setting
-	}
-	if slices.Contains(candidates, "workload-param") {
-		candidates = append(candidates, axisParams...)
-	}
-	axis, most := "", 1
-	for _, name := range candidates {
-		values := map[float64]bool{}
-		for i := range o.Scenes {
-			if x, ok := number(setting(&o.Scenes[i], name)); ok {
-				values[x] = true
-			} else if name != "theta" {
-				clear(values)
-				break
-			}
-		}
-		if len(values) > most && slices.ContainsFunc(panelsAlong(o, name), func(p panel) bool { return p.xs != nil }) {
-			axis, most = name, len(values)
-		}
-	}
-	return axis
-}
-
-// number parses a setting's value. It converts a duration to nanoseconds.
-func number(text string) (float64, bool) {
-	if d, err := time.ParseDuration(text); err == nil {
-		return float64(d), true
-	}
-	x, err := strconv.ParseFloat(text, 64)
-	return x, err == nil && !math.IsInf(x, 0) && !math.IsNaN(x)
-}
-
-// titleWithout names a configuration by its swept settings, except the setting on the x axis.
-func titleWithout(o *reports.Overview, s *reports.Scene, axis string, naming label.Naming) string {
-	var parts []string
-	for i, name := range o.Heads {
-		switch name {
-		case axis:
-		case "distribution":
-			keys := runset.DistributionOf(s.Entries[0].Runs[0])
-			if axis == "theta" {
-				keys.Theta = ""
-			}
-			parts = append(parts, naming.Keys(keys))
-		case "workload-param":
-			params := slices.DeleteFunc(strings.Split(s.Values[i], ", "), func(p string) bool { return strings.HasPrefix(p, axis+"=") })
-			if len(params) > 0 {
-				parts = append(parts, name+" "+strings.Join(params, ", "))
-			}
-		default:
-			parts = append(parts, naming.Setting(name)+" "+s.Values[i])
-		}
-	}
-	return strings.Join(parts, ", ")
 }

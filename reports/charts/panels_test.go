@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/reports"
 )
 
@@ -19,9 +20,8 @@ func TestMultiHomeIsAnAxis(t *testing.T) {
 		}
 	}
 	var got []string
-	o := reports.NewOverview(all)
-	for _, p := range panelsAlong(o, axisOf(o)) {
-		got = append(got, fmt.Sprint(p.title, ": ", p.axis, p.xs))
+	for _, p := range New(reports.NewOverview(all)).panels {
+		got = append(got, fmt.Sprint(p.title, ": ", p.axis.Name(), ticks(p.xs)))
 	}
 	want := []string{"workload-param foreign-home=0: multi-home[0 0.2 0.5]", "workload-param foreign-home=0.1: multi-home[0 0.2 0.5]"}
 	if !slices.Equal(got, want) {
@@ -39,7 +39,14 @@ func TestSettingThatFollowsTheWorkloadIsNoAxis(t *testing.T) {
 			})
 		}
 	}
-	if got := axisOf(reports.NewOverview(all)); got != "rate" {
+	if got := reports.NewOverview(all).View.Axis.Name(); got != "rate" {
 		t.Errorf("got the axis %q, want rate", got)
 	}
+}
+
+func ticks(xs []dimension.Value) (all []string) {
+	for _, x := range xs {
+		all = append(all, x.Tick())
+	}
+	return all
 }

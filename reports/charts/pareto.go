@@ -17,7 +17,7 @@ import (
 func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Pale markers and fronts: search estimates. Error bars: 95% CI"}
 	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
-	p := plot{x: metricAxis(mx.Title, mx, t.scale(mx, my, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, mx, plotBottom, top))}
+	p := linePlot{x: metricAxis(mx.Title, mx, t.scale(mx, my, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, mx, plotBottom, top))}
 	c.Canvas, c.Height = p.draw(nil)
 	for _, b := range t.searches {
 		style := t.styles[b.Label()]
@@ -57,7 +57,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 }
 
 // markers draws the default and the tuned configuration, with their confidence intervals and legend entries.
-func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunereport.Metric) {
+func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tunereport.Metric) {
 	style := t.styles[b.Label()]
 	for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 		if config.Metrics == nil {

@@ -3,6 +3,8 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/analysis/rank"
+	"interleave/internal/render/plot"
 	"interleave/reports"
 )
 
@@ -13,7 +15,7 @@ func (s *Set) ranked() []measure {
 		return nil
 	}
 	m := s.Overview.Ranking.Metric()
-	out := measureOf(m, "metric "+m.String(), func(e *reports.Entry) reports.Interval { return e.Value })
+	out := measureOf(plot.Measure{By: rank.ByMetric(m), Kind: "metric " + m.String()})
 	out.ranked = true
 	return []measure{out}
 }
@@ -30,10 +32,9 @@ func (s *Set) rankedFirst(others []measure) []measure {
 // Ranked is like Throughput, but charts the metric by which protocols are ranked. If scene is nil or has no value
 // for that metric, Ranked uses the first configuration that has a value.
 func (s *Set) Ranked(scene *reports.Scene) *Chart {
-	defined := func(e reports.Entry) bool { return !e.Undefined }
-	if scene == nil || !anyEntry(defined, scene) {
+	if scene == nil || !anyEntry(isDefined, scene) {
 		all := s.scenes()
-		if at := slices.IndexFunc(all, func(x *reports.Scene) bool { return anyEntry(defined, x) }); at >= 0 {
+		if at := slices.IndexFunc(all, func(x *reports.Scene) bool { return anyEntry(isDefined, x) }); at >= 0 {
 			scene = all[at]
 		}
 	}

@@ -5,9 +5,12 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/export"
 	"interleave/internal/render/safecsv"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // Table is the data of one or more charts.
@@ -22,12 +25,14 @@ type Row struct {
 	Class string
 	Cells []Cell
 	Runs  []*reports.Result // the runs from which it was computed
+	named *result.Row       // its named row, if it has one
 }
 
 // Cell is a value as display text, and in machine-readable form.
 type Cell struct{ Shown, Raw string }
 
-// CSV returns the machine-readable table, with the digests and commands of each row's runs.
+// CSV returns the machine-readable table, with the digests and commands of each row's runs. If the spec names
+// its rows, their names and positions come last.
 func (t *Table) CSV() string {
 	var b strings.Builder
 	w := safecsv.NewWriter(&b)
@@ -41,13 +46,17 @@ func (t *Table) CSV() string {
 		}
 		w.Write(raw)
 	}
-	write(t.Heads, "digests", "commands")
+	more := []string{"digests", "commands"}
+	if slices.ContainsFunc(t.Rows, func(r Row) bool { return r.named != nil }) {
+		more = append(more, export.RowColumns...)
+	}
+	write(t.Heads, more...)
 	for _, r := range t.Rows {
 		var digests, commands []string
 		for _, run := range r.Runs {
 			digests, commands = append(digests, run.Digest), append(commands, run.Command)
 		}
-		write(r.Cells, strings.Join(digests, " "), strings.Join(commands, "; "))
+		write(r.Cells, append([]string{strings.Join(digests, " "), strings.Join(commands, "; ")}, export.RowCells(r.named)...)[:len(more)]...)
 	}
 	_ = w.Flush() // a Builder does not fail
 	return b.String()
@@ -83,8 +92,11 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 
 // row returns the start of a row: the cells that name its configuration and its protocol.
 func (s *Set) row(scene *reports.Scene, e *reports.Entry) Row {
-	r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs}
-	for _, v := range scene.Values {
+	r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs, named: e.Runs[0].Row}
+	for i, v := range scene.Values {
+		if head := s.Overview.Heads[i]; head == dimension.WorkloadParam { // named rows may differ in some
+			v = e.Runs[0].Setting(head)
+		}
 		r.Cells = append(r.Cells, plain(v))
 	}
 	r.Cells = append(r.Cells, Cell{displayName(e), e.Name})
@@ -129,7 +141,10 @@ func intervalCells(v reports.Interval, defined bool, text func(float64) string) 
 
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
-	cells := func(e *reports.Entry) []Cell { return intervalCells(m.of(e), !m.absent(e), m.text) }
+	cells := func(e *reports.Entry) []Cell {
+		v, ok := m.of(e)
+		return intervalCells(v, ok, m.text)
+	}
 	return []column{
 		{m.heads()[0], func(e *reports.Entry) Cell { return Cell{m.value(e), cells(e)[0].Raw} }},
 		{m.heads()[1], func(e *reports.Entry) Cell { return cells(e)[1] }},

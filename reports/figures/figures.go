@@ -4,14 +4,14 @@
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // write figures, use the command "simulate report --figures".
 //
-// The figures fit a column without scaling: they are 85 mm wide, with 8-point text. Dashes, markers and
+// The figures fit a column without scaling: they are 85 mm wide, with 8-point text. A figure of several
+// panels fits two columns. Dashes, markers and
 // letters duplicate the colours, for printing in greyscale. Equal results give equal bytes.
 package figures
 
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -49,24 +49,22 @@ func filesOf(all []charts.Chart) ([]File, error) {
 	var out []File
 	for _, c := range all {
 		canvas, height := c.Alone()
-		printed, err := pdf(canvas, height, c.Label())
+		printed, err := pdf(canvas, c.Width(), height, c.Label())
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c.FileName(), err)
 		}
 		var onPaper draw.Canvas // without a background, the text would be illegible on a dark web page
-		onPaper.Box("hollow", 0, 0, draw.Width, height)
+		onPaper.Box("hollow", 0, 0, c.Width(), height)
 		onPaper.Add(canvas)
 		out = append(out,
-			File{c.FileName() + ".svg", onPaper.PrintSVG(draw.Width, height, columnMM, c.Label())},
+			File{c.FileName() + ".svg", onPaper.PrintSVG(c.Width(), height, columnMM*c.Width()/draw.Width, c.Label())},
 			File{c.FileName() + ".pdf", printed}, File{c.FileName() + ".csv", c.Data.CSV()})
 	}
 	return out, nil
 }
 
 func selected(results []*reports.Result, by reports.Ranking, kinds []string) []charts.Chart {
-	return slices.DeleteFunc(charts.New(by.NewOverview(results)).All(), func(c charts.Chart) bool {
-		return len(kinds) > 0 && !slices.Contains(kinds, c.Kind) && slices.Contains(charts.Kinds(), c.Kind)
-	})
+	return charts.New(by.ChartOverview(results)).Selected(kinds)
 }
 
 // page is a draw.Surface for a PDF page.
@@ -75,10 +73,9 @@ type page struct {
 	scale float64
 }
 
-func pdf(c *draw.Canvas, height float64, title string) (string, error) {
-	const width = columnMM * pointsPerMM
-	p := page{scale: width / draw.Width}
-	p.to = fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: width, Ht: height * p.scale}})
+func pdf(c *draw.Canvas, width, height float64, title string) (string, error) {
+	p := page{scale: columnMM * pointsPerMM / draw.Width}
+	p.to = fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: width * p.scale, Ht: height * p.scale}})
 	p.to.SetCreationDate(time.Unix(0, 0).UTC()) // a fixed date keeps the output deterministic
 	p.to.SetModificationDate(time.Unix(0, 0).UTC())
 	p.to.SetCatalogSort(true)

@@ -1,18 +1,17 @@
 package page
 
 import (
+	"cmp"
 	"html/template"
+	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/reports"
 	"interleave/reports/charts"
 )
-
-// chartMetrics has the metric of each kind of chart that compares the protocols, except for the chart of the ranking.
-var chartMetrics = map[string]rank.By{
-	"throughput": rank.ByThroughput, "aborts": rank.ByAbortRate, "latency": rank.ByP99, "starvation": rank.ByStarved,
-}
 
 // concludedChart is a chart with the conclusion of its own metric.
 type concludedChart struct {
@@ -30,11 +29,9 @@ func (c content) Concluded(all []charts.Chart) (out []concludedChart) {
 
 // conclusion compares the runs that a chart shows by its metric.
 func (c content) conclusion(chart *charts.Chart) template.HTML {
-	by, known := chartMetrics[chart.Kind]
-	if !known {
-		by = rank.ByMetric(c.Overview.Ranking.Metric())
-	} else if chart.Of != "" {
-		by = by.OfClass(chart.Of)
+	by := rank.ByMetric(c.Overview.Ranking.Metric())
+	if i := slices.IndexFunc(plot.Main, func(m plot.Measure) bool { return m.Kind == chart.Kind }); i >= 0 {
+		by = plot.Main[i].In(cmp.Or(chart.Of, metric.All)).By
 	}
 	var runs []*reports.Result
 	for _, row := range chart.Data.Rows {

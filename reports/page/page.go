@@ -95,7 +95,8 @@ func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clien
 // WriteWith is like WriteRanked, with two additions. If rows gives an experiment's names for its protocol
 // variants, the tables of those variants come first. The sequence charts in examples get their own section.
 func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
-	overview := by.NewOverview(results)
+	results = namedrows.Name(rows, results)
+	overview := by.ChartOverview(results)
 	set := charts.New(overview)
 	c := content{
 		About: about,

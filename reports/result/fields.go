@@ -28,6 +28,7 @@ var fieldHelp = map[string]string{
 	"command":             "command line that reproduces the run",
 	"version":             "Interleave version that produced the result; since version 0.2",
 	"digest":              "SHA-256 over the outcome of every request and every version written; equal digests mean the same events",
+	"row":                 "with the spec key rows: the name, position and definition of the run's row; since version 0.7",
 	"measured":            "for a run on real servers: their name and version, and the injected network delay",
 	"peak":                "for --clients peak: the load that the search chose, what limits it, and the curve that it measured",
 	"fixed_settings":      "settings that the protocol fixes, if it is a system; spec omits them",

@@ -26,6 +26,7 @@ type Part struct {
 // SeedMeans has the means of a group of runs that differ only in their seeds.
 type SeedMeans struct {
 	Protocol string            `json:"protocol"`           // the protocol of the runs
+	Row      *Row              `json:"row,omitempty"`      // their named row, if they have one
 	Settings map[string]string `json:"settings,omitempty"` // the runs' values of the settings that vary in the comparison
 	Seeds    []string          `json:"seeds"`              // the seeds of the runs
 	// Base is the baseline from which each difference is measured: the first protocol that ran with these settings.

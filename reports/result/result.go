@@ -58,6 +58,8 @@ type Result struct {
 	Command string          `json:"command"`           // the command line that repeats the run
 	Version string          `json:"version,omitempty"` // the release of Interleave; "" for 0.1.0
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
+	// Row is the named row of the experiment that the run belongs to. It is nil if there is none, and in a run's own file.
+	Row *Row `json:"row,omitempty"`
 	// Measured is set for a run on real servers, and nil for a simulated run.
 	Measured *Measurement `json:"measured,omitempty"`
 	// Peak is nil unless a search chose the number of clients.
@@ -173,6 +175,13 @@ type Result struct {
 	paramsOf     map[string][]string // the names of the parameters, by the setting that holds them
 	settingOrder []string            // see settingNames
 	matrix       string              // the full value of network, if settings has only its label
+}
+
+// Row is an entry of the spec key rows.
+type Row struct {
+	Name       string `json:"name"`       // the name that the spec gives it
+	Position   int    `json:"position"`   // its place among the rows, from 1
+	Definition string `json:"definition"` // its protocol and values, as in "occ pipeline=true"
 }
 
 // Isolation is the outcome of the isolation check.

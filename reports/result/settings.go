@@ -17,7 +17,7 @@ import (
 const measuredSuffix = " measured"
 
 // Setting returns the value of a setting, or of an explicitly given parameter, as text. It returns "" if the run
-// has no such value. A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
+// has no such value. A parameter may be qualified, as in workload-param.warehouses. A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
 // If a search chose the load, clients is PeakLoad, so that peaks are compared with each other whatever their loads.
 func (r *Result) Setting(name string) string {
 	r.readSettings()
@@ -63,6 +63,7 @@ func (r *Result) readSettings() {
 		}
 		r.paramsOf[k] = slices.Sorted(maps.Keys(params))
 		for p, v := range params { // order: each iteration sets a different map key
+			r.settings[k+"."+p] = settingText(v)
 			if _, taken := raw[p]; !taken {
 				r.settings[p] = settingText(v)
 			}

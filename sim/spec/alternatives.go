@@ -297,10 +297,12 @@ func (r *Run) IsDesignChoice(c Change) bool {
 }
 
 func (s *Spec) gives(c Change) bool {
-	switch c.Setting {
-	case "param":
+	switch {
+	case s.SetByRows(strings.TrimSuffix(c.Setting+"."+c.Param, ".")):
+		return true
+	case c.Setting == "param":
 		return s.given.hasProtocolParam(c.Param)
-	case "workload-param":
+	case c.Setting == "workload-param":
 		return s.given.has(c.Setting + "." + c.Param)
 	default:
 		f, err := fieldNamed(c.Setting)

@@ -65,6 +65,8 @@ func (a assignments) get(name string) string {
 		return strings.Join(a.paramPairs(f), "\n")
 	case a.has(name):
 		return strings.Join(a[name].values, ",")
+	case name == "protocol" && a.rowsChooseProtocols():
+		return strings.Join(a.rowProtocols(), ",")
 	case f.Default == "":
 		return ""
 	default:

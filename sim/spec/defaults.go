@@ -60,6 +60,9 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if g, ok := d.given[f.Name]; ok {
 		return g.values
 	}
+	if f.Name == "protocol" && d.given.rowsChooseProtocols() {
+		return d.given.rowProtocols()
+	}
 	if v := d.upgrade.formerDefault(f.Name, r); v != "" {
 		return f.splitDefault(v)
 	}

@@ -19,7 +19,7 @@ func metadataFields() []Field {
 				return unknownName(f.Name, s, f.Choices())
 			}
 			if f.Name == rowsName {
-				_, err := parseRow(s)
+				_, _, err := splitRow(s)
 				return err
 			}
 			return nil
@@ -36,6 +36,10 @@ func metadataFields() []Field {
 		metadata(Field{Name: togetherName, Kind: KindChoice, Choices: lockstepNames, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
 		metadata(rowsField()),
 		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf", help: message.Sprintf("figures that %v writes, or none", message.Option("out"))}),
+		metadata(Field{Name: "metric", Kind: KindText, Want: "a metric such as p99", Help: "metric by which run and report rank the protocols, instead of throughput"}),
+		metadata(Field{Name: "x", Kind: KindText, Want: "a swept setting or parameter", Help: "setting or parameter on the x-axis of the charts"}),
+		metadata(Field{Name: "panels", Kind: KindText, Want: "a swept setting or parameter, or metric", Help: "setting or parameter whose values are the panels of one figure, or metric"}),
+		metadata(Field{Name: "relative-to", Kind: KindText, Want: "the name of a row", Help: "row by whose values the charts and tables divide those of the others"}),
 	}
 }
 
@@ -55,6 +59,10 @@ func (s *Spec) Figures() []string {
 	}
 	return slices.DeleteFunc(strings.Split(kinds, ","), func(kind string) bool { return kind == noFigures })
 }
+
+// HasFormerCharts reports whether the spec's version is from before any parameter could be the x-axis of a chart. Such a
+// spec keeps the names of its figure files. It is part of the simulator's implementation.
+func (s *Spec) HasFormerCharts() bool { return !s.given.hasDimensions() }
 
 const togetherName = "together"
 

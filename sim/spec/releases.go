@@ -30,6 +30,12 @@ type release struct {
 	fixedTuningWindows   bool // tune screened with the minimum window, and gave every later run 2.5 times that
 }
 
+// hasDimensions reports whether the spec's release treats everything that is swept alike. Before 0.7, a named row only selected
+// among the runs of the sweep, and most parameters could not be the x-axis of a chart.
+func (a assignments) hasDimensions() bool {
+	return a.releaseIndex() >= slices.IndexFunc(releases, func(r release) bool { return r.version == "0.7.0" })
+}
+
 // A formerDefault is the default that a setting had in a release. For a setting that the release lacked, it is the
 // value that matches the release's behaviour.
 type formerDefault struct {

@@ -1,13 +1,19 @@
 package spec
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 
+	"interleave/internal/base/names"
+	"interleave/internal/base/param"
+	"interleave/internal/base/parts"
 	"interleave/internal/render/namedrows"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/workloads/pgbench"
 )
 
 const rowsName = "rows"
@@ -15,69 +21,199 @@ const rowsName = "rows"
 func rowsField() Field {
 	return Field{
 		Name: rowsName, Kind: KindText, Many: true,
-		Want: "NAME = PROTOCOL, optionally with values of its parameters and of retry, commit, write-path, read-path and full-replication, such as Oldest = 2pl victim=oldest",
+		Want: "NAME = PROTOCOL, optionally with values of settings and parameters, such as Oldest = 2pl victim=oldest pipeline=true",
 		Help: "named variants of the protocols, which are the only ones to run; the summary then shows full tables",
 	}
 }
 
-func parseRow(text string) (namedrows.Row, error) {
+// splitRow checks the name and the protocol of a row. It cannot check the settings, because fieldTable refers to it, which
+// would create an initialization cycle.
+func splitRow(text string) (namedrows.Row, *txnproto.Protocol, error) {
 	name, variant, _ := strings.Cut(text, " = ")
 	row, words := namedrows.Row{Name: name, Variant: variant}, strings.Fields(variant)
 	if len(words) == 0 {
 		f := rowsField()
-		return row, f.invalid(text)
+		return row, nil, f.invalid(text)
 	}
 	p, err := ProtocolNamed(words[0])
-	for i := 1; err == nil && i < len(words); i++ {
-		if setting, value, _ := strings.Cut(words[i], "="); setting == "retry" {
-			_, err = client.ParseRetryPolicy(value)
-		} else if !namedrows.CanAssign(setting) { // see checkRowParts
-			_, err = txnproto.NewParams(p.Name, p.Params, map[string]string{setting: value})
-		}
-	}
 	if err != nil {
-		return row, fmt.Errorf("%s: %s: %w", rowsName, name, err)
+		return row, nil, fmt.Errorf("%s: %s: %w", rowsName, name, err)
 	}
-	return row, nil
+	return row, p, nil
 }
 
-// Rows returns the named rows of the experiment's tables, or nil.
+// Rows returns the named rows of the experiment, or nil.
 func (s *Spec) Rows() []namedrows.Row {
 	var rows []namedrows.Row
 	for _, text := range s.given[rowsName].values {
-		row, _ := parseRow(text) // the parser has validated it
+		row, _, _ := splitRow(text) // the parser has validated it
 		rows = append(rows, row)
 	}
 	return rows
 }
 
-// checkRowParts validates the values that rows assign to settings. parseRow cannot do this, because fieldTable refers
-// to parseRow, which would create an initialization cycle.
-func checkRowParts(rows []namedrows.Row) error {
-	for _, row := range rows {
-		for _, word := range strings.Fields(row.Variant)[1:] {
-			if setting, value, _ := strings.Cut(word, "="); namedrows.CanAssign(setting) {
-				if err := new(Run).Set(setting, value); err != nil {
-					return fmt.Errorf("%s: %s: %w", rowsName, row.Name, err)
-				}
+// RowIndex returns the index in Rows of the row that a run of the last call to Expand belongs to. ok is false if the
+// run has no row. It is part of the simulator's implementation.
+func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
+	if len(s.rowOf) > 0 {
+		index, ok = s.rowOf[r.Command()]
+	}
+	return index, ok
+}
+
+// SetByRows reports whether a named row sets a setting, or any of its parameters, to a value that the spec does not
+// otherwise give. It is part of the simulator's implementation.
+func (s *Spec) SetByRows(name string) bool {
+	return slices.ContainsFunc(s.rows, func(row namedRow) bool {
+		return !row.selects && slices.ContainsFunc(sortedKeys(row.given), func(key string) bool { return key == name || strings.HasPrefix(key, name+".") })
+	})
+}
+
+// A namedRow is an entry of the setting rows. If the spec gives all of its values, the row selects runs of the spec's
+// sweep. Otherwise it has a sweep of its own, in which its values replace those of the spec.
+type namedRow struct {
+	name, text string
+	protocol   *txnproto.Protocol
+	given      assignments // one value for each key
+	selects    bool
+}
+
+// parseRows returns the rows of the assignments.
+func (a assignments) parseRows() (rows []namedRow, err error) {
+	for _, text := range a[rowsName].values {
+		split, protocol, _ := splitRow(text) // the parser has validated it
+		row := namedRow{name: split.Name, text: text, protocol: protocol, given: assignments{}}
+		for _, word := range strings.Fields(split.Variant)[1:] {
+			if err := row.assign(word); err != nil {
+				return nil, row.errorIn(err)
 			}
 		}
+		row.selects = !slices.ContainsFunc(sortedKeys(row.given), func(key string) bool {
+			onlySelects := !a.hasDimensions() && (isRowDesign(key) || strings.HasPrefix(key, "param."))
+			return !onlySelects && !slices.Contains(a[a.keyFor(key)].values, row.given[key].values[0])
+		})
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// errorIn attributes an error to the row. The result is no conflict, so no setting of the spec is dropped to resolve it.
+func (row *namedRow) errorIn(err error) error {
+	return errors.New(rowsName + ": " + row.name + ": " + err.Error())
+}
+
+// isRowDesign reports whether a setting is one that every release lets a row name.
+func isRowDesign(setting string) bool {
+	return setting == "retry" || setting == "full-replication" || parts.Is(setting)
+}
+
+// assign parses NAME=VALUE. NAME is a parameter of the row's protocol, or else a setting, or else a workload parameter.
+func (row *namedRow) assign(word string) error {
+	name, value, ok := strings.Cut(word, "=")
+	if !ok {
+		return fmt.Errorf("%q has no value: want NAME=VALUE, without spaces", word)
+	}
+	name = strings.TrimPrefix(name, row.protocol.Name+".")
+	key := names.Resolve(name)
+	switch f, err := fieldNamed(key); {
+	case hasParam(row.protocol.Params, name) && !isRowDesign(name):
+		if _, err := txnproto.NewParams(row.protocol.Name, row.protocol.Params, map[string]string{name: value}); err != nil {
+			return err
+		}
+		key = "param." + row.protocol.Name + "." + name
+	case err != nil && slices.Contains(lockstepNames(), name):
+		key = "workload-param." + name
+	case err != nil:
+		return fmt.Errorf("%q is unknown%s: want a setting, a workload parameter or a parameter of %s (%s)", name,
+			names.Suggestion(name, slices.Concat(param.Names(row.protocol.Params), lockstepNames())), row.protocol.Name, paramNames(row.protocol.Params))
+	case f.Outside || f.embedded || f.Kind == KindMap || slices.Contains([]string{"protocol", "seed", pgbench.ScriptsName, pgbench.SchemaName}, key):
+		return fmt.Errorf("%s cannot be set in a row: want it as a key of the spec", name)
+	}
+	if row.given.has(key) {
+		return fmt.Errorf("%s is given twice", name)
+	}
+	p := parser{source: fromSpecFile, given: row.given, notes: &notes{}}
+	p.files = inputFiles{fsys: noFiles{}, notes: p.notes}
+	if err := p.setKey(key, value); err != nil {
+		return err
+	}
+	if len(row.given[key].values) != 1 {
+		return fmt.Errorf("%s: %q is a list: want one value, and another row for each further value", name, value)
 	}
 	return nil
 }
 
-// selectRows drops the runs that match no row. If none of a protocol's runs matches a row, all of them are kept,
-// so that flags can select protocols and settings that the rows do not mention.
-func selectRows(rows []namedrows.Row, runs []Run) []Run {
-	if rows == nil {
-		return runs
+// noFiles are the files that a row can read. A saved spec has the row as it was written, without their contents.
+type noFiles struct{}
+
+// Open implements fs.FS.
+func (noFiles) Open(string) (fs.File, error) { return nil, errors.New("a row cannot name a file") }
+
+// keyFor returns the key under which the assignments give a row's key. A protocol's parameter may be given without the
+// protocol's name.
+func (a assignments) keyFor(key string) string {
+	if strings.HasPrefix(key, "param.") && !a.has(key) {
+		return "param" + key[strings.LastIndexByte(key, '.'):]
 	}
-	named := func(r Run) bool {
-		return slices.ContainsFunc(rows, func(row namedrows.Row) bool { return row.Matches(r.Get) })
+	return key
+}
+
+// matches reports whether a run has the row's protocol and values.
+func (row *namedRow) matches(r *Run) bool {
+	return r.Protocol == row.protocol.Name && !slices.ContainsFunc(sortedKeys(row.given), func(key string) bool {
+		switch setting, name, _ := strings.Cut(key, "."); {
+		case name != "":
+			return !r.has(Change{setting, name, row.given[key].values[0]})
+		default:
+			return r.Get(key) != row.given[key].values[0]
+		}
+	})
+}
+
+// with returns the assignments of a row's own sweep.
+func (a assignments) with(row *namedRow) assignments {
+	own := maps.Clone(a)
+	if row.given.has("requests") || row.given.has("duration") { // either replaces the other
+		delete(own, "requests")
+		delete(own, "duration")
 	}
-	hasRow := map[string]bool{}
-	for _, r := range runs {
-		hasRow[r.Protocol] = hasRow[r.Protocol] || named(r)
+	maps.Copy(own, row.given)
+	own["protocol"] = assignment{values: []string{row.protocol.Name}, source: a["protocol"].source}
+	return own
+}
+
+// dropOverriddenRows removes the rows of a spec file that set a value which a flag excludes. The rows that remain mean
+// the same in a saved spec, which does not record where a setting came from.
+func (s *Spec) dropOverriddenRows(rows []namedRow) []namedRow {
+	entry := s.given[rowsName]
+	return slices.DeleteFunc(rows, func(row namedRow) bool {
+		for _, key := range sortedKeys(row.given) {
+			other := s.given[s.given.keyFor(key)]
+			if row.selects || other.source <= entry.source || slices.Contains(other.values, row.given[key].values[0]) {
+				continue
+			}
+			s.notes.add(fmt.Sprintf("ignoring the row %s from the %v: it conflicts with %s", row.name, entry.source, s.given.describe(s.given.keyFor(key))))
+			entry.values = slices.DeleteFunc(slices.Clone(entry.values), func(text string) bool { return text == row.text })
+			if s.given[rowsName] = entry; len(entry.values) == 0 {
+				delete(s.given, rowsName)
+			}
+			return true
+		}
+		return false
+	})
+}
+
+// rowProtocols returns the distinct protocols of the rows.
+func (a assignments) rowProtocols() (all []string) {
+	for _, text := range a[rowsName].values {
+		if _, p, _ := splitRow(text); !slices.Contains(all, p.Name) {
+			all = append(all, p.Name)
+		}
 	}
-	return slices.DeleteFunc(runs, func(r Run) bool { return hasRow[r.Protocol] && !named(r) })
+	return all
+}
+
+// rowsChooseProtocols reports whether the default protocols are those of the rows.
+func (a assignments) rowsChooseProtocols() bool {
+	return a.has(rowsName) && a.hasDimensions()
 }

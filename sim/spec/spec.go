@@ -16,6 +16,7 @@
 //	yamlLoader     reads a spec file, and passes its entries to the parser
 //	parser         turns text into assignments; inputFiles opens the files that they name
 //	sweep          enumerates the combinations of values
+//	rowSweep       selects the runs of the named rows, and adds those that the rows set themselves
 //	defaults       completes each run
 //	upgrader       applies the defaults and rules of an earlier release, which releases.go lists
 //	usage          rejects settings that have no effect in any run
@@ -31,6 +32,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/webcore"
 	"interleave/internal/experiment/testbed"
 )
 
@@ -52,6 +54,9 @@ type Spec struct {
 	converted testbed.Origin
 	// unselected has the spec file's parameters of the protocols that do not run. Expand moves them out of given.
 	unselected assignments
+	// Expand sets these for the named rows. rowOf has the index of each run's row, by the run's command.
+	rows  []namedRow
+	rowOf map[string]int
 }
 
 // Conversion returns the zero value unless the spec was loaded from the configuration of a testbed.
@@ -138,8 +143,8 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	if s.given.has("requests") && s.given.has("duration") {
 		return nil, conflictf([]string{"duration", "requests"}, "%s cannot be given with requests (%s): want one of them", s.given.brief("duration"), s.given.brief("requests"))
 	}
-	rows := s.Rows()
-	if err := checkRowParts(rows); err != nil {
+	named, err := s.newRowSweep()
+	if err != nil {
 		return nil, err
 	}
 	sweep, err := newSweep(s.given, s.MaxRuns)
@@ -151,10 +156,15 @@ func (s *Spec) tryExpand() ([]Run, error) {
 		return nil, err
 	}
 	s.setAsideUnselected(runs)
-	if err := (usage{s.given, runs}).check(); err != nil {
+	if named == nil || webcore.Enabled { // The constant lets the linker drop the code of the rows.
+		err = usage{s.given, runs}.check()
+	} else {
+		runs, err = named.expand(sweep)
+	}
+	if err != nil {
 		return nil, err
 	}
-	runs, skipped, err := skipIncompatible(selectRows(rows, runs))
+	runs, skipped, err := skipIncompatible(runs)
 	if err != nil {
 		return nil, err
 	}
@@ -167,6 +177,9 @@ func (s *Spec) tryExpand() ([]Run, error) {
 		s.notes.addf("%v", m)
 	}
 	s.notes.add(skipped...)
+	if named != nil && !webcore.Enabled {
+		s.notes.add(named.notesOn(runs)...)
+	}
 	return runs, nil
 }
 

@@ -14,7 +14,13 @@ import (
 // Vary returns the run that s would have in place of its run r if the changes were given too. Defaults that
 // depend on a changed setting follow it, and a change that the run does not use has no effect.
 func (s *Spec) Vary(r *Run, changes ...Change) (Run, error) {
-	one := Spec{Files: s.Files, given: s.given.narrowedTo(r)}
+	given := s.given
+	for i := range s.rows {
+		if row := &s.rows[i]; !row.selects && row.matches(r) {
+			given = given.with(row)
+		}
+	}
+	one := Spec{Files: s.Files, given: given.narrowedTo(r)}
 	for _, c := range changes {
 		if err := one.Set(c.Setting, c.argument()); err != nil {
 			return Run{}, err

@@ -1,11 +1,13 @@
 package webexperiment
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -30,9 +32,11 @@ type comparison struct {
 // comparisonView shows the results of a sweep. exported has the figures that the command line writes for them.
 func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks) *view {
 	ranked := rank.Compare(rank.ByThroughput, results)
-	configurations, names := configurationsOf(ranked)
+	arranged := arrange(results)
+	configurations, names := configurationsOf(arranged)
+	panels := panelsOf(arranged, configurations)
 	c := comparison{newPlotter(names, timelines), classMeasures(results[0]), exported}
-	c.cover(configurations, slices.Concat(mainMeasures, c.classes))
+	c.cover(panels, slices.Concat(mainMeasures, c.classes))
 
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(
@@ -41,7 +45,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		titled("Starvation", text.Starved),
 	)}
 	v := &view{Method: method(configurations), Checks: checks(ranked), Failures: blocks("failure", text.Failures)}
-	for _, panel := range panelsOf(configurations) {
+	for _, panel := range panels {
 		p := c.page(&panel)
 		p.Sections = append(p.Sections, details)
 		v.Pages = append(v.Pages, p)
@@ -56,16 +60,27 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	return v
 }
 
-func configurationsOf(ranked *rank.Comparison) (all []*configuration, names []seriesName) {
+// arrange arranges results in the default layout, in which nothing can be wrong.
+func arrange(results []*reports.Result) *rank.View {
+	v, _ := rank.NewView(rank.ByThroughput, results, dimension.Layout{})
+	return v
+}
+
+func configurationsOf(ranked *rank.View) (all []*configuration, names []seriesName) {
 	protocols := runset.Protocols(ranked.Results)
 	asGiven := func(a, b rank.Variant) int {
-		return slices.Index(protocols, a.Runs[0].Protocol()) - slices.Index(protocols, b.Runs[0].Protocol())
+		x, y := a.Runs[0], b.Runs[0]
+		return cmp.Or(cmp.Compare(runset.RowPosition(x), runset.RowPosition(y)), slices.Index(protocols, x.Protocol())-slices.Index(protocols, y.Protocol()))
 	}
 	for _, conf := range ranked.Configurations {
 		c := &configuration{values: conf.Values}
 		for _, v := range slices.SortedStableFunc(slices.Values(conf.Variants), asGiven) {
 			c.variants = append(c.variants, variant{id: v.ID, runs: v.Runs})
-			names = append(names, seriesName{v.ID, v.Runs[0].Protocol(), v.Details, !v.Serializable()})
+			name := seriesName{id: v.ID, protocol: v.Runs[0].Protocol(), details: v.Details, weak: !v.Serializable()}
+			if v.Runs[0].Row != nil {
+				name.row = v.Name
+			}
+			names = append(names, name)
 		}
 		all = append(all, c)
 	}
@@ -89,7 +104,7 @@ func (c *comparison) page(panel *panel) page {
 	p, runs := c.plotter.page(panel), panel.runs()
 	var conclusions []*rank.Conclusion
 	for i, m := range mainMeasures {
-		conclusion := rank.Conclude(m.by, runs)
+		conclusion := rank.Conclude(m.By, runs)
 		conclusions = append(conclusions, conclusion)
 		p.Charts[i].Conclusion = strings.Join(ranktext.Strings(wording.Conclusion(conclusion)), " ")
 		p.Charts[i].Files = c.files(runs, m)
@@ -143,8 +158,8 @@ func widestSpread(configurations []*configuration) (index int) {
 func (c *comparison) valueTable(panel *panel, conclusions []*rank.Conclusion) *layout.Table {
 	t := &layout.Table{Heads: []string{"Protocol", throughput.title + " (txn/s)", abortRate.title, latency.title, starvation.title}, Names: 1}
 	for _, conf := range panel.configurations {
-		if title := conf.title(""); title != "" {
-			t.Add(title)
+		if text := title(conf.values); text != "" {
+			t.Add(text)
 		}
 		for _, v := range conf.variants {
 			row := []string{c.series.byID[v.id].Title}
@@ -177,8 +192,8 @@ func isBest(conclusion *rank.Conclusion, conf *configuration, v variant) bool {
 
 // files returns the exported figures of a measure over the runs.
 func (c *comparison) files(runs []*reports.Result, m measure) (files []chartFile) {
-	for _, e := range c.figuresOf(runs, m.kind) {
-		if e.Of == m.class || e.Of == "" && m.class == metric.All {
+	for _, e := range c.figuresOf(runs, m.Kind) {
+		if cmp.Or(e.Of, metric.All) == m.By.Metric().Class {
 			files = append(files, chartFile{e.FileName(), e.Caption()})
 		}
 	}

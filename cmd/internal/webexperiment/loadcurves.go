@@ -41,7 +41,7 @@ func (c *comparison) peakTable(panel *panel) *layout.Table {
 				continue
 			}
 			if i == 0 && len(panel.configurations) > 1 {
-				t.Add(conf.title(""))
+				t.Add(title(conf.values))
 			}
 			t.Add(c.series.byID[v.id].Title, units.Count(uint64(peak.Clients)), c.cell(panel, conf, v.id, throughput), prose.OrNone(label.PeakLimit(peak)))
 		}

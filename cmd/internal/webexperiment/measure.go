@@ -2,31 +2,25 @@ package webexperiment
 
 import (
 	"math"
-	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
+	"interleave/internal/render/plot"
 	"interleave/reports"
-	"interleave/reports/result"
 )
 
-// measure is a metric that a comparison shows.
+// measure is a metric that a comparison shows, with the words that the web UI has for it.
 type measure struct {
-	definition  *result.Definition
-	by          rank.By // concludes on all requests
-	class       string  // of transactions, or metric.All
-	kind        string  // of its exported figures; see charts.Kinds
+	plot.Measure
 	title, unit string
 }
 
 var (
-	throughput = measure{&result.ThroughputMetric, rank.ByThroughput, metric.All, "throughput", "Throughput", "commits per second"}
-	abortRate  = measure{&result.AbortRateMetric, rank.ByAbortRate, metric.All, "aborts", "Abort rate", "share of attempts that abort"}
-	latency    = measure{&result.P99Metric, rank.ByP99, metric.All, "latency", "p99 latency", "99% of transactions are faster"}
-	starvation = measure{&result.StarvedMetric, rank.ByStarved, metric.All, "starvation", "Starvation", "share over the starvation threshold"}
+	throughput = measure{plot.Throughput, "Throughput", "commits per second"}
+	abortRate  = measure{plot.AbortRate, "Abort rate", "share of attempts that abort"}
+	latency    = measure{plot.Latency, "p99 latency", "99% of transactions are faster"}
+	starvation = measure{plot.Starvation, "Starvation", "share over the starvation threshold"}
 
 	mainMeasures = []measure{throughput, abortRate, latency, starvation}
 )
@@ -39,7 +33,7 @@ func classMeasures(r *reports.Result) (all []measure) {
 	}
 	for i := range r.Classes {
 		for _, m := range []measure{latency, starvation} {
-			m.class, m.title = r.Classes[i].Name, m.title+" of "+r.Classes[i].Name
+			m.Measure, m.title = m.In(r.Classes[i].Name), m.title+" of "+r.Classes[i].Name
 			all = append(all, m)
 		}
 	}
@@ -49,36 +43,23 @@ func classMeasures(r *reports.Result) (all []measure) {
 // of returns the mean over a variant's runs, as the exported figures have it. It has no confidence interval until all
 // have finished. ok is false if there is no value, such as a latency without commits.
 func (m measure) of(v *variant) (mean stats.Interval, ok bool) {
-	measured := func(r *reports.Result) bool {
-		committed := r.Committed
-		if m.class != metric.All {
-			k := r.Class(m.class)
-			if k == nil {
-				return false
-			}
-			committed = k.Committed
-		}
-		return committed > 0 || m.definition.Unit != metric.Time
-	}
-	if !slices.ContainsFunc(v.runs, measured) || m.kind == starvation.kind && runset.StarvedUndefined(m.class, v.runs...) {
-		return mean, false
-	}
-	mean = stats.Interval((&rank.Variant{Runs: v.runs}).OverSeeds(m.definition, m.class))
+	value, ok := m.Of(v.runs)
+	mean = stats.Interval(value)
 	if v.missing {
 		mean.Half = stats.NoInterval
 	}
-	return mean, true
+	return mean, ok
 }
 
 // unitOver explains the metric. For starvation, it gives the threshold if the runs nearly agree on it.
 func (m measure) unitOver(runs []*reports.Result) string {
 	const tolerance = 1.15
-	if m.kind != starvation.kind || len(runs) == 0 {
+	if m.Kind != starvation.Kind || len(runs) == 0 {
 		return m.unit
 	}
 	least, most := math.Inf(1), 0.0
 	for _, r := range runs {
-		threshold, _ := r.Estimate(m.class, "starvation_after_ns")
+		threshold, _ := r.Estimate(m.By.Metric().Class, "starvation_after_ns")
 		least, most = min(least, threshold.Mean), max(most, threshold.Mean)
 	}
 	switch {

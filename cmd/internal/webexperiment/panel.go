@@ -1,13 +1,12 @@
 package webexperiment
 
 import (
-	"cmp"
-	"math"
 	"slices"
 	"strings"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -16,7 +15,7 @@ import (
 
 // configuration is one combination of the values of the swept settings, with the variants that run under it.
 type configuration struct {
-	values   []runset.Value
+	values   dimension.Point
 	variants []variant
 }
 
@@ -34,26 +33,14 @@ func (c *configuration) variant(id string) *variant {
 	return nil
 }
 
-// position returns the configuration's place along a setting. ok is false unless its value is a number or a duration.
-func (c *configuration) position(setting string) (p runset.Position, ok bool) {
-	if i := slices.IndexFunc(c.values, func(v runset.Value) bool { return v.Setting == setting }); i >= 0 {
-		p = c.values[i].Position()
-	}
-	return p, p.Number != "" && !math.IsInf(p.Magnitude, 0) && !math.IsNaN(p.Magnitude)
-}
-
-// title names the configuration by its values, except for the number that the setting axis has.
-func (c *configuration) title(axis string) string {
+// title names the values of some dimensions as the form does.
+func title(values dimension.Point) string {
 	var items []string
-	for _, v := range c.values {
+	for _, v := range values {
 		switch {
-		case v.Setting == "distribution" && v.Setting == axis:
-			items = append(items, prose.Capitalized(label.Current.Keys(runset.Distribution{Name: v.Keys.Name})))
-		case v.Setting == "distribution":
-			items = append(items, prose.Capitalized(label.Current.Keys(v.Keys)))
-		case v.Setting == axis && v.Position().Prefix != "":
-			items = append(items, webtext.SettingLabel(axis)+": "+v.Position().Prefix+"…")
-		case v.Setting != axis && v.Text != "":
+		case v.Dimension() == dimension.Keys:
+			items = append(items, prose.Capitalized(label.Keys(v.Keys)))
+		case v.Text != "":
 			items = append(items, webtext.SettingLabel(v.Setting)+": "+webtext.SettingValue(v.Setting, v.Text))
 		}
 	}
@@ -63,34 +50,29 @@ func (c *configuration) title(axis string) string {
 // panel has the configurations of one page. They are either the points of lines, or groups of bars.
 type panel struct {
 	title          string
-	axis           string // the setting along the lines, or "" for bars
+	axis           dimension.Axis
+	xs             []dimension.Value // the value of each configuration on the axis; nil for bars
 	configurations []*configuration
 }
 
 // maxBars is the number of bars from which a page takes no further configuration.
 const maxBars = 24
 
-// panelsOf draws lines along the numeric setting with the most values. The configurations that lie on no line get bars.
-func panelsOf(all []*configuration) []panel {
-	axis := axisOf(all)
-	var lines []panel
-	for _, c := range all {
-		if _, ok := c.position(axis); !ok {
+// panelsOf draws lines along the view's axis. The configurations that lie on no line get bars. all corresponds to the
+// view's configurations.
+func panelsOf(view *rank.View, all []*configuration) (lines []panel) {
+	var others []*configuration
+	for _, p := range view.Axis.Panels(view.Points()) {
+		if p.Xs == nil {
+			others = append(others, all[p.Members[0]])
 			continue
 		}
-		at := slices.IndexFunc(lines, func(p panel) bool { return p.title == c.title(axis) })
-		if at < 0 {
-			at, lines = len(lines), append(lines, panel{title: c.title(axis), axis: axis})
+		line := panel{title: title(p.Rest), axis: view.Axis, xs: p.Xs}
+		for _, i := range p.Members {
+			line.configurations = append(line.configurations, all[i])
 		}
-		lines[at].configurations = append(lines[at].configurations, c)
+		lines = append(lines, line)
 	}
-	lines = slices.DeleteFunc(lines, func(p panel) bool { return len(p.configurations) == 1 })
-	for _, p := range lines {
-		slices.SortStableFunc(p.configurations, func(a, b *configuration) int { return cmp.Compare(p.magnitude(a), p.magnitude(b)) })
-	}
-	others := slices.DeleteFunc(slices.Clone(all), func(c *configuration) bool {
-		return slices.ContainsFunc(lines, func(p panel) bool { return slices.Contains(p.configurations, c) })
-	})
 	return append(lines, barPanels(others)...)
 }
 
@@ -99,7 +81,7 @@ func barPanels(all []*configuration) (panels []panel) {
 		return nil
 	}
 	for group := range slices.Chunk(all, max(maxBars/len(all[0].variants), 1)) {
-		p := panel{title: group[0].title(""), configurations: group}
+		p := panel{title: title(group[0].values), configurations: group}
 		if len(group) > 1 {
 			p.title += ", and " + units.Plural(len(group)-1, "other")
 		}
@@ -108,46 +90,13 @@ func barPanels(all []*configuration) (panels []panel) {
 	return panels
 }
 
-// axisOf names the setting with the most numeric values, or returns "" if none has several.
-func axisOf(all []*configuration) (axis string) {
-	most := 1
-	longest := slices.MaxFunc(all, func(a, b *configuration) int { return len(a.values) - len(b.values) })
-	for _, v := range longest.values {
-		distinct := map[float64]bool{}
-		for _, c := range all {
-			if p, ok := c.position(v.Setting); ok {
-				distinct[p.Magnitude] = true
-			}
-		}
-		if len(distinct) > most {
-			axis, most = v.Setting, len(distinct)
-		}
-	}
-	return axis
-}
-
-func (p *panel) magnitude(c *configuration) float64 {
-	position, _ := c.position(p.axis)
-	return position.Magnitude
-}
-
 // sweepAxis returns the horizontal axis of the lines, without its series.
 func (p *panel) sweepAxis() *sweepAxis {
-	setting := p.axis
-	if setting == "distribution" {
-		setting = "theta"
+	name, unit := p.axis.Title()
+	if unit != "" {
+		name += " (" + unit + ")"
 	}
-	title := webtext.SettingLabel(setting)
-	var xs []float64
-	var labels []string
-	for _, c := range p.configurations {
-		position, _ := c.position(p.axis)
-		xs, labels = append(xs, position.Magnitude), append(labels, webtext.SettingValue(setting, position.Number))
-		if position.Prefix != "" && setting != "theta" { // such as a workload's parameter
-			title = strings.TrimRight(position.Prefix, " :=")
-		}
-	}
-	return &sweepAxis{Title: title, Cursor: -1, Points: placePoints(xs, labels, setting != "theta")}
+	return &sweepAxis{Title: name, Cursor: -1, Points: placePoints(p.xs)}
 }
 
 // runs returns the finished runs, each once.

@@ -5,28 +5,39 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // plotter turns the panels of a sweep into pages.
 type plotter struct {
 	series    seriesSet
-	extents   map[measure]extent // shared by all panels, so that they can be compared
+	extents   map[measure]plot.Extent // shared by all panels, so that they can be compared
 	timelines *timelineLinks
 }
 
 func newPlotter(names []seriesName, timelines *timelineLinks) plotter {
-	return plotter{newSeriesSet(names), map[measure]extent{}, timelines}
+	return plotter{newSeriesSet(names), map[measure]plot.Extent{}, timelines}
 }
 
-// cover extends the axes to the values of the configurations.
-func (p *plotter) cover(configurations []*configuration, measures []measure) {
+// cover extends the axes to the values of the panels.
+func (p *plotter) cover(panels []panel, measures []measure) {
 	for _, m := range measures {
 		e := p.extents[m]
-		for _, c := range configurations {
-			for i := range c.variants {
-				if v, ok := m.of(&c.variants[i]); ok {
-					e.add(v)
+		for _, panel := range panels {
+			for _, c := range panel.configurations {
+				for i := range c.variants {
+					if v, ok := m.of(&c.variants[i]); ok {
+						e.Add(result.Interval(v))
+					}
+				}
+			}
+			for _, first := range panel.configurations[0].variants {
+				if last := panel.configurations[len(panel.configurations)-1].variant(first.id); last != nil && panel.xs != nil {
+					from, _ := m.Of(first.runs)
+					to, _ := m.Of(last.runs)
+					e.AddGrowth(panel.xs, from.Mean, to.Mean)
 				}
 			}
 		}
@@ -37,7 +48,7 @@ func (p *plotter) cover(configurations []*configuration, measures []measure) {
 // page returns the charts of the main measures, without any conclusion.
 func (p *plotter) page(panel *panel) page {
 	out := page{Title: panel.title}
-	if panel.axis != "" {
+	if panel.xs != nil {
 		out.Sweep = panel.sweepAxis()
 		for _, id := range p.series.in(panel) {
 			out.Sweep.Series = append(out.Sweep.Series, p.series.byID[id])
@@ -53,7 +64,7 @@ func (p *plotter) page(panel *panel) page {
 }
 
 func (p *plotter) scale(panel *panel, m measure) valueScale {
-	return newValueScale(p.extents[m], m.definition.Unit, m.definition.FormatCell, panel.axis != "")
+	return newValueScale(p.extents[m], m.By.Metric().Unit, m.By.Metric().FormatCell, panel.xs != nil)
 }
 
 func (p *plotter) chart(panel *panel, m measure) chart {
@@ -62,7 +73,7 @@ func (p *plotter) chart(panel *panel, m measure) chart {
 	if scale.Logarithmic {
 		c.Unit += ", log scale"
 	}
-	if panel.axis != "" {
+	if panel.xs != nil {
 		for _, id := range p.series.in(panel) {
 			var line []value
 			for _, conf := range panel.configurations {
@@ -73,7 +84,7 @@ func (p *plotter) chart(panel *panel, m measure) chart {
 		return c
 	}
 	for _, conf := range panel.configurations {
-		group := barGroup{Label: conf.title(""), Timelines: p.timelines.ofConfiguration(conf)}
+		group := barGroup{Label: title(conf.values), Timelines: p.timelines.ofConfiguration(conf)}
 		for _, v := range conf.variants {
 			s := p.series.byID[v.id]
 			group.Bars = append(group.Bars, bar{Series: s, Value: p.value(conf, v.id, m, scale), Pale: s.Weak})
@@ -122,7 +133,7 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 	}
 	note("* weaker than serializable", func(v variant) bool { return p.series.byID[v.id].Weak })
 	note(reports.Doubt+" too short or not in steady state", isUnsteady)
-	note("× a run failed", func(v variant) bool { return panel.axis != "" && hasFailed(v) })
+	note("× a run failed", func(v variant) bool { return panel.xs != nil && hasFailed(v) })
 	note("Each value is at its own peak load", func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
 	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {
 		notes = append(notes, "A name links to its timelines")

@@ -1,14 +1,12 @@
 package webexperiment
 
 import (
-	"slices"
-	"strings"
-
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
+	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -16,99 +14,65 @@ import (
 // their horizontal axes from the plan, so they stay as they are. The vertical axes only grow.
 type previewer struct {
 	plotter
-	scenarios []scenario
-	index     map[*spec.Run]int // in the sweep, of each run of the scenarios
+	plan    *rank.View
+	planned []*configuration // their runs have no measurements
+	index   map[string]int   // in the sweep, of each planned run, by its command
+	heading string
 }
 
-// scenario is a planned configuration.
-type scenario struct {
-	conditions []search.Setting
-	rows       []search.Row
-}
-
-func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) *previewer {
-	byIdentity := map[string]int{}
-	for i := range runs {
-		byIdentity[runs[i].Identity()] = i
+func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*previewer, error) {
+	planned, err := store.Planned(s, runs)
+	if err != nil {
+		return nil, err
 	}
-	rows, index := search.Rows(s, runs, rank.IsDesign), map[*spec.Run]int{}
+	p := &previewer{plan: arrange(planned), index: map[string]int{}}
+	for i, r := range planned {
+		p.index[r.Command] = i
+	}
 	var names []seriesName
-	for _, row := range rows {
-		names = append(names, nameOf(row.Name()))
-		for i := range row.Runs {
-			index[&row.Runs[i]] = byIdentity[row.Runs[i].Identity()]
-		}
+	p.planned, names = configurationsOf(p.plan)
+	for i := range names {
+		names[i].weak = false // Only a result says what its protocol guarantees.
 	}
-	p := &previewer{newPlotter(names, timelines), scenariosOf(rows), index}
-	p.extents[abortRate] = extent{1, 1, 1, 1} // The runs with many aborts finish last.
-	return p
-}
-
-// scenariosOf groups rows by their conditions. A row that a swept setting does not affect, such as 2pl in a sweep of
-// spanner's clock skew, is run only once, and belongs to the scenario of each value.
-func scenariosOf(rows []search.Row) (all []scenario) {
-	for i := range rows {
-		row := &rows[i]
-		row.Conditions = slices.DeleteFunc(row.Conditions, func(c search.Setting) bool { return !row.Runs[0].Uses(c.Name) })
+	p.plotter = newPlotter(names, timelines)
+	if p.heading = "Comparing " + units.Plural(len(p.series.ids), "protocol"); len(p.series.ids) == 1 {
+		p.heading = "Measuring " + names[0].inSentence()
 	}
-	includes := func(s scenario, row search.Row) bool {
-		return !slices.ContainsFunc(row.Conditions, func(c search.Setting) bool { return !slices.Contains(s.conditions, c) })
-	}
-	mostSpecificFirst := slices.SortedStableFunc(slices.Values(rows), func(a, b search.Row) int { return len(b.Conditions) - len(a.Conditions) })
-	for _, row := range mostSpecificFirst {
-		if !slices.ContainsFunc(all, func(s scenario) bool { return includes(s, row) }) {
-			all = append(all, scenario{conditions: row.Conditions})
-		}
-	}
-	for i := range all {
-		for _, row := range rows {
-			if includes(all[i], row) {
-				all[i].rows = append(all[i].rows, row)
-			}
-		}
-	}
-	return all
+	var all plot.Extent
+	all.Add(result.Interval{Mean: 1})
+	p.extents[abortRate] = all // The runs with many aborts finish last.
+	return p, nil
 }
 
 // view implements plan.preview.
 func (p *previewer) view(results []*reports.Result) *view {
 	var configurations []*configuration
-	for _, s := range p.scenarios {
-		configurations = append(configurations, p.configuration(s, results))
+	for _, c := range p.planned {
+		configurations = append(configurations, p.soFar(c, results))
 	}
+	panels := panelsOf(p.plan, configurations)
 	p.timelines.record(results)
-	p.cover(configurations, mainMeasures)
-	heading := "Comparing " + units.Plural(len(p.series.ids), "protocol")
-	if len(p.series.ids) == 1 {
-		heading = "Measuring " + nameOf(p.series.ids[0]).inSentence()
-	}
+	p.cover(panels, mainMeasures)
 	v := &view{}
-	for _, panel := range panelsOf(configurations) {
+	for _, panel := range panels {
 		page := p.page(&panel)
-		page.Heading = heading
+		page.Heading = p.heading
 		v.Pages = append(v.Pages, page)
 	}
 	return v
 }
 
-// configuration returns a scenario with the results that it has so far.
-func (p *previewer) configuration(s scenario, results []*reports.Result) *configuration {
-	c := &configuration{}
-	for _, setting := range s.conditions {
-		value := runset.Value{Setting: setting.Name, Text: strings.ReplaceAll(setting.Value, "\n", ", ")}
-		if setting.Name == "distribution" {
-			value.Keys.Name = setting.Value
-		}
-		c.values = append(c.values, value)
-	}
-	for _, row := range s.rows {
-		v := variant{id: row.Name()}
-		for i := range row.Runs {
-			if at := p.index[&row.Runs[i]]; at < len(results) && results[at] != nil {
+// soFar returns a planned configuration with the results that it has so far.
+func (p *previewer) soFar(planned *configuration, results []*reports.Result) *configuration {
+	c := &configuration{values: planned.values}
+	for _, whole := range planned.variants {
+		v := variant{id: whole.id}
+		for _, r := range whole.runs {
+			if at := p.index[r.Command]; at < len(results) && results[at] != nil {
 				v.runs = append(v.runs, results[at])
 			}
 		}
-		v.missing = len(v.runs) < len(row.Runs)
+		v.missing = len(v.runs) < len(whole.runs)
 		c.variants = append(c.variants, v)
 	}
 	return c

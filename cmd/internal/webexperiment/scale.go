@@ -1,36 +1,20 @@
 package webexperiment
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
+	"interleave/internal/render/plot"
 	"interleave/reports/draw"
 )
-
-// wideRange is the ratio of the highest value to the lowest from which an axis is logarithmic.
-const wideRange = 8
-
-// extent is the range of values that an axis must cover. The zero value is empty.
-type extent struct {
-	lowest, highest float64 // of the positive means
-	least, most     float64 // of the confidence intervals
-}
-
-func (e *extent) add(v stats.Interval) {
-	half := max(v.Half, 0)
-	if e.most = max(e.most, v.Mean+half); v.Mean <= 0 {
-		return
-	}
-	low := max(v.Mean-half, v.Mean/2) // An interval can extend below 0, which a logarithmic axis cannot show.
-	e.lowest, e.highest, e.least = min(cmp.Or(e.lowest, v.Mean), v.Mean), max(e.highest, v.Mean), min(cmp.Or(e.least, low), low)
-}
 
 // valueScale is the axis of a metric's values.
 type valueScale struct {
@@ -39,21 +23,15 @@ type valueScale struct {
 	format func(float64) string
 }
 
-// newValueScale returns a scale from 0. Only lines can have a logarithmic one instead, and only for times.
-func newValueScale(e extent, unit metric.Unit, format func(float64) string, lines bool) valueScale {
-	const steps, maxLogTicks, emptyShare = 5, 6, 0.1
-	s := valueScale{draw.UpTo(e.most, steps, 0, 1), unit, format}
-	switch {
-	case unit == metric.Share && e.highest == 0: // The intervals around 0 must not fill the chart.
-		s.Scale = draw.UpTo(min(max(e.most, emptyShare), 1), steps, 0, 1)
-	case unit == metric.Share:
-		s.Scale = draw.UpTo(min(e.most, 1), steps, 0, 1)
-	case e.most == 0:
+// newValueScale returns a scale from 0 to 1, with few enough ticks for a narrow chart.
+func newValueScale(e plot.Extent, unit metric.Unit, format func(float64) string, lines bool) valueScale {
+	const steps, maxLogTicks = 5, 6
+	s := valueScale{e.Scale(unit, lines, steps, 0, 1), unit, format}
+	if s.Logarithmic && len(s.Marks) > maxLogTicks {
+		s.Marks = slices.DeleteFunc(s.Marks, func(v float64) bool { return !isPowerOfTen(v) })
+	}
+	if e.Empty() && unit != metric.Share {
 		s.Marks = []float64{0}
-	case unit == metric.Time && lines && e.highest > wideRange*e.lowest:
-		if s.Scale = draw.ByFactors(e.least, e.most, 0, 1); len(s.Marks) > maxLogTicks {
-			s.Marks = slices.DeleteFunc(s.Marks, func(v float64) bool { return !isPowerOfTen(v) })
-		}
 	}
 	return s
 }
@@ -127,17 +105,12 @@ func tickLabel(v float64, unit metric.Unit) string {
 	}
 }
 
-// placePoints positions the values of a swept setting, which are ascending. The axis is logarithmic if they would crowd
-// at the low end of a linear one, and the setting allows it.
-func placePoints(xs []float64, labels []string, mayBeLogarithmic bool) []point {
-	const characterWidth = 7.0 / 270 // as a fraction of the narrowest axis
-	from, to := xs[0], xs[len(xs)-1]
-	crowded := from > 0 && to >= wideRange*from && stats.Median(xs)-from < (to-from)/3
-	s := valueScale{Scale: &draw.Scale{From: from, To: to, End: 1, Logarithmic: mayBeLogarithmic && crowded}}
-	var points []point
-	free := math.Inf(-1) // where the last label ends
-	for i, x := range xs {
-		p := point{At: s.position(x), Label: labels[i]}
+// placePoints positions the ascending values of a line, and says which of their labels fit.
+func placePoints(xs []dimension.Value) (points []point) {
+	const characterWidth = 7.0 / 270                       // as a fraction of the narrowest axis
+	scale, free := plot.XScales(xs, 0, 1)[0], math.Inf(-1) // free is where the last label ends
+	for _, x := range xs {
+		p := point{At: math.Round(1e4*scale.Of(x)) / 1e4, Label: webtext.SettingValue(x.Setting, x.Position().Number)}
 		half := characterWidth * float64(utf8.RuneCountInString(p.Label)+1) / 2
 		if p.Tick = p.At-half >= free; p.Tick {
 			free = p.At + half

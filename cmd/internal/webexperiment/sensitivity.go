@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/sensreport"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
@@ -79,10 +80,10 @@ func tornado(exported *charts.Chart, q *sensreport.Question) chart {
 
 // ranking shows the protocols under the given settings, the best first.
 func ranking(r *sensreport.Report, q *sensreport.Question) chart {
-	var e extent
+	var e plot.Extent
 	var names []seriesName
 	for _, row := range q.Ranking {
-		e.add(row.Value)
+		e.Add(result.Interval(row.Value))
 		name := nameOf(row.Protocol)
 		if name.weak = row.Weaker; row.Qualifier != "" {
 			name.details = append(name.details, strings.Trim(row.Qualifier, " ()"))

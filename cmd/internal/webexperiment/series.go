@@ -15,6 +15,7 @@ type seriesName struct {
 	protocol string
 	details  []string
 	weak     bool
+	row      string // the name of its named row, which replaces all others
 }
 
 // nameOf splits a label such as "2pl commit=staged", which begins with a protocol.
@@ -27,6 +28,9 @@ func nameOf(id string) seriesName {
 func (n seriesName) inSentence() string { return n.withDetails(label.ProtocolName(n.protocol)) }
 
 func (n seriesName) withDetails(name string) string {
+	if n.row != "" {
+		return n.row
+	}
 	if len(n.details) == 0 {
 		return name
 	}

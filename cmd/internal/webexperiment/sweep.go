@@ -36,12 +36,16 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 		}
 	}
 	timelines := newTimelineLinks(s, runs)
-	p := &plan{maxRuns: len(runs), preview: newPreviewer(s, runs, timelines).view, run: func(execute search.Executor) (*outcome, error) {
+	previewer, err := newPreviewer(s, runs, timelines)
+	if err != nil {
+		return nil, err
+	}
+	p := &plan{maxRuns: len(runs), preview: previewer.view, run: func(execute search.Executor) (*outcome, error) {
 		results, err := execute("", jobs)
 		if err != nil {
 			return nil, err
 		}
-		return sweepOutcome(s, results, timelines), nil
+		return sweepOutcome(s, store.NameRows(s, results), timelines), nil
 	}}
 	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		p.maxRuns = 0
@@ -51,12 +55,13 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 
 func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks) *outcome {
 	timelines.record(results)
-	exported := charts.New(reports.NewOverview(results)).All()
+	by := reports.Ranking{}.WithLayout(htmlreport.Layout(s))
+	exported := charts.New(by.ChartOverview(results)).All()
 	o := &outcome{view: *comparisonView(results, exported, timelines)}
 	o.figures = func(name string) ([]figures.File, error) {
 		for i := range exported {
 			if exported[i].FileName() == strings.TrimSuffix(name, path.Ext(name)) {
-				return figures.Files(results, exported[i].Kind)
+				return figures.RankedFiles(results, by, exported[i].Kind)
 			}
 		}
 		return nil, nil

@@ -7,6 +7,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/live"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
 	"interleave/reports"
 	"interleave/sim"
@@ -46,9 +47,11 @@ func (l *timelineLinks) record(results []*reports.Result) {
 	}
 }
 
-// bySeries reports whether each variant of a configuration needs a link of its own. At peak load, their clients differ.
+// bySeries reports whether each variant of a configuration needs a link of its own. At peak load, their clients differ,
+// and a parameter on the x-axis belongs to only some of them.
 func (l *timelineLinks) bySeries(c *configuration) bool {
-	return l.listed || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
+	ownParam := slices.ContainsFunc(c.values, func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam })
+	return l.listed || ownParam || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
 }
 
 // ofConfiguration returns "" unless the variants share a link, and each has a finished run.

@@ -14,12 +14,14 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 	htmlpage "interleave/reports/page"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -174,10 +176,10 @@ var tuningUnits = map[string]metric.Unit{tunereport.Rate: metric.Rate, tunerepor
 
 // gains compares the default and the tuned configuration of each protocol.
 func (t tuning) gains(m *tunereport.Metric) chart {
-	var e extent
+	var e plot.Extent
 	for _, b := range t.searches {
-		e.add(b.Default.Metrics[m.Name])
-		e.add(b.Tuned.Metrics[m.Name])
+		e.Add(result.Interval(b.Default.Metrics[m.Name]))
+		e.Add(result.Interval(b.Tuned.Metrics[m.Name]))
 	}
 	scale := newValueScale(e, tuningUnits[m.Unit], m.Format, false)
 	c := chart{Title: sentenceCase(m.Title), Unit: direction(m.Maximize), Ticks: scale.ticks()}

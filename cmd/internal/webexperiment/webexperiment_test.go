@@ -14,7 +14,9 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -156,13 +158,12 @@ func outline(v *view) (pages []string) {
 
 func TestLayout(t *testing.T) {
 	for _, c := range []struct {
-		link          string
-		want, preview []string // preview is nil if it equals want
+		link string
+		want []string
 	}{
 		{link: "protocol=2pl,occ&distribution=uniform", want: []string{"2 bars"}},
 		{
-			link: "protocol=2pl,calvin&distribution=zipfian&theta=0.9,0", want: []string{"Zipfian keys Contention (Zipfian skew) 0 0.9 2PL Calvin (stored procedures)"},
-			preview: []string{"Contention (Zipfian skew) 0 0.9 2PL Calvin"},
+			link: "protocol=2pl,calvin&distribution=zipfian&theta=0.9,0", want: []string{"Zipfian keys Zipfian skew (θ) 0 0.9 2PL Calvin (stored procedures)"},
 		},
 		{
 			link: "protocol=2pl&distribution=uniform&logic=client,node",
@@ -173,17 +174,18 @@ func TestLayout(t *testing.T) {
 			link: "protocol=2pl&distribution=uniform&retry=fixed,immediate&think=1ms,2ms",
 			want: []string{"Think time 1ms 2ms 2PL (retry=fixed) 2PL (retry=immediate)"},
 		},
-		{link: "protocol=to&distribution=uniform,zipfian&theta=0.5,0.9", want: []string{"Zipfian keys Contention (Zipfian skew) 0.5 0.9 TO", "1 bars Uniform keys"}},
+		{link: "protocol=to&distribution=uniform,zipfian&theta=0.5,0.9", want: []string{"Zipfian keys Zipfian skew (θ) 0.5 0.9 TO", "1 bars Uniform keys"}},
 		{link: "protocol=2pl,spanner&distribution=uniform&clock-skew=1ms,2ms", want: []string{"Clock skew 1ms 2ms 2PL Spanner"}},
+		{link: "protocol=2pl&distribution=uniform&mpl=0,2,1", want: []string{"Multiprogramming level (MPL) 1 2 Unlimited 2PL"}},
+		{link: "protocol=2pl,calvin&distribution=uniform&param=calvin.epoch=3ms,1ms", want: []string{"Epoch 1ms 3ms 2PL Calvin (stored procedures)"}},
+		{link: "protocol=to&distribution=hotspot&workload-param=hot-data=0.1&workload-param=hot-ops=0.6,0.2", want: []string{"Fraction of accesses to the hot set 0.2 0.6 TO"}},
+		{link: "distribution=uniform&clients=2,3&rows=Plain+%3D+to&rows=Fast+%3D+to+pipeline%3Dtrue", want: []string{"Clients 2 3 Plain Fast"}},
 	} {
 		_, first, last := run(t, c.link+brief)
 		if diff := cmp.Diff(c.want, outline(&last.View)); diff != "" {
 			t.Errorf("%s: %s", c.link, diff)
 		}
-		if c.preview == nil {
-			c.preview = c.want
-		}
-		if diff := cmp.Diff(c.preview, outline(&first.View)); diff != "" {
+		if diff := cmp.Diff(c.want, outline(&first.View)); diff != "" {
 			t.Errorf("%s, before its runs: %s", c.link, diff)
 		}
 	}
@@ -196,6 +198,8 @@ func TestTimelineLinks(t *testing.T) {
 		"protocol=2pl,occ",
 		"protocol=2pl&distribution=uniform&param=2pl.victim=oldest,youngest&clients=2,3",
 		"protocol=2pl,spanner&distribution=uniform&clock-skew=1ms,2ms",
+		"protocol=2pl,calvin&distribution=uniform&param=calvin.epoch=1ms,2ms",
+		"distribution=uniform&rows=Plain+%3D+to&rows=Fast+%3D+to+pipeline%3Dtrue",
 		"protocol=2pl,to&distribution=uniform&clients=2,3&shards=1,2&together=clients,shards",
 	} {
 		_, _, last := run(t, link+brief)
@@ -235,7 +239,7 @@ func TestDefaultExperiment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff([]string{"Contention (Zipfian skew) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
+	if diff := cmp.Diff([]string{"Zipfian keys Zipfian skew (θ) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
 		t.Error(diff)
 	}
 	first, _ := new(coordinator).start(t.Context(), startParams{start.Link}, nil)
@@ -359,9 +363,9 @@ func TestHalfWidth(t *testing.T) {
 // No interval is cut off at the top of its axis, not even one around 0.
 func TestScaleCoversIntervals(t *testing.T) {
 	for _, values := range [][]stats.Interval{{{Mean: 0, Half: 0.15}}, {{Mean: 0.001}, {Mean: 0, Half: 0.015}}, {{Mean: 0.5, Half: 0.3}}} {
-		var e extent
+		var e plot.Extent
 		for _, v := range values {
-			e.add(v)
+			e.Add(result.Interval(v))
 		}
 		last := values[len(values)-1]
 		if s := newValueScale(e, metric.Share, reports.FormatShare, true); s.To < last.Mean+last.Half-1e-9 {

@@ -70,7 +70,7 @@ func TestRowsSelectVariants(t *testing.T) {
 		}
 	}
 	for row, want := range map[string]string{ // order: each is checked alone
-		"occ": "want NAME = PROTOCOL", "A = oc": `"oc" is unknown`, "A = 2pl victim=me": `"me" is not one of`, "A = occ retry=x": "unknown policy",
+		"occ": "want NAME = PROTOCOL", "A = oc": `"oc" is unknown`, "A = 2pl victim=me": `"me" is not one of`, "A = occ retry=x": `retry: "x" is unknown`,
 	} {
 		if _, errs, code := command(sim.Run, sweep+row, "run", "--spec", "-"); code != exitBadInput || !strings.Contains(strings.Join(strings.Fields(errs), " "), want) {
 			t.Errorf("%s: exit %d: %s", row, code, errs)

@@ -28,8 +28,12 @@ const figuresDir = "figures"
 // files are not included, because they name the build that wrote them.
 func experimentFiles(s *spec.Spec, results []*reports.Result, pictures htmlreport.Pictures) (map[string]string, error) {
 	files := map[string]string{store.SpecFile: s.YAML()}
+	by, err := rankingOf(s, results)
+	if err != nil {
+		return nil, err
+	}
 	if kinds := s.Figures(); len(kinds) > 0 {
-		charts, err := figures.Files(results, kinds...)
+		charts, err := figures.RankedFiles(results, by, kinds...)
 		if err != nil {
 			return nil, fmt.Errorf("figures: %w", err)
 		}
@@ -41,7 +45,7 @@ func experimentFiles(s *spec.Spec, results []*reports.Result, pictures htmlrepor
 	if err := reports.WriteCSV(&data, results); err != nil {
 		return nil, fmt.Errorf("%s: %w", store.DataFile, err)
 	}
-	if err := htmlreport.Write(&report, s, results, pictures, reports.Ranking{}); err != nil {
+	if err := htmlreport.Write(&report, s, results, pictures, by); err != nil {
 		return nil, fmt.Errorf("%s: %w", store.ReportFile, err)
 	}
 	files[store.DataFile], files[store.ReportFile] = data.String(), report.String()

@@ -118,9 +118,9 @@ func TestFiguresAreNamed(t *testing.T) {
 func TestMisplacedArgumentsGetAHint(t *testing.T) {
 	for args, want := range map[string]string{
 		"run paper.yaml": "use --spec paper.yaml", "run --protocol 2pl occ": "run --protocol 2pl,occ", "run -o x": "--out?",
-		"run --verbose": "use --details to", "run --spec -": "give it on the command line, as --metric",
+		"run --verbose": "use --details to", "run --spec -": "give it on the command line, as --format",
 	} {
-		if _, errs, code := command(sim.Run, "metric: p99\n", strings.Fields(args)...); code != exitBadInput || !strings.Contains(oneLine(errs), want) {
+		if _, errs, code := command(sim.Run, "format: csv\n", strings.Fields(args)...); code != exitBadInput || !strings.Contains(oneLine(errs), want) {
 			t.Errorf("%s: exit %d: %s", args, code, errs)
 		}
 	}

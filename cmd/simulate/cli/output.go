@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
@@ -17,6 +18,8 @@ import (
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/export"
+	"interleave/internal/render/namedrows"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
@@ -53,6 +56,7 @@ type output struct {
 	format  outputFormat
 	details bool
 	metrics metricFlags
+	layout  layoutFlags
 	files   reportFiles
 	suggest suggest.Context
 	part    search.Part // It is set if the results are only those of one part.
@@ -64,6 +68,7 @@ func (o *output) define(c *cobra.Command) {
 	choiceVar(c, &o.format, "format", formats, "output `format`: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
 	c.Flags().BoolVar(&o.details, "details", false, "show all metrics (same as --format table)")
 	o.metrics.define(c)
+	o.layout.define(c)
 	o.files.define(c)
 	o.files.defineCharts(c)
 }
@@ -82,23 +87,37 @@ func (o *output) resolve() error {
 	return nil
 }
 
-// noteUnusedMetric prints a note if --metric was given but no output depends on it.
-func (o *output) noteUnusedMetric() {
-	if o.metrics.rank.by.Metric().NeedsHistogram() && o.format != formatBench {
-		return // It adds the percentile to a CSV table.
-	}
-	if !o.metrics.rank.by.Default() && o.files.html == "" && o.files.figures == "" && o.format.isDataOnly() {
+// noteUnused prints a note for each flag on which no output depends. saved says that an --out directory gets the report
+// and the figures.
+func (o *output) noteUnused(saved bool) {
+	hasFigures := saved || o.files.figures != ""
+	hasCharts := hasFigures || o.files.html != ""
+	addsColumn := o.metrics.rank.by.Metric().NeedsHistogram() && o.format != formatBench
+	if !o.metrics.rank.by.Default() && !addsColumn && !hasCharts && o.format.isDataOnly() {
 		o.env.notef("--metric has no effect with --format %s", o.format)
+	}
+	for _, flag := range [][2]string{{"x", o.layout.x}, {"relative-to", o.layout.relativeTo}} {
+		if flag[1] != "" && !hasCharts && o.format != formatAnswer {
+			o.env.notef("--%s has no effect with --format %s", flag[0], o.format)
+		}
+	}
+	if o.layout.panels != "" && !hasFigures {
+		o.env.note("--panels has no effect without --figures or --out")
 	}
 }
 
-// print prints the results on standard output. If the spec names the rows of its tables, the summary
-// shows those tables in full.
+// ranking returns the ranking of --metric, with the layout of s.
+func (o *output) ranking(s *spec.Spec) reports.Ranking {
+	return o.metrics.rank.by.WithLayout(htmlreport.Layout(s))
+}
+
+// print prints the results on standard output. If the spec names the rows, their x-axis or their base,
+// the summary shows full tables.
 func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	if o.format.isDataOnly() {
 		o.noteCaveats(results)
 	}
-	by, out, width := o.metrics.rank.by, o.env.out, o.env.terminal.width
+	by, out, width := o.ranking(s), o.env.out, o.env.terminal.width
 	text := o.env.newOutput(o.suggest)
 	var err error
 	switch o.format {
@@ -116,8 +135,11 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	case formatTable:
 		err = by.WriteTable(text, results, width)
 	case formatAnswer:
-		if rows := s.Rows(); rows != nil {
-			err = by.WriteTables(text, results, width, rows)
+		if (o.layout.x != "" || o.layout.relativeTo != "") && slices.ContainsFunc(results, (*reports.Result).Faulted) {
+			o.env.note("with faults, --x and --relative-to apply only to the charts")
+		}
+		if s.Rows() != nil || namedrows.Any(results) || s.Get("x") != "" || s.Get("relative-to") != "" {
+			err = by.WriteTables(text, results, width, s.Rows())
 		} else {
 			err = by.WriteAnswer(text, results, width)
 		}
@@ -193,17 +215,18 @@ func (o *output) writeHTML(s *spec.Spec, results []*reports.Result, pictures htm
 }
 
 // writeFigures writes the charts of --figures, if they were requested.
-func (o *output) writeFigures(results []*reports.Result) error {
+func (o *output) writeFigures(s *spec.Spec, results []*reports.Result) error {
 	kinds := o.files.charts
 	return o.files.writeFigures(func() ([]figures.File, error) {
 		o.warnOfMissingGlyphs(results, kinds)
-		files, err := figures.RankedFiles(results, o.metrics.rank.by, kinds...)
+		files, err := figures.RankedFiles(results, o.ranking(s), kinds...)
 		if err != nil {
 			return nil, err
 		}
 		for _, kind := range kinds {
 			switch {
 			case slices.ContainsFunc(files, func(f figures.File) bool { return strings.HasPrefix(f.Name, kind) }):
+			case s.Get("panels") == dimension.ByMetric && slices.ContainsFunc(plot.Main, func(m plot.Measure) bool { return m.Kind == kind }):
 			case kind == "latency-cdf" && scopeOfResults(results).old:
 				o.env.notef("no %s chart written: results before version 0.7 have no latency histogram", kind)
 			default:

@@ -75,14 +75,20 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	if err != nil {
 		return err
 	}
-	o := &cmd.output
-	if err := o.metrics.resolve(all); err != nil {
+	o, experiment := &cmd.output, spec.New()
+	if len(paths) == 1 {
+		experiment = cmp.Or(store.SpecIn(paths[0]), experiment)
+	}
+	if name := experiment.Get("metric"); name != "" && o.metrics.rank.given == nil {
+		o.metrics.rank.given = []string{name}
+	}
+	if err := cmp.Or(o.metrics.resolve(all), o.layout.record(experiment), o.layout.check(cmd.env, experiment, all)); err != nil {
 		return err
 	}
 	if err := o.files.prepare(); err != nil {
 		return err
 	}
-	o.noteUnusedMetric()
+	o.noteUnused(false)
 	if o.files.html != "" { // The page shows the commands.
 		if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 {
 			cmd.noteFormerDefaults(upgrade.Result(all[at]).Version)
@@ -98,15 +104,11 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 			r.MissOthers(n)
 		}
 	}
-	experiment := spec.New()
-	if len(paths) == 1 {
-		experiment = cmp.Or(store.SpecIn(paths[0]), experiment)
-	}
 	if err := o.writeHTML(experiment, labelled, htmlreport.Pictures{}); err != nil {
 		return err
 	}
 	defer o.files.list(cmd.env, o.format)
-	if err := o.writeFigures(all); err != nil {
+	if err := o.writeFigures(experiment, all); err != nil {
 		return err
 	}
 	if o.format.isText() {
@@ -138,6 +140,11 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		results, err := readResults(cmd.env, path)
 		if err != nil {
 			return nil, err
+		}
+		if s := store.SpecIn(path); s != nil && s.Rows() != nil {
+			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
+				results = store.NameRows(s, results)
+			}
 		}
 		build := buildAt(path)
 		for i, r := range upgrade.Results(results) {

@@ -70,6 +70,9 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if err != nil {
 		return err
 	}
+	if err := cmd.recordPresentation(c, s, all); err != nil {
+		return err
+	}
 	if cmd.printSpec {
 		return cmd.showSpec(c, s)
 	}
@@ -85,7 +88,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if name := firstEnabled(c, "fixes", "wall"); name != "" && hasPeaks(all) {
 		return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", name)
 	}
-	cmd.output.noteUnusedMetric()
+	cmd.output.noteUnused(cmd.out != "")
 	runs := cmd.part.selectRuns(cmd.env, all, cmd.until.isSet() || hasPeaks(all))
 	cmd.output.part = cmd.part.part()
 	if err := cmd.checkFollow(runs); err != nil {
@@ -180,10 +183,40 @@ func (cmd *runCommand) resolveFlags(c *cobra.Command) error {
 	return nil
 }
 
+// recordPresentation merges --metric and the flags of the layout with the spec's keys, and checks the layout against the runs.
+func (cmd *runCommand) recordPresentation(c *cobra.Command, s *spec.Spec, runs []spec.Run) error {
+	if mode := firstEnabled(c, "until", "fixes", "follow", "print-link"); mode != "" {
+		if given := givenFlags(c, layoutNames...); len(given) > 0 {
+			return badf("%s: cannot be used with --%s: want only one of them", given[0], mode)
+		}
+		return nil
+	}
+	switch ranking, name := &cmd.output.metrics.rank, s.Get("metric"); {
+	case ranking.given == nil && name != "":
+		if err := ranking.Set(name); err != nil {
+			return badf("metric: %w", err)
+		}
+	case ranking.given != nil && (name != "" || !s.HasFormerCharts()): // The --out files of those versions ignore the flag.
+		if err := s.Set("metric", ranking.String()); err != nil {
+			return bad(err)
+		}
+	}
+	if err := cmd.output.layout.record(s); err != nil || !hasLayout(s) {
+		return err
+	}
+	planned, err := store.Planned(s, runs)
+	if err != nil {
+		return err
+	}
+	return cmd.output.layout.check(cmd.env, s, planned)
+}
+
 // showSpec implements --print-spec.
 func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
 	for _, name := range givenFlags(c, "metric", "require", "until", "fixes", "follow", "out", "html", "figures", "svg", "trace") {
-		cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
+		if name != "metric" || s.Get(name) == "" {
+			cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
+		}
 	}
 	text := s.YAML()
 	if ignored := s.IgnoredTestbedSettings(); ignored != nil {

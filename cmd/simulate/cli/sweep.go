@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/htmlreport"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -36,6 +37,7 @@ func (s *sweep) compare(ctx context.Context, runs []spec.Run) error {
 		}
 	}
 	results, err := s.executor.run(ctx, runs)
+	results = store.NameRows(s.spec, results)
 	finished := 0
 	var done []*reports.Result
 	for _, r := range results {
@@ -122,7 +124,7 @@ func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, exper
 	if err := s.output.writeHTML(s.spec, results, pictures); err != nil {
 		return err
 	}
-	if err := s.output.writeFigures(results); err != nil || !experiment {
+	if err := s.output.writeFigures(s.spec, results); err != nil || !experiment {
 		return err
 	}
 	s.written, err = writeExperiment(s.env, s.executor.store.Dir, s.spec, results, pictures)

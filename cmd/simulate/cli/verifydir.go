@@ -110,7 +110,7 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 		}
 		return err
 	}
-	pictures, err := htmlreport.DrawPictures(ctx, x.replay, results, env.note)
+	pictures, err := htmlreport.DrawPictures(ctx, x.replay, store.NameRows(e.spec, results), env.note)
 	if err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Re
 		}
 		ignoreBuildDifferences(r, repeated)
 	}
-	r.Version, r.Wall = repeated.Version, nil // They describe the program and the machine, not the run.
+	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
 	r.ValueDigest = cmp.Or(r.ValueDigest, repeated.ValueDigest)
 	return r, redefined, nil
 }

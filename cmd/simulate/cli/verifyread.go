@@ -89,7 +89,9 @@ func (e *experiment) readSweep() (err error) {
 	if err != nil {
 		return explainUnplanned(e.dir, e.files, err)
 	}
-	return e.readRuns(names)
+	err = e.readRuns(names)
+	e.original = store.NameRows(e.spec, e.original)
+	return err
 }
 
 // locateRuns expands the spec of a sweep, and returns the name of each run's file.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/settingtable"
 )
 
@@ -54,7 +55,8 @@ func (c *Comparison) shareBaselines() {
 // to: that configuration lacks v, and differs only in settings that v does not use.
 func (c *Comparison) represents(v *Variant, from, to *Configuration) bool {
 	for i, setting := range c.Swept {
-		unused := from.Values[i].Text == "" && (v.Runs[0].FixedSettings[setting] != "" || IsConditional(setting))
+		value := from.Values[i]
+		unused := value.Text == "" && (v.Runs[0].FixedSettings[setting] != "" || IsConditional(setting) || value.Within == dimension.ProtocolParam)
 		if from.Values[i] != to.Values[i] && !unused {
 			return false
 		}

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/parts"
-	"interleave/internal/base/settingtable"
+	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 )
 
@@ -14,8 +15,11 @@ import (
 // embedded Set holds only the finished runs or, if no run finished, all runs.
 type Comparison struct {
 	*runset.Set
-	Interrupted    []*result.Result // the interrupted runs, which have no values to compare
-	Swept          []string         // the varying settings that distinguish configurations
+	Interrupted []*result.Result      // the interrupted runs, which have no values to compare
+	Swept       []string              // the names of the dimensions that distinguish configurations
+	Following   []dimension.Dimension // further dimensions, which vary in step with one of those
+	// Heads is the form of Swept that file names and CSV columns have. All workload parameters are one setting in it.
+	Heads          []string
 	Configurations []Configuration
 
 	By     By
@@ -39,57 +43,65 @@ func Compare(by By, results []*result.Result) *Comparison {
 
 // Arrange is like Compare, for results to which result.WithLosses has already been applied.
 func Arrange(by By, results []*result.Result) *Comparison {
+	return arrange(by, results, dimension.Layout{}, nil)
+}
+
+// arrange is Arrange for a layout. The values of the dimensions in promoted make separate configurations, although they
+// belong to the design.
+func arrange(by By, results []*result.Result, l dimension.Layout, promoted []dimension.Dimension) *Comparison {
 	c := &Comparison{Set: runset.New(results), By: by}
 	if finished, cut := result.Finished(results); len(finished) > 0 {
 		c.Results, c.Interrupted = finished, cut
 	} else {
 		return c // there are no configurations
 	}
-	heads := runset.Without(c.LabelHeads(), c.LabelHeads(), "seed")
-	groups := c.SeedGroups()
-	for i := 1; i < len(heads); i++ {
-		if !IsDesign(heads[i]) && slices.ContainsFunc(groups, func(g runset.SeedGroup) bool { return g.Label[i] != groups[0].Label[i] }) {
-			c.Swept = append(c.Swept, heads[i])
+	settings := slices.DeleteFunc(c.LabelHeads(), func(name string) bool { return name == "seed" || IsDesign(name) })
+	conditions, following := dimension.Conditions(c.Set, settings, l)
+	var heads []dimension.Dimension
+	for _, name := range settings {
+		if d := (dimension.Dimension{Setting: name}); c.VariesWithinRows(d.Text) {
+			heads = append(heads, d)
 		}
 	}
-	at := map[string]int{}
-	for i := range groups {
-		g := &groups[i]
-		v, protocol := Variant{Runs: g.Results()}, g.Label[0]
-		var values []runset.Value
-		key := ""
-		for _, setting := range c.Swept {
-			value := runset.ValueOf(v.Runs[0], setting)
-			values, key = append(values, value), key+"\x00"+value.Text
-		}
-		if _, ok := at[key]; !ok {
-			at[key] = len(c.Configurations)
-			c.Configurations = append(c.Configurations, Configuration{Values: values})
-		}
-		conf := &c.Configurations[at[key]]
-		v.ID, v.Details = protocol+parts.Label(c.Varies, v.Runs[0].Setting), parts.Labels(c.Varies, v.Runs[0].Setting)
-		if v.Name = v.ID; v.UpperBound() {
-			v.ID += runset.UpperBoundSuffix
-		}
+	conditions, heads, c.Following = append(conditions, promoted...), append(heads, promoted...), following
+	c.Swept, c.Heads = settingsOf(conditions), settingsOf(heads)
+
+	naming, at := newNaming(c.Set, promoted), map[string]int{}
+	for _, g := range c.SeedGroups() {
+		v := naming.variant(g.Results())
 		v.evaluate(by)
-		for _, t := range designSettings {
-			i := slices.Index(heads, t)
-			if i < 1 || g.Label[i] == "" || t == "full-replication" && g.Label[i] == settingtable.Default(t) {
-				continue
-			}
-			value := strings.ReplaceAll(g.Label[i], protocol+".", "")
-			if t == "retry" { // the others' values need no name
-				value = t + "=" + value
-			}
-			v.ID, v.Name, v.Details = v.ID+" "+value, v.Name+" "+value, append(v.Details, value)
+		conf := Configuration{Values: naming.point(conditions, v.Runs[0]), Stored: naming.point(heads, v.Runs[0])}
+		key := strings.Join(conf.Texts(), "\x00")
+		if _, ok := at[key]; !ok {
+			at[key], c.Configurations = len(c.Configurations), append(c.Configurations, conf)
 		}
-		v.PlainName, v.Name = v.Name, v.Name+c.Qualifier(v.Runs[0])
-		v.Details = append(v.Details, c.Qualifiers(v.Runs[0])...)
-		conf.Variants = append(conf.Variants, v)
+		c.Configurations[at[key]].Variants = append(c.Configurations[at[key]].Variants, v)
+	}
+	if !webcore.Enabled { // That build has no named rows.
+		c.nameRows()
 	}
 	c.shareBaselines()
+	if !l.Former { // unlimited values come last
+		last := slices.DeleteFunc(slices.Clone(c.Configurations), func(conf Configuration) bool { return !conf.unlimited() })
+		c.Configurations = append(slices.DeleteFunc(c.Configurations, Configuration.unlimited), last...)
+	}
 	c.checkBounds()
 	return c
+}
+
+func settingsOf(dimensions []dimension.Dimension) (settings []string) {
+	for _, d := range dimensions {
+		settings = append(settings, d.Setting)
+	}
+	return settings
+}
+
+// Points returns the values of each configuration.
+func (c *Comparison) Points() (all []dimension.Point) {
+	for i := range c.Configurations {
+		all = append(all, c.Configurations[i].Values)
+	}
+	return all
 }
 
 // Applicable returns the comparison restricted to the runs to which the ranking's metric applies. For an

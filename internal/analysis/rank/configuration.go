@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
 )
 
 // Configuration is one combination of the values of the swept settings, with the variants that ran under it.
 type Configuration struct {
-	Values   []runset.Value // one for each of Comparison.Swept
+	Values   dimension.Point // one for each of Comparison.Swept
+	Stored   dimension.Point // one for each of Comparison.Heads
 	Variants []Variant
 }
 
@@ -34,6 +36,10 @@ func (conf *Configuration) Variant(name string) *Variant {
 // Unsteady reports whether any variant is not in steady state.
 func (conf Configuration) Unsteady() bool {
 	return slices.ContainsFunc(conf.Variants, func(v Variant) bool { return v.Unsteady() })
+}
+
+func (conf Configuration) unlimited() bool {
+	return slices.ContainsFunc(conf.Values, dimension.Value.Unlimited)
 }
 
 func (conf Configuration) faulted() bool {
@@ -65,6 +71,14 @@ func (conf *Configuration) ByRank(serializable bool) []Variant {
 // InRankOrder returns the serializable variants and then the weaker ones, each with the best first.
 func (conf *Configuration) InRankOrder() []Variant {
 	return append(conf.ByRank(true), conf.ByRank(false)...)
+}
+
+// InRowOrder sorts the variants of named rows by their positions, and returns all. The others follow, in their order.
+func InRowOrder(all []Variant) []Variant {
+	slices.SortStableFunc(all, func(a, b Variant) int {
+		return cmp.Compare(runset.RowPosition(a.Runs[0]), runset.RowPosition(b.Runs[0]))
+	})
+	return all
 }
 
 // Contenders returns the variants that compete for the lead, best first. These are the serializable variants or, if

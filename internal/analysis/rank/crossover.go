@@ -1,9 +1,11 @@
 package rank
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/reports/result"
 )
@@ -57,12 +59,12 @@ func (c *Comparison) series(axis int) (all [][]*Configuration) {
 	at := map[string]int{}
 	for _, i := range c.ascending() {
 		conf := &c.Configurations[i]
-		p, numeric := position(conf.Values[axis])
-		if !numeric {
+		value := conf.Values[axis]
+		if !value.Numeric() || value.ClosedLoop() {
 			continue
 		}
 		others := conf.Texts()
-		others[axis] = p.Prefix
+		others[axis] = value.Position().Prefix
 		key := strings.Join(others, "\x00")
 		if _, seen := at[key]; !seen {
 			at[key], all = len(all), append(all, nil)
@@ -117,9 +119,15 @@ func (c *Crossover) stored(m metric.Metric) result.Crossover {
 	}
 	out.Setting, out.From, out.To = c.Range()
 	run := c.From.Variants[0].Runs[0]
+	// The stored form has all workload parameters as the value of one setting.
+	holder := func(v dimension.Value) string { return cmp.Or(v.Within, v.Setting) }
+	axis := c.From.Values[c.Axis]
+	if axis.Within != "" {
+		out.Setting, out.From, out.To = axis.Within, run.Setting(axis.Within), c.To.Variants[0].Runs[0].Setting(axis.Within)
+	}
 	for i, v := range c.From.Values {
-		if i != c.Axis || v.Setting == "distribution" {
-			out.Settings[v.Setting] = run.Setting(v.Setting)
+		if holder(v) != holder(axis) || v.Setting == "distribution" {
+			out.Settings[holder(v)] = run.Setting(holder(v))
 		}
 		if i != c.Axis && v.Keys.Theta != "" {
 			out.Settings["theta"] = v.Keys.Theta

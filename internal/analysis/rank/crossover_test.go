@@ -9,7 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -126,5 +126,5 @@ func TestRegions(t *testing.T) {
 	want(t, "keys[1]/2;ops[2]/2;", region("keys=1 ops=1", "keys=1 ops=2*", "keys=2 ops=1", "keys=2 ops=2"))
 	want(t, "none", region("keys=1 ops=1*", "keys=1 ops=2", "keys=2 ops=1", "keys=2 ops=2*"))
 	want(t, "keys[1]/2;", region("keys=1 ops=1*", "keys=2 ops=2"))
-	want(t, "false", Unlimited(runset.Value{Setting: "mpl"}))
+	want(t, "false", dimension.Value{Setting: "mpl"}.Unlimited())
 }

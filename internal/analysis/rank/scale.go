@@ -1,57 +1,18 @@
 package rank
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/dimension"
 )
 
-// UnlimitedAtZero lists the settings for which 0 means unlimited, and therefore sorts above every other value.
-var UnlimitedAtZero = []string{"mpl", "max-attempts", "per-client", "bandwidth", "disk-bandwidth", "cpus", "data-disks"}
-
-// Unlimited reports whether the value removes the limit that its setting imposes.
-func Unlimited(value runset.Value) bool {
-	p := value.Position()
-	return p.Number != "" && p.Magnitude == 0 && slices.Contains(UnlimitedAtZero, value.Setting)
-}
-
-// position returns the position of a setting's value on a numeric scale. ok is false if the value is not
-// numeric, or is the rate 0, which selects a closed loop.
-func position(value runset.Value) (v runset.Position, ok bool) {
-	if v = value.Position(); Unlimited(value) {
-		v.Magnitude = math.Inf(1)
-	}
-	closedLoop := value.Setting == "rate" && v.Magnitude == 0
-	return v, v.Number != "" && !closedLoop
-}
-
-// scales returns the values of the swept setting with this index. Numeric values that can be compared, such as the
-// Zipfian distributions, form one scale, in ascending order. Every other value is a scale of its own.
-func (c *Comparison) scales(axis int) (all [][]runset.Value) {
+// scales returns the ordered values of the swept dimension with this index.
+func (c *Comparison) scales(axis int) [][]dimension.Value {
+	var values []dimension.Value
 	for i := range c.Configurations {
-		value := c.Configurations[i].Values[axis]
-		p, numeric := position(value)
-		at := slices.IndexFunc(all, func(scale []runset.Value) bool {
-			first, ordered := position(scale[0])
-			return scale[0] == value || numeric && ordered && first.Prefix == p.Prefix
-		})
-		switch {
-		case at < 0:
-			all = append(all, []runset.Value{value})
-		case !slices.Contains(all[at], value):
-			all[at] = append(all[at], value)
-		}
+		values = append(values, c.Configurations[i].Values[axis])
 	}
-	for _, scale := range all {
-		slices.SortStableFunc(scale, func(x, y runset.Value) int {
-			p, _ := position(x)
-			q, _ := position(y)
-			return cmp.Compare(p.Magnitude, q.Magnitude)
-		})
-	}
-	return all
+	return dimension.Scales(values)
 }
 
 // ascending returns the indexes of the configurations, ordered by the scales of the swept settings.
@@ -72,8 +33,8 @@ func (c *Comparison) ascending() []int {
 
 // Range is a sequence of adjacent values of a swept setting.
 type Range struct {
-	Values []runset.Value
-	Scale  []runset.Value // all values of its scale; a value that is not numeric is alone on its scale
+	Values []dimension.Value
+	Scale  []dimension.Value // all values of its scale; a value that is not numeric is alone on its scale
 }
 
 // Region is a set of configurations. It has an entry for each swept setting, with the ranges in which that setting's
@@ -83,9 +44,9 @@ type Region [][]Range
 // Region returns the region that has exactly the configurations of the standings. ok is false if there is none, which
 // takes two or more swept settings.
 func (c *Comparison) Region(standings []Standing) (region Region, ok bool) {
-	allowed := make([]map[runset.Value]bool, len(c.Swept)) // nil allows every value
+	allowed := make([]map[dimension.Value]bool, len(c.Swept)) // nil allows every value
 	for axis := range allowed {
-		allowed[axis] = map[runset.Value]bool{}
+		allowed[axis] = map[dimension.Value]bool{}
 		for _, s := range standings {
 			allowed[axis][s.Values[axis]] = true
 		}
@@ -103,7 +64,7 @@ func (c *Comparison) Region(standings []Standing) (region Region, ok bool) {
 }
 
 // countWithin counts the configurations whose values are all allowed.
-func (c *Comparison) countWithin(allowed []map[runset.Value]bool) (n int) {
+func (c *Comparison) countWithin(allowed []map[dimension.Value]bool) (n int) {
 	for i := range c.Configurations {
 		within := true
 		for axis, value := range c.Configurations[i].Values {
@@ -117,7 +78,7 @@ func (c *Comparison) countWithin(allowed []map[runset.Value]bool) (n int) {
 }
 
 // ranges merges the adjacent ones among some values of a swept setting.
-func (c *Comparison) ranges(axis int, values map[runset.Value]bool) (all []Range) {
+func (c *Comparison) ranges(axis int, values map[dimension.Value]bool) (all []Range) {
 	for _, scale := range c.scales(axis) {
 		for i, value := range scale {
 			switch {
@@ -125,7 +86,7 @@ func (c *Comparison) ranges(axis int, values map[runset.Value]bool) (all []Range
 			case i > 0 && values[scale[i-1]]:
 				all[len(all)-1].Values = append(all[len(all)-1].Values, value)
 			default:
-				all = append(all, Range{[]runset.Value{value}, scale})
+				all = append(all, Range{[]dimension.Value{value}, scale})
 			}
 		}
 	}

@@ -73,15 +73,9 @@ func (v *Variant) leads(o *Variant) bool {
 
 // lead returns v's mean improvement over o on their common seeds, and the number of those seeds.
 func (v *Variant) lead(o *Variant) (d result.Interval, pairs int) {
-	others := map[string]float64{}
-	for i, x := range o.samples {
-		others[o.Runs[i].Setting("seed")] = x.Mean
-	}
-	var all []float64
-	for i, x := range v.samples {
-		if other, ok := others[v.Runs[i].Setting("seed")]; ok {
-			all = append(all, v.By.Sign()*(x.Mean-other))
-		}
+	all, others := v.paired(o)
+	for i := range all {
+		all[i] = v.By.Sign() * (all[i] - others[i])
 	}
 	return result.Interval(stats.Mean95(all)), len(all)
 }

@@ -12,11 +12,12 @@ import (
 
 // Variant is a protocol with one choice of parts and parameters, in one configuration, over all seeds.
 type Variant struct {
-	ID        string // its name in JSON, CSV and stored series, which stays the same between releases
-	PlainName string // its protocol, parts and parameters
-	Name      string // PlainName with qualifiers, for display; unique within a configuration
-	Runs      []*result.Result
-	Details   []string // what distinguishes it from its protocol's name: parts, parameters and qualifiers
+	ID         string // its name in JSON, CSV and stored series, which stays the same between releases
+	PlainName  string // the name of its named row, or else its protocol, parts and parameters
+	Definition string // what the name of its named row stands for; "" if it has none
+	Name       string // PlainName with qualifiers, for display; unique within a configuration
+	Runs       []*result.Result
+	Details    []string // what distinguishes it from its protocol's name: parts, parameters and qualifiers
 
 	By        By
 	Value     result.Interval   // the mean of the ranking's metric

@@ -1,6 +1,7 @@
 package runset
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -29,8 +30,14 @@ func New(results []*result.Result) *Set {
 		switch n {
 		case "protocol", "distribution", "theta":
 			continue
-		case "param": // it counts as varying only if one protocol has several values
-			if !s.variesParams() {
+		case "param": // it counts as varying only if one protocol has several values, of which one may be none
+			if s.variesParams() {
+				s.Varying = append(s.Varying, n)
+			}
+			continue
+		case "workload-param": // only some runs may give it, as only some named rows do
+			if splits(n, []string{"workload", "distribution"}, results) {
+				s.Varying = append(s.Varying, n)
 				continue
 			}
 		}
@@ -57,7 +64,7 @@ func (s *Set) With(results []*result.Result) *Set {
 func (s *Set) findCovarying() {
 	var groups [][]string
 	for _, n := range s.Varying {
-		i := slices.IndexFunc(groups, func(g []string) bool { return s.inStep(g[0], n) })
+		i := slices.IndexFunc(groups, func(g []string) bool { return s.InStep(g[0], n) })
 		if i < 0 {
 			groups = append(groups, []string{n})
 			continue
@@ -74,9 +81,9 @@ func (s *Set) findCovarying() {
 	}
 }
 
-// inStep reports whether the values of two settings correspond one to one. It requires at least three distinct
+// InStep reports whether the values of two settings correspond one to one. It requires at least three distinct
 // values, because a correspondence of two may be a coincidence.
-func (s *Set) inStep(a, b string) bool {
+func (s *Set) InStep(a, b string) bool {
 	to, from := map[string]string{}, map[string]string{}
 	for _, r := range s.Results {
 		x, y := r.Setting(a), r.Setting(b)
@@ -144,10 +151,13 @@ func (s *Set) Shared(name string) (value string, one bool) {
 	return value, true
 }
 
-// Label returns the table cells that identify a run: its protocol and its values of the varying
-// settings.
+// Label returns the table cells that identify a run: its protocol, with its named row if it has one, and its values of
+// the varying settings.
 func (s *Set) Label(r *result.Result) []string {
 	cells := []string{r.Setting("protocol")}
+	if r.Row != nil && r.Row.Name != cells[0] {
+		cells[0] = r.Row.Name + " (" + cells[0] + ")"
+	}
 	if s.VariesKeys {
 		cells = append(cells, DistributionOf(r).String())
 	}
@@ -155,6 +165,28 @@ func (s *Set) Label(r *result.Result) []string {
 		cells = append(cells, r.Setting(n))
 	}
 	return cells
+}
+
+// VariesWithinRows reports whether any two runs of one named row, or any two without one, differ in a value. A value
+// that does not is part of what the rows are, and no condition under which they are compared.
+func (s *Set) VariesWithinRows(value func(*result.Result) string) bool {
+	first := map[int]string{}
+	for _, r := range s.Results {
+		row, v := RowPosition(r), value(r)
+		if old, seen := first[row]; seen && old != v {
+			return true
+		}
+		first[row] = v
+	}
+	return false
+}
+
+// RowPosition returns the position of a run's named row. Runs without one come last.
+func RowPosition(r *result.Result) int {
+	if r.Row == nil {
+		return math.MaxInt
+	}
+	return r.Row.Position
 }
 
 // LabelHeads returns the column headings for the cells of Label.

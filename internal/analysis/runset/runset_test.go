@@ -59,3 +59,13 @@ func TestSettingsInStep(t *testing.T) {
 		t.Errorf("of two runs, %v tell them apart, and %v change as well", c.Varying, c.Covarying)
 	}
 }
+
+// A run that gives a parameter must not be averaged with one that leaves it at its default.
+func TestOmittedParameterVaries(t *testing.T) {
+	for setting, name := range map[string]string{"param": "2pl.victim", "workload-param": "remote"} {
+		s := New([]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, setting, map[string]string{name: "1"})})
+		if !s.Varies(setting) || len(s.SeedGroups()) != 2 {
+			t.Errorf("%s: got the varying settings %v", setting, s.Varying)
+		}
+	}
+}

@@ -24,15 +24,15 @@ type SeedGroup struct {
 func (s *Set) SeedGroups() []SeedGroup {
 	var groups []SeedGroup
 	at := map[string]int{}
-	heads := s.LabelHeads()
+	heads, conditions := s.LabelHeads(), s.conditions()
 	for _, r := range s.Results {
 		label := Without(s.Label(r), heads, "seed")
-		key := strings.Join(label, "\x00")
+		key := strconv.Itoa(RowPosition(r)) + strings.Join(label, "\x00")
 		i, ok := at[key]
 		if !ok {
 			i = len(groups)
 			at[key] = i
-			groups = append(groups, SeedGroup{Label: label, conditions: s.conditions(r), runs: map[string]*result.Result{}})
+			groups = append(groups, SeedGroup{Label: label, conditions: Key(r, conditions, ""), runs: map[string]*result.Result{}})
 		}
 		seed := r.Setting("seed")
 		if groups[i].runs[seed] == nil {
@@ -43,19 +43,18 @@ func (s *Set) SeedGroups() []SeedGroup {
 	return groups
 }
 
-// conditions returns a key that is equal for runs that differ only in their protocol, parts and seed.
-// Paired differences are taken between such runs.
-func (s *Set) conditions(r *result.Result) string {
-	key := ""
+// conditions returns the settings in which two runs must agree for a paired difference to be taken between them. They
+// may differ in their protocol, their parts, their seed and whatever their named rows set.
+func (s *Set) conditions() []string {
+	all := s.Varying
 	if s.VariesKeys {
-		key = DistributionOf(r).String()
+		all = append([]string{"distribution", "theta"}, all...)
 	}
-	for _, n := range s.Varying {
-		if n != "seed" && !parts.Is(n) {
-			key += "\x00" + r.Setting(n)
-		}
-	}
-	return key
+	return slices.DeleteFunc(slices.Clone(all), func(n string) bool {
+		// The stored tables of earlier releases have no differences between the values of these, even in named rows.
+		stored := n == "param" || n == "retry" || n == "full-replication"
+		return n == "seed" || parts.Is(n) || !stored && !s.VariesWithinRows(func(r *result.Result) string { return r.Setting(n) })
+	})
 }
 
 // Without returns a copy of a table row with the named column removed. heads holds the column headings.

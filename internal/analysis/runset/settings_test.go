@@ -149,19 +149,6 @@ func TestQualifiersNameOnlyWhatDiffers(t *testing.T) {
 	wantPrinted(t, "", New(runs[:2]).Qualifier(runs[0]), New(runs[1:2]).Qualifier(runs[1]), New(runs[1:]).Qualifier(runs[1]))
 }
 
-func TestPositions(t *testing.T) {
-	for settings, want := range map[string]Position{
-		"ops=4": {"", "4", 4}, "fsync=2ms": {"", "2ms", 2e6}, "think=exp:1s": {"exp:", "1s", 1e9}, "param=a.x=3": {"a.x=", "3", 3},
-		"distribution=zipfian theta=0.8": {"zipfian ", "0.8", 0.8}, "distribution=latest theta=1": {"latest ", "1", 1},
-		"distribution=zipfian": {Prefix: "zipfian"}, "fault=crash:n1": {Prefix: "crash:n1"},
-	} {
-		name, _, _ := strings.Cut(settings, "=")
-		if v := ValueOf(sweep(settings)[0], name); v.Position() != want || v.Zipfian() != (want.Prefix == "zipfian ") {
-			t.Errorf("%s: %+v, zipfian %v", settings, v.Position(), v.Zipfian())
-		}
-	}
-}
-
 func TestNotesOnSeveralRuns(t *testing.T) {
 	runs := sweep("protocol=a replication=raft; protocol=a replication=raft; protocol=b replication=quorum; protocol=c replication=raft")
 	runs[1].RaftModel, runs[3].Measured = true, &result.Measurement{}

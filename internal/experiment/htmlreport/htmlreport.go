@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/sequence"
@@ -52,7 +53,7 @@ func DrawPictures(ctx context.Context, replay Replay, results []*reports.Result,
 // DrawClients draws what the clients did in a comparison. It replays the beginning of a few
 // runs, which is cheaper than recording every run. It returns nil if there is nothing to draw.
 func DrawClients(ctx context.Context, replay Replay, results []*reports.Result) (*timeline.Clients, error) {
-	plan := timeline.NewPlan(reports.NewOverview(results))
+	plan := timeline.NewPlan(reports.Ranking{}.ChartOverview(results))
 	if plan == nil || ctx.Err() != nil {
 		return nil, nil
 	}
@@ -85,7 +86,14 @@ func runsOf(results []*reports.Result) ([]spec.Run, error) {
 	return runs, nil
 }
 
-// Write writes the report, with the question, the source and the table rows that s names.
+// Layout returns the layout of the charts that a spec asks for.
+func Layout(s *spec.Spec) dimension.Layout {
+	l := dimension.Layout{X: s.Get("x"), Panels: s.Get("panels"), RelativeTo: s.Get("relative-to")}
+	l.Former = s.HasFormerCharts() && l.X == "" && l.Panels == ""
+	return l
+}
+
+// Write writes the report, with the question, the source and the layout that s names.
 func Write(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by reports.Ranking) error {
 	return WritePart(w, s, results, pictures, by, search.Part{})
 }
@@ -96,5 +104,5 @@ func WritePart(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pi
 	if part.Count > 0 {
 		about.Question = fmt.Sprintf("Only part %v of the runs: %s", part, cmp.Or(about.Question, "protocol comparison"))
 	}
-	return page.WriteWith(w, results, pictures.Clients, about, by, s.Rows(), pictures.sequences)
+	return page.WriteWith(w, results, pictures.Clients, about, by.WithLayout(Layout(s)), nil, pictures.sequences)
 }

@@ -25,7 +25,8 @@ func Rows(s *spec.Spec, runs []spec.Run, isDesign func(setting string) bool) []R
 		rows = append(rows, Row{Runs: group})
 	}
 	for _, name := range spec.RunSettings() {
-		if name == "protocol" || name == "seed" || s.Texts(name) == nil && name != "distribution" { // whose default is a list
+		byRows := s.SetByRows(name)
+		if name == "protocol" || name == "seed" || s.Texts(name) == nil && !byRows && name != "distribution" { // whose default is a list
 			continue
 		}
 		swept := protocolsThatSweep(rows, name)
@@ -33,7 +34,7 @@ func Rows(s *spec.Spec, runs []spec.Run, isDesign func(setting string) bool) []R
 			row, r := &rows[i], &rows[i].Runs[0]
 			switch setting := (Setting{name, r.Get(name)}); {
 			case len(swept) == 0, setting.Value == "", name == "param" && !swept[r.Protocol]: // parameters belong to one protocol
-			case isDesign(name):
+			case isDesign(name), byRows:
 				row.Design = append(row.Design, setting)
 			default:
 				row.Conditions = append(row.Conditions, setting)

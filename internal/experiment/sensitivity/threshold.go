@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/quantity"
 	"interleave/internal/render/sensreport"
 	"interleave/sim/spec"
@@ -71,7 +71,7 @@ func (q *question) pathTo(t *trial) []step {
 }
 
 func isUnlimited(c spec.Change, value string) bool {
-	return value == "0" && slices.Contains(rank.UnlimitedAtZero, c.Setting)
+	return value == "0" && slices.Contains(dimension.UnlimitedAtZero, c.Setting)
 }
 
 // thresholdAlong brackets the change of order with the significant leads, and interpolates the scores within.

@@ -122,7 +122,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 			return nil, err
 		}
 		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}}
-		one.parts = parts.Label(func(name string) bool { return strings.Contains(s.Get(name), ",") }, r.Get)
+		one.parts = designOf(s, row)
 		r = r.Clone()
 		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
 		one.windows = newWindows(s, &r, g)
@@ -132,6 +132,13 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		p.searches = append(p.searches, one)
 	}
 	return p, nil
+}
+
+// designOf returns what follows the protocol in the name of a row: its swept parts, and the values that named rows set.
+func designOf(s *spec.Spec, row search.Row) string {
+	swept := func(name string) bool { return parts.Is(name) && strings.Contains(s.Get(name), ",") }
+	row.Design = slices.DeleteFunc(slices.Clone(row.Design), func(d search.Setting) bool { return swept(d.Name) || !s.SetByRows(d.Name) })
+	return parts.Label(swept, row.Runs[0].Get) + strings.TrimPrefix(row.Name(), row.Runs[0].Protocol)
 }
 
 // scenarioOf names the conditions of a row. Unlike Row.Scenario, it keeps the protocol in the name of a parameter.

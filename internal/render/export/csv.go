@@ -3,10 +3,12 @@ package export
 import (
 	"io"
 	"slices"
+	"strconv"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/namedrows"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/safecsv"
 	"interleave/reports/result"
@@ -34,7 +36,8 @@ const (
 func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
-	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended))
+	rowHeads := rowColumns(results)
+	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended, rowHeads))
 	write := func(r *result.Result, seed, verdict, kind, class, name string, value, half float64) {
 		row := make([]string, 0, len(columns)+6+len(appended))
 		for _, n := range columns {
@@ -52,7 +55,7 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 		for _, n := range appended {
 			row = append(row, r.ExactSetting(n))
 		}
-		out.Write(row)
+		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
 	}
 	metricsOf := func(results []*result.Result) []result.Definition {
 		return withPercentiles(result.CSVMetrics(results), named)
@@ -74,6 +77,24 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 		}
 	}
 	return out.Flush()
+}
+
+// RowColumns are the last columns of a table, which it has only if the spec names its rows.
+var RowColumns = []string{"row", "row_position"}
+
+func rowColumns(results []*result.Result) []string {
+	if !namedrows.Any(results) {
+		return nil
+	}
+	return RowColumns
+}
+
+// RowCells returns the cells of RowColumns for a named row, or for nil.
+func RowCells(row *result.Row) []string {
+	if row == nil {
+		return []string{"", ""}
+	}
+	return []string{row.Name, strconv.Itoa(row.Position)}
 }
 
 // withPercentiles appends the percentiles among named that metrics lacks.

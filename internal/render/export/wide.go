@@ -62,8 +62,12 @@ func wideCell(r *result.Result, name string) string {
 		return of(r)
 	}
 	d, _ := r.Definition(name)
-	switch v, present := d.Lookup(r); {
-	case !present, name == result.StarvedMetric.Name && runset.StarvedUndefined(metric.All, r):
+	v, present := d.Lookup(r)
+	if name == result.StarvedMetric.Name { // The other columns have always had 0 for a value without data.
+		v, present = r.Measure(metric.All, name)
+	}
+	switch {
+	case !present:
 		return ""
 	case d.Unit == metric.Count || d.Unit == metric.Time:
 		return itoa(int64(v))
@@ -107,7 +111,7 @@ func WideHeader(settings []string) []string {
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number. Any further percentiles among named come last, and are those of all requests.
+// clients is always a number. Any further percentiles among named follow, and are those of all requests. The name and position of a named row come last.
 func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
@@ -123,7 +127,8 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 	for i := range percentiles {
 		heads = append(heads, percentiles[i].Name)
 	}
-	out.Write(heads)
+	rowHeads := rowColumns(results)
+	out.Write(append(heads, rowHeads...))
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
@@ -149,7 +154,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for i := range percentiles {
 			row = append(row, wideCell(r, percentiles[i].Name))
 		}
-		out.Write(row)
+		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
 	}
 	return out.Flush()
 }

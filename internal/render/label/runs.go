@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
-	"interleave/internal/base/names"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -68,18 +67,6 @@ func Keys(d runset.Distribution) string {
 
 // KeysID returns the stable name of a key distribution, which other programs store: "zipfian 0.8 keys".
 func KeysID(d runset.Distribution) string { return d.String() + " keys" }
-
-// Naming is a way to name the settings of a configuration.
-type Naming struct {
-	Setting func(name string) string
-	Keys    func(runset.Distribution) string
-}
-
-// These are the two namings.
-var (
-	Current = Naming{names.Shown, Keys}     // for people
-	Stable  = Naming{names.Resolve, KeysID} // the same in every release, for file names and other programs
-)
 
 // ProtocolInText names the run's protocol in a sentence, where a bare "none" would read as "no run".
 func ProtocolInText(r *result.Result) string {

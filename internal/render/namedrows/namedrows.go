@@ -6,38 +6,51 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/parts"
+	"interleave/reports/result"
 )
 
-// Row is an experiment's name for a protocol with certain parameters, parts, retry policy or kind of full
-// replication.
+// Row is an experiment's name for a protocol with certain settings and parameters.
 type Row struct {
 	Name    string
 	Variant string // such as "2pl victim=oldest retry=fixed"
 }
 
-// CanAssign reports whether a row can give a value to a setting.
-func CanAssign(setting string) bool {
-	return setting == "retry" || setting == "full-replication" || parts.Is(setting)
+// At returns the form that results have of the row with the given index.
+func (r Row) At(index int) *result.Row {
+	return &result.Row{Name: r.Name, Position: index + 1, Definition: r.Variant}
 }
 
-// Assigns reports whether the row gives a value to a setting.
-func (r Row) Assigns(setting string) bool {
-	return CanAssign(setting) && slices.ContainsFunc(strings.Fields(r.Variant), func(w string) bool { return strings.HasPrefix(w, setting+"=") })
-}
-
-// Matches reports whether a run with the given settings belongs to the row.
+// Matches reports whether a run with the given settings has the row's protocol and values, as the row spells them.
 func (r Row) Matches(setting func(name string) string) bool {
 	words := strings.Fields(r.Variant)
-	if len(words) == 0 || words[0] != setting("protocol") {
-		return false
-	}
-	params := strings.Fields(strings.ReplaceAll(setting("param"), ",", " "))
-	return !slices.ContainsFunc(words[1:], func(w string) bool {
+	return len(words) > 0 && words[0] == setting("protocol") && !slices.ContainsFunc(words[1:], func(w string) bool {
 		name, value, _ := strings.Cut(w, "=")
-		isSetting := CanAssign(name) && setting(name) == value
-		return !isSetting && !slices.Contains(params, words[0]+"."+w)
+		return setting(name) != value && setting(words[0]+"."+name) != value
 	})
+}
+
+// Name serves the callers that have rows, but not the spec that knows their runs. It returns copies of the results, each
+// in the matching row that has the most values. It returns results itself if any of them already has a row.
+func Name(rows []Row, results []*result.Result) []*result.Result {
+	if len(rows) == 0 || Any(results) {
+		return results
+	}
+	named := make([]*result.Result, len(results))
+	for i, r := range results {
+		named[i] = new(*r)
+		most := 0
+		for at, row := range rows {
+			if n := len(strings.Fields(row.Variant)); n > most && row.Matches(r.Setting) {
+				named[i].Row, most = row.At(at), n
+			}
+		}
+	}
+	return named
+}
+
+// Any reports whether any of the results has a row.
+func Any(results []*result.Result) bool {
+	return slices.ContainsFunc(results, func(r *result.Result) bool { return r.Row != nil })
 }
 
 // Table is a table of reports.Ranking.WriteTables. Each row starts with its name and its protocol.

@@ -14,7 +14,7 @@ import (
 // "theta 0.7 and 0.8", followed by the values of the other swept settings.
 func Bracket(c *rank.Comparison, x *rank.Crossover) string {
 	setting, from, to := x.Range()
-	if rank.Unlimited(x.To.Values[x.Axis]) {
+	if x.To.Values[x.Axis].Unlimited() {
 		to = "unlimited"
 	}
 	var others []string

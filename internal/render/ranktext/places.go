@@ -5,8 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
+	"interleave/internal/base/names"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 )
@@ -78,7 +79,7 @@ func isOpenEnded(ranges []rank.Range) bool {
 }
 
 // value names a value that is alone on its scale.
-func (p *places) value(v runset.Value) string {
+func (p *places) value(v dimension.Value) string {
 	if v.Setting == "distribution" {
 		return label.Keys(v.Keys)
 	}
@@ -90,32 +91,25 @@ func (p *places) alongScale(ranges []rank.Range, at string) string {
 	scale, values := ranges[0].Scale, ranges[0].Values
 	if isOpenEnded(ranges) {
 		if values[0] == scale[0] {
-			return "up to " + p.numbers(scale, number(values[len(values)-1]))
+			return "up to " + p.numbers(scale, values[len(values)-1].Tick())
 		}
-		return "from " + p.numbers(scale, number(values[0])) + " on"
+		return "from " + p.numbers(scale, values[0].Tick()) + " on"
 	}
 	var items []string
 	for _, r := range ranges {
 		if len(r.Values) > 2 {
-			items = append(items, number(r.Values[0])+" to "+number(r.Values[len(r.Values)-1]))
+			items = append(items, r.Values[0].Tick()+" to "+r.Values[len(r.Values)-1].Tick())
 			continue
 		}
 		for _, v := range r.Values {
-			items = append(items, number(v))
+			items = append(items, v.Tick())
 		}
 	}
 	return at + p.numbers(scale, prose.JoinAnd(items))
 }
 
-func number(v runset.Value) string {
-	if rank.Unlimited(v) {
-		return "unlimited"
-	}
-	return v.Position().Number
-}
-
 // numbers puts the name of a scale to some of its numbers.
-func (p *places) numbers(scale []runset.Value, numbers string) string {
+func (p *places) numbers(scale []dimension.Value, numbers string) string {
 	if p.named {
 		return numbers
 	}
@@ -134,5 +128,5 @@ func (w Wording) setting(setting, values string) string {
 	if w.Setting != nil {
 		return w.Setting(setting, values)
 	}
-	return label.Current.Setting(setting) + " " + values
+	return names.Shown(setting) + " " + values
 }

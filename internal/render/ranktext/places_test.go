@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
@@ -25,7 +26,7 @@ func sweepOf(settings, configurations string) *rank.Comparison {
 			conf.Variants[1].Value.Mean = 50
 		}
 		for i, text := range strings.Split(values, "/") {
-			v := runset.Value{Setting: c.Swept[i], Text: text}
+			v := dimension.Value{Setting: c.Swept[i], Text: text}
 			if v.Setting == "distribution" {
 				v.Keys.Name, v.Keys.Theta, _ = strings.Cut(text, " ")
 			}

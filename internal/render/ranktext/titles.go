@@ -4,32 +4,46 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/render/label"
 	"interleave/reports/result"
 )
 
 // Title names a configuration by its values.
-func Title(conf *rank.Configuration) string { return settingsTitle(conf.Values, label.Current) }
+func Title(conf *rank.Configuration) string { return PointTitle(conf.Values) }
 
 // TitleWithout is Title without one of the settings.
 func TitleWithout(conf *rank.Configuration, setting string) string {
-	return settingsTitle(slices.DeleteFunc(slices.Clone(conf.Values), func(v runset.Value) bool { return v.Setting == setting }), label.Current)
+	return PointTitle(slices.DeleteFunc(slices.Clone(conf.Values), func(v dimension.Value) bool { return v.Setting == setting }))
 }
 
-// StableTitle is the form of Title that stays the same between releases, for the names of files.
-func StableTitle(conf *rank.Configuration) string { return settingsTitle(conf.Values, label.Stable) }
-
-func settingsTitle(values []runset.Value, naming label.Naming) string {
+// PointTitle names the values of some dimensions.
+func PointTitle(p dimension.Point) string {
 	var items []string
-	for _, v := range values {
+	for _, v := range p {
+		switch {
+		case v.Text == "" && (rank.IsConditional(v.Setting) || v.Within != ""):
+		case v.Dimension() == dimension.Keys:
+			items = append(items, label.Keys(v.Keys))
+		default:
+			items = append(items, v.Dimension().Name()+" "+v.Label())
+		}
+	}
+	return strings.Join(items, ", ")
+}
+
+// StableTitle is the form of a title that stays the same between releases, for the names of files. p has the form of
+// Configuration.Stored.
+func StableTitle(p dimension.Point) string {
+	var items []string
+	for _, v := range p {
 		switch {
 		case v.Text == "" && rank.IsConditional(v.Setting):
-		case v.Setting == "distribution":
-			items = append(items, naming.Keys(v.Keys))
+		case v.Dimension() == dimension.Keys:
+			items = append(items, label.KeysID(v.Keys))
 		default:
-			items = append(items, naming.Setting(v.Setting)+" "+v.Text)
+			items = append(items, v.Setting+" "+v.Text)
 		}
 	}
 	return strings.Join(items, ", ")
@@ -50,7 +64,7 @@ func scope(c *rank.Comparison, conf *rank.Configuration) string {
 // onlyZipfianSkew reports whether theta alone identifies a key distribution among the results.
 func onlyZipfianSkew(c *rank.Comparison) bool {
 	return !slices.ContainsFunc(c.Results, func(r *result.Result) bool {
-		keys := runset.ValueOf(r, "distribution")
+		keys := dimension.Keys.ValueIn(r)
 		return keys.Text != "uniform" && !keys.Zipfian()
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 )
 
@@ -47,6 +48,19 @@ func ValueCell(v *rank.Variant) string {
 		return "–"
 	}
 	return marked(v, FormatCell(v.By, v.Value.Mean))
+}
+
+// RatioCell formats the ratio of a variant's value to that of base for a table, with its confidence interval.
+func RatioCell(v, base *rank.Variant) string {
+	ratio, ok := v.RatioTo(base)
+	if !ok {
+		return "–"
+	}
+	text := prose.MarkUnsteady(v.Unsteady() || base.Unsteady(), prose.Ratio(ratio.Mean)+"×")
+	if ratio.Known() && v.ID != base.ID {
+		text += layout.NoBreak + "±" + prose.Ratio(ratio.Half)
+	}
+	return text
 }
 
 // marked marks the text of v's value if that is a lower bound, or if the runs are not in steady state.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
@@ -78,9 +79,19 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	shown = append(shown, "protocol", "distribution", "theta")
 	shown = slices.Concat(shown, w.Varying, w.Covarying)
 	var out []string
-	if len(w.Covarying) > 0 {
-		out = append(out, "also varied: "+strings.Join(names.AllShown(w.Covarying), ", "))
+	var following []string
+	for _, d := range dimension.Following(w.Set) {
+		following = append(following, d.Name())
 	}
+	if following != nil {
+		out = append(out, "also varied: "+strings.Join(following, ", "))
+	}
+	type use struct {
+		runset.Flag
+		protocol string
+		row      int
+	}
+	hidden := map[use]bool{} // Deciding this takes a pass over all runs.
 	for _, r := range w.Results {
 		for _, f := range runset.Flags(r) {
 			name, value := f.Name, f.Value
@@ -105,12 +116,34 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 			case "requests", "keys", "shards", "replicas":
 				text = prose.Counted(value, strings.TrimSuffix(name, "s"))
 			}
-			if !slices.Contains(shown, name) && !slices.Contains(runset.Execution(r).Unused, name) && !slices.Contains(out, text) {
+			u := use{f, r.Protocol(), runset.RowPosition(r)}
+			if _, known := hidden[u]; !known {
+				hidden[u] = w.isShown(f, shown) || w.setByRow(r, f)
+			}
+			if !hidden[u] && !slices.Contains(runset.Execution(r).Unused, name) && !slices.Contains(out, text) {
 				out = append(out, text)
 			}
 		}
 	}
 	return out
+}
+
+// isShown reports whether a flag is among the settings that are shown elsewhere. Of the workload's parameters, only the
+// swept ones are.
+func (w *Writer) isShown(f runset.Flag, shown []string) bool {
+	if f.Name != dimension.WorkloadParam {
+		return slices.Contains(shown, f.Name)
+	}
+	param, _, _ := strings.Cut(f.Value, "=")
+	_, one := w.Shared(f.Name + "." + param)
+	return slices.Contains(shown, f.Name) && !one
+}
+
+// setByRow reports whether a flag of r belongs to its named row, because the protocol lacks it in another row.
+func (w *Writer) setByRow(r *result.Result, f runset.Flag) bool {
+	return r.Row != nil && slices.ContainsFunc(w.Results, func(o *result.Result) bool {
+		return runset.RowPosition(o) != r.Row.Position && o.Protocol() == r.Protocol() && !slices.Contains(runset.Flags(o), f)
+	})
 }
 
 // copies describes the shards, replicas and nodes, as in "3 shards × 3 replicas (raft) on 3 nodes". It

@@ -20,6 +20,9 @@ type Writer struct {
 // Name names a run in a sentence, by its protocol and its values of the varying settings.
 func (w *Writer) Name(r *result.Result) string {
 	name := label.ProtocolInText(r)
+	if r.Row != nil {
+		name = w.Label(r)[0]
+	}
 	if w.VariesKeys {
 		name += " under " + label.Keys(runset.DistributionOf(r))
 	}

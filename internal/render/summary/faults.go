@@ -45,10 +45,10 @@ func (s *screen) faultSummary() string {
 		if name := ranktext.TitleWithout(conf, omitted); name != "" {
 			g.Add(breakable(name))
 		}
-		for _, v := range conf.ByRank(true) {
+		for _, v := range rank.InRowOrder(conf.ByRank(true)) {
 			g.Add(s.faultRow(&v, compared, metrics)...)
 		}
-		for j, v := range conf.ByRank(false) {
+		for j, v := range rank.InRowOrder(conf.ByRank(false)) {
 			if j == 0 {
 				g.Add(s.Style.Faint(ranktext.WeakerHeading))
 			}

@@ -3,10 +3,11 @@ package summary
 import (
 	"slices"
 	"strconv"
+	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -65,14 +66,14 @@ func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) g
 	}
 }
 
-// grid returns a grid over the two swept settings.
+// grid returns a grid over the two swept dimensions, with the best value in each cell.
 func (w *bodyWriter) grid(room int) string {
 	title, cell, ranking := w.gridCells()
 	if ranking {
 		title += " (" + tie + ": " + noLeader + ")"
 	}
-	cells := map[[2]runset.Value]string{}
-	var rows, cols []runset.Value
+	cells := map[[2]dimension.Value]string{}
+	var rows, cols []dimension.Value
 	for i := range w.Configurations {
 		conf := &w.Configurations[i]
 		row, col := conf.Values[0], conf.Values[1]
@@ -82,10 +83,13 @@ func (w *bodyWriter) grid(room int) string {
 		if !slices.Contains(cols, col) {
 			cols = append(cols, col)
 		}
-		cells[[2]runset.Value{row, col}] = cell(conf).short
+		cells[[2]dimension.Value{row, col}] = cell(conf).short
+		if top := &conf.Contenders()[0]; ranking && !top.Undefined { // the value has the mark of an unsteady run
+			cells[[2]dimension.Value{row, col}] = strings.TrimSpace(strings.TrimPrefix(cell(conf).short, prose.UnsteadyMark) + " " + ranktext.ValueCell(top))
+		}
 	}
 	all := len(rows)
-	same := func(v runset.Value) runset.Value { return v }
+	same := func(v dimension.Value) dimension.Value { return v }
 	rows = sampledAround(rows, max(2, room-5), w.crossovers, 0, same)
 	down, labels := axis(rows)
 	for n := min(len(cols), w.Width/minColumnWidth); ; n-- {
@@ -95,7 +99,7 @@ func (w *bodyWriter) grid(room int) string {
 		for i, row := range rows {
 			line := []string{labels[i]}
 			for _, col := range shown {
-				line = append(line, cells[[2]runset.Value{row, col}])
+				line = append(line, cells[[2]dimension.Value{row, col}])
 			}
 			g.Add(line...)
 		}

@@ -109,10 +109,13 @@ func (w *bodyWriter) body(room int) summaryBody {
 
 // condensed returns a table with less detail than the bars of a sweep.
 func (w *bodyWriter) condensed(room int) summaryBody {
-	switch len(w.Swept) {
-	case 1:
+	if len(w.Swept) == 1 {
 		return w.table(room)
-	case 2:
+	}
+	switch text := w.stacked(room); {
+	case text != "":
+		return summaryBody{text: text}
+	case len(w.Swept) == 2:
 		return summaryBody{text: w.grid(room)}
 	default:
 		return summaryBody{text: w.leadCounts()}

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -13,7 +13,7 @@ import (
 
 func TestLeaderTablesUseWords(t *testing.T) {
 	configuration := func(ops, keys string, means ...float64) rank.Configuration {
-		conf := rank.Configuration{Values: []runset.Value{{Setting: "ops", Text: ops}, {Setting: "keys", Text: keys}}}
+		conf := rank.Configuration{Values: []dimension.Value{{Setting: "ops", Text: ops}, {Setting: "keys", Text: keys}}}
 		for i, name := range []string{"to", "2pl"} {
 			r := &result.Result{Verdict: result.VerdictOK, Isolation: result.Isolation{Promised: "serializable"}}
 			conf.Variants = append(conf.Variants, rank.Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: means[i], Half: 1}})
@@ -27,7 +27,7 @@ func TestLeaderTablesUseWords(t *testing.T) {
 	w.Configurations[1].Variants[0].Runs[0].Unsteady = "too short"
 	for text, want := range map[string]string{
 		w.leadCounts(): "no single leader 1 not in steady state 1 to 1",
-		w.grid(20):     "1 tie ~ 4 to",
+		w.grid(20):     "1 tie 100 ~100 4 to 100",
 	} {
 		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
 			t.Errorf("want %q in:\n%s", want, text)

@@ -1,13 +1,13 @@
 package summary
 
 import (
+	"math"
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/names"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 )
@@ -42,7 +42,7 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 
 // fitting calls tableOf with as many configurations as fit, and also returns their number.
 func (w *bodyWriter) fitting(order []rank.Variant) (*layout.Table, int) {
-	value := func(conf rank.Configuration) runset.Value { return conf.Values[0] }
+	value := func(conf rank.Configuration) dimension.Value { return conf.Values[0] }
 	for n := min(len(w.Configurations), w.Width/minColumnWidth); ; n-- {
 		if g := w.tableOf(sampledAround(w.Configurations, n, w.crossovers, 0, value), order, false); n <= 2 || g.OneLine(w.Width) {
 			return g, n
@@ -101,13 +101,13 @@ func (w *bodyWriter) others(shown []rank.Variant) string {
 
 // axis returns the name of a swept setting and the labels of its values. Zipfian distributions are
 // labelled by their theta.
-func axis(values []runset.Value) (setting string, labels []string) {
-	zipfian := !slices.ContainsFunc(values, func(v runset.Value) bool { return !v.Zipfian() })
+func axis(values []dimension.Value) (setting string, labels []string) {
+	zipfian := !slices.ContainsFunc(values, func(v dimension.Value) bool { return !v.Zipfian() })
 	for _, v := range values {
 		if zipfian {
 			setting, labels = "theta", append(labels, v.Keys.Theta)
 		} else {
-			setting, labels = names.Shown(v.Setting), append(labels, v.Text)
+			setting, labels = v.Dimension().Name(), append(labels, v.Label())
 		}
 	}
 	return setting, labels
@@ -115,7 +115,7 @@ func axis(values []runset.Value) (setting string, labels []string) {
 
 // axisOf calls axis on the values of configurations that differ in only one setting.
 func axisOf(confs []rank.Configuration) (string, []string) {
-	var values []runset.Value
+	var values []dimension.Value
 	for i := range confs {
 		values = append(values, confs[i].Values[0])
 	}
@@ -125,6 +125,44 @@ func axisOf(confs []rank.Configuration) (string, []string) {
 // tableOf returns a table with a row for each variant in order.
 func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, overhead bool) *layout.Table {
 	_, values := axisOf(confs)
+	return w.columnsOf(confs, values, order, overhead)
+}
+
+// stacked returns the tables of a sweep of several dimensions as one, with a subheading for each. It leaves out the
+// variants that are weaker than serializable if they do not fit in room lines. It returns "" if the others do not fit.
+func (w *bodyWriter) stacked(room int) string {
+	x, _ := dimension.Longest(w.Points(), dimension.Dimension{}, false)
+	x = columnAxis(w.Comparison, x)
+	panels, all := x.Panels(w.Points()), w.chooseRows(math.MaxInt)
+	setting, values := axis(panels[0].Xs)
+	if slices.ContainsFunc(panels, func(p dimension.Panel) bool { return !slices.Equal(p.Xs, panels[0].Xs) }) {
+		return ""
+	}
+	for _, order := range [][]rank.Variant{all, slices.DeleteFunc(slices.Clone(all), func(v rank.Variant) bool { return !v.Serializable() })} {
+		if len(order) == 0 || len(panels)*(len(order)+1) > room {
+			continue
+		}
+		g := &layout.Table{Heads: append([]string{"protocol"}, values...), Names: 1}
+		for _, p := range panels {
+			var confs []rank.Configuration
+			for _, member := range p.Members {
+				confs = append(confs, w.Configurations[member])
+			}
+			if title := ranktext.PointTitle(p.Rest); title != "" {
+				g.Add(title)
+			}
+			g.Rows = append(g.Rows, w.columnsOf(confs, values, order, false).Rows...)
+		}
+		text := w.Wrap(ranktext.MetricHeading(w.By)+" by "+setting) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(len(order), len(all), "protocols"))
+		if g.OneLine(w.Width) && strings.Count(text, "\n") <= room {
+			return text
+		}
+	}
+	return ""
+}
+
+// columnsOf is tableOf with the given headings of the configurations.
+func (w *bodyWriter) columnsOf(confs []rank.Configuration, values []string, order []rank.Variant, overhead bool) *layout.Table {
 	g := &layout.Table{Heads: append([]string{"protocol"}, values...), Names: 1}
 	if overhead {
 		g.Heads, g.Prose = append(g.Heads, "main overhead"), 1
@@ -162,7 +200,7 @@ const minColumnWidth = 3
 // sampledAround selects n of the values of a swept setting, and returns them in order. It takes the first and
 // the last value, then the values on both sides of as many crossovers as fit, and then values from the middle of
 // the widest remaining gaps.
-func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int, value func(T) runset.Value) []T {
+func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int, value func(T) dimension.Value) []T {
 	if len(all) <= n {
 		return all
 	}

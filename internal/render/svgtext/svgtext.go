@@ -37,9 +37,12 @@ func splitWord(word string, room float64) (pieces []string) {
 
 // Title writes a title from the top of the picture downwards, in as many lines as it needs. It returns the height of the
 // lines after the first.
-func Title(c *draw.Canvas, text string) (extra float64) {
+func Title(c *draw.Canvas, text string) (extra float64) { return TitleWithin(c, text, draw.Width) }
+
+// TitleWithin is like Title, for a picture of any width.
+func TitleWithin(c *draw.Canvas, text string, width float64) (extra float64) {
 	const baseline, lineHeight = 14, 16
-	for i, line := range Wrap(text, 0.92*draw.Width) { // a title is larger than the text that draw.TextWidth measures
+	for i, line := range Wrap(text, 0.92*width) { // a title is larger than the text that draw.TextWidth measures
 		extra = float64(i * lineHeight)
 		c.Text("title", 0, baseline+extra, draw.Start, line)
 	}

@@ -1,0 +1,143 @@
+package rank
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/base/input"
+	"interleave/reports/result"
+)
+
+// View is a comparison that is arranged for charts and tables. If a dimension of the design is on its x-axis or in its
+// panels, such as a protocol's parameter, then the values of that dimension are configurations instead of variants.
+type View struct {
+	*Comparison
+	Layout dimension.Layout
+	Axis   dimension.Axis
+	Panels dimension.Dimension // the dimension that Layout.Panels names, if any
+	Base   string              // the ID of the variant that Layout.RelativeTo names, or ""
+}
+
+// NewView arranges results for a layout. The view is usable even with an error, and then has the default in place of
+// each choice that names nothing.
+func NewView(by By, results []*result.Result, l dimension.Layout) (*View, error) {
+	results = result.WithLosses(results)
+	v := &View{Comparison: arrange(by, results, l, nil), Layout: l}
+	if len(v.Configurations) == 0 {
+		return v, nil
+	}
+	all := v.dimensions()
+	x, errX := find("x", l.X, all)
+	var errPanels error
+	if l.Panels != dimension.ByMetric {
+		v.Panels, errPanels = find("panels", l.Panels, all, dimension.ByMetric)
+	}
+	if x == v.Panels && l.X != "" && errX == nil {
+		v.Panels, errPanels = dimension.Dimension{}, fmt.Errorf("panels: %s is also the x-axis: want another dimension, or %s", l.Panels, dimension.ByMetric)
+	}
+	var promoted []dimension.Dimension
+	for _, d := range []dimension.Dimension{x, v.Panels} {
+		if d != dimension.Rows && (d.Within == dimension.ProtocolParam || d.Within == "" && IsDesign(d.Setting)) {
+			promoted = append(promoted, d)
+		}
+	}
+	if promoted != nil {
+		v.Comparison = arrange(by, results, l, promoted)
+	}
+	switch x {
+	case dimension.Rows: // the bars of each configuration
+	case dimension.Dimension{}:
+		v.chooseAxis(results, promoted)
+	default:
+		v.Axis = dimension.Chosen(v.Points(), x, l.X)
+		v.Axis.Following = slices.DeleteFunc(v.Axis.Following, func(d dimension.Dimension) bool { return d == v.Panels })
+	}
+	return v, cmp.Or(errX, errPanels, v.findBase())
+}
+
+// dimensions returns everything that is swept.
+func (c *Comparison) dimensions() (all []dimension.Dimension) {
+	for _, v := range c.Configurations[0].Values {
+		all = append(all, v.Dimension())
+	}
+	all = append(all, c.Following...)
+	for _, name := range c.Varying {
+		if d := (dimension.Dimension{Setting: name}); IsDesign(name) && name != dimension.ProtocolParam && c.VariesWithinRows(d.Text) {
+			all = append(all, d)
+		}
+	}
+	return append(append(all, dimension.ProtocolParams(c.Set)...), dimension.Rows)
+}
+
+// find returns the dimension that an option names, or none if name is "". others are the option's other values.
+func find(option, name string, all []dimension.Dimension, others ...string) (dimension.Dimension, error) {
+	var known []string
+	for _, d := range all {
+		if d.IsNamed(name) {
+			return d, nil
+		}
+		if known = append(known, d.Name()); d == dimension.Keys {
+			known = append(known, "theta")
+		}
+	}
+	if name == "" {
+		return dimension.Dimension{}, nil
+	}
+	return dimension.Dimension{}, fmt.Errorf("%s: %.80q is not swept: want one of %s", option, name, strings.Join(append(known, others...), ", "))
+}
+
+// chooseAxis puts the dimension with the most numeric values on the x-axis. A protocol's parameter must have more than
+// any condition, because its values can otherwise be lines of the same chart.
+func (v *View) chooseAxis(results []*result.Result, promoted []dimension.Dimension) {
+	var most int
+	if v.Axis, most = dimension.Longest(v.Points(), v.Panels, v.Layout.Former); v.Layout.Former {
+		return
+	}
+	for _, d := range dimension.ProtocolParams(v.Set) {
+		if d == v.Panels {
+			continue
+		}
+		c := arrange(v.By, results, v.Layout, append(slices.Clone(promoted), d))
+		if axis, n := dimension.Longest(c.Points(), v.Panels, false); axis.Dimension == d && n > most {
+			v.Comparison, v.Axis, most = c, axis, n
+		}
+	}
+}
+
+// findBase sets Base. A protocol's name stands for its variant if it has only one.
+func (v *View) findBase() error {
+	name := v.Layout.RelativeTo
+	if name == "" {
+		return nil
+	}
+	var known, ofProtocol []string
+	for _, x := range v.Rows() {
+		if name == x.PlainName || name == x.Name {
+			v.Base = x.ID
+			return nil
+		}
+		if known = append(known, x.PlainName); name == x.Runs[0].Protocol() {
+			ofProtocol = append(ofProtocol, x.ID)
+		}
+	}
+	if len(ofProtocol) != 1 {
+		return fmt.Errorf("relative-to: %.80q is not a row: want one of %s", name, input.Printable(strings.Join(known, ", ")))
+	}
+	v.Base = ofProtocol[0]
+	return nil
+}
+
+// Rows returns one variant of each name. Named rows come first, in order, and the others in order of appearance.
+func (c *Comparison) Rows() (rows []Variant) {
+	for i := range c.Configurations {
+		for _, v := range c.Configurations[i].Variants {
+			if !v.among(rows) {
+				rows = append(rows, v)
+			}
+		}
+	}
+	return InRowOrder(rows)
+}

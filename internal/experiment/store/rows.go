@@ -1,0 +1,32 @@
+package store
+
+import (
+	"slices"
+
+	"interleave/reports/result"
+	"interleave/sim/spec"
+)
+
+// NameRows returns the results with the named rows that they have in s, which must have been expanded. Experiments that
+// name their rows differently share stored runs, so a run's file has no row, and NameRows copies the results that it names.
+func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
+	rows := s.Rows()
+	if rows == nil {
+		return results
+	}
+	named := slices.Clone(results)
+	for i, r := range results {
+		if r == nil {
+			continue
+		}
+		run, err := RequestedRun(r)
+		if err != nil { // It is of another program, and so of no row.
+			continue
+		}
+		if at, ok := s.RowIndex(&run); ok {
+			named[i] = new(*r)
+			named[i].Row = rows[at].At(at)
+		}
+	}
+	return named
+}

@@ -1,0 +1,156 @@
+package plot
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/reports/draw"
+	"interleave/reports/result"
+)
+
+// wideRange is the ratio of the highest value to the lowest from which an axis may be logarithmic.
+const wideRange = 8
+
+// Extent is the range of values that an axis must cover. The zero value is empty.
+type Extent struct {
+	lowest, highest float64 // of the positive means
+	least, most     float64 // of the confidence intervals
+	negative        float64 // the lowest mean if it is negative, as a loss of throughput can be
+	zero            bool    // some mean is 0
+	// proportional says that a line on a logarithmic x-axis grows nearly in proportion to x.
+	proportional bool
+}
+
+// Add extends the range to a value.
+func (e *Extent) Add(v result.Interval) {
+	half := max(v.Half, 0)
+	e.most, e.negative = max(e.most, v.Mean+half), min(e.negative, v.Mean)
+	if v.Mean <= 0 {
+		e.zero = true
+		return
+	}
+	low := max(v.Mean-half, v.Mean/10) // An interval can extend to 0, which a logarithmic axis cannot show.
+	e.lowest, e.highest, e.least = min(cmp.Or(e.lowest, v.Mean), v.Mean), max(e.highest, v.Mean), min(cmp.Or(e.least, low), low)
+}
+
+// Empty reports whether nothing above 0 has been added.
+func (e *Extent) Empty() bool { return e.most == 0 }
+
+// AddGrowth considers a line whose means at the first and at the last of xs are given.
+func (e *Extent) AddGrowth(xs []dimension.Value, first, last float64) {
+	at := magnitudes(xs)
+	if len(at) == len(xs) && logarithmic(xs) && first > 0 && last/first >= at[len(at)-1]/at[0]/2 {
+		e.proportional = true
+	}
+}
+
+// Scale returns the scale of the values, with at most the given number of linear steps.
+//
+// It starts at 0, except that lines may have a logarithmic one: for times that span a wide range, and for a rate that
+// grows in proportion to a logarithmic x, which would otherwise look exponential.
+func (e *Extent) Scale(unit metric.Unit, lines bool, steps, start, end float64) *draw.Scale {
+	const emptyShare = 0.1
+	wide := unit == metric.Time && e.highest > wideRange*e.lowest
+	switch {
+	case lines && (wide || unit == metric.Rate && e.proportional && !e.zero):
+		return draw.ByFactors(e.least, e.most, start, end)
+	case lines && e.negative < 0:
+		return draw.Covering(e.negative, e.most, steps, start, end)
+	case unit == metric.Share && e.highest == 0: // The intervals around 0 must not fill the chart.
+		return draw.UpTo(min(max(e.most, emptyShare), 1), steps, start, end)
+	case unit == metric.Share:
+		return draw.UpTo(min(e.most, 1), steps, start, end)
+	default:
+		return draw.UpTo(e.most, steps, start, end)
+	}
+}
+
+// XScale places the values of a dimension. A value that removes a limit lies beyond the end of the numbers.
+type XScale struct {
+	*draw.Scale
+	Beyond float64 // the position of such a value
+}
+
+// Of returns the position of a value.
+func (s XScale) Of(v dimension.Value) float64 {
+	if x := v.Position().Magnitude; !math.IsInf(x, 1) {
+		return s.At(x)
+	}
+	return s.Beyond
+}
+
+// XScales returns scales for the ascending values of a line, from the finest ticks to the coarsest.
+func XScales(xs []dimension.Value, start, end float64) (scales []XScale) {
+	at, beyond := magnitudes(xs), end
+	if len(at) < len(xs) {
+		const gap, margin = 0.27, 0.06 // as fractions of the axis; the label is wider than a number
+		beyond, end = end-float64(margin*(end-start)), end-float64(gap*(end-start))
+	}
+	add := func(s *draw.Scale) { scales = append(scales, XScale{s, beyond}) }
+	from, to := at[0], at[len(at)-1]
+	if logarithmic(xs) {
+		if marks := logTicks(at); marks != nil {
+			add(&draw.Scale{From: from, To: to, Start: start, End: end, Marks: marks, Logarithmic: true})
+		}
+		add(draw.ByFactors(from, to, start, end))
+		return scales
+	}
+	steps := 8.0
+	if xs[0].Dimension() != dimension.Keys && !slices.ContainsFunc(at, func(x float64) bool { return x != math.Trunc(x) }) {
+		steps = max(1, min(steps, to-from)) // no fractional ticks for a count
+	}
+	for ; steps >= 1; steps-- {
+		add(draw.Covering(from, to, steps, start, end))
+	}
+	return scales
+}
+
+// magnitudes returns the finite magnitudes of values.
+func magnitudes(xs []dimension.Value) (all []float64) {
+	for _, v := range xs {
+		if x := v.Position().Magnitude; !math.IsInf(x, 1) {
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+// logarithmic reports whether the values span a wide range, and would crowd at the low end of a linear axis.
+func logarithmic(xs []dimension.Value) bool {
+	at := magnitudes(xs)
+	from, to := at[0], at[len(at)-1]
+	return !xs[0].Dimension().Proportional() && from > 0 && to >= wideRange*from && stats.Median(at)-from < (to-from)/3
+}
+
+// logTicks returns ticks for a logarithmic axis such that every value of xs falls on a tick. The ticks are xs
+// itself if it is a geometric sequence, and otherwise successive doublings of xs[0]. It returns nil if the
+// doublings miss a value. REQUIRES: xs is ascending and positive.
+func logTicks(xs []float64) []float64 {
+	if geometric(xs) {
+		return xs
+	}
+	ticks := []float64{xs[0]}
+	for _, x := range xs {
+		for ticks[len(ticks)-1] < x {
+			ticks = append(ticks, 2*ticks[len(ticks)-1])
+		}
+		if ticks[len(ticks)-1] != x {
+			return nil
+		}
+	}
+	return ticks
+}
+
+// geometric reports whether consecutive values have a constant ratio.
+func geometric(xs []float64) bool {
+	for i := 2; i < len(xs); i++ {
+		if math.Abs(xs[i]/xs[i-1]-xs[1]/xs[0]) > 1e-9 {
+			return false
+		}
+	}
+	return true
+}
