@@ -96,6 +96,14 @@ func TestStallAtSaturatedHardware(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, strings.Fields(flags+"4m")...)[0]))
 }
 
+// Each request follows a long idle time, and is open for more than one interval of the watchdog, at its first operation.
+func TestIdleTimeIsNoStall(t *testing.T) {
+	for _, load := range []string{"think=exp:20m", "rate=0.001"} {
+		const flags = "protocol=2pl distribution=uniform ops=1 clients=1 replication=none network=3s requests=20 warmup=0s max-virtual-time=100h "
+		mustBeOK(t, runOne(t, specOf(t, strings.Fields(flags+load)...)[0]))
+	}
+}
+
 func TestOnlyEqualSettingsAreCompared(t *testing.T) {
 	const buffered = "protocol=silo distribution=zipfian retry-buffer=8 "
 	if _, err := sweepOf(t, buffered+"fault=none fault=slow-disk=1.1:n1@2s+1ms").Expand(); err == nil || !strings.Contains(err.Error(), "retry-buffer") {

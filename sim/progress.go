@@ -30,7 +30,7 @@ const (
 	// any of these cases:
 	//
 	//   - A think time, a message, a job at a station or a wait for a clock lasts a whole interval.
-	//   - A fault has yet to heal.
+	//   - No request is open, or a fault has yet to heal.
 	//   - An attempt has executed more operations than any other attempt since the last completion.
 	watchdogInterval = 5 * time.Second
 	// Completions do not count as progress if there are maxAttemptsPerCommit or more attempts for each completion,
@@ -289,7 +289,7 @@ func (p *progressMonitor) start(onTick func()) {
 		started := txns != attempts
 		seen, attempts = done, txns
 		ops := p.clients.Furthest()
-		if completed || ops > furthest || p.clients.Pausing(watchdogInterval) || p.cluster.Delayed(watchdogInterval) || p.faults.plan.HealsIn(p.driver.elapsed()) > 0 {
+		if completed || ops > furthest || p.expectsNoProgress() {
 			p.stalledFor = 0
 		} else {
 			p.stalledFor += watchdogInterval
@@ -310,6 +310,12 @@ func (p *progressMonitor) start(onTick func()) {
 		}
 	})
 	p.loop.After(watchdogInterval, h, 0)
+}
+
+// expectsNoProgress reports whether something other than a stall explains an interval without progress.
+func (p *progressMonitor) expectsNoProgress() bool {
+	return !p.clients.AnyOpen() || p.clients.Pausing(watchdogInterval) || p.cluster.Delayed(watchdogInterval) ||
+		p.faults.plan.HealsIn(p.driver.elapsed()) > 0
 }
 
 // stallLimit returns how long a run may make no progress before it counts as stalled.
