@@ -48,9 +48,13 @@ func idleFailureDetection(t *trial, r spec.Run) {
 	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
 	// If messages can be lost, a read-only participant of a transaction that writes must acknowledge the decision. Where
 	// messages limit the throughput, the law therefore needs transactions that write on all of their shards, or on none.
-	if res := t.measure(r); messages(res, wire.MsgDecide) > messages(res, wire.MsgAck) && slices.ContainsFunc(res.Resources.Stations, busyWithMessages) {
+	res := t.measure(r)
+	messagesLimit := slices.ContainsFunc(res.Resources.Stations, busyWithMessages)
+	if messagesLimit && messages(res, wire.MsgDecide) > messages(res, wire.MsgAck) {
 		r = t.vary(r, pick(t, "rmw=1", "read=1"))
 	}
+	regions, _ := r.Geography()
+	t.exempt(messagesLimit && regions != nil, "a reply can be lost, so a replica also sends each outcome to the shard that took the request")
 	// A Raft leader closes its pipeline to a follower that has not answered in half an election timeout, even if the
 	// follower is merely busy. No wait within the run is longer than the run.
 	timeout := max(10*time.Second, 2*r.Duration)
