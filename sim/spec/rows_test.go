@@ -57,6 +57,12 @@ func TestRowsSetAnySetting(t *testing.T) {
 		},
 		{"ops: 3\nrows: [A = occ ops=1, B = occ ops=2]", "", "ops", "A 1; B 2 | ops 3 has no effect: every row sets ops"},
 		{"rows: [A = occ, B = occ pipeline=false]", "", "", "A | the row B has no runs: they are excluded, or belong to another row"},
+		{"clients: [4, 8, 9]\nrows: [A = occ, B = occ clients=8]", "", "clients", "A 4; B 8; A 9 | the row A lacks the runs that it shares with the row B"},
+		{"clients: [4, 8, 9]\nrows: [A = occ ops=2 clients=8, B = occ ops=2]", "", "clients", "A 8; B 4; B 9 | the row B lacks the runs that it shares with the row A"},
+		{
+			"param: {calvin.epoch: [1ms, 2ms, 5ms]}\nrows: [A = calvin, B = calvin epoch=2ms]", "", "",
+			"A; B; A | the row A lacks the runs that it shares with the row B",
+		},
 		{"protocol: occ\nrows: [A = occ, B = to]", "", "", "A | the row B has no runs: protocol to is not selected"},
 	} {
 		if got, err := rowRuns(c.text, c.flags, strings.Fields(c.settings)...); got != c.want || err != nil {

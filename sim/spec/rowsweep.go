@@ -14,6 +14,9 @@ type rowSweep struct {
 	rows  []namedRow
 	own   []Run          // the runs of the rows that have a sweep of their own
 	rowOf map[string]int // the index of a run's row, by the run's command
+	// lostTo maps the index of a row to that of another row which has taken some of its runs. A
+	// run belongs to one row only.
+	lostTo map[int]int
 }
 
 // newRowSweep parses the named rows of s. It returns nil if there are none.
@@ -30,7 +33,7 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 		return nil, err
 	}
 	s.rowOf = map[string]int{}
-	return &rowSweep{rows: s.rows, rowOf: s.rowOf}, nil
+	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}}, nil
 }
 
 // expand returns the runs of the rows, given the expanded sweep of the spec. It rejects a setting of the spec that
@@ -65,9 +68,11 @@ func (s *rowSweep) expandOwn() error {
 			return row.errorIn(err)
 		}
 		for j := range runs {
-			if _, taken := s.rowOf[runs[j].Command()]; !taken {
-				s.rowOf[runs[j].Command()], s.own = i, append(s.own, runs[j])
+			command := runs[j].Command()
+			if _, taken := s.rowOf[command]; !taken {
+				s.own = append(s.own, runs[j])
 			}
+			s.claim(command, i)
 		}
 		if len(s.own) > s.limit {
 			return s.tooMany()
@@ -76,14 +81,23 @@ func (s *rowSweep) expandOwn() error {
 	return nil
 }
 
+// claim gives a run to a row, unless an earlier row has it.
+func (s *rowSweep) claim(command string, row int) {
+	if other, taken := s.rowOf[command]; taken && other != row {
+		s.lostTo[max(row, other)] = min(row, other)
+		row = min(row, other)
+	}
+	s.rowOf[command] = row
+}
+
 // selected returns the runs of all rows. If none of a protocol's runs belongs to a row, all of them are kept, so that
 // flags can select protocols and settings that the rows do not mention.
 func (s *rowSweep) selected() ([]Run, error) {
 	runs := slices.DeleteFunc(s.runs, func(r Run) bool {
 		command := r.Command()
-		own, duplicate := s.rowOf[command]
-		if i := s.selecting(&r); i >= 0 && (!duplicate || i < own) {
-			s.rowOf[command] = i
+		_, duplicate := s.rowOf[command]
+		if i := s.selecting(&r); i >= 0 {
+			s.claim(command, i)
 		}
 		return duplicate
 	})
@@ -110,10 +124,19 @@ func (s *rowSweep) selected() ([]Run, error) {
 
 // selecting returns the index of the row that selects a run, or -1. Of several, it prefers the one with the most values.
 func (s *rowSweep) selecting(r *Run) int {
-	best := -1
+	var matching []int
 	for i := range s.rows {
-		if row := &s.rows[i]; row.selects && row.matches(r) && (best < 0 || len(row.given) > len(s.rows[best].given)) {
-			best = i
+		if row := &s.rows[i]; row.selects && row.matches(r) {
+			matching = append(matching, i)
+		}
+	}
+	if matching == nil {
+		return -1
+	}
+	best := slices.MaxFunc(matching, func(a, b int) int { return len(s.rows[a].given) - len(s.rows[b].given) })
+	for _, i := range matching {
+		if i != best {
+			s.lostTo[i] = best
 		}
 	}
 	return best
@@ -127,7 +150,7 @@ func (s *rowSweep) position(r *Run) int {
 	return len(s.rows)
 }
 
-// notesOn names the rows that have no run, unless flags chose other runs, and the settings that every row replaces.
+// notesOn names the rows that lack runs, unless flags chose other runs, and the settings that every row replaces.
 func (s *rowSweep) notesOn(runs []Run) (texts []string) {
 	ran := make([]bool, len(s.rows)+1)
 	for i := range runs {
@@ -135,7 +158,12 @@ func (s *rowSweep) notesOn(runs []Run) (texts []string) {
 	}
 	for i, row := range s.rows {
 		byFlag := func(key string) bool { return s.given[s.given.keyFor(key)].source > s.given[rowsName].source }
+		other, lost := s.lostTo[i]
+		// If two rows divide two values between them, the setting is no dimension, and neither row has a gap.
+		staysSwept := func(key string) bool { return len(s.given[s.given.keyFor(key)].values) > 2 }
 		switch {
+		case ran[i] && lost && slices.ContainsFunc(sortedKeys(s.rows[other].given), staysSwept):
+			texts = append(texts, fmt.Sprintf("the row %s lacks the runs that it shares with the row %s", row.name, s.rows[other].name))
 		case ran[i], byFlag("protocol"), slices.ContainsFunc(sortedKeys(row.given), byFlag):
 		case !slices.Contains(s.protocols(), row.protocol.Name):
 			texts = append(texts, fmt.Sprintf("the row %s has no runs: protocol %s is not selected", row.name, row.protocol.Name))
