@@ -167,7 +167,9 @@ func (h *header) doubtFromContext() {
 func (h *header) noteMeanings() {
 	var settings []string
 	for i, c := range h.columns {
-		if c.renamed {
+		// The name latency is the simulator's own for the mean, but another tool may use it for a percentile.
+		impliesMean := c.role == metricColumn && c.name() == "mean" && !strings.Contains(strings.ToLower(c.heading), "mean")
+		if c.renamed || impliesMean {
 			h.notes.add(fmt.Sprintf("reading %s as %s", h.title(i), c.meaning()))
 		} else if c.role == settingColumn && c.name() != protocolName && c.name() != "clients" {
 			settings = append(settings, c.heading)

@@ -88,6 +88,7 @@ func TestHeadingsAsSaved(t *testing.T) {
 			"protocol,clients,throughput_tps,abort_rate_pct,avg_latency_us\nocc,2,9000,0.1,221\n", "",
 			`throughput[9000] abort_ratio[0.001] latency_mean_ns[221000]|reading "avg_latency_us" as mean (us)|!"clients"`,
 		},
+		{"clients,throughput,latency_ms\n2,9000,3\n", "", `latency_mean_ns[3e+06]|reading "latency_ms" as mean (ms)`},
 		{"CC_ALG,threads,TPS\nWaitDie,1,5\nSILO,2,6\n", "--fit cpu --on threads=1 --metric TPS", "2pl-waitdie clients 1 throughput[5] FIT protocol silo clients 2 throughput[6] reading"},
 		{"# first try\n#threads,tpm\n4,600\n", "", "clients 4 throughput[10]"},
 		{"protocol,clients,p95 (ms)\nocc,2,0.4\n", "", "latency_p95_ns[400000]"},
