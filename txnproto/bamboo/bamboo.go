@@ -13,7 +13,7 @@ func init() {
 		Source: "Guo, Wu, Yan, Yu 2021",
 		Params: []txnproto.Param{
 			{
-				Name: "retire-ops", Kind: txnproto.ParamInt, Default: "0", Max: 1e6,
+				Name: "retire-ops", Kind: txnproto.ParamInt, Default: "0", Max: 1e6, UnlimitedAtZero: true,
 				Help: "only writes among a transaction's first N operations on a shard retire at once, and later ones when it asks to commit; a read for update and its write count as two; 0 = all retire at once",
 			},
 			{

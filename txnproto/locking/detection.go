@@ -104,7 +104,10 @@ var detectionParams = []txnproto.Param{
 		Requires: txnproto.ParamCondition{Param: "detect", Value: "wait"},
 		Help:     "lock wait time before a deadlock check",
 	},
-	timeoutParam("0s", "abort a transaction after a lock wait this long; 0s = no timeout"),
+	{
+		Name: lockTimeoutName, Kind: txnproto.ParamDuration, Default: "0s", UnlimitedAtZero: true,
+		Help: "abort a transaction after a lock wait this long; 0s = no timeout",
+	},
 	{
 		Name: "victim", Kind: txnproto.ParamChoice, Default: "youngest", Choices: victimNames,
 		Help: "deadlock victim selection among the transactions of the lowest priority; spare-hit picks the transaction that has been a victim least often",

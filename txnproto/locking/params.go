@@ -15,7 +15,7 @@ var lockParams = []txnproto.Param{
 		Help: "lock granularity: row (row and gap locks), table (one lock per shard) or auto (row locks under table intention locks)",
 	},
 	{
-		Name: "escalate-after", Kind: txnproto.ParamInt, Default: "0", Max: 1e9,
+		Name: "escalate-after", Kind: txnproto.ParamInt, Default: "0", Max: 1e9, UnlimitedAtZero: true,
 		Requires: txnproto.ParamCondition{Param: "granularity", Value: "auto"},
 		Help: "lock escalation threshold, in row and range locks per transaction and shard; " +
 			"0 = never (SQL Server documents about 5,000; InnoDB and PostgreSQL never escalate)",
@@ -70,9 +70,7 @@ func operationsUntilTableLock(p txnproto.Params) int {
 	}
 }
 
-func timeoutParam(def, help string) txnproto.Param {
-	return txnproto.Param{Name: "lock-timeout", Kind: txnproto.ParamDuration, Default: def, Help: help}
-}
+const lockTimeoutName = "lock-timeout"
 
 func counter(name, help string, better txnproto.Direction) *txnproto.Counter {
 	return txnproto.RegisterCounter(txnproto.Counter{Name: name, Help: help, Better: better, Diagnostic: true})

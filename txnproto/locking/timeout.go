@@ -12,7 +12,10 @@ func init() {
 		Name:   "2pl-timeout",
 		Help:   "strict 2PL with lock timeouts instead of deadlock detection",
 		Source: "Gray, Reuter 1993 ch. 7",
-		Params: []txnproto.Param{timeoutParam("50ms", "abort a transaction after a lock wait this long; 0s = abort as soon as it waits")},
+		Params: []txnproto.Param{{
+			Name: lockTimeoutName, Kind: txnproto.ParamDuration, Default: "50ms",
+			Help: "abort a transaction after a lock wait this long; 0s = abort as soon as it waits",
+		}},
 	}, func(_ *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {
 		return timeout{limit: p.Duration("lock-timeout")}
 	})

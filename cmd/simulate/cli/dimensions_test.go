@@ -201,6 +201,35 @@ func TestSummaryOfSeveralDimensionsHasValues(t *testing.T) {
 	}
 }
 
+func TestAParameterWithoutLimitComesLast(t *testing.T) {
+	for protocol, want := range map[string]string{"2pl": `1ms +5ms +unlimited\n`, "2pl-timeout": `0s +1ms +5ms\n`} {
+		out, errs, _ := command(linear, "", strings.Fields("run --distribution uniform --param lock-timeout=0s,5ms,1ms --x lock-timeout --protocol "+protocol)...)
+		if !regexp.MustCompile(want).MatchString(out) {
+			t.Errorf("want the columns %s in\n%s%s", want, out, errs)
+		}
+	}
+}
+
+func TestReportJoinsTheRowsOfExperiments(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, rows := range map[string]string{"a": "B = occ pipeline=true", "b": "C = 2pl, D = 2pl fsync=1ms", "c": "A = occ, B = occ pipeline=true"} {
+		out, errs, _ := command(linear, "distribution: uniform\nrows: ["+rows+"]\n", "run", "--spec", "-", "--format", "json")
+		if err := os.WriteFile(name+".json", []byte(out), 0o600); err != nil {
+			t.Fatal(err, errs)
+		}
+	}
+	for files, want := range map[string]string{"c.json b.json": "A B C D", "b.json c.json": "C D A B", "a.json b.json c.json": "B C D A"} {
+		out := stdoutOf(t, strings.Fields("report --relative-to A "+files)...)
+		var got []string
+		for _, m := range regexp.MustCompile(`(?m)^([A-D]) .*×`).FindAllStringSubmatch(out, -1) {
+			got = append(got, m[1])
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: want one table with the rows %s in\n%s", files, want, out)
+		}
+	}
+}
+
 // The directory of --out records the metric and the layout, so its files can be regenerated. Names stay text in all of them.
 func TestOutKeepsPresentation(t *testing.T) {
 	t.Chdir(t.TempDir())

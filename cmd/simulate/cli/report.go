@@ -14,6 +14,7 @@ import (
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/namedrows"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -146,6 +147,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 				results = store.NameRows(s, results)
 			}
 		}
+		results = namedrows.Renumber(all, results)
 		build := buildAt(path)
 		for i, r := range upgrade.Results(results) {
 			if key := runset.RequestedCommand(r) + "\n" + r.Digest; !seen[key] {

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
 	"interleave/reports/result"
+	"interleave/txnproto"
 )
 
 // Dimension is something that a sweep can vary. The zero value is none.
@@ -60,10 +61,18 @@ func (d Dimension) ValueIn(r *result.Result) Value {
 		keys := runset.DistributionOf(r)
 		return Value{Setting: d.Setting, Text: keys.String(), Keys: keys}
 	case d.Within == ProtocolParam:
-		return Value{Setting: d.Setting, Within: d.Within, Text: r.Setting(d.Within + "." + r.Protocol() + "." + d.Setting)}
+		text := r.Setting(d.Within + "." + r.Protocol() + "." + d.Setting)
+		isZero := text == "0" || text == "0s"
+		return Value{Setting: d.Setting, Within: d.Within, Text: text, noLimit: isZero && d.unlimitedAtZero(r.Protocol())}
 	default:
 		return Value{Setting: d.Setting, Within: d.Within, Text: r.Setting(d.Key())}
 	}
+}
+
+// unlimitedAtZero reports whether d is a parameter of the protocol for which 0 means unlimited.
+func (d Dimension) unlimitedAtZero(protocol string) bool {
+	p, known := txnproto.ProtocolNamed(protocol)
+	return known && slices.ContainsFunc(p.Params, func(param txnproto.Param) bool { return param.Name == d.Setting && param.UnlimitedAtZero })
 }
 
 // Text returns the text of a run's value.

@@ -17,6 +17,7 @@ type Value struct {
 	Setting, Within string // see Dimension
 	Text            string
 	Keys            runset.Distribution // set for the dimension Keys, whose Text includes theta
+	noLimit         bool                // the value is the 0 that removes the limit of a protocol's parameter
 }
 
 // Dimension returns the dimension of the value.
@@ -70,7 +71,7 @@ func (v Value) Numeric() bool { return v.Position().Number != "" }
 
 // Unlimited reports whether the value removes the limit that its setting imposes.
 func (v Value) Unlimited() bool {
-	return v.Text == "0" && v.Within == "" && slices.Contains(UnlimitedAtZero, v.Setting)
+	return v.noLimit || v.Text == "0" && v.Within == "" && slices.Contains(UnlimitedAtZero, v.Setting)
 }
 
 // ClosedLoop reports whether the value is the arrival rate 0, which selects a closed loop.

@@ -48,7 +48,7 @@ func params(extensions, asyncLimit, lockTTL string) []txnproto.Param {
 		},
 		{Name: paramAsyncCommit, Kind: txnproto.ParamBool, Default: extensions, Help: "a transaction is committed once all its prewrites are durable"},
 		{
-			Name: paramAsyncLimit, Kind: txnproto.ParamInt, Default: asyncLimit, Max: 1e6,
+			Name: paramAsyncLimit, Kind: txnproto.ParamInt, Default: asyncLimit, Max: 1e6, UnlimitedAtZero: true,
 			Requires: txnproto.ParamCondition{Param: paramAsyncCommit, Value: "true"},
 			Help:     "a transaction that writes or locks more keys uses two-phase commit; 0 = no limit",
 		},

@@ -63,7 +63,7 @@ func init() {
 				Help: "lock wait time before a deadlock check; SET overrides it for a session",
 			},
 			{
-				Name: "lock_timeout", Kind: txnproto.ParamDuration, Default: "0s",
+				Name: "lock_timeout", Kind: txnproto.ParamDuration, Default: "0s", UnlimitedAtZero: true,
 				Help: "fail a statement after it waits this long for one lock; 0s = no timeout; SET overrides it for a session",
 			},
 		},
