@@ -115,6 +115,20 @@ func TestOnlyEqualSettingsAreCompared(t *testing.T) {
 	}
 }
 
+// The statements run on n1, which does not hear from the leader n3. The client does, between its attempts.
+func TestClientLeavesANodeThatCannotReachTheLeader(t *testing.T) {
+	for _, fault := range []string{"one-way:n3/n1", "one-way:n1/n3", "partition:n1/n3"} {
+		for _, seed := range []string{"3", "901264"} {
+			r := runOne(t, specOf(t, strings.Fields("protocol=2pl workload=sql clients=1 think=exp:30ms backoff-max=50ms shards=1 machines=3 replication=raft "+
+				"network=rtt:a=0.1/1/2;b=1.2/0.1/0.5;c=2/0.5/0.1 leaders=c client-zones=c election-timeout=50ms rpc-timeout=10ms "+
+				"duration=1s warmup=0s fault="+fault+"@234ms seed="+seed)...)[0])
+			if mustBeOK(t, r); r.AbortedAttempts > 3 {
+				t.Errorf("%s: %d aborts, want the client to move after two timeouts", r.Command, r.AbortedAttempts)
+			}
+		}
+	}
+}
+
 // Attempts that wait for the unreachable leader hold table locks, so most aborts are lock timeouts.
 func TestUnreachableLeaderIsNoLivelock(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("protocol=2pl param=granularity=table param=lock-timeout=15ms workload=sql clients=8 logic=client "+

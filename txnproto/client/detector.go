@@ -151,6 +151,9 @@ func (d *detector) address(m *wire.Message) bool {
 // answered removes the pending call to shard, and reports whether there was such a call. It reports false for a
 // duplicate reply.
 func (d *detector) answered(shard txnproto.ShardID) bool {
+	if shard >= 0 {
+		d.leaders.onReply(shard)
+	}
 	n := len(d.calls)
 	d.calls = slices.DeleteFunc(d.calls, func(c pendingCall) bool { return c.shard == shard })
 	return len(d.calls) < n
@@ -228,7 +231,7 @@ func (d *detector) expire() {
 			if c.shard == noShard {
 				d.nextHost()
 			} else if c.deadline <= s.now() {
-				d.leaders.suspect(c.shard)
+				d.leaders.onTimeout(c.shard)
 				if b := s.branches.find(c.shard); b != nil && s.readsStale() {
 					d.replicas.avoid(d, b.node)
 				}

@@ -15,7 +15,7 @@ type leaderCache struct {
 	s       *session
 	entries []cachedLeader // indexed by shard
 	// unreachable is set to a shard when the node that executes the request has searched for that shard's leader for
-	// an RPC timeout without success. Otherwise it is noShard.
+	// an RPC timeout without success, or when timeoutsToDivert of its calls in a row have timed out. Otherwise it is noShard.
 	unreachable txnproto.ShardID
 }
 
@@ -27,6 +27,8 @@ type cachedLeader struct {
 	// searches counts the periodic searches since the leader was last known. Only searches made while a node
 	// executes the request are counted; see the remote type.
 	searches int
+	// timeouts counts the calls of the executing node that have timed out since it last heard from the leader.
+	timeouts int
 	retryAt  event.Time // earliest time of the next search after a connection reset
 }
 
@@ -80,19 +82,40 @@ func (lc *leaderCache) onReset(node txnproto.NodeID) {
 // suspect records that the leader of shard has not answered.
 func (lc *leaderCache) suspect(shard txnproto.ShardID) { lc.entries[shard].suspect = true }
 
+// timeoutsToDivert allows for one timeout by chance.
+const timeoutsToDivert = 2
+
+// onTimeout records that a call to the leader of shard has timed out.
+func (lc *leaderCache) onTimeout(shard txnproto.ShardID) {
+	lc.suspect(shard)
+	if e := &lc.entries[shard]; lc.s.remote.active() {
+		if e.timeouts++; e.timeouts >= timeoutsToDivert {
+			lc.unreachable = shard
+		}
+	}
+}
+
+// onReply records that the leader of shard has answered a call.
+func (lc *leaderCache) onReply(shard txnproto.ShardID) { lc.entries[shard].timeouts = 0 }
+
 func (lc *leaderCache) found(shard txnproto.ShardID, node txnproto.NodeID, term uint32) {
 	e := &lc.entries[shard]
+	// Between two attempts, the request can be back at the client. That the client reaches the same leader does not show
+	// that the executing node does.
+	if lc.s.remote.active() || term > e.Term {
+		e.timeouts = 0
+	}
 	e.Leader, e.suspect, e.reset, e.searches = topology.Leader{Node: node, Term: term}, false, false, 0
-	if lc.unreachable == shard {
+	if lc.unreachable == shard && e.timeouts < timeoutsToDivert {
 		lc.unreachable = noShard
 	}
 }
 
-// resetSearches forgets the failed searches when another node takes over executing the requests.
+// resetSearches forgets the failed searches and calls when another node takes over executing the requests.
 func (lc *leaderCache) resetSearches() {
 	lc.unreachable = noShard
 	for i := range lc.entries {
-		lc.entries[i].searches = 0
+		lc.entries[i].searches, lc.entries[i].timeouts = 0, 0
 	}
 }
 
