@@ -29,7 +29,13 @@ func slowerDevice(t *trial) {
 	c := t.fuzzed().cluster().with(pick(t, threeReads, threeWrites, threeSQLReads)...).with(oneClient...).with("think=uniform:100ms,200ms")
 	r := t.vary(t.runs(c)[0], "loss=0", "network=lognormal:100µs,0.2")
 	t.exempt(r.Protocol == "aria" && device.setting == "network" && r.Shards > 1, "Aria's transactions wait at barriers, which are rounds of messages between the shards")
-	t.raisesOnly(t.vary(r, device.setting+"=exp:50µs"), t.vary(r, device.setting+"=exp:3ms"), device.parts)
+	parts := device.parts
+	// Shards that execute buffered writes force their pages afterwards, in parallel. A slower CPU staggers those page
+	// writes, so that fewer of them overlap.
+	if device.setting == "cpu-op" && r.Shards > 1 && r.BuffersWrites() && r.Get("page-writes") == "commit" {
+		parts = append(slices.Clone(parts), wire.PartDataDisk)
+	}
+	t.raisesOnly(t.vary(r, device.setting+"=exp:50µs"), t.vary(r, device.setting+"=exp:3ms"), parts)
 }
 
 // raisesOnly requires that no component outside own is higher in slow than in fast.
