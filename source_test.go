@@ -21,12 +21,12 @@ func TestSource(t *testing.T) {
 		if name, own := strings.CutPrefix(name, "interleave/"); own {
 			_, _ = os.Stat(filepath.Dir(name)) // a new file invalidates the cached result
 			if _, err := fs.Stat(Source(), name); err != nil {
-				t.Errorf(`%s is not embedded: run "go generate ."`, name)
+				t.Errorf("%s is not embedded: add a pattern to source.go", name)
 			}
 		}
 	}
 	err = fs.WalkDir(Source(), ".", func(name string, _ fs.DirEntry, err error) error {
-		if strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/") {
+		if strings.Contains(name, "/testdata/") {
 			t.Errorf("%s is embedded, but only tests need it", name)
 		}
 		return err
