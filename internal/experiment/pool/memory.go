@@ -37,7 +37,14 @@ type crashLog struct {
 	worker *exec.Cmd
 }
 
+const maxCrashLog = 1 << 20 // bytes
+
 func (l crashLog) Write(p []byte) (int, error) {
+	// A protocol that is being debugged may print without end. Only the beginning and the end are of use.
+	if l.text.Len() > maxCrashLog {
+		l.text.Truncate(maxCrashLog / 2)
+		l.text.WriteByte('\n')
+	}
 	lastLine := bytes.LastIndexByte(l.text.Bytes(), '\n') + 1
 	l.text.Write(p)
 	if slices.ContainsFunc(strings.Split(string(l.text.Bytes()[lastLine:]), "\n"), AllocationFailed) {

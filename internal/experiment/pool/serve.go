@@ -33,22 +33,13 @@ func Serve(ctx context.Context, e Engine, in io.Reader, out io.Writer, stop func
 		defer close(jobs)
 		badInput = readJobs(in, jobs)
 	}()
-	enc := json.NewEncoder(onNewLine{out})
+	enc := NewEncoder(out)
 	for j := range jobs {
 		if err := e.report(ctx, j, enc); err != nil || ctx.Err() != nil {
 			return err
 		}
 	}
 	return badInput
-}
-
-// onNewLine starts each write on a new line. A protocol that is being debugged may print to the same
-// stream, and the parent would wait forever for a report that follows an unfinished line.
-type onNewLine struct{ to io.Writer }
-
-func (w onNewLine) Write(p []byte) (int, error) {
-	n, err := w.to.Write(append([]byte{'\n'}, p...))
-	return max(0, n-1), err
 }
 
 // readJobs hands on the jobs that are in r until that ends.
