@@ -14,6 +14,8 @@ type catalog struct {
 	Protocols      []webtext.Protocol   `json:"protocols"`
 	Builds         map[string]buildFile `json:"builds"`
 	NeedsFullBuild int                  `json:"needsFullBuild"` // an exit code; see package webcore
+	// NativeHost is the host and port of the server that has native workers for this page. It is "" on the static site.
+	NativeHost string `json:"nativeHost"`
 }
 
 type buildFile struct {
@@ -21,7 +23,16 @@ type buildFile struct {
 	Bytes int    `json:"bytes"`
 }
 
-func newCatalog(files map[string][]byte) *catalog {
+// nativeCatalog has all protocols of this executable.
+func nativeCatalog(host string) *catalog {
+	c := &catalog{Version: sim.Version, NativeHost: host}
+	for _, p := range txnproto.AllProtocols() {
+		c.Protocols = append(c.Protocols, webtext.DescribeProtocol(p))
+	}
+	return c
+}
+
+func staticCatalog(files map[string][]byte) *catalog {
 	c := &catalog{Version: sim.Version, Builds: map[string]buildFile{}, NeedsFullBuild: webcore.ExitCode}
 	for _, b := range builds {
 		c.Builds[b.name] = buildFile{b.file, len(files[b.file])}

@@ -47,6 +47,13 @@ func (c experimentCLI) run(command string) (dir, output string) {
 	return sh.Dir, string(out)
 }
 
+// download returns a file of the Experiment view.
+func download(p *browser.Page, name string) string {
+	button := "[data-file='" + name + "']"
+	p.Click(".menu:has(" + button + ") > summary")
+	return p.Download(button, name)
+}
+
 // expectDownloads executes the command of the page with further flags. The page's downloads must have the same bytes as
 // the files that it writes.
 func (c experimentCLI) expectDownloads(p *browser.Page, flags string, files ...string) {
@@ -58,9 +65,7 @@ func (c experimentCLI) expectDownloads(p *browser.Page, flags string, files ...s
 			c.t.Fatal(err)
 		}
 		name := filepath.Base(file)
-		button := "[data-file='" + name + "']"
-		p.Click(".menu:has(" + button + ") > summary")
-		if got := p.Download(button, name); got != string(want) {
+		if got := download(p, name); got != string(want) {
 			c.t.Errorf("%s differs from the command's:\ngot  %.500q\nwant %.500q", name, got, want)
 		}
 	}
@@ -81,7 +86,7 @@ func (c experimentCLI) expectLink(p *browser.Page) {
 func TestExperimentAssignment(t *testing.T) {
 	t.Parallel()
 	cli := newExperimentCLI(t)
-	p := open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
+	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
 	p.Wait(experimentDone + " && " + shows(".method", "All 12 runs passed"))
 	p.Wait("[...document.querySelectorAll('.conclusion')].filter(e => e.textContent.endsWith('.') && !e.matches('.pending')).length == 4")
 	audit(t, p)
@@ -128,12 +133,33 @@ func TestExperimentAssignment(t *testing.T) {
 	cli.expectLink(p)
 }
 
-func TestExperimentReleasedLinkAndStop(t *testing.T) {
+func TestExperimentOnBothKindsOfWorker(t *testing.T) {
 	t.Parallel()
-	// Release 0.4.0 printed this link. It has no command, and opens as a chart because it sweeps a number.
-	p := open(t, "protocol=2pl,occ&distribution=uniform&clients=2,4&replication=none&requests=50&version=0.4.0&digest=4dda05bdb147d73f")
-	p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+	downloads := map[string]string{}
+	for _, kind := range []workerKind{native, wasm} {
+		t.Run(string(kind), func(t *testing.T) {
+			// Release 0.4.0 printed this link. It has no command, and opens as a chart because it sweeps a number.
+			p := kind.open(t, "protocol=2pl,occ&distribution=uniform&clients=2,4&replication=none&requests=50&version=0.4.0&digest=4dda05bdb147d73f")
+			p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+			var files []string
+			p.Eval("[...document.querySelectorAll('[data-file]')].map(e => e.dataset.file).filter(f => /^(throughput|data|spec|report)/.test(f))", &files)
+			if len(files) < 6 {
+				t.Errorf("the only downloads are %q", files)
+			}
+			for _, name := range files {
+				got := download(p, name)
+				if kind == native {
+					downloads[name] = got
+				} else if got != downloads[name] {
+					t.Errorf("%s differs from a native worker's:\ngot  %.500q\nwant %.500q", name, got, downloads[name])
+				}
+			}
+			failAndStopExperiment(t, p)
+		})
+	}
+}
 
+func failAndStopExperiment(t *testing.T, p *browser.Page) {
 	visit(p, "command=run&protocol=occ&clients=many")
 	p.Wait(shows(".head .status.failed", `"many" is not allowed`) + " && document.querySelector('.results') == null")
 

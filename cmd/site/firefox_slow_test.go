@@ -42,4 +42,7 @@ func TestViewsInFirefox(t *testing.T) {
 	// Each tab leads back to what its view showed.
 	p.Click("nav [data-view=schedule]")
 	p.Wait("location.hash.includes('step=6') && " + shows(".verdict", "Not serializable"))
+
+	p.Open(listen(t, native.handler(t)) + "#" + withDigest(t, "protocol=si,ssi&"+briefRuns))
+	p.Wait(shows(".provenance", reproduced))
 }

@@ -17,10 +17,7 @@ var acceptsGzip = regexp.MustCompile(`(^|,) *gzip *(,|$)`)
 // Handler serves the files of the page.
 func Handler(files map[string][]byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		name := strings.TrimPrefix(r.URL.Path, "/")
-		if strings.HasSuffix(r.URL.Path, "/") || name == "" {
-			name += "index.html"
-		}
+		name := fileName(r)
 		data, ok := files[name]
 		if !ok {
 			http.NotFound(w, r)
@@ -42,6 +39,15 @@ func Handler(files map[string][]byte) http.Handler {
 		w.Header().Set("Cache-Control", "no-cache") // the next program may bring another page
 		_, _ = w.Write(data)                        // a reader who has left needs no answer
 	})
+}
+
+// fileName returns the path in the site that a request asks for.
+func fileName(r *http.Request) string {
+	name := strings.TrimPrefix(r.URL.Path, "/")
+	if strings.HasSuffix(name, "/") || name == "" {
+		name += "index.html"
+	}
+	return name
 }
 
 // compress returns the concatenation of chunks as a gzip file.

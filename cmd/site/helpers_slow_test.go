@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"sync"
 	"testing"
@@ -26,18 +25,27 @@ func built(t *testing.T) map[string][]byte {
 	return files
 }
 
-// listen serves h for a test and returns its address.
-func listen(t *testing.T, h http.Handler) string {
-	server := httptest.NewServer(h)
-	t.Cleanup(server.Close)
-	return server.URL + "/"
+// A workerKind is where the page's calls are executed. Native workers are several times faster, so the tests of a
+// view use them.
+type workerKind string
+
+const (
+	native workerKind = "native"
+	wasm   workerKind = "WebAssembly"
+)
+
+func (k workerKind) handler(t *testing.T) http.Handler {
+	if k == native {
+		return nativeHandler(t)
+	}
+	return Handler(built(t))
 }
 
 // open shows a link of the web UI in Chromium.
-func open(t *testing.T, link string) *browser.Page {
+func (k workerKind) open(t *testing.T, link string) *browser.Page {
 	t.Helper()
-	address := listen(t, Handler(built(t)))
-	p := browser.Start(t, browser.Chromium, browser.Look{Width: 1280, Height: 800})
+	address := listen(t, k.handler(t))
+	p := browser.Start(t, browser.Chromium, browser.Look{Width: 1280, Height: 800, Still: k == native})
 	p.Open(address + "#" + link)
 	return p
 }

@@ -42,7 +42,7 @@ func runLab(t *testing.T, p *browser.Page, name string) {
 
 func TestLabs(t *testing.T) {
 	t.Parallel()
-	p := open(t, "view=labs&lab=two-transfers")
+	p := native.open(t, "view=labs&lab=two-transfers")
 	p.Wait(shows("h1", "Do both transfers commit?"))
 	if text := p.Text(".labs main"); strings.Contains(text, "deadlock detected") || strings.Contains(text, "Explanation") {
 		t.Errorf("the result is shown before the run:\n%s", text)

@@ -6,7 +6,7 @@ import "testing"
 
 func TestManualTab(t *testing.T) {
 	t.Parallel()
-	p := open(t, "view=labs")
+	p := native.open(t, "view=labs")
 	follow := func(selector string) { // unlike Click, waits for the new page
 		var address string
 		p.Eval("document.querySelector("+quote(selector)+").href", &address)

@@ -15,6 +15,9 @@ import (
 // command is the package that runs in the browser.
 const command = "interleave/cmd/webworker"
 
+// supportScript is the Go toolchain's script that runs a WebAssembly module.
+const supportScript = "wasm_exec.js"
+
 // A build is a WebAssembly module of the simulator. The smaller ones keep downloads short; see package webcore.
 type build struct{ name, file, tags string }
 
@@ -55,7 +58,7 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	if err != nil {
 		return fmt.Errorf("go env GOROOT: %w", err)
 	}
-	files["wasm_exec.js"], err = os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
+	files[supportScript], err = os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", supportScript))
 	return err
 }
 

@@ -115,7 +115,7 @@ func TestScheduleWithFullBuild(t *testing.T) {
 	t.Parallel()
 	const script = `create table t (id int primary key, n int); insert into t values (1, 41);
 A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n = 2; A: commit; B: commit;`
-	p := open(t, scheduleLink(script, "postgres")+"&step=3&param=default_transaction_isolation=serializable")
+	p := wasm.open(t, scheduleLink(script, "postgres")+"&step=3&param=default_transaction_isolation=serializable")
 	waitForSchedule(p, ".verdict", "B fails: serialization failure")
 	waitForSchedule(p, ".debugger td", "41")
 	p.Press("ArrowRight", "ArrowRight")

@@ -29,7 +29,7 @@ func waitForFields(p *browser.Page, fields ...string) {
 
 func TestSettings(t *testing.T) {
 	t.Parallel()
-	p := open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
+	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
 	p.Wait(shows("#form-run", "Run 4 simulations"))
 	p.Wait("document.querySelector('#form-keys').placeholder === '100,000'")
 	p.Wait(shows(".others li", "Nodes"))

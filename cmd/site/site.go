@@ -14,6 +14,9 @@
 // The JavaScript draws and handles events. Decisions and wording are in one Go package for each view, which it calls
 // through [interleave/cmd/internal/webapi].
 //
+// [NativeHandler] serves the same views without WebAssembly and without precomputed files. Their calls then run in
+// worker processes; see [interleave/cmd/internal/nativeworker].
+//
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // serve the web UI, use the command "simulate serve".
 //
@@ -24,12 +27,9 @@ package site
 import (
 	"context"
 	"embed"
-	"errors"
-	"fmt"
 	"io/fs"
 	"reflect"
 	"strings"
-	"sync"
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webexperiment"
@@ -55,12 +55,12 @@ const First = "protocol=2pl,2pl-nowait,occ&distribution=zipfian&theta=0.9&replic
 type section struct {
 	folder    string
 	methods   func() []webapi.Method
-	start     func(context.Context) (any, error) // the content of start.json
+	start     computation // what the view shows first
 	startType reflect.Type
 }
 
 func newSection[S any](folder string, start func(context.Context) (*S, error), methods func() []webapi.Method) section {
-	return section{folder, methods, func(ctx context.Context) (any, error) { return start(ctx) }, reflect.TypeFor[S]()}
+	return section{folder, methods, computationOf(start), reflect.TypeFor[S]()}
 }
 
 var sections = []section{
@@ -71,60 +71,33 @@ var sections = []section{
 	newSection("settings", webform.Start, webform.Methods),
 }
 
-func (s section) startJSON(ctx context.Context) ([]byte, error) {
-	data, err := s.start(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("%s/start.json: %w", s.folder, err)
-	}
-	return webapi.Marshal(data)
-}
-
 // Files returns the files of the web UI by their paths, which are separated by slashes.
 func Files(ctx context.Context) (map[string][]byte, error) {
 	if files, err := carried(); files != nil || err != nil {
 		return files, err
 	}
-	files, err := read(static, "static")
+	files, err := sharedFiles()
 	if err != nil {
 		return nil, err
 	}
 	if err := addSimulator(ctx, files); err != nil {
 		return nil, err
 	}
-	for _, s := range sections {
-		if files[s.folder+"/start.json"], err = s.startJSON(ctx); err != nil {
-			return nil, err
-		}
-	}
-	if err := addSliderPositions(ctx, files); err != nil {
+	if err := addPrecomputed(ctx, files); err != nil {
 		return nil, err
 	}
 	if err := addManual(files); err != nil {
 		return nil, err
 	}
-	files["pictures.css"] = []byte(draw.CSS())
-	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, newCatalog(files)})
+	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, staticCatalog(files)})
 	return files, err
 }
 
-// addSliderPositions adds the precomputed comparisons of the Watch view.
-func addSliderPositions(ctx context.Context, files map[string][]byte) error {
-	positions := webwatch.Positions()
-	contents, errs := make([][]byte, len(positions)), make([]error, len(positions))
-	var running sync.WaitGroup
-	for i, p := range positions {
-		running.Go(func() {
-			var comparison *webwatch.Comparison
-			if comparison, errs[i] = webwatch.Compare(ctx, p.Link); errs[i] == nil {
-				contents[i], errs[i] = webapi.Marshal(comparison)
-			}
-		})
-	}
-	running.Wait()
-	for i, p := range positions {
-		files[p.File] = contents[i]
-	}
-	return errors.Join(errs...)
+// sharedFiles returns the files that do not depend on the kind of worker, except for the manual.
+func sharedFiles() (map[string][]byte, error) {
+	files, err := read(static, "static")
+	files["pictures.css"] = []byte(draw.CSS())
+	return files, err
 }
 
 // read returns the files below a folder, except for the declarations that only the type checker needs.

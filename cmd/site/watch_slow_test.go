@@ -135,7 +135,7 @@ func TestWatchFirstView(t *testing.T) {
 	close(arrive)
 	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=2pl,mvto,occ') && " + watchIsDone)
 	core, all := m.bytes("core.bin")
-	for _, position := range webwatch.Positions() { // The first view does not include them.
+	for _, position := range webwatch.AllPrecomputed() { // The first view does not include them.
 		size, _ := m.bytes(position.File)
 		all -= size
 	}
@@ -146,6 +146,9 @@ func TestWatchFirstView(t *testing.T) {
 
 	p.Click("#start-tour")
 	p.Wait(shows(".question", "Question 1 of") + " && " + watchIsDone + " && !" + shows(".metrics", "txn/s"))
+	if size, _ := m.bytes("watch/tour-1.json"); size == 0 {
+		t.Error("the tour does not use its precomputed runs")
+	}
 	p.Click(".choices button:last-child")
 	p.Wait(shows(".explanation", "Correct.") + " && " + shows(".metrics", "txn/s"))
 	audit(t, p)
@@ -163,27 +166,9 @@ func TestWatchFirstView(t *testing.T) {
 
 func TestWatchLinks(t *testing.T) {
 	t.Parallel()
-	p, _ := openMetered(t, withDigest(t, "protocol=si,ssi&"+briefRuns))
+	p := native.open(t, withDigest(t, "protocol=si,ssi&"+briefRuns))
 	p.Wait(shows(".provenance", reproduced))
-
-	// Each release has recorded the link of one run. The defaults have changed since, but not the meaning of a link.
-	releases, _ := filepath.Glob("../simulate/cli/fixtures/*/link.txt")
-	if len(releases) < 4 {
-		t.Errorf("only these releases have a link: %q", releases)
-	}
-	for _, file := range releases {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		_, link, _ := strings.Cut(strings.TrimSpace(string(text)), "#")
-		want := "the link is from Interleave " + filepath.Base(filepath.Dir(file))
-		if strings.HasSuffix(withDigest(t, link), link[strings.Index(link, "digest="):]) {
-			want = reproduced
-		}
-		visit(p, link)
-		p.Wait("location.hash.includes('defaults=" + filepath.Base(filepath.Dir(file)) + "') && " + shows(".provenance", want))
-	}
+	followReleasedLinks(t, p)
 
 	visit(p, "protocol=2pl&theta=high")
 	p.Wait(shows(".status.failed", `"high" is not allowed`) + " && !document.querySelector('.rows') && !" + shows(".metrics", "txn/s"))
@@ -208,9 +193,30 @@ func TestWatchLinks(t *testing.T) {
 	p.Wait("document.querySelector('#view .experiment') && location.hash.includes('command=run')")
 }
 
+// Each release has recorded the link of one run. The defaults have changed since, but not the meaning of a link.
+func followReleasedLinks(t *testing.T, p *browser.Page) {
+	releases, _ := filepath.Glob("../simulate/cli/fixtures/*/link.txt")
+	if len(releases) < 4 {
+		t.Errorf("only these releases have a link: %q", releases)
+	}
+	for _, file := range releases {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, link, _ := strings.Cut(strings.TrimSpace(string(text)), "#")
+		want := "the link is from Interleave " + filepath.Base(filepath.Dir(file))
+		if strings.HasSuffix(withDigest(t, link), link[strings.Index(link, "digest="):]) {
+			want = reproduced
+		}
+		visit(p, link)
+		p.Wait("location.hash.includes('defaults=" + filepath.Base(filepath.Dir(file)) + "') && " + shows(".provenance", want))
+	}
+}
+
 func TestWatchExercise(t *testing.T) {
 	t.Parallel()
-	p, _ := openMetered(t, "protocol=2pl&"+briefRuns)
+	p := native.open(t, "protocol=2pl&"+briefRuns)
 	p.Wait(shows(".provenance", "Simulated"))
 	p.Eval("void (navigator.clipboard.writeText = async text => { window.copied = text })", nil)
 	p.Click("#create-exercise")
@@ -258,6 +264,8 @@ func TestWatchLoadsFullBuildOnDemand(t *testing.T) {
 	p.Wait(shows(".status", "Loading the simulator") + " && Math.abs(document.querySelector('.status progress').value - 0.5) < 0.01")
 	close(resume)
 	p.Wait(shows(".provenance", reproduced))
+
+	followReleasedLinks(t, p)
 
 	// The page expects the core build to run this link. That build then asks for the full one.
 	visit(p, withDigest(t, "protocol=postgres&replication=none&workload=sql&workload-param=sql=tpcb-like&requests=50"))

@@ -5,14 +5,10 @@ package main
 import (
 	"context"
 	"syscall/js"
-	"time"
 
 	"interleave/cmd/internal/webapi"
 	"interleave/sim"
 )
-
-// progressInterval is the shortest time between two reports of progress.
-const progressInterval = 50 * time.Millisecond
 
 func main() {
 	sim.TuneProcess()
@@ -25,13 +21,7 @@ func main() {
 	}))
 	script.Call("onReady")
 	for request := range requests {
-		last := time.Now()
-		progress := func(fraction float64) {
-			if time.Since(last) >= progressInterval {
-				last = time.Now()
-				script.Call("onProgress", fraction)
-			}
-		}
+		progress := webapi.Throttle(func(fraction float64) { script.Call("onProgress", fraction) })
 		script.Call("onResponse", webapi.Serve(context.Background(), methods, request, progress))
 	}
 }

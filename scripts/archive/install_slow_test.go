@@ -14,6 +14,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
+
+	"interleave/internal/testutil/webclient"
 )
 
 // TestInstallations follows docs/guides/install.md. Unlike scripts/release it builds with the
@@ -42,12 +45,12 @@ func TestInstallations(t *testing.T) {
 	check(t, os.RemoveAll(checkout))
 	run(t, home, "tar", "-xzf", archive)
 
-	t.Run("go install", func(t *testing.T) { useCommand(t, installed) })
 	t.Setenv("PATH", "")
-	t.Run("archive without Go", func(t *testing.T) { useCommand(t, filepath.Join(home, "release", "simulate")) })
+	t.Run("go install", func(t *testing.T) { useCommand(t, installed) })
+	t.Run("archive", func(t *testing.T) { useStaticSite(t, useCommand(t, filepath.Join(home, "release", "simulate"))) })
 	out, err := exec.Command(installed, "serve", "--out", t.TempDir()).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "install Go, or use a release archive") {
-		t.Errorf("serve after go install, without Go: %v: %s", err, out)
+		t.Errorf("serve --out after go install, without Go: %v: %s", err, out)
 	}
 }
 
@@ -89,7 +92,8 @@ func useLibrary(t *testing.T, dir string) {
 	expect(t, `^\{?[1-9]\d+.* <nil>\n$`, run(t, dir, "go", "run", "."))
 }
 
-func useCommand(t *testing.T, simulate string) {
+// useCommand returns the address of the web UI.
+func useCommand(t *testing.T, simulate string) string {
 	empty := t.TempDir()
 	expect(t, `"verdict": "ok"`, run(t, empty, simulate, "run", "--protocol", "2pl", "--requests", "50", "--format", "json"))
 	expect(t, `for update +100 `, run(t, empty, simulate, "lab", "lost-update"))
@@ -106,6 +110,17 @@ func useCommand(t *testing.T, simulate string) {
 	expect(t, `"protocols":`, string(get(t, url)))
 	expect(t, `createView`, string(get(t, url+"watch/view.js")))
 	expect(t, `A course project`, string(get(t, url+"manual/")))
+	if result, problem := webclient.Connect(t, url).Call("watch.run", map[string]string{"link": "protocol=2pl&distribution=uniform&requests=50"}); result == nil {
+		t.Error(problem)
+	}
+	return url
+}
+
+func useStaticSite(t *testing.T, url string) {
+	for deadline := time.Now().Add(time.Minute); bytes.Contains(get(t, url+"?static"), []byte("<h1>Building")) && time.Now().Before(deadline); {
+		t.Log("the server is still reading the embedded site")
+	}
+	expect(t, `"nativeHost":""`, string(get(t, url+"?static")))
 	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
 	for _, name := range []string{"core.bin", "schedule.bin", "simulator.bin"} {
 		module, err := gzip.NewReader(bytes.NewReader(get(t, url+name)))

@@ -139,6 +139,7 @@ func nameOf(text string) (string, error) {
 		{"MPL-2.0", "mozilla public license, version 2.0"},
 		{"Apache-2.0", "apache license version 2.0, january 2004"},
 		{"MIT", "permission is hereby granted, free of charge"},
+		{"ISC", "for any purpose with or without fee is hereby granted"},
 		{"BSD-3-Clause", "neither the name of"},
 		{"PostgreSQL", "the postgresql global development group permission to use, copy, modify, and distribute this software and its documentation for any purpose, without fee, and without a written agreement is hereby granted"},
 	} {

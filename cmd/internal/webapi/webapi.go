@@ -1,4 +1,5 @@
-// Package webapi is the protocol between the web UI's JavaScript and the simulator, which runs in a web worker.
+// Package webapi is the protocol between the web UI's JavaScript and the simulator, which runs in a web worker
+// or in a worker process.
 //
 // Each view has a Go package that provides its methods. The page sends {"method": name, "params": {…}}, and receives
 // {"result": …} or {"error": text}. Package webtypes derives the TypeScript declarations from the same Go types, so the
@@ -8,15 +9,29 @@ package webapi
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
+	"syscall"
+	"time"
 
 	"interleave/cmd/internal/webtext"
 )
 
 // Progress receives the completed fraction of a call, from 0 to 1. A method may call it often.
 type Progress func(fraction float64)
+
+// Throttle returns a Progress that calls report at most 20 times a second.
+func Throttle(report Progress) Progress {
+	last := time.Now()
+	return func(fraction float64) {
+		if time.Since(last) >= 50*time.Millisecond {
+			last = time.Now()
+			report(fraction)
+		}
+	}
+}
 
 // A Method is a function that the page can call.
 type Method struct {
@@ -54,6 +69,9 @@ func Serve(ctx context.Context, methods []Method, request string, progress Progr
 	var err error
 	if r.Result, err = dispatch(ctx, methods, request, progress); err != nil {
 		r.Error = webtext.Error(err)
+		if errors.Is(err, syscall.EMFILE) { // See process.Confine.
+			r.Error += " (the web UI has no access to files: use the command line)"
+		}
 	}
 	encoded, _ := json.Marshal(r) // The result is valid JSON already.
 	return string(encoded)

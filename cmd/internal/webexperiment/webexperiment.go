@@ -12,6 +12,7 @@
 package webexperiment
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -26,10 +27,10 @@ import (
 // StartData is what the view shows before the simulator has loaded.
 type StartData struct {
 	Link  string `json:"link"`  // of the default experiment
-	First step   `json:"first"` // its first step, without the jobs
+	First step   `json:"first"` // its first step, without the jobs; on the static site, its last
 }
 
-// Start computes the StartData, when the site is built.
+// Start computes the StartData.
 func Start(ctx context.Context) (*StartData, error) {
 	var c coordinator
 	first, err := c.start(ctx, startParams{weblink.DefaultExperiment}, nil)
@@ -39,6 +40,28 @@ func Start(ctx context.Context) (*StartData, error) {
 	c.experiment.stop()
 	first.Jobs = nil
 	return &StartData{weblink.DefaultExperiment, *first}, nil
+}
+
+// StaticStart is Start for the static site. It executes the default experiment, which takes a browser half a minute.
+func StaticStart(ctx context.Context) (*StartData, error) {
+	var c coordinator
+	s, err := c.start(ctx, startParams{weblink.DefaultExperiment}, nil)
+	for err == nil && !s.Done {
+		var finished []finishedJob
+		for _, j := range s.Jobs {
+			e, err := execute(ctx, executeParams{j.Job}, func(float64) {})
+			if err := cmp.Or(ctx.Err(), err); err != nil {
+				c.experiment.stop()
+				return nil, err
+			}
+			finished = append(finished, finishedJob{j.Index, e.Result})
+		}
+		s, err = c.experiment.record(finished)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &StartData{weblink.DefaultExperiment, *s}, nil
 }
 
 // Methods returns the methods that the view calls.
@@ -115,6 +138,7 @@ func execute(ctx context.Context, p executeParams, progress webapi.Progress) (*e
 	if err := json.Unmarshal([]byte(p.Job), &job); err != nil {
 		return nil, err
 	}
+	job = pool.Job{Spec: job.Spec, Mode: job.Mode, Peak: job.Peak} // The other fields name the command line's files.
 	result, err := pool.Engine(sim.Run).Execute(ctx, job, func(done, total int64) { progress(float64(done) / float64(max(total, 1))) })
 	if err != nil {
 		return nil, err

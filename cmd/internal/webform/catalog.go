@@ -80,7 +80,7 @@ var unitOf = map[string]string{
 // groupFrom renames and divides the groups of the table. Each name applies from its setting to the end of that group.
 var groupFrom = map[string]string{"protocol": "Protocols", "regions": "Network", "cpus": "CPU", "fsync": "Disks"}
 
-func newCatalog() (*Catalog, error) {
+func newCatalog(offered []workloads.Info) (*Catalog, error) {
 	c := &Catalog{
 		Labels: map[string]string{}, States: map[string]map[string]State{},
 		Tasks: tasks(), Objectives: objectives, Common: commonlyVaried,
@@ -88,7 +88,7 @@ func newCatalog() (*Catalog, error) {
 	for _, name := range []string{"together", "rows", weblink.DefaultsField, "vary", "budget", "maximize", "metric"} {
 		c.Labels[name] = webtext.SettingLabel(name)
 	}
-	for _, w := range builtInWorkloads() {
+	for _, w := range offered {
 		runs, err := expand(spec.New(), "workload", w.Name)
 		if err != nil {
 			return nil, err
@@ -106,7 +106,7 @@ func newCatalog() (*Catalog, error) {
 			tableGroup, group = f.Group, f.Group
 		}
 		group = cmp.Or(groupFrom[f.Name], group)
-		c.Settings = append(c.Settings, newSetting(&f, group, base, &runs[0]))
+		c.Settings = append(c.Settings, newSetting(&f, group, base, &runs[0], offered))
 	}
 	return c, nil
 }
@@ -119,7 +119,7 @@ func expand(s *spec.Spec, name, value string) ([]spec.Run, error) {
 	return s.Expand()
 }
 
-// builtInWorkloads omits the workloads of other modules, which the web UI's simulator does not have.
+// builtInWorkloads omits the workloads of other modules.
 func builtInWorkloads() []workloads.Info {
 	return slices.DeleteFunc(workloads.Workloads(), func(w workloads.Info) bool {
 		_, extension := registry.Extended(registry.Workload, w.Name)
@@ -128,15 +128,21 @@ func builtInWorkloads() []workloads.Info {
 }
 
 // newSetting describes a field. run is a run of base, and is the starting point for suggestions and rules.
-func newSetting(f *spec.Field, group string, base *spec.Spec, run *spec.Run) Setting {
+func newSetting(f *spec.Field, group string, base *spec.Spec, run *spec.Run, offered []workloads.Info) Setting {
 	help := webtext.Browser.Render(f.HelpMessage())
 	s := Setting{
 		Name: f.Name, Alias: names.Shown(f.Name), Label: webtext.SettingLabel(f.Name), Unit: unitOf[f.Name], Group: group,
 		Help: prose.Capitalized(help) + ".", Allowed: f.Allowed(), Control: controlOf(f), Open: f.Times, Default: f.Default,
 		CanVary: f.Many && f.Name != "protocol" && f.Name != "seed", Typical: typicalValues[f.Name],
-		Workloads: workloadsWith(f), Needs: needsOf(f, run), Replaces: replacedBy(f.Name),
+		Workloads: workloadsWith(f, offered), Needs: needsOf(f, run), Replaces: replacedBy(f.Name),
 	}
-	for _, value := range choicesOf(f) {
+	choices := choicesOf(f)
+	if f.Name == "workload" {
+		for _, w := range offered {
+			choices = append(choices, w.Name)
+		}
+	}
+	for _, value := range choices {
 		s.Choices = append(s.Choices, Choice{value, webtext.SettingValue(f.Name, value)})
 	}
 	if s.CanVary {
@@ -151,10 +157,7 @@ func newSetting(f *spec.Field, group string, base *spec.Spec, run *spec.Run) Set
 func choicesOf(f *spec.Field) (choices []string) {
 	switch {
 	case f.Name == "protocol": // Package site lists them for all views.
-	case f.Name == "workload":
-		for _, w := range builtInWorkloads() {
-			choices = append(choices, w.Name)
-		}
+	case f.Name == "workload": // They depend on the kind of worker; see newSetting.
 	case f.Kind == spec.KindBool:
 		choices = []string{"false", "true"}
 	case f.Kind == spec.KindChoice:

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/settingtable"
 	"interleave/sim/spec"
+	"interleave/workloads"
 )
 
 // Need says that a setting has an effect only if another has one of some values. When a form gives the first a value,
@@ -42,8 +43,7 @@ func needsOf(f *spec.Field, run *spec.Run) (needs []Need) {
 }
 
 // workloadsWith returns the workloads in which a setting can be changed, or nil if that is all of them.
-func workloadsWith(f *spec.Field) (with []string) {
-	all := builtInWorkloads()
+func workloadsWith(f *spec.Field, all []workloads.Info) (with []string) {
 	for _, w := range all {
 		if param.Find(w.Params, f.Name) != nil || f.Name == "clients" && w.Clients == 0 {
 			with = append(with, w.Name)

@@ -21,7 +21,7 @@ import (
 	"interleave/sim/spec"
 )
 
-var sharedCatalog = sync.OnceValues(newCatalog)
+var sharedCatalog = sync.OnceValues(func() (*Catalog, error) { return newCatalog(builtInWorkloads()) })
 
 func catalog(t *testing.T) *Catalog {
 	t.Helper()

@@ -14,7 +14,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// MaxRuns limits the runs of a sweep or a search in the browser.
+// MaxRuns limits the runs of a sweep or a search in the web UI.
 const MaxRuns = 2000
 
 // Field is one name=value pair of a link.

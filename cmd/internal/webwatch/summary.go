@@ -90,7 +90,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 func describeProvenance(link live.Link, results []*result.Result) (text string, differs bool) {
 	switch link.Verdict(results) {
 	case live.Same:
-		return "Reproduced exactly in your browser by Interleave " + sim.Version + ".", false
+		return "Reproduced exactly on your computer by Interleave " + sim.Version + ".", false
 	case live.OtherVersion:
 		return "The results differ from the original: the link is from Interleave " + link.Version + ", and this is " + sim.Version + ".", true
 	case live.Different:

@@ -33,11 +33,11 @@ func ScheduleMethods() []webapi.Method {
 
 // StartData is what the view shows before the simulator has loaded.
 type StartData struct {
-	Comparison Comparison           `json:"comparison"`
-	Positions  []Position           `json:"positions"`
-	Protocols  map[string]Character `json:"protocols"`
-	Tour       []Question           `json:"tour"`
-	Goals      []GoalKind           `json:"goals"`
+	Comparison  Comparison           `json:"comparison"`
+	Precomputed []Precomputed        `json:"precomputed"`
+	Protocols   map[string]Character `json:"protocols"`
+	Tour        []Question           `json:"tour"`
+	Goals       []GoalKind           `json:"goals"`
 	// FreeChoices are the settings that a new exercise can let students change.
 	FreeChoices []FreeChoice `json:"freeChoices"`
 }
@@ -49,13 +49,22 @@ type Comparison struct {
 	Summary  Summary   `json:"summary"`
 }
 
-// Start computes the StartData, when the site is built.
+// Start computes the StartData.
 func Start(ctx context.Context) (*StartData, error) {
 	c, err := Compare(ctx, weblink.DefaultWatch)
 	if err != nil {
 		return nil, err
 	}
-	return &StartData{Comparison: *c, Positions: Positions(), Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
+	return &StartData{Comparison: *c, Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
+}
+
+// StaticStart is Start for the static site, which has the files of AllPrecomputed.
+func StaticStart(ctx context.Context) (*StartData, error) {
+	start, err := Start(ctx)
+	if err == nil {
+		start.Precomputed = AllPrecomputed()
+	}
+	return start, err
 }
 
 // Compare makes the calls that the page makes for a link.

@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/browser"
 )
 
 // externalModule is a copy of the example module outside the checkout.
@@ -52,6 +54,7 @@ func TestExampleModule(t *testing.T) {
 	t.Setenv("CHECKOUT", root)
 	m.sh(t, `go mod edit -replace "interleave=$CHECKOUT" && go build -ldflags=-s && go vet ./... && go test -ldflags=-s ./...`, 0)
 	t.Run("commands", m.useCommands)
+	t.Run("web UI", m.watchProtocol)
 	t.Run("after an edit", m.plantBug)
 	t.Run("names of built-ins", m.replaceBuiltins)
 }
@@ -64,11 +67,23 @@ func (m externalModule) useCommands(t *testing.T) {
 	m.sh(t, "./research compare out out", 0, "identical to the baseline")
 	m.sh(t, "./research nightly --spec out/spec.yaml --speed out/spec.yaml", 0, "No regressions")
 	m.sh(t, "./research tune --vary wait --budget 40"+booking+shortRuns, 0, "predicate: 2 configurations")
-	m.sh(t, "./research run --print-link"+booking+shortRuns, 0, "note: the web UI has only built-in")
+	m.sh(t, "./research run --print-link"+booking+shortRuns, 0, "note: the static web UI has only built-in")
 	m.sh(t, "./research list workload booking", 0, "package: example.org/research/booking")
 	m.sh(t, "./research __complete run --param predicate.", 0, "predicate.wait=")
 	m.sh(t, "./research completion bash", 0, "__start_research research")
 	m.sh(t, "./research version", 0, ", in example.org/research")
+}
+
+func (m externalModule) watchProtocol(t *testing.T) {
+	address := startServer(t, exec.Command(filepath.Join(m.dir, "research")))
+	p := browser.Start(t, browser.Chromium, browser.Look{Still: true})
+	p.Open(address + "#protocol=predicate,2pl&workload=booking&replication=quorum&requests=200&warmup=0s")
+	p.Wait("location.hash.includes('digest=') && document.querySelectorAll('.rows svg').length == 2")
+	p.Wait("document.querySelector('.run select').value == 'predicate'")
+	p.Click("#settings")
+	p.Wait("document.querySelector('dialog option[value=booking]')")
+	p.Eval("void (location.hash = 'view=schedule&schedule=r1(x) w2(x) c1 c2&protocol=predicate')", nil)
+	p.Wait("document.querySelector('.schedule .command')?.textContent.includes('--protocol predicate')")
 }
 
 func (m externalModule) plantBug(t *testing.T) {

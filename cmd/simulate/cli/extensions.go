@@ -85,11 +85,11 @@ func writePackage(w io.Writer, kind registry.Kind, name string) {
 	}
 }
 
-const webUILimit = "the web UI has only built-in protocols and workloads"
+const webUILimit = "the static web UI has only built-in protocols and workloads"
 
-// checkExtensionsForWebUI returns an error if an extension replaces a built-in, whose name would
-// then mean something else in the web UI.
-func checkExtensionsForWebUI(env *environment) error {
+// checkExtensionsForStaticSite returns an error if an extension replaces a built-in, whose name would
+// then mean something else in WebAssembly.
+func checkExtensionsForStaticSite(env *environment) error {
 	all := registry.Extensions()
 	if i := slices.IndexFunc(all, func(e registry.Extension) bool { return e.Replaces }); i >= 0 {
 		return badf("serve: %s, but %s %s is replaced: want a build of simulate without %s", webUILimit, all[i].Kind, all[i].Name, all[i].Package)
@@ -100,11 +100,11 @@ func checkExtensionsForWebUI(env *environment) error {
 	return nil
 }
 
-// noteExtensionsInLink warns that the web UI cannot open a link to runs that use an extension.
+// noteExtensionsInLink warns that the static web UI cannot open a link to runs that use an extension.
 func noteExtensionsInLink(env *environment, runs []spec.Run) {
 	for i := range runs {
 		if used := registry.Selected(runs[i].Get); len(used) > 0 {
-			env.note(fmt.Sprintf("%s: open this link with --link, in a program that has %s", webUILimit, used[0].Package))
+			env.note(fmt.Sprintf("%s: open this link with serve or --link, in a program that has %s", webUILimit, used[0].Package))
 			return
 		}
 	}

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"net"
 	"net/http"
@@ -13,12 +12,12 @@ import (
 	"runtime"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/site"
+	"interleave/internal/base/process"
 	"interleave/internal/experiment/pool"
 )
 
@@ -37,9 +36,10 @@ func newServeCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the web UI",
-		Long: "Serve the web UI and open it in a browser. Simulations run in the browser as\n" +
-			"WebAssembly; the server only serves static files. Use --out to write these\n" +
-			"files for another web server.",
+		Long: "Serve the web UI and open it in a browser. On a loopback address, simulations\n" +
+			"run in worker processes of this program, which cannot open files. Visitors from\n" +
+			"other machines get the static site, which simulates in their browser. Use --out\n" +
+			"to write that site for another web server.",
 		Args: noArgs,
 		RunE: cmd.run,
 	}
@@ -49,9 +49,7 @@ func newServeCommand(env *environment) *cobra.Command {
 }
 
 func (cmd *serveCommand) run(c *cobra.Command, _ []string) error {
-	if err := checkExtensionsForWebUI(cmd.env); err != nil {
-		return err
-	}
+	cmd.env.setGracePeriod(pool.Grace) // An interrupted build must remove its temporary files.
 	if cmd.out != "" {
 		if c.Flags().Changed("listen") {
 			return badf("listen: cannot be combined with --out")
@@ -64,7 +62,9 @@ func (cmd *serveCommand) run(c *cobra.Command, _ []string) error {
 // buildSite returns the static files of the web UI, by name. It calls building if the executable does not contain
 // them, so that they have to be compiled.
 func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files map[string][]byte, err error) {
-	cmd.env.setGracePeriod(pool.Grace) // An interrupted build must remove its temporary files.
+	if err := checkExtensionsForStaticSite(cmd.env); err != nil {
+		return nil, err
+	}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -72,7 +72,7 @@ func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files 
 	}()
 	select {
 	case <-done:
-	case <-time.After(200 * time.Millisecond): // Embedded files take far less.
+	case <-time.After(embeddedSiteDelay):
 		building()
 		<-done
 	}
@@ -85,7 +85,7 @@ func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files 
 	return files, nil
 }
 
-const buildingNote = "building the web UI; the first build takes a minute or two"
+const buildingNote = "building the static web UI; the first build takes a minute or two"
 
 // writeSite implements --out. It writes index.html last, because that file refers to the others.
 func (cmd *serveCommand) writeSite(ctx context.Context) error {
@@ -118,27 +118,51 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	if err != nil {
 		return badf("listen: %w: want a free address, such as 127.0.0.1:0", err)
 	}
-	var handler siteHandler
-	server := &http.Server{Handler: &handler, ReadHeaderTimeout: 10 * time.Second}
-	defer server.Close()
-	stopped := make(chan error, 1)
-	go func() { stopped <- server.Serve(listener) }()
-
+	defer listener.Close()
+	ctx, cancel := context.WithCancel(ctx)
+	static := &staticSite{}
+	defer static.wait()
+	defer cancel()
 	url := "http://" + listener.Addr().String() + "/"
 	open := sync.OnceFunc(func() {
 		if cmd.interactive() {
 			openBrowser(url)
 		}
 	})
-	files, err := cmd.buildSite(ctx, func() {
-		cmd.env.note(buildingNote)
-		cmd.env.note(url + " will show the web UI when it is built")
-		open()
-	})
-	if err != nil {
-		return err
+
+	// On any other address, a container's port forwarding can make a remote visitor look local.
+	native := process.CanConfine && listener.Addr().(*net.TCPAddr).IP.IsLoopback()
+	var handler http.Handler = static
+	if native {
+		static.build = func() (map[string][]byte, error) {
+			files, err := cmd.buildSite(ctx, func() { cmd.env.note("for a visitor who is not local, " + buildingNote) })
+			if err != nil && ctx.Err() == nil {
+				cmd.env.note("only this machine can use the web UI: " + err.Error())
+			}
+			return files, err
+		}
+		if handler, err = site.NativeHandler(static); err != nil {
+			return fmt.Errorf("serve: %w", err)
+		}
+	} else {
+		static.build = func() (map[string][]byte, error) {
+			return cmd.buildSite(ctx, func() {
+				cmd.env.note(buildingNote)
+				cmd.env.note(url + " will show the web UI when it is built")
+				open()
+			})
+		}
 	}
-	handler.built.Store(new(site.Handler(files)))
+	server := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx }}
+	defer server.Close()
+	stopped := make(chan error, 1)
+	go func() { stopped <- server.Serve(listener) }()
+	if !native {
+		<-static.start()
+		if static.err != nil {
+			return static.err
+		}
+	}
 	fmt.Fprintf(cmd.env.out, "Serving the web UI at %s (Ctrl-C to stop)\n", url)
 	open()
 	select {
@@ -147,34 +171,6 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	case err := <-stopped:
 		return fmt.Errorf("serve: %w", err)
 	}
-}
-
-// siteHandler serves the web UI once it is built, and buildingPage until then.
-type siteHandler struct{ built atomic.Pointer[http.Handler] }
-
-// buildingPage reloads itself with a script, because a refresh header may drop the settings after # in a link.
-const buildingPage = `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<title>Interleave</title>
-<body style="font: 16px/1.5 system-ui, sans-serif; margin: 2em">
-<h1>Building the web UI</h1>
-<p>The first build takes a minute or two. This page reloads when the web UI is ready.</p>
-<script>setInterval(() => fetch(location.pathname, {method: 'HEAD'}).then(r => r.status === 503 || location.reload()), 1000)</script>
-`
-
-func (h *siteHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if built := h.built.Load(); built != nil {
-		(*built).ServeHTTP(w, r)
-		return
-	}
-	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	w.Header().Set("Cache-Control", "no-store")
-	w.Header().Set("Retry-After", "5")
-	w.WriteHeader(http.StatusServiceUnavailable)
-	_, _ = io.WriteString(w, buildingPage) // It fails only if the client has gone.
 }
 
 // interactive reports whether standard error is a terminal.

@@ -6,21 +6,31 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/internal/nativeworker"
+	"interleave/cmd/site"
 	"interleave/internal/experiment/pool"
 )
 
-// workerCommand implements the hidden command that the pool's worker processes run.
-type workerCommand struct{ env *environment }
+// workerCommand implements the hidden command that the worker processes of the pool and of the web UI run.
+type workerCommand struct {
+	env *environment
+	web bool
+}
 
 func newWorkerCommand(env *environment) *cobra.Command {
 	cmd := &workerCommand{env: env}
-	return &cobra.Command{Use: pool.WorkerCommand, Hidden: true, Args: noArgs, RunE: cmd.run}
+	c := &cobra.Command{Use: pool.WorkerCommand, Hidden: true, Args: noArgs, RunE: cmd.run}
+	c.Flags().BoolVar(&cmd.web, nativeworker.Flag, false, "answer the calls of the web UI")
+	return c
 }
 
 func (cmd *workerCommand) run(c *cobra.Command, _ []string) error {
+	env := cmd.env
+	if cmd.web {
+		return site.Work(c.Context(), env.in, env.out)
+	}
 	// A closed pipe must not terminate the process before it has removed its temporary files.
 	signal.Ignore(syscall.SIGPIPE)
-	env := cmd.env
 	env.setGracePeriod(workerGrace)
 	return pool.Serve(c.Context(), env.engine, env.in, env.out, env.cancel)
 }

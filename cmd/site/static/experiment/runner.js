@@ -2,6 +2,7 @@
 // results between the workers.
 
 import {Cache} from '../lib/cache.js'
+import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 import {WorkerPool} from './workerpool.js'
 
@@ -10,6 +11,18 @@ import {WorkerPool} from './workerpool.js'
 
 const redrawIntervalMs = 300
 const maxCachedResults = 2000
+/** A native worker limits the size of a request. */
+const maxResultBytesPerCall = 8e6
+
+/**
+ * Removes and returns as many results as one call may carry, and at least one.
+ * @param {FinishedJob[]} results
+ */
+function takeResults(results) {
+	let bytes = 0
+	const end = results.findIndex(({result}) => (bytes += result.length) > maxResultBytesPerCall)
+	return results.splice(0, end < 0 ? results.length : Math.max(end, 1))
+}
 
 /** ExperimentRunner executes one experiment at a time, and keeps the files of the last one. */
 export class ExperimentRunner {
@@ -17,6 +30,8 @@ export class ExperimentRunner {
 	#coordinator = new Simulator('full')
 	/** @type {Cache<string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
 	#cache = new Cache(maxCachedResults)
+	/** @type {string | undefined} the link of the experiment whose files the coordinator has */
+	#finished
 
 	/**
 	 * Executes the experiment of a link, and returns its last step.
@@ -28,6 +43,7 @@ export class ExperimentRunner {
 		/** @type {WorkerPool<Methods>} */
 		const pool = new WorkerPool('full')
 		signal.addEventListener('abort', () => pool.close())
+		this.#finished = undefined
 		try {
 			let step = await this.#coordinator.call('experiment.start', {link}, {onProgress})
 			while (!step.done) {
@@ -36,6 +52,7 @@ export class ExperimentRunner {
 				if (!step.jobs.some(({job}) => this.#cache.has(job))) onStep(step)
 				step = await this.#runBatch(step, pool, onStep, {signal, onProgress})
 			}
+			this.#finished = String(new Link(step.link))
 			return step
 		} finally {
 			pool.close()
@@ -71,7 +88,7 @@ export class ExperimentRunner {
 			const began = performance.now()
 			onProgress({phase: 'run', fraction: fractionBefore + fractionPerJob * fractions.reduce((sum, fraction) => sum + fraction)})
 			if (unsent.length > 0) {
-				const step = await this.#coordinator.call('experiment.record', {results: unsent.splice(0)})
+				const step = await this.#coordinator.call('experiment.record', {results: takeResults(unsent)})
 				signal.throwIfAborted()
 				if (step.done || step.jobs.length > 0) return step
 				onStep(step)
@@ -82,11 +99,20 @@ export class ExperimentRunner {
 	}
 
 	/**
-	 * Returns a file of the last experiment, which must have finished.
+	 * Returns a file of an experiment. It executes the experiment first if its results came with the site, or if the
+	 * coordinator's worker has ended since.
+	 * @param {string} link
 	 * @param {string} file
+	 * @param {Required<CallOptions>} options
 	 */
-	async file(file) {
-		const {data} = await this.#coordinator.call('experiment.download', {file})
-		return Uint8Array.from(atob(data), character => character.charCodeAt(0))
+	async file(link, file, options) {
+		const download = () => this.#coordinator.call('experiment.download', {file})
+		let content = this.#finished === link ? await download().catch(() => undefined) : undefined
+		if (!content) {
+			options.signal.throwIfAborted()
+			await this.run(link, () => {}, options)
+			content = await download()
+		}
+		return Uint8Array.from(atob(content.data), character => character.charCodeAt(0))
 	}
 }

@@ -91,7 +91,7 @@ class ExperimentView {
 
 	/**
 	 * @param {Link} link
-	 * @param {Step | null} first what to show until the simulator has planned the runs
+	 * @param {Step | null} first what to show until the simulator has planned the runs, or their precomputed results
 	 */
 	#run(link, first = null) {
 		const continues = this.#stepIsCurrent && link === this.#link
@@ -101,6 +101,11 @@ class ExperimentView {
 		this.#step = first ?? this.#step
 		this.#router.replace(link)
 		this.#export.set(undefined)
+		if (first?.done) {
+			this.#results.reset()
+			this.#experiment.set(first)
+			return
+		}
 		this.#experiment.run(async options => {
 			const last = await this.#runner.run(String(link), step => this.#show(step), options)
 			options.signal.throwIfAborted()
@@ -123,7 +128,7 @@ class ExperimentView {
 	#download(file) {
 		this.#export.run(async ({signal, onProgress}) => {
 			onProgress({phase: 'run', fraction: 0})
-			const content = await this.#runner.file(file)
+			const content = await this.#runner.file(String(this.#link), file, {signal, onProgress})
 			if (!signal.aborted) download(file, content)
 		})
 	}

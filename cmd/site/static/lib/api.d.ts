@@ -15,6 +15,7 @@ export interface Catalog {
 	protocols: Array<Protocol>
 	builds: Record<string, BuildFile>
 	needsFullBuild: number
+	nativeHost: string
 }
 
 export interface Protocol {

@@ -5,12 +5,23 @@ import {fetchJSON} from './fetch.js'
 /** @type {import('./api.js').Start} */
 export const catalog = JSON.parse(document.getElementById('catalog')?.textContent ?? '')
 
+// A proxy can make the server take a remote visitor for a local one. Nothing may start until the static site has loaded.
+if (catalog.nativeHost && catalog.nativeHost !== location.host) {
+	location.replace(`?static${location.hash}`)
+	await new Promise(() => {})
+}
+
 /** @param {string} name */
 export const protocolNamed = name => catalog.protocols.find(protocol => protocol.name === name)
 
 /**
- * Returns the data that package site has computed for a folder, such as a view's first result.
+ * Returns the data that a folder begins with, such as a view's first result. The static site has it as a file.
  * @param {string} folder
  * @returns {Promise<any>} the type Start of the folder's api.d.ts
  */
-export const loadStart = folder => fetchJSON(`${folder}/start.json`)
+export async function loadStart(folder) {
+	if (!catalog.nativeHost) return fetchJSON(`${folder}/start.json`)
+	const {Simulator} = await import('./simulator.js') // It imports this module.
+	const simulator = new Simulator('full')
+	return simulator.call('site.start', {folder}).finally(() => simulator.close())
+}

@@ -1,12 +1,13 @@
-// The client of the simulator, which runs in a web worker. Package webapi defines the protocol.
+// The client of the simulator, which runs in a web worker or in a process of the server. Package webapi defines the protocol.
 
 import {loadBuild} from './builds.js'
 import {catalog} from './catalog.js'
 import {messageOf} from './dom.js'
+import {startNativeWorker} from './native.js'
 
 /**
  * @typedef {{kind: 'ready'} | {kind: 'progress', fraction: number} | {kind: 'response', json: string}
- *   | {kind: 'exit', code: number}} WorkerMessage
+ *   | {kind: 'exit', code: number} | {kind: 'failure', reason: string}} WorkerMessage
  * @typedef {{phase: 'download' | 'run', fraction: number}} Progress
  * @typedef {{signal?: AbortSignal, onProgress?: (progress: Progress) => void}} CallOptions
  * @typedef {CallOptions & {request: string, resolve: (result: any) => void, reject: (error: unknown) => void}} Call
@@ -25,7 +26,7 @@ const crashed = 'The simulator crashed, possibly for lack of memory. Try fewer c
 export class Simulator {
 	#firstBuild
 	#build
-	/** @type {Worker | undefined} */
+	/** @type {{postMessage: (request: string) => void, terminate: () => void} | undefined} */
 	#worker
 	#ready = false
 	/** @type {Call | undefined} */
@@ -56,9 +57,9 @@ export class Simulator {
 		})
 	}
 
-	/** Starts the worker, so that the first call need not wait for the download. That call reports any error. */
+	/** Starts a web worker, so that the first call need not wait for the download. That call reports any error. */
 	preload() {
-		if (!this.#worker) this.#startWorker()
+		if (!this.#worker && !catalog.nativeHost) this.#startWorker()
 	}
 
 	/** Rejects all calls and frees the worker's memory. A later call starts a new worker. */
@@ -80,7 +81,16 @@ export class Simulator {
 		}
 	}
 
-	async #startWorker() {
+	#startWorker() {
+		if (!catalog.nativeHost) {
+			this.#startWebWorker()
+			return
+		}
+		const worker = startNativeWorker(message => worker === this.#worker && this.#receive(message))
+		this.#worker = worker
+	}
+
+	async #startWebWorker() {
 		const worker = new Worker('worker.js')
 		this.#worker = worker
 		worker.addEventListener('message', ({data}) => worker === this.#worker && this.#receive(data))
@@ -122,6 +132,9 @@ export class Simulator {
 			else call?.resolve(result)
 			break
 		}
+		case 'failure':
+			this.#fail(message.reason)
+			break
 		case 'exit':
 			if (message.code === catalog.needsFullBuild) this.#retryWithFullBuild()
 			else this.#fail(crashed)

@@ -48,7 +48,7 @@ export class ImportDialog {
 		const result = this.#task.stale ? undefined : this.#task.result
 		return dialog('Import a file', close, h('form', {class: 'import', onsubmit, oninput: keepLatestSource},
 			h('p', {}, 'Use a spec file, a table of round-trip times between regions, or a configuration of DBx1000, Deneva or BenchBase. ',
-				'It does not leave your browser.'),
+				'It does not leave your computer.'),
 			input('Files', 'If a spec names a latency table, choose both.', {type: 'file', name: 'files', multiple: true}),
 			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', rows: 7, spellcheck: 'false'})),
 			h('div', {class: 'table-options'},

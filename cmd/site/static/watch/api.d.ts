@@ -153,7 +153,7 @@ export interface Plan {
 	exercise?: Assignment
 }
 
-export interface Position {
+export interface Precomputed {
 	link: string
 	file: string
 }
@@ -212,7 +212,7 @@ export interface Standing {
 
 export interface StartData {
 	comparison: Comparison
-	positions: Array<Position>
+	precomputed: Array<Precomputed>
 	protocols: Record<string, Character>
 	tour: Array<Question>
 	goals: Array<GoalKind>

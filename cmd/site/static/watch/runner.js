@@ -45,8 +45,8 @@ export class Runner {
 	#files
 
 	/** @param {Start} start */
-	constructor({comparison, positions}) {
-		this.#files = new Map(positions.map(({link, file}) => [keyOf(link), file]))
+	constructor({comparison, precomputed}) {
+		this.#files = new Map(precomputed.map(({link, file}) => [keyOf(link), file]))
 		this.#add(comparison)
 	}
 

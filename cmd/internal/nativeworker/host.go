@@ -1,0 +1,128 @@
+package nativeworker
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"sync/atomic"
+
+	"github.com/coder/websocket"
+	"github.com/coder/websocket/wsjson"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/memlimit"
+	"interleave/internal/experiment/pool"
+)
+
+const (
+	// maxWorkers limits the worker processes of the web UI, for all tabs together. A tab needs up to about 20.
+	maxWorkers = 64
+	// maxRequestBytes limits the bytes of a request from the web UI to a worker process.
+	maxRequestBytes = 32 << 20
+	// workerMemory is the memory of one worker, unless the user has set memlimit.Variable or less is available.
+	workerMemory = 2 * memlimit.GB
+)
+
+// Host gives each WebSocket connection of the local page a worker process. The zero value is ready for use.
+type Host struct{ workers atomic.Int64 }
+
+// ServeHTTP implements http.Handler. It returns once the worker has exited.
+func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	// A browser lets any site open a WebSocket, but always names that site in Origin.
+	if !IsLocal(r) || r.Header.Get("Origin") != "http://"+r.Host {
+		http.Error(w, "Only the web UI on the server's own machine can start a worker.", http.StatusForbidden)
+		return
+	}
+	conn, err := websocket.Accept(w, r, nil)
+	if err != nil {
+		return // Accept has answered.
+	}
+	defer conn.CloseNow()
+	conn.SetReadLimit(-1) // forwardRequests has a limit, and a message for the user.
+	if err := h.runWorker(r.Context(), conn); err != nil {
+		_ = wsjson.Write(r.Context(), conn, message{Kind: failure, Reason: err.Error()}) // The page may have gone.
+		_ = conn.Close(websocket.StatusNormalClosure, "")
+	}
+}
+
+// runWorker connects conn with a new process until either ends. The error is for the page.
+func (h *Host) runWorker(ctx context.Context, conn *websocket.Conn) error {
+	defer h.workers.Add(-1)
+	if h.workers.Add(1) > maxWorkers {
+		return fmt.Errorf("all %d workers of simulate serve are in use: close other tabs of the web UI", maxWorkers)
+	}
+	process, err := pool.StartProcess([]string{fmt.Sprintf("%s=%d", memlimit.Variable, memoryLimit()/memlimit.MB)}, "--"+Flag)
+	if err != nil {
+		return fmt.Errorf("cannot start a worker: %w", err)
+	}
+	s := &session{conn: conn, process: process}
+	stopped := make(chan error, 1)
+	go func() {
+		stopped <- s.forwardRequests(ctx)
+		process.Stop()
+	}()
+	s.forwardMessages(ctx)
+	exited := process.Wait()
+	select {
+	case err := <-stopped:
+		return err
+	default:
+		return process.Failure(exited)
+	}
+}
+
+func memoryLimit() memlimit.Bytes {
+	if size, _ := memlimit.Configured(); size > 0 {
+		return size
+	}
+	return max(min(workerMemory, memlimit.Shared().Available()), memlimit.MB)
+}
+
+// A session is a connection with its worker.
+type session struct {
+	conn    *websocket.Conn
+	process *pool.Process
+	busy    atomic.Bool // The worker has not answered its last request.
+}
+
+// forwardRequests returns nil when the connection ends, or an error for a request that it refuses.
+func (s *session) forwardRequests(ctx context.Context) error {
+	for {
+		_, body, err := s.conn.Reader(ctx)
+		if err != nil {
+			return nil
+		}
+		// A busy worker would not read the request, and then neither side would notice the end of the connection.
+		if s.busy.Swap(true) {
+			return errors.New("request: the worker has not answered the previous one")
+		}
+		request, err := io.ReadAll(io.LimitReader(body, maxRequestBytes+1))
+		if err != nil {
+			return nil
+		}
+		if len(request) > maxRequestBytes {
+			return fmt.Errorf("the input is %w: use the command line", &input.TooLargeError{Limit: maxRequestBytes})
+		}
+		quoted, _ := json.Marshal(string(request)) // Any string can be encoded.
+		s.process.Send(quoted)
+	}
+}
+
+// forwardMessages returns when the worker's output ends.
+func (s *session) forwardMessages(ctx context.Context) {
+	for {
+		m, ok := pool.Receive[message](s.process)
+		if !ok {
+			return
+		}
+		if m.Kind == response {
+			s.busy.Store(false)
+		}
+		if m.Kind != "" && wsjson.Write(ctx, s.conn, m) != nil { // A protocol may print other JSON.
+			s.process.Stop()
+		}
+	}
+}

@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	"interleave/cmd/site"
+)
+
+// staticSite serves the static web UI, which it builds at most once, for its first visitor. Until then, it serves
+// buildingPage.
+type staticSite struct {
+	build func() (map[string][]byte, error)
+
+	once  sync.Once
+	built chan struct{} // is closed once files and err are set
+	files map[string][]byte
+	err   error
+}
+
+// start begins the build unless it has begun, and returns a channel that is closed at its end.
+func (s *staticSite) start() <-chan struct{} {
+	s.once.Do(func() {
+		s.built = make(chan struct{})
+		go func() {
+			defer close(s.built)
+			s.files, s.err = s.build()
+		}()
+	})
+	return s.built
+}
+
+// wait returns when no build is in progress, and prevents any later one.
+func (s *staticSite) wait() {
+	s.once.Do(func() {})
+	if s.built != nil {
+		<-s.built
+	}
+}
+
+// embeddedSiteDelay is ample time to read a site that the executable contains.
+const embeddedSiteDelay = 200 * time.Millisecond
+
+// buildingPage reloads itself with a script, because a refresh header may drop the settings after # in a link.
+const buildingPage = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Interleave</title>
+<body style="font: 16px/1.5 system-ui, sans-serif; margin: 2em">
+<h1>Building the web UI</h1>
+<p>The first build takes a minute or two. This page reloads when the web UI is ready.</p>
+<script>setInterval(() => fetch(location.pathname + '?static', {method: 'HEAD'}).then(r => r.status === 503 || location.reload()), 1000)</script>
+`
+
+func (s *staticSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	select {
+	case <-s.start():
+		if s.err != nil { // Its text may have paths of this machine.
+			http.Error(w, "The web UI cannot be built. The output of simulate serve has the reason.", http.StatusInternalServerError)
+			return
+		}
+		site.Handler(s.files).ServeHTTP(w, r)
+	case <-time.After(embeddedSiteDelay):
+		w.Header().Set("Content-Type", "text/html; charset=utf-8")
+		w.Header().Set("Cache-Control", "no-store")
+		w.Header().Set("Retry-After", "5")
+		w.WriteHeader(http.StatusServiceUnavailable)
+		_, _ = io.WriteString(w, buildingPage) // It fails only if the client has gone.
+	}
+}

@@ -1,0 +1,115 @@
+package site
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"interleave/cmd/internal/nativeworker"
+	"interleave/cmd/internal/webapi"
+	"interleave/sim"
+)
+
+// workerPath is where the page connects to a native worker; see static/lib/native.js.
+const workerPath = "/worker"
+
+// NativeHandler serves the web UI to this machine's browser, with worker processes of this executable in place of
+// WebAssembly. It passes all other visitors to static, which should serve Files. When the executable is started as
+// "simulate worker --web", it must call Work.
+func NativeHandler(static http.Handler) (http.Handler, error) {
+	files, err := sharedFiles()
+	if err != nil {
+		return nil, err
+	}
+	manual := sync.OnceValues(func() (map[string][]byte, error) {
+		pages := map[string][]byte{}
+		return pages, addManual(pages)
+	})
+	return &nativeSite{files: files, manual: manual, static: static}, nil
+}
+
+type nativeSite struct {
+	files   map[string][]byte
+	manual  func() (map[string][]byte, error) // is rendered when it is first requested
+	workers nativeworker.Host
+	static  http.Handler
+}
+
+func (s *nativeSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	name := fileName(r)
+	switch {
+	case r.URL.Path == workerPath:
+		s.workers.ServeHTTP(w, r)
+	case !nativeworker.IsLocal(r):
+		s.static.ServeHTTP(w, r)
+	case name == "index.html":
+		s.serveIndex(w, r)
+	case s.files[name] != nil:
+		Handler(s.files).ServeHTTP(w, r)
+	case strings.HasPrefix(name, "manual/"):
+		pages, err := s.manual()
+		serveOrFail(w, r, pages, err)
+	case isStaticOnly(name):
+		s.static.ServeHTTP(w, r)
+	default:
+		http.NotFound(w, r)
+	}
+}
+
+// isStaticOnly reports whether only the page of the static site can ask for a file. Other unknown files, which browsers
+// do ask for, must not cause that site to be built.
+func isStaticOnly(name string) bool {
+	isData := path.Ext(name) == ".json" && slices.ContainsFunc(sections, func(s section) bool { return s.folder == path.Dir(name) })
+	return isData || name == supportScript || slices.ContainsFunc(builds, func(b build) bool { return b.file == name })
+}
+
+func (s *nativeSite) serveIndex(w http.ResponseWriter, r *http.Request) {
+	// In a frame, another site could start work unseen. The page adds "?static" if it finds itself behind a proxy that
+	// left no trace in the request.
+	if r.URL.Query().Has("static") || r.Header.Get("Sec-Fetch-Dest") == "iframe" {
+		s.static.ServeHTTP(w, r)
+		return
+	}
+	w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'")
+	page, err := execute("index.html", indexPage{frame{Version: sim.Version}, nativeCatalog(r.Host)})
+	serveOrFail(w, r, map[string][]byte{"index.html": page}, err)
+}
+
+func serveOrFail(w http.ResponseWriter, r *http.Request, files map[string][]byte, err error) {
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	Handler(files).ServeHTTP(w, r)
+}
+
+// Work is the body of a worker process of NativeHandler, with its standard input and output. It permanently takes away
+// the process's access to files. The process must exit when Work returns.
+func Work(ctx context.Context, in io.Reader, out io.Writer) error {
+	methods := []webapi.Method{webapi.NewMethod("site.start", nativeStart)}
+	for _, s := range sections {
+		methods = append(methods, s.methods()...)
+	}
+	return nativeworker.Work(ctx, methods, in, out)
+}
+
+type startParams struct {
+	Folder string `json:"folder"`
+}
+
+// nativeStart returns what the static site has in a folder's start.json.
+func nativeStart(ctx context.Context, p startParams, _ webapi.Progress) (*json.RawMessage, error) {
+	for _, s := range sections {
+		if s.folder == p.Folder {
+			content, err := s.start.marshal(ctx)
+			return &content, err
+		}
+	}
+	return nil, fmt.Errorf("folder: %q is not allowed: want that of a view, or settings", p.Folder)
+}
