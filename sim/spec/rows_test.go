@@ -96,6 +96,13 @@ func TestInvalidRows(t *testing.T) {
 	}
 }
 
+func TestLoadChecksRows(t *testing.T) {
+	err := New().Load("rows.yaml", []byte("rows: [A = 2pl victim=nobody]"))
+	if want := "rows.yaml: rows: A: "; err == nil || !strings.HasPrefix(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
 func TestVaryKeepsTheValuesOfARow(t *testing.T) {
 	s := New()
 	if err := s.Load("rows.yaml", []byte("distribution: uniform\nrows: [A = occ, B = occ pipeline=true]")); err != nil {

@@ -36,6 +36,14 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}}, nil
 }
 
+// checkRows reports a row whose values are invalid.
+func (a assignments) checkRows() (err error) {
+	if !webcore.Enabled { // That build leaves rows to the full one.
+		_, err = a.parseRows()
+	}
+	return err
+}
+
 // expand returns the runs of the rows, given the expanded sweep of the spec. It rejects a setting of the spec that
 // neither that sweep nor a row uses.
 func (s *rowSweep) expand(w *sweep) ([]Run, error) {

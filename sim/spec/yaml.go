@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -48,7 +49,13 @@ func (s *Spec) Load(name string, data []byte) error {
 	}
 	l := yamlLoader{path: name, parser: s.parser(fromSpecFile)}
 	l.parser.files.specPath = name
-	return l.loadBody(body, sql)
+	if err := l.loadBody(body, sql); err != nil {
+		return err
+	}
+	if err := s.given.checkRows(); err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
 }
 
 // yamlLoader passes the entries of a spec file to a parser, and adds their positions to errors.
