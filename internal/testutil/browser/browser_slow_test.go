@@ -78,3 +78,20 @@ func TestServedPage(t *testing.T) {
 		}
 	})
 }
+
+func TestDriverIsRestartedIfItsPortIsTaken(t *testing.T) {
+	const failsOnce = `#!/bin/sh
+if mkdir "$0.failed"; then
+	echo 'IPv4 port not available. Exiting...'
+	exit 1
+fi
+echo 'ChromeDriver was started successfully on port 4321.'
+`
+	driver := filepath.Join(t.TempDir(), "chromedriver")
+	if err := os.WriteFile(driver, []byte(failsOnce), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if port := startDriver(t, driver); port != "4321" {
+		t.Errorf("the port is %s: want that of the second attempt, 4321", port)
+	}
+}

@@ -37,8 +37,7 @@ func startChromium(t testing.TB, look Look, downloads string) *wire {
 	if look.Still {
 		args = append(args, "--force-prefers-reduced-motion")
 	}
-	port := launch(t, exec.Command(driver, "--port=0"), regexp.MustCompile(`started successfully on port (\d+)`))
-	address := "http://127.0.0.1:" + port + "/session"
+	address := "http://127.0.0.1:" + startDriver(t, driver) + "/session"
 	session := struct {
 		Value struct {
 			SessionID    string
@@ -68,6 +67,25 @@ func startChromium(t testing.TB, look Look, downloads string) *wire {
 	return w
 }
 
+// startDriver starts chromedriver and returns its port.
+//
+// chromedriver lets the system choose a free IPv6 port, and exits if the same IPv4 port is in use, as it may be by
+// another test's server or browser. The next attempt gets another port.
+func startDriver(t testing.TB, driver string) string {
+	t.Helper()
+	const attempts = 5
+	ready := regexp.MustCompile(`started successfully on port (\d+)`)
+	for attempt := 1; ; attempt++ {
+		port, err := launch(t, exec.Command(driver, "--port=0"), ready)
+		if err == nil {
+			return port
+		}
+		if attempt == attempts || !strings.Contains(err.Error(), "port not available") {
+			t.Fatal(err)
+		}
+	}
+}
+
 // startFirefox starts Firefox and a session in it.
 func startFirefox(t testing.TB, look Look, downloads string) *wire {
 	t.Helper()
@@ -89,7 +107,10 @@ user_pref("browser.download.alwaysOpenPanel", false);
 		t.Fatal(err)
 	}
 	command := exec.Command(binary, "--headless", "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
-	port := launch(t, command, regexp.MustCompile(`WebDriver BiDi listening on ws://127\.0\.0\.1:(\d+)`))
+	port, err := launch(t, command, regexp.MustCompile(`WebDriver BiDi listening on ws://127\.0\.0\.1:(\d+)`))
+	if err != nil {
+		t.Fatal(err)
+	}
 	w := dial(t, "ws://127.0.0.1:"+port+"/session")
 	w.call("session.new", object{"capabilities": object{}}, nil)
 	return w
@@ -104,7 +125,7 @@ func pick[T any](first bool, a, b T) T {
 
 // launch starts a command and returns what the first group of ready matches in its
 // output. With the test, the command ends and everything that it started.
-func launch(t testing.TB, command *exec.Cmd, ready *regexp.Regexp) string {
+func launch(t testing.TB, command *exec.Cmd, ready *regexp.Regexp) (string, error) {
 	t.Helper()
 	out, in, err := os.Pipe()
 	if err != nil {
@@ -141,13 +162,12 @@ func launch(t testing.TB, command *exec.Cmd, ready *regexp.Regexp) string {
 	}()
 	select {
 	case port := <-found:
-		return port
+		return port, nil
 	case text := <-said:
-		t.Fatalf("%s ended before it was ready:\n%s", command.Path, text)
+		return "", fmt.Errorf("%s ended before it was ready:\n%s", command.Path, text)
 	case <-time.After(patience):
-		t.Fatalf("%s was not ready within %s", command.Path, patience)
+		return "", fmt.Errorf("%s was not ready within %s", command.Path, patience)
 	}
-	return ""
 }
 
 // post sends a value as JSON and reads the answer into another.
