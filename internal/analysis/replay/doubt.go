@@ -1,0 +1,132 @@
+package replay
+
+import (
+	"slices"
+	"time"
+
+	"interleave/internal/engine/runevent"
+	"interleave/txnproto"
+)
+
+// Doubt lasts from a participant's yes vote until it learns the decision. It continues while the participant's shard
+// has no leader, provided that a later leader restores the branch. Otherwise it ends with the leadership, undecided.
+//
+// A shard is in doubt a second time if its leader fails after it has learned the decision, and before it has logged it.
+type Doubt struct {
+	Txn         txnproto.TxnID
+	Shard       txnproto.ShardID
+	Coordinator txnproto.ShardID
+	Span
+	Holders []Holder // the participant's successive leaders
+	Overdue bool     // one of them had to ask for the decision
+
+	Outcome   txnproto.Outcome // if it is Undecided, the next three fields are zero
+	Resolver  Leadership       // the coordinator's leader that sent the decision, as it was known then
+	DecidedAt time.Duration    // when it sent it
+	Presumed  bool             // it had no record of the attempt
+
+	// Causes are the IDs of the faults that prolonged the doubt. There are none in an undisturbed commit.
+	Causes []int
+}
+
+// Holder is an interval in which one leader has an in-doubt branch.
+type Holder struct {
+	runevent.DoubtBegan
+	Span
+}
+
+func doubtKey(s txnproto.ShardID, txn txnproto.TxnID) branch {
+	return branch{runevent.Replica{Shard: s}, txn}
+}
+
+// doubt returns the latest doubt of an attempt at a shard, or nil.
+func (j *joiner) doubt(s txnproto.ShardID, txn txnproto.TxnID) *Doubt {
+	if i, ok := j.doubting[doubtKey(s, txn)]; ok {
+		return &j.Doubts[i]
+	}
+	return nil
+}
+
+func (j *joiner) beginDoubt(at time.Duration, f runevent.DoubtBegan) {
+	d := j.doubt(f.Shard, f.Txn)
+	if d == nil || d.Outcome != txnproto.Undecided {
+		j.doubting[doubtKey(f.Shard, f.Txn)] = len(j.Doubts)
+		j.Doubts = append(j.Doubts, Doubt{Txn: f.Txn, Shard: f.Shard, Coordinator: f.Coordinator, Span: Span{Begin: at}})
+		d = &j.Doubts[len(j.Doubts)-1]
+	}
+	d.End, d.Holders = Never, append(d.Holders, Holder{f, Span{at, Never}})
+}
+
+func (j *joiner) endDoubt(at time.Duration, f runevent.DoubtEnded) {
+	// A paused leader can outlast its successors, so the holder need not be the latest, nor belong to the latest doubt.
+	for i := j.doubting[doubtKey(f.Shard, f.Txn)]; i >= 0; i-- {
+		d := &j.Doubts[i]
+		h := slices.IndexFunc(d.Holders, func(h Holder) bool { return h.Replica == f.Replica && h.Txn == f.Txn && h.End == Never })
+		if h < 0 {
+			continue
+		}
+		if d.Holders[h].End = at; h == len(d.Holders)-1 {
+			d.End = at
+		}
+		if f.Outcome != txnproto.Undecided {
+			d.End, d.Outcome, d.DecidedAt, d.Presumed = at, f.Outcome, at-f.SentAgo, f.Presumed
+			d.Resolver = j.leadershipAt(f.By, d.DecidedAt)
+		}
+		return
+	}
+}
+
+// leadershipAt returns the latest leadership of a replica that had begun by time t.
+func (in *Intervals) leadershipAt(r runevent.Replica, t time.Duration) Leadership {
+	for _, l := range slices.Backward(in.Leaderships) {
+		if l.Replica == r && l.Begin <= t {
+			return l
+		}
+	}
+	return Leadership{Replica: r}
+}
+
+// causes returns the faults that prolonged d. These are the faults that stopped or isolated a leader that d depended
+// on. If there are none, but the decision was overdue or a leader was replaced, the cause is indirect, such as the loss
+// of a majority. Any fault that affected a replica of the two shards since the attempt began then counts.
+func (in *Intervals) causes(d *Doubt, replicas [][]txnproto.NodeID) []int {
+	var direct, indirect []int
+	sinceAttempt := d.Span
+	if a := in.Attempt(d.Txn); a != nil {
+		sinceAttempt.Begin = a.Begin
+	}
+	nodes := slices.Concat(replicas[d.Shard], replicas[d.Coordinator])
+	for _, f := range in.Faults {
+		if in.interrupts(f, d) {
+			direct = append(direct, f.ID)
+		}
+		onReplica := slices.ContainsFunc(f.Nodes, func(n txnproto.NodeID) bool { return slices.Contains(nodes, n) })
+		if f.overlaps(sinceAttempt) && (onReplica || f.Fault.B != nil) {
+			indirect = append(indirect, f.ID)
+		}
+	}
+	if len(direct) == 0 && (d.Overdue || d.Holders[len(d.Holders)-1].Restored) {
+		return indirect
+	}
+	return direct
+}
+
+// interrupts reports whether f stopped or isolated the participant's or the coordinator's leader while d depended on it.
+func (in *Intervals) interrupts(f Fault, d *Doubt) bool {
+	isolates := f.Fault.Kind.Name == "partition" && f.Fault.B == nil
+	if !isolates && !f.Fault.Kind.StopsNodes() && f.Fault.Kind.Name != "pause" {
+		return false
+	}
+	undecided := d.Span // a decision that has been sent no longer depends on the coordinator, or on the links
+	if d.Outcome != txnproto.Undecided {
+		undecided.End = d.DecidedAt
+	}
+	for _, h := range d.Holders {
+		if slices.Contains(f.Nodes, h.Node) && f.overlaps(h.Span) && f.overlaps(d.Span) && (!isolates || f.overlaps(undecided)) {
+			return true
+		}
+	}
+	return f.overlaps(undecided) && slices.ContainsFunc(in.Leaderships, func(l Leadership) bool {
+		return l.Shard == d.Coordinator && slices.Contains(f.Nodes, l.Node) && f.overlaps(l.Span)
+	})
+}
