@@ -237,6 +237,16 @@ func TestWatchExercise(t *testing.T) {
 	p.Wait(shows(".grade", "is fixed at 0.9, but was changed to 0.5"))
 }
 
+// The core build omits these systems, and asks for the full build when a run needs one.
+func TestWatchRunsOmittedSystems(t *testing.T) {
+	t.Parallel()
+	p, m := openMetered(t, withDigest(t, "protocol=cockroach,foundationdb&replication=quorum&requests=50&warmup=10ms"))
+	p.Wait(shows(".provenance", reproduced))
+	if full, _ := m.bytes("simulator.bin"); full == 0 {
+		t.Error("the page has not downloaded the full build")
+	}
+}
+
 func TestWatchLoadsFullBuildOnDemand(t *testing.T) {
 	t.Parallel()
 	const full = "simulator.bin"

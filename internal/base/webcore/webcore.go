@@ -1,6 +1,7 @@
 // Package webcore selects the core build of the web UI's simulator, which omits hashicorp/raft, fault
-// injection, full replication, sequence charts, schedules, experiments, named rows and the SQL engine so that the first
-// download is small. Only package site sets its build tag, webcore.
+// injection, full replication, the two largest systems (CockroachDB and FoundationDB), sequence charts, schedules,
+// experiments, named rows and the SQL engine so that the first download is small. Only package site sets its build tag,
+// webcore.
 //
 // The core build registers the same protocols, workloads and settings as the full build, so it
 // gives the same answer or none: on reaching an omitted part, it exits, and the page repeats the
@@ -13,7 +14,8 @@ import "os"
 const ExitCode = 3
 
 // Exit ends the core build. An error would not do: a caller could report it as the result of a
-// run. Exit never returns, and has a result only so that it can end a function.
+// run. Exit never returns, and has a result only so that it can end a function, in a return or a panic.
+// The linker then drops the rest of that function.
 func Exit() error {
 	os.Exit(ExitCode)
 	return nil

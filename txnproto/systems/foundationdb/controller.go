@@ -3,6 +3,7 @@ package foundationdb
 import (
 	"slices"
 
+	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -51,6 +52,9 @@ type clusterController struct {
 }
 
 func newClusterController(env commit.ServiceEnv) commit.Service {
+	if webcore.Enabled {
+		panic(webcore.Exit())
+	}
 	return &clusterController{ServiceEnv: env}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"interleave/internal/base/webcore"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -72,7 +73,12 @@ type logServer struct {
 	puts           []txnproto.Put               // reused by stream
 }
 
-func newLogServer(env commit.ServiceEnv) commit.Service { return &logServer{ServiceEnv: env} }
+func newLogServer(env commit.ServiceEnv) commit.Service {
+	if webcore.Enabled {
+		panic(webcore.Exit())
+	}
+	return &logServer{ServiceEnv: env}
+}
 
 func (l *logServer) Start(records []commit.Payload) {
 	first := firstGeneration(l.Setting().Params)

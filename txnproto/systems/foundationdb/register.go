@@ -3,6 +3,7 @@ package foundationdb
 import (
 	"time"
 
+	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -53,7 +54,7 @@ func init() {
 		System: &commit.System{
 			Commit: &commit.Protocol{
 				Name: "foundationdb", Messages: messages, Services: services,
-				New: newPuller, NewDriver: func() commit.Driver { return &client{} },
+				New: newPuller, NewDriver: newClient,
 			},
 			Settings: func(txnproto.Params) map[string]string {
 				return map[string]string{"timestamps": "counter", "write-path": "buffered", "read-path": "lease"}
@@ -91,3 +92,10 @@ func lifetime(p txnproto.Params) version { return version(p.Duration("lifetime")
 
 // oldest returns the oldest read version that is still valid at v.
 func oldest(v, lifetime version) version { return v - min(v, lifetime) }
+
+func newClient() commit.Driver {
+	if webcore.Enabled {
+		panic(webcore.Exit())
+	}
+	return &client{}
+}

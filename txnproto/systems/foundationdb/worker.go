@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/base/webcore"
 	"interleave/sim/event"
 	"interleave/txnproto/commit"
 )
@@ -28,7 +29,12 @@ type timer struct {
 	expire func()
 }
 
-func newWorker(env commit.ServiceEnv) commit.Service { return &worker{ServiceEnv: env} }
+func newWorker(env commit.ServiceEnv) commit.Service {
+	if webcore.Enabled {
+		panic(webcore.Exit())
+	}
+	return &worker{ServiceEnv: env}
+}
 
 func (w *worker) Start([]commit.Payload) { w.join(firstGeneration(w.Setting().Params)) }
 
