@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -52,6 +53,11 @@ func carelessMethods() (methods []webapi.Method) {
 		"read":  func(path string) error { _, err := os.ReadFile(path); return err },
 		"list":  func(path string) error { _, err := os.ReadDir(filepath.Dir(path)); return err },
 		"write": func(path string) error { return os.WriteFile(path, nil, 0o600) },
+		"stat":  func(path string) error { _, err := os.Stat(path); return err },
+		"mkdir": func(path string) error { return os.MkdirAll(path, 0o700) },
+		"move":  func(path string) error { return os.Rename(path, path+".moved") },
+		"empty": func(path string) error { return os.Truncate(path, 0) },
+		"erase": os.Remove,
 		"start": func(path string) error {
 			return (&exec.Cmd{Path: "/bin/sh", Args: []string{"sh", "-c", ":"}, Stdin: os.Stdin, Stdout: os.Stderr, Stderr: os.Stderr}).Run()
 		},
@@ -171,7 +177,11 @@ func TestWorkersAreConfined(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := webclient.Connect(t, listen(t, nativeHandler(t)))
-	for _, c := range [][2]string{{"read", old}, {"list", old}, {"write", old}, {"write", fresh}, {"start", ""}} {
+	calls := [][2]string{{"read", old}, {"list", old}, {"write", old}, {"write", fresh}, {"start", ""}}
+	if runtime.GOOS == "linux" && (runtime.GOARCH == "amd64" || runtime.GOARCH == "arm64") {
+		calls = append(calls, [][2]string{{"stat", old}, {"mkdir", fresh}, {"move", old}, {"empty", old}, {"erase", old}}...)
+	}
+	for _, c := range calls {
 		if _, problem := w.Call(c[0], c[1]); !strings.Contains(problem, "the web UI has no access to files") {
 			t.Errorf("%s: the error is %q", c, problem)
 		}

@@ -13,10 +13,10 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"syscall"
 	"time"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/process"
 )
 
 // Progress receives the completed fraction of a call, from 0 to 1. A method may call it often.
@@ -69,7 +69,7 @@ func Serve(ctx context.Context, methods []Method, request string, progress Progr
 	var err error
 	if r.Result, err = dispatch(ctx, methods, request, progress); err != nil {
 		r.Error = webtext.Error(err)
-		if errors.Is(err, syscall.EMFILE) { // See process.Confine.
+		if errors.Is(err, process.Refusal) {
 			r.Error += " (the web UI has no access to files: use the command line)"
 		}
 	}
