@@ -1,79 +1,24 @@
 package cli
 
 import (
-	"cmp"
 	"context"
-	"maps"
-	"math"
 	"slices"
 
-	"interleave/internal/base/input"
-	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
-	"interleave/internal/base/registry"
+	"interleave/cmd/internal/sqlfix"
 	"interleave/reports"
 	"interleave/sim/spec"
-	"interleave/txnproto"
-	"interleave/txnproto/history"
-	"interleave/workloads/pgbench"
-	"interleave/workloads/sql"
 )
-
-// The fix "optimistic locking with a version column" is simulated by switching to the protocol occ-version, not
-// by rewriting the scripts.
-const (
-	versionColumn    = "occ-version"
-	versionColumnFix = "version column"
-)
-
-// fixLabels maps the names in pgbench.Cure, which are part of the Go API, to display labels.
-var fixLabels = map[string]string{
-	"read and write in one statement":                   "atomic UPDATE",
-	"lock what is read: for update":                     "SELECT FOR UPDATE",
-	"lock what is read: for no key update":              "SELECT FOR NO KEY UPDATE",
-	"skip locked":                                       "FOR UPDATE SKIP LOCKED",
-	versionColumnFix:                                    "version column (optimistic)",
-	"lock all rows first, in one order":                 "lock rows in key order",
-	"lock all rows read or written first, in one order": "lock reads too, in key order",
-	"order the locks of each statement":                 "ORDER BY on multi-row locks",
-	"repeatable read, with retry":                       "REPEATABLE READ with retry",
-	"serializable, with retry":                          "SERIALIZABLE with retry",
-	"begin immediate":                                   "BEGIN IMMEDIATE",
-}
-
-func fixLabel(name string) string { return cmp.Or(fixLabels[name], name) }
-
-// fix is a candidate fix, with the result of its run.
-type fix struct {
-	name      string
-	run       spec.Run
-	scripts   []pgbench.File // the rewritten scripts; nil if they are unchanged
-	level     txnproto.Level // the isolation level that the fix requests; DefaultLevel if unchanged
-	splitRead bool           // A write depends on a query in another transaction.
-	deadlocks bool           // Its transactions can lock rows in opposite orders.
-	result    *reports.Result
-}
-
-// fixTrial compares the fixes for one run.
-type fixTrial struct {
-	given    spec.Run
-	workload *pgbench.Workload
-	fixes    []fix // The first is the baseline, which changes nothing.
-	rejected []pgbench.RejectedCure
-}
 
 // compareFixes implements --fixes. It executes each run unchanged and with each applicable fix.
 func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
 	var variants []spec.Run
-	var trials []*fixTrial
+	var trials []*sqlfix.Trial
 	for _, r := range runs {
-		t, err := newFixTrial(r)
+		t, err := sqlfix.NewTrial(r)
 		if err != nil {
 			return err
 		}
-		for i := range t.fixes {
-			variants = append(variants, t.fixes[i].run)
-		}
+		variants = append(variants, t.Runs()...)
 		trials = append(trials, t)
 	}
 	results, err := sw.executor.run(ctx, variants)
@@ -81,14 +26,14 @@ func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
 		return err
 	}
 	var baselines []*reports.Result
-	n := 0
+	rest := results
 	for _, t := range trials {
-		for i := range t.fixes {
-			if t.fixes[i].result = results[n]; i == 0 && results[n] != nil {
-				baselines = append(baselines, results[n])
-			}
-			n++
+		if rest[0] != nil {
+			baselines = append(baselines, rest[0])
 		}
+		count := len(t.Runs())
+		t.SetResults(rest[:count])
+		rest = rest[count:]
 	}
 	return sw.publish(ctx, baselines, err, "the runs were interrupted", func() error {
 		if sw.output.format == formatAnswer {
@@ -98,7 +43,7 @@ func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
 		done := slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil })
 		if sw.output.format == formatTable {
 			var err error
-			if done, err = labelScripts(done); err != nil {
+			if done, err = sqlfix.LabelScripts(done); err != nil {
 				return err
 			}
 		}
@@ -107,190 +52,14 @@ func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
 }
 
 // showTrials prints the trials whose runs have all finished.
-func showTrials(env *environment, trials []*fixTrial) {
+func showTrials(env *environment, trials []*sqlfix.Trial) {
 	for i, t := range trials {
-		if slices.ContainsFunc(t.fixes, func(f fix) bool { return f.result == nil }) {
+		if !t.Finished() {
 			continue
 		}
 		if i > 0 {
 			env.show("\n")
 		}
-		env.show(conflictText(&t.given, t.workload) + t.recommendationText(env.terminal.width) + t.rejectedText())
+		env.show(t.Text(env.terminal.width))
 	}
-}
-
-// newFixTrial prepares the fixes to try on a run.
-func newFixTrial(r spec.Run) (*fixTrial, error) {
-	w, err := r.NewWorkload()
-	if err != nil {
-		return nil, bad(err)
-	}
-	workload, ok := w.(*pgbench.Workload)
-	if !ok {
-		return nil, badf("fixes: the workload is %s: want SQL scripts, as in --sql transfer.sql --schema bank.sql", r.Workload)
-	}
-	if txnproto.MustProtocol(r.Protocol).Promise == history.NoLevel.String() {
-		return nil, badf("fixes: protocol %s guarantees no isolation, so no fix can work: want another, such as postgres", r.Protocol)
-	}
-	if workload.Several() && r.PerClient == 0 { // Otherwise the run may end in the middle of a script.
-		r.PerClient = max(1, r.Requests/r.Clients)
-		r.Requests, r.Warmup = r.PerClient*r.Clients, 0
-	}
-	rewrites, rejected := workload.ReviewCures(r.Protocol)
-	t := &fixTrial{given: r, workload: workload, rejected: rejected}
-	r = underAdversePlans(r)
-	t.fixes = []fix{newFix("baseline", r, workload)}
-	pinned := withSelectedServer(r)
-	for _, c := range rewrites {
-		next := pinned.Clone()
-		next.WorkloadParam[pgbench.FilesName] = packWith(r.WorkloadParam[pgbench.FilesName], c.Scripts)
-		w, err := next.NewWorkload()
-		if err != nil {
-			t.rejected = append(t.rejected, pgbench.RejectedCure{Name: c.Name, Reason: err.Error()})
-			continue
-		}
-		f := newFix(fixLabel(c.Name), next, w.(*pgbench.Workload))
-		f.scripts, f.level = c.Scripts, c.Level
-		t.fixes = append(t.fixes, f)
-	}
-	if r.Protocol != versionColumn && !registry.Replaced(registry.Protocol, versionColumn) &&
-		!slices.ContainsFunc(rejected, func(c pgbench.RejectedCure) bool { return c.Name == versionColumnFix }) {
-		next := r.Clone()
-		if err := next.Set("protocol", versionColumn); err == nil {
-			next.Param = nil
-			t.fixes = append(t.fixes, fix{name: fixLabel(versionColumnFix), run: next, splitRead: t.fixes[0].splitRead})
-		}
-	}
-	return t, nil
-}
-
-func onPostgres(r *spec.Run) bool {
-	return registry.Is(registry.Protocol, r.Protocol, sql.Postgres.Name)
-}
-
-// newFix returns a fix with the results of statically analyzing the run's scripts. Possible deadlocks are
-// recorded only under postgres, where each deadlock stalls its transactions for deadlock_timeout.
-func newFix(name string, r spec.Run, w *pgbench.Workload) fix {
-	return fix{name: name, run: r, splitRead: w.Loose(), deadlocks: onPostgres(&r) && r.Clients > 1 && w.CanDeadlock(r.Protocol)}
-}
-
-// underAdversePlans sets postgres.plan=adverse in a run on postgres, so that no fix relies on a favourable query
-// plan. Adverse plans lock unordered rows in random order, for example. A value that the user has given is kept.
-func underAdversePlans(r spec.Run) spec.Run {
-	if !onPostgres(&r) {
-		return r
-	}
-	params := map[string]string{"postgres.plan": "adverse"}
-	maps.Copy(params, r.Param)
-	r.Param = params
-	return r
-}
-
-// packWith replaces some scripts in pack, which holds SQL files as encoded by pgbench.Pack, and returns the
-// result.
-func packWith(pack string, scripts []pgbench.File) string {
-	texts := pgbench.Unpack(pack)
-	for _, f := range scripts {
-		texts[f.Name] = f.Text
-	}
-	return pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)
-}
-
-// anomalous reports whether the run violated its invariant (--invariant) or, if it has no invariant,
-// serializability. A run that did not finish does not count as anomalous.
-func (f *fix) anomalous() bool {
-	if v := f.result.Verdict; v.Failed() {
-		return v == reports.VerdictInvariant || v == reports.VerdictIsolation
-	}
-	if f.hasInvariant() {
-		return false
-	}
-	found := f.result.Isolation.Found
-	return f.splitRead || found != history.Serializable.String() && found != history.StrictSerializable.String()
-}
-
-// canDeadlock reports whether the static analysis found a possible deadlock, or one occurred in the run. The
-// analysis misses some deadlocks, such as cycles of three transactions.
-func (f *fix) canDeadlock() bool {
-	return f.deadlocks || onPostgres(&f.run) && f.result.Aborts[txnproto.Deadlock.String()] > 0
-}
-
-func (f *fix) hasInvariant() bool {
-	rule := f.run.WorkloadParam["holds"]
-	return rule != "" && rule != "none"
-}
-
-// failsConcurrently reports whether significantly more script executions failed than would fail if the scripts
-// ran serially.
-func (t *fixTrial) failsConcurrently(f *fix) bool {
-	r := f.result
-	failures, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
-	failed := int(failures.Args.Count)
-	if failed == 0 {
-		return false
-	}
-	// Failures are counted over the whole run, but requests only after the warm-up.
-	const margin, deviations = 1.25, 4
-	executions := float64(r.Committed+r.RolledBack+r.GivenUp) * float64(r.WarmupNS+r.WindowNS) / float64(max(r.WindowNS, 1))
-	serial, err := t.workload.SerialFailures(t.fixes[0].run.Protocol, f.run.Clients, int(margin*max(executions, float64(failed)))+f.run.Clients)
-	return err != nil || float64(failed-serial) > deviations*math.Sqrt(float64(serial))
-}
-
-// evaluate decides which fixes are correct.
-func (t *fixTrial) evaluate() []reports.Cure {
-	// An anomaly at one isolation level is possible at the weaker ones, even if it did not occur.
-	broken := txnproto.DefaultLevel
-	for i := range t.fixes {
-		if f := &t.fixes[i]; f.anomalous() {
-			broken = max(broken, f.level)
-		}
-	}
-	var rows []reports.Cure
-	for i := range t.fixes {
-		f := &t.fixes[i]
-		weaker := (i == 0 || f.level != txnproto.DefaultLevel) && f.level < broken
-		correct := !weaker && !f.result.Verdict.Failed() && !f.anomalous() && !t.failsConcurrently(f)
-		rows = append(rows, reports.Cure{Name: f.name, Right: correct, Result: f.result})
-	}
-	return rows
-}
-
-// recommendationText returns the table of fixes, followed by the recommended change.
-func (t *fixTrial) recommendationText(width int) string {
-	baseline := &t.fixes[0].run
-	var table layout.Styled
-	rows := t.evaluate()
-	var deadlocking []string
-	for i, row := range rows {
-		if row.Right && t.fixes[i].canDeadlock() {
-			deadlocking = append(deadlocking, row.Name)
-		}
-	}
-	best, _ := reports.WriteCuresAvoiding(&table, baseline.Protocol, rows, deadlocking, width) // Writing to memory cannot fail.
-	switch at := slices.IndexFunc(t.fixes, func(f fix) bool { return f.name == best }); {
-	case !rows[0].Right && !t.fixes[0].hasInvariant() && t.workload.SkipsLocked():
-		return table.String() + "\nThis advice may be unnecessary: SKIP LOCKED is not serializable by design.\nState what must be true with --invariant, and compare again.\n"
-	case at < 0:
-		return table.String()
-	case t.fixes[at].scripts == nil:
-		return table.String() + "\nAdd a version column to each table. In every UPDATE, increment it and require\nthe version that was read. If no row matches, retry the transaction.\n"
-	default:
-		return table.String() + scriptDiffs(baseline, t.fixes[at].scripts)
-	}
-}
-
-// rejectedText lists the fixes that do not apply, with the reasons.
-func (t *fixTrial) rejectedText() string {
-	if len(t.rejected) == 0 {
-		return ""
-	}
-	width := 0
-	for _, c := range t.rejected {
-		width = max(width, len(fixLabel(c.Name)))
-	}
-	var text layout.Text
-	for _, c := range t.rejected {
-		text.Wrap("  "+layout.Pad(fixLabel(c.Name), width+2), input.Printable(c.Reason))
-	}
-	return "\nNot applicable:\n" + text.String()
 }

@@ -31,7 +31,7 @@ var limitSections = []struct {
 	}},
 	{"Bounds on effort", []string{
 		"internal/experiment/loadsearch/loadsearch.go MaxLoad",
-		"cmd/simulate/cli/fixexample.go maxInterleavings",
+		"cmd/internal/sqlfix/example.go maxInterleavings",
 		"workloads/pgbench/examplesetup.go maxExampleRows",
 		"txnproto/schedule/view.go MaxViewTxns MaxFinalStateTxns",
 		"txnproto/schedule/graph.go countLimit",

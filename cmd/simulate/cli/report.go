@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/internal/sqlfix"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/formerdefaults"
@@ -95,7 +96,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 			cmd.noteFormerDefaults(upgrade.Result(all[at]).Version)
 		}
 	}
-	labelled, err := labelScripts(all)
+	labelled, err := sqlfix.LabelScripts(all)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package cli
+package sqlfix
 
 import (
 	"testing"
@@ -12,7 +12,7 @@ func TestOnlyAnomaliesCondemnWeakerLevels(t *testing.T) {
 	for verdict, want := range map[reports.Verdict]bool{
 		reports.VerdictVirtualTimeBound: true, reports.VerdictCutShort: true, reports.VerdictLivelocked: true, reports.VerdictInvariant: false,
 	} {
-		trial := fixTrial{fixes: []fix{
+		trial := Trial{fixes: []fix{
 			{result: &reports.Result{Verdict: reports.VerdictOK, Isolation: reports.Isolation{Found: history.Serializable.String()}}},
 			{level: txnproto.Serializable, result: &reports.Result{Verdict: verdict}},
 		}}

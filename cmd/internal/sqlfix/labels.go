@@ -1,4 +1,4 @@
-package cli
+package sqlfix
 
 import (
 	"bytes"
@@ -12,10 +12,10 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// labelScripts prepares results for display if they ran several versions of the same SQL files,
+// LabelScripts prepares results for display if they ran several versions of the same SQL files,
 // as --fixes does. Each version becomes a named variant of its protocol; otherwise its whole SQL
 // text would be the heading. Other results are returned unchanged.
-func labelScripts(results []*reports.Result) ([]*reports.Result, error) {
+func LabelScripts(results []*reports.Result) ([]*reports.Result, error) {
 	versions := map[string][]*reports.Result{} // keyed by file names, with one result per protocol and SQL text
 	files := func(r *reports.Result) string { return r.Setting("sql") + "\n" + r.Setting("schema") }
 	several := false

@@ -1,10 +1,11 @@
-package cli
+package sqlfix
 
 import (
 	"fmt"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/internal/sql/sqltext"
 	"interleave/sim/spec"
 	"interleave/workloads/pgbench"
@@ -59,6 +60,7 @@ func writeDiff(w *strings.Builder, a, b []string) {
 			}
 		}
 	}
+	styler := layout.StylerFor(&layout.Styled{})
 	for i, j := 0, 0; i < len(a) || j < len(b); {
 		switch {
 		case i < len(a) && j < len(b) && a[i] == b[j]:
