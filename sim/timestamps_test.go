@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 	"interleave/reports"
 	"interleave/sim/spec"
-	"interleave/sim/stepwise"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 	"interleave/txnproto/wire"
 )
 

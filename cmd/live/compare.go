@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
+	"interleave/internal/course/conflict"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/timeline"

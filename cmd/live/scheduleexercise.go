@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/exercise"
 	"interleave/internal/base/layout"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/exercise"
+	"interleave/internal/course/schedule"
 )
 
 // stepThroughExercise reads a text that schedule.Parse has refused. It returns either the schedule of

@@ -6,12 +6,12 @@ import (
 	"errors"
 	"strings"
 
-	"interleave/cmd/internal/repcrec"
 	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
-	"interleave/internal/course/textbook"
-	"interleave/sim/stepwise"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/run/textbook"
+	"interleave/internal/course/schedule"
 )
 
 // Steps is a schedule as a protocol carries it out.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/course/labs"
 	"interleave/internal/testutil/browser"
-	"interleave/sim/labs"
 )
 
 // runLab runs the lab that the page shows, and compares its tables with those of a native run.

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/schedule"
 	"interleave/internal/render/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // The lanes in the picture of a request.

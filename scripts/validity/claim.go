@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/stepwise"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 )
 
 // claim is one row of the page: what theory or a publication expects, and what decides

@@ -22,7 +22,7 @@ var commandLineText = zone{
 	// These write commands.
 	"cmd/internal/weblink", "internal/analysis/runset/command.go", "internal/experiment/tune/report.go", "sim/spec/command.go",
 	// These write the terminal's reports. The web UI shows summary.Narrate instead, and a schedule's report verbatim.
-	"cmd/internal/exercise", "internal/render/changes", "internal/render/details", "internal/render/suggest", "reports/timeline",
+	"internal/course/run/exercise", "internal/render/changes", "internal/render/details", "internal/render/suggest", "reports/timeline",
 	"internal/render/summary/faults.go", "internal/render/summary/fixes.go", "internal/render/summary/grid.go", "internal/render/summary/limits.go",
 	"internal/render/summary/screen.go", "internal/render/summary/starvation.go", "internal/render/summary/table.go",
 	// These document flags, metrics and columns for the command line's help.

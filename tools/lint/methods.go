@@ -16,7 +16,7 @@ import (
 const maxMethods = 50
 
 // parsers are exempt: recursive descent has a method for each rule of the grammar.
-var parsers = []string{"internal/sql/sqlgrammar.parser", "txnproto/schedule.parser"}
+var parsers = []string{"internal/sql/sqlgrammar.parser", "internal/course/schedule.parser"}
 
 func checkMethods(m *Module) []Finding {
 	var out []Finding

@@ -5,10 +5,10 @@ package scheduleinput
 import (
 	"slices"
 
-	"interleave/cmd/internal/repcrec"
-	"interleave/internal/course/textbook"
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/run/sessions"
+	"interleave/internal/course/run/textbook"
 	"interleave/internal/engine/execmode"
-	"interleave/sim/sessions"
 	"interleave/txnproto"
 )
 

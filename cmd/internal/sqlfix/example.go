@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/run/sessions"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/sqltext"
-	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads/pgbench"

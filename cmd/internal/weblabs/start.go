@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/course/labreport"
+	"interleave/internal/course/labs"
+	"interleave/internal/course/labs/labreport"
 	"interleave/internal/render/label"
-	"interleave/sim/labs"
 	"interleave/sim/spec"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/course/labreport"
-	"interleave/sim/labs"
+	"interleave/internal/course/labs"
+	"interleave/internal/course/labs/labreport"
 )
 
 // Methods returns the methods that the view calls.

@@ -7,8 +7,8 @@ import (
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/course/labreport"
-	"interleave/sim/labs"
+	"interleave/internal/course/labs"
+	"interleave/internal/course/labs/labreport"
 	_ "interleave/txnproto/protocols"
 )
 

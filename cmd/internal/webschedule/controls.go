@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/textbook"
+	"interleave/internal/course/run/textbook"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/txnproto"

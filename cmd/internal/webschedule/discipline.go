@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/exercise"
-	"interleave/internal/course/notation"
+	"interleave/internal/course/run/exercise"
+	"interleave/internal/course/schedule/notation"
 )
 
 // disciplineVerdicts judges the exercise as a whole, and then its transactions.

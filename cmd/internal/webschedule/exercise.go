@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/exercise"
 	"interleave/internal/base/layout"
-	"interleave/internal/course/notation"
+	"interleave/internal/course/run/exercise"
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // exerciseInput is a lock exercise or a validation exercise.

@@ -11,8 +11,8 @@ import (
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/webcore"
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // input is a parsed text of one kind.

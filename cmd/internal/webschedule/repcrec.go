@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/repcrec"
 	"interleave/internal/base/layout"
+	"interleave/internal/course/run/repcrec"
 	"interleave/txnproto"
 )
 

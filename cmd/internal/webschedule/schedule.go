@@ -7,14 +7,14 @@ import (
 
 	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
-	"interleave/internal/course/notation"
-	"interleave/internal/course/textbook"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/run/textbook"
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
 	"interleave/internal/engine/execmode"
-	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
-	"interleave/txnproto/schedule"
 )
 
 // scheduleInput is a textbook schedule of reads and writes.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/course/run/sessions"
 	"interleave/internal/render/prose"
-	"interleave/sim/sessions"
 	"interleave/txnproto"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"interleave/cmd/internal/repcrec"
 	"interleave/cmd/internal/webtext"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/schedule"
 )
 
 // Span is a part of the editor's text. Its offsets count UTF-16 code units, as JavaScript does.

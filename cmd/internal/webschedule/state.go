@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // panels are the parts of the state that a run has at any step. Every step shows them all, so that the layout is stable.

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // traceRun is a run in the form of package trace.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 )
 
 // transcript converts the events of SQL sessions to steps. Each session has a lane.

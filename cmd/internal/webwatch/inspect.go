@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
+	"interleave/internal/course/conflict"
 )
 
 type conflictParams struct {

@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webschedule"
-	"interleave/sim/stepwise"
+	"interleave/internal/course/conflict"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 const contended = "&distribution=zipfian&theta=0.9&replication=quorum"

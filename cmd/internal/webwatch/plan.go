@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/units"
+	"interleave/internal/course/conflict"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
 )

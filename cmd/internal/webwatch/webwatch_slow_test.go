@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/cmd/internal/conflict"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webresult"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/note"
+	"interleave/internal/course/conflict"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )

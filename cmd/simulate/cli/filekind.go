@@ -16,9 +16,9 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
+	"interleave/internal/course/labs"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
-	"interleave/sim/labs"
 	"interleave/sim/spec"
 )
 

@@ -15,8 +15,8 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/quantity"
 	"interleave/internal/base/shell"
+	"interleave/internal/course/labs"
 	"interleave/reports"
-	"interleave/sim/labs"
 	"interleave/sim/spec"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
-	"interleave/sim/labs"
+	"interleave/internal/course/labs"
 )
 
 // labCommand implements simulate lab.

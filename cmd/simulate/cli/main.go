@@ -13,10 +13,10 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/course/schedule"
 	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
-	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
 )
 

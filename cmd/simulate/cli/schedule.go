@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/cmd/internal/repcrec"
 	"interleave/cmd/internal/scheduleinput"
-	"interleave/internal/course/textbook"
-	"interleave/sim/stepwise"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/run/textbook"
+	"interleave/internal/course/schedule"
 	"interleave/workloads/sql"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/course/textbook"
-	"interleave/sim/stepwise"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/run/textbook"
+	"interleave/internal/course/schedule"
 )
 
 // diagramFlags are the flags of simulate schedule that request diagrams.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"path/filepath"
 
-	"interleave/cmd/internal/exercise"
-	"interleave/internal/course/notation"
+	"interleave/internal/course/run/exercise"
+	"interleave/internal/course/schedule/notation"
 )
 
 // runExercise answers a lock exercise or a validation exercise.

@@ -9,7 +9,7 @@ import (
 
 	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/input"
-	"interleave/internal/course/textbook"
+	"interleave/internal/course/run/textbook"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -3,7 +3,7 @@ package cli
 import (
 	"slices"
 
-	"interleave/cmd/internal/repcrec"
+	"interleave/internal/course/run/repcrec"
 )
 
 // runRepCRec runs a RepCRec test. An ambiguous one is also a valid textbook schedule, and JSON output then has the

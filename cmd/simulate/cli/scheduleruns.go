@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/course/textbook"
-	"interleave/sim/stepwise"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/run/textbook"
+	"interleave/internal/course/schedule"
 )
 
 // scheduleRuns are the runs of a schedule of reads and writes. A protocol such as to is in both lists.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	"interleave/txnproto/history"
 	"interleave/workloads/sql"
 )

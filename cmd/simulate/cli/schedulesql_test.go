@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 )
 
 // TestUpperBoundDoesNotFailSessions: every script runs under none unless --protocol is given.

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/cmd/internal/repcrec"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
 	"interleave/internal/base/shell"
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/run/sessions"
 	"interleave/internal/course/trace"
 	"interleave/sim"
-	"interleave/sim/sessions"
 )
 
 // The Schedule view agrees with the command that it shows, for every example under every protocol that it offers.

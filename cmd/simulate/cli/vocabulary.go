@@ -9,10 +9,10 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/course/labs"
+	"interleave/internal/course/schedule"
 	"interleave/reports"
-	"interleave/sim/labs"
 	"interleave/sim/spec"
-	"interleave/txnproto/schedule"
 )
 
 // This file finds what a misplaced word of a command line stands for.

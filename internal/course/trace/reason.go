@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // Reason says why a step was decided as it was. Only the operands that apply to its Kind are set.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/schedule"
 )
 
 // Sentence explains step i of a run to a reader who sees one step at a time. Unlike a Wording, it names the

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 func (n narrator) abort() string {

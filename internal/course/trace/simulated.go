@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // Simulated is the Wording of a run under a simulated protocol.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 )
 
 // State is what a scheduler knows at one moment. Steps share states, so a state is never changed.

@@ -1,5 +1,5 @@
-// Package trace is the one model of an executed schedule's steps. Simulated protocols (sim/stepwise), the
-// textbook rules (internal/course/textbook) and the exercises (cmd/internal/exercise) all produce it, and the
+// Package trace is the one model of an executed schedule's steps. Simulated protocols (internal/course/run/stepwise), the
+// textbook rules (internal/course/run/textbook) and the exercises (internal/course/run/exercise) all produce it, and the
 // text, the timeline and the JSON field trace are rendered from it.
 //
 // A trace lists events in the order in which they happened, so one operation may have several steps:
@@ -9,7 +9,7 @@
 // The names of fields and the values of enumerations in JSON are stable. docs/reference/schedule-json.md lists them.
 package trace
 
-import "interleave/txnproto/schedule"
+import "interleave/internal/course/schedule"
 
 // Step is one event of a run.
 type Step struct {

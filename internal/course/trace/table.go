@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/schedule"
 )
 
 // Wording describes a step in the words that suit its kind of run. It is Simulated, Textbook or Exercise.

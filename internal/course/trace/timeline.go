@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/txnproto/schedule"
+	"interleave/internal/course/schedule"
 )
 
 // TimelineSVG draws the steps with the waits shaded. A lane's name has its timestamp, if one is given.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

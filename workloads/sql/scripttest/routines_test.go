@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

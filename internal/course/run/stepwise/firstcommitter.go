@@ -1,0 +1,40 @@
+package stepwise
+
+import (
+	"slices"
+
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
+	"interleave/txnproto"
+)
+
+// nameFirstCommitter adds the winner and the item to the step of a commit that has lost a
+// write-write conflict. Only validation at commit names a key in such an answer.
+func (r *execution) nameFirstCommitter(s *Step, loser *txnproto.Txn, v txnproto.Answer) {
+	key, known := v.Over()
+	if reason, _ := v.Aborted(); !known || reason != txnproto.WriteConflict {
+		return
+	}
+	s.Over = r.workload.name(key)
+	began := slices.IndexFunc(r.out.Steps, func(t Step) bool { return t.attempt == loser.ID })
+	for _, t := range r.out.Steps[began:] {
+		if t.Event != StepCommitted {
+			continue
+		}
+		if slices.Contains(r.installs[t.attempt], key) {
+			s.By, s.by, s.claim = t.Txn.String(), &t.Txn, trace.Write
+			return
+		}
+		if s.By == "" && len(r.installs[t.attempt]) > 0 && r.readsForUpdate(t.attempt, r.workload.items[key]) {
+			s.By, s.by, s.claim = t.Txn.String(), &t.Txn, trace.Lock
+		}
+	}
+}
+
+// readsForUpdate reports whether an attempt has read an item FOR UPDATE.
+func (r *execution) readsForUpdate(attempt txnproto.TxnID, it schedule.Item) bool {
+	return slices.ContainsFunc(r.out.Steps, func(s Step) bool {
+		return s.attempt == attempt && s.op >= 0 && r.s.Ops[s.op].Lock == schedule.ForUpdate &&
+			slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.Item == it })
+	})
+}
