@@ -58,6 +58,17 @@ func (mv moves) undo(dir string, m *apidiff.Module) (*apidiff.Module, error) {
 	return loadSnapshot(dir, m.Path, snapshotOf(m, mv))
 }
 
+// importName returns the name under which a snapshot imports pkg. A package that has moved as a whole has the same
+// name as the package of its aliases, and a file may import both.
+func (mv moves) importName(pkg *types.Package) string {
+	for t, alias := range mv { // order: every match gives the same name
+		if t.Pkg() == pkg && alias.Pkg().Name() == pkg.Name() {
+			return "moved_" + pkg.Name()
+		}
+	}
+	return pkg.Name()
+}
+
 var qualified = regexp.MustCompile(`\w+\.\w+`)
 
 // rename replaces the moved types in a declaration by their aliases.
@@ -65,7 +76,8 @@ func (p printer) rename(text string) string {
 	return qualified.ReplaceAllStringFunc(text, func(name string) string {
 		for t, alias := range p.moves { // order: at most one matches
 			// Two packages can have one name, but a file imports only one of them.
-			if p.imports[t.Pkg().Path()] && name == t.Pkg().Name()+"."+t.Name() {
+			_, imported := p.imports[t.Pkg().Path()]
+			if imported && strings.HasSuffix(name, "."+t.Name()) && name == p.moves.importName(t.Pkg())+"."+t.Name() {
 				return p.typ(alias.Type())
 			}
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -74,6 +75,34 @@ func TestMovedTypes(t *testing.T) {
 	write(t, dir+"/internal/log", "a.go", "package log\n"+strings.Replace(types, "Size", "size", 1))
 	if err := check(io.Discard, dir, released); err == nil || strings.Count(err.Error(), "Size: removed") != 2 {
 		t.Errorf("error %v, want a removed method in both releases", err)
+	}
+}
+
+// A whole package may move and keep its name, while another moved package mentions its types.
+func TestMovedPackages(t *testing.T) {
+	const (
+		text = "package text\ntype Line struct{ Number int }\n"
+		run  = "package run\nimport %q\ntype Result struct{ Last text.Line }\n"
+	)
+	dir, released := t.TempDir(), t.TempDir()
+	write(t, dir, "go.mod", "module example\ngo 1.26\n")
+	write(t, dir+"/text", "a.go", text)
+	write(t, dir+"/run", "a.go", fmt.Sprintf(run, "example/text"))
+	for _, version := range []string{"before", "after"} {
+		if err := record(dir, filepath.Join(released, version+snapshotExt)); err != nil {
+			t.Fatal(err)
+		}
+		write(t, dir+"/text", "a.go", `package text; import "example/internal/text"; type Line = text.Line`)
+		write(t, dir+"/run", "a.go", `package run; import "example/internal/run"; type Result = run.Result`)
+		write(t, dir+"/internal/text", "a.go", text)
+		write(t, dir+"/internal/run", "a.go", fmt.Sprintf(run, "example/internal/text"))
+	}
+	if err := check(io.Discard, dir, released); err != nil {
+		t.Error(err)
+	}
+	write(t, dir+"/internal/text", "a.go", strings.Replace(text, "Number", "number", 1))
+	if err := check(io.Discard, dir, released); err == nil || strings.Count(err.Error(), "Number: removed") != 2 {
+		t.Errorf("error %v, want a removed field in both releases", err)
 	}
 }
 

@@ -62,7 +62,7 @@ func declarations(pkg *types.Package, moved moves) []byte {
 	// The package that a type has moved to keeps it, or it would have to import the package of the alias.
 	moved = maps.Clone(moved)
 	maps.DeleteFunc(moved, func(t, _ *types.TypeName) bool { return isInternal(pkg) || t.Pkg() == pkg }) // order: only deletes
-	p := printer{pkg, map[string]bool{}, moved}
+	p := printer{pkg, map[string]string{}, moved}
 	names := slices.DeleteFunc(pkg.Scope().Names(), func(name string) bool { return !token.IsExported(name) })
 	var body strings.Builder
 	for i := 0; i < len(names); i++ {
@@ -77,7 +77,7 @@ func declarations(pkg *types.Package, moved moves) []byte {
 	}
 	file := fmt.Appendf(nil, "package %s\n", pkg.Name())
 	for _, path := range slices.Sorted(maps.Keys(p.imports)) {
-		file = fmt.Appendf(file, "import %q\n", path)
+		file = fmt.Appendf(file, "import %s%q\n", p.imports[path], path)
 	}
 	return append(file, body.String()...)
 }
@@ -85,7 +85,7 @@ func declarations(pkg *types.Package, moved moves) []byte {
 // printer prints declarations of pkg and collects the imports that they need.
 type printer struct {
 	pkg     *types.Package
-	imports map[string]bool
+	imports map[string]string // by path: the import's explicit name and a space, if it needs one
 	moves   moves
 }
 
@@ -93,8 +93,12 @@ func (p printer) qualify(other *types.Package) string {
 	if other == p.pkg {
 		return ""
 	}
-	p.imports[other.Path()] = true
-	return other.Name()
+	name := p.moves.importName(other)
+	p.imports[other.Path()] = ""
+	if name != other.Name() {
+		p.imports[other.Path()] = name + " "
+	}
+	return name
 }
 
 func (p printer) typ(t types.Type) string { return types.TypeString(t, p.qualify) }

@@ -199,16 +199,6 @@ type Classification = schedule.Classification
 // TxnStatus is a transaction and how it ended.
 type TxnStatus = schedule.TxnStatus
 
-// Answer is the 0.1 name of [Truth].
-//
-// Deprecated: Use [Truth].
-type Answer = schedule.Answer
-
-// Verdict is the 0.1 name of [Finding].
-//
-// Deprecated: Use [Finding].
-type Verdict = schedule.Verdict
-
 // Expr is a sum of terms.
 type Expr = schedule.Expr
 
