@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/course/schedule"
+	"interleave/internal/render/diagram"
 	"interleave/internal/render/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -15,14 +15,14 @@ import (
 
 // The lanes in the picture of a request.
 const (
-	ownLane schedule.Txn = iota
+	ownLane diagram.Lane = iota
 	otherLane
 )
 
 // timedMark is a mark with the time by which marks are sorted.
 type timedMark struct {
 	at event.Time
-	schedule.RunMark
+	diagram.Mark
 }
 
 // maxDrawn is the maximum number of attempts in the picture. Those in the middle are omitted.
@@ -35,7 +35,7 @@ func (l *Life) SVG(title string) string {
 	for i, a := range l.Own {
 		if i >= maxDrawn/2 && i < len(l.Own)-maxDrawn/2 {
 			if i == maxDrawn/2 {
-				marks = append(marks, timedMark{a.Begin, schedule.RunMark{Txn: ownLane, Text: fmt.Sprintf("%d more attempts", len(l.Own)-maxDrawn), Style: schedule.Begin}})
+				marks = append(marks, timedMark{a.Begin, diagram.Mark{Lane: ownLane, Text: fmt.Sprintf("%d more attempts", len(l.Own)-maxDrawn), Style: diagram.Neutral}})
 			}
 			continue
 		}
@@ -45,32 +45,32 @@ func (l *Life) SVG(title string) string {
 	// duplicates, because the operation may conflict with that attempt too.
 	slices.SortStableFunc(marks, func(x, y timedMark) int { return cmp.Compare(x.at, y.at) })
 	marks = slices.Compact(marks)
-	all := make([]schedule.RunMark, len(marks))
+	all := make([]diagram.Mark, len(marks))
 	for i := range marks {
-		all[i] = marks[i].RunMark
+		all[i] = marks[i].Mark
 	}
-	name := func(t schedule.Txn) string {
+	name := func(t diagram.Lane) string {
 		if t == ownLane {
 			return l.Own[0].client()
 		}
 		return "conflicting"
 	}
 	title = fmt.Sprintf("Request %d of client %d, %s", l.Request, l.Own[0].Client, title)
-	return schedule.NamedTimelineSVG(title, strings.Join(l.summary(layout.Styler{}), "; "), name, all)
+	return diagram.Run(title, strings.Join(l.summary(layout.Styler{}), "; "), name, all)
 }
 
 // marksOf returns the marks of one attempt, and of the attempts that conflicted with it.
 func (l *Life) marksOf(a *Attempt) []timedMark {
 	var marks []timedMark
-	add := func(at event.Time, m schedule.RunMark) { marks = append(marks, timedMark{at, m}) }
-	add(a.Begin, schedule.RunMark{Txn: ownLane, Text: fmt.Sprintf("attempt %d", a.Number), Style: schedule.Begin, Label: clock(a.Begin)})
+	add := func(at event.Time, m diagram.Mark) { marks = append(marks, timedMark{at, m}) }
+	add(a.Begin, diagram.Mark{Lane: ownLane, Text: fmt.Sprintf("attempt %d", a.Number), Style: diagram.Neutral, Label: clock(a.Begin)})
 	seen := map[txnproto.TxnID]bool{}
 	for i := range a.Waits {
 		w := &a.Waits[i]
 		if w.Refused || w.Lasted() < a.minShownWait(false) {
 			continue
 		}
-		m := schedule.RunMark{Txn: ownLane, Text: "wait", Style: schedule.Begin, Waiting: true, Label: clock(w.Begin), Caption: short(w.Lasted()) + " for the epoch"}
+		m := diagram.Mark{Lane: ownLane, Text: "wait", Style: diagram.Neutral, Waiting: true, Label: clock(w.Begin), Caption: short(w.Lasted()) + " for the epoch"}
 		if s := a.access(w.Key, w.End+1); s != nil && len(w.For) > 0 {
 			m.Text, m.Style = s.short(w.Key), s.style()
 		}
@@ -88,18 +88,18 @@ func (l *Life) marksOf(a *Attempt) []timedMark {
 	if a.Ending == Aborted && o != nil && !seen[o.Txn] {
 		marks = append(marks, o.conflictMarks(key, at, at)...)
 	}
-	end := schedule.RunMark{Txn: ownLane, Text: "commit", Style: schedule.Commit, Label: clock(a.End)}
+	end := diagram.Mark{Lane: ownLane, Text: "commit", Style: diagram.Commit, Label: clock(a.End)}
 	switch a.Ending {
 	case Committed:
 	case Aborted:
-		end.Text, end.Style, end.Caption, end.Label = "abort", schedule.Abort, label.Reason(a.Reason), clock(at)
+		end.Text, end.Style, end.Caption, end.Label = "abort", diagram.Abort, label.Reason(a.Reason), clock(at)
 		if known {
 			end.Caption += fmt.Sprintf(" on key %d", key)
 		}
 	case RolledBack:
-		end.Text, end.Style = "rollback", schedule.Abort
+		end.Text, end.Style = "rollback", diagram.Abort
 	case Unfinished:
-		end.Text, end.Style = "active", schedule.Begin
+		end.Text, end.Style = "active", diagram.Neutral
 	default:
 		panic("timeline: unknown ending")
 	}
@@ -115,13 +115,13 @@ func (l *Life) marksOf(a *Attempt) []timedMark {
 func (a *Attempt) conflictMarks(key txnproto.Key, before, by event.Time) []timedMark {
 	var marks []timedMark
 	if s := a.access(key, before); s != nil {
-		marks = append(marks, timedMark{s.Reached, schedule.RunMark{
-			Txn: otherLane, Text: s.short(key), Style: s.style(), Label: clock(s.Reached), Caption: a.client(),
+		marks = append(marks, timedMark{s.Reached, diagram.Mark{
+			Lane: otherLane, Text: s.short(key), Style: s.style(), Label: clock(s.Reached), Caption: a.client(),
 		}})
 	}
 	if done := a.commitTime(); done != 0 && done <= by {
-		marks = append(marks, timedMark{done, schedule.RunMark{
-			Txn: otherLane, Text: "commit", Style: schedule.Commit, Label: clock(done), Caption: a.client(),
+		marks = append(marks, timedMark{done, diagram.Mark{
+			Lane: otherLane, Text: "commit", Style: diagram.Commit, Label: clock(done), Caption: a.client(),
 		}})
 	}
 	return marks
@@ -130,18 +130,18 @@ func (a *Attempt) conflictMarks(key txnproto.Key, before, by event.Time) []timed
 // short formats the step's access to one key in schedule notation, such as r(7).
 func (s *Step) short(key txnproto.Key) string {
 	switch s.style() {
-	case schedule.Write:
+	case diagram.Write:
 		return fmt.Sprintf("w(%d)", key)
 	default:
 		return fmt.Sprintf("r(%d)", key)
 	}
 }
 
-func (s *Step) style() schedule.Kind {
+func (s *Step) style() diagram.Style {
 	if s.writes() {
-		return schedule.Write
+		return diagram.Write
 	}
-	return schedule.Read
+	return diagram.Read
 }
 
 // clock formats a point in time.

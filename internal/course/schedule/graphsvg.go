@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"interleave/internal/render/diagram"
 	"interleave/reports/draw"
 )
 
@@ -78,7 +79,7 @@ func radiusFor(g *Graph) float64 {
 	widest := 40.0
 	for i := range g.Edges {
 		for _, l := range shortLabels(&g.Edges[i]) {
-			widest = max(widest, bodyFont.width(l))
+			widest = max(widest, diagram.BodyFont.Width(l))
 		}
 	}
 	n := float64(len(g.Txns))
@@ -183,7 +184,7 @@ func (p *graphPicture) label(i int) {
 	lines := shortLabels(&p.g.Edges[i])
 	w, h := 0.0, float64(labelLine*float64(len(lines)))
 	for _, l := range lines {
-		w = max(w, bodyFont.width(l))
+		w = max(w, diagram.BodyFont.Width(l))
 	}
 	z := p.curves[i]
 	var best area
@@ -233,7 +234,7 @@ func (p *graphPicture) svg() string {
 	}
 	width, height := all.x2-all.x1+2*graphPad, all.y2-all.y1+2*graphPad+graphTitle
 	var c draw.Canvas
-	headingFont.centre(&c, ink, width/2, graphPad+2, p.title)
+	diagram.HeadingFont.Centre(&c, diagram.Ink, width/2, graphPad+2, p.title)
 	c.Place(p.shapes(), graphPad-all.x1, graphPad+graphTitle-all.y1)
 	return c.PlainSVG(width, height, p.title+" of "+JoinTxns(p.g.Txns, ", "))
 }
@@ -251,14 +252,14 @@ func (p *graphPicture) shapes() *draw.Canvas {
 		colour, _ := p.edgeStyle(i)
 		c.Box("hollow", l.x1, l.y1, l.x2-l.x1, l.y2-l.y1)
 		for k, s := range shortLabels(&p.g.Edges[i]) {
-			bodyFont.centre(c, colour, (l.x1+l.x2)/2, l.y1+1+float64(labelLine*(float64(k)+0.5)), s)
+			diagram.BodyFont.Centre(c, colour, (l.x1+l.x2)/2, l.y1+1+float64(labelLine*(float64(k)+0.5)), s)
 		}
 	}
 	for i, n := range p.at {
 		var node draw.Path
 		node.Circle(n.x, n.y, nodeRadius)
 		c.Path("point hollow", node)
-		headingFont.centre(c, ink, n.x, n.y, p.g.Txns[i].String())
+		diagram.HeadingFont.Centre(c, diagram.Ink, n.x, n.y, p.g.Txns[i].String())
 	}
 	return c
 }
@@ -266,9 +267,9 @@ func (p *graphPicture) shapes() *draw.Canvas {
 // edgeStyle returns the colour and line class of edge i: thick and red on the cycle.
 func (p *graphPicture) edgeStyle(i int) (colour, class string) {
 	if p.g.onCycle(&p.g.Edges[i]) {
-		return red, "line"
+		return diagram.Red, "line"
 	}
-	return ink, "spread"
+	return diagram.Ink, "spread"
 }
 
 // drawArrow draws z as a polyline that ends in an arrowhead.

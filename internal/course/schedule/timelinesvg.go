@@ -2,45 +2,77 @@ package schedule
 
 import (
 	"fmt"
-	"strconv"
 	"time"
+
+	"interleave/internal/render/diagram"
 )
 
-// TimelineSVG returns the schedule as a picture: one lane a transaction, its
-// operations as boxes in the order of the schedule, numbered by step, with their times
-// when it has them. A long schedule continues in further bands.
+// TimelineSVG draws the schedule with one lane per transaction. Operations are numbered boxes, with
+// their times if the schedule has times. A long schedule continues in further bands.
 func TimelineSVG(s *Schedule) string {
-	p := &lanes{head: bandHead, height: 44, names: laneName, name: Txn.String, margin: boxGap}
-	if s.Timed {
-		p.head += bandHead
-	}
-	// stamped reports whether operation i is the first of its time.
-	stamped := func(i int) bool { return s.Timed && (i == 0 || s.Ops[i-1].At != s.Ops[i].At) }
-	for i, op := range s.Ops {
-		w := boxWidth(short(op))
-		if stamped(i) {
-			w = max(w, smallFont.width(time.Duration(op.At).String())+4)
-		}
-		p.add(op.Txn, w)
-	}
-	p.step = func(i int, y, laneMid float64) {
-		op, at := s.Ops[i], p.centre(i)
-		smallFont.centre(&p.canvas, faint, at, y+bandHead/2, strconv.Itoa(i+1))
-		if stamped(i) {
-			smallFont.centre(&p.canvas, ink, at, y+bandHead*1.4, time.Duration(op.At).String())
-		}
-		colour, class := boxStyle(op.Kind)
-		p.operation(colour, class, at, laneMid, short(op))
-	}
-	name := "Schedule"
+	plan := diagram.Plan{Title: "Schedule", About: "one lane per transaction, time from left to right"}
 	if s.Name != "" {
-		name += " " + s.Name
+		plan.Title += " " + s.Name
 	}
-	if s.Timestamps != nil {
-		p.name = func(t Txn) string { return fmt.Sprintf("%v (TS %d)", t, s.Timestamp(t)) }
-		for _, t := range s.Timestamps {
-			p.names = max(p.names, nameFont.width(p.name(t.Txn))+boxGap)
+	plan.Name = func(l diagram.Lane) string {
+		if s.Timestamps == nil {
+			return Txn(l).String()
 		}
+		return fmt.Sprintf("%v (TS %d)", Txn(l), s.Timestamp(Txn(l)))
 	}
-	return p.svg(name, "one lane per transaction, time from left to right", 220)
+	for _, t := range s.Timestamps {
+		plan.LongNames = append(plan.LongNames, plan.Name(diagram.Lane(t.Txn)))
+	}
+	for i, op := range s.Ops {
+		m := diagram.Mark{Lane: diagram.Lane(op.Txn), Text: short(op), Style: boxStyle(op.Kind)}
+		if s.Timed && (i == 0 || s.Ops[i-1].At != op.At) {
+			m.Label = time.Duration(op.At).String()
+		}
+		plan.Marks = append(plan.Marks, m)
+	}
+	return plan.SVG()
+}
+
+// RunMark is one step of an executed schedule, as RunTimelineSVG shows it.
+type RunMark struct {
+	Txn  Txn
+	Text string // in the box
+	// Style colours the box as an operation of that kind.
+	Style Kind
+	// Waiting is set if the operation waits until the next mark of its transaction, or for ever if there is none.
+	Waiting bool
+	Label   string // above the box: the operation's position, or its time
+	Caption string // below the box: whom it waits for, what it read, or why it was aborted
+}
+
+// RunTimelineSVG draws an executed schedule with one lane per transaction, a column for each step, and a
+// shaded bar for each wait. A long schedule continues in further bands.
+func RunTimelineSVG(title string, marks []RunMark) string {
+	return NamedTimelineSVG(title, "one lane per transaction, time from left to right, waits shaded", Txn.String, marks)
+}
+
+// NamedTimelineSVG is RunTimelineSVG with other names for the lanes; about says what it shows.
+func NamedTimelineSVG(title, about string, name func(Txn) string, marks []RunMark) string {
+	all := make([]diagram.Mark, len(marks))
+	for i, m := range marks {
+		all[i] = diagram.Mark{Lane: diagram.Lane(m.Txn), Text: m.Text, Style: boxStyle(m.Style), Waiting: m.Waiting, Label: m.Label, Caption: m.Caption}
+	}
+	return diagram.Run(title, about, func(l diagram.Lane) string { return name(Txn(l)) }, all)
+}
+
+func boxStyle(k Kind) diagram.Style {
+	switch k {
+	case Read, Scan:
+		return diagram.Read
+	case Write, Insert, Delete:
+		return diagram.Write
+	case Commit:
+		return diagram.Commit
+	case Abort, RollbackTo:
+		return diagram.Abort
+	case Begin, Savepoint, Release, Compute:
+		return diagram.Neutral
+	default:
+		panic(fmt.Sprintf("schedule: unknown kind %d", k))
+	}
 }

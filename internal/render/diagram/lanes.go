@@ -1,4 +1,4 @@
-package schedule
+package diagram
 
 import (
 	"fmt"
@@ -28,14 +28,14 @@ type lanes struct {
 	raise  float64                         // how far above a lane's middle its steps are
 	names  float64                         // width of the column of names
 	margin float64                         // between a band's end and the lines that go on in the next
-	name   func(t Txn) string              // of a lane
-	under  func(b band, t Txn, y float64)  // draws what lies under a lane's steps, or nil
+	name   func(t Lane) string             // of a lane
+	under  func(b band, t Lane, y float64) // draws what lies under a lane's steps, or nil
 	step   func(i int, y, laneMid float64) // draws step i of a band that begins at y
 
-	of    []Txn     // whose each step is
+	of    []Lane    // whose each step is
 	x, w  []float64 // of each step's column
 	bands []band
-	txns  []Txn // in the order of their lanes
+	txns  []Lane // in the order of their lanes
 }
 
 // band is a run of steps that stand in one row of lanes.
@@ -45,7 +45,7 @@ type band struct {
 }
 
 // add gives a step of t a column of width w, in a new band when the last is full.
-func (p *lanes) add(t Txn, w float64) {
+func (p *lanes) add(t Lane, w float64) {
 	last := len(p.bands) - 1
 	if last < 0 || p.bands[last].width+w > bandWidth {
 		p.bands = append(p.bands, band{from: len(p.x), width: timePad + p.names})
@@ -75,7 +75,7 @@ func (p *lanes) svg(title, about string, width float64) string {
 		p.band(b, y, width)
 		y += p.head + float64(p.height*float64(len(p.txns)))
 	}
-	headingFont.centre(&p.canvas, ink, width/2, timePad+2, title)
+	HeadingFont.Centre(&p.canvas, Ink, width/2, timePad+2, title)
 	return p.canvas.PlainSVG(width, y+timePad, title+": "+about)
 }
 
@@ -87,7 +87,7 @@ func (p *lanes) band(b band, y, width float64) {
 		if i%2 == 0 {
 			p.box("rule", "fill pale", timePad/2, y+p.head+float64(p.height*float64(i)), width-timePad, p.height)
 		}
-		nameFont.centre(&p.canvas, ink, timePad+p.names/2-8, middle(i), p.name(t))
+		nameFont.Centre(&p.canvas, Ink, timePad+p.names/2-8, middle(i), p.name(t))
 		first, last := slices.Index(p.of, t), len(p.of)-1
 		for p.of[last] != t {
 			last--
@@ -130,26 +130,41 @@ func (p *lanes) operation(colour, class string, x, y float64, text string) {
 	w := boxWidth(text)
 	p.canvas.Box("hollow", x-w/2, y-boxHeight/2, w, boxHeight) // hides the line under a translucent fill
 	p.box(colour, class, x-w/2, y-boxHeight/2, w, boxHeight)
-	nameFont.centre(&p.canvas, ink, x, y, text)
+	nameFont.Centre(&p.canvas, Ink, x, y, text)
 }
 
-func boxWidth(text string) float64 { return max(nameFont.width(text)+16, 34) }
+func boxWidth(text string) float64 { return max(nameFont.Width(text)+16, 34) }
 
-// boxStyle returns the colour and shape class for a kind of operation.
-func boxStyle(k Kind) (colour, class string) {
+// A Lane identifies one row of a timeline. Lanes are drawn in ascending order.
+type Lane int
+
+// A Style is the colour and shape of a step's box.
+type Style uint8
+
+// The styles.
+const (
+	Neutral Style = iota
+	Read
+	Write
+	Commit
+	Abort
+)
+
+// classes returns the colour and shape classes of package draw.
+func (s Style) classes() (colour, shape string) {
 	const blue, orange = "c0", "c1"
-	switch k {
-	case Read, Scan:
+	switch s {
+	case Neutral:
+		return faint, "bar hollow"
+	case Read:
 		return blue, "bar pale"
-	case Write, Insert, Delete:
+	case Write:
 		return orange, "bar pale"
 	case Commit:
 		return draw.Work, "bar pale"
-	case Abort, RollbackTo:
+	case Abort:
 		return draw.Lost, "bar pale"
-	case Begin, Savepoint, Release, Compute:
-		return faint, "bar hollow"
 	default:
-		panic(fmt.Sprintf("schedule: unknown kind %d", k))
+		panic(fmt.Sprintf("diagram: unknown style %d", s))
 	}
 }
