@@ -62,6 +62,8 @@ var bannedImports = map[string]string{
 var allowedImports = []struct{ file, importPath, why string }{
 	{"reports/", "io", "tables are written to an io.Writer"},
 	{"internal/render/", "io", "text and charts are written to an io.Writer"},
+	{"internal/course/", "io", "reports are written to an io.Writer"},
+	{"internal/course/", "golang.org/x/text", "Unicode normalization of the names of sessions"},
 	{"reports/", "bufio", "tables are written to an io.Writer"},
 	{"internal/analysis/collect/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
 	{"reports/", "gonum.org/v1", "statistics and plots"},

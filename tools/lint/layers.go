@@ -21,6 +21,7 @@ const (
 	layerRendering                // text, CSV, charts and pages
 	layerRuns                     // settings, and one simulation
 	layerExperiments              // many runs
+	layerCourse                   // schedules, exercises, SQL sessions and labs
 	layerCommands                 // programs
 	outsideLayers                 // development tools that neither import the simulator nor are imported by it
 )
@@ -46,7 +47,6 @@ var places = []struct {
 	{commitAPI, layerInterfaces},
 	{"internal/sql/indexop", layerInterfaces}, // a field of txnproto.Op
 
-	{"internal/course", layerShared},
 	{"internal/engine", layerShared},
 	{"internal/sql", layerShared},
 	{dataChecker, layerShared},
@@ -58,8 +58,6 @@ var places = []struct {
 	{"reports/result", layerAnalysis},
 	{"internal/analysis", layerAnalysis},
 	{"internal/testutil/fake", layerAnalysis},
-	{"internal/course/trace", layerAnalysis},
-	{"internal/course/textbook", layerAnalysis},
 
 	{"internal/render", layerRendering},
 	{"reports", layerRendering},
@@ -70,9 +68,14 @@ var places = []struct {
 
 	{"internal/experiment", layerExperiments},
 	{"sim/fuzz", layerExperiments},
-	{"sim/labs", layerExperiments},
 	{"sim/programs", layerExperiments},
 	{commitSuite, layerExperiments},
+
+	{"internal/course", layerCourse},
+	{"txnproto/schedule", layerCourse}, // this and the next three only forward to internal/course
+	{"sim/stepwise", layerCourse},
+	{"sim/sessions", layerCourse},
+	{"sim/labs", layerCourse},
 
 	{".", layerCommands}, // the embedded source
 	{"cmd", layerCommands},
@@ -93,6 +96,9 @@ const (
 	// commitSuite tests commit protocols on the whole cluster.
 	commitSuite = "txnproto/commit/conformance"
 )
+
+// releasedCourseNames is the one file below the courseware that imports it, for the names that sim exported in 0.1.
+const releasedCourseNames = "sim/deprecated.go"
 
 // testSuites run protocols against the isolation checker.
 var testSuites = []string{"txnproto/controltest", "txnproto/conformance"}
@@ -149,6 +155,8 @@ func mayImport(from, to string) (objection string) {
 		return "a reference protocol may use only what one in another module can: no internal package"
 	case toLayer < fromLayer, fromPlace == toPlace:
 		return ""
+	case toLayer == layerCourse && fromLayer < layerCourse:
+		return "the simulator does not depend on the courseware"
 	case toLayer > fromLayer:
 		return toPlace + " is in a higher layer than " + fromPlace
 	case toLayer != layerDevices && toLayer != layerParts:
@@ -178,6 +186,9 @@ func checkLayers(m *Module) []Finding {
 			for spec, importPath := range imports(f) {
 				to, own := m.within(importPath)
 				if !own {
+					continue
+				}
+				if _, l, _ := placeOf(to); l == layerCourse && f.Name == releasedCourseNames {
 					continue
 				}
 				if why := mayImport(p.Dir, to); why != "" {
