@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"interleave/internal/analysis/metric"
@@ -21,6 +20,7 @@ import (
 const (
 	geoTitle      = "## Geo-replication\n"
 	geoFigureFile = "docs/images/geo.svg"
+	geoCellsFile  = "docs/evidence/geo-replication.csv"
 
 	geoRegions = 8
 	// unsaturatedClients is the most clients per region at which the measured systems are not limited by their CPUs.
@@ -38,6 +38,8 @@ var (
 	geoSaturatedTable string
 
 	localP50, multiHomeP50 = metricNamed("local.p50"), metricNamed("multi-home.p50")
+
+	geoMetrics = []metric.Metric{comparedThroughput, localP50, multiHomeP50}
 )
 
 // geoCells predicts the published measurements.
@@ -65,8 +67,6 @@ func (c *measuredCell) clientsPerRegion() int { return c.spec.Clients / geoRegio
 
 func (c *measuredCell) isSaturated() bool { return c.clientsPerRegion() > unsaturatedClients }
 
-func (c *measuredCell) multiHome() string { return c.spec.WorkloadParam["multi-home"] }
-
 // geoValues returns a metric in txn/s or in milliseconds. Both values are 0 if it was not measured.
 func (c *measuredCell) geoValues(m metric.Metric) (measured, predicted float64) {
 	unit := 1.0
@@ -81,51 +81,72 @@ func runGeo() error {
 	if err != nil {
 		return err
 	}
+	table, err := geoCSV(cells)
+	if err != nil {
+		return err
+	}
 	section := geoSection(cells)
 	fmt.Print(section)
-	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(cells)), 0o666), updatePage(geoPart, section))
+	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(cells)), 0o666), os.WriteFile(geoCellsFile, []byte(table), 0o666), updatePage(geoPart, section))
 }
 
 func geoSection(cells []measuredCell) string {
-	where := func(holds func(c *measuredCell) bool) []measuredCell {
-		return slices.DeleteFunc(slices.Clone(cells), func(c measuredCell) bool { return !holds(&c) })
-	}
-	byLoad := where(func(c *measuredCell) bool { return c.clientsPerRegion() <= fittedClients })
-	byShare := where(func(c *measuredCell) bool { return c.clientsPerRegion() > fittedClients && c.spec.Loss == 0 })
-	byLoss := where(func(c *measuredCell) bool { return c.spec.Loss > 0 })
-	light := where(func(c *measuredCell) bool { return !c.isSaturated() })
+	light := selected(cells, func(c *measuredCell) bool { return !c.isSaturated() })
+	fitted := selected(cells, func(c *measuredCell) bool { return c.clientsPerRegion() == fittedClients })
+	byShare := selected(cells, func(c *measuredCell) bool { return c.clientsPerRegion() > fittedClients && c.spec.Loss == 0 })
 	notFitted := slices.Concat(light, byShare)
 
+	rows := geoErrorRanges("1 to 100", light) + geoErrorRanges("1,000 (fitted)", fitted) + geoErrorRanges("3,000", byShare)
+	for _, loss := range []float64{0.001, 0.01, 0.05} {
+		lossy := selected(cells, func(c *measuredCell) bool { return c.spec.Loss == loss })
+		rows += geoErrorRanges(fmt.Sprintf("3,000, with %g%% packet loss", 100*loss), lossy)
+	}
 	median := func(m metric.Metric) float64 { return 100 * accuracyOf(light, m).Median }
 	mean := func(cells []measuredCell) float64 { return 100 * accuracyOf(cells, comparedThroughput).Mean }
-	return geoTitle + fmt.Sprintf(geoText,
+	return geoTitle + fmt.Sprintf(geoText, rows,
 		median(comparedThroughput), median(localP50), median(multiHomeP50),
-		geoRows(byLoad, func(c *measuredCell) string { return strconv.Itoa(c.clientsPerRegion()) }),
-		mean(byShare), mean(notFitted), calreport.LeadsOf(reportRows(notFitted)),
-		geoRows(byShare, func(c *measuredCell) string { return c.multiHome() }),
-		geoRows(byLoss, func(c *measuredCell) string { return c.spec.Get("loss") }))
+		mean(byShare), mean(notFitted), calreport.LeadsOf(reportRows(notFitted)))
 }
 
-// geoRows returns a table row for each cell, which begins with its label.
-func geoRows(cells []measuredCell, label func(*measuredCell) string) string {
-	var table strings.Builder
+// geoErrorRanges returns a table row with the lowest and the highest signed error of each metric in the cells.
+func geoErrorRanges(label string, cells []measuredCell) string {
+	row := fmt.Sprintf("\n| %s | %d |", label, len(cells))
+	for _, m := range geoMetrics {
+		least, most := math.Inf(1), math.Inf(-1)
+		for _, c := range cells {
+			if e, defined := c.Error(m); defined {
+				least, most = min(least, e), max(most, e)
+			}
+		}
+		row += fmt.Sprintf(" %+.0f%% to %+.0f%% |", 100*least, 100*most)
+	}
+	return row
+}
+
+// geoCSV returns the text of geoCellsFile. Both fields of a metric are empty if it was not measured.
+func geoCSV(cells []measuredCell) (string, error) {
+	header := []string{"protocol", "clients_per_region", "multi_home_share", "loss"}
+	for _, name := range []string{"throughput", "local_p50_ms", "multi_home_p50_ms"} {
+		header = append(header, "measured_"+name, "predicted_"+name)
+	}
+	rows := [][]string{header}
 	for _, c := range cells {
-		fmt.Fprintf(&table, "\n| %s | `%s` |", label(&c), c.Protocol)
-		for _, m := range []metric.Metric{comparedThroughput, localP50, multiHomeP50} {
-			e, defined := c.Error(m)
-			if !defined {
-				table.WriteString(" | |")
+		row := []string{c.Protocol, strconv.Itoa(c.clientsPerRegion()), c.spec.WorkloadParam["multi-home"], c.spec.Get("loss")}
+		for _, m := range geoMetrics {
+			measured, predicted := c.geoValues(m)
+			if measured == 0 {
+				row = append(row, "", "")
 				continue
 			}
-			measured, predicted := c.geoValues(m)
-			digits := 0
+			decimals := 0
 			if measured < 100 && m != comparedThroughput {
-				digits = 1
+				decimals = 1
 			}
-			fmt.Fprintf(&table, " %.*f | %.*f (%+d%%) |", digits, measured, digits, predicted, int(math.Round(100*e)))
+			row = append(row, strconv.FormatFloat(measured, 'f', decimals, 64), strconv.FormatFloat(predicted, 'f', decimals, 64))
 		}
+		rows = append(rows, row)
 	}
-	return table.String()
+	return csvText(rows)
 }
 
 // geoFigure plots predicted against measured throughput and latency, in the cells without packet loss.

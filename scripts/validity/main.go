@@ -1,5 +1,5 @@
 // Command validity measures what theory and publications expect of the simulator, and
-// writes docs/evidence/validation.md:
+// writes docs/evidence/validation.md, and beside it the CSV files that have every cell:
 //
 //	go run ./scripts/validity
 //
@@ -114,9 +114,13 @@ func writeClaims(findings []finding) error {
 	if err != nil {
 		return err
 	}
+	table, err := claimsCSV(findings)
+	if err != nil {
+		return err
+	}
 	var page bytes.Buffer
 	writePage(&page, commit, findings)
-	return updatePage(claimsPart, page.String())
+	return cmp.Or(os.WriteFile(claimsFile, []byte(table), 0o666), updatePage(claimsPart, page.String()))
 }
 
 func runCoverage() error {
@@ -132,11 +136,15 @@ func runCoverage() error {
 }
 
 func runShortened() error {
-	section, err := shortenedSection(os.Stdout)
+	var table strings.Builder
+	if err := writeShortened(io.MultiWriter(&table, os.Stdout)); err != nil {
+		return err
+	}
+	section, err := shortenedSection(table.String())
 	if err != nil {
 		return err
 	}
-	return updatePage(shortenedPart, section)
+	return cmp.Or(os.WriteFile(shortenedFile, []byte(table.String()), 0o666), updatePage(shortenedPart, section))
 }
 
 func runRealSystems() error {

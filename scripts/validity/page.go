@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -24,6 +25,9 @@ var (
 )
 
 const pageWidth = 100
+
+// claimsFile has one row for each claim, with its measured values.
+const claimsFile = "docs/evidence/theory.csv"
 
 // The parts of the page, which are generated separately.
 const (
@@ -71,9 +75,9 @@ func writePage(w io.Writer, commit string, findings []finding) {
 		for i := range s.claims {
 			c, f := &s.claims[i], findings[row]
 			row++
-			result := strings.ReplaceAll(f.shown, lineBreak, "<br>")
+			result := "Holds."
 			if !f.holds {
-				result = "**Does not hold.**<br>" + result
+				result = "**Does not hold.**<br>" + strings.ReplaceAll(f.shown, lineBreak, "<br>")
 			}
 			if !f.holds && !f.failed && c.reason != "" {
 				reasons.WriteString("\n" + paragraph(fmt.Sprintf("**Deviation in row %d.** %s", row, c.reason)))
@@ -83,6 +87,20 @@ func writePage(w io.Writer, commit string, findings []finding) {
 		fmt.Fprint(w, reasons.String())
 	}
 	fmt.Fprint(w, otherChecks)
+}
+
+// claimsCSV returns the text of claimsFile from the findings of all claims, in their order.
+func claimsCSV(findings []finding) (string, error) {
+	plain := strings.NewReplacer("`", "", lineBreak, "; ")
+	rows := [][]string{{"row", "expectation", "source", "holds", "result"}}
+	for _, s := range sections {
+		for i := range s.claims {
+			row := len(rows)
+			c, f := &s.claims[i], findings[row-1]
+			rows = append(rows, []string{strconv.Itoa(row), plain.Replace(c.says), c.source, strconv.FormatBool(f.holds), plain.Replace(f.shown)})
+		}
+	}
+	return csvText(rows)
 }
 
 // writeCommands writes the command lines of every row of the page, as a shell script.

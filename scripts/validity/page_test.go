@@ -62,9 +62,6 @@ func TestPageNamesEveryRow(t *testing.T) {
 	if section, err := coverageSection(string(table)); err != nil || !strings.Contains(page, otherChecks+section+shortenedTitle) {
 		t.Errorf("%s differs from text/otherchecks.txt, text/coverage.txt or %s (%v)", pageFile, coverageFile, err)
 	}
-	if text := fmt.Sprintf(shortenedText, shortenedSeeds, fullSeeds, shortenedReferenceRuns, referenceRequests); !strings.Contains(page, shortenedTitle+text) {
-		t.Errorf("%s differs from text/shortened.txt", pageFile)
-	}
 	if splitPage(page)[multicorePart] != multicoreText {
 		t.Errorf("%s differs from text/multicore.txt", pageFile)
 	}

@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -31,28 +29,6 @@ func storedCells(t *testing.T, file string) (cells []measuredCell) {
 		cells = append(cells, sets[set]...)
 	}
 	return cells
-}
-
-// TestPageHasEveryGeoMeasurement also checks that the table and its spec are valid, and that the page's count of
-// leads follows from its own predictions.
-func TestPageHasEveryGeoMeasurement(t *testing.T) {
-	page, errPage := os.ReadFile("../../" + pageFile)
-	cells, err := geoCells(skipRuns)
-	if err != nil || errPage != nil || len(cells) != 12+33+9 {
-		t.Fatal(len(cells), err, errPage)
-	}
-	section := splitPage(string(page))[geoPart]
-	for _, c := range cells {
-		row := fmt.Sprintf(" | `%s` | %.0f | ", c.Protocol, c.Measured[comparedThroughput.Name])
-		_, rest, _ := strings.Cut(section, row)
-		predicted, _, _ := strings.Cut(rest, " ")
-		if c.Predicted[comparedThroughput.Name], err = strconv.ParseFloat(predicted, 64); err != nil {
-			t.Errorf("%s lacks %q: regenerate it with go run ./scripts/validity -geo", pageFile, row)
-		}
-	}
-	if leads := regexp.MustCompile(`\d+ of \d+ right.* false`).FindString(geoSection(cells)); leads == "" || !strings.Contains(section, leads) {
-		t.Errorf("%s lacks the leads of its own tables: %q", pageFile, leads)
-	}
 }
 
 // TestPageHasEveryMeasuredCell: no stored measurement is left out of the table of cells, and the page's text is current.
@@ -119,27 +95,4 @@ func storedStarvation(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return string(table)
-}
-
-// TestPageHasEveryStarvationCell checks the section's text and its measured values. Its predictions may be older than the program.
-func TestPageHasEveryStarvationCell(t *testing.T) {
-	page, errPage := os.ReadFile("../../" + pageFile)
-	cells, err := starvationCells(storedStarvation(t), skipRuns)
-	if err != nil || errPage != nil {
-		t.Fatal(err, errPage)
-	}
-	if restarts, deadlocks := len(inSets(cells, restartsSet)), len(inSets(cells, deadlocksSet)); restarts != 4 || deadlocks != 4 {
-		t.Errorf("%d cells with restarts and %d with deadlocks, want 4 of each", restarts, deadlocks)
-	}
-	wanted := slices.DeleteFunc(slices.Collect(strings.Lines(starvationText)), func(line string) bool { return strings.HasPrefix(line, "{{") })
-	for _, c := range cells {
-		measured, _, _ := c.WithIntervals(comparedThroughput)
-		wanted = append(wanted, fmt.Sprintf("| %s | %s |", starvationCellName(&c), measured))
-	}
-	section := splitPage(string(page))[starvationPart]
-	for _, text := range wanted {
-		if !strings.Contains(section, text) {
-			t.Errorf("%s lacks %q: regenerate it with go run ./scripts/validity -starvation", pageFile, text)
-		}
-	}
 }

@@ -34,6 +34,10 @@ func cellsCSV(sets map[string][]measuredCell) (string, error) {
 			rows = append(rows, append(row, valueFields(c.Predicted, c.PredictedHalf, cellDigits)...))
 		}
 	}
+	return csvText(rows)
+}
+
+func csvText(rows [][]string) (string, error) {
 	var text strings.Builder
 	err := csv.NewWriter(&text).WriteAll(rows)
 	return text.String(), err

@@ -24,7 +24,7 @@ func realSystemsSection(sets map[string][]measuredCell, saturation string) (stri
 	})
 	var page strings.Builder
 	err := template.Must(template.New("").Option("missingkey=error").Parse(realSystemsText)).Execute(&page, map[string]string{
-		"Summary": summaryTable(sets), "Misses": cellTable(misses, comparedThroughput, comparedAborts, comparedP99),
+		"Summary": summaryTable(sets), "Misses": cellTable(misses, comparedThroughput, comparedAborts),
 		"Failover": cellTable(sets[failoverSet], comparedOutage), "Saturation": saturation,
 	})
 	return page.String(), err
@@ -53,7 +53,7 @@ func summaryTable(sets map[string][]measuredCell) string {
 	return b.String()
 }
 
-var metricHeads = map[metric.Metric]string{comparedThroughput: "txn/s", comparedAborts: "Abort rate", comparedP99: "p99", comparedOutage: "Longest gap"}
+var metricHeads = map[metric.Metric]string{comparedThroughput: "txn/s", comparedAborts: "Abort rate", comparedOutage: "Longest gap"}
 
 // cellTable shows each metric as measured, as predicted, and its error.
 func cellTable(cells []measuredCell, metrics ...metric.Metric) string {

@@ -2,8 +2,12 @@ package main
 
 import (
 	"cmp"
+	"encoding/csv"
 	"fmt"
 	"io"
+	"math"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -16,16 +20,22 @@ import (
 const (
 	shortenedTitle = "\n### Shortened runs\n"
 
+	// shortenedFile has one row for each metric of each configuration. Biases are in percent.
+	shortenedFile    = "docs/evidence/shortened-runs.csv"
+	shortenedColumns = "protocol,workload,clients,length,metric,bias,covering,intervals,full_bias,full_covering,full_intervals"
+
 	// A run of full length costs several shortened ones, so there are fewer of them.
 	shortenedSeeds, fullSeeds, shortenedReferenceRuns = 12, 5, 3
 )
 
-// shortenedConfigurations took no part in choosing the rules for shortening a run, except those with theta 0.45.
-var shortenedConfigurations = []struct {
+type shortenedConfiguration struct {
 	protocol, workload string
 	clients            int
 	settings           string
-}{
+}
+
+// shortenedConfigurations took no part in choosing the rules for shortening a run, except those with theta 0.45.
+var shortenedConfigurations = []shortenedConfiguration{
 	{"si", "uniform", 150, "--distribution uniform"},
 	{"mvto", "theta 0.3", 256, "--distribution zipfian --theta 0.3"},
 	{"calvin", "theta 0.5", 300, "--distribution zipfian --theta 0.5"},
@@ -39,29 +49,45 @@ var shortenedConfigurations = []struct {
 	{"to", "uniform", 400, "--distribution uniform"},
 }
 
-// comparedMetrics are the metrics of the table.
-var comparedMetrics = []coveredMetric{throughputMetric, latencyMetric, p99Metric}
+// comparedMetrics are the metrics of the table, and comparedNames their names in it.
+var (
+	comparedMetrics = []coveredMetric{throughputMetric, latencyMetric, p99Metric}
+	comparedNames   = []string{"throughput", "mean latency", "p99 latency"}
+)
 
-// shortenedSection measures all configurations, and returns the section of the page. It also writes each row to progress.
-func shortenedSection(progress io.Writer) (string, error) {
-	var table strings.Builder
-	w := io.MultiWriter(&table, progress)
-	var allShortened, allFull coverage
+// writeShortened measures all configurations and writes the text of shortenedFile.
+func writeShortened(w io.Writer) error {
+	fmt.Fprintln(w, shortenedColumns)
 	for _, c := range shortenedConfigurations {
 		flags := fmt.Sprintf("--protocol %s --clients %d %s", c.protocol, c.clients, c.settings)
 		truth, referenceErr := referenceAfter(flags, "--shorten false", shortenedReferenceRuns)
 		shortened, shortenedErr := sampleOf(flags, "single", shortenedSeeds)
 		full, fullErr := sampleOf(flags+" --shorten false", "single", fullSeeds)
 		if err := cmp.Or(referenceErr, shortenedErr, fullErr); err != nil {
-			return "", err
+			return err
 		}
-		allShortened.add(shortened, 1, truth)
-		allFull.add(full, 1, truth)
-		fmt.Fprintf(w, "| `%s`, %s | %d | %.2f | %s | %s |\n", c.protocol, c.workload, c.clients,
-			meanLength(shortened)/meanLength(full), accuracyCells(shortened, truth), accuracyCells(full, truth))
+		if err := csv.NewWriter(w).WriteAll(c.rows(shortened, full, truth)); err != nil {
+			return err
+		}
 	}
-	fmt.Fprintf(w, "| all | | | | %s | | %s |\n", coverageCell(&allShortened), coverageCell(&allFull))
-	return shortenedTitle + fmt.Sprintf(shortenedText, shortenedSeeds, fullSeeds, shortenedReferenceRuns, referenceRequests) + table.String(), nil
+	return nil
+}
+
+// rows returns the configuration's rows of shortenedFile.
+func (c shortenedConfiguration) rows(shortened, full []*reports.Result, truth reference) (rows [][]string) {
+	length := fmt.Sprintf("%.2f", meanLength(shortened)/meanLength(full))
+	for i, e := range comparedMetrics {
+		row := []string{c.protocol, c.workload, strconv.Itoa(c.clients), length, comparedNames[i]}
+		for _, runs := range [][]*reports.Result{shortened, full} {
+			mean, _ := stats.MeanAndSquares(e.values(runs))
+			var counted coverage
+			counted.add(runs, 1, truth)
+			tally := counted.tallies[e]
+			row = append(row, fmt.Sprintf("%+.1f", 100*(mean/truth[e]-1)), strconv.Itoa(tally.covering), strconv.Itoa(tally.reported))
+		}
+		rows = append(rows, row)
+	}
+	return rows
 }
 
 // meanLength returns the mean of the runs' warm-ups plus windows, in seconds.
@@ -73,22 +99,36 @@ func meanLength(runs []*reports.Result) float64 {
 	return sum.Seconds() / float64(len(runs))
 }
 
-// accuracyCells returns the cells for the bias and for the coverage of the runs.
-func accuracyCells(runs []*reports.Result, truth reference) string {
-	var biases []string
-	for _, e := range comparedMetrics {
-		mean, _ := stats.MeanAndSquares(e.values(runs))
-		biases = append(biases, fmt.Sprintf("%+.1f", 100*(mean/truth[e]-1)))
+// shortenedSection returns the section of the page that summarizes the text of shortenedFile.
+func shortenedSection(table string) (string, error) {
+	rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
+	if err != nil {
+		return "", err
 	}
-	var c coverage
-	c.add(runs, 1, truth)
-	return strings.Join(biases, ", ") + " | " + coverageCell(&c)
-}
-
-func coverageCell(c *coverage) string {
-	var counts []string
-	for _, e := range comparedMetrics {
-		counts = append(counts, fmt.Sprintf("%d/%d", c.tallies[e].covering, c.tallies[e].reported))
+	cell := func(row []string, column string) string { return row[slices.Index(rows[0], column)] }
+	section := shortenedTitle + fmt.Sprintf(shortenedText, shortenedSeeds, fullSeeds, shortenedReferenceRuns, referenceRequests)
+	for _, name := range comparedNames {
+		section += "| " + name + " |"
+		for _, prefix := range []string{"", "full_"} {
+			least, most := math.Inf(1), math.Inf(-1)
+			var total struct{ covering, intervals int }
+			for _, row := range rows[1:] {
+				if cell(row, "metric") != name {
+					continue
+				}
+				bias, biasErr := strconv.ParseFloat(cell(row, prefix+"bias"), 64)
+				covering, coveringErr := strconv.Atoi(cell(row, prefix+"covering"))
+				intervals, intervalsErr := strconv.Atoi(cell(row, prefix+"intervals"))
+				if err := cmp.Or(biasErr, coveringErr, intervalsErr); err != nil {
+					return "", err
+				}
+				least, most = min(least, bias), max(most, bias)
+				total.covering += covering
+				total.intervals += intervals
+			}
+			section += fmt.Sprintf(" %+.1f%% to %+.1f%% | %d of %d |", least, most, total.covering, total.intervals)
+		}
+		section += "\n"
 	}
-	return strings.Join(counts, ", ")
+	return section, nil
 }

@@ -1,12 +1,12 @@
 package main
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"os"
 	"slices"
 	"strings"
-	"text/template"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
@@ -14,7 +14,10 @@ import (
 	"interleave/reports"
 )
 
-const starvationTitle = "## Starvation\n\n"
+const (
+	starvationTitle     = "## Starvation\n\n"
+	starvationCellsFile = "docs/evidence/starvation.csv"
+)
 
 //go:embed text/starvation.txt
 var starvationText string
@@ -56,12 +59,13 @@ func runStarvation() error {
 	if err != nil {
 		return err
 	}
-	section, err := starvationSection(cells)
+	compared, err := starvationCSV(cells)
 	if err != nil {
 		return err
 	}
-	fmt.Println(starvationSummary(cells))
-	return updatePage(starvationPart, section)
+	section := starvationSection(cells)
+	fmt.Print(section)
+	return cmp.Or(os.WriteFile(starvationCellsFile, []byte(compared), 0o666), updatePage(starvationPart, section))
 }
 
 func starvationCells(table string, execute search.Executor) ([]measuredCell, error) {
@@ -72,16 +76,8 @@ func inSets(cells []measuredCell, sets ...string) []measuredCell {
 	return selected(cells, func(c *measuredCell) bool { return slices.Contains(sets, c.set()) })
 }
 
-func starvationSection(cells []measuredCell) (string, error) {
-	var page strings.Builder
-	err := template.Must(template.New("").Option("missingkey=error").Parse(starvationText)).Execute(&page, map[string]string{
-		"Summary":     starvationSummary(cells),
-		"Classes":     classTable(inSets(cells, restartsSet, deadlocksSet)),
-		"Totals":      totalsTable(inSets(cells, restartsSet, deadlocksSet)),
-		"Development": totalsTable(inSets(cells, developmentSet)),
-		"Disturbed":   totalsTable(inSets(cells, disturbedSet)),
-	})
-	return starvationTitle + page.String(), err
+func starvationSection(cells []measuredCell) string {
+	return starvationTitle + strings.Replace(starvationText, "{{.Summary}}", starvationSummary(cells), 1)
 }
 
 // classMetrics returns the metrics that are compared for each class.
@@ -115,51 +111,33 @@ func starvationSummary(cells []measuredCell) string {
 	return b.String()
 }
 
-// classTable has a row for each class of each cell.
-func classTable(cells []measuredCell) string {
-	var b strings.Builder
-	b.WriteString("| Cell | Class | p50: measured | Predicted | p99: measured | Predicted | Starved: measured | Predicted |\n|---|---|--:|--:|--:|--:|--:|--:|")
+// starvationCSV returns the text of starvationCellsFile, which has a row for each metric of each cell.
+func starvationCSV(cells []measuredCell) (string, error) {
+	rows := [][]string{{"set", "cell", "metric", "measured", "measured_half_width", "predicted", "predicted_half_width"}}
 	for i := range cells {
 		c := &cells[i]
-		for _, class := range starvationClasses {
-			fmt.Fprintf(&b, "\n| %s | %s |%s", starvationCellName(c), class, sideBySide(c, classMetrics(class)...))
+		for _, heading := range starvationHeadings {
+			m := metricNamed(strings.TrimSuffix(heading, "_s"))
+			row := []string{strings.TrimPrefix(c.set(), "starvation-"), starvationCellName(c), heading}
+			for _, values := range []calreport.Values{c.Measured, c.MeasuredHalf, c.Predicted, c.PredictedHalf} {
+				row = append(row, valueField(values, m, cellDigits))
+			}
+			rows = append(rows, row)
 		}
 	}
-	return b.String()
-}
-
-// totalsTable has one row for each cell.
-func totalsTable(cells []measuredCell) string {
-	var b strings.Builder
-	b.WriteString("| Cell | txn/s: measured | Predicted | Error | Abort rate: measured | Predicted | Long, starved: measured | Predicted |\n|---|--:|--:|--:|--:|--:|--:|--:|")
-	for i := range cells {
-		c := &cells[i]
-		measured, predicted, errorText := c.WithIntervals(comparedThroughput)
-		fmt.Fprintf(&b, "\n| %s | %s | %s | %s |%s", starvationCellName(c), measured, predicted, errorText, sideBySide(c, comparedAborts, metricNamed("long.starved")))
-	}
-	return b.String()
-}
-
-// sideBySide returns the table cells of the measured and the predicted value of each metric.
-func sideBySide(c *measuredCell, metrics ...metric.Metric) string {
-	var b strings.Builder
-	for _, m := range metrics {
-		measured, predicted, _ := c.WithIntervals(m)
-		fmt.Fprintf(&b, " %s | %s |", measured, predicted)
-	}
-	return b.String()
+	return csvText(rows)
 }
 
 // starvationCellName describes the settings that vary within the cell's set.
 func starvationCellName(c *measuredCell) string {
 	s := c.spec
-	statement := "`UPDATE`"
+	statement := "UPDATE"
 	if strings.Contains(s.Get("classes"), "rmw=1") {
-		statement = "`FOR UPDATE`"
+		statement = "FOR UPDATE"
 	}
 	switch {
 	case s.Protocol == "2pl-nowait":
-		return "`NOWAIT`, " + s.Get("keys") + " rows"
+		return "NOWAIT, " + s.Get("keys") + " rows"
 	case s.Param["postgres.default_transaction_isolation"] == "repeatable read":
 		return "Repeatable read, " + s.Get("keys") + " rows"
 	case c.set() == developmentSet:
