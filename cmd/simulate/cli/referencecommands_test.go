@@ -28,12 +28,10 @@ func commandReference(w io.Writer) {
 	for _, c := range commands {
 		prepareForManual(c)
 		fmt.Fprintf(w, "\n## %s\n\n`%s`\n", c.Name(), c.UseLine())
-		if strings.HasPrefix(c.Long, "Examples:") {
-			fmt.Fprintf(w, "\n%s\n", sentence(c.Short))
-		}
-		writeHelpText(w, cmp.Or(c.Long, c.Short+"."))
-		if c.Example != "" {
-			writeHelpText(w, "Examples:\n"+c.Example)
+		if page := commandPages[c.Name()]; page != "" {
+			fmt.Fprintf(w, "\n%s See %s.\n", sentence(c.Short), page)
+		} else {
+			writeHelpText(w, cmp.Or(c.Long, c.Short+"."))
 		}
 		var flags []option
 		takesSettings := false
@@ -48,6 +46,17 @@ func commandReference(w io.Writer) {
 			fmt.Fprintf(w, "\n`%s` also takes [settings](settings.md#settings) as flags.\n", c.Name())
 		}
 	}
+}
+
+// commandPages links the commands that have a page of their own. Their help would repeat that page.
+var commandPages = map[string]string{
+	"calibrate":   "[Calibration tables and reports](calibration.md)",
+	"compare":     "[Regression testing](regression.md#comparing-results)",
+	"fuzz":        "[Fuzzing](fuzzing.md)",
+	"nightly":     "[Regression testing](regression.md#the-nightly-job)",
+	"schedule":    "[Schedules](schedules.md)",
+	"sensitivity": "[Sensitivity analysis](sensitivity.md)",
+	"tune":        "[Tuning](tuning.md)",
 }
 
 func flagOption(f *pflag.Flag) option {

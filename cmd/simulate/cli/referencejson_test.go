@@ -163,14 +163,17 @@ func (s source) noteReference(w io.Writer) {
 	var rows [][]string
 	for _, kind := range note.Kinds() {
 		n := kind.With(sampleArgs)
-		text := argumentIn.ReplaceAllStringFunc(n.Text, func(sample string) string {
-			group := 1 + slices.Index(argumentIn.FindStringSubmatch(sample)[1:], sample)
-			return markdownCode("{" + argumentIn.SubexpNames()[group] + "}")
-		})
-		rows = append(rows, []string{markdownCode(string(kind)), string(n.Category), markdown(text), remarks[string(kind)]})
+		var arguments []string
+		for _, match := range argumentIn.FindAllStringSubmatch(n.Text, -1) {
+			name := argumentIn.SubexpNames()[1+slices.Index(match[1:], match[0])]
+			if !slices.Contains(arguments, name) {
+				arguments = append(arguments, name)
+			}
+		}
+		rows = append(rows, []string{markdownCode(string(kind)), string(n.Category), codeList(arguments), remarks[string(kind)]})
 	}
 	slices.SortFunc(rows, slices.Compare)
-	table(w, "Kind, Category, Text, Remark", rows)
+	table(w, "Kind, Category, Arguments, Remark", rows)
 }
 
 func (s source) columnReference(w io.Writer) {

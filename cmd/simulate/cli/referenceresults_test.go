@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -59,20 +60,25 @@ func (s source) metricReference(w io.Writer) {
 }
 
 func (s source) counterReference(w io.Writer) {
-	packages, order := s.registrars()
-	var rows [][]string
+	packages := s.registrars()
+	counters := map[string][]string{} // by family
 	for _, c := range txnproto.Counters() {
-		rows = append(rows, []string{markdownCode(c.Name), strings.Join(packages[c.Name], ", "), sentence(c.Help), string(c.Unit), string(c.Better)})
+		family, name := strings.Join(packages[c.Name], ", "), markdownCode(c.Name)
+		if c.Better != "" {
+			name = "**" + name + "**"
+		}
+		counters[family] = append(counters[family], name)
 	}
-	slices.SortFunc(rows, func(a, b []string) int { // A definition can refer to the one before it.
-		return cmp.Or(cmp.Compare(a[1], b[1]), slices.Index(order, a[0])-slices.Index(order, b[0]))
-	})
-	table(w, "Counter, Family, Definition, Unit, Better", rows)
+	var rows [][]string
+	for _, family := range slices.Sorted(maps.Keys(counters)) {
+		rows = append(rows, []string{family, strings.Join(counters[family], ", ")})
+	}
+	table(w, "Family, Counters", rows)
 }
 
 func (s source) reasonReference(w io.Writer) {
 	constants := s.ofType("txnproto/abortreason.go", "AbortReason")
-	packages, _ := s.registrars()
+	packages := s.registrars()
 	var common, own [][]string
 	for _, r := range txnproto.Reasons() {
 		if name := r.String(); r < txnproto.NumReasons {

@@ -149,10 +149,9 @@ func (s source) number(e ast.Expr) int64 {
 
 var registration = regexp.MustCompile(`(?:RegisterReason\(|[cC]ounter\(|Counter\{\s*Name: +|[dD]iagnostic\()"([a-z-]+)"`)
 
-// registrars returns the directories of the packages that register each abort reason and counter, and these names in
-// the order of the source.
-func (s source) registrars() (dirs map[string][]string, order []string) {
-	dirs = map[string][]string{}
+// registrars returns the directories of the packages that register each abort reason and counter.
+func (s source) registrars() map[string][]string {
+	dirs := map[string][]string{}
 	for _, pattern := range []string{"nodes", "txnproto/*", "txnproto/*/*", "txnproto/*/*/*"} {
 		for _, path := range sourceFiles(pattern + "/*.go") {
 			text, err := os.ReadFile(path)
@@ -162,9 +161,8 @@ func (s source) registrars() (dirs map[string][]string, order []string) {
 			dir, _, _ := strings.Cut(filepath.ToSlash(filepath.Dir(path)), "/internal/")
 			for _, m := range registration.FindAllStringSubmatch(string(text), -1) {
 				dirs[m[1]] = slices.Compact(append(dirs[m[1]], filepath.Base(dir)))
-				order = append(order, markdownCode(m[1]))
 			}
 		}
 	}
-	return dirs, order
+	return dirs
 }
