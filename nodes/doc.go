@@ -89,6 +89,10 @@
 //   - A leader that a stored procedure needs: the node hands the request back after searching for one
 //     RPC timeout. The client avoids that node until a keepalive has passed through it to the leader.
 //
+// Leaders allow for each other's CPU queues before they repeat a message. A client doubles the delay between its queries
+// for an outcome, up to the RPC timeout. The first delay is a tenth of the interval at which it retries a refused
+// connection.
+//
 // # Connection resets
 //
 // The host of a killed process sends a reset to every client and node, and answers each later message

@@ -19,7 +19,7 @@ type gridPoint struct {
 	Throughput float64
 }
 
-// TestPeakAgainstGrid repeats the further cases of docs/evidence/searches.md. Each grid has steps of about 25%, or 5% under a condition, and a
+// TestPeakAgainstGrid compares the search for the peak with grids of loads. Each grid has steps of about 25%, or 5% under a condition, and a
 // seed that neither the search nor the reported run uses.
 func TestPeakAgainstGrid(t *testing.T) {
 	const (
