@@ -1,11 +1,17 @@
 package site
 
 import (
+	"crypto/sha256"
+	"fmt"
+	"sync"
+
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/webcore"
+	"interleave/internal/experiment/pool"
 	"interleave/sim"
 	"interleave/txnproto"
+	"interleave/workloads"
 )
 
 // catalog is what all views know about this version of the simulator.
@@ -16,6 +22,9 @@ type catalog struct {
 	NeedsFullBuild int                  `json:"needsFullBuild"` // an exit code; see package webcore
 	// NativeHost is the host and port of the server that has native workers for this page. It is "" on the static site.
 	NativeHost string `json:"nativeHost"`
+	// Build identifies the simulator, and is part of the key of each result that a browser stores. If it is "", the browser
+	// stores none.
+	Build string `json:"build"`
 }
 
 type buildFile struct {
@@ -25,18 +34,46 @@ type buildFile struct {
 
 // nativeCatalog has all protocols of this executable.
 func nativeCatalog(host string) *catalog {
-	c := &catalog{Version: sim.Version, NativeHost: host}
+	c := &catalog{Version: sim.Version, NativeHost: host, Build: nativeBuild()}
 	for _, p := range txnproto.AllProtocols() {
 		c.Protocols = append(c.Protocols, webtext.DescribeProtocol(p))
 	}
 	return c
 }
 
+// nativeBuild includes what is registered, because a program may decide that when it starts.
+var nativeBuild = sync.OnceValue(func() string {
+	executable, err := pool.ExecutableHash()
+	if err != nil {
+		return ""
+	}
+	parts := [][]byte{[]byte(executable)}
+	for _, p := range txnproto.AllProtocols() {
+		parts = append(parts, []byte(p.Name))
+	}
+	for _, w := range workloads.Workloads() {
+		parts = append(parts, []byte(w.Name))
+	}
+	return hashOf(parts)
+})
+
+func hashOf(parts [][]byte) string {
+	sum := sha256.New()
+	for _, part := range parts {
+		sum.Write(part)
+		sum.Write([]byte{0})
+	}
+	return fmt.Sprintf("%x", sum.Sum(nil)[:8])
+}
+
 func staticCatalog(files map[string][]byte) *catalog {
 	c := &catalog{Version: sim.Version, Builds: map[string]buildFile{}, NeedsFullBuild: webcore.ExitCode}
+	var modules [][]byte
 	for _, b := range builds {
 		c.Builds[b.name] = buildFile{b.file, len(files[b.file])}
+		modules = append(modules, files[b.file])
 	}
+	c.Build = hashOf(modules)
 	for _, p := range txnproto.AllProtocols() {
 		// The WebAssembly modules are compiled from this module's source alone.
 		if _, extension := registry.Extended(registry.Protocol, p.Name); !extension {

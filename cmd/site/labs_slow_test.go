@@ -58,13 +58,15 @@ func TestLabs(t *testing.T) {
 	p.Wait(shows(".explanation", "The database aborts one"))
 	audit(t, p)
 
-	// The link restores the prediction and the case, but not the result. The browser remembers that the lab is done.
+	// In a new tab, the link restores the prediction and the case, but not the result. The browser remembers that the lab is
+	// done.
 	p.Click(".selector button:nth-child(2)")
 	var address string
 	p.Eval("location.href", &address)
 	if want := "#view=labs&lab=two-transfers&prediction=2&case=same+order"; !strings.HasSuffix(address, want) {
 		t.Errorf("the address is %s, want %s", address, want)
 	}
+	p.Eval("sessionStorage.clear()", nil)
 	p.Open("about:blank")
 	p.Open(address)
 	p.Wait(shows(".answers label:has(:checked)", "Yes, after one waits"))

@@ -7,14 +7,9 @@ import "testing"
 func TestManualTab(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "view=labs")
-	follow := func(selector string) { // unlike Click, waits for the new page
-		var address string
-		p.Eval("document.querySelector("+quote(selector)+").href", &address)
-		p.Open(address)
-	}
-	follow(".top nav a:last-child")
+	followToPage(p, ".top nav a:last-child")
 	p.Wait(shows("article h2", "Guides"))
-	follow(`#contents a[href$="guides/paper.html"]`)
+	followToPage(p, `#contents a[href$="guides/paper.html"]`)
 	p.Wait(shows("#contents [aria-current]", "paper"))
 	audit(t, p)
 
@@ -22,12 +17,12 @@ func TestManualTab(t *testing.T) {
 	p.Type("--election-timeout")
 	p.Wait(shows("#results li", "Settings and spec files"))
 	audit(t, p)
-	follow(`#results a[href*="reference/settings.html"]`)
+	followToPage(p, `#results a[href*="reference/settings.html"]`)
 	p.Wait(`[...CSS.highlights.get('match') ?? []].some(range => {
 		const box = range.getBoundingClientRect()
 		return range.startContainer.parentElement.closest('article') && box.top > 0 && box.bottom < innerHeight
 	})`)
 
-	follow(`.top [data-view=labs]`)
+	followToPage(p, `.top [data-view=labs]`)
 	p.Wait(`document.querySelector('.labs') !== null`)
 }

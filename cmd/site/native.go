@@ -44,6 +44,9 @@ type nativeSite struct {
 func (s *nativeSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := fileName(r)
 	switch {
+	case r.URL.Path == workerPath && r.URL.Query().Has("build") && r.URL.Query().Get("build") != nativeBuild():
+		// The page is from an earlier server, and would store these workers' results as those of that server's build.
+		http.Error(w, "The page belongs to another build. Reload it.", http.StatusConflict)
 	case r.URL.Path == workerPath:
 		s.workers.ServeHTTP(w, r)
 	case !nativeworker.IsLocal(r):

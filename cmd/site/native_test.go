@@ -216,3 +216,27 @@ func TestWorkerFailures(t *testing.T) {
 	_, problem = w.Call("print", "")
 	expect(problem, "has not answered the previous one")
 }
+
+func TestPageOfAnotherBuildGetsNoWorker(t *testing.T) {
+	address := listen(t, nativeHandler(t))
+	for build, want := range map[string]bool{nativeBuild(): false, "0123": true, "": true} {
+		response, err := http.Get(address + workerPath[1:] + "?build=" + build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = response.Body.Close()
+		if (response.StatusCode == http.StatusConflict) != want {
+			t.Errorf("build %q: the status is %d", build, response.StatusCode)
+		}
+	}
+}
+
+func TestStaticBuildDependsOnEachModule(t *testing.T) {
+	seen := map[string]bool{staticCatalog(nil).Build: true}
+	for _, b := range builds {
+		seen[staticCatalog(map[string][]byte{b.file: {1}}).Build] = true
+	}
+	if len(seen) != len(builds)+1 {
+		t.Errorf("the builds are %v", seen)
+	}
+}

@@ -2,10 +2,7 @@ package cli
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
-	"io"
-	"os"
 	"regexp"
 	"runtime/debug"
 	"sync"
@@ -81,20 +78,11 @@ func commitOf(info *debug.BuildInfo) string {
 // buildID identifies this executable, and is stored with each run under --out. It includes a hash of
 // the executable, because the source may have changed since the commit, and go run records no commit.
 var buildID = sync.OnceValues(func() (string, error) {
-	name, err := pool.Executable()
+	hash, err := pool.ExecutableHash()
 	if err != nil {
 		return "", err
 	}
-	executable, err := os.Open(name)
-	if err != nil {
-		return "", err
-	}
-	defer executable.Close()
-	sum := sha256.New()
-	if _, err := io.Copy(sum, executable); err != nil {
-		return "", err
-	}
-	return fmt.Sprintf("%s, program %x", version(), sum.Sum(nil)[:8]), nil
+	return version() + ", program " + hash, nil
 })
 
 // cleanCommit matches the commit in a stored build ID, unless the source was modified.

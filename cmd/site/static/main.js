@@ -3,6 +3,7 @@
 import {loadStart} from './lib/catalog.js'
 import {h, messageOf, render} from './lib/dom.js'
 import {Link} from './lib/link.js'
+import {setTarget, tabs} from './lib/tabs.js'
 
 /**
  * The view.js of each view's folder exports createView(root, start, router), which returns a View. The view draws into
@@ -36,7 +37,6 @@ const links = new Map()
 let visibleView
 
 const container = /** @type {HTMLElement} */ (document.getElementById('view'))
-const tabs = new Map([...document.querySelectorAll('a')].filter(a => a.dataset.view).map(a => [a.dataset.view, a]))
 
 /**
  * Returns the name of a link's view. The links of runs have no field view, because the command line reads them too.
@@ -47,7 +47,7 @@ const viewOf = link => link.get('view') || (link.get('command') ? 'experiment' :
 const currentLink = () => new Link(location.hash)
 
 async function route() {
-	const link = currentLink(), name = viewOf(link), tab = tabs.get(name)
+	const link = currentLink(), name = viewOf(link), tab = name in modules ? tabs.get(name) : undefined
 	for (const other of tabs.values()) other.ariaCurrent = other === tab ? 'page' : null
 	document.title = tab ? `${tab.text} · Interleave` : 'Interleave'
 	if (!tab) {
@@ -106,7 +106,7 @@ function routerOf(name) {
  */
 function remember(name, link) {
 	links.set(name, String(link))
-	tabs.get(name)?.setAttribute('href', link.href)
+	setTarget(name, link.href)
 }
 
 /**

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -106,6 +107,24 @@ func Executable() (string, error) {
 		return own, nil
 	}
 	return os.Executable()
+}
+
+// ExecutableHash returns the start of the SHA-256 of this program, in hexadecimal.
+func ExecutableHash() (string, error) {
+	name, err := Executable()
+	if err != nil {
+		return "", err
+	}
+	executable, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer executable.Close()
+	sum := sha256.New()
+	if _, err := io.Copy(sum, executable); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%x", sum.Sum(nil)[:8]), nil
 }
 
 // firstLines keeps the beginning of what a worker said, where a panic's message is.

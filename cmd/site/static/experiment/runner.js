@@ -1,8 +1,8 @@
 // Executes experiments. Package webexperiment plans them and analyses their results; this module only passes jobs and
 // results between the workers.
 
-import {Cache} from '../lib/cache.js'
 import {Link} from '../lib/link.js'
+import {SavedResults} from '../lib/results.js'
 import {Simulator} from '../lib/simulator.js'
 import {WorkerPool} from './workerpool.js'
 
@@ -28,8 +28,8 @@ function takeResults(results) {
 export class ExperimentRunner {
 	/** @type {Simulator<Methods>} Its calls take no signal, because cancelling one would discard its state. */
 	#coordinator = new Simulator('full')
-	/** @type {Cache<string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
-	#cache = new Cache(maxCachedResults)
+	/** @type {SavedResults<string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
+	#cache = new SavedResults('experiment', maxCachedResults)
 	/** @type {string | undefined} the link of the experiment whose files the coordinator has */
 	#finished
 
@@ -47,10 +47,11 @@ export class ExperimentRunner {
 		try {
 			let step = await this.#coordinator.call('experiment.start', {link}, {onProgress})
 			while (!step.done) {
+				const known = await Promise.all(step.jobs.map(({job}) => this.#cache.get(job)))
 				signal.throwIfAborted()
 				// A batch that is in the cache is done at once, and showing its start would only flicker.
-				if (!step.jobs.some(({job}) => this.#cache.has(job))) onStep(step)
-				step = await this.#runBatch(step, pool, onStep, {signal, onProgress})
+				if (!known.some(Boolean)) onStep(step)
+				step = await this.#runBatch(step, known, pool, onStep, {signal, onProgress})
 			}
 			this.#finished = String(new Link(step.link))
 			return step
@@ -62,15 +63,16 @@ export class ExperimentRunner {
 	/**
 	 * Returns the step that follows a batch.
 	 * @param {Step} first
+	 * @param {(string | undefined)[]} known the cached result of each job
 	 * @param {WorkerPool<Methods>} pool
 	 * @param {(step: Step) => void} onStep
 	 * @param {Required<CallOptions>} options
 	 */
-	async #runBatch({jobs, fractionBefore, fractionPerJob}, pool, onStep, {signal, onProgress}) {
+	async #runBatch({jobs, fractionBefore, fractionPerJob}, known, pool, onStep, {signal, onProgress}) {
 		/** @type {FinishedJob[]} results that the coordinator has not received yet */
 		const unsent = []
-		const missing = jobs.filter(({index, job}) => {
-			const result = this.#cache.get(job)
+		const missing = jobs.filter(({index}, i) => {
+			const result = known[i]
 			if (result) unsent.push({index, result})
 			return !result
 		})

@@ -5,6 +5,7 @@ import {download, linkButton, panelShortcut, split, toast} from '../lib/componen
 import {h, render} from '../lib/dom.js'
 import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
+import {Memo} from '../lib/session.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Form} from './form.js'
 import {Results} from './results.js'
@@ -46,6 +47,8 @@ class ExperimentView {
 	#step
 	#stepIsCurrent = false // it belongs to the experiment that was last started
 	#addressIsDraft = false // the current entry of the history has settings that have not been run
+	/** @type {Memo<{link: string, ran: string}>} the last such settings, and the experiment whose results were beside them */
+	#draft = new Memo('experiment draft')
 
 	/**
 	 * @param {HTMLElement} root
@@ -60,7 +63,22 @@ class ExperimentView {
 
 	/** @param {Link} link */
 	open(link) {
-		const isDefault = settingsOf(link.without('command')) === '' && ['', 'run'].includes(link.get('command'))
+		const draft = this.#draft.get()
+		if (draft?.link !== String(link)) {
+			this.#openAndRun(link)
+			return
+		}
+		// Returning to settings that the user has not run must not run them.
+		this.#openAndRun(new Link(draft.ran))
+		this.#form.open(link)
+		this.#addressIsDraft = true
+		this.#edit()
+	}
+
+	/** @param {Link} link */
+	#openAndRun(link) {
+		const isBare = settingsOf(link.without('command')) === '' && ['', 'run'].includes(link.get('command'))
+		const isDefault = isBare || String(link) === String(new Link(this.#start.link))
 		const opened = isDefault ? new Link(this.#start.link) : link.without('view', 'chart').with('command', link.get('command') || 'run')
 		this.#form.open(opened)
 		this.#addressIsDraft = false
@@ -77,12 +95,14 @@ class ExperimentView {
 		} else if (this.#addressIsDraft) {
 			this.#router.replace(this.#edited ? this.#form.link : this.#link)
 		}
+		if (this.#edited) this.#draft.set({link: String(this.#form.link), ran: String(this.#link)})
 		this.#draw()
 	}
 
 	#submit() {
 		this.#edit()
 		this.#addressIsDraft = false
+		this.#draft.set(undefined)
 		scrollTo(0, 0) // On a narrow screen, the results precede the form.
 		if (this.#edited) this.#run(this.#form.link)
 		else if (this.#experiment.state === 'done') toast('These results are up to date.')

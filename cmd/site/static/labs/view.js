@@ -2,13 +2,15 @@
 
 import {commandBar, panelShortcut, shareButton, split} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
+import {Link} from '../lib/link.js'
+import {SavedResults} from '../lib/results.js'
+import {Memo} from '../lib/session.js'
 import {Simulator} from '../lib/simulator.js'
 import {Attempt} from './attempt.js'
 import {DoneLabs, labList} from './list.js'
 import {explanationStage, predictStage, resultStage, runStage} from './stages.js'
 
-/** @import {Link} from '../lib/link.js' */
-/** @import {Lab, Methods, Start} from './api.js' */
+/** @import {Lab, Methods, Result, Start} from './api.js' */
 
 /**
  * @param {HTMLElement} root
@@ -24,6 +26,22 @@ export function createView(root, {labs}, router) {
 	/** @type {Attempt | undefined} undefined if the link names no lab that exists */
 	let current
 	let requestedName = ''
+	/** @type {SavedResults<Result>} */
+	const results = new SavedResults('lab', labs.length)
+	/** @type {Memo<Record<string, {link: string, hasRun: boolean}>>} by lab. Another browser tab must not reveal a result. */
+	const progress = new Memo('labs')
+	const earlier = progress.get()
+	for (const attempt of attempts) {
+		const {link = '', hasRun = false} = earlier?.[attempt.lab.name] ?? {}
+		attempt.restore(new Link(link))
+		if (hasRun) results.get(attempt.lab.name).then(result => result && attempt.task.set(result))
+	}
+
+	/**
+	 * @param {Attempt} attempt
+	 * @param {boolean} hasRun
+	 */
+	const saveProgress = ({lab, link}, hasRun) => progress.set({...progress.get(), [lab.name]: {link: String(link), hasRun}})
 
 	/** @param {Link} link */
 	function open(link) {
@@ -43,6 +61,7 @@ export function createView(root, {labs}, router) {
 	function actionsOf(attempt) {
 		const changed = () => {
 			router.replace(attempt.link)
+			saveProgress(attempt, attempt.task.result !== undefined)
 			draw()
 		}
 		return {
@@ -57,6 +76,8 @@ export function createView(root, {labs}, router) {
 			run: () => attempt.task.run(async options => {
 				const result = await simulator.call('labs.run', {lab: attempt.lab.name}, options)
 				done.add(attempt.lab.name)
+				results.set(attempt.lab.name, result)
+				saveProgress(attempt, true)
 				return result
 			}),
 		}
@@ -65,6 +86,7 @@ export function createView(root, {labs}, router) {
 	/** Forgets all predictions and results, as a lecturer needs between two classes. */
 	function startOver() {
 		done.clear()
+		progress.set(undefined)
 		for (const attempt of attempts) attempt.reset()
 		if (current) router.replace(current.link)
 		showTop()

@@ -16,6 +16,7 @@ export interface Catalog {
 	builds: Record<string, BuildFile>
 	needsFullBuild: number
 	nativeHost: string
+	build: string
 }
 
 export interface Protocol {

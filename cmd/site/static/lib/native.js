@@ -7,7 +7,7 @@ import {catalog} from './catalog.js'
  * @param {(message: import('./simulator.js').WorkerMessage) => void} onMessage
  */
 export function startNativeWorker(onMessage) {
-	const socket = new WebSocket(`ws://${catalog.nativeHost}/worker`)
+	const socket = new WebSocket(`ws://${catalog.nativeHost}/worker?build=${catalog.build}`)
 	const listening = new AbortController(), {signal} = listening
 	const fail = (/** @type {string} */ reason) => onMessage({kind: 'failure', reason})
 	const terminate = () => {
@@ -15,7 +15,7 @@ export function startNativeWorker(onMessage) {
 		socket.close()
 	}
 	socket.addEventListener('message', ({data}) => onMessage(JSON.parse(data)), {signal})
-	socket.addEventListener('close', () => fail('The server does not answer. Check that simulate serve is running.'), {signal})
+	socket.addEventListener('close', () => fail('The server does not answer. Check that simulate serve is running. If you have rebuilt it, reload the page.'), {signal})
 	// A page that the browser keeps for its Back button also keeps its connections.
 	addEventListener('pagehide', () => {
 		terminate()

@@ -2,6 +2,8 @@
 
 import {h, messageOf, render} from '../lib/dom.js'
 import {fetchJSON} from '../lib/fetch.js'
+import {Memo} from '../lib/session.js'
+import {setTarget} from '../lib/tabs.js'
 import {patternsOf, search} from './search.js'
 
 const maxResults = 30
@@ -12,9 +14,12 @@ const article = /** @type {HTMLElement} */ (document.querySelector('article'))
 
 /** @type {Promise<import('./search.js').Section[]> | undefined} */
 let index
+/** @type {Memo<{page: string, query: string}>} */
+const lastSearch = new Memo('manual search')
 
 async function showResults() {
 	const query = input.value, patterns = patternsOf(query)
+	lastSearch.set({page: location.pathname, query})
 	results.hidden = !patterns.length
 	if (results.hidden) return
 	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
@@ -45,7 +50,7 @@ function summary(count) {
 
 function clear() {
 	input.value = ''
-	results.hidden = true
+	showResults()
 }
 
 /**
@@ -82,9 +87,17 @@ function showCurrentPage() {
 	if (link instanceof HTMLElement) link.closest('nav')?.scrollTo(0, link.offsetTop - innerHeight * 0.6)
 }
 
+function resumeSearch() {
+	const last = lastSearch.get()
+	input.value = last?.page === location.pathname ? last.query : ''
+	showResults()
+}
+
 input.addEventListener('input', showResults)
 input.addEventListener('keydown', event => {
 	if (event.key === 'Enter' && !results.hidden) results.querySelector('a')?.click()
 })
 addEventListener('load', showMatches)
+for (const event of ['pageshow', 'hashchange']) addEventListener(event, () => setTarget('manual', location.href))
+resumeSearch()
 showCurrentPage()

@@ -1,8 +1,8 @@
 // Runs the comparison of a link on several workers, and remembers the results.
 
-import {Cache} from '../lib/cache.js'
 import {fetchJSON} from '../lib/fetch.js'
 import {Link} from '../lib/link.js'
+import {SavedResults} from '../lib/results.js'
 import {Simulator} from '../lib/simulator.js'
 
 /**
@@ -37,10 +37,12 @@ const keyOf = link => JSON.stringify(new Link(String(link)).fields.toSorted(([a]
 export class Runner {
 	#core = createPool('core')
 	#full = createPool('full')
-	/** @type {Cache<Comparison>} by link */
-	#comparisons = new Cache(cacheSize)
-	/** @type {Cache<Outcome>} by the key of a card */
-	#outcomes = new Cache(cacheSize)
+	/** @type {SavedResults<Comparison>} by link */
+	#comparisons = new SavedResults('comparison', cacheSize)
+	/** @type {SavedResults<Outcome>} those that were simulated on this computer, by the key of a card */
+	#outcomes = new SavedResults('outcome', cacheSize)
+	/** @type {Map<string, Outcome>} those that came with the site, by the key of a card */
+	#givenOutcomes = new Map()
 	/** @type {Map<string, string>} the files of the precomputed comparisons, by link */
 	#files
 
@@ -52,18 +54,29 @@ export class Runner {
 
 	/** @param {Comparison} comparison */
 	#add(comparison) {
-		this.#comparisons.set(keyOf(comparison.plan.link), comparison)
-		comparison.plan.cards.forEach((card, i) => this.#outcomes.set(card.key, comparison.outcomes[i]))
+		this.#comparisons.hold(keyOf(comparison.plan.link), comparison)
+		comparison.plan.cards.forEach((card, i) => this.#givenOutcomes.set(card.key, comparison.outcomes[i]))
 	}
 
 	/**
-	 * Downloads the comparison of a link, if it was computed when the site was built.
+	 * Keeps a comparison for a reload of the page.
+	 * @param {Link} address
+	 * @param {Comparison} comparison
+	 */
+	save(address, comparison) {
+		// The remark that the results differ is about the link that was opened, which the address has replaced.
+		if (!comparison.summary.differs && this.cached(address) !== comparison) this.#comparisons.set(keyOf(address), comparison)
+	}
+
+	/**
+	 * Returns the comparison of a link, if it has been saved, or was computed when the site was built.
 	 * @param {Link} link
 	 * @returns {Promise<Comparison | undefined>} undefined also if the download fails, since the runs can be simulated
 	 */
-	async precomputed(link) {
+	async finished(link) {
 		const file = this.#files.get(keyOf(link))
-		const comparison = file && await fetchJSON(file).catch(() => undefined)
+		if (!file) return this.#comparisons.get(keyOf(link))
+		const comparison = await fetchJSON(file).catch(() => undefined)
 		if (comparison) this.#add(comparison)
 		return comparison
 	}
@@ -84,7 +97,7 @@ export class Runner {
 	}
 
 	/** @param {Link} link */
-	cached(link) { return this.#comparisons.get(keyOf(link)) }
+	cached(link) { return this.#comparisons.peek(keyOf(link)) }
 
 	/**
 	 * @param {Link} link
@@ -102,8 +115,9 @@ export class Runner {
 	 */
 	async run(link, plan, {signal, onProgress, previewAxis}, onChange) {
 		const workers = this.workersFor(link), text = String(link)
-		// A digest asks for the runs to be repeated.
-		const known = plan.cards.map(card => link.get('digest') ? undefined : this.#outcomes.get(card.key))
+		// A digest asks for the runs to be repeated on this computer.
+		const given = link.get('digest') ? undefined : this.#givenOutcomes
+		const known = await Promise.all(plan.cards.map(card => given?.get(card.key) ?? this.#outcomes.get(card.key)))
 		const fractions = known.map(outcome => Number(outcome !== undefined))
 		/** @type {Recording[]} */
 		const previews = []
@@ -132,7 +146,7 @@ export class Runner {
 		const outcomes = await Promise.all(known.map((outcome, run) => outcome ?? execute(run)))
 		const summary = await workers[0].call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
 		const comparison = {plan, outcomes, summary}
-		this.#comparisons.set(keyOf(link), comparison)
+		this.#comparisons.hold(keyOf(link), comparison)
 		return comparison
 	}
 }

@@ -110,17 +110,18 @@ export class ComparisonState {
 		this.current = undefined
 		this.#movedTo = theta
 		this.#router.replace(link)
+		const suits = (/** @type {Comparison} */ comparison) => !(mayChart && comparison.plan.needsChart)
 		const cached = this.#runner.cached(link)
-		if (cached && !(mayChart && cached.plan.needsChart)) {
+		if (cached && suits(cached)) {
 			this.#complete(cached)
 			this.task.set(undefined)
 			return
 		}
 		await this.task.run(async options => {
-			const precomputed = await this.#runner.precomputed(link)
+			const finished = await this.#runner.finished(link)
 			options.signal.throwIfAborted()
-			if (precomputed) {
-				this.#complete(precomputed)
+			if (finished && suits(finished)) {
+				this.#complete(finished)
 				return
 			}
 			if (theta !== undefined) await new Promise(resolve => { setTimeout(resolve, settleMs) })
@@ -143,8 +144,8 @@ export class ComparisonState {
 	#complete(comparison) {
 		this.previous = this.current = comparison
 		this.#isUnrelated = false
-		if (this.link.get('tour')) return
-		this.link = new Link(comparison.summary.link)
+		if (!this.link.get('tour')) this.link = new Link(comparison.summary.link)
 		this.#router.replace(this.link)
+		this.#runner.save(this.link, comparison)
 	}
 }

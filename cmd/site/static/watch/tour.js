@@ -3,6 +3,7 @@
 import {icon} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
+import {Memo} from '../lib/session.js'
 
 /** @import {Question} from './api.js' */
 
@@ -11,7 +12,9 @@ export class Tour {
 	active = false
 	#index = 0
 	/** @type {Map<number, number>} the user's choice for each answered question */
-	#predictions = new Map()
+	#predictions
+	/** @type {Memo<{index: number, predictions: [number, number][]}>} */
+	#progress = new Memo('tour')
 	#questions
 	#handlers
 
@@ -22,7 +25,12 @@ export class Tour {
 	constructor(questions, handlers) {
 		this.#questions = questions
 		this.#handlers = handlers
+		const progress = this.#progress.get()
+		this.#predictions = new Map(progress?.predictions)
+		if (progress && progress.index in questions) this.#index = progress.index
 	}
+
+	#saveProgress() { this.#progress.set({index: this.#index, predictions: [...this.#predictions]}) }
 
 	/**
 	 * Shows the question that a link names in its field tour, and returns the link of that question's runs. For any other
@@ -34,6 +42,7 @@ export class Tour {
 		this.active = index in this.#questions
 		if (!this.active) return undefined
 		this.#index = index
+		this.#saveProgress()
 		return this.#linkOf(index)
 	}
 
@@ -98,6 +107,7 @@ export class Tour {
 		const onclick = () => {
 			if (isAnswered) return
 			this.#predictions.set(this.#index, choice)
+			this.#saveProgress()
 			this.#handlers.onChange()
 		}
 		const state = {class: isActual && 'actual', 'aria-pressed': choice === prediction, 'aria-disabled': isAnswered}
@@ -116,6 +126,7 @@ export class Tour {
 	#finish() {
 		this.#index = 0
 		this.#predictions.clear()
+		this.#saveProgress()
 		this.#handlers.onClose()
 	}
 }

@@ -4,6 +4,7 @@ import {catalog, loadStart} from '../lib/catalog.js'
 import {toast} from '../lib/components.js'
 import {h, messageOf, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
+import {Memo} from '../lib/session.js'
 import {taskStatus} from '../lib/task.js'
 import {card} from './card.js'
 import {details} from './details.js'
@@ -44,10 +45,14 @@ class WatchView {
 	/** @type {import('../settings/dialog.js').SettingsDialog | undefined} is loaded when it is first opened */
 	#settings
 	#isCreatingExercise = false
+	/** @type {Memo<string>} */
+	#savedBeforeTour = new Memo('before the tour')
 	/** The link to which the tour returns. */
-	#beforeTour = new Link('view=watch')
+	#beforeTour = new Link(this.#savedBeforeTour.get() ?? 'view=watch')
 	/** The link that was last opened or created. In an exercise, Reset returns to it. */
 	#opened = new Link('view=watch')
+	/** @type {Memo<{opened: string, shown: string}>} an exercise, and the link that the student has made of it */
+	#exercise = new Memo('exercise')
 
 	/**
 	 * @param {HTMLElement} root
@@ -71,7 +76,8 @@ class WatchView {
 		this.#inspector.dismiss()
 		this.#closeDialogs()
 		scrollTo(0, 0)
-		this.#opened = link
+		const exercise = this.#exercise.get()
+		this.#opened = exercise?.shown === String(link) ? new Link(exercise.opened) : link
 		const question = this.#tour.open(link)
 		if (question) this.#state.open(question, {mayChart: false})
 		else if (link.without('view', 'tour').fields.length === 0) this.#state.showDefault()
@@ -94,6 +100,7 @@ class WatchView {
 	#ask(question) {
 		if (!this.#tour.active) {
 			this.#beforeTour = new Link(location.hash || 'view=watch')
+			this.#savedBeforeTour.set(String(this.#beforeTour))
 			this.#router.push(question)
 		}
 		this.open(question)
@@ -156,6 +163,7 @@ class WatchView {
 
 	#draw() {
 		const state = this.#state, tour = this.#tour, {plan} = state
+		if (plan.exercise) this.#exercise.set({opened: String(this.#opened), shown: String(state.link)})
 		const runs = runsOf(state, this.#start.protocols)
 		/** @type {import('./card.js').CardContext} */
 		const context = {

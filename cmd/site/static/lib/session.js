@@ -1,0 +1,33 @@
+// What a browser tab remembers while the user reloads the page or reads the manual, which is another page.
+
+/** Several copies of the site can share an origin. */
+const prefix = `interleave ${new URL('.', document.baseURI).pathname} `
+
+/**
+ * Memo is one value in the tab's session storage. If the browser forbids that, it stays undefined.
+ * @template Value must survive a conversion to JSON
+ */
+export class Memo {
+	#key
+
+	/** @param {string} name */
+	constructor(name) { this.#key = prefix + name }
+
+	/** @returns {Value | undefined} */
+	get() {
+		try {
+			return JSON.parse(sessionStorage.getItem(this.#key) ?? 'null') ?? undefined
+		} catch {
+			return undefined
+		}
+	}
+
+	/** @param {Value | undefined} value */
+	set(value) {
+		try {
+			sessionStorage.setItem(this.#key, JSON.stringify(value ?? null))
+		} catch {
+			// The page works without it.
+		}
+	}
+}
