@@ -178,8 +178,8 @@ func kindAt(path string) *fileKind {
 // kindOfDir returns the kind of a directory, or nil.
 func kindOfDir(dir string) *fileKind {
 	_, runs, _ := store.SplitRuns(dir, nil)
-	switch hasSpec := store.Exists(dir, store.SpecFile); {
-	case hasSpec && (runs != nil || store.Exists(dir, store.SumsFile) || store.Exists(dir, store.ProbesDir)):
+	switch {
+	case store.IsSweep(dir):
 		return sweepDir
 	case runs != nil, len(store.KindsIn(dir)) > 0:
 		return searchDir

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/names"
+	"interleave/internal/experiment/store"
 	"interleave/sim"
 )
 
@@ -88,7 +89,7 @@ func TestOutNamesWhatItWrote(t *testing.T) {
 	if code != 0 {
 		t.Fatalf("exit %d: %s", code, errs)
 	}
-	figures, _ := filepath.Glob(filepath.Join(dir, figuresDir, "*.pdf"))
+	figures, _ := filepath.Glob(filepath.Join(dir, store.FiguresDir, "*.pdf"))
 	if len(figures) == 0 {
 		t.Fatal("no figures")
 	}

@@ -21,7 +21,7 @@ import (
 // has always printed the runs of such a directory.
 func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []store.Kind) error {
 	o, kind := &cmd.output, kinds[0]
-	unfinished := checkFinished(dir, kinds...)
+	unfinished := store.CheckFinished(dir, kinds...)
 	_, runs, _ := store.SplitRuns(dir, nil)
 	forRuns := len(givenFlags(c, "metric", "require", "charts", "x", "panels", "relative-to")) > 0 || !o.format.isText()
 	switch {
@@ -74,7 +74,7 @@ func (cmd *reportCommand) reportCalibration(c *cobra.Command, dir string) error 
 func (cmd *reportCommand) reportReplayed(dir string, kind store.Kind) error {
 	r, err := replayStored(dir, kind)
 	if err != nil {
-		return badf("%s: cannot derive the result from the stored runs: %w: repeat the %s command, or read %s", dir, err, searchCommands[kind], kind.ReportFile())
+		return badf("%s: cannot derive the result from the stored runs: %w: repeat the %s command, or read %s", dir, err, kind.Command(), kind.ReportFile())
 	}
 	// The derived JSON would name this release, although another may have made the results.
 	r.json = func(w io.Writer) error {

@@ -71,7 +71,7 @@ func readRunDirectory(env *environment, dir string) ([]*reports.Result, error) {
 		store.Sort(all)
 	}
 	if len(all) == 0 && kindOfDir(dir) == sweepDir && !store.Exists(dir, store.SumsFile) {
-		return nil, unfinishedError(dir, "simulate run")
+		return nil, store.Unfinished(dir, "simulate run")
 	}
 	if len(all) == 0 {
 		return nil, badf("%s: no runs found: want a directory written by simulate run --out", dir)

@@ -86,7 +86,7 @@ func (p *searchPlan) files(r *searchResult, note func(string)) (map[string]strin
 		files[f.Name] = f.Text
 	}
 	for _, f := range charts {
-		files[path.Join(figuresDir, f.Name)] = f.Text
+		files[path.Join(store.FiguresDir, f.Name)] = f.Text
 	}
 	return files, errors.Join(errs[:]...)
 }

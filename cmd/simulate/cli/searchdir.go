@@ -4,31 +4,10 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"interleave/internal/base/input"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 )
-
-// searchCommands names the command of each kind of search.
-var searchCommands = map[store.Kind]string{
-	store.Limits: "simulate run --until", store.Tuning: "simulate tune", store.Sensitivity: "simulate sensitivity", store.Calibration: "simulate calibrate",
-}
-
-// unfinishedError reports an --out directory whose command has not completed.
-func unfinishedError(dir, command string) error {
-	return badf("%s is unfinished, because %s was interrupted or has run only in parts: repeat that command without --part", input.Printable(dir), command)
-}
-
-// checkFinished returns an error if a search of one of the kinds has not finished in dir.
-func checkFinished(dir string, kinds ...store.Kind) error {
-	for _, kind := range kinds {
-		if store.Exists(dir, kind.PendingFile()) {
-			return unfinishedError(dir, searchCommands[kind])
-		}
-	}
-	return nil
-}
 
 // replay derives the result of a search without simulating. find returns the result in a run file, or nil.
 func (p *searchPlan) replay(find func(name string) (*reports.Result, error)) (*searchResult, error) {
@@ -65,4 +44,19 @@ func replayStored(dir string, kind store.Kind) (*searchResult, error) {
 		_, err = result.extra(func(string) {})
 	}
 	return result, err
+}
+
+// searchFiles returns the files of a stored search, given its request and the results of its runs.
+func searchFiles(kind store.Kind, request string, find func(name string) (*reports.Result, error)) (map[string]string, error) {
+	plan, err := restoreSearch(kind, request)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", kind.RequestFile(), err)
+	}
+	result, err := plan.replay(find)
+	if err != nil {
+		return nil, err
+	}
+	files, err := plan.files(result, func(string) {})
+	files[kind.RequestFile()] = request
+	return files, err
 }

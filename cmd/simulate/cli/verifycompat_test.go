@@ -67,7 +67,7 @@ func TestDirectoryCheckedOutWithCRLF(t *testing.T) {
 func TestSameSourceNeedsACleanCommit(t *testing.T) {
 	for prefix, want := range map[string]bool{"0.3.0, commit ab12": true, "0.3.0, commit ab12, modified": false, "0.3.0": false} {
 		build := prefix + ", go1.26, program 1"
-		if sameSource(build, prefix+", go1.27, program 2") != want || sameSource(build, "0.3.0, commit cd34, go1.26, program 3") {
+		if store.SameSource(build, prefix+", go1.27, program 2") != want || store.SameSource(build, "0.3.0, commit cd34, go1.26, program 3") {
 			t.Errorf("%s: want %v, and false for another commit", prefix, want)
 		}
 	}

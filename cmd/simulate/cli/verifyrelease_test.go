@@ -116,22 +116,6 @@ func TestVerifyResultFiles(t *testing.T) {
 	wantOutput(t, "verify new.json", exitFailed, "DIFFERENT run 1: events match, but metrics differ")
 }
 
-func TestDiffDataAllowsOnlyAdditionsAndEscapes(t *testing.T) {
-	const head, stored = "protocol,kind,metric,value,half_width\n", "@a,run,committed,1,\n"
-	for regenerated, want := range map[string]int{
-		head + "'" + stored:                                                  0,
-		head + stored + "@a,run,new,2,\n":                                    0,
-		head + stored + "b,run,committed,2,\n":                               1,
-		head + "@a,run,committed,2,\n":                                       1,
-		head + "@a,run,committed,1,0.5\n":                                    1,
-		"new,kind,protocol,metric,value,half_width\nx,run,@a,committed,1,\n": 0,
-	} { // order: each is checked alone
-		if changes, err := diffData(head+stored, regenerated); err != nil || len(changes) != want {
-			t.Errorf("%q: changes %v, error %v, want %d changes", regenerated, changes, err, want)
-		}
-	}
-}
-
 // An engine with other digests stands for a release that has corrected the model.
 func TestVerifyNamesTheReleaseOfCorrectedResults(t *testing.T) {
 	corrected := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"runtime/debug"
 	"sync"
 
@@ -41,7 +40,7 @@ func describeBuild(info *debug.BuildInfo) string {
 	if info == nil {
 		return v
 	}
-	// The commit of another module does not identify the source of Interleave; see sameSource.
+	// The commit of another module does not identify the source of Interleave; see store.SameSource.
 	prefix := ", commit "
 	if isCustom(info) {
 		v, prefix = v+", in "+cmp.Or(info.Main.Path, info.Path), " at commit "
@@ -84,13 +83,3 @@ var buildID = sync.OnceValues(func() (string, error) {
 	}
 	return version() + ", program " + hash, nil
 })
-
-// cleanCommit matches the commit in a stored build ID, unless the source was modified.
-var cleanCommit = regexp.MustCompile(`, commit \w+, go`)
-
-// sameSource reports whether two build IDs belong to the same unmodified commit. Such builds must
-// write the same bytes on any machine.
-func sameSource(a, b string) bool {
-	commit := cleanCommit.FindString(a)
-	return commit != "" && commit == cleanCommit.FindString(b)
-}

@@ -121,6 +121,16 @@ var leadingVersion = regexp.MustCompile(`^\d{1,9}\.\d{1,9}\.\d{1,9}`)
 // ReleaseOf returns the version with which a build ID begins, or "".
 func ReleaseOf(build string) string { return leadingVersion.FindString(build) }
 
+// cleanCommit matches the commit in a build ID, unless the source was modified.
+var cleanCommit = regexp.MustCompile(`, commit \w+, go`)
+
+// SameSource reports whether two build IDs belong to the same unmodified commit. Such builds must
+// write the same bytes on any machine.
+func SameSource(a, b string) bool {
+	commit := cleanCommit.FindString(a)
+	return commit != "" && commit == cleanCommit.FindString(b)
+}
+
 // ArchiveName names the directory for a build's files; build is "" for damaged files.
 func ArchiveName(build string) string {
 	if build == "" {

@@ -30,6 +30,9 @@ const (
 // the experiment.
 const ProbesDir = "probes"
 
+// FiguresDir is the subdirectory of an --out directory that has the figures.
+const FiguresDir = "figures"
+
 // RequestedRun returns the run that a spec has for a stored result. If a search chose its load, the run asks for its peak.
 func RequestedRun(r *result.Result) (spec.Run, error) {
 	run, err := spec.StoredRun(r.Spec, r.Version)
@@ -187,4 +190,10 @@ func Sort(results []*result.Result) {
 	}
 	order := spec.ByValue()
 	slices.SortStableFunc(results, func(x, y *result.Result) int { return order(runs[x], runs[y]) })
+}
+
+// IsSweep reports whether dir is the --out directory of a sweep, which need not have finished.
+func IsSweep(dir string) bool {
+	_, runs, _ := SplitRuns(dir, nil)
+	return Exists(dir, SpecFile) && (runs != nil || Exists(dir, SumsFile) || Exists(dir, ProbesDir))
 }

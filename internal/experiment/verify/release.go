@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"errors"
@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
@@ -104,5 +105,5 @@ func explainUnplanned(dir string, files map[string]string, cause error) error {
 func isKnownRelease(version string) bool { return spec.New().Set("version", version) == nil }
 
 func newerReleaseError(path, release string) error {
-	return badf("%s needs Interleave %s, the release that made it: this is the older %s", input.Printable(path), input.Printable(release), sim.Version)
+	return exit.Badf("%s needs Interleave %s, the release that made it: this is the older %s", input.Printable(path), input.Printable(release), sim.Version)
 }

@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"bytes"
@@ -11,7 +11,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 )
 
@@ -19,24 +21,24 @@ import (
 // if one of them is missing or was changed, or if it does not list the required ones.
 func readChecksummed(dir, sumsFile string, required ...string) (map[string]string, error) {
 	sums, err := store.ReadText(filepath.Join(dir, sumsFile))
-	if errors.Is(err, fs.ErrNotExist) && kindOfDir(dir) == sweepDir {
-		return nil, unfinishedError(dir, "simulate run")
+	if errors.Is(err, fs.ErrNotExist) && store.IsSweep(dir) {
+		return nil, store.Unfinished(dir, "simulate run")
 	} else if errors.Is(err, fs.ErrNotExist) {
-		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, sumsFile)
+		return nil, exit.Badf("%s: %s not found: want the directory of a completed simulate run --out", dir, sumsFile)
 	} else if err != nil {
-		return nil, bad(err)
+		return nil, exit.Bad(err)
 	}
 	files := map[string]string{sumsFile: string(sums)}
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := store.ParseChecksum(line)
 		if !ok {
-			return nil, mismatchf("%s was changed after it was written: invalid checksum line %.200q", sumsFile, oneLine(line))
+			return nil, mismatchf("%s was changed after it was written: invalid checksum line %.200q", sumsFile, input.Printable(strings.Join(strings.Fields(line), " ")))
 		}
 		text, err := store.ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, mismatchf("%s is missing", name)
 		} else if err != nil {
-			return nil, bad(err)
+			return nil, exit.Bad(err)
 		}
 		matches := func() bool { return fmt.Sprintf("%x", sha256.Sum256(text)) == sum }
 		if !matches() {
@@ -87,12 +89,10 @@ func (e *experiment) compareFiles(sumsFile string, files, rendered map[string]st
 // describeRegenerated returns the lines on so many regenerated files, of which changed were rendered differently.
 func describeRegenerated(files int, changed []string) string {
 	if changed == nil {
-		return plural(files, "file") + " regenerated: identical contents\n"
+		return units.Plural(files, "file") + " regenerated: identical contents\n"
 	}
-	var text strings.Builder
-	text.WriteString("results unchanged; all stored files match their checksums\n")
-	describe(&text, "%s", "only the rendering differs in this build: ", strings.Join(changed, ", "))
-	return text.String()
+	return "results unchanged; all stored files match their checksums\n" +
+		hanging("only the rendering differs in this build: ", strings.Join(changed, ", "))
 }
 
 // firstDifferentLine shows the first line in which two texts differ.

@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"encoding/json"
@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
@@ -26,7 +27,7 @@ type storedSearch struct {
 // readSearches reads the searches of the given kinds, which share their runs. It returns a mismatchError if a file
 // was changed or removed, or a run was added.
 func (e *experiment) readSearches(kinds []store.Kind) error {
-	if err := checkFinished(e.dir, kinds...); err != nil {
+	if err := store.CheckFinished(e.dir, kinds...); err != nil {
 		return err
 	}
 	listed := map[string]bool{}
@@ -56,7 +57,7 @@ func (e *experiment) readSearches(kinds []store.Kind) error {
 		}
 	}
 	if foreign != nil {
-		return mismatchf("found %s not in %s:\n  %s", plural(len(foreign), "run"), kinds[0].SumsFile(), strings.Join(foreign, "\n  "))
+		return mismatchf("found %s not in %s:\n  %s", units.Plural(len(foreign), "run"), kinds[0].SumsFile(), strings.Join(foreign, "\n  "))
 	}
 	if err := e.readRuns(names); err != nil {
 		return err
@@ -66,7 +67,7 @@ func (e *experiment) readSearches(kinds []store.Kind) error {
 
 // reproduceSearches derives the report of each search from the repeated runs, and compares its files with the
 // stored ones. It returns the lines that say what was found.
-func (e *experiment) reproduceSearches(env *environment, results []*reports.Result) (summary string, _ error) {
+func (e *experiment) reproduceSearches(v *Verifier, results []*reports.Result) (summary string, _ error) {
 	if e.madeByOtherRelease() {
 		// The report has the values of its own release. They equal the repeated ones, unless they were redefined since.
 		results = e.stored
@@ -76,7 +77,7 @@ func (e *experiment) reproduceSearches(env *environment, results []*reports.Resu
 		byName[path.Base(name)] = results[i]
 	}
 	for _, s := range e.searches {
-		files, err := s.derive(func(name string) (*reports.Result, error) {
+		files, err := v.SearchFiles(s.kind, s.files[s.kind.RequestFile()], func(name string) (*reports.Result, error) {
 			used[name] = true
 			return byName[name], nil
 		})
@@ -90,25 +91,9 @@ func (e *experiment) reproduceSearches(env *environment, results []*reports.Resu
 		summary += lines
 	}
 	if unused := len(results) - len(used); unused > 0 && e.searches != nil {
-		env.notef("the search does not use %d of the %s, which an earlier search may have stored", unused, plural(len(results), "run"))
+		v.notef("the search does not use %d of the %s, which an earlier search may have stored", unused, units.Plural(len(results), "run"))
 	}
 	return summary, nil
-}
-
-// derive returns the files of the search, given the results of its runs.
-func (s storedSearch) derive(find func(name string) (*reports.Result, error)) (map[string]string, error) {
-	request := s.files[s.kind.RequestFile()]
-	plan, err := restoreSearch(s.kind, request)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", s.kind.RequestFile(), err)
-	}
-	result, err := plan.replay(find)
-	if err != nil {
-		return nil, err
-	}
-	files, err := plan.files(result, func(string) {})
-	files[s.kind.RequestFile()] = request
-	return files, err
 }
 
 // notDerived returns the error for a search whose runs were reproduced, but not its report.
@@ -158,7 +143,7 @@ func hasValue(now, stored any) bool {
 }
 
 // noteUnlisted names the files of dir and of its figures that belong to none of its searches, and so are not verified.
-func noteUnlisted(env *environment, dir string, kinds []store.Kind) {
+func (v *Verifier) noteUnlisted(dir string, kinds []store.Kind) {
 	listed := ""
 	for _, kind := range kinds {
 		sums, _ := store.ReadText(filepath.Join(dir, kind.SumsFile())) // readSearches has reported any error.
@@ -169,7 +154,7 @@ func noteUnlisted(env *environment, dir string, kinds []store.Kind) {
 		listed += string(sums) + "  " + store.SumsFile + "\n"
 	}
 	var unlisted []string
-	for _, folder := range []string{".", figuresDir} {
+	for _, folder := range []string{".", store.FiguresDir} {
 		entries, _ := fs.ReadDir(os.DirFS(dir), folder) // A search need not have figures.
 		for _, f := range entries {
 			name := path.Join(folder, f.Name())
@@ -179,6 +164,6 @@ func noteUnlisted(env *environment, dir string, kinds []store.Kind) {
 		}
 	}
 	if unlisted != nil {
-		env.note(dir + ": not verified, because no search wrote them: " + strings.Join(unlisted, ", "))
+		v.note(dir + ": not verified, because no search wrote them: " + strings.Join(unlisted, ", "))
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
@@ -54,27 +55,26 @@ func mismatchf(format string, args ...any) error { return mismatchError(fmt.Spri
 
 // verifyExperiment repeats the runs of an experiment and regenerates its files, and compares both with
 // the stored ones. It prints what it finds, and reports whether they agree.
-func verifyExperiment(ctx context.Context, x *executor, path string, searches []store.Kind) (verified bool, _ error) {
-	e, err := readExperiment(x.env, path, searches)
+func (v *Verifier) verifyExperiment(ctx context.Context, path string, searches []store.Kind) (verified bool, _ error) {
+	e, err := v.readExperiment(path, searches)
 	if err == nil {
-		err = e.reproduce(ctx, x)
+		err = e.reproduce(ctx, v)
 	}
 	if mismatch, ok := errors.AsType[mismatchError](err); ok {
-		x.env.show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(mismatch)) + "\n")
+		v.Show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(mismatch)) + "\n")
 	} else if other, ok := errors.AsType[*otherReleaseError](err); ok {
-		x.env.show(other.text(path))
+		v.Show(other.text(path))
 	} else {
 		return err == nil, err
 	}
-	x.env.fail()
+	v.Fail()
 	return false, nil
 }
 
 // reproduce returns a mismatchError or an otherReleaseError for the first difference, or prints a summary if there
 // is none.
-func (e *experiment) reproduce(ctx context.Context, x *executor) error {
-	env := x.env
-	if err := e.identifySource(env); err != nil {
+func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
+	if err := e.identifySource(v); err != nil {
 		return err
 	}
 	if e.files != nil && e.otherSource {
@@ -83,7 +83,7 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 			return err
 		}
 		if corrected != nil {
-			env.notef("data.csv has the former confidence intervals of %s, which are now computed differently", strings.Join(corrected, " and "))
+			v.notef("data.csv has the former confidence intervals of %s, which are now computed differently", strings.Join(corrected, " and "))
 		}
 	}
 	jobs := pool.NewJobs(e.runs)
@@ -92,29 +92,29 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 			jobs[i].Mode = pool.OnModel
 		}
 	}
-	results, err := x.runJobs(ctx, jobs)
+	results, err := v.Execute(ctx, jobs)
 	if ctx.Err() != nil {
 		return errInterrupted
 	}
 	if err != nil {
 		return err
 	}
-	if err := e.compareResults(env, results); err != nil {
+	if err := e.compareResults(v, results); err != nil {
 		return err
 	}
-	summary := fmt.Sprintf("%s reproduced: identical events and metrics\n", plural(len(results), "run"))
+	summary := fmt.Sprintf("%s reproduced: identical events and metrics\n", units.Plural(len(results), "run"))
 	if e.files == nil {
-		derived, err := e.reproduceSearches(env, results)
+		derived, err := e.reproduceSearches(v, results)
 		if err == nil {
-			fmt.Fprint(env.out, summary, derived)
+			fmt.Fprint(v.Out, summary, derived)
 		}
 		return err
 	}
-	pictures, err := htmlreport.DrawPictures(ctx, x.replay, store.NameRows(e.spec, results), env.note)
+	pictures, err := htmlreport.DrawPictures(ctx, v.Replay, store.NameRows(e.spec, results), v.note)
 	if err != nil {
 		return err
 	}
-	files, err := experimentFiles(e.spec, e.original, pictures)
+	files, err := v.SweepFiles(e.spec, e.original, pictures)
 	if err != nil {
 		return err
 	}
@@ -122,25 +122,25 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprint(env.out, summary, describeRegenerated(len(files), changed))
+	fmt.Fprint(v.Out, summary, describeRegenerated(len(files), changed))
 	return nil
 }
 
 // identifySource sets otherSource.
-func (e *experiment) identifySource(env *environment) error {
-	build, err := buildID()
+func (e *experiment) identifySource(v *Verifier) error {
+	build, err := v.BuildID()
 	e.otherSource = e.builds == nil || e.madeByOtherRelease()
 	for _, b := range e.builds {
 		if err == nil && b != build {
-			env.notef("stored by another build (%s); this is %s", input.Printable(b), build)
-			e.otherSource = e.otherSource || !sameSource(b, build)
+			v.notef("stored by another build (%s); this is %s", input.Printable(b), build)
+			e.otherSource = e.otherSource || !store.SameSource(b, build)
 		}
 	}
 	return err
 }
 
 // compareResults returns the first difference between the stored runs and their repetitions.
-func (e *experiment) compareResults(env *environment, results []*reports.Result) error {
+func (e *experiment) compareResults(v *Verifier, results []*reports.Result) error {
 	if e.builds == nil { // A JSON file has the losses to faults, which are derived from several runs.
 		results, e.stored = runresult.WithLosses(results), runresult.WithLosses(e.stored)
 	}
@@ -171,10 +171,10 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 		return cmp.Or(cmp.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
 	})
 	for _, r := range slices.Compact(redefined) {
-		env.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
+		v.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
 	}
 	if valuesUnknown > 0 {
-		env.notef("written values were not compared for %s: older results have no value digest", plural(valuesUnknown, "run"))
+		v.notef("written values were not compared for %s: older results have no value digest", units.Plural(valuesUnknown, "run"))
 	}
 	return nil
 }
@@ -182,7 +182,7 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 // changedResults returns the error for the stored runs that were not reproduced. sameEvents of them
 // differ only in their metrics or written values, and first is the first difference.
 func (e *experiment) changedResults(changed []*reports.Result, sameEvents int, first error) error {
-	count := fmt.Sprintf("%d of %s", len(changed), plural(len(e.stored), "run"))
+	count := fmt.Sprintf("%d of %s", len(changed), units.Plural(len(e.stored), "run"))
 	switch {
 	case e.madeByOtherRelease():
 		if sameEvents > 0 {

@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"context"
@@ -12,47 +12,48 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 )
 
-// verifyPath verifies a file of results, an --out directory, or all --out directories below a directory that is
+// Stored verifies a file of results, an --out directory, or all --out directories below a directory that is
 // not one itself.
-func verifyPath(ctx context.Context, x *executor, path string) error {
-	below := outDirsBelow(path)
-	if below == nil || kindOfDir(path) != nil {
-		_, err := verifyStored(ctx, x, path)
+func (v *Verifier) Stored(ctx context.Context, path string) error {
+	below := v.outDirsBelow(path)
+	if below == nil || v.KindOf(path) != PlainDir {
+		_, err := v.verifyOne(ctx, path)
 		if below != nil && err == nil {
-			x.env.note("not verified, because they are separate experiments: " + strings.Join(below, ", "))
+			v.note("not verified, because they are separate experiments: " + strings.Join(below, ", "))
 		}
 		return err
 	}
 	var failed []string
 	for _, dir := range below {
-		x.env.show(input.Printable(dir) + "\n")
-		verified, err := verifyStored(ctx, x, dir)
+		v.Show(input.Printable(dir) + "\n")
+		verified, err := v.verifyOne(ctx, dir)
 		if _, isBad := errors.AsType[exit.InputError](err); isBad { // It must not hide the findings on the others.
 			var text layout.Text
 			text.Wrap(styler.Wait("NOT VERIFIED")+"  ", err.Error())
-			x.env.show(text.String())
+			v.Show(text.String())
 		} else if err != nil {
 			return err
 		}
-		if fmt.Fprintln(x.env.out); !verified {
+		if fmt.Fprintln(v.Out); !verified {
 			failed = append(failed, input.Printable(dir))
 		}
 	}
-	summary := fmt.Sprintf("%d of %s verified", len(below)-len(failed), plural(len(below), "experiment"))
+	summary := fmt.Sprintf("%d of %s verified", len(below)-len(failed), units.Plural(len(below), "experiment"))
 	if failed != nil {
-		x.env.fail()
+		v.Fail()
 		summary += "; not verified: " + strings.Join(failed, ", ")
 	}
-	describe(x.env.out, "%s", "", summary)
+	fmt.Fprint(v.Out, hanging("", summary))
 	return nil
 }
 
-// verifyStored verifies a file of results, or every experiment of one --out directory. It reports whether all were
+// verifyOne verifies a file of results, or every experiment of one --out directory. It reports whether all were
 // reproduced.
-func verifyStored(ctx context.Context, x *executor, path string) (verified bool, err error) {
+func (v *Verifier) verifyOne(ctx context.Context, path string) (verified bool, err error) {
 	kinds := store.KindsIn(path)
 	groups := [][]store.Kind{kinds} // The searches of a group share their runs, and a sweep is an empty group.
 	if slices.Contains(kinds, store.Calibration) {
@@ -63,25 +64,25 @@ func verifyStored(ctx context.Context, x *executor, path string) (verified bool,
 		}
 	}
 	for _, group := range groups {
-		if verified, err = verifyExperiment(ctx, x, path, group); !verified {
+		if verified, err = v.verifyExperiment(ctx, path, group); !verified {
 			return false, err
 		}
 	}
 	if len(kinds) > 0 {
-		noteUnlisted(x.env, path, kinds)
+		v.noteUnlisted(path, kinds)
 	}
 	return true, nil
 }
 
 // outDirsBelow returns the --out directories among the descendants of dir, in order. It skips hidden directories, the
 // history of a nightly job and what an --out directory keeps for itself. It does not look below symbolic links.
-func outDirsBelow(dir string) (found []string) {
+func (v *Verifier) outDirsBelow(dir string) (found []string) {
 	entries, _ := os.ReadDir(dir) // dir may be a file.
-	kind, own := kindOfDir(dir), []string{}
-	if kind == nightlyDir {
+	kind, own := v.KindOf(dir), []string{}
+	if kind == NightlyDir {
 		return nil
 	}
-	if kind != nil {
+	if kind != PlainDir {
 		own = append(own, store.PreviousDir, store.ProbesDir)
 	}
 	for _, k := range store.KindsIn(dir) {
@@ -92,11 +93,11 @@ func outDirsBelow(dir string) (found []string) {
 			continue
 		}
 		child := filepath.Join(dir, entry.Name())
-		if kind := kindAt(child); kind == sweepDir || kind == searchDir {
+		if kind := v.KindOf(child); kind == SweepDir || kind == SearchDir {
 			found = append(found, child)
 		}
 		if entry.IsDir() {
-			found = append(found, outDirsBelow(child)...)
+			found = append(found, v.outDirsBelow(child)...)
 		}
 	}
 	return found

@@ -1,4 +1,4 @@
-package cli
+package verify
 
 import (
 	"cmp"
@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/upgrade"
+	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
@@ -20,14 +22,14 @@ import (
 
 // readExperiment reads stored results for verification. It returns a mismatchError if a file was changed, added
 // or removed. searches are those of the directory to verify, if any.
-func readExperiment(env *environment, path string, searches []store.Kind) (*experiment, error) {
+func (v *Verifier) readExperiment(path string, searches []store.Kind) (*experiment, error) {
 	info, err := os.Stat(path)
-	e := &experiment{program: env.program.invocation, dir: path}
+	e := &experiment{program: v.Program, dir: path}
 	switch {
 	case err != nil && path != "-":
-		return nil, badf("%s: %w: want an --out directory, or JSON results of simulate run", input.Printable(path), errors.Unwrap(err))
+		return nil, exit.Badf("%s: %w: want an --out directory, or JSON results of simulate run", input.Printable(path), errors.Unwrap(err))
 	case path == "-" || !info.IsDir():
-		results, err := readResults(env, path)
+		results, err := v.ReadResults(path)
 		if err != nil {
 			return nil, err
 		}
@@ -36,7 +38,7 @@ func readExperiment(env *environment, path string, searches []store.Kind) (*expe
 		}
 	case len(searches) > 0:
 		return e, e.readSearches(searches)
-	case kindOfDir(path) == searchDir && !store.Exists(path, store.SumsFile) && !store.Exists(path, store.DataFile):
+	case v.KindOf(path) == SearchDir && !store.Exists(path, store.SumsFile) && !store.Exists(path, store.DataFile):
 		_, names, err := store.SplitRuns(path, nil)
 		if err := cmp.Or(err, e.readRuns(names)); err != nil {
 			return nil, err
@@ -57,11 +59,11 @@ func (e *experiment) add(name string, r *reports.Result) {
 // restoreRuns takes the runs from the settings of the stored results, which have no spec.
 func (e *experiment) restoreRuns() error {
 	if len(e.stored) == 0 {
-		return badf("%s: no runs found: want the output of simulate run --format json", input.Printable(e.dir))
+		return exit.Badf("%s: no runs found: want the output of simulate run --format json", input.Printable(e.dir))
 	}
 	for i, stored := range e.stored {
 		if stored.Measured != nil {
-			return badf("%s: %s was measured on real servers: want only simulated runs", input.Printable(e.dir), e.names[i])
+			return exit.Badf("%s: %s was measured on real servers: want only simulated runs", input.Printable(e.dir), e.names[i])
 		}
 		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)
@@ -73,7 +75,7 @@ func (e *experiment) restoreRuns() error {
 		if err != nil && e.madeByOtherRelease() {
 			return e.needsItsRelease("%s cannot be repeated by %s: %v", input.Printable(e.names[i]), sim.Version, err)
 		} else if err != nil {
-			return badf("%s: %w", input.Printable(e.names[i]), err)
+			return exit.Badf("%s: %w", input.Printable(e.names[i]), err)
 		}
 		e.runs = append(e.runs, run)
 	}
@@ -98,10 +100,10 @@ func (e *experiment) readSweep() (err error) {
 func (e *experiment) locateRuns() (names []string, err error) {
 	e.spec = spec.New()
 	if err := e.spec.Load(filepath.Join(e.dir, store.SpecFile), []byte(e.files[store.SpecFile])); err != nil {
-		return nil, bad(err)
+		return nil, exit.Bad(err)
 	}
 	if e.runs, err = e.spec.Expand(); err != nil {
-		return nil, bad(err)
+		return nil, exit.Bad(err)
 	}
 	names, unexpected, err := store.LocateRuns(e.dir, e.runs)
 	if err != nil {
@@ -119,7 +121,7 @@ func (e *experiment) locateRuns() (names []string, err error) {
 		unexpected[i] = input.Printable(name)
 	}
 	if len(unexpected) > 0 {
-		return nil, mismatchf("found %s not in %s:\n  %s", plural(len(unexpected), "run"), store.SpecFile, strings.Join(unexpected, "\n  "))
+		return nil, mismatchf("found %s not in %s:\n  %s", units.Plural(len(unexpected), "run"), store.SpecFile, strings.Join(unexpected, "\n  "))
 	}
 	if missing >= 0 {
 		r := &e.runs[missing]
@@ -151,6 +153,6 @@ func unreadableRun(name string, err error) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return mismatchf("%s is missing", input.Printable(name))
 	default:
-		return bad(err)
+		return exit.Bad(err)
 	}
 }
