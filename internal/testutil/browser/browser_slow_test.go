@@ -82,7 +82,7 @@ func TestServedPage(t *testing.T) {
 func TestDriverIsRestartedIfItsPortIsTaken(t *testing.T) {
 	const failsOnce = `#!/bin/sh
 if mkdir "$0.failed"; then
-	echo 'IPv4 port not available. Exiting...'
+	echo 'bind() failed: Address already in use (98)'
 	exit 1
 fi
 echo 'ChromeDriver was started successfully on port 4321.'

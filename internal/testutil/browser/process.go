@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -80,7 +81,7 @@ func startDriver(t testing.TB, driver string) string {
 		if err == nil {
 			return port
 		}
-		if attempt == attempts || !strings.Contains(err.Error(), "port not available") {
+		if attempt == attempts || !errors.Is(err, errPortTaken) {
 			t.Fatal(err)
 		}
 	}
@@ -123,6 +124,8 @@ func pick[T any](first bool, a, b T) T {
 	return b
 }
 
+var errPortTaken = errors.New("its port is in use")
+
 // launch starts a command and returns what the first group of ready matches in its
 // output. With the test, the command ends and everything that it started.
 func launch(t testing.TB, command *exec.Cmd, ready *regexp.Regexp) (string, error) {
@@ -164,6 +167,9 @@ func launch(t testing.TB, command *exec.Cmd, ready *regexp.Regexp) (string, erro
 	case port := <-found:
 		return port, nil
 	case text := <-said:
+		if strings.Contains(text, "Address already in use") {
+			return "", fmt.Errorf("%s: %w:\n%s", command.Path, errPortTaken, text)
+		}
 		return "", fmt.Errorf("%s ended before it was ready:\n%s", command.Path, text)
 	case <-time.After(patience):
 		return "", fmt.Errorf("%s was not ready within %s", command.Path, patience)
