@@ -70,6 +70,9 @@ func NewCluster(cfg Config) *Cluster {
 		loop: c.loop, net: cfg.Net, faults: cfg.Faults, pool: &c.pool, costs: &c.costs, nodes: cfg.Machines,
 		services: &c.services, onUnanswered: c.onUnanswered, servers: make([]*hardware.Server, len(cfg.Net.Config().Sites)),
 	}
+	if cfg.Events.Detailed() {
+		c.net.tracer = &tracer{c: c, events: cfg.Events}
+	}
 	c.exec = cfg.execution()
 	c.shared = host.NewShared(cfg.forHosts(c.exec, &c.costs), c.loop, &c.pool)
 	c.registerHandlers()

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/engine/fault"
+	"interleave/internal/engine/runevent"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/sim/event"
@@ -106,6 +107,8 @@ type Config struct {
 	RPCTimeout time.Duration
 	// Faults are the faults in effect; nil: none but crashes.
 	Faults *fault.Conditions
+	// Events receives the events of the cluster and its replication; nil: none. Only the simulator can set it.
+	Events *runevent.Recorder
 
 	Installs    InstallRecorder // nil: none
 	Waits       WaitObserver    // nil: none
@@ -150,6 +153,6 @@ func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, Latch: cfg.Latch, RowBytes: costs.rowBytes(),
 		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: costs.classesDiffer && cfg.CommitProtocol.Services != nil,
 		GCInterval: cmp.Or(cfg.GCInterval, defaultGCInterval),
-		StageTimes: cfg.StageTimes, Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks,
+		StageTimes: cfg.StageTimes, Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks, Events: cfg.Events,
 	}
 }

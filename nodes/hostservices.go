@@ -40,7 +40,12 @@ func (l *leadership) leaderOf(s txnproto.ShardID) (_ txnproto.NodeID, known bool
 	return leader.Node, leader.Term != 0
 }
 
-func (l *leadership) ToClientAt(at event.Time, m *wire.Message) { l.node.toClientAt(at, m) }
+func (l *leadership) ToClientAt(at event.Time, m *wire.Message) {
+	if t := l.c.net.tracer; t != nil {
+		t.replying = l
+	}
+	l.node.toClientAt(at, m)
+}
 
 func (l *leadership) ToOracle(m *wire.Message, again bool) {
 	to := l.oracle

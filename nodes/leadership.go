@@ -3,6 +3,7 @@ package nodes
 import (
 	"fmt"
 
+	"interleave/internal/engine/runevent"
 	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
@@ -80,6 +81,9 @@ func (c *Cluster) Lost(s txnproto.ShardID, n txnproto.NodeID) {
 	if c.serving[s] == l {
 		c.serving[s] = nil
 	}
+	if c.cfg.Events.On() {
+		c.cfg.Events.Add(runevent.ServingEnded{Replica: l.replica(), Term: l.term})
+	}
 	l.host.Stop()
 }
 
@@ -90,6 +94,9 @@ func (l *leadership) serve(pending []commit.Pending) {
 	l.handover, l.host = nil, h
 	if old := c.serving[l.shard]; old == nil || old.term < l.term {
 		c.serving[l.shard] = l
+	}
+	if c.cfg.Events.On() {
+		c.cfg.Events.Add(runevent.ServingBegan{Replica: l.replica(), Term: l.term})
 	}
 	h.TakeOver(pending)
 	if c.followerReads != nil {

@@ -147,6 +147,9 @@ func (c *Cluster) registerHandlers() {
 // arrive passes message i from the network to its node or service.
 func (c *Cluster) arrive(i uint64) {
 	m := c.net.land(i)
+	if t := c.net.tracer; t != nil {
+		t.onArrive(m)
+	}
 	if m.Shard < commit.Client {
 		c.services.at(m.Shard).on(m.Node).receive(m)
 	} else {
@@ -157,6 +160,9 @@ func (c *Cluster) arrive(i uint64) {
 // deliver passes message i from the network to its client.
 func (c *Cluster) deliver(i uint64) {
 	m := c.net.land(i)
+	if t := c.net.tracer; t != nil {
+		t.onArrive(m)
+	}
 	if m.Unreceived && c.receiveForProcedure(m) {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/engine/causality"
+	"interleave/internal/engine/runevent"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
@@ -16,25 +17,30 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// tracer describes the cluster's messages, log entries and locks to a causality.Recorder.
+// tracer observes the cluster's messages and log entries. It reports them as the events of a run, or with the locks as
+// the steps of an explained request.
 type tracer struct {
-	*causality.Recorder
-	c *Cluster
+	c      *Cluster
+	events *runevent.Recorder  // nil unless Config.Events is set
+	chart  *causality.Recorder // nil unless Trace was called
+
+	flights  []flight    // by the index of a message
+	replying *leadership // the sender of the next message, if that is a leader's reply to a client
 }
 
 // Trace records the cluster's events from now on, for a run with one request and no faults. It also
 // returns the lane of client 0. REQUIRES: every shard has a leader.
 func Trace(c *Cluster) (*causality.Recorder, causality.Lane) {
-	t := &tracer{c: c}
-	t.Recorder = causality.NewRecorder(c.loop, t.sampleLocks)
-	c.net.tracer, c.shared.Recorder = t, t.Recorder
-	c.cfg.Net.SetTracer(t.Recorder)
+	t := cmp.Or(c.net.tracer, &tracer{c: c})
+	t.chart = causality.NewRecorder(c.loop, t.sampleLocks)
+	c.net.tracer, c.shared.Recorder = t, t.chart
+	c.cfg.Net.SetTracer(t.chart)
 	for _, l := range c.serving {
 		if l.reads != nil {
 			l.reads.confirmer = tracedConfirmer{t, l.reads.confirmer}
 		}
 	}
-	return t.Recorder, t.logicAt(c.net.homes[0])
+	return t.chart, t.logicAt(c.net.homes[0])
 }
 
 // logicAt returns the lane of the transaction's logic, which is at its client or at a node.
@@ -69,6 +75,12 @@ func (t *tracer) laneAt(site netsim.Site, s txnproto.ShardID) causality.Lane {
 
 // onSend takes the arguments of transport.send.
 func (t *tracer) onSend(m *wire.Message, from, to netsim.Site, delay time.Duration, h event.HandlerID) {
+	if t.events.Detailed() {
+		t.reportSend(m, from, to, delay)
+	}
+	if t.chart == nil {
+		return
+	}
 	sender, receiver := m.From, m.Shard
 	if m.Kind == wire.MsgReply {
 		sender = m.Shard
@@ -76,7 +88,7 @@ func (t *tracer) onSend(m *wire.Message, from, to netsim.Site, delay time.Durati
 	if h == t.c.net.atClient || m.Kind == wire.MsgRequest {
 		receiver = -1
 	}
-	t.Send(t.laneAt(from, sender), t.laneAt(to, receiver), t.messageName(m), delay, m.Tx.ID != 0)
+	t.chart.Send(t.laneAt(from, sender), t.laneAt(to, receiver), t.messageName(m), delay, m.Tx.ID != 0)
 }
 
 // messageName returns the kind of m, or the operations that it carries.
@@ -106,11 +118,14 @@ var logWriteNames = map[shardlog.EntryKind]string{
 }
 
 func (t *tracer) onPropose(l *leadership, e *Entry) {
-	if e.Kind == shardlog.EntryClose { // no transaction waits for it
+	if t.events.Detailed() {
+		t.reportProposal(l, e)
+	}
+	if t.chart == nil || e.Kind == shardlog.EntryClose { // no transaction waits for that kind
 		return
 	}
 	name := cmp.Or(t.c.cfg.CommitProtocol.RecordNames[host.EffectOf(e.Kind)], logWriteNames[e.Kind], "record")
-	t.Begin(l.shard, t.replica(l.shard, l.node.hw.ID), causality.LogWrite, name, e.Txn != 0)
+	t.chart.Begin(l.shard, t.replica(l.shard, l.node.hw.ID), causality.LogWrite, name, e.Txn != 0)
 }
 
 // tracedConfirmer reports each round of heartbeats.
@@ -121,9 +136,9 @@ type tracedConfirmer struct {
 
 // ConfirmLeader implements leaderConfirmer.
 func (c tracedConfirmer) ConfirmLeader(s txnproto.ShardID, n txnproto.NodeID, done func()) {
-	c.t.Begin(s, c.t.replica(s, n), causality.Heartbeats, "", false)
+	c.t.chart.Begin(s, c.t.replica(s, n), causality.Heartbeats, "", false)
 	c.leaderConfirmer.ConfirmLeader(s, n, func() {
-		c.t.End(s, causality.Heartbeats)
+		c.t.chart.End(s, causality.Heartbeats)
 		done()
 	})
 }
@@ -140,5 +155,5 @@ func (t *tracer) sampleLocks(s txnproto.ShardID) {
 			held = true
 		}
 	}
-	t.Locks(t.replica(s, l.node.hw.ID), held, !reports)
+	t.chart.Locks(t.replica(s, l.node.hw.ID), held, !reports)
 }

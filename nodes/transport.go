@@ -23,7 +23,7 @@ type transport struct {
 	servers    []*hardware.Server // by site; nil at the sites of clients
 	superseded uint64             // see skipReception
 	resends    []repeatFilter     // by sending site; nil without failure detection
-	tracer     *tracer            // nil unless Trace was called
+	tracer     *tracer            // nil unless something listens
 	series     seriesFilter
 	queued     queuedCalls
 
@@ -81,11 +81,11 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 	p.From, p.To, p.Delay, p.FIFO = from, to, delay, keepsOrder(m)
 	p.Kind, p.Key, p.Handler, p.Arg = netsim.Kind(m.Kind), m.Key, h, m.Index()
 	p.Bytes = t.costs.bytes(m)
-	if t.faults != nil && !t.applyFaults(&p, m) {
-		return event.Never
-	}
 	if t.tracer != nil {
 		t.tracer.onSend(m, from, to, delay, h)
+	}
+	if t.faults != nil && !t.applyFaults(&p, m) {
+		return event.Never
 	}
 	at := t.net.SendReliably(&p)
 	if at == event.Never {
@@ -119,6 +119,9 @@ func (t *transport) multicast(m *wire.Message, from netsim.Site, delay time.Dura
 func (t *transport) applyFaults(p *netsim.Parcel, m *wire.Message) bool {
 	fate := t.faults.Transmit(p.From, p.To)
 	if fate.Lost {
+		if t.tracer != nil {
+			t.tracer.onCut(m)
+		}
 		t.pool.Free(m)
 		return false
 	}

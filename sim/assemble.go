@@ -11,6 +11,7 @@ import (
 	"interleave/internal/engine/commitpath"
 	"interleave/internal/engine/commitwire"
 	"interleave/internal/engine/execmode"
+	"interleave/internal/engine/runevent"
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -33,9 +34,10 @@ type run struct {
 	ctx     context.Context
 	spec    spec.Run
 	opt     Options
-	library bool          // whether the logs are replicated by the hashicorp/raft library
-	bubble  *vtime.Bubble // the testing/synctest bubble that the run executes in; nil unless library is set
-	trace   *bufio.Writer // nil unless Options.Trace is set
+	library bool               // whether the logs are replicated by the hashicorp/raft library
+	bubble  *vtime.Bubble      // the testing/synctest bubble that the run executes in; nil unless library is set
+	trace   *bufio.Writer      // nil unless Options.Trace is set
+	events  *runevent.Recorder // nil unless the caller's context has one; see runevent.NewContext
 
 	loop     *event.Loop
 	net      *netsim.Net
@@ -199,7 +201,7 @@ func (r *run) assemble() error {
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(r.zones.OfClient(int(c))))
 		},
-		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions,
+		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions, Events: r.events,
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
 		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
@@ -215,6 +217,9 @@ func (r *run) assemble() error {
 		config.Waits, config.Blocks = &timelineObserver{r.collector, t, r.loop}, t
 	}
 	r.cluster = nodes.NewCluster(config)
+	if r.events.On() {
+		r.attachEvents()
+	}
 	r.cluster.StartServices(services)
 	if err := r.replicate(); err != nil {
 		return err
@@ -296,7 +301,9 @@ func (r *run) makeClients(info workloads.Info) {
 		r.clients = client.New(r.loop, s.Seed, r.pilot, r.cluster, cfg)
 	} else {
 		r.stats = requestStats{Observer: cfg.Observer, window: &r.window, progress: &r.progress}
-		cfg.Observer = &r.stats
+		if cfg.Observer = &r.stats; r.events.On() {
+			cfg.Observer = attemptEvents{cfg.Observer, r.events}
+		}
 		r.clients = client.New(r.loop, s.Seed, r.workload, r.cluster, cfg)
 		r.clients.OnTurnedAway, r.clients.OnRequestEnd = r.collector.TurnedAway, r.length.requestEnded
 	}

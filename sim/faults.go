@@ -85,6 +85,7 @@ func (f *faults) start(clients *client.Clients) (err error) {
 		Loop: cfg.Loop, Conditions: f.conditions, Shape: shape,
 		ClientSites: len(cfg.Net.Config().Zones), SiteZones: cfg.Net.Config().Sites,
 		Clients: faultClients{clients, f.auditor.service, cfg.Loop}, Cluster: &faultTarget{f.cluster, f.leaders.last},
+		OnChange: faultEvents(cfg.Events),
 	})
 	if err != nil {
 		return fmt.Errorf("fault: %w", err)

@@ -42,6 +42,9 @@ func (r *run) execute() (err error) {
 	}
 	from := r.loop.Now()
 	r.driver.began, r.window.from = from, from
+	if r.events.On() {
+		r.events.Start()
+	}
 	r.length.planWarmup()
 	if r.spec.Duration > 0 {
 		hEnd := r.loop.Handle("run.end", func(uint64) { r.driver.end(stopDone) })
@@ -104,6 +107,9 @@ func (r *run) finish() error {
 	now := r.loop.Now()
 	if r.opt.Timeline != nil {
 		r.opt.Timeline.Stop(now)
+	}
+	if r.events.On() {
+		r.events.Stop()
 	}
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()

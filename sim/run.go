@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
 	"interleave/internal/base/webcore"
+	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -67,7 +68,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 // runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
 func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
 	began := time.Now()
-	r := &run{ctx: ctx, spec: s, opt: opt, library: library}
+	r := &run{ctx: ctx, spec: s, opt: opt, library: library, events: runevent.FromContext(ctx)}
 	if err := r.measureUncontended(); err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"interleave/internal/engine/fault"
+	"interleave/internal/engine/runevent"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -29,6 +30,7 @@ type Config struct {
 	Faults *fault.Conditions
 
 	cpus          replicaCPUs
+	events        *runevent.Recorder  // as nodes.Config.Events
 	replicaNodes  [][]txnproto.NodeID // as in nodes.Config
 	followerReads bool                // followers apply each entry as soon as they know that it is committed
 	fixedLeaders  bool                // the first leaders are never replaced, as nodes.Config.Geography requires
@@ -42,7 +44,7 @@ func Under(c *nodes.Cluster) Config {
 	return Config{
 		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines, replicaNodes: n.ReplicaNodes,
 		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults, cpus: cpusOf(c), logBatch: n.LogBatch,
-		followerReads: n.ReadPath == nodes.ReadFollower, parallelSync: n.ParallelLeaderSync, fixedLeaders: n.Geography != nil,
+		followerReads: n.ReadPath == nodes.ReadFollower, parallelSync: n.ParallelLeaderSync, fixedLeaders: n.Geography != nil, events: n.Events,
 	}
 }
 

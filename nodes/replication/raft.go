@@ -156,6 +156,7 @@ func (r *raftLogs) handleOnReplica(name string, f func(*replica)) (h event.Handl
 		rep := r.replicas[uint32(arg)]
 		if arg == rep.eventArg() && !r.cfg.Faults.Defer(int(rep.node), h, arg) {
 			f(rep)
+			rep.trace()
 		}
 	})
 	return h
@@ -172,6 +173,7 @@ func (r *raftLogs) Start() error {
 		}
 		rep.writer.syncAll()
 		rep.election.resetTimer(0)
+		rep.trace()
 	}
 	r.loop.After(0, r.hStart, 0)
 	return nil

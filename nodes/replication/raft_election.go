@@ -105,6 +105,7 @@ func (e *election) tick() {
 		if !e.syncingVote() {
 			e.round++
 			e.preVotes = make([]bool, len(rep.shard.replicas))
+			rep.trace()
 			e.countPreVote(rep)
 		}
 	}

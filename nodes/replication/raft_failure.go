@@ -49,6 +49,7 @@ func (r *raftLogs) Crash(node txnproto.NodeID) {
 		rep.halt()
 		r.fail(rep.store.closeFile())
 		rep.store.crash()
+		rep.trace()
 		rep.shard.settleIndex = 0
 	}
 	for _, rep := range r.onNode[node] {
@@ -76,6 +77,7 @@ func (r *raftLogs) Restart(node txnproto.NodeID) error {
 		rep.writer.syncAll()
 		rep.election.refuseVotes() // it may have acknowledged a heartbeat just before the crash
 		rep.election.resetTimer(0)
+		rep.trace()
 		rep.shard.settleIndex = 0
 	}
 	return nil

@@ -63,6 +63,7 @@ func (l *leadership) stepDown() {
 	l.end()
 	l.rep.reopen()
 	l.rep.election.resetTimer(0)
+	l.rep.trace()
 }
 
 // end drops the proposals that are not in the log, and notifies the host.

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/internal/base/freelist"
+	"interleave/internal/engine/runevent"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/txnproto/wire"
@@ -20,6 +21,7 @@ import (
 // packet is one message between two replicas of a shard.
 type packet struct {
 	kind     packetKind
+	id       runevent.MessageID // of its latest transmission; 0 if that was not reported
 	from, to *replica
 	key      uint64 // determines its latency
 	queued   bool   // see replicaCPUs.queue
@@ -152,6 +154,9 @@ func (n *raftNetwork) chargeSender(p *packet) time.Duration {
 func (n *raftNetwork) transmit(p *packet, delay time.Duration) {
 	from, to := netsim.Site(p.from.node), netsim.Site(p.to.node)
 	fate := n.cfg.Faults.Transmit(from, to)
+	if n.cfg.events.Detailed() && p.bytes == 0 {
+		n.traceSend(p, delay, fate.Lost)
+	}
 	if fate.Lost {
 		if p.call != nil {
 			n.cfg.Loop.After(n.retransmitTimeout(from, to), n.hRetransmit, n.hold(p))
@@ -205,6 +210,9 @@ func (n *raftNetwork) arrive(i uint64) {
 		}
 	}
 	p := n.release(i)
+	if p.id != 0 {
+		n.traceArrival(&p)
+	}
 	s := p.stream()
 	switch {
 	case s == nil:

@@ -70,6 +70,7 @@ func (p *proposer) maybeStartBatch() {
 		// back, and so that the replica acknowledges none of it early if it is deposed.
 		rep.inst.propose(p.batch)
 		rep.writer.writeBatch(rep.logs.hBatchWritten)
+		rep.trace()
 		rep.client.startCalls()
 		return
 	}

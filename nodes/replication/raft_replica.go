@@ -36,6 +36,7 @@ type replica struct {
 	transfer leaderTransfer
 	proposer proposer
 	applier  applier
+	tracer   replicaTracer
 }
 
 func newReplica(r *raftLogs, sh *raftShard, node txnproto.NodeID, index int) *replica {
@@ -46,6 +47,7 @@ func newReplica(r *raftLogs, sh *raftShard, node txnproto.NodeID, index int) *re
 	rep.writer = logWriter{store: rep.store, fail: r.fail}
 	rep.client = rpcClient{rep: rep, conns: make([]connection, r.cfg.Replicas), lastSent: make([]lastRequest, r.cfg.Replicas)}
 	rep.election = election{rep: rep, timeouts: r.cfg.Seed.Stream("raft/" + rep.name + "/election")}
+	rep.tracer.rep = rep
 	rep.server.rep, rep.leader.rep, rep.transfer.rep, rep.proposer.rep, rep.applier.rep = rep, rep, rep, rep, rep
 	return rep
 }
@@ -164,6 +166,7 @@ func (rep *replica) receive(p *packet) {
 	default:
 		panic("nodes: unknown packet")
 	}
+	rep.trace()
 }
 
 // processOutput handles what the instance has produced since its last input. Writes go to the disk,
@@ -175,6 +178,7 @@ func (rep *replica) processOutput(responses ...packet) {
 	} else {
 		rep.writer.flush(rep.logs.hSynced)
 	}
+	rep.trace()
 	for _, p := range responses {
 		rep.sendWhenSynced(p)
 	}
@@ -190,6 +194,7 @@ func (rep *replica) processOutput(responses ...packet) {
 // onSynced is called when the disk has synced the replica's oldest outstanding write.
 func (rep *replica) onSynced() {
 	rep.writer.completeOldest()
+	rep.trace()
 	for rep.writer.hasReleasable() {
 		p := rep.writer.release()
 		rep.send(&p)

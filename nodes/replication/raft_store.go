@@ -271,6 +271,16 @@ func (s *raftStore) sync(n int) error {
 	return err
 }
 
+// syncedUpTo returns the index up to which the log is durable, given the index at which it ends.
+func (s *raftStore) syncedUpTo(last uint64) uint64 {
+	for i := range s.ops {
+		if op := &s.ops[i]; op.kind == opAppend {
+			last = min(last, op.index-1)
+		}
+	}
+	return last
+}
+
 // crash rolls back the unsynced operations, newest first.
 func (s *raftStore) crash() {
 	for _, op := range slices.Backward(s.ops) {

@@ -49,6 +49,9 @@ func (a *attempt) start() {
 	a.begin, a.parts, a.opsDone = s.now(), wire.Parts{}, 0
 	a.unaccounted = 0
 	a.blame, a.mustFinish = blameKey, false
+	if o := s.c.begins; o != nil {
+		o.AttemptBegan(&s.tx)
+	}
 	s.router.reset()
 	s.commit.reset()
 	s.branches.clear()

@@ -65,6 +65,8 @@ type Clients struct {
 	// OnTurnedAway, if set, is called for each arrival that is rejected.
 	OnTurnedAway func()
 
+	begins clienthook.BeginObserver // Config.Observer, if it is one
+
 	// Buffers shared by all sessions, each valid until its next use.
 	scratch       txnproto.Result
 	declared      []txnproto.Op
@@ -77,6 +79,7 @@ type Clients struct {
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
 	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
 	c.admission.c = c
+	c.begins, _ = cfg.Observer.(clienthook.BeginObserver)
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey = seed.Key("clients/think")
 	c.hThought = loop.HandleKind("client.thought", event.KindThinkTime, func(i uint64) { c.sessions[i].attempt.advance(nil) })

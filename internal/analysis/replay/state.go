@@ -79,7 +79,7 @@ func (s *State) Apply(f runevent.Fact) {
 	case runevent.LogTruncated:
 		r := s.Of(f.Replica)
 		r.Log = slices.DeleteFunc(r.Log, func(e runevent.Entry) bool { return e.Index > f.Last })
-		r.Last, r.Synced = f.Last, min(r.Synced, f.Last)
+		r.Last, r.Synced, r.Committed = f.Last, min(r.Synced, f.Last), min(r.Committed, f.Last)
 	case runevent.SnapshotInstalled:
 		r := s.Of(f.Replica)
 		r.Log, r.Last = nil, f.Last

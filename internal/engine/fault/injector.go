@@ -43,6 +43,8 @@ type Config struct {
 	SiteZones   []netsim.Zone // by site; needed if Shape has zones
 	Cluster     Cluster
 	Clients     Clients // if nil, plans with client-death are refused
+	// OnChange, if not nil, is called before a fault starts or heals, with its index in the log and its record.
+	OnChange func(int, Record)
 }
 
 // Injector starts and heals the faults of a plan. Overlapping faults are reference-counted: a
@@ -101,6 +103,7 @@ func (in *Injector) start(i uint64) {
 	f := in.plan[i]
 	on := in.resolve(f)
 	in.log = append(in.log, Record{Fault: f, Targets: on.text, Nodes: on.nodes, NoEffect: on.empty, Start: in.elapsed()})
+	in.notify(len(in.log) - 1)
 	in.state[i] = faultState{started: true, record: len(in.log) - 1, heal: f.Kind.apply(in, f.Value, on)}
 }
 
@@ -109,7 +112,14 @@ func (in *Injector) end(i uint64) {
 	if heal := s.heal; heal != nil {
 		s.heal = nil
 		in.log[s.record].End, in.log[s.record].Healed = in.elapsed(), true
+		in.notify(s.record)
 		heal()
+	}
+}
+
+func (in *Injector) notify(record int) {
+	if f := in.cfg.OnChange; f != nil {
+		f(record, in.log[record])
 	}
 }
 

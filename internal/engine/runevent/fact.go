@@ -96,10 +96,12 @@ type DoubtEnded struct {
 	Replica
 	Txn txnproto.TxnID
 	// Outcome is the decision. It is Undecided if the leadership has ended first, and the fields below are then zero.
-	Outcome  txnproto.Outcome
-	By       Replica       // the coordinator's leader that sent the decision
-	SentAgo  time.Duration // since the decision left that leader
-	Presumed bool          // the coordinator had no record of the attempt, and so presumed the abort
+	Outcome txnproto.Outcome
+	By      Replica       // the coordinator's leader that sent the decision; its Node is NoNode if no message ended the doubt
+	SentAgo time.Duration // since the decision left that leader
+	// Presumed says that the coordinator had no record of the attempt. That means an abort, except for a read-only
+	// attempt. Such an attempt is never logged, so its participant presumes a commit, whatever the client was told.
+	Presumed bool
 }
 
 func (FaultStarted) fact()    {}

@@ -64,7 +64,8 @@ type EntryAppended struct {
 	Entry Entry
 }
 
-// LogTruncated reports that a replica's log has lost the entries after Last.
+// LogTruncated reports that a replica's log has lost the entries after Last. Its synced and committed entries then end
+// at Last or earlier.
 type LogTruncated struct {
 	Replica
 	Last    uint64

@@ -56,6 +56,9 @@ func (x *branchHandle) Send(m commit.Message) {
 	if m.Seed == 0 {
 		m.Seed = commit.Seed(b.seed, m.Kind, h.shard)
 	}
+	if h.traced() {
+		h.tracer.onSend(b, &m)
+	}
 	h.env.transmit(h.env.packAs(&m, b.coordinator, &b.tx.Info, &m.Ballot), m.Turn)
 }
 

@@ -142,6 +142,9 @@ func (t *branchTable) close(b *branch, o txnproto.Outcome) {
 
 // free releases b's slot and accounts for its cost by outcome.
 func (t *branchTable) free(b *branch, o txnproto.Outcome) {
+	if t.h.traced() {
+		t.h.tracer.onEnd(b, o)
+	}
 	t.h.cpu.closeBranch(b, o)
 	t.resumeDeferred(b)
 	for at := &t.newest[b.tx.Client]; *at != 0; at = &t.slots[*at-1].older {

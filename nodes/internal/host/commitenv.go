@@ -33,7 +33,11 @@ func (e *commitEnv) receive(m *wire.Message) {
 			h.cpu.chargeMessage(b, m)
 		}
 	}
-	h.role.Receive(e.unpack(m))
+	if h.traced() {
+		h.tracer.receive(m)
+	} else {
+		h.role.Receive(e.unpack(m))
+	}
 	h.c.pool.Free(m)
 	h.effects.drain()
 }

@@ -73,6 +73,10 @@ func (q *effectQueue) applyAll() {
 		if e.b.tx.ID != e.txn {
 			continue // it has ended since
 		}
+		if h.traced() {
+			_, aborted := e.answer.Aborted()
+			h.tracer.endWait(e.txn, !aborted)
+		}
 		switch {
 		case e.b.state == branchWaitingOp:
 			h.mode.onUnblocked(e.b, e.answer)

@@ -49,6 +49,7 @@ type Host struct {
 	sessions      sessionTable
 	clientCalls   clientCalls    // zero unless the commit protocol has a driver
 	buffered      bufferedWrites // zero without Config.BufferedWrites
+	tracer        tracer
 }
 
 var (
@@ -121,6 +122,9 @@ func (h *Host) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.TxnID) 
 	h.branches.slots[tx.Slot].waitKey = key
 	if h.c.cfg.Blocks != nil {
 		h.c.cfg.Blocks.Blocked(h.shard, &tx.Info, key, on, h.Now())
+	}
+	if h.traced() {
+		h.tracer.onBlocked(tx.ID, key, on)
 	}
 }
 

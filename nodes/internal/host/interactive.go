@@ -223,6 +223,9 @@ func (x *interactive) complete(b *branch, m *wire.Message) {
 func (x *interactive) block(b *branch, m *wire.Message) {
 	x.h.cpu.chargeController(b)
 	b.state, b.msg, b.waitSince = branchWaitingOp, m, x.h.Now()
+	if x.h.traced() {
+		x.h.tracer.onWait(b)
+	}
 }
 
 // onUnblocked continues a blocked operation as if Controller.Access had just returned v.

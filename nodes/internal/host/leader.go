@@ -21,7 +21,7 @@ type Leader struct {
 func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, term uint64, m *shardlog.Machine) *Leader {
 	leader := &Leader{host: Host{c: c, node: node, lead: l, shard: s, term: term, machine: m}}
 	h := &leader.host
-	h.router = router{h}
+	h.router, h.tracer = router{h}, tracer{h: h}
 	storage.SetPurgeLog(h.machine.Store, &c.Purges)
 	h.since = c.loop.Now()
 	h.timers.init(h, "controller.timer", event.KindTimer, func(arg uint64) { h.ctl.(txnproto.Timed).Timer(arg) })
@@ -132,6 +132,9 @@ func (l *Leader) Tick() {
 func (l *Leader) Stop() {
 	h := &l.host
 	h.stopped = true
+	if h.traced() {
+		h.tracer.onStop()
+	}
 	h.cpu.writeOff()
 	h.cpu.stopStages()
 	h.branches.abandonAll()

@@ -6,6 +6,7 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/internal/engine/causality"
 	"interleave/internal/engine/commitwire"
+	"interleave/internal/engine/runevent"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/programs"
 	"interleave/nodes/internal/shardlog"
@@ -61,6 +62,7 @@ type Config struct {
 	Blocks interface {
 		Blocked(shard txnproto.ShardID, tx *txnproto.Info, key txnproto.Key, on []txnproto.TxnID, now event.Time)
 	}
+	Events *runevent.Recorder
 }
 
 // clients is the part of nodes.Clients that hosts use: the sources of timestamps, and the programs.

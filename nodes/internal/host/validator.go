@@ -25,6 +25,9 @@ func (v *validator) validate(b *branch) {
 	h.cpu.chargeController(b)
 	if answer.IsWaiting() {
 		b.state, b.waitSince = branchWaitingPrepare, h.Now()
+		if h.traced() {
+			h.tracer.onWait(b)
+		}
 	} else {
 		v.onAnswer(b, answer)
 	}
@@ -72,6 +75,9 @@ func (v *validator) restore(info *txnproto.Info, coordinator txnproto.ShardID, p
 	if r, ok := h.ctl.(txnproto.Recoverer); ok {
 		r.Recover(&b.tx)
 	}
+	if h.traced() {
+		h.tracer.beginDoubt(b)
+	}
 }
 
 // onPeerServing reports the in-doubt branches whose coordinator has a new leader.
@@ -96,6 +102,9 @@ func (v *validator) tick() {
 func (v *validator) onOverdue(b *branch) {
 	if b.wounded {
 		v.sendWound(b)
+	}
+	if v.h.traced() {
+		v.h.tracer.onOverdue(b)
 	}
 	v.h.role.InDoubt(&b.handle)
 }

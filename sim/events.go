@@ -1,0 +1,61 @@
+package sim
+
+import (
+	"interleave/internal/engine/fault"
+	"interleave/internal/engine/runevent"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+)
+
+// attachEvents describes the cluster to the run's event recorder.
+func (r *run) attachEvents() {
+	cfg := r.cluster.Config()
+	c := runevent.Cluster{Nodes: cfg.Machines, Clients: r.spec.Clients, Classes: r.workload.Classes(), Replicas: make([][]txnproto.NodeID, cfg.Shards)}
+	if w, ok := r.workload.(txnproto.KeyNamer); ok {
+		c.KeyName = w.KeyName
+	}
+	for s := range c.Replicas {
+		for j := range cfg.Replicas {
+			c.Replicas[s] = append(c.Replicas[s], cfg.ReplicaNode(s, j))
+		}
+	}
+	r.events.Attach(r.loop, c)
+}
+
+// attemptEvents reports the clients' attempts as events, and forwards every record to the embedded Observer.
+type attemptEvents struct {
+	client.Observer
+	events *runevent.Recorder
+}
+
+// AttemptBegan implements clienthook.BeginObserver.
+func (o attemptEvents) AttemptBegan(tx *txnproto.Info) {
+	if o.events.Follows(tx.Request) {
+		o.events.Add(runevent.AttemptBegan{Txn: tx.ID, Request: tx.Request, Client: tx.Client, Class: tx.Class, Number: tx.Attempt})
+	}
+}
+
+// AttemptEnded implements client.Observer.
+func (o attemptEvents) AttemptEnded(a *client.AttemptRecord) {
+	if o.events.Follows(a.Request) {
+		o.events.Add(runevent.AttemptEnded{Txn: a.Txn, Outcome: a.Outcome, Reason: a.Reason})
+	}
+	o.Observer.AttemptEnded(a)
+}
+
+// faultEvents returns a value for fault.Config.OnChange that reports the faults as events.
+func faultEvents(events *runevent.Recorder) func(int, fault.Record) {
+	return func(id int, f fault.Record) {
+		switch {
+		case !events.On():
+		case f.Healed:
+			events.Add(runevent.FaultEnded{ID: id})
+		default:
+			started := runevent.FaultStarted{ID: id, Fault: f.Fault, Targets: f.Targets}
+			for _, n := range f.Nodes {
+				started.Nodes = append(started.Nodes, txnproto.NodeID(n))
+			}
+			events.Add(started)
+		}
+	}
+}
