@@ -56,7 +56,13 @@ func (t *replicaTracer) report() {
 	if rep.inst == nil {
 		return
 	}
-	if committed := max(rep.inst.raft.CommitIndex(), t.base.index); committed > t.committed {
+	committed := max(rep.inst.raft.CommitIndex(), t.base.index)
+	if len(rep.shard.replicas) == 1 {
+		// The library commits its own first entry of a term as soon as it has stored it. Nothing acts on that before the
+		// sync, and a crash can still lose the entry.
+		committed = min(committed, t.synced)
+	}
+	if committed > t.committed {
 		t.committed = committed
 		events.Add(runevent.CommitAdvanced{Replica: rep.id(), Index: committed})
 	}
