@@ -113,6 +113,38 @@ func TestWhoWaits(t *testing.T) {
 	}
 }
 
+// queue grants the first access, and blocks each later one behind its predecessor. It never ends a wait.
+type queue struct {
+	forgetful
+	host txnproto.Host
+	last txnproto.TxnID
+}
+
+func (c *queue) Access(tx *txnproto.Txn, _ *txnproto.Op) txnproto.Answer {
+	if c.first == 0 || c.first == tx.ID {
+		c.first, c.last = tx.ID, max(c.last, tx.ID)
+		return txnproto.Granted
+	}
+	c.host.Blocked(tx, 7, []txnproto.TxnID{c.last})
+	c.last = tx.ID
+	return txnproto.Waiting
+}
+
+func TestWhoWaitsNamesBlockers(t *testing.T) {
+	w := newWorld(t, setup{shards: 1, protocol: &txnproto.Protocol{
+		Name: "test-queue", New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller { return &queue{host: h} },
+	}})
+	w.clients.Start()
+	w.loop.RunUntil(event.Time(time.Second))
+	const orphan = "T2 waits for key 7 on s1 (blocked by T1, which has already ended)"
+	if got := w.cluster.WhoWaits(w.loop.Now()); !strings.HasPrefix(got, orphan+", ") || !strings.Contains(got, "T3 waits for key 7 on s1 (blocked by T2)") {
+		t.Errorf("got %q", got)
+	}
+	if got := WhoWaitsForEnded(w.cluster, w.loop.Now()); got != orphan {
+		t.Errorf("got %q, want %q", got, orphan)
+	}
+}
+
 // keeper resolves a while later who has ended.
 type keeper struct {
 	forgetful

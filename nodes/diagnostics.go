@@ -7,7 +7,6 @@ import (
 
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 
@@ -61,26 +60,6 @@ func LeakedRecord(c *Cluster) string {
 		}
 	}
 	return ""
-}
-
-// WhoWaits says which attempts have waited since then or longer, and for which keys; at
-// most a few.
-func (c *Cluster) WhoWaits(since event.Time) string {
-	const most = 4
-	s, n := "", 0
-	for shard, b := range c.branches {
-		if !b.Blocked || b.WaitSince > since {
-			continue
-		}
-		if n++; n > most {
-			return s + ", …"
-		}
-		if n > 1 {
-			s += ", "
-		}
-		s += fmt.Sprintf("%v waits for key %d on %v", b.Tx.ID, b.WaitKey, shard)
-	}
-	return s
 }
 
 // branches yields the branches at all leaders.

@@ -159,6 +159,13 @@ func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, abor
 			lasted, who, aborts.Total())
 		return
 	}
+	// Attempts also abort without end on the locks of a waiter that is never woken. Less contention is no remedy then.
+	halfway := from.Add(p.loop.Now().Sub(from) / 2)
+	if who := nodes.WhoWaitsForEnded(p.cluster, halfway); who != "" && completed == 0 {
+		p.report.fail(reports.VerdictLivelocked, "no request completed in the last %s of virtual time, while %d attempts were aborted (main reason: %v); "+
+			"blocked for most of that time: %s", p.since(from), aborts.Total(), aborts.Commonest(), who)
+		return
+	}
 	done := "no request"
 	if completed > 0 {
 		done = fmt.Sprintf("only %d of the requests", completed)

@@ -74,6 +74,9 @@ type branchExtra struct {
 	clockAt  event.Time         // when the node's clock reaches the attempt's timestamp
 	floor    txnproto.Timestamp // under follower reads: below its commit timestamp; 0 if restored
 
+	blockers  []txnproto.TxnID // of the controller's latest call of Host.Blocked
+	blockedAt event.Time       // when it made that call
+
 	deferred     []deferredOp // of the client's later attempts; see branchTable.deferBehindOlder
 	undo         []undoPut    // for rollback to a savepoint, newest last
 	lockedRanges []span
@@ -107,7 +110,7 @@ func (r *branchRecord) reset() {
 	*r = branchRecord{} // in place: a literal with these fields would be built elsewhere and copied
 	r.accessed, r.extra = accessed, x
 	if x != nil {
-		*x = branchExtra{deferred: x.deferred[:0], undo: x.undo[:0], lockedRanges: x.lockedRanges[:0]}
+		*x = branchExtra{blockers: x.blockers[:0], deferred: x.deferred[:0], undo: x.undo[:0], lockedRanges: x.lockedRanges[:0]}
 	}
 }
 

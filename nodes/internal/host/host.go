@@ -119,7 +119,10 @@ func (h *Host) Wound(tx *txnproto.Txn, r txnproto.AbortReason) { h.effects.addWo
 
 // Blocked implements txnproto.Host.
 func (h *Host) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.TxnID) {
-	h.branches.slots[tx.Slot].waitKey = key
+	b := h.branches.slots[tx.Slot]
+	b.waitKey = key
+	x := b.extras()
+	x.blockers, x.blockedAt = append(x.blockers[:0], on...), h.Now()
 	if h.c.cfg.Blocks != nil {
 		h.c.cfg.Blocks.Blocked(h.shard, &tx.Info, key, on, h.Now())
 	}

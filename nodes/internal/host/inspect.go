@@ -53,6 +53,7 @@ type BranchInfo struct {
 	State string
 	// Blocked is set while the controller delays its operation or its prepare.
 	Blocked   bool
+	Ended     bool // the controller has aborted it, but its client does not know yet
 	WaitSince event.Time
 	WaitKey   txnproto.Key
 	ClockAt   event.Time // until when its operation waits for the node's clock
@@ -71,7 +72,7 @@ func (l *Leader) Branches(yield func(BranchInfo) bool) {
 		}
 		info := BranchInfo{
 			Tx: &b.tx, State: branchStateNames[b.state], Blocked: b.state == branchWaitingOp || b.state == branchWaitingPrepare,
-			WaitSince: b.waitSince, WaitKey: b.waitKey,
+			WaitSince: b.waitSince, WaitKey: b.waitKey, Ended: b.state == branchDead,
 		}
 		if b.state == branchServing && b.extra != nil {
 			info.ClockAt = b.extra.clockAt
@@ -80,6 +81,16 @@ func (l *Leader) Branches(yield func(BranchInfo) bool) {
 			return
 		}
 	}
+}
+
+// Blockers returns the attempts that the controller has named as the cause of the current wait of tx, if it has
+// named any. REQUIRES: tx is a blocked branch of this leader.
+func (l *Leader) Blockers(tx *txnproto.Txn) []txnproto.TxnID {
+	b := l.host.branches.slots[tx.Slot]
+	if b.extra == nil || b.extra.blockedAt < b.waitSince {
+		return nil
+	}
+	return b.extra.blockers
 }
 
 // Coordinations yields the open coordinations in order of slot.
