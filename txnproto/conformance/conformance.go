@@ -6,7 +6,10 @@
 // random message delays and leader changes. Transactions commit as a client's do, with the shortcuts
 // that the protocol declares for reads. It checks:
 //
-//   - Progress: every transaction finishes in a bounded number of attempts.
+//   - Progress: every transaction finishes in a bounded number of attempts, if retries back off.
+//   - Starvation: the oldest request is not aborted again and again with the reason WaitDie or Wounded.
+//     Protocols that abort for other reasons, such as no-wait and OCC, may starve a request. So may
+//     wound-wait if it declares txnproto.DrawsBegin, a new timestamp for each attempt.
 //   - Isolation: the history satisfies the guaranteed level in random runs, also with skewed
 //     timestamps unless the protocol requires real-time order; in all interleavings of the
 //     [Anomalies]; and in those of larger schedules that have at most one preemption.
@@ -21,8 +24,11 @@
 //   - Costs: the controller counts at least one check for each row that is written, unless it declares
 //     in Protocol.Avoids why not. For a protocol of another module, this is logged as a warning.
 //
-// A failure of isolation, values or progress ends with the controller calls of the transactions
-// involved. Package txnproto/commit/conformance tests executors and whole systems.
+// The suite prints its smallest failure, with the controller calls of the transactions involved and a command
+// that steps through it, and counts the others. Under go test -v, it also prints each failure in full. A panic of
+// the controller is a failure like any other.
+//
+// Package txnproto/commit/conformance tests executors and whole systems.
 package conformance
 
 import (
@@ -180,20 +186,32 @@ func hold(t *testing.T, p *txnproto.Protocol, e effort) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range checks(p, level, e) {
+	if text := runChecks(t, p, checks(p, level, e)); text != "" {
+		fmt.Fprintln(t.Output(), text)
+		t.Fail()
+	}
+}
+
+// runChecks runs each check as a subtest, and returns the report on those that fail, or "". Failing subtests would
+// push that report off the screen, so they fail by themselves only under -v.
+func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
+	var failures []failure
+	ran := 0
+	for _, c := range checks {
 		t.Run(c.name, func(t *testing.T) {
-			if err := c.run(); err != nil {
-				t.Fatal(err)
+			ran++
+			err := c.runGuarded()
+			if errors.As(err, new(warning)) {
+				t.Logf("WARNING: %v", err)
+			} else if err != nil {
+				failures = append(failures, newFailure(c.name, t.Name(), err))
+				if testing.Verbose() {
+					t.Error(err, stackOf(err))
+				}
 			}
 		})
 	}
-	t.Run("costs", func(t *testing.T) {
-		if err := countsChecks(p); err != nil && isBuiltin(p) {
-			t.Fatal(err)
-		} else if err != nil {
-			t.Logf("WARNING: %v", err)
-		}
-	})
+	return report(p, failures, ran)
 }
 
 // check is one subtest of the suite.
@@ -221,6 +239,8 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 		add("in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
 	}
 	add("reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
+	add("release at the end", func() error { return releases(p) })
+	add("oldest request", func() error { return oldestSurvives(p) })
 	add("long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
 	for _, shards := range []int{1, 2} {
 		for _, a := range Anomalies() {
@@ -234,27 +254,43 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 			return explore(p, level, s.programs, s.shards, scenarioPreemptions, nil)
 		})
 	}
+	add("costs", func() error {
+		err := countsChecks(p)
+		if err != nil && !isBuiltin(p) {
+			return warning{err}
+		}
+		return err
+	})
 	return all
 }
+
+// warning is a finding that does not fail the suite.
+type warning struct{ error }
 
 // verify checks the history of a finished run.
 func verify(d *controltest.Driver, level history.Level) (*history.Result, error) {
 	res := d.CheckLevel(level)
-	if !res.OK {
-		return nil, errors.New(res.String() + d.Calls(violators(res)...))
+	if res.OK {
+		return res, d.CheckValues()
 	}
-	return res, d.CheckValues()
-}
-
-// violators returns the transactions of the first anomaly that the guaranteed level forbids.
-func violators(res *history.Result) []txnproto.TxnID {
+	// The other anomalies of a long run would only bury the first that the guaranteed level forbids.
+	i := slices.IndexFunc(res.Anomalies, func(a history.Anomaly) bool { return slices.Contains(a.Breaks, res.Promised) })
+	if i < 0 {
+		return nil, errors.New(res.String())
+	}
+	a := &res.Anomalies[i]
+	text := fmt.Sprintf("isolation check FAILED: %s, which %v prohibits\n", a.Title(), level)
+	if len(a.Cycle) == 0 {
+		text += "  " + a.Because + "\n"
+	}
+	for _, e := range a.Cycle {
+		text += "  " + e.Because + "\n"
+	}
 	var txns []txnproto.TxnID
-	if i := slices.IndexFunc(res.Anomalies, func(a history.Anomaly) bool { return slices.Contains(a.Breaks, res.Promised) }); i >= 0 {
-		for _, id := range res.Anomalies[i].Txns {
-			txns = append(txns, txnproto.TxnID(id))
-		}
+	for _, id := range a.Txns {
+		txns = append(txns, txnproto.TxnID(id))
 	}
-	return txns
+	return nil, errors.New(text + d.Calls(txns...))
 }
 
 func mixedSeeds(p *txnproto.Protocol, level history.Level, shards, mix int, skew time.Duration) error {
@@ -286,7 +322,10 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 		return errors.New("no transaction committed")
 	}
 	if _, err := verify(r.Driver, level); err != nil {
-		return fmt.Errorf("random schedule: %w", err)
+		if _, recovers := r.Shards[0].Controller().(txnproto.Recoverer); seed > 0 && !recovers {
+			return withHint(err, "leaders change in this run, and the controller has no method Recover")
+		}
+		return err
 	}
 	r.Driver.SettleClocks()
 	return noneLeft(r.Driver, seed > 0)
@@ -459,7 +498,7 @@ func inDoubt(p *txnproto.Protocol, level history.Level) error {
 		plan := []int{0, 0, 0, 0, await, controltest.NewLeader(0), 1, 1, await, 1, 2, 2, 2, await, 2, await, 2}
 		r := controltest.Follow(controltest.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
 		if _, err := verify(r.Driver, level); err != nil {
-			return fmt.Errorf("after a leader change with an in-doubt transaction (see Recoverer; %s): %w", r.Trace(), err)
+			return fmt.Errorf("a new leader must protect prepared transactions; see txnproto.Recoverer\n%w", err)
 		}
 		if r.Open() > 0 {
 			return fmt.Errorf("%v blocked indefinitely after a leader change\n%s", r.Stuck(), r.Calls(r.Stuck()...))

@@ -21,7 +21,15 @@ func explore(p *txnproto.Protocol, level history.Level, programs []ops, shards, 
 	if exploreAs(&cautious, level, programs, shards, preemptions, nil) != nil {
 		return err
 	}
-	return fmt.Errorf("%w\nthis test passes with Protocol.DropReadOnly and Protocol.Reads unset: read-only branches finish too early", err)
+	return withHint(err, "read-only branches finish too early: this passes with Protocol.DropReadOnly and Protocol.Reads unset")
+}
+
+// withHint puts a line before the description of a failure.
+func withHint(err error, hint string) error {
+	if failed, ok := errors.AsType[*controltest.RunError](err); ok {
+		return &controltest.RunError{Run: failed.Run, Err: fmt.Errorf("%s\n%w", hint, failed.Err)}
+	}
+	return fmt.Errorf("%s\n%w", hint, err)
 }
 
 // visitor receives the checker's result for an interleaving that has passed.
@@ -51,7 +59,7 @@ func exploreAs(p *txnproto.Protocol, level history.Level, programs []ops, shards
 	}
 	if c.DeclareReadOnly = p.TellReadOnly && slices.ContainsFunc(programs, onlyReads); c.DeclareReadOnly {
 		if _, err := controltest.Explore(c, programs, check); err != nil {
-			return fmt.Errorf("with declared read-only transactions: %w", err)
+			return withHint(err, "with declared read-only transactions:")
 		}
 	}
 	return nil

@@ -35,6 +35,7 @@ type loggedCall struct {
 	kind     callKind
 	op       txnproto.OpKind
 	outcome  txnproto.Outcome
+	returned bool // the controller has answered an Access or a Prepare, and has not panicked
 	shard    txnproto.ShardID
 	txn      txnproto.TxnID
 	key, end txnproto.Key
@@ -54,11 +55,15 @@ func (c *loggedCall) String() string {
 	if c.arg != 0 {
 		stamp = fmt.Sprintf(" with CommitTS %d", c.arg)
 	}
+	answer := " does not return"
+	if c.returned {
+		answer = fmt.Sprintf(" = %v", c.answer)
+	}
 	switch c.kind {
 	case callAccess:
-		return fmt.Sprintf("Access(%s) = %v", describeOp(c.op, c.key, c.end), c.answer)
+		return fmt.Sprintf("Access(%s)%s", describeOp(c.op, c.key, c.end), answer)
 	case callPrepare:
-		return fmt.Sprintf("Prepare%s = %v", stamp, c.answer)
+		return "Prepare" + stamp + answer
 	case callFinish:
 		return fmt.Sprintf("Finish(%v)%s", c.outcome, stamp)
 	case callRecover:
@@ -95,8 +100,8 @@ func describeOp(kind txnproto.OpKind, key, end txnproto.Key) string {
 const maxCallLines = 60
 
 // Calls lists, in order, the calls between the controllers and their hosts that concern the given
-// transactions, with the controllers' answers. It also shows when their writes were installed, and the
-// leader changes in between. Of more than 60 lines, it omits those in the middle.
+// transactions, with the controllers' answers. It also shows the leader changes in between, and when their
+// writes were installed, unless that was directly before Finish. Of more than 60 lines, it omits those in the middle.
 func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	var lines []string
 	last := 0 // the number of lines up to the last call
@@ -104,6 +109,7 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 		switch c := &d.callLog[i]; {
 		case c.kind == callNewLeader && last > 0:
 			lines = append(lines, fmt.Sprintf("  %v %v", c.shard, c))
+		case c.kind == callInstall && d.finishFollows(i):
 		case slices.Contains(txns, c.txn):
 			lines = append(lines, fmt.Sprintf("  %v %v %v", c.shard, c.txn, c))
 			last = len(lines)
@@ -116,19 +122,16 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	return fmt.Sprintf("controller calls of %v, in order:\n%s", slices.Compact(slices.Sorted(slices.Values(txns))), strings.Join(lines, "\n"))
 }
 
+// finishFollows reports whether the entry after the i-th of the log is the Finish of the same branch.
+func (d *Driver) finishFollows(i int) bool {
+	if i+1 == len(d.callLog) {
+		return false
+	}
+	c, next := &d.callLog[i], &d.callLog[i+1]
+	return next.kind == callFinish && next.txn == c.txn && next.shard == c.shard
+}
+
 // withCalls appends the calls of txns to err.
 func (d *Driver) withCalls(err error, txns ...txnproto.TxnID) error {
 	return fmt.Errorf("%w\n%s", err, d.Calls(txns...))
-}
-
-// withStuckCalls appends to err the calls of the waiting transactions, and of those that have blocked them.
-func (d *Driver) withStuckCalls(err error) error {
-	stuck := d.Stuck()
-	involved := slices.Clone(stuck)
-	for i := range d.callLog {
-		if c := &d.callLog[i]; c.kind == callBlocked && slices.Contains(stuck, c.txn) {
-			involved = append(involved, txnproto.TxnID(c.arg))
-		}
-	}
-	return d.withCalls(err, involved...)
 }

@@ -311,8 +311,11 @@ type branch struct {
 	// recovered says that it was prepared under an earlier leader.
 	recovered bool
 	logged    bool // its commit is in the log and cannot be lost
-	reply     func(txnproto.Answer)
-	told      func(txnproto.AbortReason) // the client's ear for aborts between operations
+	// blockedKey and blockers are the arguments of the latest Host.Blocked of its current wait.
+	blockedKey txnproto.Key
+	blockers   []txnproto.TxnID
+	reply      func(txnproto.Answer)
+	told       func(txnproto.AbortReason) // the client's ear for aborts between operations
 }
 
 // Shard is one shard with its controller; it is the controller's Host.
@@ -401,11 +404,11 @@ func (s *Shard) Prepare(a *Attempt, reply func(txnproto.Answer)) {
 
 // ask has the controller decide on what b wants.
 func (s *Shard) ask(b *branch, logged loggedCall, call func() txnproto.Answer) {
-	b.resolved = false
+	b.resolved, b.blockers = false, b.blockers[:0]
 	i := s.logCall(b.tx.ID, logged)
 	s.enter(func() {
 		v := call()
-		s.d.callLog[i].answer = v
+		s.d.callLog[i].answer, s.d.callLog[i].returned = v, true
 		if v.IsWaiting() {
 			return
 		}

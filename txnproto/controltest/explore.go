@@ -1,6 +1,7 @@
 package controltest
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -19,12 +20,22 @@ type Run struct {
 	moves []move
 }
 
+// RunError is the failure of one interleaving.
+type RunError struct {
+	Run Run
+	Err error
+}
+
+func (e *RunError) Error() string { return fmt.Sprintf("schedule %s: %v", e.Run.Trace(), e.Err) }
+
+func (e *RunError) Unwrap() error { return e.Err }
+
 // Explore runs the programs in every interleaving of their steps: operations, the prepare
 // on each shard that Protocol.Reads requires, and the finish. A program that waits takes no step;
 // one that aborts is not retried. The clock advances to the next timer when all programs that have
 // not ended wait, and, as a step of its own, while a prepare waits. visit sees each run at its
 // end; its error, or that of a run in which programs wait for ever, ends the exploration. It
-// returns the number of runs.
+// returns the number of runs. The error is a *RunError, and so is the value of a panic during a run.
 func Explore(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, error) {
 	var choices []choice
 	for runs := 1; ; runs++ {
@@ -33,13 +44,13 @@ func Explore(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, er
 		r := e.result()
 		err := visit(r)
 		if stuck := e.d.Stuck(); err == nil && len(stuck) > 0 {
-			err = e.d.withStuckCalls(fmt.Errorf("%v blocked indefinitely: no other transaction can run, and no timer ends a wait", stuck))
+			err = e.d.explainStuck(errors.New("blocked indefinitely: no transaction can run, and no timer ends a wait"))
 		}
 		if err == nil && e.d.Open() > 0 {
 			err = fmt.Errorf("%d branches leaked", e.d.Open())
 		}
 		if err != nil {
-			return runs, fmt.Errorf("schedule %s: %w", r.Trace(), err)
+			return runs, &RunError{Run: r, Err: err}
 		}
 		// On to the next path: the last choice that has another option takes it.
 		for len(choices) > 0 && choices[len(choices)-1].taken == choices[len(choices)-1].of-1 {
@@ -162,13 +173,29 @@ func (e *explorer) awaitMoves() []move {
 
 // take takes a step, and lets what follows from it happen.
 func (e *explorer) take(m move) {
-	e.runners[m.program].take(&m)
 	e.taken = append(e.taken, m)
+	e.runners[m.program].take(&e.taken[len(e.taken)-1])
 	e.d.rest()
+}
+
+// annotatePanic, if deferred, adds the steps and calls so far to a panic.
+func (e *explorer) annotatePanic() {
+	v := recover()
+	if v == nil {
+		return
+	}
+	var txns []txnproto.TxnID
+	for _, r := range e.runners {
+		if r.a != nil {
+			txns = append(txns, r.a.ID)
+		}
+	}
+	panic(&RunError{Run: e.result(), Err: e.d.withCalls(fmt.Errorf("%v", v), txns...)})
 }
 
 // run follows choices, and extends them with the first option wherever they end.
 func (e *explorer) run(choices *[]choice) {
+	defer e.annotatePanic()
 	depth, preemptions, last := 0, 0, -1
 	for moves := e.awaitMoves(); len(moves) > 0; moves = e.awaitMoves() {
 		runnable := slices.ContainsFunc(moves, func(m move) bool { return m.program == last })

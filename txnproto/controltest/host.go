@@ -139,6 +139,9 @@ func (s *Shard) Blocked(tx *txnproto.Txn, k txnproto.Key, on []txnproto.TxnID) {
 	if len(on) == 0 || slices.Contains(on, tx.ID) {
 		panic(fmt.Sprintf("controltest: Blocked called for %v with invalid blockers %v", tx.ID, on))
 	}
+	if b := s.slots[tx.Slot]; b != nil {
+		b.blockedKey, b.blockers = k, append(b.blockers[:0], on...)
+	}
 	for _, blocker := range on {
 		s.logCall(tx.ID, loggedCall{kind: callBlocked, key: k, arg: uint64(blocker)})
 	}

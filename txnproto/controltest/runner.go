@@ -80,7 +80,7 @@ func (r *runner) take(m *move) {
 	}
 	switch m.kind {
 	case moveOp:
-		m.op = r.issue()
+		r.issue(m)
 	case movePrepare:
 		if r.leave(); r.over {
 			return
@@ -103,31 +103,30 @@ func (r *runner) take(m *move) {
 	}
 }
 
-// issue starts the next operation and returns it.
-func (r *runner) issue() txnproto.Op {
+// issue starts the next operation. It notes the operation in m first, in case the controller panics.
+func (r *runner) issue(m *move) {
 	d := r.d
 	r.due = 1
 	if !r.sequenced {
 		if r.sequenced = true; d.claim(r.a, r.ops) {
-			op := txnproto.Op{Kind: txnproto.Sequence}
-			d.home(r.a, r.ops).Access(r.a, op, func(v txnproto.Answer) { r.goesOn(v) }, r.told)
-			return op
+			m.op = txnproto.Op{Kind: txnproto.Sequence}
+			d.home(r.a, r.ops).Access(r.a, m.op, func(v txnproto.Answer) { r.goesOn(v) }, r.told)
+			return
 		}
 	}
 	if len(r.locks) > 0 {
 		l := r.locks[0]
-		r.locks = r.locks[1:]
+		r.locks, m.op = r.locks[1:], l.Op
 		d.Shards[l.Shard].Access(r.a, l.Op, func(v txnproto.Answer) { r.goesOn(v) }, r.told)
-		return l.Op
+		return
 	}
-	op := r.ops[r.next]
-	if op == RollBack {
+	m.op = r.ops[r.next]
+	if m.op == RollBack {
 		r.a.Outcome = txnproto.Aborted
 		r.told(txnproto.Constraint)
 	} else {
-		d.access(r.a, op, r.onResult, r.told)
+		d.access(r.a, m.op, r.onResult, r.told)
 	}
-	return op
 }
 
 // leave ends the branches that skip the prepare.

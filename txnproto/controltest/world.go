@@ -85,7 +85,7 @@ func RunWorld(c WorldConfig) (WorldResult, error) {
 	case w.Loop.Len() > 0:
 		return w.result, fmt.Errorf("not finished after %d events", c.MaxEvents)
 	case w.open > 0 || len(w.Stuck()) > 0:
-		return w.result, w.withStuckCalls(fmt.Errorf("stuck: %d clients unfinished, %v waiting", w.open, w.Stuck()))
+		return w.result, w.explainStuck(fmt.Errorf("stuck: %d clients unfinished, %v waiting", w.open, w.Stuck()))
 	case w.Open() > 0:
 		return w.result, fmt.Errorf("%d branches leaked", w.Open())
 	}

@@ -46,7 +46,6 @@ func TestCallsAreFilteredAndBounded(t *testing.T) {
 	const want = `controller calls of [T2 T3], in order:
   s2 T2 Access(rmw 1) = granted
   s2 T2 Prepare = granted
-  s2 T2 the host installs the writes, which are now readable
   s2 T2 Finish(committed)
   s1 a new leader creates a new controller
   s1 T3 Access(read 2) = granted
@@ -55,8 +54,8 @@ func TestCallsAreFilteredAndBounded(t *testing.T) {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 	got := d.Calls(1)
-	if strings.Count(got, "\n") != 61 || !strings.Contains(got, "(46 lines omitted)") || !strings.HasSuffix(got, "Finish(committed)") {
-		t.Errorf("want the first and last 30 of 106 lines, got\n%s", got)
+	if strings.Count(got, "\n") != 61 || !strings.Contains(got, "(44 lines omitted)") || !strings.HasSuffix(got, "Finish(committed)") {
+		t.Errorf("want the first and last 30 of 104 lines, got\n%s", got)
 	}
 }
 

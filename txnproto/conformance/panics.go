@@ -1,0 +1,73 @@
+package conformance
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"runtime"
+	"runtime/debug"
+	"strings"
+
+	"interleave/txnproto/controltest"
+)
+
+// panicError is a panic during a check: a bug of the controller, or a breach of its contract with the host.
+type panicError struct {
+	text  string
+	stack []byte
+}
+
+func (e *panicError) Error() string { return e.text }
+
+// stackOf returns the stack of a panic on new lines, and "" for any other error.
+func stackOf(err error) string {
+	if p, ok := errors.AsType[*panicError](err); ok {
+		return "\n" + string(p.stack)
+	}
+	return ""
+}
+
+// runGuarded runs c and turns a panic into an error, so that a later check can still find a smaller case.
+func (c check) runGuarded() (err error) {
+	defer func() {
+		switch v := recover().(type) {
+		case nil:
+		case *controltest.RunError:
+			err = &controltest.RunError{Run: v.Run, Err: newPanicError(v.Err)}
+		default:
+			err = newPanicError(v)
+		}
+	}()
+	return c.run()
+}
+
+// newPanicError describes the panic in progress, with the innermost line of the protocol that led to it.
+func newPanicError(value any) error {
+	pcs := make([]uintptr, 128)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs)])
+	where := ""
+	for more := true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		switch {
+		case f.Function == "runtime.gopanic":
+			where = "" // the frames so far have only passed on an earlier panic
+		case where == "" && !isLibrary(f.Function):
+			where = fmt.Sprintf(" in %s (%s:%d)", path.Base(f.Function), path.Base(f.File), f.Line)
+		}
+	}
+	return &panicError{fmt.Sprintf("panic%s:\n  %v", where, value), debug.Stack()}
+}
+
+// isLibrary reports whether a function belongs to code that panics on behalf of its caller.
+func isLibrary(function string) bool {
+	for _, prefix := range []string{
+		"runtime.", "internal/", "slices.", "testing.", "interleave/sim/event.", "interleave/txnproto.",
+		"interleave/txnproto/controltest.", "interleave/txnproto/keymap.", "interleave/txnproto/waitlist.",
+	} {
+		if strings.HasPrefix(function, prefix) {
+			return true
+		}
+	}
+	return false
+}
