@@ -63,6 +63,7 @@ type execution struct {
 	takenBack  map[txnproto.TxnID]int             // the numbers of attempts whose writes others have seen and that aborted
 	call       *call                              // the Access or Prepare that is being answered, or nil
 	waiting    []schedule.WaitEdge                // edges of the waits-for graph now
+	outlived   []schedule.WaitEdge                // edges that were dropped because the blocker ended, while the wait goes on
 	ended      int                                // transactions
 	sequenced  int                                // places given, under protocols that have a global order
 	state      string                             // the controller's, as last shown
@@ -336,6 +337,11 @@ func (r *execution) judge() {
 	}
 	if r.out.Stuck {
 		r.recorder.MarkUnfinished()
+		for _, w := range r.outlived {
+			if !slices.ContainsFunc(r.waiting, func(live schedule.WaitEdge) bool { return live.From == w.From }) {
+				r.out.unwoken = append(r.out.unwoken, w)
+			}
+		}
 	}
 	res := r.recorder.Check()
 	r.out.Found, r.out.Kept = res.Found.String(), res.OK
@@ -389,6 +395,12 @@ func (r *execution) waitsFor(p *program, b block) {
 
 // goesOn drops the edges of a wait that is over; with over, those to the transaction too.
 func (r *execution) goesOn(t schedule.Txn, over bool) {
+	r.outlived = slices.DeleteFunc(r.outlived, func(w schedule.WaitEdge) bool { return w.From == t })
+	for _, w := range r.waiting {
+		if over && w.To == t {
+			r.outlived = append(r.outlived, w)
+		}
+	}
 	r.waiting = slices.DeleteFunc(r.waiting, func(w schedule.WaitEdge) bool { return w.From == t || over && w.To == t })
 }
 

@@ -218,6 +218,7 @@ type Result struct {
 	// It is part of the simulator's implementation.
 	AnomalyNames []string `json:"-"`
 
+	unwoken  []schedule.WaitEdge // if Stuck, the waits whose blockers have all ended
 	schedule *schedule.Schedule
 	book     *textbook.Result // nil unless textbooks have rules for the protocol
 }

@@ -108,6 +108,9 @@ func (t *report) ends() {
 	}
 	if r.Stuck {
 		t.fact(t.style.Bad("stalled"), "no transaction can proceed: "+r.Waits.String())
+		for _, w := range r.unwoken {
+			t.fact("", fmt.Sprintf("%v has already ended, but %v was never woken", w.To, w.From))
+		}
 	}
 	if final := trace.FinalText(r.Final); final != "" {
 		t.fact("final values", final)
