@@ -29,12 +29,14 @@ func (w waiter) String() string {
 			remark = ", which have already ended"
 		}
 	}
-	switch len(blockers) {
-	case 0:
+	switch n := len(blockers); {
+	case n == 0:
 		return text
-	case 1:
+	case blockers[0] == 0: // the controller has kept a Txn after Finish, and the host has cleared it
+		return text + " (blocked by a transaction that has already ended)"
+	case n == 1:
 		return fmt.Sprintf("%s (blocked by %v%s)", text, blockers[0], remark)
-	case 2:
+	case n == 2:
 		return fmt.Sprintf("%s (blocked by %v and %v%s)", text, blockers[0], blockers[1], remark)
 	default:
 		return fmt.Sprintf("%s (blocked by %v and %d others%s)", text, blockers[0], len(blockers)-1, remark)

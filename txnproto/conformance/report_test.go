@@ -119,8 +119,8 @@ var typicalBugs = []struct {
 	{reversed, "comparison of timestamps reversed", "executed b1 b2 w2(x) a1"},
 	{newTimestamp, "compare Txn.FirstTS", "w(y) ABORTED: wait-die"},
 	{neverDies, "T2 waits for key 1, blocked by T1", "DEADLOCK"},
-	{keepsOnAbort, "does Finish(aborted) release everything?", "w(k1) ABORTED: wait-die"},
-	{noWakeup, "T1 waits for key 2, blocked by T2, which has already ended", "stalled"},
+	{keepsOnAbort, "does Finish release everything", "T2 has already ended"},
+	{noWakeup, "T1 waits for key 2, blocked by T2, which has already ended", "T2 has already ended, but T1 was never woken"},
 	{uncheckedUpgrade, "FAILED: lost update", "check FAILED"},
 	{shortReadLocks, "FAILED: read skew", "check FAILED"},
 	{resolvesTwice, "panic in conformance.(*waitDie).Finish (report_test.go:", ""},
@@ -197,6 +197,14 @@ func TestLongFailureIsShortened(t *testing.T) {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in\n%s", want, text)
 		}
+	}
+}
+
+// TestLeakedLockHasASchedule: without waits, only this check has a small case of the leak.
+func TestLeakedLockHasASchedule(t *testing.T) {
+	f := newFailure("", "", releases(waitDieWith(keepsOnAbort)))
+	if want := "w1(k1) r2(k5) a1 w2(k1) c2"; f.replay.steps != want || !slices.Contains(f.lines, "  (does Finish(aborted) release everything?)") {
+		t.Errorf("got %+v, want the schedule %s", f, want)
 	}
 }
 

@@ -26,8 +26,10 @@ type RunError struct {
 	Err error
 }
 
+// Error returns the steps of the run, and then the failure.
 func (e *RunError) Error() string { return fmt.Sprintf("schedule %s: %v", e.Run.Trace(), e.Err) }
 
+// Unwrap returns the failure without the steps.
 func (e *RunError) Unwrap() error { return e.Err }
 
 // Explore runs the programs in every interleaving of their steps: operations, the prepare
