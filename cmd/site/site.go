@@ -2,7 +2,7 @@
 //
 //	index.html, main.js    the frame, which loads the view that the address names
 //	lib/                   JavaScript that the views share
-//	watch/ experiment/ schedule/ labs/
+//	watch/ cluster/ experiment/ schedule/ labs/
 //	                       one view each, with start.json, which it shows before the simulator has loaded
 //	settings/              the forms of the settings
 //	manual/                the manual as static pages, and its search
@@ -32,6 +32,7 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webcluster"
 	"interleave/cmd/internal/webexperiment"
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblabs"
@@ -65,6 +66,7 @@ func newSection[S any](folder string, start func(context.Context) (*S, error), m
 
 var sections = []section{
 	newSection("watch", webwatch.Start, func() []webapi.Method { return append(webwatch.Methods(), webwatch.ScheduleMethods()...) }),
+	newSection("cluster", webcluster.Start, webcluster.Methods),
 	newSection("experiment", webexperiment.Start, webexperiment.Methods),
 	newSection("schedule", webschedule.Start, webschedule.Methods),
 	newSection("labs", weblabs.Start, weblabs.Methods),

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webcluster"
 	"interleave/cmd/internal/webexperiment"
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblabs"
@@ -14,5 +15,5 @@ import (
 )
 
 func methods() []webapi.Method {
-	return slices.Concat(webwatch.Methods(), webwatch.ScheduleMethods(), webschedule.Methods(), weblabs.Methods(), webform.Methods(), webexperiment.Methods())
+	return slices.Concat(webwatch.Methods(), webwatch.ScheduleMethods(), webschedule.Methods(), weblabs.Methods(), webform.Methods(), webexperiment.Methods(), webcluster.Methods())
 }

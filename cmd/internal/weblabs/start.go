@@ -53,8 +53,10 @@ type Case struct {
 	labreport.Case
 	// Configuration names the protocol and the parameters that the lab sets.
 	Configuration string `json:"configuration"`
-	// Link opens SQL sessions or a schedule in the Schedule view. It is set once the lab has run.
-	Link string `json:"link"`
+	// Link opens SQL sessions or a schedule in the Schedule view, and a fault in the Cluster view. It is set once the
+	// lab has run.
+	Link     string `json:"link"`
+	LinkText string `json:"linkText"`
 }
 
 // Start computes the StartData, when the site is built.

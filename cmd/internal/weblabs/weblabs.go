@@ -8,7 +8,6 @@ import (
 	"context"
 
 	"interleave/cmd/internal/webapi"
-	"interleave/cmd/internal/weblink"
 	"interleave/internal/course/labs"
 	"interleave/internal/course/labs/labreport"
 )
@@ -42,19 +41,7 @@ func run(ctx context.Context, params RunParams, progress webapi.Progress) (*Resu
 	}
 	result := &Result{Report: *l.Report(outcomes), Cases: describeCases(traces)}
 	for i := range result.Cases {
-		result.Cases[i].Link = scheduleLink(&traces[i])
+		result.Cases[i].Link, result.Cases[i].LinkText = linkTo(&traces[i])
 	}
 	return result, nil
-}
-
-// scheduleLink returns the link that opens a case in the Schedule view, or "" for a simulation.
-func scheduleLink(c *labreport.Case) string {
-	if c.Kind == labreport.Simulation {
-		return ""
-	}
-	fields := []weblink.Field{{Name: "view", Value: "schedule"}, {Name: "schedule", Value: c.Source}, {Name: "protocol", Value: c.Protocol}}
-	for _, p := range c.Params {
-		fields = append(fields, weblink.Field{Name: "param", Value: c.Protocol + "." + p.Name + "=" + p.Value})
-	}
-	return weblink.Format(fields)
 }

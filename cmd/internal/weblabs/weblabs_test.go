@@ -1,11 +1,13 @@
 package weblabs
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webcluster"
 	"interleave/cmd/internal/weblink"
 	"interleave/internal/course/labs"
 	"interleave/internal/course/labs/labreport"
@@ -93,6 +95,25 @@ func TestSimulation(t *testing.T) {
 	c := result.Cases[1]
 	if c.Link != "" || len(c.Scripts) != 2 || !strings.Contains(c.Scripts[0].Text, "qty > 0") || !strings.Contains(c.Summary, "20 committed") {
 		t.Errorf("got %+v", c)
+	}
+}
+
+// The cases with faults, and no others, link to the Cluster view.
+func TestClusterLinks(t *testing.T) {
+	got := map[string]int{}
+	for _, name := range labs.Names() {
+		for _, c := range must(must(labs.Open(name)).Inputs()) {
+			if link, text := linkTo(&c); strings.HasPrefix(link, "view=cluster") && text != "" {
+				got[name]++
+				request := `{"method": "cluster.show", "params": {"link": "` + link + `"}}`
+				if got[name] == 2 && !strings.Contains(webapi.Serve(t.Context(), webcluster.Methods(), request, func(float64) {}), `"faults":[{`) {
+					t.Errorf("%s, %s: the view shows no fault for %s", name, c.Name, link)
+				}
+			}
+		}
+	}
+	if want := map[string]int{"crash": 2, "partition": 4, "dead-coordinator": 4}; !maps.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
 

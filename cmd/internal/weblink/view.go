@@ -35,11 +35,22 @@ func OfRuns(fields []Field) ([]Field, error) {
 			return Parse(map[string]string{"watch": DefaultWatch, "experiment": DefaultExperiment}[view])
 		}
 		return rest, nil
+	case "cluster":
+		rest = WithoutClusterFields(rest)
+		if len(rest) == 0 || Value(fields, "scenario") != "" && Value(fields, "fault") == "" {
+			return nil, errors.New("link: it names a scenario of the Cluster view, but not its run: open it in the web UI, and use the link that is then shown")
+		}
+		return rest, nil
 	case "schedule":
 		return nil, errors.New("link: it is for the Schedule view, and has no runs: pass its text to simulate schedule")
 	case "labs":
 		return nil, fmt.Errorf("link: it is for the Labs view, and has no runs: use simulate lab %s", input.Printable(shell.Quote(cmp.Or(Value(fields, "lab"), "NAME"))))
 	default:
-		return nil, fmt.Errorf("link: view %q is not allowed: want watch or experiment", view)
+		return nil, fmt.Errorf("link: view %q is not allowed: want watch, cluster or experiment", view)
 	}
+}
+
+// WithoutClusterFields returns the fields of a link of the Cluster view, except for those that do not affect its run.
+func WithoutClusterFields(fields []Field) []Field {
+	return slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return slices.Contains([]string{"view", "scenario", "txn", "at"}, f.Name) })
 }

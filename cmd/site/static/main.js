@@ -24,6 +24,7 @@ import {setTarget, tabs} from './lib/tabs.js'
 /** @type {Record<string, () => Promise<{createView: (root: HTMLElement, start: any, router: Router) => View}>>} */
 const modules = {
 	watch: () => import('./watch/view.js'),
+	cluster: () => import('./cluster/view.js'),
 	experiment: () => import('./experiment/view.js'),
 	schedule: () => import('./schedule/view.js'),
 	labs: () => import('./labs/view.js'),

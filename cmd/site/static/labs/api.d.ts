@@ -20,6 +20,7 @@ export interface Case {
 	summary: string
 	configuration: string
 	link: string
+	linkText: string
 }
 
 export interface Cell {

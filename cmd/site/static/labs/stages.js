@@ -54,10 +54,10 @@ export function predictStage({lab, prediction, task: {result}}, actions) {
  * @param {Actions} actions
  */
 export function runStage({lab, task, caseIndex, selectedCase}, actions) {
-	const {link, kind} = selectedCase
+	const {link, linkText} = selectedCase
 	const tools = [
 		caseSelector(lab.cases, caseIndex, actions.selectCase),
-		link && h('a', {class: 'button', href: `#${link}`}, kind === 'sessions' ? 'Edit the SQL' : 'Edit the schedule'),
+		link && h('a', {class: 'button', href: `#${link}`}, linkText),
 		!lab.obstacle && h('button', {id: 'run-lab', type: 'button', class: `button ${task.result ? '' : 'primary'}`, onclick: actions.run},
 			icon('play'),
 			task.result ? 'Run again' : 'Run the lab',

@@ -1,0 +1,139 @@
+package webcluster
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/internal/analysis/replay"
+	"interleave/internal/engine/runevent"
+	"interleave/txnproto"
+)
+
+// answer returns the sentence that says how a transaction ends, and why.
+func answer(t *transaction) []Phrase {
+	phrases := []Phrase{{Text: fmt.Sprintf("Transaction %v ", t.Txn)}}
+	if open := first(t.doubts, func(d *replay.Doubt) bool { return d.End == replay.Never }); open != nil && t.outcome() == txnproto.Undecided {
+		return append(phrases, Phrase{Text: "is "}, Phrase{Text: "still in doubt", Tone: waits}, Phrase{Text: fmt.Sprintf(" on %v when the run ends.", open.Shard)})
+	}
+	// A client can learn the outcome before a participant does, so the sentence does not always put the doubt first.
+	d, tail := t.prolongedDoubt(), []Phrase{{Text: "."}}
+	switch {
+	case d == nil || t.outcome() == txnproto.Undecided:
+	case d.End == replay.Never:
+		tail = []Phrase{{Text: fmt.Sprintf(". On %v it is ", d.Shard)}, {Text: "still in doubt", Tone: waits}, {Text: " when the run ends."}}
+	case t.Attempt.End < d.Begin+(d.End-d.Begin)/2 || d.Outcome == txnproto.Undecided:
+		tail = []Phrase{{Text: fmt.Sprintf(". On %v it stays ", d.Shard)}, {Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, {Text: "."}}
+	default:
+		phrases = append(phrases, Phrase{Text: "stays "}, Phrase{Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, Phrase{Text: " and then "})
+	}
+	switch t.outcome() {
+	case txnproto.Committed:
+		phrases = append(phrases, Phrase{Text: "commits", Tone: good}, Phrase{Text: whyCommitted(t)})
+	case txnproto.Aborted:
+		phrases = append(phrases, Phrase{Text: "aborts", Tone: bad}, Phrase{Text: ", because " + whyAborted(t)})
+	default:
+		phrases = append(phrases, Phrase{Text: "has not finished when the run ends"})
+	}
+	return append(phrases, tail...)
+}
+
+// whyCommitted completes "it commits".
+func whyCommitted(t *transaction) string {
+	d := t.decision()
+	if d == nil {
+		return " without logging a decision, because it writes nothing"
+	}
+	if heir := t.completer(d); heir != nil {
+		found := "the decision in its Raft log"
+		if explicit := t.record(runevent.EntryCommit); d.Kind == runevent.EntryStaging && (explicit == nil || explicit.Term != d.Term || !explicit.isCommitted()) {
+			found = "its staging record and all its writes in the logs"
+		}
+		return fmt.Sprintf(", because %s finds %s", t.heirName(d.Node, heir), found)
+	}
+	logged := fmt.Sprintf("reaches a majority of the replicas of %v", d.Shard)
+	if len(t.Replicas[d.Shard]) == 1 {
+		logged = fmt.Sprintf("reaches the log of %v", d.Shard)
+	}
+	voted := slices.ContainsFunc(t.messages, func(m *replay.Message) bool { return m.Kind == runevent.Vote })
+	switch {
+	case d.Kind == runevent.EntryStaging:
+		return ", because its writes are replicated and its staging record " + logged
+	case voted:
+		return ", because all participants vote yes and the decision " + logged
+	default:
+		return " without a vote, once its commit record " + logged
+	}
+}
+
+// completer returns the later leader of the coordinator's shard that had to commit the decision, or to pass it on to a
+// participant. It returns nil if the leader that decided did both.
+func (t *transaction) completer(d *record) *replay.Leadership {
+	term := d.committedTerm
+	if explicit := t.record(runevent.EntryCommit); explicit != nil {
+		term = max(term, explicit.committedTerm)
+	}
+	for _, doubt := range t.doubts {
+		term = max(term, doubt.Resolver.Term)
+	}
+	return find(t.Leaderships, func(l *replay.Leadership) bool { return l.Shard == d.Shard && l.Term == term && term > d.Term })
+}
+
+// heirName names the leader that took over from a node.
+func (t *transaction) heirName(old txnproto.NodeID, heir *replay.Leadership) string {
+	switch {
+	case heir.Node != old:
+		return "the new leader"
+	case len(t.Replicas[heir.Shard]) == 1:
+		return fmt.Sprintf("%v, once it is back,", old)
+	default:
+		return fmt.Sprintf("%v, once it leads again,", old)
+	}
+}
+
+// whyAborted completes "it aborts, because".
+func whyAborted(t *transaction) string {
+	no := first(t.messages, func(m *replay.Message) bool {
+		return m.Kind == runevent.Vote && m.Outcome == txnproto.Aborted && m.Loss == "" && m.End <= t.Attempt.End && m.Reason == t.Reason
+	})
+	if lost := whyUndecided(t); lost != "" {
+		return lost
+	}
+	switch {
+	case no != nil:
+		return fmt.Sprintf("%s, so %v votes no", because(no.Reason), no.From.Shard)
+	case t.Reason == txnproto.NoReason && t.CommitAt == replay.Never:
+		return "its program rolls it back"
+	case t.record(runevent.EntryAbort) != nil:
+		return "its coordinator cannot confirm that all its writes are replicated"
+	case t.CommitAt != replay.Never && t.coordination() == nil:
+		return fmt.Sprintf("its request to commit reaches no leader of %v", t.Coordinator)
+	case t.Reason == txnproto.NoReason:
+		return "its coordinator has logged no decision to commit"
+	default:
+		return because(t.Reason)
+	}
+}
+
+// whyUndecided explains an abort that a later leader presumed, because the coordinator left no decision. Otherwise it returns "".
+func whyUndecided(t *transaction) string {
+	old, d := t.coordination(), t.decision()
+	if old == nil || d != nil && d.isCommitted() {
+		return ""
+	}
+	heir := t.successor(old)
+	announced := first(t.messages, func(m *replay.Message) bool {
+		return m.Outcome == txnproto.Aborted && m.From.Shard == t.Coordinator && m.Loss == ""
+	})
+	if heir == nil || announced == nil || announced.Begin < heir.Serving {
+		return ""
+	}
+	event := fmt.Sprintf("%v loses its leadership", old.Node)
+	if f := t.coordinatorFault(); f != nil {
+		event = onset(f)
+	}
+	stage := "a decision is replicated"
+	if len(t.Replicas[old.Shard]) == 1 {
+		stage = "a decision is logged"
+	}
+	return fmt.Sprintf("%s before %s, and %s finds none", event, stage, t.heirName(old.Node, heir))
+}

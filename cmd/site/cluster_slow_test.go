@@ -1,0 +1,138 @@
+//go:build slow && unix
+
+package site
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/internal/testutil/browser"
+)
+
+// press clicks the button with a text, inside the element that a selector matches.
+func press(p *browser.Page, selector, text string) {
+	p.Wait(shows(selector+" button", text) + ` && !document.querySelector('.stale')`)
+	p.Eval(`document.querySelector('[data-pressed]')?.removeAttribute('data-pressed') ?? null`, nil)
+	p.Eval(`[...document.querySelectorAll(`+quote(selector+" button")+`)].find(b => b.innerText.includes(`+quote(text)+`)).dataset.pressed = ''`, nil)
+	p.Click("[data-pressed]")
+}
+
+// chooseFromMenu selects an option of one of the view's menus.
+func chooseFromMenu(p *browser.Page, menu, value string) {
+	p.Wait(`document.querySelector('.cluster .results:not(.stale)') !== null`)
+	p.Eval(`Object.assign(document.querySelector(`+quote(`select[name="`+menu+`"]`)+`), {value: `+quote(value)+`}).dispatchEvent(new Event('change'))`, nil)
+}
+
+// stepTo presses a key until the current event has a text.
+func stepTo(t *testing.T, p *browser.Page, key, text string) {
+	t.Helper()
+	for range 40 {
+		if strings.Contains(p.Text(".event"), text) {
+			return
+		}
+		p.Press(key)
+	}
+	t.Fatalf("no event has %q", text)
+}
+
+// checkLabels fails the test if two texts of the sequence chart overlap.
+func checkLabels(t *testing.T, p *browser.Page) {
+	t.Helper()
+	var collisions []string
+	p.Eval(`[...document.querySelectorAll('.figure text')].flatMap((a, i, all) => all.slice(0, i).filter(b => {
+		const r = a.getBoundingClientRect(), s = b.getBoundingClientRect()
+		return r.left < s.right && s.left < r.right && r.top + 2 < s.bottom - 2 && s.top + 2 < r.bottom - 2
+	}).map(b => a.textContent + ' covers ' + b.textContent))`, &collisions)
+	for _, c := range collisions {
+		t.Error(c)
+	}
+}
+
+// A user moves a crash by one event, which turns a commit into an abort, and then undoes it.
+func TestClusterMoveCrash(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "view=cluster")
+	p.Wait(shows(".answer", "and then commits"))
+	p.Wait(shows(".node.down", "Its memory and locks are lost"))
+	p.Wait(shows(".state.doubt", "and locks account"))
+	audit(t, p)
+
+	p.Click("#previous-event")
+	stepTo(t, p, "ArrowLeft", "decides to commit")
+	press(p, ".nodes", "Move crash here")
+	p.Wait(shows(".answer", "and then aborts"))
+	p.Wait(shows(".event", "has not yet reached any log"))
+	p.Wait(`document.activeElement.closest('.node') !== null`)
+
+	// The address restores the run and the cursor, and the Back button the run before.
+	p.Click("#next-event")
+	stepTo(t, p, "Enter", "wins the election")
+	p.Wait(`new URLSearchParams(location.hash).get('at').startsWith(document.querySelector('.clock b').innerText.slice(0, 3))`)
+	var address string
+	p.Eval("location.href", &address)
+	p.Eval("void history.back()", nil)
+	p.Wait(shows(".answer", "and then commits"))
+	p.Open("about:blank")
+	p.Open(address)
+	p.Wait(shows(".event", "Its log has no decision") + ` && !document.querySelector('[role=alert]')`)
+
+	press(p, ".node.down", "Restart now")
+	p.Wait(`!document.querySelector('.node.down')`)
+	press(p, ".faults", "Undo")
+	p.Wait(shows(".answer", "all participants vote yes") + " && " + shows(".command", "--failure-detection"))
+	press(p, "[data-node=n2]", "Partition")
+	p.Wait(shows("[data-node=n2]", "cut off") + " && " + shows(".command", "partition:n2@"))
+}
+
+func TestClusterScenarios(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "view=cluster")
+	for _, s := range [][2]string{
+		{"commit", "vote yes"}, {"crash-before", "crashes before"}, {"unreplicated", "once it is back"}, {"minority", "is cut off"}, {"crash-after", "finds the decision"},
+	} {
+		chooseFromMenu(p, "Scenario", s[0])
+		p.Wait(shows(".answer", s[1]))
+		checkLabels(t, p)
+	}
+	for _, s := range [][3]string{{"Nodes", "5", "5"}, {"Replicas of a shard", "5", "--replicas 5"}, {"Concurrency control", "occ", "occ"}, {"Commit protocol", "parallel", "parallel"}} {
+		chooseFromMenu(p, s[0], s[1])
+		p.Wait(shows(".command", s[2]))
+		checkLabels(t, p)
+	}
+	p.Wait(shows(".story h2", "Parallel commit") + " && " + shows(".answer", "and then commits") + ` && document.querySelectorAll('.node').length === 5`)
+
+	// The slider takes the keyboard, and Play moves the cursor.
+	p.Eval(`document.querySelector('.plot input').focus()`, nil)
+	p.Press("Home", "ArrowRight")
+	p.Wait(shows(".clock", "0.001 s"))
+	p.Press("Tab", "Enter")
+	p.Wait(shows(".clock", "0.1"))
+	p.Press("Enter")
+
+	p.Resize(390, 800)
+	p.Wait(`document.documentElement.scrollWidth <= innerWidth`)
+	audit(t, p)
+
+	visit(p, "view=cluster&protocol=percolator")
+	p.Wait(shows(".status.failed", "cannot draw") + ` && !document.querySelector('.node')`)
+	audit(t, p)
+}
+
+func TestClusterFromLab(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "view=labs&lab=partition")
+	runLab(t, p, "partition")
+	p.Click(".run a.button")
+	p.Wait(shows(".cluster .command", "partition:leader0@300ms+1s") + " && " + shows(".faults", "n1 is cut off for 1 s"))
+}
+
+// The static site shows the first scenario without the simulator, and WebAssembly then repeats that run exactly.
+func TestClusterStatic(t *testing.T) {
+	t.Parallel()
+	p := wasm.open(t, "view=cluster")
+	p.Wait(shows(".answer", "and then commits"))
+	press(p, ".state.doubt", "T")
+	p.Wait(`!document.querySelector('.stale, [role=alert]') && location.hash.includes('digest')`)
+	chooseFromMenu(p, "Scenario", "minority")
+	p.Wait(shows(".answer", "is cut off"))
+}

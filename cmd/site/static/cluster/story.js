@@ -1,0 +1,61 @@
+// The card of the followed transaction: its selector, the sentence of the current event, and the chart.
+
+import {h} from '../lib/dom.js'
+import {chart, laneNames} from './chart.js'
+
+/** @import {Transaction, View} from './api.js' */
+/** @import {Cursor} from './cursor.js' */
+/** @import {Layout} from './layout.js' */
+
+/**
+ * @param {View} view
+ * @param {Layout} layout
+ * @param {Cursor} cursor
+ * @param {import('./view.js').Actions} actions
+ */
+export function storyCard({story, transactions}, layout, cursor, actions) {
+	const step = story.steps[cursor.step]
+	const stepButton = (/** @type {string} */ id, /** @type {string} */ text, /** @type {number} */ target) =>
+		// A disabled button would lose the focus.
+		h('button', {id, type: 'button', class: `button ${id === 'next-event' ? 'primary' : ''}`, 'aria-disabled': !story.steps[target], onclick: () => cursor.moveToStep(target)}, text)
+	const onkeydown = (/** @type {KeyboardEvent} */ event) => {
+		const target = {ArrowLeft: cursor.previousStep, ArrowRight: cursor.step + 1, Home: 0, End: story.steps.length - 1}[event.key]
+		if (target === undefined || event.target instanceof HTMLSelectElement || event.altKey || event.metaKey) return
+		event.preventDefault()
+		cursor.moveToStep(target)
+	}
+	return h('section', {class: 'card story', onkeydown},
+		h('header', {class: 'row'},
+			h('h2', {}, story.title),
+			selector(transactions, story.txn, actions.follow),
+			h('small', {class: 'row keys'}, h('i', {class: 'key write'}), 'log write', h('i', {class: 'key lead'}), 'leads its shard'),
+			h('div', {class: 'row push'},
+				h('small', {}, step ? `Event ${cursor.step + 1} of ${story.steps.length}` : `${story.steps.length} events`),
+				stepButton('previous-event', '← Previous', cursor.previousStep),
+				stepButton('next-event', 'Next event →', cursor.step + 1),
+			),
+		),
+		h('p', {class: 'event', 'aria-live': 'polite'},
+			step ? [h('b', {}, step.title), ' ', step.text] : `The cursor is before the first event of T${story.txn}. Next event moves it there.`,
+		),
+		h('div', {class: 'sequence'},
+			laneNames(layout),
+			h('div', {class: 'scroll', tabindex: 0, role: 'group', 'aria-label': 'Sequence chart', ref: actions.measure}, chart(layout, cursor)),
+		),
+	)
+}
+
+/**
+ * @param {Transaction[]} transactions
+ * @param {number} followed
+ * @param {(txn: number) => void} onFollow
+ */
+function selector(transactions, followed, onFollow) {
+	const group = (/** @type {string} */ label, /** @type {Transaction[]} */ members) =>
+		members.length > 0 && h('optgroup', {label}, members.map(({txn, text}) => h('option', {value: txn}, text)))
+	const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => onFollow(Number(event.target.value))
+	return h('select', {id: 'transaction', 'aria-label': 'Transaction', value: followed, onchange},
+		group('Running when a fault began', transactions.filter(t => t.affected)),
+		group('Transactions', transactions.filter(t => !t.affected)),
+	)
+}

@@ -1,0 +1,150 @@
+// The Cluster view: the nodes of one run at a cursor, the commit of one transaction, and buttons that add faults.
+
+import {commandBar, linkButton, shareButton} from '../lib/components.js'
+import {h, render} from '../lib/dom.js'
+import {Link} from '../lib/link.js'
+import {Simulator} from '../lib/simulator.js'
+import {Task, taskStatus} from '../lib/task.js'
+import {Cursor} from './cursor.js'
+import {Layout} from './layout.js'
+import {nodeCards} from './nodes.js'
+import {overview} from './overview.js'
+import {phrases} from './phrases.js'
+import {faultList, scenarioPicker, settings} from './setup.js'
+import {storyCard} from './story.js'
+import {second} from './time.js'
+
+/** @import {Edit, Methods, Start, View} from './api.js' */
+
+/**
+ * @typedef {object} Actions
+ * @property {(edit: Edit) => void} edit changes the faults
+ * @property {(txn: number) => void} follow
+ * @property {(name: string) => void} chooseScenario
+ * @property {(values: Record<string, string>) => void} change sets some settings
+ * @property {(element: HTMLElement) => void} measure redraws the view whenever the element's width changes
+ */
+
+// The page does not link the style sheet, so that its first view need not download it.
+await new Promise((onload, onerror) => {
+	document.head.append(Object.assign(document.createElement('link'), {rel: 'stylesheet', href: 'cluster/style.css', onload, onerror}))
+})
+
+/** Browsers limit how often the address can change, so it follows the cursor only once that rests. */
+const addressDelayMs = 150
+
+/**
+ * @param {HTMLElement} root
+ * @param {Start} start
+ * @param {import('../main.js').Router} router
+ * @returns {import('../main.js').View}
+ */
+export function createView(root, start, router) {
+	/** @type {Simulator<Methods>} */
+	const simulator = new Simulator('full')
+	/** @type {Task<View>} */
+	const task = new Task(draw)
+	const cursor = new Cursor(onCursorMove)
+	const resizes = new ResizeObserver(() => requestAnimationFrame(draw))
+	/** @type {Layout | undefined} */
+	let layout
+	/** @type {number | undefined} */
+	let addressTimer
+
+	/** @param {View} view */
+	const linkOf = view => new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`)
+
+	/** @param {Link} link */
+	async function open(link) {
+		if (String(link.without('view')) === '') {
+			task.set(start.first)
+			cursor.reset(start.first)
+		} else if (!await show(link) && task.state === 'failed') {
+			task.result = undefined // It belongs to another link.
+			draw()
+		}
+		simulator.preload()
+	}
+
+	/**
+	 * @param {Link} link
+	 * @param {Edit} [edit]
+	 */
+	async function show(link, edit) {
+		cursor.pause()
+		const view = await task.run(options => simulator.call('cluster.show', {link: String(link), edit}, options))
+		if (view) cursor.reset(view)
+		return view
+	}
+
+	/**
+	 * Shows another run or transaction in a new entry of the history, so that the Back button undoes the change.
+	 * @param {(current: Link, view: View) => Link} change
+	 * @param {Edit} [edit]
+	 */
+	async function go(change, edit) {
+		const before = task.result ?? start.first, link = linkOf(before)
+		if (task.result && !task.stale) router.replace(link)
+		const view = await show(change(link, before), edit)
+		if (view) router.push(linkOf(view))
+	}
+
+	/** @type {Actions} */
+	const actions = {
+		edit: edit => task.state !== 'running' && go(link => link, edit),
+		follow: txn => go(link => link.with('txn', String(txn)).without('at')),
+		chooseScenario: name => go((link, {setup}) => {
+			const kept = ['view', 'protocol', 'commit', 'machines', ...setup.replicas > 1 ? ['replicas'] : []]
+			return new Link(link.fields.filter(([field]) => kept.includes(field))).with('scenario', name)
+		}),
+		change: values => go((link, {setup}) => {
+			// Parameters belong to one protocol. A scenario finds its fault again, because the events have other times.
+			const outdated = ['txn', 'at', ...values.protocol ? ['param'] : [], ...setup.scenario ? ['fault'] : []]
+			return Object.entries(values).reduce((changed, [name, value]) => changed.withSetting(name, value), link.without(...outdated))
+		}),
+		measure: element => resizes.observe(element),
+	}
+
+	function onCursorMove() {
+		draw()
+		const scroller = root.querySelector('.sequence .scroll'), x = layout?.x(cursor.time) ?? 0
+		if (scroller && (x < scroller.scrollLeft + 40 || x > scroller.scrollLeft + scroller.clientWidth - 40)) scroller.scrollLeft = x - scroller.clientWidth / 2
+		clearTimeout(addressTimer)
+		addressTimer = setTimeout(() => task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
+	}
+
+	/** @param {string} selector */
+	const widthOf = selector => root.querySelector(selector)?.clientWidth || 1000
+
+	/** @param {View} view */
+	function results(view) {
+		const {story} = view, width = widthOf('.sequence .scroll')
+		if (story.steps.length > 0 && (layout?.story !== story || layout.frameWidth !== width)) layout = new Layout(story, width)
+		return h('div', {class: `results ${task.state === 'running' ? 'stale' : ''}`},
+			view.warnings.map(warning => h('p', {class: 'status failed', role: 'alert'}, warning)),
+			overview(view, cursor, widthOf('.plot'), actions.measure),
+			nodeCards(view, cursor.time, actions),
+			layout?.story === story && storyCard(view, layout, cursor, actions),
+			h('section', {class: 'card setup', 'aria-label': 'Settings'}, settings(start, view.setup, actions), faultList(view, cursor.time, actions)),
+			h('footer', {class: 'row'}, commandBar(view.command), shareButton()),
+		)
+	}
+
+	function draw() {
+		const view = task.result, whatIf = view?.whatIf
+		render(root, h('main', {},
+			h('header', {},
+				h('h1', {}, view?.question ?? (task.state === 'failed' ? 'This link cannot be drawn' : 'Cluster')),
+				scenarioPicker(start, view?.setup.scenario ?? '', actions),
+				h('div', {},
+					h('p', {class: 'answer', 'aria-live': 'polite'}, view && phrases(view.answer, actions.follow)), ' ',
+					h('p', {class: 'what-if'}, whatIf && linkButton(`${whatIf.text} →`, () => actions.edit(whatIf.edit))),
+				),
+			),
+			taskStatus(task, 'Simulating'),
+			view && results(view),
+		))
+	}
+
+	return {open, setVisible: visible => visible || cursor.pause()}
+}
