@@ -26,7 +26,7 @@ func TestViewsInFirefox(t *testing.T) {
 	fits("Watch")
 
 	visit(p, scheduleLink("r1(x) r1(y) r2(x) r2(y) w1(x) w2(y) c1 c2", "si")+"&step=5")
-	waitForSchedule(p, ".verdict", "Not serializable")
+	waitForSchedule(p, ".verdict", "What happens next?")
 	p.Click(".controls .primary")
 	p.Wait("location.hash.includes('step=6')")
 	fits("Schedule")
@@ -41,7 +41,7 @@ func TestViewsInFirefox(t *testing.T) {
 
 	// Each tab leads back to what its view showed.
 	p.Click("nav [data-view=schedule]")
-	p.Wait("location.hash.includes('step=6') && " + shows(".verdict", "Not serializable"))
+	p.Wait("location.hash.includes('step=6') && " + shows(".explain", "T2 writes y"))
 
 	p.Open(listen(t, native.handler(t)) + "#" + withDigest(t, "protocol=si,ssi&"+briefRuns))
 	p.Wait(shows(".provenance", reproduced))

@@ -56,7 +56,7 @@ func TestScheduleSteps(t *testing.T) {
 }
 
 func stepThroughDeadlock(t *testing.T, p *browser.Page) {
-	waitForSchedule(p, ".verdict", "T2 aborts in a deadlock")
+	waitForSchedule(p, ".verdict", "What happens next?")
 	p.Click(".controls .primary")
 	waitForSchedule(p, ".explain", "T2 reads x=100 under a shared lock")
 	p.Press("ArrowRight")
@@ -70,19 +70,24 @@ func stepThroughDeadlock(t *testing.T, p *browser.Page) {
 	p.Click(".controls .back")
 	waitForSchedule(p, ".position", "3 of 6")
 	p.Click(".lanes li:nth-child(6) .op")
+	waitForSchedule(p, ".explain", "T1 commits")
+	p.Press("ArrowLeft")
 	waitForSchedule(p, ".explain", "T1 resumes and writes x=110")
 	p.Press("Space")
 	waitForSchedule(p, ".explain", "its commit is not run")
 	waitForSchedule(p, ".play", "Replay")
+	waitForSchedule(p, ".verdict", "T2 aborts in a deadlock")
 }
 
 func stepThroughWriteSkew(t *testing.T, p *browser.Page) {
 	p.Click(".examples li:nth-child(4) a")
-	waitForSchedule(p, ".verdict b.bad", "Not serializable: write skew")
+	waitForSchedule(p, ".explain", "T1 reads y=2")
 	for _, want := range []string{"T2 reads x=1", "T1 writes x=2", "T2 writes y=1", "T1 commits", "not serializable"} {
 		p.Press("ArrowRight")
 		waitForSchedule(p, ".explain", want)
 	}
+	waitForSchedule(p, ".verdict b.bad", "Not serializable: write skew")
+	waitForSchedule(p, ".others", "Compare")
 	p.Click(".others header button")
 	p.Wait(shows("dialog tr", "dangerous structure"))
 	audit(t, p)
@@ -104,10 +109,46 @@ func editSchedule(t *testing.T, p *browser.Page) {
 	p.Wait(shows(".editor mark.bad", "q2") + " && " + shows("[role=alert]", "column 7"))
 	p.Wait("document.querySelector('.result.stale') !== null && !document.querySelector('.origin') && location.hash.includes('q2')")
 	typeSchedule(p, "R1(P) R2(P) V1 V2 W1(P)")
-	waitForSchedule(p, ".verdict", "T2 aborts: validation")
 	waitForSchedule(p, ".notice", "cannot run a validation exercise")
+	p.Click("#skip-steps")
+	waitForSchedule(p, ".verdict", "T2 aborts: validation")
 	p.Resize(390, 800)
 	audit(t, p)
+}
+
+func TestScheduleRevealsNothingLater(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "view=schedule")
+	expect := func(lanes string, edges int) {
+		t.Helper()
+		var got struct {
+			Lanes, Text string
+			Edges       int
+		}
+		p.Eval(`{lanes: [...document.querySelectorAll('.op')].map(op => op.lastChild.textContent == '?' ? op.querySelector('code').innerHTML : '-').join(' '),
+			text: document.querySelector('.result').textContent, edges: document.querySelectorAll('.state .card:last-child .edge').length}`, &got)
+		if got.Lanes != lanes || got.Edges != edges {
+			t.Errorf("the lanes are %q with %d edges, want %q with %d", got.Lanes, got.Edges, lanes, edges)
+		}
+		for _, later := range []string{"abort", "Deadlock", "erializable", "resume", "x=110", "other protocols"} {
+			if strings.Contains(got.Text, later) {
+				t.Errorf("%q is revealed in: %s", later, got.Text)
+			}
+		}
+	}
+	waitForSchedule(p, ".position", "1 of 6")
+	expect("- r(x) w(x=x+10) w(x=x-5) commit commit", 0)
+	p.Press("ArrowRight", "ArrowRight")
+	waitForSchedule(p, ".position", "3 of 6")
+	expect("- - - w(x=x-5) commit commit", 1)
+	audit(t, p)
+
+	// Once the outcome is shown, it stays while the user types.
+	p.Click("#skip-steps")
+	waitForSchedule(p, ".verdict", "T2 aborts in a deadlock")
+	typeSchedule(p, "r1(x) r1(y) r1(z) r2(x) r2(y) r2(z) c1 c2")
+	waitForSchedule(p, ".position", "8 of 8")
+	waitForSchedule(p, ".verdict", "Serializable")
 }
 
 // SQL sessions and production systems need the full build, which the view loads by itself.
@@ -116,12 +157,13 @@ func TestScheduleWithFullBuild(t *testing.T) {
 	const script = `create table t (id int primary key, n int); insert into t values (1, 41);
 A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n = 2; A: commit; B: commit;`
 	p := wasm.open(t, scheduleLink(script, "postgres")+"&step=3&param=default_transaction_isolation=serializable")
-	waitForSchedule(p, ".verdict", "B fails: serialization failure")
 	waitForSchedule(p, ".debugger td", "41")
 	p.Press("ArrowRight", "ArrowRight")
 	waitForSchedule(p, ".explain", "B waits for A")
 	p.Press("ArrowRight", "ArrowRight")
 	waitForSchedule(p, ".explain", "Error 40001")
+	p.Click("#skip-steps")
+	waitForSchedule(p, ".verdict", "B fails: serialization failure")
 	waitForSchedule(p, ".others", "InnoDB")
 	audit(t, p)
 	visit(p, scheduleLink("r1(x) r2(x) w1(x) w2(x) c1 c2", "foundationdb")+"&step=6")

@@ -44,6 +44,7 @@ func (in *exerciseInput) run(s settings) (*Result, error) {
 		result.Written, result.Tables = disciplineVerdicts(d), append(result.Tables, disciplineTables(d)...)
 		if d.Class != nil {
 			result.Precedence = precedenceGraph(d.Class)
+			result.Precedence.GrowsWithSteps = false // Its schedule lacks the lock requests, which are steps too.
 			result.diagrams = []diagram{{"precedence.svg", "The precedence graph", d.Class.GraphSVG}}
 		}
 	}

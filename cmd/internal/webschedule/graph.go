@@ -10,7 +10,7 @@ import (
 
 // precedenceGraph labels an edge with its first conflict, or only with its items if several nodes leave little room.
 func precedenceGraph(c *schedule.Classification) *Graph {
-	g := &Graph{Title: "Precedence graph", Note: "No cycle: conflict serializable."}
+	g := &Graph{Title: "Precedence graph", Note: "No cycle: conflict serializable.", GrowsWithSteps: true}
 	if len(c.Graph.Cycle) > 0 {
 		g.Note = "A cycle: not conflict serializable."
 	}
@@ -31,8 +31,9 @@ func precedenceGraph(c *schedule.Classification) *Graph {
 			From: slices.Index(c.Graph.Txns, e.From), To: slices.Index(c.Graph.Txns, e.To), Label: conflicts[0],
 			Description: fmt.Sprintf("%v precedes %v: %s", e.From, e.To, strings.Join(conflicts, ", ")),
 		}
+		edge.First = &FirstConflict{e.Conflicts[0].Second.N, conflicts[0], fmt.Sprintf("%v precedes %v: %s", e.From, e.To, conflicts[0])}
 		if len(g.Nodes) > 2 {
-			edge.Label = listOrDash(items)
+			edge.Label, edge.First.Label = listOrDash(items), listOrDash(items[:1])
 		}
 		if onCycle(c.Graph.Cycle, e.From, e.To) {
 			edge.Tone = Bad

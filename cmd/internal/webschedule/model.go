@@ -138,6 +138,8 @@ type Graph struct {
 	Nodes []Node `json:"nodes"`
 	Edges []Edge `json:"edges"`
 	Note  string `json:"note"`
+	// GrowsWithSteps is set for a precedence graph whose operations have the numbers of the steps.
+	GrowsWithSteps bool `json:"growsWithSteps,omitempty"`
 }
 
 // Node is a transaction in a graph.
@@ -153,6 +155,15 @@ type Edge struct {
 	Label       string `json:"label"`
 	Description string `json:"description"`
 	Tone        Tone   `json:"tone"`
+	// First is set in a precedence graph.
+	First *FirstConflict `json:"first,omitempty"`
+}
+
+// FirstConflict describes an Edge as it is when it appears.
+type FirstConflict struct {
+	Number      int    `json:"number"` // of the later operation
+	Label       string `json:"label"`
+	Description string `json:"description"`
 }
 
 // row returns cells of neutral text.

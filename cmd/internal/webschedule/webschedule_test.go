@@ -319,3 +319,11 @@ func TestCompare(t *testing.T) {
 		t.Errorf("all protocols: %+v, %v", all, err)
 	}
 }
+
+func TestEdgesAppearWithTheirFirstConflict(t *testing.T) {
+	g := mustRespond(t, Request{Text: "r1(x) r1(y) r3(z) w2(x) w2(y) w3(y) c1 c2 c3", Protocol: "2pl"}).Precedence
+	want := FirstConflict{Number: 4, Label: "x", Description: "T1 precedes T2: r1(x) before w2(x)"}
+	if e := g.Edges[0]; *e.First != want || e.Label != "x, y" || !g.GrowsWithSteps {
+		t.Errorf("the edge %q begins as %+v, want %+v", e.Label, *e.First, want)
+	}
+}

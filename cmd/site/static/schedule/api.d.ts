@@ -55,6 +55,7 @@ export interface Edge {
 	label: string
 	description: string
 	tone: string
+	first?: FirstConflict
 }
 
 export interface Example {
@@ -65,11 +66,18 @@ export interface Example {
 	note: string
 }
 
+export interface FirstConflict {
+	number: number
+	label: string
+	description: string
+}
+
 export interface Graph {
 	title: string
 	nodes: Array<Node>
 	edges: Array<Edge>
 	note: string
+	growsWithSteps?: boolean
 }
 
 export interface Lane {

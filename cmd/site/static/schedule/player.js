@@ -5,6 +5,9 @@
 /** Playback leaves time to read each sentence. */
 const stepMs = 1800
 
+/** No step has this ID, so it selects the last one. A user who sees the outcome thus still sees it after an edit. */
+export const lastStep = 'end'
+
 export class Player {
 	/** @type {Step[]} */
 	#steps = []
@@ -41,9 +44,11 @@ export class Player {
 	/** @param {number} index */
 	goTo(index) {
 		this.pause()
-		const step = this.#steps[index]
-		if (step) this.#onMove(step.id)
+		if (index in this.#steps) this.#move(index)
 	}
+
+	/** @param {number} index */
+	#move(index) { this.#onMove(index === this.#steps.length - 1 ? lastStep : this.#steps[index].id) }
 
 	/** Starts or stops playback. At the end, it starts again from the first step. */
 	toggle() {
@@ -64,7 +69,7 @@ export class Player {
 	}
 
 	#advance() {
-		this.#onMove(this.#steps[this.index + 1].id)
+		this.#move(this.index + 1)
 		if (this.isAtEnd) this.pause()
 	}
 

@@ -24,6 +24,16 @@ export const verdicts = (all, onDetails) => h('section', {class: 'verdict', 'ari
 )
 
 /**
+ * Takes the place of the verdicts before the last step.
+ * @param {() => void} onSkip
+ */
+export const hiddenVerdicts = onSkip => h('section', {class: 'verdict', 'aria-label': 'Verdict'}, h('div', {},
+	h('small', {}, 'Verdict'),
+	h('b', {}, 'What happens next?'),
+	h('p', {}, 'The outcome appears at the last step. ', h('button', {type: 'button', id: 'skip-steps', class: 'link', onclick: onSkip}, 'Show the outcome')),
+))
+
+/**
  * @param {string[]} texts
  * @param {'notice' | 'note'} appearance
  */
@@ -38,7 +48,7 @@ const maxSegments = 4, maxSegmentLength = 16
  * @param {(index: number) => void} onChoose
  */
 export function runChooser(runs, current, onChoose) {
-	if (!runs.at(current)?.remark) return undefined
+	if (runs.length < 2) return undefined
 	const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => onChoose(event.target.selectedIndex)
 	return h('div', {class: 'runs'},
 		runs.length <= maxSegments && runs.every(run => run.name.length <= maxSegmentLength)

@@ -2,6 +2,7 @@
 
 import {icon} from '../lib/components.js'
 import {h} from '../lib/dom.js'
+import {upcoming} from './disclosure.js'
 import {table} from './table.js'
 
 /** @import {Run} from './api.js' */
@@ -23,7 +24,7 @@ export function stepper(run, player) {
 			h('ol', {class: 'lanes', style: `--lanes: ${run.lanes.length}`},
 				h('li', {class: 'names', 'aria-hidden': true},
 					run.lanes.map((lane, i) => h('b', {style: inLane(i)}, lane.name, lane.detail && h('small', {}, lane.detail)))),
-				run.steps.map((_, i) => stepItem(run, i, player)),
+				[...Array(player.index + 1).keys(), ...upcoming(run.steps, player.index)].map(i => stepItem(run, i, player)),
 			),
 		),
 		h('p', {class: 'explain', 'aria-live': 'polite'}, step.lead && h('b', {}, `${step.lead}: `), step.sentence),
@@ -62,12 +63,12 @@ const inLane = lane => `--track: ${lane + 2}`
 function stepItem(run, index, player) {
 	const step = run.steps[index], isCurrent = index === player.index, isLater = index > player.index
 	return h('li', {class: isLater && 'later', 'aria-current': isCurrent ? 'step' : undefined, onclick: () => player.goTo(index)},
-		h('small', {}, step.number > 0 && h('span', {class: 'number'}, step.number), step.again && h('span', {class: 'wide'}, step.again)),
+		h('small', {}, step.number > 0 && h('span', {class: 'number'}, step.number), !isLater && step.again && h('span', {class: 'wide'}, step.again)),
 		!isLater && step.waiting.map(lane => h('i', {key: lane, class: 'blocked', style: inLane(lane)})),
 		h('button', {key: 'op', type: 'button', class: `op ${isLater ? '' : step.tone}`, style: inLane(step.lane), tabindex: -1},
 			h('span', {class: 'visually-hidden'}, `${run.lanes[step.lane].name}: `),
-			h('code', {}, step.notRun ? h('s', {}, step.op) : step.op),
-			h('span', {}, step.outcome),
+			h('code', {}, step.notRun && !isLater ? h('s', {}, step.op) : step.op),
+			h('span', {}, isLater ? '?' : step.outcome),
 		),
 	)
 }

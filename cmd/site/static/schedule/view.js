@@ -1,15 +1,16 @@
 // The Schedule view: a step debugger for schedules, exercises and SQL sessions. The link holds all that the user has
 // typed and chosen, and package webschedule computes all that is shown.
 
-import {commandBar, panelShortcut, sentence, split} from '../lib/components.js'
+import {commandBar, focusMain, panelShortcut, sentence, split} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {comparisonDialog, detailsDialog, diagramsDialog, notationDialog} from './dialogs.js'
+import {precedenceSoFar, withoutOutcomes} from './disclosure.js'
 import {controlsOf, panel} from './panel.js'
-import {Player} from './player.js'
-import {notes, otherProtocols, runChooser, stateCards, tableCards, verdicts} from './result.js'
+import {lastStep, Player} from './player.js'
+import {hiddenVerdicts, notes, otherProtocols, runChooser, stateCards, tableCards, verdicts} from './result.js'
 import {revealCurrentStep, stepper, verticalLanes} from './steps.js'
 
 /** @import {Router} from '../main.js' */
@@ -197,21 +198,27 @@ class ScheduleView {
 	 * @param {number} runIndex
 	 */
 	#resultContent(result, runIndex) {
-		const run = result.runs.at(runIndex), step = this.#player.step
-		const chooseRun = (/** @type {number} */ index) => {
-			this.#link = this.#link.with('run', index > 0 ? String(index + 1) : '')
+		const run = result.runs.at(runIndex), {step, index, isAtEnd} = this.#player
+		const chooseRun = (/** @type {number} */ chosen) => {
+			this.#link = this.#link.with('run', chosen > 0 ? String(chosen + 1) : '')
 			this.#player.pause()
-			this.#moveTo('')
+			this.#moveTo(isAtEnd ? lastStep : '')
 		}
+		const skip = () => {
+			this.#player.pause()
+			this.#moveTo(lastStep)
+			focusMain()
+		}
+		const precedence = isAtEnd ? result.precedence : result.precedence && precedenceSoFar(result.precedence, run?.steps ?? [], index)
 		return [
-			verdicts([...result.written, ...run?.verdicts ?? []], () => this.#showDialog('details')),
+			isAtEnd ? verdicts([...result.written, ...run?.verdicts ?? []], () => this.#showDialog('details')) : hiddenVerdicts(skip),
 			notes(result.warnings, 'notice'),
-			runChooser(result.runs, runIndex, chooseRun),
+			runChooser(isAtEnd ? result.runs : withoutOutcomes(result.runs), runIndex, chooseRun),
 			run && step && stepper(run, this.#player),
-			stateCards(step, result.precedence),
-			notes(run?.notes ?? [], 'note'),
-			tableCards([...result.tables, ...run?.tables ?? []]),
-			run && otherProtocols(this.#others, this.#linkUnder, () => this.#showDialog('comparison')),
+			stateCards(step, precedence),
+			isAtEnd && notes(run?.notes ?? [], 'note'),
+			isAtEnd && tableCards([...result.tables, ...run?.tables ?? []]),
+			isAtEnd && run && otherProtocols(this.#others, this.#linkUnder, () => this.#showDialog('comparison')),
 			commandBar(result.command),
 		]
 	}
