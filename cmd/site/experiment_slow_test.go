@@ -133,6 +133,15 @@ func TestExperimentAssignment(t *testing.T) {
 	cli.expectLink(p)
 }
 
+func TestPeakSearchDrawsItsCurve(t *testing.T) {
+	t.Parallel()
+	// The run at the peak does not end, so the page stays in progress.
+	p := native.open(t, "command=run&protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100000000&clients=peak&subject-to=p99<2ms")
+	p.Wait(shows(".chart:has(.conclusion.pending) h2", "Load curve") + " && document.querySelector('.figure path')")
+	p.Click(".head .status button")
+	p.Wait(shows(".head .status", "Stopped") + " && document.querySelector('.figure path')")
+}
+
 func TestExperimentOnBothKindsOfWorker(t *testing.T) {
 	t.Parallel()
 	downloads := map[string]string{}

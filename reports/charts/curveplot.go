@@ -260,10 +260,10 @@ func (p *loadPanel) footnotes() (notes []string) {
 		if c.knee {
 			knees = append(knees, displayName(c.entry))
 		}
-		if c.peak == nil {
-			noPeak = append(noPeak, displayName(c.entry))
-		} else {
+		if c.peak != nil {
 			ringed, rising = ringed || !c.rising, rising || c.rising
+		} else if !c.searching {
+			noPeak = append(noPeak, displayName(c.entry))
 		}
 		for _, at := range p.measurements(c) {
 			if unsteady = unsteady || at.unsteady(); !at.plottable() {

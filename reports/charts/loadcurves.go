@@ -31,9 +31,11 @@ type loadCurve struct {
 	points []loadPoint // in ascending order of load
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
-	peak   *loadPoint
-	knee   bool // the search stopped early, so the peak is a lower bound
-	rising bool // no higher load was measured, so the true peak may be higher
+	peak *loadPoint
+	knee bool // the search stopped early, so the peak is a lower bound
+	// searching is set while the search is in progress, and so has no peak yet.
+	searching bool
+	rising    bool // no higher load was measured, so the true peak may be higher
 }
 
 // loadPoint has the measurements at one load.
@@ -104,7 +106,7 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 		return loadCurve{}
 	}
 	peak := e.Runs[0].Peak
-	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising, knee: peak.Shape == result.PeakKnee}
+	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising, knee: peak.Shape == result.PeakKnee, searching: peak.Shape == ""}
 	for _, at := range peak.Curve {
 		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, scene: scene}
 		for i, l := range curveLatencies {

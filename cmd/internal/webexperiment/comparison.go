@@ -110,6 +110,10 @@ func (c *comparison) page(panel *panel) page {
 		p.Charts[i].Files = c.files(runs, m)
 	}
 	p.Heading = asHeading(wording.Overall(conclusions...).String())
+	// As in the HTML report, runs with faults are judged by their availability, because they have no steady state.
+	for _, text := range ranktext.Unavailability(conclusions[0].Comparison) {
+		p.Heading, p.Blocks = asHeading(text), table(c.availabilityTable(panel))
+	}
 	writer := runtext.Writer{Set: runset.New(runs), Printer: prose.Printer{Wording: webtext.Browser}}
 	p.Caveats = blocks("text", slices.Concat(writer.Uncommitted(), ranktext.PeakCaveats(conclusions[0].Comparison))...)
 
@@ -171,6 +175,24 @@ func (c *comparison) valueTable(panel *panel, conclusions []*rank.Conclusion) *l
 				row = append(row, cell)
 			}
 			t.Add(row...)
+		}
+	}
+	return t
+}
+
+// availabilityTable has a row for each variant of each configuration with faults.
+func (c *comparison) availabilityTable(panel *panel) *layout.Table {
+	metrics := []runtext.AvailabilityMetric{runtext.UnavailableTime, runtext.DegradedTime, runtext.LongestFailover, runtext.TimeToRecover}
+	t := &layout.Table{Heads: append([]string{"Protocol"}, runtext.AvailabilityHeads(metrics)...), Names: 1}
+	for _, conf := range panel.configurations {
+		if !slices.ContainsFunc(conf.variants, func(v variant) bool { return slices.ContainsFunc(v.runs, (*result.Result).Faulted) }) {
+			continue
+		}
+		if text := title(conf.values); text != "" {
+			t.Add(text)
+		}
+		for _, v := range conf.variants {
+			t.Add(append([]string{c.series.byID[v.id].Title}, runtext.AvailabilityCells(v.runs, metrics...)...)...)
 		}
 	}
 	return t

@@ -13,6 +13,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/loadsearch"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/prose"
@@ -25,9 +26,15 @@ import (
 type plan struct {
 	maxRuns int // 0 if the number of runs is not known in advance
 	run     func(search.Executor) (*outcome, error)
-	// preview returns what to show until run returns. results belong to the current batch, and those of unfinished jobs
-	// are nil. It is empty while the batch searches for peak load.
-	preview func(results []*reports.Result) *view
+	preview func(progress) *view // returns what to show until run returns
+}
+
+// progress is how far the jobs that a plan waits for have got.
+type progress struct {
+	// results has nil for an unfinished job. It is empty until the searches for peak load have ended.
+	results []*reports.Result
+	// searches has nil for a job that does not ask for its peak load.
+	searches []*loadsearch.Peak
 }
 
 var planners = map[string]func(*spec.Spec, weblink.Experiment) (*plan, error){
@@ -74,8 +81,9 @@ type experiment struct {
 	next     func() (batch, bool)
 	stop     func()
 	batch    batch
-	finished int               // the runs of the earlier batches
-	digests  []*reports.Result // of those runs, except for probes; they have no other field
+	searches []*loadsearch.Peak // of the jobs that the plan waits for
+	finished int                // the runs of the earlier batches
+	digests  []*reports.Result  // of those runs, except for probes; they have no other field
 	outcome  *outcome
 	err      error
 }
@@ -97,7 +105,8 @@ func newExperiment(address string) (*experiment, error) {
 	}
 	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
-		e.outcome, e.err = e.plan.run(search.WithPeaks(e.executor(yield, false), e.executor(yield, true)))
+		follow := func(searches []*loadsearch.Peak) { e.searches = searches }
+		e.outcome, e.err = e.plan.run(search.WithPeaks(e.executor(yield, false), e.executor(yield, true), follow))
 	})
 	return e, nil
 }
@@ -187,11 +196,11 @@ func (e *experiment) record(finished []finishedJob) (*step, error) {
 
 // preview returns the step of an incomplete batch.
 func (e *experiment) preview() *step {
-	var results []*reports.Result
+	p := progress{searches: e.searches}
 	if !e.batch.probes {
-		results = e.batch.results
+		p.results = e.batch.results
 	}
-	s := e.step(e.plan.preview(results))
+	s := e.step(e.plan.preview(p))
 	s.Stage = prose.Capitalized(cmp.Or(e.batch.stage, "simulating"))
 	if e.batch.probes {
 		s.Stage = "Searching for peak load"

@@ -18,6 +18,7 @@ type previewer struct {
 	planned []*configuration // their runs have no measurements
 	index   map[string]int   // in the sweep, of each planned run, by its command
 	heading string
+	curves  growingCurves
 }
 
 func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*previewer, error) {
@@ -25,7 +26,7 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 	if err != nil {
 		return nil, err
 	}
-	p := &previewer{plan: arrange(planned), index: map[string]int{}}
+	p := &previewer{plan: arrange(planned), index: map[string]int{}, curves: growingCurves{planned: planned, by: rankingOf(s)}}
 	for i, r := range planned {
 		p.index[r.Command] = i
 	}
@@ -45,7 +46,8 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 }
 
 // view implements plan.preview.
-func (p *previewer) view(results []*reports.Result) *view {
+func (p *previewer) view(now progress) *view {
+	results := now.results
 	var configurations []*configuration
 	for _, c := range p.planned {
 		configurations = append(configurations, p.soFar(c, results))
@@ -53,10 +55,17 @@ func (p *previewer) view(results []*reports.Result) *view {
 	panels := panelsOf(p.plan, configurations)
 	p.timelines.record(results)
 	p.cover(panels, mainMeasures)
-	v := &view{}
-	for _, panel := range panels {
+	v, curves := &view{}, p.curves.draw(now.searches)
+	planned := panelsOf(p.plan, p.planned)
+	for i, panel := range panels {
 		page := p.page(&panel)
 		page.Heading = p.heading
+		if own := curvesOf(&planned[i], curves); own != nil {
+			if results == nil { // The other charts have nothing to show yet.
+				page.Charts = nil
+			}
+			page.Charts = append(own, page.Charts...)
+		}
 		v.Pages = append(v.Pages, page)
 	}
 	return v

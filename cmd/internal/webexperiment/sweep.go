@@ -53,9 +53,13 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 	return p, nil
 }
 
+func rankingOf(s *spec.Spec) reports.Ranking {
+	return reports.Ranking{}.WithLayout(htmlreport.Layout(s))
+}
+
 func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks) *outcome {
 	timelines.record(results)
-	by := reports.Ranking{}.WithLayout(htmlreport.Layout(s))
+	by := rankingOf(s)
 	exported := charts.New(by.ChartOverview(results)).All()
 	o := &outcome{view: *comparisonView(results, exported, timelines)}
 	o.figures = func(name string) ([]figures.File, error) {

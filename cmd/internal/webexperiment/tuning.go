@@ -1,6 +1,7 @@
 package webexperiment
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -30,10 +31,11 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	preview := searchPreview("Searching for the best settings",
+	preview := newSearchPreview(cmp.Or(e.Value("maximize"), e.Value("minimize")), "Searching for the best settings",
 		"The search measures many settings on a few runs each, and repeats the promising ones.",
 		"It then compares its choice with the default on fresh seeds, so that a lucky run cannot pass for a gain.")
-	return &plan{maxRuns: searches.Budget(), preview: preview, run: func(execute search.Executor) (*outcome, error) {
+	return &plan{maxRuns: searches.Budget(), preview: preview.view, run: func(execute search.Executor) (*outcome, error) {
+		execute = preview.observing(execute)
 		// The stages of a tuning only repeat its budget.
 		report, err := searches.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) { return execute("tuning", jobs) })
 		if err != nil {
@@ -41,13 +43,6 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 		}
 		return tuningOutcome(report), nil
 	}}, nil
-}
-
-// searchPreview returns the preview of a search, which has nothing to draw before its end.
-func searchPreview(heading string, steps ...string) func([]*reports.Result) *view {
-	return func([]*reports.Result) *view {
-		return &view{Pages: []page{{Heading: heading, Blocks: blocks("text", steps...)}}}
-	}
 }
 
 func tuningOutcome(r *tunereport.Report) *outcome {

@@ -82,21 +82,31 @@ func (p *Peak) Outcome() result.Peak {
 	all := p.estimates()
 	usable := all.upToFailure()
 	chosen, shape := p.rule.outcome(usable)
-	peak := result.Peak{Clients: all[chosen].load, SubjectTo: p.subjectTo, Shape: shape}
+	peak := result.Peak{Clients: all[chosen].load, SubjectTo: p.subjectTo, Shape: shape, Curve: p.loadPoints()}
 	if shape == result.PeakPlateau || shape == result.PeakThrashing || shape == result.PeakKnee {
 		peak.Limit, peak.Resource = limitAt(p.curve[:len(usable)], usable, usable.best())
 	}
 	if shape == result.PeakKnee {
 		peak.Headroom = usable.headroom(chosen)
 	}
+	return peak
+}
+
+// SoFar describes a search in progress. It has only the condition, and the curve of the completed rounds.
+func (p *Peak) SoFar() *result.Peak {
+	return &result.Peak{SubjectTo: p.subjectTo, Curve: p.loadPoints()}
+}
+
+func (p *Peak) loadPoints() (curve []result.LoadPoint) {
+	all := p.estimates()
 	for i, pt := range p.curve {
 		mean := func(of func(*result.Result) float64) float64 { return meanOf(pt.results, of) }
-		peak.Curve = append(peak.Curve, result.LoadPoint{
+		curve = append(curve, result.LoadPoint{
 			Clients: pt.load, Throughput: all[i].throughput, Excluded: all[i].excluded,
 			MeanNS:     int64(mean(func(r *result.Result) float64 { return float64(r.Latency.MeanNS) })),
 			P99NS:      int64(mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })),
 			AbortRatio: mean(func(r *result.Result) float64 { return r.AbortRatio }),
 		})
 	}
-	return peak
+	return curve
 }

@@ -21,8 +21,9 @@ const PeakStage = "searching for peak load"
 type ProbeExecutor func(progress string, probes []Job) ([]*reports.Result, error)
 
 // ResolvePeaks returns the jobs, with each that asks for its peak at the load that a search finds. Jobs that differ only
-// in their seed or length share a search.
-func ResolvePeaks(jobs []Job, execute ProbeExecutor) ([]Job, error) {
+// in their seed or length share a search. Before the first round, a non-nil onStart receives the search of each job, or
+// nil for a job without one.
+func ResolvePeaks(jobs []Job, execute ProbeExecutor, onStart func([]*loadsearch.Peak)) ([]Job, error) {
 	var searches []*loadsearch.Peak
 	jobsOf := map[string][]int{} // by the Key of their search
 	for i := range jobs {
@@ -38,6 +39,15 @@ func ResolvePeaks(jobs []Job, execute ProbeExecutor) ([]Job, error) {
 			searches = append(searches, s)
 		}
 		jobsOf[key] = append(jobsOf[key], i)
+	}
+	if onStart != nil {
+		byJob := make([]*loadsearch.Peak, len(jobs))
+		for _, s := range searches {
+			for _, i := range jobsOf[s.Key()] {
+				byJob[i] = s
+			}
+		}
+		onStart(byJob)
 	}
 	failed, err := runPeakSearches(searches, execute)
 	if err != nil {
@@ -124,5 +134,5 @@ func (p Pool) resolvePeaks(ctx context.Context, jobs []Job, execute executeFunc)
 		}
 		results, err := execute(p, probes)
 		return results, cmp.Or(err, ctx.Err())
-	})
+	}, nil)
 }

@@ -10,6 +10,7 @@
 package search
 
 import (
+	"interleave/internal/experiment/loadsearch"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -19,12 +20,12 @@ import (
 type Executor func(stage string, jobs []pool.Job) ([]*reports.Result, error)
 
 // WithPeaks returns an executor that also accepts jobs that ask for their peak load, as a pool.Pool does. probe executes
-// the runs that search for it, and execute the jobs at the loads found.
-func WithPeaks(execute, probe Executor) Executor {
+// the runs that search for it, and execute the jobs at the loads found. onStart is that of pool.ResolvePeaks.
+func WithPeaks(execute, probe Executor, onStart func([]*loadsearch.Peak)) Executor {
 	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
 		jobs, err := pool.ResolvePeaks(jobs, func(progress string, probes []pool.Job) ([]*reports.Result, error) {
 			return probe(pool.PeakStage+" ("+progress+")", probes)
-		})
+		}, onStart)
 		if err != nil {
 			return nil, err
 		}
