@@ -247,6 +247,43 @@ func TestWatchRunsOmittedSystems(t *testing.T) {
 	}
 }
 
+func TestWatchSelectsARequest(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "protocol=occ,none&classes=short:1:ops%3D2%3Blong:1:ops%3D12&"+briefRuns)
+	p.Wait(watchIsDone + " && " + shows(".answer", "updates were lost") + " && " + shows(".findings .bad", "lost"))
+	p.Click(".run .rows")
+	p.Wait("/of client 1[12], class (short|long)/.test(document.querySelector('.request h3')?.textContent)")
+	p.Press("Escape")
+	p.Wait("!document.querySelector('.request')")
+
+	p.Press("ArrowRight", "ArrowDown", "ArrowDown")
+	p.Wait(shows(".request h3", "of client 2,") + " && document.querySelector('.selected').getBBox().y == 20.5")
+	p.Wait(shows(".attempts", "validation failure"))
+	audit(t, p)
+	p.Resize(390, 800)
+	p.Wait("document.documentElement.scrollWidth <= innerWidth")
+	p.Click(".request .link")
+	p.Wait(shows(".schedule .origin", "T1 (client 2)"))
+}
+
+func TestWatchAcceptsAFault(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "protocol=2pl&distribution=uniform&think=100ms&replication=quorum&duration=6s")
+	p.Wait(watchIsDone)
+	p.Click("#settings")
+	p.Wait("document.querySelector('.all-settings')")
+	enter(p, ".all-settings [type=search]", "fault plan")
+	enter(p, "#setting-fault", "crash:n1@3s+1s")
+	p.Wait(watchIsDone + " && " + shows(".answer", "With faults, the unavailable time is"))
+	p.Press("Escape")
+	p.Wait(shows(".marks", "Fault crash:n1 from 3.00") + " && " + shows(".marks", "Recovered at") + " && " + shows(".findings", "longest failover"))
+	p.Wait(`['fault', 'outage', 'recovery'].every(kind => {
+		const mark = document.querySelector('.rows .' + kind), rows = mark.parentElement
+		return mark.offsetLeft > rows.offsetWidth / 3 && mark.offsetLeft + mark.offsetWidth < rows.offsetWidth
+	})`)
+	audit(t, p)
+}
+
 func TestWatchLoadsFullBuildOnDemand(t *testing.T) {
 	t.Parallel()
 	const full = "simulator.bin"

@@ -97,6 +97,14 @@ func omitted(attempts []*Attempt) []string {
 	return fill(indent, indent+"  ", fmt.Sprintf("… %d more (see --details): %s", len(attempts), strings.Join(parts, ", ")))
 }
 
+// Summary says how the request ended and where its time went, as Text does. It is part of the simulator's
+// implementation. REQUIRES: the request began.
+func (l *Life) Summary() []string { return l.summary(layout.Styler{}) }
+
+// Events describes the waits and the outcome of one of the request's attempts, as Text does. It is part of the
+// simulator's implementation.
+func (l *Life) Events(a *Attempt) []string { return l.events(layout.Styler{}, a, true) }
+
 // summary says how the request ended and where its time went.
 func (l *Life) summary(s layout.Styler) []string {
 	last := l.Own[len(l.Own)-1]
@@ -148,6 +156,16 @@ const hang = 13
 
 // describeAttempt returns the lines that describe one attempt: its waits and its outcome.
 func (l *Life) describeAttempt(s layout.Styler, a *Attempt, all bool) []string {
+	lead := fmt.Sprintf("%8s %3d ", strings.ReplaceAll(reports.FormatTime(float64(a.Begin)), " ", noBreak), a.Number)
+	var lines []string
+	for _, p := range l.events(s, a, all) {
+		lines = append(lines, fill(lead, strings.Repeat(" ", hang), p)...)
+		lead = strings.Repeat(" ", hang)
+	}
+	return lines
+}
+
+func (l *Life) events(s layout.Styler, a *Attempt, all bool) []string {
 	var parts []string
 	least, more, rest := a.minShownWait(all), 0, time.Duration(0)
 	for i := range a.Waits {
@@ -177,13 +195,7 @@ func (l *Life) describeAttempt(s layout.Styler, a *Attempt, all bool) []string {
 	default:
 		panic("timeline: unknown ending")
 	}
-	lead := fmt.Sprintf("%8s %3d ", strings.ReplaceAll(reports.FormatTime(float64(a.Begin)), " ", noBreak), a.Number)
-	var lines []string
-	for _, p := range parts {
-		lines = append(lines, fill(lead, strings.Repeat(" ", hang), p)...)
-		lead = strings.Repeat(" ", hang)
-	}
-	return lines
+	return parts
 }
 
 // minShownWait returns the minimum duration of a wait that is shown: 5% of the attempt. Unless all is

@@ -19,40 +19,36 @@ const (
 	maxSpanRatio = 5
 	// idleSpan is the shortest span if clients pause between requests, so that the timeline is not empty.
 	idleSpan = 200 * time.Millisecond
-	// faultSpan is the shortest span if a run has faults, because an election takes a second or two.
-	faultSpan = 2500 * time.Millisecond
 	// maxAttempts bounds the memory that a recording uses.
 	maxAttempts = 50_000
 )
 
-// A Recording is a run with the attempts that its timeline shows. It begins after the warm-up that the run
-// was given, even if the run has extended that.
+// A Recording is a run with the attempts that its timeline shows. Without faults, it begins after the warm-up that
+// the run was given, even if the run has extended that.
 type Recording struct {
 	timeline.Stretch
 	Run    *spec.Run
 	Result *result.Result // nil after Replay
 
-	// retrying has the clients whose last attempt before From was aborted, and is to be retried.
-	retrying map[txnproto.ClientID]bool
+	// retrying has the request of each client whose last attempt before From was aborted, and is to be retried.
+	retrying map[txnproto.ClientID]txnproto.RequestID
 }
 
-// Record executes runs[i]. Its timeline is long enough for the given number of uncontended transactions in a row.
-// progress receives the completed fraction.
+// Record executes runs[i]. Its timeline is long enough for the given number of uncontended transactions in a row or,
+// if any of the runs has faults, for those and the recovery. progress receives the completed fraction.
 func Record(ctx context.Context, runs []spec.Run, i, transactions int, progress func(float64)) (*Recording, error) {
 	run := &runs[i]
+	report := func(done, total int64) { progress(float64(done) / float64(max(total, 1))) }
+	if horizon := FaultHorizon(runs); horizon > 0 {
+		return recordFaults(ctx, run, horizon, report)
+	}
 	r := newRecording(run, run.Warmup, run.MaxVirtualTime) // The span depends on the result, so it is shortened afterwards.
 	var err error
-	r.Result, err = sim.Run(ctx, *run, sim.Options{
-		Timeline: timeline.New(keeper{r, false}),
-		Progress: func(done, total int64) { progress(float64(done) / float64(max(total, 1))) },
-	})
+	r.Result, err = sim.Run(ctx, *run, sim.Options{Timeline: timeline.New(keeper{r, false}), Progress: report})
 	if err != nil {
 		return nil, err
 	}
 	span := r.suitableSpan(transactions)
-	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
-		span = max(span, faultSpan)
-	}
 	r.Shorten(span)
 	warmup := time.Duration(r.Result.WarmupNS)
 	if warmup >= run.Warmup || r.end() == r.To {
@@ -79,7 +75,7 @@ func Replay(ctx context.Context, run *spec.Run, from, span time.Duration) (*Reco
 
 func newRecording(run *spec.Run, from, span time.Duration) *Recording {
 	stretch := timeline.Stretch{From: event.Time(from), To: event.Time(from + span)}
-	return &Recording{Stretch: stretch, Run: run, retrying: map[txnproto.ClientID]bool{}}
+	return &Recording{Stretch: stretch, Run: run, retrying: map[txnproto.ClientID]txnproto.RequestID{}}
 }
 
 // keeper fills a recording.
@@ -91,7 +87,7 @@ type keeper struct {
 // Keep implements timeline.Keeper.
 func (k keeper) Keep(a *timeline.Attempt) {
 	if a.End <= k.From {
-		k.retrying[a.Client] = k.isRetried(a)
+		k.retrying[a.Client] = k.retried(a)
 	}
 	if len(k.Attempts) == maxAttempts {
 		k.To = min(k.To, a.End)
@@ -104,8 +100,12 @@ func (k keeper) Enough(now, oldest event.Time) bool {
 	return k.mayStop && k.Stretch.Enough(now, oldest)
 }
 
-func (r *Recording) isRetried(a *timeline.Attempt) bool {
-	return a.Lost() && (r.Run.MaxAttempts == 0 || a.Number < r.Run.MaxAttempts)
+// retried returns the request of an attempt that is to be retried, and otherwise 0.
+func (r *Recording) retried(a *timeline.Attempt) txnproto.RequestID {
+	if a.Lost() && (r.Run.MaxAttempts == 0 || a.Number < r.Run.MaxAttempts) {
+		return a.Request
+	}
+	return 0
 }
 
 // end returns the end of the timeline, or that of the run if it is known to be earlier.
@@ -113,7 +113,7 @@ func (r *Recording) end() event.Time {
 	if r.Result == nil {
 		return r.To
 	}
-	return min(r.To, event.Time(r.Result.WarmupNS+r.Result.WindowNS))
+	return min(r.To, event.Time(lengthOf(r.Result)))
 }
 
 // Span returns the length of the timeline.
@@ -154,6 +154,9 @@ func (r *Recording) suitableSpan(transactions int) time.Duration {
 // Align returns the spans to show of several recordings. They all get the shortest one, unless that would show too
 // little of a slow run. No span extends beyond the measurement.
 func Align(spans []time.Duration, results []*result.Result) []time.Duration {
+	if slices.ContainsFunc(results, (*result.Result).Faulted) {
+		return alignFaults(spans, results)
+	}
 	shortest, window := slices.Min(spans), time.Duration(1)
 	for _, r := range results {
 		window = max(window, time.Duration(r.WindowNS))

@@ -6,6 +6,7 @@ import (
 
 	"interleave/reports/timeline"
 	"interleave/sim/event"
+	"interleave/txnproto"
 )
 
 // ticks is the number of units into which Segments divides the span.
@@ -22,7 +23,14 @@ type Segments struct {
 	Unfinished []Segment `json:"unfinished"`
 	Wait       []Segment `json:"wait"`
 	Backoff    []Segment `json:"backoff"` // from an abort to the client's next attempt
+
+	// Requests says to which request the segments belong, in the order of their rows and starts.
+	Requests []RequestSegment `json:"requests"`
+	Marks    []Mark           `json:"marks"`
 }
+
+// A RequestSegment is a Segment, followed by the ID of its request.
+type RequestSegment [4]int
 
 // A Segment is a row, a start and a length.
 type Segment [3]int
@@ -31,34 +39,50 @@ type Segment [3]int
 func (r *Recording) Segments() Segments {
 	clients := timeline.Shown(r.Run.Clients)
 	s := Segments{From: time.Duration(r.From), Rows: len(clients), Ticks: ticks}
+	if r.Result != nil {
+		s.Marks = marksOf(r.Result)
+	}
 	tick := func(t event.Time) int {
 		return int(ticks * float64(min(max(t, r.From), r.To).Sub(r.From)) / float64(max(r.Span(), 1)))
 	}
 	for row, client := range clients {
-		add := func(list *[]Segment, from, to event.Time) {
+		add := func(list *[]Segment, request txnproto.RequestID, from, to event.Time) {
 			if length := tick(to) - tick(from); length > 0 {
-				*list = append(*list, Segment{row, tick(from), length})
+				segment := Segment{row, tick(from), length}
+				*list = append(*list, segment)
+				s.assign(segment, request)
 			}
 		}
 		at, retrying := r.From, r.retrying[client]
 		for _, a := range slices.DeleteFunc(slices.Clone(r.Attempts), func(a *timeline.Attempt) bool { return a.Client != client }) {
-			if retrying {
-				add(&s.Backoff, at, a.Begin)
+			if retrying != 0 {
+				add(&s.Backoff, retrying, at, a.Begin)
 			}
 			at = a.Begin
 			for _, w := range a.Waits { // The waits at several shards can overlap.
-				add(s.workOf(a), at, w.Begin)
-				add(&s.Wait, max(at, w.Begin), w.End)
+				add(s.workOf(a), a.Request, at, w.Begin)
+				add(&s.Wait, a.Request, max(at, w.Begin), w.End)
 				at = max(at, w.End)
 			}
-			add(s.workOf(a), at, a.End)
-			at, retrying = a.End, r.isRetried(a)
+			add(s.workOf(a), a.Request, at, a.End)
+			at, retrying = a.End, r.retried(a)
 		}
-		if retrying {
-			add(&s.Backoff, at, r.end())
+		if retrying != 0 {
+			add(&s.Backoff, retrying, at, r.end())
 		}
 	}
 	return s
+}
+
+// assign records the request of a segment, which follows all earlier ones.
+func (s *Segments) assign(segment Segment, request txnproto.RequestID) {
+	row, start, length := segment[0], segment[1], segment[2]
+	if n := len(s.Requests); n > 0 && s.Requests[n-1][3] == int(request) {
+		last := &s.Requests[n-1]
+		last[2] = start + length - last[1]
+		return
+	}
+	s.Requests = append(s.Requests, RequestSegment{row, start, length, int(request)})
 }
 
 // workOf returns the list for the time in which an attempt does not wait.

@@ -21,6 +21,9 @@ type Need struct {
 // needsOf finds the needs of a setting by trying each choice of the settings that it depends on. It omits those that
 // some protocols meet by themselves, since meeting them in the link would change the other protocols.
 func needsOf(f *spec.Field, run *spec.Run) (needs []Need) {
+	if f.Name == "fault" || f.Name == "crash" { // Other values of replication refuse a fault instead of ignoring it.
+		return []Need{{"replication", []string{"raft"}}}
+	}
 	row := settingtable.Named(f.Name)
 	if row.DependsOnProtocol {
 		return nil

@@ -70,6 +70,8 @@ func TestRules(t *testing.T) {
 		{byName["theta"].Needs, []Need{{"distribution", []string{"zipfian", "scrambled-zipfian", "latest"}}}},
 		{byName["backoff-max"].Needs, []Need{{"retry", []string{"exponential", "adaptive"}}}},
 		{byName["replicas"].Needs, []Need{{"replication", []string{"raft", "quorum"}}}},
+		{byName["fault"].Needs, []Need{{"replication", []string{"raft"}}}},
+		{byName["crash"].Needs, []Need{{"replication", []string{"raft"}}}},
 		{byName["clock-skew"].Needs, []Need(nil)}, // CockroachDB has clocks without the setting timestamps.
 		{byName["theta"].Workloads, []string{"ycsb", "smallbank", "bank"}},
 		{byName["shards"].Workloads, []string(nil)},

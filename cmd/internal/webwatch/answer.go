@@ -8,6 +8,7 @@ import (
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
+	"interleave/txnproto/history"
 )
 
 // metrics are those of an Outcome's readings, in order.
@@ -20,9 +21,40 @@ func conclude(results []*result.Result) (conclusions []*rank.Conclusion) {
 	return conclusions
 }
 
-// answer returns the sentence above the cards. If there are no two protocols to compare, it names those that are left out
-// because of their isolation level.
+// answer returns the sentences above the cards.
 func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence) {
+	compared := conclusions[0].Comparison
+	// A run with faults has no steady state to rank.
+	for _, text := range ranktext.Unavailability(compared) {
+		sentences = append(sentences, ranktext.Sentence{{Text: text}})
+	}
+	if sentences == nil {
+		sentences = ranking(runs, conclusions)
+	}
+	return append(sentences, lostUpdates(compared.Results)...)
+}
+
+// lostUpdates says what the speed of a protocol without isolation has cost, if exactly one run has such a protocol.
+func lostUpdates(results []*result.Result) []ranktext.Sentence {
+	unisolated := slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return !r.UpperBound() })
+	if len(unisolated) != 1 {
+		return nil
+	}
+	for _, a := range unisolated[0].Isolation.Anomalies {
+		if a.Name == history.LostUpdate.String() {
+			lost := label.AnomalyCount(&a) + " updates were lost."
+			if a.Count == 1 && !a.AtLeast {
+				lost = "1 update was lost."
+			}
+			return []ranktext.Sentence{{{Text: "Without concurrency control, " + lost}}}
+		}
+	}
+	return nil
+}
+
+// ranking names the leaders. If there are no two protocols to compare, it names those that are left out because of their
+// isolation level.
+func ranking(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence) {
 	var wording ranktext.Wording
 	if theta, ok := commonSkew(runs); ok {
 		wording.Context = "at contention " + theta
@@ -37,7 +69,11 @@ func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []rankte
 			protocol := v.Runs[0].Setting("protocol")
 			if (s.Mark(v) == rank.MarkWeaker || v.Exclusion() == rank.NoIsolation) && !slices.Contains(weaker, protocol) {
 				weaker = append(weaker, protocol)
-				sentences = append(sentences, ranktext.Sentence{{Text: label.ProtocolTitle(protocol) + " is not serializable, so it is not ranked."}})
+				text := label.ProtocolTitle(protocol) + " is not serializable, so it is not ranked."
+				if v.Exclusion() == rank.NoIsolation {
+					text = "A run without isolation is not ranked."
+				}
+				sentences = append(sentences, ranktext.Sentence{{Text: text}})
 			}
 		}
 	}

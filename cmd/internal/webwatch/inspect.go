@@ -18,6 +18,14 @@ type conflictParams struct {
 	Place *conflict.Place `json:"place,omitempty"` // nil leaves the choice of a conflict open
 }
 
+// zoom narrows the period to the surroundings of the place. A timeline with faults has too many attempts to record them all.
+func (p *conflictParams) zoom() {
+	at := p.From + time.Duration(p.Place.X*float64(p.Span))
+	p.Span = max(p.Span/10, 1)
+	p.From = max(at-p.Span/2, 0)
+	p.Place = &conflict.Place{X: float64(at-p.From) / float64(p.Span), Y: p.Place.Y}
+}
+
 // findConflicts repeats the start of a run, and returns the conflicts that inspect chooses from.
 func findConflicts(ctx context.Context, params conflictParams, _ webapi.Progress) (*conflict.Candidates, error) {
 	o, err := openRun(params.Link, params.Run)
@@ -26,6 +34,9 @@ func findConflicts(ctx context.Context, params conflictParams, _ webapi.Progress
 	}
 	if err := conflict.Check(&o.runs[params.Run]); err != nil {
 		return nil, err
+	}
+	if params.Place != nil && timelines.FaultHorizon(o.runs) > 0 {
+		params.zoom()
 	}
 	r, err := timelines.Replay(ctx, &o.runs[params.Run], params.From, params.Span)
 	if err != nil {

@@ -28,6 +28,8 @@ type Plan struct {
 	// Protocols are the values of the setting protocol. The list is empty if the cards cannot switch to others.
 	Protocols []string `json:"protocols"`
 	IsPoint   bool     `json:"isPoint"` // the link selects one run of a sweep
+	// HasFaults reports that the timelines begin with the warm-up and cover the faults, so that they have no preview.
+	HasFaults bool `json:"hasFaults"`
 	// Chart leads to the Experiment view. Its Link is "" if no chart applies.
 	Chart    Anchor      `json:"chart"`
 	Rows     string      `json:"rows"` // says what a row of a timeline is
@@ -67,11 +69,12 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 	}
 	p.Exercise, p.Rows = assignmentOf(o), describeRows(o.runs)
 	canSwitch := !o.isPoint && o.spec.Texts("rows") == nil && o.spec.Texts("together") == nil && p.Exercise.allows("protocol")
-	hasFaults := slices.ContainsFunc(o.runs, func(r spec.Run) bool { return r.HasFaults() }) // They lengthen every timeline.
+	horizon := timelines.FaultHorizon(o.runs) // The faults of any run lengthen every timeline.
+	p.HasFaults = horizon > 0
 	for i, differences := range timelines.Differences(o.runs, nil) {
 		r := &o.runs[i]
 		p.Cards = append(p.Cards, Card{
-			Key: fmt.Sprint(r.Command(), " ", hasFaults), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
+			Key: fmt.Sprint(r.Command(), " ", horizon), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
 		})
 		if canSwitch && !slices.Contains(p.Protocols, r.Protocol) {
 			p.Protocols = append(p.Protocols, r.Protocol)

@@ -26,6 +26,7 @@ type runParams struct {
 // An Outcome is what a card shows of its run. It does not depend on the other runs.
 type Outcome struct {
 	Readings []Reading          `json:"readings"` // one for each of the four metrics
+	Findings []Finding          `json:"findings"`
 	Overhead Overhead           `json:"overhead"`
 	Failure  string             `json:"failure"`
 	Timeline timelines.Segments `json:"timeline"`
@@ -66,7 +67,7 @@ func run(ctx context.Context, params runParams, progress webapi.Progress) (*Outc
 	r := recording.Result
 	encoded, err := webresult.Encode(r)
 	return &Outcome{
-		Readings: readingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
+		Readings: readingsOf(r), Findings: findingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
 		Timeline: recording.Segments(), Axis: axisOf(recording.Span()), Finished: Finished{encoded, recording.Span()},
 	}, err
 }

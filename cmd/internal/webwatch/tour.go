@@ -19,6 +19,8 @@ type Question struct {
 	Metric      int    `json:"metric"`
 	Answer      int    `json:"answer"`
 	Explanation string `json:"explanation"`
+
+	class string // to which the question restricts the metric, or ""
 }
 
 func choices(labels ...string) []string { return append(labels, "About the same") }
@@ -68,11 +70,12 @@ func tour() []Question {
 	}, {
 		Setup: "One transaction in ten has 40 operations instead of 4. " +
 			"A transaction is starved if it takes over 50 times as long as it would alone, retries included.",
-		Ask:  "Which protocol starves the most transactions?",
+		Ask:  "Which protocol starves the most long transactions?",
 		Link: "protocol=2pl,to,occ&theta=0.8&classes=short:9:ops%3D4%3Blong:1:ops%3D40" + zipfian, Choices: protocolChoices("2pl", "to", "occ"),
-		Metric: slices.Index(metrics, rank.ByStarved), Answer: 2,
+		Metric: slices.Index(metrics, rank.ByStarved), class: "long", Answer: 2,
 		Explanation: "At commit, OCC validates that the keys a transaction has read are unchanged. " +
-			"A long transaction fails validation repeatedly, because short ones overwrite its keys.",
+			"A long transaction fails validation repeatedly, because short ones overwrite its keys. " +
+			"Under locking, short ones wait for it instead.",
 	}, {
 		Setup: "A shard is a partition of the keys with its own log. These runs split the same keys into one, two or three shards on the same nodes.",
 		Ask:   "Which has the highest throughput?",

@@ -3,6 +3,7 @@
 // The methods keep no state, so that any worker can answer any call:
 //
 //	watch.plan ─► watch.preview and watch.run, for each card in parallel ─► watch.summarize
+//	watch.request, for a selected bar
 //	watch.conflicts ─► watch.inspect, in the build that has schedules ─► a link of the Schedule view
 package webwatch
 
@@ -21,6 +22,7 @@ func Methods() []webapi.Method {
 		webapi.NewMethod("watch.preview", preview),
 		webapi.NewMethod("watch.run", run),
 		webapi.NewMethod("watch.summarize", summarize),
+		webapi.NewMethod("watch.request", describeRequest),
 		webapi.NewMethod("watch.conflicts", findConflicts),
 		webapi.NewMethod("watch.follow", follow),
 	}

@@ -83,6 +83,12 @@ func TestTour(t *testing.T) {
 				t.Fatalf("%d choices for %d runs", len(q.Choices), len(c.Outcomes))
 			}
 			by := metrics[q.Metric]
+			if q.class != "" {
+				by = by.OfClass(q.class)
+				if f := c.Outcomes[q.Answer].Findings[0]; !strings.HasPrefix(f.Text, q.class) || f.Example == 0 {
+					t.Errorf("the card of the answer shows %+v", f)
+				}
+			}
 			var variants []*rank.Variant
 			for _, r := range resultsOf(t, c) {
 				variants = append(variants, rank.NewVariant(r.Command, by, []*result.Result{r}))

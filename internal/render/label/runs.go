@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
+	"interleave/txnproto/history"
 )
 
 var verdictLabels = map[result.Verdict]string{
@@ -82,6 +83,16 @@ func KeysOf(r *result.Result) string {
 		return ""
 	}
 	return Keys(runset.DistributionOf(r))
+}
+
+// Anomaly returns the common name of an anomaly, such as "write skew", or else the one that a result has.
+func Anomaly(a *result.Anomaly) string {
+	var kind history.Kind
+	isUnnamed := kind.UnmarshalText([]byte(a.Name)) != nil || kind == history.Inconsistent || kind == history.GNonadjacent || kind == history.GRealTime
+	if isUnnamed {
+		return a.Name
+	}
+	return kind.Title()
 }
 
 // AnomalyCount formats the number of occurrences of an anomaly, which may be a lower bound.

@@ -30,11 +30,11 @@ func WorstStarvation(c *rank.Comparison) string {
 	if len(v.Run.Classes) > 1 {
 		text += ", class " + v.Class
 	}
-	return text + ", " + shareAndCause(v) + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
+	return text + ", " + ShareAndCause(v) + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
 }
 
-// shareAndCause returns a text such as "12% by restarts". A seed that is too short makes the share a lower bound.
-func shareAndCause(v rank.Victim) string {
+// ShareAndCause returns a text such as "12% by restarts". A seed that is too short makes the share a lower bound.
+func ShareAndCause(v rank.Victim) string {
 	text := units.Share(v.Share) + starvationCauses[v.Cause]
 	if runset.StarvedUndefined(v.Class, v.Variant.Runs...) {
 		return "at least " + text
@@ -98,7 +98,7 @@ func victimList(all []rank.Victim) string {
 	const most = 2
 	var items []string
 	for _, v := range all[:min(len(all), most)] {
-		items = append(items, prose.Unbroken(v.Class+" "+shareAndCause(v)))
+		items = append(items, prose.Unbroken(v.Class+" "+ShareAndCause(v)))
 	}
 	if len(all) > most {
 		items = append(items, prose.Unbroken(strconv.Itoa(len(all)-most)+" more"))

@@ -7,6 +7,7 @@ export type Methods = {
 	'watch.preview': {params: PreviewParams, result: Segments}
 	'watch.run': {params: RunParams, result: Outcome}
 	'watch.summarize': {params: SummaryParams, result: Summary}
+	'watch.request': {params: RequestParams, result: Request}
 	'watch.conflicts': {params: ConflictParams, result: Candidates}
 	'watch.follow': {params: LinkParams, result: Sequences}
 	'watch.inspect': {params: Candidates, result: LinkParams}
@@ -21,6 +22,12 @@ export interface Assignment {
 	goal: string
 	rules: string
 	editable: Array<string>
+}
+
+export interface Attempt {
+	number: number
+	start: string
+	events: Array<string>
 }
 
 export interface Axis {
@@ -78,6 +85,13 @@ export interface Contention {
 	adjustable: boolean
 }
 
+export interface Finding {
+	title: string
+	text: string
+	isBad?: boolean
+	example?: number
+}
+
 export interface Finished {
 	result: string
 	span: number
@@ -105,6 +119,13 @@ export interface LinkParams {
 	link: string
 }
 
+export interface Mark {
+	kind: string
+	from: number
+	to: number
+	text: string
+}
+
 export interface NoteList {
 	notes?: Array<string>
 	more_notes?: Array<string>
@@ -119,6 +140,7 @@ export interface Op {
 
 export interface Outcome {
 	readings: Array<Reading>
+	findings: Array<Finding>
 	overhead: Overhead
 	failure: string
 	timeline: Segments
@@ -148,6 +170,7 @@ export interface Plan {
 	contention: Contention
 	protocols: Array<string>
 	isPoint: boolean
+	hasFaults: boolean
 	chart: Anchor
 	rows: string
 	exercise?: Assignment
@@ -181,6 +204,20 @@ export interface Reading {
 	detail: string
 }
 
+export interface Request {
+	title: string
+	summary: Array<string>
+	attempts: Array<Attempt>
+	blockers: Array<number>
+}
+
+export interface RequestParams {
+	link: string
+	run: number
+	request: number
+	from: number
+}
+
 export interface RunParams {
 	link: string
 	run: number
@@ -195,6 +232,8 @@ export interface Segments {
 	unfinished: Array<Array<number>>
 	wait: Array<Array<number>>
 	backoff: Array<Array<number>>
+	requests: Array<Array<number>>
+	marks: Array<Mark>
 }
 
 export interface Sequences {

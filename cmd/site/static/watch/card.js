@@ -1,7 +1,7 @@
 // The card of one run.
 
 import {catalog} from '../lib/catalog.js'
-import {icon, marker, sentence} from '../lib/components.js'
+import {icon, linkButton, marker, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {readings} from './metrics.js'
 import {timeline} from './timeline.js'
@@ -20,6 +20,8 @@ import {timeline} from './timeline.js'
  * @property {(protocols: string[]) => void} onProtocols
  * @property {(run: Run, place?: Place) => void} onInspect
  * @property {(place: Place) => void} onHover
+ * @property {import('./selection.js').Selection} selection
+ * @property {(run: Run, pick?: import('./bars.js').Pick) => void} onSelect
  * @property {(run: Run) => Child} inspection the state of the search for a conflict
  */
 
@@ -30,7 +32,8 @@ import {timeline} from './timeline.js'
 export function card(run, context) {
 	const {outcome, stale, recording, staleRecording, axis} = run
 	const name = [run.title, run.variant].filter(Boolean).join(', ')
-	const onSelect = (/** @type {Place} */ place) => context.onInspect(run, place)
+	const onSelect = (/** @type {import('./bars.js').Pick | undefined} */ pick) => context.onSelect(run, pick)
+	const highlight = context.selection.highlight(run)
 	return h('section', {class: 'card run', 'aria-label': name},
 		h('header', {class: 'row'},
 			h('h2', {class: 'row'}, marker(run.style), h('span', {}, run.title, run.abbreviation && h('small', {}, run.abbreviation))),
@@ -42,17 +45,31 @@ export function card(run, context) {
 			run.meetsGoal !== undefined && h('p', {class: run.meetsGoal ? 'good' : 'bad'}, run.meetsGoal ? '✓ Goal met' : '✗ Goal not met'),
 			!stale && outcome?.failure && h('p', {class: 'bad'}, `Failed. ${sentence(outcome.failure)}`),
 		),
-		readings(run, context.runs, context.disclosure),
+		h('div', {}, readings(run, context.runs, context.disclosure), !stale && !context.disclosure.concealed && findings(run, name, context)),
 		h('div', {class: 'timeline'},
 			h('div', {class: staleRecording && 'stale', inert: staleRecording}, recording && axis
-				? timeline(recording, axis, `Timeline of the clients: ${name}`, {onSelect, onHover: context.onHover})
+				? timeline(recording, axis, `Timeline of the clients: ${name}`, {highlight, onSelect, onHover: context.onHover})
 				: h('p', {class: 'pending muted'}, 'No result yet'),
 			),
-			run.hasSchedules && h('p', {class: 'hint', 'aria-hidden': true}, 'Click a wait or an abort to inspect it'),
+			context.selection.render(run, place => context.onInspect(run, place)),
+			!highlight && h('p', {class: 'hint', 'aria-hidden': true}, 'Select a bar to see its request'),
 			context.inspection(run),
 		),
 		footer(run, name, context),
 	)
+}
+
+/**
+ * @param {Run} run
+ * @param {string} name
+ * @param {CardContext} context
+ */
+function findings(run, name, {onSelect}) {
+	const all = run.outcome?.findings ?? []
+	return all.length > 0 && h('ul', {class: 'findings'}, all.map(({title, text, isBad, example}) => h('li', {class: isBad && 'bad'},
+		h('b', {}, `${title}: `), text, ' ',
+		example !== undefined && linkButton('Example', () => onSelect(run, {request: example, tick: 0}), `Example of a starved request: ${name}`),
+	)))
 }
 
 /**

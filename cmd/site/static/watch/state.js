@@ -131,7 +131,7 @@ export class ComparisonState {
 				return
 			}
 			// Other settings may call for another axis, which only their results tell.
-			const previewAxis = mayChart ? undefined : this.previous.summary.cards[0].axis
+			const previewAxis = mayChart || plan.hasFaults || this.previous.plan.hasFaults ? undefined : this.previous.summary.cards[0].axis
 			this.#complete(await this.#runner.run(link, plan, {...options, previewAxis}, partial => {
 				if (options.signal.aborted) return
 				this.current = partial

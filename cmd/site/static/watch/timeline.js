@@ -1,8 +1,10 @@
 // Draws the timeline of a run, with one row for each client, and the legend of all timelines.
 
 import {h} from '../lib/dom.js'
+import {pickAt, pickNext, ticksShown} from './bars.js'
 
-/** @import {Axis, Place, Segments} from './api.js' */
+/** @import {Axis, Mark, Place, Segments} from './api.js' */
+/** @import {Pick} from './bars.js' */
 
 /** The height of a row in the SVG's units, to which the stroke widths in style.css refer. */
 const rowHeight = 10
@@ -10,6 +12,8 @@ const rowHeight = 10
 const width = 360
 /** A gap between bars of work tells consecutive transactions apart. */
 const gap = 0.8
+/** With more requests than this in a row, gaps and a minimum length would distort the shares of the colours. */
+const maxDistinctRequests = 100
 
 /** The states in the order in which they are drawn. */
 const states = /** @type {const} */ (['backoff', 'wait', 'unfinished', 'work', 'abort'])
@@ -25,10 +29,11 @@ const drawn = new WeakMap()
 function pathsOf(segments, scale) {
 	const last = drawn.get(segments)
 	if (last?.scale === scale) return last.paths
+	const space = segments.requests.length > maxDistinctRequests * segments.rows ? 0 : gap
 	const paths = states.map(state => {
 		const lines = segments[state].filter(([, start]) => start * scale < width).map(([row, start, ticks]) => {
-			const length = Math.max(ticks * scale - (state === 'work' ? gap : 0), gap)
-			return `M${(start * scale).toFixed(1)} ${(row + 0.5) * rowHeight}h${length.toFixed(1)}`
+			const length = Math.max(ticks * scale - (state === 'work' ? space : 0), space)
+			return `M${(start * scale).toFixed(2)} ${(row + 0.5) * rowHeight}h${length.toFixed(2)}`
 		})
 		return h('path', {class: state, d: lines.join('')})
 	})
@@ -43,31 +48,81 @@ function placeOf({clientX, clientY, currentTarget}) {
 }
 
 /**
+ * The selected request, and those that were in its way.
+ * @typedef {Pick & {blockers: number[]}} Highlight
+ */
+
+/**
+ * @param {Segments} segments
+ * @param {number} scale the width of a tick
+ * @param {Highlight} highlight
+ */
+function outlines({requests}, scale, {request, blockers}) {
+	const around = (/** @type {number[]} */ ids) => requests.filter(segment => ids.includes(segment[3]))
+		.map(([row, start, ticks]) => `M${start * scale} ${row * rowHeight + 0.5}h${ticks * scale}v${rowHeight - 1}h${-ticks * scale}z`).join('')
+	return [h('path', {class: 'blocker', d: around(blockers)}), h('path', {class: 'selected', d: around([request])})]
+}
+
+/** @type {Record<string, {rows: number, bars: number} | undefined>} */
+const moves = {
+	ArrowLeft: {rows: 0, bars: -1}, ArrowRight: {rows: 0, bars: 1}, ArrowUp: {rows: -1, bars: 0}, ArrowDown: {rows: 1, bars: 0},
+	Enter: {rows: 0, bars: 0},
+}
+
+/** More marks than this are drawn, but listed only on request. */
+const maxListedMarks = 4
+
+/** @param {Mark[]} marks */
+function markList(marks) {
+	const list = h('ul', {class: 'marks'}, marks.map(({kind, text}) => h('li', {}, h('i', {class: kind}), text)))
+	return marks.length > maxListedMarks ? h('details', {class: 'marks'}, h('summary', {}, 'Faults and outages'), list) : list
+}
+
+/**
  * @param {import('./runner.js').Recording} recording
  * @param {Axis} axis can be shorter than the recording's own
  * @param {string} label
- * @param {{onSelect: (place: Place) => void, onHover: (place: Place) => void}} handlers
+ * @param {object} interaction
+ * @param {Highlight | undefined} interaction.highlight
+ * @param {(pick: Pick | undefined) => void} interaction.onSelect receives undefined to end the selection
+ * @param {(place: Place) => void} interaction.onHover
  */
-export function timeline({timeline: segments, axis: recorded}, axis, label, {onSelect, onHover}) {
+export function timeline(recording, axis, label, {highlight, onSelect, onHover}) {
+	const segments = recording.timeline, scale = width / ticksShown(recording, axis)
 	const events = {
-		onclick: (/** @type {Parameters<typeof placeOf>[0]} */ event) => onSelect(placeOf(event)),
+		onclick: (/** @type {Parameters<typeof placeOf>[0]} */ event) => onSelect(pickAt(recording, axis, placeOf(event))),
 		onmousemove: (/** @type {Parameters<typeof placeOf>[0]} */ event) => onHover(placeOf(event)),
+		onkeydown(/** @type {KeyboardEvent} */ event) {
+			if (event.key === 'Escape') onSelect(undefined)
+			const move = moves[event.key]
+			if (!move || event.altKey || event.ctrlKey || event.metaKey) return
+			event.preventDefault()
+			const pick = pickNext(recording, axis, highlight, move)
+			if (pick) onSelect(pick)
+		},
 	}
 	const viewBox = `0 0 ${width} ${segments.rows * rowHeight}`
+	const control = {tabindex: 0, role: 'application', 'aria-label': `${label}. The arrow keys select a request.`}
 	return [
-		h('div', {class: 'rows', style: `--rows: ${segments.rows}`, ...events},
-			h('svg', {role: 'img', 'aria-label': label, viewBox, preserveAspectRatio: 'none'},
-				pathsOf(segments, width / segments.ticks * recorded.span / axis.span),
-			),
-			h('div', {class: 'future'}),
+		h('div', {class: 'rows', style: `--rows: ${segments.rows}`, ...control, ...events},
+			h('svg', {'aria-hidden': true, viewBox, preserveAspectRatio: 'none'}, pathsOf(segments, scale), highlight && outlines(segments, scale, highlight)),
+			!highlight && h('div', {class: 'future'}),
+			segments.marks.map(({kind, from, to}) => h('i', {class: kind, style: `--from: ${from / axis.span}; --to: ${to / axis.span}`})),
 		),
 		h('p', {class: 'axis note', 'aria-hidden': true}, axis.ticks.map(tick => h('span', {style: `--at: ${tick.at}`}, tick.text))),
+		segments.marks.length > 0 && markList(segments.marks),
 	]
 }
 
 /**
+ * Reports whether a timeline shows an attempt that the end of its run cut short.
+ * @param {import('./runs.js').Run} run
+ */
+export const showsUnfinished = ({recording, axis}) => recording && axis && recording.timeline.unfinished.some(([, start]) => start < ticksShown(recording, axis))
+
+/**
  * @param {import('./api.js').Plan} plan
- * @param {boolean} hasUnfinished whether a timeline has an attempt that the end of its run cut short
+ * @param {boolean} hasUnfinished
  * @param {boolean} withChart
  */
 export function legend({rows, chart}, hasUnfinished, withChart) {

@@ -14,10 +14,11 @@ import {definitions, scores} from './metrics.js'
 import {Playback} from './playback.js'
 import {Runner} from './runner.js'
 import {runsOf, sharedAxis} from './runs.js'
+import {Selection} from './selection.js'
 import {SequencesDialog} from './sequences.js'
 import {slider} from './slider.js'
 import {ComparisonState} from './state.js'
-import {legend} from './timeline.js'
+import {legend, showsUnfinished} from './timeline.js'
 import {Tour} from './tour.js'
 
 /**
@@ -40,6 +41,7 @@ class WatchView {
 	#state
 	#playback
 	#inspector
+	#selection
 	#sequences
 	#tour
 	/** @type {import('../settings/dialog.js').SettingsDialog | undefined} is loaded when it is first opened */
@@ -67,6 +69,7 @@ class WatchView {
 		this.#state = new ComparisonState(start.comparison, runner, router, draw)
 		this.#playback = new Playback(root, draw)
 		this.#inspector = new Inspector(runner, draw)
+		this.#selection = new Selection(runner, draw)
 		this.#sequences = new SequencesDialog(draw)
 		this.#tour = new Tour(start.tour, {onChange: draw, onQuestion: link => this.#ask(link), onClose: () => this.#closeTour()})
 	}
@@ -74,6 +77,7 @@ class WatchView {
 	/** @param {Link} link */
 	open(link) {
 		this.#inspector.dismiss()
+		this.#selection.clear()
 		this.#closeDialogs()
 		scrollTo(0, 0)
 		const exercise = this.#exercise.get()
@@ -116,6 +120,7 @@ class WatchView {
 	#beforeChange() {
 		this.#tour.active = false
 		this.#inspector.dismiss()
+		this.#selection.clear()
 	}
 
 	/** @param {string} theta */
@@ -173,6 +178,8 @@ class WatchView {
 			onProtocols: protocols => this.#setProtocols(protocols),
 			onInspect: (run, place) => this.#inspector.inspect(state.link, run, place),
 			onHover: place => this.#playback.scrub(place.x),
+			selection: this.#selection,
+			onSelect: (run, pick) => pick ? this.#selection.select(state.link, run, pick) : this.#selection.clear(),
 			inspection: run => this.#inspector.render(run),
 		}
 		render(this.#root, h('main', {class: state.isBlank && 'blank', 'data-state': state.task.state},
@@ -181,7 +188,7 @@ class WatchView {
 			this.#answer(),
 			scores(runs, tour.disclosure),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
-			legend(plan, runs.some(run => run.recording?.timeline.unfinished.length), !tour.active),
+			legend(plan, runs.some(showsUnfinished), !tour.active),
 			definitions(state.current?.summary?.starved),
 			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? this.#opened.href : '#view=watch'),
 			this.#dialogs(),

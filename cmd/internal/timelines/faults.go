@@ -1,0 +1,156 @@
+package timelines
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+	"interleave/reports/timeline"
+	"interleave/sim"
+	"interleave/sim/event"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+)
+
+const (
+	// columns is the resolution of a timeline with faults, which can have millions of attempts.
+	columns = 1000
+	// maxHorizons limits the timeline of a run that recovers much later than a healthy cluster would.
+	maxHorizons = 4
+	// minAftermath is the shortest time that a timeline shows after the last fault and the recovery from it.
+	minAftermath = 500 * time.Millisecond
+)
+
+// FaultHorizon returns the time by which a healthy cluster has recovered from the faults of any of the runs, or 0 if
+// they have no faults.
+func FaultHorizon(runs []spec.Run) (horizon time.Duration) {
+	for i := range runs {
+		if r := &runs[i]; r.HasFaults() {
+			plan, _ := r.FaultPlan() // The spec has validated it.
+			horizon = max(horizon, plan.End()+r.Timeouts().Recovery())
+		}
+	}
+	return horizon
+}
+
+// recordFaults is Record for a comparison with faults. The timeline begins when the clients start, so that it has the
+// times of the fault plan.
+func recordFaults(ctx context.Context, run *spec.Run, horizon time.Duration, progress func(done, total int64)) (*Recording, error) {
+	r := newRecording(run, 0, maxHorizons*horizon)
+	k := coarseKeeper{r, horizon, map[txnproto.ClientID]*timeline.Attempt{}}
+	for _, client := range timeline.Shown(run.Clients) {
+		k.last[client] = nil
+	}
+	var err error
+	if r.Result, err = sim.Run(ctx, *run, sim.Options{Timeline: timeline.New(k), Progress: progress}); err != nil {
+		return nil, err
+	}
+	r.Shorten(max(min(max(horizon, spanOfFaults(r.Result)), lengthOf(r.Result)), 1))
+	return r, nil
+}
+
+// coarseKeeper fills a recording with at most two attempts for each column of a row.
+type coarseKeeper struct {
+	*Recording
+	horizon time.Duration
+	// last has an entry for each client with a row: its latest attempt in the recording, or nil.
+	last map[txnproto.ClientID]*timeline.Attempt
+}
+
+// Keep implements timeline.Keeper. An attempt replaces its client's previous one if both fit in one column.
+func (k coarseKeeper) Keep(a *timeline.Attempt) {
+	last, hasRow := k.last[a.Client]
+	if !hasRow || a.Begin >= k.To {
+		return
+	}
+	kept := timeline.Attempt{Who: a.Who, Class: a.Class, Begin: a.Begin, End: a.End, Ending: a.Ending, Reason: a.Reason}
+	column := k.horizon / columns
+	if last != nil && a.End.Sub(last.Begin) < column {
+		kept.Begin = last.Begin
+		*last = kept
+		return
+	}
+	for _, w := range a.Waits {
+		if w.Lasted() >= column/2 {
+			w.For = slices.Clone(w.For)
+			kept.Waits = append(kept.Waits, w)
+		}
+	}
+	k.Attempts, k.last[a.Client] = append(k.Attempts, &kept), &kept
+}
+
+// Enough implements timeline.Keeper. The result of the run is needed too.
+func (coarseKeeper) Enough(_, _ event.Time) bool { return false }
+
+// lengthOf returns the time from the start of the clients to the end of the measurement.
+func lengthOf(r *result.Result) time.Duration { return time.Duration(r.WarmupNS + r.WindowNS) }
+
+// spanOfFaults returns a round span that shows all marks of a run, and some time after them.
+func spanOfFaults(r *result.Result) time.Duration {
+	var last time.Duration
+	for _, m := range marksOf(r) {
+		if last = max(last, m.From); m.Kind == markOutage || m.To < lengthOf(r) {
+			last = max(last, m.To)
+		}
+	}
+	return (last + max(last/5, minAftermath) + minAftermath - 1).Truncate(minAftermath)
+}
+
+// A Mark is a period or an instant of a run with faults. Its times count from the start of the clients.
+type Mark struct {
+	Kind MarkKind      `json:"kind"`
+	From time.Duration `json:"from"`
+	To   time.Duration `json:"to"`
+	Text string        `json:"text"`
+}
+
+// MarkKind is also the name of a CSS class.
+type MarkKind string
+
+const (
+	markFault    MarkKind = "fault"
+	markOutage   MarkKind = "outage"
+	markRecovery MarkKind = "recovery"
+)
+
+// marksOf returns the faults of a run, its outages and its recovery.
+func marksOf(r *result.Result) (marks []Mark) {
+	if !r.Faulted() {
+		return nil
+	}
+	period := func(kind MarkKind, name string, from, to int64) Mark {
+		until := units.Time(to)
+		if time.Duration(to) >= lengthOf(r) {
+			until = "the end"
+		}
+		return Mark{kind, time.Duration(from), time.Duration(to), name + " from " + units.Time(from) + " to " + until}
+	}
+	a := r.Availability
+	for _, f := range a.Faults {
+		marks = append(marks, period(markFault, "Fault "+f.Name, f.FromNS, f.ToNS))
+	}
+	for _, o := range a.Outages {
+		marks = append(marks, period(markOutage, "Outage", o.FromNS, o.ToNS))
+	}
+	// The result has only the longest time to recover, and does not say from which fault it counts.
+	isSimultaneous := !slices.ContainsFunc(a.Faults, func(f result.Fault) bool { return f.FromNS != a.Faults[0].FromNS })
+	if isSimultaneous && a.RecoveryNS != nil && *a.RecoveryNS > 0 {
+		at := a.Faults[0].FromNS + *a.RecoveryNS
+		marks = append(marks, Mark{markRecovery, time.Duration(at), time.Duration(at), "Recovered at " + units.Time(at)})
+	}
+	return marks
+}
+
+// alignFaults is Align for a comparison with faults. All timelines show what any of them needs.
+func alignFaults(spans []time.Duration, results []*result.Result) (aligned []time.Duration) {
+	var needed time.Duration
+	for _, r := range results {
+		needed = max(needed, spanOfFaults(r))
+	}
+	for _, span := range spans {
+		aligned = append(aligned, min(span, needed))
+	}
+	return aligned
+}

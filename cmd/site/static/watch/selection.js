@@ -1,0 +1,98 @@
+// The request whose bars the user has selected in a timeline, and the panel with its history.
+
+import {icon, linkButton} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {Task, taskStatus} from '../lib/task.js'
+import {conflictIn} from './bars.js'
+
+/**
+ * @import {Link} from '../lib/link.js'
+ * @import {Place, Request} from './api.js'
+ * @import {Run} from './runs.js'
+ */
+
+/** A run is repeated only for a selection that lasts this long, because an arrow key may be held down. */
+const settleMs = 100
+
+export class Selection {
+	/** @type {{run: number, request: number, tick: number} | undefined} tick is where in its row the request was selected */
+	#selected
+	#runner
+	/** @type {Task<Request>} */
+	#task
+
+	/**
+	 * @param {import('./runner.js').Runner} runner
+	 * @param {() => void} onChange
+	 */
+	constructor(runner, onChange) {
+		this.#runner = runner
+		this.#task = new Task(onChange)
+	}
+
+	/**
+	 * @param {Link} link
+	 * @param {Run} run
+	 * @param {import('./bars.js').Pick} pick
+	 */
+	async select(link, {index, recording}, pick) {
+		this.#selected = {run: index, ...pick}
+		const workers = this.#runner.workersFor(link)
+		const params = {link: String(link), run: index, request: pick.request, from: recording?.timeline.from ?? 0}
+		const request = await this.#task.run(async options => {
+			await new Promise(resolve => { setTimeout(resolve, settleMs) })
+			return workers[index % workers.length].call('watch.request', params, options)
+		})
+		if (request) document.querySelector('.request')?.scrollIntoView({block: 'nearest'})
+	}
+
+	clear() {
+		if (!this.#selected) return
+		this.#selected = undefined
+		this.#task.set(undefined)
+	}
+
+	/**
+	 * Returns what the timeline of a run highlights.
+	 * @param {Run} run
+	 * @returns {import('./timeline.js').Highlight | undefined}
+	 */
+	highlight({index}) {
+		if (this.#selected?.run !== index) return undefined
+		return {...this.#selected, blockers: this.#task.stale ? [] : this.#task.result?.blockers ?? []}
+	}
+
+	/**
+	 * @param {Run} run
+	 * @param {(place: Place) => void} onInspect
+	 */
+	render(run, onInspect) {
+		const selected = this.highlight(run), request = this.#task.stale ? undefined : this.#task.result
+		if (!selected) return undefined
+		const conflict = run.hasSchedules && run.recording && run.axis && conflictIn(run.recording, run.axis, selected)
+		const close = (/** @type {{currentTarget: Element}} */ {currentTarget}) => {
+			const rows = currentTarget.closest('.timeline')?.querySelector('.rows')
+			if (rows instanceof HTMLElement) rows.focus()
+			this.clear()
+		}
+		return h('div', {class: 'request'},
+			h('div', {class: 'row'},
+				h('div', {},
+					taskStatus(this.#task, 'Following the request'),
+					h('div', {role: 'status'}, request && [h('h3', {}, request.title), h('p', {}, request.summary.join(' '))]),
+				),
+				h('button', {type: 'button', class: 'button push', 'aria-label': 'Close the request', onclick: close}, icon('close')),
+			),
+			request && h('div', {class: 'attempts', tabindex: 0, role: 'group', 'aria-label': 'Attempts'}, h('table', {class: 'table'},
+				h('thead', {}, h('tr', {}, ['Attempt', 'Start', 'Events'].map(head => h('th', {scope: 'col'}, head)))),
+				h('tbody', {}, request.attempts.map(({number, start, events}) => h('tr', {},
+					h('th', {scope: 'row'}, number), h('td', {}, start), h('td', {}, events.map(event => h('p', {}, event))),
+				))),
+			)),
+			request && conflict && h('p', {class: 'row'},
+				h('small', {}, request.blockers.length > 0 && 'Dashed: the requests in its way'),
+				h('span', {class: 'push'}, linkButton('Open as a schedule', () => onInspect(conflict))),
+			),
+		)
+	}
+}
