@@ -78,7 +78,8 @@ func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, e
 //	one column of operations     Step | Transaction | Operation
 //
 // Step numbers must increase. Transactions may share a row only if all but one merely begin or compute.
-// Tabs are rejected, as is any table in which the order or transaction of an operation is ambiguous: for
+// Tabs separate cells if the rows have as many cells as the first, as when they are copied from a spreadsheet.
+// A table is rejected if the order or transaction of an operation is ambiguous: for
 // example, "T1: r(x) w(x)" directly above "T2: r(x) w(x)", or a column table that has lost all its indentation.
 // Lines that do not form a table are read in sequence.
 //

@@ -155,13 +155,8 @@ func (c *Classification) finalState(a *analysis) Finding {
 // notes says what a reader has to know to read the findings rightly.
 func (a *analysis) notes(opt Options) []string {
 	var out []string
-	var active []Txn
+	active := a.active()
 	undone, prefix := false, false
-	for _, m := range a.members {
-		if m.fate == Begin {
-			active = append(active, m.txn)
-		}
-	}
 	for _, x := range a.acc {
 		undone = undone || x.undone != never && !a.aborted(x)
 		prefix = prefix || a.aborted(x)

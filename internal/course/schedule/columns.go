@@ -18,7 +18,7 @@ var (
 	// A begin or a computation has the same effect before and after other transactions' operations.
 	localOnly     = lazyregexp.New(`^(?i:begin(?:_transaction)?|start|bot|\w+ *:?=[^;,(]*);?$`)
 	timeLabel     = lazyregexp.New(`(?i)time\b|step|clock`)
-	listHeader    = lazyregexp.New(`(?i)^(?: *\| *|[ |]*(?:[a-z.]+[ |]+){1,4})` + operationWord + `(?:[\s|]|$)`)
+	listHeader    = lazyregexp.New(`(?i)^(?: *\| *|[ \t|]*(?:[a-z.]+[ \t|]+){1,4})` + operationWord + `(?:[\s|]|$)`)
 	operationName = lazyregexp.New(`(?i)^` + operationWord + `$`)
 	presetNumber  = lazyregexp.New(`^\(?(?:` + stampWord + ` *[=:]? *)?(-?[0-9]+)\)?$`)
 	resemblesOp   = lazyregexp.New(`(?i)^(?:` + accessWord + `[_\pN ]*[(\[]|(?:commit|abort|[ca]\pN+);?$|\w+ *:=)`)

@@ -14,8 +14,8 @@ import (
 const maxExerciseText = 64 << 10
 
 // ParseExercise is [Parse] with the further notations of docs/reference/schedules.md and lock-exercises.md:
-// transactions that are named by letters, lock requests and validation steps. A text that Parse accepts has the same
-// meaning here.
+// transactions that are named by letters, lock requests and validation steps. It also skips a title, with a note.
+// A text that Parse accepts has the same meaning here.
 //
 // A lock or validation exercise is not a Schedule. For one, only the second result is set, in the
 // internal form that simulate schedule runs. Otherwise that result is nil.
@@ -29,14 +29,21 @@ type parseResult struct {
 	schedule *Schedule
 	exercise *notation.Exercise // its steps have their own places in the text
 	spans    []notation.Span    // the place of each of schedule.Ops
+	prose    string             // see parser.prose
 }
 
 // ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
 // It is part of the simulator's implementation.
 func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
+	source, err := parseTitled(text)
+	return source.schedule, source.exercise, source.spans, err
+}
+
+// parseUntitled reads a schedule or an exercise that has no title.
+func parseUntitled(text string) (parseResult, error) {
 	source, err := parseExercise(text)
 	if err == nil || len(text) > maxExerciseText {
-		return source.schedule, source.exercise, source.spans, err
+		return source, err
 	}
 	// The letter is the mistake if it labels a step, or if the text is valid with capitals.
 	if capitals, name := notation.Capitalize(plainText{text: text}.code()); name != nil {
@@ -44,7 +51,7 @@ func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, e
 			err = errorAt(text, name.From, name.To, "%s", name.Msg)
 		}
 	}
-	return nil, nil, nil, err
+	return parseResult{}, err
 }
 
 func parseExercise(text string) (parseResult, error) {

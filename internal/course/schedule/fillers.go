@@ -16,7 +16,7 @@ const timeLead = `(?m)^ *t(\d+)[:.)]? +`
 
 var (
 	columnHead     = lazyregexp.New(`(?mi)^[ |]*(?:\w+[ |]+)?` + txnName + `[ |]+` + txnName)
-	numberColumn   = lazyregexp.New(`(?m)^ *\| *# *\|`)
+	numberColumn   = lazyregexp.New(`(?m)^ *\| *# *\||^#\t.*\n1\t`)
 	stepNumber     = lazyregexp.New(`^ *\(?(\d+)[.)] `)
 	innerNumber    = lazyregexp.New(`(?:\(|\b)(\d+)[.)] `)
 	awaitsNumber   = lazyregexp.New(`(?:^ *|[-=+*/] *|[\w.])$`)
@@ -29,12 +29,13 @@ var (
 	dashesBeforeOp = lazyregexp.New(`^--[- ]*` + anOperation)
 )
 
-// blankFillers replaces step numbers, long arrows and the dashes in empty table cells with spaces,
+// blankFillers replaces step numbers, long arrows, and the quotes and dashes of table cells with spaces,
 // so that offsets and columns stay.
 func blankFillers(text string) (string, error) {
 	if m := numberColumn().FindStringIndex(text); m != nil {
 		text = text[:m[0]] + strings.Replace(text[m[0]:], "#", "N", 1) // not a comment
 	}
+	text = withoutCellQuotes(text)
 	f := &fillers{text: text, out: []byte(text), table: columnHead().MatchString(text), number: stepNumber()}
 	if slices.ContainsFunc(timedOp().FindAllStringSubmatch(text, MaxOps), func(m []string) bool { return m[1] != m[2] }) {
 		f.number = timeNumber() // t1 is not a transaction in "t1: r2(x)"

@@ -57,7 +57,8 @@ import (
 //	one column of operations     Step | Transaction | Operation
 //
 // Step numbers must increase. Transactions may share a row only if all but one merely begin or compute.
-// Tabs are rejected, as is any table in which the order or transaction of an operation is ambiguous: for
+// Tabs separate cells if the rows have as many cells as the first, as when they are copied from a spreadsheet.
+// A table is rejected if the order or transaction of an operation is ambiguous: for
 // example, "T1: r(x) w(x)" directly above "T2: r(x) w(x)", or a column table that has lost all its indentation.
 // Lines that do not form a table are read in sequence.
 //
@@ -107,7 +108,7 @@ func (t plainText) parseWhole(text string) (parseResult, error) {
 	if err == nil {
 		var p *parser
 		if p, err = plain.parseWithHeader(); err == nil {
-			source := parseResult{schedule: &p.out}
+			source := parseResult{schedule: &p.out, prose: p.prose}
 			for _, at := range p.spans {
 				source.spans = append(source.spans, notation.Span{From: plain.origin[at.from], To: plain.origin[at.to]})
 			}
@@ -142,7 +143,11 @@ func (t plainText) parseWithHeader() (*parser, error) {
 		case later != nil && err.(*SyntaxError).problem != lostAlignment:
 			err = later
 		case later != nil || len(p.out.Ops) == 0:
+		case p.out.misspellsStep(items):
 		case !slices.ContainsFunc(p.out.Ops, undeclared):
+			if slices.ContainsFunc(items, func(word string) bool { return len(stem(word)) > 2 && !p.out.mentions(Item(word)) }) {
+				p.prose = strings.Join(items, " ")
+			}
 			return p, nil
 		default:
 			e := err.(*SyntaxError)
@@ -215,6 +220,8 @@ type parser struct {
 	stamps stampFacts
 	// programs has read the transactions above the schedule, if they have values.
 	programs *parser
+	// prose is a header that lists the items, if it has other words too.
+	prose string
 
 	operands  int  // read so far
 	ownerFrom int  // operations before owner was set

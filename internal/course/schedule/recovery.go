@@ -1,5 +1,10 @@
 package schedule
 
+import (
+	"fmt"
+	"strings"
+)
+
 // The classes of recovery, after Bernstein, Hadzilacos and Goodman, section 2.4, and
 // for rigorous Breitbart, Georgakopoulos, Rusinkiewicz and Silberschatz, "On rigorous
 // transaction scheduling", IEEE TSE 17(9), 1991. Ours differ in one thing: a write
@@ -31,12 +36,7 @@ func (a *analysis) serial() Finding {
 
 // recoverable: who reads from another commits after it.
 func (a *analysis) recoverable() Finding {
-	commits, reads := 0, 0
-	for _, m := range a.members {
-		if m.fate == Commit {
-			commits++
-		}
-	}
+	reads := 0
 	for i, r := range a.acc {
 		w, ok := a.readsFromOther(i)
 		if !ok {
@@ -57,14 +57,87 @@ func (a *analysis) recoverable() Finding {
 				a.at(i), a.op(w.step), reader.txn, reader.end+1, writer.txn, writer.end+1)
 		}
 	}
+	active := a.active()
 	switch {
-	case reads == 0:
+	case reads == 0 && len(active) < 2:
 		return yes(Recoverable, "no transaction reads from another")
-	case commits == 0:
-		return yes(Recoverable, "no transaction commits")
-	default:
+	case reads == 0:
+		return yes(Recoverable, "no transaction reads from another, so any commit order keeps it recoverable")
+	case len(active) == 0:
 		return yes(Recoverable, "transactions commit only after those they read from")
+	default:
+		return yes(Recoverable, "so far; %s", a.commitOrders(active))
 	}
+}
+
+// active returns the transactions that neither commit nor abort.
+func (a *analysis) active() []Txn {
+	var active []Txn
+	for _, m := range a.members {
+		if m.fate == Begin {
+			active = append(active, m.txn)
+		}
+	}
+	return active
+}
+
+// maxCommitOrders is how many commit orders a finding lists.
+const maxCommitOrders = 6
+
+// commitOrders says in which orders the active transactions can commit so that the schedule stays recoverable.
+// These are the topological orders of the reads-from relation among them.
+func (a *analysis) commitOrders(active []Txn) string {
+	const none = "no commit order keeps it recoverable, because "
+	g := &Graph{Txns: active}
+	for i, r := range a.acc {
+		w, ok := a.readsFromOther(i)
+		if !ok || a.members[r.txn].fate != Begin {
+			continue
+		}
+		reader, writer := a.txn(r.txn), a.txn(w.txn)
+		if w.undone != never {
+			return none + fmt.Sprintf("%s reads from %s, which is undone at step %d: %v must abort", a.at(i), a.op(w.step), w.undone+1, reader)
+		}
+		if a.members[w.txn].fate == Begin && g.Edge(writer, reader) == nil {
+			g.Edges = append(g.Edges, Edge{From: writer, To: reader})
+		}
+	}
+	var reads []string
+	if cycle := shortestCycle(len(active), func(i, j int) bool { return g.Edge(active[i], active[j]) != nil }); len(cycle) > 0 {
+		for i, writer := range cycle[:len(cycle)-1] {
+			reads = append(reads, fmt.Sprintf("%v reads from %v", active[cycle[i+1]], active[writer]))
+		}
+		return none + strings.Join(reads, " and ") + ": they must abort"
+	}
+	if len(active) == 1 {
+		return fmt.Sprintf("it stays recoverable if %v commits", active[0])
+	}
+	if len(g.Edges) == 0 {
+		return "any commit order of " + JoinTxns(active, ", ") + " keeps it recoverable"
+	}
+	for _, e := range g.Edges[:min(len(g.Edges), maxCommitOrders)] {
+		reads = append(reads, fmt.Sprintf("%v reads from %v", e.To, e.From))
+	}
+	if len(g.Edges) > len(reads) {
+		reads = append(reads, "and so on")
+	}
+	return fmt.Sprintf("%s, so only %s", strings.Join(reads, ", "), describeCommitOrders(g.topological(maxCommitOrders)))
+}
+
+func describeCommitOrders(orders Orders) string {
+	var list []string
+	for _, order := range orders.List {
+		list = append(list, JoinTxns(order, " "))
+	}
+	switch more := orders.Count - len(list); {
+	case orders.Count == 1:
+		return "the commit order " + list[0] + " keeps it recoverable"
+	case orders.More:
+		list = append(list, fmt.Sprintf("and over %d more", more))
+	case more > 0:
+		list = append(list, fmt.Sprintf("and %d more", more))
+	}
+	return "these commit orders keep it recoverable: " + strings.Join(list, "; ")
 }
 
 // readsFromOther returns the write that access i read, when it is another transaction's.

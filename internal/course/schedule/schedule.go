@@ -182,6 +182,8 @@ type Schedule struct {
 	Ops               []Op
 	// Timed says that the operations' At were written; they never decrease.
 	Timed bool
+	// Title is the prose around the operations that ParseExercise has skipped, or empty.
+	Title string
 }
 
 // OpError says which operation of a schedule is not allowed where it stands.

@@ -57,6 +57,15 @@ const maxRows = MaxTouches + 2*MaxOps
 
 // cells returns text from at on in order of time: in one piece, unless it is a table.
 func cells(text string, at int) ([]cell, error) {
+	table, err := alignedCells(text, at)
+	if err == nil || !strings.Contains(text[at:], "\t") || strings.Contains(withoutComments(text[at:]), "|") {
+		return table, err
+	}
+	return tabSeparatedCells(text, at, err)
+}
+
+// alignedCells is like cells, for a table that is aligned with spaces or divided by bars.
+func alignedCells(text string, at int) ([]cell, error) {
 	plain := []cell{{from: at, to: len(text)}}
 	if !strings.Contains(strings.TrimSpace(text[at:]), "\n") {
 		return plain, nil
@@ -73,6 +82,9 @@ func cells(text string, at int) ([]cell, error) {
 		case head != nil && i+1 < len(rows) && (rows[i+1].named || !isDigit(text[head[1].from])):
 			table, err = underHeader(text, head, rows[i+1:])
 		case i+1 < len(rows) && listHeader().MatchString(text[r.from:r.to]):
+			if heading := text[r.from:r.to]; strings.Contains(strings.TrimSpace(heading), "\t") && !strings.Contains(heading, "|") {
+				return plain, noTabs(text, r)
+			}
 			table, err = bySteps(text, r.split(text, r.from, cellPattern()), rows[i+1:])
 		case r.txn != "":
 			table, err = byRows(text, rows[i:])

@@ -12,7 +12,7 @@ import (
 // Warnings describes operations that are valid, but mean something else in other notations.
 // [Classify] includes them in its notes.
 func (s *Schedule) Warnings() []string {
-	return slices.DeleteFunc([]string{namesNote(s.TxnNames), s.lockWarning(), s.unlockWarning(), s.versionWarning(), s.spellingWarning(), s.timestampWarning(), s.initialWarning()}, func(w string) bool { return w == "" })
+	return slices.DeleteFunc([]string{titleNote(s.Title), namesNote(s.TxnNames), s.lockWarning(), s.unlockWarning(), s.versionWarning(), s.spellingWarning(), s.timestampWarning(), s.initialWarning()}, func(w string) bool { return w == "" })
 }
 
 // namesNote says which numbers the transactions with names have got.

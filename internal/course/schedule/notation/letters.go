@@ -36,7 +36,7 @@ var (
 	compared     = lazyregexp.New(`\b` + letterName + `\b`)
 	nextToOrder  = lazyregexp.New(`^ *(?:[<>]|= *[0-9])`)
 
-	header     = lazyregexp.New(`(?m)^[ |]*(?:[A-Za-z#]{2,}[ |]+)?((?:` + letterName + `:?(?:[ |]+|\r?$)){2,})(?:(?:[a-z]|[A-Z]\w)[\w |-]*)?\r?$`)
+	header     = lazyregexp.New(`(?m)^[ \t|]*(?:[A-Za-z#]{2,}[ \t|]+)?((?:` + letterName + `:?(?:[ \t|]+|\r?$)){2,})(?:(?:[a-z]|[A-Z]\w)[\w \t|-]*)?\r?$`)
 	numbered   = lazyregexp.New(`\b(?:[A-Za-z]+_?` + number + ` ?[(\[]|T_?` + number + `)`)
 	accessArgs = lazyregexp.New(`\b(?i:[rw]|read|write|[sxu]|[sxrw]l|[a-z]*[-_]?lock[-_]?[sx]?)(?:_?[A-Za-z])? ?[(\[]([^()\[\]\n]*)`)
 )
