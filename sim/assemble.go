@@ -218,7 +218,7 @@ func (r *run) assemble() error {
 	}
 	r.cluster = nodes.NewCluster(config)
 	if r.events.On() {
-		r.attachEvents()
+		attachEvents(&config, s.Clients)
 	}
 	r.cluster.StartServices(services)
 	if err := r.replicate(); err != nil {

@@ -3,15 +3,15 @@ package sim
 import (
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
+	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
 
-// attachEvents describes the cluster to the run's event recorder.
-func (r *run) attachEvents() {
-	cfg := r.cluster.Config()
-	c := runevent.Cluster{Nodes: cfg.Machines, Clients: r.spec.Clients, Classes: r.workload.Classes(), Replicas: make([][]txnproto.NodeID, cfg.Shards)}
-	if w, ok := r.workload.(txnproto.KeyNamer); ok {
+// attachEvents describes a cluster to its event recorder.
+func attachEvents(cfg *nodes.Config, clients int) {
+	c := runevent.Cluster{Nodes: cfg.Machines, Clients: clients, Classes: cfg.Workload.Classes(), Replicas: make([][]txnproto.NodeID, cfg.Shards)}
+	if w, ok := cfg.Workload.(txnproto.KeyNamer); ok {
 		c.KeyName = w.KeyName
 	}
 	for s := range c.Replicas {
@@ -19,7 +19,7 @@ func (r *run) attachEvents() {
 			c.Replicas[s] = append(c.Replicas[s], cfg.ReplicaNode(s, j))
 		}
 	}
-	r.events.Attach(r.loop, c)
+	cfg.Events.Attach(cfg.Loop, c)
 }
 
 // attemptEvents reports the clients' attempts as events, and forwards every record to the embedded Observer.

@@ -118,7 +118,7 @@ func (l *Life) summary(s layout.Styler) []string {
 		text = s.Bad("given up")
 	}
 	if len(l.Own) == 1 {
-		return []string{text + " after 1 attempt in " + short(l.lasted())}
+		return []string{fmt.Sprintf("%s after 1 attempt (%v) in %s", text, last.Txn, short(l.lasted()))}
 	}
 	var waited, lost time.Duration
 	paused := l.lasted()
@@ -134,7 +134,7 @@ func (l *Life) summary(s layout.Styler) []string {
 		return fmt.Sprintf("%.0f%%", 100*float64(d)/float64(max(l.lasted(), 1)))
 	}
 	return []string{
-		fmt.Sprintf("%s after %d attempts in %s", text, len(l.Own), short(l.lasted())),
+		fmt.Sprintf("%s after %d attempts (the last is %v) in %s", text, len(l.Own), last.Txn, short(l.lasted())),
 		fmt.Sprintf("time: backoff %s, blocked %s, wasted work %s", share(paused), share(waited), share(lost)),
 	}
 }

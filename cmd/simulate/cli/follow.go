@@ -10,20 +10,24 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/followed"
 	"interleave/reports"
 	"interleave/reports/timeline"
+	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
 
-// requestFlag is the value of --follow: the number of a request, or worst.
+// requestFlag is the value of --follow: the number of a request, one of its transactions, or worst.
 type requestFlag struct {
 	number txnproto.RequestID
+	txn    txnproto.TxnID
 	worst  bool
 }
 
-func (r *requestFlag) isSet() bool { return r.worst || r.number > 0 }
+func (r *requestFlag) isSet() bool { return r.worst || r.number > 0 || r.txn > 0 }
 
 func (r *requestFlag) String() string {
 	switch {
@@ -31,24 +35,36 @@ func (r *requestFlag) String() string {
 		return "worst"
 	case r.number > 0:
 		return strconv.FormatUint(uint64(r.number), 10)
+	case r.txn > 0:
+		return r.txn.String()
 	default:
 		return ""
 	}
 }
 
 func (r *requestFlag) Set(s string) error {
-	n, err := strconv.ParseUint(strings.ReplaceAll(s, ",", ""), 10, 63) // Reports print thousands separators.
-	if s = strings.ToLower(s); s != "worst" && (err != nil || n == 0) {
+	s = strings.ToLower(s)
+	digits, isTxn := strings.CutPrefix(s, "t")
+	n, err := strconv.ParseUint(strings.ReplaceAll(digits, ",", ""), 10, 63) // Reports print thousands separators.
+	switch {
+	case s == "worst":
+		*r = requestFlag{worst: true}
+	case err != nil || n == 0:
 		return errInvalidValue
+	case isTxn:
+		*r = requestFlag{txn: txnproto.TxnID(n)}
+	default:
+		*r = requestFlag{number: txnproto.RequestID(n)}
 	}
-	*r = requestFlag{txnproto.RequestID(n), s == "worst"}
 	return nil
 }
 
 // Type implements pflag.Value.
 func (r *requestFlag) Type() string { return "number" }
 
-func (r *requestFlag) allowed() string { return "a request number or worst" }
+func (r *requestFlag) allowed() string {
+	return "a request number, a transaction such as T74, or worst"
+}
 
 // followRequest implements --follow. It replays a run to print the attempts of one request.
 func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requestFlag) error {
@@ -78,6 +94,12 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 			return err
 		}
 	}
+	if request.txn > 0 {
+		var err error
+		if number, err = requestOf(ctx, sw.executor, run, request.txn); err != nil {
+			return err
+		}
+	}
 	workload, err := run.NewWorkload()
 	if err != nil {
 		return err
@@ -86,7 +108,7 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 	if w, ok := workload.(txnproto.KeyNamer); ok {
 		life.KeyName = w.KeyName
 	}
-	result, err := sw.executor.replay(ctx, run, life)
+	result, events, err := replayRequest(ctx, sw.executor, run, life)
 	if err != nil {
 		return err
 	}
@@ -102,10 +124,64 @@ func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requ
 			return err
 		}
 	}
+	report := followed.New(run.Command(), life, events)
+	if sw.output.format == formatJSON {
+		return sw.env.showJSON("follow", report)
+	}
 	var text layout.Styled
 	err = life.WriteText(&text, title, sw.output.details)
-	sw.env.show(text.String())
+	sw.env.show(text.String() + report.DoubtText())
 	return err
+}
+
+// maxRequestEvents limits the attempts, doubts, faults and leader changes that --follow records.
+const maxRequestEvents = 100_000
+
+// replayRequest records the request of life. If the run has faults, it also returns the request's events.
+func replayRequest(ctx context.Context, e *executor, run spec.Run, life *timeline.Life) (*reports.Result, *runevent.Recording, error) {
+	recorder, keeper := runevent.NewRequestRecorder(maxRequestEvents, life.Request), timeline.Keeper(life)
+	if run.HasFaults() {
+		ctx, keeper = runevent.NewContext(ctx, recorder), wholeRun{life}
+	}
+	result, err := e.replay(ctx, run, keeper)
+	return result, recorder.Recording(), err
+}
+
+// wholeRun keeps a replay from stopping early. A participant can be in doubt long after the client has its outcome.
+type wholeRun struct{ timeline.Keeper }
+
+// Enough implements timeline.Keeper.
+func (w wholeRun) Enough(now, oldest event.Time) bool {
+	w.Keeper.Enough(now, oldest) // it discards what it no longer needs
+	return false
+}
+
+// txnFinder is a timeline.Keeper that finds the request of a transaction.
+type txnFinder struct {
+	txn, newest txnproto.TxnID
+	request     txnproto.RequestID
+}
+
+// Keep implements timeline.Keeper.
+func (f *txnFinder) Keep(a *timeline.Attempt) {
+	if f.newest = max(f.newest, a.Txn); a.Txn == f.txn {
+		f.request = a.Request
+	}
+}
+
+// Enough implements timeline.Keeper.
+func (f *txnFinder) Enough(_, _ event.Time) bool { return f.request > 0 }
+
+// requestOf returns the request of which txn is an attempt.
+func requestOf(ctx context.Context, e *executor, run spec.Run, txn txnproto.TxnID) (txnproto.RequestID, error) {
+	f := &txnFinder{txn: txn}
+	if _, err := e.replay(ctx, run, f); err != nil || f.request > 0 {
+		return f.request, err
+	}
+	if txn < f.newest { // its number was drawn as a timestamp
+		return 0, badf("follow: this run has no transaction %v: want one that its output names, or a request number", txn)
+	}
+	return 0, badf("follow: transaction %v did not start in this run: want one up to %v", txn, f.newest)
 }
 
 // worstRequest returns the most starved request of a run or, if none starved, the slowest one. Among those that the

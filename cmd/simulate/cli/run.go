@@ -48,7 +48,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	cmd.settings.define(c)
 	cmd.output.define(c)
 	jobsVar(c, &cmd.jobs, "runs")
-	c.Flags().Var(&cmd.follow, "follow", "trace one request through its attempts: a request number, or worst")
+	c.Flags().Var(&cmd.follow, "follow", "trace one request through its attempts: a request number, a transaction such as T74, or worst")
 	outputVar(c, &cmd.svg, "svg", svgOutput, "write a timeline of the clients, or of the --follow request, to this SVG `file`")
 	outputVar(c, &cmd.trace, "trace", traceOutput, "write an event trace to this `file` in Chrome trace format, for viewing in Perfetto")
 	c.Flags().BoolVar(&cmd.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
@@ -252,8 +252,10 @@ func (cmd *runCommand) checkFollow(runs []spec.Run) error {
 	switch files := &cmd.output.files; {
 	case !cmd.follow.isSet():
 		return nil
-	case !cmd.output.format.isText(), files.html != "", files.figures != "", cmd.trace != "":
-		return badf("follow: cannot be used with --format, --html, --figures or --trace: want --svg for a diagram")
+	case cmd.output.format.isDataOnly():
+		return badf("follow: cannot be used with --format %s: want text or --format json", cmd.output.format)
+	case files.html != "", files.figures != "", cmd.trace != "":
+		return badf("follow: cannot be used with --html, --figures or --trace: want --svg for a diagram")
 	case !cmd.follow.worst && hasPeaks(runs):
 		return badf("follow: request %s cannot be traced with --clients peak: want the number of clients of its run, or --follow worst", &cmd.follow)
 	case historyFileOf(runs) != "":

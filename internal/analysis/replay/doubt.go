@@ -9,7 +9,7 @@ import (
 )
 
 // Doubt lasts from a participant's yes vote until it learns the decision. It continues while the participant's shard
-// has no leader, provided that a later leader restores the branch. Otherwise it ends with the leadership, undecided.
+// has no leader, unless the next leader has nothing to restore. It then ends with the leadership, unresolved.
 //
 // A shard is in doubt a second time if its leader fails after it has learned the decision, and before it has logged it.
 type Doubt struct {
@@ -20,14 +20,20 @@ type Doubt struct {
 	Holders []Holder // the participant's successive leaders
 	Overdue bool     // one of them had to ask for the decision
 
-	Outcome   txnproto.Outcome // if it is Undecided, the next three fields are zero
-	Resolver  Leadership       // the coordinator's leader that sent the decision, as it was known then
-	DecidedAt time.Duration    // when it sent it
-	Presumed  bool             // it had no record of the attempt
+	Outcome  txnproto.Outcome
+	Released bool // see runevent.DoubtEnded
+
+	// These are zero unless the doubt is Resolved.
+	Resolver  Leadership    // the coordinator's leader that sent the decision
+	DecidedAt time.Duration // when it sent it
+	Presumed  bool          // it had no record of the attempt
 
 	// Causes are the IDs of the faults that prolonged the doubt. There are none in an undisturbed commit.
 	Causes []int
 }
+
+// Resolved reports whether the coordinator has ended the doubt.
+func (d *Doubt) Resolved() bool { return d.Outcome != txnproto.Undecided || d.Released }
 
 // Holder is an interval in which one leader has an in-doubt branch.
 type Holder struct {
@@ -49,12 +55,12 @@ func (j *joiner) doubt(s txnproto.ShardID, txn txnproto.TxnID) *Doubt {
 
 func (j *joiner) beginDoubt(at time.Duration, f runevent.DoubtBegan) {
 	d := j.doubt(f.Shard, f.Txn)
-	if d == nil || d.Outcome != txnproto.Undecided {
+	if d == nil || d.Resolved() {
 		j.doubting[doubtKey(f.Shard, f.Txn)] = len(j.Doubts)
-		j.Doubts = append(j.Doubts, Doubt{Txn: f.Txn, Shard: f.Shard, Coordinator: f.Coordinator, Span: Span{Begin: at}})
+		j.Doubts = append(j.Doubts, Doubt{Txn: f.Txn, Shard: f.Shard, Coordinator: f.Coordinator, Span: Span{at, Never}})
 		d = &j.Doubts[len(j.Doubts)-1]
 	}
-	d.End, d.Holders = Never, append(d.Holders, Holder{f, Span{at, Never}})
+	d.Holders = append(d.Holders, Holder{f, Span{at, Never}})
 }
 
 func (j *joiner) endDoubt(at time.Duration, f runevent.DoubtEnded) {
@@ -65,15 +71,34 @@ func (j *joiner) endDoubt(at time.Duration, f runevent.DoubtEnded) {
 		if h < 0 {
 			continue
 		}
-		if d.Holders[h].End = at; h == len(d.Holders)-1 {
-			d.End = at
-		}
-		if f.Outcome != txnproto.Undecided {
-			d.End, d.Outcome, d.DecidedAt, d.Presumed = at, f.Outcome, at-f.SentAgo, f.Presumed
+		if d.Holders[h].End = at; f.Outcome != txnproto.Undecided || f.Released {
+			d.End, d.Outcome, d.Released, d.DecidedAt, d.Presumed = at, f.Outcome, f.Released, at-f.SentAgo, f.Presumed
 			d.Resolver = j.leadershipAt(f.By, d.DecidedAt)
 		}
 		return
 	}
+}
+
+// complete sets the fields of d that depend on later events.
+func (in *Intervals) complete(d *Doubt, replicas [][]txnproto.NodeID) {
+	if last := d.Holders[len(d.Holders)-1]; !d.Resolved() {
+		d.End = Never
+		if next := in.nextServing(d.Shard, last.Begin); next != Never {
+			d.End = min(last.End, next)
+		}
+	}
+	d.Causes = in.causes(d, replicas)
+}
+
+// nextServing returns the first time after t at which a leader of a shard starts to serve, or Never.
+func (in *Intervals) nextServing(s txnproto.ShardID, t time.Duration) time.Duration {
+	next := Never
+	for _, l := range in.Leaderships {
+		if l.Shard == s && l.Serving > t {
+			next = min(next, l.Serving)
+		}
+	}
+	return next
 }
 
 // leadershipAt returns the latest leadership of a replica that had begun by time t.
@@ -118,7 +143,7 @@ func (in *Intervals) interrupts(f Fault, d *Doubt) bool {
 		return false
 	}
 	undecided := d.Span // a decision that has been sent no longer depends on the coordinator, or on the links
-	if d.Outcome != txnproto.Undecided {
+	if d.Resolved() {
 		undecided.End = d.DecidedAt
 	}
 	for _, h := range d.Holders {
@@ -127,6 +152,7 @@ func (in *Intervals) interrupts(f Fault, d *Doubt) bool {
 		}
 	}
 	return f.overlaps(undecided) && slices.ContainsFunc(in.Leaderships, func(l Leadership) bool {
-		return l.Shard == d.Coordinator && slices.Contains(f.Nodes, l.Node) && f.overlaps(l.Span)
+		return l.Shard == d.Coordinator && slices.Contains(f.Nodes, l.Node) && f.overlaps(l.Span) &&
+			in.nextServing(l.Shard, min(l.Serving, l.End)) > d.Begin // it had not been replaced
 	})
 }

@@ -86,7 +86,7 @@ func IntervalsOf(r *runevent.Recording) *Intervals {
 		j.add(e.At, e.Fact)
 	}
 	for i := range j.Doubts {
-		j.Doubts[i].Causes = j.causes(&j.Doubts[i], r.Replicas)
+		j.complete(&j.Doubts[i], r.Replicas)
 	}
 	return &j.Intervals
 }

@@ -95,13 +95,15 @@ type DecisionOverdue struct {
 type DoubtEnded struct {
 	Replica
 	Txn txnproto.TxnID
-	// Outcome is the decision. It is Undecided if the leadership has ended first, and the fields below are then zero.
-	Outcome txnproto.Outcome
-	By      Replica       // the coordinator's leader that sent the decision; its Node is NoNode if no message ended the doubt
-	SentAgo time.Duration // since the decision left that leader
-	// Presumed says that the coordinator had no record of the attempt. That means an abort, except for a read-only
-	// attempt. Such an attempt is never logged, so its participant presumes a commit, whatever the client was told.
-	Presumed bool
+	// Outcome is the decision. It is Undecided if the branch is Released, or if the leadership has ended first. In the
+	// latter case the fields below are zero.
+	Outcome  txnproto.Outcome
+	By       Replica       // the coordinator's leader that sent the decision; its Node is NoNode if no message ended the doubt
+	SentAgo  time.Duration // since the decision left that leader
+	Presumed bool          // the coordinator had no record of the attempt, and so presumed the abort
+	// Released says that the coordinator had no record of a read-only attempt. Such an attempt is never logged, so the
+	// participant ends its branch without learning the outcome.
+	Released bool
 }
 
 func (FaultStarted) fact()    {}

@@ -195,7 +195,7 @@ func wellFormed(r *runevent.Recording) error {
 		}
 	}
 	for _, d := range in.Doubts {
-		if d.End == replay.Never || d.Outcome != txnproto.Undecided && (d.Resolver.Term == 0 || d.Resolver.Shard != d.Coordinator) {
+		if d.End == replay.Never || d.Resolved() && (d.Resolver.Term == 0 || d.Resolver.Shard != d.Coordinator) {
 			return fmt.Errorf("a doubt is not resolved by its coordinator: %+v", d)
 		}
 	}

@@ -89,22 +89,33 @@ func (t *tracer) onOverdue(b *branch) {
 	}
 }
 
-// receive passes m to the commit protocol, so that onEnd knows the sender of a decision.
+// receive passes m to the commit protocol, so that endDoubt knows the sender of a decision.
 func (t *tracer) receive(m *wire.Message) {
 	t.received = m
 	t.h.role.Receive(t.h.env.unpack(m))
+	if m.Kind == wire.MsgDecide && m.Outcome != txnproto.Undecided { // the branch may remain, as for a commit wait
+		t.endDoubt(m.Tx.ID, m.From, m.Outcome)
+	}
 	t.received = nil
 }
 
 // onEnd is called when b ends.
 func (t *tracer) onEnd(b *branch, o txnproto.Outcome) {
 	t.endWait(b.tx.ID, false)
-	if !remove(&t.inDoubt, b.tx.ID) {
+	t.endDoubt(b.tx.ID, b.coordinator, o)
+}
+
+// endDoubt reports the outcome of txn, if it is in doubt.
+func (t *tracer) endDoubt(txn txnproto.TxnID, coordinator txnproto.ShardID, o txnproto.Outcome) {
+	if !remove(&t.inDoubt, txn) {
 		return
 	}
-	d := runevent.DoubtEnded{Replica: t.replica(), Txn: b.tx.ID, Outcome: o, By: runevent.Replica{Shard: b.coordinator, Node: runevent.NoNode}}
-	if m := t.received; m != nil && m.Tx.ID == b.tx.ID && m.From == b.coordinator {
+	d := runevent.DoubtEnded{Replica: t.replica(), Txn: txn, Outcome: o, By: runevent.Replica{Shard: coordinator, Node: runevent.NoNode}}
+	if m := t.received; m != nil && m.Tx.ID == txn && m.From == coordinator && coordinator >= 0 {
 		d.By.Node, d.SentAgo, d.Presumed = m.Peer, t.h.Now().Sub(m.Departed), m.Presumed
+	}
+	if d.Presumed && o == txnproto.Committed {
+		d.Outcome, d.Presumed, d.Released = txnproto.Undecided, false, true
 	}
 	t.add(d)
 }
