@@ -39,7 +39,7 @@ func header(text string, r row) []cell {
 			c.txn = txnNumber(m[1])
 		} else if digits(word) == len(word) && (first < 0 || isDigit(text[head[first].from])) {
 			c.txn = word
-		} else if _, verb := words[strings.ToLower(word)]; verb && len(word) > 3 && first >= 0 && c.bars == 0 || resemblesOp().MatchString(word) {
+		} else if _, verb := words[strings.ToLower(word)]; verb && len(word) > 3 && first >= 0 && c.bars == 0 || c.token || resemblesOp().MatchString(word) {
 			return nil
 		}
 		switch n := len(head); {
@@ -206,7 +206,7 @@ func (t *columnTable) addRow(r row, indented map[int]*cell) error {
 			if err := t.steps.next(text, c); err != nil {
 				return err
 			}
-		case h == nil || leading || h.txn == "" && resemblesOp().MatchString(word):
+		case h == nil || leading || h.txn == "" && (c.token || resemblesOp().MatchString(word)):
 			return errorAt(text, c.from, c.to, "this operation is not aligned with one transaction's column: %s", inOrder)
 		case number != nil && !t.started:
 			c.from, c.to = c.from+number[2], c.from+number[3]

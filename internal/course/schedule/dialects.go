@@ -87,7 +87,12 @@ func (p *parser) ownerPrefix() bool {
 		next++
 	}
 	verb, stop := p.word(p.spaces(next))
-	if _, known := words[strings.ToLower(verb)]; !colon && !known && !lockWord().MatchString(verb) && !p.assigned(stop) {
+	_, known := words[strings.ToLower(verb)]
+	beginsStep := known || lockWord().MatchString(verb) || p.assigned(stop)
+	if token := p.tokens.at(p.spaces(next)); token != nil {
+		beginsStep = token.number == "" // otherwise the step names its own transaction
+	}
+	if !colon && !beginsStep {
 		return false
 	}
 	p.owner, p.ownerFrom, p.lineOwner, p.pos = txnNumber(name), len(p.out.Ops), !colon, next
@@ -106,7 +111,7 @@ func (p *parser) bareOperand(start int, op *Op) error {
 	}
 	_, numbered := splitHead(item)
 	_, named := words[strings.ToLower(item)]
-	if numbered || named && len(item) > 1 || ownerPattern().MatchString(item) || clauseWords[strings.ToLower(item)] {
+	if numbered || p.tokens.at(at) != nil || named && len(item) > 1 || ownerPattern().MatchString(item) || clauseWords[strings.ToLower(item)] {
 		return p.fail(start, end, "%q is ambiguous here: write the item in parentheses", item)
 	}
 	op.Item, p.pos = Item(item), end

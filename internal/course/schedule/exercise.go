@@ -1,12 +1,11 @@
 package schedule
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/course/schedule/notation"
 )
 
@@ -74,29 +73,11 @@ func parseExercise(text string) (parseResult, error) {
 	if err != nil {
 		return ordinary()
 	}
-	plain := withoutMarkup(blanked)
-	// failure returns an error at offsets in the current plain text.
-	failure := func(from, to int, msg string) error {
-		return errorAt(text, plain.origin[from], plain.origin[to], "%s", msg)
-	}
-	hierarchy, edits, mistake := notation.ReadHierarchy(plain.code())
-	if mistake != nil {
-		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
-	}
-	plain = plain.edited(edits)
-	edits, names, mistake := notation.Number(plain.code())
-	if code := plain.code(); mistake == nil && edits == nil && regexp.MustCompile(itemStamp+`|\b(?:`+bareItemStamp+`) *[:=]`).MatchString(code) {
-		edits = notation.MoveTimestamps(code)
-	}
-	var found *notation.Text
-	if mistake == nil {
-		plain = plain.edited(edits)
-		found, mistake = notation.Scan(plain.code(), hierarchy)
-	}
+	plain, found, names, mistake := withoutMarkup(blanked).scan()
 	switch {
 	case mistake != nil:
-		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
-	case found.Kind == notation.Ordinary && edits == nil:
+		return parseResult{}, plain.locate(text, span{mistake.From, mistake.To}, mistake.Msg)
+	case found.Kind == notation.Ordinary && names == nil && len(plain.tokens) == 0:
 		return ordinary()
 	case tooLong:
 		return parseResult{}, errorAt(text, maxExerciseText, maxExerciseText, "the exercise is longer than %d bytes", maxExerciseText)
@@ -110,91 +91,82 @@ func parseExercise(text string) (parseResult, error) {
 		}
 		return source, err
 	}
-	e, mistake := plainText{text: plain.text, origin: offsets(len(plain.text)), latex: plain.latex}.exercise(found)
-	if mistake != nil {
-		return parseResult{}, failure(mistake.From, mistake.To, mistake.Msg)
-	}
-	if names != nil {
+	e, err := plain.readExercise(text, found)
+	if err == nil && names != nil {
 		e.Notes = slices.Insert(e.Notes, 0, namesNote(names))
 	}
-	for i, step := range e.Steps {
-		at := step.Span()
-		e.Steps[i] = step.At(plain.origin[at.From], plain.origin[at.To])
-	}
-	return parseResult{exercise: e}, nil
+	return parseResult{exercise: e}, err
 }
 
-// offsets returns the origins of a text that has not been changed.
-func offsets(length int) []int {
-	origin := make([]int, length+1)
-	for i := range origin {
-		origin[i] = i
+// scan finds what exercises add to the notation. It returns the text with its tokens and without its declarations,
+// and the letters that name transactions. The offsets of a mistake are those of the returned text.
+func (t plainText) scan() (_ plainText, found *notation.Text, names []string, mistake *notation.Error) {
+	hierarchy, declarations, mistake := notation.ReadHierarchy(t.code())
+	if mistake != nil {
+		return t, nil, nil, mistake
 	}
-	return origin
+	t = t.without(declarations)
+	letters, mistake := notation.FindLetters(t.code())
+	if mistake != nil {
+		return t, nil, nil, mistake
+	}
+	if letters != nil {
+		t, names = t.withNumbers(letters), letters.Names
+	}
+	code := t.code()
+	if found, mistake = notation.Scan(code, hierarchy); mistake != nil {
+		return t, nil, nil, mistake
+	}
+	if letters == nil && declaresItemStamps().MatchString(code) {
+		found.Tokens = append(found.Tokens, notation.StampedAccesses(code)...)
+	}
+	for i, set := range found.Sets {
+		found.Sets[i] = set.At(t.origin[set.Span().From], t.origin[set.Span().To])
+	}
+	t.tokens, t.exercise = newTokens(found.Tokens), found.Kind
+	return t.without(found.Ignored), found, names, nil
 }
 
-// code returns the text with spaces for its comments.
-func (t plainText) code() string {
-	var b strings.Builder
-	for line := range strings.Lines(t.text) {
-		code := beforeComment(strings.TrimSuffix(line, "\n"))
-		b.WriteString(code + strings.Repeat(" ", len(strings.TrimSuffix(line, "\n"))-len(code)))
-		if strings.HasSuffix(line, "\n") {
-			b.WriteByte('\n')
-		}
+var declaresItemStamps = lazyregexp.New(itemStamp + `|\b(?:` + bareItemStamp + `) *[:=]`)
+
+// without is blanked for the spans of package notation.
+func (t plainText) without(parts []notation.Span) plainText {
+	spans := make([]span, len(parts))
+	for i, part := range parts {
+		spans[i] = span{part.From, part.To}
 	}
-	return b.String()
+	return t.blanked(spans)
 }
 
-// edited applies edits. All bytes of a replacement have the origin of the first one that it replaces.
-func (t plainText) edited(edits []notation.Edit) plainText {
-	out, at := plainText{latex: t.latex}, 0
-	var text strings.Builder
-	for _, e := range edits {
-		if e.From < at {
-			continue
-		}
-		text.WriteString(t.text[at:e.From] + e.Text)
-		out.origin = slices.Grow(append(out.origin, t.origin[at:e.From]...), len(e.Text))
-		for range len(e.Text) {
-			out.origin = append(out.origin, t.origin[e.From])
-		}
-		at = e.To
-	}
-	out.text, out.origin = text.String()+t.text[at:], append(out.origin, t.origin[at:]...)
-	return out
-}
-
-// exercise puts the steps of an exercise in order. The offsets in the error are those of t.
-func (t plainText) exercise(found *notation.Text) (*notation.Exercise, *notation.Error) {
-	masked, err := t.edited(found.Edits).withoutTimestamps()
-	r := &exerciseReader{found: found, masked: masked}
+// readExercise puts the steps of an exercise in order. Their places, and that of an error, are in the original text.
+func (t plainText) readExercise(original string, found *notation.Text) (*notation.Exercise, error) {
+	t, err := t.withoutTimestamps()
+	r := &exerciseReader{text: t}
 	if err == nil {
 		err = r.read()
 	}
 	if err != nil {
 		e := err.(*SyntaxError)
-		from, to := masked.origin[e.at.from], masked.origin[e.at.to]
-		if token := r.tokenAt(e.at.from); token != nil {
-			if to = token.To; e.problem == missingTxn {
-				e.lead = "missing transaction"
-			}
-		} else if e.problem == lockOutsideExercise {
+		if e.problem == lockOutsideExercise {
 			e.lead = "unknown or incomplete lock operation"
 		}
 		if e.lead != "" {
 			e.Msg = e.lead + ": " + expectedStep[found.Kind]
 		}
-		return nil, &notation.Error{From: from, To: to, Msg: e.Msg}
+		if token := t.tokens.at(e.at.from); token != nil {
+			e.at = token.span // and not the rest of its cell
+		}
+		return nil, t.locate(original, e.at, e.Msg)
 	}
 	e, mistake := found.Resolve(r.steps)
 	if mistake != nil {
-		return nil, mistake
+		return nil, errorAt(original, mistake.From, mistake.To, "%s", mistake.Msg)
 	}
 	if len(e.Steps) > MaxOps {
-		return nil, &notation.Error{From: len(t.text), To: len(t.text), Msg: fmt.Sprintf(tooManyOps, MaxOps)}
+		return nil, errorAt(original, len(original), len(original), tooManyOps, MaxOps)
 	}
-	if e.Unordered = r.unordered; r.values {
+	e.Unordered = r.unordered
+	if r.values {
 		e.Notes = append(e.Notes, "Values and computations are ignored, and do not count as steps.")
 	}
 	if stamps := r.p.out.Timestamps; stamps != nil {
@@ -211,23 +183,13 @@ var expectedStep = [...]string{
 	notation.Validation: "expected a step such as start1, R1(A,B), V1, W1(A), finish1",
 }
 
-// exerciseReader parses a text with placeholders, and turns its operations into steps.
+// exerciseReader parses a text, and turns its operations and tokens into steps.
 type exerciseReader struct {
-	found     *notation.Text
-	masked    plainText
+	text      plainText
 	p         *parser
 	steps     []notation.Step
 	values    bool // the text has values or computations
 	unordered bool
-}
-
-// tokenAt returns the token whose placeholder is at an offset of the masked text, or nil.
-func (r *exerciseReader) tokenAt(offset int) *notation.Token {
-	i, ok := slices.BinarySearchFunc(r.found.Tokens, r.masked.origin[offset], func(t notation.Token, at int) int { return t.From - at })
-	if !ok {
-		return nil
-	}
-	return &r.found.Tokens[i]
 }
 
 func (r *exerciseReader) read() error {
@@ -239,11 +201,6 @@ func (r *exerciseReader) read() error {
 		return p.fail(p.spans[MaxOps].from, p.spans[MaxOps].to, tooManyOps, MaxOps)
 	}
 	p.text = p.source
-	for i := range p.out.Ops {
-		if op := &p.out.Ops[i]; r.tokenAt(p.spans[i].from) != nil {
-			op.Kind, op.Item = Begin, "" // the passes must not take it for a read or a commit
-		}
-	}
 	for _, pass := range []func() error{p.refuseItemLists, p.refuseReadSets, r.dropComputations, p.dropEnds, r.convert, p.declare} {
 		if err := pass(); err != nil {
 			return err
@@ -254,14 +211,14 @@ func (r *exerciseReader) read() error {
 
 // order reads the operations in the order of time, after a header if there is one.
 func (r *exerciseReader) order() error {
-	r.p = r.masked.parser(0, nil)
+	r.p = r.text.parser(0, nil)
 	err := r.p.schedule()
-	if err != nil && r.found.Kind == notation.Locking && err.(*SyntaxError).problem == sameColumn && !strings.Contains(r.masked.text, "|") {
-		r.p, r.unordered = r.masked.parser(0, nil), true
+	if err != nil && r.text.exercise == notation.Locking && err.(*SyntaxError).problem == sameColumn && !strings.Contains(r.text.text, "|") {
+		r.p, r.unordered = r.text.parser(0, nil), true
 		return r.p.cell(cell{})
 	}
-	if end, items := declarations(r.masked.text); err != nil && end > 0 && items == nil && err.(*SyntaxError).problem != lostAlignment {
-		r.p = r.masked.parser(end, nil)
+	if end, items := r.text.declarations(); err != nil && end > 0 && items == nil && err.(*SyntaxError).problem != lostAlignment {
+		r.p = r.text.parser(end, nil)
 		return r.p.schedule()
 	}
 	return err
@@ -291,24 +248,24 @@ func (r *exerciseReader) convert() error {
 	}
 	txns := map[Txn]bool{}
 	for i, op := range p.out.Ops {
-		at, token := p.spans[i], r.tokenAt(p.spans[i].from)
+		at, token := p.spans[i], p.tokens.at(p.spans[i].from)
 		action, known := actions[op.Kind]
-		step := notation.Step{Action: action}.At(r.masked.origin[at.from], r.masked.origin[at.to])
+		step := notation.Step{Action: action}
 		txns[op.Txn] = true
 		switch {
 		case len(txns) > MaxTxns:
 			return p.fail(at.from, at.to, tooManyTxns, MaxTxns)
-		case op.Kind == RollbackTo && r.found.Kind == notation.Locking:
+		case op.Kind == RollbackTo && r.text.exercise == notation.Locking:
 			return p.fail(at.from, at.to, "s%d(%s) may be a savepoint or a shared lock: want either savepoints or lock requests, not both", op.Txn, op.Savepoint)
 		case !known || op.Lock != Plain || op.Wait != Wait || p.timed:
 			return p.failExpecting(at.from, at.to, "ranges, inserts, deletes, savepoints, clauses and times do not apply to this kind of exercise")
 		case token != nil:
-			step = token.Step
+			step, at = token.step, token.span
 		case op.Item != "":
 			step.Items = []string{string(op.Item)}
 		}
 		step.Txn = int32(op.Txn)
-		r.steps = append(r.steps, step)
+		r.steps = append(r.steps, step.At(r.text.origin[at.from], r.text.origin[at.to]))
 	}
 	if len(r.steps) == 0 {
 		return p.failExpecting(len(p.source), len(p.source), "no operations")

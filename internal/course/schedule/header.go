@@ -23,7 +23,8 @@ var (
 
 // declarations returns the offset after the leading lines that list transactions and items, and
 // the words of an item list that has no label.
-func declarations(text string) (end int, items []string) {
+func (t plainText) declarations() (end int, items []string) {
+	text := t.text
 	at, defined, listed := 0, false, false
 	for line := range strings.Lines(text) {
 		start := at
@@ -37,7 +38,7 @@ func declarations(text string) (end int, items []string) {
 			continue
 		case defined && followsDefinitions().MatchString(line):
 			return start, items
-		case defined, at > maxHeader, compactAccess().MatchString(line):
+		case defined, at > maxHeader, compactAccess().MatchString(line), len(t.tokens.within(start, at)) > 0:
 			return end, items
 		case mentionsStamps().MatchString(line):
 			return end, items
@@ -76,7 +77,10 @@ func (p *parser) name() bool {
 	}
 	rest := p.text[p.pos:]
 	word, colon := ordinary(rest[m[2]:m[3]]), !strings.Contains(rest[m[4]:m[5]], "=")
-	if isDigit(rest[0]) || colon && txnPrefix().FindString(word) == word || mentionsStamps().MatchString(word) || !colon && !beginsOp(strings.TrimLeft(rest[m[1]:], openers+" \r\n")) {
+	body := strings.TrimLeft(rest[m[1]:], openers+" \r\n")
+	stepFollows := beginsOp(body) || p.tokens.at(len(p.text)-len(body)) != nil
+	isTxn := colon && txnPrefix().FindString(word) == word
+	if isDigit(rest[0]) || isTxn || p.tokens.at(p.pos) != nil || mentionsStamps().MatchString(word) || !colon && !stepFollows {
 		return false
 	}
 	if isDigit(word[0]) {

@@ -2,11 +2,13 @@ package schedule
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/course/schedule/notation"
 )
 
 // plainText is a schedule without typographic characters and LaTeX markup.
@@ -15,6 +17,9 @@ type plainText struct {
 	origin []int // for each byte of text and for its end, the offset in the original
 	latex  bool
 	stamps stampFacts // removed from text
+	// tokens are the steps of an exercise, or in an ordinary schedule, the accesses of the form read(x,6).
+	tokens   tokens
+	exercise notation.Kind
 }
 
 // blanked returns t with a space for each character in the spans, so that columns stay.
@@ -25,9 +30,11 @@ func (t plainText) blanked(spans []span) plainText {
 			blank[i] = t.text[i] != '\n'
 		}
 	}
-	out := plainText{latex: t.latex}
+	out := plainText{latex: t.latex, stamps: t.stamps, tokens: slices.Clone(t.tokens), exercise: t.exercise}
 	var text []byte
+	moved := make([]int, len(t.text)+1) // a character of several bytes becomes one space
 	for i, c := range []byte(t.text) {
+		moved[i] = len(text)
 		if blank[i] && !utf8.RuneStart(c) {
 			continue
 		}
@@ -37,7 +44,33 @@ func (t plainText) blanked(spans []span) plainText {
 		text, out.origin = append(text, c), append(out.origin, t.origin[i])
 	}
 	out.text, out.origin = string(text), append(out.origin, t.origin[len(t.text)])
+	moved[len(t.text)] = len(text)
+	places := out.stamps.places()
+	for i := range out.tokens {
+		places = append(places, &out.tokens[i].span)
+	}
+	for _, at := range places {
+		at.from, at.to = moved[at.from], moved[at.to]
+	}
 	return out
+}
+
+// code returns the text with spaces for its comments.
+func (t plainText) code() string {
+	var b strings.Builder
+	for line := range strings.Lines(t.text) {
+		code := beforeComment(strings.TrimSuffix(line, "\n"))
+		b.WriteString(code + strings.Repeat(" ", len(strings.TrimSuffix(line, "\n"))-len(code)))
+		if strings.HasSuffix(line, "\n") {
+			b.WriteByte('\n')
+		}
+	}
+	return b.String()
+}
+
+// locate returns the error for a part of t, at its place in the original text.
+func (t plainText) locate(original string, at span, msg string) *SyntaxError {
+	return errorAt(original, t.origin[at.from], t.origin[at.to], "%s", msg)
 }
 
 // markup maps LaTeX to plain notation. An unknown command stays, and is a syntax error.

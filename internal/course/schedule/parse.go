@@ -119,7 +119,7 @@ func (t plainText) parseWhole(text string) (parseResult, error) {
 	if what, _, _ := strings.Cut(e.Msg, ":"); !strings.Contains(strings.ToLower(e.Msg), "timestamp") && aboutAge().MatchString(e.source) {
 		e.Msg = what + ": " + declareStamps
 	}
-	return parseResult{}, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
+	return parseResult{}, plain.locate(text, e.at, e.Msg)
 }
 
 // parseWithHeader reads the text, which may begin with lists of its transactions and items.
@@ -136,7 +136,7 @@ func (t plainText) parseWithHeader() (*parser, error) {
 		}
 	}
 	// Declarations are tried second, since "Data: a1" is a schedule too.
-	if end, items := declarations(t.text); end > 0 {
+	if end, items := t.declarations(); end > 0 {
 		p, later := t.parse(end, nil)
 		undeclared := func(op Op) bool { return items != nil && op.Item != "" && !slices.Contains(items, string(op.Item)) }
 		switch {
@@ -158,7 +158,7 @@ func (t plainText) parseWithHeader() (*parser, error) {
 }
 
 func (t plainText) parser(from int, programs *parser) *parser {
-	p := &parser{source: t.text, text: t.text, pos: from, latex: t.latex, stamps: t.stamps, programs: programs}
+	p := &parser{source: t.text, text: t.text, pos: from, latex: t.latex, stamps: t.stamps, tokens: t.tokens, exercise: t.exercise, programs: programs}
 	p.stamps.values = slices.Clip(p.stamps.values)
 	return p
 }
@@ -206,18 +206,20 @@ type span struct{ from, to int }
 // parser reads one text from left to right, without going back beyond the
 // statement it is in.
 type parser struct {
-	source string
-	text   string // source up to the end of the cell that is being read
-	pos    int
-	at     event.Time
-	timed  bool   // a time has been read
-	mark   span   // of the last time
-	marked int    // operations before it
-	owner  string // the number in the last "T1:", for operations without their own
-	out    Schedule
-	spans  []span // of out.Ops
-	initAt span   // of the last initial value
-	stamps stampFacts
+	source   string
+	text     string // source up to the end of the cell that is being read
+	pos      int
+	at       event.Time
+	timed    bool   // a time has been read
+	mark     span   // of the last time
+	marked   int    // operations before it
+	owner    string // the number in the last "T1:", for operations without their own
+	out      Schedule
+	spans    []span // of out.Ops
+	initAt   span   // of the last initial value
+	stamps   stampFacts
+	tokens   tokens
+	exercise notation.Kind
 	// programs has read the transactions above the schedule, if they have values.
 	programs *parser
 	// prose is a header that lists the items, if it has other words too.
@@ -236,7 +238,7 @@ const expected = "expected an operation such as r1(x), w1(x), u1(x), i1(x), d1(x
 func (p *parser) schedule() error {
 	p.name()
 	p.unwrap()
-	table, err := cells(p.text, p.pos)
+	table, err := cells(p.text, p.pos, p.tokens)
 	if err != nil {
 		return err
 	}
@@ -301,6 +303,9 @@ var initWord = lazyregexp.New(`^(?i:init(?:ially|ial(?: values?| state)?)?|and|a
 // statement reads one operation, time mark or initial value.
 func (p *parser) statement() error {
 	start := p.pos
+	if t := p.tokens.at(start); t != nil && t.to <= len(p.text) {
+		return p.token(t)
+	}
 	word, end := p.word(start)
 	if isDigit(p.text[start]) {
 		if digits(word) == len(word) && !timeContinues().MatchString(p.text[end:]) {
@@ -352,7 +357,8 @@ var numberedAccess = lazyregexp.New(`^[` + regexp.QuoteMeta(openers) + `\s]*(?i:
 // labelEnds reports whether the word before i names a schedule: "S2:" or "S2 = r1(x)".
 func (p *parser) labelEnds(i int) bool {
 	if p.assigned(i) {
-		return numberedAccess().MatchString(p.text[p.equals(i):])
+		next := p.tokens.at(p.equals(i))
+		return next != nil && next.number != "" || numberedAccess().MatchString(p.text[p.equals(i):])
 	}
 	i = p.spaces(i)
 	return p.out.Name != "" && strings.HasPrefix(p.text[p.spaces(i+digits(p.text[i:])):], ":")

@@ -106,7 +106,7 @@ func (p *parser) unknownWord(from, to int, word string) error {
 	case lockWord().MatchString(word):
 		return p.failExpecting(from, to, "explicit lock operations belong in a lock exercise, such as sl1(A) r1(A) u1(A)").as(lockOutsideExercise)
 	case known:
-		return p.failExpecting(from, to, "missing transaction number after %q", word).as(missingTxn)
+		return p.failExpecting(from, to, "missing transaction number after %q", word)
 	case clauseWords[letters]:
 		return p.failExpecting(from, to, "the clause %q must follow a read or a write", word)
 	default:
@@ -137,10 +137,7 @@ func (p *parser) operation(start int, h head) error {
 		op.Savepoint, err = p.savepoint(start, h)
 	case Read, Scan, Write, Insert, Delete:
 		if err = p.operand(start, h, &op); err == nil {
-			err = p.annotation(&op)
-		}
-		if err == nil {
-			err = p.clauses(&op)
+			err = p.afterOperand(&op)
 		}
 	case Compute:
 		err = p.computeOperand(start, h, &op)
@@ -152,6 +149,14 @@ func (p *parser) operation(start int, h head) error {
 	}
 	p.add(op, start)
 	return nil
+}
+
+// afterOperand reads what may follow the item of an access.
+func (p *parser) afterOperand(op *Op) error {
+	if err := p.annotation(op); err != nil {
+		return err
+	}
+	return p.clauses(op)
 }
 
 // add appends the operation that lies between start and the cursor.
@@ -328,8 +333,8 @@ func (p *parser) clauses(op *Op) error {
 	for {
 		at := p.spaces(p.pos)
 		word, end := p.word(at)
-		if p.assigned(end) {
-			return nil // a variable
+		if p.assigned(end) || p.tokens.at(at) != nil {
+			return nil // a variable, or the next step
 		}
 		switch strings.ToLower(word) {
 		case "u":

@@ -149,3 +149,32 @@ func TestCommitOrdersOfUnfinishedSchedules(t *testing.T) {
 		}
 	}
 }
+
+// TestPlacesAreThoseOfTheUsersText: neither errors nor the places of steps show how the text was read.
+func TestPlacesAreThoseOfTheUsersText(t *testing.T) {
+	wantExercises(t, map[string]string{"R1(A) V   1 W1(A) fin  T1": "r1(A) v1 w1(A) finish1"})
+	wantRefusals(t, `found "X2"`, "r1(A X2(B) S1(A)")
+	wantRefusals(t, `"V2" is ambiguous`, "R1(A) V1 r2  V2")
+	wantRefusals(t, "line 2, column 15: missing transaction", "hierarchy: db(a₁)\nS₁(db) X₁(a₁) lock-X(db)")
+	for text, want := range map[string][]string{
+		"RTM(v)=14 WTM(v)=6\nr(v,3) write(v, 12)":                {"r(v,3)", "write(v, 12)"},
+		"TS(T₁)=2 TS(T₂)=1 $sl_1(A)$ X(T2,  B) c1":               {"sl_1(A)", "X(T2,  B)", "c1"},
+		"T        U\nR(A,  B)\n         R(A)\n         validate": {"R(A,  B)", "R(A)", "validate"},
+	} {
+		_, e, spans, err := ParseSource(text)
+		if err != nil {
+			t.Errorf("%q: %v", text, err)
+			continue
+		}
+		for i := 0; e != nil && i < len(e.Steps); i++ {
+			spans = append(spans, e.Steps[i].Span())
+		}
+		var got []string
+		for _, at := range spans {
+			got = append(got, strings.TrimSuffix(text[at.From:at.To], "$"))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%q has steps at %q, want %q", text, got, want)
+		}
+	}
+}

@@ -21,7 +21,7 @@ func scheduleAfterPrograms(text string) int {
 // programs reads the initial values and the transactions' programs above a schedule at an offset.
 // It returns nil if they are only definitions, which say nothing about values.
 func (t plainText) programs(to int) (*parser, error) {
-	p := &parser{source: t.text, text: t.text[:to]}
+	p := &parser{source: t.text, text: t.text[:to], tokens: t.tokens}
 	err := p.cell(cell{})
 	if err == nil && len(p.out.Ops) <= MaxOps {
 		err = p.assignOwners()

@@ -38,6 +38,6 @@ func refuseLog(text string) *SyntaxError {
 	for m[0] < m[1] && plain.text[m[0]] <= ' ' {
 		m[0]++
 	}
-	return errorAt(text, plain.origin[m[0]], plain.origin[m[1]],
+	return plain.locate(text, span{m[0], m[1]},
 		"this looks like a recovery log, and recovery logs are not supported: want a schedule such as r1(x) w2(x) c1 c2")
 }

@@ -6,10 +6,10 @@ import "strings"
 // is typed, a tab may instead stand for any number of columns. The number of cells in each row tells the two apart.
 
 // tabSeparatedCells returns the cells of a table from a spreadsheet. refusal is the error of reading it as aligned text.
-func tabSeparatedCells(text string, at int, refusal error) ([]cell, error) {
+func tabSeparatedCells(text string, at int, ts tokens, refusal error) ([]cell, error) {
 	// The corner of the table may be empty, and the parser has then skipped its tab.
 	at = len(strings.TrimRight(text[:at], "\t"))
-	rows := splitRows(text, at)
+	rows := splitRows(text, at, ts)
 	for len(rows) > 0 && !beginsTable(text, rows[0]) {
 		rows = rows[1:]
 	}
@@ -22,7 +22,7 @@ func tabSeparatedCells(text string, at int, refusal error) ([]cell, error) {
 	}
 	// A bar has the meaning and the length of such a tab, so the cells have the same places in both texts.
 	from := rows[0].from
-	table, err := alignedCells(text[:from]+strings.ReplaceAll(text[from:], "\t", "|"), from)
+	table, err := alignedCells(text[:from]+strings.ReplaceAll(text[from:], "\t", "|"), from, ts)
 	if err != nil {
 		return nil, err
 	}

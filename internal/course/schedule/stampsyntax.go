@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/course/schedule/notation"
 )
 
 // Timestamps are declared above, below and inside schedules and tables. So the declarations are
@@ -77,8 +78,17 @@ func (t plainText) withoutTimestamps() (plainText, error) {
 		sc.code = append(sc.code, code+strings.Repeat(" ", len(line)-len(code))...)
 		sc.code[len(sc.code)-1] = line[len(line)-1]
 	}
+	for _, token := range t.tokens {
+		if token.step.Action != notation.Validate && token.step.Action != notation.Finish {
+			sc.ops = min(sc.ops, token.from)
+		}
+		copy(sc.code[token.from:], strings.Repeat("?", token.to-token.from)) // no declaration lies in or across it
+		if t.exercise == notation.Ordinary {
+			sc.stems = append(sc.stems, stem(token.step.Items[0]))
+		}
+	}
 	if m := firstAccess().FindIndex(sc.code); m != nil {
-		sc.ops = m[0]
+		sc.ops = min(sc.ops, m[0])
 	}
 	for _, m := range accessedItem().FindAllSubmatch(sc.code, MaxOps) {
 		sc.stems = append(sc.stems, stem(string(m[1])+string(m[2])))
@@ -93,23 +103,23 @@ func (t plainText) withoutTimestamps() (plainText, error) {
 			}
 		}
 	}
-	out := t.blanked(sc.taken)
-	out.stamps = sc.facts
-	moved := func(s *span) {
-		s.from, _ = slices.BinarySearch(out.origin, t.origin[s.from])
-		s.to, _ = slices.BinarySearch(out.origin, t.origin[s.to])
+	t.stamps = sc.facts
+	return t.blanked(sc.taken), nil
+}
+
+// places returns the spans of the declarations, for the caller to move.
+func (f *stampFacts) places() []*span {
+	places := []*span{&f.last}
+	for i := range f.values {
+		places = append(places, &f.values[i].at)
 	}
-	moved(&out.stamps.last)
-	for i := range out.stamps.values {
-		moved(&out.stamps.values[i].at)
+	for i := range f.orders {
+		places = append(places, &f.orders[i].at)
 	}
-	for i := range out.stamps.orders {
-		moved(&out.stamps.orders[i].at)
+	for i := range f.items {
+		places = append(places, &f.items[i].at)
 	}
-	for i := range out.stamps.items {
-		moved(&out.stamps.items[i].at)
-	}
-	return out, nil
+	return places
 }
 
 // stampHint explains why text, which mentions a timestamp, is not a declaration.

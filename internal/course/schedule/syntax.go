@@ -28,7 +28,6 @@ type problem uint8
 
 const (
 	otherProblem        problem = iota
-	missingTxn                  // an operation has no transaction number
 	lockOutsideExercise         // a lock operation occurs in a plain schedule
 	sameColumn                  // two operations of a table are in one column
 	lostAlignment               // all operations of a table are in its first column

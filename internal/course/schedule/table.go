@@ -29,6 +29,7 @@ type cell struct {
 	numbered    bool   // txn was taken from the operations
 	preset      bool   // a number above the operations: txn's timestamp, or item's initial value
 	item        string
+	token       bool // it begins with a token
 }
 
 // row is a line of the text that is not empty.
@@ -39,6 +40,7 @@ type row struct {
 	txn      string
 	named    bool // txn is a name at the front, not the number of all operations
 	cells    []cell
+	tokens   tokens
 }
 
 var (
@@ -56,21 +58,21 @@ const inOrder = "list the operations in order, such as r1(x) r2(x) w1(x)"
 const maxRows = MaxTouches + 2*MaxOps
 
 // cells returns text from at on in order of time: in one piece, unless it is a table.
-func cells(text string, at int) ([]cell, error) {
-	table, err := alignedCells(text, at)
+func cells(text string, at int, ts tokens) ([]cell, error) {
+	table, err := alignedCells(text, at, ts)
 	if err == nil || !strings.Contains(text[at:], "\t") || strings.Contains(withoutComments(text[at:]), "|") {
 		return table, err
 	}
-	return tabSeparatedCells(text, at, err)
+	return tabSeparatedCells(text, at, ts, err)
 }
 
 // alignedCells is like cells, for a table that is aligned with spaces or divided by bars.
-func alignedCells(text string, at int) ([]cell, error) {
+func alignedCells(text string, at int, ts tokens) ([]cell, error) {
 	plain := []cell{{from: at, to: len(text)}}
 	if !strings.Contains(strings.TrimSpace(text[at:]), "\n") {
 		return plain, nil
 	}
-	rows := splitRows(text, at)
+	rows := splitRows(text, at, ts)
 	if len(rows) > maxRows {
 		return nil, errorAt(text, rows[maxRows].from, rows[maxRows].to, "too many lines: want at most %d operations", MaxOps)
 	}
@@ -100,7 +102,7 @@ func alignedCells(text string, at int) ([]cell, error) {
 }
 
 // splitRows returns the rows of text from at on.
-func splitRows(text string, at int) []row {
+func splitRows(text string, at int, ts tokens) []row {
 	var rows []row
 	lead := utf8.RuneCountInString(text[strings.LastIndexByte(text[:at], '\n')+1 : at])
 	for at < len(text) && len(rows) <= maxRows {
@@ -109,10 +111,11 @@ func splitRows(text string, at int) []row {
 			end = at + i
 		}
 		r := row{from: at, to: at + len(beforeComment(text[at:end])), lead: lead, begin: at}
+		r.tokens = ts.within(r.from, r.to)
 		if m := namePattern().FindStringSubmatchIndex(text[at:r.to]); m != nil {
 			r.txn, r.named, r.begin = txnNumber(text[at+m[2]:at+m[3]]), true, at+m[1]
 		} else {
-			r.txn = onlyNumber(text[at:r.to])
+			r.txn = r.onlyNumber(text)
 		}
 		r.cells = r.split(text, r.begin, cellPattern())
 		if r.named || len(r.cells) > 0 {
@@ -127,10 +130,11 @@ func splitRows(text string, at int) []row {
 func (r *row) split(text string, begin int, pattern *regexp.Regexp) []cell {
 	var found []cell
 	c := cell{to: begin, right: r.lead + utf8.RuneCountInString(text[r.from:begin])}
-	for _, m := range pattern.FindAllStringIndex(text[begin:r.to], -1) {
+	for _, m := range r.matches(text, begin, pattern) {
 		gap := text[c.to : begin+m[0]]
 		c.from = begin + m[0]
 		c.to = c.from + len(strings.TrimRight(text[c.from:begin+m[1]], " \t\r\f|"))
+		c.token = r.tokens.at(c.from) != nil
 		c.left = c.right + utf8.RuneCountInString(gap)
 		c.right = c.left + utf8.RuneCountInString(text[c.from:c.to])
 		c.bars += strings.Count(gap, "|")
@@ -141,25 +145,58 @@ func (r *row) split(text string, begin int, pattern *regexp.Regexp) []cell {
 	return found
 }
 
-// onlyNumber returns the number of the transaction whose operations the text holds; "" if
-// they are several ones', or it begins with something else.
-func onlyNumber(text string) string {
-	const enough = 64 * MaxOps // bytes: a longer line is refused without waiting for the patterns
-	text = strings.TrimLeft(text, " \t|")
-	text = text[:min(len(text), enough)]
-	if _, detached := detachedHead(text); detached {
-		text = detachedNumber().ReplaceAllString(text, "$1$2$3 ")
-	}
-	first, isOp := splitHead(text)
-	if !isOp {
-		return ""
-	}
-	for _, m := range numberPattern().FindAllStringSubmatch(bracketPattern().ReplaceAllString(text, " "), -1) {
-		if ordinary(m[1]) != first.txn {
-			return ""
+// matches returns the places of a pattern in the row, as offsets from begin. The blanks in a token divide nothing.
+func (r *row) matches(text string, begin int, pattern *regexp.Regexp) [][]int {
+	var found [][]int
+	tokenEnd := 0
+	for _, m := range pattern.FindAllStringIndex(text[begin:r.to], -1) {
+		if begin+m[0] < tokenEnd {
+			found[len(found)-1][1] = m[1]
+		} else {
+			found = append(found, m)
+		}
+		for _, t := range r.tokens.within(begin+m[0], begin+m[1]) {
+			tokenEnd = t.to
 		}
 	}
-	return first.txn
+	return found
+}
+
+// onlyNumber returns the number of the transaction whose operations the row holds; "" if
+// they are several ones', or it begins with something else.
+func (r *row) onlyNumber(text string) string {
+	const enough = 64 * MaxOps // bytes: a longer line is refused without waiting for the patterns
+	at := r.to - len(strings.TrimLeft(text[r.from:r.to], " \t|"))
+	end := min(r.to, at+enough)
+	first, detached := "", false
+	if t := r.tokens.at(at); t != nil {
+		first = t.number
+	} else if h, ok := splitHead(text[at:end]); ok {
+		first = h.txn
+	} else if h, ok := detachedHead(text[at:end]); ok {
+		first, detached = h.txn, true
+	}
+	if first == "" {
+		return ""
+	}
+	// onlyFirst reports whether the operations between two tokens are all those of the first transaction.
+	onlyFirst := func(ops string) bool {
+		if detached {
+			ops = detachedNumber().ReplaceAllString(ops, "$1$2$3 ")
+		}
+		numbers := numberPattern().FindAllStringSubmatch(bracketPattern().ReplaceAllString(ops, " "), -1)
+		return !slices.ContainsFunc(numbers, func(m []string) bool { return ordinary(m[1]) != first })
+	}
+	for _, t := range r.tokens.within(at, end) {
+		if t.number != "" && t.number != first || !onlyFirst(text[at:t.from]) {
+			return ""
+		}
+		at = min(t.to, end)
+	}
+	if !onlyFirst(text[at:end]) {
+		return ""
+	}
+	return first
 }
 
 // byRows returns the cells of a table with a row for each transaction, in order of time. It
@@ -221,17 +258,32 @@ func byRows(text string, rows []row) ([]cell, error) {
 func isList(text string, rows []row) bool {
 	indent := ""
 	for i, r := range rows {
-		m := oneOperation().FindStringSubmatch(text[r.begin:r.to])
+		gap, single := r.singleOperation(text)
 		margin, _, _ := strings.Cut(strings.ToUpper(text[r.from:r.begin]), "T")
-		if !r.named || m == nil || i > 0 && margin+"T"+m[1] != indent || strings.Contains(text[r.from:r.begin], "|") {
+		if !r.named || !single || i > 0 && margin+"T"+gap != indent || strings.Contains(text[r.from:r.begin], "|") {
 			return false
 		}
-		if h, _ := ownedHead(strings.Fields(m[0])[0], r.txn); len(strings.Fields(m[0])) > 1 && !strings.ContainsAny(m[0], "(=") && !h.kind.Reads() && !h.kind.Writes() {
-			return false // b and c are two operations
-		}
-		indent = margin + "T" + m[1]
+		indent = margin + "T" + gap
 	}
 	return true
+}
+
+// singleOperation reports whether one operation without a number follows the row's name, and returns the blanks
+// between them.
+func (r *row) singleOperation(text string) (gap string, ok bool) {
+	if len(r.tokens) > 0 {
+		t := r.tokens[0]
+		gap = text[r.begin:max(r.begin, t.from)]
+		return gap, t.number == "" && strings.Trim(gap, " \t") == "" && strings.Trim(text[min(t.to, r.to):r.to], " \t\r;,") == ""
+	}
+	m := oneOperation().FindStringSubmatch(text[r.begin:r.to])
+	if m == nil {
+		return "", false
+	}
+	words := strings.Fields(m[0])
+	h, _ := ownedHead(words[0], r.txn)
+	two := len(words) > 1 && !strings.ContainsAny(m[0], "(=") && !h.kind.Reads() && !h.kind.Writes() // as b and c are
+	return m[1], !two
 }
 
 // noTabs refuses a row with a tab, which may stand for any number of columns.

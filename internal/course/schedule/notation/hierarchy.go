@@ -60,14 +60,14 @@ var (
 	txnLabel     = lazyregexp.New(`^[Tt]_?` + number + ` *:`)
 )
 
-// ReadHierarchy finds the declaration of a hierarchy, and returns it with the edits that blank it. It returns nil if
+// ReadHierarchy finds the declaration of a hierarchy, and returns it with the places of its declarations. It returns nil if
 // there is none. A declaration has nested lists, paths or indented lines:
 //
 //	hierarchy: db(f1(a, b), f2(r1..r9))
 //	hierarchy: db > f1, f2; f1 > p1 > a, b
-func ReadHierarchy(text string) (*Hierarchy, []Edit, *Error) {
+func ReadHierarchy(text string) (*Hierarchy, []Span, *Error) {
 	r := &hierarchyReader{text: text, h: &Hierarchy{Parents: map[string]string{}}}
-	var edits []Edit
+	var declarations []Span
 	for _, label := range hierarchyLabel().FindAllStringIndex(text, -1) {
 		if label[0] < r.at || beginsStep(text[label[1]:]) {
 			continue
@@ -76,17 +76,12 @@ func ReadHierarchy(text string) (*Hierarchy, []Edit, *Error) {
 		if err := r.declaration(); err != nil {
 			return nil, nil, err
 		}
-		at := label[0]
-		for line := range strings.Lines(text[at:r.at]) {
-			code := strings.TrimSuffix(line, "\n")
-			edits = append(edits, Edit{at, at + len(code), strings.Repeat(" ", utf8.RuneCountInString(code))})
-			at += len(line)
-		}
+		declarations = append(declarations, Span{label[0], r.at})
 	}
-	if edits == nil {
+	if declarations == nil {
 		return nil, nil, nil
 	}
-	return r.h, edits, nil
+	return r.h, declarations, nil
 }
 
 // beginsStep reports whether text begins with a transaction or a lock request. The word before it is then the

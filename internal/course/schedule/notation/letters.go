@@ -41,18 +41,33 @@ var (
 	accessArgs = lazyregexp.New(`\b(?i:[rw]|read|write|[sxu]|[sxrw]l|[a-z]*[-_]?lock[-_]?[sx]?)(?:_?[A-Za-z])? ?[(\[]([^()\[\]\n]*)`)
 )
 
-// mention is a place where a text names a transaction.
+// mention is a letter that may name a transaction.
 type mention struct {
 	from, to int
 	widens   bool // the name stands alone, so T becomes T1 and not 1
 }
 
-// Number gives numbers to transactions that are named by letters. It returns the edits that do so,
-// and the names in alphabetical order: the first becomes T1. It returns nothing if the text has
-// numbered transactions.
-func Number(text string) ([]Edit, []string, *Error) {
+// Letters are the transactions of a text that names them by letters.
+type Letters struct {
+	// Names are as written, in alphabetical order. The first is T1.
+	Names []string
+	// The places that name a transaction: the heads of columns, the labels of rows, and all others.
+	Heads, Rows, Others []Mention
+}
+
+// Mention is a place where a text names a transaction. Its last byte is the letter.
+type Mention struct {
+	Span
+	Txn int
+	// Bare is set if the letter is the whole name, and not a subscript or the end of a name such as Ti.
+	Bare bool
+}
+
+// FindLetters numbers the transactions that are named by letters. It returns nil if there are none, or if the text
+// has numbered transactions.
+func FindLetters(text string) (*Letters, *Error) {
 	if numbered().MatchString(text) {
-		return nil, nil, nil
+		return nil, nil
 	}
 	heads, rows, inner := definingMentions(text)
 	var letters []string
@@ -61,38 +76,27 @@ func Number(text string) ([]Edit, []string, *Error) {
 		if l := text[m.to-1 : m.to]; spelling[l] == "" {
 			letters, spelling[l] = append(letters, l), text[m.from:m.to]
 			if len(letters) > MaxLetters {
-				return nil, nil, &Error{m.from, m.to, "too many transactions are named by letters: want at most " + strconv.Itoa(MaxLetters) + ", or T1, T2 and so on"}
+				return nil, &Error{m.from, m.to, "too many transactions are named by letters: want at most " + strconv.Itoa(MaxLetters) + ", or T1, T2 and so on"}
 			}
 		}
+	}
+	if letters == nil {
+		return nil, nil
 	}
 	slices.Sort(letters)
-	var edits []Edit
-	rename := func(mentions []mention, keepWidth bool) {
+	number := func(mentions []mention) (numbered []Mention) {
 		for _, m := range mentions {
-			n := slices.Index(letters, text[m.to-1:m.to])
-			if n < 0 {
-				continue
+			if n := slices.Index(letters, text[m.to-1:m.to]); n >= 0 {
+				numbered = append(numbered, Mention{Span{m.from, m.to}, n + 1, m.widens && m.to-m.from == 1})
 			}
-			e := Edit{m.to - 1, m.to, strconv.Itoa(n + 1)}
-			if m.widens && m.to-m.from == 1 {
-				if e.Text = "T" + e.Text; keepWidth && spareSpace(text, m) > 0 {
-					e.To = spareSpace(text, m)
-					e.Text += text[m.to : e.To-1]
-				}
-			}
-			edits = append(edits, e)
 		}
+		return numbered
 	}
-	rename(heads, true)
-	// All rows must shift by the same amount.
-	rename(rows, !slices.ContainsFunc(rows, func(m mention) bool { return spareSpace(text, m) == 0 }))
-	rename(slices.Concat(inner, otherMentions(text)), false)
-	slices.SortStableFunc(edits, func(a, b Edit) int { return cmp.Compare(a.From, b.From) })
-	edits = slices.CompactFunc(edits, func(a, b Edit) bool { return a.From == b.From })
-	for i, l := range letters {
-		letters[i] = spelling[l]
+	found := &Letters{Heads: number(heads), Rows: number(rows), Others: number(slices.Concat(inner, otherMentions(text)))}
+	for _, l := range letters {
+		found.Names = append(found.Names, spelling[l])
 	}
-	return edits, letters, nil
+	return found, nil
 }
 
 var lowerName = lazyregexp.New(`\b(?:t_?)?[a-z]\b`)
@@ -118,17 +122,6 @@ func Capitalize(text string) (string, *Error) {
 		return text, nil
 	}
 	return capitals, &Error{m.from, m.to, "the name of a transaction must begin with a capital letter: write " + capitals[m.from:m.to] + " for " + text[m.from:m.to]}
-}
-
-// spareSpace returns the end of the first of two spaces after a name and its colon, or 0.
-func spareSpace(text string, m mention) int {
-	if strings.HasPrefix(text[m.to:], ":") {
-		m.to++
-	}
-	if strings.HasPrefix(text[m.to:], "  ") {
-		return m.to + 1
-	}
-	return 0
 }
 
 // find returns the first group that matched, for each match of a pattern.

@@ -1,15 +1,13 @@
 // Package notation reads what course exercises add to the notation of schedules: lock requests,
-// validation steps, and transactions that are named by letters.
+// validation steps, hierarchies, and transactions that are named by letters.
 //
-// Exercises come in all the layouts of schedules, and only package schedule knows those. So this
-// package rewrites a text into one that the schedule parser can put in order:
+// The meaning of a word depends on the whole exercise, whereas the order and the transaction of a step depend on the
+// layout, which only the parser of package schedule knows. The work is therefore divided:
 //
-//	T:  lock-S(A)             Number      T1:  lock-S(A)             Scan      T1:  r(______)
-//	U:             X(A)       ──────▶     T2:             X(A)       ────▶     T2:             r(_)
+//	text ──Scan──▶ Tokens ──schedule's parser──▶ Steps in order of time ──Resolve──▶ Exercise
 //
-// The parser then gives the order and the transaction of each placeholder, and [Resolve] decides what
-// the words with several meanings stand for. A placeholder is as wide as the text that it replaces,
-// so that the columns of a table stay aligned.
+// [Scan] finds the steps and their places in the text. The parser takes a [Token] wherever it would read an
+// operation, and gives it a transaction. [Text.Resolve] then decides what the words with several meanings stand for.
 package notation
 
 import (
@@ -124,12 +122,6 @@ func (e *Exercise) String() string {
 		steps[i] = s.String()
 	}
 	return strings.Join(steps, " ")
-}
-
-// Edit replaces the bytes From to To of a text. The edits in a list are in order, and do not overlap.
-type Edit struct {
-	From, To int
-	Text     string
 }
 
 // Error is a mistake at the bytes From to To of a text.

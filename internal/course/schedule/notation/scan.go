@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"interleave/internal/base/lazyregexp"
 )
@@ -36,20 +35,21 @@ var (
 	decisionRow = lazyregexp.New(`(?mi)^[ |]*(?:L ?M|lock manager)\b(?:[ \t|:]|\b(?:g|b|a|w|grant(?:ed)?|block(?:ed)?|wait|abort(?:ed)?)\b|-)*\r?$`)
 )
 
-// Token is an operation that the schedule parser does not know.
+// Token is a step that is not written as an operation of ordinary schedules.
 type Token struct {
 	Step // without its transaction
-	Edit // the placeholder
+	// Number is the number of its transaction as it was written, or "" if the layout gives the transaction.
+	Number string
 }
 
 // Text is what Scan has found in a text.
 type Text struct {
 	Kind   Kind
-	Tokens []Token
+	Tokens []Token // in the order of the text
 	// Sets are the read and write sets that are declared as RS(T1)={A,B}.
 	Sets []Step
-	// Edits put the placeholders in, and blank the declarations.
-	Edits []Edit
+	// Ignored are the parts of the text that the parser must skip: the declarations of Sets, and the remarks of a solution.
+	Ignored []Span
 
 	hierarchy *Hierarchy
 }
@@ -83,18 +83,17 @@ func Scan(text string, hierarchy *Hierarchy) (*Text, *Error) {
 		return nil, &Error{validate.from, validate.to, "a validation step cannot be combined with lock requests: want one kind of exercise"}
 	case lock != nil || hierarchy != nil:
 		t.Kind = Locking
-		err = t.addLocks(text, ops)
+		err = t.addLocks(ops)
 		for _, m := range decisionRow().FindAllStringIndex(text, -1) {
-			t.blank(text, m[0], m[1])
+			t.Ignored = append(t.Ignored, Span{m[0], m[1]})
 		}
 		for _, m := range fullStop().FindAllStringSubmatchIndex(text, -1) {
-			t.blank(text, m[2], m[3])
+			t.Ignored = append(t.Ignored, Span{m[2], m[3]})
 		}
 	case validate != nil:
 		t.Kind = Validation
-		err = t.addValidation(text, ops, sets)
+		err = t.addValidation(ops, sets)
 	}
-	slices.SortFunc(t.Edits, func(a, b Edit) int { return cmp.Compare(a.From, b.From) })
 	return t, err
 }
 
@@ -204,22 +203,7 @@ func (op *operation) hasOnlyItems() bool {
 	return !slices.ContainsFunc(op.args, func(arg string) bool { return !plainItem().MatchString(arg) })
 }
 
-// add records a step, and replaces it by an operation of the same width and transaction.
-func (t *Text) add(text string, op *operation, s Step) {
-	width := utf8.RuneCountInString(text[op.from:op.to]) - len(op.number)
-	placeholder := "c" + op.number + strings.Repeat(" ", width-1)
-	if width >= len("r(_)") {
-		placeholder = "r" + op.number + "(" + strings.Repeat("_", width-len("r()")) + ")"
-	}
-	edit := Edit{op.from, op.to, placeholder}
-	t.Tokens, t.Edits = append(t.Tokens, Token{s, edit}), append(t.Edits, edit)
-}
-
-func (t *Text) blank(text string, from, to int) {
-	t.Edits = append(t.Edits, Edit{from, to, strings.Repeat(" ", utf8.RuneCountInString(text[from:to]))})
-}
-
-func (t *Text) addLocks(text string, ops []operation) *Error {
+func (t *Text) addLocks(ops []operation) *Error {
 	// The second argument of lock(A,X) is a mode if that of every such request can be one.
 	hasMode := func(op operation) bool { return len(op.args) == 2 && modeNamed(fold(op.args[1])) != "" }
 	modesAreArguments := !slices.ContainsFunc(ops, func(op operation) bool {
@@ -248,12 +232,12 @@ func (t *Text) addLocks(text string, ops []operation) *Error {
 		case action == Lock:
 			s.Mode = Exclusive
 		}
-		t.add(text, op, s)
+		t.Tokens = append(t.Tokens, Token{s, op.number})
 	}
 	return nil
 }
 
-func (t *Text) addValidation(text string, ops, sets []operation) *Error {
+func (t *Text) addValidation(ops, sets []operation) *Error {
 	for i := range ops {
 		op := &ops[i]
 		action, ok := validationWord(op.word)
@@ -268,7 +252,7 @@ func (t *Text) addValidation(text string, ops, sets []operation) *Error {
 		case len(op.args) == 2 && unicode.IsUpper(rune(op.args[0][0])) && unicode.IsLower(rune(op.args[1][0])):
 			return s.errorf("%s may be a second item or a local variable: write the items in the same case, and omit variables", op.args[1])
 		}
-		t.add(text, op, s)
+		t.Tokens = append(t.Tokens, Token{s, op.number})
 	}
 	for _, op := range sets {
 		action, _ := validationWord(op.word)
@@ -277,7 +261,7 @@ func (t *Text) addValidation(text string, ops, sets []operation) *Error {
 			return s.errorf("expected a transaction and a set of items, as in RS(T1)={A,B}")
 		}
 		t.Sets = append(t.Sets, s)
-		t.blank(text, op.from, op.to)
+		t.Ignored = append(t.Ignored, s.Span())
 	}
 	return nil
 }
