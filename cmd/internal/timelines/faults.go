@@ -20,7 +20,7 @@ const (
 	// maxHorizons limits the timeline of a run that recovers much later than a healthy cluster would.
 	maxHorizons = 4
 	// minAftermath is the shortest time that a timeline shows after the last fault and the recovery from it.
-	minAftermath = 500 * time.Millisecond
+	minAftermath = time.Second
 )
 
 // FaultHorizon returns the time by which a healthy cluster has recovered from the faults of any of the runs, or 0 if
@@ -89,13 +89,16 @@ func lengthOf(r *result.Result) time.Duration { return time.Duration(r.WarmupNS 
 
 // spanOfFaults returns a round span that shows all marks of a run, and some time after them.
 func spanOfFaults(r *result.Result) time.Duration {
+	if r.Degraded() {
+		return lengthOf(r)
+	}
 	var last time.Duration
 	for _, m := range marksOf(r) {
 		if last = max(last, m.From); m.Kind == markOutage || m.To < lengthOf(r) {
 			last = max(last, m.To)
 		}
 	}
-	return (last + max(last/5, minAftermath) + minAftermath - 1).Truncate(minAftermath)
+	return (last + max(last/5, minAftermath)).Round(minAftermath / 2)
 }
 
 // A Mark is a period or an instant of a run with faults. Its times count from the start of the clients.

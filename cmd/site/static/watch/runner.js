@@ -65,7 +65,7 @@ export class Runner {
 	 */
 	save(address, comparison) {
 		// The remark that the results differ is about the link that was opened, which the address has replaced.
-		if (!comparison.summary.differs && this.cached(address) !== comparison) this.#comparisons.set(keyOf(address), comparison)
+		if (!comparison.summary.differs) this.#comparisons.set(keyOf(address), comparison)
 	}
 
 	/**
