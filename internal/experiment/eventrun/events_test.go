@@ -136,7 +136,9 @@ func checkRandomPlan(t *testing.T, seed uint64) {
 	if err := errors.Join(err, samePast(before, after, at), oneLeaderPerTerm(after), sameOutcomes(after, logs, history), sameResult(result, unheard), wellFormed(after)); err != nil {
 		t.Error(err)
 	}
-	if result.Verdict.Failed() || len(history.committed) == 0 {
+	// A weak isolation level may break the workload's invariant, with or without a fault.
+	permitted := result.Verdict == reports.VerdictInvariant && !strings.HasSuffix(result.Isolation.Promised, "serializable")
+	if result.Verdict.Failed() && !permitted || len(history.committed) == 0 {
 		t.Errorf("%d commits, verdict %s: %s", len(history.committed), result.Verdict, result.Why)
 	}
 }
