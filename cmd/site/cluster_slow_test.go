@@ -88,7 +88,7 @@ func TestClusterScenarios(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "view=cluster")
 	for _, s := range [][2]string{
-		{"commit", "vote yes"}, {"crash-before", "crashes before"}, {"unreplicated", "once it is back"}, {"minority", "is cut off"}, {"crash-after", "finds the decision"},
+		{"commit", "vote yes"}, {"crash-before", "crashes before"}, {"unreplicated", "no replica can answer"}, {"minority", "is cut off"}, {"crash-after", "finds the decision"},
 	} {
 		chooseFromMenu(p, "Scenario", s[0])
 		p.Wait(shows(".answer", s[1]))

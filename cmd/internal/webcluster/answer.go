@@ -1,8 +1,10 @@
 package webcluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/replay"
 	"interleave/internal/engine/runevent"
@@ -22,9 +24,9 @@ func answer(t *transaction) []Phrase {
 	case d.End == replay.Never:
 		tail = []Phrase{{Text: fmt.Sprintf(". On %v it is ", d.Shard)}, {Text: "still in doubt", Tone: waits}, {Text: " when the run ends."}}
 	case t.Attempt.End < d.Begin+(d.End-d.Begin)/2 || d.Outcome == txnproto.Undecided:
-		tail = []Phrase{{Text: fmt.Sprintf(". On %v it stays ", d.Shard)}, {Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, {Text: "."}}
+		tail = []Phrase{{Text: fmt.Sprintf(". On %v it stays ", d.Shard)}, {Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, {Text: strings.TrimSuffix(delayOf(t, d), ",") + "."}}
 	default:
-		phrases = append(phrases, Phrase{Text: "stays "}, Phrase{Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, Phrase{Text: " and then "})
+		phrases = append(phrases, Phrase{Text: "stays "}, Phrase{Text: "in doubt for " + lengthText(d.End-d.Begin), Tone: waits}, Phrase{Text: delayOf(t, d) + " and then "})
 	}
 	switch t.outcome() {
 	case txnproto.Committed:
@@ -109,9 +111,42 @@ func whyAborted(t *transaction) string {
 		return fmt.Sprintf("its request to commit reaches no leader of %v", t.Coordinator)
 	case t.Reason == txnproto.NoReason:
 		return "its coordinator has logged no decision to commit"
+	case t.Reason == txnproto.RPCTimeout:
+		return cmp.Or(whoIsSilent(t), because(t.Reason))
 	default:
 		return because(t.Reason)
 	}
+}
+
+// whoIsSilent names the shard whose answer is missing when the transaction aborts, if a fault has struck the node that was
+// asked. Otherwise it returns "".
+func whoIsSilent(t *transaction) string {
+	answers := map[runevent.MessageKind]runevent.MessageKind{runevent.Operation: runevent.OperationReply, runevent.Prepare: runevent.Vote}
+	for _, m := range t.messages {
+		answer, isRequest := answers[m.Kind]
+		answered := slices.ContainsFunc(t.messages, func(reply *replay.Message) bool {
+			return reply.Kind == answer && reply.From.Shard == m.To.Shard && reply.Loss == "" && !reply.Redirect && m.Begin <= reply.Begin && reply.End <= t.Attempt.End
+		})
+		if !isRequest || answered {
+			continue
+		}
+		waiting := Span{m.Begin, t.Attempt.End}
+		if f := find(t.Faults, func(f *replay.Fault) bool { return slices.Contains(f.Nodes, m.To.Node) && waiting.overlaps(t.span(f.Span)) }); f != nil {
+			return fmt.Sprintf("%v does not answer in time after %s", m.To.Shard, onset(f))
+		}
+	}
+	return ""
+}
+
+// delayOf names the fault that delays a decision, as in " after n1 pauses,". It is "" if the reason for the outcome is a
+// change of coordinator, which explains the delay too.
+func delayOf(t *transaction, d *replay.Doubt) string {
+	decision := t.decision()
+	explained := whyUndecided(t) != "" || decision != nil && t.completer(decision) != nil
+	if explained || !d.Overdue && len(d.Holders) == 1 {
+		return ""
+	}
+	return " after " + onset(&t.Faults[d.Causes[0]]) + ","
 }
 
 // whyUndecided explains an abort that a later leader presumed, because the coordinator left no decision. Otherwise it returns "".
@@ -131,9 +166,8 @@ func whyUndecided(t *transaction) string {
 	if f := t.coordinatorFault(); f != nil {
 		event = onset(f)
 	}
-	stage := "a decision is replicated"
 	if len(t.Replicas[old.Shard]) == 1 {
-		stage = "a decision is logged"
+		return event + " before a decision is logged, and no replica can answer in its place"
 	}
-	return fmt.Sprintf("%s before %s, and %s finds none", event, stage, t.heirName(old.Node, heir))
+	return fmt.Sprintf("%s before a decision is replicated, and %s finds none", event, t.heirName(old.Node, heir))
 }

@@ -122,7 +122,7 @@ func whatIf(t *transaction) *Offer {
 	case f == nil:
 		return nil
 	case t.outcome() == txnproto.Aborted:
-		return &Offer{fmt.Sprintf("What if %s after replicating a decision?", onset(f)), Edit{Action: deferFault, Fault: f.ID}}
+		return &Offer{fmt.Sprintf("What if %s after a decision is durable?", onset(f)), Edit{Action: deferFault, Fault: f.ID}}
 	case t.outcome() == txnproto.Committed && d != nil && t.beforeReplication(d) < f.Begin:
 		at := t.beforeReplication(d)
 		return &Offer{fmt.Sprintf("What if %s %s earlier?", onset(f), lengthText(f.Begin-at)), Edit{Action: moveFault, Fault: f.ID, At: at}}

@@ -24,6 +24,8 @@ type history struct {
 	result *reports.Result
 	// locks says that the controller holds locks on a transaction's writes until its outcome is known.
 	locks bool
+	// latency is the median time that a message between a client and a shard takes.
+	latency time.Duration
 	byTxn map[txnproto.TxnID]*transaction
 }
 
@@ -33,14 +35,29 @@ func (r *request) record(ctx context.Context) (*history, error) {
 		return nil, err
 	}
 	if drain := slices.IndexFunc(recording.Events, func(e runevent.Event) bool { return e.At > recording.End }); drain >= 0 {
-		recording.Events = recording.Events[:drain]
+		recording.Events, recording.LimitReached = recording.Events[:drain], false
 	}
 	if r.run.Workload == "bank" {
 		recording.KeyName = func(k txnproto.Key) string { return fmt.Sprint("account ", uint64(k)) }
 	}
 	h := &history{Recording: recording, Intervals: replay.IntervalsOf(recording), result: result, locks: holdsLocks(&r.run)}
+	h.latency = medianLatency(h.Messages)
 	h.indexTransactions()
 	return h, nil
+}
+
+func medianLatency(messages []replay.Message) time.Duration {
+	var all []time.Duration
+	for i := range messages {
+		if m := &messages[i]; (m.From.Client >= 0 || m.To.Client >= 0) && m.Loss == "" && m.End != replay.Never && m.End > m.Begin {
+			all = append(all, m.End-m.Begin)
+		}
+	}
+	if len(all) == 0 {
+		return time.Millisecond
+	}
+	slices.Sort(all)
+	return all[len(all)/2]
 }
 
 func (h *history) indexTransactions() {

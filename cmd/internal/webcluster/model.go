@@ -146,6 +146,8 @@ type Transaction struct {
 type Story struct {
 	Txn   uint64 `json:"txn"`
 	Title string `json:"title"`
+	// Latency is that of a typical message of the run, which is the unit of the time axis.
+	Latency time.Duration `json:"latency"`
 	Lanes []Lane `json:"lanes"`
 	Bars  []Bar  `json:"bars"`
 	Steps []Step `json:"steps"`

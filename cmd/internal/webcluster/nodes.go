@@ -73,6 +73,9 @@ func (r *nodeRecorder) sample(at time.Duration) {
 		for i, replica := range replicas {
 			states := &node.Replicas[i].States
 			s := ReplicaState{At: at, Role: roleNames[replica.Role], Term: replica.Term, Commit: replica.Committed, Last: replica.Last, Tail: r.tail(replica.Log)}
+			if len(replica.Log) > 0 { // Raft appends a new leader's entries before it reports the term that it has learned from them.
+				s.Term = max(s.Term, replica.Log[len(replica.Log)-1].Term)
+			}
 			if len(*states) == 0 || !s.equals((*states)[len(*states)-1]) {
 				*states = append(*states, s)
 			}
@@ -119,6 +122,8 @@ func (r *nodeRecorder) status(n txnproto.NodeID, replicas []*replay.ReplicaState
 		return plain("It is frozen, and handles its messages when it resumes.")
 	case len(replicas) == 0:
 		return plain("It has no replica of any shard.")
+	case r.faultAt(n, "partition", at) != nil:
+		return plain(sentences("Its messages across the partition are lost.", r.election(replicas)))
 	default:
 		return plain(sentences(r.election(replicas), "Nothing is in doubt here."))
 	}
@@ -136,7 +141,7 @@ func (r *nodeRecorder) describeDoubts(doubts []runevent.DoubtBegan) []Phrase {
 	phrases := []Phrase{r.mention(d.Txn, waits), {Text: fmt.Sprintf(" is in doubt on %v", d.Shard), Tone: waits}, {Text: rest}}
 	waiters := slices.DeleteFunc(slices.Clone(r.state.Of(d.Replica).Waits), func(w runevent.WaitBegan) bool { return !slices.Contains(w.For, d.Txn) })
 	if len(waiters) > 0 {
-		rest = " waits for it."
+		rest = " waits."
 		if len(waiters) > 1 {
 			rest = fmt.Sprintf(" and %d more wait.", len(waiters)-1)
 		}
@@ -166,7 +171,7 @@ func (r *nodeRecorder) election(replicas []*replay.ReplicaState) string {
 		case replica.Role == runevent.PreCandidate, replica.Role == runevent.Candidate:
 			return fmt.Sprintf("It asks for votes to lead %v.", replica.Shard)
 		case replica.Role == runevent.Leader && !replica.Serving:
-			return fmt.Sprintf("It leads %v, but does not serve it.", replica.Shard)
+			return fmt.Sprintf("It leads %v, but is not ready to serve it.", replica.Shard)
 		case replica.VotedFor != runevent.NoNode && replica.VotedFor != replica.Node && !settled:
 			return fmt.Sprintf("It voted for %v in term %d of %v.", replica.VotedFor, replica.Term, replica.Shard)
 		}

@@ -71,7 +71,8 @@ func (t *transaction) window() Span {
 		w.To = max(w.To, last.End)
 	}
 	for _, m := range t.messages {
-		if m.Outcome == txnproto.Aborted && m.Begin <= t.Attempt.End && m.End != replay.Never {
+		isAbort := m.Outcome == txnproto.Aborted || m.Kind == runevent.AbortRequest
+		if isAbort && m.Begin-m.Delay <= t.Attempt.End && m.End != replay.Never {
 			w.To = max(w.To, m.End)
 		}
 	}
@@ -160,7 +161,7 @@ func (s *teller) finish() Story {
 	})
 	renumber := func(lane *int) { *lane = slices.Index(sorted, s.lanes[*lane]) }
 
-	story := Story{Txn: uint64(s.Txn), Bars: s.bars}
+	story := Story{Txn: uint64(s.Txn), Latency: s.latency, Bars: s.bars}
 	for _, e := range sorted {
 		story.Lanes = append(story.Lanes, s.describeLane(e))
 	}

@@ -29,16 +29,37 @@ func (s *teller) addFaults() {
 			s.add(f.Begin, Step{At: f.Begin, Title: capitalize(onset(f)) + ".", Text: s.faultText(f), Label: onset(f), Tone: bad, Marks: marks(f.Begin, cross)})
 		}
 		if s.covers(f.End) {
-			text := fmt.Sprintf("The %s has lasted %s.", f.Fault.Kind.Name, lengthText(f.End-f.Begin))
-			if f.Fault.Kind.Name == "crash" {
-				text = sentences(text, "A replica restarts as a follower, and leads again only if it wins an election.")
-			}
-			s.add(f.End, Step{At: f.End, Title: capitalize(recovery(f)) + ".", Text: text, Label: recovery(f), Marks: marks(f.End, ring)})
+			step := s.describeRecovery(f)
+			step.At, step.Marks = f.End, marks(f.End, ring)
+			s.add(f.End, step)
 		}
 	}
 }
 
+// overlapped reports whether another fault of the same kind is in effect on one of a fault's nodes.
+func (h *history) overlapped(f *replay.Fault, at time.Duration) bool {
+	return slices.ContainsFunc(h.Faults, func(other replay.Fault) bool {
+		shared := slices.ContainsFunc(other.Nodes, func(n txnproto.NodeID) bool { return slices.Contains(f.Nodes, n) })
+		return other.ID != f.ID && other.Fault.Kind == f.Fault.Kind && shared && other.Begin <= at && at < other.End
+	})
+}
+
+func (s *teller) describeRecovery(f *replay.Fault) Step {
+	kind := f.Fault.Kind.Name
+	if s.overlapped(f, f.End) {
+		return Step{Title: fmt.Sprintf("One %s of %s ends.", kind, list(f.Nodes)), Text: "Another one is still in effect."}
+	}
+	step := Step{Title: capitalize(recovery(f)) + ".", Text: fmt.Sprintf("The %s has lasted %s.", kind, lengthText(f.End-f.Begin)), Label: recovery(f)}
+	if kind == "crash" {
+		step.Text = sentences(step.Text, "A replica restarts as a follower, and leads again only if it wins an election.")
+	}
+	return step
+}
+
 func (s *teller) faultText(f *replay.Fault) string {
+	if s.overlapped(f, f.Begin-1) {
+		return fmt.Sprintf("An earlier %s is still in effect.", f.Fault.Kind.Name)
+	}
 	subject := agree(len(f.Nodes), "It", "Each")
 	effect := map[string]string{
 		"crash":     subject + " loses its memory, and keeps what is on its disk.",
@@ -72,7 +93,7 @@ func (s *teller) decisionState(f *replay.Fault) string {
 	case d.committed < f.Begin:
 		return fmt.Sprintf("The %s is already committed in the log of %v.", noun, d.Shard)
 	case len(holders) > 0:
-		return fmt.Sprintf("It has not announced the %s, but %s already %s a copy.", noun, list(holders), agree(len(holders), "has", "have"))
+		return fmt.Sprintf("%v has not announced the %s, but %s already %s a copy.", d.Node, noun, list(holders), agree(len(holders), "has", "have"))
 	case slices.ContainsFunc(s.appendsOf(d), func(m *replay.Message) bool { return m.Begin < f.Begin && m.Loss == "" }):
 		return fmt.Sprintf("The %s is already on its way to the followers.", noun)
 	case d.appended < f.Begin:
@@ -80,89 +101,4 @@ func (s *teller) decisionState(f *replay.Fault) string {
 	default:
 		return fmt.Sprintf("The %s has not yet reached any log.", noun)
 	}
-}
-
-// addLeaderships adds the changes of leader in the transaction's shards.
-func (s *teller) addLeaderships() {
-	for i := range s.Leaderships {
-		l := &s.Leaderships[i]
-		if !slices.Contains(s.shards(), l.Shard) {
-			continue
-		}
-		if s.covers(l.Begin) {
-			s.addElection(l)
-		}
-		if s.covers(l.Serving) {
-			s.addServing(l)
-		}
-		if s.covers(l.End) && s.faultAt(l.Node, "crash", l.End) == nil {
-			s.add(l.End, Step{
-				Title: fmt.Sprintf("%v steps down as the leader of %v.", l.Node, l.Shard), Label: "steps down", Marks: s.mark(l.Replica, l.End, ring),
-				Text: "A leader does so when it has not heard from a majority for too long, or learns of a later term. It forgets its commits in progress.",
-			})
-		}
-	}
-}
-
-// addElection draws the votes only for the coordinator's shard, whose replicas all have lanes.
-func (s *teller) addElection(l *replay.Leadership) {
-	granted := func(kind runevent.MessageKind, by time.Duration) *replay.Message {
-		if l.Shard != s.Coordinator {
-			return nil
-		}
-		m := s.lastArrival(l.Replica, by, func(m *replay.Message) bool { return m.Kind == kind && m.Granted })
-		if m == nil || !s.covers(m.Begin) {
-			return nil
-		}
-		return m
-	}
-	vote := granted(runevent.RequestVoteReply, l.Begin)
-	request := s.requestOf(vote, runevent.RequestVote)
-	if request != nil {
-		if reply := granted(runevent.PreVoteReply, request.Begin); reply != nil {
-			s.add(reply.End, Step{
-				Title: fmt.Sprintf("%v finds support for an election in %v.", l.Node, l.Shard), Label: "pre-vote",
-				Text:   fmt.Sprintf("It has heard from no leader for an election timeout, and %v would vote for it.", reply.From.Node),
-				Arrows: s.arrows(s.requestOf(reply, runevent.PreVote), reply),
-			})
-		}
-	}
-	text := fmt.Sprintf("It leads term %d, but cannot serve until it has committed an entry of that term.", l.Term)
-	if l.Shard == s.Coordinator && s.CommitAt < l.Begin {
-		text = fmt.Sprintf("Its log has no decision to commit %v.", s.Txn)
-		if r := s.inherited(l); r != nil {
-			text = fmt.Sprintf("It has “%s %v” in entry %d, but cannot act on it until it has committed an entry of its own term.", r.Kind, s.Txn, r.Index)
-		}
-	}
-	s.add(l.Begin, Step{
-		Title: fmt.Sprintf("%v wins the election for %v.", l.Node, l.Shard), Text: text, Label: "elected",
-		Marks: s.mark(l.Replica, l.Begin, ring), Arrows: s.arrows(request, vote),
-	})
-}
-
-// inherited returns the latest of the transaction's records that a leader has in its log when it is elected, or nil.
-func (s *teller) inherited(l *replay.Leadership) *record {
-	log := replay.StateAt(s.Recording, l.Begin).Of(l.Replica)
-	for _, r := range slices.Backward(s.records) {
-		inSnapshot := r.committed < l.Begin
-		if r.Shard == l.Shard && (inSnapshot || slices.Contains(log.Log, r.Entry)) {
-			return r
-		}
-	}
-	return nil
-}
-
-func (s *teller) addServing(l *replay.Leadership) {
-	step := Step{Title: fmt.Sprintf("%v starts to serve %v.", l.Node, l.Shard), Text: "It has applied every committed entry of its log."}
-	d := s.decision()
-	if markedAlready := d != nil && d.committedBy == l.Replica && d.committedTerm == l.Term; !markedAlready {
-		step.Label, step.Marks = "serves", s.mark(l.Replica, l.Serving, dot)
-	}
-	switch {
-	case s.doubtAt(l.Replica, l.Serving) != nil:
-		step.Text = fmt.Sprintf("It has recovered %v as prepared, and is in doubt in place of its predecessor.", s.Txn)
-	case l.Shard == s.Coordinator && s.CommitAt < l.Begin && s.inherited(l) == nil && s.outcome() == txnproto.Aborted:
-		step.Text = fmt.Sprintf("No earlier leader’s decision can commit any more, so it is safe to abort %v.", s.Txn)
-	}
-	s.add(l.Serving, step)
 }

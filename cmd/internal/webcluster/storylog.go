@@ -66,7 +66,7 @@ func (s *teller) addDecision(r *record) {
 	if r.Kind == runevent.EntryStaging {
 		step.Title, step.Label = fmt.Sprintf("%v stages %v, while writes may still be replicating.", r.Node, s.Txn), "stages"
 	}
-	step.Text = "The record is not yet on any disk."
+	step.Text = "It may announce nothing until it has logged that."
 	if justAfter(r.proposed) <= s.beforeReplication(r) {
 		step.Text = fmt.Sprintf("So far that is only in its memory, and a crash of %v now would lose it.", r.Node)
 	}

@@ -133,7 +133,7 @@ func (s *teller) describeMessage(m *replay.Message) Step {
 	case runevent.AbortRequest:
 		return step("abort", fmt.Sprintf("tells %s to abort %v", to, s.Txn), "The shard can discard whatever it holds for the transaction.")
 	case runevent.StatusQuery:
-		return step("asks for the outcome", fmt.Sprintf("asks %s for the outcome of %v", to, s.Txn), "It has had no answer, and must not retry a transaction that may have committed.")
+		return step("asks for the outcome", fmt.Sprintf("asks %s for the outcome of %v", to, s.Txn), "It does not know the outcome, and must not retry a transaction that may have committed.")
 	case runevent.OutcomeReply:
 		return step(outcomeWord(m.Outcome), fmt.Sprintf("answers %s: %s", to, outcomeWord(m.Outcome)), "This answer alone does not end the client’s transaction.")
 	case runevent.Prepare:
@@ -152,6 +152,8 @@ func (s *teller) describeMessage(m *replay.Message) Step {
 		return step("writes logged", "reports that its writes are replicated", "A staged transaction commits once that is true of all its writes and of its staging record.")
 	case runevent.WritesMissing:
 		return step("writes missing", "reports that its writes are lost", "They are not in its log, and never will be.")
+	case "killed":
+		return step("aborted", fmt.Sprintf("tells %s that it has aborted %v", to, s.Txn), "Its concurrency control has done so between two operations.")
 	default:
 		return step(string(m.Kind), fmt.Sprintf("sends the message “%s” to %s", m.Kind, to), fmt.Sprintf("It concerns %v, and takes %s.", s.Txn, lengthText(fateTime(m)-m.Begin)))
 	}

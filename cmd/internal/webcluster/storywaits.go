@@ -53,6 +53,13 @@ func (s *teller) joinedWaits() (all []replay.Wait) {
 		if w.Txn != s.Txn && !slices.Contains(w.For, s.Txn) {
 			continue
 		}
+		// A leader that is paused or cut off keeps a wait after its client has given up.
+		if waiter := s.transaction.transaction(w.Txn); waiter != nil && waiter.Attempt.End < w.End {
+			w.End, w.Granted = waiter.Attempt.End, false
+		}
+		if w.End < w.Begin {
+			continue
+		}
 		if earlier := find(all, func(e *replay.Wait) bool {
 			return e.Txn == w.Txn && e.Replica == w.Replica && e.Key == w.Key && e.End == w.Begin
 		}); earlier != nil {

@@ -3,6 +3,7 @@
 package webcluster
 
 import (
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -49,6 +50,8 @@ func TestEveryController(t *testing.T) {
 	}
 }
 
+var plans = flag.Uint64("plans", 60, "the number of random fault plans")
+
 func randomLink(random *rand.Rand) string {
 	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }
 	nodes := 1 + random.IntN(5)
@@ -72,7 +75,7 @@ func randomLink(random *rand.Rand) string {
 }
 
 func TestRandomPlans(t *testing.T) {
-	for seed := range uint64(sweepSeeds) {
+	for seed := range *plans {
 		link := randomLink(rand.New(rand.NewPCG(seed, 0)))
 		r, err := parseRequest(link)
 		if err != nil {
@@ -97,8 +100,6 @@ func TestRandomPlans(t *testing.T) {
 		}
 	}
 }
-
-const sweepSeeds = 60
 
 // Malformed text has a verb without its value, a missing name, or a time that stands for "never".
 var malformed = regexp.MustCompile(`%!|  | [,.]|\b[nsT]0\b|entry 0|\d h\b|-\d|“ `)
@@ -166,11 +167,11 @@ func checkAnswer(t *transaction, text string) string {
 		return "it disagrees about an abort"
 	case says("writes nothing") && writes:
 		return "the transaction writes"
-	case (says("finds none") || says("no decision")) && (logged || staged):
+	case (says("before a decision") || says("no decision")) && (logged || staged):
 		return "the log has a decision"
 	case (says("finds the decision") || says("the decision reaches") || says("commit record")) && !logged, says("staging record") && !staged:
 		return "the log lacks the record"
-	case says("of a conflict ()"), says("(none)"):
+	case says("()"), says("(none)"):
 		return "it has no reason"
 	}
 	return ""
@@ -184,4 +185,26 @@ func finalState(r *runevent.Recording) *replay.State {
 		finalStates[r] = replay.StateAt(r, r.End)
 	}
 	return finalStates[r]
+}
+
+// A story says of a decision that a crash would lose it, and later that it can outlive one. A crash at that step must agree.
+func TestStepsForetellCrashes(t *testing.T) {
+	for _, settings := range []string{"", "&protocol=occ&commit=coordinator-log", "&protocol=to&machines=5&replicas=5"} {
+		v, checked := mustShow(t, "scenario=commit&duration=1s"+settings, nil), 0
+		for _, step := range v.Story.Steps {
+			for claim, want := range map[string]string{"now would lose it": "aborts", "can outlive a crash": "commits", "is final": "commits"} {
+				if !strings.Contains(step.Text, claim) {
+					continue
+				}
+				checked++
+				crashed := mustShow(t, v.Link, &Edit{Action: addFault, Kind: "crash", Node: v.WhatIf.Edit.Node, At: step.At})
+				if got := textOf(crashed.Answer); !strings.Contains(got, want) || crashed.Story.Txn != v.Story.Txn {
+					t.Errorf("%s: after %q, the answer is %q", crashed.Link, step.Text, got)
+				}
+			}
+		}
+		if checked != 3 {
+			t.Errorf("%s: the story makes %d of the 3 claims", v.Link, checked)
+		}
+	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
 	_ "interleave/internal/testutil/tuned"
@@ -59,7 +59,7 @@ var expectations = map[string][]string{
 		"is cut off", "appends “commit T", "in vain", "steps down", "wins the election.*no decision", "deletes entry",
 	},
 	"unreplicated": {
-		`stays in doubt for [2-4][\d.]+ s and then aborts, because n\d crashes before a decision is logged, and n\d, once it is back, finds none\.$`,
+		`stays in doubt for [2-4][\d.]+ s and then aborts, because n\d crashes before a decision is logged, and no replica can answer in its place\.$`,
 		"crashes", "for the decision.*is down", "restarts", "presumes an abort",
 	},
 }
@@ -107,7 +107,7 @@ func past(v *View, before time.Duration) (all []any) {
 
 func TestEdits(t *testing.T) {
 	const at = 600 * time.Millisecond
-	plain := mustShow(t, scenarioSettings[:strings.Index(scenarioSettings, "&duration")]+"&duration=1s", nil)
+	plain := mustShow(t, "scenario=commit&duration=1s", nil)
 	paused := mustShow(t, plain.Link, &Edit{Action: addFault, Kind: "pause", Node: 1, At: at})
 	if !strings.Contains(paused.Command, "--fault pause:n2@600ms+2s") || paused.Duration != 4*time.Second || paused.Cursor != at {
 		t.Errorf("%s lasts %v, with the cursor at %v", paused.Command, paused.Duration, paused.Cursor)
@@ -165,7 +165,19 @@ func TestCommandLineRefusesAnUnplannedScenario(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	link, err := live.ParseLink("view=cluster&protocol=occ&fault=none&scenario=commit&txn=3&at=1s")
-	if got := weblink.Format([]weblink.Field{{Name: "protocol", Value: "occ"}, {Name: "fault", Value: "none"}}); err != nil || link.String() != got {
+	if err != nil || link.String() != "protocol=occ&fault=none" {
 		t.Errorf("got %v, %v", link, err)
+	}
+}
+
+// BenchmarkClick is the worker's part of a click on Crash, in the first scenario.
+func BenchmarkClick(b *testing.B) {
+	v, err := show(b.Context(), "view=cluster", nil)
+	if err != nil {
+		b.Fatal(err)
+	}
+	request := `{"method": "cluster.show", "params": {"link": "` + v.Link + `", "edit": {"action": "add", "kind": "crash", "node": 2, "at": 1000000000}}}`
+	for b.Loop() {
+		b.ReportMetric(float64(len(webapi.Serve(b.Context(), Methods(), request, func(float64) {}))), "bytes")
 	}
 }

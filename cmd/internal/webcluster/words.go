@@ -110,11 +110,21 @@ func because(reason txnproto.AbortReason) string {
 	case txnproto.RPCTimeout:
 		return "a shard does not answer in time"
 	case txnproto.LeaderChange:
-		return "a shard has lost its leader, and the transaction’s state with it"
+		return "one of its shards has lost or changed its leader"
 	case txnproto.Deadlock:
 		return "it is the victim of a deadlock"
+	case txnproto.Wounded:
+		return "an older transaction wounds it"
+	case txnproto.Validation:
+		return "it fails validation"
+	case txnproto.Pending:
+		return "it conflicts with a transaction that is committing"
+	case txnproto.TSOrder:
+		return "it violates the timestamp order"
+	case txnproto.WriteConflict:
+		return "another transaction writes the same row"
 	default:
-		return "of a conflict (" + label.Reason(reason) + ")"
+		return "its concurrency control rejects it (" + label.Reason(reason) + ")"
 	}
 }
 

@@ -157,6 +157,7 @@ export interface Step {
 export interface Story {
 	txn: number
 	title: string
+	latency: number
 	lanes: Array<Lane>
 	bars: Array<Bar>
 	steps: Array<Step>

@@ -4,6 +4,7 @@
 /** @typedef {{x: number, y: number}} Point */
 
 const lineHeight = 13
+const costOfOmission = 100
 const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
 
 /**
@@ -23,6 +24,8 @@ const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bott
 
 /** Labels keeps track of the space that is taken. */
 export class Labels {
+	/** How bad the places are that the labels have got. */
+	cost = 0
 	/** @type {Box[]} no label may cover these */
 	#solid = []
 	/** @type {Point[]} points of lines, which a label covers only for lack of a better place */
@@ -63,6 +66,7 @@ export class Labels {
 			if (!best || cost < best.cost) best = {cost, centre, box}
 		}
 		if (best) this.reserve(best.box)
+		this.cost += best?.cost ?? costOfOmission
 		return best?.centre
 	}
 }

@@ -5,11 +5,19 @@ import {Scale} from './scale.js'
 import {lengthText} from './time.js'
 
 /** @import {Arrow, Mark, Span, Step, Story} from './api.js' */
-/** @import {Point} from './labels.js' */
 
 const laneHeight = 33
-const firstLane = 20
+const firstLane = 21
 const margin = 28
+
+/** @type {((a: Step, b: Step) => number)[]} */
+const orders = [
+	(a, b) => Math.sign(a.marks.length) - Math.sign(b.marks.length) || b.label.length - a.label.length,
+	(a, b) => Math.sign(b.marks.length) - Math.sign(a.marks.length) || b.label.length - a.label.length,
+	(a, b) => b.label.length - a.label.length,
+	(a, b) => a.at - b.at,
+	(a, b) => b.at - a.at,
+]
 
 export class Layout {
 	/**
@@ -24,21 +32,10 @@ export class Layout {
 		this.bottom = this.y(story.lanes.length - 1) + 20
 		this.height = this.bottom + 16
 
-		const labels = new Labels({left: 0, top: 0, right: this.width, bottom: this.bottom + 1})
-		this.#reserveShapes(labels)
-		this.barLabels = story.bars.map(bar => this.#placeBarLabel(labels, bar))
-		for (const bar of story.bars.filter(other => other.inDoubt)) {
-			const {left, right} = this.extent(bar), y = this.y(bar.lane)
-			labels.reserve({left, right, top: y - 7, bottom: y + 7})
-		}
-		/** @type {Map<Step, Point | undefined>} Faults and outcomes choose first, and then the other marks. */
-		this.stepLabels = new Map()
-		const priority = (/** @type {Step} */ step) => step.tone ? 0 : step.marks.length > 0 ? 1 : 2
-		for (const step of story.steps.filter(other => other.label).toSorted((a, b) => priority(a) - priority(b))) {
-			const width = widthOf(step.label)
-			const places = step.marks.length > 0 ? this.#aroundMarks(step.marks, width) : step.arrows.flatMap(arrow => this.#alongArrow(arrow, width))
-			this.stepLabels.set(step, labels.place(width, places))
-		}
+		// Labels take their places one after the other. No order suits all stories, so the best of several applies.
+		const [best] = orders.map(order => this.#placeLabels(order)).toSorted((a, b) => a.cost - b.cost)
+		this.barLabels = best.bars
+		this.stepLabels = best.steps
 		this.captions = this.#captionAxis()
 	}
 
@@ -49,9 +46,7 @@ export class Layout {
 	 * Returns the ends of a span. One that outlasts the story reaches the edge of the chart.
 	 * @param {Span} span
 	 */
-	extent({from, to}) {
-		return {left: this.x(from), right: this.x(to)}
-	}
+	extent({from, to}) { return {left: this.x(from), right: this.x(to)} }
 
 	/** @param {number} time */
 	x(time) { return time < this.scale.start ? 0 : time > this.scale.end ? this.width : this.scale.x(time) }
@@ -64,6 +59,24 @@ export class Layout {
 		const from = {x: this.x(arrow.from), y: this.y(arrow.sender)}, to = {x: this.x(arrow.to), y: this.y(arrow.receiver)}
 		const share = 1 - 5 / Math.max(Math.hypot(to.x - from.x, to.y - from.y), 5)
 		return {from, to: {x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share}}
+	}
+
+	/** @param {(a: Step, b: Step) => number} order applies after the faults and the outcome */
+	#placeLabels(order) {
+		const labels = new Labels({left: 0, top: 0, right: this.width, bottom: this.bottom + 1})
+		this.#reserveShapes(labels)
+		const bars = this.story.bars.map(bar => this.#placeBarLabel(labels, bar))
+		for (const bar of this.story.bars.filter(other => other.inDoubt)) {
+			const {left, right} = this.extent(bar), y = this.y(bar.lane)
+			labels.reserve({left, right, top: y - 7, bottom: y + 7})
+		}
+		const labelled = this.story.steps.filter(step => step.label).toSorted((a, b) => Number(!a.tone) - Number(!b.tone) || order(a, b))
+		const steps = new Map(labelled.map(step => {
+			const width = widthOf(step.label)
+			const places = step.marks.length > 0 ? this.#aroundMarks(step.marks, width) : step.arrows.flatMap(arrow => this.#alongArrow(arrow, width))
+			return [step, labels.place(width, places)]
+		}))
+		return {bars, steps, cost: labels.cost}
 	}
 
 	/** @param {Labels} labels */
@@ -87,7 +100,8 @@ export class Layout {
 		const room = right - left - width - 12
 		const along = (/** @type {number} */ height) => [0.5, 0.65, 0.35, 0.8, 0.2, 1, 0].map(share => ({x: left + 6 + width / 2 + room * share, y: height}))
 		const beside = [{x: left - width / 2 - 6, y}, {x: right + width / 2 + 6, y}].filter(({x}) => x > width / 2 && x < this.width - width / 2)
-		return labels.place(width, bar.inDoubt ? [...room > 0 ? along(y) : [], ...along(y + 15), ...along(y - 15)] : [...beside, ...along(y + 10), ...along(y - 10)])
+		const inside = room > 0 ? along(y) : []
+		return labels.place(width, bar.inDoubt ? [...inside, ...along(y + 15), ...along(y - 15)] : [...beside, ...along(y + 11), ...along(y - 11)])
 	}
 
 	/**
@@ -99,7 +113,11 @@ export class Layout {
 		return marks.flatMap(mark => {
 			const x = this.x(mark.at), y = this.y(mark.lane)
 			const beside = [{x: x + width / 2 + 10, y}, {x: x - width / 2 - 10, y}]
-			return [...shifts.flatMap(shift => [{x: x + shift, y: y - 14}, {x: x + shift, y: y + 14}]), ...beside]
+			const stacked = shifts.flatMap(shift => [{x: x + shift, y: y - 14}, {x: x + shift, y: y + 14}])
+			// A label that is centred on a neighbouring mark would seem to belong to that.
+			const neighbours = this.story.steps.flatMap(step => step.marks).filter(other => other.lane === mark.lane).map(other => this.x(other.at))
+			const isClear = (/** @type {{x: number}} */ place) => neighbours.every(other => Math.abs(other - place.x) >= Math.abs(x - place.x))
+			return [...stacked.filter(isClear), ...beside, ...stacked.filter(place => !isClear(place))]
 		})
 	}
 

@@ -58,15 +58,15 @@ const slider = (view, cursor) => h('input', {
 })
 
 /**
- * Names each fault whose caption does not cover an earlier one. The list of faults has all of them.
+ * Names each fault that has room for a caption after the earlier ones. The list of faults has all of them.
  * @param {View} view
  * @param {number} width
  */
 function faultCaptions({faults, duration}, width) {
 	let taken = 0
 	return faults.filter(fault => fault.from < duration).toSorted((a, b) => a.from - b.from).map(fault => {
-		const length = widthOf(fault.text) + 12, left = Math.min(fault.from / duration * width, width - length)
-		if (left < taken) return undefined
+		const length = widthOf(fault.text) + 12, left = Math.max(Math.min(fault.from / duration * width, width - length), taken)
+		if (left > fault.to / duration * width || left + length > width + 1 && taken > 0) return undefined
 		taken = left + length
 		return h('b', {class: 'caption bad', style: `left: ${left}px`}, fault.text)
 	})

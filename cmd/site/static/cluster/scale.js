@@ -6,12 +6,13 @@
 const longPause = 5
 /** No other interval is drawn longer than this many messages. */
 const longestInterval = 1.5
-/** An interval after an event is drawn at least this long, in messages, so that two marks do not cover each other. */
-const shortestInterval = 0.4
+/** Two marks of one lane are at least this far apart, in messages. */
+const markDistance = 0.5
 const pauseWidth = 56
 const captionWidth = 76
 /** The chart grows beyond its frame, and scrolls, if a typical message would be narrower than this. */
 const leastMessageWidth = 26
+const greatestMessageWidth = 240
 
 export class Scale {
 	/** @type {{from: number, to: number}[]} the compressed periods */
@@ -26,33 +27,31 @@ export class Scale {
 	 * @param {number} left
 	 * @param {number} right the preferred end; see the property right
 	 */
-	constructor({steps}, left, right) {
+	constructor({steps, latency: message}, left, right) {
 		const arrows = steps.flatMap(step => step.arrows), marks = steps.flatMap(step => step.marks)
 		const times = [...steps.map(step => step.at), ...arrows.flatMap(arrow => [arrow.from, arrow.to]), ...marks.map(mark => mark.at)]
 		this.#times = [...new Set(times)].toSorted((a, b) => a - b)
-		const flights = arrows.map(arrow => arrow.to - arrow.from).toSorted((a, b) => a - b)
-		const message = flights[Math.floor(flights.length * 0.6)] || 1e6
 
-		let lastMark = -Infinity, total = 0
+		/** @type {Map<number, number>} where each lane has its latest mark, in messages */
+		const lastMarks = new Map()
+		let total = 0
 		const lengths = this.#times.slice(1).map((to, i) => {
-			const from = this.#times[i]
-			if (to - from > longPause * message) {
+			const from = this.#times[i], isPause = to - from > longPause * message
+			const lanes = marks.filter(mark => mark.at === to).map(mark => mark.lane)
+			if (isPause) {
 				this.pauses.push({from, to})
-				lastMark = marks.some(mark => mark.at === to) ? total : -Infinity
-				return undefined
+				lastMarks.clear()
 			}
-			let length = Math.min((to - from) / message, longestInterval)
-			if (marks.some(mark => mark.at === to)) {
-				length = Math.max(length, lastMark + shortestInterval - total)
-				lastMark = total + length
-			}
+			const clearances = lanes.map(lane => (lastMarks.get(lane) ?? -Infinity) + markDistance - total)
+			const length = isPause ? 0 : Math.max(Math.min((to - from) / message, longestInterval), ...clearances)
 			total += length
-			return length
+			for (const lane of lanes) lastMarks.set(lane, total)
+			return isPause ? undefined : length
 		})
 		// The longest pause gets room for a caption that explains them all, if there is enough.
 		const longest = Math.max(...this.pauses.map(({from, to}) => to - from)), available = right - left - this.pauses.length * pauseWidth
 		const extra = this.pauses.length > 0 && available - captionWidth > total * leastMessageWidth ? captionWidth : 0
-		const unit = Math.min(Math.max((available - extra) / (total || 1), leastMessageWidth), 160)
+		const unit = Math.min(Math.max((available - extra) / (total || 1), leastMessageWidth), greatestMessageWidth)
 		this.#positions = [left]
 		for (const [i, length] of lengths.entries()) {
 			const pause = pauseWidth + (this.#times[i + 1] - this.#times[i] === longest ? extra : 0)

@@ -1,7 +1,7 @@
 // The controls that choose the run: the scenario, the protocols, the size of the cluster, and the list of faults.
 
 import {catalog} from '../lib/catalog.js'
-import {linkButton} from '../lib/components.js'
+import {linkButton, shareButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {millisecond, seconds} from './time.js'
 
@@ -42,6 +42,7 @@ export const settings = (start, setup, actions) => h('div', {class: 'row choices
 	picker('Commit protocol', start.commits, setup.commit, commit => actions.change({commit})),
 	picker('Nodes', upTo(start.maxNodes), setup.nodes, machines => actions.change({machines, replicas: String(Math.min(setup.replicas, Number(machines)))})),
 	picker('Replicas of a shard', upTo(setup.nodes), setup.replicas, replicas => actions.change({replicas, machines: String(setup.nodes)})),
+	shareButton(),
 )
 
 /**

@@ -27,7 +27,7 @@ export function storyCard({story, transactions}, layout, cursor, actions) {
 	return h('section', {class: 'card story', onkeydown},
 		h('header', {class: 'row'},
 			h('h2', {}, story.title),
-			selector(transactions, story.txn, actions.follow),
+			selectorOf(transactions, story.txn, actions.follow),
 			h('small', {class: 'row keys'}, h('i', {class: 'key write'}), 'log write', h('i', {class: 'key lead'}), 'leads its shard'),
 			h('div', {class: 'row push'},
 				h('small', {}, step ? `Event ${cursor.step + 1} of ${story.steps.length}` : `${story.steps.length} events`),
@@ -45,17 +45,24 @@ export function storyCard({story, transactions}, layout, cursor, actions) {
 	)
 }
 
+/** @type {WeakMap<Transaction[], import('../lib/dom.js').VNode>} A run can have thousands, and playback draws each frame. */
+const selectors = new WeakMap()
+
 /**
  * @param {Transaction[]} transactions
  * @param {number} followed
  * @param {(txn: number) => void} onFollow
  */
-function selector(transactions, followed, onFollow) {
+function selectorOf(transactions, followed, onFollow) {
+	const known = selectors.get(transactions)
+	if (known) return known
 	const group = (/** @type {string} */ label, /** @type {Transaction[]} */ members) =>
 		members.length > 0 && h('optgroup', {label}, members.map(({txn, text}) => h('option', {value: txn}, text)))
 	const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => onFollow(Number(event.target.value))
-	return h('select', {id: 'transaction', 'aria-label': 'Transaction', value: followed, onchange},
+	const selector = h('select', {id: 'transaction', 'aria-label': 'Transaction', value: followed, onchange},
 		group('Running when a fault began', transactions.filter(t => t.affected)),
 		group('Transactions', transactions.filter(t => !t.affected)),
 	)
+	selectors.set(transactions, selector)
+	return selector
 }

@@ -1,6 +1,6 @@
 // The Cluster view: the nodes of one run at a cursor, the commit of one transaction, and buttons that add faults.
 
-import {commandBar, linkButton, shareButton} from '../lib/components.js'
+import {commandBar, linkButton} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
@@ -43,9 +43,11 @@ export function createView(root, start, router) {
 	/** @type {Simulator<Methods>} */
 	const simulator = new Simulator('full')
 	/** @type {Task<View>} */
-	const task = new Task(draw)
+	const task = new Task(onTaskChange)
 	const cursor = new Cursor(onCursorMove)
-	const resizes = new ResizeObserver(() => requestAnimationFrame(draw))
+	const resizes = new ResizeObserver(() => requestAnimationFrame(drawAndReveal))
+	/** @type {View | undefined} the one that the cursor belongs to */
+	let shown
 	/** @type {Layout | undefined} */
 	let layout
 	/** @type {number | undefined} */
@@ -58,7 +60,7 @@ export function createView(root, start, router) {
 	async function open(link) {
 		if (String(link.without('view')) === '') {
 			task.set(start.first)
-			cursor.reset(start.first)
+			cursor.reset(start.first) // It may be shown already, at another time.
 		} else if (!await show(link) && task.state === 'failed') {
 			task.result = undefined // It belongs to another link.
 			draw()
@@ -70,11 +72,9 @@ export function createView(root, start, router) {
 	 * @param {Link} link
 	 * @param {Edit} [edit]
 	 */
-	async function show(link, edit) {
+	function show(link, edit) {
 		cursor.pause()
-		const view = await task.run(options => simulator.call('cluster.show', {link: String(link), edit}, options))
-		if (view) cursor.reset(view)
-		return view
+		return task.run(options => simulator.call('cluster.show', {link: String(link), edit}, options))
 	}
 
 	/**
@@ -87,14 +87,25 @@ export function createView(root, start, router) {
 		if (task.result && !task.stale) router.replace(link)
 		const view = await show(change(link, before), edit)
 		if (view) router.push(linkOf(view))
+		return view
+	}
+
+	/**
+	 * Follows another transaction. The cursor stays where it is if that is within the new story.
+	 * @param {number} txn
+	 */
+	async function follow(txn) {
+		const {time} = cursor, view = await go(link => link.with('txn', String(txn)).without('at'))
+		const steps = view?.story.steps ?? []
+		if (steps.some(step => step.at <= time) && steps.some(step => step.at >= time)) cursor.moveTo(time)
 	}
 
 	/** @type {Actions} */
 	const actions = {
 		edit: edit => task.state !== 'running' && go(link => link, edit),
-		follow: txn => go(link => link.with('txn', String(txn)).without('at')),
+		follow,
 		chooseScenario: name => go((link, {setup}) => {
-			const kept = ['view', 'protocol', 'commit', 'machines', ...setup.replicas > 1 ? ['replicas'] : []]
+			const kept = ['view', 'protocol', 'commit', ...setup.nodes > 3 ? ['machines'] : []]
 			return new Link(link.fields.filter(([field]) => kept.includes(field))).with('scenario', name)
 		}),
 		change: values => go((link, {setup}) => {
@@ -105,10 +116,24 @@ export function createView(root, start, router) {
 		measure: element => resizes.observe(element),
 	}
 
-	function onCursorMove() {
+	function onTaskChange() {
+		const isNew = task.result !== shown
+		shown = task.result
+		if (shown && isNew) cursor.reset(shown)
+		else draw()
+	}
+
+	/** Also scrolls the chart to the cursor. */
+	function drawAndReveal() {
 		draw()
 		const scroller = root.querySelector('.sequence .scroll'), x = layout?.x(cursor.time) ?? 0
-		if (scroller && (x < scroller.scrollLeft + 40 || x > scroller.scrollLeft + scroller.clientWidth - 40)) scroller.scrollLeft = x - scroller.clientWidth / 2
+		if (!scroller) return
+		const centred = x - scroller.clientWidth / 2
+		if (Math.abs(scroller.scrollLeft - centred) > scroller.clientWidth / 4) scroller.scrollLeft = centred
+	}
+
+	function onCursorMove() {
+		drawAndReveal()
 		clearTimeout(addressTimer)
 		addressTimer = setTimeout(() => task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
 	}
@@ -126,7 +151,7 @@ export function createView(root, start, router) {
 			nodeCards(view, cursor.time, actions),
 			layout?.story === story && storyCard(view, layout, cursor, actions),
 			h('section', {class: 'card setup', 'aria-label': 'Settings'}, settings(start, view.setup, actions), faultList(view, cursor.time, actions)),
-			h('footer', {class: 'row'}, commandBar(view.command), shareButton()),
+			commandBar(view.command),
 		)
 	}
 
