@@ -131,7 +131,9 @@ func whoIsSilent(t *transaction) string {
 			continue
 		}
 		waiting := Span{m.Begin, t.Attempt.End}
-		if f := find(t.Faults, func(f *replay.Fault) bool { return slices.Contains(f.Nodes, m.To.Node) && waiting.overlaps(t.span(f.Span)) }); f != nil {
+		if f := find(t.Faults, func(f *replay.Fault) bool {
+			return slices.Contains(f.Nodes, m.To.Node) && waiting.overlaps(t.span(f.Span))
+		}); f != nil {
 			return fmt.Sprintf("%v does not answer in time after %s", m.To.Shard, onset(f))
 		}
 	}

@@ -26,7 +26,7 @@ type history struct {
 	locks bool
 	// latency is the median time that a message between a client and a shard takes.
 	latency time.Duration
-	byTxn map[txnproto.TxnID]*transaction
+	byTxn   map[txnproto.TxnID]*transaction
 }
 
 func (r *request) record(ctx context.Context) (*history, error) {

@@ -148,9 +148,9 @@ type Story struct {
 	Title string `json:"title"`
 	// Latency is that of a typical message of the run, which is the unit of the time axis.
 	Latency time.Duration `json:"latency"`
-	Lanes []Lane `json:"lanes"`
-	Bars  []Bar  `json:"bars"`
-	Steps []Step `json:"steps"`
+	Lanes   []Lane        `json:"lanes"`
+	Bars    []Bar         `json:"bars"`
+	Steps   []Step        `json:"steps"`
 }
 
 // A Lane is a client or a replica.

@@ -27,13 +27,20 @@ func TestScenariosUnderOtherCosts(t *testing.T) {
 	}
 }
 
-// Each controller that the view offers is drawn under each commit protocol, unless the simulator refuses the pair.
+// A program that is built on cli.Main registers its controllers in this way.
+func init() {
+	own := *txnproto.MustProtocol("to")
+	own.Name = "own"
+	txnproto.Register(&own)
+}
+
+// Each controller that the view offers is drawn. They take turns among the commit protocols that they can use.
 func TestEveryController(t *testing.T) {
 	start, err := Start(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Contains(start.Controllers, "to") || slices.Contains(start.Controllers, "spanner") {
+	if !slices.Contains(start.Controllers, "own") || slices.Contains(start.Controllers, "spanner") {
 		t.Errorf("the controllers are %v", start.Controllers)
 	}
 	for i, controller := range start.Controllers {

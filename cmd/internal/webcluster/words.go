@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/replay"
 	"interleave/internal/base/units"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
 	"interleave/internal/render/label"
@@ -81,7 +82,7 @@ func holdsLocks(run *spec.Run) bool {
 	if params, err := run.ProtocolParams(); err == nil {
 		p = p.Under(params)
 	}
-	return p.Family == txnproto.FamilyLocking && !p.Exposes()
+	return p.Family == txnproto.FamilyLocking && !execmode.ReleasesEarly(p)
 }
 
 // holding says what an in-doubt branch holds, as in "locks account 2". It is "" if the branch has no writes.
