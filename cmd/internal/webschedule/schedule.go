@@ -7,6 +7,7 @@ import (
 
 	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/course/run/textbook"
 	"interleave/internal/course/schedule"
@@ -127,7 +128,7 @@ func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	for _, name := range r.AnomalyNames {
 		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
 	}
-	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), trace.FinalText(r.Final), check)
+	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), tracefmt.FinalText(r.Final), check)
 	if run.Notes = r.Notes; r.Server != "" {
 		run.Notes = append(run.Notes, r.Server+".")
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
@@ -92,7 +93,7 @@ func lockedObject(q trace.LockQueue) string {
 func lockMode(r trace.LockRequest) string {
 	switch {
 	case r.Gap == "":
-		return trace.ModeName(r.Mode)
+		return tracefmt.ModeName(r.Mode)
 	case r.Mode == "":
 		return "gap " + r.Gap
 	default:
@@ -164,7 +165,7 @@ func intersectionTable(all []trace.Intersection) *Table {
 	set := func(items []string) string { return "{" + strings.Join(items, ", ") + "}" }
 	for _, x := range all {
 		name := fmt.Sprintf("%s(%v) ∩ %s(%v)", x.Own.Kind, x.Own.Txn, x.Other.Kind, x.Other.Txn)
-		cells := row(name, set(x.Own.Items)+" ∩ "+set(x.Other.Items), set(x.Common), x.Because())
+		cells := row(name, set(x.Own.Items)+" ∩ "+set(x.Other.Items), set(x.Common), tracefmt.OverlapText(x))
 		if len(x.Common) > 0 {
 			cells[2].Tone = Bad
 		}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
@@ -83,7 +84,7 @@ func abortsRequester(s, next *trace.Step) bool {
 // step converts all of step i that does not depend on the lanes.
 func (t traceRun) step(i int) Step {
 	s := &t.steps[i]
-	step := Step{Number: s.Number, Op: s.Op.Short, Sentence: trace.Sentence(t.steps, i), NotRun: s.Decision == trace.NotRun}
+	step := Step{Number: s.Number, Op: s.Op.Short, Sentence: tracefmt.Sentence(t.steps, i), NotRun: s.Decision == trace.NotRun}
 	step.Outcome, step.Tone = outcomeOf(s)
 	switch {
 	case s.Attempt > 1:

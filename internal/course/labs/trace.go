@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/course/labs/labreport"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/sessions"
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/course/schedule"
@@ -150,7 +151,7 @@ func scheduleSteps(r *stepwise.Result, names []string) []labreport.Step {
 	var steps []labreport.Step
 	for i := range r.Trace {
 		s := &r.Trace[i]
-		step := labreport.Step{Session: slices.Index(names, s.Txn.String()), Text: s.Op.Short, Result: trace.Simulated(s, layout.Styler{})}
+		step := labreport.Step{Session: slices.Index(names, s.Txn.String()), Text: s.Op.Short, Result: tracefmt.Simulated(s, layout.Styler{})}
 		switch {
 		case s.Decision == trace.Begun && s.Number == 0:
 			continue // The schedule has no such operation.

@@ -1,7 +1,9 @@
 package trace
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -102,12 +104,12 @@ func (s Stamp) String() string {
 	case CommitBit:
 		return fmt.Sprintf("C(%s)=%t", s.Item, s.Value != 0)
 	default:
-		return fmt.Sprintf("%s(%s)=%d", s.Kind, versionName(s.Item, s.Version), s.Value)
+		return fmt.Sprintf("%s(%s)=%d", s.Kind, VersionName(s.Item, s.Version), s.Value)
 	}
 }
 
-// versionName returns x@2 for the version of x with write timestamp 2, and x if there is no version.
-func versionName(item schedule.Item, version *uint64) string {
+// VersionName returns x@2 for the version of x with write timestamp 2, and x if there is no version.
+func VersionName(item schedule.Item, version *uint64) string {
 	if version == nil {
 		return string(item)
 	}
@@ -163,16 +165,20 @@ const (
 	FinishedAfterStart Overlap = "finished-after-start"
 )
 
-// Because gives the overlap in words.
-func (x Intersection) Because() string {
-	switch x.Overlap {
-	case InReadPhase:
-		return fmt.Sprintf("%v is in its read phase", x.Other.Txn)
-	case Unfinished:
-		return fmt.Sprintf("%v has not finished", x.Other.Txn)
-	case FinishedAfterStart:
-		return fmt.Sprintf("%v finished after %v started", x.Other.Txn, x.Own.Txn)
-	default:
-		panic("trace: unknown overlap " + string(x.Overlap))
+// Txns returns the blockers that the operation has wounded, or those that it has not.
+func (r *Reason) Txns(wounded bool) (txns []schedule.Txn) {
+	for _, b := range r.Blockers {
+		if b.Wounded == wounded {
+			txns = append(txns, b.Txn)
+		}
 	}
+	return txns
+}
+
+// OnlyWounds reports whether the operation waits only for its own victims to roll back.
+func (r *Reason) OnlyWounds() bool { return r.Txns(true) != nil && r.Txns(false) == nil }
+
+// InNumberOrder reports whether a list of timestamps is in the order of the transactions' numbers.
+func InNumberOrder(stamps []schedule.Timestamp) bool {
+	return slices.IsSortedFunc(stamps, func(a, b schedule.Timestamp) int { return cmp.Compare(a.Txn, b.Txn) })
 }

@@ -140,13 +140,13 @@ func (s *State) HoldsLocks(t schedule.Txn) bool {
 	return s != nil && slices.ContainsFunc(s.Locks, func(q LockQueue) bool { return requestOf(t, q.Holders) != LockRequest{} })
 }
 
-// held returns t's lock on an item, which is zero if it has none. s may be nil.
-func (s *State) held(t schedule.Txn, item schedule.Item) LockRequest {
+// Held returns t's lock on an item, which is zero if it has none. s may be nil.
+func (s *State) Held(t schedule.Txn, item schedule.Item) LockRequest {
 	return requestOf(t, s.lockOn(item).Holders)
 }
 
-// queued is like held, for a request that waits.
-func (s *State) queued(t schedule.Txn, item schedule.Item) LockRequest {
+// Queued is like Held, for a request that waits.
+func (s *State) Queued(t schedule.Txn, item schedule.Item) LockRequest {
 	return requestOf(t, s.lockOn(item).Queue)
 }
 
@@ -246,7 +246,7 @@ func (t *TxnState) access(s *Step) {
 		*set = slices.Compact(*set)
 	}
 	switch {
-	case s.Op.Action.writes() && s.Decision != Ignored:
+	case s.Op.Action.Writes() && s.Decision != Ignored:
 		add(&t.WriteSet, s.Op.Items...)
 	case s.Op.Action == Read:
 		add(&t.ReadSet, s.Op.Items...)
@@ -257,23 +257,22 @@ func (t *TxnState) access(s *Step) {
 	}
 }
 
-// FinalText lists the final values, or returns "" if all are unknown.
-func FinalText(final []schedule.ItemValue) string {
-	var out []string
-	unknown := 0
-	for _, v := range final {
-		switch v.State {
-		case Known, Fraction:
-			out = append(out, string(v.Item)+"="+v.Number())
-		case Unknown:
-			out = append(out, string(v.Item)+"=unknown")
-			unknown++
-		default:
-			out = append(out, string(v.Item)+" absent")
+// String lists an item's timestamps, or its versions with theirs.
+func (it ItemState) String() string {
+	if it.Versions == nil {
+		text := fmt.Sprintf("RTS(%s)=%d WTS(%[1]s)=%[3]d", it.Item, *it.RTS, *it.WTS)
+		if it.CommitBit != nil {
+			text += fmt.Sprintf(" C(%s)=%t", it.Item, *it.CommitBit)
 		}
+		return text
 	}
-	if unknown == len(out) {
-		return ""
+	var versions []string
+	for _, v := range it.Versions {
+		name := strings.TrimSuffix(VersionName(it.Item, v.WTS)+"="+v.Number(), "=")
+		if v.State == Absent {
+			name += " absent"
+		}
+		versions = append(versions, fmt.Sprintf("%s (WTS=%d RTS=%d)", name, *v.WTS, *v.RTS))
 	}
-	return strings.Join(out, ", ")
+	return strings.Join(versions, ", ")
 }

@@ -72,8 +72,11 @@ const (
 	Sequence  Action = "sequence"
 )
 
-func (a Action) reads() bool  { return a == Read || a == Scan }
-func (a Action) writes() bool { return a == Write || a == Insert || a == Delete }
+// Reads reports whether the action reads items.
+func (a Action) Reads() bool { return a == Read || a == Scan }
+
+// Writes reports whether the action changes an item.
+func (a Action) Writes() bool { return a == Write || a == Insert || a == Delete }
 
 // OpOf describes an operation of a schedule.
 func OpOf(op schedule.Op) Op {
@@ -152,3 +155,6 @@ const (
 	Absent   = "absent"
 	Skipped  = "skipped" // by SKIP LOCKED
 )
+
+// ImplicitBegin reports whether the step is a first begin that the input does not have.
+func (s *Step) ImplicitBegin() bool { return s.Decision == Begun && s.Number == 0 && s.Attempt == 1 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
@@ -52,7 +53,7 @@ type report struct {
 	showedSyntax bool // of a hierarchy
 }
 
-func (t *report) fact(name, text string) { trace.WriteFact(&t.Text, name, text) }
+func (t *report) fact(name, text string) { tracefmt.WriteFact(&t.Text, name, text) }
 
 func (t *report) needs(all []Needs) {
 	t.Line("Locks needed, from the root down (each is held until its transaction ends)")
@@ -68,7 +69,7 @@ func (t *report) run(r *Run) {
 	}
 	t.Wrap(r.Protocol+": ", title)
 	t.timestamps(r)
-	trace.WriteTable(&t.Text, t.style, transactions(t.answer.exercise), r.Trace, trace.Exercise)
+	tracefmt.WriteTable(&t.Text, t.style, transactions(t.answer.exercise), r.Trace, tracefmt.Exercise)
 	t.Line("")
 	t.ends(r)
 }
@@ -88,7 +89,7 @@ func (t *report) timestamps(r *Run) {
 	}
 	t.fact("timestamps", strings.Join(order, " < ")+" (in order of first operation)")
 	if !slices.IsSortedFunc(byAge, func(a, b Outcome) int { return cmp.Compare(a.Txn, b.Txn) }) {
-		trace.WriteNumberingHint(&t.Text, transactions(t.answer.exercise))
+		tracefmt.WriteNumberingHint(&t.Text, transactions(t.answer.exercise))
 	}
 }
 

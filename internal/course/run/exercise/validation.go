@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
@@ -169,7 +170,7 @@ func (r *validationRun) set(t *txn, action notation.Action, before int) Set {
 func compare(own, other Set, overlap trace.Overlap) Comparison {
 	common := slices.DeleteFunc(slices.Clone(own.Items), func(item string) bool { return !slices.Contains(other.Items, item) })
 	c := Comparison{Own: own, Other: other, Common: common, overlap: overlap}
-	c.Because = c.model().Because()
+	c.Because = tracefmt.OverlapText(c.model())
 	return c
 }
 

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
@@ -110,12 +111,12 @@ func (x ItemRead) model() trace.Value {
 // String describes the read: x=5 from T2.
 func (x ItemRead) String() string {
 	if x.From == sourceInitial {
-		return x.model().Describe("")
+		return tracefmt.DescribeRead(x.model(), "")
 	}
-	return x.model().Describe(x.From)
+	return tracefmt.DescribeRead(x.model(), x.From)
 }
 
 // TimelineSVG returns the executed schedule as a picture, waiting times shaded.
 func (r *Result) TimelineSVG() string {
-	return trace.TimelineSVG(r.Protocol, r.model(), r.FirstTimestamps())
+	return tracefmt.TimelineSVG(r.Protocol, r.model(), r.FirstTimestamps())
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"interleave/internal/base/webcore"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/textbook"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
@@ -135,7 +136,7 @@ const (
 // The values of ItemRead.From that are not transactions. They are part of the JSON format.
 const (
 	sourceInitial = "initial"
-	sourceOwn     = trace.OwnWrite
+	sourceOwn     = tracefmt.OwnWrite
 )
 
 // endOfKeys is Step.Over for a lock on the gap after the last item.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
 )
 
 // summarize lists the values that were read, the waits, the aborts and the final values.
@@ -22,7 +22,7 @@ func summarize(r *Result) string {
 		}
 	}
 	var parts []string
-	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), trace.FinalText(r.Final)} {
+	for _, part := range []string{strings.Join(reads, " "), r.waitList(), r.abortList(" aborts"), tracefmt.FinalText(r.Final)} {
 		if part != "" {
 			parts = append(parts, part)
 		}

@@ -9,13 +9,13 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
 )
 
 // Brief says in one line who waited, who was aborted, and what holds at the end.
 func (r *Result) Brief() string {
-	return fmt.Sprintf("%s; %s; %s; %s", r.WaitsText(), r.AbortsText(), trace.FinalText(r.Final), r.Found)
+	return fmt.Sprintf("%s; %s; %s; %s", r.WaitsText(), r.AbortsText(), tracefmt.FinalText(r.Final), r.Found)
 }
 
 // WaitsText lists the waits in order: T2 for T1 (x). Wounding a lock holder is not a wait.
@@ -92,9 +92,9 @@ func table(runs []*Result, style layout.Styler) string {
 		case r.Stuck:
 			level += style.Bad(" (stalled)")
 		}
-		t.Add(r.Protocol, few(cmp.Or(r.waitList(), "–")), few(cmp.Or(r.abortList(""), "–")), few(cmp.Or(trace.FinalText(r.Final), "unknown")), level)
+		t.Add(r.Protocol, few(cmp.Or(r.waitList(), "–")), few(cmp.Or(r.abortList(""), "–")), few(cmp.Or(tracefmt.FinalText(r.Final), "unknown")), level)
 	}
-	if !slices.ContainsFunc(runs, func(r *Result) bool { return trace.FinalText(r.Final) != "" }) {
+	if !slices.ContainsFunc(runs, func(r *Result) bool { return tracefmt.FinalText(r.Final) != "" }) {
 		const final = 3
 		t.Heads, t.Prose = slices.Delete(t.Heads, final, final+1), t.Prose-1
 		for i, row := range t.Rows {

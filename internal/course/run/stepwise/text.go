@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 )
@@ -50,7 +51,7 @@ func (r *Result) simulatorText(style layout.Styler) string {
 	for _, x := range r.Transactions {
 		txns = append(txns, x.Txn)
 	}
-	trace.WriteTable(&t.Text, style, txns, r.model(), trace.Simulated)
+	tracefmt.WriteTable(&t.Text, style, txns, r.model(), tracefmt.Simulated)
 	t.Line("")
 	t.ends()
 	return t.String()
@@ -69,7 +70,7 @@ func (t *report) timestamps() {
 		remark = "; they only choose deadlock victims"
 	}
 	if first := t.r.FirstTimestamps(); first != nil {
-		trace.WriteTimestamps(&t.Text, t.r.schedule, first, remark)
+		tracefmt.WriteTimestamps(&t.Text, t.r.schedule, first, remark)
 	}
 }
 
@@ -112,7 +113,7 @@ func (t *report) ends() {
 			t.fact("", fmt.Sprintf("%v has already ended, but %v was never woken", w.To, w.From))
 		}
 	}
-	if final := trace.FinalText(r.Final); final != "" {
+	if final := tracefmt.FinalText(r.Final); final != "" {
 		t.fact("final values", final)
 	}
 	if r.Executed != nil {
@@ -153,7 +154,7 @@ func (x Txn) notRunText() string {
 }
 
 // fact writes words behind the name of what they tell.
-func (t *report) fact(name, words string) { trace.WriteFact(&t.Text, name, words) }
+func (t *report) fact(name, words string) { tracefmt.WriteFact(&t.Text, name, words) }
 
 // classText names the classes that the executed schedule is in.
 func (r *Result) classText() string {

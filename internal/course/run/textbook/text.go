@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/txnproto"
@@ -16,27 +17,27 @@ import (
 func (r *Result) Report(style layout.Styler) string {
 	var t layout.Text
 	t.Wrap(r.Protocol+": ", "textbook "+r.Algorithm)
-	trace.WriteTimestamps(&t, r.schedule, r.timestamps(), "")
-	trace.WriteTable(&t, style, r.schedule.Txns(), r.Trace, trace.Textbook)
+	tracefmt.WriteTimestamps(&t, r.schedule, r.timestamps(), "")
+	tracefmt.WriteTable(&t, style, r.schedule.Txns(), r.Trace, tracefmt.Textbook)
 	t.Line("")
 	var ends []string
 	for _, x := range r.Final.Transactions {
 		ends = append(ends, x.Txn.String()+" "+statusWords[x.Status])
 	}
-	trace.WriteFact(&t, "at the end", strings.Join(ends, ", "))
+	tracefmt.WriteFact(&t, "at the end", strings.Join(ends, ", "))
 	for i, x := range r.Final.Items {
 		name := ""
 		if i == 0 {
 			name = "items"
 		}
-		trace.WriteFact(&t, name, x.String())
+		tracefmt.WriteFact(&t, name, x.String())
 	}
 	if r.Stuck {
 		waits := schedule.NewWaitsFor(r.Final.Waits)
-		trace.WriteFact(&t, style.Bad("deadlock"), waits.String()+". The rules do not resolve it: one of them must be rolled back.")
+		tracefmt.WriteFact(&t, style.Bad("deadlock"), waits.String()+". The rules do not resolve it: one of them must be rolled back.")
 	}
 	for _, n := range r.Notes {
-		trace.WriteFact(&t, "note", n)
+		tracefmt.WriteFact(&t, "note", n)
 	}
 	return t.String()
 }
@@ -56,7 +57,9 @@ func (r *Result) timestamps() (all []schedule.Timestamp) {
 }
 
 // TimelineSVG draws the run with its delays shaded.
-func (r *Result) TimelineSVG() string { return trace.TimelineSVG(r.Protocol, r.Trace, r.timestamps()) }
+func (r *Result) TimelineSVG() string {
+	return tracefmt.TimelineSVG(r.Protocol, r.Trace, r.timestamps())
+}
 
 // maxEvents is how many events a summary lists.
 const maxEvents = 12

@@ -1,4 +1,4 @@
-package trace
+package tracefmt
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 	"interleave/txnproto"
 )
 
@@ -19,11 +20,11 @@ func (n narrator) abort() string {
 	case r.Kind.Is(txnproto.Deadlock) && r.Cycle != nil:
 		return n.deadlockVictim()
 	case r.Kind.Is(txnproto.TSOrder) && r.Comparisons != nil:
-		return fmt.Sprintf("%v is too late %s, because %s, so it is aborted", n.Txn, n.purpose(), List(r.Comparisons))
+		return fmt.Sprintf("%v is too late %s, because %s, so it is aborted", n.Txn, n.purpose(), trace.List(r.Comparisons))
 	case n.abortReason() != "":
 		return fmt.Sprintf("%v is aborted, because %s%s", n.Txn, n.abortReason(), n.comparisons())
 	default:
-		return fmt.Sprintf("%v is aborted: %s%s", n.Txn, r.abort(), n.comparisons())
+		return fmt.Sprintf("%v is aborted: %s%s", n.Txn, abortText(r), n.comparisons())
 	}
 }
 
@@ -47,13 +48,13 @@ func (n narrator) deadlockVictim() string {
 // abortReason completes "T1 is aborted, because". It is empty for a reason that has no wording of its own.
 func (n narrator) abortReason() string {
 	r := &n.Reason
-	switch conflict := slices.IndexFunc(r.Intersections, func(x Intersection) bool { return len(x.Common) > 0 }); {
+	switch conflict := slices.IndexFunc(r.Intersections, func(x trace.Intersection) bool { return len(x.Common) > 0 }); {
 	case conflict >= 0:
 		x := r.Intersections[conflict]
 		return fmt.Sprintf("%s(%v) and %s(%v) share %s", x.Own.Kind, x.Own.Txn, x.Other.Kind, x.Other.Txn, strings.Join(x.Common, ", "))
-	case r.FirstCommitter == Write:
+	case r.FirstCommitter == trace.Write:
 		return fmt.Sprintf("%v also wrote %s and committed first", r.By, r.Item)
-	case r.FirstCommitter == Lock:
+	case r.FirstCommitter == trace.Lock:
 		return fmt.Sprintf("%v locked %s and committed first", r.By, r.Item)
 	case r.Kind.Is(txnproto.WaitDie) && r.By != nil:
 		return fmt.Sprintf("it may not wait for the older %v %s", r.By, n.purpose())
@@ -68,7 +69,7 @@ func (n narrator) abortReason() string {
 	case r.Kind.Is(txnproto.NoWait), r.Kind.Is(txnproto.CannotLock):
 		return "it may not wait for a lock " + n.purpose()
 	case r.Kind.Is(txnproto.WriteConflict), r.Kind.Is(txnproto.TSOrder):
-		return r.Kind.help()
+		return causeHelp(r.Kind)
 	case r.Kind.Is(txnproto.LockTimeout):
 		return fmt.Sprintf("it has waited %v %s", r.Waited.Round(10*time.Microsecond), n.purpose())
 	default:
@@ -86,7 +87,7 @@ func (n narrator) overwrittenRead() string {
 				read = append(read, v.Item)
 			}
 		}
-		if s.Decision != Committed || s.State == nil {
+		if s.Decision != trace.Committed || s.State == nil {
 			continue
 		}
 		for _, t := range s.State.Transactions {

@@ -1,4 +1,4 @@
-package trace
+package tracefmt
 
 import (
 	"cmp"
@@ -7,62 +7,63 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 	"interleave/txnproto"
 )
 
 // Simulated is the Wording of a run under a simulated protocol.
-func Simulated(s *Step, style layout.Styler) string {
+func Simulated(s *trace.Step, style layout.Styler) string {
 	r := &s.Reason
-	if r.Mechanism != "" && s.Decision == Aborted {
+	if r.Mechanism != "" && s.Decision == trace.Aborted {
 		return style.Bad("ABORTED") + ": " + string(r.Kind) + "; " + r.Mechanism
 	}
-	text := s.outcome(style)
+	text := outcome(s, style)
 	switch {
 	case r.Comparisons == nil:
 	case r.Kind.Is(txnproto.Deadlock):
-		text += "; victim by age: " + List(r.Comparisons)
+		text += "; victim by age: " + trace.List(r.Comparisons)
 	default:
-		text += ": " + List(r.Comparisons)
+		text += ": " + trace.List(r.Comparisons)
 	}
 	if r.Mechanism != "" {
 		text += "; " + r.Mechanism
 	}
-	if s.Decision == Blocked {
-		text += s.deadlock(style)
+	if s.Decision == trace.Blocked {
+		text += deadlock(s, style)
 	}
 	return text
 }
 
-func (s *Step) outcome(style layout.Styler) string {
+func outcome(s *trace.Step, style layout.Styler) string {
 	switch s.Decision {
-	case Begun:
-		return s.begins(style)
-	case Computed:
-		return cmp.Or(s.computed(), "ok")
-	case Granted:
-		return s.resumes() + cmp.Or(s.accessed(), "ok")
-	case Blocked:
-		return s.blocks(style)
-	case Committed:
-		out := s.resumes() + style.Good("committed")
+	case trace.Begun:
+		return begins(s, style)
+	case trace.Computed:
+		return cmp.Or(computed(s), "ok")
+	case trace.Granted:
+		return resumes(s) + cmp.Or(accessed(s), "ok")
+	case trace.Blocked:
+		return blocksText(s, style)
+	case trace.Committed:
+		out := resumes(s) + style.Good("committed")
 		for _, it := range s.Skipped {
 			out += "; obsolete write of " + string(it) + " ignored (Thomas write rule)"
 		}
 		return out
-	case RolledBack:
+	case trace.RolledBack:
 		return "rolled back"
-	case Aborted:
-		return style.Bad("ABORTED") + ": " + s.Reason.abort()
-	case Done:
+	case trace.Aborted:
+		return style.Bad("ABORTED") + ": " + abortText(&s.Reason)
+	case trace.Done:
 		return "ok"
-	case Sequenced:
+	case trace.Sequenced:
 		return fmt.Sprintf("sequenced at position %d", s.Position)
 	default:
-		panic("trace: a simulated protocol has decided " + string(s.Decision))
+		panic("tracefmt: a simulated protocol has decided " + string(s.Decision))
 	}
 }
 
-func (s *Step) begins(style layout.Styler) string {
+func begins(s *trace.Step, style layout.Styler) string {
 	retries := fmt.Sprintf("%s (attempt %d", style.Bad("retries"), s.Attempt)
 	switch {
 	case s.Attempt == 1 && s.Timestamp == 0:
@@ -78,8 +79,8 @@ func (s *Step) begins(style layout.Styler) string {
 	}
 }
 
-func (s *Step) blocks(style layout.Styler) string {
-	blocks := style.Wait("blocks") + s.Reason.waitTarget()
+func blocksText(s *trace.Step, style layout.Styler) string {
+	blocks := style.Wait("blocks") + waitTarget(&s.Reason)
 	if s.Resumed {
 		blocks = "now " + blocks
 	}
@@ -87,7 +88,7 @@ func (s *Step) blocks(style layout.Styler) string {
 	if wounded == nil {
 		return blocks
 	}
-	wounds := style.Bad("wounds") + " " + List(wounded) + " (younger); "
+	wounds := style.Bad("wounds") + " " + trace.List(wounded) + " (younger); "
 	if s.Reason.OnlyWounds() {
 		return wounds + "gets the lock after the rollback"
 	}
@@ -95,7 +96,7 @@ func (s *Step) blocks(style layout.Styler) string {
 }
 
 // waitTarget names the item and the transactions that block a step: " on x, waiting for T2".
-func (r *Reason) waitTarget() string {
+func waitTarget(r *trace.Reason) string {
 	out := ""
 	if r.LastGap {
 		out = " on the last gap"
@@ -108,16 +109,16 @@ func (r *Reason) waitTarget() string {
 	return out
 }
 
-func (r *Reason) abort() string {
+func abortText(r *trace.Reason) string {
 	out := string(r.Kind)
 	if r.FirstCommitter != "" {
 		verb := "wrote"
-		if r.FirstCommitter == Lock {
+		if r.FirstCommitter == trace.Lock {
 			verb = "locked"
 		}
 		return fmt.Sprintf("%s (first committer wins: %v %s %s and committed first)", out, r.By, verb, r.Item)
 	}
-	if why := r.Kind.help(); why != "" {
+	if why := causeHelp(r.Kind); why != "" {
 		out += " (" + why + ")"
 	}
 	if r.Kind.Is(txnproto.LockTimeout) {
@@ -130,7 +131,7 @@ func (r *Reason) abort() string {
 		out += " by " + r.By.String()
 	}
 	if r.Blockers != nil {
-		out += "; would block" + r.waitTarget()
+		out += "; would block" + waitTarget(r)
 	}
 	return out
 }
@@ -151,8 +152,8 @@ var reasonHelp = [txnproto.NumReasons]string{
 	txnproto.Reconnaissance:    "the predicted read/write set is stale",
 }
 
-// help returns the phrase that follows an abort reason's name, if it needs one.
-func (c Cause) help() string {
+// causeHelp returns the phrase that follows an abort reason's name, if it needs one.
+func causeHelp(c trace.Cause) string {
 	for _, r := range txnproto.Reasons() {
 		switch {
 		case !c.Is(r):

@@ -1,4 +1,4 @@
-package trace
+package tracefmt
 
 import (
 	"cmp"
@@ -7,23 +7,24 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 )
 
 // Sentence explains step i of a run to a reader who sees one step at a time. Unlike a Wording, it names the
 // transaction and the operation. It says more if the steps have states.
-func Sentence(steps []Step, i int) string {
+func Sentence(steps []trace.Step, i int) string {
 	n := narrator{Step: &steps[i], earlier: steps[:i]}
 	text := n.event()
 	if n.Reason.Mechanism != "" {
 		text += " (" + n.Reason.Mechanism + ")"
 	}
 	if n.Sets != nil {
-		text += ", which sets " + List(n.Sets)
+		text += ", which sets " + trace.List(n.Sets)
 	}
 	if n.Removes != nil {
 		var names []string
 		for _, v := range n.Removes {
-			names = append(names, versionName(v.Item, v.Version))
+			names = append(names, trace.VersionName(v.Item, v.Version))
 		}
 		text += "; this removes " + strings.Join(names, ", ")
 	}
@@ -32,8 +33,8 @@ func Sentence(steps []Step, i int) string {
 
 // narrator words one step.
 type narrator struct {
-	*Step
-	earlier []Step
+	*trace.Step
+	earlier []trace.Step
 }
 
 func (n narrator) event() string {
@@ -42,35 +43,35 @@ func (n narrator) event() string {
 		subject += " resumes and"
 	}
 	switch n.Decision {
-	case Begun:
+	case trace.Begun:
 		return n.begin()
-	case Granted, Done, Released, Computed:
+	case trace.Granted, trace.Done, trace.Released, trace.Computed:
 		return subject + " " + n.action()
-	case Blocked:
+	case trace.Blocked:
 		return n.wait()
-	case Deferred:
+	case trace.Deferred:
 		return fmt.Sprintf("%v is still waiting, so its %s is deferred", n.Txn, n.Op.Short)
-	case Ignored:
-		return fmt.Sprintf("%v's write is obsolete, because %s, so the Thomas write rule ignores it", n.Txn, List(n.Reason.Comparisons))
-	case Valid:
+	case trace.Ignored:
+		return fmt.Sprintf("%v's write is obsolete, because %s, so the Thomas write rule ignores it", n.Txn, trace.List(n.Reason.Comparisons))
+	case trace.Valid:
 		return n.validation()
-	case Sequenced:
+	case trace.Sequenced:
 		return fmt.Sprintf("%v gets position %d in the global order", n.Txn, n.Position)
-	case Committed:
+	case trace.Committed:
 		if n.Skipped != nil {
 			return fmt.Sprintf("%s commits, and the Thomas write rule ignores its obsolete write of %s", subject, joinItems(n.Skipped))
 		}
 		return subject + " commits" + n.releases()
-	case RolledBack:
+	case trace.RolledBack:
 		return subject + " rolls back" + n.releases()
-	case Aborted:
+	case trace.Aborted:
 		return n.abort()
-	case NotRun:
+	case trace.NotRun:
 		return fmt.Sprintf("%v has been aborted, so its %s is not run", n.Txn, n.Op.Short)
-	case Unrecoverable:
+	case trace.Unrecoverable:
 		return fmt.Sprintf("%v read %s from %v, but has committed and cannot be rolled back with it", n.Txn, n.Reason.Item, n.Reason.By)
 	default:
-		panic("trace: unknown decision " + string(n.Decision))
+		panic("tracefmt: unknown decision " + string(n.Decision))
 	}
 }
 
@@ -95,22 +96,22 @@ func (n narrator) action() string {
 	switch a := n.Op.Action; {
 	case n.Finishes:
 		return "ends its write phase"
-	case a == Begin:
+	case a == trace.Begin:
 		return "begins"
-	case a == Lock:
+	case a == trace.Lock:
 		return fmt.Sprintf("gets %s on %s%s", lockName(n.Op.Mode), items, n.remark())
-	case n.Decision == Released && a == Downgrade:
+	case n.Decision == trace.Released && a == trace.Downgrade:
 		return fmt.Sprintf("downgrades its lock on %s%s", items, n.remark())
-	case n.Decision == Released:
+	case n.Decision == trace.Released:
 		return fmt.Sprintf("releases %s on %s%s", lockName(n.Held), items, n.remark())
-	case a == Unlock, a == Downgrade:
-		return fmt.Sprintf("releases nothing, and %s on %s", n.done(layout.Styler{}), items)
-	case a.reads(), a.writes():
+	case a == trace.Unlock, a == trace.Downgrade:
+		return fmt.Sprintf("releases nothing, and %s on %s", done(n.Step, layout.Styler{}), items)
+	case a.Reads(), a.Writes():
 		return n.access() + n.cover()
 	case n.Result != nil && n.Op.Variable != "":
-		return "computes " + n.computed()
+		return "computes " + computed(n.Step)
 	default:
-		return cmp.Or(n.computed(), "executes "+n.Op.Short)
+		return cmp.Or(computed(n.Step), "executes "+n.Op.Short)
 	}
 }
 
@@ -118,11 +119,11 @@ func (n narrator) access() string {
 	verb := string(n.Op.Action) + "s "
 	switch w := n.Wrote; {
 	case w != nil && w.Version != nil:
-		return n.textbookAccess()
+		return textbookAccess(n.Step)
 	case w != nil && w.Number() != "":
 		return fmt.Sprintf("%s%s=%s", verb, w.Item, w.Number())
-	case n.Op.Action.reads() && n.accessed() != "":
-		return n.accessed()
+	case n.Op.Action.Reads() && accessed(n.Step) != "":
+		return accessed(n.Step)
 	default:
 		return verb + joinItems(n.Op.Items)
 	}
@@ -131,21 +132,21 @@ func (n narrator) access() string {
 // cover says which lock protects an access.
 func (n narrator) cover() string {
 	switch r := &n.Reason; r.Kind {
-	case PrivateCopy:
+	case trace.PrivateCopy:
 		return " in its private copy"
-	case MissingLock:
+	case trace.MissingLock:
 		return " without the lock that this requires"
-	case ImplicitLock:
+	case trace.ImplicitLock:
 		return fmt.Sprintf(", which %s(%s) locks implicitly", r.Mode, r.Item)
-	case NoHierarchy:
+	case trace.NoHierarchy:
 		return "; only a hierarchy could tell whether a lock on an ancestor covers it"
 	default:
 	}
-	if n.Op.Action == Scan || len(n.Op.Items) != 1 || n.Reason.Mechanism != "" {
+	if n.Op.Action == trace.Scan || len(n.Op.Items) != 1 || n.Reason.Mechanism != "" {
 		return ""
 	}
 	// A shared lock that an earlier read has left does not cover a buffered write.
-	if mode := n.State.held(n.Txn, n.Op.Items[0]).Mode; mode == "X" || mode != "" && n.Op.Action == Read {
+	if mode := n.State.Held(n.Txn, n.Op.Items[0]).Mode; mode == "X" || mode != "" && n.Op.Action == trace.Read {
 		return " under " + lockName(mode)
 	}
 	return ""
@@ -154,12 +155,12 @@ func (n narrator) cover() string {
 // remark is the suffix of a grant or a release.
 func (n narrator) remark() string {
 	switch r := &n.Reason; r.Kind {
-	case MissingIntention:
+	case trace.MissingIntention:
 		return fmt.Sprintf(", although the intention rules require %s(%s) first", r.Mode, r.Item)
-	case LockedChild:
+	case trace.LockedChild:
 		return fmt.Sprintf(", although the intention rules require it to release %s(%s) first", r.Mode, r.Item)
 	default:
-		return n.qualification(layout.Styler{})
+		return qualification(n.Step, layout.Styler{})
 	}
 }
 
@@ -185,11 +186,11 @@ func (n narrator) validation() string {
 // purpose is the infinitive of the operation: to write x.
 func (n narrator) purpose() string {
 	switch a := n.Op.Action; {
-	case a == Scan:
+	case a == trace.Scan:
 		return fmt.Sprintf("to read the range from %s to %s", n.Op.Items[0], n.Op.Items[len(n.Op.Items)-1])
-	case a == Lock, a.reads(), a.writes():
+	case a == trace.Lock, a.Reads(), a.Writes():
 		return fmt.Sprintf("to %s %s", a, joinItems(n.Op.Items))
-	case a == Commit:
+	case a == trace.Commit:
 		return "to commit"
 	default:
 		return "to continue"
@@ -201,9 +202,9 @@ func (n narrator) wait() string {
 	text := fmt.Sprintf("%v must wait %s", n.Txn, n.purpose())
 	switch wounded := r.Txns(true); {
 	case r.OnlyWounds():
-		return fmt.Sprintf("%v wounds the younger %s %s, and gets the lock after the rollback", n.Txn, List(wounded), n.purpose())
+		return fmt.Sprintf("%v wounds the younger %s %s, and gets the lock after the rollback", n.Txn, trace.List(wounded), n.purpose())
 	case wounded != nil:
-		text = fmt.Sprintf("%v wounds the younger %s, but must still wait %s", n.Txn, List(wounded), n.purpose())
+		text = fmt.Sprintf("%v wounds the younger %s, but must still wait %s", n.Txn, trace.List(wounded), n.purpose())
 	case r.Blockers == nil:
 		return fmt.Sprintf("%v must wait for its turn %s", n.Txn, n.purpose())
 	}
@@ -221,16 +222,16 @@ func (n narrator) wait() string {
 }
 
 // obstacle says how a transaction is in the way.
-func (n narrator) obstacle(b Blocker) string {
+func (n narrator) obstacle(b trace.Blocker) string {
 	r := &n.Reason
-	held := n.State.held(b.Txn, r.Item)
-	compatible := held.Mode == "" && held.Gap == "" || held.Mode == "S" && n.State.queued(n.Txn, r.Item).Mode == "S"
+	held := n.State.Held(b.Txn, r.Item)
+	compatible := held.Mode == "" && held.Gap == "" || held.Mode == "S" && n.State.Queued(n.Txn, r.Item).Mode == "S"
 	switch mode := cmp.Or(b.Holds, held.Mode); {
-	case r.Kind == UncommittedWrite:
+	case r.Kind == trace.UncommittedWrite:
 		return fmt.Sprintf("%v's write of %s is uncommitted", b.Txn, cmp.Or(r.Item, "an item"))
-	case b.Queued, compatible && n.State.queued(b.Txn, r.Item) != (LockRequest{}):
+	case b.Queued, compatible && n.State.Queued(b.Txn, r.Item) != (trace.LockRequest{}):
 		return fmt.Sprintf("%v is ahead in the queue", b.Txn)
-	case held.Gap != "" && n.Op.Action == Insert && n.Op.Items[0] != r.Item:
+	case held.Gap != "" && n.Op.Action == trace.Insert && n.Op.Items[0] != r.Item:
 		return fmt.Sprintf("%v has locked the gap before %s", b.Txn, r.Item)
 	case mode != "":
 		return fmt.Sprintf("%v holds %s on %s", b.Txn, lockName(mode), r.Item)
@@ -247,7 +248,7 @@ func (n narrator) comparisons() string {
 	if n.Reason.Comparisons == nil {
 		return ""
 	}
-	return " (" + List(n.Reason.Comparisons) + ")"
+	return " (" + trace.List(n.Reason.Comparisons) + ")"
 }
 
 func joinItems(items []schedule.Item) string {

@@ -1,25 +1,30 @@
-package trace
+// Package tracefmt renders the steps of package trace as text and as SVG timelines. It knows no engine, so that the
+// engines' released report methods can use it.
+//
+// A Wording describes a step in a few words, for a table of steps. Sentence describes it in full, for a reader who
+// sees one step at a time.
+package tracefmt
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 )
 
 // Wording describes a step in the words that suit its kind of run. It is Simulated, Textbook or Exercise.
-type Wording func(*Step, layout.Styler) string
+type Wording func(*trace.Step, layout.Styler) string
 
 // WriteTable writes a line for each step: the operation in its transaction's column, and what came of it.
-func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps []Step, describe Wording) {
+func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps []trace.Step, describe Wording) {
 	var columns layout.Columns
 	for _, x := range txns {
 		columns.Fit(x.String(), "")
 	}
-	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.ImplicitBegin() && s.Explanation == nil })
+	steps = slices.DeleteFunc(slices.Clone(steps), func(s trace.Step) bool { return s.ImplicitBegin() && s.Explanation == nil })
 	head := "  step  "
 	for i := range steps {
 		if columns.Fit(steps[i].Txn.String(), steps[i].Op.Short); steps[i].Time != "" {
@@ -35,7 +40,7 @@ func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps 
 		}
 		t.Wrap(lead+columns.Cell(s.Txn.String(), s.Op.Short), describe(s, style))
 		for _, x := range s.Reason.Intersections {
-			t.Wrap("            ", x.describe(style))
+			t.Wrap("            ", describeIntersection(x, style))
 		}
 		for _, line := range s.Explanation {
 			t.Wrap("          | ", line)
@@ -45,21 +50,18 @@ func WriteTable(t *layout.Text, style layout.Styler, txns []schedule.Txn, steps 
 
 const timeWidth = 12
 
-// ImplicitBegin reports whether the step is a first begin that the input does not have.
-func (s *Step) ImplicitBegin() bool { return s.Decision == Begun && s.Number == 0 && s.Attempt == 1 }
-
-func (x Intersection) describe(style layout.Styler) string {
+func describeIntersection(x trace.Intersection, style layout.Styler) string {
 	set := func(items []string) string { return "{" + strings.Join(items, ",") + "}" }
 	common := set(x.Common)
 	if len(x.Common) > 0 {
 		common = style.Bad(common)
 	}
 	return fmt.Sprintf("%s(%v) ∩ %s(%v) = %s ∩ %s = %s (%s)",
-		x.Own.Kind, x.Own.Txn, x.Other.Kind, x.Other.Txn, set(x.Own.Items), set(x.Other.Items), common, x.Because())
+		x.Own.Kind, x.Own.Txn, x.Other.Kind, x.Other.Txn, set(x.Own.Items), set(x.Other.Items), common, OverlapText(x))
 }
 
 // resumes is the prefix of a step whose operation has waited.
-func (s *Step) resumes() string {
+func resumes(s *trace.Step) string {
 	if s.Resumed {
 		return "resumes: "
 	}
@@ -67,57 +69,44 @@ func (s *Step) resumes() string {
 }
 
 // deadlock is the suffix of a wait that closes a cycle.
-func (s *Step) deadlock(style layout.Styler) string {
+func deadlock(s *trace.Step, style layout.Styler) string {
 	if s.Reason.Cycle == nil {
 		return ""
 	}
 	return "; " + style.Bad("DEADLOCK") + " " + schedule.JoinTxns(s.Reason.Cycle, " → ")
 }
 
-// Txns returns the blockers that the operation has wounded, or those that it has not.
-func (r *Reason) Txns(wounded bool) (txns []schedule.Txn) {
-	for _, b := range r.Blockers {
-		if b.Wounded == wounded {
-			txns = append(txns, b.Txn)
-		}
-	}
-	return txns
-}
-
-// OnlyWounds reports whether the operation waits only for its own victims to roll back.
-func (r *Reason) OnlyWounds() bool { return r.Txns(true) != nil && r.Txns(false) == nil }
-
 // OwnWrite is the source of a value that its reader has written.
 const OwnWrite = "own"
 
-// Describe returns a value that has been read: x=5 from T2. from is the name of its writer, OwnWrite, or "" for
+// DescribeRead returns a value that has been read: x=5 from T2. from is the name of its writer, OwnWrite, or "" for
 // the initial value.
-func (v Value) Describe(from string) string {
-	name, source := versionName(v.Item, v.Version), ""
+func DescribeRead(v trace.Value, from string) string {
+	name, source := trace.VersionName(v.Item, v.Version), ""
 	switch {
 	case from == OwnWrite:
 		source = " (own write)"
 	case from != "":
 		source = " from " + from
-	case v.State == Unknown:
+	case v.State == trace.Unknown:
 		source = " (initial value)"
 	}
 	switch v.State {
-	case Known, Fraction:
+	case trace.Known, trace.Fraction:
 		return name + "=" + v.Number() + source
-	case Unknown:
+	case trace.Unknown:
 		return name + source
-	case Absent:
+	case trace.Absent:
 		return name + " (not found)"
-	case Skipped:
+	case trace.Skipped:
 		return name + " (locked, skipped)"
 	default:
-		panic("trace: unknown state of an item: " + v.State)
+		panic("tracefmt: unknown state of an item: " + v.State)
 	}
 }
 
 // accessed describes what an operation has read or written, or returns "" if that is unknown.
-func (s *Step) accessed() string {
+func accessed(s *trace.Step) string {
 	var reads []string
 	for _, v := range s.Reads {
 		from := ""
@@ -126,14 +115,14 @@ func (s *Step) accessed() string {
 				from = OwnWrite
 			}
 		}
-		if v.State != Absent || s.Op.Action != Scan {
-			reads = append(reads, v.Describe(from))
+		if v.State != trace.Absent || s.Op.Action != trace.Scan {
+			reads = append(reads, DescribeRead(v, from))
 		}
 	}
 	switch {
 	case len(reads) > 0:
 		return "reads " + strings.Join(reads, ", ")
-	case s.Op.Action == Scan:
+	case s.Op.Action == trace.Scan:
 		return "reads no rows"
 	case s.Wrote != nil && s.Wrote.Number() != "":
 		return "writes " + s.Wrote.Number()
@@ -143,7 +132,7 @@ func (s *Step) accessed() string {
 }
 
 // computed gives the result of a computation, or "" if it is unknown.
-func (s *Step) computed() string {
+func computed(s *trace.Step) string {
 	switch {
 	case s.Result == nil:
 		return ""
@@ -171,7 +160,7 @@ func WriteTimestamps(t *layout.Text, s *schedule.Schedule, stamps []schedule.Tim
 		origin = "in order of first operation"
 	}
 	WriteFact(t, "timestamps", fmt.Sprintf("%s (%s%s)", strings.Join(order, " < "), origin, remark))
-	if s.Timestamps == nil && !InNumberOrder(stamps) {
+	if s.Timestamps == nil && !trace.InNumberOrder(stamps) {
 		WriteNumberingHint(t, s.Txns())
 	}
 }
@@ -189,7 +178,37 @@ func WriteNumberingHint(t *layout.Text, txns []schedule.Txn) {
 	WriteFact(t, "", "to change them, start the schedule with "+strings.Join(stamps, " "))
 }
 
-// InNumberOrder reports whether a list of timestamps is in the order of the transactions' numbers.
-func InNumberOrder(stamps []schedule.Timestamp) bool {
-	return slices.IsSortedFunc(stamps, func(a, b schedule.Timestamp) int { return cmp.Compare(a.Txn, b.Txn) })
+// FinalText lists the final values, or returns "" if all are unknown.
+func FinalText(final []schedule.ItemValue) string {
+	var out []string
+	unknown := 0
+	for _, v := range final {
+		switch v.State {
+		case trace.Known, trace.Fraction:
+			out = append(out, string(v.Item)+"="+v.Number())
+		case trace.Unknown:
+			out = append(out, string(v.Item)+"=unknown")
+			unknown++
+		default:
+			out = append(out, string(v.Item)+" absent")
+		}
+	}
+	if unknown == len(out) {
+		return ""
+	}
+	return strings.Join(out, ", ")
+}
+
+// OverlapText gives the overlap in words.
+func OverlapText(x trace.Intersection) string {
+	switch x.Overlap {
+	case trace.InReadPhase:
+		return fmt.Sprintf("%v is in its read phase", x.Other.Txn)
+	case trace.Unfinished:
+		return fmt.Sprintf("%v has not finished", x.Other.Txn)
+	case trace.FinishedAfterStart:
+		return fmt.Sprintf("%v finished after %v started", x.Other.Txn, x.Own.Txn)
+	default:
+		panic("tracefmt: unknown overlap " + string(x.Overlap))
+	}
 }

@@ -1,4 +1,4 @@
-package trace
+package tracefmt
 
 import (
 	"cmp"
@@ -8,16 +8,17 @@ import (
 	"strings"
 
 	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 )
 
 // TimelineSVG draws the steps with the waits shaded. A lane's name has its timestamp, if one is given.
-func TimelineSVG(protocol string, steps []Step, timestamps []schedule.Timestamp) string {
+func TimelineSVG(protocol string, steps []trace.Step, timestamps []schedule.Timestamp) string {
 	var marks []schedule.RunMark
 	for i := range steps {
-		if s := &steps[i]; !s.ImplicitBegin() && s.Decision != Deferred && s.Decision != NotRun {
+		if s := &steps[i]; !s.ImplicitBegin() && s.Decision != trace.Deferred && s.Decision != trace.NotRun {
 			marks = append(marks, schedule.RunMark{
-				Txn: s.Txn, Text: s.Op.Short, Style: s.colour(), Waiting: s.Decision == Blocked && !s.Reason.OnlyWounds(),
-				Caption: s.caption(), Label: strings.TrimSpace(s.Label + " " + s.Time),
+				Txn: s.Txn, Text: s.Op.Short, Style: colour(s), Waiting: s.Decision == trace.Blocked && !s.Reason.OnlyWounds(),
+				Caption: caption(s), Label: strings.TrimSpace(s.Label + " " + s.Time),
 			})
 		}
 	}
@@ -30,17 +31,17 @@ func TimelineSVG(protocol string, steps []Step, timestamps []schedule.Timestamp)
 }
 
 // colour is the kind of operation whose colours the step has.
-func (s *Step) colour() schedule.Kind {
+func colour(s *trace.Step) schedule.Kind {
 	switch {
-	case s.Decision == Committed:
+	case s.Decision == trace.Committed:
 		return schedule.Commit
-	case s.Decision == Aborted, s.Decision == RolledBack, s.Decision == Unrecoverable:
+	case s.Decision == trace.Aborted, s.Decision == trace.RolledBack, s.Decision == trace.Unrecoverable:
 		return schedule.Abort
 	case s.Reason.OnlyWounds():
 		return schedule.Begin // the operation itself runs in a later step
-	case s.Op.Action.writes():
+	case s.Op.Action.Writes():
 		return schedule.Write
-	case s.Op.Action.reads():
+	case s.Op.Action.Reads():
 		return schedule.Read
 	default:
 		return schedule.Begin
@@ -48,40 +49,40 @@ func (s *Step) colour() schedule.Kind {
 }
 
 // caption is what came of the step in a few words.
-func (s *Step) caption() string {
+func caption(s *trace.Step) string {
 	switch r := &s.Reason; s.Decision {
-	case Blocked:
+	case trace.Blocked:
 		switch blockers := r.Txns(false); {
 		case r.OnlyWounds():
-			return "wounds " + List(r.Txns(true))
+			return "wounds " + trace.List(r.Txns(true))
 		case len(blockers) == 0:
 			return "blocks"
 		case len(blockers) > 3:
 			return "waits for " + strconv.Itoa(len(blockers)) + " transactions"
 		default:
-			return "waits for " + List(blockers) + " (" + cmp.Or(string(r.Item), "end") + ")"
+			return "waits for " + trace.List(blockers) + " (" + cmp.Or(string(r.Item), "end") + ")"
 		}
-	case Aborted:
-		if text := List(r.Comparisons); text != "" && len(text) <= 40 {
+	case trace.Aborted:
+		if text := trace.List(r.Comparisons); text != "" && len(text) <= 40 {
 			return string(r.Kind) + ": " + text
 		}
 		return string(r.Kind)
-	case Ignored, Unrecoverable:
+	case trace.Ignored, trace.Unrecoverable:
 		return string(s.Decision)
-	case Computed:
-		return s.computed()
-	case Granted:
-		if text := s.accessed(); len(text) <= 30 && !slices.ContainsFunc(s.Reads, Value.trivial) {
+	case trace.Computed:
+		return computed(s)
+	case trace.Granted:
+		if text := accessed(s); len(text) <= 30 && !slices.ContainsFunc(s.Reads, isTrivial) {
 			return text
 		}
-	case Begun:
+	case trace.Begun:
 		if s.Attempt > 1 && s.Timestamp != s.FirstTimestamp {
 			return fmt.Sprintf("attempt %d, TS %d", s.Attempt, s.Timestamp)
 		}
 		if s.Attempt > 1 {
 			return "attempt " + strconv.Itoa(s.Attempt)
 		}
-	case Sequenced:
+	case trace.Sequenced:
 		return "position " + strconv.Itoa(s.Position)
 	default:
 	}

@@ -1,36 +1,37 @@
-package trace
+package tracefmt
 
 import (
 	"fmt"
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course/trace"
 	"interleave/txnproto"
 )
 
 // Exercise is the Wording of a lock exercise or a validation exercise.
-func Exercise(s *Step, style layout.Styler) string {
+func Exercise(s *trace.Step, style layout.Styler) string {
 	switch s.Decision {
-	case Granted:
-		return s.resumes() + style.Good("granted") + s.qualification(style)
-	case Blocked:
-		return s.resumes() + s.Reason.blockedBy(style) + s.deadlock(style)
-	case Released:
-		return s.resumes() + "released " + s.Held + s.qualification(style)
-	case Deferred:
+	case trace.Granted:
+		return resumes(s) + style.Good("granted") + qualification(s, style)
+	case trace.Blocked:
+		return resumes(s) + blockedBy(&s.Reason, style) + deadlock(s, style)
+	case trace.Released:
+		return resumes(s) + "released " + s.Held + qualification(s, style)
+	case trace.Deferred:
 		return "deferred while " + s.Txn.String() + " is blocked"
-	case Aborted:
-		if s.Op.Action != Abort && s.Reason.Kind.Is(txnproto.Validation) {
+	case trace.Aborted:
+		if s.Op.Action != trace.Abort && s.Reason.Kind.Is(txnproto.Validation) {
 			return style.Bad("INVALID") + ": " + s.Txn.String() + " aborts"
 		}
-		text := style.Bad("ABORTED") + ": " + s.Reason.exerciseAbort()
+		text := style.Bad("ABORTED") + ": " + exerciseAbort(&s.Reason)
 		if s.Reason.Comparisons != nil {
-			text += ": " + List(s.Reason.Comparisons)
+			text += ": " + trace.List(s.Reason.Comparisons)
 		}
 		return text
-	case NotRun:
+	case trace.NotRun:
 		return "not run"
-	case Valid:
+	case trace.Valid:
 		text := style.Good("valid")
 		if len(s.Reason.Intersections) == 0 {
 			text += " (nothing to compare)"
@@ -40,63 +41,63 @@ func Exercise(s *Step, style layout.Styler) string {
 		}
 		return text
 	default:
-		return s.resumes() + s.done(style)
+		return resumes(s) + done(s, style)
 	}
 }
 
-func (s *Step) done(style layout.Styler) string {
+func done(s *trace.Step, style layout.Styler) string {
 	switch r := &s.Reason; {
 	case s.Finishes:
 		return "write phase ends"
-	case s.Decision == Committed:
+	case s.Decision == trace.Committed:
 		return "committed"
-	case s.Decision == RolledBack:
+	case s.Decision == trace.RolledBack:
 		return "rolled back"
-	case s.Op.Action == Unlock, s.Op.Action == Downgrade:
+	case s.Op.Action == trace.Unlock, s.Op.Action == trace.Downgrade:
 		if s.Held == "" {
 			return "holds no such lock"
 		}
 		return "keeps " + s.Held
-	case r.Kind == PrivateCopy:
+	case r.Kind == trace.PrivateCopy:
 		return "ok (private copy)"
-	case r.Kind == MissingLock:
+	case r.Kind == trace.MissingLock:
 		return style.Bad("without its lock")
-	case r.Kind == ImplicitLock:
+	case r.Kind == trace.ImplicitLock:
 		return fmt.Sprintf("ok (locked implicitly by %s(%s))", r.Mode, r.Item)
-	case r.Kind == NoHierarchy:
+	case r.Kind == trace.NoHierarchy:
 		return "not checked: a lock on an ancestor may cover it"
 	}
 	return "ok"
 }
 
 // qualification is the suffix of a grant or a release.
-func (s *Step) qualification(style layout.Styler) string {
+func qualification(s *trace.Step, style layout.Styler) string {
 	switch r := &s.Reason; r.Kind {
-	case AlreadyHeld:
+	case trace.AlreadyHeld:
 		return " (already holds " + s.Held + ")"
-	case Upgrade:
+	case trace.Upgrade:
 		return " (upgrade from " + s.Held + ")"
-	case MissingIntention:
+	case trace.MissingIntention:
 		return fmt.Sprintf(", but %s: it needs %s(%s) first", style.Bad("NOT ALLOWED"), r.Mode, r.Item)
-	case LockedChild:
+	case trace.LockedChild:
 		return fmt.Sprintf(", but %s: it must release %s(%s) first", style.Bad("NOT ALLOWED"), r.Mode, r.Item)
 	default:
 		return ""
 	}
 }
 
-func (r *Reason) blockedBy(style layout.Styler) string {
+func blockedBy(r *trace.Reason, style layout.Styler) string {
 	var parts []string
-	if wounded := r.blockerList(true); wounded != "" {
+	if wounded := blockerList(r, true); wounded != "" {
 		parts = append(parts, style.Bad("wounds")+" "+wounded)
 	}
-	if waits := r.blockerList(false); waits != "" {
+	if waits := blockerList(r, false); waits != "" {
 		parts = append(parts, style.Wait("blocked")+" by "+waits)
 	}
 	return strings.Join(parts, "; ")
 }
 
-func (r *Reason) blockerList(wounded bool) string {
+func blockerList(r *trace.Reason, wounded bool) string {
 	var list []string
 	for _, b := range r.Blockers {
 		switch {
@@ -110,7 +111,7 @@ func (r *Reason) blockerList(wounded bool) string {
 	return strings.Join(list, ", ")
 }
 
-func (r *Reason) exerciseAbort() string {
+func exerciseAbort(r *trace.Reason) string {
 	switch {
 	case r.Kind.Is(txnproto.Deadlock):
 		return "deadlock victim (" + r.Policy + ")"
@@ -121,7 +122,7 @@ func (r *Reason) exerciseAbort() string {
 	case r.By != nil:
 		return "its read set intersects WS(" + r.By.String() + ")"
 	case r.Blockers != nil:
-		return "conflicts with " + r.blockerList(false)
+		return "conflicts with " + blockerList(r, false)
 	}
 	return string(r.Kind)
 }
