@@ -5,58 +5,47 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/sessions"
+	"interleave/internal/course/trace"
 )
 
-// transcript converts the events of SQL sessions to steps. Each session has a lane.
+// transcript converts the trace of SQL sessions to steps. Each session has a lane.
 type transcript struct {
-	events   []sessions.Event
-	lanes    []Lane
-	sessions []sessionState // by lane
-	waits    []wait
-	ending   ending
+	steps  []trace.Step
+	names  trace.Names
+	spans  []*Span        // by the number of a statement in the interleaving
+	latest []sessionState // by lane
+	waits  []wait
+	ending ending
 }
 
-// sessionState is a session at the current event.
+// sessionState is a session at the current step.
 type sessionState struct {
-	pending []statement // those that it has yet to send
-	current statement
 	waiting bool
-	last    Phrase // the outcome of its latest statement
-}
-
-// statement is the place of a statement in the interleaving and in the text. It is zero for a session's setup.
-type statement struct {
-	number int
-	span   *Span
+	outcome Phrase // of its latest statement
 }
 
 func newTranscript(in *sessionsInput, r *sessions.Result) *transcript {
-	t := &transcript{events: r.Events, ending: ending{txns: len(in.script.Sessions), fails: true}}
-	for _, s := range in.script.Sessions {
-		t.lanes = append(t.lanes, Lane{Name: s.Name})
-		t.sessions = append(t.sessions, sessionState{pending: make([]statement, len(s.Setup)), last: Phrase{Text: "–"}})
+	t := &transcript{steps: r.Trace, names: r.SessionNames, ending: ending{txns: len(r.SessionNames), fails: true}}
+	for range r.SessionNames {
+		t.latest = append(t.latest, sessionState{outcome: Phrase{Text: "–"}})
 	}
-	number := 0
+	t.spans = []*Span{nil} // a session's setup has the number 0
 	for _, step := range r.Order {
-		s := &t.sessions[in.script.Steps[step].Session]
-		for _, span := range in.spans[step] {
-			number++
-			s.pending = append(s.pending, statement{number, span})
-		}
+		t.spans = append(t.spans, in.spans[step]...)
 	}
 	return t
 }
 
-func (t *transcript) lane(session string) int {
-	return slices.IndexFunc(t.lanes, func(l Lane) bool { return l.Name == session })
-}
-
 func (t *transcript) convert() Run {
-	run := Run{Lanes: t.lanes, Transcript: true}
+	run := Run{Transcript: true}
+	for _, name := range t.names {
+		run.Lanes = append(run.Lanes, Lane{Name: name})
+	}
 	var waits []stepWaits
-	for i := range t.events {
-		run.Steps = append(run.Steps, t.step(&t.events[i]))
+	for i := range t.steps {
+		run.Steps = append(run.Steps, t.step(&t.steps[i]))
 		waits = append(waits, t.updateWaits(i))
 	}
 	if anyWaits(waits) {
@@ -66,36 +55,32 @@ func (t *transcript) convert() Run {
 	return run
 }
 
-func (t *transcript) step(e *sessions.Event) Step {
-	lane := t.lane(e.Session)
-	s := &t.sessions[lane]
-	step := Step{Lane: lane, Op: strings.Join(strings.Fields(e.Text), " "), Outcome: cmp.Or(e.Answer(), "ok")}
-	subject := e.Session
-	if e.Late {
-		step.Again, subject = "resumed", e.Session+" resumes and"
-	} else {
-		s.current, s.pending = s.pending[0], s.pending[1:]
+func (t *transcript) step(s *trace.Step) Step {
+	lane, session, result := int(s.Txn), t.names[s.Txn], tracefmt.Statement(s, t.names)
+	step := Step{Number: s.Number, Span: t.spans[s.Number], Lane: lane, Op: strings.Join(strings.Fields(s.Op.Text), " "), Outcome: cmp.Or(result, "ok")}
+	subject := session
+	if s.Resumed {
+		step.Again, subject = "resumed", session+" resumes and"
 	}
-	step.Number, step.Span = s.current.number, s.current.span
-	switch {
-	case e.Waits:
-		step.Tone, step.Sentence = Waits, e.Session+" "+e.Answer()+"."
-		t.ending.waited = appendNew(t.ending.waited, e.Session)
-	case e.Error != "":
-		step.Tone, step.Outcome = Bad, cmp.Or(e.Condition(), "error "+e.Code)
-		step.Lead, step.Sentence = "Error "+e.Code, sentence(e.Session+"'s statement fails: "+e.Error)
-		if e.Condition() != "" {
-			t.ending.addAbort(e.Session, e.Condition())
+	switch reply := cmp.Or(s.Reply, &trace.Reply{}); {
+	case s.Decision == trace.Blocked:
+		step.Tone, step.Sentence = Waits, session+" "+result+"."
+		t.ending.waited = appendNew(t.ending.waited, session)
+	case s.Decision == trace.Failed:
+		step.Tone, step.Outcome = Bad, cmp.Or(reply.Condition(), "error "+reply.Code)
+		step.Lead, step.Sentence = "Error "+reply.Code, sentence(session+"'s statement fails: "+reply.Error)
+		if reply.Condition() != "" {
+			t.ending.addAbort(session, reply.Condition())
 		}
-	case e.Columns != nil:
-		step.Sentence, step.Output = subject+" reads "+countRows(len(e.Rows))+".", rowsTable("Result", e.Columns, e.Rows)
+	case reply.Columns != nil:
+		step.Sentence, step.Output = subject+" reads "+countRows(len(reply.Rows))+".", rowsTable("Result", reply.Columns, reply.Rows)
 	default:
-		step.Sentence, step.Tone = describeCommand(subject, e)
+		step.Sentence, step.Tone = describeCommand(subject, reply.Tag, result)
 	}
-	s.waiting, s.last = e.Waits, Phrase{step.Outcome, step.Tone}
+	t.latest[lane] = sessionState{s.Decision == trace.Blocked, Phrase{step.Outcome, step.Tone}}
 	table := Table{Title: "Sessions", Heads: []string{"Session", "Latest result"}}
-	for other, state := range t.sessions {
-		table.Rows = append(table.Rows, append(row(t.lanes[other].Name), Cell{Phrase: state.last}))
+	for other, state := range t.latest {
+		table.Rows = append(table.Rows, append(row(t.names[other]), Cell{Phrase: state.outcome}))
 		if state.waiting && other != lane {
 			step.Waiting = append(step.Waiting, other)
 		}
@@ -107,10 +92,10 @@ func (t *transcript) step(e *sessions.Event) Step {
 var commandVerbs = map[string]string{"INSERT": "inserts", "UPDATE": "updates", "DELETE": "deletes"}
 
 // describeCommand words a statement that has succeeded and returns no rows, by its command tag.
-func describeCommand(subject string, e *sessions.Event) (string, Tone) {
-	switch command, _, _ := strings.Cut(e.Tag, " "); {
+func describeCommand(subject, tag, result string) (string, Tone) {
+	switch command, _, _ := strings.Cut(tag, " "); {
 	case commandVerbs[command] != "":
-		return subject + " " + commandVerbs[command] + " " + e.Answer() + ".", Neutral
+		return subject + " " + commandVerbs[command] + " " + result + ".", Neutral
 	case command == "BEGIN":
 		return subject + " begins a transaction.", Neutral
 	case command == "COMMIT":
@@ -122,29 +107,29 @@ func describeCommand(subject string, e *sessions.Event) (string, Tone) {
 	}
 }
 
-// updateWaits applies event i to the waits-for graph, and returns the graph to show. An event names the blockers only
+// updateWaits applies step i to the waits-for graph, and returns the graph to show. A step names the blockers only
 // when its wait begins. Its edges therefore last until the wait ends, or until a blocker commits or fails.
 func (t *transcript) updateWaits(i int) stepWaits {
-	e := &t.events[i]
-	lane, before := t.lane(e.Session), slices.Clone(t.waits)
-	for _, blocker := range e.For {
-		t.waits = append(t.waits, wait{lane, t.lane(blocker), e.Over})
+	s := &t.steps[i]
+	lane, before := int(s.Txn), slices.Clone(t.waits)
+	for _, blocker := range s.Reason.Blockers {
+		t.waits = append(t.waits, wait{lane, int(blocker.Txn), string(s.Reason.Item)})
 	}
-	if !e.Waits {
+	if s.Decision != trace.Blocked {
 		t.waits = slices.DeleteFunc(t.waits, func(w wait) bool {
-			return w.from == lane || w.to == lane && (e.Tag == "COMMIT" || t.resumesAfter(i, w.from))
+			return w.from == lane || w.to == lane && (s.Decision == trace.Committed || t.resumesAfter(i, w.from))
 		})
 	}
-	if e.Late && e.Condition() == "deadlock" {
+	if s.Resumed && s.Reply.Condition() == "deadlock" {
 		return stepWaits{before, lane}
 	}
 	return stepWaits{append([]wait(nil), t.waits...), noVictim}
 }
 
-// resumesAfter reports whether a lane's wait ends after event i, before any other statement is sent.
+// resumesAfter reports whether a lane's wait ends after step i, before any other statement is sent.
 func (t *transcript) resumesAfter(i, lane int) bool {
-	for i++; i < len(t.events) && t.events[i].Late; i++ {
-		if t.lane(t.events[i].Session) == lane {
+	for i++; i < len(t.steps) && t.steps[i].Resumed; i++ {
+		if int(t.steps[i].Txn) == lane {
 			return true
 		}
 	}

@@ -146,6 +146,9 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 		if e := r.Mistake(); e != nil {
 			return fmt.Errorf("%s: %s: %s", c.Steps, sqltext.Excerpt(e.Text), input.Printable(e.Error))
 		}
+		if len(orders) > 1 {
+			r.Trace = nil // only their outcomes are shown
+		}
 		all = append(all, r)
 	}
 	o.Server, o.result.caveats = all[0].Server, sessions.NotesOf(all)

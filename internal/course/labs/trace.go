@@ -128,18 +128,19 @@ func (l *Lab) scripts(value string) []labreport.Script {
 
 func sessionSteps(r *sessions.Result, names []string) []labreport.Step {
 	var steps []labreport.Step
-	for i := range r.Events {
-		e := &r.Events[i]
-		step := labreport.Step{Session: slices.Index(names, e.Session), Text: oneLine(e.Text), Result: e.Answer()}
-		switch {
-		case e.Waits:
+	for i := range r.Trace {
+		s := &r.Trace[i]
+		step := labreport.Step{Session: slices.Index(names, r.SessionNames[s.Txn]), Text: oneLine(s.Op.Text), Result: tracefmt.Statement(s, r.SessionNames)}
+		switch s.Decision {
+		case trace.Blocked:
 			step.Tone = labreport.Waits
-		case e.Error != "":
+		case trace.Failed:
 			step.Tone = labreport.Bad
-		case e.Tag == "COMMIT":
+		case trace.Committed:
 			step.Tone, step.Result = labreport.Good, "committed"
+		default:
 		}
-		if e.Late {
+		if s.Resumed {
 			step.Text, step.Result = "(wait ends)", cmp.Or(step.Result, "ok")
 		}
 		steps = append(steps, step)

@@ -9,8 +9,10 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/course/labs/labreport"
+	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/sessions"
 	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/trace"
 	"interleave/reports"
 	"interleave/txnproto"
 )
@@ -207,11 +209,11 @@ func logRecords(o *Outcome, _ string) string {
 
 // perStatement joins the non-empty texts of a session's statements. It returns "" if there is no
 // such session.
-func perStatement(r *sessions.Result, session string, text func(*sessions.Event) string) string {
+func perStatement(r *sessions.Result, session string, text func(*trace.Reply) string) string {
 	var all []string
-	for i := range r.Events {
-		if e := &r.Events[i]; e.Session == session {
-			all = append(all, text(e))
+	for i := range r.Trace {
+		if s := &r.Trace[i]; r.SessionNames[s.Txn] == session {
+			all = append(all, text(cmp.Or(s.Reply, &trace.Reply{})))
 		}
 	}
 	if all == nil {
@@ -221,12 +223,12 @@ func perStatement(r *sessions.Result, session string, text func(*sessions.Event)
 }
 
 func queryResults(r *sessions.Result, session string) string {
-	return perStatement(r, session, func(e *sessions.Event) string {
+	return perStatement(r, session, func(e *trace.Reply) string {
 		switch {
 		case e.Columns == nil || e.Error != "":
 			return ""
 		case len(e.Columns) > 1 || len(e.Rows) == 0:
-			return (&sessions.Table{Columns: e.Columns, Rows: e.Rows}).Text()
+			return tracefmt.Rows(e.Columns, e.Rows)
 		case len(e.Rows) == 1:
 			return input.Printable(e.Rows[0][0])
 		default:
@@ -236,7 +238,7 @@ func queryResults(r *sessions.Result, session string) string {
 }
 
 func updatedRows(r *sessions.Result, session string) string {
-	return perStatement(r, session, func(e *sessions.Event) string {
+	return perStatement(r, session, func(e *trace.Reply) string {
 		if count, ok := strings.CutPrefix(e.Tag, "UPDATE "); ok {
 			return count
 		}
@@ -247,8 +249,8 @@ func updatedRows(r *sessions.Result, session string) string {
 // failedStatements lists the first keyword of each statement that returned an error.
 func failedStatements(r *sessions.Result, _ string) string {
 	var verbs []string
-	for i := range r.Events {
-		if words := strings.Fields(r.Events[i].Text); r.Events[i].Error != "" && len(words) > 0 {
+	for i := range r.Trace {
+		if words := strings.Fields(r.Trace[i].Op.Text); r.Trace[i].Decision == trace.Failed && len(words) > 0 {
 			verbs = append(verbs, input.Printable(strings.ToUpper(words[0])))
 		}
 	}

@@ -22,7 +22,8 @@ type Reason struct {
 	Blockers []Blocker `json:"blockers,omitempty"`
 	// By is the transaction that has caused an abort.
 	By *schedule.Txn `json:"by,omitempty"`
-	// Cycle is the deadlock that a wait closes or an abort breaks, with its first transaction repeated at the end.
+	// Cycle is the deadlock that a wait closes or an abort breaks, or the serialization cycle that a commit would
+	// close. Its first transaction is repeated at the end.
 	Cycle []schedule.Txn `json:"cycle,omitempty"`
 	// Policy is the value of the parameter victim, in a lock exercise.
 	Policy string `json:"policy,omitempty"`
@@ -31,7 +32,7 @@ type Reason struct {
 	Comparisons    []Comparison   `json:"comparisons,omitempty"`
 	Intersections  []Intersection `json:"intersections,omitempty"`
 	Waited         time.Duration  `json:"waited_ns,omitempty"` // before a lock timeout
-	// Mechanism is a production system's own account of the step, as text.
+	// Mechanism is a production system's own account of the step, as text. Every step of a RepCRec test has one.
 	Mechanism string `json:"mechanism,omitempty"`
 }
 
@@ -55,6 +56,13 @@ const (
 	PrivateCopy      Cause = "private-copy"
 	NoConflict       Cause = "no-conflict" // a validation succeeds
 	SystemRule       Cause = "system-rule" // see Reason.Mechanism
+
+	// These are the causes of RepCRec's own rules.
+	SiteUnavailable    Cause = "unavailable"
+	SiteFailure        Cause = "site-failure"
+	NoSnapshot         Cause = "no-snapshot"
+	FirstCommitterWins Cause = "first-committer-wins"
+	RWCycle            Cause = "rw-cycle"
 )
 
 // CauseOf returns the cause of an abort.

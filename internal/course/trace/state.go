@@ -12,11 +12,13 @@ import (
 
 // State is what a scheduler knows at one moment. Steps share states, so a state is never changed.
 type State struct {
-	// Transactions are those that have begun, in that order.
+	// Transactions are those that have begun, in that order. A RepCRec test omits those that have ended.
 	Transactions []TxnState          `json:"transactions"`
 	Locks        []LockQueue         `json:"locks,omitempty"`
 	Items        []ItemState         `json:"items,omitempty"`
 	Waits        []schedule.WaitEdge `json:"waits_for,omitempty"`
+	// Availability has a line for RepCRec's sites that are down, and one for each group of unreadable copies.
+	Availability []string `json:"-"`
 }
 
 // TxnState is the state of a transaction's latest attempt.

@@ -1,10 +1,12 @@
-// Package trace is the one model of an executed schedule's steps. Simulated protocols (internal/course/run/stepwise), the
-// textbook rules (internal/course/run/textbook) and the exercises (internal/course/run/exercise) all produce it, and the
-// text, the timeline and the JSON field trace are rendered from it.
+// Package trace is the one model of a step. Every engine under internal/course/run produces it: simulated protocols,
+// textbook rules, exercises, SQL sessions and RepCRec tests. Package tracefmt and the web UI render it.
 //
 // A trace lists events in the order in which they happened, so one operation may have several steps:
 //
 //	r1(q) blocked ──▶ w3(q) aborted ──▶ r1(q) granted, resumed
+//
+// For schedules and exercises, a step is also the JSON field trace. SQL sessions and RepCRec tests have released JSON
+// forms of their own, which are derived from their steps, so the fields that only they set are not encoded.
 //
 // The names of fields and the values of enumerations in JSON are stable. docs/reference/schedule-json.md lists them.
 package trace
@@ -32,6 +34,8 @@ type Step struct {
 
 	// Label is the step's number in the text, where only the first step of an operation has one. It may be empty.
 	Label string `json:"-"`
+	// Line is the line of a RepCRec test that was being executed. For a resumed step, it is later than Op.Line.
+	Line int `json:"-"`
 	// Time is the virtual time in the text, if the schedule has times.
 	Time string `json:"-"`
 	// Explanation has the lines of --explain, in which a controller describes its own state.
@@ -49,6 +53,23 @@ type Op struct {
 	// Text is the operation in the notation of schedules, and Short the same without its transaction.
 	Text  string `json:"text"`
 	Short string `json:"-"`
+	// Name is that of the step of an isolation tester spec to which an SQL statement belongs.
+	Name string `json:"-"`
+	// Line and Written are the place and the spelling of a RepCRec instruction in its file.
+	Line    int    `json:"-"`
+	Written string `json:"-"`
+}
+
+// Names has the names of SQL sessions or RepCRec transactions, indexed by Step.Txn.
+type Names []string
+
+// Of returns the names of several transactions, in the same order.
+func (n Names) Of(txns []schedule.Txn) []string {
+	var names []string
+	for _, t := range txns {
+		names = append(names, n[t])
+	}
+	return names
 }
 
 // Action is the kind of an operation. That of a schedule's operation is the name of its schedule.Kind.
@@ -70,6 +91,13 @@ const (
 	Validate  Action = "validate"
 	Finish    Action = "finish"
 	Sequence  Action = "sequence"
+	Statement Action = "statement" // of SQL
+
+	// These instructions of a RepCRec test belong to no transaction.
+	FailSite    Action = "fail"
+	RecoverSite Action = "recover"
+	Dump        Action = "dump"
+	QueryState  Action = "querystate"
 )
 
 // Reads reports whether the action reads items.
@@ -108,7 +136,9 @@ const (
 	Committed  Decision = "committed"
 	RolledBack Decision = "rolled-back" // by the transaction itself
 	Aborted    Decision = "aborted"     // by the protocol
-	NotRun     Decision = "not-run"     // the transaction has been aborted
+	NotRun     Decision = "not-run"     // the transaction has been aborted, or a RepCRec instruction does not apply
+	Pending    Decision = "pending"     // an SQL statement has been sent, and the run has ended without its reply
+	Failed     Decision = "failed"      // an SQL statement has returned an error
 	// Unrecoverable means that a cascading rollback has reached a transaction that has committed.
 	Unrecoverable Decision = "unrecoverable"
 )
@@ -136,6 +166,19 @@ type Effect struct {
 	Position int `json:"position,omitempty"`
 	// Finishes is set if the step ends the write phase, in a validation exercise.
 	Finishes bool `json:"finishes,omitempty"`
+	// Reply is set once the database has answered an SQL statement.
+	Reply *Reply `json:"-"`
+	// Sites are those that a RepCRec step accesses, waits for, fails or recovers, or whose failure aborts it.
+	Sites []int `json:"-"`
+	// Dumped are the sites that a dump lists.
+	Dumped []Site `json:"-"`
+}
+
+// Site has the committed values at one site of a RepCRec test, in the order of the variables.
+type Site struct {
+	Number int
+	Up     bool
+	Values []schedule.ItemValue
 }
 
 // Value is a value of an item that is read or written.

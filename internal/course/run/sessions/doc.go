@@ -8,5 +8,5 @@
 //
 // Each session is a simulator client that pauses between statements. It runs against the same
 // controller as a full simulation, on one node without replication. While one session is
-// blocked, the others continue.
+// blocked, the others continue. The comments of the types run and session follow a statement through the code.
 package sessions

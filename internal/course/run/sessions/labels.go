@@ -26,10 +26,10 @@ var (
 	sqlStart   = regexp.MustCompile(`^(?:[(\\]|/\*|` + verbPattern + `|(?i:values|create|alter|drop|copy|comment|explain|grant|revoke|release|truncate|lock|vacuum|analyze|prepare|declare|do|xa)\b)`)
 )
 
-// lines reads statements with session labels: A: begin. Those before the first label are the
+// parseLabelled reads statements with session labels: A: begin. Those before the first label are the
 // setup. A later statement without a label belongs to the session of the previous one.
 // For a script without labels, see impliedSessions.
-func (s *Script) lines(text string) error {
+func (s *Script) parseLabelled(text string) error {
 	parts, err := sqltext.Split(text, 1, func(line string) bool { return labelledLine.MatchString(sqltext.Plain(line)) })
 	if err != nil {
 		return fmt.Errorf("%s:%w", s.File, err)
@@ -41,7 +41,7 @@ func (s *Script) lines(text string) error {
 		}
 	}
 	var order []int
-	at := -1
+	session := -1 // the setup
 	for i, p := range parts {
 		plain, _, _ := sqltext.Cut(p.Text, ";") // without COPY data
 		name, statement := cutLabel(sqltext.Plain(plain))
@@ -55,14 +55,14 @@ func (s *Script) lines(text string) error {
 			p.Line += strings.Count(plain, "\n") - strings.Count(statement, "\n")
 		}
 		if name != "" {
-			at = s.session(name)
+			session = s.sessionIndex(name)
 		}
 		switch {
-		case at < 0:
+		case session < 0:
 			s.Setup = append(s.Setup, sql.Source(p))
 		case len(sql.Split(sql.Source{Text: statement})) > 0:
 			order = append(order, len(s.Steps))
-			s.Steps = append(s.Steps, Step{Session: at, Text: []sql.Source{{Text: statement, Line: p.Line}}})
+			s.Steps = append(s.Steps, Step{Session: session, Text: []sql.Source{{Text: statement, Line: p.Line}}})
 		}
 		if err := s.checkSize(); err != nil {
 			return fmt.Errorf("%s:%d: %w", s.File, p.Line, err)
@@ -70,7 +70,7 @@ func (s *Script) lines(text string) error {
 	}
 	s.Setup = joinTransactions(text, s.Setup)
 	if len(order) > 0 {
-		s.Orders, s.typed = [][]int{order}, true
+		s.Orders, s.labelled = [][]int{order}, true
 	}
 	return nil
 }
@@ -88,8 +88,11 @@ func joinTransactions(text string, setup []sql.Source) (joined []sql.Source) {
 		o := sqltext.OutlineOf(x.Text)
 		if from >= 0 {
 			joined[len(joined)-1].Text = text[from:at]
-		} else if joined = append(joined, x); begins(o) {
-			from = start
+		} else {
+			joined = append(joined, x)
+			if begins(o) {
+				from = start
+			}
 		}
 		if ends(o) {
 			from = -1
@@ -146,8 +149,8 @@ func malformedLabel(statement string) (text string, offset int) {
 	return "", 0
 }
 
-// session returns the place of the session of that name, which is there afterwards.
-func (s *Script) session(name string) int {
+// sessionIndex returns the index of the named session, and adds the session if it is new.
+func (s *Script) sessionIndex(name string) int {
 	at := slices.IndexFunc(s.Sessions, func(x Session) bool { return x.Name == name })
 	if at < 0 {
 		at = len(s.Sessions)

@@ -8,33 +8,33 @@ import (
 	"interleave/workloads/sql"
 )
 
-// MaxOrders limits the permutations.
+// MaxOrders limits the number of interleavings.
 const MaxOrders = 20_000
 
-// AllOrders are the orders in which the steps can come where each session keeps its own. The error
-// says that there are too many.
+// AllOrders returns every interleaving that preserves the order of each session's steps. It fails if there are more
+// than MaxOrders.
 func (s *Script) AllOrders() ([][]int, error) {
-	own := make([][]int, len(s.Sessions))
+	bySession := make([][]int, len(s.Sessions))
 	for i, x := range s.Steps {
-		own[x.Session] = append(own[x.Session], i)
+		bySession[x.Session] = append(bySession[x.Session], i)
 	}
-	if count(own) > MaxOrders {
+	if countOrders(bySession) > MaxOrders {
 		return nil, fmt.Errorf("%s: more than %d interleavings of %d steps: want fewer steps, or explicit permutations", s.File, MaxOrders, len(s.Steps))
 	}
 	var all [][]int
 	order := make([]int, 0, len(s.Steps))
-	next := make([]int, len(own))
+	next := make([]int, len(bySession))
 	var add func()
 	add = func() {
 		if len(order) == len(s.Steps) {
 			all = append(all, append([]int(nil), order...))
 			return
 		}
-		for i := range own {
-			if next[i] == len(own[i]) {
+		for i := range bySession {
+			if next[i] == len(bySession[i]) {
 				continue
 			}
-			order = append(order, own[i][next[i]])
+			order = append(order, bySession[i][next[i]])
 			next[i]++
 			add()
 			next[i]--
@@ -46,7 +46,8 @@ func (s *Script) AllOrders() ([][]int, error) {
 }
 
 // RunOrders runs the interleavings under a named protocol. protocols is the total number of protocols,
-// which is needed to estimate the memory of all the results.
+// which is needed to estimate the memory of all the results. To save memory, only the first result with each outcome
+// keeps its Trace.
 func (s *Script) RunOrders(name string, given map[string]string, orders [][]int, protocols int) ([]*Result, error) {
 	p, err := spec.ControllerNamed(name)
 	if err != nil {
@@ -56,6 +57,11 @@ func (s *Script) RunOrders(name string, given map[string]string, orders [][]int,
 	if err != nil {
 		return nil, err
 	}
+	type outcome struct {
+		summary    string
+		infeasible bool
+	}
+	seen := map[outcome]bool{}
 	var runs []*Result
 	for _, order := range orders {
 		r, err := s.Run(p, params, sql.DialectOf(name), order)
@@ -65,6 +71,11 @@ func (s *Script) RunOrders(name string, given map[string]string, orders [][]int,
 		if err := s.CheckRuns(r, protocols*len(orders)); err != nil {
 			return nil, err
 		}
+		o := outcome{r.Summary(), r.Impossible}
+		if seen[o] {
+			r.Trace = nil
+		}
+		seen[o] = true
 		runs = append(runs, r)
 	}
 	return runs, nil
@@ -87,13 +98,15 @@ func (s *Script) CheckRuns(sample *Result, runs int) error {
 	return nil
 }
 
-// count is how many orders there are, the multinomial coefficient, or more than MaxOrders.
-func count(own [][]int) int {
+// countOrders returns the number of interleavings, which is a multinomial coefficient. It stops early with a number
+// above MaxOrders.
+func countOrders(bySession [][]int) int {
 	n, all := 1, 0
-	for _, steps := range own {
+	for _, steps := range bySession {
 		for i := range steps {
 			all++
-			if n = n * all / (i + 1); n > MaxOrders {
+			n = n * all / (i + 1)
+			if n > MaxOrders {
 				return n
 			}
 		}
@@ -101,29 +114,30 @@ func count(own [][]int) int {
 	return n
 }
 
-// Worst returns the order of those given that shows most of what can go wrong: an anomaly that changes
-// what is there in the end, or else an error, with as few waits as can be; nil, when nothing does.
+// Worst runs the interleavings, and returns the result with the highest severity. It returns nil if no feasible
+// interleaving has an anomaly or an error.
 func (s *Script) Worst(orders [][]int, run func(order []int) (*Result, error)) (*Result, error) {
 	var worst *Result
-	most := 0
+	highest := 0
 	for _, order := range orders {
 		r, err := run(order)
 		if err != nil {
 			return nil, err
 		}
-		if n := r.harm(); n > most && !r.Impossible {
-			worst, most = r, n
+		if n := r.severity(); n > highest && !r.Impossible {
+			worst, highest = r, n
 		}
 	}
 	return worst, nil
 }
 
-// harm grows with what has gone wrong, and is less where others wait.
-func (r *Result) harm() int {
+// severity ranks an anomaly that affects the final state above any other anomaly, and that above an error. Among
+// equals, the result with fewer waits ranks higher, because it is easier to follow.
+func (r *Result) severity() int {
 	const anomaly, failure = 1 << 20, 1 << 10
 	n := 0
 	for _, a := range r.Anomalies {
-		if spoilsTables(a) {
+		if affectsFinalState(a) {
 			n = 2 * anomaly
 		}
 		n = max(n, anomaly)

@@ -1,28 +1,31 @@
 package sessions
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"interleave/internal/course/trace"
 	"interleave/workloads/sql"
 )
 
-// comparePlans replays an interleaving under each plan that the server may choose instead, and adds a
+// comparePlans replays the interleaving under each plan that the server may choose instead, and adds a
 // caveat for those that give another result.
-func (r *Result) comparePlans(plans []sql.OtherPlan, replay func(sql.OtherPlan) (*run, error)) error {
-	for _, plan := range plans {
+func (r *run) comparePlans() error {
+	c := r.config
+	for _, c.plan = range r.db.OtherPlans() {
 		for more := true; more; {
-			other, err := replay(plan)
+			other, err := c.simulate(r.result.Order)
 			if err != nil {
-				return fmt.Errorf("%s: %w", plan.Change, err)
+				return fmt.Errorf("%s: %w", c.plan.Change, err)
 			}
-			if difference := r.difference(other.out); difference != "" {
-				r.addPlanCaveat(&plan, difference)
+			if difference := r.result.difference(other.result); difference != "" {
+				r.result.addPlanCaveat(&c.plan, difference)
 				break
 			}
-			plan, more = other.db.NextPlan()
+			c.plan, more = other.db.NextPlan()
 		}
 	}
 	return nil
@@ -40,7 +43,7 @@ func (r *Result) addPlanCaveat(plan *sql.OtherPlan, difference string) {
 	}
 }
 
-// difference says how another run of the same interleaving ended otherwise, or returns "".
+// difference says how another run of the same interleaving differs, or returns "".
 func (r *Result) difference(other *Result) string {
 	errors := slices.Sorted(slices.Values(other.Errors()))
 	sameErrors := slices.Equal(errors, slices.Sorted(slices.Values(r.Errors())))
@@ -63,16 +66,17 @@ func (r *Result) difference(other *Result) string {
 // replies lists the waits or the results of each session's statements. It ignores the order of rows,
 // and that of different sessions.
 func (r *Result) replies(waits bool) []string {
-	events := slices.Clone(r.Events)
-	slices.SortStableFunc(events, func(a, b Event) int { return strings.Compare(a.Session, b.Session) })
-	var all []string
-	for _, e := range events {
-		if e.Waits == waits {
-			rows := slices.SortedFunc(slices.Values(toTheSecond(e.Rows)), slices.Compare)
-			all = append(all, fmt.Sprintf("%q %q %q %q %q", e.Session, e.Text, e.Tag, e.Code, rows))
+	bySession := make([][]string, len(r.SessionNames))
+	for i := range r.Trace {
+		s := &r.Trace[i]
+		if blocked := s.Decision == trace.Blocked; blocked != waits {
+			continue
 		}
+		reply := cmp.Or(s.Reply, &trace.Reply{})
+		rows := slices.SortedFunc(slices.Values(toTheSecond(reply.Rows)), slices.Compare)
+		bySession[s.Txn] = append(bySession[s.Txn], fmt.Sprintf("%d %q %q %q %q", s.Txn, s.Op.Text, reply.Tag, reply.Code, rows))
 	}
-	return all
+	return slices.Concat(bySession...)
 }
 
 func sameToTheSecond(a, b Table) bool {

@@ -11,23 +11,23 @@ import (
 // Outcome is a group of interleavings with the same result.
 type Outcome struct {
 	Orders int     `json:"orders"`
-	First  *Result `json:"first"` // of them
+	First  *Result `json:"first"` // the first of these interleavings
 }
 
 // Outcomes groups results by final state, errors and anomalies, the most
 // frequent first. impossible counts the infeasible interleavings.
 func Outcomes(all []*Result) (outcomes []Outcome, impossible int) {
-	places := map[string]int{}
+	indexOf := map[string]int{}
 	for _, r := range all {
 		if r.Impossible {
 			impossible++
 			continue
 		}
 		k := r.Summary()
-		at, ok := places[k]
+		at, ok := indexOf[k]
 		if !ok {
 			at = len(outcomes)
-			places[k] = at
+			indexOf[k] = at
 			outcomes = append(outcomes, Outcome{First: r})
 		}
 		outcomes[at].Orders++

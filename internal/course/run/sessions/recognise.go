@@ -12,7 +12,7 @@ var (
 	labelled    = regexp.MustCompile(`:\s*` + verbPattern)
 	sessionLine = regexp.MustCompile(`(?m)^\s*session\s+(?:"[^"\n]+"|[\pL\pM\w]+)\s*(#.*)?$`)
 	specStart   = regexp.MustCompile(`^(?:\s|#.*\n)*(?:setup\s*\{|teardown\s*\{|session\s+\S+\s+(?:setup|step)\b)`)
-	statement   = regexp.MustCompile(`(?i)^\s*(?:/\*M?!|use\s|create\s+\w|pragma\s|\\restrict\s|insert\s+into|begin\b|start\s+transaction|select\s|update\s|delete\s+from|drop\s+table|set\s+[\w@])`)
+	startsAsSQL = regexp.MustCompile(`(?i)^\s*(?:/\*M?!|use\s|create\s+\w|pragma\s|\\restrict\s|insert\s+into|begin\b|start\s+transaction|select\s|update\s|delete\s+from|drop\s+table|set\s+[\w@])`)
 
 	scheduleComment = regexp.MustCompile(`(?m)(?:^%|(?:^|[ \t])(?:#|//))[^'\n]*$`)
 
@@ -21,16 +21,16 @@ var (
 	textbookAccess = regexp.MustCompile(`(?im)\b(?:r|w|read|write)(?:_item)?(?:[_{}\pN ]*[(\[]|[ \t]*T?\pN)|\bT?\d+:?[ \t]*(?:r|w|read|write)[ \t]+\w|\b(?:[sxl]|[sxrw]l|[sxrw]?[-_]?(?:un)?lock(?:[-_]?[sx])?)[_\pN]*[(\[]`)
 )
 
-// Recognises reports whether a text is such a script, and not a schedule as textbooks write it.
+// Recognises reports whether a text is a script of SQL sessions, as opposed to a textbook schedule.
 func Recognises(text string) bool {
 	code := withoutComments(text)
-	return (labelled.MatchString(code) || statement.MatchString(code)) && !isTextbook(code) || isSpecification(text)
+	return (labelled.MatchString(code) || startsAsSQL.MatchString(code)) && !isTextbook(code) || isSpecification(text)
 }
 
-// IsSQL reports whether a text begins as a statement of SQL does.
+// IsSQL reports whether a text begins with an SQL statement.
 func IsSQL(text string) bool {
 	code := withoutComments(text)
-	return statement.MatchString(code) && !isTextbook(code)
+	return startsAsSQL.MatchString(code) && !isTextbook(code)
 }
 
 func isTextbook(code string) bool {

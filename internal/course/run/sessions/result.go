@@ -1,51 +1,85 @@
 package sessions
 
-import "interleave/workloads/sql"
+import (
+	"interleave/internal/course/trace"
+	"interleave/workloads/sql"
+)
 
-// Event is a statement with its answer, or an answer that has come later.
+// Event is the released form of a step of Result.Trace. A statement has one event, or two if it blocks: the first
+// has Waits set, and the second is Late and has the reply.
 type Event struct {
 	Session string `json:"session"`
-	Step    string `json:"step,omitempty"`
+	Step    string `json:"step,omitempty"` // its name in an isolation tester spec
 	Text    string `json:"text"`
-	// Waits says that there was no answer at once. It is in a later event, which is Late.
+	// Waits is set if the statement has blocked.
 	Waits bool     `json:"waits,omitempty"`
-	For   []string `json:"for,omitempty"`  // whom it waits for, where that is known
-	Over  string   `json:"over,omitempty"` // and for which row, where there are locks on rows
+	For   []string `json:"for,omitempty"`  // the blocking sessions, if they are known
+	Over  string   `json:"over,omitempty"` // the locked row, if the protocol locks rows
 	Late  bool     `json:"late,omitempty"`
 
 	Columns []string   `json:"columns,omitempty"`
 	Rows    [][]string `json:"rows,omitempty"`
 	Tag     string     `json:"tag,omitempty"`
-	Code    string     `json:"code,omitempty"` // of an error
+	Code    string     `json:"code,omitempty"` // the SQLSTATE or the error number
 	Error   string     `json:"error,omitempty"`
 }
 
-// Table is what a table holds in the end.
+// eventsOf derives the released form of the steps.
+func eventsOf(steps []trace.Step, sessions trace.Names) []Event {
+	var events []Event
+	for i := range steps {
+		s := &steps[i]
+		e := Event{
+			Session: sessions[s.Txn], Step: s.Op.Name, Text: s.Op.Text, Late: s.Resumed,
+			Waits: s.Decision == trace.Blocked, For: sessions.Of(s.Reason.Txns(false)), Over: string(s.Reason.Item),
+		}
+		if r := s.Reply; r != nil {
+			e.Columns, e.Rows = r.Columns, r.Rows
+			e.Tag = r.Tag
+			e.Code, e.Error = r.Code, r.Error
+		}
+		events = append(events, e)
+	}
+	return events
+}
+
+func (e *Event) reply() *trace.Reply {
+	return &trace.Reply{Columns: e.Columns, Rows: e.Rows, Tag: e.Tag, Code: e.Code, Error: e.Error}
+}
+
+// Table is the final content of a table, or the result of a query.
 type Table struct {
 	Name    string     `json:"name"`
 	Columns []string   `json:"columns"`
 	Rows    [][]string `json:"rows"`
 }
 
-// Result is what has come of one order.
+// Result is the outcome of one interleaving under one protocol.
+//
+// Its methods read Events and not Trace, so that they also work on a result that has been decoded from JSON or
+// recorded from a real server.
 type Result struct {
 	Protocol string  `json:"protocol"`
 	Server   string  `json:"server,omitempty"` // that the protocol models, and how to select another
 	Order    []int   `json:"order"`
 	Events   []Event `json:"events"`
-	// Impossible says that the order ended at a step whose session still waited for one of a later
-	// step: nobody can type then.
+	// Trace has the steps from which Events is derived. The transaction of a step is its session's index in
+	// SessionNames. Both are part of the simulator's implementation.
+	Trace        []trace.Step `json:"-"`
+	SessionNames trace.Names  `json:"-"`
+	// Impossible is set if the interleaving is infeasible: it has a step of a session that is blocked until a later step.
+	// The run ends at that step.
 	Impossible bool     `json:"impossible,omitempty"`
 	Open       []string `json:"open,omitempty"` // sessions with a transaction that was never ended
 	Final      []Table  `json:"final"`
-	// Promised and Found are isolation levels; Kept says that each transaction had what it was
-	// promised, judged from the versions that were read and written.
+	// Promised and Found are isolation levels; Kept is set if the history checker has found no anomaly that
+	// the promised level forbids.
 	Promised  string     `json:"promised"`
 	Found     string     `json:"found"`
 	Kept      bool       `json:"kept"`
 	Anomalies []string   `json:"anomalies,omitempty"` // by name
-	Cycles    [][]string `json:"cycles,omitempty"`    // of each anomaly, a line an edge
-	Lost      []string   `json:"lost,omitempty"`      // whose updates are lost
+	Cycles    [][]string `json:"cycles,omitempty"`    // of each anomaly, with one line per edge
+	Lost      []string   `json:"lost,omitempty"`      // the transactions whose updates are lost
 	Notes     []string   `json:"notes,omitempty"`     // caveats: what is accepted but not modelled
 	Held      bool       `json:"-"`                   // a blocked session's statement was deferred
 

@@ -3,506 +3,226 @@ package sessions
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/engine/execmode"
-	"interleave/internal/sql/sqltext"
-	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/recording"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/history"
-	"interleave/txnproto/wire"
-	"interleave/workloads"
 	"interleave/workloads/sql"
 )
 
+// Spans of virtual time.
 const (
-	// patience is how long somebody waits for an answer: longer than any timeout of a database.
-	patience = 10 * time.Minute
-	// hisPatience is after how long those go on whose turn comes after somebody who waits.
-	hisPatience = 5 * time.Second
-	// untilAsked is how long a session pauses for its next statement, which ends the pause.
-	untilAsked = 1000 * time.Hour
+	// maxWait is how long the run waits for a blocked session. It exceeds the lock timeout of any database.
+	maxWait = 10 * time.Minute
+	// deferAfter is how long a labelled script waits for a blocked session, before it defers that session's
+	// statement and continues with the other sessions.
+	deferAfter = 5 * time.Second
+	// idleTime is the think time of a client between two statements. It never elapses, because the next statement
+	// wakes the client.
+	idleTime = 1000 * time.Hour
 )
 
-// Run carries out the steps of s in one order under a protocol.
+// maxDrainEvents bounds the events that roll back the transactions that are open at the end of the script.
+const maxDrainEvents = 1_000_000
+
+// Run executes one interleaving of s under a protocol. order lists indexes into s.Steps.
 func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect, order []int) (*Result, error) {
-	r, err := s.simulate(protocol, params, dialect, order, sql.OtherPlan{})
+	c := config{script: s, protocol: protocol, params: params, dialect: dialect}
+	r, err := c.simulate(order)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.noteTiming(protocol, params, dialect); err != nil {
+	if err := r.noteTiming(); err != nil {
 		return nil, err
 	}
 	if !s.AssumePlans {
-		replay := func(p sql.OtherPlan) (*run, error) { return s.simulate(protocol, params, dialect, order, p) }
-		if err := r.out.comparePlans(r.db.OtherPlans(), replay); err != nil {
+		if err := r.comparePlans(); err != nil {
 			return nil, err
 		}
 	}
-	return r.out, s.compareSerial(r.out, protocol, params, dialect)
+	return r.result, r.compareSerial()
 }
 
-// simulate is Run under one plan, without the comparisons with other runs.
-func (s *Script) simulate(protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect, order []int, plan sql.OtherPlan) (*run, error) {
-	if execmode.Of(protocol).NeedsAccessSet() {
-		return nil, fmt.Errorf("protocol: %s needs predeclared read/write sets: want a protocol that supports interactive transactions", protocol.Name)
+// A config determines the result of an interleaving. The comparisons of Script.Run repeat a run with one field changed.
+type config struct {
+	script   *Script
+	protocol *txnproto.Protocol
+	params   txnproto.Params
+	dialect  *sql.Dialect
+	plan     sql.OtherPlan // zero for the simulator's own query plans
+}
+
+// A run executes one interleaving of a script on a database of its own.
+//
+// Each session is a client of a stepwise.Bench, and so reaches the controller through the same clients and host as
+// in a full simulation. A run goes through these phases:
+//
+//	load     execute the setup, and refuse unsupported statements
+//	start    build the bench
+//	play     hand the steps to their sessions, in the order of the interleaving
+//	finish   roll back the open transactions, read the tables, and check the history
+//
+// The run drives the event loop itself. After each step it advances virtual time by stepwise.StepTime, which is long
+// enough for a statement that is not blocked to finish. A statement that has no reply by then is recorded as blocked,
+// and its reply becomes a second, resumed step of the trace.
+//
+// Invariant: the trace is in the order in which statements were sent and waits ended.
+type run struct {
+	config
+	db       sql.Database
+	loop     *event.Loop
+	bench    *stepwise.Bench
+	recorder *recording.Recorder
+	sessions []*session // by client
+	result   *Result
+
+	// owner has the session of each transaction that has sent a message.
+	owner map[txnproto.TxnID]*session
+	// levels are the distinct isolation levels that transactions have requested.
+	levels []txnproto.Level
+	// refusal is the error of the first statement that is unsupported or exceeds a limit of the simulator. Once it
+	// is set, no further step is played and the run has no result.
+	refusal error
+}
+
+// simulate executes an interleaving, without the comparisons with other runs.
+func (c config) simulate(order []int) (*run, error) {
+	if execmode.Of(c.protocol).NeedsAccessSet() {
+		return nil, fmt.Errorf("protocol: %s needs predeclared read/write sets: want a protocol that supports interactive transactions", c.protocol.Name)
 	}
 	r := &run{
-		Script: s, loop: event.New(), owner: map[txnproto.TxnID]*session{},
-		out:   &Result{Protocol: protocol.Name, Order: order, Promised: protocol.Promised(params)},
-		locks: protocol.LocksDatabase,
+		config: c, loop: event.New(), owner: map[txnproto.TxnID]*session{},
+		result: &Result{Protocol: c.protocol.Name, Order: order},
 	}
-	if err := r.load(protocol, dialect); err != nil {
+	if err := r.load(); err != nil {
 		return nil, err
 	}
-	params = r.db.Params(protocol, params)
-	r.db.SetProtocol(protocol, params)
-	r.db.UsePlan(plan)
-	r.out.Server = r.db.Server()
-	for i := range s.Sessions {
-		x := &session{run: r, id: txnproto.ClientID(i), name: s.Sessions[i].Name, sql: r.db.NewSession(nil), answered: true}
-		x.sql.Dialect = dialect
-		x.sql.Seed(rng.StreamOf(1, uint64(i)))
-		r.sessions = append(r.sessions, x)
+	// The setup may have changed the server's settings.
+	params := r.db.Params(c.protocol, c.params)
+	r.db.SetProtocol(c.protocol, params)
+	r.db.UsePlan(c.plan)
+	r.result.Server = r.db.Server()
+	for i, s := range c.script.Sessions {
+		r.sessions = append(r.sessions, newSession(r, txnproto.ClientID(i)))
+		r.result.SessionNames = append(r.result.SessionNames, s.Name)
 	}
-	var err error
-	r.recorder, err = recording.New(history.Options{
-		Present: func(k history.Key) bool {
-			at, ok := r.db.From(txnproto.Key(k))
-			return ok && at == txnproto.Key(k)
-		},
-		KeyName: func(k history.Key) string { return r.db.KeyName(txnproto.Key(k)) },
-		TxnName: func(t history.TxnID) string { return r.nameOf(txnproto.TxnID(t)) },
-		ShardOf: func(history.Key) history.ShardID { return 0 },
-	}, protocol, params)
-	if err != nil {
-		return nil, err
-	}
-	w := &workload{run: r}
-	w.FuncWorkload = workloads.FuncWorkload{
-		Bytes: 100, Body: w.body, After: w.after,
-		// Who has said begin read only is told apart: no dangerous structure begins with him
-		// unless it was complete at his snapshot.
-		Names: []string{"writes", "only reads"}, ReadOnly: func(c txnproto.ClassID) bool { return c == 1 },
-		Class: func(client txnproto.ClientID, _ uint64, _ *rng.Stream) txnproto.ClassID {
-			if r.sessions[client].sql.OnlyReads() {
-				return 1
-			}
-			return 0
-		},
-		Level: func(tx *workloads.Tx) txnproto.Level {
-			x := r.sessions[tx.Client()]
-			if l := x.sql.Level(nil); !slices.Contains(r.levels, l) {
-				r.levels = append(r.levels, l)
-			}
-			return x.sql.Level(x.first)
-		},
-	}
+	w := newWorkload(r)
 	defer w.Close()
-	r.Bench = stepwise.NewBench(stepwise.BenchConfig{
-		Loop: r.loop, Workload: w, Protocol: protocol, Params: params, Installs: r, Blocks: r,
-		Clients: client.Config{Clients: len(r.sessions), Protocol: protocol, Observer: r, Recorder: r, Watcher: r, Retry: client.Retry{MaxAttempts: 1}, Think: rng.Constant(untilAsked)},
-	})
-	if err := r.Start(); err != nil {
+	if err := r.start(w, params); err != nil {
 		return nil, err
 	}
-	began := r.loop.Now()
-	r.db.SetClock(func() time.Duration { return r.loop.Now().Sub(began) })
-	if err := r.play(); err != nil {
+	r.play()
+	if err := r.finish(); err != nil {
 		return nil, err
 	}
-	r.out.Promised = recording.Weakest(protocol, params, r.levels)
+	r.result.Promised = recording.Weakest(c.protocol, params, r.levels)
+	r.result.Events = eventsOf(r.result.Trace, r.result.SessionNames)
 	return r, nil
 }
 
-// run is an order under way.
-type run struct {
-	*Script
-	*stepwise.Bench
-	db       sql.Database
-	loop     *event.Loop
-	recorder *recording.Recorder
-	sessions []*session
-	owner    map[txnproto.TxnID]*session
-	out      *Result
-	levels   []txnproto.Level // that the transactions have asked for
-	locks    bool             // the database as a whole: begin immediate means something
-
-	refused error // of the first statement that is unsupported or exceeds a limit of the simulator
-}
-
-// session is one of those who type.
-type session struct {
-	run  *run
-	id   txnproto.ClientID
-	name string
-	sql  sql.Session
-
-	step     string
-	text     sql.Source   // the statement under way, or the last
-	rest     []sql.Source // of its step
-	later    []*Step      // that it could not type when they were due
-	answered bool
-	event    int  // of the statement
-	waits    bool // which says that it waits
-	running  bool // it has a transaction in the store
-	ends     sql.Answer
-	first    *sql.Statement // of its transaction in the store
-	prepared *sql.Statement
-	lost     *sql.Error // its transaction was ended between two statements
-	blocked  *Event     // whom it waits for, and what
-	txns     []txnproto.TxnID
-
-	variables map[string]sql.Value // that \gset has set
-}
-
-// play has the steps come one after another.
-func (r *run) play() error {
-	for i := range r.sessions {
-		x := r.sessions[i]
-		for _, text := range r.Sessions[i].Setup {
-			x.ask(text)
-			r.pass(stepwise.StepTime, func() bool { return false })
-		}
+// start builds the history recorder and the bench, and starts the database's clock.
+func (r *run) start(w *workload, params txnproto.Params) (err error) {
+	r.recorder, err = recording.New(history.Options{
+		Present: func(k history.Key) bool {
+			next, ok := r.db.From(txnproto.Key(k))
+			return ok && next == txnproto.Key(k)
+		},
+		KeyName: func(k history.Key) string { return r.db.KeyName(txnproto.Key(k)) },
+		TxnName: func(t history.TxnID) string { return r.txnName(txnproto.TxnID(t)) },
+		ShardOf: func(history.Key) history.ShardID { return 0 },
+	}, r.protocol, params)
+	if err != nil {
+		return err
 	}
-	for _, at := range r.out.Order {
-		if r.refused != nil {
-			break
-		}
-		step := &r.Steps[at]
-		x := r.sessions[step.Session]
-		typed := r.typed && slices.Equal(r.out.Order, r.Orders[0])
-		if !x.free() {
-			most := patience
-			if typed {
-				most = hisPatience
-			}
-			r.pass(most, x.free)
-			r.pass(stepwise.StepTime, func() bool { return false }) // what his answer sets going comes first
-		}
-		if !x.free() && typed { // others go on meanwhile
-			x.later, r.out.Held = append(x.later, step), true
-			continue
-		}
-		if !x.free() {
-			r.out.Impossible = true
-			break
-		}
-		x.step, x.rest = step.Name, step.Text
-		x.goOn()
-		r.pass(stepwise.StepTime, func() bool { return false })
-		r.note()
-		r.out.OldVersions = max(r.out.OldVersions, r.Cluster.Control().Extra["old-versions"])
-	}
-	r.pass(patience, func() bool {
-		for _, x := range r.sessions {
-			if !x.free() {
-				return false
-			}
-		}
-		return true
+	o := observer{r}
+	r.bench = stepwise.NewBench(stepwise.BenchConfig{
+		Loop: r.loop, Workload: w, Protocol: r.protocol, Params: params, Installs: o, Blocks: o,
+		Clients: client.Config{
+			Clients: len(r.sessions), Protocol: r.protocol, Observer: o, Recorder: o, Watcher: o,
+			Retry: client.Retry{MaxAttempts: 1}, Think: rng.Constant(idleTime),
+		},
 	})
-	return r.end()
-}
-
-// pass lets time pass until something is done.
-func (r *run) pass(most time.Duration, done func() bool) {
-	until := r.loop.Now().Add(most)
-	for !done() && r.loop.NextAt() <= until {
-		r.loop.Step()
-		for _, x := range r.sessions {
-			x.goOn()
-		}
+	if err := r.bench.Start(); err != nil {
+		return err
 	}
-	if !done() {
-		r.loop.RunUntil(until)
-	}
-}
-
-// note says of statements without an answer that they wait.
-func (r *run) note() {
-	for _, x := range r.sessions {
-		if x.answered || x.waits {
-			continue
-		}
-		x.waits = true
-		e := &r.out.Events[x.event]
-		e.Waits = true
-		if x.blocked != nil {
-			e.For, e.Over = x.blocked.For, x.blocked.Over
-		}
-	}
-}
-
-// end ends what is still open, and reads what is there.
-func (r *run) end() error {
-	for _, x := range r.sessions {
-		if x.sql.Open() {
-			r.out.Open = append(r.out.Open, x.name)
-		}
-	}
-	r.Clients.Close()
-	for n := 0; n < 1_000_000 && !(r.Cluster.Quiet() && !r.Clients.Busy()) && r.loop.Step(); n++ {
-	}
-	if r.refused != nil {
-		return r.refused
-	}
-	for _, t := range r.db.Tables(r.db.Final(r.Cluster.View())) {
-		r.out.Final = append(r.out.Final, Table{t.Name, t.Columns, texts(r.sessions[0].sql.Dialect, t.Rows)})
-	}
-	if err := r.db.CheckConstraints(r.Cluster.View()); err != nil {
-		r.out.Violation = err.Text
-	}
-	r.out.AccessPaths = r.db.AccessPaths()
-	r.out.Notes = append(r.out.Notes, r.db.RuntimeCaveats()...)
-	if r.Cluster.SearchedUnlocked() {
-		r.out.Notes = append(r.out.Notes, nodes.UnlockedSearchNote)
-	}
-	res := r.recorder.Check()
-	r.out.Found, r.out.Kept = res.Found.String(), res.OK
-	if r.recorder.DirtyReaders() > 0 {
-		r.out.Anomalies = append(r.out.Anomalies, "dirty read")
-		r.out.Cycles = append(r.out.Cycles, []string{"a committed transaction read another's uncommitted write"})
-	}
-	for i := range res.Anomalies {
-		a := &res.Anomalies[i]
-		if r.losesEqualUpdate(a) {
-			a.Kind = history.LostUpdate
-		}
-		r.out.Anomalies = append(r.out.Anomalies, a.Title())
-		if a.Kind == history.LostUpdate {
-			for _, e := range a.Cycle {
-				if e.Kind == history.RW {
-					r.out.Lost = append(r.out.Lost, r.nameOf(txnproto.TxnID(e.To)))
-				}
-			}
-		}
-		r.out.Cycles = append(r.out.Cycles, strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n"))
-	}
-	return r.queryFinalState()
-}
-
-// losesEqualUpdate recognizes the lost update in which both transactions compute the same value.
-func (r *run) losesEqualUpdate(a *history.Anomaly) bool {
-	return a.Kind == history.GSingle && len(a.Cycle) == 2 && a.Cycle[0].Key == a.Cycle[1].Key && r.db.UpdatedWithoutChange(txnproto.Key(a.Cycle[0].Key))
-}
-
-func (r *run) queryFinalState() error {
-	if r.FinalQuery == "" {
-		return nil
-	}
-	x := r.db.NewSession(nil)
-	s, a := x.Ask(r.db.Final(r.Cluster.View()), sql.Source{Text: r.FinalQuery}, r.sessions[0].variable)
-	if a.Err != nil {
-		return fmt.Errorf("%s: %w", sqltext.Excerpt(r.FinalQuery), a.Err)
-	}
-	r.out.QueryResult = Table{Columns: s.Columns, Rows: texts(r.sessions[0].sql.Dialect, a.Rows)}
+	began := r.loop.Now()
+	r.db.SetClock(func() time.Duration { return r.loop.Now().Sub(began) })
 	return nil
 }
 
-// free reports whether the session can type.
-func (x *session) free() bool { return x.answered && len(x.rest) == 0 && len(x.later) == 0 }
-
-// goOn sends the next statement of the step, if there is one.
-func (x *session) goOn() {
-	for x.answered && len(x.rest)+len(x.later) > 0 {
-		if len(x.rest) == 0 {
-			x.step, x.rest, x.later = x.later[0].Name, x.later[0].Text, x.later[1:]
-		}
-		text := x.rest[0]
-		x.rest = x.rest[1:]
-		x.ask(text)
-	}
-}
-
-// ask sends a statement.
-func (x *session) ask(text sql.Source) {
-	r := x.run
-	x.text, x.answered, x.waits, x.blocked = text, false, false, nil
-	x.event = len(r.out.Events)
-	r.out.Events = append(r.out.Events, Event{Session: x.name, Step: x.step, Text: text.Text})
-	if x.lost != nil {
-		err := x.lost
-		x.lost = nil
-		x.answer(nil, sql.Answer{Err: err})
-		return
-	}
-	if x.running {
-		r.Clients.Wake(x.id)
-		return
-	}
-	if !x.sql.Failed() {
-		s, err := r.db.Prepare(withoutGset(text))
-		if err == nil && (s.Verb == sql.Works || s.Verb == sql.Saves && (x.sql.Open() || !x.sql.Autocommit() || x.sql.Dialect.SaveBegins) || (r.locks && s.LocksDatabase() || s.TakesSnapshot()) && !x.sql.Open()) {
-			x.running, x.first = true, s
-			r.Clients.StartClient(x.id)
-			return
+// play executes each session's setup and then the interleaving, and waits for the last replies.
+func (r *run) play() {
+	for i, s := range r.sessions {
+		for _, source := range r.script.Sessions[i].Setup {
+			s.send(statement{source: source})
+			r.advance(stepwise.StepTime)
 		}
 	}
-	x.answer(x.sql.Ask(nil, withoutGset(text), x.variable))
-}
-
-// answer takes what the database says.
-func (x *session) answer(s *sql.Statement, a sql.Answer) {
-	x.answered = true
-	events := &x.run.out.Events
-	if x.waits {
-		*events = append(*events, Event{Session: x.name, Step: x.step, Text: x.text.Text, Late: true})
-		x.event = len(*events) - 1
+	// A labelled script in its own order stands for people at several terminals. While one terminal is blocked they
+	// go on at the others, whereas the isolation tester rejects such an interleaving.
+	defers := r.script.labelled && slices.Equal(r.result.Order, r.script.Orders[0])
+	limit := maxWait
+	if defers {
+		limit = deferAfter
 	}
-	if _, prefix, ok := sqltext.Cut(x.text.Text, `\gset`); ok && s != nil && len(a.Rows) == 1 {
-		if x.variables == nil {
-			x.variables = map[string]sql.Value{}
+	statements := 0
+	for _, i := range r.result.Order {
+		if r.refusal != nil {
+			break
 		}
-		for i, c := range s.Columns {
-			x.variables[strings.TrimSpace(prefix)+c] = a.Rows[0][i]
+		step := &r.script.Steps[i]
+		s := r.sessions[step.Session]
+		if !s.idle() {
+			r.advanceUntil(s.idle, limit)
+			r.advance(stepwise.StepTime) // the effects of the reply precede the next statement
 		}
-	}
-	e := &(*events)[x.event]
-	e.Tag, e.Rows = a.Tag, texts(x.sql.Dialect, a.Rows)
-	if s != nil {
-		e.Columns = s.Columns
-	}
-	if a.Err != nil {
-		e.Code, e.Error = string(a.Err.Code), a.Err.Text
-		if x.run.refused == nil && isRefusal(a.Err) {
-			x.run.refused = x.run.locate(x.text, a.Err)
+		blocked := !s.idle()
+		if blocked && !defers {
+			r.result.Impossible = true
+			break
 		}
-	}
-}
-
-// withoutGset is a statement as the database gets it.
-func withoutGset(t sql.Source) sql.Source {
-	t.Text, _, _ = sqltext.Cut(t.Text, `\gset`)
-	return t
-}
-
-func (x *session) variable(name string) (sql.Value, bool) {
-	v, ok := x.variables[name]
-	return v, ok
-}
-
-func texts(d *sql.Dialect, rows [][]sql.Value) [][]string {
-	all := make([][]string, len(rows))
-	for i, row := range rows {
-		for _, v := range row {
-			all[i] = append(all[i], d.Text(v))
+		for _, source := range step.Text {
+			statements++
+			s.queue = append(s.queue, statement{source, step.Name, statements})
 		}
-	}
-	return all
-}
-
-// workload is the database and the sessions' programs. It implements txnproto.Workload and
-// txnproto.Sparse.
-type workload struct {
-	workloads.FuncWorkload
-	run *run
-}
-
-// InitialKeys implements txnproto.Workload.
-func (w *workload) InitialKeys() uint64 { return w.run.db.InitialKeys() }
-
-// Initial implements txnproto.Workload.
-func (w *workload) Initial(k txnproto.Key) txnproto.Value { return w.run.db.Initial(k) }
-
-// From implements txnproto.Sparse.
-func (w *workload) From(k txnproto.Key) (txnproto.Key, bool) { return w.run.db.From(k) }
-
-// body runs statements as they come, to the end of their transaction. Their last answer is given
-// when that is known to have ended.
-func (w *workload) body(tx *workloads.Tx) error {
-	x := w.run.sessions[tx.Client()]
-	for {
-		s, a := x.sql.Ask(tx, withoutGset(x.text), x.variable)
-		x.prepared, x.ends = s, a
-		switch {
-		case a.Ends == sql.Commit:
-			return nil
-		case a.Ends == sql.Rollback, x.sql.Failed() && !x.sql.Revivable(): // its locks go with the error
-			return workloads.ErrRollback
+		if blocked {
+			r.result.Held = true
+			continue
 		}
-		x.answer(s, a)
-		tx.Think(untilAsked)
-		tx.Talk()
+		s.sendQueued()
+		r.advance(stepwise.StepTime)
+		for _, s := range r.sessions {
+			s.recordWait()
+		}
+		r.result.OldVersions = max(r.result.OldVersions, r.bench.Cluster.Control().Extra["old-versions"])
 	}
+	r.advanceUntil(r.allIdle, maxWait)
 }
 
-// after hears how a transaction has ended.
-func (w *workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
-	x := w.run.sessions[tx.Client()]
-	x.running = false
-	if e.Reason == txnproto.NoReason {
-		x.answer(x.prepared, x.ends)
-		return txnproto.AfterEnd
-	}
-	if err := x.sql.Lost(e.Reason); x.answered {
-		x.lost = err
-	} else {
-		x.answer(nil, sql.Answer{Err: err})
-	}
-	return txnproto.AfterEnd
+func (r *run) allIdle() bool {
+	return !slices.ContainsFunc(r.sessions, func(s *session) bool { return !s.idle() })
 }
 
-// Sent implements client.Watcher: it tells whose an attempt is.
-func (r *run) Sent(m *wire.Message, _, _ event.Time) {
-	if x := r.sessions[m.Tx.Client]; r.owner[m.Tx.ID] == nil {
-		r.owner[m.Tx.ID] = x
-		x.txns = append(x.txns, m.Tx.ID)
-	}
-}
+// advance runs the event loop for a span of virtual time.
+func (r *run) advance(span time.Duration) { r.advanceUntil(func() bool { return false }, span) }
 
-// Answered implements client.Watcher.
-func (r *run) Answered(*wire.Message, event.Time) {}
-
-// Blocked implements nodes.BlockObserver.
-func (r *run) Blocked(_ txnproto.ShardID, tx *txnproto.Info, key txnproto.Key, on []txnproto.TxnID, _ event.Time) {
-	e := &Event{}
-	if !r.locks {
-		e.Over = r.db.KeyName(key)
-	}
-	for _, t := range on {
-		if x := r.owner[t]; x != nil {
-			e.For = append(e.For, x.name)
+// advanceUntil runs the event loop until done holds or limit has elapsed. A session sends its next queued statement
+// as soon as it has a reply.
+func (r *run) advanceUntil(done func() bool, limit time.Duration) {
+	deadline := r.loop.Now().Add(limit)
+	for !done() && r.loop.NextAt() <= deadline {
+		r.loop.Step()
+		for _, s := range r.sessions {
+			s.sendQueued()
 		}
 	}
-	r.sessions[tx.Client].blocked = e
-}
-
-// Installed implements nodes.InstallRecorder.
-func (r *run) Installed(shard txnproto.ShardID, _ uint64, txn txnproto.TxnID, puts []txnproto.Put) {
-	r.recorder.Installed(shard, txn, puts)
-}
-
-// TakenBack implements nodes.InstallRecorder.
-func (r *run) TakenBack(shard txnproto.ShardID, txn txnproto.TxnID, puts []txnproto.Put) {
-	r.recorder.TakenBack(shard, txn, puts)
-}
-
-// Committed implements client.Recorder.
-func (r *run) Committed(c *client.CommitRecord) { r.recorder.Committed(c) }
-
-// AttemptEnded implements client.Observer.
-func (r *run) AttemptEnded(*client.AttemptRecord) {}
-
-// RequestEnded implements client.Observer.
-func (r *run) RequestEnded(*client.RequestRecord) {}
-
-// nameOf is what a transaction is called: as its session, with a number where that has had several.
-func (r *run) nameOf(t txnproto.TxnID) string {
-	x := r.owner[t]
-	if x == nil {
-		return t.String()
+	if !done() {
+		r.loop.RunUntil(deadline)
 	}
-	for i, own := range x.txns {
-		if own == t && len(x.txns) > 1 {
-			return fmt.Sprintf("%s's transaction %d", x.name, i+1)
-		}
-	}
-	return x.name
 }

@@ -9,40 +9,46 @@ import (
 	"interleave/workloads/sql"
 )
 
-// Script is sessions with their statements, and the orders in which these come.
+// A Script is a database, the sessions that use it, and the interleavings of their steps.
+//
+// Parse creates it, and running it does not change it. Every run loads Setup into a new database, so the runs of
+// different interleavings and protocols are independent.
 type Script struct {
-	File     string       // as messages call it
-	Setup    []sql.Source // what there is before
+	File     string       // its name in messages
+	Setup    []sql.Source // the statements that create and fill the tables
 	Sessions []Session
 	Steps    []Step
-	// Orders are those that the script names, as places in Steps; none: all that there are.
-	Orders      [][]int
-	typed       bool     // as lines, one after another: who cannot type yet does so later
-	source      string   // the file
-	sourceLines []string // for the columns of errors
+	// Orders are the interleavings that the script specifies, as indexes into Steps. If there are none, all
+	// interleavings are meant.
+	Orders [][]int
 
 	// FinalQuery, if set, is run on the final state. See Result.QueryResult.
 	FinalQuery string
-	// StartTime is the date and time at which each order starts; zero: sql.DefaultStart.
+	// StartTime is the date and time at which each interleaving starts. If it is zero, sql.DefaultStart applies.
 	StartTime time.Time
 	// AssumePlans omits the replays that show whether a result depends on the server's query plans.
 	AssumePlans bool
+
+	// labelled is set unless the script is an isolation tester spec. Orders then has the order of its lines.
+	labelled    bool
+	source      string   // the text of the file
+	sourceLines []string // for the columns of errors
 }
 
-// Session is somebody who types.
+// A Session is one client connection of a script.
 type Session struct {
 	Name  string
-	Setup []sql.Source // at the begin of each order
+	Setup []sql.Source // executed at the start of each interleaving
 }
 
-// Step is what a session types at once.
+// A Step is a sequence of statements that one session sends without a pause.
 type Step struct {
-	Name    string // "" where the script gives none
-	Session int
+	Name    string // empty unless the script is an isolation tester spec
+	Session int    // an index into Script.Sessions
 	Text    []sql.Source
 }
 
-// Limits of a script. Every order loads the setup again and reads all tables at its end.
+// Limits of a script. Every interleaving loads the setup again and reads all tables at its end.
 const (
 	maxBytes    = 1 << 20   // bytes of a session script
 	maxSessions = 1000      // sessions
@@ -62,7 +68,7 @@ func (s *Script) checkSize() error {
 	return nil
 }
 
-// Parse reads a script.
+// Parse reads a script. file is its name in messages.
 func Parse(file, text string) (*Script, error) {
 	s := &Script{File: file}
 	decoded, err := input.Decode(file, []byte(text), maxBytes)
@@ -70,10 +76,11 @@ func Parse(file, text string) (*Script, error) {
 		return s, err
 	}
 	text = string(decoded)
-	if s.source, s.sourceLines = text, strings.Split(text, "\n"); isSpecification(text) {
-		err = s.specification(text)
+	s.source, s.sourceLines = text, strings.Split(text, "\n")
+	if isSpecification(text) {
+		err = s.parseSpecification(text)
 	} else {
-		err = s.lines(text)
+		err = s.parseLabelled(text)
 	}
 	if err == nil && len(s.Steps) == 0 {
 		err = fmt.Errorf("%s: no session statements: want lines such as 'A: begin', or an isolation tester spec with steps", file)

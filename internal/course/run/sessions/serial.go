@@ -3,76 +3,100 @@ package sessions
 import (
 	"slices"
 
+	"interleave/internal/course/render/tracefmt"
+	"interleave/internal/course/trace"
 	"interleave/internal/sql/sqlshape"
-	"interleave/txnproto"
 	"interleave/txnproto/history"
-	"interleave/workloads/sql"
 )
 
 // staleRead is the JSON name of an anomaly that affects query results but not the final state.
 const staleRead = "a read that was out of date"
 
-// mostSerial bounds how many sessions are tried in all serial orders.
-const mostSerial = 4
+// maxSerialSessions bounds the number of sessions for which all serial orders are tried.
+const maxSerialSessions = 4
 
-// compareSerial sets an order with anomalies beside the serial ones, which run one session after
-// another. The judge goes by versions of rows, and does not know what a statement made of them. Where
-// a serial order gives all the same answers, and the same tables in the end, nobody can tell, and
-// there is no anomaly. Where only the tables are the same, and updates compute from the rows that they
-// change, somebody has read what was out of date, and nothing is lost.
-func (s *Script) compareSerial(r *Result, protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect) error {
-	if len(r.Anomalies) == 0 || !r.Kept || r.Impossible || len(r.Open) > 0 || len(s.Sessions) > mostSerial || dialect.KeepsTransaction && len(r.failures()) > 0 {
+// compareSerial removes or renames the anomalies that a user could not observe. The history checker sees only the
+// versions of rows, and not what a statement does with them. So this compares the run with the serial executions of
+// the sessions that had no error:
+//
+//   - If one of these gives the same replies and the same final state, there is no anomaly.
+//   - If one gives only the same final state, and all updates are in place, then no update is lost, and the anomaly
+//     is a stale read.
+func (r *run) compareSerial() error {
+	if !r.comparableWithSerial() {
 		return nil
 	}
-	var those []int // who has got what he wanted
-	for i, x := range s.Sessions {
-		if !slices.ContainsFunc(r.Events, func(e Event) bool { return e.Session == x.Name && e.Error != "" }) {
-			those = append(those, i)
-		}
-	}
-	sameTables := false
-	for order := range permutations(those) {
-		var steps []int
-		for _, session := range order {
-			for _, i := range r.Order {
-				if s.Steps[i].Session == session {
-					steps = append(steps, i)
-				}
-			}
-		}
-		serial, err := s.simulate(protocol, params, dialect, steps, sql.OtherPlan{})
+	result := r.result
+	succeeded := result.sessionsWithoutErrors()
+	sameFinalState := false
+	for sessions := range permutations(succeeded) {
+		serial, err := r.config.simulate(r.script.serialOrder(result.Order, sessions))
 		if err != nil {
 			return err
 		}
-		if !slices.EqualFunc(r.Final, serial.out.Final, sameRows) {
+		if !slices.EqualFunc(result.Final, serial.result.Final, sameRows) {
 			continue
 		}
-		sameTables = true
-		if slices.Equal(r.answers(s, those), serial.out.answers(s, those)) {
-			r.Anomalies, r.Cycles, r.Lost = nil, nil, nil
+		sameFinalState = true
+		if slices.Equal(result.repliesTo(succeeded), serial.result.repliesTo(succeeded)) {
+			result.Anomalies, result.Cycles = nil, nil
+			result.Lost = nil
 			return nil
 		}
 	}
-	if sameTables && s.computes() {
-		r.Lost = nil
-		for i, a := range r.Anomalies {
-			if spoilsTables(a) {
-				r.Anomalies[i] = staleRead
+	if sameFinalState && r.script.updatesInPlace() {
+		result.Lost = nil
+		for i, a := range result.Anomalies {
+			if affectsFinalState(a) {
+				result.Anomalies[i] = staleRead
 			}
 		}
 	}
 	return nil
 }
 
-// spoilsTables reports whether an anomaly can leave rows that no serial order would.
-func spoilsTables(anomaly string) bool {
+// comparableWithSerial reports whether the run has anomalies that its isolation level allows, and whether serial
+// executions of whole sessions can stand for it.
+func (r *run) comparableWithSerial() bool {
+	result := r.result
+	allowedAnomaly := len(result.Anomalies) > 0 && result.Kept
+	complete := !result.Impossible && len(result.Open) == 0
+	// If a transaction survives an error, a session with an error may still have changed the tables.
+	partialSession := r.dialect.KeepsTransaction && len(result.failures()) > 0
+	return allowedAnomaly && complete && !partialSession && len(r.sessions) <= maxSerialSessions
+}
+
+func (r *Result) sessionsWithoutErrors() (sessions []int) {
+	for i := range r.SessionNames {
+		failed := func(s trace.Step) bool { return int(s.Txn) == i && s.Decision == trace.Failed }
+		if !slices.ContainsFunc(r.Trace, failed) {
+			sessions = append(sessions, i)
+		}
+	}
+	return sessions
+}
+
+// serialOrder returns the steps of an interleaving that belong to the given sessions, one session after another.
+func (s *Script) serialOrder(order, sessions []int) (serial []int) {
+	for _, session := range sessions {
+		for _, i := range order {
+			if s.Steps[i].Session == session {
+				serial = append(serial, i)
+			}
+		}
+	}
+	return serial
+}
+
+// affectsFinalState reports whether an anomaly can leave rows that no serial order would.
+func affectsFinalState(anomaly string) bool {
 	return anomaly == history.LostUpdate.Title() || anomaly == history.G2Item.Title()
 }
 
-// computes reports whether every update derives a column from its current value, as in
+// updatesInPlace reports whether every update derives a column from its current value, as in
 // set n = n + 1, and assigns no other column from a query. A literal counts as such a result if a
 // query returns that column, because the script's author may have copied it.
-func (s *Script) computes() bool {
+func (s *Script) updatesInPlace() bool {
 	var updates []sqlshape.Statement
 	var queried []string
 	for _, step := range s.Steps {
@@ -97,30 +121,29 @@ func sameRows(a, b Table) bool {
 	return slices.EqualFunc(a.Rows, b.Rows, slices.Equal[[]string])
 }
 
-// answers are what each of those sessions was told, one session after another.
-func (r *Result) answers(s *Script, those []int) []string {
-	var all []string
-	for _, i := range those {
-		for j := range r.Events {
-			if e := &r.Events[j]; e.Session == s.Sessions[i].Name && !e.Waits {
-				all = append(all, e.Answer())
+// repliesTo lists the replies that the given sessions have received, one session after another.
+func (r *Result) repliesTo(sessions []int) (replies []string) {
+	for _, session := range sessions {
+		for i := range r.Trace {
+			if s := &r.Trace[i]; int(s.Txn) == session && s.Decision != trace.Blocked {
+				replies = append(replies, tracefmt.Statement(s, r.SessionNames))
 			}
 		}
 	}
-	return all
+	return replies
 }
 
 // permutations yields all orders of list.
 func permutations(list []int) func(func([]int) bool) {
 	return func(yield func([]int) bool) {
-		var next func(done, left []int) bool
-		next = func(done, left []int) bool {
+		var next func(prefix, left []int) bool
+		next = func(prefix, left []int) bool {
 			if len(left) == 0 {
-				return yield(done)
+				return yield(prefix)
 			}
 			for i := range left {
 				rest := slices.Concat(left[:i], left[i+1:])
-				if !next(append(slices.Clip(done), left[i]), rest) {
+				if !next(append(slices.Clip(prefix), left[i]), rest) {
 					return false
 				}
 			}

@@ -8,7 +8,7 @@ import (
 	"interleave/workloads/sql"
 )
 
-func TestComputes(t *testing.T) {
+func TestUpdatesInPlace(t *testing.T) {
 	for update, want := range map[string]bool{
 		`update t set n = n + 1`:                                                 true,
 		`update t x set note = 'a', "n" = x.N + 1`:                               true,
@@ -22,7 +22,7 @@ func TestComputes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := s.computes(); got != want {
+		if got := s.updatesInPlace(); got != want {
 			t.Errorf("%s: got %v, want %v", update, got, want)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// specification reads the form of PostgreSQL's isolation tester.
-func (s *Script) specification(text string) error {
+// parseSpecification reads the format of PostgreSQL's isolation tester.
+func (s *Script) parseSpecification(text string) error {
 	r := &reader{text: text, line: 1}
 	for {
 		word := r.word()
@@ -29,7 +29,8 @@ func (s *Script) specification(text string) error {
 			return nil
 		case "setup":
 			var block []sql.Source
-			if block, err = r.block(); err != nil {
+			block, err = r.block()
+			if err != nil {
 				break
 			}
 			if n := len(s.Sessions); n > 0 {
@@ -37,7 +38,7 @@ func (s *Script) specification(text string) error {
 			} else {
 				s.Setup = append(s.Setup, block...)
 			}
-		case "teardown": // everything is new for each order
+		case "teardown": // ignored, because each interleaving has a new database
 			_, err = r.block()
 		case "session":
 			s.Sessions = append(s.Sessions, Session{Name: r.word()})
@@ -60,8 +61,8 @@ func (s *Script) specification(text string) error {
 	}
 }
 
-// permutation reads the names of steps, up to the next keyword. What stands in brackets behind one
-// tells the tester when its answer is to be shown: here it is when it is there.
+// permutation reads the names of steps, up to the next keyword. It ignores the markers in parentheses
+// that tell the isolation tester when to report a step as complete, because a simulated run is deterministic.
 func (s *Script) permutation(r *reader) error {
 	var order []int
 	for {
@@ -76,7 +77,7 @@ func (s *Script) permutation(r *reader) error {
 			return fmt.Errorf("permutation: unknown step %q", name)
 		}
 		order = append(order, at)
-		r.bracket()
+		r.skipMarker()
 	}
 	s.Orders = append(s.Orders, order)
 	return nil
@@ -112,7 +113,7 @@ func (r *reader) quoted() bool {
 	return input.PlainRune(c) == '"'
 }
 
-// word reads a name, with or without quotation marks; "" where there is none.
+// word reads a name, with or without quotation marks. It returns "" if there is none.
 func (r *reader) word() string {
 	if r.quoted() {
 		t := sqltext.Next(r.text[r.at:])
@@ -129,9 +130,10 @@ func (r *reader) word() string {
 	return r.text[from:r.at]
 }
 
-// bracket passes over ( … ), if it is there.
-func (r *reader) bracket() {
-	if r.skip(); r.at < len(r.text) && r.text[r.at] == '(' {
+// skipMarker skips a marker in parentheses, if there is one.
+func (r *reader) skipMarker() {
+	r.skip()
+	if r.at < len(r.text) && r.text[r.at] == '(' {
 		if end := strings.IndexByte(r.text[r.at:], ')'); end >= 0 {
 			r.at += end + 1
 		}
@@ -140,7 +142,8 @@ func (r *reader) bracket() {
 
 // block reads the statements between { and }.
 func (r *reader) block() ([]sql.Source, error) {
-	if r.skip(); r.at == len(r.text) || r.text[r.at] != '{' {
+	r.skip()
+	if r.at == len(r.text) || r.text[r.at] != '{' {
 		return nil, errors.New("want statements between { and }")
 	}
 	rest := r.text[r.at+1:]

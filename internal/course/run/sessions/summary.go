@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/course/render/tracefmt"
+	"interleave/internal/course/trace"
 )
 
 // The one-line forms in this file make up the "outcome" value of a lab's JSON, so their wording
@@ -35,10 +37,10 @@ func (r *Result) Brief() string {
 	return "prevented"
 }
 
-// mistakes are the codes of statements that no state of the tables would make right.
+// mistakes are the codes of syntax errors, and of unknown columns and tables, in PostgreSQL and MariaDB.
 var mistakes = []string{"42601", "42703", "42P01", "1064", "1054", "1146"}
 
-// Mistake is the first statement that is wrong in itself, by its words or names; nil: there is none.
+// Mistake returns the first statement with a syntax error or an unknown name, or nil if there is none.
 func (r *Result) Mistake() *Event {
 	for i := range r.Events {
 		if e := &r.Events[i]; slices.Contains(mistakes, e.Code) {
@@ -48,7 +50,7 @@ func (r *Result) Mistake() *Event {
 	return nil
 }
 
-// Waited says who had to wait for whom: "B waits for A".
+// Waited lists the distinct waits, such as "B waits for A".
 func (r *Result) Waited() []string {
 	var all []string
 	for i := range r.Events {
@@ -59,7 +61,7 @@ func (r *Result) Waited() []string {
 	return unique(all)
 }
 
-// Saw lists what the queries of a session have found, in their order.
+// Saw lists the results of a session's queries, in order.
 func (r *Result) Saw(session string) string {
 	var all []string
 	for i := range r.Events {
@@ -75,11 +77,11 @@ func (r *Result) Saw(session string) string {
 	return session + " sees " + input.Printable(strings.Join(all, ", then "))
 }
 
-// failures are the first errors of the sessions' transactions, in order of their codes.
+// failures lists the first error of each transaction, sorted by code.
 func (r *Result) failures() []string {
 	var codes []string
 	for i := range r.Events {
-		if e := &r.Events[i]; e.Error != "" && e.Code != "25P02" {
+		if e := &r.Events[i]; e.Error != "" && e.Code != trace.InFailedTransaction {
 			codes = append(codes, fmt.Sprintf("error %s for %s", e.Code, e.Session))
 		}
 	}
@@ -87,7 +89,7 @@ func (r *Result) failures() []string {
 	return codes
 }
 
-// compact is a table in one line: the value alone where there is one, else rows in brackets.
+// compact formats a table in one line: a single value with its column's name, and otherwise rows in parentheses.
 func (t *Table) compact() string {
 	switch {
 	case len(t.Rows) == 0:
@@ -97,7 +99,7 @@ func (t *Table) compact() string {
 	}
 	var rows []string
 	for i, row := range t.Rows {
-		if i == mostRows {
+		if i == tracefmt.MaxRows {
 			rows = append(rows, fmt.Sprintf("… %d rows in all", len(t.Rows)))
 			break
 		}

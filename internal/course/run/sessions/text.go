@@ -9,6 +9,8 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/course/render/tracefmt"
+	"interleave/internal/course/trace"
 	"interleave/txnproto/history"
 )
 
@@ -141,74 +143,20 @@ func (r *Result) transcript(s *Script, style layout.Styler) string {
 
 // Answer is the statement's result in one printable line.
 func (e *Event) Answer() string {
-	switch {
-	case e.Waits && len(e.For) > 0 && e.Over == "":
-		return "waits for " + strings.Join(unique(e.For), " and ")
-	case e.Waits && len(e.For) > 0:
-		return fmt.Sprintf("waits for %s on %s", strings.Join(unique(e.For), " and "), e.Over)
-	case e.Waits:
-		return "waits"
-	case e.Error != "":
-		return fmt.Sprintf("ERROR %s: %s", e.Code, input.Printable(e.Error))
-	case e.Columns != nil:
-		t := Table{Columns: e.Columns, Rows: e.Rows}
-		return t.Text()
-	case e.Tag == "ROLLBACK" && !strings.HasPrefix(strings.ToLower(strings.TrimSpace(e.Text)), "rollback"):
-		return "rolled back"
-	case strings.HasPrefix(e.Tag, "UPDATE "), strings.HasPrefix(e.Tag, "DELETE "), strings.HasPrefix(e.Tag, "INSERT "):
-		n := e.Tag[strings.LastIndexByte(e.Tag, ' ')+1:]
-		if n == "1" {
-			return "1 row"
-		}
-		return n + " rows"
-	default:
-		return ""
+	if e.Waits {
+		return tracefmt.Wait(e.For, e.Over)
 	}
+	return tracefmt.Reply(e.Text, e.reply())
 }
+
+// Text returns the rows in one line with their column names: "id = 1, v = 2" for one row,
+// "id = 1, 2" for one column, and otherwise "(id, v) = (1, 2), (2, 5)".
+func (t *Table) Text() string { return tracefmt.Rows(t.Columns, t.Rows) }
 
 func unique(names []string) []string {
 	names = slices.Clone(names)
 	slices.Sort(names)
 	return slices.Compact(names)
-}
-
-// mostRows is how many rows of a table are shown.
-const mostRows = 12
-
-// Text returns the rows in one line with their column names: "id = 1, v = 2" for one row,
-// "id = 1, 2" for one column, and otherwise "(id, v) = (1, 2), (2, 5)".
-func (t *Table) Text() string {
-	if len(t.Rows) == 0 {
-		return "no rows"
-	}
-	const equals = layout.NoBreak + "=" + layout.NoBreak
-	var parts []string
-	if len(t.Rows) == 1 && len(t.Rows[0]) == len(t.Columns) {
-		for i, v := range t.Rows[0] {
-			parts = append(parts, input.Printable(t.Columns[i])+equals+input.Printable(v))
-		}
-		return strings.Join(parts, ", ")
-	}
-	for _, row := range t.Rows[:min(len(t.Rows), mostRows)] {
-		parts = append(parts, tuple(row))
-	}
-	if len(t.Rows) > mostRows {
-		parts = append(parts, fmt.Sprintf("… (%d rows)", len(t.Rows)))
-	}
-	return tuple(t.Columns) + " = " + strings.Join(parts, ", ")
-}
-
-// tuple formats a row. A short one is not broken across lines.
-func tuple(values []string) string {
-	const short = 24
-	text := input.Printable(strings.Join(values, ", "))
-	if layout.Width(text) <= short {
-		text = strings.ReplaceAll(text, " ", layout.NoBreak)
-	}
-	if len(values) == 1 {
-		return text
-	}
-	return "(" + text + ")"
 }
 
 // Describe lists the final tables, errors and anomalies in one labelled line.
@@ -249,30 +197,9 @@ func (r *Result) AnomalyNames() []string {
 	return unique(names)
 }
 
-// conditions names the common SQLSTATEs and MariaDB error numbers.
-var conditions = map[string]string{
-	"23502": "not-null violation",
-	"23503": "foreign-key violation",
-	"23505": "unique violation",
-	"23514": "check violation",
-	"3B001": "no such savepoint",
-	"40001": "serialization failure",
-	"40P01": "deadlock",
-	"55P03": "lock not available",
-	"1020":  "write conflict",
-	"1062":  "unique violation",
-	"1205":  "lock timeout",
-	"1213":  "deadlock",
-}
-
 // Condition names the statement's error, such as "deadlock" or "error 42601". It is empty if there is none, or if the
 // statement fails only because its transaction has already failed.
-func (e *Event) Condition() string {
-	if e.Error == "" || e.Code == "25P02" {
-		return ""
-	}
-	return cmp.Or(conditions[e.Code], "error "+e.Code)
-}
+func (e *Event) Condition() string { return e.reply().Condition() }
 
 // Errors lists the failed statements, such as "B: deadlock (40P01)". It omits those
 // that fail only because their transaction has already failed.
@@ -284,10 +211,29 @@ func (r *Result) Errors() []string {
 		if text == "" {
 			continue
 		}
-		if conditions[e.Code] != "" {
+		if trace.ConditionName(e.Code) != "" {
 			text += " (" + e.Code + ")"
 		}
 		all = append(all, e.Session+": "+text)
 	}
 	return all
+}
+
+// AccessPathsText lists how the statements have read their tables. It returns "" if none has.
+func (r *Result) AccessPathsText() string {
+	if len(r.AccessPaths) == 0 {
+		return ""
+	}
+	t := &layout.Text{}
+	t.Line("")
+	t.Line("Access paths")
+	previous := ""
+	for _, a := range r.AccessPaths {
+		if a.Statement != previous {
+			t.Line("  " + a.Statement)
+		}
+		t.Line("    " + a.Scan())
+		previous = a.Statement
+	}
+	return t.String()
 }

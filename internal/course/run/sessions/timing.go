@@ -3,26 +3,27 @@ package sessions
 import (
 	"slices"
 
-	"interleave/txnproto"
-	"interleave/workloads/sql"
+	"interleave/internal/course/trace"
 )
 
-// noteTiming warns if PostgreSQL resolves a soft deadlock otherwise at typing speed. Which queue it
+// noteTiming warns if PostgreSQL resolves a soft deadlock differently at typing speed. Which queue it
 // reorders depends on whose check finds the cycle: the first waiter's if the statements are milliseconds
 // apart, as here, and the last waiter's if they are more than deadlock_timeout apart.
-func (r *run) noteTiming(protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect) error {
-	if r.Cluster.Control().Extra["soft-deadlocks"] == 0 || params.Duration("deadlock_timeout") == 0 {
+func (r *run) noteTiming() error {
+	if r.bench.Cluster.Control().Extra["soft-deadlocks"] == 0 || r.params.Duration("deadlock_timeout") == 0 {
 		return nil
 	}
-	slow, err := r.simulate(protocol, params.With("deadlock_timeout", "0s"), dialect, r.out.Order, sql.OtherPlan{})
+	c := r.config
+	c.params = c.params.With("deadlock_timeout", "0s")
+	slow, err := c.simulate(r.result.Order)
 	if err != nil {
 		return err
 	}
-	waited := slices.DeleteFunc(completions(r.out.Events), func(c completion) bool { return !c.late })
-	others := slices.DeleteFunc(completions(slow.out.Events), func(c completion) bool { return !slices.ContainsFunc(waited, c.sameStatement) })
+	waited := slices.DeleteFunc(r.result.completions(), func(c completion) bool { return !c.resumed })
+	others := slices.DeleteFunc(slow.result.completions(), func(c completion) bool { return !slices.ContainsFunc(waited, c.sameStatement) })
 	for i := range min(len(waited), len(others)) {
 		if !waited[i].sameStatement(others[i]) {
-			r.out.Notes = append(r.out.Notes, "the grant order after this soft deadlock depends on timing: at typing speed, "+
+			r.result.Notes = append(r.result.Notes, "the grant order after this soft deadlock depends on timing: at typing speed, "+
 				others[i].session+"'s wait ends before "+waited[i].session+"'s (--param deadlock_timeout=0s)")
 			break
 		}
@@ -34,17 +35,18 @@ func (r *run) noteTiming(protocol *txnproto.Protocol, params txnproto.Params, di
 type completion struct {
 	session string
 	n       int
-	late    bool
+	resumed bool
 }
 
 func (c completion) sameStatement(o completion) bool { return c.session == o.session && c.n == o.n }
 
-func completions(events []Event) (all []completion) {
-	counts := map[string]int{}
-	for i := range events {
-		if e := &events[i]; !e.Waits {
-			counts[e.Session]++
-			all = append(all, completion{e.Session, counts[e.Session], e.Late})
+// completions lists the statements in the order in which they have ended.
+func (r *Result) completions() (all []completion) {
+	counts := make([]int, len(r.SessionNames))
+	for i := range r.Trace {
+		if s := &r.Trace[i]; s.Decision != trace.Blocked {
+			counts[s.Txn]++
+			all = append(all, completion{r.SessionNames[s.Txn], counts[s.Txn], s.Resumed})
 		}
 	}
 	return all

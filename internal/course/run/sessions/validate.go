@@ -8,49 +8,48 @@ import (
 	"unicode/utf8"
 
 	"interleave/internal/sql/sqltext"
-	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
 
 // load runs the setup and checks the sessions' statements. Its error lists all unsupported features.
-func (r *run) load(p *txnproto.Protocol, dialect *sql.Dialect) error {
-	refused := &sql.Refusals{Indent: r.indent}
-	r.db.SetDialect(dialect)
-	r.db.SetStart(r.StartTime)
-	for _, x := range r.Setup {
-		if _, err := refused.Exec(&r.db, r.File, x, nil); err != nil {
+func (r *run) load() error {
+	refused := &sql.Refusals{Indent: r.script.indent}
+	r.db.SetDialect(r.dialect)
+	r.db.SetStart(r.script.StartTime)
+	for _, x := range r.script.Setup {
+		if _, err := refused.Exec(&r.db, r.script.File, x, nil); err != nil {
 			return err
 		}
 		if r.db.InitialRows() > maxRows {
-			return cmp.Or(refused.Err(), fmt.Errorf("%s:%d: the setup exceeds the limit of %d rows and index entries", r.File, x.Line, maxRows))
+			return cmp.Or(refused.Err(), fmt.Errorf("%s:%d: the setup exceeds the limit of %d rows and index entries", r.script.File, x.Line, maxRows))
 		}
 	}
-	if err := r.db.FinishSchema(dialect); err != nil && refused.Len() == 0 {
-		return fmt.Errorf("%s: %w", r.File, err)
+	if err := r.db.FinishSchema(r.dialect); err != nil && refused.Len() == 0 {
+		return fmt.Errorf("%s: %w", r.script.File, err)
 	}
-	r.db.ReadDumpHeader(r.source)
-	return r.validate(p, dialect, refused)
+	r.db.ReadDumpHeader(r.script.source)
+	return r.validate(refused)
 }
 
 // validate refuses the unsupported statements, even if no interleaving reaches them, and collects
 // the caveats of the others.
-func (r *run) validate(p *txnproto.Protocol, dialect *sql.Dialect, refused *sql.Refusals) error {
+func (r *run) validate(refused *sql.Refusals) error {
 	var all []sql.Source
-	for _, x := range r.Sessions {
+	for _, x := range r.script.Sessions {
 		all = append(all, x.Setup...)
 	}
-	for _, step := range r.Steps {
+	for _, step := range r.script.Steps {
 		all = append(all, step.Text...)
 	}
 	slices.SortStableFunc(all, func(a, b sql.Source) int { return cmp.Compare(a.Line, b.Line) })
 	for _, text := range all {
-		s := refused.Check(&r.db, p, dialect, r.File, withoutGset(text))
+		s := refused.Check(&r.db, r.protocol, r.dialect, r.script.File, withoutGset(text))
 		if s == nil {
 			continue
 		}
-		for note := range strings.SplitSeq(dialect.Lacks(s), "\n") {
-			if note != "" && !slices.Contains(r.out.Notes, note) {
-				r.out.Notes = append(r.out.Notes, note)
+		for note := range strings.SplitSeq(r.dialect.Lacks(s), "\n") {
+			if note != "" && !slices.Contains(r.result.Notes, note) {
+				r.result.Notes = append(r.result.Notes, note)
 			}
 		}
 	}

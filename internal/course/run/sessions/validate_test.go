@@ -74,8 +74,8 @@ func TestUnusedStepIsValidated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &run{Script: s, out: &Result{}}
-	if err := r.validate(nil, sql.Postgres, &sql.Refusals{Indent: s.indent}); err == nil || !strings.HasPrefix(err.Error(), "f:3:10:") {
+	r := &run{config: config{script: s, dialect: sql.Postgres}, result: &Result{}}
+	if err := r.validate(&sql.Refusals{Indent: s.indent}); err == nil || !strings.HasPrefix(err.Error(), "f:3:10:") {
 		t.Errorf("got %v", err)
 	}
 }
