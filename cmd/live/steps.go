@@ -4,14 +4,13 @@ package live
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 
-	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
-	"interleave/internal/course/run/repcrec"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/run/textbook"
-	"interleave/internal/course/schedule"
+	"interleave/internal/course"
+	"interleave/internal/course/render"
 )
 
 // Steps is a schedule as a protocol carries it out.
@@ -23,45 +22,57 @@ type Steps struct {
 
 // StepThrough carries out a textbook schedule or a RepCRec test under a protocol.
 func StepThrough(text, protocol string) (*Steps, error) {
-	reading := scheduleinput.Detect(text, scheduleinput.Options{Protocols: []string{protocol}})
-	if reading.Kind == scheduleinput.RepCRec {
-		return stepThroughRepCRec(text, protocol, reading.Note())
+	reading := course.Detect(text, course.Hints{Protocols: []string{protocol}})
+	kind := reading.Kind
+	if kind == course.Sessions { // SQL gets the syntax error of a schedule.
+		kind = course.Textbook
 	}
-	var notes []string
-	if reading.Ambiguous {
-		notes = append(notes, reading.Note())
-	}
-	s, err := schedule.Parse(text)
-	if err != nil {
-		var answered *Steps
-		if s, answered, err = stepThroughExercise(text, protocol); s == nil {
-			return answered, err
-		}
-	}
-	if len(s.Ops) == 0 {
+	switch in, err := course.Read("schedule", text, kind); {
+	case errors.Is(err, course.ErrNoOperations):
 		return nil, errors.New("the schedule is empty: want operations such as r1(x) w2(x) c1 c2")
-	}
-	notes = append(notes, s.Warnings()...)
-	if protocol == textbook.CommitBit {
-		r := textbook.Run(protocol, s, textbook.Options{Explain: true})
-		return &Steps{Picture: r.TimelineSVG(), Report: r.Report(layout.Styler{}), Notes: strings.Join(notes, "\n")}, nil
-	}
-	r, err := stepwise.Run(protocol, nil, s, stepwise.Options{Explain: true})
-	if err != nil {
+	case err != nil:
 		return nil, err
+	case in.Exercise != nil:
+		return stepThroughExercise(in, protocol)
+	case in.Tests != nil:
+		x, err := in.Run(protocol, course.Options{})
+		if err != nil {
+			return nil, err
+		}
+		return &Steps{Report: render.RepCRec(x.Tests, layout.Styler{}), Notes: reading.Note()}, nil
+	default:
+		return stepThroughSchedule(in, protocol, reading)
 	}
-	return &Steps{Picture: r.TimelineSVG(), Report: r.Report(), Notes: strings.Join(notes, "\n")}, nil
 }
 
-// stepThroughRepCRec returns a report without a picture.
-func stepThroughRepCRec(text, protocol, note string) (*Steps, error) {
-	file, err := repcrec.Parse(text)
+func stepThroughSchedule(in *course.Input, protocol string, reading course.Reading) (*Steps, error) {
+	notes := in.Schedule.Warnings()
+	if reading.Ambiguous {
+		notes = slices.Insert(notes, 0, reading.Note())
+	}
+	x, err := in.Run(protocol, course.Options{Explain: true})
 	if err != nil {
 		return nil, err
 	}
-	results, err := file.Run([]string{protocol}, false)
+	if x.Simulated == nil {
+		return &Steps{Picture: x.Textbook.TimelineSVG(), Report: x.Textbook.Report(layout.Styler{}), Notes: strings.Join(notes, "\n")}, nil
+	}
+	return &Steps{Picture: x.Simulated.TimelineSVG(), Report: x.Simulated.Report(), Notes: strings.Join(notes, "\n")}, nil
+}
+
+// stepThroughExercise returns a report without a picture. If the protocol cannot run the exercise, the default does.
+func stepThroughExercise(in *course.Input, protocol string) (*Steps, error) {
+	if in.Exercise.Exercise().Unordered {
+		return &Steps{Report: in.Exercise.Report(layout.Styler{})}, nil
+	}
+	note := ""
+	if allowed := in.Protocols(); !slices.Contains(allowed, protocol) {
+		note = fmt.Sprintf("Run under %s instead of %s. A %s exercise runs under one of %s.", allowed[0], protocol, in.Exercise.Kind, strings.Join(allowed, ", "))
+		protocol = allowed[0]
+	}
+	x, err := in.Run(protocol, course.Options{Explain: true})
 	if err != nil {
 		return nil, err
 	}
-	return &Steps{Report: repcrec.Report(results, layout.Styler{}), Notes: note}, nil
+	return &Steps{Report: x.Exercise.Report(layout.Styler{}), Notes: note}, nil
 }

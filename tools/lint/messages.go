@@ -25,6 +25,9 @@ var commandLineText = zone{
 	"internal/course/run/exercise", "internal/render/changes", "internal/render/details", "internal/render/suggest", "reports/timeline",
 	"internal/render/summary/faults.go", "internal/render/summary/fixes.go", "internal/render/summary/grid.go", "internal/render/summary/limits.go",
 	"internal/render/summary/screen.go", "internal/render/summary/starvation.go", "internal/render/summary/table.go",
+	// These answer simulate schedule. The web UI calls course.Input.Run instead.
+	"internal/course/request.go", "internal/course/solve.go", "internal/course/solvesql.go",
+	"internal/course/render/diagrams.go", "internal/course/render/render.go", "internal/course/render/sessions.go",
 	// These document flags, metrics and columns for the command line's help.
 	"internal/base/names/synonyms.go", "reports/result/fields.go", "reports/result/metrics.go",
 	// These concern files that the web UI cannot read or write.

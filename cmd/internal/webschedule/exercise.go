@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course"
 	"interleave/internal/course/run/exercise"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/schedule/notation"
@@ -15,18 +16,18 @@ import (
 
 // exerciseInput is a lock exercise or a validation exercise.
 type exerciseInput struct {
-	text     string
-	exercise *notation.Exercise
+	parsed *course.Input
+	text   string
 }
 
 func (in *exerciseInput) kind() string {
-	if in.exercise.Kind == notation.Validation {
+	if in.parsed.Exercise.Exercise().Kind == notation.Validation {
 		return "a validation exercise"
 	}
 	return "a lock exercise"
 }
 
-func (in *exerciseInput) protocols() []string  { return exercise.Protocols(in.exercise.Kind) }
+func (in *exerciseInput) protocols() []string  { return in.parsed.Protocols() }
 func (in *exerciseInput) favourites() []string { return in.protocols() }
 func (*exerciseInput) canRetry(string) bool    { return false }
 
@@ -35,7 +36,7 @@ func (*exerciseInput) params(protocol string) []txnproto.Param {
 }
 
 func (in *exerciseInput) run(s settings) (*Result, error) {
-	answer := exercise.New(in.exercise)
+	answer := in.parsed.Exercise
 	result := &Result{Warnings: answer.Notes}
 	if answer.Needs != nil {
 		result.Tables = append(result.Tables, needsTable(answer.Needs))
@@ -48,13 +49,15 @@ func (in *exerciseInput) run(s settings) (*Result, error) {
 			result.diagrams = []diagram{{"precedence.svg", "The precedence graph", d.Class.GraphSVG}}
 		}
 	}
-	if !in.exercise.Unordered {
-		if err := answer.Run(s.protocol, exercise.Options{Param: s.params, State: s.states, Explain: s.states}); err != nil {
+	if !answer.Exercise().Unordered {
+		x, err := in.parsed.Run(s.protocol, s.options())
+		if err != nil {
 			return nil, err
 		}
+		answer = x.Exercise
 		r := answer.Runs[0]
 		result.Runs = []Run{in.convert(answer, r)}
-		result.Warnings = append(result.Warnings, timestampWarning(in.exercise.Timestamps != nil, exerciseTimestamps(r))...)
+		result.Warnings = append(result.Warnings, timestampWarning(answer.Exercise().Timestamps != nil, exerciseTimestamps(r))...)
 		result.addDiagrams(s.protocol, nil, r.Waits, nil)
 	}
 	result.Report = answer.Report(layout.Styler{})

@@ -7,15 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/webcore"
-	"interleave/internal/course/schedule"
+	"interleave/internal/course"
 	"interleave/txnproto"
 )
 
-// input is a parsed text of one kind.
+// input presents a course.Input of one kind.
 type input interface {
 	// kind completes "cannot run".
 	kind() string
@@ -36,11 +35,15 @@ type settings struct {
 	states   bool // keep the state at each step, which a comparison does not need
 }
 
+func (s settings) options() course.Options {
+	return course.Options{Params: s.params, Retry: s.retry, Explain: s.states, State: s.states}
+}
+
 // document is an input with the text from which it was read.
 type document struct {
 	input
 	text    string
-	reading scheduleinput.Reading
+	reading course.Reading
 }
 
 // sqlKeyword tells SQL from the start of a textbook schedule, such as begin(T1), which must not load the SQL engine
@@ -48,40 +51,29 @@ type document struct {
 var sqlKeyword = lazyregexp.New(`(?i)\b(?:select|create|insert|update|delete|values|show|pragma)\b`)
 
 func read(r Request) (*document, error) {
-	opt := scheduleinput.Options{NeedsTextbook: r.Retry || len(r.Params) > 0}
+	hints := course.Hints{NeedsTextbook: r.Retry || len(r.Params) > 0}
 	if r.Protocol != "" {
-		opt.Protocols = []string{r.Protocol}
+		hints.Protocols = []string{r.Protocol}
 	}
-	d := &document{text: r.Text, reading: scheduleinput.Detect(r.Text, opt)}
-	var err error
-	switch d.reading.Kind {
-	case scheduleinput.Textbook:
-		d.input, err = readTextbook(r.Text)
-	case scheduleinput.RepCRec:
-		d.input, err = readRepCRec(r.Text)
-	case scheduleinput.Sessions:
-		if !sqlKeyword().MatchString(r.Text) {
-			return nil, errors.New("nothing reads or writes yet: add an operation such as r1(x), or a statement such as A: select 1")
-		}
-		if webcore.Enabled {
-			return nil, webcore.Exit()
-		}
-		d.input, err = readSessions(r.Text)
+	d := &document{text: r.Text, reading: course.Detect(r.Text, hints)}
+	if d.reading.Kind == course.Sessions && !sqlKeyword().MatchString(r.Text) {
+		return nil, errors.New("nothing reads or writes yet: add an operation such as r1(x), or a statement such as A: select 1")
 	}
-	return d, err
-}
-
-func readTextbook(text string) (input, error) {
-	switch s, e, spans, err := schedule.ParseSource(text); {
+	switch in, err := course.Read("schedule", r.Text, d.reading.Kind); {
+	case errors.Is(err, course.ErrNoOperations):
+		return nil, errors.New("the schedule has no operations: type some, such as r1(x) w2(x) c1 c2, or choose an example")
 	case err != nil:
 		return nil, err
-	case e != nil:
-		return &exerciseInput{text: text, exercise: e}, nil
-	case len(s.Ops) == 0:
-		return nil, errors.New("the schedule has no operations: type some, such as r1(x) w2(x) c1 c2, or choose an example")
-	default:
-		return newScheduleInput(text, s, spans), nil
+	case in.Schedule != nil:
+		d.input = newScheduleInput(r.Text, in)
+	case in.Exercise != nil:
+		d.input = &exerciseInput{in, r.Text}
+	case in.Tests != nil:
+		d.input = &repCRecInput{in, r.Text}
+	case !webcore.Enabled: // The condition lets the linker drop SQL from the small builds.
+		d.input = newSessionsInput(r.Text, in)
 	}
+	return d, nil
 }
 
 // maxCells bounds the steps times the lanes of a run, because each step has the state of every lane. A schedule has
@@ -106,8 +98,8 @@ func (d *document) command(s settings, hasRuns bool) string {
 		if s.retry {
 			flags = append(flags, "--retry")
 		}
-		if d.reading.Ambiguous && d.reading.Kind == scheduleinput.Textbook {
-			flags = append(flags, "--rules", string(scheduleinput.TextbookRules))
+		if d.reading.Ambiguous && d.reading.Kind == course.Textbook {
+			flags = append(flags, "--rules", string(course.TextbookRules))
 		}
 		flags = append(flags, "--explain")
 	}

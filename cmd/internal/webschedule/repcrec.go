@@ -7,19 +7,18 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/course"
+	"interleave/internal/course/render"
 	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 	"interleave/txnproto"
 )
 
 // repCRecInput is a file of RepCRec tests.
 type repCRecInput struct {
-	text string
-	file *repcrec.File
-}
-
-func readRepCRec(text string) (input, error) {
-	file, err := repcrec.Parse(text)
-	return &repCRecInput{text, file}, err
+	parsed *course.Input
+	text   string
 }
 
 func (*repCRecInput) kind() string                   { return "a RepCRec test" }
@@ -29,29 +28,30 @@ func (*repCRecInput) params(string) []txnproto.Param { return nil }
 func (*repCRecInput) canRetry(string) bool           { return false }
 
 func (in *repCRecInput) run(s settings) (*Result, error) {
-	tests, err := in.file.Trace(s.protocol)
+	x, err := in.parsed.Run(s.protocol, course.Options{State: true})
 	if err != nil {
 		return nil, err
 	}
-	result, f := &Result{Report: repcrec.Report(tests, layout.Styler{})}, &finder{text: in.text}
+	tests := x.Tests
+	result, f := &Result{Report: render.RepCRec(tests, layout.Styler{})}, &finder{text: in.text}
 	for _, test := range tests {
-		if err := checkSize(len(test.Steps), len(test.Transactions)); err != nil {
+		if err := checkSize(len(test.Trace), len(test.Transactions)); err != nil {
 			return nil, err
 		}
 		run := repCRecSteps(test, f)
 		e := ending{txns: len(test.Transactions)}
 		for _, t := range test.Transactions {
-			switch t.Outcome {
-			case repcrec.Committed:
-				e.committed = append(e.committed, t.Txn)
-			case repcrec.Aborted:
-				e.addAbort(t.Txn, cmp.Or(repCRecCauses[t.Reason], string(t.Reason)))
+			switch name := test.Names[t.Txn]; t.Status {
+			case trace.StatusCommitted:
+				e.committed = append(e.committed, name)
+			case trace.StatusAborted:
+				e.addAbort(name, cmp.Or(repCRecCauses[t.Cause], string(t.Cause)))
 			default:
 			}
 		}
-		for _, step := range test.Steps {
-			if step.Event == repcrec.Waiting {
-				e.waited = appendNew(e.waited, step.Txn)
+		for i := range test.Trace {
+			if step := &test.Trace[i]; step.Decision == trace.Blocked {
+				e.waited = appendNew(e.waited, test.Names[step.Txn])
 			}
 		}
 		run.conclude(s.protocol, e, "", isolation{serializable: test.Serializable})
@@ -68,50 +68,47 @@ func (in *repCRecInput) run(s settings) (*Result, error) {
 	return result, nil
 }
 
-var repCRecCauses = map[repcrec.Reason]string{
-	repcrec.SiteFailure: "site failure", repcrec.NoSnapshot: "no snapshot", repcrec.FirstCommitter: "first committer wins",
-	repcrec.RWCycle: "serialization cycle",
-}
-
-var repCRecTones = map[repcrec.Event]Tone{
-	repcrec.Committed: Good, repcrec.Aborted: Bad, repcrec.Failed: Bad, repcrec.Waiting: Waits, repcrec.Deferred: Waits,
+var repCRecCauses = map[trace.Cause]string{
+	trace.SiteFailure: "site failure", trace.NoSnapshot: "no snapshot", trace.FirstCommitterWins: "first committer wins",
+	trace.RWCycle: "serialization cycle",
 }
 
 // sitesLane has the instructions that belong to no transaction.
 const sitesLane = "Sites"
 
 func repCRecSteps(test *repcrec.Result, f *finder) Run {
-	var names []string
-	for _, s := range test.Steps {
-		names = appendNew(names, cmp.Or(s.Txn, sitesLane))
-	}
 	var run Run
-	for _, name := range names {
-		run.Lanes = append(run.Lanes, Lane{Name: name})
+	lanes := make([]int, len(test.Names)) // by transaction, in the order of their first steps
+	var seen []schedule.Txn
+	for i := range test.Trace {
+		if t := test.Trace[i].Txn; !slices.Contains(seen, t) {
+			lanes[t], seen = len(seen), append(seen, t)
+			run.Lanes = append(run.Lanes, Lane{Name: cmp.Or(test.Names[t], sitesLane)})
+		}
 	}
-	locks := slices.ContainsFunc(test.Steps, func(s repcrec.Step) bool { return s.Snapshot.Locks != nil })
+	locks := panelsOf(test.Trace).locks
 	spans := map[int]*Span{}
 	var waits []stepWaits
-	for i, s := range test.Steps {
-		if spans[s.Origin.Number] == nil {
-			spans[s.Origin.Number] = f.find(s.Origin.Line, s.Origin.Text)
+	for i := range test.Trace {
+		s := &test.Trace[i]
+		if spans[s.Number] == nil {
+			spans[s.Number] = f.find(s.Op.Line, s.Op.Written)
 		}
-		step := repCRecStep(s)
-		step.Lane, step.Span = slices.Index(names, cmp.Or(s.Txn, sitesLane)), spans[s.Origin.Number]
-		state, graph := s.Snapshot, stepWaits{victim: noVictim}
-		if s.Reason == repcrec.Deadlock {
-			state, graph.victim, step.Lead = test.Steps[i-1].Snapshot, step.Lane, "Deadlock"
+		step := repCRecStep(s, test.Names)
+		step.Lane, step.Span = lanes[s.Txn], spans[s.Number]
+		state, graph := s.State, stepWaits{victim: noVictim}
+		if s.Reason.Kind.Is(txnproto.Deadlock) {
+			state, graph.victim, step.Lead = test.Trace[i-1].State, step.Lane, "Deadlock"
 		}
 		for _, t := range state.Transactions {
-			lane := slices.Index(names, t.Txn)
-			if t.WaitsOn != "" && lane != step.Lane {
-				step.Waiting = append(step.Waiting, lane)
-			}
-			for _, blocker := range t.Blockers {
-				graph.waits = append(graph.waits, wait{lane, slices.Index(names, blocker), t.WaitsOn})
+			if t.Status == trace.StatusBlocked && t.Txn != s.Txn {
+				step.Waiting = append(step.Waiting, lanes[t.Txn])
 			}
 		}
-		step.State = []Table{snapshotTable(state, locks), linesTable(sitesLane, state.Availability, "All sites are up, and all copies are readable.")}
+		for _, e := range state.Waits {
+			graph.waits = append(graph.waits, wait{lanes[e.From], lanes[e.To], e.Over})
+		}
+		step.State = []Table{repCRecTable(state, test.Names, locks), linesTable(sitesLane, state.Availability, "All sites are up, and all copies are readable.")}
 		run.Steps, waits = append(run.Steps, step), append(waits, graph)
 	}
 	if anyWaits(waits) {
@@ -121,56 +118,56 @@ func repCRecSteps(test *repcrec.Result, f *finder) Run {
 	return run
 }
 
-func repCRecStep(s repcrec.Step) Step {
-	step := Step{Number: s.Origin.Number, Op: s.Instruction, Outcome: string(s.Event), Tone: repCRecTones[s.Event], Sentence: sentence(s.Text)}
-	if s.Resumed && s.Event != repcrec.Aborted {
+func repCRecStep(s *trace.Step, names trace.Names) Step {
+	text := s.Reason.Mechanism
+	step := Step{Number: s.Number, Op: s.Op.Text, Outcome: render.InstructionEvent(s), Sentence: sentence(text), NotRun: s.Decision == trace.NotRun}
+	if s.Resumed && s.Decision != trace.Aborted {
 		step.Again = "resumed"
 	}
-	switch s.Event {
-	case repcrec.WasRead:
-		step.Outcome, step.Sentence = fmt.Sprintf("reads %d", *s.Value), sentence(s.Txn+" reads "+s.Text)
-	case repcrec.WasWritten:
-		step.Sentence = sentence(s.Txn + " " + s.Text)
-	case repcrec.Waiting:
-		step.Outcome = "waits for " + cmp.Or(strings.Join(s.Conflicts, ", "), "a site")
-	case repcrec.Ignored:
-		step.NotRun = true
-	case repcrec.Dumped:
+	switch {
+	case s.Reads != nil:
+		step.Outcome, step.Sentence = fmt.Sprintf("reads %d", s.Reads[0].Value), sentence(names[s.Txn]+" reads "+text)
+	case s.Wrote != nil:
+		step.Sentence = sentence(names[s.Txn] + " " + text)
+	case s.Decision == trace.Blocked:
+		step.Outcome, step.Tone = "waits for "+cmp.Or(strings.Join(names.Of(s.Reason.Txns(false)), ", "), "a site"), Waits
+	case s.Decision == trace.Deferred:
+		step.Tone = Waits
+	case s.Decision == trace.Committed:
+		step.Tone = Good
+	case s.Decision == trace.Aborted, s.Decision == trace.Done && s.Op.Action == trace.FailSite:
+		step.Tone = Bad
+	case s.Op.Action == trace.Dump:
 		var lines []string
-		for _, site := range s.Dump {
-			lines = append(lines, site.String())
+		for _, site := range s.Dumped {
+			lines = append(lines, render.SiteLine(site))
 		}
 		table := linesTable("Committed values", lines, "")
 		step.Sentence, step.Output = "The dump lists the committed values.", &table
-	default:
 	}
 	return step
 }
 
-// snapshotTable returns the lock table if the run has locks, and otherwise the read and write sets.
-func snapshotTable(s *repcrec.Snapshot, locks bool) Table {
+// repCRecTable returns the lock table if the run has locks, and otherwise the read and write sets.
+func repCRecTable(s *trace.State, names trace.Names, locks bool) Table {
 	if !locks {
 		t := newTransactionTable()
 		t.Heads = t.Heads[:3] // It lists only active transactions, and so has no status.
 		for _, x := range s.Transactions {
-			t.Rows = append(t.Rows, row(x.Txn, listOrDash(x.Reads), listOrDash(x.Writes)))
+			t.Rows = append(t.Rows, row(names[x.Txn], listOrDash(x.ReadSet), listOrDash(x.WriteSet)))
 		}
 		return t
 	}
 	t := newLockTable()
-	for i, l := range s.Locks {
-		if i == 0 || l.Variable != s.Locks[i-1].Variable {
-			t.Rows = append(t.Rows, row(l.Variable, "", ""))
+	for _, q := range s.Locks {
+		cells := row(string(q.Item), "", "")
+		for _, r := range q.Holders {
+			cells[1].Chips = append(cells[1].Chips, Chip{Name: names[r.Txn], Phrase: Phrase{Text: r.Mode}})
 		}
-		chip, column := Chip{Name: l.Txn, Phrase: Phrase{Text: "read"}}, 1
-		if l.Exclusive {
-			chip.Text = "write"
+		for _, r := range q.Queue {
+			cells[2].Chips = append(cells[2].Chips, Chip{Name: names[r.Txn], Phrase: Phrase{r.Mode, Waits}})
 		}
-		if l.Waiting {
-			chip.Tone, column = Waits, 2
-		}
-		cell := &t.Rows[len(t.Rows)-1][column]
-		cell.Chips = append(cell.Chips, chip)
+		t.Rows = append(t.Rows, cells)
 	}
 	return t
 }

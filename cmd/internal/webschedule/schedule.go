@@ -5,13 +5,12 @@ import (
 	"strings"
 	"sync"
 
-	"interleave/cmd/internal/scheduleinput"
 	"interleave/internal/base/layout"
+	"interleave/internal/course"
 	"interleave/internal/course/render/tracefmt"
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/course/run/textbook"
 	"interleave/internal/course/schedule"
-	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
 	"interleave/internal/engine/execmode"
 	"interleave/txnproto"
@@ -20,15 +19,15 @@ import (
 
 // scheduleInput is a textbook schedule of reads and writes.
 type scheduleInput struct {
-	schedule *schedule.Schedule
+	parsed   *course.Input
 	spans    []*Span // of the operations
 	classify func() *schedule.Classification
 }
 
-func newScheduleInput(text string, s *schedule.Schedule, spans []notation.Span) *scheduleInput {
-	in := &scheduleInput{schedule: s}
-	in.classify = sync.OnceValue(func() *schedule.Classification { return schedule.Classify(in.schedule, schedule.Options{}) })
-	for _, at := range spans {
+func newScheduleInput(text string, parsed *course.Input) *scheduleInput {
+	in := &scheduleInput{parsed: parsed}
+	in.classify = sync.OnceValue(func() *schedule.Classification { return schedule.Classify(in.parsed.Schedule, schedule.Options{}) })
+	for _, at := range parsed.Spans {
 		in.spans = append(in.spans, spanOf(text, at.From, at.To))
 	}
 	return in
@@ -36,8 +35,8 @@ func newScheduleInput(text string, s *schedule.Schedule, spans []notation.Span) 
 
 func (*scheduleInput) kind() string { return "a schedule" }
 
-func (*scheduleInput) protocols() []string {
-	names := scheduleinput.ScheduleProtocols()
+func (in *scheduleInput) protocols() []string {
+	names := in.parsed.Protocols()
 	for _, p := range txnproto.AllProtocols() {
 		if p.System != nil && !execmode.NeedsFullReplication(p) {
 			names = append(names, p.Name)
@@ -58,28 +57,28 @@ func (in *scheduleInput) run(s settings) (*Result, error) {
 	class := in.classify()
 	result := &Result{
 		Written:    []Verdict{serializabilityVerdict("The schedule as written", class), anomalyVerdict(class)},
-		Warnings:   in.schedule.Warnings(),
+		Warnings:   in.parsed.Schedule.Warnings(),
 		Precedence: precedenceGraph(class),
 		Details:    classTables(class),
 		diagrams: []diagram{
-			{"timeline.svg", "The schedule as written", func() string { return schedule.TimelineSVG(in.schedule) }},
+			{"timeline.svg", "The schedule as written", func() string { return schedule.TimelineSVG(in.parsed.Schedule) }},
 			{"precedence.svg", "Its precedence graph", class.GraphSVG},
 		},
 	}
-	book := textbook.Run(s.protocol, in.schedule, textbook.Options{State: s.states, Explain: s.states})
-	if s.protocol == textbook.CommitBit {
-		result.Runs, result.Report = []Run{in.textbookRun(book)}, book.Report(layout.Styler{})
-		result.addDiagrams(s.protocol, book.TimelineSVG, &book.Waits, nil)
-		result.Warnings = append(result.Warnings, timestampWarning(in.schedule.Timestamps != nil, textbookTimestamps(book))...)
-		return result, nil
-	}
-	simulated, err := stepwise.Run(s.protocol, s.params, in.schedule, stepwise.Options{Retry: s.retry, State: s.states, Explain: s.states})
+	x, err := in.parsed.Run(s.protocol, s.options())
 	if err != nil {
 		return nil, err
 	}
+	book, simulated := x.Textbook, x.Simulated
+	if simulated == nil {
+		result.Runs, result.Report = []Run{in.textbookRun(book)}, book.Report(layout.Styler{})
+		result.addDiagrams(s.protocol, book.TimelineSVG, &book.Waits, nil)
+		result.Warnings = append(result.Warnings, timestampWarning(in.parsed.Schedule.Timestamps != nil, textbookTimestamps(book))...)
+		return result, nil
+	}
 	result.Runs, result.Report = in.runs(book, simulated), simulated.Report()
 	result.addDiagrams(s.protocol, simulated.TimelineSVG, &simulated.Waits, simulated.Class)
-	result.Warnings = append(result.Warnings, timestampWarning(in.schedule.Timestamps != nil, simulated.FirstTimestamps())...)
+	result.Warnings = append(result.Warnings, timestampWarning(in.parsed.Schedule.Timestamps != nil, simulated.FirstTimestamps())...)
 	return result, nil
 }
 
@@ -122,7 +121,7 @@ func textbookTimestamps(book *textbook.Result) (all []schedule.Timestamp) {
 
 func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	run := traceRun{
-		steps: withUnreached(r.Trace, in.schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), showsMessages: isSystem(r.Protocol),
+		steps: withUnreached(r.Trace, in.parsed.Schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), showsMessages: isSystem(r.Protocol),
 	}.convert()
 	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
 	for _, name := range r.AnomalyNames {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/course"
 	"interleave/internal/course/run/sessions"
 	"interleave/internal/render/prose"
 	"interleave/txnproto"
@@ -14,35 +14,25 @@ import (
 
 // sessionsInput is a script of SQL sessions.
 type sessionsInput struct {
-	script *sessions.Script
-	orders [][]int   // the interleavings to run
+	parsed *course.Input
 	spans  [][]*Span // of the statements of each of the script's steps
 }
 
-func readSessions(text string) (input, error) {
-	script, err := sessions.Parse("schedule", text)
-	if err != nil {
-		return nil, err
-	}
-	in := &sessionsInput{script: script, orders: script.Orders}
-	if len(in.orders) == 0 {
-		if in.orders, err = script.AllOrders(); err != nil {
-			return nil, err
-		}
-	}
+func newSessionsInput(text string, parsed *course.Input) *sessionsInput {
+	in := &sessionsInput{parsed: parsed}
 	f := finder{text: text}
-	for _, step := range script.Steps {
+	for _, step := range parsed.Script.Steps {
 		var spans []*Span
 		for _, statement := range step.Text {
 			spans = append(spans, f.find(statement.Line, statement.Text))
 		}
 		in.spans = append(in.spans, spans)
 	}
-	return in, nil
+	return in
 }
 
 func (*sessionsInput) kind() string        { return "SQL sessions" }
-func (*sessionsInput) protocols() []string { return scheduleinput.SessionProtocols() }
+func (*sessionsInput) protocols() []string { return course.SessionProtocols() }
 
 func (*sessionsInput) favourites() []string {
 	return []string{"postgres", "innodb", "sqlite", "2pl", "si", "ssi"}
@@ -51,16 +41,17 @@ func (*sessionsInput) params(protocol string) []txnproto.Param { return declared
 func (*sessionsInput) canRetry(string) bool                    { return false }
 
 func (in *sessionsInput) run(s settings) (*Result, error) {
-	if err := checkSize(len(in.script.Steps), len(in.script.Sessions)); err != nil {
+	if err := checkSize(len(in.parsed.Script.Steps), len(in.parsed.Script.Sessions)); err != nil {
 		return nil, err
 	}
-	all, err := in.script.RunOrders(s.protocol, s.params, in.orders, 1)
+	x, err := in.parsed.Run(s.protocol, s.options())
 	if err != nil {
 		return nil, err
 	}
+	all := x.Interleavings
 	outcomes, infeasible := sessions.Outcomes(all)
 	if len(all) == 1 || outcomes == nil {
-		return &Result{Runs: []Run{in.convert(all[0])}, Report: all[0].Text(in.script) + all[0].AccessPathsText()}, nil
+		return &Result{Runs: []Run{in.convert(all[0])}, Report: all[0].Text(in.parsed.Script) + all[0].AccessPathsText()}, nil
 	}
 	return &Result{Runs: in.outcomeRuns(outcomes, len(all), infeasible), Report: sessions.OutcomesText(all)}, nil
 }

@@ -8,7 +8,8 @@
 //	sessions.go   SQL sessions
 //	repcrec.go    RepCRec tests
 //
-// The first two run in the form of package trace, which steps.go and state.go convert.
+// Package course reads and runs them all, and their steps are those of package trace. steps.go and state.go convert
+// the steps of the first two.
 package webschedule
 
 import (

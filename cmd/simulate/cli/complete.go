@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/cmd/internal/scheduleinput"
+	"interleave/internal/course"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -150,7 +150,7 @@ func completionOf(c *cobra.Command, flag *pflag.Flag) cobra.CompletionFunc {
 	case choices != nil:
 		return cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp)
 	case c.Name() == "schedule" && flag.Name == "protocol":
-		return completeList(append(scheduleinput.ScheduleProtocols(), "all"))
+		return completeList(append(course.ScheduleProtocols(), "all"))
 	case c.Name() == "schedule" && flag.Name == "param":
 		protocols := c.Flag("protocol").Value
 		return completeParam(func() []txnproto.Param { return protocolParams(protocols.String()) })

@@ -1,15 +1,16 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"interleave/cmd/internal/scheduleinput"
-	"interleave/internal/course/run/repcrec"
-	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course"
+	"interleave/internal/course/render"
 	"interleave/internal/course/run/textbook"
 	"interleave/internal/course/schedule"
 	"interleave/workloads/sql"
@@ -63,20 +64,13 @@ RepCRec course project.
 See docs/reference/schedules.md for the full notation.
 `
 
-// scheduleCommand implements simulate schedule. Its input is a textbook schedule, a lock or validation
-// exercise (scheduleexercise.go), a script of SQL sessions (schedulesql.go) or a RepCRec test (schedulerepcrec.go).
+// scheduleCommand implements simulate schedule. Package course reads and runs its input.
 type scheduleCommand struct {
-	env       *environment
-	protocols protocolFlags
-	diagrams  diagramFlags
-	file      string
-	format    string
-	rules     string
-	startTime string
-	classify  bool
-	explain   bool
-	retry     bool
-	allOrders bool
+	env     *environment
+	request course.Request
+	file    string
+	format  string
+	rules   string
 }
 
 func newScheduleCommand(env *environment) *cobra.Command {
@@ -88,14 +82,16 @@ func newScheduleCommand(env *environment) *cobra.Command {
 		RunE:  cmd.run,
 	}
 	c.SetHelpFunc(printScheduleHelp)
-	cmd.protocols.define(c)
-	cmd.diagrams.define(c)
+	r := &cmd.request
+	textVar(c, &r.Protocols, "protocol", "comma-separated protocol names, or all", "run the schedule under these `protocols` (comma-separated, or all), which may include "+textbook.CommitBit)
+	c.Flags().StringArrayVar(&r.Params, "param", nil, "set a protocol parameter, `name=value` (victim=oldest, 2pl.victim=oldest); may be repeated")
+	defineDiagramFlags(c, &r.Diagrams)
 	inputVar(c, &cmd.file, "file", "a file, or - for standard input", "read the schedule from a `file`, - for standard input")
-	c.Flags().BoolVar(&cmd.classify, "classify", false, "classify the schedule without running it")
-	c.Flags().BoolVar(&cmd.explain, "explain", false, "show the lock table, timestamps or validation state after each step; for a system, the messages; for SQL, the access paths")
-	c.Flags().BoolVar(&cmd.allOrders, "all-orders", false, "run every interleaving of the sessions' statements (SQL only)")
-	textVar(c, &cmd.startTime, "start-time", "a date and time", "`time` at which now() starts, in UTC (SQL only; default "+sql.DefaultStart+")")
-	c.Flags().BoolVar(&cmd.retry, "retry", false, "retry aborted transactions")
+	c.Flags().BoolVar(&r.Classify, "classify", false, "classify the schedule without running it")
+	c.Flags().BoolVar(&r.Explain, "explain", false, "show the lock table, timestamps or validation state after each step; for a system, the messages; for SQL, the access paths")
+	c.Flags().BoolVar(&r.AllOrders, "all-orders", false, "run every interleaving of the sessions' statements (SQL only)")
+	textVar(c, &r.StartTime, "start-time", "a date and time", "`time` at which now() starts, in UTC (SQL only; default "+sql.DefaultStart+")")
+	c.Flags().BoolVar(&r.Retry, "retry", false, "retry aborted transactions")
 	choiceVar(c, &cmd.format, "format", []string{"text", "json"}, "output `format`: text or json")
 	choiceVar(c, &cmd.rules, "rules", []string{"auto", "repcrec", "textbook"}, "`rules` for begin(T1) W(T1,x2,5) end(T1): auto, repcrec or textbook")
 	return c
@@ -107,74 +103,64 @@ func printScheduleHelp(c *cobra.Command, _ []string) {
 }
 
 func (cmd *scheduleCommand) run(_ *cobra.Command, args []string) error {
-	cmd.protocols.normalize()
-	if err := cmd.checkFlags(); err != nil {
+	if err := cmd.completeRequest(args); err != nil {
 		return err
 	}
-	cmd.protocols.noteRepeatedParams(cmd.env)
-	file, text, err := cmd.readText(args)
+	answer, err := course.Solve(&cmd.request)
+	fmt.Fprint(cmd.env.err, render.Notes(answer, "simulate: "))
 	if err != nil {
+		return cmd.suggestFile(err)
+	}
+	if err := prepareDiagrams(cmd.request.Diagrams); err != nil {
 		return err
 	}
-	reading := cmd.detect(text)
-	if reading.Ambiguous && reading.Kind != scheduleinput.RepCRec {
-		cmd.env.note("read as a textbook schedule; for RepCRec's sites and initial values, use --rules repcrec with --protocol 2pl or ssi")
+	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
+	filesErr := writeDiagrams(answer)
+	if !cmd.request.JSON {
+		cmd.env.show(render.Text(answer))
+	} else if err := cmd.env.showJSON("schedule", render.JSON(answer)); err != nil {
+		return err
 	}
-	switch {
-	case reading.Kind == scheduleinput.RepCRec:
-		return cmd.runRepCRec(text, reading.Ambiguous)
-	case reading.Kind == scheduleinput.Textbook:
-		return cmd.runTextbook(text, nil)
-	case cmd.explain && !cmd.protocols.isSet():
-		return badf("explain: requires --protocol")
-	default:
-		return cmd.runSessions(file, text)
+	if answer.Failed {
+		cmd.env.fail()
 	}
+	return filesErr
 }
 
-// detect decides what kind of input text is.
-func (cmd *scheduleCommand) detect(text string) scheduleinput.Reading {
-	opt := scheduleinput.Options{Rules: scheduleinput.Rules(cmd.rules), NeedsTextbook: cmd.flagNotForRepCRec() != ""}
-	if cmd.protocols.isSet() {
-		opt.Protocols = cmd.protocols.listed()
+// completeRequest checks the flags, and then reads the text.
+func (cmd *scheduleCommand) completeRequest(args []string) (err error) {
+	r := &cmd.request
+	r.Rules, r.JSON = course.Rules(cmd.rules), cmd.format == "json"
+	r.Normalize()
+	if err := cmp.Or(r.Check(), checkDiagramFiles(r.Diagrams)); err != nil {
+		return err
 	}
-	return scheduleinput.Detect(text, opt)
+	cmd.noteRepeatedParams()
+	r.File, r.Text, err = cmd.readText(args)
+	return err
 }
 
-// checkFlags rejects the flags that conflict whatever the input is.
-func (cmd *scheduleCommand) checkFlags() error {
-	switch {
-	case cmd.classify && cmd.protocols.isSet():
-		return badf("classify: cannot be combined with --protocol")
-	case cmd.classify && cmd.retry:
-		return badf("classify: cannot be combined with --retry")
-	case cmd.classify && len(cmd.protocols.params) > 0:
-		return badf("classify: cannot be combined with --param")
-	case cmd.classify && cmd.describesRun() != "":
-		return badf("classify: cannot be combined with --%s", cmd.describesRun())
-	}
-	return cmd.diagrams.check(&cmd.protocols)
-}
-
-// describesRun returns the name of a given flag that shows the details of a run, or "".
-func (cmd *scheduleCommand) describesRun() string {
-	return firstUsed([]flagUse{{"explain", cmd.explain}, {"waits", cmd.diagrams.waits != ""}})
-}
-
-// flagUse says whether a flag has a value other than its default.
-type flagUse struct {
-	name string
-	used bool
-}
-
-// firstUsed returns the name of the first flag that is used, or "".
-func firstUsed(flags []flagUse) string {
-	for _, f := range flags {
-		if f.used {
-			return f.name
+// noteRepeatedParams reports a parameter with several values. Unlike run, schedule uses only the last.
+func (cmd *scheduleCommand) noteRepeatedParams() {
+	seen := map[string]string{}
+	for _, param := range cmd.request.Params {
+		name, value, _ := strings.Cut(param, "=")
+		if old, ok := seen[name]; ok && old != value {
+			cmd.env.note(fmt.Sprintf("--param %s is repeated: %q replaces %q", name, value, old))
 		}
+		seen[name] = value
 	}
-	return ""
+}
+
+// suggestFile replaces the syntax error of a text that is the name of a file.
+func (cmd *scheduleCommand) suggestFile(err error) error {
+	if _, syntax := errors.AsType[*schedule.SyntaxError](err); !syntax {
+		return err
+	}
+	if info, statErr := os.Stat(cmd.request.Text); statErr == nil && !info.IsDir() {
+		return badf("schedule: %q is a file, not a schedule: want --file %[1]s", cmd.request.Text)
+	}
+	return err
 }
 
 // readText returns the input from the arguments or from --file, with its name for error messages.
@@ -193,62 +179,4 @@ func (cmd *scheduleCommand) readText(args []string) (file, text string, err erro
 		return "", "", badf("schedule: missing argument: want a schedule such as 'r1(x) w2(x) c1 c2', in quotes, or --file FILE")
 	}
 	return file, text, nil
-}
-
-// runTextbook classifies and runs a textbook schedule. repCRecResults are added to JSON output.
-func (cmd *scheduleCommand) runTextbook(text string, repCRecResults []*repcrec.Result) error {
-	if cmd.startTime != "" {
-		return badf("start-time: applies only to SQL sessions")
-	}
-	if cmd.allOrders {
-		return badf("all-orders: applies only to SQL schedules")
-	}
-	s, e, err := schedule.ParseExercise(text)
-	switch {
-	case err != nil:
-		if info, statErr := os.Stat(text); statErr == nil && !info.IsDir() {
-			return badf("schedule: %q is a file, not a schedule: want --file %[1]s", text)
-		}
-		return err // describeError reports a *schedule.SyntaxError as bad input.
-	case e != nil:
-		return cmd.runExercise(e)
-	case len(s.Ops) == 0:
-		return badf("schedule: no operations: want a schedule such as 'r1(x) w2(x) c1 c2'")
-	case cmd.describesRun() != "" && !cmd.protocols.isSet() && repCRecResults == nil: // Only a schedule has no default protocol.
-		return badf("%s: requires --protocol", cmd.describesRun())
-	}
-	if cmd.protocols.isSet() && cmd.format != "json" { // Otherwise the classification includes the warnings.
-		for _, w := range s.Warnings() {
-			cmd.env.note(w)
-		}
-	}
-	if err := cmd.diagrams.prepare(); err != nil {
-		return err
-	}
-	var runs scheduleRuns
-	if !cmd.classify {
-		if runs, err = cmd.runProtocols(s); err != nil {
-			return err
-		}
-	}
-	class := schedule.Classify(s, schedule.Options{})
-	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
-	filesErr := cmd.diagrams.write(class, runs, cmd.protocols.isSet())
-	if cmd.format == "json" {
-		err = cmd.env.showJSON("schedule", struct {
-			Classification *schedule.Classification `json:"classification"`
-			Textbook       []*textbook.Result       `json:"textbook,omitempty"`
-			Runs           []*stepwise.Result       `json:"runs"`
-			RepCRec        []*repcrec.Result        `json:"repcrec,omitempty"`
-		}{class, runs.textbook, append([]*stepwise.Result{}, runs.simulated...), repCRecResults})
-	} else {
-		cmd.env.show(runs.text(class, cmd.protocols.isSet()))
-	}
-	if err != nil {
-		return err
-	}
-	if runs.failed(cmd.protocols.selectsAll()) {
-		cmd.env.fail()
-	}
-	return filesErr
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -53,5 +54,54 @@ func TestRepCRecInWebUI(t *testing.T) {
 		if got, err := live.StepThrough(text, "ssi"); err != nil || got.Report != want {
 			t.Errorf("%s: %v, %v, want\n%s", text, got, err, want)
 		}
+	}
+}
+
+func TestRepCRecReportStatesResetAndKeepsSiteNumbers(t *testing.T) {
+	const tests = "// Test 1\nbegin(T1) begin(T2) R(T1,x2) W(T2,x2,5)\n// Test 2\nbegin(T3)\n---\nbegin(T3)"
+	steps, err := live.StepThrough(tests+" dump()", "2pl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out := steps.Report; strings.Count(out, "was reset") != 2 || !strings.Contains(out, "reset before line 4") || strings.Contains(out, "site\n") {
+		t.Error(out)
+	}
+}
+
+// The released fields of a step are derived from the trace.
+func TestRepCRecStepsInJSON(t *testing.T) {
+	const test = "begin(T1) begin(T2) W(T1,x1,5) R(T1,x1) W(T2,x3,6) R(T1,x3) R(T2,x1) end(T2) fail(2) end(T1)"
+	out, errs, _ := command(sim.Run, "", "schedule", test, "--protocol", "2pl", "--format", "json")
+	var doc struct {
+		RepCRec []struct {
+			Steps []struct {
+				Txn, Event, Reason, Variable, From string
+				Value                              int
+				Sites                              []int
+				Conflicts                          []string
+			}
+		}
+	}
+	if err := json.Unmarshal([]byte(out), &doc); err != nil {
+		t.Fatal(err, errs)
+	}
+	var got []string
+	for _, s := range doc.RepCRec[0].Steps[2:] {
+		got = append(got, strings.Join(strings.Fields(fmt.Sprint(s)), " "))
+	}
+	want := []string{
+		"{T1 written x1 5 [2] []}",
+		"{T1 read x1 T1 5 [] []}",
+		"{T2 written x3 6 [4] []}",
+		"{T1 waiting lock x3 0 [4] [T2]}",
+		"{T2 waiting lock x1 0 [2] [T1]}",
+		"{T2 aborted deadlock x1 0 [] [T2 T1]}",
+		"{T1 read x3 30 [4] []}",
+		"{T2 ignored 0 [] []}",
+		"{ failed 0 [2] []}",
+		"{T1 aborted site-failure 0 [2] []}",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }

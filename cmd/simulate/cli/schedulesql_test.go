@@ -3,8 +3,6 @@ package cli
 import (
 	"strings"
 	"testing"
-
-	"interleave/internal/course/run/sessions"
 )
 
 // TestUpperBoundDoesNotFailSessions: every script runs under none unless --protocol is given.
@@ -16,8 +14,5 @@ func TestUpperBoundDoesNotFailSessions(t *testing.T) {
 	}
 	if out, errs, code := command(brief, "", "schedule", race, "--protocol", "none"); code != 0 || !strings.Contains(out, "violates unique constraint") {
 		t.Errorf("exit code %d, want 0 and the violation:\n%s%s", code, out, errs)
-	}
-	if !sessionsFailed(&sessions.Result{Kept: true, Promised: "snapshot", Violation: "duplicate key"}) {
-		t.Error("a violation under snapshot isolation does not fail")
 	}
 }

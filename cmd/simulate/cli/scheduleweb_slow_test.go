@@ -12,7 +12,6 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
 	"interleave/internal/base/shell"
-	"interleave/internal/course/run/repcrec"
 	"interleave/internal/course/run/sessions"
 	"interleave/internal/course/trace"
 	"interleave/sim"
@@ -83,7 +82,10 @@ type printedRuns struct {
 	Runs      []tracedRun
 	Exercise  struct{ Runs []tracedRun }
 	Protocols [][]sessions.Result
-	RepCRec   []repcrec.Result
+	RepCRec   []struct {
+		Steps        []struct{ Txn, Event string }
+		Serializable bool
+	}
 }
 
 type tracedRun struct {
@@ -107,7 +109,7 @@ func (j printedRuns) events() (events []string) {
 		}
 	case j.RepCRec != nil:
 		for _, s := range j.RepCRec[0].Steps {
-			add(s.Txn, s.Event == repcrec.Waiting, s.Event == repcrec.Aborted)
+			add(s.Txn, s.Event == "waiting", s.Event == "aborted")
 		}
 	default:
 		steps := slices.Concat(j.Textbook, j.Runs, j.Exercise.Runs)[0].Trace

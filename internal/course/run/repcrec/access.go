@@ -2,14 +2,16 @@ package repcrec
 
 import (
 	"fmt"
+
+	"interleave/internal/course/trace"
 )
 
 // read runs a read, or returns what it must wait for.
 func (m *manager) read(t *txn, in instruction) *wait {
 	x := m.db.variable(in.variable)
 	if own := t.writes[x.index]; own != nil {
-		value := own.value
-		m.log(in, Step{Event: WasRead, Value: &value, From: t.name, Text: fmt.Sprintf("%s: %d (its own write)", x, value)})
+		step := m.log(in, trace.Granted, fmt.Sprintf("%s: %d (its own write)", x, own.value))
+		step.Reads = []trace.Value{{ItemValue: x.holding(own.value), Writer: &t.id}}
 		return nil
 	}
 	at := m.now
@@ -20,7 +22,7 @@ func (m *manager) read(t *txn, in instruction) *wait {
 	r := firstUp(current)
 	switch {
 	case len(current) == 0 && t.snapshot:
-		m.abort(t, in, Step{Reason: NoSnapshot, Text: fmt.Sprintf(
+		m.abort(t, in, trace.Reason{Kind: trace.NoSnapshot, Mechanism: fmt.Sprintf(
 			"every site failed between its last commit of %s and the begin of %s on line %d", x, t.name, t.began.line)})
 		return nil
 	case len(current) == 0:
@@ -41,12 +43,12 @@ func (m *manager) read(t *txn, in instruction) *wait {
 		t.reads[x.index], v.readers = v, append(v.readers, t)
 	}
 	t.accessed(r.site, in, m.now)
-	step, origin := Step{Event: WasRead, Value: &v.value, Sites: []int{r.site.number}}, "initial value"
+	value, origin := trace.Value{ItemValue: x.holding(v.value)}, "initial value"
 	if v.writer != nil {
-		step.From, origin = v.writer.name, "written by "+v.writer.name
+		value.Writer, origin = &v.writer.id, "written by "+v.writer.name
 	}
-	step.Text = fmt.Sprintf("%s: %d (site %d, %s)", x, v.value, r.site.number, origin)
-	m.log(in, step)
+	step := m.log(in, trace.Granted, fmt.Sprintf("%s: %d (site %d, %s)", x, v.value, r.site.number, origin))
+	step.Reads, step.Sites = []trace.Value{value}, []int{r.site.number}
 	return nil
 }
 
@@ -72,7 +74,8 @@ func (m *manager) write(t *txn, in instruction) *wait {
 	}
 	t.writes[x.index] = &pendingWrite{value: in.value, replicas: replicas}
 	sites := siteNumbers(replicas)
-	m.log(in, Step{Event: WasWritten, Value: &in.value, Sites: sites, Text: fmt.Sprintf("writes %s at %s", x, numbered("site", sites))})
+	step := m.log(in, trace.Granted, fmt.Sprintf("writes %s at %s", x, numbered("site", sites)))
+	step.Wrote, step.Sites = &trace.Value{ItemValue: x.holding(in.value), Writer: &t.id}, sites
 	return nil
 }
 

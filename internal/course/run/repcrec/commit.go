@@ -3,19 +3,25 @@ package repcrec
 import (
 	"fmt"
 	"slices"
+
+	"interleave/internal/course/trace"
 )
 
 // end validates t, and commits or aborts it.
 func (m *manager) end(t *txn, in instruction) {
-	objection, found := t.failedAccess(!t.snapshot)
-	if !found && t.snapshot {
-		objection, found = m.db.earlierCommitter(t)
+	if failed, why := t.failedAccess(!t.snapshot); failed != nil {
+		m.abort(t, in, trace.Reason{Kind: trace.SiteFailure, Mechanism: why}).Sites = []int{failed.number}
+		return
 	}
-	if !found && m.protocol == ssi {
-		objection, found = m.db.cycleClosedBy(t)
+	var objection *trace.Reason
+	if t.snapshot {
+		objection = m.db.earlierCommitter(t)
 	}
-	if found {
-		m.abort(t, in, objection)
+	if objection == nil && m.protocol == ssi {
+		objection = m.db.cycleClosedBy(t)
+	}
+	if objection != nil {
+		m.abort(t, in, *objection)
 		return
 	}
 	for _, x := range m.db.variables {
@@ -27,49 +33,49 @@ func (m *manager) end(t *txn, in instruction) {
 			}
 		}
 	}
-	step := Step{Event: Committed, Text: t.name + " commits"}
-	if harmless, ok := t.failedAccess(true); ok {
-		step.Text += " (" + harmless.Text + ", but a snapshot read does not need its site to stay up)"
+	text := t.name + " commits"
+	if failed, why := t.failedAccess(true); failed != nil {
+		text += " (" + why + ", but a snapshot read does not need its site to stay up)"
 	}
-	m.finish(t, in, step)
+	m.log(in, trace.Committed, text)
+	m.finish(t, Outcome{Txn: t.id, Status: trace.StatusCommitted, Text: text})
 }
 
 // failedAccess applies the commit rule of available copies: a site must not have failed since t wrote
-// to it or, if reads count, read from it.
-func (t *txn) failedAccess(readsCount bool) (Step, bool) {
+// to it or, if reads count, read from it. It returns the first site that breaks the rule, or nil.
+func (t *txn) failedAccess(readsCount bool) (_ *site, why string) {
 	for _, a := range t.accesses {
 		if failure, failed := a.site.failureAfter(a.at); failed && (readsCount || a.by.verb == write) {
-			return Step{Reason: SiteFailure, Sites: []int{a.site.number}, Text: fmt.Sprintf(
-				"site %d failed on line %d, after %s on line %d", a.site.number, failure.line, a.by, a.by.line)}, true
+			return a.site, fmt.Sprintf("site %d failed on line %d, after %s on line %d", a.site.number, failure.line, a.by, a.by.line)
 		}
 	}
-	return Step{}, false
+	return nil, ""
 }
 
 // earlierCommitter applies first committer wins.
-func (db *database) earlierCommitter(t *txn) (Step, bool) {
+func (db *database) earlierCommitter(t *txn) *trace.Reason {
 	for _, x := range db.variables {
 		i := slices.IndexFunc(x.versions, func(v *version) bool { return v.committed.tick > t.began.tick })
 		if i >= 0 && t.writes[x.index] != nil {
 			v := x.versions[i]
-			return Step{Reason: FirstCommitter, Variable: x.String(), Conflicts: []string{v.writer.name}, Text: fmt.Sprintf(
+			return &trace.Reason{Kind: trace.FirstCommitterWins, Item: x.item(), By: &v.writer.id, FirstCommitter: trace.Write, Mechanism: fmt.Sprintf(
 				"first committer wins: %s committed %s on line %d, after %s began on line %d",
-				v.writer.name, x, v.committed.line, t.name, t.began.line)}, true
+				v.writer.name, x, v.committed.line, t.name, t.began.line)}
 		}
 	}
-	return Step{}, false
+	return nil
 }
 
 // cycleClosedBy looks for a cycle in the serialization graph of t and the committed transactions.
 // The assignment asks for one with two consecutive rw edges. After first committer wins, every cycle
 // has them.
-func (db *database) cycleClosedBy(t *txn) (Step, bool) {
+func (db *database) cycleClosedBy(t *txn) *trace.Reason {
 	cycle := shortestCycle(t, func(from *txn) []edge { return db.dependencies(from, t) })
 	if cycle == nil {
-		return Step{}, false
+		return nil
 	}
 	members, text := describeCycle(cycle)
-	return Step{Reason: RWCycle, Conflicts: txnNames(members), Text: "its commit would close a cycle with two consecutive rw edges: " + text}, true
+	return &trace.Reason{Kind: trace.RWCycle, Cycle: members, Mechanism: "its commit would close a cycle with two consecutive rw edges: " + text}
 }
 
 // dependencies returns the edges that leave from, as if committing had committed.
@@ -77,7 +83,7 @@ func (db *database) dependencies(from, committing *txn) []edge {
 	var edges []edge
 	for _, x := range db.variables {
 		add := func(kind string, to *txn) {
-			if to != from && (to == committing || to.outcome.Event == Committed) {
+			if to != from && (to == committing || to.outcome.Status == trace.StatusCommitted) {
 				edges = append(edges, edge{from, to, kind + "(" + x.String() + ")"})
 			}
 		}

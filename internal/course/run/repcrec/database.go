@@ -3,6 +3,9 @@ package repcrec
 import (
 	"slices"
 	"strconv"
+
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 )
 
 const (
@@ -138,14 +141,14 @@ func (db *database) release(match func(*replica, lock) bool) {
 }
 
 // dump returns the committed values of one site or one variable; 0 selects all.
-func (db *database) dump(siteNumber, index int) []Site {
-	var out []Site
+func (db *database) dump(siteNumber, index int) []trace.Site {
+	var out []trace.Site
 	for _, s := range db.sites {
-		row := Site{Site: s.number, Up: !s.down}
+		row := trace.Site{Number: s.number, Up: !s.down}
 		for _, x := range db.variables {
 			i := slices.IndexFunc(x.replicas, func(r *replica) bool { return r.site == s })
 			if i >= 0 && (index == 0 || index == x.index) {
-				row.Values = append(row.Values, Value{x.String(), x.replicas[i].latest().value})
+				row.Values = append(row.Values, x.holding(x.replicas[i].latest().value))
 			}
 		}
 		if row.Values != nil && (siteNumber == 0 || siteNumber == s.number) {
@@ -153,4 +156,11 @@ func (db *database) dump(siteNumber, index int) []Site {
 		}
 	}
 	return out
+}
+
+func (x *variable) item() schedule.Item { return schedule.Item(x.String()) }
+
+// holding returns a value of x in the form of a trace.
+func (x *variable) holding(value int64) schedule.ItemValue {
+	return schedule.ItemValue{Item: x.item(), State: trace.Known, Value: value}
 }

@@ -2,7 +2,7 @@
 // project of NYU's Advanced Database Systems course. docs/reference/repcrec.md states the rules, and the
 // choices made where the assignment is silent.
 //
-//	text ── Parse ──▶ File ── Run ──▶ []*Result ── Report, JSON
+//	text ── Parse ──▶ File ── Run ──▶ []*Result
 //	                           │
 //	                        manager ──▶ database (sites, copies, locks)
 //	                           │

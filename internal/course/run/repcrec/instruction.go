@@ -5,6 +5,9 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 )
 
 type verb string
@@ -126,4 +129,25 @@ func (in *instruction) setArguments(examples, args []string) error {
 		}
 	}
 	return nil
+}
+
+// op returns the instruction in the form of a trace.
+func (in instruction) op() trace.Op {
+	op := trace.Op{Text: in.String(), Line: in.line, Written: in.written}
+	switch in.verb {
+	case begin, beginRO:
+		op.Action = trace.Begin
+	case read:
+		op.Action = trace.Read
+	case write:
+		op.Action = trace.Write
+	case end:
+		op.Action = trace.Commit
+	default:
+		op.Action = trace.Action(in.verb)
+	}
+	if in.variable != 0 {
+		op.Items = []schedule.Item{schedule.Item(variableName(in.variable))}
+	}
+	return op
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"interleave/internal/course/trace"
 )
 
 type lock struct {
@@ -82,11 +84,11 @@ func (w *wait) blockers() []*txn {
 	return append(txns, w.ahead...)
 }
 
-func (w *wait) reason() Reason {
+func (w *wait) reason() trace.Cause {
 	if w.unavailable != "" {
-		return SiteUnavailable
+		return trace.SiteUnavailable
 	}
-	return LockConflict
+	return trace.LockConflict
 }
 
 // String completes "T1 waits for".

@@ -3,6 +3,10 @@ package repcrec
 import (
 	"fmt"
 	"slices"
+
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
+	"interleave/txnproto"
 )
 
 // manager is the assignment's transaction manager.
@@ -14,10 +18,12 @@ type manager struct {
 	named    map[string]*txn
 	queue    []*txn // those that wait, in order of arrival
 	ready    []*txn // those that have resumed and have deferred instructions
-	steps    []Step
+	steps    []trace.Step
+	names    trace.Names
+	ids      map[string]schedule.Txn // the inverse of names
 	notes    []string
 
-	keepsSnapshots bool
+	keepsStates bool
 }
 
 // submit runs the next instruction of the test, and everything that it unblocks.
@@ -31,15 +37,15 @@ func (m *manager) submit(in instruction) {
 		m.begin(in)
 	case t == nil:
 		m.reject(in, in.txn+" has not begun")
-	case t.outcome.Event == Aborted:
-		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: %s aborted on line %d", t.name, t.ended.line)})
+	case t.outcome.Status == trace.StatusAborted:
+		m.log(in, trace.NotRun, fmt.Sprintf("ignored: %s aborted on line %d", t.name, t.ended.line))
 	case t.finished() || slices.ContainsFunc(t.pending, func(p instruction) bool { return p.verb == end }):
 		m.reject(in, t.name+" has ended")
 	case t.readOnly && in.verb == write:
 		m.reject(in, t.name+" is read-only")
 	case t.wait != nil:
 		t.pending = append(t.pending, in)
-		m.log(in, Step{Event: Deferred, Text: fmt.Sprintf("deferred: %s is waiting", t.name)})
+		m.log(in, trace.Deferred, fmt.Sprintf("deferred: %s is waiting", t.name))
 	default:
 		t.pending = []instruction{in}
 		m.advance(t)
@@ -52,20 +58,32 @@ func (m *manager) submit(in instruction) {
 	}
 }
 
-// log records a step at the current line.
-func (m *manager) log(in instruction, s Step) {
-	s.Line, s.Instruction, s.Txn = m.now.line, in.String(), in.txn
-	if in.variable != 0 {
-		s.Variable = variableName(in.variable)
+// log appends a step at the current line. The caller may complete it until the next step is appended.
+func (m *manager) log(in instruction, decision trace.Decision, text string) *trace.Step {
+	m.steps = append(m.steps, trace.Step{})
+	s := &m.steps[len(m.steps)-1]
+	s.Number, s.Line = in.number, m.now.line
+	s.Txn, s.Attempt = m.idOf(in.txn), 1
+	s.Op = in.op()
+	s.Decision, s.Reason.Mechanism = decision, text
+	m.recordState()
+	return s
+}
+
+// idOf returns the number of a transaction in the trace, and assigns one if the name is new.
+func (m *manager) idOf(name string) schedule.Txn {
+	id, known := m.ids[name]
+	if !known {
+		id = schedule.Txn(len(m.names))
+		m.ids[name] = id
+		m.names = append(m.names, name)
 	}
-	s.Origin = Origin{in.number, in.line, in.written}
-	m.steps = append(m.steps, s)
-	m.takeSnapshot()
+	return id
 }
 
 // reject skips an instruction that is probably a mistake in the test.
 func (m *manager) reject(in instruction, why string) {
-	m.log(in, Step{Event: Ignored, Text: "ignored: " + why})
+	m.log(in, trace.NotRun, "ignored: "+why)
 	m.notes = append(m.notes, fmt.Sprintf("line %d: %s was ignored: %s", in.line, in, why))
 }
 
@@ -74,38 +92,38 @@ func (m *manager) begin(in instruction) {
 		m.notes = append(m.notes, fmt.Sprintf(
 			"line %d: %s also began on line %d; if a new test starts here, put a line such as // Test 2 above it", in.line, in.txn, old.began.line))
 		if !old.finished() {
-			m.log(in, Step{Event: Ignored, Text: "ignored: " + in.txn + " is active"})
+			m.log(in, trace.NotRun, "ignored: "+in.txn+" is active")
 			return
 		}
 	}
-	t := &txn{name: in.txn, readOnly: in.verb == beginRO, snapshot: in.verb == beginRO || m.protocol == ssi, began: m.now}
+	t := &txn{id: m.idOf(in.txn), name: in.txn, readOnly: in.verb == beginRO, snapshot: in.verb == beginRO || m.protocol == ssi, began: m.now}
 	m.txns, m.named[t.name] = append(m.txns, t), t
-	m.log(in, Step{Event: Begun, Text: t.name + " begins"})
+	m.log(in, trace.Begun, t.name+" begins")
 }
 
 // control runs an instruction that belongs to no transaction.
 func (m *manager) control(in instruction) {
 	switch in.verb {
 	case dump:
-		m.log(in, Step{Event: Dumped, Dump: m.db.dump(in.site, in.variable), Text: "committed values"})
+		m.log(in, trace.Done, "committed values").Dumped = m.db.dump(in.site, in.variable)
 		return
 	case queryState:
-		m.log(in, Step{Event: Queried, State: m.state(), Text: "current state"})
+		m.log(in, trace.Done, "current state").Explanation = m.state()
 		return
 	}
 	s := m.db.sites[in.site-1]
 	switch {
 	case in.verb == failSite && s.down:
-		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: site %d is already down", s.number)})
+		m.log(in, trace.NotRun, fmt.Sprintf("ignored: site %d is already down", s.number))
 	case in.verb == failSite:
 		s.down, s.failures = true, append(s.failures, m.now)
 		m.db.release(func(r *replica, _ lock) bool { return r.site == s })
-		m.log(in, Step{Event: Failed, Sites: []int{s.number}, Text: fmt.Sprintf("site %d fails", s.number)})
+		m.log(in, trace.Done, fmt.Sprintf("site %d fails", s.number)).Sites = []int{s.number}
 	case s.down:
 		s.down = false
-		m.log(in, Step{Event: Recovered, Sites: []int{s.number}, Text: fmt.Sprintf("site %d recovers", s.number)})
+		m.log(in, trace.Done, fmt.Sprintf("site %d recovers", s.number)).Sites = []int{s.number}
 	default:
-		m.log(in, Step{Event: Ignored, Text: fmt.Sprintf("ignored: site %d is already up", s.number)})
+		m.log(in, trace.NotRun, fmt.Sprintf("ignored: site %d is already up", s.number))
 	}
 }
 
@@ -127,7 +145,7 @@ func (m *manager) advance(t *txn) bool {
 	}
 	if !t.finished() {
 		m.dequeue(t)
-		m.takeSnapshot()
+		m.recordState()
 		if t.pending = t.pending[1:]; len(t.pending) > 0 {
 			m.ready = append(m.ready, t)
 		}
@@ -140,8 +158,8 @@ func (m *manager) block(t *txn, w *wait) {
 	blockers := w.blockers()
 	older := slices.IndexFunc(blockers, func(b *txn) bool { return b.began.tick < t.began.tick })
 	if m.protocol == lockingWaitDie && older >= 0 {
-		m.abort(t, t.pending[0], Step{Reason: Died, Conflicts: txnNames(blockers), Text: fmt.Sprintf(
-			"wait-die: it is younger than %s and would wait for %s", blockers[older].name, w)})
+		why := fmt.Sprintf("wait-die: it is younger than %s and would wait for %s", blockers[older].name, w)
+		m.abort(t, t.pending[0], trace.Reason{Kind: trace.CauseOf(txnproto.WaitDie), Blockers: traceBlockers(blockers), Mechanism: why})
 		return
 	}
 	old := t.wait
@@ -151,13 +169,20 @@ func (m *manager) block(t *txn, w *wait) {
 		w.searched = old.searched && includes(old.blockers(), blockers)
 	}
 	if old == nil || old.reason() != w.reason() {
-		m.log(t.pending[0], t.waitStep())
+		step := m.log(t.pending[0], trace.Blocked, t.waitText())
+		step.Reason.Kind, step.Reason.Blockers = w.reason(), traceBlockers(blockers)
+		step.Sites = w.sites
 	}
 }
 
-func (t *txn) waitStep() Step {
-	w := t.wait
-	return Step{Event: Waiting, Reason: w.reason(), Sites: w.sites, Conflicts: txnNames(w.blockers()), Text: t.name + " waits for " + w.String()}
+func (t *txn) waitText() string { return t.name + " waits for " + t.wait.String() }
+
+func traceBlockers(txns []*txn) []trace.Blocker {
+	var all []trace.Blocker
+	for _, t := range txns {
+		all = append(all, trace.Blocker{Txn: t.id})
+	}
+	return all
 }
 
 func (m *manager) dequeue(t *txn) {
@@ -189,8 +214,8 @@ func (m *manager) breakDeadlock() bool {
 		}
 		if cycle := shortestCycle(t, waitsFor); cycle != nil {
 			members, text := describeCycle(cycle)
-			victim := slices.MaxFunc(members, func(a, b *txn) int { return a.began.tick - b.began.tick })
-			m.abort(victim, victim.pending[0], Step{Reason: Deadlock, Conflicts: txnNames(members), Text: "youngest in the deadlock " + text})
+			victim := slices.MaxFunc(cycle, func(a, b edge) int { return a.from.began.tick - b.from.began.tick }).from
+			m.abort(victim, victim.pending[0], trace.Reason{Kind: trace.CauseOf(txnproto.Deadlock), Cycle: members, Mechanism: "youngest in the deadlock " + text})
 			return true
 		}
 		t.wait.searched = true
@@ -198,15 +223,19 @@ func (m *manager) breakDeadlock() bool {
 	return false
 }
 
-func (m *manager) abort(t *txn, in instruction, why Step) {
-	why.Event, why.Text = Aborted, t.name+" aborts: "+why.Text
-	m.finish(t, in, why)
+// abort ends t, and returns the step of its abort.
+func (m *manager) abort(t *txn, in instruction, why trace.Reason) *trace.Step {
+	why.Mechanism = t.name + " aborts: " + why.Mechanism
+	step := m.log(in, trace.Aborted, why.Mechanism)
+	step.Reason = why
+	m.finish(t, Outcome{t.id, trace.StatusAborted, why.Kind, why.Mechanism})
+	return step
 }
 
-func (m *manager) finish(t *txn, in instruction, outcome Step) {
-	m.log(in, outcome)
+// finish releases the locks of t, whose commit or abort is the last step.
+func (m *manager) finish(t *txn, outcome Outcome) {
 	t.outcome, t.ended, t.pending = outcome, m.now, nil
 	m.dequeue(t)
 	m.db.release(func(_ *replica, l lock) bool { return l.holder == t })
-	m.takeSnapshot()
+	m.recordState()
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"interleave/internal/base/layout"
 )
 
 func describe(f *File) string {
@@ -87,18 +85,6 @@ func TestDetect(t *testing.T) {
 	}
 }
 
-func TestReportStatesResetAndKeepsSiteNumbers(t *testing.T) {
-	f, err := Parse("// Test 1\nbegin(T1) begin(T2) R(T1,x2) W(T2,x2,5)\n// Test 2\nbegin(T3)\n---\nbegin(T3)")
-	if err != nil {
-		t.Fatal(err)
-	}
-	results, _ := f.Run([]string{locking}, false)
-	report := Report(results, layout.Styler{})
-	if strings.Count(report, "was reset") != 2 || !strings.Contains(report, "reset before line 4") || strings.Contains(report, "site\n") {
-		t.Error(report)
-	}
-}
-
 func FuzzParse(f *testing.F) {
 	for _, c := range parseCases {
 		f.Add(c.text)
@@ -113,14 +99,13 @@ func FuzzParse(f *testing.F) {
 			}
 			return
 		}
-		results, err := file.Run(Protocols(), true)
+		results, err := file.Run(Protocols(), Options{Explain: true, State: true})
 		if err != nil {
 			t.Fatal(err)
 		}
-		report := Report(results, layout.Styler{})
 		for _, r := range results {
 			if !r.Serializable {
-				t.Fatal(report)
+				t.Fatalf("%s: %v", r.Protocol, r.Anomalies)
 			}
 		}
 	})

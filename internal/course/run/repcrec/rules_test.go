@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/course/trace"
 )
 
 func mustRun(t *testing.T, text string, protocols ...string) []*Result {
@@ -14,34 +16,41 @@ func mustRun(t *testing.T, text string, protocols ...string) []*Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	results, err := f.Run(protocols, false)
+	results, err := f.Run(protocols, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return results
 }
 
-// events abbreviates the reads (T1:x2=20@1), waits (T1?lock[T2]), commits (T1+) and aborts (T1-reason).
+// events abbreviates the reads (T1:x2=20@1), waits (T1?lock-conflict[T2]), commits (T1+) and aborts (T1-reason).
 func events(r *Result) string {
 	var out []string
-	for _, s := range r.Steps {
-		others := ""
-		if s.Conflicts != nil {
-			others = "[" + strings.Join(s.Conflicts, ",") + "]"
+	for _, s := range r.Trace {
+		name, why := r.Names[s.Txn], string(s.Reason.Kind)
+		others := s.Reason.Txns(false)
+		if s.Reason.By != nil {
+			others = append(others, *s.Reason.By)
 		}
-		switch s.Event {
-		case WasRead:
-			text := fmt.Sprintf("%s:%s=%d", s.Txn, s.Variable, *s.Value)
+		if cycle := s.Reason.Cycle; cycle != nil {
+			others = cycle[:len(cycle)-1]
+		}
+		if others != nil {
+			why += "[" + strings.Join(r.Names.Of(others), ",") + "]"
+		}
+		switch {
+		case s.Reads != nil:
+			text := fmt.Sprintf("%s:%s=%d", name, s.Reads[0].Item, s.Reads[0].Value)
 			if s.Sites != nil {
 				text += fmt.Sprint("@", s.Sites[0])
 			}
 			out = append(out, text)
-		case Waiting:
-			out = append(out, s.Txn+"?"+string(s.Reason)+others)
-		case Committed:
-			out = append(out, s.Txn+"+")
-		case Aborted:
-			out = append(out, s.Txn+"-"+string(s.Reason)+others)
+		case s.Decision == trace.Blocked:
+			out = append(out, name+"?"+why)
+		case s.Decision == trace.Committed:
+			out = append(out, name+"+")
+		case s.Decision == trace.Aborted:
+			out = append(out, name+"-"+why)
 		}
 	}
 	return strings.Join(out, " ")
@@ -74,30 +83,30 @@ func TestRules(t *testing.T) {
 		{"snapshot waits for its site", both, only1Up + "beginRO(T1) fail(1) R(T1,x6) recover(5) recover(1)", "T1?unavailable T1:x6=60@1"},
 
 		{"read waits for a write, outside the queue", "2pl", only1Up + "fail(1) recover(5) " + two + "R(T1,x6) W(T2,x6,7) end(T2)", "T1?unavailable T2+ T1:x6=7@5"},
-		{"failure erases locks", "2pl", two + "R(T1,x6) W(T2,x6,7) fail(1) end(T2)", "T1:x6=60@1 T2?lock[T1] T2+"},
-		{"other locks stay until end", "2pl", two + "W(T1,x6,7) fail(1) R(T2,x6) end(T1)", "T2?lock[T1] T1-site-failure T2:x6=60@2"},
-		{"reader does not pass a writer", "2pl", three + "R(T1,x7) W(T2,x7,1) R(T3,x7) end(T1) end(T2)", "T1:x7=70@8 T2?lock[T1] T3?lock[T2] T1+ T2+ T3:x7=1@8"},
-		{"readers resume together", "2pl", three + "W(T1,x7,1) R(T3,x7) R(T2,x7) end(T1)", "T3?lock[T1] T2?lock[T1] T1+ T3:x7=1@8 T2:x7=1@8"},
-		{"holder does not queue", "2pl", two + "R(T1,x7) W(T2,x7,1) R(T1,x7)", "T1:x7=70@8 T2?lock[T1] T1:x7=70@8"},
-		{"writer extends its lock", "2pl", two + "fail(3) W(T1,x6,1) W(T2,x6,2) recover(3) W(T1,x6,3) end(T1)", "T2?lock[T1] T1+"},
-		{"upgrade queues", "2pl", two + "R(T1,x7) W(T2,x7,1) W(T1,x7,2) end(T1)", "T1:x7=70@8 T2?lock[T1] T1?lock[T2] T2-deadlock[T1,T2] T1+"},
-		{"age is begin order", "2pl", "begin(T2) begin(T1) W(T1,x5,1) W(T2,x7,1) R(T1,x7) R(T2,x5)", "T1?lock[T2] T2?lock[T1] T1-deadlock[T2,T1] T2:x5=50@6"},
-		{"bystander survives", "2pl", three + "W(T1,x5,1) W(T2,x7,1) W(T3,x5,1) W(T2,x5,1) W(T1,x7,1)", "T3?lock[T1] T2?lock[T1,T3] T1?lock[T2] T2-deadlock[T1,T2]"},
+		{"failure erases locks", "2pl", two + "R(T1,x6) W(T2,x6,7) fail(1) end(T2)", "T1:x6=60@1 T2?lock-conflict[T1] T2+"},
+		{"other locks stay until end", "2pl", two + "W(T1,x6,7) fail(1) R(T2,x6) end(T1)", "T2?lock-conflict[T1] T1-site-failure T2:x6=60@2"},
+		{"reader does not pass a writer", "2pl", three + "R(T1,x7) W(T2,x7,1) R(T3,x7) end(T1) end(T2)", "T1:x7=70@8 T2?lock-conflict[T1] T3?lock-conflict[T2] T1+ T2+ T3:x7=1@8"},
+		{"readers resume together", "2pl", three + "W(T1,x7,1) R(T3,x7) R(T2,x7) end(T1)", "T3?lock-conflict[T1] T2?lock-conflict[T1] T1+ T3:x7=1@8 T2:x7=1@8"},
+		{"holder does not queue", "2pl", two + "R(T1,x7) W(T2,x7,1) R(T1,x7)", "T1:x7=70@8 T2?lock-conflict[T1] T1:x7=70@8"},
+		{"writer extends its lock", "2pl", two + "fail(3) W(T1,x6,1) W(T2,x6,2) recover(3) W(T1,x6,3) end(T1)", "T2?lock-conflict[T1] T1+"},
+		{"upgrade queues", "2pl", two + "R(T1,x7) W(T2,x7,1) W(T1,x7,2) end(T1)", "T1:x7=70@8 T2?lock-conflict[T1] T1?lock-conflict[T2] T2-deadlock[T1,T2] T1+"},
+		{"age is begin order", "2pl", "begin(T2) begin(T1) W(T1,x5,1) W(T2,x7,1) R(T1,x7) R(T2,x5)", "T1?lock-conflict[T2] T2?lock-conflict[T1] T1-deadlock[T2,T1] T2:x5=50@6"},
+		{"bystander survives", "2pl", three + "W(T1,x5,1) W(T2,x7,1) W(T3,x5,1) W(T2,x5,1) W(T1,x7,1)", "T3?lock-conflict[T1] T2?lock-conflict[T1,T3] T1?lock-conflict[T2] T2-deadlock[T1,T2]"},
 		{
 			"two cycles at once", "2pl", three + "W(T1,x5,1) R(T2,x7) R(T3,x7) R(T2,x5) R(T3,x5) W(T1,x7,1)",
-			"T2:x7=70@8 T3:x7=70@8 T2?lock[T1] T3?lock[T1] T1?lock[T2,T3] T2-deadlock[T1,T2] T3-deadlock[T1,T3]",
+			"T2:x7=70@8 T3:x7=70@8 T2?lock-conflict[T1] T3?lock-conflict[T1] T1?lock-conflict[T2,T3] T2-deadlock[T1,T2] T3-deadlock[T1,T3]",
 		},
 		{
 			"deadlock after recovery", "2pl", two + "W(T2,x5,1) fail(8) W(T1,x7,1) W(T2,x7,1) R(T1,x5) recover(8)",
-			"T1?unavailable T2?unavailable T2?lock[T1] T1?lock[T2] T2-deadlock[T1,T2] T1:x5=50@6",
+			"T1?unavailable T2?unavailable T2?lock-conflict[T1] T1?lock-conflict[T2] T2-deadlock[T1,T2] T1:x5=50@6",
 		},
 		{
 			"deferred instruction passes no waiter", "2pl", two + "fail(8) R(T1,x7) R(T2,x17) W(T1,x17,1) recover(8)",
-			"T1?unavailable T2?unavailable T1:x7=70@8 T2:x17=170@8 T1?lock[T2]",
+			"T1?unavailable T2?unavailable T1:x7=70@8 T2:x17=170@8 T1?lock-conflict[T2]",
 		},
 
-		{"older waits, younger dies", "2pl-waitdie", three + "W(T2,x7,1) R(T1,x7) R(T3,x7) end(T2)", "T1?lock[T2] T3-wait-die[T2] T2+ T1:x7=1@8"},
-		{"dies behind an older waiter", "2pl-waitdie", three + "W(T3,x7,1) W(T1,x7,1) W(T2,x7,1)", "T1?lock[T3] T2-wait-die[T3,T1]"},
+		{"older waits, younger dies", "2pl-waitdie", three + "W(T2,x7,1) R(T1,x7) R(T3,x7) end(T2)", "T1?lock-conflict[T2] T3-wait-die[T2] T2+ T1:x7=1@8"},
+		{"dies behind an older waiter", "2pl-waitdie", three + "W(T3,x7,1) W(T1,x7,1) W(T2,x7,1)", "T1?lock-conflict[T3] T2-wait-die[T3,T1]"},
 
 		{"first committer, not first updater", "ssi", two + "W(T1,x7,1) W(T2,x7,2) end(T2) end(T1)", "T2+ T1-first-committer-wins[T2]"},
 		{"aborted writer does not count", "ssi", two + "W(T1,x6,1) fail(3) W(T2,x6,2) end(T1) end(T2)", "T1-site-failure T2+"},
@@ -151,21 +160,21 @@ func randomTest(rnd *rand.Rand, failures bool) string {
 // Every run is serializable and, unless a site is missing, ends every transaction.
 func TestRandomTests(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(1, 2))
-	seen := map[Reason]bool{}
+	seen := map[trace.Cause]bool{}
 	for i := range 100 {
 		text := randomTest(rnd, i%2 == 0)
 		for _, r := range mustRun(t, text, Protocols()...) {
-			open := map[Reason]bool{}
+			open := map[trace.Cause]bool{}
 			for _, x := range r.Transactions {
-				seen[x.Reason] = true
-				open[x.Reason] = open[x.Reason] || x.Outcome == Waiting
+				seen[x.Cause] = true
+				open[x.Cause] = open[x.Cause] || x.Status == trace.StatusBlocked
 			}
-			if !r.Serializable || open[LockConflict] && !open[SiteUnavailable] {
+			if !r.Serializable || open[trace.LockConflict] && !open[trace.SiteUnavailable] {
 				t.Fatalf("%s: %v %v\n%s", r.Protocol, r.Anomalies, r.Transactions, text)
 			}
 		}
 	}
-	for _, reason := range []Reason{Deadlock, Died, SiteFailure, NoSnapshot, FirstCommitter, RWCycle} {
+	for _, reason := range []trace.Cause{"deadlock", "wait-die", trace.SiteFailure, trace.NoSnapshot, trace.FirstCommitterWins, trace.RWCycle} {
 		if !seen[reason] {
 			t.Errorf("no transaction aborted with reason %s", reason)
 		}
@@ -175,7 +184,7 @@ func TestRandomTests(t *testing.T) {
 func TestCheckFindsWriteSkew(t *testing.T) {
 	var txns []*txn
 	for i, name := range []string{"T1", "T2"} {
-		x := &txn{name: name, ended: moment{tick: 1 + i}, outcome: Step{Event: Committed}}
+		x := &txn{name: name, ended: moment{tick: 1 + i}, outcome: Outcome{Status: trace.StatusCommitted}}
 		x.reads[1+i], x.writes[2-i] = &version{}, &pendingWrite{version: &version{number: 1}}
 		txns = append(txns, x)
 	}

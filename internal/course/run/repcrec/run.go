@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
 	"interleave/txnproto/history"
 )
 
@@ -32,18 +34,14 @@ func (f *File) Implied() (protocols []string, note string) {
 	return protocols, note
 }
 
-// Run runs each test under each protocol, of which there must be at least one. With explain, steps
-// that change the state include it.
-func (f *File) Run(protocols []string, explain bool) ([]*Result, error) {
-	return f.run(protocols, explain, false)
+// Options say what a run records.
+type Options struct {
+	Explain bool // the state as text, in the steps that change it
+	State   bool // the typed state after each step
 }
 
-// Trace runs each test under one protocol, and keeps a Snapshot after each step.
-func (f *File) Trace(protocol string) ([]*Result, error) {
-	return f.run([]string{protocol}, false, true)
-}
-
-func (f *File) run(protocols []string, explain, snapshots bool) ([]*Result, error) {
+// Run runs each test under each protocol, of which there must be at least one.
+func (f *File) Run(protocols []string, opt Options) ([]*Result, error) {
 	for i, p := range protocols {
 		if !slices.Contains(Protocols(), p) {
 			return nil, fmt.Errorf("protocol: %q is not allowed for a RepCRec test: want one of %s", p, strings.Join(Protocols(), ", "))
@@ -58,7 +56,7 @@ func (f *File) run(protocols []string, explain, snapshots bool) ([]*Result, erro
 			t.name = fmt.Sprintf("Test at line %d", t.instructions[0].line)
 		}
 		for _, p := range protocols {
-			r := t.run(p, explain, snapshots)
+			r := t.run(p, opt)
 			if i > 0 {
 				r.Notes = slices.Insert(r.Notes, 0, fmt.Sprintf("a separate test: the database was reset before line %d", t.instructions[0].line))
 			}
@@ -71,31 +69,32 @@ func (f *File) run(protocols []string, explain, snapshots bool) ([]*Result, erro
 	return results, nil
 }
 
-func (t test) run(protocol string, explain, snapshots bool) *Result {
-	m := &manager{protocol: protocol, db: newDatabase(), named: map[string]*txn{}, keepsSnapshots: snapshots}
+func (t test) run(protocol string, opt Options) *Result {
+	m := &manager{protocol: protocol, db: newDatabase(), named: map[string]*txn{}, keepsStates: opt.State}
+	m.names, m.ids = trace.Names{NoTxn: ""}, map[string]schedule.Txn{"": NoTxn}
 	shown := m.state()
 	for i, in := range t.instructions {
 		in.number = i + 1
 		m.submit(in)
-		if !explain {
+		if !opt.Explain {
 			continue
 		}
 		if state := m.state(); !slices.Equal(state, shown) {
-			m.steps[len(m.steps)-1].State, shown = state, state
+			m.steps[len(m.steps)-1].Explanation, shown = state, state
 		}
 	}
 	r := &Result{
-		Test: t.name, Protocol: protocol, Steps: m.steps, Transactions: []Outcome{},
+		Test: t.name, Protocol: protocol, Trace: m.steps, Names: m.names,
 		Final: m.db.dump(0, 0), Notes: m.notes, Changed: m.db.changed(),
 	}
 	for _, x := range m.txns {
 		last := x.outcome
 		if x.wait != nil {
-			last = x.waitStep()
+			last = Outcome{x.id, trace.StatusBlocked, x.wait.reason(), x.waitText()}
 		} else if !x.finished() {
-			last = Step{Event: Active, Text: x.name + " has no end"}
+			last = Outcome{Txn: x.id, Status: trace.StatusActive, Text: x.name + " has no end"}
 		}
-		r.Transactions = append(r.Transactions, Outcome{x.name, last.Event, last.Reason, last.Text})
+		r.Transactions = append(r.Transactions, last)
 	}
 	r.Serializable, r.Anomalies = check(m.txns)
 	return r
@@ -109,7 +108,7 @@ func check(txns []*txn) (serializable bool, anomalies []string) {
 		TxnName:  func(id history.TxnID) string { return txns[id-1].name },
 	})
 	for _, t := range slices.SortedFunc(slices.Values(txns), func(a, b *txn) int { return a.ended.tick - b.ended.tick }) {
-		if t.outcome.Event != Committed {
+		if t.outcome.Status != trace.StatusCommitted {
 			continue
 		}
 		c := history.Commit{Txn: history.TxnID(slices.Index(txns, t) + 1), Begin: history.Time(t.began.tick), End: history.Time(t.ended.tick)}

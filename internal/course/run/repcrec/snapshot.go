@@ -1,75 +1,66 @@
 package repcrec
 
-import "slices"
+import (
+	"slices"
 
-// A Snapshot is the state of the transaction manager after a step.
-type Snapshot struct {
-	// Availability has a line for the sites that are down, and for each group of unreadable copies.
-	Availability []string
-	Locks        []Lock // by variable, with the holders before the waiters
-	Transactions []TxnState
-}
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
+	"interleave/txnproto"
+)
 
-// A Lock is held or requested on a variable, at any of its sites.
-type Lock struct {
-	Variable, Txn      string
-	Exclusive, Waiting bool
-}
-
-// A TxnState is the state of a transaction that has not finished.
-type TxnState struct {
-	Txn           string
-	Reads, Writes []string
-	// WaitsOn is the variable for which it waits, if any. It has no Blockers if it waits for a site.
-	WaitsOn  string
-	Blockers []string
-}
-
-// takeSnapshot records the current state in the last step.
-func (m *manager) takeSnapshot() {
-	if !m.keepsSnapshots {
+// recordState sets the state of the last step to the current one.
+func (m *manager) recordState() {
+	if !m.keepsStates {
 		return
 	}
-	s := &Snapshot{Availability: m.availability()}
+	s := &trace.State{Availability: m.availability()}
 	for _, x := range m.db.variables {
-		s.Locks = append(s.Locks, m.locksOn(x)...)
-	}
-	for _, t := range m.txns {
-		if !t.finished() {
-			s.Transactions = append(s.Transactions, t.state())
+		if q := m.lockQueue(x); q.Holders != nil || q.Queue != nil {
+			s.Locks = append(s.Locks, q)
 		}
 	}
-	m.steps[len(m.steps)-1].Snapshot = s
+	for _, t := range m.txns {
+		if t.finished() {
+			continue
+		}
+		s.Transactions = append(s.Transactions, t.state())
+		for _, e := range waitsFor(t) {
+			s.Waits = append(s.Waits, schedule.WaitEdge{From: t.id, To: e.to.id, Over: e.label})
+		}
+	}
+	m.steps[len(m.steps)-1].State = s
 }
 
-func (m *manager) locksOn(x *variable) (locks []Lock) {
+// lockQueue merges the locks on all copies of x.
+func (m *manager) lockQueue(x *variable) trace.LockQueue {
+	q := trace.LockQueue{Scope: txnproto.ScopeRow, Item: x.item()}
 	for _, r := range x.replicas {
 		for _, l := range r.locks {
-			if held := (Lock{Variable: x.String(), Txn: l.holder.name, Exclusive: l.exclusive}); !slices.Contains(locks, held) {
-				locks = append(locks, held)
+			if held := (trace.LockRequest{Txn: l.holder.id, Mode: l.mode()}); !slices.Contains(q.Holders, held) {
+				q.Holders = append(q.Holders, held)
 			}
 		}
 	}
 	for _, t := range m.queue {
-		if t.wait.variable == x && t.wait.reason() == LockConflict {
-			locks = append(locks, Lock{Variable: x.String(), Txn: t.name, Exclusive: t.wait.want.exclusive, Waiting: true})
+		if t.wait.variable == x && t.wait.reason() == trace.LockConflict {
+			q.Queue = append(q.Queue, trace.LockRequest{Txn: t.id, Mode: t.wait.want.mode()})
 		}
 	}
-	return locks
+	return q
 }
 
-func (t *txn) state() TxnState {
-	s := TxnState{Txn: t.name}
+func (t *txn) state() trace.TxnState {
+	s := trace.TxnState{Txn: t.id, Status: trace.StatusActive}
+	if t.wait != nil {
+		s.Status = trace.StatusBlocked
+	}
 	for i := 1; i <= numVariables; i++ {
 		if t.reads[i] != nil {
-			s.Reads = append(s.Reads, variableName(i))
+			s.ReadSet = append(s.ReadSet, schedule.Item(variableName(i)))
 		}
 		if t.writes[i] != nil {
-			s.Writes = append(s.Writes, variableName(i))
+			s.WriteSet = append(s.WriteSet, schedule.Item(variableName(i)))
 		}
-	}
-	if t.wait != nil {
-		s.WaitsOn, s.Blockers = variableName(t.pending[0].variable), txnNames(t.wait.blockers())
 	}
 	return s
 }

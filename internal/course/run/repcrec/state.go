@@ -3,6 +3,7 @@ package repcrec
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -25,7 +26,7 @@ func (m *manager) state() []string {
 		}
 	}
 	for _, t := range m.queue {
-		lines = append(lines, t.waitStep().Text)
+		lines = append(lines, t.waitText())
 	}
 	if lines == nil {
 		return []string{"all copies are readable; no locks or waits"}
@@ -78,4 +79,62 @@ func (db *database) accessSets(t *txn) string {
 		}
 	}
 	return text
+}
+
+// changed describes the copies of each variable that has a committed write.
+func (db *database) changed() []string {
+	var lines []string
+	for _, x := range db.variables {
+		if len(x.versions) == 1 {
+			continue
+		}
+		var values siteGroups
+		for _, r := range x.replicas {
+			values.add(strconv.FormatInt(r.latest().value, 10), r.site.number)
+		}
+		lines = append(lines, x.String()+": "+strings.Join(values.lines(), "; "))
+	}
+	return lines
+}
+
+// siteGroups collects the sites of which the same thing is true.
+type siteGroups struct {
+	facts []string
+	sites [][]int
+}
+
+func (g *siteGroups) add(fact string, site int) {
+	i := slices.Index(g.facts, fact)
+	if i < 0 {
+		i, g.facts, g.sites = len(g.facts), append(g.facts, fact), append(g.sites, nil)
+	}
+	g.sites[i] = append(g.sites[i], site)
+}
+
+func (g *siteGroups) lines() []string {
+	var lines []string
+	for i, fact := range g.facts {
+		lines = append(lines, fact+" at "+numbered("site", g.sites[i]))
+	}
+	return lines
+}
+
+// numbered returns "site 2" or "sites 1, 3-10". The numbers must be ascending.
+func numbered(noun string, numbers []int) string {
+	if len(numbers) > 1 {
+		noun += "s"
+	}
+	var ranges []string
+	for i := 0; i < len(numbers); i++ {
+		first := i
+		for i+1 < len(numbers) && numbers[i+1] == numbers[i]+1 {
+			i++
+		}
+		text := strconv.Itoa(numbers[first])
+		if i > first {
+			text += "-" + strconv.Itoa(numbers[i])
+		}
+		ranges = append(ranges, text)
+	}
+	return noun + " " + strings.Join(ranges, ", ")
 }

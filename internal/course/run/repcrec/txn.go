@@ -1,14 +1,19 @@
 package repcrec
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/course/schedule"
+)
 
 type txn struct {
+	id       schedule.Txn // shared with earlier transactions of the same name
 	name     string
 	readOnly bool
 	snapshot bool // reads as of its begin, without locks
 	began    moment
 	ended    moment
-	outcome  Step // its commit or abort; zero until then
+	outcome  Outcome // zero until it commits or aborts
 
 	reads    [numVariables + 1]*version // by variable; reads of its own writes are omitted
 	writes   [numVariables + 1]*pendingWrite
@@ -31,7 +36,7 @@ type access struct {
 	at   moment
 }
 
-func (t *txn) finished() bool { return t.outcome.Event != "" }
+func (t *txn) finished() bool { return t.outcome.Status != "" }
 
 func (t *txn) accessed(s *site, by instruction, at moment) {
 	if !slices.ContainsFunc(t.accesses, func(a access) bool { return a.site == s && a.by.verb == by.verb }) {
@@ -84,11 +89,11 @@ func shortestCycle(start *txn, edgesFrom func(*txn) []edge) []edge {
 	return nil
 }
 
-// describeCycle returns the members of a cycle, and its edges as T1 -x2-> T2 -x4-> T1.
-func describeCycle(cycle []edge) (members []*txn, text string) {
+// describeCycle returns the members of a cycle, with the first repeated at the end, and its edges as T1 -x2-> T2 -x4-> T1.
+func describeCycle(cycle []edge) (members []schedule.Txn, text string) {
 	for _, e := range cycle {
-		members = append(members, e.from)
+		members = append(members, e.from.id)
 		text += e.from.name + " -" + e.label + "-> "
 	}
-	return members, text + cycle[0].from.name
+	return append(members, members[0]), text + cycle[0].from.name
 }

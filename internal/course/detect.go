@@ -1,15 +1,10 @@
-// Package scheduleinput decides what kind of input a text is, and which protocols can run it. The command simulate
-// schedule and the web UI share these decisions, so that they read a text in the same way.
-package scheduleinput
+package course
 
 import (
 	"slices"
 
 	"interleave/internal/course/run/repcrec"
 	"interleave/internal/course/run/sessions"
-	"interleave/internal/course/run/textbook"
-	"interleave/internal/engine/execmode"
-	"interleave/txnproto"
 )
 
 // Kind is a kind of input.
@@ -17,7 +12,7 @@ type Kind int
 
 // The kinds.
 const (
-	Textbook Kind = iota // a schedule or an exercise, which schedule.ParseExercise reads
+	Textbook Kind = iota // a schedule or an exercise
 	Sessions             // SQL sessions
 	RepCRec              // a RepCRec test
 )
@@ -31,8 +26,8 @@ const (
 	TextbookRules Rules = "textbook"
 )
 
-// Options are the choices of the user that affect how a text is read.
-type Options struct {
+// Hints are the choices of the user that affect how a text is read.
+type Hints struct {
 	Rules     Rules
 	Protocols []string // empty if the user has named none
 	// NeedsTextbook is set if the user has chosen an option that RepCRec tests do not support.
@@ -48,18 +43,18 @@ type Reading struct {
 }
 
 // Detect returns the reading of a text, which may still have syntax errors.
-func Detect(text string, opt Options) Reading {
+func Detect(text string, hints Hints) Reading {
 	resemblance := repcrec.Other
-	if opt.Rules == RepCRecRules {
+	if hints.Rules == RepCRecRules {
 		resemblance = repcrec.Certain
-	} else if opt.Rules != TextbookRules {
+	} else if hints.Rules != TextbookRules {
 		resemblance = repcrec.Detect(text)
 	}
-	otherProtocol := slices.ContainsFunc(opt.Protocols, func(p string) bool { return !slices.Contains(repcrec.Protocols(), p) })
+	otherProtocol := slices.ContainsFunc(hints.Protocols, func(p string) bool { return !slices.Contains(repcrec.Protocols(), p) })
 	switch {
 	case resemblance == repcrec.Certain:
 		return Reading{Kind: RepCRec}
-	case resemblance == repcrec.Ambiguous && !opt.NeedsTextbook && !otherProtocol:
+	case resemblance == repcrec.Ambiguous && !hints.NeedsTextbook && !otherProtocol:
 		return Reading{Kind: RepCRec, Ambiguous: true}
 	case sessions.Recognises(text):
 		return Reading{Kind: Sessions, Ambiguous: resemblance != repcrec.Other}
@@ -79,25 +74,4 @@ func (r Reading) Note() string {
 		return "Read as a textbook schedule, without RepCRec's sites and initial values. A RepCRec test has a begin for " +
 			"every transaction, has only its own instructions on x1 to x20, and runs under 2pl, 2pl-waitdie or ssi."
 	}
-}
-
-// ScheduleProtocols returns the simulated protocols, and the rules that only textbooks have. A schedule also runs under
-// the production systems, but only on request.
-func ScheduleProtocols() []string {
-	var names []string
-	for _, p := range txnproto.Protocols() {
-		names = append(names, p.Name)
-	}
-	return slices.Insert(names, slices.Index(names, "to-thomas")+1, textbook.CommitBit)
-}
-
-// SessionProtocols returns the protocols that support interactive transactions. The first is the default.
-func SessionProtocols() []string {
-	names := []string{"postgres"}
-	for _, p := range txnproto.Protocols() {
-		if !execmode.Of(p).NeedsAccessSet() && p.Name != names[0] {
-			names = append(names, p.Name)
-		}
-	}
-	return names
 }

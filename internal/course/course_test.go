@@ -1,0 +1,71 @@
+package course
+
+import (
+	"testing"
+
+	"interleave/internal/course/run/sessions"
+	"interleave/internal/course/trace"
+	"interleave/txnproto/history"
+	_ "interleave/txnproto/protocols"
+)
+
+// In each kind of input, the second transaction's write blocks on the first one's lock.
+func TestEveryKindHasTheSameStep(t *testing.T) {
+	for text, stepsOf := range map[string]func(Execution) []trace.Step{ // order: the cases are independent
+		"w1(x2) w2(x2) c1 c2": func(x Execution) []trace.Step { return x.Simulated.Trace },
+		"X1(x2) X2(x2)":       func(x Execution) []trace.Step { return x.Exercise.Runs[len(x.Exercise.Runs)-1].Trace },
+		"begin(T1) begin(T2) W(T1,x2,1) W(T2,x2,2) dump()": func(x Execution) []trace.Step { return x.Tests[0].Trace },
+		"create table t (n int primary key); A: begin; A: insert into t values (1); B: insert into t values (1); A: commit": func(x Execution) []trace.Step {
+			return x.Interleavings[0].Trace
+		},
+	} {
+		in, err := Read("test", text, Detect(text, Hints{}).Kind)
+		if err != nil {
+			t.Fatal(err)
+		}
+		x, err := in.Run("2pl", Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		steps, waits := stepsOf(x), 0
+		for _, s := range steps {
+			if s.Decision != trace.Blocked {
+				continue
+			}
+			waits++
+			first := steps[0].Txn
+			if blockers := s.Reason.Txns(false); s.Txn == first || s.Reason.Kind != trace.LockConflict || len(blockers) != 1 || blockers[0] != first {
+				t.Errorf("%s: %v is blocked for the reason %+v", text, s.Txn, s.Reason)
+			}
+		}
+		if waits != 1 {
+			t.Errorf("%s: %d waits, want 1", text, waits)
+		}
+	}
+}
+
+func TestRunLeavesTheInputUnchanged(t *testing.T) {
+	in, err := Read("test", "X1(A) X2(A)", Textbook)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, protocol := range in.Protocols() {
+		x, err := in.Run(protocol, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if runs := x.Exercise.Runs; len(runs) != 1 || runs[0].Protocol != protocol || len(in.Exercise.Runs) != 0 {
+			t.Errorf("%s: the execution has %d runs and the input %d, want 1 and 0", protocol, len(runs), len(in.Exercise.Runs))
+		}
+	}
+}
+
+func TestViolationFailsOnlyUnderIsolation(t *testing.T) {
+	const violation = "duplicate key"
+	if !sessionsFailed(&sessions.Result{Kept: true, Promised: "snapshot", Violation: violation}) {
+		t.Error("a violation under snapshot isolation does not fail")
+	}
+	if sessionsFailed(&sessions.Result{Kept: true, Promised: history.NoLevel.String(), Violation: violation}) {
+		t.Error("a violation without isolation fails")
+	}
+}

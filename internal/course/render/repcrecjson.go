@@ -1,0 +1,149 @@
+package render
+
+import (
+	"interleave/internal/course/run/repcrec"
+	"interleave/internal/course/schedule"
+	"interleave/internal/course/trace"
+)
+
+// testJSON is the released JSON form of a RepCRec test under one protocol. docs/reference/repcrec.md describes it.
+type testJSON struct {
+	Test         string            `json:"test"`
+	Protocol     string            `json:"protocol"`
+	Steps        []instructionJSON `json:"steps"`
+	Transactions []outcomeJSON     `json:"transactions"`
+	Final        []siteJSON        `json:"final"`
+	Serializable bool              `json:"serializable"`
+	Anomalies    []string          `json:"anomalies,omitempty"`
+	Notes        []string          `json:"notes,omitempty"`
+}
+
+type instructionJSON struct {
+	Line        int    `json:"line"`
+	Instruction string `json:"instruction"`
+	Resumed     bool   `json:"resumed,omitempty"`
+	Txn         string `json:"txn,omitempty"`
+	Event       string `json:"event"`
+	Reason      string `json:"reason,omitempty"`
+	Variable    string `json:"variable,omitempty"`
+	Value       *int64 `json:"value,omitempty"`
+	From        string `json:"from,omitempty"`
+	Sites       []int  `json:"sites,omitempty"`
+	// Conflicts are the blockers, the first committer, or the members of the cycle in order.
+	Conflicts []string   `json:"conflicts,omitempty"`
+	Text      string     `json:"text"`
+	Dump      []siteJSON `json:"dump,omitempty"`
+	State     []string   `json:"state,omitempty"`
+}
+
+type outcomeJSON struct {
+	Txn     string `json:"txn"`
+	Outcome string `json:"outcome"`
+	Reason  string `json:"reason,omitempty"`
+	Text    string `json:"text"`
+}
+
+type siteJSON struct {
+	Site   int        `json:"site"`
+	Up     bool       `json:"up"`
+	Values []copyJSON `json:"values"`
+}
+
+type copyJSON struct {
+	Variable schedule.Item `json:"variable"`
+	Value    int64         `json:"value"`
+}
+
+func testsJSON(results []*repcrec.Result) []testJSON {
+	var all []testJSON
+	for _, r := range results {
+		test := testJSON{
+			Test: r.Test, Protocol: r.Protocol, Transactions: []outcomeJSON{}, Final: sitesJSON(r.Final),
+			Serializable: r.Serializable, Anomalies: r.Anomalies, Notes: r.Notes,
+		}
+		for i := range r.Trace {
+			test.Steps = append(test.Steps, newInstructionJSON(&r.Trace[i], r.Names))
+		}
+		for _, t := range r.Transactions {
+			test.Transactions = append(test.Transactions, outcomeJSON{r.Names[t.Txn], statusName(t.Status), causeName(t.Cause), t.Text})
+		}
+		all = append(all, test)
+	}
+	return all
+}
+
+func newInstructionJSON(s *trace.Step, names trace.Names) instructionJSON {
+	out := instructionJSON{
+		Line: s.Line, Instruction: s.Op.Text, Resumed: s.Resumed, Txn: names[s.Txn], Event: InstructionEvent(s),
+		Reason: causeName(s.Reason.Kind), Variable: string(s.Reason.Item), Sites: s.Sites, Text: s.Reason.Mechanism,
+		Dump: sitesJSON(s.Dumped), State: s.Explanation,
+	}
+	if len(s.Op.Items) > 0 {
+		out.Variable = string(s.Op.Items[0])
+	}
+	if s.Wrote != nil {
+		out.Value = &s.Wrote.Value
+	}
+	for _, read := range s.Reads { // an instruction reads at most one variable
+		out.Value = &read.Value
+		if read.Writer != nil {
+			out.From = names[*read.Writer]
+		}
+	}
+	switch r := &s.Reason; {
+	case r.Cycle != nil:
+		out.Conflicts = names.Of(r.Cycle[:len(r.Cycle)-1])
+	case r.By != nil:
+		out.Conflicts = []string{names[*r.By]}
+	default:
+		out.Conflicts = names.Of(r.Txns(false))
+	}
+	return out
+}
+
+// InstructionEvent is the word for what has happened to a RepCRec instruction, such as written or waiting.
+func InstructionEvent(s *trace.Step) string {
+	switch {
+	case s.Decision == trace.Blocked:
+		return "waiting"
+	case s.Decision == trace.NotRun:
+		return "ignored"
+	case s.Decision != trace.Granted && s.Decision != trace.Done:
+		return string(s.Decision)
+	}
+	switch s.Op.Action {
+	case trace.Read:
+		return "read"
+	case trace.Write:
+		return "written"
+	case trace.FailSite:
+		return "failed"
+	case trace.RecoverSite:
+		return "recovered"
+	case trace.Dump:
+		return "dumped"
+	case trace.QueryState:
+		return "queried"
+	default:
+		panic("render: RepCRec has no instruction " + string(s.Op.Action))
+	}
+}
+
+func causeName(c trace.Cause) string {
+	if c == trace.LockConflict {
+		return "lock"
+	}
+	return string(c)
+}
+
+func sitesJSON(sites []trace.Site) []siteJSON {
+	var all []siteJSON
+	for _, s := range sites {
+		site := siteJSON{Site: s.Number, Up: s.Up}
+		for _, v := range s.Values {
+			site.Values = append(site.Values, copyJSON{v.Item, v.Value})
+		}
+		all = append(all, site)
+	}
+	return all
+}

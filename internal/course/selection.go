@@ -1,0 +1,115 @@
+package course
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+)
+
+// A Selection is a choice of protocols and their parameters, as the user has written it.
+type Selection struct {
+	// Protocols is a comma-separated list of names, or all, or empty for the input's default.
+	Protocols string
+	// Params have the form name=value or protocol.name=value.
+	Params []string
+}
+
+// Named reports whether the user has chosen protocols, even if by the word all.
+func (s Selection) Named() bool { return s.Protocols != "" }
+
+// All reports whether the protocols are not listed individually.
+func (s Selection) All() bool { return s.Protocols == "" || s.Protocols == "all" }
+
+// Several reports whether the user has chosen more than one protocol.
+func (s Selection) Several() bool { return s.Protocols == "all" || strings.Contains(s.Protocols, ",") }
+
+// Normalize gives the protocols their registered spelling.
+func (s *Selection) Normalize() {
+	names := strings.Split(s.Protocols, ",")
+	for i, name := range names {
+		names[i] = input.Choice(name, append(ScheduleProtocols(), "all"))
+	}
+	s.Protocols = strings.Join(names, ",")
+}
+
+// listed returns the names in s.Protocols.
+func (s Selection) listed() []string {
+	names := strings.Split(s.Protocols, ",")
+	for i := range names {
+		names[i] = strings.TrimSpace(names[i])
+	}
+	return names
+}
+
+// forTextbook returns the protocols under which a textbook schedule runs.
+func (s Selection) forTextbook() ([]string, error) {
+	if s.All() {
+		return ScheduleProtocols(), nil
+	}
+	names := s.listed()
+	for i, name := range names {
+		if name == "all" {
+			return nil, exit.Badf("protocol: %q: want either all or a list of names", s.Protocols)
+		}
+		if slices.Contains(names[:i], name) {
+			return nil, exit.Badf("protocol: %q is listed twice", name)
+		}
+	}
+	return names, nil
+}
+
+// forSessions returns the protocols under which SQL sessions run. By default, these are all the
+// protocols that support interactive transactions.
+func (s Selection) forSessions() ([]string, error) {
+	if !s.All() {
+		names := s.listed()
+		for i, name := range names {
+			if _, err := spec.ControllerNamed(name); err != nil {
+				return nil, exit.Bad(err)
+			}
+			if slices.Contains(names[:i], name) {
+				return nil, exit.Badf("protocol: %q is listed twice", name)
+			}
+		}
+		return names, nil
+	}
+	return SessionProtocols(), nil
+}
+
+// paramsFor returns the parameters of each of the named protocols. A parameter without a protocol's
+// name applies to all the protocols that have it.
+func (s Selection) paramsFor(names []string) (map[string]map[string]string, error) {
+	given := map[string]map[string]string{}
+	for _, name := range names {
+		given[name] = map[string]string{}
+	}
+	for _, text := range s.Params {
+		key, value, ok := strings.Cut(text, "=")
+		if !ok {
+			return nil, exit.Badf("param: %q: want name=value or protocol.name=value", text)
+		}
+		owner, param, owned := strings.Cut(key, ".")
+		if owned {
+			if owner = input.Choice(owner, names); given[owner] == nil {
+				return nil, exit.Badf("param: %q is for %s, which is not selected: want one of %s", text, owner, strings.Join(names, ", "))
+			}
+			given[owner][param] = value
+			continue
+		}
+		taken := false
+		for _, name := range names {
+			p, known := txnproto.ProtocolNamed(name)
+			if known && slices.ContainsFunc(p.Params, func(d txnproto.Param) bool { return input.Choice(key, []string{d.Name}) == d.Name }) {
+				given[name][key], taken = value, true
+			}
+		}
+		if !taken {
+			return nil, exit.Badf("param: no selected protocol has a parameter %q; see simulate list protocols", key)
+		}
+	}
+	return given, nil
+}
