@@ -1,0 +1,194 @@
+package stepwise
+
+import (
+	"interleave/internal/course/schedule"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+)
+
+// tracedController stands between the host and a schedule's controller and notes what
+// is asked and answered. It hands everything on unchanged, and takes part in nothing.
+type tracedController struct {
+	inner txnproto.Controller
+	r     *execution
+}
+
+// tracedHost is the host as the controller sees it.
+type tracedHost struct {
+	txnproto.Host
+	r *execution
+}
+
+func (h *tracedHost) Rand() *rng.Stream { return h.Host.(txnproto.RandHost).Rand() }
+
+var (
+	_ txnproto.Recoverer   = (*tracedController)(nil)
+	_ txnproto.Beginner    = (*tracedController)(nil)
+	_ txnproto.Savepointer = (*tracedController)(nil)
+	_ txnproto.Timed       = (*tracedController)(nil)
+	_ txnproto.Messenger   = (*tracedController)(nil)
+	_ txnproto.Exposer     = (*tracedController)(nil)
+	_ txnproto.OpObserver  = (*tracedController)(nil)
+	_ txnproto.Logger      = (*tracedController)(nil)
+)
+
+// Access implements txnproto.Controller.
+func (c *tracedController) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
+	if op.Kind == txnproto.Sequence {
+		c.r.owner[tx.ID].sequencing = true
+		return c.inner.Access(tx, op)
+	}
+	return c.r.ask(tx, op, func() txnproto.Answer { return c.r.stamps.access(c.inner, tx, op) })
+}
+
+// Prepare implements txnproto.Controller.
+func (c *tracedController) Prepare(tx *txnproto.Txn) txnproto.Answer {
+	return c.r.ask(tx, nil, func() txnproto.Answer {
+		v := c.inner.Prepare(tx)
+		c.r.exposed(tx)
+		return v
+	})
+}
+
+// Performed implements txnproto.OpObserver.
+func (c *tracedController) Performed(tx *txnproto.Txn, op *txnproto.Op, rows []txnproto.Row) {
+	if i, ok := c.inner.(txnproto.OpObserver); ok {
+		i.Performed(tx, op, rows)
+		c.r.exposed(tx)
+	}
+}
+
+// Shrink implements txnproto.Exposer.
+func (c *tracedController) Shrink(tx *txnproto.Txn, ahead []txnproto.Op) {
+	c.inner.(txnproto.Exposer).Shrink(tx, ahead)
+	c.r.exposed(tx)
+}
+
+// exposed notes who has written the versions of tx that others can see.
+func (r *execution) exposed(tx *txnproto.Txn) {
+	for i := range tx.Puts {
+		if p := &tx.Puts[i]; p.Version != 0 {
+			r.writers[client.ReadVersion{Key: p.Key, Version: p.Version}] = tx.ID
+		}
+	}
+}
+
+// See implements txnproto.Exposer.
+func (c *tracedController) See(tx *txnproto.Txn, k txnproto.Key) txnproto.Row {
+	return c.inner.(txnproto.Exposer).See(tx, k)
+}
+
+// SeeRange implements txnproto.Exposer.
+func (c *tracedController) SeeRange(tx *txnproto.Txn, lo, hi txnproto.Key, rows []txnproto.Row) []txnproto.Row {
+	return c.inner.(txnproto.Exposer).SeeRange(tx, lo, hi, rows)
+}
+
+// Seen implements txnproto.Exposer.
+func (c *tracedController) Seen(tx *txnproto.Txn) bool { return c.inner.(txnproto.Exposer).Seen(tx) }
+
+// Finish implements txnproto.Controller.
+func (c *tracedController) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
+	p := c.r.owner[tx.ID]
+	switch {
+	case o == txnproto.Committed:
+		c.r.end(p, tx.ID, Step{Event: StepCommitted, Skipped: c.r.skipped[tx.ID]})
+	case p.operation() == nil || p.operation().Kind != schedule.Abort:
+		c.r.end(p, tx.ID, Step{Event: StepAborted})
+	}
+	c.inner.Finish(tx, o)
+}
+
+// Recover implements txnproto.Recoverer.
+func (c *tracedController) Recover(tx *txnproto.Txn) {
+	if i, ok := c.inner.(txnproto.Recoverer); ok {
+		i.Recover(tx)
+	}
+}
+
+// Begin implements txnproto.Beginner.
+func (c *tracedController) Begin(tx *txnproto.Txn) { c.inner.(txnproto.Beginner).Begin(tx) }
+
+// RollbackTo implements txnproto.Savepointer.
+func (c *tracedController) RollbackTo(tx *txnproto.Txn, save int) {
+	if i, ok := c.inner.(txnproto.Savepointer); ok {
+		i.RollbackTo(tx, save)
+	}
+}
+
+// Timer implements txnproto.Timed.
+func (c *tracedController) Timer(arg uint64) { c.inner.(txnproto.Timed).Timer(arg) }
+
+// Logged implements txnproto.Logger.
+func (c *tracedController) Logged() { c.inner.(txnproto.Logger).Logged() }
+
+// Receive implements txnproto.Messenger.
+func (c *tracedController) Receive(from txnproto.ShardID, m *txnproto.PeerMessage) {
+	c.inner.(txnproto.Messenger).Receive(from, m)
+}
+
+// PeerReset implements txnproto.Messenger.
+func (c *tracedController) PeerReset(s txnproto.ShardID) {
+	if i, ok := c.inner.(txnproto.Messenger); ok {
+		i.PeerReset(s)
+	}
+}
+
+// Resolve implements txnproto.Host.
+func (h *tracedHost) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
+	h.Host.Resolve(tx, v)
+	p := h.r.owner[tx.ID]
+	if reason, bad := v.Denied(); bad {
+		step := abortStep(reason)
+		step.answer = h.r.call.isOf(tx) && !p.waits
+		h.r.nameFirstCommitter(&step, tx, v)
+		h.r.end(p, tx.ID, step)
+		return
+	}
+	if p.sequencing {
+		p.sequencing = false
+		h.r.sequenced++
+		h.r.note(p, Step{Event: StepPlaced, Op: "place", Place: h.r.sequenced})
+		return
+	}
+	h.r.goesOn(p.txn, false)
+	p.waits = false
+	if p.operation() != nil && p.operation().Kind == schedule.Commit {
+		return // the commit itself is yet to come
+	}
+	h.r.note(p, Step{Event: StepGranted, Late: true})
+}
+
+// Kill implements txnproto.Host.
+func (h *tracedHost) Kill(tx *txnproto.Txn, reason txnproto.AbortReason) bool {
+	if !h.Host.Kill(tx, reason) {
+		return false
+	}
+	s := abortStep(reason)
+	if c := h.r.call; c.isOf(tx) {
+		s.answer = !c.waited
+	} else if c != nil {
+		s.by = &h.r.owner[c.tx.ID].txn
+		s.By = s.by.String()
+	}
+	h.r.end(h.r.owner[tx.ID], tx.ID, s)
+	return true
+}
+
+// Blocked implements txnproto.Host.
+func (h *tracedHost) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.TxnID) {
+	h.Host.Blocked(tx, key, on)
+	b := block{key, append([]txnproto.TxnID(nil), on...)}
+	p := h.r.owner[tx.ID]
+	h.r.goesOn(p.txn, false)
+	h.r.waitsFor(p, b)
+	step := Step{Event: StepWaits, Late: true, For: h.r.txnsOf(b.on), Over: h.r.workload.name(key), overGap: h.r.workload.isGap(key)}
+	c := h.r.call
+	if !c.isOf(tx) {
+		h.r.note(p, step)
+		return
+	}
+	step.Late, p.waits = c.waited, true
+	h.r.note(p, step)
+	c.waited = true
+}
