@@ -4,9 +4,7 @@
 // The types are aliases. [interleave/internal/course/run/sessions] documents their fields and methods.
 package sessions
 
-import (
-	"interleave/internal/course/run/sessions"
-)
+import "interleave/internal/course/run/sessions"
 
 // NotesOf returns the distinct notes of several interleavings.
 func NotesOf(all []*Result) []string { return sessions.NotesOf(all) }
@@ -18,13 +16,13 @@ func Outcomes(all []*Result) (outcomes []Outcome, impossible int) { return sessi
 // OutcomesText is a table of the distinct outcomes and the number of interleavings with each.
 func OutcomesText(all []*Result) string { return sessions.OutcomesText(all) }
 
-// Recognises reports whether a text is such a script, and not a schedule as textbooks write it.
+// Recognises reports whether a text is a script of SQL sessions, as opposed to a textbook schedule.
 func Recognises(text string) bool { return sessions.Recognises(text) }
 
-// IsSQL reports whether a text begins as a statement of SQL does.
+// IsSQL reports whether a text begins with an SQL statement.
 func IsSQL(text string) bool { return sessions.IsSQL(text) }
 
-// Parse reads a script.
+// Parse reads a script. file is its name in messages.
 func Parse(file, text string) (*Script, error) { return sessions.Parse(file, text) }
 
 // MaxOrders limits the permutations.
@@ -33,20 +31,27 @@ const MaxOrders = sessions.MaxOrders
 // Outcome is a group of interleavings with the same result.
 type Outcome = sessions.Outcome
 
-// Event is a statement with its answer, or an answer that has come later.
+// Event is the released form of a step of Result.Trace. A statement has one event, or two if it blocks: the first
+// has Waits set, and the second is Late and has the reply.
 type Event = sessions.Event
 
-// Table is what a table holds in the end.
+// Table is the final content of a table, or the result of a query.
 type Table = sessions.Table
 
-// Result is what has come of one order.
+// Result is the outcome of one interleaving under one protocol.
+//
+// Its methods read Events and not Trace, so that they also work on a result that has been decoded from JSON or
+// recorded from a real server.
 type Result = sessions.Result
 
-// Script is sessions with their statements, and the orders in which these come.
+// A Script is a database, the sessions that use it, and the interleavings of their steps.
+//
+// Parse creates it, and running it does not change it. Every run loads Setup into a new database, so the runs of
+// different interleavings and protocols are independent.
 type Script = sessions.Script
 
-// Session is somebody who types.
+// A Session is one client connection of a script.
 type Session = sessions.Session
 
-// Step is what a session types at once.
+// A Step is a sequence of statements that one session sends without a pause.
 type Step = sessions.Step

@@ -8,7 +8,7 @@ import (
 	"interleave/workloads/sql"
 )
 
-// MaxOrders limits the number of interleavings.
+// MaxOrders limits the permutations.
 const MaxOrders = 20_000
 
 // AllOrders returns every interleaving that preserves the order of each session's steps. It fails if there are more

@@ -13,9 +13,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Bench is one machine without replication, with clients that somebody leads by the hand.
-// Messages and the log take next to no time, so that what one step sets going is over long
-// before the next.
+// A Bench is a cluster of one node without replication, whose clients the caller starts and wakes one at a time.
+// Messages and log writes take almost no time, so the effects of one step are complete long before the next.
 type Bench struct {
 	Cluster *nodes.Cluster
 	Clients *client.Clients
@@ -28,21 +27,21 @@ type Bench struct {
 type BenchConfig struct {
 	Loop     *event.Loop
 	Workload txnproto.Workload
-	Protocol *txnproto.Protocol // as its controller is made; that of Clients is what sessions see
+	Protocol *txnproto.Protocol // creates the controller, and may wrap Clients.Protocol
 	Params   txnproto.Params
-	Clients  client.Config // but for RPCTimeout: no node is ever down
+	Clients  client.Config // its RPCTimeout is ignored, because the node never fails
 	Installs nodes.InstallRecorder
-	Blocks   nodes.BlockObserver // nil: none
+	Blocks   nodes.BlockObserver // optional
 }
 
-// NewBench makes a bench. Call Start before anything else.
+// NewBench builds a bench. Call Start before anything else.
 func NewBench(c BenchConfig) *Bench {
 	b := &Bench{loop: c.Loop}
 	config := nodes.Config{Workload: c.Workload, Protocol: c.Protocol, Params: c.Params, Installs: c.Installs, Blocks: c.Blocks}
 	if err := b.buildCluster(benchNetwork(wire.MsgKindNames[:]), config, nil); err != nil {
 		panic("stepwise: " + err.Error())
 	}
-	c.Clients.RPCTimeout = downTimeout
+	c.Clients.RPCTimeout = rpcTimeout
 	b.Clients = client.New(c.Loop, 1, c.Workload, b.Cluster, c.Clients)
 	b.Cluster.SetClients(b.Clients)
 	return b
@@ -53,7 +52,7 @@ const benchClientSite = 1
 
 // benchNetwork returns a network of the node and the clients. kinds are the names of its messages.
 func benchNetwork(kinds []string) netsim.Config {
-	short := rng.Constant(schedulePath)
+	short := rng.Constant(hopLatency)
 	return netsim.Config{
 		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
 		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: kinds, NeverCut: true,
@@ -68,9 +67,10 @@ func (b *Bench) buildCluster(network netsim.Config, c nodes.Config, services []s
 	if c.Placement, err = nodes.Place(c.Workload, "range", 1); err != nil {
 		return err
 	}
-	c.Loop, c.Seed, c.RPCTimeout = b.loop, 1, downTimeout
+	c.Loop, c.Seed = b.loop, 1
+	c.RPCTimeout = rpcTimeout
 	c.Shards, c.Replicas, c.Machines, c.CPUs = 1, 1, 1, 1
-	c.Disk = station.DiskConfig{Sync: rng.Constant(schedulePath)}
+	c.Disk = station.DiskConfig{Sync: rng.Constant(hopLatency)}
 	c.ClientSite = func(txnproto.ClientID) netsim.Site { return benchClientSite }
 	b.Cluster = nodes.NewCluster(c)
 	b.Cluster.StartServices(services)
@@ -79,7 +79,7 @@ func (b *Bench) buildCluster(network netsim.Config, c nodes.Config, services []s
 	return nil
 }
 
-// Start sets the machine going, and returns when it can be asked.
+// Start starts the node, and returns once it is the leader.
 func (b *Bench) Start() error {
 	if err := b.repl.Start(); err != nil {
 		return err

@@ -7,14 +7,14 @@ import (
 	"interleave/txnproto/client"
 )
 
-// tracedController stands between the host and a schedule's controller and notes what
-// is asked and answered. It hands everything on unchanged, and takes part in nothing.
+// tracedController wraps the controller, and records its answers as steps. It implements every optional interface,
+// and forwards each call unchanged.
 type tracedController struct {
 	inner txnproto.Controller
 	r     *execution
 }
 
-// tracedHost is the host as the controller sees it.
+// tracedHost wraps the host, and records the waits, grants and aborts that the controller reports to it.
 type tracedHost struct {
 	txnproto.Host
 	r *execution
@@ -39,14 +39,14 @@ func (c *tracedController) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.An
 		c.r.owner[tx.ID].sequencing = true
 		return c.inner.Access(tx, op)
 	}
-	return c.r.ask(tx, op, func() txnproto.Answer { return c.r.stamps.access(c.inner, tx, op) })
+	return c.r.callController(tx, op, func() txnproto.Answer { return c.r.stamps.access(c.inner, tx, op) })
 }
 
 // Prepare implements txnproto.Controller.
 func (c *tracedController) Prepare(tx *txnproto.Txn) txnproto.Answer {
-	return c.r.ask(tx, nil, func() txnproto.Answer {
+	return c.r.callController(tx, nil, func() txnproto.Answer {
 		v := c.inner.Prepare(tx)
-		c.r.exposed(tx)
+		c.r.recordWriters(tx)
 		return v
 	})
 }
@@ -55,18 +55,18 @@ func (c *tracedController) Prepare(tx *txnproto.Txn) txnproto.Answer {
 func (c *tracedController) Performed(tx *txnproto.Txn, op *txnproto.Op, rows []txnproto.Row) {
 	if i, ok := c.inner.(txnproto.OpObserver); ok {
 		i.Performed(tx, op, rows)
-		c.r.exposed(tx)
+		c.r.recordWriters(tx)
 	}
 }
 
 // Shrink implements txnproto.Exposer.
 func (c *tracedController) Shrink(tx *txnproto.Txn, ahead []txnproto.Op) {
 	c.inner.(txnproto.Exposer).Shrink(tx, ahead)
-	c.r.exposed(tx)
+	c.r.recordWriters(tx)
 }
 
-// exposed notes who has written the versions of tx that others can see.
-func (r *execution) exposed(tx *txnproto.Txn) {
+// recordWriters records tx as the writer of its uncommitted versions that other transactions can read.
+func (r *execution) recordWriters(tx *txnproto.Txn) {
 	for i := range tx.Puts {
 		if p := &tx.Puts[i]; p.Version != 0 {
 			r.writers[client.ReadVersion{Key: p.Key, Version: p.Version}] = tx.ID
@@ -92,9 +92,9 @@ func (c *tracedController) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 	p := c.r.owner[tx.ID]
 	switch {
 	case o == txnproto.Committed:
-		c.r.end(p, tx.ID, Step{Event: StepCommitted, Skipped: c.r.skipped[tx.ID]})
+		c.r.recordEnd(p, tx.ID, Step{Event: StepCommitted, Skipped: c.r.skipped[tx.ID]})
 	case p.operation() == nil || p.operation().Kind != schedule.Abort:
-		c.r.end(p, tx.ID, Step{Event: StepAborted})
+		c.r.recordEnd(p, tx.ID, Step{Event: StepAborted})
 	}
 	c.inner.Finish(tx, o)
 }
@@ -138,25 +138,25 @@ func (c *tracedController) PeerReset(s txnproto.ShardID) {
 func (h *tracedHost) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 	h.Host.Resolve(tx, v)
 	p := h.r.owner[tx.ID]
-	if reason, bad := v.Denied(); bad {
+	if reason, denied := v.Denied(); denied {
 		step := abortStep(reason)
-		step.answer = h.r.call.isOf(tx) && !p.waits
+		step.answer = h.r.call.isOf(tx) && !p.blocked
 		h.r.nameFirstCommitter(&step, tx, v)
-		h.r.end(p, tx.ID, step)
+		h.r.recordEnd(p, tx.ID, step)
 		return
 	}
 	if p.sequencing {
 		p.sequencing = false
 		h.r.sequenced++
-		h.r.note(p, Step{Event: StepPlaced, Op: "place", Place: h.r.sequenced})
+		h.r.record(p, Step{Event: StepPlaced, Op: "place", Place: h.r.sequenced})
 		return
 	}
-	h.r.goesOn(p.txn, false)
-	p.waits = false
+	h.r.waits.resume(p.txn)
+	p.blocked = false
 	if p.operation() != nil && p.operation().Kind == schedule.Commit {
-		return // the commit itself is yet to come
+		return // Finish records the commit
 	}
-	h.r.note(p, Step{Event: StepGranted, Late: true})
+	h.r.record(p, Step{Event: StepGranted, Late: true})
 }
 
 // Kill implements txnproto.Host.
@@ -171,7 +171,7 @@ func (h *tracedHost) Kill(tx *txnproto.Txn, reason txnproto.AbortReason) bool {
 		s.by = &h.r.owner[c.tx.ID].txn
 		s.By = s.by.String()
 	}
-	h.r.end(h.r.owner[tx.ID], tx.ID, s)
+	h.r.recordEnd(h.r.owner[tx.ID], tx.ID, s)
 	return true
 }
 
@@ -180,15 +180,14 @@ func (h *tracedHost) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.T
 	h.Host.Blocked(tx, key, on)
 	b := block{key, append([]txnproto.TxnID(nil), on...)}
 	p := h.r.owner[tx.ID]
-	h.r.goesOn(p.txn, false)
-	h.r.waitsFor(p, b)
+	h.r.addWait(p, b)
 	step := Step{Event: StepWaits, Late: true, For: h.r.txnsOf(b.on), Over: h.r.workload.name(key), overGap: h.r.workload.isGap(key)}
 	c := h.r.call
 	if !c.isOf(tx) {
-		h.r.note(p, step)
+		h.r.record(p, step)
 		return
 	}
-	step.Late, p.waits = c.waited, true
-	h.r.note(p, step)
+	step.Late, p.blocked = c.waited, true
+	h.r.record(p, step)
 	c.waited = true
 }

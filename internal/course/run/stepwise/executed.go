@@ -11,37 +11,37 @@ import (
 	"interleave/txnproto/client"
 )
 
-// doneOp is an operation that was carried out, with what it read.
-type doneOp struct {
+// performedOp is an operation that was performed, with the values that it read or wrote.
+type performedOp struct {
 	op    schedule.Op
-	index int // in the schedule that was run; -1: none of it
+	index int // in the input, or -1 if it has no such operation
 	txn   int // client
 	reads []ItemRead
 	value *big.Rat // written
 }
 
-// execute finds the schedule with one version of each item that was carried out. Under
-// protocols that lock, writes stand where they were granted: nobody else could touch the
-// item from there on. Under others they stand at the commits that installed them; and
-// the other way round where only that serves. An order serves when every read in it
-// returns what was read in fact, and the same writes are last.
-func (r *execution) execute(view txnproto.View) {
-	last := make([]int, len(r.workload.items))
+// deriveExecuted looks for a single-version schedule that is view equivalent to the run, and classifies it.
+//
+// It tries two placements of the writes: where they were granted, and at the commits that installed them. Under
+// locking the first is preferred, because no other transaction can access an item once its write is granted. Under
+// other protocols the second is.
+func (r *execution) deriveExecuted(view txnproto.View) {
+	last := make([]int, len(r.workload.items)) // the client that has written the final value of each key
 	for k := range last {
 		last[k] = fromInitial
 		if v := view.Get(txnproto.Key(k)).Version; v != 0 {
 			last[k] = int(r.owner[r.writers[client.ReadVersion{Key: txnproto.Key(k), Version: v}]].client)
 		}
 	}
-	done := r.done()
-	if d, x := r.readTriedAgain(done); x != nil {
-		r.out.Notes = append(r.out.Notes, fmt.Sprintf(
+	done := r.performed()
+	if d, x := r.readOfRetriedAttempt(done); x != nil {
+		r.result.Notes = append(r.result.Notes, fmt.Sprintf(
 			"Not classified: %v read %s from an aborted attempt of %s, so the final attempts do not form a schedule. The isolation check still applies.",
 			d.op.Txn, x.Item, x.From))
 		return
 	}
-	initial := slices.DeleteFunc(slices.Clone(r.s.Initial), func(in schedule.Initial) bool { return !slices.Contains(r.workload.items, in.Item) })
-	if len(initial) < len(r.s.Initial) || r.s.HasComputation() {
+	initial := slices.DeleteFunc(slices.Clone(r.input.Initial), func(in schedule.Initial) bool { return !slices.Contains(r.workload.items, in.Item) })
+	if len(initial) < len(r.input.Initial) || r.input.HasComputation() {
 		for i := range done { // their variables and constants are left out
 			done[i].op.Value, done[i].op.Variable = nil, ""
 			if k := done[i].op.Kind; k == schedule.Write || k == schedule.Insert { // not the abort of a refused insert
@@ -49,16 +49,16 @@ func (r *execution) execute(view txnproto.View) {
 			}
 		}
 	}
-	orders := []bool{true, false}
+	placements := []bool{true, false} // whether the writes are at the commits
 	if r.protocol.Family == txnproto.FamilyLocking || execmode.Of(r.protocol).NeedsAccessSet() {
-		orders = []bool{false, true}
+		placements = []bool{false, true}
 	}
-	for _, deferred := range orders {
+	for _, deferred := range placements {
 		ops := done
 		if deferred {
-			ops = r.deferred(done)
+			ops = r.withWritesAtCommit(done)
 		}
-		if !r.explains(ops, last) {
+		if !r.isViewEquivalent(ops, last) {
 			continue
 		}
 		plain := make([]schedule.Op, len(ops))
@@ -67,16 +67,18 @@ func (r *execution) execute(view txnproto.View) {
 		}
 		s, err := schedule.New(initial, plain)
 		if err != nil {
-			panic("stepwise: what was carried out is no schedule: " + err.Error())
+			panic("stepwise: the executed operations are not a valid schedule: " + err.Error())
 		}
-		if s.Timestamps = r.stamps.executed(); r.stamps.initialWTS != nil {
-			s.InitialTimestamps = r.s.InitialTimestamps
+		s.Timestamps = r.stamps.executed()
+		if r.stamps.initialWTS != nil {
+			s.InitialTimestamps = r.input.InitialTimestamps
 		}
-		r.out.Executed, r.out.ExecutedText, r.out.Deferred = s, s.String(), deferred
-		r.out.Class = schedule.Classify(s, schedule.Options{MaxOrders: 4})
+		r.result.Executed, r.result.ExecutedText = s, s.String()
+		r.result.Deferred = deferred
+		r.result.Class = schedule.Classify(s, schedule.Options{MaxOrders: 4})
 		return
 	}
-	r.out.Notes = append(r.out.Notes,
+	r.result.Notes = append(r.result.Notes,
 		"Not classified: this is a multiversion schedule (a transaction read or wrote a version other than the latest). The isolation check still applies.")
 }
 
@@ -89,9 +91,9 @@ func constant(v *big.Rat) schedule.Expr {
 	return s.Ops[0].Value
 }
 
-// readTriedAgain returns a read of what an attempt wrote that was not its transaction's
-// last, with the operation that made it, or nil.
-func (r *execution) readTriedAgain(done []doneOp) (*doneOp, *ItemRead) {
+// readOfRetriedAttempt returns the first read of a write by an attempt that was later restarted, with its
+// operation, or nil.
+func (r *execution) readOfRetriedAttempt(done []performedOp) (*performedOp, *ItemRead) {
 	for i := range done {
 		for j := range done[i].reads {
 			if x := &done[i].reads[j]; x.attempt != 0 && x.attempt != r.owner[x.attempt].id {
@@ -102,28 +104,30 @@ func (r *execution) readTriedAgain(done []doneOp) (*doneOp, *ItemRead) {
 	return nil, nil
 }
 
-// done is what each transaction's last attempt did, in order.
-func (r *execution) done() []doneOp {
-	var out []doneOp
-	for i := range r.out.Steps {
-		s := &r.out.Steps[i]
+// performed returns the operations of each transaction's last attempt, in the order of their steps.
+func (r *execution) performed() []performedOp {
+	var out []performedOp
+	for i := range r.result.Steps {
+		s := &r.result.Steps[i]
 		client := slices.IndexFunc(r.programs, func(p *program) bool { return p.txn == s.Txn })
 		if s.attempt != r.programs[client].id {
 			continue
 		}
-		d := doneOp{op: schedule.Op{Txn: s.Txn}, index: s.op, txn: client, reads: s.Reads, value: s.value}
+		d := performedOp{op: schedule.Op{Txn: s.Txn}, index: s.op, txn: client, reads: s.Reads, value: s.value}
 		switch s.Event {
 		case StepGranted, StepMarked:
-			if s.op < 0 || len(s.Reads) > 0 && !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State != stateSkipped }) {
+			skippedAll := len(s.Reads) > 0 && !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State != stateSkipped })
+			if s.op < 0 || skippedAll {
 				continue
 			}
-			d.op = r.s.Ops[s.op]
-			d.op.At, d.op.Wait, d.op.Timeout = 0, schedule.Wait, 0
+			d.op = r.input.Ops[s.op]
+			d.op.At = 0
+			d.op.Wait, d.op.Timeout = schedule.Wait, 0
 			if d.op.Kind == schedule.Read {
-				d.op.Value = nil // what was read in fact may be another
+				d.op.Value = nil // the run may have read another value than the input states
 			}
 		case StepBegun:
-			if !r.writesBegin(r.programs[client]) {
+			if !r.hasExplicitBegin(r.programs[client]) {
 				continue
 			}
 			d.op.Kind = schedule.Begin
@@ -141,13 +145,11 @@ func (r *execution) done() []doneOp {
 	return r.withoutUndone(out)
 }
 
-// withoutUndone leaves out what was read under a savepoint that was rolled back to
-// later. It is no part of the transaction any more, for the checker as for the protocols:
-// they let go of what protects it.
-func (r *execution) withoutUndone(done []doneOp) []doneOp {
+// withoutUndone omits the reads that a rollback to a savepoint has undone. The protocols release the locks of such
+// reads, and the history checker ignores them.
+func (r *execution) withoutUndone(done []performedOp) []performedOp {
 	undone := make([]bool, len(done))
-	saves := map[int][]int{} // by client: places in done
-	some := false
+	saves := map[int][]int{} // by client, as indexes into done
 	for i, d := range done {
 		switch d.op.Kind {
 		case schedule.Savepoint:
@@ -160,7 +162,7 @@ func (r *execution) withoutUndone(done []doneOp) []doneOp {
 			saves[d.txn] = saves[d.txn][:at+1]
 			for j := saves[d.txn][at]; j < i; j++ {
 				if done[j].txn == d.txn && done[j].op.Kind.Reads() {
-					undone[j], some = true, true
+					undone[j] = true
 				}
 			}
 		case schedule.Release:
@@ -174,11 +176,11 @@ func (r *execution) withoutUndone(done []doneOp) []doneOp {
 			panic("stepwise: unknown operation of a schedule: " + d.op.Kind.String())
 		}
 	}
-	if !some {
+	if !slices.Contains(undone, true) {
 		return done
 	}
-	r.out.Notes = append(r.out.Notes, "The executed schedule omits reads that were rolled back to a savepoint.")
-	var out []doneOp
+	r.result.Notes = append(r.result.Notes, "The executed schedule omits reads that were rolled back to a savepoint.")
+	var out []performedOp
 	for i, d := range done {
 		if !undone[i] {
 			out = append(out, d)
@@ -187,10 +189,10 @@ func (r *execution) withoutUndone(done []doneOp) []doneOp {
 	return out
 }
 
-// deferred puts the writes to the commits that installed them. What a transaction read
-// of its own writes, and its savepoints, have no place there.
-func (r *execution) deferred(done []doneOp) []doneOp {
-	var out []doneOp
+// withWritesAtCommit moves each write to the commit that installed it. It omits savepoints and a transaction's reads
+// of its own writes, which would then precede those writes.
+func (r *execution) withWritesAtCommit(done []performedOp) []performedOp {
+	var out []performedOp
 	for i, d := range done {
 		switch d.op.Kind {
 		case schedule.Write, schedule.Insert, schedule.Delete, schedule.Savepoint, schedule.RollbackTo, schedule.Release:
@@ -216,24 +218,24 @@ func (r *execution) deferred(done []doneOp) []doneOp {
 	return out
 }
 
-// withoutOwn is a read without what its transaction had written itself: nothing of a
-// read of one item, and the ranges between of a scan.
-func (d doneOp) withoutOwn() []doneOp {
+// withoutOwn removes the transaction's own writes from a read. Nothing remains of the read of one item, and a scan
+// splits into the ranges between those writes.
+func (d performedOp) withoutOwn() []performedOp {
 	if !slices.ContainsFunc(d.reads, func(x ItemRead) bool { return x.From == sourceOwn }) {
-		return []doneOp{d}
+		return []performedOp{d}
 	}
-	var out []doneOp
-	apart := true
-	for _, x := range d.reads { // in the order of ranges
+	var out []performedOp
+	startsRange := true
+	for _, x := range d.reads { // in key order
 		if x.From == sourceOwn {
-			apart = true
+			startsRange = true
 			continue
 		}
-		if apart {
+		if startsRange {
 			part := d
 			part.op.Item, part.reads = x.Item, nil
 			out = append(out, part)
-			apart = false
+			startsRange = false
 		}
 		last := &out[len(out)-1]
 		last.op.End = x.Item
@@ -242,14 +244,14 @@ func (d doneOp) withoutOwn() []doneOp {
 	return out
 }
 
-// madeWrite is a write that has not been undone.
-type madeWrite struct{ txn, index int }
+// liveWrite is a write that has not been undone.
+type liveWrite struct{ txn, index int }
 
-// explains reports whether ops, with one version of each item, give every read the
-// writer that it had, and each item the last writer.
-func (r *execution) explains(ops []doneOp, last []int) bool {
-	writes := make([][]madeWrite, len(last)) // by key, oldest first
-	saves := map[int][]doneOp{}              // by client
+// isViewEquivalent reports whether ops, as a single-version schedule, gives every read the writer that it had in
+// the run, and every key its last writer.
+func (r *execution) isViewEquivalent(ops []performedOp, last []int) bool {
+	writes := make([][]liveWrite, len(last)) // by key, oldest first
+	saves := map[int][]performedOp{}         // by client
 	newest := func(k txnproto.Key) int {
 		if n := len(writes[k]); n > 0 {
 			return writes[k][n-1].txn
@@ -258,7 +260,7 @@ func (r *execution) explains(ops []doneOp, last []int) bool {
 	}
 	undo := func(txn, from int) {
 		for k := range writes {
-			writes[k] = slices.DeleteFunc(writes[k], func(w madeWrite) bool { return w.txn == txn && w.index >= from })
+			writes[k] = slices.DeleteFunc(writes[k], func(w liveWrite) bool { return w.txn == txn && w.index >= from })
 		}
 	}
 	for i := range ops {
@@ -271,7 +273,7 @@ func (r *execution) explains(ops []doneOp, last []int) bool {
 		switch d.op.Kind {
 		case schedule.Write, schedule.Insert, schedule.Delete:
 			k := r.workload.key(d.op.Item)
-			writes[k] = append(writes[k], madeWrite{d.txn, d.index})
+			writes[k] = append(writes[k], liveWrite{d.txn, d.index})
 		case schedule.Abort:
 			undo(d.txn, -1)
 		case schedule.Savepoint:
@@ -288,8 +290,8 @@ func (r *execution) explains(ops []doneOp, last []int) bool {
 			panic("stepwise: unknown operation of a schedule: " + d.op.Kind.String())
 		}
 	}
-	for txn := range r.programs { // what has not ended is not installed
-		if !slices.ContainsFunc(ops, func(d doneOp) bool { return d.txn == txn && d.op.Kind == schedule.Commit }) {
+	for txn := range r.programs { // the writes of an unfinished transaction are not installed
+		if !slices.ContainsFunc(ops, func(d performedOp) bool { return d.txn == txn && d.op.Kind == schedule.Commit }) {
 			undo(txn, -1)
 		}
 	}

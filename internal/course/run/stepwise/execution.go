@@ -16,85 +16,108 @@ import (
 )
 
 const (
-	// downTimeout is how long somebody waits for a node that is down. Here none ever is.
-	downTimeout = 200 * time.Millisecond
-	// schedulePath is what a message takes one way, and a write of the log.
-	schedulePath = 100 * time.Nanosecond
-	// scheduleSame is the time between operations that a schedule gives one time.
-	scheduleSame = 10 * time.Microsecond
-	// schedulePatience is how long after the last operation something may still happen:
-	// longer than any database's lock timeout.
-	schedulePatience = 10 * time.Minute
-	// scheduleEvents bounds a run's events.
-	scheduleEvents = 10_000_000
+	// rpcTimeout is the timeout of a request to a node that is down. It never expires, because no node fails.
+	rpcTimeout = 200 * time.Millisecond
+	// hopLatency is the one-way latency of a message, and the latency of a log write.
+	hopLatency = 100 * time.Nanosecond
+	// tieGap separates operations to which a schedule gives the same time.
+	tieGap = 10 * time.Microsecond
+	// maxWait is how long the run continues after the last operation. It exceeds the lock timeout of any database.
+	maxWait = 10 * time.Minute
+	// maxEvents bounds the events of a run.
+	maxEvents = 10_000_000
 )
 
-// execution is one schedule being run.
+// An execution runs one schedule under one protocol.
+//
+// Each transaction is a program, which sleeps until its next operation is due and then submits it to its client. The
+// request reaches the controller as in any simulation. The execution observes it from both sides of the controller:
+//
+//	program ──▶ client ──▶ host ──▶ tracedController ──▶ controller
+//	                         ▲             │                 │
+//	                         │          record ◀──────── tracedHost
+//	                         └───────────────────────────────┘
+//
+// tracedController records the answer to each call, and tracedHost the waits, grants and aborts that the controller
+// reports later or for other transactions. Under a system, a systemTrace takes the place of both (system.go).
+//
+// When the event loop has ended, play completes the steps with what is known only afterwards: which wait each victim
+// belongs to (victims.go), and which timestamps decided (timestamps.go). conclude then checks the history, and
+// derives the executed schedule (executed.go).
+//
+// Invariant: observing changes no decision of the controller. Each attempt has one step for its begin, and at most
+// one for its commit or abort.
 type execution struct {
-	s        *schedule.Schedule // every transaction has an end
-	written  int                // the number of operations in the input; implicit commits follow them
+	// input is the schedule with an implicit commit for each transaction that has no end. Its first inputOps
+	// operations are those that the user has written.
+	input    *schedule.Schedule
+	inputOps int
 	opt      Options
 	protocol *txnproto.Protocol
-	out      *Result
-	stamps   *stamps
-	states   *states
+	result   *Result
 
-	loop     *event.Loop
-	base     event.Time    // when the schedule starts
-	epoch    time.Duration // for which transactions are collected before they get places; 0: are not
-	stepTime time.Duration // between two operations of a schedule without times
-	finish   func() error  // completes the steps and notes under a system; otherwise nil
-	at       []event.Time  // when each operation is submitted
-	workload *workload
-	programs []*program // by client
 	*Bench
-	recorder *recording.Recorder
-	commit   client.CommitRecord
+	loop       *event.Loop
+	workload   *workload
+	programs   []*program          // by client
+	controller txnproto.Controller // nil under a system
+	recorder   *recording.Recorder
+	commit     client.CommitRecord // a buffer for the recorder
 
-	controller txnproto.Controller // of the shard
-	owner      map[txnproto.TxnID]*program
-	ends       map[txnproto.TxnID]bool               // attempts whose end is in the steps
-	writers    map[client.ReadVersion]txnproto.TxnID // of installed versions
-	installs   map[txnproto.TxnID][]txnproto.Key
-	skipped    map[txnproto.TxnID][]schedule.Item // writes that a younger version had overtaken
-	newest     []txnproto.Version                 // by key
-	takenBack  map[txnproto.TxnID]int             // the numbers of attempts whose writes others have seen and that aborted
-	call       *call                              // the Access or Prepare that is being answered, or nil
-	waiting    []schedule.WaitEdge                // edges of the waits-for graph now
-	outlived   []schedule.WaitEdge                // edges that were dropped because the blocker ended, while the wait goes on
-	ended      int                                // transactions
-	sequenced  int                                // places given, under protocols that have a global order
-	state      string                             // the controller's, as last shown
-	looks      int                                // still to come
+	start    event.Time    // of the schedule, after the node has become the leader
+	submitAt []event.Time  // when each operation is due
+	stepTime time.Duration // between two operations of a schedule without times
+	epoch    time.Duration // of the protocol's sequencer, or 0 if it has none
+	finish   func() error  // completes the steps and notes under a system; otherwise nil
+
+	stamps *stamps
+	states *states
+	waits  waitGraph
+	// call is the Access or Prepare in progress, or nil.
+	call *call
+
+	// These have an entry for each attempt to which they apply.
+	owner       map[txnproto.TxnID]*program
+	endRecorded map[txnproto.TxnID]bool            // its commit or abort is a step
+	installs    map[txnproto.TxnID][]txnproto.Key  // the keys that it has installed
+	skipped     map[txnproto.TxnID][]schedule.Item // its writes that the Thomas write rule has ignored
+	takenBack   map[txnproto.TxnID]int             // its number, if it has aborted after exposing its writes
+
+	writers map[client.ReadVersion]txnproto.TxnID // of each version that can be read
+	newest  []txnproto.Version                    // installed, by key
+
+	finishedTxns    int    // that have committed or will not be restarted
+	sequenced       int    // positions assigned in the global order
+	inspectionsDue  int    // scheduled calls of inspect
+	lastExplanation string // the controller's state as a step has last shown it
 }
 
 func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Schedule, opt Options) (*execution, error) {
 	r := &execution{
-		s: s, opt: opt, protocol: p, loop: event.New(), stepTime: StepTime,
-		out: &Result{
+		input: s, opt: opt, protocol: p, loop: event.New(), stepTime: StepTime,
+		result: &Result{
 			Protocol: p.Name, Help: p.Help, Promised: p.Promised(params),
 			Steps: []Step{}, Final: []schedule.ItemValue{}, Waits: schedule.WaitsFor{Edges: []schedule.WaitEdge{}},
 		},
-		owner:    map[txnproto.TxnID]*program{},
-		ends:     map[txnproto.TxnID]bool{},
-		writers:  map[client.ReadVersion]txnproto.TxnID{},
-		installs: map[txnproto.TxnID][]txnproto.Key{},
-		skipped:  map[txnproto.TxnID][]schedule.Item{},
-
-		takenBack: map[txnproto.TxnID]int{},
+		owner:       map[txnproto.TxnID]*program{},
+		endRecorded: map[txnproto.TxnID]bool{},
+		writers:     map[client.ReadVersion]txnproto.TxnID{},
+		installs:    map[txnproto.TxnID][]txnproto.Key{},
+		skipped:     map[txnproto.TxnID][]schedule.Item{},
+		takenBack:   map[txnproto.TxnID]int{},
 	}
 	r.workload = newWorkload(r)
 	r.stamps, r.states = newStamps(r, params), newStates(r)
 	r.newest = make([]txnproto.Version, len(r.workload.items))
 	for i, t := range s.Txns() {
-		prog := &program{r: r, client: txnproto.ClientID(i), txn: t, at: -1, reached: -1}
+		prog := &program{r: r, client: txnproto.ClientID(i), txn: t, current: -1, furthest: -1}
 		for j, op := range s.Ops {
 			if op.Txn == t {
 				prog.ops = append(prog.ops, j)
 			}
 		}
 		r.programs = append(r.programs, prog)
-		r.out.Transactions = append(r.out.Transactions, Txn{Txn: t, Outcome: "waiting"})
+		r.result.Transactions = append(r.result.Transactions, Txn{Txn: t, Outcome: "waiting"})
 	}
 	var err error
 	r.recorder, err = recording.New(history.Options{
@@ -114,7 +137,7 @@ func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Sche
 	return r, nil
 }
 
-// assemble makes the machine and its clients.
+// assemble builds the bench around a traced controller.
 func (r *execution) assemble(params txnproto.Params) {
 	traced := *r.protocol
 	traced.New = func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
@@ -137,23 +160,26 @@ func (r *execution) assemble(params txnproto.Params) {
 	})
 }
 
-// play runs the schedule and judges what came of it.
+// play runs the event loop until all transactions have ended or the run has stalled, and completes the result.
 func (r *execution) play() error {
 	if err := r.Start(); err != nil {
 		return err
 	}
-	r.base = r.loop.Now()
-	r.plan()
-	bound := r.base.Add(schedulePatience)
-	if n := len(r.at); n > 0 {
-		bound = r.at[n-1].Add(schedulePatience)
+	r.start = r.loop.Now()
+	r.planSubmissions()
+	deadline := r.start.Add(maxWait)
+	if n := len(r.submitAt); n > 0 {
+		deadline = r.submitAt[n-1].Add(maxWait)
 	}
-	done := func() bool { return r.ended == len(r.programs) && r.looks == 0 && r.Cluster.Quiet() }
-	for n := 0; !done() && n < scheduleEvents && r.loop.NextAt() <= bound && r.loop.Step(); n++ {
+	done := func() bool { return r.finishedTxns == len(r.programs) && r.inspectionsDue == 0 && r.Cluster.Quiet() }
+	for range maxEvents {
+		if done() || r.loop.NextAt() > deadline || !r.loop.Step() {
+			break
+		}
 		r.states.settle()
 	}
-	r.out.Stuck = r.ended < len(r.programs)
-	r.look()
+	r.result.Stuck = r.finishedTxns < len(r.programs)
+	r.inspect()
 	r.placeVictims()
 	r.attributeWounds()
 	r.stamps.explain()
@@ -162,55 +188,57 @@ func (r *execution) play() error {
 			return err
 		}
 	}
-	r.judge()
+	r.conclude()
 	return nil
 }
 
-// plan says when each operation is submitted and each transaction begins.
-func (r *execution) plan() {
-	hLook := r.loop.Handle("schedule.look", func(uint64) {
-		r.looks--
-		r.look()
+// planSubmissions computes when each operation is due, and schedules the start of each client.
+func (r *execution) planSubmissions() {
+	inspect := r.loop.Handle("schedule.look", func(uint64) {
+		r.inspectionsDue--
+		r.inspect()
 	})
 	gap := r.stepTime
-	if r.s.Timed {
-		gap = scheduleSame
+	if r.input.Timed {
+		gap = tieGap
 	} else {
 		gap = max(gap, 4*r.epoch) // under a sequencer, an operation takes more than an epoch
 	}
-	next := r.base
-	for i := range r.s.Ops {
-		next = max(next, r.base.Add(time.Duration(r.s.Ops[i].At)))
-		r.at = append(r.at, next)
+	next := r.start
+	for i := range r.input.Ops {
+		next = max(next, r.start.Add(time.Duration(r.input.Ops[i].At)))
+		r.submitAt = append(r.submitAt, next)
 		if r.opt.Explain || r.states.enabled {
-			r.looks++
-			r.loop.At(next.Add(gap/2), hLook, 0)
+			r.inspectionsDue++
+			r.loop.At(next.Add(gap/2), inspect, 0)
 		}
 		next = next.Add(gap)
 	}
-	hBegin := r.loop.Handle("schedule.begin", func(c uint64) { r.Clients.StartClient(txnproto.ClientID(c)) })
+	begin := r.loop.Handle("schedule.begin", func(c uint64) { r.Clients.StartClient(txnproto.ClientID(c)) })
 	for _, p := range r.programs {
-		r.loop.At(r.at[p.ops[p.startsAt]], hBegin, uint64(p.client))
+		r.loop.At(r.submitAt[p.ops[p.startsAt]], begin, uint64(p.client))
 	}
 }
 
-// look shows the controller's state where it has changed.
-func (r *execution) look() {
-	if r.states.refresh(); !r.opt.Explain {
+// inspect attaches the controller's state to the last step. It runs halfway between two operations, when all
+// effects of the first are complete.
+func (r *execution) inspect() {
+	r.states.refresh()
+	if !r.opt.Explain {
 		return
 	}
 	text := r.describe()
-	if n := len(r.out.Steps); n > 0 && text != r.state {
-		r.state = text
+	if n := len(r.result.Steps); n > 0 && text != r.lastExplanation {
+		r.lastExplanation = text
 		lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 		if text == "" {
 			lines = []string{"(empty)"}
 		}
-		r.out.Steps[n-1].State = lines
+		r.result.Steps[n-1].State = lines
 	}
 }
 
-// describe is the controller's state in text.
+// describe returns the controller's state as text.
 func (r *execution) describe() string {
 	switch c := r.controller.(type) {
 	case txnproto.Describer:

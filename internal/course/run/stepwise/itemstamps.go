@@ -16,11 +16,11 @@ type timestampPresetter interface {
 // preset gives the controller the initial timestamps of the items.
 func (s *stamps) preset(c txnproto.Controller) {
 	p, ok := c.(timestampPresetter)
-	if !ok || s.r.s.InitialTimestamps == nil {
+	if !ok || s.r.input.InitialTimestamps == nil {
 		return
 	}
 	s.initialWTS = map[txnproto.Key]txnproto.Timestamp{}
-	for _, in := range s.r.s.InitialTimestamps {
+	for _, in := range s.r.input.InitialTimestamps {
 		k := s.r.workload.key(in.Item)
 		p.PresetTimestamps(k, txnproto.Timestamp(in.Read), txnproto.Timestamp(in.Write))
 		s.initialWTS[k], s.newest = txnproto.Timestamp(in.Write), max(s.newest, in.Read, in.Write)
@@ -38,8 +38,8 @@ func (s *stamps) access(c txnproto.Controller, tx *txnproto.Txn, op *txnproto.Op
 		if wts := s.initialWTS[k]; tx.TS < wts {
 			s.compareItem(tx.ID, k, wts, trace.WTS)
 			note := fmt.Sprintf("The initial version of %s is its oldest, so an older transaction that accesses it aborts.", s.r.workload.name(k))
-			if !slices.Contains(s.r.out.Notes, note) {
-				s.r.out.Notes = append(s.r.out.Notes, note)
+			if !slices.Contains(s.r.result.Notes, note) {
+				s.r.result.Notes = append(s.r.result.Notes, note)
 			}
 			return txnproto.Abort(txnproto.TSOrder)
 		}

@@ -16,7 +16,8 @@ func (r *Result) model() []trace.Step {
 	steps := make([]trace.Step, len(r.Steps))
 	for i := range r.Steps {
 		s := &r.Steps[i]
-		if steps[i] = s.model(r.TimestampUse); r.schedule != nil && r.schedule.Timed {
+		steps[i] = s.model(r.TimestampUse)
+		if r.schedule != nil && r.schedule.Timed {
 			steps[i].Time = time.Duration(s.At).Round(StepTime / 100).String()
 		}
 	}
@@ -24,16 +25,25 @@ func (r *Result) model() []trace.Step {
 	return steps
 }
 
-var decisions = map[StepEvent]trace.Decision{
-	StepBegun: trace.Begun, StepGranted: trace.Granted, StepWaits: trace.Blocked, StepCommitted: trace.Committed,
-	StepRolledBack: trace.RolledBack, StepAborted: trace.Aborted, StepMarked: trace.Done, StepPlaced: trace.Sequenced,
-	StepComputed: trace.Computed,
+func (e StepEvent) decision() trace.Decision {
+	switch e {
+	case StepWaits:
+		return trace.Blocked
+	case StepRolledBack:
+		return trace.RolledBack
+	case StepMarked:
+		return trace.Done
+	case StepPlaced:
+		return trace.Sequenced
+	default: // The other events have the names of their decisions.
+		return trace.Decision(e)
+	}
 }
 
 func (s *Step) model(use TimestampUse) trace.Step {
 	out := trace.Step{
 		Number: max(s.Number, s.op+1), Txn: s.Txn, Attempt: s.Attempt, Op: s.operation(), Resumed: s.Late,
-		Decision: decisions[s.Event], Reason: s.cause(use), State: s.state, Explanation: s.State,
+		Decision: s.Event.decision(), Reason: s.cause(use), State: s.state, Explanation: s.State,
 		Effect: trace.Effect{Skipped: s.Skipped, Timestamp: s.Timestamp, Position: s.Place},
 	}
 	if s.Number > 0 {
@@ -85,7 +95,8 @@ func (s *Step) cause(use TimestampUse) trace.Reason {
 	}
 	switch {
 	case s.Event == StepAborted:
-		if r.Kind = trace.Cause(s.Reason); s.reason == txnproto.LockTimeout {
+		r.Kind = trace.Cause(s.Reason)
+		if s.reason == txnproto.LockTimeout {
 			r.Waited = s.Waited
 		} else if s.reason == txnproto.WaitDie && len(s.comparisons) == 1 {
 			r.By = s.comparisons[0].Right.Txn
@@ -116,7 +127,7 @@ func (x ItemRead) String() string {
 	return tracefmt.DescribeRead(x.model(), x.From)
 }
 
-// TimelineSVG returns the executed schedule as a picture, waiting times shaded.
+// TimelineSVG returns the executed schedule as a picture, with the waits shaded.
 func (r *Result) TimelineSVG() string {
 	return tracefmt.TimelineSVG(r.Protocol, r.model(), r.FirstTimestamps())
 }

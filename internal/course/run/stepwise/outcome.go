@@ -35,16 +35,15 @@ func (r *execution) TakenBack(shard txnproto.ShardID, txn txnproto.TxnID, puts [
 	r.recorder.TakenBack(shard, r.historyTxn(txn), puts)
 }
 
-// Committed implements txnproto.Recorder.
+// Committed implements client.Recorder.
 func (r *execution) Committed(c *client.CommitRecord) {
 	r.commit = *c
 	r.commit.Txn = r.historyTxn(c.Txn)
 	r.recorder.Committed(&r.commit)
 }
 
-// historyTxn is an attempt's number in the history: that of its transaction in the
-// schedule. An attempt whose writes are taken back has one of its own, since its
-// transaction may be tried again, and commit.
+// historyTxn returns an attempt's ID in the history, which is the number of its transaction in the schedule. An
+// attempt whose writes are taken back has an ID of its own, because a later attempt of its transaction may commit.
 func (r *execution) historyTxn(t txnproto.TxnID) txnproto.TxnID {
 	if _, ok := r.takenBack[t]; ok {
 		return schedule.MaxTxn + 1 + t
@@ -52,11 +51,11 @@ func (r *execution) historyTxn(t txnproto.TxnID) txnproto.TxnID {
 	if n := r.owner[t].txn; n > 0 {
 		return txnproto.TxnID(n)
 	}
-	return schedule.MaxTxn + 1 // 0 names no transaction there
+	return schedule.MaxTxn + 1 // the history has no transaction 0
 }
 
-// historyTxnName is what a transaction of the history is called: as in the schedule, an
-// attempt that was not the last with its number.
+// historyTxnName names a transaction of the history as the schedule does. It adds the number of an attempt that was
+// not the last.
 func (r *execution) historyTxnName(t history.TxnID) string {
 	if t <= schedule.MaxTxn {
 		return t.String()
@@ -72,31 +71,31 @@ func (r *execution) historyTxnName(t history.TxnID) string {
 	return fmt.Sprintf("%v (attempt %d)", p.txn, r.takenBack[id])
 }
 
-// AttemptEnded implements txnproto.Observer.
+// AttemptEnded implements client.Observer.
 func (r *execution) AttemptEnded(a *client.AttemptRecord) {
 	p := r.programs[a.Client]
-	t := &r.out.Transactions[p.client]
+	t := &r.result.Transactions[p.client]
 	t.committed = a.Outcome == txnproto.Committed
 	switch {
 	case t.committed:
 		t.Outcome, t.Reason = "committed", ""
-		r.end(p, a.Txn, Step{Event: StepCommitted, Skipped: r.skipped[a.Txn]})
+		r.recordEnd(p, a.Txn, Step{Event: StepCommitted, Skipped: r.skipped[a.Txn]})
 	case a.Reason == txnproto.NoReason:
 		t.Outcome = "rolled back"
-		r.end(p, a.Txn, Step{Event: StepRolledBack})
+		r.recordEnd(p, a.Txn, Step{Event: StepRolledBack})
 	default:
 		t.Outcome, t.Reason = "aborted", a.Reason.String()
-		r.end(p, a.Txn, abortStep(a.Reason))
+		r.recordEnd(p, a.Txn, abortStep(a.Reason))
 	}
 }
 
-// RequestEnded implements txnproto.Observer.
-func (r *execution) RequestEnded(*client.RequestRecord) { r.ended++ }
+// RequestEnded implements client.Observer.
+func (r *execution) RequestEnded(*client.RequestRecord) { r.finishedTxns++ }
 
-// judge fills in what is known at the end.
-func (r *execution) judge() {
+// conclude adds the outcomes, the final values and the verdict of the history checker to the result.
+func (r *execution) conclude() {
 	for _, p := range r.programs {
-		t := &r.out.Transactions[p.client]
+		t := &r.result.Transactions[p.client]
 		t.Txn, t.Attempts = p.txn, p.attempt
 		if t.committed {
 			continue
@@ -109,37 +108,33 @@ func (r *execution) judge() {
 	view := r.Cluster.View()
 	for k, it := range r.workload.items {
 		if !slices.Contains(r.workload.placeholders, it) {
-			r.out.Final = append(r.out.Final, r.workload.value(view.Get(txnproto.Key(k)), it))
+			r.result.Final = append(r.result.Final, r.workload.value(view.Get(txnproto.Key(k)), it))
 		}
 	}
-	if r.out.Stuck {
+	if r.result.Stuck {
 		r.recorder.MarkUnfinished()
-		for _, w := range r.outlived {
-			if !slices.ContainsFunc(r.waiting, func(live schedule.WaitEdge) bool { return live.From == w.From }) {
-				r.out.unwoken = append(r.out.unwoken, w)
-			}
-		}
+		r.result.unwoken = r.waits.unwoken()
 	}
-	res := r.recorder.Check()
-	r.out.Found, r.out.Kept = res.Found.String(), res.OK
-	for i := range res.Anomalies {
-		r.out.Anomalies = append(r.out.Anomalies, strings.Split(strings.TrimRight(res.Anomalies[i].Explain(), "\n"), "\n"))
-		r.out.AnomalyNames = append(r.out.AnomalyNames, res.Anomalies[i].Title())
+	verdict := r.recorder.Check()
+	r.result.Found, r.result.Kept = verdict.Found.String(), verdict.OK
+	for i := range verdict.Anomalies {
+		r.result.Anomalies = append(r.result.Anomalies, strings.Split(strings.TrimRight(verdict.Anomalies[i].Explain(), "\n"), "\n"))
+		r.result.AnomalyNames = append(r.result.AnomalyNames, verdict.Anomalies[i].Title())
 	}
-	r.execute(view)
+	r.deriveExecuted(view)
 }
 
 // notRun lists the operations of p in the input that its last attempt did not reach.
 func (r *execution) notRun(p *program) []schedule.Op {
 	var out []schedule.Op
 	for _, i := range p.ops {
-		came := r.s.Ops[i].Kind == schedule.Begin && p.attempt > 0
-		for j := range r.out.Steps {
-			s := &r.out.Steps[j]
-			came = came || s.attempt == p.id && s.op == i
+		reached := r.input.Ops[i].Kind == schedule.Begin && p.attempt > 0
+		for j := range r.result.Steps {
+			s := &r.result.Steps[j]
+			reached = reached || s.attempt == p.id && s.op == i
 		}
-		if !came && i < r.written {
-			out = append(out, r.s.Ops[i])
+		if !reached && i < r.inputOps {
+			out = append(out, r.input.Ops[i])
 		}
 	}
 	return out

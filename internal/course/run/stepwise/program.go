@@ -11,40 +11,47 @@ import (
 	"interleave/txnproto"
 )
 
-// program is one transaction of a schedule. It looks at the clock, unlike the
-// programs of workloads: an operation is submitted at its time or, when the one before
-// it had to wait beyond that, at once.
+// A program is one transaction of a schedule, as its client runs it.
+//
+// Unlike the programs of workloads, it reads the clock. Next sleeps until an operation is due, and then turns it into
+// requests. If an earlier operation was blocked beyond that time, it does so at once. A restart runs the same
+// operations again.
+//
+// An operation is identified by its index in the schedule, and -1 stands for none.
 type program struct {
 	r      *execution
 	client txnproto.ClientID
 	txn    schedule.Txn
-	ops    []int // its operations, as indexes in the schedule
-	// startsAt is the operation, in ops, at whose time its client starts. It is 0 except under some systems.
+	ops    []int // its operations
+	// startsAt is the position in ops of the operation at whose time the client starts. It is 0 except under some systems.
 	startsAt int
+	first    txnproto.TxnID // its first attempt
+	furthest int            // the last operation for which any attempt has a step
 
-	// The attempt under way.
-	id       txnproto.TxnID
-	first    txnproto.TxnID // of its first attempt
-	reached  int            // the furthest operation that any attempt has submitted; -1: none
-	attempt  int
-	next     int           // in ops
-	at       int           // operation under way, as an index in the schedule; -1: none yet
-	rest     []txnproto.Op // what is still to be done for it
-	locals   *schedule.Workspace
-	value    *big.Rat // what the operation under way writes or computes; nil: unknown
-	saves    []programSave
-	numbered int  // the operation whose number a step bears already
-	waits    bool // what it asked for has to wait
-	waitFrom event.Time
-	lock     trace.Op // the lock asked for last, of those taken beforehand
-	// sequencing: it waits for its place in the global order.
+	// The remaining fields describe the current attempt.
+	id         txnproto.TxnID
+	attempt    int // from 1
+	locals     *schedule.Workspace
+	savepoints []savepoint // oldest first
+
+	next     int           // the position in ops of the next operation
+	current  int           // the operation in progress
+	requests []txnproto.Op // those of the current operation that have not been sent
+	value    *big.Rat      // that the current operation writes or computes, or nil if it is unknown
+	lock     trace.Op      // the predeclared lock that was requested last
+
+	lastRecorded int // the operation of its latest step
+	// blocked is set while its request waits. blockedAt is when that wait began, or -1.
+	blocked   bool
+	blockedAt event.Time
+	// sequencing is set while it waits for its position in the global order.
 	sequencing bool
 }
 
-// programSave is what a savepoint keeps of a program's knowledge.
-type programSave struct {
+// savepoint is one that a program has set and not released.
+type savepoint struct {
 	name   string
-	number int // for the session: the savepoint's place in the schedule
+	number int // its index in the schedule, by which the client identifies it
 }
 
 // Class implements txnproto.Program.
@@ -52,75 +59,77 @@ func (p *program) Class() txnproto.ClassID { return 0 }
 
 // Start implements txnproto.Program.
 func (p *program) Start(attempt int, _ bool) {
-	p.attempt, p.next, p.at = attempt, 0, -1
-	p.rest, p.saves = nil, nil
-	p.locals = p.r.s.NewWorkspace()
-	p.r.begun(p)
+	p.attempt = attempt
+	p.next, p.current = 0, -1
+	p.requests, p.savepoints = nil, nil
+	p.locals = p.r.input.NewWorkspace()
+	p.r.recordBegin(p)
 }
 
 // Next implements txnproto.Program.
 func (p *program) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {
 	if last != nil {
-		p.found(last)
+		p.receive(last)
 	}
 	for {
-		if len(p.rest) > 0 {
-			a.Op = p.rest[0]
-			p.rest = p.rest[1:]
+		if len(p.requests) > 0 {
+			a.Op = p.requests[0]
+			p.requests = p.requests[1:]
 			return txnproto.StepOp
 		}
 		i := p.ops[p.next] // the last one ends the transaction
-		if now := p.r.loop.Now(); now < p.r.at[i] {
-			a.Think = p.r.at[i].Sub(now)
+		if now := p.r.loop.Now(); now < p.r.submitAt[i] {
+			a.Think = p.r.submitAt[i].Sub(now)
 			return txnproto.StepThink
 		}
 		p.next++
-		p.at = i
-		if step, ok := p.begin(&p.r.s.Ops[i], a); ok {
+		p.current = i
+		if step, ok := p.submit(&p.r.input.Ops[i], a); ok {
 			return step
 		}
 	}
 }
 
-// begin starts operation op. It reports false when that is all for now and no step of
-// the session follows: p.rest may hold some.
-func (p *program) begin(op *schedule.Op, a *txnproto.Action) (txnproto.Step, bool) {
+// submit starts an operation. It returns the step that the client is to take, or false if the operation is local or
+// consists of p.requests.
+func (p *program) submit(op *schedule.Op, a *txnproto.Action) (txnproto.Step, bool) {
 	var undefined schedule.Item
-	if p.value, undefined = p.locals.Apply(*op); undefined != "" {
-		p.r.unseen(p, undefined)
+	p.value, undefined = p.locals.Apply(*op)
+	if undefined != "" {
+		p.r.noteUndefined(p, undefined)
 	}
 	switch op.Kind {
 	case schedule.Compute:
-		p.r.note(p, Step{Event: StepComputed, Result: schedule.NewItemValue("", p.value).Number(), value: p.value})
+		p.r.record(p, Step{Event: StepComputed, Result: schedule.NewItemValue("", p.value).Number(), value: p.value})
 		return 0, false
 	case schedule.Begin:
 		if _, ok := p.r.controller.(txnproto.Beginner); ok {
-			p.rest = []txnproto.Op{{Kind: txnproto.Begin}}
+			p.requests = []txnproto.Op{{Kind: txnproto.Begin}}
 		}
 		return 0, false
 	case schedule.Read, schedule.Scan, schedule.Write, schedule.Insert, schedule.Delete:
-		p.rest = p.r.operations(nil, op)
-		if len(p.rest) == 0 {
-			p.r.granted(p) // a range without items
+		p.requests = p.r.operations(nil, op)
+		if len(p.requests) == 0 {
+			p.r.record(p, Step{Event: StepGranted}) // a range without items
 		}
 		if op.Kind.Writes() {
-			p.rest[0].Value = p.r.workload.store(p.value)
+			p.requests[0].Value = p.r.workload.store(p.value)
 		}
 		return 0, false
 	case schedule.Savepoint:
-		p.r.mark(p)
-		p.saves = append(p.saves, programSave{op.Savepoint, p.at})
-		a.Savepoint = p.at
+		p.r.record(p, Step{Event: StepMarked})
+		p.savepoints = append(p.savepoints, savepoint{op.Savepoint, p.current})
+		a.Savepoint = p.current
 		return txnproto.StepSavepoint, true
 	case schedule.RollbackTo:
-		p.r.mark(p)
-		s := &p.saves[p.savepoint(op.Savepoint)]
-		p.saves = p.saves[:p.savepoint(op.Savepoint)+1]
-		a.Savepoint = s.number
+		p.r.record(p, Step{Event: StepMarked})
+		at := p.savepointIndex(op.Savepoint)
+		p.savepoints = p.savepoints[:at+1]
+		a.Savepoint = p.savepoints[at].number
 		return txnproto.StepRollbackTo, true
 	case schedule.Release:
-		p.r.mark(p)
-		p.saves = p.saves[:p.savepoint(op.Savepoint)]
+		p.r.record(p, Step{Event: StepMarked})
+		p.savepoints = p.savepoints[:p.savepointIndex(op.Savepoint)]
 		return 0, false
 	case schedule.Commit:
 		return txnproto.StepCommit, true
@@ -131,22 +140,22 @@ func (p *program) begin(op *schedule.Op, a *txnproto.Action) (txnproto.Step, boo
 	}
 }
 
-// savepoint is the place of the newest savepoint of that name; the parser has seen to it.
-func (p *program) savepoint(name string) int {
-	for i := len(p.saves) - 1; i >= 0; i-- {
-		if p.saves[i].name == name {
+// savepointIndex returns the index of the newest savepoint of that name. The parser has checked that there is one.
+func (p *program) savepointIndex(name string) int {
+	for i := len(p.savepoints) - 1; i >= 0; i-- {
+		if p.savepoints[i].name == name {
 			return i
 		}
 	}
 	panic("stepwise: no savepoint " + name)
 }
 
-// found takes what the operation under way has read.
-func (p *program) found(res *txnproto.Result) {
-	if p.at < 0 {
-		return // a lock taken beforehand
+// receive handles the result of a request.
+func (p *program) receive(res *txnproto.Result) {
+	if p.current < 0 {
+		return // a predeclared lock
 	}
-	op := &p.r.s.Ops[p.at]
+	op := &p.r.input.Ops[p.current]
 	switch {
 	case op.Kind == schedule.Scan && op.Lock != schedule.ForUpdate:
 		lo, hi := p.r.workload.span(op.Item, op.End)
@@ -157,14 +166,14 @@ func (p *program) found(res *txnproto.Result) {
 					row = res.Rows[i]
 				}
 			}
-			p.saw(row)
+			p.receiveRow(row)
 		}
 	case op.Kind.Reads():
-		p.saw(res.Row)
+		p.receiveRow(res.Row)
 	}
 }
 
-func (p *program) saw(row txnproto.Row) {
+func (p *program) receiveRow(row txnproto.Row) {
 	it := p.r.workload.items[row.Key]
 	switch {
 	case row.Skipped:
@@ -173,30 +182,30 @@ func (p *program) saw(row txnproto.Row) {
 	default:
 		p.locals.NotFound(*p.operation(), it)
 	}
-	p.r.read(p, it, row)
+	p.r.recordRead(p, it, row)
 }
 
-// Declare implements txnproto.Declarer: for protocols that lock beforehand.
+// Declare implements txnproto.Declarer, for protocols that need predeclared access sets.
 func (p *program) Declare(ops []txnproto.Op) []txnproto.Op {
 	for _, i := range p.ops {
-		ops = p.r.operations(ops, &p.r.s.Ops[i])
+		ops = p.r.operations(ops, &p.r.input.Ops[i])
 	}
 	return ops
 }
 
-// Ahead implements txnproto.Foreteller: for protocols that release early.
+// Ahead implements txnproto.Foreteller, for protocols that release locks early.
 func (p *program) Ahead(ops []txnproto.Op) []txnproto.Op {
-	ops = append(ops, p.rest...)
+	ops = append(ops, p.requests...)
 	for _, i := range p.ops[p.next:] {
-		if p.r.s.Ops[i].Kind == schedule.RollbackTo {
+		if p.r.input.Ops[i].Kind == schedule.RollbackTo {
 			ops = append(ops, txnproto.Op{Kind: txnproto.RollbackTo})
 		}
-		ops = p.r.operations(ops, &p.r.s.Ops[i])
+		ops = p.r.operations(ops, &p.r.input.Ops[i])
 	}
 	return ops
 }
 
-// operations appends what op asks of the database.
+// operations appends the requests of an operation.
 func (r *execution) operations(to []txnproto.Op, op *schedule.Op) []txnproto.Op {
 	o := txnproto.Op{}
 	switch op.Wait {
@@ -224,7 +233,7 @@ func (r *execution) operations(to []txnproto.Op, op *schedule.Op) []txnproto.Op 
 		}
 		o.Kind, o.Key, o.End = txnproto.Scan, lo, hi
 		if lo == hi {
-			return to // nothing is named there
+			return to // the range has no items
 		}
 		return append(to, o)
 	case schedule.Read:
@@ -245,22 +254,21 @@ func (r *execution) operations(to []txnproto.Op, op *schedule.Op) []txnproto.Op 
 	return append(to, o)
 }
 
-// operation is the operation of the schedule under way, or nil.
+// operation returns the operation in progress, or nil.
 func (p *program) operation() *schedule.Op {
-	if p.at < 0 {
+	if p.current < 0 {
 		return nil
 	}
-	return &p.r.s.Ops[p.at]
+	return &p.r.input.Ops[p.current]
 }
 
-// unseen notes that an operation computes with an item of which its transaction has read
-// no value.
-func (r *execution) unseen(p *program, it schedule.Item) {
-	note := fmt.Sprintf("%s writes an unknown value: %v has not read a value of %s.", r.s.Ops[p.at], p.txn, it)
+// noteUndefined adds a note that the current operation uses an item that its transaction has not read.
+func (r *execution) noteUndefined(p *program, it schedule.Item) {
+	note := fmt.Sprintf("%s writes an unknown value: %v has not read a value of %s.", r.input.Ops[p.current], p.txn, it)
 	if op := p.operation(); op.Kind == schedule.Compute {
 		note = fmt.Sprintf("%s is unknown: %v has not read or computed %s. If that is a constant, declare it as %[3]s=5 before the first operation.", op.Value, p.txn, it)
 	}
-	if !slices.Contains(r.out.Notes, note) {
-		r.out.Notes = append(r.out.Notes, note)
+	if !slices.Contains(r.result.Notes, note) {
+		r.result.Notes = append(r.result.Notes, note)
 	}
 }

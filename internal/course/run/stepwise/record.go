@@ -1,6 +1,7 @@
 package stepwise
 
 import (
+	"math/big"
 	"slices"
 	"time"
 
@@ -22,43 +23,53 @@ type call struct {
 
 func (c *call) isOf(tx *txnproto.Txn) bool { return c != nil && c.tx.ID == tx.ID }
 
-// ask calls the controller for tx's operation, or its commit when op is nil, and notes
-// the answer; then what the call has done to others.
-func (r *execution) ask(tx *txnproto.Txn, op *txnproto.Op, answer func() txnproto.Answer) txnproto.Answer {
+// split divides c.after at the place of the call's answer. If the call has blocked, its wait ends after the aborts
+// that have ended it, and before the grants to other transactions. Otherwise the answer comes first.
+func (c *call) split() (before, after []Step) {
+	n := 0
+	for i := range c.after {
+		if s := &c.after[i]; c.waited && (s.Event == StepAborted || s.attempt == c.tx.ID) {
+			n = i + 1
+		}
+	}
+	return c.after[:n], c.after[n:]
+}
+
+// callController makes one call of the controller, for op or, if op is nil, for the commit of tx. It records the
+// answer, and the steps that the call has caused for other transactions.
+func (r *execution) callController(tx *txnproto.Txn, op *txnproto.Op, invoke func() txnproto.Answer) txnproto.Answer {
 	p, c := r.owner[tx.ID], &call{tx: tx}
-	if r.states.open[tx.ID] = tx; op != nil {
+	r.states.open[tx.ID] = tx
+	if op != nil {
 		p.lock = predeclared(r, op)
 	}
 	r.call = c
-	v := answer()
+	answer := invoke()
 	r.call = nil
-	// A wait ends after the aborts that have ended it, and before the grants to others.
-	ended := 0
-	for i := 0; c.waited && i < len(c.after); i++ {
-		if s := &c.after[i]; s.Event == StepAborted || s.attempt == tx.ID {
-			ended = i + 1
-		}
-	}
-	r.out.Steps = append(r.out.Steps, c.after[:ended]...)
-	reason, denied := v.Denied()
+
+	before, after := c.split()
+	r.result.Steps = append(r.result.Steps, before...)
+	reason, denied := answer.Denied()
 	switch {
 	case denied:
 		step := abortStep(reason)
 		step.answer = !c.waited
-		r.nameFirstCommitter(&step, tx, v)
-		r.end(p, tx.ID, step)
-	case v.IsWaiting() && c.waited:
-	case v.IsWaiting():
-		p.waits = true
-		r.note(p, Step{Event: StepWaits})
+		r.nameFirstCommitter(&step, tx, answer)
+		r.recordEnd(p, tx.ID, step)
+	case answer.IsWaiting() && c.waited:
+		// tracedHost.Blocked has recorded the wait.
+	case answer.IsWaiting():
+		p.blocked = true
+		r.record(p, Step{Event: StepWaits})
 	default:
-		r.goesOn(p.txn, false)
-		if p.waits = false; op != nil {
-			r.note(p, Step{Event: StepGranted, Late: c.waited, state: r.stateBefore(c.after[ended:])})
+		r.waits.resume(p.txn)
+		p.blocked = false
+		if op != nil { // Finish records a commit
+			r.record(p, Step{Event: StepGranted, Late: c.waited, state: r.stateBefore(after)})
 		}
 	}
-	r.out.Steps = append(r.out.Steps, c.after[ended:]...)
-	return v
+	r.result.Steps = append(r.result.Steps, after...)
+	return answer
 }
 
 // stateBefore returns the current state if one of the coming steps is an abort, whose locks are yet to be released.
@@ -79,160 +90,194 @@ func predeclared(r *execution, op *txnproto.Op) trace.Op {
 	default:
 		return trace.Op{}
 	}
-	if lock.Text += r.workload.name(op.Key); op.End > op.Key+1 {
-		lock.Items, lock.Text = append(lock.Items, r.states.item(op.End-1)), lock.Text+".."+r.workload.name(op.End-1)
+	lock.Text += r.workload.name(op.Key)
+	if op.End > op.Key+1 {
+		lock.Items = append(lock.Items, r.states.item(op.End-1))
+		lock.Text += ".." + r.workload.name(op.End-1)
 	}
 	lock.Short = lock.Text
 	return lock
 }
 
-// begun notes that an attempt begins.
-func (r *execution) begun(p *program) {
+// recordBegin records the begin of p's new attempt.
+func (r *execution) recordBegin(p *program) {
 	id := txnproto.TxnID(r.Clients.Txns())
 	r.owner[id] = p
 	p.id = id
-	p.numbered, p.waitFrom = -1, -1
+	p.lastRecorded, p.blockedAt = -1, -1
 	if p.attempt == 1 {
 		p.first = id
 	}
-	r.out.Transactions[p.client].Timestamp = r.stamps.begin(p)
+	r.result.Transactions[p.client].Timestamp = r.stamps.begin(p)
 	step := Step{Event: StepBegun, Op: "b" + p.txn.String()[1:]}
-	if p.attempt == 1 && r.writesBegin(p) {
+	if p.attempt == 1 && r.hasExplicitBegin(p) {
 		step.Number = p.ops[0] + 1
 	}
-	r.note(p, step)
+	r.record(p, step)
 }
 
-// writesBegin reports whether the schedule has an operation for p's begin.
-func (r *execution) writesBegin(p *program) bool { return r.s.Ops[p.ops[0]].Kind == schedule.Begin }
+// hasExplicitBegin reports whether p's first operation in the schedule is a begin.
+func (r *execution) hasExplicitBegin(p *program) bool {
+	return r.input.Ops[p.ops[0]].Kind == schedule.Begin
+}
 
-// mark notes a savepoint's operation.
-func (r *execution) mark(p *program) { r.note(p, Step{Event: StepMarked}) }
-
-// granted notes an operation that asks nothing of the controller.
-func (r *execution) granted(p *program) { r.note(p, Step{Event: StepGranted}) }
-
-// note appends a step of p's attempt. Several grants of one operation make one step. What
-// a program does before it has heard that it was aborted is none.
-func (r *execution) note(p *program, s Step) {
-	if r.ends[p.id] && (s.Event == StepMarked || s.Event == StepGranted || s.Event == StepComputed) {
+// record appends a step of p's current attempt. s.Op is set only if the step belongs to no operation of the schedule.
+func (r *execution) record(p *program, s Step) {
+	// A program keeps running until its client learns of an abort. What it does meanwhile has no effect.
+	if r.endRecorded[p.id] && (s.Event == StepMarked || s.Event == StepGranted || s.Event == StepComputed) {
 		return
 	}
-	s.At = r.loop.Now() - r.base
-	s.Txn, s.Attempt, s.attempt, s.op = p.txn, p.attempt, p.id, p.at
-	switch {
-	case s.Op != "":
-		s.op = -1
-	case p.at >= 0:
-		s.source = &r.s.Ops[p.at]
-		s.Op = s.source.String()
-		if p.numbered != p.at {
-			p.numbered = p.at
-			if p.at > p.reached {
-				s.Number, p.reached = p.at+1, p.at
-			}
-		}
-	default:
-		s.Op, s.lock = p.lock.Text, p.lock
+	s.At = r.loop.Now() - r.start
+	p.identify(&s)
+	r.states.pending = true
+	if s.Event == StepWaits {
+		// The state of a wait is taken now, before the controller can choose a victim.
+		s.state = r.states.now()
+		s.cycle = trace.CycleThrough(p.txn, r.waits.edges)
 	}
-	if r.states.pending = true; s.Event == StepWaits {
-		s.state, s.cycle = r.states.now(), trace.CycleThrough(p.txn, r.waiting)
-	}
-	if s.Event == StepWaits && !s.Late {
-		p.waitFrom = s.At
-	} else if s.Late && p.waitFrom >= 0 {
-		s.Waited = time.Duration(s.At - p.waitFrom)
-		if s.Event != StepWaits {
-			p.waitFrom = -1
-		}
-	}
-	steps := &r.out.Steps
+	p.measureWait(&s)
+
+	steps := &r.result.Steps
 	if c := r.call; c != nil && (c.waited || r.owner[c.tx.ID] != p) {
 		steps = &c.after
 	}
-	if n := len(*steps); n > 0 && s.Event == StepGranted && s.op >= 0 {
-		if last := &(*steps)[n-1]; last.Event == StepGranted && last.attempt == s.attempt && last.op == s.op {
-			last.state = s.state
+	if s.Event == StepGranted && s.source != nil {
+		// An operation can take several requests, as a range read FOR UPDATE does. Their grants share one step.
+		if n := len(*steps); n > 0 && (*steps)[n-1].grants(s.attempt, s.op) {
+			(*steps)[n-1].state = s.state
 			return
 		}
-	}
-	if s.Event == StepGranted && s.op >= 0 && r.s.Ops[s.op].Kind.Writes() {
-		v := schedule.NewItemValue("", p.value)
-		if s.value, s.Result = p.value, v.Fraction; v.State == stateKnown {
-			s.Wrote = &v.Value
+		if s.source.Kind.Writes() {
+			s.setWritten(p.value)
 		}
 	}
 	*steps = append(*steps, s)
 }
 
-// read adds what the attempt's last granted operation has found.
-func (r *execution) read(p *program, it schedule.Item, row txnproto.Row) {
-	if r.ends[p.id] {
-		return // the answer has crossed the news of its abort
+// identify sets the transaction, the attempt and the operation of a step of p.
+func (p *program) identify(s *Step) {
+	s.Txn = p.txn
+	s.Attempt, s.attempt = p.attempt, p.id
+	s.op = p.current
+	switch {
+	case s.Op != "":
+		s.op = -1
+	case p.current < 0: // a predeclared lock
+		s.Op, s.lock = p.lock.Text, p.lock
+	default:
+		s.source = p.operation()
+		s.Op = s.source.String()
+		// Only the first step of an operation has its number, even across attempts.
+		if p.lastRecorded != p.current && p.current > p.furthest {
+			s.Number = p.current + 1
+			p.furthest = p.current
+		}
+		p.lastRecorded = p.current
+	}
+}
+
+// measureWait tracks when p's wait began, and sets its duration in the later steps of that wait.
+func (p *program) measureWait(s *Step) {
+	switch {
+	case s.Event == StepWaits && !s.Late:
+		p.blockedAt = s.At
+	case s.Late && p.blockedAt >= 0:
+		s.Waited = time.Duration(s.At - p.blockedAt)
+		if s.Event != StepWaits {
+			p.blockedAt = -1
+		}
+	}
+}
+
+// grants reports whether s is the grant of an attempt's operation, which is given by its index in the schedule.
+func (s *Step) grants(attempt txnproto.TxnID, op int) bool {
+	return s.Event == StepGranted && s.attempt == attempt && s.op == op
+}
+
+// setWritten sets the value of a write, which is nil if it is unknown.
+func (s *Step) setWritten(value *big.Rat) {
+	v := schedule.NewItemValue("", value)
+	s.value, s.Result = value, v.Fraction
+	if v.State == stateKnown {
+		s.Wrote = &v.Value
+	}
+}
+
+// recordRead adds a row that has been read to the step that has granted the current operation.
+func (r *execution) recordRead(p *program, it schedule.Item, row txnproto.Row) {
+	if r.endRecorded[p.id] {
+		return // the attempt was aborted while the reply was in flight
 	}
 	v := r.workload.value(row, it)
 	rd := ItemRead{Item: it, State: v.State, Value: v.Value, Fraction: v.Fraction, From: sourceInitial, writer: fromInitial}
 	switch {
 	case row.Own:
-		rd.From, rd.from, rd.writer, rd.attempt = sourceOwn, &p.txn, int(p.client), p.id
+		rd.From, rd.from = sourceOwn, &p.txn
+		rd.writer, rd.attempt = int(p.client), p.id
 	case row.Version != 0:
 		rd.attempt = r.writers[client.ReadVersion{Key: row.Key, Version: row.Version}]
 		w := r.owner[rd.attempt]
-		rd.From, rd.from, rd.writer = w.txn.String(), &w.txn, int(w.client)
+		rd.From, rd.from = w.txn.String(), &w.txn
+		rd.writer = int(w.client)
 	}
-	for i := len(r.out.Steps) - 1; i >= 0; i-- {
-		if s := &r.out.Steps[i]; s.attempt == p.id && s.op == p.at && s.Event == StepGranted {
+	for i := len(r.result.Steps) - 1; i >= 0; i-- {
+		if s := &r.result.Steps[i]; s.grants(p.id, p.current) {
 			s.Reads = append(s.Reads, rd)
 			return
 		}
 	}
-	panic("stepwise: a read without a grant: " + r.s.Ops[p.at].String())
+	panic("stepwise: a read without a grant: " + r.input.Ops[p.current].String())
 }
 
 // fromInitial is the writer of initial values.
 const fromInitial = -1
 
-// end notes that an attempt has ended, once; a reason that comes later is filled in.
-func (r *execution) end(p *program, id txnproto.TxnID, s Step) {
-	if r.ends[id] {
-		for i := range r.out.Steps {
-			if t := &r.out.Steps[i]; t.attempt == id && t.Event == StepAborted && t.Reason == "" {
+// recordEnd records the commit or abort of an attempt. The controller, the host and the client may each report it.
+// The first report makes the step, and a later one supplies the reason of an abort if the first had none.
+func (r *execution) recordEnd(p *program, id txnproto.TxnID, s Step) {
+	if r.endRecorded[id] {
+		for i := range r.result.Steps {
+			if t := &r.result.Steps[i]; t.attempt == id && t.Event == StepAborted && t.Reason == "" {
 				t.reason, t.Reason = s.reason, s.Reason
 			}
 		}
 		return
 	}
-	r.ends[id] = true
+	r.endRecorded[id] = true
 	if s.reason == txnproto.Deadlock {
 		r.stamps.victim(p)
-		s.cycle = trace.CycleThrough(p.txn, r.waiting)
+		s.cycle = trace.CycleThrough(p.txn, r.waits.edges)
 	}
 	if s.Event == StepAborted && r.states.enabled {
-		s.waitsBefore = append([]schedule.WaitEdge{}, r.waiting...)
+		s.waitsBefore = append([]schedule.WaitEdge{}, r.waits.edges...)
 	}
-	r.goesOn(p.txn, true)
+	r.waits.end(p.txn)
 	switch {
 	case s.Event != StepAborted:
-		s.Late = p.numbered == p.at
+		s.Late = p.lastRecorded == p.current
 	case s.answer:
-	case p.waits:
+		// The abort is the result of the current operation.
+	case p.blocked:
 		s.Late = true
 	default:
-		if g := r.lastGrant(p, id); s.Reason == "" && g != nil && g.op == p.at {
-			// A constraint forbids what the controller has granted.
-			g.Event, g.Wrote, g.Result, g.state, r.states.pending = StepAborted, nil, "", nil, true
+		if grant := r.lastGrant(id); s.Reason == "" && grant != nil && grant.op == p.current {
+			// The write that the controller has granted violates a constraint, so its step becomes the abort.
+			grant.Event = StepAborted
+			grant.Wrote, grant.Result = nil, ""
+			grant.state = nil
+			r.states.pending = true
 			return
 		}
-		s.Op = "abort" // it was asking for nothing
+		s.Op = "abort" // the transaction was idle
 	}
-	p.waits = false
-	r.note(p, s)
+	p.blocked = false
+	r.record(p, s)
 }
 
-// lastGrant is the attempt's newest step, when that is a grant.
-func (r *execution) lastGrant(p *program, id txnproto.TxnID) *Step {
-	for i := len(r.out.Steps) - 1; i >= 0; i-- {
-		if s := &r.out.Steps[i]; s.attempt == id {
+// lastGrant returns the attempt's latest step if that is a grant, and otherwise nil.
+func (r *execution) lastGrant(id txnproto.TxnID) *Step {
+	for i := len(r.result.Steps) - 1; i >= 0; i-- {
+		if s := &r.result.Steps[i]; s.attempt == id {
 			if s.Event == StepGranted {
 				return s
 			}

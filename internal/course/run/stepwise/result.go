@@ -18,35 +18,34 @@ type StepEvent string
 // The events.
 const (
 	StepBegun      StepEvent = "begun"       // the transaction began
-	StepGranted    StepEvent = "granted"     // the operation was done
-	StepWaits      StepEvent = "waits"       // it has to wait
+	StepGranted    StepEvent = "granted"     // the operation was performed
+	StepWaits      StepEvent = "waits"       // the operation has blocked
 	StepCommitted  StepEvent = "committed"   // the commit took effect
 	StepRolledBack StepEvent = "rolled back" // by the program itself
 	StepAborted    StepEvent = "aborted"     // by the protocol
 	StepMarked     StepEvent = "marked"      // a savepoint was set or released, or rolled back to
-	StepPlaced     StepEvent = "placed"      // it has got its place in the global order
+	StepPlaced     StepEvent = "placed"      // the transaction has received its position in the global order
 	StepComputed   StepEvent = "computed"    // a local computation
 )
 
-// Step is one step of an executed schedule, in the order of what happened at the
-// controller.
+// Step is one event of an executed schedule. Steps are in the order in which the events happened at the controller,
+// so an operation that blocks has one step for its wait and another for its result.
 type Step struct {
-	// Number is the operation's place in the schedule, from 1, when the step is what came
-	// of its being submitted for the first time; 0 for what came later, further attempts
-	// included, or is no operation of the schedule. So no two steps have the same.
+	// Number is the operation's position in the schedule, from 1, in the first step of that operation. It is 0 in
+	// later steps, including those of later attempts, and in steps without an operation. So it is unique unless it is 0.
 	Number  int          `json:"number,omitempty"`
 	At      event.Time   `json:"at_ns"`
 	Txn     schedule.Txn `json:"transaction"`
 	Attempt int          `json:"attempt"`
 	Op      string       `json:"op"`
 	Event   StepEvent    `json:"event"`
-	// Late says that the operation had waited: its Number is in an earlier step.
+	// Late is set if the operation has resumed after a wait. An earlier step then has its Number.
 	Late bool `json:"late,omitempty"`
-	// Waited is for how long, in a step that ends a wait.
+	// Waited is the duration of the wait, in a step that ends one.
 	Waited time.Duration `json:"waited_ns,omitempty"`
-	// Reads is what a granted operation found.
+	// Reads are the values that a granted operation has read.
 	Reads []ItemRead `json:"reads,omitempty"`
-	// Wrote is what a granted write leaves, when the schedule says.
+	// Wrote is the value of a granted write, if it is a known integer.
 	Wrote *int64 `json:"wrote,omitempty"`
 	// Result is the value of a computation, or a written value that is not an integer.
 	Result string `json:"result,omitempty"`
@@ -54,20 +53,20 @@ type Step struct {
 	Timestamp uint64 `json:"timestamp,omitempty"`
 	// Comparison gives the timestamps that decided a wait, an abort or a skipped write.
 	Comparison string `json:"comparison,omitempty"`
-	// For and Over say on whom a wait is, and for what: an item, or a range's end.
+	// For lists the blockers of a wait, and Over names the item in conflict, or the gap after the last item.
 	For  []schedule.Txn `json:"for,omitempty"`
 	Over string         `json:"over,omitempty"`
-	// Place is its number in the global order, from 1, in a step that gives it.
+	// Place is the transaction's position in the global order, from 1, in the step that assigns it.
 	Place int `json:"place,omitempty"`
-	// Reason is why it was aborted, By in whose favour, where one asked for it.
+	// Reason is the cause of an abort, and By the transaction that has caused it, if that is known.
 	Reason string `json:"reason,omitempty"`
 	By     string `json:"by,omitempty"`
 	// Why names the mechanism behind the step, under a system such as spanner.
 	Why string `json:"why,omitempty"`
-	// Skipped are the items whose writes a commit left out, by Thomas's rule.
+	// Skipped are the items whose writes a commit has ignored under the Thomas write rule.
 	Skipped []schedule.Item `json:"skipped,omitempty"`
-	// State is the controller's after everything that the operation set going, with
-	// Options.Explain, at the last step of each operation.
+	// State describes the controller after all effects of the operation. Under Options.Explain, the last step of each
+	// operation has it if it has changed.
 	State []string `json:"state,omitempty"`
 
 	op          int                  // index of the operation in the schedule, or -1
@@ -109,7 +108,7 @@ const (
 // endOfKeys is Step.Over for a lock on the gap after the last item.
 const endOfKeys = "end"
 
-// ItemRead is what a read found of an item.
+// ItemRead is the value that a read has returned for one item.
 type ItemRead struct {
 	Item schedule.Item `json:"item"`
 	// State is known, fraction, unknown, absent, or skipped (SKIP LOCKED).
@@ -117,15 +116,15 @@ type ItemRead struct {
 	Value int64  `json:"value"`
 	// Fraction is a value that is not an integer.
 	Fraction string `json:"fraction,omitempty"`
-	// From is who wrote what was read: a transaction, or "initial", or "own".
+	// From is the writer of the value: a transaction, "initial" or "own".
 	From string `json:"from"`
 
 	from    *schedule.Txn  // nil for the initial value
 	writer  int            // client, or fromInitial
-	attempt txnproto.TxnID // of the writer; 0: none
+	attempt txnproto.TxnID // of the writer, or 0 for the initial value
 }
 
-// Txn is how a transaction of an executed schedule fared.
+// Txn is the outcome of one transaction of an executed schedule.
 type Txn struct {
 	Txn schedule.Txn `json:"transaction"`
 	// Timestamp is that of its last attempt, or of its first if the protocol uses it as an age. It is
@@ -157,29 +156,27 @@ type Result struct {
 	// Textbook is the run of textbook timestamp ordering, if the protocol is one of its variants
 	// and Steps differ from it.
 	Textbook *Textbook `json:"textbook,omitempty"`
-	// Stuck says that transactions wait and nothing is left to happen.
+	// Stuck is set if the run has stalled: transactions are blocked, and no event can resume them.
 	Stuck bool `json:"stuck"`
 	// Final are the committed values at the end.
 	Final []schedule.ItemValue `json:"final_values"`
-	// Executed is what was done, as a schedule with one version of each item; writes stand
-	// where they were granted or, where only that agrees with what was read, at the
-	// commit that installed them. Nil when reads went to older versions than any such
-	// order explains.
+	// Executed is a single-version schedule that is view equivalent to the run. Its writes are either where they were
+	// granted, or at the commits that installed them. It is nil if neither placement is view equivalent.
 	Executed *schedule.Schedule `json:"-"`
 	// ExecutedText is Executed in text.
 	ExecutedText string `json:"executed,omitempty"`
-	// Deferred says that the writes of Executed stand at the commits.
+	// Deferred is set if the writes of Executed are at the commits.
 	Deferred bool `json:"writes_at_commit,omitempty"`
-	// Class is Executed classified.
+	// Class is the classification of Executed.
 	Class *schedule.Classification `json:"classification,omitempty"`
 	// Waits is the waits-for graph when it had the most edges.
 	Waits schedule.WaitsFor `json:"waits_for"`
-	// Promised and Found are isolation levels; Kept says that the promised one was kept,
-	// judged from the versions that were read and written.
+	// Promised and Found are isolation levels; Kept is set if the history checker has found no anomaly that
+	// the promised level forbids.
 	Promised  string     `json:"promised"`
 	Found     string     `json:"found"`
 	Kept      bool       `json:"kept"`
-	Anomalies [][]string `json:"anomalies,omitempty"` // each with its cycle, a line an edge
+	Anomalies [][]string `json:"anomalies,omitempty"` // each with its cycle, one line per edge
 	Server    string     `json:"server,omitempty"`    // that the protocol models, and how to select another
 	Notes     []string   `json:"notes,omitempty"`
 	// AnomalyNames has the usual name of each of Anomalies, such as write skew.

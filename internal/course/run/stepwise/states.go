@@ -23,8 +23,9 @@ type states struct {
 
 func newStates(r *execution) *states {
 	s := &states{r: r, enabled: r.opt.State, open: map[txnproto.TxnID]*txnproto.Txn{}, committed: map[txnproto.Key][]trace.Version{}}
-	if note := trace.OmitsStates(len(r.s.Ops), len(r.workload.items), len(r.s.Txns())); s.enabled && note != "" {
-		s.enabled, r.out.Notes = false, append(r.out.Notes, note)
+	if note := trace.OmitsStates(len(r.input.Ops), len(r.workload.items), len(r.input.Txns())); s.enabled && note != "" {
+		s.enabled = false
+		r.result.Notes = append(r.result.Notes, note)
 	}
 	return s
 }
@@ -54,7 +55,7 @@ func (s *states) now() *trace.State {
 	if s.inspector != nil {
 		s.inspector.Inspect(&inspected)
 	}
-	state := &trace.State{Locks: trace.LockTable(inspected.Locks, s.item, s.txn), Waits: slices.Clone(s.r.waiting)}
+	state := &trace.State{Locks: trace.LockTable(inspected.Locks, s.item, s.txn), Waits: slices.Clone(s.r.waits.edges)}
 	for i, name := range s.r.workload.items {
 		k, item := txnproto.Key(i), trace.ItemState{Item: name}
 		rows := slices.DeleteFunc(slices.Clone(inspected.Rows), func(row txnproto.RowState) bool { return row.Key != k })
@@ -110,7 +111,8 @@ func (s *states) settle() {
 		return
 	}
 	s.pending = false
-	now, previous, steps := s.now(), &trace.State{}, s.r.out.Steps
+	steps := s.r.result.Steps
+	now, previous := s.now(), &trace.State{}
 	for i := range steps {
 		step := &steps[i]
 		if step.state == nil {
@@ -128,7 +130,7 @@ func (s *states) settle() {
 
 // refresh updates the state of the last step, whose operation may have had effects in later events.
 func (s *states) refresh() {
-	if steps := s.r.out.Steps; s.enabled && len(steps) > 0 {
+	if steps := s.r.result.Steps; s.enabled && len(steps) > 0 {
 		steps[len(steps)-1].state, s.pending = nil, true
 		s.settle()
 	}

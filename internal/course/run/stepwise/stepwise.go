@@ -1,11 +1,10 @@
-// Package stepwise carries out a textbook schedule under a protocol, one operation after
-// another, and tells of each step who was granted, who waits for whom, and who was
-// aborted.
+// Package stepwise executes a textbook schedule under a protocol, one operation at a time, and reports whether
+// each operation was granted, blocked or aborted.
 //
-// Every transaction of the schedule is the program of a client of its own. Clients, host
-// and controller are those of any run, on one node without replication; what is noted is
-// what passes between the host and the controller. Under a system such as spanner, it is what passes
-// between the clients and the cluster.
+// Each transaction of the schedule is the program of its own client. The clients, the host and the controller are
+// those of a full simulation, on one node without replication. The steps are recorded from the calls between the
+// host and the controller or, under a system such as spanner, from the messages between the clients and the cluster.
+// The comment of the type execution follows an operation through the code.
 package stepwise
 
 import (
@@ -22,10 +21,9 @@ import (
 	"interleave/txnproto"
 )
 
-// Options say how a schedule is run. The zero value serves.
+// Options say how a schedule is run. The zero value is valid.
 type Options struct {
-	// Retry tries aborted transactions again, after a pause of StepTime, at most
-	// maxAttempts times. Otherwise what aborts is over.
+	// Retry restarts an aborted transaction after a pause of StepTime, for at most 20 attempts.
 	Retry bool
 	// Explain keeps the controller's state after each operation.
 	Explain bool
@@ -33,23 +31,21 @@ type Options struct {
 	State bool
 }
 
-// StepTime is the time between two operations of a schedule without times: long
-// against everything that an operation sets going, short against every timeout.
+// StepTime is the time between two operations of a schedule without times. It is long
+// enough for all effects of an operation, and shorter than any timeout.
 const StepTime = time.Millisecond
 
-// maxAttempts is how often a transaction is tried with Options.Retry.
+// maxAttempts bounds the attempts of a transaction under Options.Retry.
 const maxAttempts = 20
 
-// Run runs s under a protocol: every transaction of s is the program of a
-// client of its own, on one node without replication, under the real controller. A
-// system such as spanner also runs its own commit protocol and services.
+// Run executes s under a protocol. Each transaction of s is the program of its own client, on one node without
+// replication, under the real controller. A system such as spanner also runs its own commit protocol and services.
 //
-// Operations are submitted in the order of s, each when the one before it has been
-// answered or waits, or at its time where s has times. A transaction whose operation
-// waits keeps its later ones, and submits them at once when it goes on. What a write
-// writes is computed from what its transaction has read. A transaction begins, and draws
-// its timestamp, at its first operation; one without an end commits after the schedule.
-// Declared timestamps replace the drawn ones; see [TimestampUse].
+// Operations are submitted in the order of s: each after the previous one has been answered or has blocked, or at
+// its time if s has times. A blocked transaction holds back its later operations, and submits them at once when it
+// resumes. The value of a write is computed from what its transaction has read. A transaction begins, and draws its
+// timestamp, at its first operation. One without a commit or an abort commits after the schedule. Declared
+// timestamps replace the drawn ones; see [TimestampUse].
 //
 // param holds values of the protocol's parameters by name. The error names an
 // unknown protocol or a parameter that is not allowed.
@@ -85,12 +81,13 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	if err != nil {
 		return nil, err
 	}
-	r.written = len(s.Ops)
+	r.inputOps = len(s.Ops)
 	if err := r.play(); err != nil {
 		return nil, err
 	}
-	out := r.out
-	out.Input, out.Param, out.schedule = s.String(), param, s
+	out := r.result
+	out.Input, out.schedule = s.String(), s
+	out.Param = param
 	out.Trace = out.model()
 	out.compareWithTextbook(opt)
 	out.Server = innodbserver.Describe(p, params).String()
@@ -101,23 +98,23 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	return out, nil
 }
 
-// notesOn says what was made of s for running it.
+// notesOn reports how the run departs from s as it is written. full is s with its implicit commits.
 func notesOn(s, full *schedule.Schedule, steps []Step) []string {
 	var notes, names []string
 	for i := len(s.Ops); i < len(full.Ops); i++ {
-		if slices.ContainsFunc(steps, func(step Step) bool { return step.op == i }) { // its transaction has got that far
+		if slices.ContainsFunc(steps, func(step Step) bool { return step.op == i }) { // its transaction has reached it
 			names = append(names, full.Ops[i].Txn.String())
 		}
 	}
 	if names != nil {
 		notes = append(notes, "Implicit commit at the end of the schedule: "+strings.Join(names, ", ")+".")
 	}
-	share := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForShare })
-	if share {
+	readsForShare := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForShare })
+	if readsForShare {
 		notes = append(notes, "FOR SHARE reads run as plain reads.")
 	}
-	scan := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForUpdate && op.Kind == schedule.Scan })
-	if scan {
+	scansForUpdate := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForUpdate && op.Kind == schedule.Scan })
+	if scansForUpdate {
 		notes = append(notes, "A range read FOR UPDATE runs as one read FOR UPDATE per item in the range.")
 	}
 	return notes

@@ -41,20 +41,22 @@ func isForUpdate(op schedule.Op) bool { return op.Lock == schedule.ForUpdate }
 // assembleSystem is assemble for a system.
 func (r *execution) assembleSystem(params txnproto.Params) error {
 	guide := guideOf(r.protocol.Name, params)
-	if err := guide.check(r.protocol.Name, r.s); err != nil {
+	if err := guide.check(r.protocol.Name, r.input); err != nil {
 		return err
 	}
 	settings, err := fixedSettings(r.protocol, params)
 	if err != nil {
 		return err
 	}
-	if r.stepTime = guide.stepTime; r.stamps.use != TimestampsAge {
+	r.stepTime = guide.stepTime
+	if r.stamps.use != TimestampsAge {
 		// The other timestamps come from the system's own clocks, and move while a transaction runs.
-		r.stamps.use, r.stamps.declared, r.out.TimestampUse = TimestampsUnused, false, TimestampsUnused
+		r.stamps.use, r.stamps.declared = TimestampsUnused, false
+		r.result.TimestampUse = TimestampsUnused
 	}
 	if guide.startsAtFirstRead {
 		for _, p := range r.programs {
-			p.startsAt = firstRequest(r.s, p.ops)
+			p.startsAt = firstRequest(r.input, p.ops)
 		}
 	}
 	trace := newSystemTrace(r, guide)
@@ -62,14 +64,14 @@ func (r *execution) assembleSystem(params txnproto.Params) error {
 		return err
 	}
 	r.finish = func() error {
-		if r.out.Stuck && r.loop.Processed() >= scheduleEvents {
-			return fmt.Errorf("schedule: the background tasks of %s take more than %d events: want a schedule that spans less time", r.protocol.Name, scheduleEvents)
+		if r.result.Stuck && r.loop.Processed() >= maxEvents {
+			return fmt.Errorf("schedule: the background tasks of %s take more than %d events: want a schedule that spans less time", r.protocol.Name, maxEvents)
 		}
 		r.backdateLocalSteps()
 		if r.stamps.use == TimestampsUnused {
 			r.omitTimestamps()
 		}
-		r.out.Notes = append(r.out.Notes, guide.notes(trace, params)...)
+		r.result.Notes = append(r.result.Notes, guide.notes(trace, params)...)
 		return nil
 	}
 	return nil
@@ -95,29 +97,29 @@ func firstRequest(s *schedule.Schedule, ops []int) int {
 }
 
 // backdateLocalSteps moves the steps that precede a program's startsAt to their times in the schedule. They have
-// run late, but have involved nobody else.
+// run late, but have involved no other transaction.
 func (r *execution) backdateLocalSteps() {
-	for i := range r.out.Steps {
-		s := &r.out.Steps[i]
+	for i := range r.result.Steps {
+		s := &r.result.Steps[i]
 		p := r.owner[s.attempt]
 		op := s.op
 		if s.Event == StepBegun {
 			op = p.ops[0]
 		}
 		if s.Attempt == 1 && op >= 0 && op < p.ops[p.startsAt] {
-			s.At = r.at[op] - r.base
+			s.At = r.submitAt[op] - r.start
 		}
 	}
-	slices.SortStableFunc(r.out.Steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(r.result.Steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 }
 
 // omitTimestamps removes the numbers of the attempts, which a reader would take for the system's own timestamps.
 func (r *execution) omitTimestamps() {
-	for i := range r.out.Steps {
-		r.out.Steps[i].Timestamp = 0
+	for i := range r.result.Steps {
+		r.result.Steps[i].Timestamp = 0
 	}
-	for i := range r.out.Transactions {
-		r.out.Transactions[i].Timestamp = 0
+	for i := range r.result.Transactions {
+		r.result.Transactions[i].Timestamp = 0
 	}
 }
 
@@ -182,7 +184,7 @@ func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *sy
 		retry.MaxAttempts = maxAttempts
 	}
 	b.Clients = client.New(r.loop, 1, r.workload, tappedCluster{b.Cluster, trace}, client.Config{
-		Clients: len(r.programs), PerClient: 1, Retry: retry, RPCTimeout: downTimeout, OneByOne: true,
+		Clients: len(r.programs), PerClient: 1, Retry: retry, RPCTimeout: rpcTimeout, OneByOne: true,
 		Protocol: protocol, Commit: atomicCommit, Setting: &setting, Stamping: stamping, BufferWrites: s.BuffersWrites(),
 		Observer: trace, Programs: trace, Recorder: r, Stamper: r.stamps,
 	})

@@ -95,7 +95,9 @@ func (f *facts) completed() {
 }
 
 // beforeFirstRequest reports whether the operation precedes program.startsAt, to which the messages so far belong.
-func (f *facts) beforeFirstRequest() bool { return f.p.startsAt > 0 && f.p.at < f.p.ops[f.p.startsAt] }
+func (f *facts) beforeFirstRequest() bool {
+	return f.p.startsAt > 0 && f.p.current < f.p.ops[f.p.startsAt]
+}
 
 // newMessages lists the messages that no step has listed yet.
 func (f *facts) newMessages() []string {

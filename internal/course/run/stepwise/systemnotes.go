@@ -12,7 +12,7 @@ import (
 // notes describes the cluster, names the parameters that had no effect on it, and adds the remarks that apply.
 func (g *systemGuide) notes(t *systemTrace, params txnproto.Params) []string {
 	pace := fmt.Sprintf(" Operations are submitted %v apart.", t.stepTime)
-	if t.s.Timed {
+	if t.input.Timed {
 		pace = ""
 	}
 	notes := []string{"All items are on one shard, clocks are exact, and nothing fails." + pace}
@@ -45,16 +45,16 @@ func textIf(applies bool, text string) string {
 }
 
 func lockFree(t *systemTrace) string {
-	return textIf(slices.ContainsFunc(t.s.Ops, isForUpdate), t.protocol.Name+" has no locks, so FOR UPDATE reads run as plain reads.")
+	return textIf(slices.ContainsFunc(t.input.Ops, isForUpdate), t.protocol.Name+" has no locks, so FOR UPDATE reads run as plain reads.")
 }
 
 // sqlUpdate applies to a write of an item that its transaction does not read FOR UPDATE.
 func sqlUpdate(t *systemTrace) string {
 	unlocked := func(write schedule.Op) bool {
 		locks := func(op schedule.Op) bool { return op.Txn == write.Txn && op.Item == write.Item && isForUpdate(op) }
-		return write.Kind == schedule.Write && !slices.ContainsFunc(t.s.Ops, locks)
+		return write.Kind == schedule.Write && !slices.ContainsFunc(t.input.Ops, locks)
 	}
-	return textIf(slices.ContainsFunc(t.s.Ops, unlocked),
+	return textIf(slices.ContainsFunc(t.input.Ops, unlocked),
 		"A write stores a value that the client has computed. An SQL UPDATE locks and reads its row first, as in u1(x) w1(x=x+1).")
 }
 
@@ -65,12 +65,12 @@ func spannerReadOnly(t *systemTrace) string {
 
 func spannerForUpdate(params txnproto.Params) remark {
 	return func(t *systemTrace) string {
-		return textIf(params.Choice("read-for-update") == "exclusive" && slices.ContainsFunc(t.s.Ops, isForUpdate),
+		return textIf(params.Choice("read-for-update") == "exclusive" && slices.ContainsFunc(t.input.Ops, isForUpdate),
 			"FOR UPDATE reads take exclusive locks, as in Cloud Spanner. With the parameter read-for-update=shared, they take shared locks.")
 	}
 }
 
 func cockroachUncertainty(t *systemTrace) string {
-	return textIf(slices.ContainsFunc(t.out.Steps, func(s Step) bool { return s.Reason == "uncertainty" }),
+	return textIf(slices.ContainsFunc(t.result.Steps, func(s Step) bool { return s.Reason == "uncertainty" }),
 		"The gateway and the rows are on different nodes, so a read can be uncertain. The parameter max-offset=0s removes the uncertainty.")
 }

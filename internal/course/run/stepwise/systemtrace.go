@@ -14,7 +14,7 @@ import (
 
 // sameMoment exceeds the time in which a shard's decision reaches a client, and is less than the time between two
 // operations of a schedule.
-const sameMoment = 20 * schedulePath
+const sameMoment = 20 * hopLatency
 
 // systemTrace records the steps of a schedule under a system. An operation's step is recorded when its client has
 // the result. Waits and the aborts that a shard initiates are recorded when they happen there.
@@ -43,7 +43,7 @@ func newSystemTrace(r *execution, guide *systemGuide) *systemTrace {
 
 // factsOf returns those of an attempt, or nil if its step of commit or abort has been recorded.
 func (t *systemTrace) factsOf(id txnproto.TxnID) *facts {
-	if p := t.owner[id]; p != nil && p.id == id && !t.ends[id] {
+	if p := t.owner[id]; p != nil && p.id == id && !t.endRecorded[id] {
 		return t.attempts[p.client]
 	}
 	return nil
@@ -58,7 +58,7 @@ func (t *systemTrace) Started(tx *txnproto.Info) {
 func (t *systemTrace) Stepped(tx *txnproto.Info, step txnproto.Step, act *txnproto.Action) {
 	switch f := t.attempts[tx.Client]; step {
 	case txnproto.StepThink:
-		f.idleAfter = f.p.at
+		f.idleAfter = f.p.current
 		f.completed()
 	case txnproto.StepSavepoint:
 		f.writesAt[act.Savepoint] = len(f.writes)
@@ -76,16 +76,16 @@ func (t *systemTrace) Returned(tx *txnproto.Info, _ txnproto.Step, act *txnproto
 	}
 	p := f.p
 	f.observe(&act.Op, res)
-	t.goesOn(p.txn, false)
-	step := Step{Event: StepGranted, Late: p.waits, State: t.messages(f)}
+	t.waits.resume(p.txn)
+	step := Step{Event: StepGranted, Late: p.blocked, State: t.messages(f)}
 	// The items of a range read FOR UPDATE share a step. The first that needs the shard explains it, or else the last.
-	if !res.Row.Skipped && (!f.local() || len(p.rest) == 0) {
+	if !res.Row.Skipped && (!f.local() || len(p.requests) == 0) {
 		step.Why = t.guide.operation(f)
 	}
-	t.note(p, step)
-	last := &t.out.Steps[len(t.out.Steps)-1]
+	t.record(p, step)
+	last := &t.result.Steps[len(t.result.Steps)-1]
 	last.Why = cmp.Or(last.Why, step.Why)
-	p.waits = false
+	p.blocked = false
 	f.completed()
 }
 
@@ -116,16 +116,18 @@ func (t *systemTrace) abort(f *facts, reason txnproto.AbortReason) {
 	if reason != txnproto.Wounded && reason != txnproto.LockTimeout {
 		s.Why = t.guide.abort(f, reason)
 	}
-	last := &t.out.Steps[len(t.out.Steps)-1]
+	last := &t.result.Steps[len(t.result.Steps)-1]
 	if reason == txnproto.CannotLock && last.attempt == p.id && last.Event == StepWaits && !last.Late {
 		s.For, s.Over, s.overGap = last.For, last.Over, last.overGap
-		p.waits, p.numbered, p.waitFrom = false, -1, -1
+		// The abort replaces the step of the wait, and takes over its number.
+		p.blocked = false
+		p.lastRecorded, p.blockedAt = -1, -1
 		if last.Number > 0 {
-			p.reached--
+			p.furthest--
 		}
-		t.out.Steps = t.out.Steps[:len(t.out.Steps)-1]
+		t.result.Steps = t.result.Steps[:len(t.result.Steps)-1]
 	}
-	s.answer = !p.waits && p.at > f.idleAfter
+	s.answer = !p.blocked && p.current > f.idleAfter
 	t.endAttempt(f, s)
 }
 
@@ -133,11 +135,11 @@ func (t *systemTrace) abort(f *facts, reason txnproto.AbortReason) {
 // or received its locks, even if their replies have overtaken its own.
 func (t *systemTrace) endAttempt(f *facts, s Step) {
 	s.State = t.messages(f)
-	t.end(f.p, f.p.id, s)
+	t.recordEnd(f.p, f.p.id, s)
 	if f.released == 0 || t.loop.Now().Sub(f.released) > sameMoment {
 		return
 	}
-	steps, at := t.out.Steps, f.released-t.base
+	steps, at := t.result.Steps, f.released-t.start
 	i := len(steps) - 1
 	for ; i > 0 && steps[i-1].At > at && steps[i-1].Txn != f.p.txn && !slices.Contains(steps[i-1].cycle, f.p.txn); i-- {
 		steps[i-1], steps[i] = steps[i], steps[i-1]
@@ -145,7 +147,7 @@ func (t *systemTrace) endAttempt(f *facts, s Step) {
 	steps[i].At = max(at, steps[i-1].At) // the attempt's begin precedes it
 }
 
-// release notes that a shard may have ended an attempt whose client does not know it yet.
+// release records that a shard may have ended an attempt whose client does not know it yet.
 func (t *systemTrace) release(id txnproto.TxnID) {
 	if f := t.factsOf(id); f != nil && (f.released == 0 || t.loop.Now().Sub(f.released) > sameMoment) {
 		f.released = t.loop.Now()
@@ -164,13 +166,15 @@ func (t *systemTrace) Installed(shard txnproto.ShardID, index uint64, txn txnpro
 // addVersion records a committed write, unless it is known.
 func (t *systemTrace) addVersion(txn txnproto.TxnID, k txnproto.Key, v txnproto.Version) {
 	if id := (client.ReadVersion{Key: k, Version: v}); v != 0 && t.writers[id] == 0 {
-		t.writers[id], t.versions = txn, append(t.versions, installed{k, v, t.owner[txn].txn, t.loop.Now()})
+		t.writers[id] = txn
+		t.versions = append(t.versions, installed{k, v, t.owner[txn].txn, t.loop.Now()})
 	}
 }
 
 // postpone records e after the current event, so that a request precedes the aborts that it causes.
 func (t *systemTrace) postpone(e shardEvent) {
-	if t.atShard = append(t.atShard, e); len(t.atShard) == 1 {
+	t.atShard = append(t.atShard, e)
+	if len(t.atShard) == 1 {
 		t.loop.After(0, t.hFlush, 0)
 	}
 }
@@ -186,7 +190,7 @@ func (t *systemTrace) flush() {
 	for _, e := range events {
 		switch f := t.factsOf(e.txn); {
 		case f == nil || e.reason == txnproto.NoReason:
-		case f.p.waits && !f.resolved || f.p.at <= f.idleAfter:
+		case f.p.blocked && !f.resolved || f.p.current <= f.idleAfter:
 			t.abort(f, e.reason)
 		default: // A reply may be on its way, with which the client can still end the attempt in another way.
 			t.release(e.txn)
@@ -197,17 +201,16 @@ func (t *systemTrace) flush() {
 // wait records a wait, unless it only continues the previous one.
 func (t *systemTrace) wait(f *facts, b block) {
 	p := f.p
-	if p.waits && b.key == f.wait.key && slices.Equal(b.on, f.wait.on) {
+	if p.blocked && b.key == f.wait.key && slices.Equal(b.on, f.wait.on) {
 		return
 	}
 	f.wait = b
-	t.goesOn(p.txn, false)
-	t.waitsFor(p, b)
-	t.note(p, Step{
-		Event: StepWaits, Late: p.waits, For: t.txnsOf(b.on), Over: t.workload.name(b.key), overGap: t.workload.isGap(b.key),
+	t.addWait(p, b)
+	t.record(p, Step{
+		Event: StepWaits, Late: p.blocked, For: t.txnsOf(b.on), Over: t.workload.name(b.key), overGap: t.workload.isGap(b.key),
 		Why: t.guide.wait(f), State: t.messages(f),
 	})
-	p.waits = true
+	p.blocked = true
 }
 
 // onMessage records a message that a client sends or receives.

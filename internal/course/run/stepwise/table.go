@@ -13,7 +13,7 @@ import (
 	"interleave/internal/course/schedule"
 )
 
-// Brief says in one line who waited, who was aborted, and what holds at the end.
+// Brief lists the waits, the aborts, the final values and the observed isolation level in one line.
 func (r *Result) Brief() string {
 	return fmt.Sprintf("%s; %s; %s; %s", r.WaitsText(), r.AbortsText(), tracefmt.FinalText(r.Final), r.Found)
 }
@@ -72,8 +72,8 @@ func (r *Result) abortList(verb string) string {
 	return strings.Join(out, ", ")
 }
 
-// Table is what several protocols made of one schedule, a row each: who waited,
-// who was aborted, the values at the end, and the isolation level found.
+// Table compares the runs of one schedule. Each protocol has a row with its waits, aborts, final values and
+// observed isolation level.
 func Table(runs []*Result) string { return table(runs, layout.Styler{}) }
 
 // WriteTable writes Table to w.
@@ -92,7 +92,7 @@ func table(runs []*Result, style layout.Styler) string {
 		case r.Stuck:
 			level += style.Bad(" (stalled)")
 		}
-		t.Add(r.Protocol, few(cmp.Or(r.waitList(), "–")), few(cmp.Or(r.abortList(""), "–")), few(cmp.Or(tracefmt.FinalText(r.Final), "unknown")), level)
+		t.Add(r.Protocol, abbreviate(cmp.Or(r.waitList(), "–")), abbreviate(cmp.Or(r.abortList(""), "–")), abbreviate(cmp.Or(tracefmt.FinalText(r.Final), "unknown")), level)
 	}
 	if !slices.ContainsFunc(runs, func(r *Result) bool { return tracefmt.FinalText(r.Final) != "" }) {
 		const final = 3
@@ -123,8 +123,8 @@ func table(runs []*Result, style layout.Styler) string {
 // tableItems is how many items of a list a table's cell shows.
 const tableItems = 12
 
-// few shortens a list of many.
-func few(list string) string {
+// abbreviate shortens a list to tableItems items.
+func abbreviate(list string) string {
 	items := strings.Split(list, "), ")
 	sep := "), "
 	if len(items) == 1 {

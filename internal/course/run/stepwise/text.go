@@ -44,7 +44,7 @@ func (r *Result) simulatorText(style layout.Styler) string {
 		t.Line("The simulator makes the same decisions, and restarts aborted transactions.")
 	default:
 		t.Line("The simulator makes the same decisions.")
-		t.ends()
+		t.outcome()
 		return t.String()
 	}
 	var txns []schedule.Txn
@@ -53,7 +53,7 @@ func (r *Result) simulatorText(style layout.Styler) string {
 	}
 	tracefmt.WriteTable(&t.Text, style, txns, r.model(), tracefmt.Simulated)
 	t.Line("")
-	t.ends()
+	t.outcome()
 	return t.String()
 }
 
@@ -95,8 +95,8 @@ func (r *Result) FirstTimestamps() []schedule.Timestamp {
 	return out
 }
 
-// ends writes what holds at the end.
-func (t *report) ends() {
+// outcome writes the final values, the executed schedule and the verdict.
+func (t *report) outcome() {
 	r := t.r
 	var notRun []string
 	for _, x := range r.Transactions {
@@ -153,7 +153,7 @@ func (x Txn) notRunText() string {
 	return x.Txn.String() + ": " + strings.Join(ops, "; ")
 }
 
-// fact writes words behind the name of what they tell.
+// fact writes a labelled line.
 func (t *report) fact(name, words string) { tracefmt.WriteFact(&t.Text, name, words) }
 
 // classText names the classes that the executed schedule is in.

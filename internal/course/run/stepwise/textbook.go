@@ -17,24 +17,29 @@ type Textbook struct {
 	Difference string `json:"difference"`
 }
 
-// differences says how each simulated protocol departs from the textbook rules of the same name.
-var differences = map[string]string{
-	"to":        "sets WTS at commit and waits for older writers",
-	"to-thomas": "sets WTS at commit and waits for older writers",
-	"to-strict": "restores WTS after an abort, and commits unfinished transactions",
-	"mvto":      "makes a read wait for an uncommitted version, so that no rollback cascades",
+// differenceOf says how a simulated protocol departs from the textbook rules of the same name.
+func differenceOf(protocol string) string {
+	switch protocol {
+	case "to-strict":
+		return "restores WTS after an abort, and commits unfinished transactions"
+	case "mvto":
+		return "makes a read wait for an uncommitted version, so that no rollback cascades"
+	default: // to and to-thomas
+		return "sets WTS at commit and waits for older writers"
+	}
 }
 
 // compareWithTextbook runs the textbook's rules, if the protocol has any. It sets r.Textbook if the first
 // attempts wait, abort or skip a write anywhere else than under those rules.
 func (r *Result) compareWithTextbook(opt Options) {
-	if r.book = textbook.Run(r.Protocol, r.schedule, textbook.Options{Explain: opt.Explain}); r.book == nil {
+	r.book = textbook.Run(r.Protocol, r.schedule, textbook.Options{Explain: opt.Explain})
+	if r.book == nil {
 		return
 	}
 	if slices.Equal(interventions(r.book.Trace), interventions(r.Trace)) {
 		return
 	}
-	r.Textbook = &Textbook{Algorithm: r.book.Algorithm, TimestampTrace: outcomes(r.book), Difference: differences[r.Protocol]}
+	r.Textbook = &Textbook{Algorithm: r.book.Algorithm, TimestampTrace: outcomes(r.book), Difference: differenceOf(r.Protocol)}
 	if slices.ContainsFunc(r.Steps, func(s Step) bool { return s.reason == txnproto.Constraint }) {
 		r.Textbook.Difference = "aborts an insert of an item that exists, and " + r.Textbook.Difference
 	}

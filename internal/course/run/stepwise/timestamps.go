@@ -30,8 +30,8 @@ type stamps struct {
 	r        *execution
 	use      TimestampUse
 	policy   string // of victim selection
-	declared bool   // and used
-	newest   uint64 // declared, or given to a restart
+	declared bool   // the schedule declares timestamps, and the protocol uses them
+	newest   uint64 // the highest timestamp that is declared or was given to a restart
 
 	initialWTS map[txnproto.Key]txnproto.Timestamp // nil unless the controller has initial timestamps
 
@@ -49,10 +49,11 @@ func newStamps(r *execution, params txnproto.Params) *stamps {
 	case slices.ContainsFunc(p.Params, func(d txnproto.Param) bool { return d.Name == "victim" && slices.Contains(d.Choices, "youngest") }):
 		s.use, s.policy = TimestampsChooseVictim, params.Choice("victim")
 	}
-	for _, ts := range r.s.Timestamps {
-		s.declared, s.newest = s.use != TimestampsUnused, max(s.newest, ts.Value)
+	for _, ts := range r.input.Timestamps {
+		s.declared = s.use != TimestampsUnused
+		s.newest = max(s.newest, ts.Value)
 	}
-	r.out.TimestampUse = s.use
+	r.result.TimestampUse = s.use
 	return s
 }
 
@@ -67,7 +68,7 @@ func (s *stamps) begin(p *program) uint64 {
 		s.newest++
 		s.of[p.id] = s.newest
 	default:
-		s.of[p.id] = s.r.s.Timestamp(p.txn)
+		s.of[p.id] = s.r.input.Timestamp(p.txn)
 	}
 	return s.of[p.id]
 }
@@ -128,22 +129,25 @@ func (h *tracedHost) TooLate(tx *txnproto.Txn, k txnproto.Key, ts txnproto.Times
 func (h *tracedHost) Dies(tx, older *txnproto.Txn) { h.r.stamps.compare(tx.ID, older.ID) }
 
 // victim records the comparison with the other members of a cycle of which p is the youngest, or
-// the oldest, as the policy has it.
+// the oldest, according to the policy.
 func (s *stamps) victim(p *program) {
 	if s.policy != "youngest" && s.policy != "oldest" {
 		return
 	}
 	paths := map[schedule.Txn][]txnproto.TxnID{p.txn: nil}
 	for queue := []schedule.Txn{p.txn}; len(queue) > 0; queue = queue[1:] {
-		for _, edge := range s.r.waiting {
+		for _, edge := range s.r.waits.edges {
 			next := s.attemptOf(edge.To)
-			switch _, seen := paths[edge.To]; {
+			_, seen := paths[edge.To]
+			outranksVictim := (s.of[next] < s.of[p.id]) == (s.policy == "youngest")
+			switch {
 			case edge.From != queue[0]:
 			case edge.To == p.txn:
 				s.compare(p.id, paths[edge.From]...)
 				return
-			case !seen && (s.of[next] < s.of[p.id]) == (s.policy == "youngest"):
-				paths[edge.To], queue = append(slices.Clip(paths[edge.From]), next), append(queue, edge.To)
+			case !seen && outranksVictim:
+				paths[edge.To] = append(slices.Clip(paths[edge.From]), next)
+				queue = append(queue, edge.To)
 			}
 		}
 	}
@@ -156,8 +160,8 @@ func (s *stamps) attemptOf(t schedule.Txn) txnproto.TxnID {
 
 // explain adds the timestamps to the finished steps, and notes where declared ones have no effect.
 func (s *stamps) explain() {
-	out := s.r.out
-	ignored := s.use == TimestampsUnused && s.r.s.Timestamps != nil
+	out := s.r.result
+	ignored := s.use == TimestampsUnused && s.r.input.Timestamps != nil
 	running := map[schedule.Txn]txnproto.TxnID{}
 	for i := range out.Steps {
 		step := &out.Steps[i]
@@ -176,7 +180,7 @@ func (s *stamps) explain() {
 		}
 		step.Comparison = trace.List(step.comparisons)
 	}
-	if s.r.s.InitialTimestamps != nil && s.initialWTS == nil && !ignored {
+	if s.r.input.InitialTimestamps != nil && s.initialWTS == nil && !ignored {
 		out.Notes = append(out.Notes, fmt.Sprintf("The initial timestamps of the items have no effect under %s.", s.r.protocol.Name))
 	}
 	switch p := s.r.protocol; {

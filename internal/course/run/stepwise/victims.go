@@ -10,7 +10,7 @@ import (
 // attributeWounds links each wounded transaction to the lock request that wounded it. The
 // controller reports that request as a wait, because it is granted only after the rollback.
 func (r *execution) attributeWounds() {
-	steps := r.out.Steps
+	steps := r.result.Steps
 	for i := range steps {
 		victim := &steps[i]
 		if victim.reason != txnproto.Wounded {
@@ -29,10 +29,10 @@ func (r *execution) attributeWounds() {
 	}
 }
 
-// placeVictims moves the abort of a deadlock victim directly behind the wait that closed its cycle, if that cycle
-// was gone when the abort was reported. A controller may let others go on before it answers the victim.
+// placeVictims moves the abort of a deadlock victim directly after the wait that closed its cycle, if that cycle
+// was gone when the abort was reported. A controller may resume other transactions before it answers the victim.
 func (r *execution) placeVictims() {
-	steps := r.out.Steps
+	steps := r.result.Steps
 	for i, victim := range steps {
 		if victim.reason != txnproto.Deadlock || victim.cycle != nil {
 			continue
@@ -45,7 +45,8 @@ func (r *execution) placeVictims() {
 			continue
 		}
 		cycle, at := steps[j].cycle, slices.Index(steps[j].cycle, victim.Txn)
-		victim.cycle, victim.state, victim.At = slices.Concat(cycle[at:], cycle[1:at+1]), steps[j].state, steps[j].At
+		victim.cycle = slices.Concat(cycle[at:], cycle[1:at+1]) // rotated to start at the victim
+		victim.state, victim.At = steps[j].state, steps[j].At
 		copy(steps[j+2:i+1], steps[j+1:i])
 		steps[j+1] = victim
 		for k := j + 1; k <= i && r.states.enabled; k++ {

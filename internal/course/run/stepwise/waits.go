@@ -7,37 +7,63 @@ import (
 	"interleave/txnproto"
 )
 
-// block is what a transaction waits for.
+// block is the key and the attempts on which an operation is blocked.
 type block struct {
 	key txnproto.Key
 	on  []txnproto.TxnID
 }
 
-// waitsFor notes the edges of a new wait, and keeps the graph with the most.
-func (r *execution) waitsFor(p *program, b block) {
-	for _, o := range r.txnsOf(b.on) {
-		w := schedule.WaitEdge{From: p.txn, To: o, Over: r.workload.name(b.key)}
-		if o != p.txn && !slices.Contains(r.waiting, w) {
-			r.waiting = append(r.waiting, w)
+// waitGraph is the current waits-for graph. The controller reports only the start of a wait, so an edge lasts until
+// its waiter resumes or until either transaction ends.
+type waitGraph struct {
+	edges []schedule.WaitEdge
+	// outlived are the edges whose blocker has ended, and whose waiter has not resumed since.
+	outlived []schedule.WaitEdge
+}
+
+// resume removes the edges from t.
+func (g *waitGraph) resume(t schedule.Txn) {
+	from := func(e schedule.WaitEdge) bool { return e.From == t }
+	g.edges = slices.DeleteFunc(g.edges, from)
+	g.outlived = slices.DeleteFunc(g.outlived, from)
+}
+
+// end removes the edges from and to t.
+func (g *waitGraph) end(t schedule.Txn) {
+	g.resume(t)
+	to := func(e schedule.WaitEdge) bool { return e.To == t }
+	for _, e := range g.edges {
+		if to(e) {
+			g.outlived = append(g.outlived, e)
 		}
 	}
-	if len(r.waiting) > len(r.out.Waits.Edges) {
-		r.out.Waits = schedule.NewWaitsFor(r.waiting)
+	g.edges = slices.DeleteFunc(g.edges, to)
+}
+
+// unwoken returns the edges of the waiters whose blockers have all ended.
+func (g *waitGraph) unwoken() (edges []schedule.WaitEdge) {
+	for _, e := range g.outlived {
+		if !slices.ContainsFunc(g.edges, func(live schedule.WaitEdge) bool { return live.From == e.From }) {
+			edges = append(edges, e)
+		}
+	}
+	return edges
+}
+
+// addWait replaces the edges from p's transaction by those of a new wait. The result keeps the largest graph.
+func (r *execution) addWait(p *program, b block) {
+	r.waits.resume(p.txn)
+	for _, blocker := range r.txnsOf(b.on) {
+		if blocker != p.txn {
+			r.waits.edges = append(r.waits.edges, schedule.WaitEdge{From: p.txn, To: blocker, Over: r.workload.name(b.key)})
+		}
+	}
+	if len(r.waits.edges) > len(r.result.Waits.Edges) {
+		r.result.Waits = schedule.NewWaitsFor(r.waits.edges)
 	}
 }
 
-// goesOn drops the edges of a wait that is over; with over, those to the transaction too.
-func (r *execution) goesOn(t schedule.Txn, over bool) {
-	r.outlived = slices.DeleteFunc(r.outlived, func(w schedule.WaitEdge) bool { return w.From == t })
-	for _, w := range r.waiting {
-		if over && w.To == t {
-			r.outlived = append(r.outlived, w)
-		}
-	}
-	r.waiting = slices.DeleteFunc(r.waiting, func(w schedule.WaitEdge) bool { return w.From == t || over && w.To == t })
-}
-
-// txnsOf are the transactions of attempts, in order of number, each once.
+// txnsOf returns the distinct transactions of some attempts, in ascending order.
 func (r *execution) txnsOf(on []txnproto.TxnID) []schedule.Txn {
 	var out []schedule.Txn
 	for _, id := range on {

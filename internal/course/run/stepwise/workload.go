@@ -9,9 +9,10 @@ import (
 	"interleave/txnproto"
 )
 
-// workload is the database and the programs of a schedule. The items are the
-// keys from 0 up, in the order of ranges: nothing lies between two that the schedule
-// does not name. It implements txnproto.Workload and txnproto.Sparse.
+// workload is the database and the programs of a schedule. It implements txnproto.Workload and txnproto.Sparse.
+//
+// The items that the schedule names are the keys 0, 1, 2 and so on, in the order that range reads use. The database
+// has no other keys.
 type workload struct {
 	r       *execution
 	items   []schedule.Item
@@ -20,7 +21,7 @@ type workload struct {
 	// placeholders are the items that only give an empty range a key to read. They never have a row.
 	placeholders []schedule.Item
 	// values are those of all versions. A row holds an index, so that values can be fractions.
-	// The first is nil: unknown.
+	// The first is nil, and stands for an unknown value.
 	values []*big.Rat
 }
 
@@ -42,30 +43,32 @@ func (w *workload) value(row txnproto.Row, it schedule.Item) schedule.ItemValue 
 	}
 }
 
-// newWorkload places the items. An item whose first change is an insert holds
-// no row before, unless it has an initial value; every other does.
+// newWorkload assigns the keys. Every item starts with a row, except one that has no initial value and whose first
+// write is an insert.
 func newWorkload(r *execution) *workload {
-	w := &workload{r: r, items: r.s.Items(), values: []*big.Rat{nil}}
-	for _, op := range r.s.Ops {
+	w := &workload{r: r, items: r.input.Items(), values: []*big.Rat{nil}}
+	for _, op := range r.input.Ops {
 		if lo, hi := w.span(op.Item, op.End); op.Kind == schedule.Scan && lo == hi && readsEmptyRanges(r.protocol.Name) {
-			w.items, w.placeholders = slices.Insert(w.items, int(lo), op.Item), append(w.placeholders, op.Item)
+			w.items = slices.Insert(w.items, int(lo), op.Item)
+			w.placeholders = append(w.placeholders, op.Item)
 		}
 	}
 	for _, it := range w.items {
 		value, given := txnproto.Value(0), false
-		for _, in := range r.s.Initial {
+		for _, in := range r.input.Initial {
 			if in.Item == it {
 				value, given = w.store(big.NewRat(in.Value, 1)), true
 			}
 		}
-		first := slices.IndexFunc(r.s.Ops, func(op schedule.Op) bool { return op.Kind.Writes() && op.Item == it })
+		first := slices.IndexFunc(r.input.Ops, func(op schedule.Op) bool { return op.Kind.Writes() && op.Item == it })
 		w.initial = append(w.initial, value)
-		w.absent = append(w.absent, !given && (first >= 0 && r.s.Ops[first].Kind == schedule.Insert || slices.Contains(w.placeholders, it)))
+		inserted := first >= 0 && r.input.Ops[first].Kind == schedule.Insert
+		w.absent = append(w.absent, !given && (inserted || slices.Contains(w.placeholders, it)))
 	}
 	return w
 }
 
-// span is the keys of a range of items, lo included, hi not.
+// span returns the keys of a range of items, as the half-open interval from lo to hi.
 func (w *workload) span(from, to schedule.Item) (lo, hi txnproto.Key) {
 	i, _ := slices.BinarySearchFunc(w.items, from, schedule.CompareItems)
 	j, in := slices.BinarySearchFunc(w.items, to, schedule.CompareItems)
@@ -75,13 +78,13 @@ func (w *workload) span(from, to schedule.Item) (lo, hi txnproto.Key) {
 	return txnproto.Key(i), txnproto.Key(j)
 }
 
-// key is an item's key. REQUIRES: the schedule names it outside of a range's ends.
+// key returns an item's key. REQUIRES: the schedule names the item other than as the bound of a range.
 func (w *workload) key(it schedule.Item) txnproto.Key {
 	k, _ := w.span(it, it)
 	return k
 }
 
-// name is what a key is called; what lies past the last is the end.
+// name returns the item of a key, or endOfKeys for the gap after the last item.
 func (w *workload) name(k txnproto.Key) string {
 	if w.isGap(k) {
 		return endOfKeys
