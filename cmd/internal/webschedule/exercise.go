@@ -2,7 +2,6 @@ package webschedule
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -57,27 +56,15 @@ func (in *exerciseInput) run(s settings) (*Result, error) {
 		answer = x.Exercise
 		r := answer.Runs[0]
 		result.Runs = []Run{in.convert(answer, r)}
-		result.Warnings = append(result.Warnings, timestampWarning(answer.Exercise().Timestamps != nil, exerciseTimestamps(r))...)
+		result.Warnings = append(result.Warnings, timestampWarning(answer.Exercise().Timestamps != nil, r.Timestamps())...)
 		result.addDiagrams(s.protocol, nil, r.Waits, nil)
 	}
 	result.Report = answer.Report(layout.Styler{})
 	return result, nil
 }
 
-// exerciseTimestamps returns the timestamps in ascending order, or nil if they decide nothing.
-func exerciseTimestamps(r *exercise.Run) (all []schedule.Timestamp) {
-	if !r.UsesTimestamps() {
-		return nil
-	}
-	for _, t := range r.Transactions {
-		all = append(all, schedule.Timestamp{Txn: t.Txn, Value: t.Timestamp})
-	}
-	slices.SortFunc(all, func(a, b schedule.Timestamp) int { return cmp.Compare(a.Value, b.Value) })
-	return all
-}
-
 func (in *exerciseInput) convert(answer *exercise.Answer, r *exercise.Run) Run {
-	t := traceRun{steps: r.Trace, timestamps: exerciseTimestamps(r)}
+	t := traceRun{steps: r.Trace, timestamps: r.Timestamps()}
 	for _, step := range answer.Exercise().Steps {
 		t.spans = append(t.spans, spanOf(in.text, step.Span().From, step.Span().To))
 	}

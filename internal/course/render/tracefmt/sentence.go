@@ -259,10 +259,19 @@ func joinItems(items []schedule.Item) string {
 	return strings.Join(names, ", ")
 }
 
-var modeNames = map[string]string{"S": "shared", "X": "exclusive", "U": "update"}
-
 // ModeName spells out the lock modes S, X and U. Other modes keep their abbreviations.
-func ModeName(mode string) string { return cmp.Or(modeNames[mode], mode) }
+func ModeName(mode string) string {
+	switch mode {
+	case "S":
+		return "shared"
+	case "X":
+		return "exclusive"
+	case "U":
+		return "update"
+	default:
+		return mode
+	}
+}
 
 // lockName returns "a shared lock" for S.
 func lockName(mode string) string {

@@ -11,6 +11,7 @@
 package exercise
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -67,6 +68,18 @@ type Run struct {
 
 // UsesTimestamps reports whether timestamps have decided anything, or would decide any conflict.
 func (r *Run) UsesTimestamps() bool { return r.showsAges || r.decidesByAge() }
+
+// Timestamps returns the transactions' timestamps in ascending order, or nil if they decide nothing.
+func (r *Run) Timestamps() (all []schedule.Timestamp) {
+	if !r.UsesTimestamps() {
+		return nil
+	}
+	for _, t := range r.Transactions {
+		all = append(all, schedule.Timestamp{Txn: t.Txn, Value: t.Timestamp})
+	}
+	slices.SortFunc(all, func(a, b schedule.Timestamp) int { return cmp.Compare(a.Value, b.Value) })
+	return all
+}
 
 // decidesByAge reports whether timestamps decide every conflict.
 func (r *Run) decidesByAge() bool {

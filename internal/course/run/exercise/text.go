@@ -2,7 +2,6 @@ package exercise
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -75,20 +74,20 @@ func (t *report) run(r *Run) {
 }
 
 func (t *report) timestamps(r *Run) {
-	if !r.UsesTimestamps() {
+	byAge := r.Timestamps()
+	if byAge == nil {
 		return
 	}
-	byAge := slices.SortedFunc(slices.Values(r.Transactions), func(a, b Outcome) int { return cmp.Compare(a.Timestamp, b.Timestamp) })
 	var order []string
-	for _, x := range byAge {
-		order = append(order, schedule.Timestamp{Txn: x.Txn, Value: x.Timestamp}.String())
+	for _, ts := range byAge {
+		order = append(order, ts.String())
 	}
 	if t.answer.exercise.Timestamps != nil {
 		t.fact("timestamps", strings.Join(order, " < ")+" (as declared)")
 		return
 	}
 	t.fact("timestamps", strings.Join(order, " < ")+" (in order of first operation)")
-	if !slices.IsSortedFunc(byAge, func(a, b Outcome) int { return cmp.Compare(a.Txn, b.Txn) }) {
+	if !trace.InNumberOrder(byAge) {
 		tracefmt.WriteNumberingHint(&t.Text, transactions(t.answer.exercise))
 	}
 }

@@ -22,7 +22,7 @@ func (r *Result) Report(style layout.Styler) string {
 	t.Line("")
 	var ends []string
 	for _, x := range r.Final.Transactions {
-		ends = append(ends, x.Txn.String()+" "+statusWords[x.Status])
+		ends = append(ends, x.Txn.String()+" "+statusWord(x.Status))
 	}
 	tracefmt.WriteFact(&t, "at the end", strings.Join(ends, ", "))
 	for i, x := range r.Final.Items {
@@ -42,9 +42,16 @@ func (r *Result) Report(style layout.Styler) string {
 	return t.String()
 }
 
-var statusWords = map[trace.Status]string{
-	trace.StatusActive: "active", trace.StatusBlocked: "delayed", trace.StatusCommitted: "committed",
-	trace.StatusAborted: "rolled back", trace.StatusRolledBack: "rolled back",
+// statusWord is the textbooks' word for a status.
+func statusWord(s trace.Status) string {
+	switch s {
+	case trace.StatusBlocked:
+		return "delayed"
+	case trace.StatusAborted, trace.StatusRolledBack:
+		return "rolled back"
+	default:
+		return string(s)
+	}
 }
 
 // timestamps returns those of the transactions in ascending order.
