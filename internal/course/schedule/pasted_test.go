@@ -59,7 +59,7 @@ func TestTitlesAreSkipped(t *testing.T) {
 	const ops = "r1(x) w2(x) c1 c2"
 	for _, title := range []string{
 		"Exercise 7.1.3: Is this schedule serializable?\n", "Exercise 7.1.3: ", "Problem 2 (10 points)\n", "Question 2(b).\n\n", "Q3\n",
-		"(a) ", "b) ", "7.1.3 ", "Is this recoverable? ", "**Lost update**\n", "Dirty read\n", "Deadlock\n", "Let's see: is it strict?\n", "Aufgabe 3: Ist das serialisierbar?\n",
+		"(a) ", "b) ", "7.1.3 ", "Is this recoverable? ", "**Lost update**\n", "Dirty read\n", "Deadlock\n", "Timestamp ordering\n", "Let's see: is it strict?\n", "Aufgabe 3: Ist das serialisierbar?\n",
 		"CS186 Homework 4\n==========\nConsider the schedule S1 of the transactions T1 and T2.\nIs it allowed by 2PL?\n",
 		"Read the following schedule, and draw a precedence graph:\n", "Exercise 4: timestamp ordering\n", "练习 3：这个调度可串行化吗\n",
 		"Consider the following schedule:\nS: ", "Exercise 18.2\nTransactions: T1, T2\n", "3. Consider the following schedule.\n",
@@ -91,7 +91,7 @@ func TestMistakesAreNotTitles(t *testing.T) {
 	for _, first := range []string{
 		"q1(x)", "rr1(x)", "reed1(x)", "raed(x)", "r1(x", "r1x)", "r(x)", "rl (x)", "1(x)", "q1x", "reed1 x", "wirte x 5", "fetch z", "comit T1", "strat1",
 		"Begn T1", "begn", "Tranzaction 1: read x", "T1: raed x", "T1 reads x", "first T1 reads z, and then writes y.", "Exercise 3.1: q1(x)",
-		"Exercise 3.1: reed x", "Assume that x is 100.", "Assume that T2 is older than T1.", "Their timestamps are 20 and 10.", "x == 5", "inti x=5",
+		"Exercise 3.1: reed x", "Assume that x is 100.", "Assume that T2 is older than T1.", "Their timestamps are 20 and 10.", "x == 5", "inti x=5", "rbalance",
 	} {
 		for _, text := range []string{first + "\nw2(x) w1(x) c1 c2", first + " w2(x) w1(x) c1 c2"} {
 			if got, err := readExercise(text); err == nil {

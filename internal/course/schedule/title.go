@@ -168,10 +168,14 @@ func isProse(piece string) bool {
 			ordinary++
 		}
 	}
-	// One word with an operand, as in "fetch x", may be an operation that the parser does not know.
+	// One word is a heading only with a capital, and without an operand. Otherwise it may be an operation that the
+	// parser does not know, as "fetch x" is.
 	operands := short > 0 || slices.ContainsFunc(tokens, ownerPattern().MatchString)
 	asks := ordinary > 0 && strings.HasSuffix(piece, "?")
-	return titled || asks || ordinary >= 2 || ordinary == 1 && !operands && !isKeyword(tokens[0])
+	first, _ := utf8.DecodeRuneInString(tokens[0])
+	labelsStamps := len(tokens) == 1 && mentionsStamps().MatchString(piece)
+	heading := ordinary == 1 && unicode.IsUpper(first) && !operands && !isKeyword(tokens[0]) && !labelsStamps
+	return titled || asks || ordinary >= 2 || heading
 }
 
 func isIdeograph(c rune) bool {
