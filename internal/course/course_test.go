@@ -44,6 +44,20 @@ func TestEveryKindHasTheSameStep(t *testing.T) {
 	}
 }
 
+func TestTitleIsNotSQL(t *testing.T) {
+	for text, want := range map[string]Kind{ // order: the cases are independent
+		"Exercise 4: Select the serial order\nr1(x) w2(x)": Textbook,
+		"Update anomaly\nS1(x) X2(x)":                      Textbook,
+		"select current_date\nT1: begin; T1: commit":       Sessions,
+		"create table t (n int); A: select n from t":       Sessions,
+		"T1: begin; T1: lock t; T2: begin; T2: lock t":     Sessions,
+	} {
+		if got := Detect(text, Hints{}).Kind; got != want {
+			t.Errorf("%q is of kind %d, want %d", text, got, want)
+		}
+	}
+}
+
 func TestRunLeavesTheInputUnchanged(t *testing.T) {
 	in, err := Read("test", "X1(A) X2(A)", Textbook)
 	if err != nil {

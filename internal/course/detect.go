@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/course/run/repcrec"
 	"interleave/internal/course/run/sessions"
+	"interleave/internal/course/schedule"
 )
 
 // Kind is a kind of input.
@@ -56,11 +57,24 @@ func Detect(text string, hints Hints) Reading {
 		return Reading{Kind: RepCRec}
 	case resemblance == repcrec.Ambiguous && !hints.NeedsTextbook && !otherProtocol:
 		return Reading{Kind: RepCRec, Ambiguous: true}
-	case sessions.Recognises(text):
+	case sessions.Recognises(text) && !isTitledSchedule(text):
 		return Reading{Kind: Sessions, Ambiguous: resemblance != repcrec.Other}
 	default:
 		return Reading{Kind: Textbook, Ambiguous: resemblance != repcrec.Other}
 	}
+}
+
+// isTitledSchedule reports whether a text is a textbook schedule below a title, such as "Update anomaly", whose words
+// may look like SQL.
+func isTitledSchedule(text string) bool {
+	s, exercise, err := schedule.ParseExercise(text)
+	if err != nil {
+		return false
+	}
+	if exercise != nil {
+		return exercise.Title != ""
+	}
+	return s.Title != "" && len(s.Items()) > 0
 }
 
 // Note tells a user without flags how an ambiguous text was read. It is empty for any other text.

@@ -75,6 +75,7 @@ func parseTitled(text string) (parseResult, error) {
 	}
 	title := strings.TrimSpace(strings.Join(skipped, " ") + " " + source.prose)
 	if source.exercise != nil {
+		source.exercise.Title = title
 		source.exercise.Notes = slices.Insert(source.exercise.Notes, 0, titleNote(title))
 		return source, nil
 	}

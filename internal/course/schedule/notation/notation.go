@@ -111,6 +111,8 @@ type Exercise struct {
 	Timestamps map[int32]uint64
 	// Hierarchy is nil unless a lock exercise declares one. It then has every item.
 	Hierarchy *Hierarchy
+	// Title is the prose around the steps that was skipped, or empty.
+	Title string
 	// Notes say how the text was read.
 	Notes []string
 }
