@@ -281,10 +281,10 @@ func verify(d *controltest.Driver, level history.Level) (*history.Result, error)
 	a := &res.Anomalies[i]
 	text := fmt.Sprintf("isolation check FAILED: %s, which %v prohibits\n", a.Title(), level)
 	if len(a.Cycle) == 0 {
-		text += "  " + a.Because + "\n"
+		text += a.Because + "\n"
 	}
 	for _, e := range a.Cycle {
-		text += "  " + e.Because + "\n"
+		text += e.Because + "\n"
 	}
 	var txns []txnproto.TxnID
 	for _, id := range a.Txns {
