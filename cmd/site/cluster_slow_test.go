@@ -80,6 +80,7 @@ func TestClusterMoveCrash(t *testing.T) {
 	p.Wait(`!document.querySelector('.node.down')`)
 	press(p, ".faults", "Undo")
 	p.Wait(shows(".answer", "all participants vote yes") + " && " + shows(".command", "--failure-detection"))
+	p.Wait(`document.activeElement.id === 'next-event'`)
 	press(p, "[data-node=n2]", "Partition")
 	p.Wait(shows("[data-node=n2]", "cut off") + " && " + shows(".command", "partition:n2@"))
 }

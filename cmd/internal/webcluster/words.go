@@ -136,7 +136,7 @@ var faultWords = map[string]struct {
 	begins, ends  [2]string // complete "n1" and "n1 and n2"
 }{
 	"crash":     {"crashed", "Restart now", "down", [2]string{"crashes", "crash"}, [2]string{"restarts", "restart"}},
-	"partition": {"cut off", "Reconnect now", "cut off", [2]string{"is cut off", "are cut off"}, [2]string{"is reconnected", "are reconnected"}},
+	"partition": {"cut off", "Heal now", "cut off", [2]string{"is cut off", "are cut off"}, [2]string{"is reconnected", "are reconnected"}},
 	"pause":     {"paused", "Resume now", "paused", [2]string{"pauses", "pause"}, [2]string{"resumes", "resume"}},
 }
 

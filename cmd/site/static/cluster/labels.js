@@ -6,15 +6,13 @@
 const lineHeight = 13
 const costOfOmission = 100
 const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
+context.font = `600 12px ${getComputedStyle(document.body).fontFamily}`
 
 /**
  * Returns the width of a label. It assumes bold type, which a label has while its event is the current one.
  * @param {string} text
  */
-export function widthOf(text) {
-	context.font = `600 12px ${getComputedStyle(document.body).fontFamily}`
-	return context.measureText(text).width
-}
+export const widthOf = text => context.measureText(text).width
 
 /**
  * @param {Box} a
@@ -60,6 +58,7 @@ export class Labels {
 		for (const [rank, wanted] of centres.entries()) {
 			const centre = {x: Math.min(Math.max(wanted.x, left + width / 2), right - width / 2), y: wanted.y}
 			const box = {left: centre.x - width / 2 - 2, right: centre.x + width / 2 + 2, top: centre.y - lineHeight / 2, bottom: centre.y + lineHeight / 2}
+			if (best && rank >= best.cost) break
 			if (box.top < top || box.bottom > bottom || this.#solid.some(other => overlap(box, other))) continue
 			const covered = this.#lines.filter(({x, y}) => box.left < x && x < box.right && box.top < y && y < box.bottom).length
 			const cost = rank + 8 * covered

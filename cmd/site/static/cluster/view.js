@@ -45,7 +45,12 @@ export function createView(root, start, router) {
 	/** @type {Task<View>} */
 	const task = new Task(onTaskChange)
 	const cursor = new Cursor(onCursorMove)
-	const resizes = new ResizeObserver(() => requestAnimationFrame(drawAndReveal))
+	/** The widths of the two charts, by the class of their frames. Reading them for each drawing would force a layout. */
+	const widths = {plot: 1000, scroll: 1000}
+	const resizes = new ResizeObserver(entries => {
+		for (const {target} of entries.filter(entry => entry.target.clientWidth > 0)) widths[target.matches('.plot') ? 'plot' : 'scroll'] = target.clientWidth
+		requestAnimationFrame(drawAndReveal)
+	})
 	/** @type {View | undefined} the one that the cursor belongs to */
 	let shown
 	/** @type {Layout | undefined} */
@@ -87,6 +92,9 @@ export function createView(root, start, router) {
 		if (task.result && !task.stale) router.replace(link)
 		const view = await show(change(link, before), edit)
 		if (view) router.push(linkOf(view))
+		// The change can remove the button that has made it.
+		const next = root.querySelector('#next-event')
+		if (document.activeElement === document.body && next instanceof HTMLElement) next.focus({preventScroll: true})
 		return view
 	}
 
@@ -126,10 +134,10 @@ export function createView(root, start, router) {
 	/** Also scrolls the chart to the cursor. */
 	function drawAndReveal() {
 		draw()
-		const scroller = root.querySelector('.sequence .scroll'), x = layout?.x(cursor.time) ?? 0
-		if (!scroller) return
-		const centred = x - scroller.clientWidth / 2
-		if (Math.abs(scroller.scrollLeft - centred) > scroller.clientWidth / 4) scroller.scrollLeft = centred
+		const scroller = root.querySelector('.sequence .scroll')
+		if (!scroller || !layout || layout.width <= widths.scroll) return
+		const centred = layout.x(cursor.time) - widths.scroll / 2
+		if (Math.abs(scroller.scrollLeft - centred) > widths.scroll / 4) scroller.scrollLeft = centred
 	}
 
 	function onCursorMove() {
@@ -138,16 +146,13 @@ export function createView(root, start, router) {
 		addressTimer = setTimeout(() => task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
 	}
 
-	/** @param {string} selector */
-	const widthOf = selector => root.querySelector(selector)?.clientWidth || 1000
-
 	/** @param {View} view */
 	function results(view) {
-		const {story} = view, width = widthOf('.sequence .scroll')
+		const {story} = view, width = widths.scroll
 		if (story.steps.length > 0 && (layout?.story !== story || layout.frameWidth !== width)) layout = new Layout(story, width)
 		return h('div', {class: `results ${task.state === 'running' ? 'stale' : ''}`},
 			view.warnings.map(warning => h('p', {class: 'status failed', role: 'alert'}, warning)),
-			overview(view, cursor, widthOf('.plot'), actions.measure),
+			overview(view, cursor, widths.plot, actions.measure),
 			nodeCards(view, cursor.time, actions),
 			layout?.story === story && storyCard(view, layout, cursor, actions),
 			h('section', {class: 'card setup', 'aria-label': 'Settings'}, settings(start, view.setup, actions), faultList(view, cursor.time, actions)),
