@@ -76,6 +76,9 @@ func (n *Node) filterArrival(m *wire.Message) bool {
 		}
 		return false
 	case m.LeaderTerm == 0: // between shards, and idempotent
+		if l := n.leaderships[m.Shard]; l != nil {
+			l.peers.noteSender(m)
+		}
 		return (m.Unreceived || n.c.costs.usesCommitCPU(m.Kind)) && n.dropRepeated(m)
 	case n.hostFor(m) == nil:
 		n.redirectOrDrop(m)

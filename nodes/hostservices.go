@@ -36,8 +36,8 @@ func (l *leadership) leaderOf(s txnproto.ShardID) (_ txnproto.NodeID, known bool
 	if !l.c.shared.Detecting {
 		return l.c.Leader(s)
 	}
-	leader := l.peers.peers[s].leader
-	return leader.Node, leader.Term != 0
+	p := &l.peers.peers[s]
+	return p.leader.Node, p.leader.Term != 0 || p.hasSent
 }
 
 func (l *leadership) ToClientAt(at event.Time, m *wire.Message) {

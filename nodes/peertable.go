@@ -26,6 +26,7 @@ type peer struct {
 	leader  topology.Leader // the newest known, which may still be in its handover
 	channel channel         // to the newest leader known to serve
 	greeted bool            // that leader knows that this one serves
+	hasSent bool            // leader.Node has sent a commit message, although its term is unknown
 	wanted  bool            // an answer is overdue
 	silence int             // probes since the last reply
 	backlog time.Duration   // of its CPU, as a recentMax over the replies to probes
@@ -177,6 +178,16 @@ func (t *peerTable) learn(m *wire.Message) *peer {
 		t.l.onPeerServing(m.From, replaces)
 	}
 	return p
+}
+
+// noteSender records where to answer a commit message from a shard whose leader is not yet known. A peer that learns
+// of a new leader repeats its overdue messages at once, and these can arrive before its reply to the probe.
+func (t *peerTable) noteSender(m *wire.Message) {
+	isCommitMessage := m.Kind == wire.MsgPrepare || m.Kind == wire.MsgVote || m.Kind == wire.MsgDecide || m.Kind == wire.MsgInquire
+	if isCommitMessage && m.From >= 0 && t.peers[m.From].leader.Term == 0 {
+		p := &t.peers[m.From]
+		p.leader.Node, p.hasSent = m.Peer, true
+	}
 }
 
 // onProbe reuses a probe as its reply.

@@ -259,6 +259,21 @@ func TestEventsOfACoordinatorCrash(t *testing.T) {
 	}
 }
 
+// The new leader's probe, the participant's inquiry and the answer take at most three network delays of 5 ms. The inquiry
+// can overtake the reply to the probe, from which the new leader learns who leads the participant.
+func TestNewLeaderAnswersTheFirstInquiry(t *testing.T) {
+	healthy, _ := recordEvents(t, withPlan(t, bankCluster))
+	for _, d := range replay.IntervalsOf(healthy).Doubts[:6] {
+		crash := fmt.Sprintf("crash:%v@%dns+3s", d.Resolver.Node, d.Begin+1)
+		r, _ := recordEvents(t, withPlan(t, strings.Replace(bankCluster, "--duration 1s", "--duration 3s", 1), crash))
+		doubts := replay.IntervalsOf(r).Doubts
+		after := doubts[slices.IndexFunc(doubts, func(o replay.Doubt) bool { return o.Txn == d.Txn })]
+		if took := after.End - after.Resolver.Serving; took < 0 || took > 20*time.Millisecond {
+			t.Errorf("%s: %v is in doubt until %v after the new leader serves", crash, d.Txn, took)
+		}
+	}
+}
+
 func TestEventLimit(t *testing.T) {
 	s := withPlan(t, bankCluster, "crash:n1@300ms+300ms")
 	all, want := recordEvents(t, s)
