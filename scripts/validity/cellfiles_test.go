@@ -170,3 +170,24 @@ func TestClaimsFile(t *testing.T) {
 		t.Errorf("%s differs from what the generator writes:\n%s", pageFile, diff)
 	}
 }
+
+func TestRankingsFile(t *testing.T) {
+	var claims []claim
+	for _, s := range explanations {
+		claims = append(claims, s.claims...)
+	}
+	ratio := func(field string) float64 {
+		x, err := strconv.ParseFloat(field, 64)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return x
+	}
+	var findings []finding
+	for i, row := range committedRows(t, explanationsFile, len(claims)) {
+		findings = append(findings, finding{holds: claims[i].reason == "", with: ratio(row[5]), without: ratio(row[6])})
+	}
+	table, err := explanationsCSV(findings)
+	expectFile(t, explanationsFile, table, err)
+	expectFile(t, rankingsFile, rankingsPage(findings), nil)
+}

@@ -36,6 +36,8 @@ type finding struct {
 	shown  string
 	holds  bool
 	failed bool // it could not be measured, or a run failed its own checks
+	// with and without are set for an explanation. They are its mean ratios with and without the cause.
+	with, without float64
 }
 
 func failed(err error) finding { return finding{shown: err.Error(), failed: true} }

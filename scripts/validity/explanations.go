@@ -119,7 +119,7 @@ var protocolsExplained = section{
 			"`2pl` has none either, since keys are accessed in order", throughput,
 			rivals(contended, "--protocol 2pl-ordered", "--protocol 2pl", "", "--workload-param order=by-key")),
 		refuted(explanation("At theta 0.9, `calvin` beats `2pl` because it has no deadlocks",
-			"the same", throughput,
+			"`2pl` has none either, since keys are accessed in order", throughput,
 			rivals(contended, "--protocol calvin", "--protocol 2pl", "", "--workload-param order=by-key")),
 			"Most of `calvin`'s lead remains when neither protocol has deadlocks. The next row has its cause."),
 		explanation("At theta 0.9, `calvin` beats `2pl` because it holds no lock while the log is written",

@@ -9,7 +9,7 @@
 // With -starvation it predicts those that have short and long transactions.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
 // published measurements across regions. With -shortened it compares shortened runs with those of full length.
-// With -rankings it tests the manual's explanations of rankings, and writes docs/evidence/rankings.md;
+// With -rankings it tests the manual's explanations of rankings, and writes docs/evidence/rankings.md and .csv;
 // -commands and -only then apply to those.
 //
 //	claims.go    the claims, each with its source, its runs and its judge

@@ -5,18 +5,22 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 )
 
 const (
 	rankingsFile = "docs/evidence/rankings.md"
+	// explanationsFile has one row for each explanation, with its ratios.
+	explanationsFile = "docs/evidence/rankings.csv"
 	// rankingSeeds is how many seeds test an explanation. The leads are large, so a few are enough.
 	rankingSeeds = 3
 	// leastLead is the smallest lead that needs an explanation.
 	leastLead = 0.03
 )
 
-// rankingsText is the fixed text of the page. The tables take the place of its %s.
+// rankingsText is the fixed text of the page. Its arguments are the number of explanations that hold,
+// the number of all explanations, and the sections.
 //
 //go:embed text/rankings.txt
 var rankingsText string
@@ -61,34 +65,82 @@ func explains(f figure) judge {
 			holds = holds && lead(0) >= leastLead && lead(2) <= lead(0)/2
 		}
 		with, without := f.ratio(s[0], s[1]), f.ratio(s[2], s[3])
-		return finding{shown: fmt.Sprintf("%.2f%s%.2f", with.mean, lineBreak, without.mean), holds: holds}
+		shown := fmt.Sprintf("%.2f%s%.2f", with.mean, lineBreak, without.mean)
+		return finding{shown: shown, holds: holds, with: with.mean, without: without.mean}
 	}
 }
 
 // rankingsPage returns the page for the findings of all explanations, in their order.
 func rankingsPage(findings []finding) string {
-	var tables strings.Builder
-	row := 0
+	var text strings.Builder
+	first, hold := 0, 0
 	for _, s := range explanations {
-		fmt.Fprintf(&tables, "## %s\n\n%s\n", s.title, paragraph(s.intro))
-		tables.WriteString("| Explanation | What removes the cause | With | Without |\n|---|---|--:|--:|\n")
-		var reasons strings.Builder
-		for i := range s.claims {
-			c, f := &s.claims[i], findings[row]
-			row++
-			says := c.says
-			if !f.holds {
-				says = "**False:** " + says
-				reasons.WriteString("\n" + paragraph(fmt.Sprintf("**Row %d.** %s", row, c.reason)))
+		own := findings[first : first+len(s.claims)]
+		var with, without []float64 // of the explanations that hold
+		for _, f := range own {
+			if f.holds {
+				with, without = append(with, f.with), append(without, f.without)
 			}
-			fmt.Fprintf(&tables, "| %d. %s | %s | %s |\n", row, says, c.source, strings.ReplaceAll(f.shown, lineBreak, " | "))
 		}
-		tables.WriteString(reasons.String() + "\n")
+		summary := fmt.Sprintf("In rows %d to %d of the CSV file, %d of %d explanations hold.", first+1, first+len(own), len(with), len(own))
+		if len(with) > 0 {
+			summary += fmt.Sprintf(" Their ratios are %.2f to %.2f with the cause, and %.2f to %.2f without it.",
+				slices.Min(with), slices.Max(with), slices.Min(without), slices.Max(without))
+		}
+		fmt.Fprintf(&text, "## %s\n\n%s\n", s.title, paragraph(summary+" "+s.intro))
+		text.WriteString(refutations(s.claims, own, first+1))
+		first += len(own)
+		hold += len(with)
 	}
-	return fmt.Sprintf(rankingsText, &tables)
+	return fmt.Sprintf(rankingsText, hold, len(findings), &text)
 }
 
-// writeRankings writes the page, unless an experiment has failed or has another outcome than expected.
+// refutations returns a table of the false explanations among claims, with their reasons, or "" if all hold.
+// The table also has the row after each false one, because that row tests the true cause.
+func refutations(claims []claim, findings []finding, firstRow int) string {
+	var rows, reasons strings.Builder
+	for i, f := range findings {
+		followsFalse := i > 0 && !findings[i-1].holds
+		if f.holds && !followsFalse {
+			continue
+		}
+		c, row := &claims[i], firstRow+i
+		says := c.says
+		if !f.holds {
+			says = "**False:** " + says
+			reasons.WriteString(paragraph(fmt.Sprintf("**Row %d.** %s", row, c.reason)) + "\n")
+		}
+		fmt.Fprintf(&rows, "| %d. %s | %s | %.2f | %.2f |\n", row, says, c.source, f.with, f.without)
+	}
+	if rows.Len() == 0 {
+		return ""
+	}
+	return "| Explanation | What removes the cause | With | Without |\n|---|---|--:|--:|\n" + rows.String() + "\n" + reasons.String()
+}
+
+// explanationsCSV returns the text of explanationsFile from the findings of all explanations, in their order.
+func explanationsCSV(findings []finding) (string, error) {
+	plain := strings.NewReplacer("`", "")
+	rows := [][]string{{"row", "section", "explanation", "what_removes_the_cause", "holds", "ratio_with", "ratio_without"}}
+	for _, s := range explanations {
+		for i := range s.claims {
+			row := len(rows)
+			c, f := &s.claims[i], findings[row-1]
+			// A spreadsheet would take a cell that begins with a flag for a formula.
+			removal := plain.Replace(c.source)
+			if strings.HasPrefix(removal, "-") {
+				removal = "the flag " + removal
+			}
+			rows = append(rows, []string{
+				strconv.Itoa(row), s.title, plain.Replace(c.says), removal, strconv.FormatBool(f.holds),
+				fmt.Sprintf("%.2f", f.with), fmt.Sprintf("%.2f", f.without),
+			})
+		}
+	}
+	return csvText(rows)
+}
+
+// writeRankings writes the page and its CSV file, unless an experiment has failed or has another outcome than expected.
 func writeRankings(findings []finding) error {
 	row := 0
 	for _, s := range explanations {
@@ -98,6 +150,13 @@ func writeRankings(findings []finding) error {
 			}
 			row++
 		}
+	}
+	table, err := explanationsCSV(findings)
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(explanationsFile, []byte(table), 0o666); err != nil {
+		return err
 	}
 	return os.WriteFile(rankingsFile, []byte(rankingsPage(findings)), 0o666)
 }

@@ -1,8 +1,7 @@
 package main
 
 import (
-	"os"
-	"regexp"
+	"fmt"
 	"testing"
 
 	"interleave/reports"
@@ -24,26 +23,8 @@ func TestExplains(t *testing.T) {
 		for _, x := range c.throughputs {
 			all = append(all, series{results: []*reports.Result{{Throughput: x[0]}, {Throughput: x[1]}}})
 		}
-		if f := explains(throughput)(all); f.shown != c.shown || f.holds != c.holds {
+		if f := explains(throughput)(all); f.shown != c.shown || fmt.Sprintf("%.2f\n%.2f", f.with, f.without) != c.shown || f.holds != c.holds {
 			t.Errorf("%s: got %+v, want %q and %v", c.name, f, c.shown, c.holds)
 		}
-	}
-}
-
-// TestRankingsPage checks that the page has the current text and explanations. Its ratios may be older than the program.
-func TestRankingsPage(t *testing.T) {
-	page, err := os.ReadFile("../../" + rankingsFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var findings []finding
-	for _, s := range explanations {
-		for i := range s.claims {
-			findings = append(findings, finding{shown: "0" + lineBreak + "0", holds: s.claims[i].reason == ""})
-		}
-	}
-	ratios := regexp.MustCompile(`(?m)\| [\d.]+ \| [\d.]+ \|$`)
-	if ratios.ReplaceAllString(string(page), "| 0 | 0 |") != rankingsPage(findings) {
-		t.Errorf("%s is out of date: regenerate it with go run ./scripts/validity -rankings", rankingsFile)
 	}
 }
