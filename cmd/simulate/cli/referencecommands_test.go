@@ -31,7 +31,8 @@ func commandReference(w io.Writer) {
 		if page := commandPages[c.Name()]; page != "" {
 			fmt.Fprintf(w, "\n%s See %s.\n", sentence(c.Short), page)
 		} else {
-			writeHelpText(w, cmp.Or(c.Long, c.Short+"."))
+			description, _, _ := strings.Cut(c.Long, "\nExamples:") // The page refers to the help for those.
+			writeHelpText(w, cmp.Or(description, c.Short+"."))
 		}
 		var flags []option
 		takesSettings := false
