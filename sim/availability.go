@@ -122,6 +122,9 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 		if recovery.Recovered {
 			a.RecoveryNS = new(int64(recovery.Time))
 		}
+		for _, at := range recovery.At {
+			a.RecoveredNS = append(a.RecoveredNS, int64(at.Sub(f.driver.began)))
+		}
 		if cause := f.leaders.displaced(); recovery.LastingLoss && cause != "" {
 			a.LastingLoss = &reports.LastingLoss{Before: recovery.Baseline, After: recovery.Final, Cause: cause}
 		}

@@ -25,6 +25,8 @@ type Availability struct {
 	// RecoveryNS is the time to recover, and 0 if there was neither an outage nor degraded time. It is null if
 	// throughput did not recover, or if the baseline is 0.
 	RecoveryNS *int64 `json:"recovery_ns"`
+	// RecoveredNS is each time at which throughput recovered. It is set since version 0.7, unless the baseline is 0.
+	RecoveredNS []int64 `json:"recovered_ns,omitempty"`
 	// Baseline is the number of completed transactions per second before the first fault. It is 0 if that period is too
 	// short to determine the degraded time and the time to recover.
 	Baseline    float64      `json:"baseline_throughput"`

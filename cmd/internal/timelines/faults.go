@@ -118,7 +118,7 @@ const (
 	markRecovery MarkKind = "recovery"
 )
 
-// marksOf returns the faults of a run, its outages and its recovery.
+// marksOf returns the faults of a run, its outages and its recoveries.
 func marksOf(r *result.Result) (marks []Mark) {
 	if !r.Faulted() {
 		return nil
@@ -137,10 +137,7 @@ func marksOf(r *result.Result) (marks []Mark) {
 	for _, o := range a.Outages {
 		marks = append(marks, period(markOutage, "Outage", o.FromNS, o.ToNS))
 	}
-	// The result has only the longest time to recover, and does not say from which fault it counts.
-	isSimultaneous := !slices.ContainsFunc(a.Faults, func(f result.Fault) bool { return f.FromNS != a.Faults[0].FromNS })
-	if isSimultaneous && a.RecoveryNS != nil && *a.RecoveryNS > 0 {
-		at := a.Faults[0].FromNS + *a.RecoveryNS
+	for _, at := range a.RecoveredNS {
 		marks = append(marks, Mark{markRecovery, time.Duration(at), time.Duration(at), "Recovered at " + units.Time(at)})
 	}
 	return marks

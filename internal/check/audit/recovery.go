@@ -34,11 +34,12 @@ const (
 // Recovery is how throughput responded to the faults.
 type Recovery struct {
 	Baseline float64 // completions per second before the first fault
-	// Conclusive is false if the baseline is too short to determine the next three fields.
+	// Conclusive is false if the baseline is too short to determine the next four fields.
 	Conclusive bool
 	Recovered  bool          // from every fault, before the end of the run
 	Time       time.Duration // the longest from the start of a drop to the recovery from it
 	Degraded   time.Duration // in drops, but not in outages
+	At         []event.Time  // the end of each drop from which throughput recovered
 
 	// Final is the throughput after the last fault, election and outage. LastingLoss is set if it
 	// is significantly below the baseline.
@@ -84,8 +85,11 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 		return r
 	}
 	r.Conclusive, r.Recovered, r.Degraded = true, recovered(found), totalLength(found)-totalLength(outages)
-	for _, drop := range found {
+	for i, drop := range found {
 		r.Time = max(r.Time, drop.To.Sub(s.onset(drop, d, rate)))
+		if r.Recovered || i < len(found)-1 {
+			r.At = append(r.At, drop.To)
+		}
 	}
 	return r
 }

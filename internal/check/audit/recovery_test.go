@@ -2,6 +2,7 @@ package audit
 
 import (
 	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -20,17 +21,18 @@ func TestRecovery(t *testing.T) {
 		faults         Disruptions
 		phases         []phase // after one completion a millisecond until 1 s
 		time, degraded int
+		at             []int
 	}{
-		{"no effect", crash(1000, 2000), []phase{{8000, 1}}, 0, 0},
-		{"outage", crash(1000, 2000), []phase{{2500, 1500}, {8000, 1}}, 1500, 0},
-		{"slowdown", slow(1000, 3000), []phase{{3000, 2}, {8000, 1}}, 2000, 2000},
-		{"outage, then half the throughput", crash(1000, 2000), []phase{{2000, 1000}, {4000, 2}, {8000, 1}}, 3000, 2000},
-		{"dip long after the fault", crash(1000, 2000), []phase{{2000, 1000}, {5000, 1}, {5400, 4}, {8000, 1}}, 1000, 0},
-		{"retransmissions", slow(1000, 8000), []phase{{1050, 50}, {6000, 1}, {6050, 50}, {8000, 1}}, 0, 0},
-		{"isolated drop in a long fault", slow(1000, 8000), []phase{{6000, 1}, {6300, 300}, {8000, 1}}, 300, 300},
-		{"never", crash(1000, 2000), []phase{{8000, 2}}, never, 7000},
-		{"separate faults", two(1000, 2000), []phase{{1500, 500}, {2000, 1}, {3000, 1000}, {8000, 1}}, 1000, 0},
-		{"second fault during the outage", two(1000, 1500), []phase{{3000, 2000}, {8000, 1}}, 2000, 0},
+		{"no effect", crash(1000, 2000), []phase{{8000, 1}}, 0, 0, nil},
+		{"outage", crash(1000, 2000), []phase{{2500, 1500}, {8000, 1}}, 1500, 0, []int{2500}},
+		{"slowdown", slow(1000, 3000), []phase{{3000, 2}, {8000, 1}}, 2000, 2000, []int{3000}},
+		{"outage, then half the throughput", crash(1000, 2000), []phase{{2000, 1000}, {4000, 2}, {8000, 1}}, 3000, 2000, []int{4000}},
+		{"dip long after the fault", crash(1000, 2000), []phase{{2000, 1000}, {5000, 1}, {5400, 4}, {8000, 1}}, 1000, 0, []int{2000}},
+		{"retransmissions", slow(1000, 8000), []phase{{1050, 50}, {6000, 1}, {6050, 50}, {8000, 1}}, 0, 0, nil},
+		{"isolated drop in a long fault", slow(1000, 8000), []phase{{6000, 1}, {6300, 300}, {8000, 1}}, 300, 300, []int{6300}},
+		{"never", crash(1000, 2000), []phase{{8000, 2}}, never, 7000, nil},
+		{"separate faults", two(1000, 2000), []phase{{1500, 500}, {2000, 1}, {3000, 1000}, {8000, 1}}, 1000, 0, []int{1500, 3000}},
+		{"second fault during the outage", two(1000, 1500), []phase{{3000, 2000}, {8000, 1}}, 2000, 0, []int{3000}},
 	} {
 		s, from := newScript(), 1000
 		s.steady(0, 0, 0, from, 1)
@@ -44,6 +46,9 @@ func TestRecovery(t *testing.T) {
 		if !got.Conclusive || math.Abs(got.Baseline-1000) > 2 || got.Recovered != (c.time != never) || got.LastingLoss == got.Recovered ||
 			got.Recovered && !near(got.Time, c.time) || !near(got.Degraded, c.degraded) {
 			t.Errorf("%s: %+v, want %d ms to recover and %d ms degraded", c.name, got, c.time, c.degraded)
+		}
+		if !slices.EqualFunc(got.At, c.at, func(at event.Time, want int) bool { return near(at.Sub(0), want) }) {
+			t.Errorf("%s: recovered at %v, want %v ms", c.name, got.At, c.at)
 		}
 	}
 }
