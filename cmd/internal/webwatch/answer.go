@@ -1,6 +1,7 @@
 package webwatch
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/rank"
@@ -31,7 +32,20 @@ func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []rankte
 	if sentences == nil {
 		sentences = ranking(runs, conclusions)
 	}
-	return append(sentences, lostUpdates(compared.Results)...)
+	return slices.Concat(failures(compared.Results), sentences, lostUpdates(compared.Results))
+}
+
+// failures says how many runs failed, if any did. Their cards say why.
+func failures(results []*result.Result) []ranktext.Sentence {
+	failed := len(slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return !r.Verdict.Failed() }))
+	switch {
+	case failed == 0:
+		return nil
+	case len(results) == 1:
+		return []ranktext.Sentence{{{Text: "The run failed."}}}
+	default:
+		return []ranktext.Sentence{{{Text: fmt.Sprintf("%d of %d runs failed.", failed, len(results))}}}
+	}
 }
 
 // lostUpdates says what the speed of a protocol without isolation has cost, if exactly one run has such a protocol.

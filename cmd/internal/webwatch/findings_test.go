@@ -112,3 +112,24 @@ func TestTimelineWithAFault(t *testing.T) {
 		t.Errorf("the abort at %+v: %v", place, err)
 	}
 }
+
+func TestEachRecoveryIsMarked(t *testing.T) {
+	const link = "protocol=2pl&distribution=uniform&shards=1&clients=2&think=10ms&duration=3s&fault=pause:leader0@1s%2B300ms,pause:leader0@2s%2B300ms"
+	var got []time.Duration
+	for _, m := range mustCompare(t, link).Outcomes[0].Timeline.Marks {
+		if m.Kind == "recovery" {
+			got = append(got, m.From.Round(100*time.Millisecond))
+		}
+	}
+	if want := []time.Duration{1300 * time.Millisecond, 2300 * time.Millisecond}; !slices.Equal(got, want) {
+		t.Errorf("recoveries at %v, want %v", got, want)
+	}
+}
+
+func TestAnswerBeginsWithFailures(t *testing.T) {
+	const link = "protocol=2pl&distribution=uniform&clients=2&think=10ms&replicas=1&duration=2s&fault=none&fault=crash:leader0@1s"
+	got := answerText(mustCompare(t, link))
+	if !strings.HasPrefix(got, "1 of 2 runs failed.") || !strings.HasSuffix(got, "the outage lasts until the end.") {
+		t.Errorf("the answer is %q", got)
+	}
+}

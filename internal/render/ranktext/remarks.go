@@ -75,17 +75,32 @@ func Caveats(c *rank.Comparison, wording message.Renderer) []string {
 	return all
 }
 
-// Unavailability states the range of the unavailable time, or returns nil if no fault was injected.
+// Unavailability states the range of the unavailable time in one sentence, or returns nil if no fault was injected.
 func Unavailability(c *rank.Comparison) []string {
 	var times []int64
+	var resolution int64 // shorter outages are indistinguishable from normal gaps
+	unended := 0
 	for _, r := range c.Results {
-		if r.Faulted() {
-			times = append(times, r.Availability.UnavailableNS)
+		if !r.Faulted() {
+			continue
+		}
+		a := r.Availability
+		times, resolution = append(times, a.UnavailableNS), max(resolution, a.MinOutageNS)
+		if n := len(a.Outages); n > 0 && r.WindowNS > 0 && a.Outages[n-1].ToNS >= r.WarmupNS+r.WindowNS {
+			unended++
 		}
 	}
 	if times == nil {
 		return nil
 	}
-	span := slices.Compact([]string{units.Time(slices.Min(times)), units.Time(slices.Max(times))})
-	return []string{"With faults, the unavailable time is " + strings.Join(span, " to ") + "."}
+	text := strings.Join(slices.Compact([]string{units.Time(slices.Min(times)), units.Time(slices.Max(times))}), " to ")
+	switch {
+	case slices.Max(times) == 0 && resolution > 0:
+		text = "less than " + units.Time(resolution)
+	case unended == len(times):
+		text += ", and the outage lasts until the end"
+	case unended > 0:
+		text += ", and the outage lasts until the end in " + strconv.Itoa(unended) + " of " + strconv.Itoa(len(times)) + " runs"
+	}
+	return []string{"With faults, the unavailable time is " + text + "."}
 }
