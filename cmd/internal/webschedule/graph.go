@@ -57,7 +57,7 @@ type wait struct {
 // noVictim is the victim of a step that breaks no deadlock.
 const noVictim = -1
 
-// waitsForGraph has the given lanes as its nodes, so that they keep their places from step to step.
+// waitsForGraph has the given lanes as its nodes.
 func waitsForGraph(lanes []Lane, shown []int, waits []wait, victim int) *Graph {
 	g := &Graph{Title: "Waits-for graph", Note: "No transaction waits for another."}
 	for _, lane := range shown {
@@ -94,25 +94,25 @@ type stepWaits struct {
 	victim int
 }
 
-// addWaitsFor gives each step its graph. The graphs leave out the lanes that take part in no wait, unless all are such.
-func (r *Run) addWaitsFor(byStep []stepWaits) {
+// maxIdleNodes is the number of lanes up to which a waits-for graph has room for those that never wait.
+const maxIdleNodes = 8
+
+// addWaitsFor gives the steps their graphs. Neither a graph nor its nodes may reveal a later wait. So a graph has the
+// lanes that have taken part in a wait so far, and appears with the first. If the protocol is based on locks, a small
+// graph has all lanes from the start.
+func (r *Run) addWaitsFor(byStep []stepWaits, isLocking bool) {
 	var shown []int
-	for _, s := range byStep {
-		for _, w := range s.waits {
-			shown = appendNew(appendNew(shown, w.from), w.to)
-		}
-	}
-	if shown == nil {
+	if isLocking && len(r.Lanes) <= maxIdleNodes {
 		for lane := range r.Lanes {
 			shown = append(shown, lane)
 		}
 	}
-	slices.Sort(shown)
 	for i, s := range byStep {
-		r.Steps[i].WaitsFor = waitsForGraph(r.Lanes, shown, s.waits, s.victim)
+		for _, w := range s.waits {
+			shown = appendNew(appendNew(shown, w.from), w.to)
+		}
+		if slices.Sort(shown); shown != nil {
+			r.Steps[i].WaitsFor = waitsForGraph(r.Lanes, shown, s.waits, s.victim)
+		}
 	}
-}
-
-func anyWaits(byStep []stepWaits) bool {
-	return slices.ContainsFunc(byStep, func(s stepWaits) bool { return s.waits != nil })
 }

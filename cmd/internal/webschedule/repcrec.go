@@ -111,9 +111,7 @@ func repCRecSteps(test *repcrec.Result, f *finder) Run {
 		step.State = []Table{repCRecTable(state, test.Names, locks), linesTable(sitesLane, state.Availability, "All sites are up, and all copies are readable.")}
 		run.Steps, waits = append(run.Steps, step), append(waits, graph)
 	}
-	if anyWaits(waits) {
-		run.addWaitsFor(waits)
-	}
+	run.addWaitsFor(waits, false)
 	run.number()
 	return run
 }

@@ -57,8 +57,8 @@ func (t traceRun) convert() Run {
 		}
 		run.Steps = append(run.Steps, step)
 	}
-	if len(waits) == len(run.Steps) && (anyWaits(waits) || panels.locks && !panels.versions) {
-		run.addWaitsFor(waits)
+	if len(waits) == len(run.Steps) {
+		run.addWaitsFor(waits, panels.locks && !panels.versions)
 	}
 	run.number()
 	return run

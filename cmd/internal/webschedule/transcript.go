@@ -48,9 +48,7 @@ func (t *transcript) convert() Run {
 		run.Steps = append(run.Steps, t.step(&t.steps[i]))
 		waits = append(waits, t.updateWaits(i))
 	}
-	if anyWaits(waits) {
-		run.addWaitsFor(waits)
-	}
+	run.addWaitsFor(waits, false)
 	run.number()
 	return run
 }

@@ -327,3 +327,25 @@ func TestEdgesAppearWithTheirFirstConflict(t *testing.T) {
 		t.Errorf("the edge %q begins as %+v, want %+v", e.Label, *e.First, want)
 	}
 }
+
+func TestWaitsForGraphRevealsNoLaterWait(t *testing.T) {
+	const table = "create table t (id int primary key, n int);\ninsert into t values (1, 0);\n"
+	for _, c := range []struct {
+		request Request
+		want    []int // the number of nodes at each of the first steps
+	}{
+		{Request{Text: "r1(y) w2(x) w3(x) c1 c2 c3", Protocol: "2pl"}, []int{3, 3, 3}},
+		{Request{Text: "r1(y) w2(x) r3(x) c1 c2 c3", Protocol: "to-commit-bit"}, []int{0, 0, 2, 2}},
+		{Request{Text: table + "A: begin;\nA: update t set n = 1;\nB: update t set n = 2;\nA: commit;", Protocol: "postgres"}, []int{0, 0, 2, 2}},
+	} {
+		got := make([]int, len(c.want))
+		for i, s := range mustRespond(t, c.request).Runs[0].Steps[:len(got)] {
+			if s.WaitsFor != nil {
+				got[i] = len(s.WaitsFor.Nodes)
+			}
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: the graphs have %v nodes, want %v", c.request.Protocol, got, c.want)
+		}
+	}
+}
