@@ -2,7 +2,9 @@ package spec
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -179,8 +181,10 @@ func hasExtension(name string) bool {
 
 func (in *inputFiles) readMatrix(name, selection string) (m zones.Matrix, notes []message.Message, err error) {
 	file, err := in.open(name)
-	if err != nil {
-		return m, nil, fmt.Errorf("%s cannot be read: %w", name, withoutPath(err))
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		return m, nil, fmt.Errorf("%s cannot be read: %w", name, pathErr.Err)
+	} else if err != nil { // A file system that refuses a file says why in its own words.
+		return m, nil, err
 	}
 	defer file.Close()
 	if webcore.Enabled {

@@ -41,7 +41,7 @@ func (u uploads) Open(name string) (fs.File, error) {
 			return fstest.MapFS{"file": {Data: f.Data}}.Open("file")
 		}
 	}
-	return nil, fmt.Errorf("%s was not uploaded: choose it together with the spec", name)
+	return nil, fmt.Errorf("%s was not uploaded: choose a latency table together with its spec, and pass SQL files to simulate run", name)
 }
 
 type importParams struct {
@@ -87,7 +87,9 @@ func importFiles(_ context.Context, p importParams, _ webapi.Progress) (*importe
 		if err == nil {
 			return withNetwork(p.Link, matrix, notes)
 		}
-		refusals = append(refusals, fmt.Errorf("as a latency table: %w", err))
+		if !slices.Contains([]string{".yaml", ".yml"}, path.Ext(files[0].Name)) {
+			refusals = append(refusals, fmt.Errorf("as a latency table: %w", err))
+		}
 	}
 	return nil, errors.Join(refusals...)
 }

@@ -49,3 +49,12 @@ func TestImport(t *testing.T) {
 		}
 	}
 }
+
+func TestSpecThatNamesAMissingFile(t *testing.T) {
+	for setting, name := range map[string]string{"network": "rtt.csv", "sql": "t.sql"} { // order: each is tried alone
+		_, err := importFiles(t.Context(), importParams{Files: uploads{{"s.yaml", []byte(setting + ": " + name)}}}, nil)
+		if err == nil || strings.Count(err.Error(), name) != 1 || !strings.HasSuffix(err.Error(), "pass SQL files to simulate run") {
+			t.Errorf("%s: got %v, want one refusal that names the file once", setting, err)
+		}
+	}
+}
