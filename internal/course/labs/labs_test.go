@@ -3,6 +3,7 @@ package labs
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -58,6 +59,30 @@ func TestLabs(t *testing.T) {
 }
 
 // A lab without tables, as version 0.2.0 wrote them, gets a summary of each case.
+func TestLabsNameExistingPaths(t *testing.T) {
+	path := regexp.MustCompile(`\b(?:cmd|docs|examples|internal|scripts|sim|txnproto)/[\w./-]*\w`)
+	files, _ := filepath.Glob("*/*.*") // the pattern is valid
+	found := 0
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if filepath.Ext(file) == ".go" {
+			continue
+		}
+		for _, name := range path.FindAllString(string(text), -1) {
+			found++
+			if _, err := os.Stat(filepath.Join("../../..", name)); err != nil {
+				t.Errorf("%s: %v", file, err)
+			}
+		}
+	}
+	if found == 0 {
+		t.Error("no lab names a path")
+	}
+}
+
 func TestDefaultTable(t *testing.T) {
 	for name, want := range map[string]string{
 		"early-release":       "B reads 1000, then 2100; accounts: (id, balance) = (1, 900), (2, 2100); anomaly: read skew",
