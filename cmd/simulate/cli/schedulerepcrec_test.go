@@ -66,6 +66,11 @@ func TestRepCRecReportStatesResetAndKeepsSiteNumbers(t *testing.T) {
 	if out := steps.Report; strings.Count(out, "was reset") != 2 || !strings.Contains(out, "reset before line 4") || strings.Contains(out, "site\n") {
 		t.Error(out)
 	}
+	// The command styles the words of a wait, which the web UI does not.
+	out, _, _ := command(sim.Run, "", "schedule", "begin(T1) begin(T2) W(T2,x1,5) R(T1,x1)", "--protocol", "2pl")
+	if !strings.Contains(out, "at\n") || strings.Contains(out, "site\n") {
+		t.Errorf("want a line break before the site:\n%s", out)
+	}
 }
 
 // The released fields of a step are derived from the trace.

@@ -41,7 +41,8 @@ func writeInstructions(text *layout.Text, steps []trace.Step, style layout.Style
 	text.Line("  line  instruction")
 	for i := range steps {
 		s := &steps[i]
-		line, words := strconv.Itoa(s.Line), s.Reason.Mechanism
+		line := strconv.Itoa(s.Line)
+		words := unbroken(s.Reason.Mechanism) // before styling, which puts marks between the words
 		switch s.Decision {
 		case trace.Committed:
 			words = style.Good(words)
@@ -58,7 +59,7 @@ func writeInstructions(text *layout.Text, steps []trace.Step, style layout.Style
 		if s.Resumed {
 			line = ""
 		}
-		text.Wrap(fmt.Sprintf("%6s  %-*s  ", line, width, s.Op.Text), unbroken(words))
+		text.Wrap(fmt.Sprintf("%6s  %-*s  ", line, width, s.Op.Text), words)
 		for _, site := range s.Dumped {
 			text.Line(SiteLine(site)) // the assignment asks for one line per site, however long
 		}
