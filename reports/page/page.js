@@ -125,7 +125,7 @@
   addEventListener("hashchange", open);
   open();
 
-  // The rule of internal/safecsv: text that a spreadsheet would evaluate gets an apostrophe.
+  // The rule of internal/render/safecsv: text that a spreadsheet would evaluate gets an apostrophe.
   const literal = (text) => /^\s*[-=+@＝＋－＠]/.test(text) && !Number.isFinite(Number(text)) ? "'" + text : text;
   const field = (text) => /[",\r\n]/.test(text) ? '"' + text.replaceAll('"', '""') + '"' : text;
   for (const data of document.querySelectorAll(".data")) {
