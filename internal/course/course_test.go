@@ -1,6 +1,7 @@
 package course
 
 import (
+	"strings"
 	"testing"
 
 	"interleave/internal/course/run/sessions"
@@ -54,6 +55,25 @@ func TestTitleIsNotSQL(t *testing.T) {
 	} {
 		if got := Detect(text, Hints{}).Kind; got != want {
 			t.Errorf("%q is of kind %d, want %d", text, got, want)
+		}
+	}
+}
+
+func TestRecoveryLogIsNotSQL(t *testing.T) {
+	for _, text := range []string{
+		"BEGIN T1\nT1, A, 10, 20\nCOMMIT T1", "BEGIN T1\n<T1, A, 10, 20>\nCOMMIT T1", "BEGIN T1\nT1 A 5", "BEGIN T1\nWRITE T1 A 10 20",
+		"BEGIN T1;\nUPDATE T1 A 10 20;\nCOMMIT T1;", "START TRANSACTION T1\nCOMMIT T1\nCHECKPOINT", "T1: BEGIN\nT1: UPDATE P1 (old: 1 new: 2)",
+	} {
+		if _, err := Read("test", text, Detect(text, Hints{}).Kind); err == nil || !strings.Contains(err.Error(), "recovery logs are not supported") {
+			t.Errorf("%q: %v", text, err)
+		}
+	}
+	for _, text := range []string{
+		"create table log (id int, lsn int); A: select lsn from log", "T1: begin; T1: update p1 set n = 1", "begin; select 1; checkpoint;",
+		"begin; insert into t values (t1, a, 4)", "begin; delete from t where lsn = 1",
+	} {
+		if got := Detect(text, Hints{}).Kind; got != Sessions {
+			t.Errorf("%q is of kind %d, want SQL", text, got)
 		}
 	}
 }

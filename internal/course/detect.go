@@ -57,19 +57,19 @@ func Detect(text string, hints Hints) Reading {
 		return Reading{Kind: RepCRec}
 	case resemblance == repcrec.Ambiguous && !hints.NeedsTextbook && !otherProtocol:
 		return Reading{Kind: RepCRec, Ambiguous: true}
-	case sessions.Recognises(text) && !isTitledSchedule(text):
+	case sessions.Recognises(text) && !onlyResemblesSQL(text):
 		return Reading{Kind: Sessions, Ambiguous: resemblance != repcrec.Other}
 	default:
 		return Reading{Kind: Textbook, Ambiguous: resemblance != repcrec.Other}
 	}
 }
 
-// isTitledSchedule reports whether a text is a textbook schedule below a title, such as "Update anomaly", whose words
-// may look like SQL.
-func isTitledSchedule(text string) bool {
+// onlyResemblesSQL reports whether a text is a textbook schedule below a title such as "Update anomaly", or a recovery
+// log that begins with a record such as BEGIN T1. The parser of schedules has the error message for a log.
+func onlyResemblesSQL(text string) bool {
 	s, exercise, err := schedule.ParseExercise(text)
 	if err != nil {
-		return false
+		return schedule.IsRecoveryLog(err) && !sessions.UsesTables(text)
 	}
 	if exercise != nil {
 		return exercise.Title != ""

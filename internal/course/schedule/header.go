@@ -14,6 +14,7 @@ var (
 	txnList            = lazyregexp.New(`^(?:(?:[Tt]_?)?[0-9₀-₉]+[\s,;]*)+$`)
 	itemList           = lazyregexp.New(`^[A-Za-z][\w\s,;]*$`)
 	compactAccess      = lazyregexp.New(`(?i)\b[rw] ?[0-9]+ ?[a-z]`)
+	narratedStep       = lazyregexp.New(`(?i)\b(?:trans\w*|txns?) +(?:T_?)?(?:[0-9₀-₉]+|[A-Z]) +(?:read|write|update|insert|delete|commit|abort|roll)`)
 	aligned            = lazyregexp.New(`(?m)[|]|(?:^ |  |\t) *\S`)
 	definition         = lazyregexp.New(`^[Tt]_?[0-9₀-₉]+[ \t]*[:=]`)
 	followsDefinitions = lazyregexp.New(`^(?:[SH]|(?i:schedule|history) ?S?)_?[0-9₀-₉]*[ \t]*[:=]`)
@@ -40,7 +41,7 @@ func (t plainText) declarations() (end int, items []string) {
 			return start, items
 		case defined, at > maxHeader, compactAccess().MatchString(line), len(t.tokens.within(start, at)) > 0:
 			return end, items
-		case mentionsStamps().MatchString(line):
+		case mentionsStamps().MatchString(line), narratedStep().MatchString(line):
 			return end, items
 		case labelledList().MatchString(line):
 			listed = listed || strings.ContainsAny(line[:1], "Tt")

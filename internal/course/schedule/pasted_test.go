@@ -63,7 +63,7 @@ func TestTitlesAreSkipped(t *testing.T) {
 		"CS186 Homework 4\n==========\nConsider the schedule S1 of the transactions T1 and T2.\nIs it allowed by 2PL?\n",
 		"Read the following schedule, and draw a precedence graph:\n", "Exercise 4: timestamp ordering\n", "练习 3：这个调度可串行化吗\n",
 		"Consider the following schedule:\nS: ", "Exercise 18.2\nTransactions: T1, T2\n", "3. Consider the following schedule.\n",
-		"Example 5 - a write after a read\n", "Checkpoint 2: conflict serializability\n",
+		"Example 5 - a write after a read\n", "Checkpoint 2: conflict serializability\n", "Write skew\n", "Read committed\n",
 	} {
 		s, _, spans, err := ParseSource(title + ops)
 		if err != nil {
@@ -92,6 +92,7 @@ func TestMistakesAreNotTitles(t *testing.T) {
 		"q1(x)", "rr1(x)", "reed1(x)", "raed(x)", "r1(x", "r1x)", "r(x)", "rl (x)", "1(x)", "q1x", "reed1 x", "wirte x 5", "fetch z", "comit T1", "strat1",
 		"Begn T1", "begn", "Tranzaction 1: read x", "T1: raed x", "T1 reads x", "first T1 reads z, and then writes y.", "Exercise 3.1: q1(x)",
 		"Exercise 3.1: reed x", "Assume that x is 100.", "Assume that T2 is older than T1.", "Their timestamps are 20 and 10.", "x == 5", "inti x=5", "rbalance",
+		"Transaction 1 reads x", "Transaction T1 writes x", "Initially x is 100", "Write balance",
 	} {
 		for _, text := range []string{first + "\nw2(x) w1(x) c1 c2", first + " w2(x) w1(x) c1 c2"} {
 			if got, err := readExercise(text); err == nil {
@@ -102,6 +103,7 @@ func TestMistakesAreNotTitles(t *testing.T) {
 	wantRefusals(t, `line 2, column 1: unknown operation "q1"`, "Exercise 7.1.3: Is this serializable?\nq1(x) w2(x)")
 	wantRefusals(t, `column 14: unknown operation "q2"`, "Übung: r1(x) q2(x)")
 	wantRefusals(t, "line 2", "r1(x) w2(x)\ncomit T1", "r1(x)\nand now the other one\nw2(x)")
+	wantRefusals(t, "initial value: write x=100", "Initially x is 100\nr1(x)", "Exercise 2.1\nAssume that x is 100.\nr1(x)", "Exercise 2.1\nInitially x is 100\nr1(x)")
 	wantRefusals(t, "line 1, column 1", "Is this serializable?")
 	// These words include all items, so Parse reads them as a header.
 	if s, _, err := ParseExercise("fetch x\nw2(x)"); err != nil || s.Title != "fetch x" {

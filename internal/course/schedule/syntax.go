@@ -31,6 +31,7 @@ const (
 	lockOutsideExercise         // a lock operation occurs in a plain schedule
 	sameColumn                  // two operations of a table are in one column
 	lostAlignment               // all operations of a table are in its first column
+	recoveryLog                 // the text is a recovery log
 )
 
 // as sets the problem of e, and returns e.

@@ -29,6 +29,8 @@ var (
 		`section|chapter|schedule|history|hw|aufgabe)$`)
 	// A label or an underline: (a), b), 7.1.3, Q3, =====
 	titleLabel = lazyregexp.New(`^(?:\(?[a-z]\)|\([ivx]+\)|[0-9]+(?:\.[0-9]+)+\.?|(?:Q|HW)[0-9]+[a-z]?|={3,})[.:]?$`)
+	// These terms begin with the name of an operation.
+	titleTerm = lazyregexp.New(`(?i)^(?:(?:read|write)[ -]skew|read[ -](?:un)?committed)[.:]?$`)
 	// A title may end before the end of its line.
 	titleEnd    = lazyregexp.New(`^[ \t]*(?:\(?[a-z]\)|[0-9]+(?:\.[0-9]+)+\.?)[ \t]|[:?][*_]*[ \t]|\.[ \t]`)
 	titleToken  = lazyregexp.New(`[0-9]+(?:\.[0-9]+)+|[\pL\pN_]+`)
@@ -45,6 +47,9 @@ func parseTitled(text string) (parseResult, error) {
 	source, err := parseUntitled(text)
 	if err == nil && source.schedule != nil {
 		source.schedule.Title = source.prose
+		if err := source.schedule.refuseValueIn(source.prose, text); err != nil {
+			return parseResult{}, err
+		}
 	}
 	if err == nil || len(text) > maxExerciseText || !utf8.ValidString(text) {
 		return source, err
@@ -71,7 +76,7 @@ func parseTitled(text string) (parseResult, error) {
 		if log := refuseLog(rest); log != nil {
 			e = log
 		}
-		return parseResult{}, errorAt(text, e.at.from, e.at.to, "%s", e.Msg)
+		return parseResult{}, errorAt(text, e.at.from, e.at.to, "%s", e.Msg).as(e.problem)
 	}
 	title := strings.TrimSpace(strings.Join(skipped, " ") + " " + source.prose)
 	if source.exercise != nil {
@@ -79,8 +84,13 @@ func parseTitled(text string) (parseResult, error) {
 		source.exercise.Notes = slices.Insert(source.exercise.Notes, 0, titleNote(title))
 		return source, nil
 	}
-	if s := source.schedule; len(s.Ops) == 0 || slices.ContainsFunc(skipped, s.givesValue) {
+	if len(source.schedule.Ops) == 0 {
 		return parseResult{}, refusal
+	}
+	for _, prose := range append(skipped, source.prose) {
+		if err := source.schedule.refuseValueIn(prose, text); err != nil {
+			return parseResult{}, err
+		}
 	}
 	source.schedule.Title = title
 	return source, nil
@@ -136,7 +146,7 @@ func titleWidth(line string) int {
 // isProse reports whether a piece of a line is a title or a sentence, and cannot be a misspelled part of a schedule.
 func isProse(piece string) bool {
 	piece = strings.TrimSpace(strings.ReplaceAll(withoutMarkup(piece).text, "*", ""))
-	if titleLabel().MatchString(piece) {
+	if titleLabel().MatchString(piece) || titleTerm().MatchString(piece) {
 		return true
 	}
 	tokens := titleToken().FindAllString(contraction().ReplaceAllString(piece, ""), -1)
@@ -226,15 +236,19 @@ func statesAges(prose string, tokens []string) bool {
 	return comparesAges().MatchString(prose) || numbers >= 2 && (aboutAge().MatchString(prose) || slices.Contains(tokens, "TS"))
 }
 
-// givesValue reports whether prose has a number shortly after the name of an item, as "Assume that x is 100" has.
-func (s *Schedule) givesValue(prose string) bool {
+// refuseValueIn refuses prose from text that has a number shortly after the name of an item, as "Assume that x is 100"
+// has. Skipping it would lose the value.
+func (s *Schedule) refuseValueIn(prose, text string) error {
 	const reach = 3 // words
 	tokens := titleToken().FindAllString(prose, -1)
 	for i, token := range tokens {
 		following := tokens[i+1 : min(len(tokens), i+1+reach)]
-		if s.mentions(Item(token)) && slices.ContainsFunc(following, func(t string) bool { return digits(t) == len(t) }) {
-			return true
+		number := slices.IndexFunc(following, func(t string) bool { return digits(t) == len(t) })
+		if number >= 0 && s.mentions(Item(token)) {
+			at := max(0, strings.Index(text, prose)) // the words of a header have lost their separators
+			return errorAt(text, at, min(len(text), at+len(prose)),
+				"this may be an initial value: write %s=%s, or put # in front of a remark", token, following[number])
 		}
 	}
-	return false
+	return nil
 }

@@ -14,6 +14,9 @@ var (
 	specStart   = regexp.MustCompile(`^(?:\s|#.*\n)*(?:setup\s*\{|teardown\s*\{|session\s+\S+\s+(?:setup|step)\b)`)
 	startsAsSQL = regexp.MustCompile(`(?i)^\s*(?:/\*M?!|use\s|create\s+\w|pragma\s|\\restrict\s|insert\s+into|begin\b|start\s+transaction|select\s|update\s|delete\s+from|drop\s+table|set\s+[\w@])`)
 
+	// A recovery log can have BEGIN, UPDATE and COMMIT, but none of these words.
+	onlyInSQL = regexp.MustCompile(`(?i)\b(?:select|create|set|values|from)\b`)
+
 	scheduleComment = regexp.MustCompile(`(?m)(?:^%|(?:^|[ \t])(?:#|//))[^'\n]*$`)
 
 	// Both notations have begin and commit, so the accesses decide.
@@ -32,6 +35,9 @@ func IsSQL(text string) bool {
 	code := withoutComments(text)
 	return startsAsSQL.MatchString(code) && !isTextbook(code)
 }
+
+// UsesTables reports whether a text has a clause of SQL that defines, reads or writes a table.
+func UsesTables(text string) bool { return onlyInSQL.MatchString(withoutComments(text)) }
 
 func isTextbook(code string) bool {
 	return !sqlAccess.MatchString(code) && textbookAccess.MatchString(code)
