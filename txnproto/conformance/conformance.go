@@ -204,7 +204,7 @@ func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
 			if errors.As(err, new(warning)) {
 				t.Logf("WARNING: %v", err)
 			} else if err != nil {
-				failures = append(failures, newFailure(c.name, t.Name(), err))
+				failures = append(failures, newFailure(c, t.Name(), err))
 				if testing.Verbose() {
 					t.Error(err, stackOf(err))
 				}
@@ -218,17 +218,20 @@ func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
 type check struct {
 	name string
 	run  func() error
+	// random is set if the check runs many transactions at random, so that its failure is an excerpt of a long run.
+	random bool
 }
 
 func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 	var all []check
-	add := func(name string, run func() error) { all = append(all, check{name, run}) }
+	add := func(name string, run func() error) { all = append(all, check{name: name, run: run}) }
+	addRandom := func(name string, run func() error) { all = append(all, check{name: name, run: run, random: true}) }
 	for _, shards := range []int{1, 3} {
 		on := fmt.Sprintf(", %d shards", shards)
 		for i, m := range mixes {
-			add(m.name+on, func() error { return mixedSeeds(p, level, shards, i, 0) })
+			addRandom(m.name+on, func() error { return mixedSeeds(p, level, shards, i, 0) })
 			if p.Draws != 0 && !p.Draws.InOrder() {
-				add(m.name+on+", skewed timestamps", func() error { return mixedSeeds(p, level, shards, i, 3*time.Millisecond) })
+				addRandom(m.name+on+", skewed timestamps", func() error { return mixedSeeds(p, level, shards, i, 3*time.Millisecond) })
 			}
 		}
 		add("cancelled waiter"+on, func() error { return behind(p, shards) })
@@ -238,10 +241,10 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 	if !p.Sequenced { // else nobody is in doubt
 		add("in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
 	}
-	add("reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
+	addRandom("reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
 	add("release at the end", func() error { return releases(p) })
 	add("oldest request", func() error { return oldestSurvives(p) })
-	add("long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
+	addRandom("long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
 	for _, shards := range []int{1, 2} {
 		for _, a := range Anomalies() {
 			add(fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {

@@ -52,7 +52,7 @@ func exploreAs(p *txnproto.Protocol, level history.Level, programs []ops, shards
 		return err
 	}
 	if _, err := controltest.Explore(c, programs, check); err != nil {
-		return err
+		return preferSchedule(err, c, programs, level)
 	}
 	if !commits {
 		return errors.New("no transaction commits in any interleaving")
@@ -63,6 +63,30 @@ func exploreAs(p *txnproto.Protocol, level history.Level, programs []ops, shards
 		}
 	}
 	return nil
+}
+
+// preferSchedule returns a failure of programs that the command "simulate schedule" can show, if there is one, and
+// otherwise first, which is the failure that Explore has found.
+func preferSchedule(first error, c controltest.Config, programs []ops, level history.Level) error {
+	if c.Shards > 1 || hasSchedule(first) {
+		return first
+	}
+	_, err := controltest.Explore(c, programs, func(r controltest.Run) error {
+		if r.Notation() == "" {
+			return nil
+		}
+		_, err := verify(r.Driver, level)
+		return err
+	})
+	if hasSchedule(err) {
+		return err
+	}
+	return first
+}
+
+func hasSchedule(err error) bool {
+	failed, ok := errors.AsType[*controltest.RunError](err)
+	return ok && failed.Run.Notation() != ""
 }
 
 func onlyReads(program ops) bool {
@@ -117,6 +141,8 @@ var scenarios = []scenario{
 	{"the read-only anomaly", 2, readOnlyAnomaly},
 	{"an indirect read", 2, indirectRead},
 	{"write skew of three", 1, []ops{{read(0), write(1)}, {read(1), write(2)}, {read(2), write(0)}}},
+	// T2 and T3 both wait for T1, and only one of them may proceed when it ends.
+	{"two waiters for one row", 1, []ops{{write(1)}, {read(1), read(2)}, {write(1), write(2)}}},
 	// T2 has only read on the shard of key 1, and must hold it while it waits for T1 elsewhere. T1's
 	// second operation is for protocols that release a lock only when the transaction has moved on.
 	{"a read-only participant", 2, []ops{{write(2), read(4), write(1)}, {read(2), read(1), write(0)}}},

@@ -35,11 +35,12 @@ type failure struct {
 	test   string // the name of its subtest
 	lines  []string
 	replay replay
-	size   int // the number of steps, or if they are not known, of lines
+	random bool // see check.random
+	size   int  // the number of steps, or if they are not known, of lines
 }
 
-func newFailure(check, test string, err error) failure {
-	f := failure{check: check, test: test}
+func newFailure(c check, test string, err error) failure {
+	f := failure{check: c.name, test: test, random: c.random}
 	if failed, ok := errors.AsType[*controltest.RunError](err); ok {
 		f.replay.steps = failed.Run.Notation()
 		err = failed.Err // its calls show the steps
@@ -51,9 +52,10 @@ func newFailure(check, test string, err error) failure {
 	return f
 }
 
-// compareFailures puts the failures that have a schedule first, and then the smaller ones.
+// compareFailures puts the failures that have a schedule first and those of random runs last, and otherwise the
+// smaller ones first.
 func compareFailures(a, b failure) int {
-	return cmp.Or(b2i(a.replay.steps == "")-b2i(b.replay.steps == ""), a.size-b.size)
+	return cmp.Or(b2i(a.replay.steps == "")-b2i(b.replay.steps == ""), b2i(a.random)-b2i(b.random), a.size-b.size)
 }
 
 // report returns the smallest of the failures and the number of the others, or "" if there are none.

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -130,6 +131,7 @@ func init() {
 	for _, c := range typicalBugs {
 		txnproto.Register(waitDieWith(c.bug))
 	}
+	txnproto.Register(woundWaitWith(wakesAll))
 }
 
 // reportOn returns the report of the small checks on one shard, and of one random mix.
@@ -139,7 +141,7 @@ func reportOn(p *txnproto.Protocol) string {
 	all := slices.DeleteFunc(checks(p, history.Serializable, quickEffort), func(c check) bool { return !selected.MatchString(c.name) })
 	for _, c := range all {
 		if err := c.runGuarded(); err != nil {
-			failures = append(failures, newFailure(c.name, "Test/"+c.name, err))
+			failures = append(failures, newFailure(c, "Test/"+c.name, err))
 		}
 	}
 	return report(p, failures, len(all))
@@ -187,6 +189,78 @@ func checkFits(t *testing.T, text string) {
 	}
 }
 
+// woundWait is wound-wait with exclusive locks, and with one bug.
+type woundWait struct{ waitDie }
+
+const (
+	ignoresRefusedKill bug = "ignores-refused-kill"
+	wakesAll           bug = "wakes-all"
+)
+
+func woundWaitWith(b bug) *txnproto.Protocol {
+	p := waitDieWith(b)
+	p.Name = "broken-wound-wait-" + string(b)
+	p.New = func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
+		return &woundWait{waitDie{bug: b, host: h, waits: waitlist.New(h)}}
+	}
+	return p
+}
+
+func (c *woundWait) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
+	l := rangeLock{holder: tx, lo: op.Key, hi: max(op.Key+1, op.End)}
+	for _, o := range c.locks {
+		if o.holder == tx || l.lo >= o.hi || o.lo >= l.hi {
+			continue
+		}
+		if tx.FirstTS < o.holder.FirstTS {
+			c.host.Kill(o.holder, txnproto.Wounded)
+			if c.bug == ignoresRefusedKill {
+				continue
+			}
+		}
+		return c.waits.Wait(tx, op, o.holder, op.Key)
+	}
+	c.locks = append(c.locks, l)
+	return txnproto.Granted
+}
+
+func (c *woundWait) Finish(tx *txnproto.Txn, _ txnproto.Outcome) {
+	c.locks = slices.DeleteFunc(c.locks, func(l rangeLock) bool { return l.holder == tx })
+	for _, w := range c.waits.Release(tx) {
+		if c.bug == wakesAll {
+			c.locks = append(c.locks, rangeLock{holder: w.Tx, lo: w.Op.Key, hi: max(w.Op.Key+1, w.Op.End)})
+			c.host.Resolve(w.Tx, txnproto.Granted)
+		} else if v := c.Access(w.Tx, w.Op); !v.IsWaiting() {
+			c.host.Resolve(w.Tx, v)
+		}
+	}
+}
+
+func TestWoundWaitBugsAreShown(t *testing.T) {
+	if text := reportOn(woundWaitWith(noBug)); text != "" {
+		t.Fatalf("without a bug:\n%s", text)
+	}
+	for b, want := range map[bug]string{ // order: the cases are independent
+		ignoresRefusedKill: "Host.Kill(abort: wounded) = false",
+		wakesAll:           "schedule --protocol broken-wound-wait-wakes-all",
+	} {
+		text := reportOn(woundWaitWith(b))
+		checkFits(t, text)
+		if !strings.Contains(text, want) {
+			t.Errorf("%s: want %q, got\n%s", b, want, text)
+		}
+	}
+}
+
+// TestRandomRunsComeLast: the excerpt of a long run can have fewer lines than a whole interleaving.
+func TestRandomRunsComeLast(t *testing.T) {
+	excerpt := newFailure(check{name: "excerpt", random: true}, "", errors.New("one line"))
+	whole := newFailure(check{name: "whole"}, "", errors.New("two\nlines"))
+	if text := report(waitDieWith(noBug), []failure{excerpt, whole}, 2); !strings.HasPrefix(text, `Check "whole"`) {
+		t.Error(text)
+	}
+}
+
 // TestLongFailureIsShortened: a failure without a schedule keeps its start and its end, and names its subtest.
 func TestLongFailureIsShortened(t *testing.T) {
 	lines := slices.Concat([]string{"first"}, slices.Repeat([]string{"call"}, 50), []string{"last"})
@@ -202,7 +276,7 @@ func TestLongFailureIsShortened(t *testing.T) {
 
 // TestLeakedLockHasASchedule: without waits, only this check has a small case of the leak.
 func TestLeakedLockHasASchedule(t *testing.T) {
-	f := newFailure("", "", releases(waitDieWith(keepsOnAbort)))
+	f := newFailure(check{}, "", releases(waitDieWith(keepsOnAbort)))
 	if want := "w1(k1) r2(k5) a1 w2(k1) c2"; f.replay.steps != want || !slices.Contains(f.lines, "  (does Finish(aborted) release everything?)") {
 		t.Errorf("got %+v, want the schedule %s", f, want)
 	}

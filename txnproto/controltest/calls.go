@@ -22,6 +22,7 @@ const (
 	// The controller calls the host.
 	callResolve
 	callKill
+	callKillRefused
 	callWound
 	callBlocked
 	// The host acts without telling the controller.
@@ -76,6 +77,8 @@ func (c *loggedCall) String() string {
 		return fmt.Sprintf("  Host.Resolve(%v)", c.answer)
 	case callKill:
 		return fmt.Sprintf("  Host.Kill(%v)", c.answer)
+	case callKillRefused:
+		return fmt.Sprintf("  Host.Kill(%v) = false: it has prepared or ended", c.answer)
 	case callWound:
 		return fmt.Sprintf("  Host.Wound(%v)", c.answer)
 	case callBlocked:

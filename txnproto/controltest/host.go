@@ -101,6 +101,7 @@ func (s *Shard) Kill(tx *txnproto.Txn, r txnproto.AbortReason) bool {
 	s.mustBeInCall("Kill")
 	b := s.slots[tx.Slot]
 	if b == nil || &b.tx != tx || b.stage == prepared || b.stage == ended {
+		s.logCall(tx.ID, loggedCall{kind: callKillRefused, answer: txnproto.Abort(r)})
 		return false
 	}
 	s.logCall(tx.ID, loggedCall{kind: callKill, answer: txnproto.Abort(r)})
