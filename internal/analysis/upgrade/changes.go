@@ -58,6 +58,7 @@ var changes = []change{
 	{release: "0.7", redefined: copyRaisedThresholds, measurements: "the starvation thresholds"}, // before any row that copies them
 	{release: "0.7", redefined: copyBreakdown, measurements: "the components of latency"},
 	{release: "0.7", added: copyHistograms},
+	{release: "0.7", added: copyRecoveries},
 	nearestRank,
 	{release: "0.7", convert: runset.MarkCensored},
 	{release: "0.7", redefined: copyQueuedClasses, measurements: "the classes of queued arrivals"},
@@ -128,6 +129,12 @@ func copyAvailability(stored, repeated *result.Result) bool {
 	}
 	stored.Availability = repeated.Availability
 	return true
+}
+
+func copyRecoveries(stored, repeated *result.Result) {
+	if stored.Availability != nil && repeated.Availability != nil && stored.Availability.RecoveredNS == nil {
+		stored.Availability.RecoveredNS = repeated.Availability.RecoveredNS
+	}
 }
 
 // renameFlags returns change.convert for flags that got the new names in names.Aliases.

@@ -73,6 +73,8 @@ func TestComparable(t *testing.T) {
 		{"0.4.0", `"committed":1`, `"committed":1,"costs":[{"bound":1}],"execution":{"commit":"none"}`, true, nil},
 		{"0.4.0", `"committed":1`, `"committed":2`, false, nil},
 		{"0.5.0", `"costs":[{"bound":1}]`, `"costs":[{"bound":2}]`, false, nil},
+		{"0.6.0", `"availability":{}`, `"availability":{"recovered_ns":[5]}`, true, nil},
+		{"0.7.0", `"availability":{"recovered_ns":[4]}`, `"availability":{"recovered_ns":[5]}`, false, nil},
 		{"0.4.0", `"zones":{}`, `"zones":{"placement":[{"name":"s1"}]}`, true, nil},
 		{"0.4.0", `"zones":{}`, `"zones":{"cross_zone_bytes":1}`, false, nil},
 		{"0.4.0", `"checks":[{"status":"failed"}]`, `"checks":[{"status":"failed","verdict":"law"}]`, true, nil},
