@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/memlimit"
+	"interleave/internal/base/process"
 	"interleave/internal/experiment/pool"
 )
 
@@ -50,27 +51,34 @@ func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // runWorker connects conn with a new process until either ends. The error is for the page.
 func (h *Host) runWorker(ctx context.Context, conn *websocket.Conn) error {
-	defer h.workers.Add(-1)
+	defer h.release()
 	if h.workers.Add(1) > maxWorkers {
 		return fmt.Errorf("all %d workers of simulate serve are in use: close other tabs of the web UI", maxWorkers)
 	}
-	process, err := pool.StartProcess([]string{fmt.Sprintf("%s=%d", memlimit.Variable, memoryLimit()/memlimit.MB)}, "--"+Flag)
+	worker, err := pool.StartProcess([]string{fmt.Sprintf("%s=%d", memlimit.Variable, memoryLimit()/memlimit.MB)}, "--"+Flag)
 	if err != nil {
 		return fmt.Errorf("cannot start a worker: %w", err)
 	}
-	s := &session{conn: conn, process: process}
+	s := &session{conn: conn, process: worker}
 	stopped := make(chan error, 1)
 	go func() {
 		stopped <- s.forwardRequests(ctx)
-		process.Stop()
+		worker.Stop()
 	}()
 	s.forwardMessages(ctx)
-	exited := process.Wait()
+	exited := worker.Wait()
 	select {
 	case err := <-stopped:
 		return err
 	default:
-		return process.Failure(exited)
+		return worker.Failure(exited)
+	}
+}
+
+// release ends the count of a worker. An idle server allocates nothing, so it would keep its garbage for minutes.
+func (h *Host) release() {
+	if h.workers.Add(-1) == 0 {
+		process.ReleaseMemory()
 	}
 }
 
