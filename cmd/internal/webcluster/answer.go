@@ -68,7 +68,7 @@ func whyCommitted(t *transaction) string {
 }
 
 // completer returns the later leader of the coordinator's shard that had to commit the decision, or to pass it on to a
-// participant. It returns nil if the leader that decided did both.
+// participant. It returns nil if the leader that decided did both, or had already told the client.
 func (t *transaction) completer(d *record) *replay.Leadership {
 	term := d.committedTerm
 	if explicit := t.record(runevent.EntryCommit); explicit != nil {
@@ -77,7 +77,12 @@ func (t *transaction) completer(d *record) *replay.Leadership {
 	for _, doubt := range t.doubts {
 		term = max(term, doubt.Resolver.Term)
 	}
-	return find(t.Leaderships, func(l *replay.Leadership) bool { return l.Shard == d.Shard && l.Term == term && term > d.Term })
+	told := first(t.messages, func(m *replay.Message) bool {
+		return m.Kind == runevent.OutcomeReply && m.Outcome == txnproto.Committed && m.Loss == "" && m.End != replay.Never
+	})
+	return find(t.Leaderships, func(l *replay.Leadership) bool {
+		return l.Shard == d.Shard && l.Term == term && term > d.Term && (told == nil || l.Begin <= told.Begin)
+	})
 }
 
 // heirName names the leader that took over from a node.
@@ -112,7 +117,7 @@ func whyAborted(t *transaction) string {
 	case t.Reason == txnproto.NoReason:
 		return "its coordinator has logged no decision to commit"
 	case t.Reason == txnproto.RPCTimeout:
-		return cmp.Or(whoIsSilent(t), because(t.Reason))
+		return cmp.Or(whoIsSilent(t), whoIsLeaderless(t), because(t.Reason))
 	default:
 		return because(t.Reason)
 	}
@@ -138,6 +143,31 @@ func whoIsSilent(t *transaction) string {
 		}
 	}
 	return ""
+}
+
+// whoIsLeaderless explains a timeout before the first operation, which a client holds back while it looks for a leader.
+// Otherwise it returns "".
+func whoIsLeaderless(t *transaction) string {
+	if len(t.messages) > 0 {
+		return ""
+	}
+	var sought []txnproto.ShardID
+	for i := range t.Messages {
+		m := &t.Messages[i]
+		if m.From.Client != t.Client || m.Kind != "keepalive" || m.To.Shard < 0 || !t.life().contains(m.Begin) {
+			continue
+		}
+		hasLeader := slices.ContainsFunc(t.Leaderships, func(l replay.Leadership) bool {
+			return l.Shard == m.To.Shard && l.Serving <= t.Attempt.End && t.Begin < l.End
+		})
+		if !hasLeader && !slices.Contains(sought, m.To.Shard) {
+			sought = append(sought, m.To.Shard)
+		}
+	}
+	if len(sought) != 1 {
+		return ""
+	}
+	return fmt.Sprintf("%v has no leader to which its client could send the first operation", sought[0])
 }
 
 // delayOf names the fault that delays a decision, as in " after n1 pauses,". It is "" if the reason for the outcome is a
@@ -168,8 +198,12 @@ func whyUndecided(t *transaction) string {
 	if f := t.coordinatorFault(); f != nil {
 		event = onset(f)
 	}
-	if len(t.Replicas[old.Shard]) == 1 {
-		return event + " before a decision is logged, and no replica can answer in its place"
+	missing := "a decision"
+	if d != nil && d.Kind == runevent.EntryStaging {
+		missing = "a staging record"
 	}
-	return fmt.Sprintf("%s before a decision is replicated, and %s finds none", event, t.heirName(old.Node, heir))
+	if len(t.Replicas[old.Shard]) == 1 {
+		return fmt.Sprintf("%s before %s is logged, and no replica can answer in its place", event, missing)
+	}
+	return fmt.Sprintf("%s before %s is replicated, and %s finds none", event, missing, t.heirName(old.Node, heir))
 }

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
+	"interleave/internal/engine/runevent"
 	"interleave/txnproto"
 )
 
@@ -113,16 +114,20 @@ func (r *request) replicatedWithout(ctx context.Context, position int) (time.Dur
 // nil if the coordinator's decision is not what the outcome depends on.
 func whatIf(t *transaction) *Offer {
 	d, f := t.decision(), t.coordinatorFault()
+	deciding, decision := "deciding", "a decision"
+	if d != nil && d.Kind == runevent.EntryStaging {
+		deciding, decision = "staging", "a staging record"
+	}
 	switch {
 	case len(t.Faults) == 0 && d != nil && t.outcome() == txnproto.Committed:
 		return &Offer{
-			fmt.Sprintf("What if %v crashes just after deciding?", d.Node),
+			fmt.Sprintf("What if %v crashes just after %s?", d.Node, deciding),
 			Edit{Action: addFault, Kind: "crash", Node: int(d.Node), At: t.beforeReplication(d)},
 		}
 	case f == nil:
 		return nil
 	case t.outcome() == txnproto.Aborted:
-		return &Offer{fmt.Sprintf("What if %s after a decision is durable?", onset(f)), Edit{Action: deferFault, Fault: f.ID}}
+		return &Offer{fmt.Sprintf("What if %s after %s is durable?", onset(f), decision), Edit{Action: deferFault, Fault: f.ID}}
 	case t.outcome() == txnproto.Committed && d != nil && t.beforeReplication(d) < f.Begin:
 		at := t.beforeReplication(d)
 		return &Offer{fmt.Sprintf("What if %s %s earlier?", onset(f), lengthText(f.Begin-at)), Edit{Action: moveFault, Fault: f.ID, At: at}}

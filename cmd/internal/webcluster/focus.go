@@ -25,6 +25,10 @@ func (r *request) followed(h *history) (*transaction, error) {
 		at = r.cursor
 	case len(h.Faults) > 0:
 		at = h.Faults[0].Begin
+	default:
+		if typical := h.typicalCommit(); typical != nil {
+			return typical, nil
+		}
 	}
 	return h.mostAffected(at), nil
 }

@@ -34,7 +34,11 @@ func (r *request) record(ctx context.Context) (*history, error) {
 	if err != nil {
 		return nil, err
 	}
-	if drain := slices.IndexFunc(recording.Events, func(e runevent.Event) bool { return e.At > recording.End }); drain >= 0 {
+	isInDrain := func(e runevent.Event) bool {
+		_, heals := e.Fact.(runevent.FaultEnded)
+		return e.At > recording.End || heals && e.At == recording.End
+	}
+	if drain := slices.IndexFunc(recording.Events, isInDrain); drain >= 0 {
 		recording.Events, recording.LimitReached = recording.Events[:drain], false
 	}
 	if r.run.Workload == "bank" {

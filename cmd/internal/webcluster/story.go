@@ -26,6 +26,7 @@ type teller struct {
 type timedStep struct {
 	Step
 	exact time.Duration // At is rounded
+	began time.Duration // what has been under way for longer comes first among the events of one instant
 }
 
 func tell(t *transaction) Story {
@@ -132,11 +133,14 @@ func fateTime(m *replay.Message) time.Duration {
 }
 
 // add adds the step of an event at the given time. A step that has no time of its own gets one just after the event.
-func (s *teller) add(at time.Duration, step Step) {
+func (s *teller) add(at time.Duration, step Step) { s.addCompletion(at, at, step) }
+
+// addCompletion is add for an event that ends something, which no other event of the same instant can have caused.
+func (s *teller) addCompletion(began, at time.Duration, step Step) {
 	if step.At == 0 {
 		step.At = justAfter(at)
 	}
-	s.steps = append(s.steps, timedStep{step, at})
+	s.steps = append(s.steps, timedStep{step, at, began})
 }
 
 // finish puts the steps in order of time, and the lanes in this order: the client, the coordinator's replicas, the
@@ -168,7 +172,9 @@ func (s *teller) finish() Story {
 	for i := range story.Bars {
 		renumber(&story.Bars[i].Lane)
 	}
-	slices.SortStableFunc(s.steps, func(a, b timedStep) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.exact, b.exact)) })
+	slices.SortStableFunc(s.steps, func(a, b timedStep) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.exact, b.exact), cmp.Compare(a.began, b.began))
+	})
 	for _, step := range s.steps {
 		for i := range step.Arrows {
 			renumber(&step.Arrows[i].Sender)

@@ -88,7 +88,7 @@ func (s *teller) addServing(l *replay.Leadership) {
 	}
 	switch {
 	case s.doubtAt(l.Replica, l.Serving) != nil:
-		step.Text = fmt.Sprintf("It has recovered %v as prepared, and is in doubt in place of its predecessor.", s.Txn)
+		step.Text = fmt.Sprintf("It has recovered %v as prepared, and so is in doubt until it learns the decision.", s.Txn)
 	case l.Shard == s.Coordinator && s.CommitAt < l.Begin && s.inherited(l) == nil && s.outcome() == txnproto.Aborted:
 		step.Text = fmt.Sprintf("No earlier leader’s decision can commit any more, so it is safe to abort %v.", s.Txn)
 	}

@@ -93,7 +93,7 @@ func (s *teller) decisionState(f *replay.Fault) string {
 	case d.committed < f.Begin:
 		return fmt.Sprintf("The %s is already committed in the log of %v.", noun, d.Shard)
 	case len(holders) > 0:
-		return fmt.Sprintf("%v has not announced the %s, but %s already %s a copy.", d.Node, noun, list(holders), agree(len(holders), "has", "have"))
+		return fmt.Sprintf("%v has announced no outcome, but %s already %s a copy of the %s.", d.Node, list(holders), agree(len(holders), "has", "have"), noun)
 	case slices.ContainsFunc(s.appendsOf(d), func(m *replay.Message) bool { return m.Begin < f.Begin && m.Loss == "" }):
 		return fmt.Sprintf("The %s is already on its way to the followers.", noun)
 	case d.appended < f.Begin:

@@ -22,7 +22,7 @@ func (s *teller) addRecords() {
 		}
 		if s.covers(r.appended) {
 			label, text := s.describeRecord(r)
-			s.add(r.appended, Step{
+			s.addCompletion(r.proposed, r.appended, Step{
 				Title: fmt.Sprintf("%v appends “%s %v” to the log of %v, as entry %d.", r.Node, r.Kind, s.Txn, r.Shard, r.Index),
 				Text:  text, Label: fmt.Sprintf("%s (%d)", label, r.Index), Marks: s.mark(r.Replica, r.appended, written),
 			})

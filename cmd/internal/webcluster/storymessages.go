@@ -36,6 +36,9 @@ func (s *teller) addClient() {
 		step.Title, step.Label, step.Tone = fmt.Sprintf("%v ends as aborted at %s.", s.Txn, endpointName(client)), fmt.Sprint(s.Txn, " aborted"), bad
 		step.Text = sentences(step.Text, "None of its writes takes effect.")
 	}
+	if reply := s.finalReply(); reply != nil {
+		step.Text = sentences(step.Text, s.lateness(reply))
+	}
 	s.add(s.Attempt.End, step)
 }
 
@@ -68,15 +71,28 @@ func (s *teller) addMessages() {
 			if m.Loss != "" {
 				step.Label = strings.TrimSpace(step.Label + " (lost)")
 			}
-		} else if s.faultAt(m.To.Node, "pause", m.End-1) != nil {
-			step.Text = sentences(fmt.Sprintf("The message has waited for %v to resume.", m.To.Node), step.Text)
 		}
+		step.Text = sentences(s.lateness(m), step.Text)
 		if again := len(group) - 1; again > 0 {
 			step.Text = sentences(step.Text, fmt.Sprintf("The same message is sent %s.", agree(again, "once more", fmt.Sprint(again, " more times"))))
 		}
 		step.Arrows = s.arrows(m)
 		s.add(fateTime(m), step)
 	}
+}
+
+// lateness explains a message whose step, which is at its arrival, would seem to contradict the state of a node.
+// Otherwise it returns "".
+func (s *teller) lateness(m *replay.Message) string {
+	if m.Loss == "" && m.End != replay.Never && s.faultAt(m.To.Node, "pause", m.End-1) != nil {
+		return fmt.Sprintf("The message has waited for %v to resume.", m.To.Node)
+	}
+	if f := find(s.Faults, func(f *replay.Fault) bool {
+		return slices.Contains(f.Nodes, m.From.Node) && m.Begin < f.Begin && f.Begin <= fateTime(m)
+	}); f != nil {
+		return fmt.Sprintf("%v sent this before the %s.", m.From.Node, f.Fault.Kind.Name)
+	}
+	return ""
 }
 
 func (s *teller) isDrawn(m *replay.Message) bool {

@@ -41,13 +41,13 @@ func (s *teller) addWaits() {
 	if longest.Granted && s.covers(longest.End) {
 		s.add(longest.End, Step{
 			Title: fmt.Sprintf("%v can continue.", longest.Txn), Label: fmt.Sprint(longest.Txn, " continues"), Marks: []Mark{{At: longest.End, Lane: lane, Shape: dot}},
-			Text: fmt.Sprintf("It has waited %s for %v on %v, because it needs %s.", lengthText(longest.End-longest.Begin), s.Txn, longest.Shard, s.awaited(longest.WaitBegan)),
+			Text: fmt.Sprintf("It has waited %s for %v on %v, because it needs %s.", lengthText(longest.End-longest.Begin), list(longest.For), longest.Shard, s.awaited(longest.WaitBegan)),
 		})
 	}
 }
 
 // joinedWaits returns the waits of the transaction and for it. It joins those that differ only in the other transactions
-// that they are for.
+// that they are for. A joined wait for the transaction is for all of those.
 func (s *teller) joinedWaits() (all []replay.Wait) {
 	for _, w := range s.Waits {
 		if w.Txn != s.Txn && !slices.Contains(w.For, s.Txn) {
@@ -64,6 +64,9 @@ func (s *teller) joinedWaits() (all []replay.Wait) {
 			return e.Txn == w.Txn && e.Replica == w.Replica && e.Key == w.Key && e.End == w.Begin
 		}); earlier != nil {
 			earlier.End, earlier.Granted = w.End, w.Granted
+			if w.Txn != s.Txn {
+				earlier.For = slices.Compact(slices.Sorted(slices.Values(slices.Concat(earlier.For, w.For))))
+			}
 		} else {
 			all = append(all, w)
 		}

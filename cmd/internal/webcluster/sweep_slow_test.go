@@ -142,6 +142,9 @@ func checkTransaction(t *transaction) string {
 		if strings.Contains(step.Text, "is final") && t.outcome() != txnproto.Committed {
 			return "a final decision to commit is not the outcome"
 		}
+		if strings.Contains(step.Text, "has lasted") && step.At == t.Recording.End {
+			return "the end of the run ends a fault"
+		}
 	}
 	whatIf(t)
 	return ""
@@ -174,9 +177,9 @@ func checkAnswer(t *transaction, text string) string {
 		return "it disagrees about an abort"
 	case says("writes nothing") && writes:
 		return "the transaction writes"
-	case (says("before a decision") || says("no decision")) && (logged || staged):
+	case (says("before a decision") || says("before a staging record") || says("no decision")) && (logged || staged):
 		return "the log has a decision"
-	case (says("finds the decision") || says("the decision reaches") || says("commit record")) && !logged, says("staging record") && !staged:
+	case (says("finds the decision") || says("the decision reaches") || says("commit record")) && !logged, says("its staging record") && !staged:
 		return "the log lacks the record"
 	case says("()"), says("(none)"):
 		return "it has no reason"

@@ -10,7 +10,6 @@ package webcluster
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
@@ -110,14 +109,23 @@ func (r *request) view(h *history, followed *transaction) *View {
 	if followed != nil {
 		txn = followed.Txn
 		v.Story, v.Answer, v.WhatIf = tell(followed), answer(followed), whatIf(followed)
-		commit := slices.IndexFunc(commitProtocols, func(c Choice) bool { return c.Name == v.Setup.Commit })
-		if v.Story.Title = "Messages of"; followed.Coordinator >= 0 {
-			v.Story.Title = commitProtocols[commit].Title + " of"
-		}
+		v.Story.Title = storyTitle(followed, v.Setup.Commit)
 	}
 	v.Nodes, v.Entries = nodeHistories(h, txn)
 	v.Link, v.Cursor = r.address(h.result, txn), r.cursorIn(v)
 	return v
+}
+
+// storyTitle names the run's commit protocol only if the transaction uses it.
+func storyTitle(t *transaction, commit string) string {
+	switch {
+	case t.Coordinator < 0:
+		return "Messages of"
+	case len(t.shards()) == 1:
+		return "One-phase commit of"
+	default:
+		return find(commitProtocols, func(c *Choice) bool { return c.Name == commit }).Title + " of"
+	}
 }
 
 func (r *request) warnings(h *history) (all []string) {

@@ -53,7 +53,7 @@ func sentences(all ...string) string {
 
 func endpointName(e runevent.Endpoint) string {
 	if e.Client >= 0 {
-		return fmt.Sprint("Client ", e.Client+1)
+		return fmt.Sprintf("Client %d", e.Client) // Watch and --follow also count from 0.
 	}
 	return fmt.Sprintf("%v on %v", e.Shard, e.Node)
 }
