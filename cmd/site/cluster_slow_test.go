@@ -83,6 +83,11 @@ func TestClusterMoveCrash(t *testing.T) {
 	p.Wait(`document.activeElement.id === 'next-event'`)
 	press(p, "[data-node=n2]", "Partition")
 	p.Wait(shows("[data-node=n2]", "cut off") + " && " + shows(".command", "partition:n2@"))
+	p.Wait(shows(".legend", "The list at the bottom moves"))
+
+	// A node that is removed takes its faults with it.
+	chooseFromMenu(p, "Nodes", "1")
+	p.Wait(`document.querySelectorAll('.node').length === 1 && !document.querySelector('.faults, [role=alert]')`)
 }
 
 func TestClusterScenarios(t *testing.T) {

@@ -40,7 +40,7 @@ const upTo = most => Array.from({length: most}, (_, i) => ({name: String(i + 1),
 export const settings = (start, setup, actions) => h('div', {class: 'row choices'},
 	picker('Concurrency control', catalog.protocols.filter(protocol => start.controllers.includes(protocol.name)), setup.protocol, protocol => actions.change({protocol})),
 	picker('Commit protocol', start.commits, setup.commit, commit => actions.change({commit})),
-	picker('Nodes', upTo(start.maxNodes), setup.nodes, machines => actions.change({machines, replicas: String(Math.min(setup.replicas, Number(machines)))})),
+	picker('Nodes', upTo(start.maxNodes), setup.nodes, nodes => actions.resize(Number(nodes))),
 	picker('Replicas of a shard', upTo(setup.nodes), setup.replicas, replicas => actions.change({replicas, machines: String(setup.nodes)})),
 	shareButton(),
 )

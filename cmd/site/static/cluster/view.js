@@ -22,6 +22,7 @@ import {second} from './time.js'
  * @property {(txn: number) => void} follow
  * @property {(name: string) => void} chooseScenario
  * @property {(values: Record<string, string>) => void} change sets some settings
+ * @property {(nodes: number) => void} resize sets the number of nodes
  * @property {(element: HTMLElement) => void} measure redraws the view whenever the element's width changes
  */
 
@@ -108,6 +109,27 @@ export function createView(root, start, router) {
 		if (steps.some(step => step.at <= time) && steps.some(step => step.at >= time)) cursor.moveTo(time)
 	}
 
+	/** @param {Record<string, string>} values */
+	const change = values => go((link, {setup}) => {
+		// Parameters belong to one protocol. A scenario finds its fault again, because the events have other times.
+		const outdated = ['txn', 'at', ...values.protocol ? ['param'] : [], ...setup.scenario ? ['fault'] : []]
+		return Object.entries(values).reduce((changed, [name, value]) => changed.withSetting(name, value), link.without(...outdated))
+	})
+
+	/**
+	 * Changes the number of nodes. It first undoes the user's faults of the nodes that it removes.
+	 * @param {number} nodes
+	 */
+	async function resize(nodes) {
+		let view = task.result
+		while (view && !view.setup.scenario) {
+			const fault = view.faults.findIndex(other => other.nodes.some(node => node >= nodes))
+			if (fault < 0) break
+			view = await go(link => link, {action: 'undo', fault, at: cursor.time})
+		}
+		if (view) change({machines: String(nodes), replicas: String(Math.min(view.setup.replicas, nodes))})
+	}
+
 	/** @type {Actions} */
 	const actions = {
 		edit: edit => task.state !== 'running' && go(link => link, edit),
@@ -116,11 +138,8 @@ export function createView(root, start, router) {
 			const kept = ['view', 'protocol', 'commit', ...setup.nodes > 3 ? ['machines'] : []]
 			return new Link(link.fields.filter(([field]) => kept.includes(field))).with('scenario', name)
 		}),
-		change: values => go((link, {setup}) => {
-			// Parameters belong to one protocol. A scenario finds its fault again, because the events have other times.
-			const outdated = ['txn', 'at', ...values.protocol ? ['param'] : [], ...setup.scenario ? ['fault'] : []]
-			return Object.entries(values).reduce((changed, [name, value]) => changed.withSetting(name, value), link.without(...outdated))
-		}),
+		change,
+		resize,
 		measure: element => resizes.observe(element),
 	}
 
