@@ -118,7 +118,7 @@ func TestStoryTitle(t *testing.T) {
 
 func TestRunWithoutFaultsShowsItsCommitProtocol(t *testing.T) {
 	for _, commit := range commitProtocols {
-		expectText(t, mustShow(t, scenarioSettings+"&commit="+commit.Name, nil), commit.Title+" of")
+		expectText(t, mustShow(t, scenarioSettings+"&commit="+commit.Name, nil), commit.Title+" of", "votes yes")
 	}
 }
 
