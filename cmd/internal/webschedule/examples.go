@@ -56,7 +56,7 @@ var examples = []Example{
 	},
 	{
 		otherExamples, "Lock requests", "S1(A) r1(A) X2(B) w2(B) X2(A) unlock1(A) w2(A) X1(B) unlock2(A) unlock2(B) w1(B) unlock1(B)", "2pl",
-		"T1 locks B after it has unlocked A, which breaks the two-phase rule.",
+		"The schedule has its own locks, so watch whether each transaction obeys the two-phase rule.",
 	},
 	{
 		otherExamples, "Granularity", "hierarchy: db(f1(a, b), f2);\nr1(f1) w1(a) r2(b) w3(f2)", "2pl",

@@ -20,11 +20,19 @@ export const nodeCards = (view, time, actions) => [
 		h('li', {}, 'Each row is a shard’s replica, with the end of its Raft log:'),
 		h('li', {}, h('i', {class: 'key'}), 'committed entry'),
 		h('li', {}, h('i', {class: 'key open'}), 'not yet known here to be committed'),
-		h('li', {class: 'push'}, view.faults.length > 0
-			? `A node’s buttons add a fault at ${seconds(time)}. The list at the bottom moves one.`
-			: `A node’s buttons replay the run with that fault added at ${seconds(time)}.`),
+		h('li', {class: 'push'}, explainButtons(view, time)),
 	),
 ]
+
+/**
+ * @param {View} view
+ * @param {number} time
+ */
+function explainButtons({duration, faults}, time) {
+	if (time >= duration) return 'The run has ended. Move the cursor back to add a fault.'
+	if (faults.length > 0) return `A node’s buttons add a fault at ${seconds(time)}. The list at the bottom moves one.`
+	return `A node’s buttons replay the run with that fault added at ${seconds(time)}.`
+}
 
 /**
  * @param {View} view
