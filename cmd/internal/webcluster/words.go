@@ -13,6 +13,7 @@ import (
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
 	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -32,10 +33,7 @@ func list[T any](items []T) string {
 	for i, item := range items {
 		names[i] = fmt.Sprint(item)
 	}
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
+	return prose.JoinAnd(names)
 }
 
 // agree returns the form of a verb for that many subjects.

@@ -9,7 +9,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
@@ -80,6 +79,7 @@ func (o *Output) notef(format string, args ...any) { o.Note(fmt.Sprintf(format, 
 
 // hanging returns the lines of a label and a text that is indented behind it.
 func hanging(label, text string) string {
-	const width = 80
-	return strings.Join(layout.Hang(label, text, width), "\n") + "\n"
+	var lines layout.Text
+	lines.Wrap(label, text)
+	return lines.String()
 }

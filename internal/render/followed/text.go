@@ -6,9 +6,8 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
 )
-
-const screenWidth = 80
 
 // DoubtText returns a paragraph for each doubt of the request, after an empty line.
 func (r *Request) DoubtText() string {
@@ -21,27 +20,20 @@ func (r *Request) DoubtText() string {
 	if r.Truncated {
 		paragraphs = append(paragraphs, "The request has too many events to say whether its later attempts were in doubt.")
 	}
-	var b strings.Builder
+	var text layout.Text
 	for _, p := range paragraphs {
-		for _, line := range layout.Fill("", "", strings.Split(p, " "), screenWidth) {
-			b.WriteString("\n" + strings.ReplaceAll(line, noBreak, " "))
-		}
-		b.WriteString("\n")
+		text.Line("")
+		text.Wrap("", p)
 	}
-	return b.String()
+	return text.String()
 }
 
-const noBreak = "\u00a0"
-
-// unbroken keeps a number and its unit, or the words of a key's name, on one line.
-func unbroken(s string) string { return strings.ReplaceAll(s, " ", noBreak) }
-
 func (d *Doubt) interval() string {
-	text := fmt.Sprintf("was in doubt on %s for %s from %s", d.Shard, unbroken(units.Time(int64(d.End-d.Begin))), unbroken(units.Time(int64(d.Begin))))
+	text := fmt.Sprintf("was in doubt on %s for %s from %s", d.Shard, prose.Unbroken(units.Time(int64(d.End-d.Begin))), prose.Unbroken(units.Time(int64(d.Begin))))
 	if n := len(d.Writes); n == 1 {
-		text += ", holding " + unbroken(d.Writes[0]) + ","
+		text += ", holding " + prose.Unbroken(d.Writes[0]) + ","
 	} else if n > 1 {
-		text += fmt.Sprintf(", holding %s and %d more,", unbroken(d.Writes[0]), n-1)
+		text += fmt.Sprintf(", holding %s and %d more,", prose.Unbroken(d.Writes[0]), n-1)
 	}
 	return text + " because of " + strings.Join(d.Faults, " and ") + "."
 }
