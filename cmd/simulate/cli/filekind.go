@@ -177,10 +177,11 @@ func kindAt(path string) *fileKind {
 
 // kindOfDir returns the kind of a directory, or nil.
 func kindOfDir(dir string) *fileKind {
+	if store.IsSweep(dir) {
+		return sweepDir
+	}
 	_, runs, _ := store.SplitRuns(dir, nil)
 	switch {
-	case store.IsSweep(dir):
-		return sweepDir
 	case runs != nil, len(store.KindsIn(dir)) > 0:
 		return searchDir
 	case store.Exists(dir, "lab.yaml"):

@@ -194,6 +194,9 @@ func Sort(results []*result.Result) {
 
 // IsSweep reports whether dir is the --out directory of a sweep, which need not have finished.
 func IsSweep(dir string) bool {
+	if !Exists(dir, SpecFile) {
+		return false
+	}
 	_, runs, _ := SplitRuns(dir, nil)
-	return Exists(dir, SpecFile) && (runs != nil || Exists(dir, SumsFile) || Exists(dir, ProbesDir))
+	return runs != nil || Exists(dir, SumsFile) || Exists(dir, ProbesDir)
 }
