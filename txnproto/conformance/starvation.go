@@ -11,15 +11,15 @@ import (
 // leaves room for a protocol that raises a request's priority only after a few attempts.
 const starvationRounds = 50
 
-// A duel is a conflict on one row between the oldest request and a younger one.
-type duel struct {
+// An ageConflict is a conflict on one row between the oldest request and a younger one.
+type ageConflict struct {
 	retried     bool // the oldest request is on a retry that began after the younger request
 	oldestFirst bool // it accesses the row first
 	// replay shows the same conflict. In those with a retry, T1 aborts T2, whose retry then meets the younger T3.
 	replay replay
 }
 
-var duels = []duel{
+var ageConflicts = []ageConflict{
 	{false, false, replay{steps: "b1 b2 w2(x) w1(x)"}},
 	{false, true, replay{steps: "w1(x) w2(x)"}},
 	{true, false, replay{steps: "w1(x) w2(x) w3(y) c1 w2(y) c3 c2", retry: true}},
@@ -32,7 +32,7 @@ var duels = []duel{
 // Random runs cannot check this, because backoff lets even a starving request through, and many correct protocols
 // make no such promise. The abort reasons WaitDie and Wounded make it: they say that the other transaction was older.
 func oldestSurvives(p *txnproto.Protocol) error {
-	for _, d := range duels {
+	for _, d := range ageConflicts {
 		if err := d.run(p); err != nil {
 			return &replayError{d.replay, err}
 		}
@@ -40,37 +40,37 @@ func oldestSurvives(p *txnproto.Protocol) error {
 	return nil
 }
 
-// run repeats the duel with ever new rivals, and fails if the oldest request loses each time.
-func (u duel) run(p *txnproto.Protocol) error {
+// run repeats the conflict with a new younger request each time, and fails if the oldest request always loses.
+func (c ageConflict) run(p *txnproto.Protocol) error {
 	d := controltest.NewDriver(controltest.Config{Protocol: p, Shards: 1, Keys: keys, Present: present()})
 	oldest := d.Begin(1, nil)
 	var firstRound string
 	for round := range starvationRounds {
-		rival := d.Begin(txnproto.RequestID(round+2), nil)
-		if u.retried || round > 0 {
+		younger := d.Begin(txnproto.RequestID(round+2), nil)
+		if c.retried || round > 0 {
 			d.GiveUp(oldest)
 			oldest = d.Begin(1, oldest)
 		}
-		first, second := rival, oldest
-		if u.oldestFirst {
-			first, second = oldest, rival
+		first, second := younger, oldest
+		if c.oldestFirst {
+			first, second = oldest, younger
 		}
 		d.Start(first, write(1))
 		d.Start(second, write(1))
 		// Wound-wait with a timestamp for each attempt is a deliberate variant, as in 2pl-woundwait and bamboo.
-		declaredYoung := u.retried && d.Protocol.Draws&txnproto.DrawsBegin != 0
+		declaredYoung := c.retried && d.Protocol.Draws&txnproto.DrawsBegin != 0
 		lostAsYounger := oldest.Reason == txnproto.WaitDie || oldest.Reason == txnproto.Wounded && !declaredYoung
 		if !lostAsYounger {
 			return nil
 		}
 		if round == 0 {
 			firstRound = fmt.Sprintf("%v (attempt %d) has FirstTS %d and TS %d; %v has FirstTS %d and TS %d.\n%s",
-				oldest.ID, oldest.Number, oldest.First, oldest.TS, rival.ID, rival.First, rival.TS, d.Calls(oldest.ID, rival.ID))
+				oldest.ID, oldest.Number, oldest.First, oldest.TS, younger.ID, younger.First, younger.TS, d.Calls(oldest.ID, younger.ID))
 		}
-		d.GiveUp(rival)
+		d.GiveUp(younger)
 	}
 	advice := "Is the comparison of timestamps reversed? The smaller one is older."
-	if u.retried {
+	if c.retried {
 		advice = "A retry must keep its age: compare Txn.FirstTS, not Txn.TS or Txn.ID."
 	}
 	return fmt.Errorf("starvation: %d younger requests in a row aborted the oldest one, although the reason %q says that the other transaction is older.\n%s\n%s",

@@ -45,12 +45,12 @@ func whyCommitted(t *transaction) string {
 	if d == nil {
 		return " without logging a decision, because it writes nothing"
 	}
-	if heir := t.completer(d); heir != nil {
+	if successor := t.completer(d); successor != nil {
 		found := "the decision in its Raft log"
 		if explicit := t.record(runevent.EntryCommit); d.Kind == runevent.EntryStaging && (explicit == nil || explicit.Term != d.Term || !explicit.isCommitted()) {
 			found = "its staging record and all its writes in the logs"
 		}
-		return fmt.Sprintf(", because %s finds %s", t.heirName(d.Node, heir), found)
+		return fmt.Sprintf(", because %s finds %s", t.successorName(d.Node, successor), found)
 	}
 	logged := fmt.Sprintf("reaches a majority of the replicas of %v", d.Shard)
 	if len(t.Replicas[d.Shard]) == 1 {
@@ -85,12 +85,12 @@ func (t *transaction) completer(d *record) *replay.Leadership {
 	})
 }
 
-// heirName names the leader that took over from a node.
-func (t *transaction) heirName(old txnproto.NodeID, heir *replay.Leadership) string {
+// successorName names the leader that took over from a node.
+func (t *transaction) successorName(old txnproto.NodeID, successor *replay.Leadership) string {
 	switch {
-	case heir.Node != old:
+	case successor.Node != old:
 		return "the new leader"
-	case len(t.Replicas[heir.Shard]) == 1:
+	case len(t.Replicas[successor.Shard]) == 1:
 		return fmt.Sprintf("%v, once it is back,", old)
 	default:
 		return fmt.Sprintf("%v, once it leads again,", old)
@@ -187,11 +187,11 @@ func whyUndecided(t *transaction) string {
 	if old == nil || d != nil && d.isCommitted() {
 		return ""
 	}
-	heir := t.successor(old)
+	successor := t.successor(old)
 	announced := first(t.messages, func(m *replay.Message) bool {
 		return m.Outcome == txnproto.Aborted && m.From.Shard == t.Coordinator && m.Loss == ""
 	})
-	if heir == nil || announced == nil || announced.Begin < heir.Serving {
+	if successor == nil || announced == nil || announced.Begin < successor.Serving {
 		return ""
 	}
 	event := fmt.Sprintf("%v loses its leadership", old.Node)
@@ -205,5 +205,5 @@ func whyUndecided(t *transaction) string {
 	if len(t.Replicas[old.Shard]) == 1 {
 		return fmt.Sprintf("%s before %s is logged, and no replica can answer in its place", event, missing)
 	}
-	return fmt.Sprintf("%s before %s is replicated, and %s finds none", event, missing, t.heirName(old.Node, heir))
+	return fmt.Sprintf("%s before %s is replicated, and %s finds none", event, missing, t.successorName(old.Node, successor))
 }
