@@ -53,6 +53,10 @@ type Config struct {
 	Machines  int
 	// ParallelLeaderSync says that a leader replicates an entry while it writes it to its own log.
 	ParallelLeaderSync bool
+	// BlockingLogWrites says that a replica does nothing else for its log while it syncs, as in hashicorp/raft.
+	BlockingLogWrites bool
+	// MaxRPCsInFlight limits the unacknowledged AppendEntries requests to each follower; 0 means unlimited.
+	MaxRPCsInFlight int
 	// ReplicaNodes has, by shard, the nodes of its replicas, the first leader first; nil: see ReplicaNode.
 	ReplicaNodes [][]txnproto.NodeID
 	// Geography, if set, gives every region a copy of all rows; see commit.Replica. It needs InOrder, and a Placement

@@ -82,8 +82,21 @@ type ReplicationStats struct {
 	Elections  uint64        // leaders made after the first ones
 	Leaderless time.Duration // summed over shards
 	Snapshots  uint64
+	Waits      LogWaits
 	// Suspect counts raft steps whose outcome may depend on goroutine preemption.
 	//
 	// Deprecated: It is always 0, because no outcome does.
 	Suspect uint64
+}
+
+// LogWaits says for how long log entries have waited for each limit of the log. The times are in nanoseconds, summed
+// over all entries. It is part of the simulator's implementation.
+type LogWaits struct {
+	Total    float64 // from the proposal until the leader has applied the entry; it includes the others
+	Batch    float64 // behind a full batch; see Config.LogBatch
+	Pipeline float64 // for a response, before it could be sent; see Config.MaxRPCsInFlight
+	Blocking float64 // for a replica that was syncing other entries; see Config.BlockingLogWrites
+
+	// MostUnsent is the largest number of entries that have waited to be sent to one follower.
+	MostUnsent uint64
 }

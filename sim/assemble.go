@@ -194,6 +194,7 @@ func (r *run) assemble() error {
 		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: s.LeaderReads(), Staleness: s.MaxStaleness(),
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
+		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),
 		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),

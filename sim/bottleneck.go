@@ -30,6 +30,7 @@ type load struct {
 	net    *netsim.Net
 	// logTransfer is the largest fraction of the window that any log disk spent transferring bytes.
 	logTransfer float64
+	logWaits    nodes.LogWaits
 	// The busiest machine of each kind.
 	node, oracle, service machineLoad
 	latch                 float64       // the utilization of the busiest row latch
@@ -43,6 +44,7 @@ func loadOf(r *run) load {
 		s := r.cluster.Disk(txnproto.NodeID(n)).Stats()
 		l.logTransfer = max(l.logTransfer, share(event.TransferTime(s.Bytes, r.spec.DiskBandwidth), s.Window))
 	}
+	l.logWaits = r.repl.Stats().Waits
 	l.node, l.oracle, l.service = machineLoads(r)
 	l.epoch, _ = execmode.Epoch(r.protocol, r.params)
 	return l
@@ -78,6 +80,9 @@ func (l load) bottlenecks() (notes []note.Note) {
 	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
 		note.FsyncBound.Note())
+	add(l.logShare(l.logWaits.Batch) >= limitingShare, note.LogBatchesFull.Note())
+	add(l.logShare(l.logWaits.Pipeline) >= limitingShare, note.LogPipelineFull.Note())
+	add(l.logShare(l.logWaits.Blocking) >= limitingShare, note.LogWritesBlock.Note())
 	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two epochs, the lock
 	// waits are caused by the epoch and not by conflicts.
 	add(l.share(wire.PartLockWait) >= 1.0/3 && time.Duration(l.result.Latency.MeanNS) <= 2*l.epoch,
@@ -91,6 +96,20 @@ func (l load) bottlenecks() (notes []note.Note) {
 		add(!limited && l.spec.Rate > 0, note.ClientsSaturated.With(l.busyZone()))
 	}
 	return notes
+}
+
+// limitingShare is the part of a request's latency from which a limit of the log counts as a bottleneck.
+const limitingShare = 0.25
+
+// logShare estimates the part of a request's latency that one of the log's waits accounts for. It leaves out the time in
+// conflicts and queues, because that grows with the time for which other requests wait for the log. A run with faults
+// has no estimate, since its entries also wait for failed replicas.
+func (l load) logShare(wait float64) float64 {
+	own := 1 - l.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts, wire.PartAdmission)
+	if wait == 0 || l.logWaits.Total == 0 || own <= 0 || l.result.Faulted() {
+		return 0
+	}
+	return wait / l.logWaits.Total * l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) / own
 }
 
 // busyZone finds the zones in which arrivals queue for a free client. Of those zones, it names the one whose

@@ -70,7 +70,7 @@ var ignoreRules = []struct {
 	{"commit", whyNoCommitProtocol},
 	{"read-path", whyNoReadPath},
 	{"staleness", whyNoReadPath},
-	{"replicas leader-sync log-batch", whyReplicasDoNotMatter},
+	{"replicas leader-sync log-batch log-writes rpcs-in-flight", whyReplicasDoNotMatter},
 	{"replicas", func(r *run) string {
 		why := message.Sprintf("beyond the nodes of one zone (a log stays in its zone under %v)", message.SettingValue("full-replication", "async"))
 		return when(r.spec.CopiesOfShard() < r.spec.Replicas, r.text(why))

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -79,7 +80,12 @@ func (r *run) drain(done func() bool, batch int) bool {
 	// A distant follower that is behind receives only a few entries per round trip, so it needs many round
 	// trips to catch up.
 	const catchUpRoundTrips = 1000
-	bound = max(bound, catchUpRoundTrips*min(r.net.Config().LongestRoundTrip(), time.Hour))
+	roundTrip := min(r.net.Config().LongestRoundTrip(), time.Hour)
+	bound = max(bound, catchUpRoundTrips*roundTrip)
+	// Behind a limited pipeline, it can have fallen behind throughout the run. It then gets at least one batch with each of
+	// the leader's no-ops, which takes two syncs and a round trip to commit, and then waits for the next step of Settle.
+	batches := time.Duration(r.repl.Stats().Waits.MostUnsent) / time.Duration(cmp.Or(r.spec.LogBatch, 1))
+	bound += batches * timeoutFactor * (roundTrip + r.spec.Fsync.Mean() + 10*time.Millisecond)
 	return r.driver.drive(done, batch, bound+r.faults.healingTime())
 }
 

@@ -151,6 +151,8 @@ func probes() []probe {
 			}
 			return slices.ContainsFunc(after.Checks, func(c reports.Check) bool { return c.Name == "replicas" })
 		}}},
+		{"log-writes", "blocking", "async", busy + "fsync=10ms update=1", faster},
+		{"rpcs-in-flight", "1", "0", busy + "network=10ms ops=1 update=1", faster},
 		{"leader-sync", "serial", "parallel", "fsync=10ms update=1", faster},
 		{"leader-sync", "parallel", "serial", "fsync=10ms update=1", slower},
 

@@ -67,6 +67,8 @@ func pilotSpec(s *spec.Run, zone string) spec.Run {
 	p, byDefault := aloneSpec(s, zone), settingtable.Default
 	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, byDefault("commit"), client.FromCounter
 	p.WritePath, p.Admission, p.LeaderSync = byDefault("write-path"), byDefault("admission"), byDefault("leader-sync")
+	// One client's request would wait for what the previous one has left in a blocking log, so the cluster would not be idle.
+	p.LogWrites, p.RPCsInFlight = "async", spec.Unset
 	p.FullReplication, p.OrderingZone = byDefault("full-replication"), byDefault("ordering-zone")
 	if p.MaxStaleness() > 0 {
 		p.ReadPath = byDefault("read-path")

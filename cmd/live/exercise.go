@@ -141,8 +141,10 @@ func costVersion(release string) string {
 		return release
 	case "0.2.0", "0.3.0", "0.4.0", "0.5.0":
 		return ""
-	default:
+	case "0.6.0", "0.7.0":
 		return "0.6.0"
+	default:
+		return "0.8.0"
 	}
 }
 

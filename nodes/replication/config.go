@@ -2,6 +2,7 @@ package replication
 
 import (
 	"cmp"
+	"time"
 
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
@@ -36,6 +37,9 @@ type Config struct {
 	fixedLeaders  bool                // the first leaders are never replaced, as nodes.Config.Geography requires
 	logBatch      int                 // as in nodes.Config
 	parallelSync  bool                // as nodes.Config.ParallelLeaderSync
+
+	blockingWrites bool // as nodes.Config.BlockingLogWrites
+	maxInFlight    int  // as nodes.Config.MaxRPCsInFlight
 }
 
 // Under returns the configuration of a replication under c.
@@ -45,6 +49,7 @@ func Under(c *nodes.Cluster) Config {
 		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines, replicaNodes: n.ReplicaNodes,
 		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults, cpus: cpusOf(c), logBatch: n.LogBatch,
 		followerReads: n.ReadPath == nodes.ReadFollower, parallelSync: n.ParallelLeaderSync, fixedLeaders: n.Geography != nil, events: n.Events,
+		blockingWrites: n.BlockingLogWrites, maxInFlight: n.MaxRPCsInFlight,
 	}
 }
 
@@ -59,4 +64,15 @@ func (c *Config) sendsBeforeSync() bool { return c.parallelSync && c.Replicas > 
 
 func (c *Config) replicaNode(shard, j int) txnproto.NodeID {
 	return (&nodes.Config{Shards: c.Shards, Machines: c.Machines, ReplicaNodes: c.replicaNodes}).ReplicaNode(shard, j)
+}
+
+// roundTrip returns the mean round trip between two nodes.
+func (c *Config) roundTrip(from, to txnproto.NodeID) time.Duration {
+	latency, a, b := c.Net.Config().Latency, c.Net.Zone(netsim.Site(from)), c.Net.Zone(netsim.Site(to))
+	return latency[a][b].Mean() + latency[b][a].Mean()
+}
+
+// replicaRoundTrip is roundTrip for two replicas of a shard, given by their ordinals.
+func (c *Config) replicaRoundTrip(shard txnproto.ShardID, i, j int) time.Duration {
+	return c.roundTrip(c.replicaNode(int(shard), i), c.replicaNode(int(shard), j))
 }

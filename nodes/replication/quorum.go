@@ -42,10 +42,12 @@ type quorumGroup struct {
 	writeTo uint64 // later entries are the next batch, and the backlog follows them
 	backlog backlog
 
-	stored uint64 // the last index that may be sent: one that is synced or, under parallel sync, being written
-	commit uint64
+	stored uint64   // the last index that may be sent: one that is synced or, under parallel sync, being written
 	led    bool     // the host has been notified of the leader
 	early  []uint64 // acknowledgements that wait for the leader's sync, as indexes of quorumAppends
+
+	loop  leaderLoop
+	waits logWaits
 
 	settleIndex uint64 // as in raftShard
 }
@@ -57,11 +59,15 @@ type quorumReplica struct {
 	applied uint64             // the last applied index; at a follower, the last index known to be committed
 	machine nodes.StateMachine // nil at a follower, unless followers serve reads
 	followerDisk
+	requests []uint64 // that have arrived and have no response yet, as indexes of quorumAppends; oldest first
+	voting   bool     // its response to the request for a vote waits for the disk
 
-	sent          uint64 // the last index that the leader has sent to it
-	probing       bool   // the leader sends nothing more until its first message is acknowledged
-	hasTerm       bool   // it has stored the leader's term
-	untilSnapshot uint64 // entries to apply before its next snapshot
+	window        sendWindow // if the requests in flight are limited; valid unless probing
+	repeats       uint64     // as in lastRequest
+	sent          uint64     // the last index that the leader has sent to it
+	probing       bool       // the leader sends nothing more until its first message is acknowledged
+	hasTerm       bool       // it has stored the leader's term
+	untilSnapshot uint64     // entries to apply before its next snapshot
 }
 
 // NewQuorum returns the model with leaders that need no election. It implements Replication.
@@ -107,11 +113,14 @@ func (q *Quorum) Start() error {
 	for s := range q.groups {
 		g := &q.groups[s]
 		g.shard, g.ring = txnproto.ShardID(s), make([]quorumEntry, 8)
+		g.waits = newLogWaits(g.shard, q.cfg.Replicas)
+		g.loop = newLeaderLoop(&q.cfg, g.shard, &g.waits)
 		g.replicas = make([]quorumReplica, q.cfg.Replicas)
 		for i := range g.replicas {
 			r := &g.replicas[i]
 			r.node, r.hasTerm, r.untilSnapshot = q.cfg.replicaNode(s, i), q.election == nil, q.snapshotEvery
 			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), maxBatch: q.cfg.maxBatch(), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
+			r.window = newSendWindow(&q.cfg, &g.waits, 0, i, 0)
 			if i == 0 || q.cfg.followerReads {
 				r.machine = q.cfg.Host.Machine(g.shard, r.node)
 			}
@@ -142,6 +151,7 @@ func (q *Quorum) proposeNoop(g *quorumGroup) { q.propose(g, &nodes.Entry{Kind: n
 
 func (q *Quorum) propose(g *quorumGroup, e *nodes.Entry) {
 	more := e.More
+	g.loop.onProposed()
 	if g.backlog.len == 0 && g.last-g.writeTo < uint64(q.cfg.maxBatch()) {
 		g.add(e, e.Size(q.cfg.ValueBytes), false)
 	} else {
@@ -182,6 +192,7 @@ func (q *Quorum) maybeStartBatch(g *quorumGroup) {
 	size, _ := g.size(g.writeTo, g.last)
 	leader, entries, bytes := &g.replicas[0], int(g.last-g.writeTo), int(size)
 	g.writing, g.writeTo = true, g.last
+	g.loop.startSync(entries)
 	if q.election == nil { // the library counts a batch when it is synced
 		q.stats.Batches++
 	}
@@ -210,12 +221,21 @@ func (q *Quorum) batchSynced(s uint64) {
 		g.advanceCommit(g.writeTo)
 		q.applyAtLeader(g)
 	}
+	if !g.loop.blocked {
+		q.maybeStartBatch(g)
+		return
+	}
+	_, verify := g.loop.unblock(g.writeTo, !g.allStored())
 	q.maybeStartBatch(g)
+	q.applyAtLeader(g)
+	if verify != nil {
+		verify()
+	}
 }
 
 // advanceCommit commits the highest index up to the given one that a majority has on disk.
 func (g *quorumGroup) advanceCommit(index uint64) {
-	for index > g.commit {
+	for index > g.loop.majority {
 		have, lower := 0, uint64(0)
 		for i := range g.replicas {
 			if matched := g.replicas[i].matched; matched >= index {
@@ -225,7 +245,7 @@ func (g *quorumGroup) advanceCommit(index uint64) {
 			}
 		}
 		if 2*have > len(g.replicas) {
-			g.commit = index
+			g.loop.onMajority(index)
 		}
 		index = lower
 	}
@@ -245,14 +265,15 @@ func (g *quorumGroup) apply(r *quorumReplica, index uint64) (from uint64) {
 // applyAtLeader applies the committed entries and reports them to the host.
 func (q *Quorum) applyAtLeader(g *quorumGroup) {
 	leader := &g.replicas[0]
-	from := leader.applied
-	if from >= g.commit {
+	from, commit := leader.applied, g.loop.commit
+	if from >= commit {
 		return
 	}
 	if q.election != nil { // the library applies them all before any is reported
-		g.apply(leader, g.commit)
+		g.apply(leader, commit)
 	}
-	for i := from + 1; i <= g.commit; i++ {
+	g.loop.onApplied(int(commit - from))
+	for i := from + 1; i <= commit; i++ {
 		g.apply(leader, i)
 		e := g.entry(i)
 		if e.Kind == nodes.EntryNoop {
@@ -284,7 +305,9 @@ func (q *Quorum) afterApplying(g *quorumGroup, r *quorumReplica, from uint64) {
 	r.untilSnapshot = q.snapshotEvery
 	q.stats.Snapshots++
 	for i := 1; r == &g.replicas[0] && i < len(g.replicas); i++ {
-		if sent := g.replicas[i].sent; sent < r.applied && sent+q.trailingLogs <= g.stored {
+		follower := &g.replicas[i]
+		readsLog := follower.probing || q.cfg.maxInFlight == 0 // a pipeline with a window keeps its entries
+		if sent := follower.sent; readsLog && sent < r.applied && sent+q.trailingLogs <= g.stored {
 			q.inexact = true // the library has compacted an entry that it needs for its next message
 		}
 	}
@@ -319,7 +342,18 @@ func (q *Quorum) Restart(n txnproto.NodeID) error {
 func (q *Quorum) Close() error { return nil }
 
 // Stats implements Replication.
-func (q *Quorum) Stats() nodes.ReplicationStats { return q.stats }
+func (q *Quorum) Stats() nodes.ReplicationStats {
+	s := q.stats
+	for i := range q.groups {
+		q.groups[i].waits.addTo(&s.Waits)
+	}
+	return s
+}
 
 // ResetStats implements Replication.
-func (q *Quorum) ResetStats() { q.stats = nodes.ReplicationStats{} }
+func (q *Quorum) ResetStats() {
+	q.stats = nodes.ReplicationStats{}
+	for i := range q.groups {
+		q.groups[i].waits.reset()
+	}
+}

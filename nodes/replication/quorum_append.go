@@ -15,6 +15,7 @@ type quorumAppends struct {
 	free     []uint32
 
 	hArrive, hSynced, hAck event.HandlerID
+	hCommitTimer           event.HandlerID // takes followerDisk.arg
 }
 
 // quorumAppend is one request.
@@ -25,6 +26,7 @@ type quorumAppend struct {
 	queued         bool // see replicaCPUs.queue
 	last, commit   uint64
 	stored         uint64 // the leader's log at the time; the response waits until that is synced
+	arrived        event.Time
 	key            uint64 // determines the network latency
 }
 
@@ -33,34 +35,63 @@ func (a *quorumAppends) init(q *Quorum) {
 	a.hArrive = q.handle("quorum.arrive", a.arrive)
 	a.hSynced = q.handle("quorum.follower-synced", a.synced)
 	a.hAck = q.handle("quorum.ack", a.arriveAtLeader)
+	a.hCommitTimer = q.handle("quorum.commit-timer", func(arg uint64) {
+		g, follower := q.replicaOf(arg)
+		a.advance(g, int(uint32(arg)), follower.window.onTimer())
+	})
 }
 
-// replicate is called when the leader's log has grown to stored. The library then sends one request
-// to each follower, so one that is behind catches up only by the room that a batch leaves.
+// replicate is called when the leader's log has grown to stored.
 func (a *quorumAppends) replicate(g *quorumGroup, stored uint64) {
 	g.stored = stored
 	for r := 1; r < len(g.replicas); r++ {
 		if !g.replicas[r].probing {
-			a.sendUpTo(g, r, stored)
+			a.trigger(g, r)
 		}
 	}
 }
 
-// sendUpTo sends follower r the next batch of the entries up to index, if it lacks any.
-func (a *quorumAppends) sendUpTo(g *quorumGroup, r int, index uint64) {
+// trigger tells the pipeline to follower r of new entries. The library then sends one request, so a follower that is
+// behind catches up only by the room that a batch leaves.
+func (a *quorumAppends) trigger(g *quorumGroup, r int) {
+	switch follower := &g.replicas[r]; {
+	case follower.sent == g.stored:
+	case a.q.cfg.maxInFlight > 0:
+		a.advance(g, r, follower.window.onStored(g.stored))
+	default:
+		a.sendUpTo(g, r, min(g.stored, follower.sent+uint64(follower.maxBatch)))
+	}
+}
+
+// advance follows an input to the window of follower r, which may have allowed a request.
+func (a *quorumAppends) advance(g *quorumGroup, r int, allowed bool) {
 	follower := &g.replicas[r]
-	from, last := follower.sent, min(index, follower.sent+uint64(follower.maxBatch))
+	if allowed {
+		_, last := follower.window.take()
+		a.sendUpTo(g, r, last)
+	}
+	if at, needed := follower.window.nextTimer(); needed {
+		a.q.cfg.Loop.At(at, a.hCommitTimer, follower.arg)
+	}
+}
+
+// sendUpTo sends follower r one request, with the entries up to last that it has not been sent.
+func (a *quorumAppends) sendUpTo(g *quorumGroup, r int, last uint64) {
+	follower := &g.replicas[r]
+	from := follower.sent
 	if last == from {
-		return
+		follower.repeats++
+	} else {
+		follower.repeats = 0
 	}
 	follower.sent = last
 	i := freelist.Index(&a.inFlight, &a.free)
 	m := &a.inFlight[i]
 	m.group, m.replica, m.entries = int32(g.shard), int32(r), int32(last-from)
 	m.bytes, m.rows = g.size(from, last)
-	m.last, m.commit, m.stored = last, min(g.commit, last), g.stored
+	m.last, m.commit, m.stored = last, min(g.loop.commit, last), g.stored
 	if a.q.election != nil {
-		m.key = callKey(g.shard, callAppend, firstTerm, last, 0)
+		m.key = callKey(g.shard, callAppend, firstTerm, last, follower.repeats)
 	} else {
 		m.key = preElectedKey(g, wire.MsgAppend, last)
 	}
@@ -85,8 +116,7 @@ func (q *Quorum) send(from, to *quorumReplica, kind wire.MsgKind, bytes int, key
 	q.cfg.Net.SendReliably(&m)
 }
 
-// arrive handles a request at a follower, which writes the entries and applies what it now knows to
-// be committed.
+// arrive handles a request at a follower. With blocking writes, it waits for the responses to the earlier ones.
 func (a *quorumAppends) arrive(i uint64) {
 	m := &a.inFlight[i]
 	g := &a.q.groups[m.group]
@@ -94,20 +124,64 @@ func (a *quorumAppends) arrive(i uint64) {
 	if a.q.cfg.cpus.queue(r.node, int(m.rows), &m.queued, a.hArrive, i) {
 		return
 	}
-	r.write(followerWrite{int(m.entries), int(m.bytes), a.hSynced, i})
+	m.arrived = a.q.cfg.Loop.Now()
+	r.requests = append(r.requests, i)
+	if !a.q.cfg.blockingWrites {
+		a.read(g, r, i)
+	} else if len(r.requests) == 1 && !r.voting {
+		a.readNext(g, r)
+	}
+}
+
+// read writes the entries of a request, and applies what the follower now knows to be committed.
+func (a *quorumAppends) read(g *quorumGroup, r *quorumReplica, i uint64) {
+	m := &a.inFlight[i]
+	if m.entries > 0 {
+		r.write(followerWrite{int(m.entries), int(m.bytes), a.hSynced, i})
+	} else if r.requests[0] == i {
+		a.respond(g, r)
+	}
 	if from := g.apply(r, m.commit); from < r.applied {
 		a.q.afterApplying(g, r, from)
 	}
 }
 
+// readNext continues with the requests that have waited for a sync, until one of them needs another.
+func (a *quorumAppends) readNext(g *quorumGroup, r *quorumReplica) {
+	for len(r.requests) > 0 {
+		i := r.requests[0]
+		m := &a.inFlight[i]
+		if a.q.cfg.blockingWrites {
+			g.waits.onRead(int(m.replica), int(m.entries), a.q.cfg.Loop.Now().Sub(m.arrived))
+			a.read(g, r, i)
+		} else if m.entries == 0 { // it was read when it arrived
+			a.respond(g, r)
+		}
+		if len(r.requests) > 0 && r.requests[0] == i {
+			return
+		}
+	}
+}
+
+// synced is called when a follower has synced its oldest request.
 func (a *quorumAppends) synced(i uint64) {
 	m := &a.inFlight[i]
-	g, key := &a.q.groups[m.group], m.key+1
+	g := &a.q.groups[m.group]
+	r := &g.replicas[m.replica]
+	r.resume()
+	a.respond(g, r)
+	a.readNext(g, r)
+}
+
+// respond sends the response to a follower's oldest request.
+func (a *quorumAppends) respond(g *quorumGroup, r *quorumReplica) {
+	i := r.requests[0]
+	r.requests = dropFront(r.requests, 1)
+	m := &a.inFlight[i]
+	key := m.key + 1
 	if a.q.election == nil {
 		key = preElectedKey(g, wire.MsgAppendReply, m.last)
 	}
-	r := &g.replicas[m.replica]
-	r.resume()
 	a.q.send(r, &g.replicas[0], wire.MsgAppendReply, appendHeaderBytes, key, a.hAck, i)
 }
 
@@ -132,7 +206,10 @@ func (a *quorumAppends) acknowledge(i uint64) {
 	g.advanceCommit(m.last)
 	if follower.probing {
 		follower.probing = false
-		a.sendUpTo(g, r, g.stored)
+		follower.window = newSendWindow(&a.q.cfg, &g.waits, 0, r, follower.matched)
+		a.trigger(g, r)
+	} else if a.q.cfg.maxInFlight > 0 {
+		a.advance(g, r, follower.window.onAcknowledged(follower.matched))
 	}
 	a.q.applyAtLeader(g)
 }

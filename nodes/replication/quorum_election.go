@@ -81,7 +81,7 @@ func (e *quorumElection) vote(_ *quorumGroup, r *quorumReplica) {
 	if r.hasTerm {
 		bytes -= varBytes
 	}
-	r.hasTerm = true
+	r.hasTerm, r.voting = true, true
 	r.write(followerWrite{0, bytes, e.hVoteSynced, r.arg})
 }
 
@@ -94,6 +94,8 @@ func (e *quorumElection) learnTerm(r *quorumReplica) {
 func (e *quorumElection) sendVote(g *quorumGroup, r *quorumReplica) {
 	r.resume()
 	e.q.send(r, &g.replicas[0], wire.MsgElection, appendHeaderBytes, voteKey(g)+1, e.hVote, r.arg)
+	r.voting = false
+	e.q.appends.readNext(g, r)
 }
 
 func (e *quorumElection) countVote(g *quorumGroup, _ *quorumReplica) {
@@ -106,6 +108,9 @@ func (e *quorumElection) countVote(g *quorumGroup, _ *quorumReplica) {
 func (e *quorumElection) win(g *quorumGroup, unsynced int) {
 	g.add(&nodes.Entry{Kind: nodes.EntryNoop}, internalEntryBytes, false)
 	g.writeTo, g.stored = libraryNoopIndex, libraryNoopIndex
+	if len(g.replicas) == 1 {
+		g.loop.onMajority(libraryNoopIndex)
+	}
 	leader := &g.replicas[0]
 	leader.write(followerWrite{1, unsynced + internalEntryBytes, e.hNoopSynced, leader.arg})
 	if e.q.cfg.sendsBeforeSync() {

@@ -44,6 +44,10 @@ import (
 // is synced, so that even a single replica cannot commit it earlier. Under parallel sync, the batch goes
 // to the disk and the library at once and its requests are sent immediately, but the responses wait for
 // the sync (rpcClient).
+//
+// Blocking. The stores return at once, because the event loop could not otherwise tell when an instance is quiescent.
+// Where the library would block in a write, its inputs and outputs wait instead: a follower's next request (rpcServer),
+// and the entries that a leader has committed (raftFSM), until leaderLoop releases them.
 type raftLogs struct {
 	cfg  RaftConfig
 	loop *event.Loop
@@ -61,6 +65,7 @@ type raftLogs struct {
 	commitsLag bool // see raft_commitlag.go
 
 	hStart, hSettle event.HandlerID
+	hCommitTimer    event.HandlerID // takes the ordinal of a follower and the index of its leader
 	// These take replica.eventArg.
 	hCampaign, hTimer, hSynced, hResume, hBatchWritten, hBatchSynced event.HandlerID
 
@@ -81,6 +86,7 @@ type raftShard struct {
 	term        uint64     // the latest term with an announced leader
 	leaderless  event.Time // when leader became nil; otherwise Never
 	settleIndex uint64     // the index that every replica must apply before Settle ends; 0 if unknown
+	waits       logWaits
 }
 
 // quorum returns the size of a majority.
@@ -111,7 +117,7 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 	r.shards = make([]raftShard, cfg.Shards)
 	for s := range r.shards {
 		sh := &r.shards[s]
-		*sh = raftShard{id: txnproto.ShardID(s), leaderless: event.Never}
+		*sh = raftShard{id: txnproto.ShardID(s), leaderless: event.Never, waits: newLogWaits(txnproto.ShardID(s), cfg.Replicas)}
 		for j := range cfg.Replicas {
 			rep := newReplica(r, sh, cfg.replicaNode(s, j), len(r.replicas))
 			sh.replicas = append(sh.replicas, rep)
@@ -141,6 +147,11 @@ func (r *raftLogs) registerHandlers() {
 	r.hSynced = r.handleOnReplica("raft.synced", (*replica).onSynced)
 	r.hResume = r.handleOnReplica("raft.resume", func(rep *replica) { rep.writer.resume() })
 	r.hBatchSynced = r.handleOnReplica("raft.batch-synced", func(rep *replica) { rep.proposer.onBatchSynced() })
+	r.hCommitTimer = r.loop.HandleKind("raft.commit-timer", event.KindReplication, func(arg uint64) {
+		if rep := r.replicas[uint32(arg)]; !r.cfg.Faults.Defer(int(rep.node), r.hCommitTimer, arg) {
+			rep.client.onCommitTimer(int(arg >> 32))
+		}
+	})
 	r.hBatchWritten = r.loop.HandleKind("raft.batch-written", event.KindReplication, func(arg uint64) {
 		// The batch's share of the disk time is available only now, so it is read even if the node is paused.
 		rep := r.replicas[uint32(arg)]
@@ -254,6 +265,7 @@ func (r *raftLogs) recordLoss(rep *replica) {
 func (r *raftLogs) Stats() nodes.ReplicationStats {
 	s := r.stats
 	for i := range r.shards {
+		r.shards[i].waits.addTo(&s.Waits)
 		if from := r.shards[i].leaderless; from != event.Never {
 			s.Leaderless += r.loop.Now().Sub(max(from, r.since))
 		}
@@ -265,4 +277,7 @@ func (r *raftLogs) Stats() nodes.ReplicationStats {
 func (r *raftLogs) ResetStats() {
 	r.stats = nodes.ReplicationStats{}
 	r.since = r.loop.Now()
+	for i := range r.shards {
+		r.shards[i].waits.reset()
+	}
 }

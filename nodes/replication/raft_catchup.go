@@ -71,7 +71,7 @@ func (rep *replica) copyTime() time.Duration {
 	bytes += snapshot
 	var roundTrip time.Duration
 	for _, p := range rep.shard.replicas {
-		roundTrip = max(roundTrip, r.net.roundTrip(netsim.Site(rep.node), netsim.Site(p.node)))
+		roundTrip = max(roundTrip, r.cfg.roundTrip(rep.node, p.node))
 	}
 	disk := r.cfg.Disk(rep.node).Config()
 	batch := int64(r.cfg.maxBatch())

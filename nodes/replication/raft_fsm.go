@@ -29,6 +29,7 @@ type raftFSM struct {
 	machine nodes.StateMachine
 
 	mu       sync.Mutex
+	held     []*raft.Log // committed while the leader's loop was blocked
 	applied  []appliedEntry
 	results  []any // always nil, because proposals do not wait for results
 	panicked error // the state machine's panic, which the applier raises again
@@ -37,18 +38,34 @@ type raftFSM struct {
 var _ raft.BatchingFSM = (*raftFSM)(nil)
 
 // ApplyBatch implements raft.BatchingFSM.
-func (f *raftFSM) ApplyBatch(logs []*raft.Log) (results []any) {
+func (f *raftFSM) ApplyBatch(logs []*raft.Log) []any {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.results = slices.Grow(f.results[:0], len(logs))
-	results = f.results[:len(logs)]
+	if f.rep.loop.blocked {
+		f.held = append(f.held, logs...)
+	} else {
+		f.applyAll(logs)
+	}
+	return f.results[:len(logs)]
+}
+
+// applyHeld applies the held entries, on the event loop's goroutine.
+func (f *raftFSM) applyHeld() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.applyAll(f.held)
+	clear(f.held)
+	f.held = f.held[:0]
+}
+
+func (f *raftFSM) applyAll(logs []*raft.Log) {
 	defer f.recoverPanic()
 	for _, l := range logs {
 		if l.Type == raft.LogCommand && f.panicked == nil {
 			f.apply(l)
 		}
 	}
-	return results
 }
 
 // Apply implements raft.FSM.

@@ -45,7 +45,11 @@ type raftScenario struct {
 	stopAt                  time.Duration // if set, the clients stop then and not after requests
 	until                   event.Time    // run at least so long, for the faults
 	parallelSync            bool
+	blocking                bool // blocking log writes
+	maxInFlight             int
+	reader                  bool // one more client confirms the leadership of shard 0, again and again
 	quorum                  bool // the model instead of hashicorp/raft
+	elected                 bool // the model includes the first election
 }
 
 // raftFault crashes or restarts a node: a given one, or the one that leads or
@@ -66,19 +70,20 @@ func lan() raftScenario {
 
 // raftResult is what a scenario came to.
 type raftResult struct {
-	digest      string
-	latencies   []time.Duration
-	acked       int
-	doubtful    int
-	logged      int // entries that were applied, whether or not their leader lived to acknowledge them
-	stats       nodes.ReplicationStats
-	end         event.Time
-	transfers   uint64 // messages of state transfer, and their answers
-	transferred int64  // bytes in those
-	messages    uint64 // other than heartbeats
-	changes     []leaderChange
-	acks        [][]event.Time // by shard
-	empty       []bool         // by node: its state machine of shard 0 was empty before Settle
+	digest        string
+	latencies     []time.Duration
+	readLatencies []time.Duration
+	acked         int
+	doubtful      int
+	logged        int // entries that were applied, whether or not their leader lived to acknowledge them
+	stats         nodes.ReplicationStats
+	end           event.Time
+	transfers     uint64 // messages of state transfer, and their answers
+	transferred   int64  // bytes in those
+	messages      uint64 // other than heartbeats
+	changes       []leaderChange
+	acks          [][]event.Time // by shard
+	empty         []bool         // by node: its state machine of shard 0 was empty before Settle
 }
 
 // leaderChange is a call of Lead or, with term 0, of Lost.
@@ -109,6 +114,7 @@ type raftBed struct {
 	hNext    event.HandlerID
 	hFault   event.HandlerID
 	hEnd     event.HandlerID
+	hRead    event.HandlerID
 	clients  []fakeClient
 	issued   int
 	res      raftResult
@@ -248,6 +254,9 @@ func (b *raftBed) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
 			break
 		}
 	}
+	if b.sc.reader && s == 0 {
+		b.loop.After(0, b.hRead, 0)
+	}
 	for i := range b.clients {
 		if b.clients[i].shard == s && b.clients[i].txn == 0 {
 			b.loop.After(time.Duration(i)*time.Microsecond, b.hNext, uint64(i))
@@ -341,6 +350,20 @@ func (b *raftBed) next(i uint64) {
 		e.Puts = append(e.Puts, txnproto.Put{Key: txnproto.Key(k), Value: txnproto.Value(b.issued)})
 	}
 	b.repl.Propose(c.shard, txnproto.NodeID(b.leads[c.shard]), e)
+}
+
+// read confirms the leadership of shard 0, in a scenario without faults.
+func (b *raftBed) read(uint64) {
+	if b.stopped() {
+		return
+	}
+	begun := b.loop.Now()
+	b.repl.(interface {
+		ConfirmLeader(txnproto.ShardID, txnproto.NodeID, func())
+	}).ConfirmLeader(0, txnproto.NodeID(b.leads[0]), func() {
+		b.res.readLatencies = append(b.res.readLatencies, b.loop.Now().Sub(begun))
+		b.loop.After(b.sc.think, b.hRead, 0)
+	})
 }
 
 // maybeEnd settles the logs when all is done.
@@ -444,6 +467,7 @@ func (b *raftBed) drive() error {
 		b.clients[i].shard = txnproto.ShardID(i % sc.shards)
 	}
 	b.hNext = b.loop.Handle("client", b.next)
+	b.hRead = b.loop.Handle("reader", b.read)
 	b.hFault = b.loop.Handle("fault", b.fault)
 	b.hEnd = b.loop.Handle("end", func(uint64) { b.maybeEnd() })
 	for i, f := range sc.faults {
@@ -466,7 +490,11 @@ func (b *raftBed) makeReplication() (err error) {
 	cfg := Config{
 		Loop: b.loop, Net: b.net, Seed: sc.seed, Shards: sc.shards, Replicas: sc.replicas, Machines: sc.nodes,
 		ValueBytes: 100, Disk: func(n txnproto.NodeID) *station.Disk { return b.disks[n] }, Host: b,
-		Faults: b.faults, parallelSync: sc.parallelSync,
+		Faults: b.faults, parallelSync: sc.parallelSync, blockingWrites: sc.blocking, maxInFlight: sc.maxInFlight,
+	}
+	if sc.quorum && sc.elected {
+		b.repl = NewRaftModel(RaftConfig{Config: cfg, SnapshotEvery: sc.snapshotEvery, TrailingLogs: sc.trailing})
+		return nil
 	}
 	if sc.quorum {
 		b.repl = NewQuorum(cfg)

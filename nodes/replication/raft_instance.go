@@ -120,6 +120,9 @@ func (inst *instance) respond(c *call, a raft.RPCResponse) {
 	if a.Error == nil {
 		c.resp = a.Response.(*raft.AppendEntriesResponse)
 	}
+	if c.resp.Success && len(c.Request().Entries) == 0 {
+		return // it tells the library nothing
+	}
 	// An acknowledgement of committed entries only moves the index from which the library resumes
 	// when the pipeline closes. It is therefore deferred until then, and the next one replaces it.
 	if c.resp.Success && c.index <= inst.raft.CommitIndex() {

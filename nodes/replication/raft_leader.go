@@ -49,6 +49,7 @@ func (l *leadership) begin() {
 	rep := l.rep
 	*l = leadership{rep: rep, active: true, term: rep.term(), electedAt: rep.clock(), followers: make([]progress, len(rep.shard.replicas))}
 	rep.proposer.reset()
+	rep.loop.reset(rep.inst.raft.CommitIndex())
 	rep.election.won()
 	rep.proposer.proposeNoop()
 	if rep.logs.detecting {
@@ -71,6 +72,7 @@ func (l *leadership) end() {
 	rep, announced := l.rep, l.announced
 	*l = leadership{rep: rep}
 	rep.proposer.reset()
+	rep.loop.reset(0)
 	rep.transfer.reset()
 	if announced {
 		rep.logs.recordLoss(rep)
@@ -148,12 +150,15 @@ func (l *leadership) setTimer() {
 // confirm starts a round of heartbeats for nodes.ReadIndex. The periodic heartbeats also carry the
 // round's number, which compensates for lost ones.
 func (l *leadership) confirm(done func()) {
-	l.reads.start(l.rep.cfg.Replicas, done)
-	for _, to := range l.rep.shard.replicas {
-		if to != l.rep {
-			l.sendHeartbeat(to, false)
+	rep := l.rep
+	rep.loop.whenFree(func() {
+		l.reads.start(&rep.loop, done)
+		for _, to := range rep.shard.replicas {
+			if to != rep {
+				l.sendHeartbeat(to, false)
+			}
 		}
-	}
+	})
 }
 
 func (l *leadership) sendHeartbeat(to *replica, periodic bool) {

@@ -159,7 +159,7 @@ func (n *raftNetwork) transmit(p *packet, delay time.Duration) {
 	}
 	if fate.Lost {
 		if p.call != nil {
-			n.cfg.Loop.After(n.retransmitTimeout(from, to), n.hRetransmit, n.hold(p))
+			n.cfg.Loop.After(n.retransmitTimeout(p), n.hRetransmit, n.hold(p))
 		}
 		return
 	}
@@ -183,13 +183,8 @@ func (n *raftNetwork) transmit(p *packet, delay time.Duration) {
 }
 
 // retransmitTimeout is the mean round trip plus a margin that scales with the other timeouts.
-func (n *raftNetwork) retransmitTimeout(from, to netsim.Site) time.Duration {
-	return n.roundTrip(from, to) + max(n.cfg.HeartbeatInterval/4, 1)
-}
-
-func (n *raftNetwork) roundTrip(from, to netsim.Site) time.Duration {
-	latency, a, b := n.cfg.Net.Config().Latency, n.cfg.Net.Zone(from), n.cfg.Net.Zone(to)
-	return latency[a][b].Mean() + latency[b][a].Mean()
+func (n *raftNetwork) retransmitTimeout(p *packet) time.Duration {
+	return n.cfg.roundTrip(p.from.node, p.to.node) + max(n.cfg.HeartbeatInterval/4, 1)
 }
 
 func (n *raftNetwork) retransmit(i uint64) {

@@ -49,22 +49,28 @@ func (p *proposer) proposeNoop() { p.propose(&nodes.Entry{Kind: nodes.EntryNoop}
 
 func (p *proposer) propose(e *nodes.Entry) {
 	p.pending = append(p.pending, p.commands.encode(e))
+	p.rep.loop.onProposed()
 	if !e.More {
 		p.maybeStartBatch()
 	}
 }
 
-// maybeStartBatch starts to write the pending commands, unless a batch is being written or the
-// leadership is being transferred.
+// canStartBatch reports whether commands are pending, and wait neither for a batch nor for a transfer of the leadership.
+func (p *proposer) canStartBatch() bool {
+	return !p.writing && len(p.pending) > 0 && !p.rep.transfer.inProgress()
+}
+
+// maybeStartBatch starts to write the pending commands, if it can.
 func (p *proposer) maybeStartBatch() {
 	rep := p.rep
-	if p.writing || len(p.pending) == 0 || rep.transfer.inProgress() {
+	if !p.canStartBatch() {
 		return
 	}
 	n := min(len(p.pending), rep.cfg.maxBatch())
 	p.batch = append(p.batch[:0], p.pending[:n]...)
 	p.pending = slices.Delete(p.pending, 0, n)
 	p.writing = true
+	rep.loop.startSync(n)
 	if rep.cfg.sendsBeforeSync() {
 		// The batch is in the log from now on. It goes through the logWriter, so that a crash rolls it
 		// back, and so that the replica acknowledges none of it early if it is deposed.
@@ -101,12 +107,34 @@ func (p *proposer) onBatchSynced() {
 		rep.processOutput()
 		p.alreadySynced = false
 	}
+	if rep.loop.blocked {
+		p.unblock()
+	} else {
+		p.maybeStartBatch()
+	}
+}
+
+// unblock continues after a blocking write, with the next batch and with whatever the leader's loop takes before it.
+func (p *proposer) unblock() {
+	rep := p.rep
+	committed, verify := rep.loop.unblock(rep.inst.raft.LastIndex(), p.canStartBatch())
+	if committed {
+		rep.inst.fsm.applyHeld()
+	}
 	p.maybeStartBatch()
+	if committed {
+		rep.processOutput()
+	}
+	if verify != nil {
+		verify()
+	}
+	rep.transfer.maybeFinish()
 }
 
 // onApplied records that the oldest proposal has been applied. It returns when the proposal was synced,
 // and its share of the disk's time.
 func (p *proposer) onApplied() (syncedAt event.Time, share time.Duration) {
+	p.rep.loop.onApplied(1)
 	b := &p.unapplied[0]
 	syncedAt, share = b.at, b.share
 	if b.left--; b.left == 0 {

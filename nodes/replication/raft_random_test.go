@@ -56,6 +56,15 @@ func randomScenario(seed int) (sc raftScenario, healed time.Duration) {
 	return sc, healed
 }
 
+// drawLog chooses how the log is written and sent. Half of the scenarios get the library's defaults.
+func (sc *raftScenario) drawLog() {
+	d := dice{sc.seed.Stream("log")}
+	sc.blocking, sc.maxInFlight = true, 2
+	if d.below(2) == 0 {
+		sc.blocking, sc.maxInFlight = d.below(2) == 0, oneOf(d, 0, 0, 1, 2, 3, 128)
+	}
+}
+
 func randomWindow(d dice, sc *raftScenario) faultWindow {
 	timeout := sc.election
 	w := faultWindow{
@@ -93,6 +102,7 @@ func runRandomFaults(t *testing.T, first, runs int, parallelSync bool) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			sc, healed := randomScenario(seed)
 			sc.parallelSync = parallelSync
+			sc.drawLog()
 			res := sc.run(t, nil)
 			for s, acks := range res.acks {
 				if !slices.ContainsFunc(acks, func(at event.Time) bool { return at > event.Time(healed) && at < event.Time(sc.stopAt) }) {

@@ -33,6 +33,7 @@ type replica struct {
 	server   rpcServer
 	election election
 	leader   leadership
+	loop     leaderLoop
 	transfer leaderTransfer
 	proposer proposer
 	applier  applier
@@ -47,6 +48,7 @@ func newReplica(r *raftLogs, sh *raftShard, node txnproto.NodeID, index int) *re
 	rep.writer = logWriter{store: rep.store, fail: r.fail}
 	rep.client = rpcClient{rep: rep, conns: make([]connection, r.cfg.Replicas), lastSent: make([]lastRequest, r.cfg.Replicas)}
 	rep.election = election{rep: rep, timeouts: r.cfg.Seed.Stream("raft/" + rep.name + "/election")}
+	rep.loop = newLeaderLoop(&r.cfg.Config, sh.id, &sh.waits)
 	rep.tracer.rep = rep
 	rep.server.rep, rep.leader.rep, rep.transfer.rep, rep.proposer.rep, rep.applier.rep = rep, rep, rep, rep, rep
 	return rep
@@ -68,6 +70,22 @@ func (rep *replica) clock() event.Time {
 func (rep *replica) sendTime() sendTime { return sendTime{rep.now(), rep.clock()} }
 
 func (rep *replica) term() uint64 { return rep.inst.raft.CurrentTerm() }
+
+// commitIndex returns the commit index that the library's main goroutine would know. The instance is ahead of it while
+// a leader's loop counts as blocked.
+func (rep *replica) commitIndex() uint64 {
+	if rep.loop.blocked {
+		return rep.loop.commit
+	}
+	return rep.inst.raft.CommitIndex()
+}
+
+// noteMajority tells a leader's loop how far the instance has committed.
+func (rep *replica) noteMajority() {
+	if rep.leader.active {
+		rep.loop.onMajority(rep.inst.raft.CommitIndex())
+	}
+}
 
 // lastEntry returns the position of the last entry in the log or the snapshot.
 func (rep *replica) lastEntry() logPosition {
@@ -118,6 +136,7 @@ func (rep *replica) halt() {
 	rep.epoch++
 	rep.cfg.Loop.Cancel(rep.timer)
 	rep.writer.reset()
+	rep.server.unread = nil
 	rep.election.voteWrite = 0
 	rep.proposer.writing = false
 }
@@ -147,7 +166,7 @@ func (rep *replica) receive(p *packet) {
 		if p.call.kind == callSnapshot {
 			rep.sendWhenSynced(*p) // it is served when the snapshot's chunks are on disk
 		} else {
-			rep.server.onRequest(p.call)
+			rep.server.receive(p.call)
 		}
 	case packetChunk:
 		rep.writer.writeChunk(p.bytes, rep.logs.hSynced)
@@ -178,6 +197,7 @@ func (rep *replica) processOutput(responses ...packet) {
 	} else {
 		rep.writer.flush(rep.logs.hSynced)
 	}
+	rep.noteMajority()
 	rep.trace()
 	for _, p := range responses {
 		rep.sendWhenSynced(p)
@@ -201,6 +221,7 @@ func (rep *replica) onSynced() {
 	}
 	rep.election.onSynced()
 	rep.client.retryEarlyResponses()
+	rep.server.readNext()
 }
 
 // sendWhenSynced sends p as soon as everything that the replica has written is synced.

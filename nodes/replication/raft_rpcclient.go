@@ -33,7 +33,8 @@ type rpcClient struct {
 type connection struct {
 	appends []*call // AppendEntries and InstallSnapshot, oldest first
 	vote    *call
-	resent  bool // a single call has been resent since the library last asked for a pipeline
+	pipe    *pipeline // the latest that the library has opened, or nil
+	resent  bool      // a single call has been resent since the library last asked for a pipeline
 }
 
 // lastRequest describes the latest request to a peer.
@@ -54,6 +55,36 @@ type earlyResponse struct {
 func (cl *rpcClient) startCalls() {
 	for _, c := range cl.rep.inst.trans.drain() {
 		cl.start(c)
+	}
+	for i := range cl.conns {
+		if p := cl.conns[i].pipe; p != nil && p.grown && !p.closed {
+			p.grown = false
+			if p.window == nil {
+				p.window = new(newSendWindow(&cl.rep.cfg.Config, &cl.rep.shard.waits, cl.rep.ordinal, i, p.next.PrevLogEntry))
+			}
+			cl.advance(i, p.window.onStored(p.stored()))
+		}
+	}
+}
+
+// advance follows an input to the window of a follower, which may have allowed a request.
+func (cl *rpcClient) advance(follower int, allowed bool) {
+	rep, p := cl.rep, cl.conns[follower].pipe
+	to := rep.shard.replicas[follower]
+	if allowed {
+		c := p.take()
+		c.from, c.to = rep, to
+		cl.start(c)
+	}
+	if at, needed := p.window.nextTimer(); needed {
+		rep.cfg.Loop.At(at, rep.logs.hCommitTimer, uint64(follower)<<32|uint64(rep.index))
+	}
+}
+
+// onCommitTimer is called when the timer of a follower's window fires. Its pipeline may have ended since.
+func (cl *rpcClient) onCommitTimer(follower int) {
+	if p := cl.conns[follower].pipe; p != nil && p.window != nil && !p.closed {
+		cl.advance(follower, p.window.onTimer())
 	}
 }
 
@@ -137,6 +168,10 @@ func (cl *rpcClient) onResponse(c *call, a raft.RPCResponse) {
 	}
 	rep.leader.onAcknowledged(c.to, c.sent)
 	rep.inst.respond(c, a)
+	if p := c.pipe; p != nil && p.window != nil && !p.closed {
+		rep.noteMajority()
+		cl.advance(c.to.ordinal, p.window.onAcknowledged(c.index))
+	}
 	rep.processOutput()
 	rep.transfer.maybeFinish()
 }
@@ -166,14 +201,15 @@ func (cl *rpcClient) extendDeadline(c *call) {
 	}
 }
 
-// expirePipeline closes the pipeline to a follower if its oldest call has missed its deadline.
+// expirePipeline closes the pipeline to a follower if its oldest call has missed its deadline, or if the follower needs
+// a snapshot.
 func (cl *rpcClient) expirePipeline(to *replica) {
 	conn := &cl.conns[to.ordinal]
 	if len(conn.appends) == 0 {
 		return
 	}
 	oldest := conn.appends[0]
-	if oldest.pipe == nil || cl.rep.now() < oldest.deadline {
+	if oldest.pipe == nil || cl.rep.now() < oldest.deadline && !oldest.pipe.needsCompacted() {
 		return
 	}
 	conn.appends = slices.DeleteFunc(conn.appends, func(c *call) bool {

@@ -7,6 +7,8 @@ import (
 	"fmt"
 
 	"github.com/hashicorp/raft"
+
+	"interleave/sim/event"
 )
 
 // rpcServer passes the RPCs of other replicas to the instance. Requests can be late or duplicated,
@@ -15,6 +17,37 @@ import (
 type rpcServer struct {
 	rep      *replica
 	withheld raft.AppendEntriesRequest // carries the commit index that serveAppend has withheld
+	unread   []unreadRequest           // oldest first
+}
+
+// unreadRequest is an AppendEntries request that has arrived during a blocking write.
+type unreadRequest struct {
+	call    *call
+	arrived event.Time
+}
+
+// receive handles a request that has arrived. With blocking writes, a replica syncs one AppendEntries and responds to it
+// before it reads the next.
+func (s *rpcServer) receive(c *call) {
+	if rep := s.rep; c.kind == callAppend && rep.cfg.blockingWrites && rep.writer.holding() {
+		s.unread = append(s.unread, unreadRequest{c, rep.now()})
+	} else {
+		s.onRequest(c)
+	}
+}
+
+// readNext handles the unread requests, until one of them needs a sync.
+func (s *rpcServer) readNext() {
+	rep := s.rep
+	for len(s.unread) > 0 && !rep.writer.holding() {
+		next := s.unread[0]
+		s.unread = dropFront(s.unread, 1)
+		// The requests of a connection that the leader has closed are lost with it.
+		if c := next.call; !c.ended {
+			rep.shard.waits.onRead(rep.ordinal, len(c.Request().Entries), rep.now().Sub(next.arrived))
+			s.onRequest(c)
+		}
+	}
 }
 
 // onRequest handles a request and responds once everything written is synced.

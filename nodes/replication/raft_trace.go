@@ -56,7 +56,7 @@ func (t *replicaTracer) report() {
 	if rep.inst == nil {
 		return
 	}
-	committed := max(rep.inst.raft.CommitIndex(), t.base.index)
+	committed := max(rep.commitIndex(), t.base.index)
 	if len(rep.shard.replicas) == 1 {
 		// The library commits its own first entry of a term as soon as it has stored it. Nothing acts on that before the
 		// sync, and a crash can still lose the entry.

@@ -261,63 +261,9 @@ func (t *transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	if t.rep.client.takeResent(peer) && t.rep.store.last().index > t.rep.leader.followers[peer.ordinal].match+uint64(t.rep.cfg.maxBatch()) {
 		return nil, raft.ErrPipelineReplicationNotSupported
 	}
-	return &pipeline{t: t, target: target, opened: time.Now(), out: make(chan raft.AppendFuture, 4)}, nil
-}
-
-// pipeline is a stream of AppendEntries calls to one peer whose responses arrive in order.
-type pipeline struct {
-	t        *transport
-	target   raft.ServerAddress
-	out      chan raft.AppendFuture
-	opened   time.Time
-	closed   bool  // set by the goroutine that sends
-	deferred *call // the latest response, if the library has not been given it; see instance.respond
-
-	requests, responses stream
-}
-
-// AppendEntries implements raft.AppendPipeline.
-func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.closed {
-		return nil, raft.ErrPipelineShutdown
-	}
-	if len(req.Entries) == 0 {
-		// The previous message already included the new entries. Whether the
-		// library makes this second call depends on which goroutine ran first.
-		return p.newCall(req, resp), nil
-	}
-	if !p.t.rep.logs.detecting {
-		c := p.newCall(req, resp)
-		return c, p.t.enqueue(p.target, c)
-	}
-	// The library sends one message each time its log grows or its commit timer fires, which here
-	// it never does. So the rest of a backlog follows at once. The library continues after the
-	// last entry that it finds in req.
-	for next := *req; ; {
-		c := p.newCall(new(next), new(raft.AppendEntriesResponse))
-		c.fill(p.t.rep)
-		req.Entries = c.Request().Entries
-		last := req.Entries[len(req.Entries)-1]
-		if err := p.t.enqueue(p.target, c); err != nil || p.t.rep.store.last().index == last.Index {
-			return c, err
-		}
-		next.Entries, next.PrevLogEntry, next.PrevLogTerm = nil, last.Index, last.Term
-	}
-}
-
-func (p *pipeline) newCall(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) *call {
-	c := p.t.appendCall(req)
-	c.pipe, c.resp = p, resp
-	return c
-}
-
-// Consumer implements raft.AppendPipeline.
-func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.out }
-
-// Close implements raft.AppendPipeline.
-func (p *pipeline) Close() error {
-	p.closed = true
-	return nil
+	p := &pipeline{t: t, target: target, opened: time.Now(), out: make(chan raft.AppendFuture, 4)}
+	t.rep.client.conns[peer.ordinal].pipe = p
+	return p, nil
 }
 
 // normalize makes a leader's request independent of goroutine scheduling, by giving it the content that
@@ -330,7 +276,7 @@ func (c *call) normalize() {
 	if !ok || !inst.trans.leads(req.Term) {
 		return
 	}
-	req.LeaderCommitIndex = inst.raft.CommitIndex()
+	req.LeaderCommitIndex = c.from.commitIndex()
 	if c.pipe != nil {
 		return // no goroutine waits, and the next message begins where this one ended
 	}

@@ -16,15 +16,19 @@ type readRound struct {
 	number uint64 // from 1
 	acked  []bool // by replica
 	needed int    // further acknowledgements for a majority
+	loop   *leaderLoop
 	done   func()
 }
 
-func (r *readRound) start(replicas int, done func()) {
+func (r *readRound) start(loop *leaderLoop, done func()) {
+	replicas := loop.cfg.Replicas
 	if r.acked == nil {
 		r.acked = make([]bool, replicas)
 	}
 	clear(r.acked)
-	r.number, r.needed, r.done = r.number+1, replicas/2, done // the leader is part of the majority
+	r.number++
+	r.needed = replicas / 2 // the leader is part of the majority
+	r.loop, r.done = loop, done
 }
 
 // acknowledge counts a follower's reply, which can be late or a duplicate.
@@ -34,7 +38,7 @@ func (r *readRound) acknowledge(number uint64, replica int) {
 	}
 	r.acked[replica] = true
 	if r.needed--; r.needed == 0 {
-		r.done()
+		r.loop.whenFree(r.done)
 	}
 }
 
@@ -85,9 +89,16 @@ func (q *Quorum) ConfirmLeader(s txnproto.ShardID, _ txnproto.NodeID, done func(
 	if q.reads == nil {
 		q.reads = newQuorumReads(q)
 	}
-	r := q.reads
-	r.rounds[s].start(q.cfg.Replicas, done)
-	for replica := 1; replica < q.cfg.Replicas; replica++ {
+	if loop := &q.groups[s].loop; loop.blocked {
+		loop.whenFree(func() { q.reads.startRound(s, done) })
+	} else { // without the allocation of a closure
+		q.reads.startRound(s, done)
+	}
+}
+
+func (r *quorumReads) startRound(s txnproto.ShardID, done func()) {
+	r.rounds[s].start(&r.q.groups[s].loop, done)
+	for replica := 1; replica < r.q.cfg.Replicas; replica++ {
 		i := freelist.Index(&r.heartbeats, &r.free)
 		r.heartbeats[i] = quorumHeartbeat{shard: s, replica: replica, round: r.rounds[s].number}
 		r.send(uint64(i), false)

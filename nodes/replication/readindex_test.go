@@ -4,7 +4,7 @@ import "testing"
 
 func TestReadRoundNeedsAMajorityOfFreshReplies(t *testing.T) {
 	var r readRound
-	confirmed := 0
+	confirmed, loop := 0, &leaderLoop{cfg: &Config{Replicas: 5}}
 	reply := func(round uint64, replica, want int) {
 		t.Helper()
 		if r.acknowledge(round, replica); confirmed != want {
@@ -12,12 +12,12 @@ func TestReadRoundNeedsAMajorityOfFreshReplies(t *testing.T) {
 		}
 	}
 	reply(0, 1, 0) // a periodic heartbeat before any read
-	r.start(5, func() { confirmed++ })
+	r.start(loop, func() { confirmed++ })
 	reply(1, 1, 0)
 	reply(1, 1, 0) // a duplicate
 	reply(1, 2, 1)
 	reply(1, 3, 1)
-	r.start(5, func() { confirmed++ })
+	r.start(loop, func() { confirmed++ })
 	reply(1, 4, 1) // sent before the second round began
 	reply(2, 3, 1)
 	reply(2, 4, 2)

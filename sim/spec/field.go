@@ -259,7 +259,7 @@ func distField(f Field, p func(*Run) *rng.Dist) Field {
 	return f
 }
 
-// Unset is the value of a bandwidth that was not given.
+// Unset is the value of a bandwidth, or of Run.RPCsInFlight, that was not given.
 const Unset = -1
 
 // byteUnits lists the suffixes of KindBytes, largest first. A value is printed in the first unit that

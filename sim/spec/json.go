@@ -44,7 +44,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &raw); err != nil {
 		return err
 	}
-	*r = Run{Bandwidth: Unset}
+	*r = Run{Bandwidth: Unset, RPCsInFlight: Unset}
 	_, hasSQL := raw[pgbench.FilesName]
 	for i := range fieldTable {
 		f := &fieldTable[i]

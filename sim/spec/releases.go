@@ -137,7 +137,11 @@ var releases = []release{{
 	constants: "cpu-row local-latency gc-interval log-batch detock.probe-interval innodb.purge-delay sqlite.busy-sleep",
 	figures:   figuresWithoutCDF,
 }, {
-	version: "0.7.0",
+	version:   "0.7.0",
+	defaults:  []formerDefault{{logWritesName, writesAsync, nil}},
+	constants: "log-writes rpcs-in-flight",
+}, {
+	version: "0.8.0",
 }}
 
 const figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"

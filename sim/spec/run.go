@@ -48,6 +48,8 @@ type Run struct {
 	Replication    string        // raft, quorum or none
 	InitialLeaders string        // elected or preset; see ElectsLeaders
 	LeaderSync     string        // serial or parallel; see SyncsInParallel
+	LogWrites      string        // blocking or async; see BlocksInLogWrites
+	RPCsInFlight   int           // 0 means unlimited, and Unset the default of LogWrites; see MaxRPCsInFlight
 	Placement      string        // hash or range
 	Commit         string        // atomic commit protocol, such as default, two-phase or coordinator-log
 	ReadPath       string        // lease, read-index or follower

@@ -60,7 +60,7 @@ func (w *sweep) expand() ([]Run, error) {
 
 // base returns a run with the settings that cannot be swept, and the first value of each parameter.
 func (w *sweep) base() Run {
-	r := Run{Bandwidth: Unset}
+	r := Run{Bandwidth: Unset, RPCsInFlight: Unset}
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		// The parser has validated all values.

@@ -350,6 +350,8 @@ func clusterFields() []Field {
 			Choices: oneOf(syncSerial, syncParallel), requires: []requirement{replicated, severalReplicas},
 			Help: "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
 		}, func(r *Run) *string { return &r.LeaderSync }),
+		logWritesField(),
+		rpcsInFlightField(),
 		choiceField(Field{
 			Name: "placement", Group: groupCluster, alternatives: usualValues, Default: "hash",
 			Choices: oneOf("hash", "range"),
@@ -424,15 +426,6 @@ func clusterFields() []Field {
 			Help: "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites }),
 	}
-}
-
-func logBatchField() Field {
-	f := intField(Field{
-		Name: "log-batch", Group: groupCluster, alternatives: usualValues, Default: "64", Min: 1, Max: 1024, omitDefault: true,
-		Help: "maximum number of a shard's log entries in one sync or message; the default and the limit are those of hashicorp/raft",
-	}, func(r *Run) *int { return &r.LogBatch })
-	f.get = unsetIfZero(f.get, "0")
-	return f
 }
 
 // positiveDurationField completes a duration that cannot be 0s. In a Run, 0 stands for its default.

@@ -18,7 +18,7 @@ func init() {
 		Source:       "Thomson, Diamond, Weng, Ren, Shao, Abadi 2012; coordinator-log commit, for client-side logic: Stamos, Cristian 1990, 1993",
 		Departures:   departures,
 		DropReadOnly: true, Sequenced: true, CoordinatorLog: true, Reads: txnproto.ReadsLocked, OrdersGlobally: true,
-		Defaults: map[string]string{"logic": "node"},
+		Defaults: map[string]string{"logic": "node", "log-writes": "async"},
 		Avoids:   map[txnproto.Cost]string{txnproto.CostCommitCPU: "needs no commit request or decision for a stored procedure"},
 		Stages:   []txnproto.Stage{stages.Sequencer, stages.Scheduler},
 		Params: []txnproto.Param{{

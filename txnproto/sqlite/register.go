@@ -12,9 +12,10 @@ var begins = []string{"deferred", "immediate", "exclusive"}
 func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "sqlite", Family: txnproto.FamilyLocking, Promise: "serializable",
-		Help:   "SQLite: database-level locking with a single writer; in WAL mode, readers use snapshots",
-		Source: "SQLite documentation: lockingv3.html, wal.html, lang_transaction.html",
-		Avoids: map[txnproto.Cost]string{txnproto.CostCheckCPU: "locks the whole database instead of each row"},
+		Help:     "SQLite: database-level locking with a single writer; in WAL mode, readers use snapshots",
+		Source:   "SQLite documentation: lockingv3.html, wal.html, lang_transaction.html",
+		Avoids:   map[txnproto.Cost]string{txnproto.CostCheckCPU: "locks the whole database instead of each row"},
+		Defaults: map[string]string{"log-writes": "async"},
 		Params: []txnproto.Param{
 			{
 				Name: "journal_mode", Kind: txnproto.ParamChoice, Default: "delete", Choices: []string{"delete", "wal"},

@@ -164,6 +164,27 @@ var resourceNames = map[note.Kind]string{
 	note.AdmissionSaturated: "mpl",
 }
 
+// logLimitOf names the limit of the log for which requests wait, unless they also conflict. Such waits begin long before
+// throughput levels off, so they explain a peak but do not end the search for it.
+func logLimitOf(results []*result.Result) string {
+	noted := func(kind note.Kind) bool {
+		return slices.ContainsFunc(results, func(r *result.Result) bool {
+			_, found := note.Find(r.NoteDetails, kind)
+			return found
+		})
+	}
+	switch {
+	case meanOf(results, runset.ConflictShare) >= runset.Contended:
+		return ""
+	case noted(note.LogPipelineFull):
+		return "rpcs-in-flight"
+	case noted(note.LogBatchesFull):
+		return "log-batch"
+	default:
+		return ""
+	}
+}
+
 // limitAt returns what limits the throughput of the point with the index best. A resource may reach saturation only at
 // the next load. That counts if throughput stays level there: under thrashing, aborted attempts use the resource up.
 func limitAt(c curve, all estimates, best int) (result.PeakLimit, string) {
@@ -173,6 +194,8 @@ func limitAt(c curve, all estimates, best int) (result.PeakLimit, string) {
 		return bottleneckOf(c[best].results)
 	case all[next].saturated && !all.declines(best, next):
 		return bottleneckOf(c[next].results)
+	case logLimitOf(c[best].results) != "":
+		return result.LimitResource, logLimitOf(c[best].results)
 	case all[len(all)-1].backingOff && all.holdsUp(best):
 		return result.LimitBackoff, ""
 	case !all[next].sustained() && slices.ContainsFunc(c[next].results, func(r *result.Result) bool { return len(r.Aborts) > 0 }),

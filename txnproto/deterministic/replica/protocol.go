@@ -15,7 +15,7 @@ import (
 func Declare(p txnproto.Protocol) *txnproto.Protocol {
 	p.Family, p.Promise = "deterministic", "strict-serializable"
 	p.Sequenced, p.DropReadOnly, p.Reads = true, true, txnproto.ReadsLocked
-	p.Defaults = map[string]string{"logic": "node", "full-replication": "async"}
+	p.Defaults = map[string]string{"logic": "node", "full-replication": "async", "log-writes": "async"}
 	p.Avoids = map[txnproto.Cost]string{txnproto.CostCommitCPU: "needs no commit request or decision for a stored procedure"}
 	p.Stages = slices.Concat([]txnproto.Stage{stages.Sequencer, stages.Scheduler}, p.Stages)
 	p.System = &commit.System{Commit: twophase.Protocol} // it runs only on a cluster; no shard ever votes

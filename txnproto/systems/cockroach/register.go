@@ -42,7 +42,7 @@ func init() {
 		Reads:      txnproto.ReadsFinal,
 		Writes:     txnproto.WritesDeferrable,
 		// The leader sends its entries to the followers before it syncs them (cockroachdb/cockroach#19229).
-		Defaults:   map[string]string{"leader-sync": "parallel"},
+		Defaults:   map[string]string{"leader-sync": "parallel", "log-writes": "async"},
 		Departures: departures,
 		// The timestamp cache protects reads, so a new leader needs no other shard. Under buffered writes,
 		// LoggedReads says so.

@@ -23,7 +23,7 @@ func init() {
 			},
 		},
 		New:        newStore,
-		Defaults:   map[string]string{"leader-sync": "parallel"},
+		Defaults:   map[string]string{"leader-sync": "parallel", "log-writes": "async"},
 		Departures: departures,
 		Stages:     []txnproto.Stage{applyLoop},
 		PromiseWith: func(p txnproto.Params) string {

@@ -28,8 +28,9 @@ func init() {
 	}
 	txnproto.Register(&txnproto.Protocol{
 		Name: "foundationdb", Family: "production system", Promise: "strict-serializable",
-		Help:   "FoundationDB: OCC at resolvers, batching proxies, and log servers separate from storage",
-		Source: "the documents read-write-path.rst and recovery-internals.md of apple/foundationdb",
+		Help:     "FoundationDB: OCC at resolvers, batching proxies, and log servers separate from storage",
+		Source:   "the documents read-write-path.rst and recovery-internals.md of apple/foundationdb",
+		Defaults: map[string]string{"log-writes": "async"},
 		Params: []txnproto.Param{
 			count("commit-proxies", "3", "number of commit proxies"),
 			count("resolvers", "1", "number of resolvers"),

@@ -22,6 +22,7 @@ func init() {
 		Help:       "Percolator: snapshot isolation with a timestamp oracle; the client prewrites locks and commits at the primary lock",
 		Source:     "Peng, Dabek 2010 (sec. 2.2); TiDB 5.0",
 		Params:     params("false", "0", "3s"),
+		Defaults:   map[string]string{"log-writes": "async"},
 		Departures: percolatorDepartures,
 	}, retriesStatements)
 	register(txnproto.Protocol{
@@ -31,7 +32,7 @@ func init() {
 			"so a transaction that mixes them is only read committed",
 		Source:     "TiDB documentation (pessimistic transaction mode); tikv/client-go; tikv/tikv",
 		Params:     params("true", "256", "20s"),
-		Defaults:   map[string]string{"leader-sync": "parallel"},
+		Defaults:   map[string]string{"leader-sync": "parallel", "log-writes": "async"},
 		Departures: tidbDepartures,
 	}, isPessimistic)
 }

@@ -17,7 +17,7 @@ func init() {
 		New:    newController,
 
 		// Section 5.1: Paxos executes in parallel at a group's replicas, and three are as fast as one.
-		Defaults:   map[string]string{"leader-sync": "parallel"},
+		Defaults:   map[string]string{"leader-sync": "parallel", "log-writes": "async"},
 		Departures: departures,
 
 		Versioning: txnproto.VersionByCommit, Draws: txnproto.DrawsFirst | txnproto.DrawsBegin,

@@ -68,6 +68,7 @@ func init() {
 		Levels:      guarantee,
 		Help:        "InnoDB (MySQL, MariaDB): MVCC consistent reads and next-key locking, with per-transaction isolation levels",
 		Source:      "MySQL 8.4 manual, ch. 17.7; MariaDB manual, InnoDB system variables",
+		Defaults:    map[string]string{"log-writes": "async"},
 		Params: []txnproto.Param{
 			{
 				Name: isolationParam, Kind: txnproto.ParamChoice, Default: levelNames[0], Choices: levelNames,

@@ -42,9 +42,10 @@ func init() {
 		PromiseWith: func(p txnproto.Params) string {
 			return guarantees[levels[p.Choice(isolationParam)]]
 		},
-		Levels: func(l txnproto.Level, _ txnproto.Params) string { return guarantees[l] },
-		Help:   "PostgreSQL: MVCC with per-transaction isolation levels (SSI for serializable) and four row-level lock modes",
-		Source: "PostgreSQL 17 manual, ch. 13; Ports, Grittner 2012",
+		Levels:   func(l txnproto.Level, _ txnproto.Params) string { return guarantees[l] },
+		Help:     "PostgreSQL: MVCC with per-transaction isolation levels (SSI for serializable) and four row-level lock modes",
+		Source:   "PostgreSQL 17 manual, ch. 13; Ports, Grittner 2012",
+		Defaults: map[string]string{"log-writes": "async"},
 		Params: []txnproto.Param{
 			{
 				Name: isolationParam, Kind: txnproto.ParamChoice, Default: levelNames[0], Choices: levelNames,

@@ -1,0 +1,87 @@
+package spec
+
+import (
+	"strconv"
+
+	"interleave/internal/base/message"
+)
+
+// This file has the settings of how a shard's log is written and sent.
+
+const (
+	logWritesName  = "log-writes"
+	writesBlocking = "blocking"
+	writesAsync    = "async"
+
+	rpcsInFlightName = "rpcs-in-flight"
+	// libraryRPCsInFlight is DefaultMaxRPCsInFlight of hashicorp/raft's NetworkTransport.
+	libraryRPCsInFlight = 2
+)
+
+func logWritesField() Field {
+	return choiceField(Field{
+		Name: logWritesName, Group: groupCluster, alternatives: usualValues, Default: writesBlocking, neutral: writesAsync, defaultable: true,
+		Choices: oneOf(writesBlocking, writesAsync), requires: []requirement{replicated},
+		Help: "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)",
+	}, func(r *Run) *string { return &r.LogWrites })
+}
+
+func rpcsInFlightField() Field {
+	f := intField(Field{
+		Name: rpcsInFlightName, Group: groupCluster, alternatives: otherRPCsInFlight, Max: 1_000_000, requires: []requirement{replicated, severalReplicas},
+		help: message.Sprintf("maximum number of unacknowledged AppendEntries requests to a follower; 0 = unlimited (default: 2, as in hashicorp/raft, or unlimited with %v)",
+			message.SettingValue(logWritesName, writesAsync)),
+	}, func(r *Run) *int { return &r.RPCsInFlight })
+	set, get := f.set, f.get
+	f.set = func(r *Run, s string) error {
+		if s == "" {
+			r.RPCsInFlight = Unset
+			return nil
+		}
+		return set(r, s)
+	}
+	f.get = func(r *Run) string {
+		if r.RPCsInFlight == Unset {
+			return ""
+		}
+		return get(r)
+	}
+	return f
+}
+
+// otherRPCsInFlight gives no pipeline, the library's default and an unlimited one.
+func otherRPCsInFlight(f *Field, r *Run) (all []Alternative) {
+	for _, n := range []int{1, libraryRPCsInFlight, 0} {
+		if n != r.MaxRPCsInFlight() {
+			a := f.alternative(r, strconv.Itoa(n))
+			a.From = strconv.Itoa(r.MaxRPCsInFlight())
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+func logBatchField() Field {
+	f := intField(Field{
+		Name: "log-batch", Group: groupCluster, alternatives: usualValues, Default: "64", Min: 1, Max: 1024, omitDefault: true,
+		Help: "maximum number of a shard's log entries in one sync or message; the default and the limit are those of hashicorp/raft",
+	}, func(r *Run) *int { return &r.LogBatch })
+	f.get = unsetIfZero(f.get, "0")
+	return f
+}
+
+// BlocksInLogWrites reports whether a replica does nothing else for its log while it syncs. A single copy without
+// replication never blocks.
+func (r *Run) BlocksInLogWrites() bool { return r.LogWrites == writesBlocking && replicated.met(r) }
+
+// MaxRPCsInFlight returns the limit of unacknowledged AppendEntries requests to a follower, or 0 if there is none.
+func (r *Run) MaxRPCsInFlight() int {
+	switch {
+	case r.RPCsInFlight != Unset:
+		return r.RPCsInFlight
+	case r.BlocksInLogWrites():
+		return libraryRPCsInFlight
+	default:
+		return 0
+	}
+}
