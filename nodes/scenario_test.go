@@ -24,8 +24,8 @@ import (
 // of the controllers, entries that reached a log, writes installed, and what
 // clients heard.
 //
-//	world [shards=n] [reads-asked] [drop-readonly] [coordinator-log] [commit=name] [declares] [cpu=d] [elect=d] [attempts=n]
-//	client                       a client with one transaction: steps separated by ;
+//	world [shards=n] [reads-asked] [drop-readonly] [coordinator-log] [commit=name] [declares] [buffered] [cpu=d] [elect=d] [attempts=n]
+//	client                       a client with one request on each line: steps separated by ;
 //	start                        set the clients going
 //	rule call=access|prepare shard=s1 verdict=grant|wait|abort:<reason> [kill=<reason>] [always]
 //	hold shard=s1 kind=commit|prepare|finish|commit-all|install    keep such entries from the log
@@ -54,7 +54,7 @@ func TestScenarios(t *testing.T) {
 type scenario struct {
 	t        *testing.T
 	setup    setup
-	programs [][]string
+	programs [][]string // by client and request
 	w        *world
 	rules    []*rule
 	holds    map[string]bool                    // "s1 commit"
@@ -81,7 +81,7 @@ func (s *scenario) command(t *testing.T, d *datadriven.TestData) string {
 	case "world":
 		s.world(a)
 	case "client":
-		s.programs = append(s.programs, strings.Split(strings.TrimSpace(d.Input), ";"))
+		s.programs = append(s.programs, strings.Split(strings.TrimSpace(d.Input), "\n"))
 	case "start":
 		s.start()
 	case "rule":
@@ -160,13 +160,14 @@ func (s *scenario) world(a args) {
 	if a.has("cpu") {
 		s.setup.cpu = a.dur("cpu")
 	}
+	s.setup.clients.BufferWrites = a.has("buffered")
 	s.setup.protocol = guard(s.setup.protocol, s.t.Errorf)
 	s.setup.clients.Retry = client.Retry{Policy: client.RetryFixed, Base: 10 * time.Millisecond, MaxAttempts: a.num("attempts", 1)}
 }
 
 func (s *scenario) start() {
 	s.setup.workload = texts{s}
-	s.setup.clients.Clients, s.setup.clients.PerClient = len(s.programs), 1
+	s.setup.clients.Clients, s.setup.clients.PerClient = len(s.programs), len(s.programs[0])
 	s.w = newWorld(s.t, s.setup)
 	s.w.script.hold = func(sh txnproto.ShardID, e *Entry) bool {
 		return s.holds[fmt.Sprintf("%v %s", sh, entryNames[e.Kind])]
@@ -391,12 +392,21 @@ func (texts) ValueBytes() int                     { return 10 }
 func (texts) Check(txnproto.View) error           { return nil }
 
 func (w texts) Generator(_ rng.Seed, _ string, c txnproto.ClientID) txnproto.Generator {
-	return textGen{&text{s: w.s, client: c, steps: w.s.programs[c]}}
+	return &textGen{s: w.s, client: c, requests: w.s.programs[c]}
 }
 
-type textGen struct{ p *text }
+type textGen struct {
+	s        *scenario
+	client   txnproto.ClientID
+	requests []string
+	next     int
+}
 
-func (g textGen) Next(txnproto.Program) txnproto.Program { return g.p }
+func (g *textGen) Next(txnproto.Program) txnproto.Program {
+	request := g.requests[g.next%len(g.requests)]
+	g.next++
+	return &text{s: g.s, client: g.client, steps: strings.Split(request, ";")}
+}
 
 type text struct {
 	s      *scenario

@@ -73,7 +73,8 @@
 //
 // An operation of T2's retry can overtake the MsgAbort for its old branch at another shard. onOp then defers it until
 // that branch has ended (branchTable.deferBehindOlder). The controller does not see this wait, and the client counts
-// it as network time.
+// it as network time. If the old branch is blocked in a validation that its client has abandoned, the wait could become
+// a deadlock, so the branch is aborted (abandonedValidations).
 //
 // # Invariants
 //

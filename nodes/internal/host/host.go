@@ -43,6 +43,7 @@ type Host struct {
 	clock         hostClock
 	timers        timers
 	validator     validator
+	abandoned     abandonedValidations
 	coordinations coordinationTable
 	proposer      proposer
 	batches       batchLog

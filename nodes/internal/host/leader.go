@@ -41,6 +41,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	if c.cfg.Latch > 0 {
 		h.latches = &rowLatches{h}
 	}
+	h.abandoned = abandonedValidations{h: h}
 	h.batches = batchLog{h: h}
 	h.env = commitEnv{h: h, commitLog: commitLog{h: h}}
 	h.assemble()

@@ -10,12 +10,14 @@ import (
 // deferBehindOlder postpones operation m and reports true if it may conflict with an older
 // attempt of the same client. The client knows that attempt's outcome, but m has overtaken the
 // commit decision or the abort. Waiting for it gives the client read-your-writes, and keeps it
-// from blocking on or aborting because of itself.
+// from blocking on or aborting because of itself. If the older attempt is still blocked in validation,
+// see abandonedValidations.
 func (t *branchTable) deferBehindOlder(m *wire.Message) bool {
 	h := t.h
 	for b := t.newestOf(m.Tx.Client); b != nil; b = t.olderThan(b) {
 		if b.tx.ID < m.Tx.ID && b.state != branchDead && !b.retained && (h.c.commit.UnloggedWrites || t.mayEscalate(b, m) || b.mayOverlapAny(m)) {
 			b.deferOp(m, h.Now())
+			h.abandoned.check(b)
 			return true
 		}
 	}

@@ -25,6 +25,7 @@ func (v *validator) validate(b *branch) {
 	h.cpu.chargeController(b)
 	if answer.IsWaiting() {
 		b.state, b.waitSince = branchWaitingPrepare, h.Now()
+		h.abandoned.check(b)
 		if h.traced() {
 			h.tracer.onWait(b)
 		}
