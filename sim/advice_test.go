@@ -205,14 +205,14 @@ var allAdvice = []advice{{
 	more:  []string{busyCluster + "protocol=occ fsync=50ms"},
 }, {
 	kind: note.LogBatchesFull, helped: raisesThroughput, relaxed: map[string]string{"log-batch": "64"},
-	quick: busyCluster + "replication=quorum ops=1 update=1 clients=100 log-batch=4 fsync=5ms log-writes=async",
+	quick: busyCluster + "ops=1 update=1 clients=100 log-batch=4 fsync=5ms log-writes=async",
 }, {
 	kind: note.LogPipelineFull, helped: raisesThroughput, relaxed: map[string]string{"rpcs-in-flight": "0"},
-	quick: busyCluster + "replication=quorum shards=1 ops=1 update=1 clients=100 log-batch=8 network=30ms",
+	quick: busyCluster + "shards=1 ops=1 update=1 clients=100 log-batch=8 network=30ms",
 	more:  []string{"protocol=2pl distribution=uniform replication=quorum network=five-regions machines=5 ops=1 update=1 clients=2000 requests=10000"},
 }, {
 	kind: note.LogWritesBlock, helped: raisesThroughput, relaxed: map[string]string{"log-writes": "async"},
-	quick: busyCluster + "replication=quorum fsync=5ms",
+	quick: busyCluster + "clients=200 requests=3000 rpcs-in-flight=128",
 }, {
 	kind: note.AdmissionSaturated, helped: raisesThroughput, relaxed: map[string]string{"mpl": "4"},
 	quick: busyCluster + "mpl=2",

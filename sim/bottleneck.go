@@ -80,9 +80,11 @@ func (l load) bottlenecks() (notes []note.Note) {
 	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
 		note.FsyncBound.Note())
-	add(l.logShare(l.logWaits.Batch) >= limitingShare, note.LogBatchesFull.Note())
-	add(l.logShare(l.logWaits.Pipeline) >= limitingShare, note.LogPipelineFull.Note())
-	add(l.logShare(l.logWaits.Blocking) >= limitingShare, note.LogWritesBlock.Note())
+	add(l.logShare(l.logWaits.Batch) >= 0.25, note.LogBatchesFull.Note())
+	add(l.logShare(l.logWaits.Pipeline) >= 0.25, note.LogPipelineFull.Note())
+	// Blocking adds a sync or two to most commits, and more clients make up for that with larger batches. It takes a larger
+	// share only if requests queue at the followers.
+	add(l.logShare(l.logWaits.Blocking) >= 0.45, note.LogWritesBlock.Note())
 	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two epochs, the lock
 	// waits are caused by the epoch and not by conflicts.
 	add(l.share(wire.PartLockWait) >= 1.0/3 && time.Duration(l.result.Latency.MeanNS) <= 2*l.epoch,
@@ -97,9 +99,6 @@ func (l load) bottlenecks() (notes []note.Note) {
 	}
 	return notes
 }
-
-// limitingShare is the part of a request's latency from which a limit of the log counts as a bottleneck.
-const limitingShare = 0.25
 
 // logShare estimates the part of a request's latency that one of the log's waits accounts for. It leaves out the time in
 // conflicts and queues, because that grows with the time for which other requests wait for the log. A run with faults

@@ -41,7 +41,7 @@ func Example() {
 			run.Protocol, result.Verdict, result.Digest, result.Committed, result.AbortRatio)
 	}
 	// Output:
-	// 2pl  ok, digest 4bd8eaf8, 200 committed, abort ratio 0.474
-	// to   ok, digest 656613a0, 200 committed, abort ratio 0.509
-	// occ  ok, digest 1645580b, 200 committed, abort ratio 0.668
+	// 2pl  ok, digest 8cfab81c, 200 committed, abort ratio 0.482
+	// to   ok, digest 54cd3e83, 200 committed, abort ratio 0.576
+	// occ  ok, digest a57aeffd, 200 committed, abort ratio 0.697
 }

@@ -22,10 +22,10 @@ func TestDefaultRunReachesSteadyState(t *testing.T) {
 	r := skewed(t, "protocol=to")
 	c := r.Confidence
 	for name, x := range map[string][3]float64{
-		"throughput":   {r.Throughput, c.Throughput.Half, 1507},
-		"mean latency": {float64(r.Latency.MeanNS), c.LatencyNS.Half, 15.9e6},
-		"p99":          {float64(r.Latency.P99NS), c.P99NS.Half, 223e6},
-		"starved":      {r.Starved, c.Starved.Half, 0.0105},
+		"throughput":   {r.Throughput, c.Throughput.Half, 1087},
+		"mean latency": {float64(r.Latency.MeanNS), c.LatencyNS.Half, 22.1e6},
+		"p99":          {float64(r.Latency.P99NS), c.P99NS.Half, 328e6},
+		"starved":      {r.Starved, c.Starved.Half, 0.0146},
 	} {
 		if math.Abs(x[0]-x[2]) > x[1] || x[1] > x[2] {
 			t.Errorf("%s: %g ± %g, want about %g", name, x[0], x[1], x[2])
@@ -60,9 +60,9 @@ func TestExtensionIsBounded(t *testing.T) {
 	if r := skewed(t, "protocol=to theta=0"); r.WarmupNS != 100e6 || r.Committed != 2000 {
 		t.Errorf("an uncontended run was extended to %d ns and %d requests", r.WarmupNS, r.Committed)
 	}
-	// Two seconds of virtual time are enough for the minimum number of requests. The automatic extension of the
+	// Three seconds of virtual time are enough for the minimum number of requests. The automatic extension of the
 	// window must therefore stop early, instead of failing the run at max-virtual-time.
-	mustBeOK(t, skewed(t, "protocol=to max-virtual-time=2s"))
+	mustBeOK(t, skewed(t, "protocol=to max-virtual-time=3s"))
 }
 
 func TestRareClassIsSampledOrNoted(t *testing.T) {

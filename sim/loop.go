@@ -2,11 +2,13 @@ package sim
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
 	"interleave/internal/base/webcore"
 	"interleave/reports"
+	"interleave/sim/netsim"
 	"interleave/sim/spec"
 )
 
@@ -76,17 +78,34 @@ func (r *run) closeWorkload() {
 // drain runs events after the measurement until done returns true or a timeout expires. It reports whether
 // done returned true.
 func (r *run) drain(done func() bool, batch int) bool {
-	bound := max(drainTimeout, timeoutFactor*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), timeoutFactor*r.net.LongestRetransmission())
+	return r.driver.drive(done, batch, drainBound(r))
+}
+
+// drainBound returns a time within which a correct cluster finishes its work in progress.
+func drainBound(r *run) time.Duration {
+	network := r.net.Config()
+	slowest := max(time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), r.net.LongestRetransmission(), tailLatency(network))
 	// A distant follower that is behind receives only a few entries per round trip, so it needs many round
 	// trips to catch up.
 	const catchUpRoundTrips = 1000
-	roundTrip := min(r.net.Config().LongestRoundTrip(), time.Hour)
-	bound = max(bound, catchUpRoundTrips*roundTrip)
-	// Behind a limited pipeline, it can have fallen behind throughout the run. It then gets at least one batch with each of
-	// the leader's no-ops, which takes two syncs and a round trip to commit, and then waits for the next step of Settle.
+	roundTrip := min(network.LongestRoundTrip(), time.Hour)
+	// Behind a limited pipeline, it can have fallen behind throughout the run. It then gets at least one batch for each
+	// no-op that the leader commits while it waits.
 	batches := time.Duration(r.repl.Stats().Waits.MostUnsent) / time.Duration(cmp.Or(r.spec.LogBatch, 1))
-	bound += batches * timeoutFactor * (roundTrip + r.spec.Fsync.Mean() + 10*time.Millisecond)
-	return r.driver.drive(done, batch, bound+r.faults.healingTime())
+	backlog := batches * timeoutFactor * (roundTrip + r.spec.Fsync.Mean() + 10*time.Millisecond)
+	return max(drainTimeout, timeoutFactor*slowest, catchUpRoundTrips*roundTrip) + backlog + r.faults.healingTime()
+}
+
+// tailLatency returns a latency that one message in a million exceeds. Such a message also holds up those behind it on
+// its connection.
+func tailLatency(network *netsim.Config) (longest time.Duration) {
+	const tail = math.MaxUint64 / 1_000_000
+	for _, from := range network.Latency {
+		for _, latency := range from {
+			longest = max(longest, latency.At(tail), latency.At(math.MaxUint64-tail))
+		}
+	}
+	return min(longest, 1000*time.Hour)
 }
 
 // interrupted calls Options.Progress and reports whether the run must stop.

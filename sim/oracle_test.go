@@ -16,13 +16,14 @@ const failingOracle = "timestamps=oracle think=10ms duration=700ms election-time
 func TestOracleCrash(t *testing.T) {
 	const down, fsync, timeout = 200 * time.Millisecond, 10 * time.Millisecond, 20 * time.Millisecond
 	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
-		r := runSettings(t, failingOracle+"service-failover=false fsync=10ms election-timeout=200ms fault=crash:service=oracle@200ms+200ms protocol="+protocol)
+		r := runSettings(t, failingOracle+"service-failover=false log-writes=async fsync=10ms election-timeout=200ms fault=crash:service=oracle@200ms+200ms protocol="+protocol)
 		mustBeOK(t, r)
 		outages := r.Availability.Outages
 		if len(outages) != 1 {
 			t.Fatalf("%s: outages %+v, want one", protocol, outages)
 		}
 		// The upper bound also allows for the first commit after the restart, which needs up to two log writes.
+		// These are asynchronous, so that they wait for no others.
 		if end, back := time.Duration(outages[0].ToNS), 200*time.Millisecond+down+fsync; end < back || end > back+timeout+5*fsync {
 			t.Errorf("%s: the outage ends at %v, and the oracle is back at %v", protocol, end, back)
 		}

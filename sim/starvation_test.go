@@ -9,8 +9,9 @@ const steadyLengths = " warmup=1s requests=3000"
 
 func TestStarvationIsAboutTime(t *testing.T) {
 	blocked := skewed(t, "protocol=2pl param=2pl.detect=wait param=2pl.detect-after=1s"+steadyLengths)
-	backoff := skewed(t, "protocol=occ"+steadyLengths)
-	immediate := skewed(t, "protocol=occ retry=immediate"+steadyLengths)
+	// Immediate retries finish sooner only if commits are quick, as they are with asynchronous log writes.
+	backoff := skewed(t, "protocol=occ log-writes=async"+steadyLengths)
+	immediate := skewed(t, "protocol=occ log-writes=async retry=immediate"+steadyLengths)
 	if blocked.Starved < 5*backoff.Starved || blocked.Starvation.Cause != "blocking" || backoff.Starvation.Cause != "restarts" {
 		t.Errorf("2pl: %v %+v; occ: %v %+v", blocked.Starved, blocked.Starvation, backoff.Starved, backoff.Starvation)
 	}

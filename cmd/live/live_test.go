@@ -173,8 +173,8 @@ func TestMeet(t *testing.T) {
 			t.Errorf("%+v gives %+v (%v), want %q", m, steps, err, want)
 		}
 	}
-	if m, err := p.Meet(0, 0.5, 0.5); err != nil || !strings.Contains(m.Told, "T1 (client 12)") {
-		t.Errorf("the middle of the picture has %+v (%v), want a conflict of client 12", m, err)
+	if m, err := p.Meet(0, 0.5, 0.5); err != nil || !strings.Contains(m.Told, "T1 (client 20)") {
+		t.Errorf("the middle of the picture has %+v (%v), want a conflict of client 20", m, err)
 	}
 }
 

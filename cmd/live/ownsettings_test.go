@@ -20,7 +20,7 @@ func TestRunsNameTheirOwnSettings(t *testing.T) {
 		}
 	}
 	notes := compare(t, &Page{}, "protocol=2pl,foundationdb"+brief).Runs[1].Notes
-	if want := "foundationdb runs with write-path buffered"; !slices.Contains(notes, want) {
+	if want := "foundationdb runs with log-writes async, write-path buffered"; !slices.Contains(notes, want) {
 		t.Errorf("notes %q, want %q", notes, want)
 	}
 }

@@ -78,8 +78,10 @@ type gauge struct {
 }
 
 func (g *gauge) set(entries int, now event.Time, sum *float64) {
-	if g.entries > 0 {
-		*sum += float64(float64(g.entries) * float64(now.Sub(g.since)))
+	// Raft sets some gauges more often than its model. Their sums must nevertheless be equal at all times.
+	if entries == g.entries {
+		return
 	}
+	*sum += float64(float64(g.entries) * float64(now.Sub(g.since)))
 	g.entries, g.since = entries, now
 }

@@ -10,6 +10,10 @@ import (
 // commitTimeout is the default of the library's CommitTimeout. Its timer runs for one to two times as long.
 const commitTimeout = 50 * time.Millisecond
 
+// maxIdleRequests ends the empty requests to a follower after several seconds without entries, so that an idle log costs
+// no events.
+const maxIdleRequests = 64
+
 // sendWindow decides when a leader sends AppendEntries to one follower, if the requests in flight are limited. Raft
 // and its model share it.
 //
@@ -37,6 +41,7 @@ type sendWindow struct {
 	stored, sent, acked uint64 // the last index that may be sent, that was sent, and that was acknowledged
 	goal                uint64 // without a pipeline, the end of the log at the latest trigger
 	inFlight            int
+	empty               int // requests since the last one with entries
 	triggered           bool
 	idleSince           event.Time
 	wakeAt              event.Time // of the caller's timer; Never if it has none
@@ -103,12 +108,18 @@ func (w *sendWindow) take() (from, last uint64) {
 	from = w.sent
 	w.sent = min(end, from+uint64(w.cfg.maxBatch()))
 	w.inFlight++
+	w.empty++
+	if w.sent > from {
+		w.empty = 0
+	}
 	w.idleSince = w.cfg.Loop.Now()
 	w.measure()
 	return from, w.sent
 }
 
-func (w *sendWindow) timerRuns() bool { return !w.blocked() && (w.acked < w.stored || w.idleFills) }
+func (w *sendWindow) timerRuns() bool {
+	return !w.blocked() && (w.acked < w.stored || w.idleFills && w.empty < maxIdleRequests)
+}
 
 func (w *sendWindow) timeout() event.Time {
 	return w.idleSince.Add(commitTimeout + time.Duration(rng.Hash(w.key, uint64(w.idleSince))%uint64(commitTimeout)))

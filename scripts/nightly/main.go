@@ -40,6 +40,7 @@ func main() {
 	flag.Func("tolerance", "allowed regression in `percent` (default 5%)", forward("tolerance"))
 	flag.Func("speed", "spec `file` for the CPU time benchmark (default: the runs of the matrix)", forward("speed"))
 	flag.Func("budget", "lengthen runs up to this `number` of million operations a night", forward("budget"))
+	flag.Func("defaults", "use the defaults of this `version` instead of the baseline's", forward("defaults"))
 	flag.BoolFunc("details", "print the full report", forward("details"))
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

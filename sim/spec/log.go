@@ -20,7 +20,7 @@ const (
 
 func logWritesField() Field {
 	return choiceField(Field{
-		Name: logWritesName, Group: groupCluster, alternatives: usualValues, Default: writesBlocking, neutral: writesAsync, defaultable: true,
+		Name: logWritesName, Group: groupCluster, alternatives: usualValues, Default: writesBlocking, omitDefault: true, defaultable: true,
 		Choices: oneOf(writesBlocking, writesAsync), requires: []requirement{replicated},
 		Help: "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)",
 	}, func(r *Run) *string { return &r.LogWrites })

@@ -141,17 +141,26 @@ func (u upgrader) affects(c *formerDefault, r *Run) bool {
 		return c.isParamOf(r) && u.applies(c, r) && !u.given.hasProtocolParam(c.setting)
 	}
 	f, _ := fieldNamed(c.setting)
-	return !u.given.has(f.Name) && u.formerDefault(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != ""
+	return !u.given.has(f.Name) && u.formerDefault(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != "" &&
+		protocolDefault(r.Protocol, f.Name) != c.value
 }
 
-// notes returns a note that lists the former defaults in the runs, or nil if there are none.
-func (u upgrader) notes(runs []Run) []string {
-	var used []string
+// FormerDefaults lists the defaults that the spec's runs have only because of its version, each as NAME=VALUE. It is part
+// of the simulator's implementation.
+func (s *Spec) FormerDefaults(runs []Run) []string { return upgraderOf(s.given).usedIn(runs) }
+
+func (u upgrader) usedIn(runs []Run) (used []string) {
 	for i := range u.defaults {
 		if c := &u.defaults[i]; anyRun(runs, func(r *Run) bool { return u.affects(c, r) }) {
 			used = append(used, c.setting+"="+c.value)
 		}
 	}
+	return used
+}
+
+// notes returns a note that lists the former defaults in the runs, or nil if there are none.
+func (u upgrader) notes(runs []Run) []string {
+	used := u.usedIn(runs)
 	if len(used) == 0 {
 		return nil
 	}

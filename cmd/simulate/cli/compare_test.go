@@ -28,7 +28,7 @@ func TestCompareResults(t *testing.T) {
 	}{
 		"old same":                     {exitOK, "1 run, identical to the baseline\n"},
 		"old same --exact":             {exitOK, ""},
-		"old slower":                   {exitFailed, "REGRESSION  2pl under uniform keys: throughput, mean latency\n  Mean latency +1"},
+		"old slower":                   {exitFailed, "REGRESSION  2pl under uniform keys: throughput, mean latency\n  Mean latency +2"},
 		"slower old":                   {exitOK, "No statistically significant regression"},
 		"slower old --exact":           {exitFailed, "improvement"},
 		"--exact slower old":           {exitFailed, "--exact: the results are not identical to the baseline"},

@@ -21,10 +21,10 @@ var nightlySettings = []setting{{"protocol", "all"}, {"distribution", "uniform,z
 
 // nightlyCommand implements simulate nightly.
 type nightlyCommand struct {
-	env                      *environment
-	dir, spec, speed, accept string
-	pairs, jobs, budget      int
-	git                      bool
+	env                                *environment
+	dir, spec, speed, accept, defaults string
+	pairs, jobs, budget                int
+	git                                bool
 	comparisonFlags
 }
 
@@ -61,6 +61,7 @@ results cannot confirm it.`,
 	inputVar(c, &cmd.spec, "spec", specValues, "spec `file` of the runs to compare; without it, every protocol with and without skew on five seeds")
 	textVar(c, &cmd.speed, "speed", "a file", "spec `file` of the CPU time benchmark; without it, the runs of --spec are timed")
 	textVar(c, &cmd.accept, "accept", "a reason to record in the history", "make the latest results the baseline and record this `reason`, instead of running")
+	textVar(c, &cmd.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version` (default: the spec's version, or else the defaults of the baseline)")
 	countVar(c, &cmd.pairs, "pairs", 1, maxProcesses, "number of paired timings of the baseline's executable and this one")
 	countVar(c, &cmd.budget, "budget", 1, 1_000_000, fmt.Sprintf("lengthen runs up to this many million operations a night (default: the baseline's budget, or %d)", nightly.DefaultBudget))
 	cmd.define(c)
@@ -71,7 +72,7 @@ results cannot confirm it.`,
 
 func (cmd *nightlyCommand) run(c *cobra.Command, _ []string) error {
 	if cmd.accept != "" {
-		for _, name := range givenFlags(c, "spec", "speed", "pairs", "budget", "jobs", "git", "tolerance", "exact", "format", "details") {
+		for _, name := range givenFlags(c, "spec", "defaults", "speed", "pairs", "budget", "jobs", "git", "tolerance", "exact", "format", "details") {
 			cmd.env.note("--" + name + " has no effect with --accept, which runs nothing")
 		}
 	}
@@ -97,7 +98,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	if cmd.accept != "" {
 		return nightly.Accept(cmd.dir, cmd.accept, time.Now(), cmd.env.out)
 	}
-	settings := &settingsFlags{file: cmd.spec}
+	settings := &settingsFlags{file: cmd.spec, defaults: cmd.defaults}
 	if cmd.spec == "" {
 		settings.given = nightlySettings
 	}

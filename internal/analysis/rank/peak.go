@@ -25,8 +25,7 @@ func (v *Variant) latencyBound() bool {
 		return false
 	}
 	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
-		// More clients only make the batches larger.
-		batched := n.Kind == note.EpochBound || n.Kind == note.FsyncBound || n.Kind == note.LogWritesBlock
+		batched := n.Kind == note.EpochBound || n.Kind == note.FsyncBound // more clients only make the batches larger
 		return n.Category == note.Bottleneck && !batched
 	})
 	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended

@@ -19,7 +19,7 @@ var derivedColumns = []string{
 }
 
 // appendedColumns lists the other settings, in the order in which their columns were introduced.
-var appendedColumns = []string{"logic", "admission", "leader-sync", "leaders", "full-replication", "run-length"}
+var appendedColumns = []string{"logic", "admission", "leader-sync", "leaders", "full-replication", "run-length", "log-writes"}
 
 // CSVColumns divides Columns by their position in a CSV file, which a new default must not change. The leading
 // columns are the protocol, the settings that the user swept with those that follow from them, and the seed. The

@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -62,6 +63,9 @@ var changes = []change{
 	nearestRank,
 	{release: "0.7", convert: runset.MarkCensored},
 	{release: "0.7", redefined: copyQueuedClasses, measurements: "the classes of queued arrivals"},
+
+	{release: "0.8", redefined: copyOwnLog},
+	{release: "0.8", redefined: copyLogLimit},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -244,4 +248,26 @@ func classesOf(r *result.Result) (classes []*result.Class) {
 		}
 	}
 	return classes
+}
+
+// copyOwnLog covers release 0.8, in which asynchronous log writes became a default of some protocols. Before it, all
+// protocols had them.
+func copyOwnLog(stored, repeated *result.Result) bool {
+	value := runset.Execution(repeated).Defaults["log-writes"]
+	if value == "" || stored.Execution == nil {
+		return false
+	}
+	defaults := map[string]string{"log-writes": value}
+	maps.Copy(defaults, stored.Execution.Defaults)
+	stored.Execution.Defaults = defaults
+	return true
+}
+
+// copyLogLimit covers release 0.8, which recognizes a peak that full batches of the log limit.
+func copyLogLimit(stored, repeated *result.Result) bool {
+	if stored.Peak == nil || repeated.Peak == nil || repeated.Peak.Resource != "log-batch" {
+		return false
+	}
+	stored.Peak.Limit, stored.Peak.Resource = repeated.Peak.Limit, repeated.Peak.Resource
+	return true
 }

@@ -178,8 +178,8 @@ var (
 	LatchSaturated     = define("latch-saturated", Bottleneck, bottleneck("the latch of a hot row is saturated", "latch"))
 	FsyncBound         = define("fsync-bound", Bottleneck, bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync"))
 	LogBatchesFull     = define("log-batches-full", Bottleneck, bottleneck("a shard's log has more entries than fit into a sync", "log-batch"))
-	LogPipelineFull    = define("log-pipeline-full", Bottleneck, bottleneck("the pipeline from a leader to its followers is full", "rpcs-in-flight"))
-	LogWritesBlock     = define("log-writes-block", Bottleneck, bottleneck("commits wait while replicas sync other entries", "log-writes"))
+	LogPipelineFull    = define("log-pipeline-full", Bottleneck, bottleneck("a leader's pipeline to its followers is full", "rpcs-in-flight"))
+	LogWritesBlock     = define("log-writes-block", Bottleneck, bottleneck("requests queue at followers, which sync one at a time", "log-writes"))
 	AdmissionSaturated = define("admission-saturated", Bottleneck, bottleneck("the admission limit is saturated", "mpl"))
 	// ClientsSaturated has a subject and advice only if arrivals queue in some zones but not in all. The subject is the
 	// slowest of these zones.

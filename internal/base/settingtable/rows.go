@@ -57,7 +57,7 @@ var Rows = []Row{
 	{Name: "replication", Default: "raft"},
 	{Name: "initial-leaders", Default: "elected", OmitDefault: true, Requires: []string{"replication"}},
 	{Name: "leader-sync", Default: "serial", OmitDefault: true, Defaultable: true, Requires: []string{"replication", "replicas"}},
-	{Name: "log-writes", Default: "blocking", IfAbsent: "async", Defaultable: true, Requires: []string{"replication"}},
+	{Name: "log-writes", Default: "blocking", OmitDefault: true, Defaultable: true, Requires: []string{"replication"}},
 	{Name: "rpcs-in-flight", Requires: []string{"replication", "replicas"}},
 	{Name: "placement", Default: "hash"},
 	{Name: "commit", Default: "default"},

@@ -177,9 +177,11 @@ func logLimitOf(results []*result.Result) string {
 	case meanOf(results, runset.ConflictShare) >= runset.Contended:
 		return ""
 	case noted(note.LogPipelineFull):
-		return "rpcs-in-flight"
+		return "log-pipeline"
 	case noted(note.LogBatchesFull):
 		return "log-batch"
+	case noted(note.LogWritesBlock):
+		return "log-writes"
 	default:
 		return ""
 	}

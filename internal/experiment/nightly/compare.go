@@ -72,6 +72,9 @@ func (n *night) compare(ctx context.Context) error {
 	if text := n.sizer.outcome(n.results); text != "" {
 		r.inform("Run lengths", text)
 	}
+	if text := adoptionAdvice(n.job.Spec, n.job.Runs, n.entry.Defaults != ""); text != "" {
+		r.inform("Defaults", text)
+	}
 	r.forecast = r.view(regress.Forecast(n.reference, n.job.Tolerance))
 	r.shortfall = n.sizer.shortfall(n.reference, r.forecast.Report)
 	r.finish(last)

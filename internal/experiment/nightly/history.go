@@ -30,6 +30,7 @@ type entry struct {
 	Tolerance *float64  `json:"tolerance,omitempty"` // of the verdict; it was 0.05 where this is absent
 	Findings  []string  `json:"findings,omitempty"`
 	Simulator string    `json:"simulator,omitempty"` // its version
+	Defaults  string    `json:"defaults,omitempty"`  // the earlier release whose defaults a spec without a version has kept
 	Commit    string    `json:"commit"`
 	Commits   []string  `json:"commits,omitempty"`        // since the previous night
 	CPURatio  float64   `json:"processor_time,omitempty"` // relative to the baseline
@@ -111,6 +112,7 @@ func (e *entry) label(which string) string {
 func (e *entry) normalize() bool {
 	t, err := time.Parse(time.RFC3339, e.Time)
 	e.Time, e.Commit, e.Simulator = timestamp(t), input.Printable(e.Commit), input.Printable(e.Simulator)
+	e.Defaults = input.Printable(e.Defaults)
 	plainID := filepath.IsLocal(e.ID) && filepath.Base(e.ID) == e.ID && e.ID == input.Printable(e.ID)
 	return err == nil && plainID && (e.Accepted != "" || e.Verdict != "" || len(e.Runs) > 0)
 }

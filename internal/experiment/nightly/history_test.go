@@ -21,6 +21,7 @@ var earlierDirectories = []string{
 	"testdata/2986fd4", "testdata/438edb8",
 	"../../../cmd/simulate/cli/fixtures/0.2.0/nightly", "../../../cmd/simulate/cli/fixtures/0.3.0/nightly", "../../../cmd/simulate/cli/fixtures/0.4.0/nightly",
 	"../../../cmd/simulate/cli/fixtures/0.5.0/nightly", "../../../cmd/simulate/cli/fixtures/0.6.0/nightly",
+	"../../../cmd/simulate/cli/fixtures/0.7.0/nightly",
 }
 
 func TestEarlierHistoriesOpenWhole(t *testing.T) {
@@ -55,9 +56,8 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		before := f.recorded()
 		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
 		// With the defaults of these releases, their runs have the same digests today.
-		if release := filepath.Base(filepath.Dir(source)); release == "0.5.0" || release == "0.6.0" {
-			f.spec += "version: " + release + "\n"
-			f.expect(nil, "tonight's results become the baseline")
+		if release := filepath.Base(filepath.Dir(source)); release >= "0.3.0" && release != "testdata" {
+			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
 		} else {
 			f.expect(ErrRegression, "the baseline is from an incompatible version")
 			f.accept("upgrade")

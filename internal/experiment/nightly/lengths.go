@@ -11,8 +11,10 @@ import (
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/render/prose"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -47,18 +49,22 @@ type sizer struct {
 	specified []spec.Run           // the job's runs, pooled or not as in the baseline
 	tonight   *lengths             // nil if the job does not choose lengths
 	requests  map[string]int       // all choices so far, by the spec's configuration
+	inherited map[string]bool      // the choices of tonight that an earlier release has made
 	open      map[string]*spec.Run // a run of the spec that has no length, by the configuration of its results
 }
 
 // newSizer continues with the budget and the tolerance of the baseline, which may be nil, unless the job has a budget.
 func newSizer(j *Job, h *history, b *baseline) *sizer {
-	s := &sizer{job: j, specified: slices.Clone(j.Runs), requests: map[string]int{}, open: map[string]*spec.Run{}}
+	s := &sizer{job: j, specified: slices.Clone(j.Runs), requests: map[string]int{}, inherited: map[string]bool{}, open: map[string]*spec.Run{}}
 	if !slices.ContainsFunc(j.Runs, s.lacksLength) {
 		return s
 	}
 	s.resume(h, b)
 	if b != nil && j.Spec.Texts("run-length") == nil {
 		s.keepPooling(b.original())
+	}
+	if b != nil && s.tonight != nil && j.Budget == 0 && b.own[0].Version != sim.Version {
+		s.inherit(b.original())
 	}
 	return s
 }
@@ -85,12 +91,35 @@ func (s *sizer) resume(h *history, b *baseline) {
 	s.tonight = l
 }
 
+// inherit keeps the lengths of a baseline from another release. The history lists them by that release's commands, which
+// lack the flags that now select its defaults.
+func (s *sizer) inherit(baseline []*reports.Result) {
+	for _, stored := range baseline {
+		want := commandKey(formerdefaults.Command(stored))
+		requests, _ := strconv.Atoi(stored.Setting("requests"))
+		for _, r := range s.specified {
+			key := commandKey(r.Command())
+			if _, known := s.requests[key]; known || !s.lacksLength(r) {
+				continue
+			}
+			for _, length := range []int{0, requests} {
+				if sized, err := withLength(r, length); err == nil && commandKey(sized.Command()) == want {
+					s.choose(key, length)
+					s.inherited[key] = true
+					break
+				}
+			}
+		}
+	}
+}
+
 // keepPooling gives each configuration the value of run-length that it has in the baseline. The default depends on the
 // number of seeds, so adding or dropping one would otherwise replace the runs of all seeds.
 func (s *sizer) keepPooling(baseline []*reports.Result) {
 	inBaseline := map[string]bool{}
 	for _, r := range baseline {
 		inBaseline[keyOf(r)] = true
+		inBaseline[commandKey(formerdefaults.Command(r))] = true
 	}
 	for i, r := range s.specified {
 		if !s.lacksLength(r) {
@@ -108,7 +137,11 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 
 // sized returns r at the length that has been chosen for it, if any.
 func (s *sizer) sized(r spec.Run) (spec.Run, error) {
-	requests := s.requests[commandKey(r.Command())]
+	return withLength(r, s.requests[commandKey(r.Command())])
+}
+
+// withLength returns r with a fixed number of requests, unless that is 0.
+func withLength(r spec.Run, requests int) (spec.Run, error) {
 	if requests == 0 {
 		return r, nil
 	}
@@ -168,7 +201,7 @@ func (s *sizer) lengthen(results []*reports.Result) (longer bool) {
 	}
 	demands := s.demands(results, regress.Forecast(results, s.job.Tolerance))
 	for i, d := range demands {
-		if _, isNew := s.tonight.Requests[d.key]; !isNew {
+		if _, isNew := s.tonight.Requests[d.key]; !isNew || s.inherited[d.key] {
 			demands[i].growth = 1
 		}
 	}
@@ -298,10 +331,15 @@ func (s *sizer) outcome(results []*reports.Result) string {
 	if s.tonight == nil && s.job.Budget != 0 {
 		return "--budget has no effect, because the spec determines the length of every run."
 	}
-	if s.tonight == nil || len(s.tonight.Requests) == 0 {
+	if s.tonight == nil || len(s.tonight.Requests) == len(s.inherited) {
 		return ""
 	}
-	longer := slices.DeleteFunc(slices.Sorted(maps.Values(s.tonight.Requests)), func(requests int) bool { return requests == 0 })
+	var longer []int
+	for _, key := range slices.Sorted(maps.Keys(s.tonight.Requests)) {
+		if requests := s.tonight.Requests[key]; requests > 0 && !s.inherited[key] {
+			longer = append(longer, requests)
+		}
+	}
 	text := "The new runs keep their automatic lengths."
 	if len(longer) > 0 {
 		text = fmt.Sprintf("Pilot runs lengthened %s, to at most %s requests.", units.Plural(len(longer), "configuration"), units.Count(uint64(slices.Max(longer))))

@@ -85,6 +85,10 @@ func (j *Job) Run(ctx context.Context) error {
 
 // record executes the runs, compares them and adds the night to the history.
 func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
+	defaults, err := j.keepDefaults(d.baseline())
+	if err != nil {
+		return nil, err
+	}
 	x, err := newRunner(j, d)
 	if err != nil {
 		return nil, err
@@ -102,7 +106,7 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 		return nil, err
 	}
 	n.entry = entry{
-		Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Commit: j.Commit, Tolerance: &j.Tolerance,
+		Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Defaults: defaults, Commit: j.Commit, Tolerance: &j.Tolerance,
 		Lengths: n.sizer.tonight, Runs: summarize(n.sizer.asSpecified(n.results)),
 	}
 	n.entry.ID = d.newID(&n.entry)

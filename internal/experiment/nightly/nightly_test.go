@@ -236,7 +236,7 @@ func TestVerdictNamesChangedSettingAndLoss(t *testing.T) {
 	f.engine = sim.Run
 	f.expect(nil)
 	f.spec += "fsync: 3ms\n"
-	wantText(t, verdictOf(f.expect(ErrRegression)), "fsync lognormal:500µs,0.3 → 3ms", "REGRESSION  2pl under uniform keys: throughput −76%")
+	wantText(t, verdictOf(f.expect(ErrRegression)), "fsync lognormal:500µs,0.3 → 3ms", "REGRESSION  2pl under uniform keys: throughput −78%")
 	f.spec = strings.Replace(f.spec, "1..3", "4..5", 1)
 	wantText(t, verdictOf(f.expect(ErrRegression)), "→ 3ms", "seed 1,2 → 4,5", "REGRESSION  2pl under uniform keys: throughput −7")
 }

@@ -1,9 +1,12 @@
 package nightly
 
 import (
+	"math"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -29,8 +32,8 @@ func formerBaseline(t *testing.T, edit func(*reports.Result)) *fixture {
 
 func TestBaselineWithFormerDefaults(t *testing.T) {
 	f := formerBaseline(t, func(*reports.Result) {})
-	f.spec = twoProtocols
-	f.expect(ErrRegression, "incompatible version", "settings that differ: initial-leaders preset → elected · local-latency 10µs → 0s · cpu-op", "logic client → node")
+	f.spec = "version: " + sim.Version + "\n" + twoProtocols
+	f.expect(ErrRegression, "incompatible version", "settings that differ: initial-leaders preset → elected · log-writes async → blocking · local-latency 10µs → 0s · cpu-op", "logic client → node")
 	wantText(t, f.file(historyFile), `"protocol":"calvin"`)
 	if strings.Contains(f.file(historyFile), `"protocol":"calvin (`) {
 		t.Error("the series of calvin has changed its name")
@@ -60,4 +63,52 @@ func TestUpgradeThatIsNotIdenticalFails(t *testing.T) {
 		f.spec = pinned + smallSpec + "protocol: 2pl\nnodes: 4\n"
 		f.expect(ErrRegression, "incompatible version")
 	})
+}
+
+// byLog is a build that is slower with blocking log writes, and whose runs have the given noise.
+func byLog(noise float64) pool.Engine {
+	return modelled(func(r spec.Run) measures {
+		if r.BlocksInLogWrites() {
+			return measures{650, 1e6, 2e6, 0.001}
+		}
+		return measures{1000, 1e6, 2e6, noise * math.Sqrt(2000/float64(r.Requests))}
+	})
+}
+
+// recordedBy07 returns a job with the baseline that release 0.7.0 would have recorded, including its chosen lengths.
+func recordedBy07(t *testing.T) *fixture {
+	f := unsized(t)
+	unversioned := f.spec
+	f.spec, f.engine = "version: 0.7.0\n"+unversioned, byLog(0.08)
+	wantText(t, f.summary(nil), "Pilot runs lengthened 2 configurations")
+	asWritten := strings.NewReplacer(" --log-writes async", "", `"log-writes":"async",`, "", `"log-writes": "async",`, "", `"`+sim.Version+`"`, `"0.7.0"`)
+	for name, text := range f.recorded() {
+		writeFile(t, filepath.Join(f.dir, name), asWritten.Replace(text))
+	}
+	f.spec = unversioned
+	return f
+}
+
+func TestNewDefaultIsNoRegression(t *testing.T) {
+	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async. To adopt those of " + sim.Version
+	for version, step := range map[string]string{"": "run the job once with --defaults", "version: 0.7.0\n": "set version to"} {
+		f := recordedBy07(t)
+		unversioned := f.spec
+		f.spec = version + unversioned
+		wantText(t, f.summary(nil), "tonight's results become the baseline", kept, step)
+		wantEqual(t, "runs without new pilots", f.executed, 6)
+		wantText(t, f.summary(nil), "6 runs, identical to the baseline", kept, step)
+
+		f.engine = withRate(800)
+		wantText(t, f.summary(ErrRegression), "REGRESSION")
+
+		// The flag --defaults sets the version for one night.
+		f.spec, f.engine = "version: "+sim.Version+"\n"+unversioned, byLog(0.08)
+		wantText(t, f.summary(ErrRegression), "log-writes async → blocking")
+		f.accept("blocking log writes")
+		f.spec = unversioned
+		if text := f.summary(nil); !strings.Contains(text, "6 runs, identical to the baseline") || strings.Contains(text, "defaults") {
+			t.Errorf("after the new defaults were accepted: %s", text)
+		}
+	}
 }
