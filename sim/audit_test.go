@@ -124,7 +124,8 @@ func TestBugsAfterFailover(t *testing.T) {
 	}{
 		{"protocol=failover-blocks", "progress failed", "last asked s1 for key", reports.VerdictUnrecovered},
 		{"protocol=failover-redirects", "progress failed", "last asked s1 for key", reports.VerdictUnrecovered},
-		{"protocol=failover-conflicts", "progress failed", "lost a conflict", reports.VerdictLivelocked},
+		// The node restarts well after the failover. A commit that was in flight at the crash would otherwise count as a recovery.
+		{"protocol=failover-conflicts fault=crash:leader0@200ms+400ms duration=800ms", "progress failed", "lost a conflict", reports.VerdictLivelocked},
 		{"protocol=failover-drops-write check=false ops=1", "isolation skipped, durability failed", "on s1 was never installed", reports.VerdictDurability},
 		{"protocol=failover-drops-write check=false ops=8", "isolation skipped, durability failed, atomicity failed", "on s1 is not", reports.VerdictAtomicity},
 	} {
