@@ -12,6 +12,11 @@
 //	follower   writes the batch, at most LogBatch entries to a sync ─► responds
 //	leader     commits what a majority has on disk, itself included, and applies it
 //
+// With nodes.Config.BlockingLogWrites, a follower syncs one request before it reads the next, and a leader commits only
+// between its own syncs (leaderLoop). nodes.Config.MaxRPCsInFlight limits the requests to a follower (sendWindow). Both
+// implementations use these two types, and TestModelPredictsTheLibraryInProduction checks them against the library on its own
+// transport and timers. docs/reference/cluster.md lists the differences that remain.
+//
 // A follower applies an entry when a later message shows that it is committed. Each request and response costs CPU
 // time at both ends, and waits for its receiver's CPU; see replicaCPUs.
 //
@@ -23,6 +28,7 @@
 //	instance        one running hashicorp/raft node, and the inputs that it takes
 //	logWriter       disk writes, and the messages that wait for them
 //	rpcClient       outgoing RPCs: deadlines, resends and responses
+//	pipeline        the entries that wait to be sent to a follower
 //	rpcServer       incoming RPCs, and the rules that the library lacks
 //	election        election timeouts, pre-votes and leader stickiness
 //	leadership      heartbeats, the lease and the followers' progress

@@ -313,19 +313,23 @@ func (q *Quorum) afterApplying(g *quorumGroup, r *quorumReplica, from uint64) {
 	}
 }
 
-// releaseApplied releases the entries that no replica needs any more.
+// releaseApplied releases the entries that no state machine needs any more. Only their sizes are kept until every
+// follower has been sent them, because a distant follower can fall behind without bound.
 func (q *Quorum) releaseApplied(g *quorumGroup) {
-	needed := g.replicas[0].applied
+	applied, sent := g.replicas[0].applied, g.last
 	for i := 1; i < len(g.replicas); i++ {
-		if needed = min(needed, g.replicas[i].sent); q.cfg.followerReads {
-			needed = min(needed, g.replicas[i].applied)
+		sent = min(sent, g.replicas[i].sent)
+		if q.cfg.followerReads {
+			applied = min(applied, g.replicas[i].applied)
 		}
 	}
-	for g.base < needed {
-		g.base++
-		e := g.entry(g.base)
+	for g.released = max(g.released, g.base); g.released < applied; {
+		g.released++
+		e := g.entry(g.released)
 		q.release(e.Entry, e.decoded)
+		e.Entry = nil
 	}
+	g.base = max(g.base, min(applied, sent))
 }
 
 // Crash implements Replication. The model has no faults.

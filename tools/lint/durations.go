@@ -25,9 +25,10 @@ var fixedDurations = []struct{ reason, names string }{
 	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes workloads.Standard workloads.terminalPause"},
 	{"a threshold of a note or a metric", "sim.minOutage sim.shortBackoff foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
 	{"when a run ends, or is checked", `sim.firstPrecisionCheck sim.progressCheckEvery sim.drainTimeout sim.stallTimeout
-		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt sim.recoveryTime sim.drain`},
+		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt sim.recoveryTime sim.drainBound sim.tailLatency`},
 	{"outside the measurement window", "replication.settleEvery client.closeEvery sim.idleTime sim.startSpread"},
 	{"longer than anything that it could affect", "replication.neverTimeout deterministic.tombstoneTTL"},
+	{"a default of hashicorp/raft that hardly moves a result", "replication.commitTimeout"},
 	{"real time, to open a file", "replication.openBolt"},
 	{"virtual time must advance", "pgbench.run"},
 }
