@@ -157,7 +157,7 @@ func (s *teller) addCommitment(r *record) {
 	}
 	leader := r.committedBy
 	reply := s.lastArrival(leader, r.committed, func(m *replay.Message) bool {
-		return m.Kind == runevent.AppendReply && m.Granted && m.Term == r.committedTerm
+		return m.Kind == runevent.AppendReply && m.Granted && m.Term == r.committedTerm && m.Last >= r.Index
 	})
 	step := Step{Title: fmt.Sprintf("Entry %d of %v commits.", r.Index, r.Shard), Label: fmt.Sprintf("entry %d commits", r.Index), Marks: s.mark(leader, r.committed, committed)}
 	cause, effect := fmt.Sprintf("%v knows that a majority has it.", leader.Node), fmt.Sprintf("The decision to commit %v is final.", s.Txn)
@@ -167,6 +167,9 @@ func (s *teller) addCommitment(r *record) {
 	if r.committedTerm != r.Term {
 		cause = fmt.Sprintf("%v has committed an entry of its own term, and with it all earlier ones.", leader.Node)
 		step.Arrows = s.arrows(s.requestOf(reply, runevent.Append))
+	}
+	if reply != nil && reply.End < r.committed {
+		cause = sentences(cause, "It was syncing its own log when the response arrived.")
 	}
 	step.Text, step.Arrows = sentences(cause, effect), append(step.Arrows, s.arrows(reply)...)
 	s.add(r.committed, step)
