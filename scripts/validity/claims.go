@@ -16,11 +16,12 @@ const (
 	// Nothing takes long but the operations themselves.
 	memory = " --replication none --shards 1 --machines 1 --fsync 0s"
 
-	quorum  = " --replication quorum --requests 1000"
-	skewed  = " --distribution zipfian" + quorum
-	reading = " --read 0.95 --rmw 0.05 --distribution zipfian --replication quorum --requests 2000"
-	classes = " --workload-param classes=reader:1:ops=10,read=1;writer:1:ops=4,rmw=1 --keys 200 --distribution uniform" + quorum
-	bank    = "--protocol 2pl --workload bank --keys 20 --distribution uniform --workload-param order=by-key" + quorum
+	quorum    = " --replication quorum --requests 1000"
+	equalLogs = " --log-writes async" // gives the rivals of calvin its log
+	skewed    = " --distribution zipfian" + quorum
+	reading   = " --read 0.95 --rmw 0.05 --distribution zipfian --replication quorum --requests 2000"
+	classes   = " --workload-param classes=reader:1:ops=10,read=1;writer:1:ops=4,rmw=1 --keys 200 --distribution uniform" + quorum
+	bank      = "--protocol 2pl --workload bank --keys 20 --distribution uniform --workload-param order=by-key" + quorum
 
 	// The number of processors decides.
 	resources = "--protocol 2pl,2pl-nowait,occ --replication none --shards 1 --machines 1 --clients 200 --warmup 100ms --distribution uniform" +
@@ -304,13 +305,13 @@ var order = section{
 		{
 			says:   "With stored procedures, `calvin` outperforms 2PL and OCC under contention, 24 clients",
 			source: "Thomson et al. 2012, sec. 6",
-			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --logic node --clients 24" + skewed},
+			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --logic node --clients 24" + skewed + equalLogs},
 			judge:  more(throughput),
 		},
 		{
 			says:   "With stored procedures, `calvin` outperforms 2PL and OCC under contention, 600 clients",
 			source: "Thomson et al. 2012, sec. 6",
-			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --logic node --clients 600 --warmup 5s --replication quorum --distribution zipfian --requests 2000"},
+			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --logic node --clients 600 --warmup 5s --replication quorum --distribution zipfian --requests 2000" + equalLogs},
 			judge:  more(throughput),
 		},
 	},

@@ -24,6 +24,9 @@ const (
 	shortenedFile    = "docs/evidence/shortened-runs.csv"
 	shortenedColumns = "protocol,workload,clients,length,metric,bias,covering,intervals,full_bias,full_covering,full_intervals"
 
+	// shortenedDefaults is the release for whose defaults the configurations were chosen, several of them close to thrashing.
+	shortenedDefaults = "0.7.0"
+
 	// A run of full length costs several shortened ones, so there are fewer of them.
 	shortenedSeeds, fullSeeds, shortenedReferenceRuns = 12, 5, 3
 )
@@ -59,7 +62,7 @@ var (
 func writeShortened(w io.Writer) error {
 	fmt.Fprintln(w, shortenedColumns)
 	for _, c := range shortenedConfigurations {
-		flags := fmt.Sprintf("--protocol %s --clients %d %s", c.protocol, c.clients, c.settings)
+		flags := fmt.Sprintf("--version %s --protocol %s --clients %d %s", shortenedDefaults, c.protocol, c.clients, c.settings)
 		truth, referenceErr := referenceAfter(flags, "--shorten false", shortenedReferenceRuns)
 		shortened, shortenedErr := sampleOf(flags, "single", shortenedSeeds)
 		full, fullErr := sampleOf(flags+" --shorten false", "single", fullSeeds)
