@@ -17,8 +17,8 @@ import (
 const (
 	// reach is how far from a conflict the user may click, as a fraction of the timeline's width.
 	reach = 0.02
-	// maxOfKind limits the waits, and the aborts, for which Find returns candidates.
-	maxOfKind = 25
+	// maxOfKind limits the waits, and the aborts, that Find prefers. After them, it returns up to maxFurtherWaits others.
+	maxOfKind, maxFurtherWaits = 25, 200
 )
 
 // A Place is a point of a timeline, as fractions of its width and its height.
@@ -73,8 +73,16 @@ func Find(run *spec.Run, s *timeline.Stretch, place *Place) (*Candidates, error)
 	var incidents []incident
 	if place == nil {
 		incidents = byCost(waits, aborts)
-	} else if incidents = byDistance(run, s, *place, waits, aborts); incidents == nil {
+	} else if incidents = byDistance(run, s, *place, slices.Clone(waits), aborts); incidents == nil {
 		return nil, errors.New("there is no conflict here: click a wait (violet) or an aborted attempt (red)")
+	}
+	// Under early lock release, nearly all long waits are for a commit, which no schedule can show. The shorter
+	// ones are a last resort.
+	slices.SortStableFunc(waits, func(a, b incident) int { return cmp.Compare(a.length(), b.length()) })
+	for _, c := range first(waits, maxFurtherWaits) {
+		if !slices.Contains(incidents, c) {
+			incidents = append(incidents, c)
+		}
 	}
 	found := &Candidates{Protocol: run.Protocol, Selected: place != nil}
 	for i, c := range incidents {
