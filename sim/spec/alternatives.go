@@ -292,6 +292,9 @@ func (r *Run) IsDesignChoice(c Change) bool {
 			own = nodes.CommitDefault.Protocol(controller).Name
 		}
 	}
+	if c.Setting == rpcsInFlightName && protocol.Defaults[logWritesName] == writesAsync {
+		own = "0" // its log has an unlimited pipeline
+	}
 	f, err := fieldNamed(c.Setting)
 	return err == nil && f.usedIn(r) && (f.design || ownPart && c.Value != f.Default || own != "" && own != c.Value)
 }

@@ -47,6 +47,7 @@ var titles = map[string][2]string{
 	"machines":        {"Nodes"},
 	"mpl":             {"Multiprogramming level", "MPL"},
 	"multi-home":      {"Multi-home fraction"},
+	"rpcs-in-flight":  {"Requests in flight to a follower"},
 	"network":         {"One-way network latency"},
 	"op-think":        {"Think time per operation"},
 	"ops":             {"Operations per transaction"},

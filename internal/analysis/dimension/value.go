@@ -36,7 +36,7 @@ type Position struct {
 }
 
 // UnlimitedAtZero lists the settings for which 0 means unlimited, and therefore sorts above every other value.
-var UnlimitedAtZero = []string{"mpl", "max-attempts", "per-client", "bandwidth", "disk-bandwidth", "cpus", "data-disks"}
+var UnlimitedAtZero = []string{"mpl", "max-attempts", "per-client", "bandwidth", "disk-bandwidth", "cpus", "data-disks", "rpcs-in-flight"}
 
 // Position returns the position of the value on its scale.
 func (v Value) Position() Position {
