@@ -249,7 +249,7 @@ func TestWatchRunsOmittedSystems(t *testing.T) {
 
 func TestWatchSelectsARequest(t *testing.T) {
 	t.Parallel()
-	p := native.open(t, "protocol=occ,none&classes=short:1:ops%3D2%3Blong:1:ops%3D12&"+briefRuns)
+	p := native.open(t, "protocol=occ,none&log-writes=async&classes=short:1:ops%3D2%3Blong:1:ops%3D12&"+briefRuns)
 	p.Wait(watchIsDone + " && " + shows(".answer", "updates were lost") + " && " + shows(".findings .bad", "lost"))
 	p.Click(".run .rows")
 	p.Wait("/of client 1[12], class (short|long)/.test(document.querySelector('.request h3')?.textContent)")

@@ -20,7 +20,8 @@ const (
 )
 
 // TestAlarms measures how often a comparison does not pass although only the seeds differ, and
-// how often it detects a real change. The comparisons draw their seeds from pools of runs.
+// how often it detects a real change. The comparisons draw their seeds from pools of runs. The
+// sizes of the changes were chosen for asynchronous log writes.
 func TestAlarms(t *testing.T) {
 	const (
 		steady = "replication=quorum warmup=100ms "
@@ -95,7 +96,7 @@ type runPool [][mostSeeds][]*reports.Result
 func newRunPool(t *testing.T, seeds int, settings string) runPool {
 	t.Helper()
 	s := spec.New()
-	for setting := range strings.FieldsSeq("check=false " + settings) {
+	for setting := range strings.FieldsSeq("check=false log-writes=async " + settings) {
 		name, value, _ := strings.Cut(setting, "=")
 		if err := s.Set(name, value); err != nil {
 			t.Fatal(err)

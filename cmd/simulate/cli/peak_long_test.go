@@ -41,7 +41,7 @@ func TestPeakAgainstGrid(t *testing.T) {
 		{"--protocol 2pl --distribution uniform --cpus 0 --keys 2000", 16, 128, 0},
 		{"--protocol 2pl --workload tpcc --workload-param warehouses=2", 4, 32, 0},
 		{"--protocol cockroach " + zipfian + "0.7" + regions, 25, 200, 0},
-		{"--protocol mvto " + zipfian + "0.6", 45, 70, 30},
+		{"--protocol mvto " + zipfian + "0.6", 30, 48, 30},
 	} {
 		t.Run(c.flags, func(t *testing.T) {
 			flags := strings.Fields(c.flags + " --replication quorum --format json --jobs 1")

@@ -67,7 +67,7 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 func TestSuggestionsWork(t *testing.T) {
 	writeFirstFiles(t)
 	const small = "protocol: [2pl, occ]\ndistribution: zipfian\nreplication: quorum\nkeys: 200\nclients: 8\nrequests: 100\nstarvation-after: 30ms\n"
-	const steady = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nrequests: 1000\nseed: 1..3\n"
+	const steady = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nlog-writes: async\nrequests: 1000\nseed: 1..3\n"
 	for name, text := range map[string]string{
 		"small.yaml": small, "steady.yaml": steady, "slower.yaml": steady + "fsync: lognormal:535us,0.3\n",
 		"fault.yaml": "protocol: 2pl\ndistribution: uniform\nclients: 2\nshards: 1\nduration: 1s\nfault: crash:leader0@400ms+200ms\n",
