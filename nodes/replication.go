@@ -93,7 +93,7 @@ type ReplicationStats struct {
 // over all entries. It is part of the simulator's implementation.
 type LogWaits struct {
 	Total    float64 // from the proposal until the leader has applied the entry; it includes the others
-	Batch    float64 // behind a full batch; see Config.LogBatch
+	Batch    float64 // behind full batches; see Config.LogBatch
 	Pipeline float64 // for a response, before it could be sent; see Config.MaxRPCsInFlight
 	Blocking float64 // for a replica that was syncing other entries; see Config.BlockingLogWrites
 

@@ -206,6 +206,7 @@ var allAdvice = []advice{{
 }, {
 	kind: note.LogBatchesFull, helped: raisesThroughput, relaxed: map[string]string{"log-batch": "64"},
 	quick: busyCluster + "ops=1 update=1 clients=100 log-batch=4 fsync=5ms log-writes=async",
+	more:  []string{busyCluster + "shards=1 ops=1 update=1 clients=200 log-batch=8 requests=10000"},
 }, {
 	kind: note.LogPipelineFull, helped: raisesThroughput, relaxed: map[string]string{"rpcs-in-flight": "0"},
 	quick: busyCluster + "shards=1 ops=1 update=1 clients=100 log-batch=8 network=30ms",

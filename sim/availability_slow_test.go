@@ -24,7 +24,7 @@ func availabilityOf(t *testing.T, settings string) (*reports.Result, *reports.Av
 // entry 32,768 covers 65,536 uniform writes to 100,000 keys. It therefore has 100,000 × (1 − e^−0.655) = 48,000 rows
 // of 20 kB each. The restarted follower's log disk needs 1.9 s to write those rows.
 func TestSnapshotCostsItsSize(t *testing.T) {
-	_, a := availabilityOf(t, "protocol=2pl distribution=uniform shards=1 ops=2 update=1 clients=16 workload-param=value-bytes=20000 "+
+	_, a := availabilityOf(t, "protocol=2pl distribution=uniform shards=1 ops=2 update=1 clients=16 workload-param=value-bytes=20000 log-writes=async "+
 		"fault=crash:n3@100ms+8s,crash:n2@8700ms+3s duration=12s")
 	const restarted = 8100 * time.Millisecond
 	if len(a.Outages) != 1 || len(a.Failovers) > 0 {
@@ -138,7 +138,7 @@ func TestTimerStallsAreNoOutages(t *testing.T) {
 // between commits that was not counted as an outage. In this run, nothing commits for 786 ms. The gap is not an
 // outage, because message loss below 50% counts as slowing the service rather than interrupting it.
 func TestBoundCoversGapsThatAreNoOutages(t *testing.T) {
-	_, a := availabilityOf(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms fault=loss=0.45:all@500ms+800ms duration=2s")
+	_, a := availabilityOf(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms log-writes=async fault=loss=0.45:all@500ms+800ms duration=2s")
 	if a.UnavailableNS > 0 || a.MinOutageNS < 786e6 || a.MinOutageNS > 1e9 {
 		t.Errorf("%+v", a)
 	}

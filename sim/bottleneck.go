@@ -81,7 +81,7 @@ func (l load) bottlenecks() (notes []note.Note) {
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
 		note.FsyncBound.Note())
 	add(l.logShare(l.logWaits.Batch) >= 0.25, note.LogBatchesFull.Note())
-	add(l.logShare(l.logWaits.Pipeline) >= 0.25, note.LogPipelineFull.Note())
+	add(l.logShare(l.logWaits.Pipeline) >= 0.15, note.LogPipelineFull.Note())
 	// Blocking adds a sync or two to most commits, and more clients make up for that with larger batches. It takes a larger
 	// share only if requests queue at the followers.
 	add(l.logShare(l.logWaits.Blocking) >= 0.45, note.LogWritesBlock.Note())

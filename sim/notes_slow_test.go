@@ -11,7 +11,7 @@ import (
 // gets no note, because it is unsteady by design.
 func TestUnsteadyRunIsNoted(t *testing.T) {
 	const (
-		crowd   = "replication=quorum distribution=zipfian clients=2000 ops=1 requests=4000"
+		crowd   = "replication=quorum distribution=zipfian clients=2000 ops=1 requests=4000 log-writes=async"
 		arrival = "replication=quorum distribution=zipfian rate=3000 requests=1000"
 		crashes = "distribution=uniform workload=bank requests=3000 crash=n1@200ms+500ms,n2@1500ms+1s"
 	)

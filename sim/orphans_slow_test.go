@@ -16,7 +16,7 @@ func TestRetriesDoNotPileUpWork(t *testing.T) {
 	const (
 		base = `protocol=2pl-waitdie param=2pl-waitdie.update-lock=u seed=988194472 distribution=scrambled-zipfian keys=50 ops=3
 			rmw=0.23 insert=0.19 scan=0.19 update=0.39 workload-param=rollback=0.5 workload-param=value-bytes=1
-			clients=24 pipeline=true shards=3 machines=4 retry=fixed warmup=100ms requests=50 max-virtual-time=30s `
+			clients=24 pipeline=true shards=3 machines=4 retry=fixed warmup=100ms requests=50 max-virtual-time=30s log-writes=async `
 		disk = "page-io=empirical:2625us,13125us*3 data-disks=1 buffer-hits=0 page-writes=later"
 		cpu  = "cpus=1 cpu-op=10ms cpu-check=0s cpu-step=0s"
 		free = " cpu-message=0s cpu-apply=0s"

@@ -58,6 +58,13 @@ var (
 	changesBatches = effect{changes.name, func(before, after *reports.Result) bool {
 		return before.Setting("protocol") == "sqlite" || before.Digest != after.Digest
 	}}
+	// Few log writes overlap under SQLite, which has one writer, and under etcd, whose replicas sync at the same time.
+	overlapsWrites = effect{faster.name, func(before, after *reports.Result) bool {
+		if p := before.Setting("protocol"); p == "sqlite" || p == "etcd" {
+			return meanLatency(after) < meanLatency(before)
+		}
+		return faster.holds(before, after)
+	}}
 	changesRetries = effect{"the events to change, if any attempt aborts", func(before, after *reports.Result) bool {
 		return before.AbortedAttempts == 0 || before.Digest != after.Digest
 	}}
@@ -151,8 +158,8 @@ func probes() []probe {
 			}
 			return slices.ContainsFunc(after.Checks, func(c reports.Check) bool { return c.Name == "replicas" })
 		}}},
-		{"log-writes", "blocking", "async", busy + "fsync=10ms update=1", faster},
-		{"rpcs-in-flight", "1", "0", busy + "network=10ms ops=1 update=1", faster},
+		{"log-writes", "blocking", "async", busy + "fsync=10ms update=1", overlapsWrites},
+		{"rpcs-in-flight", "1", "0", busy + "network=10ms ops=1 update=1", overlapsWrites},
 		{"leader-sync", "serial", "parallel", "fsync=10ms update=1", faster},
 		{"leader-sync", "parallel", "serial", "fsync=10ms update=1", slower},
 

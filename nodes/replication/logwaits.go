@@ -27,6 +27,8 @@ type logWaits struct {
 type followerWaits struct {
 	network float64 // for a window that is too small for the round trip
 	disk    float64 // for the follower to finish the sync of an earlier request
+
+	requests, entries int // of the requests that had any
 }
 
 func newLogWaits(shard txnproto.ShardID, replicas int) logWaits {
@@ -43,6 +45,14 @@ func (w *logWaits) unsentAt(cfg *Config, follower int, roundTrip time.Duration) 
 	return &w.followers[follower].network
 }
 
+// onSent records a request to a follower.
+func (w *logWaits) onSent(follower, entries int) {
+	if f := &w.followers[follower]; entries > 0 {
+		f.requests++
+		f.entries += entries
+	}
+}
+
 // onRead records that a follower has started on a request, which has waited since it arrived.
 func (w *logWaits) onRead(follower, entries int, waited time.Duration) {
 	w.followers[follower].disk += float64(float64(entries) * float64(waited))
@@ -54,21 +64,22 @@ func (w *logWaits) reset() {
 }
 
 // addTo adds the shard's waits to s. Of the followers, it counts the one that completes a majority.
-func (w *logWaits) addTo(s *nodes.LogWaits) {
+func (w *logWaits) addTo(s *nodes.LogWaits, maxBatch int) {
 	s.Total += w.total
 	s.Batch += w.batch
-	s.Blocking += w.commit
 	s.MostUnsent = max(s.MostUnsent, w.mostUnsent)
-	if len(w.followers) == 1 {
-		return
-	}
 	// The leader has not waited, so it sorts first.
 	sorted := slices.SortedStableFunc(slices.Values(w.followers), func(a, b followerWaits) int {
 		return cmp.Compare(a.network+a.disk, b.network+b.disk)
 	})
 	deciding := sorted[len(sorted)/2]
 	s.Pipeline += deciding.network
-	s.Blocking += deciding.disk
+	// If the requests are nearly full, the follower could not sync more at once even without blocking.
+	if 10*deciding.entries > 9*deciding.requests*maxBatch {
+		s.Batch += deciding.disk + w.commit
+	} else {
+		s.Blocking += deciding.disk + w.commit
+	}
 }
 
 // A gauge is a number of waiting entries, whose integral over time is added to a sum.

@@ -349,7 +349,7 @@ func (q *Quorum) Close() error { return nil }
 func (q *Quorum) Stats() nodes.ReplicationStats {
 	s := q.stats
 	for i := range q.groups {
-		q.groups[i].waits.addTo(&s.Waits)
+		q.groups[i].waits.addTo(&s.Waits, q.cfg.maxBatch())
 	}
 	return s
 }

@@ -85,6 +85,7 @@ func (a *quorumAppends) sendUpTo(g *quorumGroup, r int, last uint64) {
 		follower.repeats = 0
 	}
 	follower.sent = last
+	g.waits.onSent(r, int(last-from))
 	i := freelist.Index(&a.inFlight, &a.free)
 	m := &a.inFlight[i]
 	m.group, m.replica, m.entries = int32(g.shard), int32(r), int32(last-from)

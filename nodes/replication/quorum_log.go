@@ -12,7 +12,7 @@ import (
 type quorumLog struct {
 	ring       []quorumEntry // its size is a power of two
 	base, last uint64
-	released uint64 // the entries up to here have only their size and timing
+	released   uint64 // the entries up to here have only their size and timing
 }
 
 // quorumEntry is a log entry with its size and timing.

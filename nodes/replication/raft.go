@@ -265,7 +265,7 @@ func (r *raftLogs) recordLoss(rep *replica) {
 func (r *raftLogs) Stats() nodes.ReplicationStats {
 	s := r.stats
 	for i := range r.shards {
-		r.shards[i].waits.addTo(&s.Waits)
+		r.shards[i].waits.addTo(&s.Waits, r.cfg.maxBatch())
 		if from := r.shards[i].leaderless; from != event.Never {
 			s.Leaderless += r.loop.Now().Sub(max(from, r.since))
 		}

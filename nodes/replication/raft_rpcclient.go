@@ -93,6 +93,9 @@ func (cl *rpcClient) start(c *call) {
 	rep := cl.rep
 	c.normalize()
 	c.key = cl.nextKey(c)
+	if c.kind == callAppend {
+		rep.shard.waits.onSent(c.to.ordinal, len(c.Request().Entries))
+	}
 	if conn := &cl.conns[c.to.ordinal]; c.kind >= callAppend {
 		conn.appends = append(conn.appends, c)
 	} else {

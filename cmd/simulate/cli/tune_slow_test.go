@@ -10,7 +10,7 @@ import (
 )
 
 func TestKilledTuningResumesToTheSameBytes(t *testing.T) {
-	args := smallTuning("--protocol", "to", "--requests", "600", "--format", "json")
+	args := smallTuning("--protocol", "to", "--log-writes", "async", "--format", "json")
 	want, errs, code := command(sim.Run, "", append(args, "--jobs", "1")...)
 	if code != exitOK {
 		t.Fatalf("exit %d: %s", code, errs)

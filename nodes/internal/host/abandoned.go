@@ -24,7 +24,7 @@ import (
 // T1's outcome.
 type abandonedValidations struct {
 	h          *Host
-	hAbort    event.HandlerID
+	hAbort     event.HandlerID
 	registered bool // hAbort is valid
 }
 
