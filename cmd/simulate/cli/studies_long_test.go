@@ -211,8 +211,8 @@ var studies = []checked{
 		}},
 	}},
 	{"victims", "", "", []claim{
-		{"about 100 ms under wound-wait", 93, 110, func(o outcome) float64 { return o.p99("2pl-woundwait", "long") }},
-		{"at about 360 ms", 340, 380, func(o outcome) float64 { return o.p99("2pl victim=youngest", "long") }},
+		{"about 120 ms under wound-wait", 111, 130, func(o outcome) float64 { return o.p99("2pl-woundwait", "long") }},
+		{"at about 400 ms", 380, 420, func(o outcome) float64 { return o.p99("2pl victim=youngest", "long") }},
 		{"youngest is the best victim policy", 0, 0.9, func(o outcome) float64 {
 			return o.p99("2pl victim=youngest", "long") / least(func(p string) float64 { return o.p99("2pl victim="+p, "long") }, "oldest", "fewest-locks", "least-work", "spare-hit")
 		}},

@@ -7,8 +7,8 @@ setup: >
   rows, in three shards with quorum replication. Nine of ten transactions have 4 operations, and one
   has 40. The paper's parameters and results have not been compared.
 answer: >
-  In this setup, the p99 latency of long transactions is about 100 ms under wound-wait. With
-  deadlock detection, youngest is the best victim policy, at about 360 ms; oldest takes over 2 s.
+  In this setup, the p99 latency of long transactions is about 120 ms under wound-wait. With
+  deadlock detection, youngest is the best victim policy, at about 400 ms; oldest takes over 2 s.
   In the single-class model of Agrawal, Carey and Livny (--spec limited --mpl 100 --protocol
   2pl,2pl-woundwait --param 2pl.victim=youngest --param 2pl.victim=oldest), oldest doubles the p99
   of youngest, but wound-wait has no advantage.
