@@ -28,7 +28,7 @@ var fixedDurations = []struct{ reason, names string }{
 		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt sim.recoveryTime sim.drainBound sim.tailLatency`},
 	{"outside the measurement window", "replication.settleEvery client.closeEvery sim.idleTime sim.startSpread"},
 	{"longer than anything that it could affect", "replication.neverTimeout deterministic.tombstoneTTL"},
-	{"a default of hashicorp/raft that hardly moves a result", "replication.commitTimeout"},
+	{"a timer of hashicorp/raft", "replication.commitTimeout"},
 	{"real time, to open a file", "replication.openBolt"},
 	{"virtual time must advance", "pgbench.run"},
 }

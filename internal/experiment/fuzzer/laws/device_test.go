@@ -35,6 +35,10 @@ func slowerDevice(t *trial) {
 	if device.setting == "cpu-op" && r.Shards > 1 && r.BuffersWrites() && r.Get("page-writes") == "commit" {
 		parts = append(slices.Clone(parts), wire.PartDataDisk)
 	}
+	// Calvin's epoch ends when the batches of all sequencers have arrived, and the wait for it counts as a lock wait.
+	if device.setting == "network" && r.Protocol == "calvin" && r.Shards > 1 {
+		parts = append(slices.Clone(parts), wire.PartLockWait)
+	}
 	t.raisesOnly(t.vary(r, device.setting+"=exp:50µs"), t.vary(r, device.setting+"=exp:3ms"), parts)
 }
 

@@ -80,7 +80,7 @@ func TestFailureDetectionWithBusyFollowers(t *testing.T) {
 	outcome := try(rng.Seed(1).Stream("workload"), func(t *trial) {
 		idleFailureDetection(t, t.runs(command{
 			"protocol=mvto", "distribution=uniform", "ops=2", "rmw=1", "clients=300", "shards=2", "cpus=1", "cpu-commit=100ms",
-			"cpu-message=200µs", "duration=20s", "warmup=0s",
+			"cpu-message=200µs", "duration=20s", "warmup=0s", "log-writes=async", // a limited pipeline would keep the queue short
 		})[0])
 	})
 	if outcome != nil {

@@ -19,6 +19,10 @@ func scaledTime(t *trial) {
 	if r.Replication != "none" { // the first election precedes the run, and has a time limit of its own
 		r = t.vary(r, "replication=quorum", "initial-leaders=preset")
 	}
+	// The library's commit timeout is a known constant. Its empty requests take places only in a limited pipeline.
+	if r.Uses("rpcs-in-flight") {
+		r = t.vary(r, "rpcs-in-flight=0")
+	}
 	factor := pick(t, 1000, 0.01)
 	if r.CPUOp.Mean() < 10*time.Microsecond { // virtual time has a resolution of one nanosecond
 		factor = 1000
