@@ -24,7 +24,7 @@ type pipeline struct {
 	requests, responses stream
 
 	window *sendWindow               // nil until the rpcClient has seen the first entries
-	next   raft.AppendEntriesRequest // has all the entries that wait for the window; its term is 0 before the first
+	next   raft.AppendEntriesRequest // has all the entries that wait for the window
 	grown  bool                      // the window has not been told of the latest entries
 }
 
