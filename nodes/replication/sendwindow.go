@@ -48,7 +48,7 @@ type sendWindow struct {
 
 	unsent gauge
 	waits  *logWaits
-	wait   *float64 // the follower's element of waits.unsent
+	wait   *float64 // the sum in waits that unsent adds to; see logWaits.unsentAt
 }
 
 // newSendWindow returns the window of a follower that has acknowledged the log up to index. The replicas are ordinals.

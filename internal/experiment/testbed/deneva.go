@@ -99,7 +99,7 @@ func (d deneva) setCluster(nodes, partitions, replicas int64) {
 	if replicas > 0 {
 		d.set("replication", "quorum")
 		d.set("replicas", 1+replicas)
-		d.set("log-writes", "async") // Deneva has a thread of its own for the log
+		d.set("log-writes", "async") // Deneva does not replicate with hashicorp/raft
 		d.approximatef("REPLICA_CNT becomes replication to a majority")
 	} else if !d.replicated() {
 		d.set("replication", "none")
