@@ -1,10 +1,10 @@
 package nodes
 
 import (
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 )
 

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"interleave/internal/engine/servicenode"
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"

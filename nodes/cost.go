@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/host"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

@@ -1,8 +1,8 @@
 package nodes
 
 import (
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/host"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/txnproto"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/txnproto"
 )
 

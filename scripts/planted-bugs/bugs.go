@@ -96,7 +96,7 @@ var bugs = []bug{
 		"	storage.Read(p.machine.Store, row, op.Snapshot)\n	row.Value = storage.Empty(p.machine.Store).Get(op.Key).Value\n",
 	},
 	{ // an install keeps the old value
-		"install-old-value", "nodes/internal/storage/store.go",
+		"install-old-value", "internal/engine/storage/store.go",
 		"		v = r.version() + 1\n		s.set(r, oldVersion{p.Value, v, p.Deleted})",
 		"		v = r.version() + 1\n		s.set(r, oldVersion{r.value, v, p.Deleted})",
 	},
@@ -121,12 +121,12 @@ var bugs = []bug{
 		"(!r.readOnly",
 	},
 	{ // the log keeps only the low half of each value, so that all replicas agree on the wrong one
-		"truncated-log-value", "nodes/internal/codec/codec.go",
+		"truncated-log-value", "internal/engine/codec/codec.go",
 		"le.AppendUint64(b, uint64(p.Value))",
 		"le.AppendUint64(b, uint64(uint32(p.Value)))",
 	},
 	{ // a read of an old version returns the newest value
-		"old-version-new-value", "nodes/internal/storage/store.go",
+		"old-version-new-value", "internal/engine/storage/store.go",
 		"row.Exists = o.value, o.version, !o.deleted",
 		"row.Exists = r.value, o.version, !o.deleted",
 	},

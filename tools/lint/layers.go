@@ -220,9 +220,9 @@ func (z zone) holds(dir string) bool {
 
 var (
 	// core is what the event loop calls: single-threaded state machines.
-	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/check", "internal/engine/fault", "internal/sql", "internal/analysis", "internal/render", "internal/course/schedule", "internal/course/trace", "internal/course/render", "internal/course/run", "txnproto", "nodes", "workloads", "reports"}
+	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/check", "internal/engine/codec", "internal/engine/fault", "internal/engine/storage", "internal/sql", "internal/analysis", "internal/render", "internal/course/schedule", "internal/course/trace", "internal/course/render", "internal/course/run", "txnproto", "nodes", "workloads", "reports"}
 	// floatCore is where a floating-point result reaches the simulation.
-	floatCore = zone{"sim", "txnproto", "nodes", "workloads", "internal/sql", "internal/course"}
+	floatCore = zone{"sim", "txnproto", "nodes", "workloads", "internal/engine/storage", "internal/sql", "internal/course"}
 )
 
 // raftHost reports whether a file hosts the real raft library, which brings

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

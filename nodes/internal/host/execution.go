@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -85,9 +85,9 @@ func (x *interactive) onOp(m *wire.Message) {
 		return
 	}
 	if m.Op.Limit != 0 {
-		storage.LimitScan(h.machine.Store, m)
+		storage.LimitScan(h.machine.Store, &m.Op, m.Result.Rows)
 	} else if m.Op.SQL.Has(txnproto.Backward) {
-		storage.LimitBackward(h.machine.Store, m)
+		storage.LimitBackward(h.machine.Store, &m.Op, &m.Result)
 	}
 	x.beginOp(b, m)
 	h.mode.access(b, m)
@@ -179,7 +179,7 @@ func (x *interactive) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
 	default:
 		b.recordOp(&m.Op)
 		switch {
-		case m.Op.Limit != 0 && storage.ContinueScan(m):
+		case m.Op.Limit != 0 && storage.ContinueScan(&m.Op, m.Result.Rows):
 			b.state, m.Service = branchServing, 0
 			h.lead.Redeliver(0, m) // in a separate event, for the same reason as in continueLater
 		case m.Several && m.Turn():

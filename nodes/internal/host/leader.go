@@ -2,9 +2,9 @@ package host
 
 import (
 	"interleave/internal/engine/causality"
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

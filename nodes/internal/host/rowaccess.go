@@ -3,8 +3,8 @@ package host
 import (
 	"slices"
 
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -178,7 +178,7 @@ func (r *rowAccess) reconnoitre(m *wire.Message) {
 		return
 	}
 	if m.Op.Limit != 0 {
-		storage.LimitScan(h.machine.Store, m)
+		storage.LimitScan(h.machine.Store, &m.Op, m.Result.Rows)
 	}
 	m.Result.Rows, _ = storage.ScanOp(h.machine.Store, &m.Op, m.Result.Rows)
 	h.cpu.chargeReconnaissance(m)

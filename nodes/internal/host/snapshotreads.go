@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
-	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -96,13 +96,13 @@ func (b *branch) wroteInto(m *wire.Message) bool {
 
 // ReadSnapshot turns m into its reply, with rows from store, and returns when that leaves the node.
 func (c *Shared) ReadSnapshot(node *hardware.Server, store *storage.Store, m *wire.Message) event.Time {
-	for more := true; more; more = m.Op.Limit != 0 && storage.ContinueScan(m) || m.Several && m.Turn() {
+	for more := true; more; more = m.Op.Limit != 0 && storage.ContinueScan(&m.Op, m.Result.Rows) || m.Several && m.Turn() {
 		switch op := &m.Op; op.Kind {
 		case txnproto.Read:
 			m.Result.Row = store.At(op.Key, op.Snapshot)
 		case txnproto.Scan:
 			if op.Limit != 0 {
-				storage.LimitScan(store, m)
+				storage.LimitScan(store, &m.Op, m.Result.Rows)
 			}
 			m.Result.Rows = store.Scan(op.Key, op.End, op.Snapshot, m.Result.Rows)
 		case txnproto.Begin, txnproto.RollbackTo:

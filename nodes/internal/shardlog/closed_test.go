@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 )
 
 // A new leader must not commit below what its predecessors have closed, even if it has only a snapshot.

@@ -3,7 +3,7 @@ package shardlog
 import (
 	"encoding/binary"
 
-	"interleave/nodes/internal/codec"
+	"interleave/internal/engine/codec"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

@@ -3,8 +3,8 @@ package shardlog
 import (
 	"encoding/binary"
 
-	"interleave/nodes/internal/codec"
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/codec"
+	"interleave/internal/engine/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

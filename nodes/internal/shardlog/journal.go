@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/freelist"
-	"interleave/nodes/internal/codec"
+	"interleave/internal/engine/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/freelist"
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/txnproto"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

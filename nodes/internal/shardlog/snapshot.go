@@ -7,8 +7,8 @@ import (
 	"io"
 	"slices"
 
-	"interleave/nodes/internal/codec"
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/codec"
+	"interleave/internal/engine/storage"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package shardlog
 import (
 	"slices"
 
-	"interleave/nodes/internal/storage"
+	"interleave/internal/engine/storage"
 )
 
 // deferredSnapshot is a snapshot whose rows are encoded only if it is read. Most are not: they

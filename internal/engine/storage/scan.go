@@ -5,19 +5,17 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
 )
 
 // LimitScan shortens a scan's range to the rows that currently satisfy its limit, and saves the
 // original end in Op.Value. If some are gone by the time it is granted, ContinueScan covers the
-// rest. REQUIRES: the scan has a limit.
-func LimitScan(store *Store, m *wire.Message) {
-	op := &m.Op
+// rest. found has the rows of the earlier parts. REQUIRES: the scan has a limit.
+func LimitScan(store *Store, op *txnproto.Op, found []txnproto.Row) {
 	if op.Value == 0 {
 		op.Value = txnproto.Value(op.End)
 	}
 	op.End = op.Key
-	for n := CountExisting(m.Result.Rows); n < op.Limit; n++ {
+	for n := CountExisting(found); n < op.Limit; n++ {
 		k, ok := store.NextKey(op.End)
 		if !ok || k >= txnproto.Key(op.Value) {
 			op.End = txnproto.Key(op.Value)
@@ -29,8 +27,7 @@ func LimitScan(store *Store, m *wire.Message) {
 
 // LimitBackward shortens a backward scan's range to its last Op.Value rows. The store searches only
 // forwards, so it bisects for each.
-func LimitBackward(store *Store, m *wire.Message) {
-	op := &m.Op
+func LimitBackward(store *Store, op *txnproto.Op, result *txnproto.Result) {
 	first, ok := store.NextKey(op.Key)
 	start := op.End
 	for n := op.Value; ok && n > 0 && first < start; n-- {
@@ -47,15 +44,14 @@ func LimitBackward(store *Store, m *wire.Message) {
 	}
 	if ok && first < start && start < op.End {
 		op.Key = start
-		m.Result.Rows = append(m.Result.Rows, txnproto.Row{Key: start - 1, Skipped: true})
+		result.Rows = append(result.Rows, txnproto.Row{Key: start - 1, Skipped: true})
 	}
 }
 
 // ContinueScan advances a scan to the rest of its range and reports true, if the range has a
 // rest and the limit is not reached.
-func ContinueScan(m *wire.Message) bool {
-	op := &m.Op
-	if op.End >= txnproto.Key(op.Value) || CountExisting(m.Result.Rows) >= op.Limit {
+func ContinueScan(op *txnproto.Op, found []txnproto.Row) bool {
+	if op.End >= txnproto.Key(op.Value) || CountExisting(found) >= op.Limit {
 		return false
 	}
 	op.Key = op.End

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/nodes/internal/codec"
+	"interleave/internal/engine/codec"
 	"interleave/txnproto"
 )
 
