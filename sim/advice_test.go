@@ -281,6 +281,7 @@ var allAdvice = []advice{{
 var statements = []note.Kind{
 	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
 	note.PlacedByOrder,
+	note.MachineBusy, note.TimersLate, note.DiskSlowed, // no simulation has these kinds
 	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only results of earlier releases have these kinds
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/analysis/checklist"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
@@ -98,18 +99,6 @@ func hasCopies(s *spec.Run, cluster *nodes.Cluster, raftLibrary bool) bool {
 	return raftLibrary && s.CopiesOfShard() > 1
 }
 
-// hasInvariant reports whether the workload's Check can fail.
-func hasInvariant(w txnproto.Workload) bool {
-	switch w := w.(type) {
-	case *workloads.FuncWorkload:
-		return w.Holds != nil
-	case interface{ HasInvariant() bool }:
-		return w.HasInvariant()
-	default:
-		return true
-	}
-}
-
 // accountable returns a function that reports whether every step of a request must account for its time. Timeouts,
 // retransmissions and crashes lose time that no message reports. It returns nil for the protocols of other modules,
 // whose interfaces do not oblige them to report their delays.
@@ -122,30 +111,14 @@ func accountable(r *run) func() bool {
 	return func() bool { return !nodes.DetectsFailures(r.cluster) }
 }
 
-// failFindings fails the run for each violation that the audit.Ledger has found. It reports the most likely root
-// cause first: a wrong write, for example, also leads to wrong reads.
+// failFindings fails the run for each violation that the audit.Ledger has found.
 func (c *finalChecks) failFindings(f audit.Findings) {
-	report := func(v reports.Verdict, why audit.Violation) {
-		if why != "" {
-			c.report.fail(v, "%s", why)
+	for _, check := range checklist.Data(f) {
+		if check.Status == reports.CheckFailed {
+			c.report.fail(check.Verdict, "%s", check.Detail)
 		}
 	}
-	report(reports.VerdictWrongWrite, f.Writes)
-	report(reports.VerdictExactlyOnce, f.ExactlyOnce)
-	report(reports.VerdictAtomicity, f.Atomicity)
-	report(reports.VerdictDurability, f.Durability)
-	report(reports.VerdictWrongRead, f.Reads)
-	report(reports.VerdictStaleRead, f.Staleness)
 }
-
-// The checks that package result does not name. The comments of both sets appear in the manual.
-const (
-	stalenessCheck   = "staleness"    // a committed transaction has missed no write that is older than its staleness bound
-	writesCheck      = "writes"       // an installed version has the value that the program wrote or computed
-	exactlyOnceCheck = "exactly-once" // no shard installs an attempt twice, and no committed transaction is executed again
-	atomicityCheck   = "atomicity"    // an attempt installs all of its writes or none, nothing else, and nothing if it was reported as aborted
-	durabilityCheck  = "durability"   // every write of an acknowledged commit is installed, and the final state is the initial one plus the newest installed versions
-)
 
 // skip is the reason why a check was skipped. The zero value means that the check ran.
 type skip struct {
@@ -181,12 +154,12 @@ func (c *finalChecks) list(progressSkipped skip) {
 	add(result.IsolationCheck, unchecked, reports.VerdictIsolation)
 	add(result.ReadsCheck, always, reports.VerdictWrongRead)
 	if c.stalenessChecked {
-		add(stalenessCheck, always, reports.VerdictStaleRead)
+		add(checklist.StalenessCheck, always, reports.VerdictStaleRead)
 	}
-	add(writesCheck, always, reports.VerdictWrongWrite)
-	add(durabilityCheck, unsettled, reports.VerdictDurability)
-	add(exactlyOnceCheck, always, reports.VerdictExactlyOnce)
-	add(atomicityCheck, unsettled, reports.VerdictAtomicity)
+	add(checklist.WritesCheck, always, reports.VerdictWrongWrite)
+	add(checklist.DurabilityCheck, unsettled, reports.VerdictDurability)
+	add(checklist.ExactlyOnceCheck, always, reports.VerdictExactlyOnce)
+	add(checklist.AtomicityCheck, unsettled, reports.VerdictAtomicity)
 	if c.replicated {
 		add(result.ReplicasCheck, unsettled, reports.VerdictReplicasDiffer)
 	}

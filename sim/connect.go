@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"interleave/internal/analysis/checklist"
 	"interleave/reports"
 	"interleave/reports/result"
 )
@@ -44,6 +45,6 @@ func (r *run) connect() {
 	}
 	r.checks = finalChecks{
 		spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, guarantee: r.guarantee,
-		replicated: hasCopies(s, r.cluster, r.library), hasInvariant: hasInvariant(r.workload),
+		replicated: hasCopies(s, r.cluster, r.library), hasInvariant: checklist.HasInvariant(r.workload),
 	}
 }

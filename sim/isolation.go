@@ -2,8 +2,8 @@ package sim
 
 import (
 	"fmt"
-	"strings"
 
+	"interleave/internal/analysis/checklist"
 	"interleave/internal/base/memlimit"
 	"interleave/internal/base/message"
 	"interleave/internal/base/process"
@@ -109,21 +109,8 @@ func (r *run) reportIsolation(h *history.Result) {
 		note("the isolation check covered the whole history; %v only sets how much it retains", message.SettingValue("check-window", fmt.Sprint(n)))
 	}
 	iso.Note = r.text(message.Join(notes, "; "))
-	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}
-	for _, c := range h.Counts {
-		counts[c.Kind], more[c.Kind] = c.N, c.AtLeast
-	}
-	shown := map[history.Kind]bool{}
-	for i := range h.Anomalies {
-		a := &h.Anomalies[i]
-		if shown[a.Kind] {
-			continue // report only the smallest example of each kind
-		}
-		shown[a.Kind] = true
-		lines := strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n")
-		iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind]), Cycle: lines, AtLeast: more[a.Kind]})
-	}
-	if counts[history.Inconsistent] > 0 {
+	iso.Anomalies = append(iso.Anomalies, checklist.Anomalies(h)...)
+	if checklist.Inconsistent(h) {
 		// An inconsistent history has lost writes, or versions that nobody wrote. A stronger isolation level would
 		// not prevent either, so remove the advice on isolation levels that checkState added to a broken invariant.
 		if r.verdict() == reports.VerdictInvariant {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/checklist"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -25,15 +26,15 @@ var plantedBugs = []struct {
 	{check: result.IsolationCheck, bug: "reads take no locks", settings: "keys=6 ops=4 read=0.7 update=0.3", protocol: "broken-data-exempt"},
 	{check: result.InvariantCheck, bug: "writes have wrong amounts", settings: "workload=bank", protocol: "broken-data-operand"},
 	{check: result.ReadsCheck, bug: "scans omit rows", settings: "scan=1", protocol: "broken-data-short-scan"},
-	{check: writesCheck, bug: "the workspace is overwritten", settings: "update=1", protocol: "broken-data-workspace"},
-	{check: atomicityCheck, bug: "some writes are dropped", settings: "update=1", protocol: "broken-data-early-drop"},
-	{check: durabilityCheck, bug: "a new leader drops writes", settings: plantedFailover, protocol: "failover-drops-write"},
+	{check: checklist.WritesCheck, bug: "the workspace is overwritten", settings: "update=1", protocol: "broken-data-workspace"},
+	{check: checklist.AtomicityCheck, bug: "some writes are dropped", settings: "update=1", protocol: "broken-data-early-drop"},
+	{check: checklist.DurabilityCheck, bug: "a new leader drops writes", settings: plantedFailover, protocol: "failover-drops-write"},
 	{check: result.ProgressCheck, bug: "a new leader grants nothing", settings: plantedFailover, protocol: "failover-blocks"},
 	{
-		check: stalenessCheck, bug: "snapshots come from slow clocks", protocol: "broken-fresh-si",
+		check: checklist.StalenessCheck, bug: "snapshots come from slow clocks", protocol: "broken-fresh-si",
 		settings: "keys=100 ops=2 read=0.7 update=0.3 clients=16 duration=150ms timestamps=clock clock-skew=15ms",
 	},
-	{check: exactlyOnceCheck, bug: "entries are installed twice", settings: "update=1", plant: func(r *run) {
+	{check: checklist.ExactlyOnceCheck, bug: "entries are installed twice", settings: "update=1", plant: func(r *run) {
 		r.cluster.Config().Installs = repeatedInstalls{r}
 	}},
 	{check: result.ReplicasCheck, bug: "a follower loses its state", settings: "replication=raft update=1", plant: midway(func(r *run) {

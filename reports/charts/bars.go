@@ -25,7 +25,7 @@ func (s *Set) chart(p *panel, m *measure, width float64) Chart {
 	var values axis
 	switch {
 	case p.hasLines():
-		c.Legend, values = s.legend(p.scenes), m.axis(lines.Scale(m.kind(), true, 6, plotBottom, top))
+		c.Legend, values = lineLegend(s, p.scenes), m.axis(lines.Scale(m.kind(), true, 6, plotBottom, top))
 		c.Canvas, c.Height = p.lines(s, m, values, width)
 	case p.xs != nil:
 		c.Legend, values = s.barLegend(p.scenes), m.axis(bars.Scale(m.kind(), false, 6, plotBottom, top))

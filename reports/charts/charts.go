@@ -105,6 +105,8 @@ type Set struct {
 	loadPanels []loadPanel
 	classes    []string // the transaction classes, if there are several
 	shared     string   // the leading words that all protocol names share
+
+	predictions predictions
 }
 
 // Protocol is one of the compared protocols.
@@ -151,7 +153,8 @@ func New(o *reports.Overview) *Set {
 		}
 	}
 	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int { return cmp.Compare(s.positions[a.Name], s.positions[b.Name]) })
-	s.styles, s.order = seriesstyle.Assign(bases), s.placesIn(s.scenes())
+	s.predictions = predictionsOf(o)
+	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.scenes())
 	if committed {
 		s.panels = s.panelsAlong(s.view.Axis)
 	}

@@ -23,7 +23,8 @@ type linePlot struct {
 type line struct {
 	entry     *reports.Entry
 	points    []point
-	noMarkers bool // it is drawn without markers, because it has many points
+	noMarkers bool // it is drawn without markers, because it has many points or is a prediction
+	noLine    bool // it is drawn as points alone, because it is a measurement
 }
 
 type point struct {
@@ -91,10 +92,12 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 	}
 	c.Begin(s.class(l.entry), displayName(l.entry))
-	c.Path("line "+seriesstyle.Line(style), path)
+	if !l.noLine {
+		c.Path("line "+seriesstyle.Line(style), path)
+	}
 	for _, at := range l.points {
 		x, y := p.at(at.x), p.y.At(at.y)
-		if at.half > 0 {
+		if at.half > 0 && !l.noMarkers {
 			c.Line("spread", x, p.y.At(at.y-at.half), x, p.y.At(at.y+at.half))
 		}
 		if at.unsteady {
@@ -121,7 +124,7 @@ func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, 
 	x, scale := p.xAxis(width)
 	out := linePlot{x: x, y: y, width: width, beyond: scale.Beyond}
 	for _, protocol := range s.Protocols {
-		l := line{}
+		l := line{noMarkers: s.predictions.isPredicted(protocol.Name), noLine: s.predictions.isMeasured(protocol.Name)}
 		begins := true
 		for i, scene := range p.scenes {
 			entry := entryNamed(scene, protocol.Name)

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/sequence"
@@ -47,6 +48,7 @@ type About struct{ Question, Source string }
 
 // content is the data of the page's template.
 type content struct {
+	Measured bool // some run is from real servers
 	*charts.Set
 	About
 	Style      template.CSS
@@ -120,6 +122,11 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	}
 	if focus != nil && len(overview.Scenes) > 1 && by.Default() {
 		c.Focus, c.Headline, c.Summary = focus.Label, headline(focus), c.Headline
+	}
+	c.Measured = slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil })
+	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with its own prediction.
+		c.Focus, c.Summary = "", ""
+		c.Headline = sentences(by.ChartOverview(measured).Answer)
 	}
 	c.Sequences = newSequences(examples)
 	if clients != nil {

@@ -33,7 +33,7 @@ var fieldHelp = map[string]string{
 	"peak":                "for --clients peak: the load that the search chose, what limits it, and the curve that it measured",
 	"fixed_settings":      "settings that the protocol fixes, if it is a system; spec omits them",
 	"raft_model":          "true if the exact model executed this raft run in place of hashicorp/raft",
-	"execution":           "what the protocol decided: its commit protocol, whether it predeclared or pipelined, its own defaults that are in effect, and unused settings; since version 0.5, and not for a run on real servers",
+	"execution":           "what the protocol decided: its commit protocol, whether it predeclared or pipelined, its own defaults that are in effect, and unused settings; since version 0.5, and not for a run on etcd or PostgreSQL servers",
 	"value_digest":        "SHA-256 over the key and value of every committed write; absent from older results",
 	"verdict":             "outcome of the checks: ok, or the kind of failure",
 	"why":                 "explanation of a verdict other than ok",

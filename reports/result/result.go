@@ -69,7 +69,7 @@ type Result struct {
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`
 	// RaftModel reports that the exact model executed this raft run in place of hashicorp/raft.
 	RaftModel bool `json:"raft_model,omitempty"`
-	// Execution is nil for a run on real servers, and in results before version 0.5.
+	// Execution is nil for a run on etcd or PostgreSQL servers, and in results before version 0.5.
 	Execution *Execution `json:"execution,omitempty"`
 	// ValueDigest is the SHA-256 of the written values, in hexadecimal. Older results have none.
 	ValueDigest string  `json:"value_digest,omitempty"`
@@ -379,8 +379,12 @@ type AccessPath struct {
 type Measurement struct {
 	System  string `json:"system"`   // the name and version of the servers
 	DelayNS int64  `json:"delay_ns"` // the network delay injected on every link, in each direction
-	// CPUUtilization is the CPU utilization of the one machine that all servers and clients shared.
+	// CPUUtilization is the CPU utilization of the busiest machine, or 0 if the operating system does not report it.
 	CPUUtilization float64 `json:"cpu_utilization"`
+
+	FsyncDelayNS    int64 `json:"fsync_delay_ns,omitempty"`    // the mean delay added to each log write; since version 0.8
+	LogWriteNS      int64 `json:"log_write_ns,omitempty"`      // the mean time of a log write without that delay; since version 0.8
+	TimerLatenessNS int64 `json:"timer_lateness_ns,omitempty"` // the mean time by which an added delay ended late; since version 0.8
 }
 
 // Execution records the choices of a run's protocol that are not in its Spec or its FixedSettings.

@@ -82,7 +82,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"internal/sql/", "github.com/tidwall/btree", "rows and index labels in key order"},
 	{"sim/event/", "runtime/debug", "a panic in a handler carries its stack"},
 	{"nodes/", "io", "snapshots are written and read"},
-	{"nodes/", "github.com/tidwall/btree", "the ordered store"},
+	{"internal/engine/storage/", "github.com/tidwall/btree", "the ordered store"},
 	{"txnproto/controltest/", "testing", "it runs controllers in tests and is imported by tests only"},
 	{"txnproto/controltest/", "github.com/cockroachdb/datadriven", "it runs controllers in tests and is imported by tests only"},
 	{"txnproto/conformance/", "testing", "it is a suite that tests call"},

@@ -67,6 +67,7 @@ var places = []struct {
 	{"internal/experiment/testbed", layerRuns},   // a spec is read from other testbeds' files
 
 	{"internal/experiment", layerExperiments},
+	{realCluster, layerExperiments},
 	{"sim/fuzz", layerExperiments},
 	{"sim/programs", layerExperiments},
 	{commitSuite, layerExperiments},
@@ -149,6 +150,8 @@ func mayImport(from, to string) (objection string) {
 		return "the history checker must stay independent: it may import only the base layer"
 	case fromPlace == dataChecker && toLayer > layerBase && to != "txnproto" && toPlace != dataChecker:
 		return "the data and cost checks must stay independent: they may import only txnproto and the base layer"
+	case fromPlace == realCluster && toLayer > layerBase && toPlace != realCluster && !slices.Contains(sharedWithCluster, to):
+		return "the real cluster must stay independent of the engine: it may import only controllers, workloads, row storage, checkers and statistics"
 	case under(from, commitAPI) && from != commitAPI && from != commitSuite && (strings.Contains("/"+to+"/", "/internal/") || toLayer > layerInterfaces):
 		return "a commit protocol may use only what one in another module can: no internal package, and not the engine"
 	case publicOnly.holds(from) && strings.Contains("/"+to+"/", "/internal/"):
@@ -183,6 +186,9 @@ func checkLayers(m *Module) []Finding {
 			continue
 		}
 		for _, f := range p.Files {
+			if under(p.Dir, realCluster) {
+				out = append(out, checkSharedNames(m, p, f)...)
+			}
 			for spec, importPath := range imports(f) {
 				to, own := m.within(importPath)
 				if !own {

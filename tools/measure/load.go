@@ -40,7 +40,7 @@ func measure(ctx context.Context, d *deployment, delay time.Duration, predicted 
 		if err != nil {
 			return nil, err
 		}
-		defer t.timer.close()
+		defer t.timer.Stop()
 		terminals = append(terminals, t)
 	}
 	d.network.setDelay(delay)
@@ -73,9 +73,9 @@ func measure(ctx context.Context, d *deployment, delay time.Duration, predicted 
 const startSpread = time.Millisecond
 
 func (l *load) loop(t *terminal) error {
-	t.timer.sleep(time.Duration(t.random.Uint64() % uint64(startSpread)))
+	t.timer.Sleep(time.Duration(t.random.Uint64() % uint64(startSpread)))
 	for {
-		if t.timer.sleep(l.run.Think.Draw(t.random)); t.measuring.Err() != nil {
+		if t.timer.Sleep(l.run.Think.Draw(t.random)); t.measuring.Err() != nil {
 			return nil
 		}
 		if err := t.serveNext(); err != nil {

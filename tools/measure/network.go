@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"interleave/internal/realcluster/machine"
 )
 
 // network is the proxies in front of a cluster's servers. They delay every byte, and the end of a
@@ -83,11 +85,11 @@ const maxSegments = 4096
 // forward copies one direction of a connection, and then closes the receiving side.
 func (n *network) forward(from, to net.Conn) {
 	defer to.Close()
-	t, err := newTimer(n.ctx)
+	t, err := machine.NewTimers(n.ctx)
 	if err != nil {
 		return
 	}
-	defer t.close()
+	defer t.Stop()
 	inFlight := make(chan segment, maxSegments)
 	go func() {
 		defer close(inFlight)
@@ -101,7 +103,7 @@ func (n *network) forward(from, to net.Conn) {
 		}
 	}()
 	for s := range inFlight {
-		t.sleep(time.Until(s.due))
+		t.Sleep(time.Until(s.due))
 		_, _ = to.Write(s.data) // after a failure, the other direction closes from
 	}
 }

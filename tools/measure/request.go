@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/realcluster/machine"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -20,7 +21,7 @@ type terminal struct {
 	retry     client.Retry
 	random    *rng.Stream // for backoff and think times
 	journal   *journal
-	timer     *timer
+	timer     *machine.Timers
 	measuring context.Context // once it is done, no attempt continues
 }
 
@@ -30,7 +31,7 @@ func newTerminal(ctx, measuring context.Context, d *deployment, id txnproto.Clie
 	if err != nil {
 		return nil, err
 	}
-	timer, err := newTimer(measuring)
+	timer, err := machine.NewTimers(measuring)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +75,7 @@ func (r *request) nextAttempt() bool {
 	if r.ended {
 		return false
 	}
-	if r.timer.sleep(r.backoff); r.measuring.Err() != nil {
+	if r.timer.Sleep(r.backoff); r.measuring.Err() != nil {
 		return false
 	}
 	r.reads, r.writes = nil, nil
@@ -93,7 +94,7 @@ func (r *request) runProgram(tx transaction) error {
 		case txnproto.StepRollback:
 			return errRolledBack
 		case txnproto.StepThink:
-			r.timer.sleep(action.Think)
+			r.timer.Sleep(action.Think)
 			last = nil
 		case txnproto.StepOp, txnproto.StepOps:
 			ops := action.Ops

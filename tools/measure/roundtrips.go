@@ -74,7 +74,7 @@ func (p probe) withTerminal(delay time.Duration, use func(*terminal) error) erro
 	if err != nil {
 		return err
 	}
-	defer t.timer.close()
+	defer t.timer.Stop()
 	p.network.setDelay(delay)
 	return use(t)
 }

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/realcluster/machine"
 	"interleave/reports"
 	"interleave/sim"
 )
@@ -112,10 +113,10 @@ func (s *study) measurePinned(ctx context.Context, p *pair, serverCPU, clientCPU
 	go func() {
 		pause(ctx, p.given.Warmup)
 		began, used := time.Now(), cpuTimeOf(pid)
-		first, second := startMeterOf(serverCPU), startMeterOf(clientCPU)
+		first, second := machine.StartMeterOf(serverCPU), machine.StartMeterOf(clientCPU)
 		pause(ctx, p.given.Duration-p.given.Warmup)
 		server := float64(cpuTimeOf(pid)-used) / float64(time.Since(began))
-		shares <- cpuShares{server: server, others: max(first.utilization()-server, 0), clients: second.utilization()}
+		shares <- cpuShares{server: server, others: max(first.Utilization()-server, 0), clients: second.Utilization()}
 	}()
 	if p.measured, err = measure(ctx, d, 0, limits); err != nil {
 		return cpuShares{}, err

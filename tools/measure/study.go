@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
+	"interleave/internal/realcluster/machine"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -164,7 +165,7 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	var running sync.WaitGroup
-	cpu, results := startCPUMeter(), make([]*reports.Result, len(wave))
+	cpu, results := machine.StartCPUMeter(), make([]*reports.Result, len(wave))
 	for i, p := range wave {
 		running.Go(func() {
 			var err error
@@ -176,7 +177,7 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 	if running.Wait(); ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	utilization := cpu.utilization()
+	utilization := cpu.Utilization()
 	for i, p := range wave {
 		r := results[i]
 		r.Spec, r.FixedSettings, r.Command, r.Version = p.predicted.Spec, p.predicted.FixedSettings, s.command(p), sim.Version

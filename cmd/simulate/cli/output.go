@@ -17,6 +17,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/export"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/plot"
@@ -85,6 +86,28 @@ func (o *output) resolve() error {
 		return badf("details: cannot be used with --format %s: want --format answer or table", o.format)
 	}
 	return nil
+}
+
+// record merges --metric and the flags of the layout with the spec's keys, and checks the layout against the runs.
+func (o *output) record(s *spec.Spec, runs []spec.Run) error {
+	switch ranking, name := &o.metrics.rank, s.Get("metric"); {
+	case ranking.given == nil && name != "":
+		if err := ranking.Set(name); err != nil {
+			return badf("metric: %w", err)
+		}
+	case ranking.given != nil && (name != "" || !s.HasFormerCharts()): // The --out files of those versions ignore the flag.
+		if err := s.Set("metric", ranking.String()); err != nil {
+			return bad(err)
+		}
+	}
+	if err := o.layout.record(s); err != nil || !hasLayout(s) {
+		return err
+	}
+	planned, err := store.Planned(s, runs)
+	if err != nil {
+		return err
+	}
+	return o.layout.check(o.env, s, planned)
 }
 
 // noteUnused prints a note for each flag on which no output depends. saved says that an --out directory gets the report
@@ -175,7 +198,7 @@ func (o *output) noteCaveats(results []*reports.Result) {
 		for _, n := range r.TypedNotes() {
 			if n.Category == note.Caveat {
 				n.Text = n.Args.Detail
-			} else if n.Category != note.Server && n.Category != note.Warning {
+			} else if n.Category != note.Server && n.Category != note.Warning && (r.Measured == nil || n.Category != note.Bottleneck) {
 				continue
 			}
 			if !seen[n.Text] {

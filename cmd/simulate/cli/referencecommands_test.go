@@ -54,6 +54,8 @@ var commandPages = map[string]string{
 	"calibrate":   "[Calibration tables and reports](calibration.md)",
 	"compare":     "[Regression testing](regression.md#comparing-results)",
 	"fuzz":        "[Fuzzing](fuzzing.md)",
+	"join":        "[Measure on a real cluster](../guides/measure.md#several-machines)",
+	"measure":     "[Measure on a real cluster](../guides/measure.md)",
 	"nightly":     "[Regression testing](regression.md#the-nightly-job)",
 	"schedule":    "[Schedules](schedules.md)",
 	"sensitivity": "[Sensitivity analysis](sensitivity.md)",

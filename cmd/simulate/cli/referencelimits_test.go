@@ -28,6 +28,8 @@ var limitSections = []struct {
 		"cmd/internal/nativeworker/host.go maxWorkers maxRequestBytes",
 		"cmd/simulate/cli/flagvalue.go maxProcesses",
 		"cmd/simulate/cli/verify.go maxRepetitions",
+		"internal/experiment/measure/settings.go maxClients maxNodes maxShards",
+		"internal/realcluster/transport/transport.go MaxMessageBytes",
 	}},
 	{"Bounds on effort", []string{
 		"internal/experiment/loadsearch/loadsearch.go MaxLoad",

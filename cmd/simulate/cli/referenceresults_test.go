@@ -94,7 +94,7 @@ func (s source) reasonReference(w io.Writer) {
 }
 
 func (s source) checkReference(w io.Writer) {
-	rows := s.values(append(s.named("reports/result/checks.go", `\w+Check`), s.named("sim/checks.go", `\w+Check`)...))
+	rows := s.values(append(s.named("reports/result/checks.go", `\w+Check`), s.named("internal/analysis/checklist/checklist.go", `\w+Check`)...))
 	slices.SortFunc(rows, slices.Compare)
 	table(w, "Check, Requirement", rows)
 }

@@ -25,6 +25,8 @@ func subcommands() []subcommand {
 		{"Simulation", newFuzzCommand},
 		{"Simulation", newListCommand},
 		{"Simulation", newServeCommand},
+		{"Real cluster", newMeasureCommand},
+		{"Real cluster", newJoinCommand},
 		{"Analysis", newReportCommand},
 		{"Analysis", newCompareCommand},
 		{"Analysis", newNightlyCommand},

@@ -183,7 +183,7 @@ func (cmd *runCommand) resolveFlags(c *cobra.Command) error {
 	return nil
 }
 
-// recordPresentation merges --metric and the flags of the layout with the spec's keys, and checks the layout against the runs.
+// recordPresentation calls output.record, unless the command prints no comparison.
 func (cmd *runCommand) recordPresentation(c *cobra.Command, s *spec.Spec, runs []spec.Run) error {
 	if mode := firstEnabled(c, "until", "fixes", "follow", "print-link"); mode != "" {
 		if given := givenFlags(c, layoutNames...); len(given) > 0 {
@@ -191,24 +191,7 @@ func (cmd *runCommand) recordPresentation(c *cobra.Command, s *spec.Spec, runs [
 		}
 		return nil
 	}
-	switch ranking, name := &cmd.output.metrics.rank, s.Get("metric"); {
-	case ranking.given == nil && name != "":
-		if err := ranking.Set(name); err != nil {
-			return badf("metric: %w", err)
-		}
-	case ranking.given != nil && (name != "" || !s.HasFormerCharts()): // The --out files of those versions ignore the flag.
-		if err := s.Set("metric", ranking.String()); err != nil {
-			return bad(err)
-		}
-	}
-	if err := cmd.output.layout.record(s); err != nil || !hasLayout(s) {
-		return err
-	}
-	planned, err := store.Planned(s, runs)
-	if err != nil {
-		return err
-	}
-	return cmd.output.layout.check(cmd.env, s, planned)
+	return cmd.output.record(s, runs)
 }
 
 // showSpec implements --print-spec.

@@ -76,7 +76,7 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 		env.note(n)
 	}
 	if s.command != nil {
-		if name := s.command.Name(); name != "run" && merged.Get("metric") != "" {
+		if name := s.command.Name(); name != "run" && name != "measure" && merged.Get("metric") != "" {
 			env.notef("the spec's metric has no effect on %s, only on run and report", name)
 		}
 		noteOtherReadings(env, s.command, merged.Ambiguities())

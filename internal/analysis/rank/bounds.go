@@ -95,7 +95,7 @@ func samePath(x, y *result.Result) bool {
 	changesPath := func(row settingtable.Row) bool {
 		return (row.Defaultable || parts.Is(row.Name) && row.Name != "commit") && x.Setting(row.Name) != y.Setting(row.Name)
 	}
-	return !runset.IsSystem(x) && !runset.IsSystem(y) && x.Measured == nil && y.Measured == nil &&
+	return !runset.IsSystem(x) && !runset.IsSystem(y) && (x.Measured == nil) == (y.Measured == nil) &&
 		!slices.ContainsFunc(settingtable.Rows, changesPath) &&
 		cmp.Or(e.Commit, x.Setting("commit")) == cmp.Or(f.Commit, y.Setting("commit")) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }

@@ -195,6 +195,15 @@ func (r *Report) Compared() []metric.Metric {
 	return slices.DeleteFunc(slices.Clone(r.Metrics), func(m metric.Metric) bool { return r.Accuracy[Key(m)].Rows == 0 })
 }
 
+// ErrorTable returns the table of each metric's errors, or "" if there are none.
+func (r *Report) ErrorTable(width int) string {
+	p := &page{Report: r, width: width, detail: Full}
+	if len(r.Accuracy) > 0 {
+		p.errors()
+	}
+	return p.String()
+}
+
 func (p *page) errors() {
 	metrics := p.Compared()
 	omitted := 0

@@ -30,7 +30,11 @@ func (w *Writer) FailedRuns() string {
 				b.WriteString("  " + prose.Wrap("failed check: "+l.Label()+": "+units.Digits(l.Expected)+" expected, "+units.Digits(l.Measured)+" measured", w.Width-2, "    ") + "\n")
 			}
 		}
-		b.WriteString("  reproduce: " + w.Suggest.Repeat(r) + "\n")
+		lead := "  reproduce: "
+		if r.Measured != nil {
+			lead = "  measure again: "
+		}
+		b.WriteString(lead + w.Suggest.Repeat(r) + "\n")
 	}
 	return b.String()
 }

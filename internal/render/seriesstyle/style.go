@@ -11,6 +11,9 @@ func Colour(style int) string { return draw.Protocol(style % draw.Colours) }
 // Line returns the class that gives a line the style's dashes.
 func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.Shapes) }
 
+// WithOtherLine returns a style with the same colour and marker, and other dashes.
+func WithOtherLine(style int) int { return (style + pack(0, 0, 1)) % pack(0, 0, draw.Shapes) }
+
 // Marker returns the style's marker, centred on a point.
 func Marker(style int, x, y float64) draw.Path { return ScaledMarker(style, x, y, 1) }
 
@@ -25,11 +28,13 @@ const (
 	SampleHeight = 16.0
 )
 
-// Sample draws the style's line and marker for a legend. markerClass is the class of the marker's path.
+// Sample draws the style's line and marker for a legend. markerClass is the class of the marker's path, or "" for none.
 func Sample(style int, markerClass string) (c draw.Canvas) {
 	c.Begin(Colour(style), "")
 	c.Line("line "+Line(style), 0, SampleHeight/2, SampleWidth, SampleHeight/2)
-	c.Path(markerClass, Marker(style, SampleWidth/2, SampleHeight/2))
+	if markerClass != "" {
+		c.Path(markerClass, Marker(style, SampleWidth/2, SampleHeight/2))
+	}
 	c.End()
 	return c
 }

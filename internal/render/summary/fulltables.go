@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/prose"
@@ -22,7 +23,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 	s := newScreen(rank.Compare(by, printable), prose.For(w, width))
 	view, _ := rank.NewView(by, printable, l) // The command has reported any error.
 	heading, tables := Tables(view)
-	if tables == nil {
+	if measured, _ := runset.Paired(results); tables == nil || measured != nil {
 		return Write(w, by, results, width)
 	}
 	failures := s.failures()

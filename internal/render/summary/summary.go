@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
@@ -18,7 +19,7 @@ import (
 const minBodyLines = 12
 
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
-// peaks are compared, runs fail, protocols have settings of their own, many notes must be shown, or a whole command is
+// runs were measured, peaks are compared, runs fail, protocols have settings of their own, many notes must be shown, or a whole command is
 // suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
@@ -27,6 +28,10 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	all := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width))
 	if all.Faulted() && by.Default() {
 		_, err := io.WriteString(w, all.faultSummary())
+		return err
+	}
+	if measured, predicted := runset.Paired(result.Printable(results)); measured != nil && !all.Faulted() {
+		_, err := io.WriteString(w, measuredSummary(by, measured, predicted, all.Printer))
 		return err
 	}
 	s := newScreen(all.Applicable(), all.Printer)

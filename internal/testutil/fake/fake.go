@@ -101,3 +101,10 @@ func WithCounter(digest string, seeds int, probes uint64, counter txnproto.Count
 
 // MainMetrics names the values that WithMetrics takes.
 var MainMetrics = []string{"throughput", "abort_ratio", "p99", "starved"}
+
+// Measured returns a Point of the simulator, and one of real servers with the same settings.
+func Measured(protocol, settings string, predicted, measured float64) []*result.Result {
+	pair := []*result.Result{Point(protocol, settings, 1, predicted, 1), Point(protocol, settings, 1, measured, 1)}
+	pair[1].Measured = &result.Measurement{System: "servers"}
+	return pair
+}

@@ -1,0 +1,171 @@
+package measure
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/calibrate"
+	"interleave/internal/render/calreport"
+	"interleave/reports/result"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
+
+// A probe is one client of 2pl on one shard, whose transactions have one operation. A read takes a round trip, and gives
+// the time of a message. A write adds a round of consensus, and gives the time of a log write. The CPU costs are not
+// fitted, because one client cannot tell them from latency.
+//
+// A probe's delays are constant, at the means of the run's distributions, so that a few requests give a precise median.
+
+const (
+	probeTime = time.Second
+	// A probe lasts for at least this many of its log writes and round trips.
+	probeDelays   = 20
+	modelRequests = 200
+	// overheadGuess is where the search for the machine's own time begins.
+	overheadGuess = 100 * time.Microsecond
+)
+
+// fittedCost is the whole time of a message or of a log write, under one added delay.
+type fittedCost struct {
+	time  rng.Dist
+	probe *result.Measurement
+}
+
+// probeTimes are the settings in which a probe and its simulation differ.
+type probeTimes struct{ network, fsync time.Duration }
+
+// fitCosts probes each distinct delay, and puts the fitted times into the spec.
+func (s *Study) fitCosts() error {
+	s.network, s.fsync = map[string]fittedCost{}, map[string]fittedCost{}
+	var networks, fsyncs []string
+	for i := range s.Runs {
+		run := &s.Runs[i]
+		delay, err := networkDelay(run)
+		if err != nil {
+			return err
+		}
+		if _, known := s.network[run.Network]; !known {
+			cost, err := s.fit(run, "network", delay, probeTimes{network: delay.Mean()}, probeTimes{})
+			if err != nil {
+				return err
+			}
+			s.network[run.Network] = cost
+			networks = append(networks, cost.time.String())
+		}
+		if _, known := s.fsync[run.Fsync.String()]; !known {
+			added := probeTimes{delay.Mean(), run.Fsync.Mean()}
+			cost, err := s.fit(run, "fsync", run.Fsync, added, probeTimes{network: s.network[run.Network].time.Mean()})
+			if err != nil {
+				return err
+			}
+			s.fsync[run.Fsync.String()] = cost
+			fsyncs = append(fsyncs, cost.time.String())
+		}
+	}
+	return errors.Join(setList(s.Spec, "network", networks), setList(s.Spec, "fsync", fsyncs))
+}
+
+func setList(s *spec.Spec, name string, values []string) error {
+	err := s.Set(name, values[0])
+	for i := 1; i < len(values) && err == nil; i++ {
+		if slices.Contains(values[:i], values[i]) {
+			return fmt.Errorf("%s: two delays both take %s on these machines: want delays that differ more", name, values[i])
+		}
+		err = s.Add(name, values[i])
+	}
+	return err
+}
+
+// fit measures the probe of a setting under the added delays. It then scales the setting's delay until the simulated
+// probe, with the times that are already known, has the same median latency.
+func (s *Study) fit(like *spec.Run, setting string, delay rng.Dist, added, known probeTimes) (fittedCost, error) {
+	s.Progress("probing", setting+" "+delay.String()+" with one client")
+	measured, err := s.measureProbe(like, setting, added)
+	if err != nil {
+		return fittedCost{}, err
+	}
+	model, err := probeSpec(like, setting, known)
+	if err != nil {
+		return fittedCost{}, err
+	}
+	start := delay.Mean() + overheadGuess
+	cost, err := calibrate.FitProbe(s.Simulate, model, setting, rng.Constant(start), result.KnownMetrics().MustParse("p50"), float64(measured.Latency.P50NS))
+	if err != nil {
+		return fittedCost{}, err
+	}
+	if cost.Status == calreport.AtBound || cost.Status == calreport.NotConverged {
+		s.Note(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(measured.Latency.P50NS)))
+	}
+	if measured.Measured.CPUUtilization >= busyCPUs && !delay.IsZero() {
+		s.Note("the CPUs were busy during the probe of --" + setting + ", which may distort all predictions")
+	}
+	if delay.Mean() == 0 {
+		delay = rng.Constant(start)
+	}
+	return fittedCost{delay.Scaled(cost.Factor * float64(start) / float64(delay.Mean())), measured.Measured}, nil
+}
+
+func (s *Study) measureProbe(like *spec.Run, setting string, added probeTimes) (*result.Result, error) {
+	probe, err := probeSpec(like, setting, added)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := probe.Expand()
+	if err != nil {
+		return nil, err
+	}
+	plan, config, err := Plan(&runs[0])
+	if err != nil {
+		return nil, err
+	}
+	plan.ElectionTimeout, plan.Lease = timeouts(like)
+	config.Dir, config.Duration = s.Dir, max(probeTime, probeDelays*(2*added.network+added.fsync))
+	r, err := s.Cluster.Run(plan, config)
+	if err == nil && r.Verdict != result.VerdictOK {
+		err = fmt.Errorf("the probe of --%s has failed: %s", setting, r.Why)
+	}
+	return r, err
+}
+
+// probeSpec returns the probe of a setting, with the replicas and the row size of a run.
+func probeSpec(like *spec.Run, setting string, times probeTimes) (*spec.Spec, error) {
+	workload, err := like.NewWorkload()
+	if err != nil {
+		return nil, err
+	}
+	operation := "update"
+	if setting == "network" {
+		operation = "read"
+	}
+	probe := spec.New()
+	for _, pair := range [][2]string{
+		{"protocol", "2pl"},
+		{"distribution", "uniform"},
+		{"ops", "1"},
+		{operation, "1"},
+		{"workload-param", "value-bytes=" + strconv.Itoa(max(workload.ValueBytes(), 1))},
+		{"clients", "1"},
+		{"shards", "1"},
+		{"replicas", like.Get("replicas")},
+		{"nodes", like.Get("replicas")},
+		{"network", times.network.String()},
+		{"fsync", times.fsync.String()},
+		{"replication", "quorum"},
+		{"warmup", "0s"},
+		{"requests", strconv.Itoa(modelRequests)},
+	} {
+		err = errors.Join(err, probe.Set(pair[0], pair[1]))
+	}
+	// The fitted time is what the user's own costs leave of the probe's latency.
+	for _, name := range modelCosts {
+		if value := like.Get(name); value != "" && like.Changes(name) {
+			err = errors.Join(err, probe.Set(name, value))
+		}
+	}
+	return probe, err
+}

@@ -1,0 +1,244 @@
+package measure
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/internal/base/names"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/execmode"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+)
+
+// The defaults that differ from those of simulate run. The delays let two cores run the default cluster with CPU time to
+// spare. Nodes that have joined from other machines get none.
+const (
+	DefaultProtocols = "2pl,to,occ"
+	DefaultNetwork   = "lognormal:2ms,0.1"
+	DefaultFsync     = "lognormal:10ms,0.3"
+	DefaultDuration  = 10 * time.Second
+	// The warm-up is this part of the duration.
+	warmupDivisor = 10
+)
+
+// Limits of a measured run.
+const (
+	maxClients = 10_000 // clients of a measured run
+	maxNodes   = 32     // nodes of a measured run
+	maxShards  = 64     // shards of a measured run
+)
+
+// Every setting is in one of these lists, or else must have its default. A new setting is thus refused until the
+// cluster implements it.
+var (
+	// effective settings apply to both sides. checkCluster and checkLoad refuse some of their values.
+	effective = strings.Fields(`protocol param workload workload-param mix distribution theta keys ops read update rmw insert scan
+		classes ycsb-file clients pipeline priority think retry backoff backoff-max jitter max-attempts fresh-keys timer-slack
+		shards replicas machines replication commit placement leaders followers client-zones network fsync log-batch
+		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
+		starvation-after starvation-attempts history`)
+	// modelCosts describe hardware, of which the cluster has its own.
+	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth`)
+	// predictionOnly settings are reported as not applying to the measurement.
+	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders
+		rpc-timeout shorten run-length max-virtual-time check check-window`))
+)
+
+// reasons say why the settings with these names are refused.
+var reasons = []struct{ settings, why string }{
+	{"fault crash loss", "a real run ends at its first fault"},
+	{"timestamps", "the clients' process is the timestamp counter"},
+	{"rate per-client mpl retry-buffer", "the clients form a plain closed loop"},
+	{"logic write-path read-path", "the clients send each operation to its leader"},
+	{"leader-sync log-writes", "the log is that of hashicorp/raft"},
+	{"page-io", "the rows are in memory"},
+	{"precision", "a real run has a fixed length"},
+	{"data-dir", "only a command line may choose where a node writes"},
+}
+
+// Expand gives s the defaults of a measurement, and returns its runs. local says that all nodes share this machine.
+func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
+	setDefault := func(name, value string) error {
+		if s.Texts(name) != nil || name == "protocol" && s.SetByRows(name) {
+			return nil
+		}
+		return s.Set(name, value)
+	}
+	// The first expansion finds the settings that are refused, before a default can conflict with them.
+	if err := setDefault("protocol", DefaultProtocols); err != nil {
+		return nil, err
+	}
+	runs, err := s.Expand()
+	for i := 0; err == nil && i < len(runs); i++ {
+		err = check(s, &runs[i])
+	}
+	if err != nil {
+		return nil, err
+	}
+	network, fsync := DefaultNetwork, DefaultFsync
+	if !local {
+		network, fsync = "0s", "0s"
+	}
+	warmup := cmp.Or(runs[0].Duration, DefaultDuration) / warmupDivisor
+	if s.Texts("warmup") != nil {
+		warmup = runs[0].Warmup
+	}
+	err = errors.Join(setDefault("network", network), setDefault("fsync", fsync), setDefault("warmup", warmup.String()))
+	if s.Texts("requests") == nil {
+		err = errors.Join(err, setDefault("duration", (warmup+DefaultDuration-DefaultDuration/warmupDivisor).String()))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s.Expand()
+}
+
+// Notes reports the settings of s that do not apply to the cluster.
+func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
+	var flags []string
+	for _, name := range predictionOnly {
+		if !s.AtDefault(name) || s.SetByRows(name) {
+			flags = append(flags, "--"+name)
+		}
+	}
+	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Replication == "quorum" }) {
+		flags = append(flags, "--replication quorum")
+	}
+	if slices.ContainsFunc(runs, hasOwnCPUTime) {
+		flags = append(flags, "the workload's own CPU times")
+	}
+	if flags != nil {
+		notes = append(notes, "only the prediction, and not the real cluster, uses "+strings.Join(flags, ", "))
+	}
+	return notes
+}
+
+// hasOwnCPUTime reports whether a class of the workload replaces cpu-op.
+func hasOwnCPUTime(run spec.Run) bool {
+	workload, _ := run.NewWorkload() // Expand has validated it.
+	costs, ok := workload.(interface {
+		CPUOp(txnproto.ClassID) (rng.Dist, bool)
+	})
+	for class := 0; ok && class < len(workload.Classes()); class++ {
+		if _, own := costs.CPUOp(txnproto.ClassID(class)); own {
+			return true
+		}
+	}
+	return false
+}
+
+func refuse(setting, value, why, want string) error {
+	return fmt.Errorf("%s: %s cannot be measured, because %s: want %s", names.Shown(setting), value, why, want)
+}
+
+func check(s *spec.Spec, run *spec.Run) error {
+	for _, name := range []string{"network", "fsync"} {
+		if s.SetByRows(name) {
+			return refuse(name, "the value of a row", "each delay is replaced with its fitted time", "a list of values for all rows")
+		}
+	}
+	if s.Texts("extend") != nil && (run.ExtendsWarmup() || run.ExtendsRequests()) {
+		return refuse("extend", run.Get("extend"), "a real run has a fixed length", "none")
+	}
+	return cmp.Or(checkProtocol(run), checkLoad(run), checkCluster(run), checkOthers(run))
+}
+
+func checkProtocol(run *spec.Run) error {
+	p, err := spec.ProtocolNamed(run.Protocol)
+	if err != nil {
+		return err
+	}
+	params, err := run.ProtocolParams()
+	if err != nil {
+		return err
+	}
+	if why := whyUnsupported(p.Under(params)); why != "" {
+		return refuse("protocol", run.Protocol, why, "a locking, timestamp-ordering, optimistic or multiversion protocol")
+	}
+	if name := run.AtomicCommit().Name; name != "two-phase" {
+		return refuse("commit", name, "the cluster has its own implementation of one commit protocol", "two-phase")
+	}
+	return nil
+}
+
+func whyUnsupported(p *txnproto.Protocol) string {
+	_, isExtension := registry.Extended(registry.Protocol, p.Name)
+	switch mode := execmode.Of(p); {
+	case mode == execmode.Sequenced, p.Family == "deterministic":
+		return "it is deterministic, and the cluster has no sequencers"
+	// The models of database servers have no System, but bring the settings of their logs.
+	case p.System != nil, len(p.Defaults) > 0 && !isExtension:
+		return "it models a whole system"
+	case mode.NeedsAccessSet() && execmode.ReleasesEarly(p):
+		return "it both predeclares its locks and releases them early"
+	default:
+		return ""
+	}
+}
+
+func checkLoad(run *spec.Run) error {
+	const workloads = "one such as ycsb, bank, smallbank or tpcc"
+	undo, _ := strconv.ParseFloat(run.WorkloadParam["undo"], 64)
+	switch {
+	case run.Workload == "sql":
+		return refuse("workload", run.Workload, "the cluster executes no SQL", workloads)
+	case run.FiniteRequests() > 0 && run.PerClient == 0:
+		return refuse("workload", run.Workload, "it runs out of requests", workloads)
+	case run.Workload == "ycsb" && undo > 0:
+		return refuse("workload-param", "undo="+run.WorkloadParam["undo"], "the cluster has no savepoints", "undo=0")
+	case run.Peak:
+		return refuse("clients", "peak", "it needs a search", "a list such as 8,16,32")
+	case run.Clients > maxClients:
+		return refuse("clients", run.Get("clients"), "they share one process", fmt.Sprint("at most ", maxClients))
+	default:
+		return nil
+	}
+}
+
+func checkCluster(run *spec.Run) error {
+	switch {
+	case run.Replication == "none":
+		return refuse("replication", run.Replication, "every shard is a Raft group", "raft, with --replicas 1 for a single copy")
+	case run.RPCsInFlight == 0:
+		return refuse("rpcs-in-flight", "0", "hashicorp/raft has no unlimited pipeline", "at least 1")
+	case run.Machines > maxNodes:
+		return refuse("machines", run.Get("machines"), "each is a process with connections to all others", fmt.Sprint("at most ", maxNodes))
+	case run.Shards > maxShards:
+		return refuse("shards", run.Get("shards"), "each has its own connections and files", fmt.Sprint("at most ", maxShards))
+	default:
+		_, err := networkDelay(run)
+		return err
+	}
+}
+
+// checkOthers refuses any setting that the cluster does not know, unless it has its default.
+func checkOthers(run *spec.Run) error {
+	usual, err := spec.DefaultRun("2pl")
+	if err != nil {
+		return err
+	}
+	for _, f := range spec.Fields() {
+		if f.About || slices.Contains(effective, f.Name) || slices.Contains(predictionOnly, f.Name) || !run.Uses(f.Name) {
+			continue
+		}
+		value, want := run.Get(f.Name), usual.Get(f.Name)
+		if value == want || f.Name == "fault" && !run.HasFaults() {
+			continue
+		}
+		why := "the cluster does not implement it"
+		for _, r := range reasons {
+			if slices.Contains(strings.Fields(r.settings), f.Name) {
+				why = r.why
+			}
+		}
+		return refuse(f.Name, value, why, cmp.Or(want, "no such setting"))
+	}
+	return nil
+}

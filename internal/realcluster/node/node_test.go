@@ -1,0 +1,97 @@
+package node
+
+import (
+	"errors"
+	"io"
+	"net"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"interleave/internal/realcluster/transport"
+	"interleave/sim/rng"
+)
+
+// testServer returns a server without replicas, and the other end of its connection to the commanding process.
+func testServer(t *testing.T, fsync time.Duration) (s *server, address string, commander *transport.Conn) {
+	key, err := transport.NewKey(transport.NewSecret())
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, b := net.Pipe()
+	s = newServer(&node{key, transport.NewConn(t.Context(), a), "127.0.0.1:0", t.TempDir()}, 0, &transport.Plan{Fsync: transport.Delay{Dist: rng.Constant(fsync)}})
+	t.Cleanup(s.close)
+	if address, err = s.open(); err != nil {
+		t.Fatal(err)
+	}
+	return s, address, transport.NewConn(t.Context(), b)
+}
+
+func wantFailure(t *testing.T, commander *transport.Conn, text string) {
+	t.Helper()
+	if m, err := commander.Receive(); err != nil || m.Kind != transport.Failed || !strings.Contains(m.Text, text) {
+		t.Errorf("got %+v, %v; want a failure with %q", m, err, text)
+	}
+}
+
+func TestRaftPortNeedsTheKey(t *testing.T) {
+	_, address, _ := testServer(t, 0)
+	other, _ := transport.NewKey(transport.NewSecret())
+	if _, err := other.Dial(t.Context(), address); !errors.Is(err, transport.ErrWrongKey) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestWritesDuringASyncShareTheNext(t *testing.T) {
+	const delay = 5 * time.Millisecond
+	s, _, _ := testServer(t, delay)
+	began := time.Now()
+	var later []*logWrite
+	err := s.disk.write(func() error {
+		for i := range 3 {
+			later = append(later, &logWrite{store: func() error { return nil }, synced: make(chan struct{})})
+			s.disk.queue.Put(later[i])
+		}
+		return nil
+	})
+	for _, w := range later {
+		<-w.synced
+	}
+	if syncs := s.disk.writes.Take().Count; err != nil || syncs != 2 || time.Since(began) < 2*delay {
+		t.Errorf("%d syncs in %v (%v), want 2, one after the other", syncs, time.Since(began), err)
+	}
+}
+
+type fullStore struct{ raft.LogStore }
+
+func (fullStore) StoreLogs([]*raft.Log) error { return errors.New("no space left on device") }
+
+func TestFailedWriteEndsTheRun(t *testing.T) {
+	s, _, commander := testServer(t, time.Microsecond)
+	if (logOnDisk{fullStore{}, s.disk}).StoreLogs(nil) == nil {
+		t.Error("Raft is not told")
+	}
+	wantFailure(t, commander, "cannot write its log: no space")
+}
+
+type endlessConn struct{ net.Conn }
+
+func (endlessConn) Read(p []byte) (int, error)  { return len(p), nil }
+func (endlessConn) Write(p []byte) (int, error) { return len(p), nil }
+
+func TestRaftMessagesAreBounded(t *testing.T) {
+	s, _, commander := testServer(t, 0)
+	conn := newRaftConn(s, endlessConn{})
+	for range 2 {
+		if _, err := io.CopyN(io.Discard, conn, transport.MaxMessageBytes); err != nil {
+			t.Fatal(err)
+		}
+		conn.Write([]byte("answer"))
+	}
+	if _, err := io.CopyN(io.Discard, conn, transport.MaxMessageBytes+1); !errors.Is(err, transport.ErrTooLarge) {
+		t.Errorf("got %v", err)
+	}
+	wantFailure(t, commander, "larger than 64 MiB")
+}

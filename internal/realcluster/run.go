@@ -1,0 +1,159 @@
+package realcluster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"interleave/internal/base/units"
+	"interleave/internal/realcluster/load"
+	"interleave/internal/realcluster/transport"
+	"interleave/reports/result"
+	"interleave/txnproto"
+)
+
+const pollInterval = 5 * time.Millisecond
+
+// run is one measurement. It implements load.Cluster.
+type run struct {
+	cluster *Cluster
+	plan    *transport.Plan
+	nodes   []*member
+	network *transport.Network
+	load    *load.Load
+	final   load.FinalState
+}
+
+// Run measures a plan on new Raft groups, and checks it. A failed check is the result's verdict. After an error, the
+// cluster can only be closed. REQUIRES: Await has succeeded.
+func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result, error) {
+	ctx, cancel := context.WithCancel(c.ctx)
+	defer cancel()
+	r := &run{cluster: c, plan: plan, nodes: c.members[:plan.Nodes]}
+	for range r.nodes {
+		r.final = append(r.final, map[txnproto.ShardID][]txnproto.Row{})
+	}
+	db, err := plan.NewDatabase()
+	if err != nil {
+		return nil, err
+	}
+	if r.network, err = transport.NewNetwork(ctx, plan, "clients"); err != nil {
+		return nil, err
+	}
+	if r.load, err = load.New(ctx, db, config, r, r.network.Timers); err != nil {
+		return nil, err
+	}
+
+	// After a failure, each of these steps returns at once.
+	var addresses []string
+	for _, answer := range r.ask(transport.Message{Kind: transport.Open, Plan: plan}) {
+		addresses = append(addresses, answer.Text)
+	}
+	c.current.Store(r)
+	r.ask(transport.Message{Kind: transport.Elect, Addresses: addresses})
+	r.load.Run()
+	r.settle()
+	usage := r.takeUsage()
+	r.ask(transport.Message{Kind: transport.Dump})
+	r.ask(transport.Message{Kind: transport.Close})
+	if c.ctx.Err() != nil {
+		return nil, context.Cause(c.ctx)
+	}
+
+	measured, err := r.load.Result(r.final)
+	if err != nil {
+		return nil, cmp.Or(context.Cause(c.ctx), err)
+	}
+	addUsage(measured, plan, usage)
+	return measured, nil
+}
+
+// ask sends a command to every node of the run. It returns their answers, or nil if the cluster has failed.
+func (r *run) ask(command transport.Message) (answers []*transport.Message) {
+	if r.cluster.ctx.Err() != nil {
+		return nil
+	}
+	for _, node := range r.nodes {
+		command.Node = node.id
+		node.conn.Send(new(command))
+	}
+	// A node whose controller is in an endless loop keeps its connection alive. Elections take time for each shard.
+	limit := r.load.Patience + time.Duration(len(r.plan.Replicas))*r.plan.ElectionTimeout
+	for _, node := range r.nodes {
+		select {
+		case answer := <-node.answers:
+			answers = append(answers, answer)
+		case <-time.After(limit):
+			r.Fail(fmt.Errorf("%s has not answered for %s", node.name, units.Time(int64(limit))))
+			return nil
+		case <-r.cluster.ctx.Done():
+			return nil
+		}
+	}
+	return answers
+}
+
+// settle waits until no leader has an unfinished transaction, and every follower has applied its whole log.
+func (r *run) settle() {
+	var previous []transport.ReplicaState
+	for changed := time.Now(); ; time.Sleep(pollInterval) {
+		var states []transport.ReplicaState
+		for _, answer := range r.ask(transport.Message{Kind: transport.Poll}) {
+			states = append(states, answer.Replicas...)
+		}
+		newest := map[txnproto.ShardID]uint64{}
+		for _, s := range states {
+			newest[s.Shard] = max(newest[s.Shard], s.Applied)
+		}
+		late := slices.IndexFunc(states, func(s transport.ReplicaState) bool { return s.Busy || s.Applied < newest[s.Shard] })
+		switch {
+		case late < 0:
+			return
+		case !slices.Equal(states, previous):
+			previous, changed = states, time.Now()
+		case time.Since(changed) > r.load.Patience:
+			r.Fail(fmt.Errorf("shard %v does not finish its transactions after the end of the run", states[late].Shard))
+		}
+	}
+}
+
+// receive handles a node's message about the run, in that node's goroutine.
+func (r *run) receive(from *member, m *transport.Message) {
+	if m.Kind == transport.Rows {
+		r.final[from.id][m.From] = append(r.final[from.id][m.From], m.Rows...)
+		return
+	}
+	r.load.Receive(m)
+}
+
+func (r *run) Send(m *transport.Message) { r.network.Send(r.nodes[r.plan.Replicas[m.To][0]].conn, m) }
+func (r *run) Fail(err error)            { r.cluster.fail(err) }
+func (r *run) ResetUsage()               { r.takeUsage() }
+
+func (r *run) takeUsage() *transport.Usage {
+	total := r.network.TakeUsage()
+	for _, answer := range r.ask(transport.Message{Kind: transport.Report}) {
+		total.Add(answer.Usage)
+	}
+	return total
+}
+
+// addUsage completes a result with what the processes have counted, from the start of the window to the last commit.
+func addUsage(r *result.Result, plan *transport.Plan, u *transport.Usage) {
+	r.Measured = &result.Measurement{
+		System: "hashicorp/raft with BoltDB", DelayNS: int64(plan.Network.Mean()), FsyncDelayNS: int64(plan.Fsync.Mean()),
+		CPUUtilization: u.CPU, TimerLatenessNS: int64(u.Lateness.Mean()), LogWriteNS: int64(u.LogWrites.Mean()),
+	}
+	if u.InMemory {
+		r.Measured.System += " in memory (tmpfs)"
+	}
+	r.SetControl(&u.Control)
+	r.Resources = result.Resources{Stations: []result.Station{}, Messages: []result.Traffic{}, LogEntries: u.LogEntries, Fsyncs: uint64(u.LogWrites.Count)}
+	for _, kind := range slices.Sorted(maps.Keys(u.Sent)) {
+		r.Resources.Messages = append(r.Resources.Messages, result.Traffic{Kind: string(kind), Count: u.Sent[kind]})
+		r.Resources.MessageCount += u.Sent[kind]
+	}
+}

@@ -1,0 +1,128 @@
+package summary
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/calreport"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+	"interleave/reports/result"
+)
+
+// predictedName stands below the name of a measured variant.
+const predictedName = "  predicted"
+
+// measuredSummary is the summary of measurements, each with its prediction on the next line. Each side is ranked on its
+// own. It shows every row, however many there are.
+func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.Printer) string {
+	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
+	accuracy := &calreport.Report{Metrics: []metric.Metric{by.Metric()}}
+	for _, d := range []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric, result.StarvedMetric.Metric} {
+		if d != by.Metric() {
+			accuracy.Metrics = append(accuracy.Metrics, d)
+		}
+	}
+	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
+	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
+	var tables []string
+	for i := range s.Configurations {
+		conf, text := &s.Configurations[i], ""
+		if len(s.Configurations) > 1 {
+			text = ranktext.Title(conf) + "\n"
+		}
+		strong := conf.ByRank(true)
+		for j, v := range slices.Concat(strong, conf.ByRank(false)) {
+			if j == len(strong) {
+				text += s.Style.Faint(ranktext.WeakerHeading) + "\n"
+			}
+			text += cols.line(&v, &conf.Contenders()[0], v.Name == conf.Standing().Best())
+			rivals, prediction := predictionOf(&v, model.Comparison)
+			if rivals == nil {
+				continue
+			}
+			row := compared(accuracy.Metrics, v.Runs, prediction.Runs)
+			accuracy.Rows = append(accuracy.Rows, row)
+			if e, defined := row.Error(by.Metric()); defined {
+				errorOf[prediction.Runs[0]] = layout.PadLeft(calreport.ErrorText(by.Metric(), e), cols.overhead)
+			}
+			best := prediction.Name == rivals.Standing().Best()
+			prediction.Name = predictedName
+			text += cols.line(&prediction, &rivals.Contenders()[0], best)
+		}
+		tables = append(tables, text)
+	}
+	accuracy.Summarize()
+	failures := s.failures() + model.failures()
+	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
+	// The command of a measurement has the added delays, and that of its prediction the whole times.
+	heading := s.withChecks(model.sharedSettings()) + s.rankingHeading(s.Comparison)
+	return prose.Sections(heading, failures, table, accuracy.ErrorTable(s.Width),
+		s.Wrap(conditions(measured))+s.remarks(failures == "", fullDetail))
+}
+
+// pairedColumns returns columns that fit both sides, and end with the error of a prediction.
+func pairedColumns(measured, predicted *screen, errorCell func(*rank.Variant, layout.Styler) string) *columns {
+	cols := (&bodyWriter{Comparison: measured.Comparison, Printer: measured.Printer}).columns()
+	other := (&bodyWriter{Comparison: predicted.Comparison, Printer: predicted.Printer}).columns()
+	cols.name = max(cols.name, len(predictedName))
+	cols.ratio, cols.maxValue = max(cols.ratio, other.ratio), max(cols.maxValue, other.maxValue)
+	for _, conf := range predicted.Configurations {
+		for i := range conf.Variants {
+			cols.value = max(cols.value, layout.Width(ranktext.ValueText(&conf.Variants[i])))
+		}
+	}
+	const head = "  error"
+	cols.remark = remarkColumn{[2]string{"", head}, errorCell, true}
+	cols.overhead, cols.bar = len(head), 0
+	cols.fit(measured.Width)
+	return cols
+}
+
+// predictionOf finds the simulated variant with the settings of a measured one. conf is nil if it was interrupted.
+func predictionOf(v *rank.Variant, model *rank.Comparison) (conf *rank.Configuration, _ rank.Variant) {
+	for i := range model.Configurations {
+		for _, other := range model.Configurations[i].Variants {
+			if slices.ContainsFunc(other.Runs, func(r *result.Result) bool { return string(r.Spec) == string(v.Runs[0].Spec) }) {
+				return &model.Configurations[i], other
+			}
+		}
+	}
+	return nil, rank.Variant{}
+}
+
+// compared returns the means of both sides. A failed run has no error.
+func compared(metrics []metric.Metric, measured, predicted []*result.Result) (row calreport.Row) {
+	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() }) {
+		row.Measured, _ = calreport.Estimates(metrics, measured)
+		row.Predicted, _ = calreport.Estimates(metrics, predicted)
+	}
+	return row
+}
+
+// conditions says what was measured, and under which delays.
+func conditions(measured []*result.Result) string {
+	values := func(of func(*result.Measurement) string) string {
+		var texts []string
+		for _, r := range measured {
+			if text := of(r.Measured); !slices.Contains(texts, text) {
+				texts = append(texts, text)
+			}
+		}
+		return strings.Join(texts, " or ")
+	}
+	delay := func(ns int64) string {
+		if ns == 0 {
+			return "nothing"
+		}
+		return prose.Unbroken(units.Time(ns))
+	}
+	return "Measured on " + values(func(m *result.Measurement) string { return m.System }) +
+		", with " + values(func(m *result.Measurement) string { return delay(m.DelayNS) }) + " added to the mean message and " +
+		values(func(m *result.Measurement) string { return delay(m.FsyncDelayNS) }) + " to the mean log write. " +
+		"The settings above have the whole times, as fitted to one client. Another measurement will give other values."
+}

@@ -1,0 +1,38 @@
+package summary
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+)
+
+func TestMeasurementStandsAboveItsPrediction(t *testing.T) {
+	results := append(fake.Measured("2pl", `"ops":1`, 150, 100), fake.Measured("occ", `"ops":1`, 120, 200)...)
+	text := func(results []*result.Result) string {
+		var b strings.Builder
+		if err := Write(&b, rank.By{}, results, layout.ScreenWidth); err != nil {
+			t.Fatal(err)
+		}
+		return layout.Plain(b.String())
+	}
+	for _, want := range []string{
+		`occ measured +200/s .* best .*\n  predicted +120/s .* 0.80× .* −40.0%\n2pl measured +100/s .* 0.50× .*\n  predicted +150/s .* best .* \+50.0%\n`,
+		`throughput +2 +45.0% +45.0% +50.0% +\+5.0%`,
+	} {
+		if got := text(results); !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("want %s in\n%s", want, got)
+		}
+	}
+	if got := text(results[1:3]); strings.Contains(got, "predicted") {
+		t.Errorf("runs of different settings are paired:\n%s", got)
+	}
+	results[1].Verdict = result.VerdictIsolation
+	if got := text(results); strings.Contains(got, "+50.0%") || strings.Contains(got, "reproduce") || strings.Contains(got, "passed") {
+		t.Errorf("a failed measurement has an error, is reproducible or has passed:\n%s", got)
+	}
+}
