@@ -168,6 +168,7 @@ func init() {
 func TestFaultyControllerEndsTheRun(t *testing.T) {
 	c := newCluster(t)
 	plan, config, _ := measure.Plan(runOf("protocol=faulty-waits replicas=1"))
+	config.Duration, config.Requests = time.Second, 0
 	config.Patience = 2 * time.Second
 	if r := must(c.Run(plan, config)); r.Verdict != result.VerdictStalled {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
@@ -175,6 +176,14 @@ func TestFaultyControllerEndsTheRun(t *testing.T) {
 	plan.Protocol = "faulty-panics"
 	if _, err := c.Run(plan, config); err == nil || !strings.Contains(err.Error(), "panic: a bug in the controller") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestShortWindowIsNoStall(t *testing.T) {
+	plan, config, _ := measure.Plan(runOf("protocol=2pl replicas=1 network=5ms"))
+	config.Duration, config.Requests = 20*time.Millisecond, 0
+	if r := must(newCluster(t).Run(plan, config)); r.Verdict != result.VerdictOK {
+		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
 	}
 }
 

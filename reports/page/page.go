@@ -46,6 +46,8 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 // page has a default title.
 type About struct{ Question, Source string }
 
+const predictionsNote = "A series that is not called measured is a prediction. Along a swept setting, points are measured and curves predicted."
+
 // content is the data of the page's template.
 type content struct {
 	Measured bool // some run is from real servers
@@ -126,7 +128,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	c.Measured = slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil })
 	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with its own prediction.
 		c.Focus, c.Summary = "", ""
-		c.Headline = sentences(by.ChartOverview(measured).Answer)
+		c.Headline = sentences(append(by.ChartOverview(measured).Answer, predictionsNote))
 	}
 	c.Sequences = newSequences(examples)
 	if clients != nil {

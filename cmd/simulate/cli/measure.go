@@ -111,7 +111,9 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	if err := cmd.output.record(s, runs); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(cmd.output.metrics.check(scopeOfRuns(runs)), checkOutputSettings(s), bad(s.CheckFiles(runs))); err != nil {
+	scope := scopeOfRuns(runs)
+	scope.measured = true
+	if err := cmp.Or(cmd.output.metrics.check(scope), checkOutputSettings(s), bad(s.CheckFiles(runs))); err != nil {
 		return nil, err
 	}
 	cmd.output.noteUnused(cmd.out.path != "")

@@ -89,13 +89,15 @@ func TestMeasureSavesItsResults(t *testing.T) {
 	t.Chdir(dir)
 	histories, _ := filepath.Glob("h-*.jsonl")
 	for line, want := range map[string]string{
-		"report real/results.json":        "Another measurement",
-		"calibrate real/measured.csv":     "Predicted 2 rows",
-		"run --spec real/calibrated.yaml": "checks passed",
-		"verify real/results.json":        "was measured on real servers",
-		"check " + histories[1]:           "serializable",
-		"measure --out real":              "already has results.json",
-		"measure --listen 127.0.0.1:0":    "key: missing",
+		"report real/results.json":           "is not reproducible",
+		"report real/results.json --details": "is not reproducible",
+		"measure --require lock_waits<1":     "is not measured on a real cluster",
+		"calibrate real/measured.csv":        "Predicted 2 rows",
+		"run --spec real/calibrated.yaml":    "checks passed",
+		"verify real/results.json":           "was measured on real servers",
+		"check " + histories[1]:              "serializable",
+		"measure --out real":                 "already has results.json",
+		"measure --listen 127.0.0.1:0":       "key: missing",
 	} {
 		if out, errs, _ := command(sim.Run, "", strings.Fields(line)...); !strings.Contains(strings.Join(strings.Fields(out+errs), " "), want) {
 			t.Errorf("%s: want %q in\n%s%s", line, want, out, errs)

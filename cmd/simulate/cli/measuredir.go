@@ -13,6 +13,7 @@ import (
 	"interleave/internal/experiment/measure"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/figures"
 )
 
 // The files of a measurement, beside its report and its figures.
@@ -72,11 +73,15 @@ func (d *measurementDir) saveReport(study *measure.Study, like *output) error {
 		return nil
 	}
 	o := *like
-	o.files = reportFiles{html: d.file(store.ReportFile), charts: study.Spec.Figures()}
-	if o.files.charts != nil {
+	o.files = reportFiles{html: d.file(store.ReportFile)}
+	kinds := study.Spec.Figures()
+	if len(kinds) > 0 {
 		o.files.figures = d.file(store.FiguresDir)
 	}
-	err := cmp.Or(o.files.prepare(), o.writeHTML(study.Spec, study.Results, htmlreport.Pictures{}), o.writeFigures(study.Spec, study.Results))
+	charts := func() ([]figures.File, error) {
+		return figures.RankedFiles(study.Results, o.ranking(study.Spec), kinds...)
+	}
+	err := cmp.Or(o.files.prepare(), o.writeHTML(study.Spec, study.Results, htmlreport.Pictures{}), o.files.writeFigures(charts))
 	d.figures = o.files.written
 	return err
 }

@@ -133,6 +133,7 @@ type metricScope struct {
 	faults   bool            // Some run has a fault plan.
 	baseline bool            // Some run has no fault plan.
 	old      bool            // Some result has no latency histogram.
+	measured bool            // The runs are on real servers.
 }
 
 func scopeOfRuns(runs []spec.Run) metricScope {
@@ -200,6 +201,8 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 			return badf("%s: %s needs runs without faults to compare with: want --fault none as well", flag, m)
 		case m.NeedsHistogram() && s.old:
 			return badf("%s: %s needs the latency histogram, which results before version 0.7 lack: want p50, p90, p99 or p99.9, or repeat the runs", flag, m)
+		case s.measured && isSimulatedOnly(m):
+			return badf("%s: %s is not measured on a real cluster: want a metric that clients observe, such as throughput, abort_ratio or p99", flag, m)
 		case m.NeedsZones():
 			if err := m.CheckZones(s.zones()); err != nil {
 				return badf("%s: %w", flag, err)
@@ -211,4 +214,16 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 		}
 	}
 	return nil
+}
+
+// isSimulatedOnly reports whether a result lacks a metric merely because it is from real servers.
+func isSimulatedOnly(m metric.Metric) bool {
+	simulated, measured := &reports.Result{}, &reports.Result{Measured: &reports.Measurement{}}
+	d, known := simulated.Definition(m.Name)
+	if !known {
+		return false
+	}
+	_, inSimulated := d.Lookup(simulated)
+	_, inMeasured := d.Lookup(measured)
+	return inSimulated && !inMeasured
 }

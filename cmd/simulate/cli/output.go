@@ -161,6 +161,9 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 		if (o.layout.x != "" || o.layout.relativeTo != "") && slices.ContainsFunc(results, (*reports.Result).Faulted) {
 			o.env.note("with faults, --x and --relative-to apply only to the charts")
 		}
+		if measured, _ := runset.Paired(results); measured != nil && (s.Get("x") != "" || s.Get("relative-to") != "") {
+			o.env.note("with measurements, --x and --relative-to apply only to the charts")
+		}
 		if s.Rows() != nil || namedrows.Any(results) || s.Get("x") != "" || s.Get("relative-to") != "" {
 			err = by.WriteTables(text, results, width, s.Rows())
 		} else {

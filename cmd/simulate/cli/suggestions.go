@@ -66,7 +66,7 @@ func storedSweep(paths []string, results []*reports.Result) string {
 		first = runset.Arguments(runset.RequestedCommand(results[0]))
 	}
 	switch {
-	case results[0].Measured != nil:
+	case slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil }):
 		return ""
 	case len(paths) > 1, kindAt(paths[0]) == searchDir:
 		return first

@@ -51,16 +51,10 @@ var (
 
 // Notes on the machines of a measurement.
 var (
-	MachineBusy = define("machine-busy", Bottleneck, func(fields) message.Message {
-		return message.Sprintf("bottleneck: busy CPUs, not only the protocol, decided the measurement; use fewer %v or a longer %v",
-			message.Setting("clients"), message.Setting("network"))
-	})
-	TimersLate = define("timers-late", Bottleneck, func(fields) message.Message {
-		return message.Sprintf("bottleneck: late timers lengthened the added delays; stop other programs, or use a longer %v", message.Setting("network"))
-	})
-	DiskSlowed = define("disk-slowed", Bottleneck, func(fields) message.Message {
-		return message.Sprintf("bottleneck: the real disk was slower than with one client; use a longer %v, or a disk for each node", message.Setting("fsync"))
-	})
+	NotReproducible = define("not-reproducible", Caveat, detail(""))
+	MachineBusy     = define("machine-busy", Bottleneck, bottleneck("busy CPUs slowed the real cluster", "clients", "network"))
+	TimersLate      = define("timers-late", Bottleneck, bottleneck("late timers lengthened the added delays", "network", "fsync"))
+	DiskSlowed      = define("disk-slowed", Bottleneck, bottleneck("the real disk was slower than with one client", "fsync"))
 )
 
 // Notes on settings.

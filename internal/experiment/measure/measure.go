@@ -82,17 +82,19 @@ func (s *Study) Predict() error {
 // Measure measures the run with the given index, and appends to Results.
 func (s *Study) Measure(i int) error {
 	run, predicted := &s.Runs[i], s.predictions[i]
-	s.Progress(fmt.Sprintf("measuring %d of %d", i+1, len(s.Runs)), run.Slug())
+	s.Progress(fmt.Sprintf("measuring %d of %d", i+1, len(s.Runs)), run.Protocol)
 	plan, config, err := Plan(run)
 	if err != nil {
 		return err
 	}
 	config.Dir, config.Spec = s.Dir, string(predicted.Spec)
 	// Both sides have the same thresholds, so that their starved shares can be compared.
+	slowest := predicted.Latency.MaxNS
 	for _, class := range predicted.Classes {
+		slowest = max(slowest, class.Starvation.Threshold.UncontendedNS)
 		config.Thresholds = append(config.Thresholds, *class.Starvation.Threshold)
 	}
-	config.Patience += 2 * time.Duration(predicted.Latency.MaxNS)
+	config.Patience += 3 * time.Duration(slowest)
 	var history *atomicfile.File
 	if run.History != "" {
 		if history, err = atomicfile.Create(run.History, atomicfile.OwnPart); err != nil {
@@ -105,10 +107,27 @@ func (s *Study) Measure(i int) error {
 	if err != nil {
 		return err
 	}
-	r.Spec, r.Row = predicted.Spec, predicted.Row
-	r.Execution = predicted.Execution
+	s.describe(r, run, predicted)
+	s.Results = append(s.Results, predicted, r)
+	if history != nil {
+		return history.Commit()
+	}
+	return nil
+}
+
+// describe gives a measured result its settings and its notes.
+func (s *Study) describe(r *result.Result, run *spec.Run, predicted *result.Result) {
+	r.Spec, r.Execution = predicted.Spec, predicted.Execution
+	if predicted.Row != nil {
+		r.Row = new(*predicted.Row)
+		r.Row.Name += " measured"
+	}
 	r.Version, r.Command = predicted.Version, commandOf(run)
 	r.AddNotes(interference(r.Measured, s.network[run.Network], s.fsync[run.Fsync.String()])...)
+	r.AddNotes(note.NotReproducible.With(note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))
+	if r.Committed == 0 && r.Verdict == result.VerdictOK {
+		r.AddNotes(note.NothingCommitted.With(note.Args{Advice: "a longer --duration"}))
+	}
 	if r.Unsteady != "" {
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
 	}
@@ -117,11 +136,6 @@ func (s *Study) Measure(i int) error {
 			r.AddNotes(n)
 		}
 	}
-	s.Results = append(s.Results, predicted, r)
-	if history != nil {
-		return history.Commit()
-	}
-	return nil
 }
 
 // commandOf returns the command that measures a run again. It states the settings whose defaults differ from those of
@@ -140,24 +154,26 @@ func commandOf(run *spec.Run) string {
 const (
 	// busyCPUs is the utilization from which a message often waits for a CPU that another process holds.
 	busyCPUs = 0.7
-	// toleratedExcess is the share by which a message or a log write may take longer than in its probe.
+	// toleratedExcess is the share by which a message or a replicated write may take longer than in its probe.
 	toleratedExcess = 0.05
 )
 
 // interference returns a note for each way in which the machines, rather than the protocol, have shaped a measurement.
 // The fitted times include what the probes have suffered, so only an excess over that counts.
 func interference(m *result.Measurement, network, fsync fittedCost) (notes []note.Note) {
-	exceeds := func(excessNS int64, cost fittedCost) bool {
-		return float64(excessNS) > toleratedExcess*float64(cost.time.Mean())
+	exceeds := func(excessNS int64, of time.Duration) bool {
+		return float64(excessNS) > toleratedExcess*float64(of)
 	}
+	message := network.time.Mean()
+	write := fsync.time.Mean() + message // A replicated entry takes two of each, so a slow network hides a slow disk.
 	if m.CPUUtilization >= busyCPUs {
 		notes = append(notes, note.MachineBusy.Note())
 	}
 	lateness := m.TimerLatenessNS - network.probe.TimerLatenessNS
-	if m.DelayNS > 0 && exceeds(lateness, network) || m.FsyncDelayNS > 0 && exceeds(lateness, fsync) {
+	if m.DelayNS > 0 && exceeds(lateness, message) || m.FsyncDelayNS > 0 && exceeds(lateness, write) {
 		notes = append(notes, note.TimersLate.Note())
 	}
-	if exceeds(m.LogWriteNS-fsync.probe.LogWriteNS, fsync) {
+	if exceeds(m.LogWriteNS-fsync.probe.LogWriteNS, write) {
 		notes = append(notes, note.DiskSlowed.Note())
 	}
 	return notes

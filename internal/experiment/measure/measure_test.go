@@ -59,6 +59,14 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+func TestChoiceOfProtocols(t *testing.T) {
+	for yaml, want := range map[string]int{"seed: 1": 3, "protocol: all": 25, "rows: [A = 2pl victim=oldest, B = mvto]": 2} {
+		if runs, err := Expand(specOf(t, "distribution: uniform, "+yaml), true); len(runs) != want {
+			t.Errorf("%s: %d runs (%v), want %d", yaml, len(runs), err, want)
+		}
+	}
+}
+
 func TestListsNameSettings(t *testing.T) {
 	listed := slices.Concat(effective, predictionOnly)
 	for _, r := range reasons {
@@ -148,7 +156,7 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 
 func TestInterference(t *testing.T) {
 	probe := &result.Measurement{TimerLatenessNS: 50e3, LogWriteNS: 1e6}
-	network, fsync := fittedCost{rng.Constant(2 * time.Millisecond), probe}, fittedCost{rng.Constant(10 * time.Millisecond), probe}
+	network, fsync := fittedCost{rng.Constant(2 * time.Millisecond), probe}, fittedCost{rng.Constant(8 * time.Millisecond), probe}
 	for m, want := range map[result.Measurement]note.Kind{
 		{DelayNS: 1, CPUUtilization: 0.69, TimerLatenessNS: 149e3, LogWriteNS: 1.49e6}: "",
 		{CPUUtilization: 0.71}:                    note.MachineBusy,

@@ -22,9 +22,9 @@ import (
 // A probe's delays are constant, at the means of the run's distributions, so that a few requests give a precise median.
 
 const (
-	probeTime = time.Second
-	// A probe lasts for at least this many of its log writes and round trips.
-	probeDelays   = 20
+	// A probe lasts for at least this time, and this number of requests.
+	probeTime     = time.Second
+	probeRequests = 15
 	modelRequests = 200
 	// overheadGuess is where the search for the machine's own time begins.
 	overheadGuess = 100 * time.Microsecond
@@ -124,7 +124,8 @@ func (s *Study) measureProbe(like *spec.Run, setting string, added probeTimes) (
 		return nil, err
 	}
 	plan.ElectionTimeout, plan.Lease = timeouts(like)
-	config.Dir, config.Duration = s.Dir, max(probeTime, probeDelays*(2*added.network+added.fsync))
+	config.Dir = s.Dir
+	config.Duration, config.Requests = probeTime, probeRequests
 	r, err := s.Cluster.Run(plan, config)
 	if err == nil && r.Verdict != result.VerdictOK {
 		err = fmt.Errorf("the probe of --%s has failed: %s", setting, r.Why)

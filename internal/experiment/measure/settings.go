@@ -48,12 +48,13 @@ var (
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth`)
 	// predictionOnly settings are reported as not applying to the measurement.
 	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders
-		rpc-timeout shorten run-length max-virtual-time check check-window`))
+		rpc-timeout shorten run-length max-virtual-time check-window`))
 )
 
 // reasons say why the settings with these names are refused.
 var reasons = []struct{ settings, why string }{
-	{"fault crash loss", "a real run ends at its first fault"},
+	{"check", "every real run is checked"},
+	{"fault crash", "a real run ends at its first fault"},
 	{"timestamps", "the clients' process is the timestamp counter"},
 	{"rate per-client mpl retry-buffer", "the clients form a plain closed loop"},
 	{"logic write-path read-path", "the clients send each operation to its leader"},
@@ -66,13 +67,13 @@ var reasons = []struct{ settings, why string }{
 // Expand gives s the defaults of a measurement, and returns its runs. local says that all nodes share this machine.
 func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 	setDefault := func(name, value string) error {
-		if s.Texts(name) != nil || name == "protocol" && s.SetByRows(name) {
+		if s.Texts(name) != nil {
 			return nil
 		}
 		return s.Set(name, value)
 	}
 	// The first expansion finds the settings that are refused, before a default can conflict with them.
-	if err := setDefault("protocol", DefaultProtocols); err != nil {
+	if err := chooseProtocols(s); err != nil {
 		return nil, err
 	}
 	runs, err := s.Expand()
@@ -98,6 +99,29 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 		return nil, err
 	}
 	return s.Expand()
+}
+
+// chooseProtocols applies the default, and narrows all to the protocols that can be measured.
+func chooseProtocols(s *spec.Spec) error {
+	all := spec.New()
+	switch err := all.Set("protocol", "all"); {
+	case s.Get("protocol") == all.Get("protocol"):
+		return s.Set("protocol", strings.Join(protocols(), ","))
+	case s.Texts("protocol") == nil && s.Texts("rows") == nil:
+		return s.Set("protocol", DefaultProtocols)
+	default:
+		return err
+	}
+}
+
+// protocols returns the names of those that can be measured.
+func protocols() (supported []string) {
+	for _, p := range txnproto.AllProtocols() {
+		if whyUnsupported(p) == "" {
+			supported = append(supported, p.Name)
+		}
+	}
+	return supported
 }
 
 // Notes reports the settings of s that do not apply to the cluster.
@@ -160,7 +184,7 @@ func checkProtocol(run *spec.Run) error {
 		return err
 	}
 	if why := whyUnsupported(p.Under(params)); why != "" {
-		return refuse("protocol", run.Protocol, why, "a locking, timestamp-ordering, optimistic or multiversion protocol")
+		return refuse("protocol", run.Protocol, why, "one of "+strings.Join(protocols(), ", "))
 	}
 	if name := run.AtomicCommit().Name; name != "two-phase" {
 		return refuse("commit", name, "the cluster has its own implementation of one commit protocol", "two-phase")

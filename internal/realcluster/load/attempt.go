@@ -16,7 +16,7 @@ type attempt struct {
 	tx txnproto.Info
 	// inbox has room for all that can be outstanding: one reply and one Killed message of each shard.
 	inbox chan *transport.Message
-	// over cancels the attempt when the window closes. It is nil once others may depend on the attempt's outcome.
+	// over cancels the attempt when the clients stop. It is nil once others may depend on the attempt's outcome.
 	over <-chan struct{}
 
 	branches []*branch // in order of first access
@@ -41,7 +41,7 @@ type executor interface {
 var errUnsupportedStep = errors.New("workload: savepoints and scripts of several transactions cannot be measured")
 
 func newAttempt(s *session, tx txnproto.Info) *attempt {
-	return &attempt{s: s, tx: tx, inbox: make(chan *transport.Message, 2*s.db.Shards()), over: s.closed}
+	return &attempt{s: s, tx: tx, inbox: make(chan *transport.Message, 2*s.db.Shards()), over: s.stopped}
 }
 
 // execute runs the program and commits.

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/collect"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
@@ -34,7 +33,8 @@ type Config struct {
 	Priorities  txnproto.Prioritized // may be nil
 	GCInterval  time.Duration
 
-	// The window opens after Warmup. It closes after Duration, which includes the warm-up, or else after Requests.
+	// The window opens after Warmup. It closes once Duration, which includes the warm-up, has passed, and Requests
+	// have completed in it. Either may be 0.
 	Warmup, Duration time.Duration
 	Requests         int
 	// Patience is how long requests may be in progress without any completing.
@@ -65,7 +65,7 @@ type Load struct {
 	db      *transport.Database
 	cluster Cluster
 	timers  *machine.Timers
-	closed  chan struct{} // closed with the window
+	stopped chan struct{} // closed when the clients must stop
 
 	mu       sync.Mutex // guards the remaining fields, and the sessions
 	began    time.Time
@@ -82,11 +82,13 @@ type Load struct {
 	result    *result.Result    // nil until the window has closed
 	latency   machine.Durations // of all committed requests, for adaptive backoff
 	lastEnd   event.Time        // of any request
+	aborts    int               // since then
+	stopping  bool
 }
 
 // New returns clients that have not started. They stop, and release what they hold, when ctx is done.
 func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluster, timers *machine.Timers) (_ *Load, err error) {
-	l := &Load{Config: cfg, ctx: ctx, db: db, cluster: cluster, timers: timers, closed: make(chan struct{})}
+	l := &Load{Config: cfg, ctx: ctx, db: db, cluster: cluster, timers: timers, stopped: make(chan struct{})}
 	if w, ok := db.Workload.(txnproto.Pipeliner); ok && cfg.Pipeline {
 		w.Pipeline()
 	}
@@ -125,90 +127,6 @@ func (l *Load) locked(f func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	f()
-}
-
-// timeWindow opens the window, and returns when it has closed.
-func (l *Load) timeWindow() {
-	var warm, over <-chan time.Time
-	if l.Warmup > 0 {
-		warm = time.After(l.Warmup)
-	}
-	if l.Duration > 0 {
-		over = time.After(l.Duration)
-	}
-	for watchdog := time.Tick(l.Patience / 10); ; {
-		select {
-		case <-warm:
-			l.cluster.ResetUsage()
-			l.locked(func() {
-				l.collector.ResetWindow(l.now())
-				l.measuring = true
-			})
-		case <-over:
-			l.locked(l.closeWindow)
-		case <-watchdog:
-			l.locked(func() {
-				if l.stalled() {
-					l.closeWindow()
-				}
-			})
-		case <-l.closed:
-			return
-		case <-l.ctx.Done():
-			return
-		}
-	}
-}
-
-func (l *Load) stalled() bool {
-	for _, s := range l.sessions {
-		if s.request != nil && l.now().Sub(max(s.request.Arrival, l.lastEnd)) > l.Patience {
-			return true
-		}
-	}
-	return false
-}
-
-func (l *Load) requestEnded(r *client.RequestRecord) {
-	if l.result != nil {
-		return
-	}
-	l.lastEnd = r.End
-	if r.Ending == client.EndCommitted {
-		l.latency.Add(machine.Durations{Count: 1, Sum: r.End.Sub(r.Arrival)})
-	}
-	l.collector.RequestEnded(r)
-	if l.measuring && l.Duration == 0 && l.collector.Ended() >= uint64(l.Requests) {
-		l.closeWindow()
-	}
-}
-
-// closeWindow computes the statistics, and makes the clients stop.
-func (l *Load) closeWindow() {
-	if l.result != nil {
-		return
-	}
-	var open []collect.Open
-	for _, s := range l.sessions {
-		if r := s.request; r != nil {
-			open = append(open, collect.Open{Request: r.Request, Client: r.Client, Class: r.Class, Attempts: r.Attempts, Arrival: r.Arrival, Reason: r.Reason})
-		}
-	}
-	r := l.collector.Finish(l.now(), open)
-	r.WarmupNS = r.VirtualNS - r.WindowNS
-	r.Laws = []result.Law{} // They relate the components of latency, which a client cannot observe.
-	runset.MarkCensored(r)
-	if w, ok := l.db.Workload.(txnproto.Standardized); ok {
-		r.SetStandard(w.Standard())
-	}
-	if l.stalled() || l.collector.Ended() == 0 {
-		r.Verdict, r.Why = result.VerdictStalled, "no request completed in the last "+units.Time(int64(l.now()-l.lastEnd))
-		if aborts, _ := l.collector.Barren(); aborts > uint64(len(l.sessions)) {
-			r.Verdict = result.VerdictLivelocked
-		}
-	}
-	l.result = r
-	close(l.closed)
 }
 
 // Receive handles a message of a shard.

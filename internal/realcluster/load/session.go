@@ -142,6 +142,7 @@ func (s *session) try(tx txnproto.Info) error {
 	}
 	if abort, aborted := errors.AsType[*abortError](err); aborted {
 		record.Reason, r.Reason = abort.reason, abort.reason
+		s.aborts++
 	}
 	s.checks.attemptEnded(a, record)
 	if s.result == nil {
@@ -152,8 +153,8 @@ func (s *session) try(tx txnproto.Info) error {
 
 // sleep pauses between attempts.
 func (s *session) sleep(d time.Duration) error {
-	_, _ = s.wait(nil, s.timers.After(d), s.closed)
-	if s.result != nil || s.ctx.Err() != nil {
+	_, _ = s.wait(nil, s.timers.After(d), s.stopped)
+	if s.stopping || s.ctx.Err() != nil {
 		return errOver
 	}
 	return nil

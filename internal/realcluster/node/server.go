@@ -15,11 +15,10 @@ import (
 	"interleave/txnproto"
 )
 
-const (
-	// A connection between nodes begins with the shard whose Raft group it serves, or with betweenLeaders.
-	betweenLeaders txnproto.ShardID = -1
-	rowsPerMessage                  = 10_000
-)
+// A connection between nodes begins with the shard whose Raft group it serves, or with betweenLeaders.
+const betweenLeaders txnproto.ShardID = -1
+
+const rowsPerMessage = 10_000
 
 // server is a node during one run.
 type server struct {

@@ -95,6 +95,9 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	for _, r := range w.Results {
 		for _, f := range runset.Flags(r) {
 			name, value := f.Name, f.Value
+			if r.Measured != nil && (name == "network" || name == "fsync") {
+				value = r.Setting(name) // the whole time, as in its prediction; the command has only the added delay
+			}
 			text := strings.TrimRight(names.Shown(name)+" "+value, " ")
 			switch name {
 			case "param":

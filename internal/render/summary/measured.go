@@ -48,7 +48,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 			row := compared(accuracy.Metrics, v.Runs, prediction.Runs)
 			accuracy.Rows = append(accuracy.Rows, row)
 			if e, defined := row.Error(by.Metric()); defined {
-				errorOf[prediction.Runs[0]] = layout.PadLeft(calreport.ErrorText(by.Metric(), e), cols.overhead)
+				errorOf[prediction.Runs[0]] = errorCell(by.Metric(), e)
 			}
 			best := prediction.Name == rivals.Standing().Best()
 			prediction.Name = predictedName
@@ -59,14 +59,12 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 	accuracy.Summarize()
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
-	// The command of a measurement has the added delays, and that of its prediction the whole times.
-	heading := s.withChecks(model.sharedSettings()) + s.rankingHeading(s.Comparison)
-	return prose.Sections(heading, failures, table, accuracy.ErrorTable(s.Width),
+	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, accuracy.ErrorTable(s.Width),
 		s.Wrap(conditions(measured))+s.remarks(failures == "", fullDetail))
 }
 
 // pairedColumns returns columns that fit both sides, and end with the error of a prediction.
-func pairedColumns(measured, predicted *screen, errorCell func(*rank.Variant, layout.Styler) string) *columns {
+func pairedColumns(measured, predicted *screen, cell func(*rank.Variant, layout.Styler) string) *columns {
 	cols := (&bodyWriter{Comparison: measured.Comparison, Printer: measured.Printer}).columns()
 	other := (&bodyWriter{Comparison: predicted.Comparison, Printer: predicted.Printer}).columns()
 	cols.name = max(cols.name, len(predictedName))
@@ -76,11 +74,21 @@ func pairedColumns(measured, predicted *screen, errorCell func(*rank.Variant, la
 			cols.value = max(cols.value, layout.Width(ranktext.ValueText(&conf.Variants[i])))
 		}
 	}
-	const head = "  error"
-	cols.remark = remarkColumn{[2]string{"", head}, errorCell, true}
-	cols.overhead, cols.bar = len(head), 0
+	cols.remark = remarkColumn{[2]string{"", layout.PadLeft("error", errorWidth)}, cell, true}
+	cols.overhead, cols.bar = errorWidth, 0
 	cols.fit(measured.Width)
 	return cols
+}
+
+// errorWidth fits "+99.9 pp".
+const errorWidth = 8
+
+func errorCell(m metric.Metric, e float64) string {
+	text := calreport.ErrorText(m, e)
+	if layout.Width(text) > errorWidth && m.Unit != metric.Share {
+		text = ">+9999%"
+	}
+	return layout.PadLeft(text, errorWidth)
 }
 
 // predictionOf finds the simulated variant with the settings of a measured one. conf is nil if it was interrupted.
@@ -95,9 +103,9 @@ func predictionOf(v *rank.Variant, model *rank.Comparison) (conf *rank.Configura
 	return nil, rank.Variant{}
 }
 
-// compared returns the means of both sides. A failed run has no error.
+// compared returns the means of both sides. A run that has failed or committed nothing has no error.
 func compared(metrics []metric.Metric, measured, predicted []*result.Result) (row calreport.Row) {
-	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() }) {
+	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
 		row.Measured, _ = calreport.Estimates(metrics, measured)
 		row.Predicted, _ = calreport.Estimates(metrics, predicted)
 	}
@@ -117,12 +125,12 @@ func conditions(measured []*result.Result) string {
 	}
 	delay := func(ns int64) string {
 		if ns == 0 {
-			return "nothing"
+			return "none"
 		}
 		return prose.Unbroken(units.Time(ns))
 	}
 	return "Measured on " + values(func(m *result.Measurement) string { return m.System }) +
-		", with " + values(func(m *result.Measurement) string { return delay(m.DelayNS) }) + " added to the mean message and " +
-		values(func(m *result.Measurement) string { return delay(m.FsyncDelayNS) }) + " to the mean log write. " +
-		"The settings above have the whole times, as fitted to one client. Another measurement will give other values."
+		". Mean added delay: " + values(func(m *result.Measurement) string { return delay(m.DelayNS) }) + " per message, " +
+		values(func(m *result.Measurement) string { return delay(m.FsyncDelayNS) }) + " per log write. " +
+		"The settings above have the whole times, as fitted to one client."
 }

@@ -31,10 +31,6 @@ func newScreen(c *rank.Comparison, p prose.Printer) *screen {
 // heading says which settings the runs share, and whether their checks passed. It
 // leaves out the settings that are shown elsewhere.
 func (s *screen) heading(elsewhere ...string) string {
-	return s.withChecks(s.sharedSettings(elsewhere...))
-}
-
-func (s *screen) sharedSettings(elsewhere ...string) string {
 	get := func(name string) string { v, _ := s.Shared(name); return v }
 	parts := []string{get("workload")}
 	if d := runset.DistributionOf(s.Results[0]); !s.VariesKeys && d != (runset.Distribution{}) {
@@ -56,11 +52,7 @@ func (s *screen) sharedSettings(elsewhere ...string) string {
 	parts = append(parts, s.runs.SharedLogic(), replication, network)
 	parts = append(parts, s.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "subject-to", "replication", "regions", "network")...)...)
 	parts = append(parts, s.seeds(), s.missing())
-	return prose.Wrap(prose.DotList(parts), s.Width, "  ")
-}
-
-// withChecks completes a heading with the outcome of the checks, if they passed.
-func (s *screen) withChecks(text string) string {
+	text := prose.Wrap(prose.DotList(parts), s.Width, "  ")
 	if !s.Passed() {
 		return text + "\n"
 	}
