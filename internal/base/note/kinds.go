@@ -54,6 +54,7 @@ var (
 	NotReproducible = define("not-reproducible", Caveat, detail(""))
 	MachineBusy     = define("machine-busy", Bottleneck, bottleneck("busy CPUs slowed the real cluster", "clients", "network"))
 	TimersLate      = define("timers-late", Bottleneck, bottleneck("late timers lengthened the added delays", "network", "fsync"))
+	ProbeSlowed     = define("probe-slowed", Warning, fixed("warning: the machine was slower during a probe than later, so predictions are too low; measure again"))
 	DiskSlowed      = define("disk-slowed", Bottleneck, bottleneck("the real disk was slower than with one client", "fsync"))
 )
 

@@ -159,7 +159,7 @@ const (
 )
 
 // interference returns a note for each way in which the machines, rather than the protocol, have shaped a measurement.
-// The fitted times include what the probes have suffered, so only an excess over that counts.
+// The fitted times include what the probes have suffered, so only a difference from that counts.
 func interference(m *result.Measurement, network, fsync fittedCost) (notes []note.Note) {
 	exceeds := func(excessNS int64, of time.Duration) bool {
 		return float64(excessNS) > toleratedExcess*float64(of)
@@ -173,8 +173,12 @@ func interference(m *result.Measurement, network, fsync fittedCost) (notes []not
 	if m.DelayNS > 0 && exceeds(lateness, message) || m.FsyncDelayNS > 0 && exceeds(lateness, write) {
 		notes = append(notes, note.TimersLate.Note())
 	}
-	if exceeds(m.LogWriteNS-fsync.probe.LogWriteNS, write) {
+	slowdown := m.LogWriteNS - fsync.probe.LogWriteNS
+	if exceeds(slowdown, write) {
 		notes = append(notes, note.DiskSlowed.Note())
+	}
+	if m.LogWriteNS > 0 && exceeds(-slowdown, write) || m.DelayNS > 0 && exceeds(-lateness, message) {
+		notes = append(notes, note.ProbeSlowed.Note())
 	}
 	return notes
 }

@@ -163,6 +163,8 @@ func TestInterference(t *testing.T) {
 		{DelayNS: 1, TimerLatenessNS: 151e3}:      note.TimersLate,
 		{FsyncDelayNS: 1, TimerLatenessNS: 549e3}: "",
 		{FsyncDelayNS: 1, TimerLatenessNS: 551e3}: note.TimersLate,
+		{LogWriteNS: 0.51e6}:                      "",
+		{LogWriteNS: 0.49e6}:                      note.ProbeSlowed,
 		{LogWriteNS: 1.51e6}:                      note.DiskSlowed,
 	} {
 		var got note.Kind
