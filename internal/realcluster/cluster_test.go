@@ -153,7 +153,37 @@ func (f faulty) Access(*txnproto.Txn, *txnproto.Op) txnproto.Answer { return f()
 func (faulty) Prepare(*txnproto.Txn) txnproto.Answer                { return txnproto.Granted }
 func (faulty) Finish(*txnproto.Txn, txnproto.Outcome)               {}
 
+// greeter writes to the other shards as soon as it exists, and grants nothing before they have all written to it.
+type greeter struct {
+	faulty
+	missing int
+}
+
+func newGreeter(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
+	g := &greeter{missing: h.Shards() - 1}
+	g.faulty = func() txnproto.Answer {
+		if g.missing > 0 {
+			return txnproto.Abort(txnproto.NoWait)
+		}
+		return txnproto.Granted
+	}
+	for shard := range txnproto.ShardID(h.Shards()) {
+		if shard != h.Shard() {
+			h.Send(shard, &txnproto.PeerMessage{})
+		}
+	}
+	return g
+}
+
+func (g *greeter) Receive(txnproto.ShardID, *txnproto.PeerMessage) { g.missing-- }
+func (g *greeter) PeerReset(txnproto.ShardID)                      {}
+
+func TestControllerMaySendAtOnce(t *testing.T) {
+	passing(t, newCluster(t), "protocol=faulty-greets shards=6 replicas=1 clients=1 requests=5")
+}
+
 func init() {
+	txnproto.Register(&txnproto.Protocol{Name: "faulty-greets", Family: "test", Promise: "serializable", Help: "for tests", Source: "none", New: newGreeter})
 	for name, f := range map[string]faulty{
 		"faulty-waits":  func() txnproto.Answer { return txnproto.Waiting },
 		"faulty-panics": func() txnproto.Answer { panic("a bug in the controller") },

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"interleave/internal/realcluster/machine"
@@ -16,9 +17,10 @@ import (
 
 // child is a node process that this one has started.
 type child struct {
-	cmd    *exec.Cmd
-	stderr head
-	exited chan struct{}
+	cmd     *exec.Cmd
+	stderr  head
+	exited  chan struct{}
+	stopped atomic.Bool // this process has killed it
 }
 
 // head keeps the beginning of what is written to it, which is where a Go program says why it has crashed.
@@ -71,17 +73,21 @@ func (p *child) failure() error {
 
 // reapChildren waits for the nodes to exit, kills those that do not, and removes what they have left.
 func (c *Cluster) reapChildren() (crash error) {
-	deadline := time.Now().Add(node.StopLimit)
-	for _, p := range c.children {
-		select {
-		case <-p.exited:
-			// A node exits with 1 when it is told of another's failure.
-			if code := p.cmd.ProcessState.ExitCode(); code != 0 && code != 1 {
-				crash = cmp.Or(crash, p.failure())
+	defer time.AfterFunc(node.StopLimit, func() {
+		for _, p := range c.children {
+			select {
+			case <-p.exited:
+			default:
+				p.stopped.Store(true)
+				_ = p.cmd.Process.Kill() // It may have exited just now.
 			}
-		case <-time.After(time.Until(deadline)):
-			_ = p.cmd.Process.Kill() // It may have exited just now.
-			<-p.exited
+		}
+	}).Stop()
+	for _, p := range c.children {
+		<-p.exited
+		// A node exits with 1 when it is told of another's failure.
+		if code := p.cmd.ProcessState.ExitCode(); code != 0 && code != 1 && !p.stopped.Load() {
+			crash = cmp.Or(crash, p.failure())
 		}
 	}
 	if c.children != nil {

@@ -82,7 +82,20 @@ func (r *replica) open() (err error) {
 	return err
 }
 
-// lead creates the group, wins its election, and starts the controller.
+// startController creates the controller, which may send messages at once. Only clients make it use the log.
+func (r *replica) startController() {
+	r.proposals = machine.NewQueue(r.server.ctx, func(entries [][]byte) {
+		for _, entry := range entries {
+			r.raft.Apply(entry, 0) // It fails only with the leadership or the disk, which both end the run.
+		}
+	})
+	r.handle(func() {
+		r.elected, r.alarm = time.Now(), event.Never
+		r.leader = shard.NewLeader(r.shard, r.db, r.state, r)
+	})
+}
+
+// lead creates the group, and wins its election.
 func (r *replica) lead() error {
 	s := r.server
 	var group raft.Configuration
@@ -105,15 +118,6 @@ func (r *replica) lead() error {
 		return context.Cause(s.ctx)
 	}
 	go r.watchLeadership()
-	r.proposals = machine.NewQueue(s.ctx, func(entries [][]byte) {
-		for _, entry := range entries {
-			r.raft.Apply(entry, 0) // It fails only with the leadership or the disk, which both end the run.
-		}
-	})
-	r.handle(func() {
-		r.elected, r.alarm = time.Now(), event.Never
-		r.leader = shard.NewLeader(r.shard, r.db, r.state, r)
-	})
 	return r.raft.Barrier(0).Error()
 }
 

@@ -34,7 +34,7 @@ type server struct {
 	replicas []*replica
 	local    *machine.Queue[*transport.Message] // between the shards of this node
 
-	// connected is closed once addresses and peers are set. Both are indexed by node.
+	// connected is closed once the controllers exist, and addresses and peers are set. Both are indexed by node.
 	connected chan struct{}
 	addresses []string
 	peers     []*transport.Conn
@@ -46,6 +46,7 @@ func newServer(n *node, id int, plan *transport.Plan) *server {
 	s := &server{node: n, id: id, plan: plan, connected: make(chan struct{}), peers: make([]*transport.Conn, plan.Nodes)}
 	s.ctx, s.cancel = context.WithCancel(n.command.Context())
 	s.local = machine.NewQueue(s.ctx, func(batch []*transport.Message) {
+		<-s.connected
 		for _, m := range batch {
 			s.deliver(m)
 		}
@@ -92,11 +93,12 @@ func (s *server) elect(addresses []string) error {
 		s.peers[peer] = transport.NewConn(s.ctx, raw)
 		go func() { s.fail(fmt.Errorf("node %s is gone: %w", nodeName(peer), s.receive(s.peers[peer]))) }()
 	}
+	leaders := slices.DeleteFunc(slices.Clone(s.replicas), func(r *replica) bool { return !r.leads })
+	for _, r := range leaders {
+		r.startController()
+	}
 	close(s.connected)
-	for _, r := range s.replicas {
-		if !r.leads {
-			continue
-		}
+	for _, r := range leaders {
 		if err := r.lead(); err != nil {
 			return fmt.Errorf("elect the leader of %v: %w", r.shard, err)
 		}
