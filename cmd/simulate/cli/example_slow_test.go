@@ -63,7 +63,7 @@ func (m externalModule) useCommands(t *testing.T) {
 	const booking = " --protocol predicate --workload booking"
 	m.sh(t, "./research run --spec spec.yaml --out out --jobs 2"+shortRuns+" && ls out/figures", 0, "\npredicate ", "checks passed", "throughput.pdf")
 	m.sh(t, "./research run --spec commit.yaml --clients 4"+shortRuns, 0, "2pl-waitdie presumed-nothing ", "checks passed")
-	m.sh(t, "./research measure --failure-detection --election-timeout 10s"+booking+shortRuns, 0, "predicate measured", "checks passed")
+	m.sh(t, "./research measure --failure-detection --election-timeout 10s --requests 200 --warmup 0s"+booking, 0, "predicate measured", "checks passed")
 	m.sh(t, "./research measure --commit presumed-nothing", exitBadInput, "commit: presumed-nothing cannot be measured")
 	m.sh(t, "./research verify out", 0, "9 runs reproduced")
 	m.sh(t, "./research compare out out", 0, "identical to the baseline")
