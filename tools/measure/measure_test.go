@@ -93,13 +93,13 @@ func simulateFile(t *testing.T, file string) *reports.Result {
 
 // TestOtherClients covers the remaining clients, and a failover, without a calibration.
 func TestOtherClients(t *testing.T) {
-	const cell = " --keys 20 --ops 3 --read 0.4 --update 0.2 --rmw 0.4 --distribution uniform --warmup 100ms --duration 1500ms"
+	const cell = " --keys 20 --read 0.4 --update 0.2 --rmw 0.4 --distribution uniform --warmup 100ms --duration 1500ms"
 	for flags, reason := range map[string]string{
-		"etcd --param client=stm --retry immediate":                                  "validation",
-		"etcd --fault kill:leader0@300ms --election-timeout 200ms --rpc-timeout 10s": "validation",
-		"postgres --protocol postgres --param lock_timeout=20ms":                     "lock-timeout",
-		"postgres --protocol postgres --shards 1 --param deadlock_timeout=5ms":       "deadlock",
-		"postgres --spec testdata/repeatable-read.yaml":                              "write-conflict",
+		"etcd --ops 3 --param client=stm --retry immediate":                                  "validation",
+		"etcd --ops 3 --fault kill:leader0@300ms --election-timeout 200ms --rpc-timeout 10s": "validation",
+		"postgres --ops 3 --protocol postgres --param lock_timeout=20ms":                     "lock-timeout",
+		"postgres --ops 6 --protocol postgres --shards 1 --param deadlock_timeout=5ms":       "deadlock",
+		"postgres --ops 3 --spec testdata/repeatable-read.yaml":                              "write-conflict",
 	} {
 		t.Run(flags, func(t *testing.T) {
 			s, run := runOf(t, flags+cell)
