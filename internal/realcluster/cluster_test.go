@@ -182,7 +182,50 @@ func TestControllerMaySendAtOnce(t *testing.T) {
 	passing(t, newCluster(t), "protocol=faulty-greets shards=6 replicas=1 clients=1 requests=5")
 }
 
+// undecided never validates the first client's transactions at one shard. If aborts is set, the other shards refuse them.
+type undecided struct {
+	faulty
+	shard  txnproto.ShardID
+	aborts bool
+}
+
+func (u undecided) Prepare(tx *txnproto.Txn) txnproto.Answer {
+	switch {
+	case tx.Client == 0 && u.shard == 0:
+		return txnproto.Waiting
+	case tx.Client == 0 && u.aborts:
+		return txnproto.Abort(txnproto.Validation)
+	default:
+		return txnproto.Granted
+	}
+}
+
+func TestStuckCommitIsAVerdict(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	for _, settings := range []string{
+		"protocol=faulty-undecided clients=1 update=1", // The whole run stalls.
+		"protocol=faulty-undecided clients=2 read=1",   // The other client completes the window.
+		"protocol=faulty-forgotten clients=2 read=1",   // No client waits for the stuck branch.
+	} {
+		plan, config, _ := measure.Plan(runOf("replicas=1 start-spread=1ns keys=3 ops=3 " + settings))
+		config.StallTimeout = time.Second
+		if r := must(c.Run(plan, config)); r.Verdict != result.VerdictStalled {
+			t.Errorf("%s: verdict %s (%s)", settings, r.Verdict, r.Why)
+		}
+	}
+	passing(t, c, "protocol=2pl replicas=1")
+}
+
 func init() {
+	for name, aborts := range map[string]bool{"faulty-undecided": false, "faulty-forgotten": true} {
+		txnproto.Register(&txnproto.Protocol{
+			Name: name, Family: "test", Promise: "serializable", Help: "for tests", Source: "none", Reads: txnproto.ReadsValidated,
+			New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
+				return undecided{func() txnproto.Answer { return txnproto.Granted }, h.Shard(), aborts}
+			},
+		})
+	}
 	txnproto.Register(&txnproto.Protocol{Name: "faulty-greets", Family: "test", Promise: "serializable", Help: "for tests", Source: "none", New: newGreeter})
 	for name, f := range map[string]faulty{
 		"faulty-waits":  func() txnproto.Answer { return txnproto.Waiting },
@@ -199,7 +242,7 @@ func TestFaultyControllerEndsTheRun(t *testing.T) {
 	c := newCluster(t)
 	plan, config, _ := measure.Plan(runOf("protocol=faulty-waits replicas=1"))
 	config.Duration, config.Requests = time.Second, 0
-	config.Patience = 2 * time.Second
+	config.StallTimeout = 2 * time.Second
 	if r := must(c.Run(plan, config)); r.Verdict != result.VerdictStalled {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/internal/experiment/measure"
 	"interleave/reports/result"
@@ -66,7 +67,11 @@ func TestEveryBrokenProtocolIsCaught(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
 			for seed := range 100 {
-				r := measured(t, c, fmt.Sprint("protocol=", name, reordered, cmp.Or(workloads[name], "keys=10 ops=4"), " seed=", seed))
+				plan, config, err := measure.Plan(runOf(fmt.Sprint("protocol=", name, reordered, cmp.Or(workloads[name], "keys=10 ops=4"), " seed=", seed)))
+				must(0, err)
+				// A protocol that ignores the other shards can also deadlock, before it has violated isolation.
+				config.StallTimeout = 10 * time.Second
+				r := must(c.Run(plan, config))
 				if r.Verdict == result.VerdictIsolation {
 					t.Logf("run %d: %s", seed+1, r.Why)
 					return

@@ -54,8 +54,8 @@ func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result,
 	}
 	c.current.Store(r)
 	r.ask(transport.Message{Kind: transport.Elect, Addresses: addresses})
-	r.load.Run()
-	r.settle()
+	decided := r.load.Run()
+	finished := r.settle(decided)
 	usage := r.takeUsage()
 	r.ask(transport.Message{Kind: transport.Dump})
 	r.ask(transport.Message{Kind: transport.Close})
@@ -66,6 +66,10 @@ func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result,
 	measured, err := r.load.Result(r.final)
 	if err != nil {
 		return nil, cmp.Or(context.Cause(c.ctx), err)
+	}
+	if !finished && measured.Verdict == result.VerdictOK {
+		measured.Verdict = result.VerdictStalled
+		measured.Why = "a commit was still unfinished " + units.Time(int64(config.StallTimeout)) + " after the end of the run"
 	}
 	addUsage(measured, plan, usage)
 	return measured, nil
@@ -81,7 +85,7 @@ func (r *run) ask(command transport.Message) (answers []*transport.Message) {
 		node.conn.Send(new(command))
 	}
 	// A node whose controller is in an endless loop keeps its connection alive. Elections take time for each shard.
-	limit := r.load.Patience + time.Duration(len(r.plan.Replicas))*r.plan.ElectionTimeout
+	limit := r.load.StallTimeout + time.Duration(len(r.plan.Replicas))*r.plan.ElectionTimeout
 	for _, node := range r.nodes {
 		select {
 		case answer := <-node.answers:
@@ -96,8 +100,9 @@ func (r *run) ask(command transport.Message) (answers []*transport.Message) {
 	return answers
 }
 
-// settle waits until no leader has an unfinished transaction, and every follower has applied its whole log.
-func (r *run) settle() {
+// settle waits until every follower has applied its whole log and, if canFinish, no leader has an unfinished transaction.
+// It reports whether all transactions have finished. One that has not is the protocol's fault, and the cluster remains usable.
+func (r *run) settle(canFinish bool) bool {
 	var previous []transport.ReplicaState
 	for changed := time.Now(); ; time.Sleep(pollInterval) {
 		var states []transport.ReplicaState
@@ -108,14 +113,18 @@ func (r *run) settle() {
 		for _, s := range states {
 			newest[s.Shard] = max(newest[s.Shard], s.Applied)
 		}
-		late := slices.IndexFunc(states, func(s transport.ReplicaState) bool { return s.Busy || s.Applied < newest[s.Shard] })
+		late := slices.IndexFunc(states, func(s transport.ReplicaState) bool { return s.Applied < newest[s.Shard] })
+		busy := canFinish && slices.ContainsFunc(states, func(s transport.ReplicaState) bool { return s.Busy })
 		switch {
-		case late < 0:
-			return
+		case late < 0 && !busy:
+			return canFinish
 		case !slices.Equal(states, previous):
 			previous, changed = states, time.Now()
-		case time.Since(changed) > r.load.Patience:
-			r.Fail(fmt.Errorf("shard %v does not finish its transactions after the end of the run", states[late].Shard))
+		case time.Since(changed) > r.load.StallTimeout:
+			if late >= 0 {
+				r.Fail(fmt.Errorf("a follower of shard %v does not catch up after the end of the run", states[late].Shard))
+			}
+			return false
 		}
 	}
 }

@@ -2,7 +2,7 @@
 //
 //	settings ─► runs ─► one-client probes ─► fitted costs ─► all predictions ─► measurements, one at a time
 //
-// In the user's settings, network and fsync are delays that the cluster adds. In a prediction they are the whole times,
+// In the user's settings, network and fsync are delays that the cluster adds. In a prediction they are the total times,
 // which include those of the real machines (probe.go). A measured result has the spec of its prediction.
 //
 // Invariant: no prediction depends on the measurement of any run of the sweep.
@@ -94,7 +94,7 @@ func (s *Study) Measure(i int) error {
 		slowest = max(slowest, class.Starvation.Threshold.UncontendedNS)
 		config.Thresholds = append(config.Thresholds, *class.Starvation.Threshold)
 	}
-	config.Patience += 3 * time.Duration(slowest)
+	config.StallTimeout += 3 * time.Duration(slowest)
 	var history *atomicfile.File
 	if run.History != "" {
 		if history, err = atomicfile.Create(run.History, atomicfile.OwnPart); err != nil {

@@ -10,8 +10,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// patienceElections is how many election timeouts a run waits for progress. That timeout grows with the delays.
-const patienceElections = 10
+// stallElections is how many election timeouts a run waits for progress. That timeout grows with the delays.
+const stallElections = 10
 
 // Plan translates a run of Expand for the cluster, which does not depend on the simulator's settings.
 func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
@@ -42,7 +42,7 @@ func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
 		}
 	}
 	plan.ElectionTimeout, plan.Lease = timeouts(run)
-	config.Patience = patienceElections * max(plan.ElectionTimeout, time.Second)
+	config.StallTimeout = stallElections * max(plan.ElectionTimeout, time.Second)
 	config.Priorities, err = run.Priorities(workload)
 	return plan, config, err
 }

@@ -8,13 +8,11 @@ package load
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"sync"
 	"time"
 
 	"interleave/internal/analysis/collect"
-	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
@@ -37,8 +35,8 @@ type Config struct {
 	// have completed in it. Either may be 0.
 	Warmup, Duration time.Duration
 	Requests         int
-	// Patience is how long requests may be in progress without any completing.
-	Patience time.Duration
+	// StallTimeout is how long requests may be in progress without any completing.
+	StallTimeout time.Duration
 
 	Thresholds         []result.Threshold // of starvation, by class
 	StarvationAttempts int
@@ -65,7 +63,8 @@ type Load struct {
 	db      *transport.Database
 	cluster Cluster
 	timers  *machine.Timers
-	stopped chan struct{} // closed when the clients must stop
+	stopped chan struct{} // closed when the clients must stop, except to await the outcome of a commit
+	gaveUp  chan struct{} // closed when they must stop that too
 
 	mu       sync.Mutex // guards the remaining fields, and the sessions
 	began    time.Time
@@ -88,7 +87,7 @@ type Load struct {
 
 // New returns clients that have not started. They stop, and release what they hold, when ctx is done.
 func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluster, timers *machine.Timers) (_ *Load, err error) {
-	l := &Load{Config: cfg, ctx: ctx, db: db, cluster: cluster, timers: timers, stopped: make(chan struct{})}
+	l := &Load{Config: cfg, ctx: ctx, db: db, cluster: cluster, timers: timers, stopped: make(chan struct{}), gaveUp: make(chan struct{})}
 	if w, ok := db.Workload.(txnproto.Pipeliner); ok && cfg.Pipeline {
 		w.Pipeline()
 	}
@@ -104,8 +103,9 @@ func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluste
 
 func (l *Load) now() event.Time { return event.Time(time.Since(l.began)) }
 
-// Run runs the clients until the window has closed and their commits have ended, or until the run fails.
-func (l *Load) Run() {
+// Run runs the clients until the window has closed and their commits have ended, or until the run fails. It reports
+// false if some commits were still undecided after StallTimeout.
+func (l *Load) Run() (decided bool) {
 	l.cluster.ResetUsage()
 	l.locked(func() { l.began, l.measuring = time.Now(), l.Warmup == 0 })
 	var running sync.WaitGroup
@@ -113,14 +113,14 @@ func (l *Load) Run() {
 		running.Go(func() { l.locked(s.run) })
 	}
 	l.timeWindow()
-	stuck := time.AfterFunc(l.Patience, func() {
-		l.cluster.Fail(fmt.Errorf("a commit is still undecided %s after the end of the run", units.Time(int64(l.Patience))))
-	})
+	// Commits can deadlock in Controller.Prepare, where no client can abort them.
+	timeout := time.AfterFunc(l.StallTimeout, func() { close(l.gaveUp) })
 	running.Wait()
-	stuck.Stop()
+	decided = timeout.Stop()
 	if w, ok := l.db.Workload.(interface{ Close() }); ok {
 		l.locked(w.Close)
 	}
+	return decided
 }
 
 func (l *Load) locked(f func()) {

@@ -23,7 +23,7 @@ func (l *Load) timeWindow() {
 	if l.Duration > 0 {
 		over = time.After(l.Duration)
 	}
-	for watchdog := time.Tick(l.Patience / 10); ; {
+	for watchdog := time.Tick(l.StallTimeout / 10); ; {
 		select {
 		case <-warm:
 			l.cluster.ResetUsage()
@@ -70,7 +70,7 @@ func (l *Load) requestEnded(r *client.RequestRecord) {
 // stopIfStalled fails a run in which requests are in progress, and none has completed for too long.
 func (l *Load) stopIfStalled() {
 	overdue := func(s *session) bool {
-		return s.request != nil && l.now().Sub(max(s.request.Arrival, l.lastEnd)) > l.Patience
+		return s.request != nil && l.now().Sub(max(s.request.Arrival, l.lastEnd)) > l.StallTimeout
 	}
 	if l.stopping || !slices.ContainsFunc(l.sessions, overdue) {
 		return
@@ -78,7 +78,7 @@ func (l *Load) stopIfStalled() {
 	if l.result == nil {
 		l.closeWindow()
 	}
-	l.result.Verdict, l.result.Why = result.VerdictStalled, "no request completed for "+units.Time(int64(l.Patience))
+	l.result.Verdict, l.result.Why = result.VerdictStalled, "no request completed for "+units.Time(int64(l.StallTimeout))
 	if l.aborts > len(l.sessions) {
 		l.result.Verdict = result.VerdictLivelocked
 	}

@@ -132,5 +132,5 @@ func conditions(measured []*result.Result) string {
 	return "Measured on " + values(func(m *result.Measurement) string { return m.System }) +
 		". Mean added delay: " + values(func(m *result.Measurement) string { return delay(m.DelayNS) }) + " per message, " +
 		values(func(m *result.Measurement) string { return delay(m.FsyncDelayNS) }) + " per log write. " +
-		"The settings above have the whole times, as fitted to one client."
+		"The settings above have the total times, as fitted to one client."
 }
