@@ -149,6 +149,12 @@ func protocolReference(w io.Writer) {
 			params = append(params, parameterOption(param))
 		}
 		tables.write(w, p.Name, p.Name, "Parameter", params)
+		if len(p.Departures) > 0 {
+			fmt.Fprint(w, "\nDepartures, some of which apply only under certain settings:\n\n")
+		}
+		for _, d := range p.Departures {
+			fmt.Fprintf(w, "- It %s.\n", markdown(d.Text))
+		}
 	}
 	fmt.Fprint(w, "\n## Commit protocols\n\nSelect one with `--commit`, or [compare several](../guides/experiments.md#compare-parts-of-a-system).\n")
 	for _, p := range atomiccommit.Protocols() {
