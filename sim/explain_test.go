@@ -117,7 +117,7 @@ func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	}
 }
 
-// The expected values are counted from the published descriptions of the systems; see docs/reference/systems.md. The first
+// The expected values are counted from the published descriptions of the systems; see txnproto/systems/*/doc.go. The first
 // three numbers of a case are the round trips, log writes and waits on the critical path. The fourth is the number
 // of log writes until the last lock is released.
 func TestExplainCountsOfSystems(t *testing.T) {

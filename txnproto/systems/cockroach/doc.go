@@ -88,4 +88,11 @@
 //	staged record and, in parallel, proof of the writes  end-txn, log: staging record; query-intent
 //	after the reply, committed record                    make-explicit, log: commit
 //	intents are resolved                                 resolve-intents
+//
+// # Sources
+//
+// The model follows the page "Transaction Layer" of cockroachdb/docs, version 26.2, and these parts of
+// cockroachdb/cockroach: the RFC 20180324_parallel_commit, concurrency_control.go, lock_table.go,
+// replica_write.go, cmd_push_txn.go, the write buffer, committer and span refresher in kvcoord, and the setting
+// kv.lock.exclusive_locks_block_non_locking_reads.enabled.
 package cockroach

@@ -51,5 +51,6 @@
 //	commit  commit-txn, batching, get-commit-version, resolve, push, report-version
 //
 // read-write-path.rst describes version 6.2, whose proxies ask each other for the latest version. This package
-// follows the later code, in which they report it to the sequencer.
+// follows the later code, in which they report it to the sequencer. Its other sources are performance.rst,
+// architecture.rst, the commit proxy's code, and waitForVersion in the storage server.
 package foundationdb

@@ -63,7 +63,8 @@
 //   - A shard's keys are prewritten, committed and resolved together, so the primary is a shard. All
 //     shards are prewritten in parallel, as in TiDB.
 //   - A blocked operation waits at the shard and resumes when the lock is removed, instead of backing
-//     off and polling. Readers do not push min_commit_ts to pass a live lock.
+//     off and polling. Readers do not push min_commit_ts to pass a live lock, as TiDB's can do with the
+//     prewrite of a two-phase commit, but not with that of an async or one-phase commit.
 //   - Pessimistic locks are those of protocol 2pl, and are all exclusive. Its deadlock detector counts the earlier
 //     waiters as blockers, and aborts the youngest transaction. TiKV aborts the one that closes the cycle.
 //   - A statement with several locks keeps them during its retry. TiDB releases them and queues again. It
@@ -98,6 +99,7 @@
 //	pingcap/docs    pessimistic-transaction.md, system-variables.md
 //	pingcap/tidb    pkg/sessiontxn/isolation/repeatable_read.go
 //	tikv/client-go  txnkv/transaction/{txn,pessimistic,2pc}.go
-//	tikv/tikv       acquire_pessimistic_lock.rs, lock_waiting_queue.rs, deadlock.rs; raftstore's peer.rs, in
-//	                which a leader sends its entries before it writes them
+//	tikv/tikv       acquire_pessimistic_lock.rs, lock_waiting_queue.rs, deadlock.rs, lock.rs, check_txn_status.rs;
+//	                raftstore's peer.rs, in which a leader sends its entries before it writes them
+//	tikv/pd         tso.go, lease.go
 package percolator

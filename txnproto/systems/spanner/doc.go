@@ -62,4 +62,9 @@
 //	participant logs a prepare record, notifies the coordinator     log: prepare, vote
 //	coordinator logs a commit record, waits, replies                log: commit, commit wait, outcome
 //	after the reply, participant logs the outcome, releases locks   log: outcome
+//
+// # Sources
+//
+// The model follows sections 3, 4, 5.1 and 5.2 of the paper, and the pages "Transactions overview" and
+// "Understanding transactional locking in Cloud Spanner" of Cloud Spanner's documentation.
 package spanner

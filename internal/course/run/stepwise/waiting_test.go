@@ -2,7 +2,9 @@ package stepwise
 
 import "testing"
 
-// The expected outcomes follow from "Waiting rules" and the sources in docs/reference/systems.md.
+// The expected outcomes follow from "Waiting rules" in docs/reference/systems.md. Their sources are those in the
+// packages under txnproto/systems, PostgreSQL's README.tuplock, MySQL's lock0lock.cc, and SQLite's "File Locking And
+// Concurrency".
 func TestWhoWaitsForWhom(t *testing.T) {
 	for _, c := range []struct {
 		name, schedule string
