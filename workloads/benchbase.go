@@ -69,6 +69,7 @@ func (b *benchBaseTerminals) turn(n uint64, terminals int) int {
 
 // divideDistricts returns the site of a terminal. Each warehouse gets a block of consecutive terminals, and each
 // of those a block of its districts. The floating-point arithmetic is BenchBase's, and decides where blocks end.
+// With fewer terminals than warehouses, some warehouses have none.
 func divideDistricts(terminal, terminals, warehouses int) site {
 	start := func(block, blocks, items int) int {
 		if block == blocks {
@@ -81,7 +82,7 @@ func divideDistricts(terminal, terminals, warehouses int) site {
 	nth, sharing := terminal-first, start(warehouse+1, warehouses, terminals)-first
 	lower, upper := int64(start(nth, sharing, tpccDistricts)+1), int64(start(nth+1, sharing, tpccDistricts))
 	// With over ten terminals in a warehouse, some blocks are empty, and BenchBase then draws their lower bound.
-	// Its Delivery ignores the lower bound.
+	// Its Delivery ignores the lower bound, and serves the districts from 1 to upper, which may be none.
 	return site{warehouse: int64(warehouse), firstDistrict: lower, lastDistrict: max(lower, upper), delivers: upper}
 }
 

@@ -180,7 +180,7 @@ func (w *smallBank) run(tx *Tx) error {
 			amount += penalty
 		}
 		tx.Add(checking, -amount)
-	case classSendPayment:
+	case classSendPayment: // moves money between two checking accounts, unless the payer has too little
 		if tx.Read(checking).Value < amount {
 			return ErrRollback
 		}

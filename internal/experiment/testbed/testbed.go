@@ -9,6 +9,40 @@
 //
 // Configurations contain credentials. Nothing in this package therefore quotes the text of a file, except
 // the names of macros and elements, and the values of the settings that it converts.
+//
+// # Correspondence of names
+//
+// docs/reference/workloads.md explains the conversions that need care. The main others are these:
+//
+//	Both headers
+//	  SYNTH_TABLE_SIZE, REQ_PER_QUERY, ZIPF_THETA      keys, ops, theta
+//	  KEY_ORDER                                        order=by-key
+//	  NUM_WH, PERC_PAYMENT                             warehouses, transactions
+//	  TS_TWR; PER_ROW_VALID false                      to-thomas; occ-parallel
+//	DBx1000
+//	  NO_DL                                            2pl-timeout
+//	  TIMEOUT, DL_LOOP_DETECT                          lock-timeout, detect-after
+//	  ABORT_BUFFER_SIZE                                retry-buffer
+//	  WRITE_PERC, SCAN_LEN                             rmw, the length of scans
+//	  VIRTUAL_PART_CNT, PART_PER_TXN, PERC_MULTI_PART  shards, txn-shards, remote
+//	  LONG_TXN_RATIO, HIGH_PRIO_RATIO                  classes, priority
+//	  SYNTHETIC_YCSB, TPCC_FULL                        the workload hot-row, TPC-C's standard mix
+//	Deneva
+//	  NODE_CNT, PART_CNT                               nodes, shards
+//	  LOAD_PER_SERVER, with LOAD_RATE                  rate, 1.8 times that for each client node
+//	  NOCC_MODE or NOLOCK                              the protocol none
+//	  TXN_WRITE_PERC, TUP_WRITE_PERC                   the weight of the class that writes, its rmw
+//	  DATA_PERC, ACCESS_PERC, with SKEW_METHOD HOT     hot-data, hot-ops
+//	  WARMUP_TIMER, DONE_TIMER                         warmup; duration is their sum
+//	  LOGGING, REPLICA_CNT, NETWORK_DELAY              the log disk, replicas, network
+//	BenchBase
+//	  isolation                                        the level of postgres or innodb
+//	  active_terminals, or else terminals              clients
+//	  skewFactor, fieldSize                            theta, a tenth of value-bytes
+//	  randomSeed, retries                              seed, max-attempts
+//	  weights                                          transactions, or classes for YCSB
+//	  warmup, time                                     warmup; duration is their sum
+//	  preExecutionWait, postExecutionWait              terminals=standard, or else think
 package testbed
 
 import (

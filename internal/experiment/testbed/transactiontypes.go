@@ -231,6 +231,7 @@ func (b *benchBase) setTransactions(types []transactionType) {
 }
 
 // setYCSB sets BenchBase's YCSB, which has one operation per transaction and, unlike YCSB, does not scramble keys.
+// A scan covers up to 1,000 keys. Its length is uniform in BenchBase, and Zipfian in OLTP-Bench.
 func (b *benchBase) setYCSB(types []transactionType) {
 	b.set("keys", math.Round(1e3*b.number(b.root, "scalefactor", bounds{1e-3, 1e8, false}, 1)))
 	b.set("ops", 1)

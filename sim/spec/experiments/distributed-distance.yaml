@@ -7,7 +7,7 @@ setup: >
   is idle. The workload follows Deneva's scripts: 10 accesses, theta 0.6; half of the transactions
   are read-only, and the others write half of their rows. Keys are Zipfian within each partition.
   Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. CPU costs are
-  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/studies.md lists
+  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/workloads.md lists
   the other differences.
 answer: >
   With 50 clients per server, a 10 ms delay leaves the CPUs idle. It costs 2pl-nowait, which needs a

@@ -8,7 +8,7 @@ setup: >
   transactions are read-only, and the others write half of their rows. Keys are Zipfian within each
   partition. Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. CPU
   costs are uncalibrated, and occ replaces the paper's optimistic protocol, MaaT.
-  docs/reference/studies.md lists the other differences.
+  docs/reference/workloads.md lists the other differences.
 answer: >
   Sublinearly, because each transaction touches more servers, and so needs more messages, as the
   cluster grows. 2pl-nowait is no faster on two servers than on one. The speedup on 16 servers is

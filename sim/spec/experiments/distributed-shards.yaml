@@ -7,7 +7,7 @@ setup: >
   is idle. The workload follows Deneva's scripts: 16 accesses, theta 0.6; half of the transactions
   are read-only, and the others write half of their rows. Keys are Zipfian within each partition.
   Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. CPU costs are
-  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/studies.md lists
+  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/workloads.md lists
   the other differences.
 answer: >
   A second server per transaction halves the throughput of 2pl-nowait and mvto, because each remote

@@ -7,7 +7,7 @@ setup: >
   is idle. The workload follows Deneva's scripts: 10 accesses; half of the transactions are
   read-only, and the others write half of their rows. Keys are Zipfian within each partition.
   Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. CPU costs are
-  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/studies.md lists
+  uncalibrated, and occ replaces the paper's optimistic protocol, MaaT. docs/reference/workloads.md lists
   the other differences.
 answer: >
   Theta 0.6 costs 2pl-nowait under 2% of its throughput without skew. calvin, which does not abort,

@@ -8,7 +8,7 @@ setup: >
   of update transactions, and this study the share of writes; the end points are the same. Keys are
   Zipfian within each partition. Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or
   replicated. CPU costs are uncalibrated, and occ replaces the paper's optimistic protocol, MaaT.
-  docs/reference/studies.md lists the other differences.
+  docs/reference/workloads.md lists the other differences.
 answer: >
   Writing half of the rows costs 2pl-nowait about a third of its read-only throughput, mvto about
   half, and calvin about 55%. The losses reflect CPU cost rather than conflicts: the CPUs are
