@@ -49,6 +49,12 @@ type estimates []estimate
 //
 // Every step is considered again after each measurement, so more seeds can undo a decision that noise has caused.
 // The rule assumes that the curve has one maximum, and that it is concave below it.
+//
+// The first load is unit, which is normally one client in each zone. The last is the highest doubling within MaxLoad,
+// or 65,536 clients in one zone; a curve that still rises there has no peak. A load is eligible only if it meets the
+// condition by a margin of one standard deviation, because half of the reported runs would miss a bound that only the
+// mean meets. The search's own runs are short. The reported runs have an automatic window of at least
+// peakload.Requests, or a third of that each if their seeds are pooled.
 type peakRule struct {
 	unit int // the lowest load; loads are multiples of it where possible, so that all zones have their share of clients
 }
