@@ -26,7 +26,8 @@ func TestReference(t *testing.T) {
 	generators := map[string]func(io.Writer){
 		"commands": commandReference, "settings": settingReference, "protocols": protocolReference,
 		"workloads": workloadOverview, "workload parameters": workloadParameters, "studies": src.studyReference,
-		"metrics": src.metricReference, "counters": src.counterReference, "abort reasons": src.reasonReference,
+		"experiment fields": src.experimentFieldReference,
+		"metrics":           src.metricReference, "counters": src.counterReference, "abort reasons": src.reasonReference,
 		"checks": src.checkReference, "verdicts": src.verdictReference, "real-time order": realTimeReference,
 		"fields": src.fieldReference, "notes": src.noteReference, "columns": src.columnReference, "wide columns": wideReference,
 		"limits": src.limitReference,

@@ -10,12 +10,12 @@ import (
 
 // Accuracy summarizes the errors of one metric, on the scale of Row.Error. Median, Mean and Largest ignore the sign.
 type Accuracy struct {
-	Rows    int     `json:"rows"`
-	Median  float64 `json:"median_error"`
-	Mean    float64 `json:"mean_error"`
-	Largest float64 `json:"largest_error"`
-	Bias    float64 `json:"bias"` // the median of the signed errors
-	// Spread is the median of Row.Spread on the same scale, or nil if no measurement was repeated.
+	Rows    int     `json:"rows"`          // the number of held-out rows that have the metric
+	Median  float64 `json:"median_error"`  // the median of the unsigned errors
+	Mean    float64 `json:"mean_error"`    // their mean
+	Largest float64 `json:"largest_error"` // their maximum
+	Bias    float64 `json:"bias"`          // the median of the signed errors
+	// Spread is the median spread of the rows, on the scale of the errors. It is absent if no measurement was repeated.
 	Spread *float64 `json:"spread,omitempty"`
 }
 

@@ -1,5 +1,6 @@
 // Package calreport is the result of simulate calibrate: measured and predicted metrics, the fitted costs, and the
-// accuracy of the predictions. It writes them as JSON and as text. docs/reference/calibration.md has the JSON fields.
+// accuracy of the predictions. It writes them as JSON and as text. The comments of the JSON fields appear in
+// docs/reference/experiment-json.md.
 package calreport
 
 import (
@@ -15,23 +16,22 @@ const FormatVersion = 1
 
 // Report compares measurements with predictions.
 type Report struct {
-	FormatVersion int    `json:"format_version"`
-	Version       string `json:"version"` // the release of Interleave
-	// Fitted has every factor that the predictions use, by Cost.Name. A cost without effect has none.
+	FormatVersion int    `json:"format_version"` // the version of this format, which is 1
+	Version       string `json:"version"`        // the release of Interleave
+	// Fitted has every factor that the predictions use, by the name of its cost. A cost without effect has none.
 	Fitted map[string]float64 `json:"fitted"`
-	// Uncertain has the status of each cost that is not known to be within Precision.
+	// Uncertain has the status of each cost that is not known to be within ±10%. Check it before relying on a factor.
 	Uncertain map[string]Status `json:"uncertain"`
 	// Costs has every cost that was to be fitted, whether the data determine it or not.
 	Costs []Cost `json:"costs"`
-	// Accuracy has an entry for each metric that was both measured and predicted in a row that was not used for
-	// the fit. Leads and Pairs count only such rows too.
+	// Accuracy has an entry for each metric that was both measured and predicted in a held-out row, which is one that
+	// was not used for the fit.
 	Accuracy map[string]Accuracy `json:"accuracy"`
-	Leads    Leads               `json:"leads"`
-	Pairs    Pairs               `json:"pairs"`
-	Rows     []Row               `json:"rows"`
-	// Specs and Figures name the files of the calibrated spec and of the figures, if they were written.
-	Specs   []string `json:"specs,omitempty"`
-	Figures []string `json:"figures,omitempty"`
+	Leads    Leads               `json:"leads"`             // the number of pairs of held-out rows with each outcome
+	Pairs    Pairs               `json:"pairs"`             // a more lenient count of such pairs, which is kept for compatibility
+	Rows     []Row               `json:"rows"`              // the measurements and their predictions
+	Specs    []string            `json:"specs,omitempty"`   // the files of the calibrated spec in --out
+	Figures  []string            `json:"figures,omitempty"` // the files of the figures in --out
 
 	// Metrics are the measured metrics, the most important first.
 	Metrics []metric.Metric `json:"-"`
@@ -45,14 +45,14 @@ type Status string
 // The statuses. The predictions use the best estimate of a cost in every case, except that a cost with the status
 // NoEffect keeps its starting value.
 const (
-	Determined   Status = "determined"
+	Determined   Status = "determined"    // its 95% confidence interval is within ±10%
 	NoInterval   Status = "no-interval"   // it matches its rows, but no degree of freedom is left to estimate the noise
 	NoEffect     Status = "no-effect"     // it hardly changes the rows of the fit
 	AtBound      Status = "at-bound"      // the best fit is at a limit of the search, or as if the cost were 0
 	NotConverged Status = "not-converged" // the search ran out of iterations
 	TooFewRows   Status = "too-few-rows"  // there are fewer measurements than costs, or equally many that do not determine it
 	Collinear    Status = "collinear"     // another cost has nearly the same effect on every row
-	Imprecise    Status = "imprecise"     // its confidence interval is wider than Precision
+	Imprecise    Status = "imprecise"     // its confidence interval is wider than ±10%
 )
 
 // Precision is the largest relative half-width of the confidence interval of a determined cost.
@@ -60,15 +60,14 @@ const Precision = 0.1
 
 // Cost is one unknown of the fit: a factor by which one or more settings are multiplied.
 type Cost struct {
-	Name   string  `json:"name"` // such as cpu or fsync; 2pl.cpu if it applies to one protocol
-	Status Status  `json:"status"`
-	Factor float64 `json:"factor"` // as used for the predictions
-	// Uncertain is true unless the status is Determined. Report.Summarize sets it.
-	Uncertain bool `json:"uncertain"`
-	// Low and High are the ends of the factor's 95% confidence interval. They are 0 if it has none.
-	Low  float64 `json:"low,omitempty"`
-	High float64 `json:"high,omitempty"`
-	// CollinearWith names the other cost if the status is Collinear.
+	Name   string  `json:"name"`   // a name such as "cpu", or "2pl.cpu" if it applies to one protocol
+	Status Status  `json:"status"` // how well the rows determine the cost
+	Factor float64 `json:"factor"` // the factor that the predictions use
+	// Uncertain is true unless the status is "determined".
+	Uncertain bool    `json:"uncertain"`
+	Low       float64 `json:"low,omitempty"`  // the lower end of the factor's 95% confidence interval, if it has one
+	High      float64 `json:"high,omitempty"` // the upper end
+	// CollinearWith is the name of the other cost, if the status is "collinear".
 	CollinearWith string `json:"collinear_with,omitempty"`
 	// Settings has the resulting value of each setting that is the same in all rows and affects some run.
 	Settings map[string]string `json:"settings"`
@@ -88,22 +87,22 @@ func Key(m metric.Metric) string {
 // Row is one combination of settings. It stands for all rows of the file that differ only in their seed, and
 // that are either all used for the fit or all held out.
 type Row struct {
-	FileRows   []int          `json:"file_rows"` // as a spreadsheet numbers them
-	Settings   map[string]any `json:"settings"`  // numbers, booleans and strings
-	UsedForFit bool           `json:"used_for_fit"`
-	Measured   Values         `json:"measured"`  // the mean of the file's rows
-	Predicted  Values         `json:"predicted"` // the mean over seeds; empty if a run failed a check
+	FileRows   []int          `json:"file_rows"`    // its rows in the file, as a spreadsheet numbers them
+	Settings   map[string]any `json:"settings"`     // its settings, as numbers, booleans and strings
+	UsedForFit bool           `json:"used_for_fit"` // whether the fit used it
+	// Measured is the mean of the file's rows for each metric. Metrics have the same names and units as in CSV, such as
+	// latency_p99_ns.
+	Measured  Values `json:"measured"`
+	Predicted Values `json:"predicted"` // the mean over seeds; empty if a run failed a check
 	// Spread is the standard deviation of repeated measurements.
 	Spread Values `json:"spread,omitempty"`
-	// MeasuredHalf and PredictedHalf are the half-widths of 95% confidence intervals, where they are known.
+	// MeasuredHalf has the half-widths of the measurements' 95% confidence intervals, where they are known.
 	MeasuredHalf  Values `json:"measured_half_width,omitempty"`
-	PredictedHalf Values `json:"predicted_half_width,omitempty"`
-	// Verdict is that of the first run whose verdict is not ok. Failed says that this run failed a check, as
-	// opposed to making no progress.
-	Verdict  string `json:"verdict,omitempty"`
-	Failed   bool   `json:"failed,omitempty"`
-	Unsteady bool   `json:"unsteady,omitempty"` // a run is not in steady state
-	Command  string `json:"command"`            // repeats the prediction
+	PredictedHalf Values `json:"predicted_half_width,omitempty"` // the same for the predictions
+	Verdict       string `json:"verdict,omitempty"`              // the verdict of the first run that is not "ok"
+	Failed        bool   `json:"failed,omitempty"`               // true if that run failed a check, as opposed to making no progress
+	Unsteady      bool   `json:"unsteady,omitempty"`             // true if a run is not in steady state
+	Command       string `json:"command"`                        // the command that repeats the prediction
 
 	Protocol string `json:"-"`
 	// Label has the settings other than the protocol in which the rows differ.

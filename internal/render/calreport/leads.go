@@ -87,8 +87,8 @@ func (l Leads) String() string {
 // Pairs counts the measured leads between different protocols whose other settings are equal. It is more lenient than
 // Leads, and is kept because released JSON has it.
 type Pairs struct {
-	Total   int `json:"total"`
-	InOrder int `json:"in_order"` // the measured leader has the higher prediction, by however little
+	Total   int `json:"total"`    // the measured leads between different protocols whose other settings are equal
+	InOrder int `json:"in_order"` // those whose leader has the higher prediction, by however little
 }
 
 // PairsOf counts the pairs among the rows that were not used for the fit.

@@ -12,18 +12,18 @@ import (
 
 // Load says whether another load reverses the ranking. Each load that was tried is also an Alternative.
 type Load struct {
-	Setting     string   `json:"setting"` // clients, or rate in an open loop
-	From        string   `json:"from"`    // the lowest load that was tried
-	To          string   `json:"to"`      // the highest
-	Status      Status   `json:"status"`
-	UndecidedAt []string `json:"undecided_at,omitempty"`
+	Setting     string   `json:"setting"`                // "clients", or "rate" in an open loop
+	From        string   `json:"from"`                   // the lowest load that was tried
+	To          string   `json:"to"`                     // the highest load that was tried
+	Status      Status   `json:"status"`                 // what these loads do to the ranking
+	UndecidedAt []string `json:"undecided_at,omitempty"` // the loads at which the ranking is undecided
 
-	// Winner is ahead of Losers at the load At, and leads the first of them by Lead. If Status is Reverses, that is the
-	// most important reversal. Otherwise it breaks the question's Tie, or else these fields are empty.
+	// Winner is the leader in the most important reversal or, if there is none, the protocol that breaks a tie. If
+	// neither exists, this field and the next three are absent.
 	Winner string   `json:"winner,omitempty"`
-	Losers []string `json:"losers,omitempty"`
-	At     string   `json:"at,omitempty"`
-	Lead   *Ratio   `json:"lead,omitempty"`
+	Losers []string `json:"losers,omitempty"` // the protocols that it is ahead of
+	At     string   `json:"at,omitempty"`     // the load at which it is ahead
+	Lead   *Ratio   `json:"lead,omitempty"`   // its lead over the first of the losers
 }
 
 // SetWinner describes the most important of the reversals that a load causes: one that changes first place if there is

@@ -1,5 +1,5 @@
 // Package sensreport defines the result of simulate sensitivity, and writes it as JSON and as text.
-// docs/reference/sensitivity.md describes the fields.
+// The comments of the JSON fields appear in docs/reference/experiment-json.md.
 package sensreport
 
 import (
@@ -15,15 +15,15 @@ const FormatVersion = 1
 
 // Report is the result of one command.
 type Report struct {
-	FormatVersion int    `json:"format_version"`
-	Version       string `json:"version"`
-	Metric        string `json:"metric"`
-	// Reversals are those of all questions, the most important of each first.
+	FormatVersion int    `json:"format_version"` // the version of this format, which is 1
+	Version       string `json:"version"`        // the release of Interleave
+	Metric        string `json:"metric"`         // the metric that is ranked
+	// Reversals are the reversals of all questions, the most important of each first.
 	Reversals []Reversal `json:"reversals"`
-	Questions []Question `json:"questions"`
-	Failures  []Failure  `json:"failures,omitempty"`
-	RunCount  int        `json:"run_count"`
-	ModelRuns int        `json:"model_runs"` // how many the model of Raft executed without a replay
+	Questions []Question `json:"questions"`          // one analysis for each combination of the swept settings
+	Failures  []Failure  `json:"failures,omitempty"` // the runs that failed a check
+	RunCount  int        `json:"run_count"`          // the number of runs
+	ModelRuns int        `json:"model_runs"`         // how many of them the model of Raft executed without a replay
 
 	Title  string               `json:"-"` // of the metric
 	Format func(float64) string `json:"-"` // formats a value of the metric
@@ -31,19 +31,21 @@ type Report struct {
 
 // Question is the analysis of one combination of the swept settings.
 type Question struct {
-	Scenario string `json:"scenario"` // the swept settings, or "" if there is one question
-	Command  string `json:"command"`  // repeats the runs of Ranking
-	Ranking  []Row  `json:"ranking"`  // best first
-	// First and Second are the two leading protocols, and Margin is the lead of the first. With a single
-	// protocol, Second is "" and a margin is relative to the protocol's own value in Ranking.
-	First        string        `json:"first"`
-	Second       string        `json:"second,omitempty"`
+	Scenario string `json:"scenario"`         // the values of the swept settings; empty if there is one question
+	Command  string `json:"command"`          // the command that repeats the runs of the ranking
+	Ranking  []Row  `json:"ranking"`          // the protocols under the given settings, best first
+	First    string `json:"first"`            // the leading protocol
+	Second   string `json:"second,omitempty"` // the runner-up, unless there is only one protocol
+	// Margin is the lead of the first protocol over the second. With a single protocol, every margin is relative to its
+	// own value in the ranking.
 	Margin       Ratio         `json:"margin"`
-	Leads        int           `json:"significant_leads"` // the pairs of protocols whose order could be reversed
-	Alternatives []Alternative `json:"alternatives"`
-	Tie          *Tie          `json:"tie,omitempty"`  // nil unless protocols share first place
-	Load         *Load         `json:"load,omitempty"` // nil for a single protocol, at peak load, and if --vary names the load
-	// Fixed names the settings and parameters that did not vary because they were given.
+	Leads        int           `json:"significant_leads"` // the number of pairs of protocols whose order could be reversed
+	Alternatives []Alternative `json:"alternatives"`      // every alternative, with its outcome
+	Tie          *Tie          `json:"tie,omitempty"`     // present if protocols share first place
+	// Load is the outcome at other loads. It is absent for a single protocol, at peak load, and if --vary names the
+	// load.
+	Load *Load `json:"load,omitempty"`
+	// Fixed has the names of the settings and parameters that did not vary because they were given.
 	Fixed []string `json:"fixed,omitempty"`
 	// OmittedDesignChoices is the number of design choices that were not tried, because they were not requested.
 	OmittedDesignChoices int `json:"omitted_design_choices,omitempty"`
@@ -54,24 +56,24 @@ type Question struct {
 
 // Row is a protocol under the given settings.
 type Row struct {
-	Protocol     string         `json:"protocol"`
-	Qualifier    string         `json:"qualifier,omitempty"`    // such as (stored procedures)
-	OwnSettings  []string       `json:"own_settings,omitempty"` // in which it differs from the others
-	Value        stats.Interval `json:"value"`
-	Isolation    string         `json:"isolation"`
-	Weaker       bool           `json:"weaker_isolation,omitempty"` // than another row
-	Asynchronous bool           `json:"asynchronous,omitempty"`     // it can lose commits with a region
+	Protocol     string         `json:"protocol"`                   // the name of the row
+	Qualifier    string         `json:"qualifier,omitempty"`        // a suffix of the name, such as "(stored procedures)"
+	OwnSettings  []string       `json:"own_settings,omitempty"`     // its own settings in which it differs from the others
+	Value        stats.Interval `json:"value"`                      // the value of the metric
+	Isolation    string         `json:"isolation"`                  // the isolation level that it guarantees
+	Weaker       bool           `json:"weaker_isolation,omitempty"` // true if another row guarantees more isolation
+	Asynchronous bool           `json:"asynchronous,omitempty"`     // true if it can lose commits when a region fails
 	Unranked     string         `json:"unranked,omitempty"`         // why the value does not count
-	LeadsNext    bool           `json:"leads_next"`                 // significantly
+	LeadsNext    bool           `json:"leads_next"`                 // whether it leads the next row significantly
 }
 
 // Ratio is the factor by which one value is better than another, with its 95% confidence interval. It is between
 // 1/MaxRatio and MaxRatio.
 type Ratio struct {
-	Value float64 `json:"value"`
-	Low   float64 `json:"low"`
-	High  float64 `json:"high"`
-	Seeds int     `json:"seeds"`
+	Value float64 `json:"value"` // the factor by which one value is better than another, from 0.01 to 100
+	Low   float64 `json:"low"`   // the lower end of its 95% confidence interval
+	High  float64 `json:"high"`  // the upper end
+	Seeds int     `json:"seeds"` // the number of seeds on which it was measured
 }
 
 // MaxRatio also stands for a lead over a protocol that makes no progress.
@@ -79,16 +81,17 @@ const MaxRatio = 100
 
 // Change is the value of one setting or parameter.
 type Change struct {
-	Setting string `json:"setting"`
-	Value   string `json:"value"`
+	Setting string `json:"setting"` // the name of the setting or parameter
+	Value   string `json:"value"`   // its value under the alternative
 }
 
 // Assumption is one or more changes to the given settings.
 type Assumption struct {
-	Change           // the names and the values of Changes, each joined by " + "
+	Change // the names and the values of Changes, each joined by " + "
+	// Changes are the single changes. If there are several, "setting" and "value" join theirs with " + ".
 	Changes []Change `json:"changes"`
-	Flags   string   `json:"flags"`
-	// DesignChoice says that the changes alter a protocol itself, and not the conditions of the comparison.
+	Flags   string   `json:"flags"` // the changes as flags of simulate run
+	// DesignChoice is true if the changes alter a protocol itself, and not the conditions of the comparison.
 	DesignChoice bool `json:"design_choice,omitempty"`
 }
 
@@ -97,59 +100,59 @@ type Status string
 
 // The statuses.
 const (
-	Holds     Status = "holds"
-	Reverses  Status = "reverses"
-	Undecided Status = "undecided"
-	NotTried  Status = "not-tried"
-	NoLead    Status = "no-lead" // it was tried, but the given settings have no ranking to reverse
+	Holds     Status = "holds"     // no lead is reversed
+	Reverses  Status = "reverses"  // a lead is reversed
+	Undecided Status = "undecided" // two protocols tie, the seeds disagree, or the new leader is disqualified
+	NotTried  Status = "not-tried" // no lead was tested under it
+	NoLead    Status = "no-lead"   // it was tried, but the given settings have no ranking to reverse
 )
 
 // Alternative is an assumption that was considered.
 type Alternative struct {
 	Assumption
-	Combined bool     `json:"combined,omitempty"` // it consists of two other alternatives
-	Status   Status   `json:"status"`
-	Reason   string   `json:"reason,omitempty"`  // why it is undecided
-	Skipped  []string `json:"skipped,omitempty"` // the protocols that refuse it
-	Refusal  string   `json:"refusal,omitempty"` // the reason of the first of them
-	Margin   *Ratio   `json:"margin,omitempty"`  // nil unless it was tried with both leading protocols
-	Result   float64  `json:"result,omitempty"`  // with a single protocol, its metric
-	// Unranked says which of the two leading protocols is not ranked, and why. Margin is then only a score.
+	Combined bool     `json:"combined,omitempty"` // true if it consists of two other alternatives
+	Status   Status   `json:"status"`             // what it does to the ranking
+	Reason   string   `json:"reason,omitempty"`   // why it is undecided
+	Skipped  []string `json:"skipped,omitempty"`  // the protocols that refuse it
+	Refusal  string   `json:"refusal,omitempty"`  // the reason of the first of them
+	Margin   *Ratio   `json:"margin,omitempty"`   // the margin, if it was tried with both leading protocols
+	Result   float64  `json:"result,omitempty"`   // with a single protocol, its metric
+	// Unranked is the leading protocol that has no valid value, with the reason. The margin is then only a score.
 	Unranked string `json:"unranked,omitempty"`
 }
 
 // Reversal is a significant change in the order of two protocols.
 type Reversal struct {
-	Scenario string `json:"scenario"`
+	Scenario string `json:"scenario"` // the values of the swept settings
 	Assumption
-	Winner     string     `json:"winner"`
-	Loser      string     `json:"loser"`
-	FirstPlace bool       `json:"first_place"`        // the loser ranks first under the given settings
-	Lead       Ratio      `json:"lead"`               // of the winner
-	PValue     float64    `json:"p_value"`            // one-sided, before the correction
-	Collapse   string     `json:"collapse,omitempty"` // why the loser is not ranked
-	Overhead   *Overhead  `json:"overhead,omitempty"`
-	Threshold  *Threshold `json:"threshold,omitempty"`
-	Command    string     `json:"command"`
+	Winner     string     `json:"winner"`              // the protocol that leads under the alternative
+	Loser      string     `json:"loser"`               // the protocol that it overtakes
+	FirstPlace bool       `json:"first_place"`         // whether the loser ranks first under the given settings
+	Lead       Ratio      `json:"lead"`                // the lead of the winner
+	PValue     float64    `json:"p_value"`             // the one-sided p-value, before the correction for multiple comparisons
+	Collapse   string     `json:"collapse,omitempty"`  // why the loser is not ranked
+	Overhead   *Overhead  `json:"overhead,omitempty"`  // the loser's main overhead
+	Threshold  *Threshold `json:"threshold,omitempty"` // where the two change places along a numeric setting
+	Command    string     `json:"command"`             // the command that repeats the runs
 }
 
 // Overhead is the component of latency in which the loser exceeds the winner most.
 type Overhead struct {
-	Component string  `json:"component"`
-	Share     float64 `json:"share"` // of the loser's mean latency
+	Component string  `json:"component"` // the component of latency in which the loser exceeds the winner most
+	Share     float64 `json:"share"`     // its share of the loser's mean latency
 }
 
 // Threshold is where the order changes along a numeric setting.
 type Threshold struct {
 	From     string `json:"from"`               // the last value at which the loser leads significantly
 	To       string `json:"to"`                 // the first at which the winner does
-	Estimate string `json:"estimate,omitempty"` // interpolated; "" if the order changes next to an unlimited value
+	Estimate string `json:"estimate,omitempty"` // the interpolated value, unless the order changes next to an unlimited value
 }
 
 // Failure is a run that failed a check.
 type Failure struct {
-	Verdict string `json:"verdict"`
-	Command string `json:"command"`
+	Verdict string `json:"verdict"` // the verdict of the run
+	Command string `json:"command"` // the command that repeats it
 }
 
 // WriteJSON writes the report in the form that Read reads.

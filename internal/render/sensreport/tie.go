@@ -14,7 +14,7 @@ import (
 
 // Tie is the protocols that share first place under the given settings.
 type Tie struct {
-	Protocols []string `json:"protocols"`
+	Protocols []string `json:"protocols"` // the protocols that share first place
 	// Leads are the significant leads of one of them over another, each under an alternative. They reverse no ranking.
 	Leads []Reversal `json:"leads"`
 }

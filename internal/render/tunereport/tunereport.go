@@ -1,5 +1,5 @@
 // Package tunereport holds the result of simulate tune, and writes it as text and JSON. The charts
-// and the HTML report read it too.
+// and the HTML report read it too. The comments of the JSON fields appear in docs/reference/experiment-json.md.
 package tunereport
 
 import (
@@ -22,16 +22,16 @@ const Alpha = 0.05
 
 // Report is the result of all searches.
 type Report struct {
-	FormatVersion int `json:"format_version"`
+	FormatVersion int `json:"format_version"` // the version of this format: 1, or absent in release 0.3.0
 
-	Version     string   `json:"version"` // of Interleave
-	Objective   string   `json:"objective"`
-	Constraints []string `json:"constraints"`
-	Safeguards  []string `json:"safeguards"` // constraints that tune adds
-	Budget      int      `json:"budget"`     // runs per search
-	Metrics     []Metric `json:"metrics"`    // at least two, the objective first
-	Best        []Best   `json:"best"`
-	Leads       []Lead   `json:"leads,omitempty"`
+	Version     string   `json:"version"`         // the release of Interleave
+	Objective   string   `json:"objective"`       // the name of the metric that is optimized
+	Constraints []string `json:"constraints"`     // the constraints of --subject-to
+	Safeguards  []string `json:"safeguards"`      // the constraints that tune adds
+	Budget      int      `json:"budget"`          // the maximum number of runs of each search
+	Metrics     []Metric `json:"metrics"`         // the reported metrics, of which there are at least two, the objective first
+	Best        []Best   `json:"best"`            // the outcome of each search
+	Leads       []Lead   `json:"leads,omitempty"` // the comparison of the two best tuned protocols of each scenario
 }
 
 // Units of a metric. Plain numbers have none.
@@ -43,10 +43,10 @@ const (
 
 // Metric describes a key of Configuration.Metrics.
 type Metric struct {
-	Name     string               `json:"name"`
-	Title    string               `json:"title"`
-	Unit     string               `json:"unit"`
-	Maximize bool                 `json:"higher_is_better"`
+	Name     string               `json:"name"`             // its name in metric expressions
+	Title    string               `json:"title"`            // its name in tables and charts
+	Unit     string               `json:"unit"`             // "txn/s", "ns", "share" or empty
+	Maximize bool                 `json:"higher_is_better"` // whether higher values are better
 	Format   func(float64) string `json:"-"`
 }
 
@@ -66,93 +66,96 @@ const (
 
 // Best is the result of one search.
 type Best struct {
-	Protocol          string `json:"protocol"`
-	Parts             string `json:"parts,omitempty"` // the values of commit, write-path and read-path that are swept
-	Command           string `json:"command"`         // reproduces Tuned
-	Scenario          string `json:"scenario,omitempty"`
-	Status            Status `json:"status"`
-	Isolation         string `json:"isolation"`
-	Replication       string `json:"replication"` // applies to all reported values except Explored
-	SearchReplication string `json:"search_replication"`
-	Seeds             int    `json:"seeds"` // the number of fresh seeds, which the search did not use
-	Runs              int    `json:"runs"`
-	// LibraryRuns is how many of Runs hashicorp/raft executed. It is 0 in reports before version 0.5.
+	Protocol          string `json:"protocol"`           // the protocol that was tuned
+	Parts             string `json:"parts,omitempty"`    // the values of commit, write-path and read-path that are swept
+	Command           string `json:"command"`            // the command that repeats the winner's runs
+	Scenario          string `json:"scenario,omitempty"` // the values of the other swept settings
+	Status            Status `json:"status"`             // the assessment of the winner
+	Isolation         string `json:"isolation"`          // the isolation level that the protocol guarantees
+	Replication       string `json:"replication"`        // the replication of all reported values except "explored"
+	SearchReplication string `json:"search_replication"` // the replication that the search used
+	Seeds             int    `json:"seeds"`              // the number of fresh seeds, which the search did not use
+	Runs              int    `json:"runs"`               // the number of runs of the search
+	// LibraryRuns is the number of runs that hashicorp/raft executed. Reports before version 0.5 lack it.
 	LibraryRuns int `json:"library_runs,omitempty"`
-	// Qualifier and OwnSettings describe the settings that the protocol chose itself, and in which it differs
-	// from the other protocols; see runtext.OwnSettings.
-	Qualifier   string   `json:"qualifier,omitempty"`
+	// Qualifier is a suffix of the protocol's name, such as "(stored procedures)".
+	Qualifier string `json:"qualifier,omitempty"`
+	// OwnSettings are the other settings that the protocol chose itself, and in which it differs from its rivals.
 	OwnSettings []string `json:"own_settings,omitempty"`
-	// Asynchronous reports that the tuned configuration can lose commits with a region.
+	// Asynchronous is true if the tuned configuration can lose commits when a region fails.
 	Asynchronous bool `json:"asynchronous,omitempty"`
-	// Lost is the share of requests that Tuned gives up (in the worst class) or turns away.
+	// Lost is the share of requests that the winner gives up (in the worst class) or turns away.
 	Lost float64 `json:"lost_share"`
 
-	Default Configuration `json:"default"`
-	Tuned   Configuration `json:"tuned"`
+	Default Configuration `json:"default"` // the configuration before tuning
+	Tuned   Configuration `json:"tuned"`   // the winner
 	// Discarded is the search's choice, if it lost to the default on the fresh seeds.
 	Discarded *Configuration `json:"discarded,omitempty"`
-	// Change is the objective of Tuned minus that of Default, paired by seed. The confidence intervals of all
-	// searches are simultaneous, at the 95% level. Change is nil if either configuration was rejected.
+	// Change is the objective of the winner minus that of the default, paired by seed. The confidence intervals of all
+	// searches are simultaneous, at the 95% level. It is null if either configuration was rejected.
 	Change   *stats.Interval     `json:"change"`
-	Effects  []Effect            `json:"effects"`
-	Failures []Failure           `json:"failures,omitempty"`
-	Varied   map[string][]string `json:"varied"`
-	Explored []Point             `json:"explored"`
+	Effects  []Effect            `json:"effects"`            // the effect of each changed setting
+	Failures []Failure           `json:"failures,omitempty"` // the runs that failed a check
+	Varied   map[string][]string `json:"varied"`             // the candidate values of each setting
+	Explored []Point             `json:"explored"`           // every configuration that was tried
 }
 
 // Configuration is a choice of settings, measured on fresh seeds: seeds that the search did not use.
 type Configuration struct {
-	Settings string                    `json:"settings"` // the settings that differ from the default
-	Command  string                    `json:"command"`
-	Rejected string                    `json:"rejected,omitempty"`
-	TooShort bool                      `json:"too_short,omitempty"`   // rejected only because its runs are too short to show that it is stable
-	Metrics  map[string]stats.Interval `json:"metrics,omitempty"`     // nil if rejected
+	Settings string `json:"settings"`           // the settings that differ from the default
+	Command  string `json:"command"`            // the command that repeats its runs
+	Rejected string `json:"rejected,omitempty"` // why it was rejected
+	// TooShort is true if it was rejected only because its runs are too short to show that it is stable.
+	TooShort bool                      `json:"too_short,omitempty"`
+	Metrics  map[string]stats.Interval `json:"metrics,omitempty"`     // the confidence interval of each metric, unless it was rejected
 	Checks   []Check                   `json:"constraints,omitempty"` // the constraints, and any safeguard that is missed
 }
 
 // Check is the outcome of a constraint on the fresh seeds.
 type Check struct {
-	Constraint  string               `json:"constraint"`
-	Metric      string               `json:"metric,omitempty"`
-	Value       float64              `json:"value"`
-	Bound       float64              `json:"bound"`
-	Met         bool                 `json:"met"`
-	Significant bool                 `json:"significant"`
-	BestCommand string               `json:"best_command,omitempty"` // reproduces the best value of a relative bound
+	Constraint  string               `json:"constraint"`             // the text of the constraint
+	Metric      string               `json:"metric,omitempty"`       // the metric that it bounds
+	Value       float64              `json:"value"`                  // the mean over the fresh seeds
+	Bound       float64              `json:"bound"`                  // the bound, as an absolute value
+	Met         bool                 `json:"met"`                    // whether the mean meets the bound
+	Significant bool                 `json:"significant"`            // whether the mean differs significantly from the bound
+	BestCommand string               `json:"best_command,omitempty"` // the command that repeats the best value of a relative bound
 	Format      func(float64) string `json:"-"`
 }
 
 // Effect compares the tuned configuration with one in which a single setting is reset to its default.
 type Effect struct {
-	Setting         string                    `json:"setting"`
-	Default         string                    `json:"default"`
-	Tuned           string                    `json:"tuned"`
-	Seeds           int                       `json:"seeds"`
-	Change          map[string]stats.Interval `json:"change,omitempty"` // uncorrected 95% intervals; nil if not measured, or rejected
-	RejectedWithout string                    `json:"rejected_without,omitempty"`
+	Setting string `json:"setting"` // the name of the setting or parameter
+	Default string `json:"default"` // its default value
+	Tuned   string `json:"tuned"`   // its value in the winner
+	Seeds   int    `json:"seeds"`   // the number of seeds, or 0 if the effect was not measured
+	// Change is the winner's value of each metric minus the value with this setting reset, if that was measured and not
+	// rejected. These 95% confidence intervals are not corrected for multiple comparisons.
+	Change          map[string]stats.Interval `json:"change,omitempty"`
+	RejectedWithout string                    `json:"rejected_without,omitempty"` // why the winner is rejected if this setting is reset
 }
 
 // Point is a configuration that the search sampled. Its means are noisy and biased by selection.
 type Point struct {
-	Settings string             `json:"settings"`
-	Runs     int                `json:"runs"`
-	Means    map[string]float64 `json:"means,omitempty"` // nil if rejected
-	Rejected string             `json:"rejected,omitempty"`
+	Settings string             `json:"settings"`           // the settings that differ from the default
+	Runs     int                `json:"runs"`               // the number of its runs
+	Means    map[string]float64 `json:"means,omitempty"`    // the mean of each metric, unless it was rejected
+	Rejected string             `json:"rejected,omitempty"` // why it was rejected
 }
 
 // Failure is a run that failed a correctness check.
 type Failure struct {
-	Verdict string `json:"verdict"`
-	Command string `json:"command"`
+	Verdict string `json:"verdict"` // the verdict of the run
+	Command string `json:"command"` // the command that repeats it
 }
 
 // Lead compares the two best tuned protocols of a scenario by the objective.
 type Lead struct {
-	Scenario    string         `json:"scenario,omitempty"`
-	First       string         `json:"first"`
-	Second      string         `json:"second"`
-	Difference  stats.Interval `json:"difference"`
-	Significant bool           `json:"significant"`
+	Scenario    string         `json:"scenario,omitempty"` // the values of the swept settings
+	First       string         `json:"first"`              // the best tuned protocol
+	Second      string         `json:"second"`             // the runner-up
+	Difference  stats.Interval `json:"difference"`         // the objective of the first minus that of the second
+	Significant bool           `json:"significant"`        // whether the confidence interval excludes 0
 }
 
 // Serializable reports whether the protocol guarantees at least serializability.

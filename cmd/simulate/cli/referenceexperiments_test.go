@@ -1,0 +1,30 @@
+package cli
+
+import (
+	"io"
+	"reflect"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/render/calreport"
+	"interleave/internal/render/sensreport"
+	"interleave/internal/render/tunereport"
+)
+
+// experimentFieldReference writes the JSON fields of tune, sensitivity and calibrate.
+func (s source) experimentFieldReference(w io.Writer) {
+	// These objects have names instead of paths, because several fields share them or other objects embed them.
+	shared := []reflect.Type{reflect.TypeFor[sensreport.Assumption](), reflect.TypeFor[sensreport.Change](), reflect.TypeFor[sensreport.Ratio]()}
+	o := jsonObjects{s, map[reflect.Type]string{}}
+	for _, typ := range shared {
+		o.headings[typ] = typ.Name()
+	}
+	o.headings[reflect.TypeFor[stats.Interval]()] = "Confidence interval" // The page itself has this section.
+
+	o.write(w, reflect.TypeFor[tunereport.Report](), "## `tune`", "tune: ")
+	o.write(w, reflect.TypeFor[sensreport.Report](), "## `sensitivity`", "sensitivity: ")
+	for _, typ := range shared {
+		o.write(w, typ, "### "+typ.Name(), "")
+	}
+	o.write(w, reflect.TypeFor[calreport.Report](), "## `calibrate`", "calibrate: ")
+	o.write(w, reflect.TypeFor[calreport.Accuracy](), "### `calibrate: accuracy`", "") // write does not descend into maps.
+}
