@@ -15,7 +15,7 @@ func TestManualTab(t *testing.T) {
 
 	p.Click("#query")
 	p.Type("--election-timeout")
-	p.Wait(shows("#results li", "Settings and spec files"))
+	p.Wait(shows("#results li", "Settings"))
 	audit(t, p)
 	followToPage(p, `#results a[href*="reference/settings.html"]`)
 	p.Wait(`[...CSS.highlights.get('match') ?? []].some(range => {

@@ -3,7 +3,8 @@
 //	go run ./scripts/nightly
 //
 // The exit code is 1 on a regression, 2 if the job did not complete and 3 if the comparison is
-// inconclusive. The script cron runs it from cron and sends mail. See docs/reference/regression.md.
+// inconclusive, but go run turns every failure into 1.
+// The script cron runs it from cron and sends mail. See docs/reference/regression.md.
 package main
 
 import (
