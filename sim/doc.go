@@ -80,7 +80,7 @@
 //
 // # Progress under faults
 //
-// The type liveness checks the conditions in docs/reference/checks.md. Whether progress is required depends only on the faults
+// The type liveness checks the conditions in docs/concepts/results.md. Whether progress is required depends only on the faults
 // and the placement of replicas, never on the nodes' state. A replica counts as running unless it is crashed, killed
 // or paused.
 //

@@ -19,7 +19,7 @@ import (
 )
 
 // liveness is the progress check of a run with faults. Requests must make progress unless the active faults prevent
-// it; docs/reference/checks.md states the conditions. Progress is checked at three stages: during the measurement, after the
+// it; fault.Injector.Obstacle states the conditions. Progress is checked at three stages: during the measurement, after the
 // temporary faults have healed, and after the remaining faults have healed too.
 type liveness struct {
 	spec    *spec.Run

@@ -32,7 +32,8 @@ var partNames = [NumParts]string{
 // String returns the part's name in reports.
 func (p Part) String() string { return partNames[p] }
 
-// Parts is a latency, broken down by Part.
+// Parts is a latency, broken down by Part. Where shards work in parallel, it has the parts of the shard that finishes
+// last. In a commit, the coordinator's own steps count in full, and the other shards add only the time that remains.
 type Parts [NumParts]time.Duration
 
 // Sum returns the total latency.
