@@ -18,7 +18,7 @@ type Condition struct {
 	all *metric.Conjunction // a pointer keeps Condition comparable
 }
 
-// ParseCondition reads comparisons such as p99 > 50ms, joined by "and". docs/reference/metrics.md has the syntax.
+// ParseCondition reads comparisons such as p99 > 50ms, joined by "and". docs/reference/output.md has the syntax.
 func ParseCondition(text string) (*Condition, error) {
 	all, err := metric.Until.Parse(result.KnownMetrics(), text)
 	if err != nil {

@@ -36,7 +36,7 @@ func TuneProcess() { process.Tune() }
 // Run simulates s and checks the outcome. A failed check, stall or livelock is reported in
 // the result's Verdict, not as an error. An error means that the simulation could not be
 // completed, for example because s is invalid or would not fit in memory (see
-// docs/reference/limits.md). If ctx is cancelled mid-run, Run returns ErrInterrupted and an unchecked
+// docs/reference/output.md). If ctx is cancelled mid-run, Run returns ErrInterrupted and an unchecked
 // partial result with the verdict cut-short.
 //
 // Run is safe for concurrent use, and leaves the settings of the Go runtime unchanged; see

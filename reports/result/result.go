@@ -375,7 +375,7 @@ type AccessPath struct {
 }
 
 // Measurement marks a result that comes from real servers. The result's Spec is that of the simulated run that
-// predicts it. The result has only the metrics that clients can observe; see docs/reference/result-json.md.
+// predicts it. The result has only the metrics that clients can observe; see docs/reference/output.md.
 type Measurement struct {
 	System  string `json:"system"`   // the name and version of the servers
 	DelayNS int64  `json:"delay_ns"` // the network delay injected on every link, in each direction

@@ -13,7 +13,7 @@ import (
 //
 // A history file is text, with one JSON object on each line: the Header, the records in the order in
 // which they were recorded, and a trailer with the number of records. The trailer lets a reader detect a
-// truncated file. docs/reference/result-json.md has every field and an example.
+// truncated file. docs/reference/output.md has every field and an example.
 const FormatVersion = 1
 
 // Header is the first line of a history file.

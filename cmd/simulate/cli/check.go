@@ -30,7 +30,7 @@ guarantees, or against --level. Anomalies are reported with their shortest
 dependency cycles. Exits with 1 if the check fails.
 
 FILE is written by simulate run --history FILE; - reads standard input.
-See docs/reference/result-json.md for the format.`,
+See docs/reference/output.md for the format.`,
 		Example: "  simulate run --protocol 2pl --distribution uniform --history h.jsonl\n  simulate check h.jsonl --level strict-serializable",
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {

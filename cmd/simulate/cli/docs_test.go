@@ -54,7 +54,7 @@ func expectPage(t *testing.T, page, generated string) {
 var codeBlock = regexp.MustCompile("(?ms)^ *```(\\w*)\n(.*?)^ *```$")
 
 func TestHistoryFormatExample(t *testing.T) {
-	_, section, _ := strings.Cut(readPage(t, "docs/reference/result-json.md"), "\n## History files\n")
+	_, section, _ := strings.Cut(readPage(t, "docs/reference/output.md"), "\n## History files\n")
 	blocks := codeBlock.FindAllStringSubmatch(section, 3) // the file, the command and its output
 	out, errs, code := command(nil, blocks[0][2], "check", "-")
 	if !strings.Contains(out, blocks[2][2]) || errs != "" || code != exitFailed {

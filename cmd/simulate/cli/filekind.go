@@ -60,7 +60,7 @@ var (
 	plumeText    = &fileKind{"a history in the text format of PolySI and Plume", foreignHistory}
 )
 
-const foreignHistory = "that format is not supported: docs/reference/result-json.md describes the one to convert it to"
+const foreignHistory = "that format is not supported: docs/reference/output.md describes the one to convert it to"
 
 // fileInput lists the kinds of file that an argument or a flag accepts.
 type fileInput struct {

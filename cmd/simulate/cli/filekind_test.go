@@ -67,7 +67,7 @@ func TestForeignHistories(t *testing.T) {
 	} {
 		_, errs, code := command(nil, c.text, "check", "-")
 		errs = strings.Join(strings.Fields(errs), " ")
-		if code != exitBadInput || !strings.Contains(errs, c.format) || !strings.Contains(errs, "not supported: docs/reference/result-json.md") {
+		if code != exitBadInput || !strings.Contains(errs, c.format) || !strings.Contains(errs, "not supported: docs/reference/output.md") {
 			t.Errorf("%s: exit %d: %s", c.text, code, errs)
 		}
 	}

@@ -30,7 +30,8 @@ const (
 	recurringGaps = 3
 	// longGap is the length from which slow service counts as no service.
 	longGap = time.Second
-	// maxGaps is how many gaps are kept at least.
+	// maxGaps is how many gaps are kept at least. A run with more discards its shortest gaps, which then do not count
+	// as unavailable time.
 	maxGaps = 8192
 )
 

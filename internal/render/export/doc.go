@@ -2,5 +2,5 @@
 // run, and in Go's benchmark format.
 //
 // The output is deterministic, and numbers are not rounded. Names of fields and columns stay the same
-// between releases. docs/reference/result-json.md describes the JSON format.
+// between releases. docs/reference/output.md describes the JSON and CSV formats.
 package export
