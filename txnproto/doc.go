@@ -53,7 +53,7 @@
 // map iteration order, use Host.Now, [Timers] and [RandHost].
 //
 // The examples (example*_test.go) are complete protocols. Test yours with conformance.Run, and see
-// docs/guides/write-a-protocol.md for a module to copy.
+// docs/guides/extend.md for a module to copy.
 //
 // # Optional features
 //
@@ -83,5 +83,6 @@
 //	database-level locks       Protocol.LocksDatabase, Op.Database     sqlite
 //	older snapshots            Keeper                                  sqlite
 //	schedule --explain         Describer                               locking
+//	schedule --format json     Inspector                               locking
 //	simulate explain           LockReporter, TimerNamer                systems/spanner
 package txnproto

@@ -33,6 +33,9 @@ func Workloads() []Info { return registered.All() }
 // Register makes a workload available by name. Call it from an init function. A workload of
 // another module replaces a built-in one of the same name. Register panics on any other duplicate
 // name. See New for the arguments of create.
+//
+// A parameter that has the name of a workload flag, such as keys, is set by that flag, and must accept the same
+// kind of value.
 func Register(info Info, create func(p txnproto.Params, clients int) (txnproto.Workload, error)) {
 	info.make = create
 	registered.Add(info.Name, info)

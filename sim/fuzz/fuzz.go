@@ -20,7 +20,8 @@ import (
 type Options struct {
 	Runs int      // number of cases; 0 means 200
 	Seed rng.Seed // 0 means 1
-	// Params fixes parameters of the protocol by name. The others are drawn at random.
+	// Params fixes parameters of the protocol by name. The others are drawn at random, so fix any that has values
+	// which prevent progress by design.
 	Params map[string]string
 	// Commit fixes the commit protocol, to a name or a comma-separated list; "" draws it at random.
 	// With it, nearly all cases have several shards, and most lose a leader while commits are in flight.

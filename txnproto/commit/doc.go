@@ -11,7 +11,7 @@
 // The engine finds leaders, repeats calls until they are answered, filters the clients'
 // duplicates, keeps records in snapshots, and accounts for latency, CPU time and bytes.
 //
-// A role must tolerate the following:
+// [Role] lists the obligations of a protocol. A role must tolerate the following:
 //
 //   - Messages between shards can be lost, duplicated, reordered, and delivered to a later leader.
 //   - Its memory is lost when the term ends. A successor knows only the records in the log, all of
@@ -30,7 +30,7 @@
 // Package twophase is the reference implementation. A protocol without a vote, in which the shards
 // execute whole transactions, is an [Executor].
 //
-// docs/guides/write-a-commit-protocol.md is the guide, and package conformance the test suite.
+// docs/guides/extend.md is the guide, and package conformance the test suite.
 //
 // # Optional features
 //

@@ -18,6 +18,17 @@ const Rows = Kind(wire.MsgRows)
 // It must tolerate the same faults as a role. LogBatch, Attach, Take and Undone are called from
 // within the controller, so they must not use an [Execution]. Package calvin is the reference
 // implementation, and conformance.RunExecutor the test suite.
+//
+// At each shard, an executor calls ExecutorEnv.Execute, and then Lock, Read, Run, Write and End of the [Execution].
+// A wait between two steps counts as network time in the latency breakdown. Besides those of [Intake], it has these
+// obligations:
+//
+//   - Every Run of an attempt must get the same rows, on any shard and under any leader. Later writes may have
+//     replaced them by then, so keep the before-images in the Note of each Write.
+//   - A new leader has only the [Journal]. Undone must return every transaction that this shard has logged and that
+//     the given shard may not have finished. None may write twice at a shard, so check Journal.HasWritten.
+//   - Rows can be lost or duplicated, or arrive before their input. Send them again in PeerChanged and Tick.
+//   - Status may report an abort only for an attempt that can no longer run.
 type Executor interface {
 	Intake
 	Scheduler

@@ -28,7 +28,7 @@ type Protocol struct {
 	// Services declares the processes that it needs beside the shards, given the controller's parameters.
 	Services func(txnproto.Params) []ServiceType
 	// Refuses returns why the protocol is unsafe in a setting, or "". The reason follows the
-	// controller's name and "which": "exposes uncommitted writes".
+	// controller's name and "which": "exposes uncommitted writes". Sweeps and tests skip such a setting.
 	Refuses func(Setting) string
 	// UnloggedWrites declares that participants vote before their own logs have their writes. The
 	// engine then delivers a client's attempts to a shard in order, and collects the Pending commits

@@ -3,6 +3,30 @@ package commit
 import "interleave/txnproto"
 
 // Role is a commit protocol at one shard's leader.
+//
+// Besides tolerating the faults in the package's overview, a role has these obligations:
+//
+//   - Late messages. Env.Branch and Env.Coordination return nil once a branch or coordination has ended. Count an
+//     answer only if Answered accepts it.
+//   - Decisions. Until Reply, the engine can still call Abort, Validated and Stamped, so remember a decision that
+//     waits for the log. If the role waits before Coordination.Prepare, the local branch can end meanwhile.
+//   - Ballots. Send Branch.Ballot with each yes vote. The coordinator passes every ballot to Merge, including its
+//     own, and must abort if Merge returns a reason.
+//   - Restored branches. Ballots are not logged, so a Restored branch must answer a repeated prepare with no. It
+//     must not abort on its own, because the previous leader's yes vote may have been counted. The coordinator
+//     counts only the first answer that reaches it, and the branch waits for its decision.
+//   - Commit timestamps. Call Stamp after the last Merge. The coordination's messages then carry the timestamp and
+//     the merged ballot, which a participant takes with Learn. A record that installs writes needs the timestamp in
+//     its Tx. Controllers tolerate the loss of a merged ballot, but not of a timestamp. A protocol that can lose
+//     one must refuse every Setting whose Timestamps is not NoTimestamps; see Protocol.Refuses.
+//   - Read-only participants. Unless the controller has DropReadOnly, a branch that only read protects its reads
+//     until the decision, and must learn the true outcome. With it, the branch can vote ReadOnly, end as committed
+//     and log nothing.
+//   - Aborts. Ignore Abort only if the commit may already be decided. A decision to abort can reach a branch that
+//     has not voted.
+//   - Buffered writes. A participant's writes travel with the coordination's first message to it. Unless the commit
+//     has aborted, send that message with Call, so that it is repeated if it is lost, and before ending the local
+//     branch, which holds the other shards' writes.
 type Role interface {
 	Coordinator
 	Recoverer

@@ -14,6 +14,24 @@ import (
 // The controller and the role of a term are created for each other; see Env.Controller. The role may
 // call the controller's txnproto.Host. The controller may call the role's Network, State and Clock,
 // and Log.Append, none of which calls back.
+//
+// Make the system's longest timeout a duration parameter, because the progress check allows for twice the longest
+// of those.
+//
+// The last column names a package in txnproto/systems that uses each feature:
+//
+//	validation when a log entry is applied        Record.Guards                       etcd, the shortest
+//	a client that coordinates the commit          Driver                              percolator
+//	a client that resolves locks                  Interceptor, Session.SendOutOfBand  percolator
+//	locks for buffered writes, statement retries  Locker                              percolator (tidb)
+//	timestamps from clocks                        LocalClock, System.ClockBound       spanner
+//	data on every operation and reply             Interceptor, OpHandler              cockroach
+//	reading a message before its writes execute   WriteHandler                        cockroach
+//	heartbeats that must not pile up              Message.Series                      cockroach
+//	heartbeats that bypass a busy CPU             MessageType.FailureDetection        foundationdb
+//	processes outside the shards                  Protocol.Services, Service          foundationdb
+//	their failover to another zone                ServiceType.Failover, SpareEnv      foundationdb
+//	no wait for replicas or data disks            Protocol.Avoids                     foundationdb
 type System struct {
 	// Commit is the system's commit protocol. It is not registered, so --commit cannot select it.
 	Commit *Protocol

@@ -28,7 +28,8 @@
 // that steps through it, and counts the others. Under go test -v, it also prints each failure in full. A panic of
 // the controller is a failure like any other.
 //
-// Package txnproto/commit/conformance tests executors and whole systems.
+// Package txnproto/commit/conformance tests executors and whole systems. To test a schedule of your own, use
+// controltest.Script. rowlocks_test.go has an example of a protocol that lists an anomaly.
 package conformance
 
 import (

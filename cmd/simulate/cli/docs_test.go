@@ -72,7 +72,7 @@ func TestGuideQuotesTheExample(t *testing.T) {
 	for _, name := range append(root, packages...) {
 		source.WriteString(readPage(t, strings.TrimPrefix(filepath.ToSlash(name), checkout)))
 	}
-	steps := readPage(t, "docs/guides/write-a-protocol.md") + readPage(t, "docs/guides/write-a-commit-protocol.md")
+	steps := readPage(t, "docs/guides/extend.md")
 	quoted := 0
 	for _, block := range codeBlock.FindAllStringSubmatch(steps, -1) {
 		if block[1] != "go" {

@@ -44,7 +44,7 @@ func (m externalModule) write(t *testing.T, name, text string) {
 
 const shortRuns = " --requests 200 --warmup 0s --extend none --replication quorum"
 
-// TestExampleModule follows docs/guides/write-a-protocol.md.
+// TestExampleModule follows docs/guides/extend.md.
 func TestExampleModule(t *testing.T) {
 	m := externalModule{t.TempDir()}
 	root, err := filepath.Abs(checkout)
