@@ -1,4 +1,4 @@
--- Two sessions increment a counter, and one update is lost (docs/reference/sql-sessions.md).
+-- Two sessions increment a counter, and one update is lost (docs/reference/sql.md).
 create table counter (id int primary key, n int not null);
 insert into counter values (1, 0);
 

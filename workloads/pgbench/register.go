@@ -13,10 +13,14 @@
 //
 // # Fixes
 //
-// docs/reference/sql-fixes.md describes the fixes that --fixes compares, and which one is recommended. These are the
+// docs/reference/sql.md describes the fixes that --fixes compares, and which one is recommended. These are the
 // finer rules:
 //
 //   - The serial runs that test a rewrite see only the start time.
+//   - SKIP LOCKED applies to a query with LIMIT whose row is then deleted, or updated so that it no longer matches.
+//   - No lock is added to a query that has a UNION.
+//   - The simplest fix is ORDER BY alone. Then come an atomic update, row locks (the weaker first) and isolation
+//     levels.
 //   - The rewrites that lock in key order use FOR NO KEY UPDATE where FOR UPDATE would needlessly block PostgreSQL's
 //     foreign-key checks.
 //   - A lock on the input of an aggregate omits conditions on columns that a script assigns, if it can, so that it

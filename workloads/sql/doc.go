@@ -28,7 +28,7 @@
 //
 // This package is the public API of the engine in internal/sql; package internal/sql/frontend has an overview.
 // All dialects share one planner and one executor. Tests compare results and error codes with those of real
-// servers. docs/reference/sql.md lists the supported SQL, and docs/reference/sql-locking.md the main locking rules and the
+// servers. docs/reference/sql.md lists the supported SQL, the main locking rules and the
 // departures from the servers. The sections below have the finer rules.
 //
 // # Values in MySQL and SQLite
