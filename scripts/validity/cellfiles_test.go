@@ -53,12 +53,30 @@ func restore(t *testing.T, values calreport.Values, m metric.Metric, field strin
 	values[calreport.Key(m)] = x
 }
 
+// committedPart returns the text that a part has on its page.
+func committedPart(t *testing.T, p part) string {
+	t.Helper()
+	page := committed(t, p.file)
+	from, to, err := p.find(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return page[from:to]
+}
+
+func expectPart(t *testing.T, p part, generated string, err error) {
+	t.Helper()
+	if diff := cmp.Diff(committedPart(t, p), strings.TrimSpace(generated)); err != nil || diff != "" {
+		t.Errorf("%s: %q differs from what the generator writes (%v):\n%s", p.file, p.name, err, diff)
+	}
+}
+
 // expectSection compares a part of the page with its generated text. It ignores errors with a sign or a decimal,
 // because the rounded predictions of a CSV file do not determine them.
-func expectSection(t *testing.T, part int, generated string) {
+func expectSection(t *testing.T, p part, generated string) {
 	t.Helper()
 	exact := regexp.MustCompile(`[+-]\d+%|\d+\.\d(%| pp)`)
-	section := splitPage(committed(t, pageFile))[part]
+	section := committedPart(t, p)
 	if diff := cmp.Diff(exact.ReplaceAllString(section, "N"), exact.ReplaceAllString(generated, "N")); diff != "" {
 		t.Errorf("%s differs from what the generator writes:\n%s", pageFile, diff)
 	}
@@ -120,14 +138,15 @@ func TestStarvationFile(t *testing.T) {
 	}
 	table, err := starvationCSV(cells)
 	expectFile(t, starvationCellsFile, table, err)
-	expectSection(t, starvationPart, starvationSection(cells))
+	expectSection(t, starvationPart, starvationSummary(cells))
 }
 
 func TestShortenedFile(t *testing.T) {
 	table := committed(t, shortenedFile)
 	section, err := shortenedSection(table)
-	if err != nil || section != splitPage(committed(t, pageFile))[shortenedPart] || !strings.HasPrefix(table, shortenedColumns+"\n") {
-		t.Errorf("%s differs from text/shortened.txt or %s (%v)", pageFile, shortenedFile, err)
+	expectPart(t, shortenedPart, section, err)
+	if !strings.HasPrefix(table, shortenedColumns+"\n") {
+		t.Errorf("%s: want the columns %s", shortenedFile, shortenedColumns)
 	}
 
 	// A run with 102 ± 3 txn/s covers the reference of 100, and one with 95 ± 3 does not.
@@ -162,12 +181,11 @@ func TestClaimsFile(t *testing.T) {
 	expectFile(t, claimsFile, table, err)
 
 	// The file has neither the commit of the measurements nor the page's code spans.
-	var page strings.Builder
-	writePage(&page, "COMMIT", findings)
-	section := splitPage(committed(t, pageFile))[claimsPart]
-	section = regexp.MustCompile(`at commit .*, and are`).ReplaceAllString(section, "at commit COMMIT, and are")
-	if diff := cmp.Diff(strings.ReplaceAll(section, "`", ""), strings.ReplaceAll(page.String(), "`", "")); diff != "" {
-		t.Errorf("%s differs from what the generator writes:\n%s", pageFile, diff)
+	_, commit, _ := strings.Cut(committedPart(t, claimCountPart), "at commit ")
+	expectPart(t, claimCountPart, claimCount(findings, strings.TrimSuffix(commit, ".")), nil)
+	section, generated := committedPart(t, claimsPart), strings.TrimSpace(claimTables(findings))
+	if diff := cmp.Diff(strings.ReplaceAll(section, "`", ""), strings.ReplaceAll(generated, "`", "")); diff != "" {
+		t.Errorf("%s differs from what the generator writes:\n%s", appendixFile, diff)
 	}
 }
 
@@ -189,5 +207,6 @@ func TestRankingsFile(t *testing.T) {
 	}
 	table, err := explanationsCSV(findings)
 	expectFile(t, explanationsFile, table, err)
-	expectFile(t, rankingsFile, rankingsPage(findings), nil)
+	expectPart(t, rankingCountPart, rankingCount(findings), nil)
+	expectPart(t, refutationsPart, refutations(findings), nil)
 }

@@ -13,8 +13,7 @@ import (
 // The configurations whose coverage is measured, their table, and its summary on the page.
 
 const (
-	coverageTitle = "\n## Coverage of the confidence intervals\n"
-	mixedClasses  = "short:9:ops=4;long:1:ops=40"
+	mixedClasses = "short:9:ops=4;long:1:ops=40"
 
 	// coverageFile has one row for each configuration and kind of command. Shares are in percent.
 	coverageFile    = "docs/evidence/coverage.csv"
@@ -89,7 +88,7 @@ func writeCoverage(w io.Writer) error {
 	return nil
 }
 
-// coverageSection returns the section of the page that summarizes the text of coverageFile.
+// coverageSection returns the page's table that summarizes the text of coverageFile.
 func coverageSection(table string) (string, error) {
 	rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
 	if err != nil {
@@ -105,7 +104,8 @@ func coverageSection(table string) (string, error) {
 		}
 		groups[label] = append(groups[label], row)
 	}
-	section := coverageTitle + fmt.Sprintf(coverageText, referenceRuns, referenceRequests, singleSeeds, pooledSeeds, mixedClasses, coverageDefaults)
+	section := "| Set | Seeds, run length | With intervals | Coverage: throughput | Mean latency | p99 | Starved share | p99 bias |\n" +
+		"|---|---|--:|--:|--:|--:|--:|--:|\n"
 	for _, label := range labels {
 		section += "| " + label + " |"
 		for _, column := range []string{"runs_with_intervals", "throughput", "mean_latency", "p99", "starved_share", "p99_bias"} {

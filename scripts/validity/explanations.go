@@ -39,8 +39,6 @@ var explanations = []section{systemsExplained, geoExplained, protocolsExplained,
 
 var systemsExplained = section{
 	title: "Systems across regions",
-	intro: "These rows use the five regions of [Systems](../concepts/systems.md#across-regions). " +
-		"Light load is 25 clients on uniform keys, and heavy load is 600 clients at theta 0.6.",
 	claims: []claim{
 		refuted(explanation("At light load, `cockroach` beats `calvin` because it commits in one round of consensus",
 			"neither needs consensus (`--replicas 1`)", throughput,
@@ -78,9 +76,14 @@ var systemsExplained = section{
 	},
 }
 
+// One explanation of the study gaia is left out, because a single seed takes a CPU minute: with 1,000 clients per
+// region, slog beats calvin because calvin's sequencers are saturated. Halving their cost lowers the ratio from 1.47 to
+// 0.63:
+//
+//	simulate run --spec gaia --protocol calvin,slog --clients 8000 --warmup 600ms --requests 8000 --check=false \
+//	    --cpu-sequence 123us,60us
 var geoExplained = section{
 	title: "Geo-replication",
-	intro: "These rows use shortened runs of the [studies](../reference/studies.md) `geo` and `gaia`.",
 	claims: []claim{
 		explanation("With only local transactions, `slog` beats `cockroach` mostly because it replicates asynchronously",
 			"`--full-replication sync`", throughput,
@@ -101,7 +104,6 @@ var geoExplained = section{
 
 var protocolsExplained = section{
 	title: "Protocols",
-	intro: "These rows test the reasons in [Choosing a protocol](../reference/protocols.md#choosing-a-protocol).",
 	claims: []claim{
 		explanation("With one CPU and two disks, `2pl` beats `occ` because restarts waste these resources",
 			"CPUs and disks are unlimited", throughput,
@@ -143,7 +145,6 @@ var protocolsExplained = section{
 
 var studiesExplained = section{
 	title: "Built-in studies",
-	intro: "These rows test the conclusions of the other [studies](../reference/studies.md), in shortened runs.",
 	claims: []claim{
 		explanation("`interactive`: with 10 s of think time, `occ` beats `2pl` because idle resources absorb its restarts",
 			"the CPU is busy (`--cpu-op 100ms`)", throughput,
@@ -194,7 +195,6 @@ var studiesExplained = section{
 
 var settingsExplained = section{
 	title: "Settings and labs",
-	intro: "These rows test the conclusions of the labs that compare throughput or latency, and two options of the commit path.",
 	claims: []claim{
 		explanation("`granularity`: for long readers, a table lock beats row locks because it saves their CPU time",
 			"`--cpu-check 0s`", throughput,
@@ -222,8 +222,6 @@ var settingsExplained = section{
 
 var guidesExplained = section{
 	title: "Guides",
-	intro: "These rows use the settings of [An experiment for a paper](../guides/paper.md) and " +
-		"[A course project](../guides/course-project.md), at theta 0.9.",
 	claims: []claim{
 		refuted(explanation("`mvto` beats `2pl-woundwait` because it reads old versions",
 			"single-version `to` replaces `mvto`", throughput,
@@ -241,10 +239,9 @@ var guidesExplained = section{
 	},
 }
 
+// These explanations do not compare starved shares, because those are often zero.
 var starvationExplained = section{
 	title: "Short and long transactions",
-	intro: "These rows use the workload of [Who starves, and what helps](../guides/starvation.md). " +
-		"They do not compare starved shares, because those are often zero.",
 	claims: []claim{
 		explanation("Short transactions have a higher p99 under `2pl` than under `to` because they wait for long ones",
 			"all transactions are short", p99Of("short"),

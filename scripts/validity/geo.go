@@ -18,7 +18,6 @@ import (
 )
 
 const (
-	geoTitle      = "## Geo-replication\n"
 	geoFigureFile = "docs/images/geo.svg"
 	geoCellsFile  = "docs/evidence/geo-replication.csv"
 
@@ -30,8 +29,6 @@ const (
 )
 
 var (
-	//go:embed text/geo.txt
-	geoText string
 	//go:embed measured/geo.csv
 	geoTable string
 	//go:embed measured/geo-saturated.csv
@@ -86,9 +83,16 @@ func runGeo() error {
 		return err
 	}
 	section := geoSection(cells)
-	fmt.Print(section)
-	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(cells)), 0o666), os.WriteFile(geoCellsFile, []byte(table), 0o666), updatePage(geoPart, section))
+	fmt.Println(section)
+	return cmp.Or(os.WriteFile(geoFigureFile, []byte(geoFigure(cells)), 0o666), os.WriteFile(geoCellsFile, []byte(table), 0o666), geoPart.write(section))
 }
+
+const geoFormat = `| Clients per region | Cells | Throughput | Local p50 | Multi-home p50 |
+|---|--:|--:|--:|--:|%s
+
+With 1 to 100 clients per region, the median error is %.1f%% in throughput, %.1f%% in local latency
+and %.1f%% in multi-home latency. With 3,000 and no packet loss, the mean error of throughput is %.0f%%.
+The predicted leads of both groups have these outcomes: %v.`
 
 func geoSection(cells []measuredCell) string {
 	light := selected(cells, func(c *measuredCell) bool { return !c.isSaturated() })
@@ -102,10 +106,9 @@ func geoSection(cells []measuredCell) string {
 		rows += geoErrorRanges(fmt.Sprintf("3,000, with %g%% packet loss", 100*loss), lossy)
 	}
 	median := func(m metric.Metric) float64 { return 100 * accuracyOf(light, m).Median }
-	mean := func(cells []measuredCell) float64 { return 100 * accuracyOf(cells, comparedThroughput).Mean }
-	return geoTitle + fmt.Sprintf(geoText, rows,
+	return fmt.Sprintf(geoFormat, rows,
 		median(comparedThroughput), median(localP50), median(multiHomeP50),
-		mean(byShare), mean(notFitted), calreport.LeadsOf(reportRows(notFitted)))
+		100*accuracyOf(byShare, comparedThroughput).Mean, calreport.LeadsOf(reportRows(notFitted)))
 }
 
 // geoErrorRanges returns a table row with the lowest and the highest signed error of each metric in the cells.

@@ -1,5 +1,5 @@
 // Command validity measures what theory and publications expect of the simulator, and
-// writes docs/evidence/validation.md, and beside it the CSV files that have every cell:
+// writes the generated parts of docs/evidence/validation.md and tables.md, and the CSV files beside them:
 //
 //	go run ./scripts/validity
 //
@@ -9,12 +9,11 @@
 // With -starvation it predicts those that have short and long transactions.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
 // published measurements across regions. With -shortened it compares shortened runs with those of full length.
-// With -rankings it tests the manual's explanations of rankings, and writes docs/evidence/rankings.md and .csv;
-// -commands and -only then apply to those.
+// With -rankings it tests the manual's explanations of rankings, and -commands and -only then apply to those.
 //
 //	claims.go    the claims, each with its source, its runs and its judge
 //	claim.go     what a claim is, and the judges
-//	explanations.go, rankings.go  explanations of rankings with their experiments; their judge and page
+//	explanations.go, rankings.go  explanations of rankings with their experiments; their judge and table
 //	theory.go    what theory expects, in formulas
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
@@ -22,14 +21,14 @@
 //	shortened.go the bias and the coverage of shortened runs
 //	compare.go   measurements beside their predictions, from simulate calibrate
 //	geo*.go      published measurements across regions, their predictions, tables and figure
-//	page.go      the page, with its fixed text in text/
+//	page.go      the tables of the claims
+//	parts.go     the generated parts of the pages
 //	measuredruns.go, real*.go  runs of real servers, their predictions, tables and figure
 //	saturation.go  real servers at saturation, and their table
 //	starvation.go  latency and starvation by class on PostgreSQL, and their tables
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"flag"
 	"fmt"
@@ -41,8 +40,6 @@ import (
 
 	"interleave/sim"
 )
-
-const pageFile = "docs/evidence/validation.md"
 
 func main() {
 	sim.TuneProcess()
@@ -118,9 +115,11 @@ func writeClaims(findings []finding) error {
 	if err != nil {
 		return err
 	}
-	var page bytes.Buffer
-	writePage(&page, commit, findings)
-	return cmp.Or(os.WriteFile(claimsFile, []byte(table), 0o666), updatePage(claimsPart, page.String()))
+	return cmp.Or(
+		os.WriteFile(claimsFile, []byte(table), 0o666),
+		claimCountPart.write(claimCount(findings, commit)),
+		claimsPart.write(claimTables(findings)),
+	)
 }
 
 func runCoverage() error {
@@ -132,7 +131,7 @@ func runCoverage() error {
 	if err != nil {
 		return err
 	}
-	return cmp.Or(os.WriteFile(coverageFile, []byte(table.String()), 0o666), updatePage(coveragePart, section))
+	return cmp.Or(os.WriteFile(coverageFile, []byte(table.String()), 0o666), coveragePart.write(section))
 }
 
 func runShortened() error {
@@ -144,7 +143,7 @@ func runShortened() error {
 	if err != nil {
 		return err
 	}
-	return cmp.Or(os.WriteFile(shortenedFile, []byte(table.String()), 0o666), updatePage(shortenedPart, section))
+	return cmp.Or(os.WriteFile(shortenedFile, []byte(table.String()), 0o666), shortenedPart.write(section))
 }
 
 func runRealSystems() error {
@@ -156,27 +155,19 @@ func runRealSystems() error {
 	if err != nil {
 		return err
 	}
-	section, err := realSystemsSection(sets, saturation)
-	if err != nil {
-		return err
-	}
 	cells, err := cellsCSV(sets)
 	if err != nil {
 		return err
 	}
 	fmt.Printf("%s\n\n%s\n", summaryTable(sets), saturation)
-	return cmp.Or(os.WriteFile(figureFile, []byte(realFigure(sets)), 0o666), os.WriteFile(cellsFile, []byte(cells), 0o666), updatePage(realSystemsPart, section))
-}
-
-// updatePage replaces one part of the page, and refreshes the part that has only fixed text.
-func updatePage(part int, text string) error {
-	page, err := os.ReadFile(pageFile)
-	if err != nil {
-		return err
-	}
-	parts := splitPage(string(page))
-	parts[part], parts[multicorePart] = text, multicoreText
-	return os.WriteFile(pageFile, []byte(strings.Join(parts, "")), 0o666)
+	return cmp.Or(
+		os.WriteFile(figureFile, []byte(realFigure(sets)), 0o666),
+		os.WriteFile(cellsFile, []byte(cells), 0o666),
+		realSystemsPart.write(summaryTable(sets)),
+		missesPart.write(missesTable(sets)),
+		failoverPart.write(cellTable(sets[failoverSet], comparedOutage)),
+		saturationPart.write(saturation),
+	)
 }
 
 // measuredCommit names the last commit that changed the program, with its date. Later ones

@@ -30,6 +30,10 @@ type runTable struct {
 	seeds int
 }
 
+// measuredFile has the runs of etcd and PostgreSQL; measured/etcd.yaml and postgres.yaml describe their clients. Each
+// system has one calibration for all delays, and one for the runs without a delay. Two of the stored costs are derived
+// from their fits so as to keep a single client's latency: the message overhead is reduced by the 5µs of --cpu-message,
+// and etcd's fsync time is converted from --leader-sync serial to parallel.
 const measuredFile = "scripts/validity/measured/runs.csv"
 
 var realRuns = runTable{

@@ -1,7 +1,6 @@
 package main
 
 import (
-	_ "embed"
 	"fmt"
 	"io"
 	"strconv"
@@ -10,60 +9,33 @@ import (
 	"interleave/internal/base/layout"
 )
 
-// The fixed text of the page. The first three are format strings.
-var (
-	//go:embed text/introduction.txt
-	introduction string
-	//go:embed text/coverage.txt
-	coverageText string
-	//go:embed text/shortened.txt
-	shortenedText string
-	//go:embed text/otherchecks.txt
-	otherChecks string
-	//go:embed text/multicore.txt
-	multicoreText string
-)
-
 const pageWidth = 100
 
 // claimsFile has one row for each claim, with its measured values.
 const claimsFile = "docs/evidence/theory.csv"
 
-// The parts of the page, which are generated separately.
-const (
-	realSystemsPart = iota
-	starvationPart
-	geoPart
-	multicorePart // has only fixed text
-	claimsPart
-	coveragePart
-	shortenedPart
-)
-
-// splitPage returns the parts of the page.
-func splitPage(page string) []string {
-	claimsTitle, _, _ := strings.Cut(introduction, "\n\n")
-	claims, coverage := strings.Index(page, claimsTitle), strings.Index(page, coverageTitle)
-	multicoreTitle, _, _ := strings.Cut(multicoreText, "\n\n")
-	geo, multicore := strings.Index(page, geoTitle), strings.Index(page, multicoreTitle)
-	shortened := strings.Index(page, shortenedTitle)
-	starved := strings.Index(page, starvationTitle)
-	return []string{page[:starved], page[starved:geo], page[geo:multicore], page[multicore:claims], page[claims:coverage], page[coverage:shortened], page[shortened:]}
-}
-
 func paragraph(text string) string {
 	return strings.Join(layout.Hang("", text, pageWidth), "\n") + "\n"
 }
 
-// writePage writes the page from the findings of all claims, in their order.
-func writePage(w io.Writer, commit string, findings []finding) {
+// holding returns the number of findings that hold.
+func holding(findings []finding) int {
 	hold := 0
 	for _, f := range findings {
 		if f.holds {
 			hold++
 		}
 	}
-	fmt.Fprintf(w, introduction, hold, len(findings), commit, seeds)
+	return hold
+}
+
+func claimCount(findings []finding, commit string) string {
+	return fmt.Sprintf("**%d of %d expectations hold** at commit %s.", holding(findings), len(findings), commit)
+}
+
+// claimTables returns a table for each section from the findings of all claims, in their order.
+func claimTables(findings []finding) string {
+	w := &strings.Builder{}
 	row := 0
 	for _, s := range sections {
 		fmt.Fprintf(w, "\n### %s\n\n", s.title)
@@ -86,7 +58,7 @@ func writePage(w io.Writer, commit string, findings []finding) {
 		}
 		fmt.Fprint(w, reasons.String())
 	}
-	fmt.Fprint(w, otherChecks)
+	return w.String()
 }
 
 // claimsCSV returns the text of claimsFile from the findings of all claims, in their order.

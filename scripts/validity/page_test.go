@@ -2,48 +2,111 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
 
-// TestSummaryQuotesThePage: the summary and the README are fixed text, so they must be edited when a section is measured again.
-func TestSummaryQuotesThePage(t *testing.T) {
-	text, err := os.ReadFile("../../" + pageFile)
-	if err != nil {
-		t.Fatal(err)
+// percentages returns the values of the percentages in text.
+func percentages(text string) (values []float64) {
+	for _, m := range regexp.MustCompile(`(\d+(?:\.\d+)?)%`).FindAllStringSubmatch(text, -1) {
+		x, _ := strconv.ParseFloat(m[1], 64) // the pattern matches only numbers
+		values = append(values, x)
 	}
-	summary, body, _ := strings.Cut(string(text), "\n## Real systems\n")
-	readme, err := os.ReadFile("../../README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	totals := regexp.MustCompile(`\*\*All\*\* \| \| \d+ (\| \d+ of \d+( \| \d+){3} \|)`).FindAllStringSubmatch(body, -1)
-	if len(totals) == 0 {
-		t.Error("no table has a total of leads")
-	}
-	for _, total := range totals {
-		if leads := total[1]; !strings.Contains(summary, leads) || !strings.Contains(string(readme), leads) {
-			t.Errorf("the summary or the README lacks the held-out leads %s", leads)
+	return values
+}
+
+// sectionAt returns the text from the heading that has the anchor to the next heading, or "" if there is no such heading.
+func sectionAt(page, anchor string) string {
+	toAnchor := strings.NewReplacer(" ", "-", ":", "")
+	for _, section := range regexp.MustCompile(`(?m)^#+ `).Split(page, -1) {
+		if title, text, _ := strings.Cut(section, "\n"); toAnchor.Replace(strings.ToLower(title)) == anchor {
+			return text
 		}
 	}
-	for _, figure := range regexp.MustCompile(`\d[\d.]*%|\d+ of \d+`).FindAllString(summary, -1) {
-		// The table of coverage has no percent signs.
-		if !regexp.MustCompile(`[^\d.]` + regexp.QuoteMeta(strings.TrimSuffix(figure, "%")) + `(%| to | \| | expectations)`).MatchString(body) {
-			t.Errorf("no section has the summary's figure %s: update text/realsystems.txt and %s", figure, pageFile)
+	return ""
+}
+
+// Every percentage in the README's section on accuracy must stand in the evidence. A row of its table must quote the
+// very section that it links to, but may round to a whole number.
+func TestReadmeQuotesTheEvidence(t *testing.T) {
+	accuracy := sectionAt(committed(t, "README.md"), "accuracy-and-speed")
+	if len(percentages(accuracy)) == 0 {
+		t.Fatal(`the README has no percentages under "Accuracy and speed"`)
+	}
+	var all []float64
+	pages, _ := filepath.Glob("../../docs/evidence/*.md")
+	for _, page := range pages {
+		all = append(all, percentages(committed(t, "docs/evidence/"+filepath.Base(page)))...)
+	}
+	linkedRow := regexp.MustCompile(`^\|.*?\((docs/evidence/[\w-]+\.md)#([\w-]+)\)`)
+	for line := range strings.Lines(accuracy) {
+		source, known := "docs/evidence", all
+		if link := linkedRow.FindStringSubmatch(line); link != nil {
+			source, known = link[1]+"#"+link[2], nil
+			for _, x := range percentages(sectionAt(committed(t, link[1]), link[2])) {
+				known = append(known, x, math.Round(x))
+			}
+		}
+		for _, x := range percentages(line) {
+			if !slices.Contains(known, x) {
+				t.Errorf("%s lacks the README's %v%%: %s", source, x, line)
+			}
 		}
 	}
 }
 
-// TestPageNamesEveryRow: the page has each claim and no others, and -commands numbers them alike. Its
-// figures may be older than the program.
-func TestPageNamesEveryRow(t *testing.T) {
-	text, err := os.ReadFile("../../" + pageFile)
-	if err != nil {
+func TestPageQuotesTheConstants(t *testing.T) {
+	page := strings.ReplaceAll(committed(t, pageFile), "\n", " ")
+	for _, phrase := range []string{
+		fmt.Sprintf("runs with %d seeds", seeds),
+		fmt.Sprintf("mean of %d runs of %d requests", referenceRuns, referenceRequests),
+		fmt.Sprintf("has %d single runs", singleSeeds),
+		fmt.Sprintf("drawn from %d of", pooledSeeds),
+		"uses `--defaults " + coverageDefaults + "`",
+		fmt.Sprintf("compared %d runs", shortenedSeeds),
+		fmt.Sprintf("with %d of full length", fullSeeds),
+		fmt.Sprintf("mean of %d long runs", shortenedReferenceRuns),
+		"with `--defaults " + shortenedDefaults + "`",
+	} {
+		if !strings.Contains(page, phrase) {
+			t.Errorf("%s lacks %q", pageFile, phrase)
+		}
+	}
+}
+
+func TestWriteReplacesOnlyItsPart(t *testing.T) {
+	page := committed(t, pageFile)
+	file := filepath.Join(t.TempDir(), "page.md")
+	if err := os.WriteFile(file, []byte(page), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	page, rows := string(text), 0
+	if err := (part{file, "unknown"}).write("new"); err == nil {
+		t.Error("wrote a part that the page does not have")
+	}
+	if err := (part{file, geoPart.name}).write("new\n"); err != nil {
+		t.Fatal(err)
+	}
+	got, err := os.ReadFile(file)
+	if want := strings.Replace(page, committedPart(t, geoPart), "new", 1); err != nil || string(got) != want {
+		t.Errorf("wrong page (%v):\n%s", err, got)
+	}
+}
+
+func TestCoverageFile(t *testing.T) {
+	section, err := coverageSection(committed(t, coverageFile))
+	expectPart(t, coveragePart, section, err)
+}
+
+// TestPageNamesEveryRow: the appendix has each claim and no others, and -commands numbers them alike. Its
+// figures may be older than the program.
+func TestPageNamesEveryRow(t *testing.T) {
+	page, rows := committedPart(t, claimsPart), 0
 	var commands strings.Builder
 	writeCommands(&commands, sections)
 	for _, s := range sections {
@@ -51,21 +114,11 @@ func TestPageNamesEveryRow(t *testing.T) {
 			c := &s.claims[i]
 			rows++
 			if !strings.Contains(page, fmt.Sprintf("| %d. %s | %s |", rows, c.says, c.source)) || !strings.Contains(commands.String(), fmt.Sprintf("# Row %d: %s\nsimulate ", rows, c.says)) {
-				t.Errorf("%s lacks %q or its commands: regenerate it with go run ./scripts/validity", pageFile, c.says)
+				t.Errorf("%s lacks %q or its commands: regenerate it with go run ./scripts/validity", appendixFile, c.says)
 			}
 		}
 	}
-	table, err := os.ReadFile("../../" + coverageFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if section, err := coverageSection(string(table)); err != nil || !strings.Contains(page, otherChecks+section+shortenedTitle) {
-		t.Errorf("%s differs from text/otherchecks.txt, text/coverage.txt or %s (%v)", pageFile, coverageFile, err)
-	}
-	if splitPage(page)[multicorePart] != multicoreText {
-		t.Errorf("%s differs from text/multicore.txt", pageFile)
-	}
 	if n := len(regexp.MustCompile(`(?m)^\| \d+\. `).FindAllString(page, -1)); n != rows {
-		t.Errorf("%s has %d rows, want %d", pageFile, n, rows)
+		t.Errorf("%s has %d rows, want %d", appendixFile, n, rows)
 	}
 }

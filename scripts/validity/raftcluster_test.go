@@ -12,7 +12,9 @@ import (
 )
 
 // injectedDelays describes the cluster of measured/raft-cluster.csv. Its delays were 200 times the defaults, so that CPU time
-// did not matter.
+// did not matter. It was a prototype on hashicorp/raft and raft-boltdb over loopback TCP, with two-phase commit and its
+// own implementations of 2pl, to and occ. The measurements have confidence intervals of ±3% to ±11%. They are
+// development data, because they showed that the library's blocking had to be modelled.
 const injectedDelays = "--network lognormal:11.69ms,0.1 --fsync lognormal:100.7ms,0.3 --backoff 200ms --backoff-max 20s " +
 	"--start-spread 200ms --gc-interval 200ms --bandwidth 0 --disk-bandwidth 0 --cpu-op 0s --cpu-commit 0s --cpu-check 0s " +
 	"--cpu-step 0s --cpu-message 0s --cpu-apply 0s --warmup 120s --duration 900s --replication quorum --check false"

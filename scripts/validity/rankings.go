@@ -1,7 +1,7 @@
 package main
 
 import (
-	_ "embed"
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -10,7 +10,6 @@ import (
 )
 
 const (
-	rankingsFile = "docs/evidence/rankings.md"
 	// explanationsFile has one row for each explanation, with its ratios.
 	explanationsFile = "docs/evidence/rankings.csv"
 	// rankingSeeds is how many seeds test an explanation. The leads are large, so a few are enough.
@@ -18,12 +17,6 @@ const (
 	// leastLead is the smallest lead that needs an explanation.
 	leastLead = 0.03
 )
-
-// rankingsText is the fixed text of the page. Its arguments are the number of explanations that hold,
-// the number of all explanations, and the sections.
-//
-//go:embed text/rankings.txt
-var rankingsText string
 
 // explanation returns the claim that a cause explains a lead. Its source is removal, which says how the
 // experiment removes the cause. The four runs are the two that f compares, the one with the greater value first,
@@ -70,52 +63,32 @@ func explains(f figure) judge {
 	}
 }
 
-// rankingsPage returns the page for the findings of all explanations, in their order.
-func rankingsPage(findings []finding) string {
-	var text strings.Builder
-	first, hold := 0, 0
-	for _, s := range explanations {
-		own := findings[first : first+len(s.claims)]
-		var with, without []float64 // of the explanations that hold
-		for _, f := range own {
-			if f.holds {
-				with, without = append(with, f.with), append(without, f.without)
-			}
-		}
-		summary := fmt.Sprintf("In rows %d to %d of the CSV file, %d of %d explanations hold.", first+1, first+len(own), len(with), len(own))
-		if len(with) > 0 {
-			summary += fmt.Sprintf(" Their ratios are %.2f to %.2f with the cause, and %.2f to %.2f without it.",
-				slices.Min(with), slices.Max(with), slices.Min(without), slices.Max(without))
-		}
-		fmt.Fprintf(&text, "## %s\n\n%s\n", s.title, paragraph(summary+" "+s.intro))
-		text.WriteString(refutations(s.claims, own, first+1))
-		first += len(own)
-		hold += len(with)
-	}
-	return fmt.Sprintf(rankingsText, hold, len(findings), &text)
+func rankingCount(findings []finding) string {
+	return fmt.Sprintf("**%d of %d explanations hold.**", holding(findings), len(findings))
 }
 
-// refutations returns a table of the false explanations among claims, with their reasons, or "" if all hold.
-// The table also has the row after each false one, because that row tests the true cause.
-func refutations(claims []claim, findings []finding, firstRow int) string {
+// refutations returns a table of the false explanations, with their reasons, from the findings of all explanations.
+// The table also has the row after each false one in its section, because that row tests the true cause.
+func refutations(findings []finding) string {
 	var rows, reasons strings.Builder
-	for i, f := range findings {
-		followsFalse := i > 0 && !findings[i-1].holds
-		if f.holds && !followsFalse {
-			continue
+	row := 0
+	for _, s := range explanations {
+		for i := range s.claims {
+			c, f := &s.claims[i], findings[row]
+			followsFalse := i > 0 && !findings[row-1].holds
+			row++
+			if f.holds && !followsFalse {
+				continue
+			}
+			says := c.says
+			if !f.holds {
+				says = "**False:** " + says
+				reasons.WriteString("\n" + paragraph(fmt.Sprintf("**Row %d.** %s", row, c.reason)))
+			}
+			fmt.Fprintf(&rows, "| %d. %s | %s | %.2f | %.2f |\n", row, says, c.source, f.with, f.without)
 		}
-		c, row := &claims[i], firstRow+i
-		says := c.says
-		if !f.holds {
-			says = "**False:** " + says
-			reasons.WriteString(paragraph(fmt.Sprintf("**Row %d.** %s", row, c.reason)) + "\n")
-		}
-		fmt.Fprintf(&rows, "| %d. %s | %s | %.2f | %.2f |\n", row, says, c.source, f.with, f.without)
 	}
-	if rows.Len() == 0 {
-		return ""
-	}
-	return "| Explanation | What removes the cause | With | Without |\n|---|---|--:|--:|\n" + rows.String() + "\n" + reasons.String()
+	return "| Explanation | What removes the cause | With | Without |\n|---|---|--:|--:|\n" + rows.String() + reasons.String()
 }
 
 // explanationsCSV returns the text of explanationsFile from the findings of all explanations, in their order.
@@ -140,7 +113,7 @@ func explanationsCSV(findings []finding) (string, error) {
 	return csvText(rows)
 }
 
-// writeRankings writes the page and its CSV file, unless an experiment has failed or has another outcome than expected.
+// writeRankings writes the findings, unless an experiment has failed or has another outcome than expected.
 func writeRankings(findings []finding) error {
 	row := 0
 	for _, s := range explanations {
@@ -155,8 +128,9 @@ func writeRankings(findings []finding) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(explanationsFile, []byte(table), 0o666); err != nil {
-		return err
-	}
-	return os.WriteFile(rankingsFile, []byte(rankingsPage(findings)), 0o666)
+	return cmp.Or(
+		os.WriteFile(explanationsFile, []byte(table), 0o666),
+		rankingCountPart.write(rankingCount(findings)),
+		refutationsPart.write(refutations(findings)),
+	)
 }

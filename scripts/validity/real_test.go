@@ -31,13 +31,8 @@ func storedCells(t *testing.T, file string) (cells []measuredCell) {
 	return cells
 }
 
-// TestPageHasEveryMeasuredCell: no stored measurement is left out of the table of cells, and the page's text is current.
+// TestPageHasEveryMeasuredCell: no stored measurement is left out of the table of cells, and the pages have their tables.
 func TestPageHasEveryMeasuredCell(t *testing.T) {
-	text, err := os.ReadFile("../../" + pageFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	section := splitPage(string(text))[realSystemsPart]
 	table, err := os.ReadFile("../../" + cellsFile)
 	if err != nil {
 		t.Fatal(err)
@@ -47,10 +42,8 @@ func TestPageHasEveryMeasuredCell(t *testing.T) {
 			t.Errorf("%s lacks %s, %s: regenerate it with go run ./scripts/validity -real", cellsFile, c.variant(), c.conditions())
 		}
 	}
-	for line := range strings.Lines(realSystemsText) {
-		if !strings.HasPrefix(line, "{{") && !strings.Contains(section, line) {
-			t.Errorf("%s lacks this line of text/realsystems.txt: %s", pageFile, line)
-		}
+	for _, p := range []part{realSystemsPart, missesPart, failoverPart, saturationPart} {
+		committedPart(t, p)
 	}
 }
 

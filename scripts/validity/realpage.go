@@ -1,33 +1,23 @@
 package main
 
 import (
-	_ "embed"
 	"fmt"
 	"slices"
 	"strings"
-	"text/template"
 
 	"interleave/internal/analysis/metric"
 )
 
-//go:embed text/realsystems.txt
-var realSystemsText string
-
 // The errors beyond which a cell is listed as a miss.
 const throughputTolerance, abortTolerance = 0.15, 0.05
 
-// realSystemsSection returns the opening of the page, which includes the given table of saturated servers.
-func realSystemsSection(sets map[string][]measuredCell, saturation string) (string, error) {
+// missesTable lists the development and held-out cells that exceed a tolerance.
+func missesTable(sets map[string][]measuredCell) string {
 	targeted := slices.Concat(sets[contendedSet], sets[heldOutSet])
 	misses := slices.DeleteFunc(slices.Clone(targeted), func(c measuredCell) bool {
 		return c.within(comparedThroughput, throughputTolerance) && c.within(comparedAborts, abortTolerance)
 	})
-	var page strings.Builder
-	err := template.Must(template.New("").Option("missingkey=error").Parse(realSystemsText)).Execute(&page, map[string]string{
-		"Summary": summaryTable(sets), "Misses": cellTable(misses, comparedThroughput, comparedAborts),
-		"Failover": cellTable(sets[failoverSet], comparedOutage), "Saturation": saturation,
-	})
-	return page.String(), err
+	return cellTable(misses, comparedThroughput, comparedAborts)
 }
 
 func summaryTable(sets map[string][]measuredCell) string {

@@ -18,9 +18,8 @@ import (
 // This file measures what the setting shorten does to the bias and the coverage of runs with many clients.
 
 const (
-	shortenedTitle = "\n### Shortened runs\n"
-
-	// shortenedFile has one row for each metric of each configuration. Biases are in percent.
+	// shortenedFile has one row for each metric of each configuration. Biases are in percent. The column length is
+	// the simulated time of a run that may be shortened, relative to one of full length.
 	shortenedFile    = "docs/evidence/shortened-runs.csv"
 	shortenedColumns = "protocol,workload,clients,length,metric,bias,covering,intervals,full_bias,full_covering,full_intervals"
 
@@ -102,14 +101,14 @@ func meanLength(runs []*reports.Result) float64 {
 	return sum.Seconds() / float64(len(runs))
 }
 
-// shortenedSection returns the section of the page that summarizes the text of shortenedFile.
+// shortenedSection returns the page's table that summarizes the text of shortenedFile.
 func shortenedSection(table string) (string, error) {
 	rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
 	if err != nil {
 		return "", err
 	}
 	cell := func(row []string, column string) string { return row[slices.Index(rows[0], column)] }
-	section := shortenedTitle + fmt.Sprintf(shortenedText, shortenedSeeds, fullSeeds, shortenedReferenceRuns, referenceRequests)
+	section := "| Metric | Bias | Coverage | Bias at full length | Coverage at full length |\n|---|--:|--:|--:|--:|\n"
 	for _, name := range comparedNames {
 		section += "| " + name + " |"
 		for _, prefix := range []string{"", "full_"} {

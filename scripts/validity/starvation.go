@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	_ "embed"
 	"fmt"
 	"os"
 	"slices"
@@ -14,13 +13,7 @@ import (
 	"interleave/reports"
 )
 
-const (
-	starvationTitle     = "## Starvation\n\n"
-	starvationCellsFile = "docs/evidence/starvation.csv"
-)
-
-//go:embed text/starvation.txt
-var starvationText string
+const starvationCellsFile = "docs/evidence/starvation.csv"
 
 // The sets of runs with two classes. The first three have a spec of the same name in measured/.
 const (
@@ -63,9 +56,9 @@ func runStarvation() error {
 	if err != nil {
 		return err
 	}
-	section := starvationSection(cells)
-	fmt.Print(section)
-	return cmp.Or(os.WriteFile(starvationCellsFile, []byte(compared), 0o666), updatePage(starvationPart, section))
+	section := starvationSummary(cells)
+	fmt.Println(section)
+	return cmp.Or(os.WriteFile(starvationCellsFile, []byte(compared), 0o666), starvationPart.write(section))
 }
 
 func starvationCells(table string, execute search.Executor) ([]measuredCell, error) {
@@ -74,10 +67,6 @@ func starvationCells(table string, execute search.Executor) ([]measuredCell, err
 
 func inSets(cells []measuredCell, sets ...string) []measuredCell {
 	return selected(cells, func(c *measuredCell) bool { return slices.Contains(sets, c.set()) })
-}
-
-func starvationSection(cells []measuredCell) string {
-	return starvationTitle + strings.Replace(starvationText, "{{.Summary}}", starvationSummary(cells), 1)
 }
 
 // classMetrics returns the metrics that are compared for each class.

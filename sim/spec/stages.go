@@ -11,7 +11,9 @@ import (
 // This file has the costs of single-threaded stages; see txnproto.Stage.
 //
 // The defaults are the times of the work that these threads do for every transaction in the authors' implementations:
-// a sequencer decodes, encodes and frees it, and a scheduler decodes and frees it. docs/evidence/validation.md has the measurement.
+// a sequencer decodes, encodes and frees it, and a scheduler decodes and frees it.
+// For Detock's message with ten writes of 100 bytes, Protocol Buffers 3.21 for C++ took 3.4µs to decode, 1.2µs to
+// encode and 1.6µs to free on an AMD EPYC.
 
 func cpuSequenceField() Field {
 	return stageField(txnproto.CPUSequence, "sequencer", Field{

@@ -53,6 +53,8 @@ const (
 //	4 reads                       the overhead, now including messages among the servers
 //	4 read-modify-writes          the fsync time
 //
+// Each fit also compensates for the errors of the earlier ones, so a small cost can come out as 0.
+//
 // One client cannot tell the CPU time of a message from its latency. So --cpu-message and --cpu-apply keep their
 // defaults, and the fitted costs are what remains.
 func calibrate(ctx context.Context, s *system, like *spec.Run, delay time.Duration) (c costs, _ error) {

@@ -28,7 +28,7 @@ func TestDocumentedCommands(t *testing.T) {
 	for _, page := range manualPages(t) {
 		text := readPage(t, page)
 		examples := consoleExamples(text)
-		if len(examples) == 0 || page == "docs/evidence/validation.md" { // scripts/validity runs that page
+		if len(examples) == 0 {
 			continue
 		}
 		total += len(examples)

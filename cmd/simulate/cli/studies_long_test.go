@@ -448,12 +448,12 @@ func (o outcome) checkYuTable(study string) {
 
 func (o outcome) mustBeDocumented(text string) {
 	o.t.Helper()
-	doc, err := os.ReadFile("../../../docs/evidence/published-results.md")
+	doc, err := os.ReadFile("../../../docs/evidence/validation.md")
 	if err != nil {
 		o.t.Fatal(err)
 	}
 	if !strings.Contains(string(doc), text) {
-		o.t.Errorf("docs/evidence/published-results.md lacks %q", text)
+		o.t.Errorf("docs/evidence/validation.md lacks %q", text)
 	}
 }
 

@@ -1,4 +1,7 @@
 // The macros that the simulator reads, with their values in the runs of bamboo-synthetic.csv.
+//
+// The runs on one thread have three transaction lengths, which no single CPU factor matches. The fitted factors
+// therefore have confidence intervals of about ±25%.
 #define THREAD_CNT        32
 #define CC_ALG            BAMBOO
 #define ABORT_PENALTY     50000

@@ -1,4 +1,6 @@
 // The macros that the simulator reads, with their values in the runs of hotspot-long.csv.
+//
+// hotspot-writes.h describes the server and the fit.
 #define THREAD_CNT           40
 #define CC_ALG               SILO
 #define WORKLOAD             YCSB

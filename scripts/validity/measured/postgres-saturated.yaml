@@ -1,4 +1,10 @@
 # The same statements in 2 to 33 round trips: scripts/measure postgres --saturate --spec postgres-saturated.yaml
+#
+# The cells, and those to fit on, were chosen before any prediction. Measure with TMPDIR=/dev/shm, so that no disk
+# limits the throughput. This command repeats the fit:
+#
+#   simulate calibrate postgres-saturated.csv --ignore server,server_cpu,others_cpu,clients_cpu \
+#       --fit cpu,cpu-message --on 'ops=4 and clients=8 and write-path=immediate' --details
 protocol: 2pl-timeout
 ops: [2, 4, 16]
 pipeline: [false, true]

@@ -1,4 +1,7 @@
 # Starvation by deadlocks, held out: scripts/measure postgres --spec starvation-deadlocks.yaml --jobs 16
+#
+# Deadlocks come from locking rows in random order at read committed, with UPDATE alone or after SELECT FOR UPDATE.
+# starvation-restarts.yaml describes the machine.
 classes:
   - short:4:ops=2,update=1;long:1:ops=10,update=1
   - short:4:ops=2,rmw=1;long:1:ops=10,rmw=1

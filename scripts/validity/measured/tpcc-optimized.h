@@ -1,4 +1,6 @@
 // The macros that the simulator reads, with their values in the runs of tpcc-optimized.csv.
+//
+// The authors' optimizations are not modelled, so only the fitted CPU factors reflect them.
 #define THREAD_CNT           56
 #define CC_ALG               NO_WAIT
 #define ABORT_PENALTY        100000

@@ -1,4 +1,6 @@
 // The macros that the simulator reads, with their values in the runs of tpcc-original.csv.
+//
+// The runs have New-Order and Payment on DBx1000's small tables, whereas the simulated tables have the standard sizes.
 #define THREAD_CNT           56
 #define CC_ALG               NO_WAIT
 #define ABORT_PENALTY        100000

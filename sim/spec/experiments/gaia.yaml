@@ -17,6 +17,12 @@ rows:
   - SLOG = slog full-replication=async
   - Detock = detock full-replication=async
 
+# Gaia's repository has the workload and the batching intervals, but not the configuration of its AWS runs. Its list of
+# hosts has four servers in each region, and starts with eu-west-1, which is therefore the ordering region. The network
+# is the median of three measurements, none of which is known to be from the day of the runs.
+#
+# calvin's synchronous replication on 5 replicas is fitted to its 55 txn/s with one client per region. async predicts
+# about 270, because the clients beside the log would be fast, and the 7 acceptors of the source predict 51.
 protocol: [calvin, slog, detock]
 full-replication: [sync, async]
 clients: [80, 800, 8000]
@@ -31,6 +37,8 @@ replication: quorum
 cpus: 16
 cpu-sequence: 123us
 cpu-schedule: 40us
+# With the default cpu-check, locks would be most of a scheduler's time, and multi-home transactions would cost too
+# little more than local ones.
 cpu-check: 100ns # an in-memory lock table, as in DBx1000
 fsync: 800us # stands for fixed delays, since the systems write no log to disk
 
