@@ -20,6 +20,17 @@
 //     The file records both results, and also runs with simulate schedule --file.
 //
 // Scripts that the simulator refuses are counted separately, and lower the share of identical ones.
+//
+// At each step, the server executes the first remaining statement whose session is not blocked, and the simulator then
+// follows that order. The tables are never analyzed, so PostgreSQL rarely scans them even with -default-planner. To
+// compare sequential scans, use -param enable_indexscan=off.
+//
+// # Labs
+//
+// For a directory, the outcomes of the lab's run cases are compared. The lab anomalies has session scripts instead, so
+// compare it once for each isolation level:
+//
+//	scripts/against postgres -param default_transaction_isolation=serializable internal/course/labs/anomalies/*.sql
 package main
 
 import (

@@ -59,6 +59,8 @@ func alarms(t *testing.T, old, new [][]*reports.Result) (regressions, inconclusi
 	return regressions, inconclusive, comparisons
 }
 
+// TestPeakAlarms compares the peaks of builds that differ only in their random draws, so that any regression is a false
+// positive. It then compares them with builds that have a slower log disk.
 func TestPeakAlarms(t *testing.T) {
 	const equivalent, slower = 8, 2
 	for _, c := range []struct {

@@ -21,6 +21,8 @@ func TestManyRandomSequencesOfNights(t *testing.T) {
 	}
 }
 
+// In these synthetic histories every random draw changes from night to night, but nothing regresses. The noise is the
+// standard error of a run, and 2% is about what the pilots aim at.
 func TestFalseAlarmsOfLongHistories(t *testing.T) {
 	const histories, nights = 30, 100
 	for i, noise := range []float64{0.02, 0.1} {
