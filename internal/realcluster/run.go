@@ -56,6 +56,7 @@ func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result,
 	r.ask(transport.Message{Kind: transport.Elect, Addresses: addresses})
 	decided := r.load.Run()
 	finished := r.settle(decided)
+	r.network.Close() // An abandoned attempt may still have an operation and its abort in flight.
 	usage := r.takeUsage()
 	r.ask(transport.Message{Kind: transport.Dump})
 	r.ask(transport.Message{Kind: transport.Close})

@@ -218,6 +218,9 @@ func (s *server) close() {
 	}
 	s.muted.Store(true)
 	s.cancel()
+	if s.network != nil {
+		s.network.Close()
+	}
 	if s.listener != nil {
 		s.listener.Close()
 	}

@@ -20,6 +20,7 @@ type Network struct {
 	flows  map[flowID]*Flow
 	sent   map[Kind]uint64
 	cpu    machine.CPUMeter
+	closed bool
 }
 
 // Flow is a sequence of messages that stay in order although their delays are random.
@@ -43,7 +44,7 @@ func NewNetwork(ctx context.Context, plan *Plan, process string) (*Network, erro
 // Send sends m on c after its delay.
 func (n *Network) Send(c *Conn, m *Message) {
 	if m.Kind.isFree() {
-		c.Send(m)
+		n.transmit(c, m)
 		return
 	}
 	id := flowID{m.From, m.To, m.Tx.Client}
@@ -58,7 +59,23 @@ func (n *Network) Send(c *Conn, m *Message) {
 		n.flows[id] = flow
 	}
 	n.mu.Unlock()
-	n.Delay(flow, func() { c.Send(m) })
+	n.Delay(flow, func() { n.transmit(c, m) })
+}
+
+func (n *Network) transmit(c *Conn, m *Message) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if !n.closed {
+		c.Send(m)
+	}
+}
+
+// Close drops every message that has not reached its connection yet. The connections of the commanding process outlast
+// a run, so such a message would otherwise arrive after its run, or in the next one.
+func (n *Network) Close() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.closed = true
 }
 
 // Count counts a message. Only one between two shards of a node is not passed to Send.

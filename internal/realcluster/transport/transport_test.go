@@ -83,3 +83,22 @@ func TestRandomDelaysKeepTheOrderOfAClient(t *testing.T) {
 		t.Errorf("counted %v", sent)
 	}
 }
+
+func TestNoMessageOutlastsItsRun(t *testing.T) {
+	a, b := net.Pipe()
+	sender, receiver := NewConn(t.Context(), a), NewConn(t.Context(), b)
+	n, err := NewNetwork(t.Context(), &Plan{Network: Delay{Dist: rng.Constant(time.Millisecond)}}, "clients")
+	if err != nil {
+		t.Fatal(err)
+	}
+	closed := make(chan struct{})
+	n.At(time.Now(), func() { <-closed }) // This holds back the delayed message.
+	n.Send(sender, &Message{Kind: Abort})
+	n.Close()
+	close(closed)
+	n.Send(sender, &Message{Kind: Installed}) // It has no delay.
+	n.Delay(&Flow{}, func() { sender.Send(&Message{Kind: Open}) })
+	if m, err := receiver.Receive(); err != nil || m.Kind != Open {
+		t.Errorf("got %+v, %v; want the start of the next run", m, err)
+	}
+}
