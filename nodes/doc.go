@@ -93,6 +93,10 @@
 // for an outcome, up to the RPC timeout. The first delay is a tenth of the interval at which it retries a refused
 // connection.
 //
+// Failure detection adds work even while nothing fails. Read-only participants acknowledge decisions, and under full
+// replication a replica copies each outcome to the shard that took the request. Each costs a few percent where messages
+// saturate the CPUs. A leader also stops pipelining to a follower whose queue exceeds half an election timeout.
+//
 // # Connection resets
 //
 // The host of a killed process sends a reset to every client and node, and answers each later message

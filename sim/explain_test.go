@@ -49,8 +49,8 @@ func textOf(c *sequence.Chart) string {
 	return text.String()
 }
 
-// Explain must count the critical path of each commit protocol correctly. The expected values come from the two tables
-// in the section "Replication and commit" of docs/concepts/model.md.
+// Explain must count the critical path of each commit protocol correctly. The expected values come from the section
+// "Commit protocols" of docs/concepts/model.md.
 func TestExplainCountsOfParts(t *testing.T) {
 	delays := map[string][3]int{
 		"immediate lease": {16, 14, 14}, "immediate read-index": {20, 18, 18},

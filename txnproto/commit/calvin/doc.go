@@ -33,6 +33,7 @@
 //	s2 must execute T1 again, with the x from before T2
 //
 // So each write is logged with its before-image, until all earlier transactions are settled.
+// Before-images add no bytes to the simulated log, because the paper's replicas would compute them.
 //
 // A sequencer answers a client's status query by asking the participants; see status.go. If the result of a
 // transaction without writes is lost, that attempt is reported as aborted.
