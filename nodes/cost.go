@@ -13,6 +13,18 @@ import (
 )
 
 // costModel gives the size and the CPU time of messages.
+//
+// A shard spends Config.CPUOp once on each read or write that it executes, wherever the transaction's logic runs:
+//
+//   - Starting a stored procedure or an SQL statement, sequencing a transaction and taking a lock without its row are not
+//     operations. Nor is an access that the client answers from its own copy of a row.
+//   - A scan adds Config.CPURow for each row. Under hash placement, its rows are estimated as an even share of the range.
+//   - A reconnaissance read is an operation of its own, but only a read that determines other keys needs one. In SQL,
+//     these are the reads of secondary indexes, joins and subqueries, and those whose \gset variables choose rows or branches.
+//   - 2pl-ordered and buffered writes split an insert or an increment into a read and a later write. tidb does so with
+//     every write, to lock the row.
+//
+// See reception.go for the cost of sending and receiving, and cpuAccount in internal/host for that of controllers.
 type costModel struct {
 	cfg           *Config
 	valueBytes    int                           // of the workload's rows
@@ -237,6 +249,7 @@ func (c *costModel) bufferedBytes(m *wire.Message) (n int) {
 }
 
 // bufferedService is the CPU time of the writes in m that its receiver executes.
+// It is due on arrival, even under Config.ServeGranted, and gets no retry discount.
 func (c *costModel) bufferedService(m *wire.Message) (d time.Duration) {
 	draw := c.serviceDraw(m)
 	for i := range m.Ops {

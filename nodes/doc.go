@@ -117,6 +117,8 @@
 // Under --read-path read-index, a leader has one round of heartbeats in progress at a time, as in etcd, and the
 // reads that arrive during it share the next. The wait precedes the CPU queue and any lock request. Reads that
 // are waiting when the term ends abort with leader-change. With one replica there is no round.
+// In the latency breakdown the wait counts as replication, or as commit protocol at a participant. The messages count
+// as heartbeats, but cost CPU time.
 //
 // These requests wait for a round:
 //

@@ -190,7 +190,8 @@ func (l *leaderRecorder) displaced() string {
 // leaderChanges returns the failovers since the clients started. If the argument transfers is true, it returns the
 // leadership transfers instead. A failover's duration is measured from the first fault after the old leader's last
 // commit, because the old leader may merely have been idle until that fault. If no fault started between that commit
-// and the election, the duration is measured from the commit.
+// and the election, the duration is measured from the commit. For an elected service, the last renewal of its lease
+// takes the place of the last commit.
 func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Failover {
 	all := []reports.Failover{}
 	for _, c := range f.leaders.allChanges() {

@@ -15,7 +15,11 @@
 // With nodes.Config.BlockingLogWrites, a follower syncs one request before it reads the next, and a leader commits only
 // between its own syncs (leaderLoop). nodes.Config.MaxRPCsInFlight limits the requests to a follower (sendWindow). Both
 // implementations use these two types, and TestModelPredictsTheLibraryInProduction checks them against the library on its own
-// transport and timers. docs/reference/cluster.md lists the differences that remain.
+// transport and timers. docs/reference/cluster.md lists the main differences that remain. These are the smaller ones:
+//
+//   - A server's batch has up to 65 entries instead of 64, which changes results by under 2% when batches are full.
+//   - A server takes a snapshot every two to four minutes, and keeps 10,240 entries; compare "Catching up under Raft".
+//   - A server's vote waits for the log's syncs. Here it is written at once.
 //
 // A follower applies an entry when a later message shows that it is committed. Each request and response costs CPU
 // time at both ends, and waits for its receiver's CPU; see replicaCPUs.

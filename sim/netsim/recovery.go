@@ -71,6 +71,7 @@ type segment struct {
 
 // A tracer records which event causes which. It would otherwise attribute a message's arrival to the event that
 // schedules it, which under Config.FastRetransmit is not the event that sent the message.
+// In the drawing of a single request, the wait of a client's message for a fast retransmission is part of the reply.
 type tracer interface {
 	// Postpone is called when a message is sent. It must call depart, which schedules an event that is internal to
 	// the network. The message's arrival is later scheduled within a call of resume.

@@ -19,7 +19,8 @@ import (
 //  2. It opens a new request, if the buffer has room for that one to abort too.
 //  3. It sleeps until the first backoff is over, and for Retry.TimerSlack longer.
 //
-// All the time that a request spends in the buffer counts as backoff.
+// All the time that a request spends in the buffer counts as backoff. The check of Little's law subtracts that time,
+// because the request occupies no client.
 type retryBuffer struct {
 	s       *session
 	waiting []bufferedRequest  // in the order of their aborts

@@ -45,7 +45,7 @@ type Stamping struct {
 	// Clocks are the clients' clocks, under FromClock.
 	Clocks *clock.Clocks
 	// CatchUp applies when a shard rejects an attempt's timestamp as too old. The client then advances
-	// its clock past the highest timestamp that the shard has seen.
+	// its clock past the highest timestamp that the shard has seen, but not beyond the bound on the skew.
 	CatchUp bool
 	// NodeClocks are the nodes' clocks, under FromClock and Protocol.ClockCommit.
 	NodeClocks *clock.Clocks

@@ -60,6 +60,7 @@ func (s *Server) ReceiveInline(t Traffic) {
 func (s *Server) ChargesMessages() bool { return s.costs.Message > 0 }
 
 // Apply charges a follower for the rows of the log entries that it has received. Nothing waits for that work.
+// Under full replication the log holds inputs and no rows, and each region pays for executing them instead.
 func (s *Server) Apply(rows int) {
 	if d := time.Duration(rows) * s.costs.Apply; d > 0 {
 		s.Work.ApplyCPU += d

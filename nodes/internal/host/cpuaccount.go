@@ -30,6 +30,9 @@ import (
 // (txnproto.Stage). Each is answered when its own turn is over, and the earlier turns count as
 // queueing. The CPU gets the turns of one call as a single job, which again adds to its load
 // without delaying their results.
+//
+// A client's request for a deterministic stored procedure does not wait for a CPU, because the sequencer's thread
+// receives it. The transaction joins the batch that is open when its turn ends.
 type cpuAccount struct {
 	h                *Host
 	counted, charged *txnproto.Work // the controller's work, and the part given to the CPU

@@ -16,6 +16,9 @@ import (
 // A hold overlaps with the holder's own CPU time, so a latch costs nothing unless it is found busy. The controller
 // still decides at once, in the order of the latch's queue, and the wait is added to the event's send delay. It
 // therefore counts as queueing for the CPU. Ranges have no latches.
+//
+// Validation takes no latch, because an optimistic protocol has its own locks, which it holds on its write set while the
+// checks take their CPU time.
 type rowLatches struct{ h *Host }
 
 // onAccess follows Controller.Access, before its work is charged.
