@@ -102,6 +102,7 @@ func Fields() []Field {
 //     regenerate the reference: go test -tags slow ./cmd/simulate/cli -run TestReference -rewrite. If a golden
 //     file lists all settings, regenerate it too (see CONTRIBUTING.md).
 //  5. Give it, and each of its choices, a readable name for the web UI in cmd/internal/webtext/settings.go.
+//     If its name is not a good axis title, or it has a unit, add it to internal/analysis/dimension/titles.go.
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // table is a list of settings.

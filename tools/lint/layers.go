@@ -8,7 +8,7 @@ import (
 )
 
 // A layer is one step in the order of imports. A package may import its own layer and lower ones,
-// except where mayImport says otherwise. docs/concepts/how-it-works.md has the diagram.
+// except where mayImport says otherwise. ARCHITECTURE.md has the diagram.
 type layer int
 
 const (

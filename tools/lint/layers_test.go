@@ -8,10 +8,10 @@ import (
 	"testing"
 )
 
-// TestManualListsEveryFolder requires a table row in the manual for each top-level directory that has Go files, and for
+// TestManualListsEveryFolder requires a table row in ARCHITECTURE.md for each top-level directory that has Go files, and for
 // each folder of internal.
 func TestManualListsEveryFolder(t *testing.T) {
-	const page = "docs/concepts/how-it-works.md"
+	const page = "ARCHITECTURE.md"
 	root := os.DirFS("../..")
 	text, err := fs.ReadFile(root, page)
 	if err != nil {

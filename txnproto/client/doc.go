@@ -39,7 +39,7 @@
 //
 // # The path of a request
 //
-// The steps are numbered as in "The path of a request" in docs/concepts/how-it-works.md. The example is a transfer under
+// The steps are numbered as in "The path of a request" in ARCHITECTURE.md. The example is a transfer under
 // 2pl, which updates x at shard 1 and then y at shard 2.
 //
 // Step 1. request.open takes a program from the workload's generator, and admission.acquire waits

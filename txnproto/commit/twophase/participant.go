@@ -85,7 +85,8 @@ func (p *participant) voteYes(b commit.Branch) {
 	b.Send(yes)
 }
 
-// onDecision ends the branch at once. The decision is logged here afterwards.
+// onDecision ends the branch at once. The decision is logged here afterwards. Releasing the locks first is safe,
+// because the coordinator's log has the decision, and this shard's later entries follow its own record of it.
 func (p *participant) onDecision(m *commit.Message) {
 	outcome := m.Outcome
 	b, _ := p.env.Branch(&m.Tx)
