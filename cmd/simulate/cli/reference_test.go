@@ -30,7 +30,7 @@ func TestReference(t *testing.T) {
 		"metrics":           src.metricReference, "counters": src.counterReference, "abort reasons": src.reasonReference,
 		"checks": src.checkReference, "verdicts": src.verdictReference, "real-time order": realTimeReference,
 		"fields": src.fieldReference, "notes": src.noteReference, "columns": src.columnReference, "wide columns": wideReference,
-		"limits": src.limitReference,
+		"limits": src.limitReference, "schedule fields": src.scheduleFieldReference,
 	}
 	for _, page := range manualPages(t) {
 		expectPage(t, page, generatedPart.ReplaceAllStringFunc(readPage(t, page), func(part string) string {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding"
 	"fmt"
 	"io"
 	"reflect"
@@ -130,8 +131,11 @@ func jsonType(typ reflect.Type) (kind string, element reflect.Type) {
 		return jsonType(typ.Elem())
 	case k == reflect.Slice || k == reflect.Array:
 		kind, element = jsonType(typ.Elem())
+		if inner, nested := strings.CutPrefix(kind, "list of "); nested {
+			return "list of lists of " + inner, element
+		}
 		return "list of " + kind + "s", element
-	case k == reflect.String:
+	case k == reflect.String || typ.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
 		return "string", typ
 	case k == reflect.Bool:
 		return "boolean", typ

@@ -30,16 +30,19 @@ func Text(a *course.Answer) string {
 	}
 }
 
+// scheduleJSON is the released JSON form of the answer to an ordinary schedule.
+type scheduleJSON struct {
+	Classification *schedule.Classification `json:"classification"`     // the classes and anomalies of the schedule as written
+	Textbook       []*textbook.Result       `json:"textbook,omitempty"` // a run for each selected variant of the textbook rules
+	Runs           []*stepwise.Result       `json:"runs"`               // a run for each simulated protocol
+	RepCRec        []testJSON               `json:"repcrec,omitempty"`  // an entry for each RepCRec test and protocol
+}
+
 // JSON returns the value whose encoding is the released JSON form of an answer.
 func JSON(a *course.Answer) any {
 	switch {
 	case a.Classification != nil:
-		return struct {
-			Classification *schedule.Classification `json:"classification"`
-			Textbook       []*textbook.Result       `json:"textbook,omitempty"`
-			Runs           []*stepwise.Result       `json:"runs"`
-			RepCRec        []testJSON               `json:"repcrec,omitempty"`
-		}{a.Classification, a.Textbook, append([]*stepwise.Result{}, a.Simulated...), testsJSON(a.Tests)}
+		return scheduleJSON{a.Classification, a.Textbook, append([]*stepwise.Result{}, a.Simulated...), testsJSON(a.Tests)}
 	case a.Exercise != nil:
 		return map[string]*exercise.Answer{"exercise": a.Exercise}
 	case a.Script != nil:

@@ -6,52 +6,57 @@ import (
 	"interleave/internal/course/trace"
 )
 
-// testJSON is the released JSON form of a RepCRec test under one protocol. docs/reference/repcrec.md describes it.
+// testJSON is the released JSON form of a RepCRec test under one protocol.
+// docs/reference/schedule-json.md is generated from the comments of its fields.
 type testJSON struct {
-	Test         string            `json:"test"`
-	Protocol     string            `json:"protocol"`
-	Steps        []instructionJSON `json:"steps"`
-	Transactions []outcomeJSON     `json:"transactions"`
-	Final        []siteJSON        `json:"final"`
-	Serializable bool              `json:"serializable"`
-	Anomalies    []string          `json:"anomalies,omitempty"`
-	Notes        []string          `json:"notes,omitempty"`
+	Test         string            `json:"test"`                // the heading of the test
+	Protocol     string            `json:"protocol"`            // the version of the assignment
+	Steps        []instructionJSON `json:"steps"`               // the events, in order
+	Transactions []outcomeJSON     `json:"transactions"`        // the outcome of each transaction
+	Final        []siteJSON        `json:"final"`               // the sites at the end
+	Serializable bool              `json:"serializable"`        // whether the committed transactions are serializable
+	Anomalies    []string          `json:"anomalies,omitempty"` // the anomalies that the checker has found
+	Notes        []string          `json:"notes,omitempty"`     // warnings
 }
 
 type instructionJSON struct {
-	Line        int    `json:"line"`
-	Instruction string `json:"instruction"`
-	Resumed     bool   `json:"resumed,omitempty"`
-	Txn         string `json:"txn,omitempty"`
-	Event       string `json:"event"`
-	Reason      string `json:"reason,omitempty"`
-	Variable    string `json:"variable,omitempty"`
-	Value       *int64 `json:"value,omitempty"`
-	From        string `json:"from,omitempty"`
-	Sites       []int  `json:"sites,omitempty"`
+	Line        int    `json:"line"`              // the line of the file that was being executed
+	Instruction string `json:"instruction"`       // the instruction
+	Resumed     bool   `json:"resumed,omitempty"` // whether it has waited or been deferred
+	Txn         string `json:"txn,omitempty"`     // the name of its transaction
+	// Event is "begun", "read", "written", "waiting", "deferred", "committed", "aborted", "ignored", "failed",
+	// "recovered", "dumped" or "queried".
+	Event string `json:"event"`
+	// Reason is "lock" or "unavailable" for a wait. For an abort, it is "deadlock", "wait-die", "site-failure",
+	// "no-snapshot", "first-committer-wins" or "rw-cycle".
+	Reason   string `json:"reason,omitempty"`
+	Variable string `json:"variable,omitempty"` // the variable that is accessed or in conflict
+	Value    *int64 `json:"value,omitempty"`    // the value that is read or written
+	From     string `json:"from,omitempty"`     // the writer of the value that is read
+	Sites    []int  `json:"sites,omitempty"`    // the sites that the step concerns
 	// Conflicts are the blockers, the first committer, or the members of the cycle in order.
 	Conflicts []string   `json:"conflicts,omitempty"`
-	Text      string     `json:"text"`
-	Dump      []siteJSON `json:"dump,omitempty"`
-	State     []string   `json:"state,omitempty"`
+	Text      string     `json:"text"`            // the event in words
+	Dump      []siteJSON `json:"dump,omitempty"`  // the sites that a dump lists
+	State     []string   `json:"state,omitempty"` // the state as --explain shows it
 }
 
 type outcomeJSON struct {
-	Txn     string `json:"txn"`
-	Outcome string `json:"outcome"`
-	Reason  string `json:"reason,omitempty"`
-	Text    string `json:"text"`
+	Txn     string `json:"txn"`              // the name of the transaction
+	Outcome string `json:"outcome"`          // "committed", "aborted", "waiting" or "active"
+	Reason  string `json:"reason,omitempty"` // the reason, as in a step
+	Text    string `json:"text"`             // the outcome in words
 }
 
 type siteJSON struct {
-	Site   int        `json:"site"`
-	Up     bool       `json:"up"`
-	Values []copyJSON `json:"values"`
+	Site   int        `json:"site"`   // the number of the site
+	Up     bool       `json:"up"`     // whether it is up
+	Values []copyJSON `json:"values"` // its committed values
 }
 
 type copyJSON struct {
-	Variable schedule.Item `json:"variable"`
-	Value    int64         `json:"value"`
+	Variable schedule.Item `json:"variable"` // the name of the variable
+	Value    int64         `json:"value"`    // its value at this site
 }
 
 func testsJSON(results []*repcrec.Result) []testJSON {

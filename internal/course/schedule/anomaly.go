@@ -86,13 +86,13 @@ func (c Code) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
 
 // Anomaly is one finding, with the operations that make it.
 type Anomaly struct {
-	Code    Code   `json:"code"`
-	Name    string `json:"name"`
-	Group   Group  `json:"group"`
-	Txns    []Txn  `json:"transactions"`
-	Items   []Item `json:"items,omitempty"`
-	Steps   []Step `json:"steps"`
-	Because string `json:"because"`
+	Code    Code   `json:"code"`            // the code in the literature, such as "P4" or "G-single"
+	Name    string `json:"name"`            // the usual name
+	Group   Group  `json:"group"`           // "anomaly", "broad" (P2 and P3) or "adya"
+	Txns    []Txn  `json:"transactions"`    // the transactions involved
+	Items   []Item `json:"items,omitempty"` // the items involved
+	Steps   []Step `json:"steps"`           // the operations that form it
+	Because string `json:"because"`         // the explanation in words
 }
 
 // maxPerCode bounds the findings of one code; the first ones tell the story.

@@ -17,31 +17,32 @@ type Options struct {
 // Classification is what Classify found. Its field names in JSON are stable.
 type Classification struct {
 	Schedule     *Schedule   `json:"-"`
-	Text         string      `json:"schedule"`
-	Transactions []TxnStatus `json:"transactions"`
-	Findings     []Finding   `json:"findings"` // one for each class, in order
+	Text         string      `json:"schedule"`     // the schedule as it was read
+	Transactions []TxnStatus `json:"transactions"` // the outcome of each transaction
+	Findings     []Finding   `json:"findings"`     // one for each class, in order
 	// Graph is the precedence graph of the transactions that have not aborted.
 	Graph Graph `json:"precedence_graph"`
-	// ConflictOrders and ViewOrders are the equivalent serial orders. ViewOrders are
-	// not searched beyond MaxViewTxns transactions.
-	ConflictOrders Orders      `json:"conflict_equivalent_orders"`
-	ViewOrders     Orders      `json:"view_equivalent_orders"`
-	Anomalies      []Anomaly   `json:"anomalies"`
-	Final          []ItemValue `json:"final_values,omitempty"`
-	Notes          []string    `json:"notes"`
+	// ConflictOrders are the conflict-equivalent serial orders.
+	ConflictOrders Orders `json:"conflict_equivalent_orders"`
+	// ViewOrders are the view-equivalent serial orders. They are not searched if there are too many transactions
+	// (docs/reference/limits.md).
+	ViewOrders Orders      `json:"view_equivalent_orders"`
+	Anomalies  []Anomaly   `json:"anomalies"`              // the anomalies that occur
+	Final      []ItemValue `json:"final_values,omitempty"` // the values at the end
+	Notes      []string    `json:"notes"`                  // remarks on how the schedule was read
 	// Verdicts is the same slice as Findings, under its 0.1 name.
 	//
 	// Deprecated: Use Findings.
-	Verdicts []Finding `json:"verdicts"`
+	Verdicts []Finding `json:"verdicts"` // a deprecated copy of "findings"
 }
 
 // TxnStatus is a transaction and how it ended.
 type TxnStatus struct {
-	Txn     Txn    `json:"transaction"`
-	Outcome string `json:"outcome"` // committed, aborted or active
-	First   int    `json:"first_step"`
-	Last    int    `json:"last_step"`
-	// Timestamp is the one that the timestamp-ordering tests use; see Schedule.Timestamp.
+	Txn     Txn    `json:"transaction"` // the transaction
+	Outcome string `json:"outcome"`     // "committed", "aborted" or "active"
+	First   int    `json:"first_step"`  // the position of its first operation
+	Last    int    `json:"last_step"`   // the position of its last operation
+	// Timestamp is the timestamp that the tests of timestamp ordering use.
 	Timestamp uint64 `json:"timestamp"`
 }
 

@@ -85,9 +85,9 @@ func (c Class) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
 
 // Finding says whether a schedule is in a class, and which operations decide it.
 type Finding struct {
-	Class   Class  `json:"class"`
-	Holds   Truth  `json:"holds"`
-	Because string `json:"because"`
+	Class   Class  `json:"class"`   // the name of the class
+	Holds   Truth  `json:"holds"`   // "yes", "no" or "unknown"
+	Because string `json:"because"` // the reason in words
 }
 
 func yes(c Class, because string, args ...any) Finding {

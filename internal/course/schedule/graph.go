@@ -32,18 +32,18 @@ func (d Dependency) MarshalText() ([]byte, error) { return []byte(d.String()), n
 
 // Conflict is a pair of conflicting operations of two transactions.
 type Conflict struct {
-	Item   Item       `json:"item"`
-	Kind   Dependency `json:"kind"`
-	First  Step       `json:"first"`
-	Second Step       `json:"second"`
-	// Predicate: a scan, and an insert or delete within its range.
+	Item   Item       `json:"item"`   // the item that both operations access
+	Kind   Dependency `json:"kind"`   // "wr", "rw" or "ww"
+	First  Step       `json:"first"`  // the earlier operation
+	Second Step       `json:"second"` // the later operation
+	// Predicate is true for a scan and an insert or delete within its range.
 	Predicate bool `json:"predicate,omitempty"`
 }
 
 // Step is an operation's place in the schedule, from 1, and its name.
 type Step struct {
-	N  int    `json:"step"`
-	Op string `json:"op"`
+	N  int    `json:"step"` // the position in the schedule, from 1
+	Op string `json:"op"`   // the operation as text
 }
 
 // String returns r1(x) at step 3.
@@ -51,10 +51,9 @@ func (s Step) String() string { return fmt.Sprintf("%s at step %d", s.Op, s.N) }
 
 // Edge says that From comes before To in every equivalent serial order.
 type Edge struct {
-	From Txn `json:"from"`
-	To   Txn `json:"to"`
-	// Conflicts has the first pair of each item and kind, in order of the later
-	// operation.
+	From Txn `json:"from"` // the transaction that must come first
+	To   Txn `json:"to"`   // the transaction that must follow
+	// Conflicts has the first pair of conflicting operations for each item and kind, in order of the later operation.
 	Conflicts []Conflict `json:"conflicts"`
 
 	text []string // what stands at the edge of a graph that is not of conflicts; else nil
@@ -62,8 +61,8 @@ type Edge struct {
 
 // Graph is the precedence graph of the projection.
 type Graph struct {
-	Txns  []Txn  `json:"transactions"`
-	Edges []Edge `json:"edges"` // in order of From, To
+	Txns  []Txn  `json:"transactions"` // the nodes
+	Edges []Edge `json:"edges"`        // the edges, sorted by "from" and then by "to"
 	// Cycle is a shortest cycle, its first transaction repeated at the end, or empty.
 	Cycle []Txn `json:"cycle,omitempty"`
 }
@@ -211,10 +210,9 @@ func shortestCycle(n int, edge func(i, j int) bool) []int {
 type Orders struct {
 	// List holds the first orders, at most Options.MaxOrders, in order of the
 	// transactions' numbers.
-	List [][]Txn `json:"list"`
-	// Count is how many there are, or a lower bound when More.
-	Count int  `json:"count"`
-	More  bool `json:"more,omitempty"`
+	List  [][]Txn `json:"list"`           // the first orders, each a list of transactions; the command lists at most 24
+	Count int     `json:"count"`          // the number of orders
+	More  bool    `json:"more,omitempty"` // whether that number is only a lower bound
 }
 
 // countLimit limits the equivalent serial orders of a schedule that are counted.

@@ -10,8 +10,8 @@ import (
 // TimestampTrace is a run of textbook timestamp ordering, which never waits and sets an item's
 // write timestamp at the write.
 type TimestampTrace struct {
-	Steps []TimestampStep  `json:"steps"` // one for each operation
-	Final []ItemTimestamps `json:"final_timestamps"`
+	Steps []TimestampStep  `json:"steps"`            // the last decision on each operation
+	Final []ItemTimestamps `json:"final_timestamps"` // the timestamps of the items at the end
 }
 
 // TimestampOutcome is what textbook timestamp ordering does with an operation.
@@ -28,10 +28,10 @@ const (
 
 // TimestampStep is one operation of a TimestampTrace.
 type TimestampStep struct {
-	Number  int              `json:"number"` // from 1
-	Txn     Txn              `json:"transaction"`
-	Op      string           `json:"op"`
-	Outcome TimestampOutcome `json:"outcome"`
+	Number  int              `json:"number"`      // the position in the schedule, from 1
+	Txn     Txn              `json:"transaction"` // the transaction
+	Op      string           `json:"op"`          // the operation as text
+	Outcome TimestampOutcome `json:"outcome"`     // the decision
 	// Comparison is why it is ignored or rejected: TS(T1)=3 < RTS(x)=8.
 	Comparison string `json:"comparison,omitempty"`
 	// Sets are the timestamps that it raises: RTS(x)=8.
@@ -42,9 +42,9 @@ type TimestampStep struct {
 
 // ItemTimestamps are the read and write timestamps of an item.
 type ItemTimestamps struct {
-	Item  Item   `json:"item"`
-	Read  uint64 `json:"rts"`
-	Write uint64 `json:"wts"`
+	Item  Item   `json:"item"` // the item
+	Read  uint64 `json:"rts"`  // its read timestamp
+	Write uint64 `json:"wts"`  // its write timestamp
 }
 
 // FinalText lists the final timestamps: RTS(x)=8 WTS(x)=3, RTS(y)=0 WTS(y)=8.

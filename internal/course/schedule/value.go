@@ -9,9 +9,11 @@ import (
 
 // ItemValue is an item's value after the schedule.
 type ItemValue struct {
-	Item  Item   `json:"item"`
-	State string `json:"state"` // known, fraction, unknown or absent
-	Value int64  `json:"value"` // 0 unless known
+	Item Item `json:"item"` // the item
+	// State is "known", "fraction", "unknown", "absent" (the item does not exist) or, in a read, "skipped" (by SKIP
+	// LOCKED).
+	State string `json:"state"`
+	Value int64  `json:"value"` // the integer if the state is "known", and otherwise 0
 	// Fraction is a value that is not an integer: 27.5 or 100/3.
 	Fraction string `json:"fraction,omitempty"`
 }

@@ -8,16 +8,15 @@ import (
 
 // WaitEdge says that From waits for To.
 type WaitEdge struct {
-	From Txn    `json:"from"`
-	To   Txn    `json:"to"`
-	Over string `json:"over,omitempty"` // what for: an item
+	From Txn    `json:"from"`           // the transaction that waits
+	To   Txn    `json:"to"`             // its blocker
+	Over string `json:"over,omitempty"` // the item in conflict
 }
 
 // WaitsFor is a waits-for graph: who waits for whom at some moment.
 type WaitsFor struct {
-	Edges []WaitEdge `json:"edges"`
-	// Cycle is a shortest cycle, its first transaction repeated at the end, or empty:
-	// a deadlock.
+	Edges []WaitEdge `json:"edges"` // one for each waiter and blocker
+	// Cycle is a shortest deadlock, if there is any, with its first transaction repeated at the end.
 	Cycle []Txn `json:"cycle,omitempty"`
 }
 

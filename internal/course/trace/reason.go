@@ -13,27 +13,34 @@ import (
 
 // Reason says why a step was decided as it was. Only the operands that apply to its Kind are set.
 type Reason struct {
+	// Kind is the cause, which determines the other fields. It is an abort reason (docs/reference/abort-reasons.md), or
+	// one of the following.
 	Kind Cause `json:"kind"`
-	// Item is the item in conflict, or the ancestor or child that the reason concerns. It is empty if LastGap is set.
-	Item    schedule.Item `json:"item,omitempty"`
-	LastGap bool          `json:"last_gap,omitempty"`
-	// Mode is the lock on Item that covers an access, that a request needs, or that forbids a release.
-	Mode     string    `json:"mode,omitempty"`
+	// Item is the item in conflict, or the ancestor or child that the reason concerns.
+	Item schedule.Item `json:"item,omitempty"`
+	// LastGap is true if the conflict is over the gap after the last item. There is then no "item".
+	LastGap bool `json:"last_gap,omitempty"`
+	// Mode is the lock on the item that covers an access, that a request needs, or that forbids a release.
+	Mode string `json:"mode,omitempty"`
+	// Blockers are the transactions in the way, for "lock-conflict" and "uncommitted-write".
 	Blockers []Blocker `json:"blockers,omitempty"`
-	// By is the transaction that has caused an abort.
+	// By is the transaction that has caused an abort, if it is known.
 	By *schedule.Txn `json:"by,omitempty"`
 	// Cycle is the deadlock that a wait closes or an abort breaks, or the serialization cycle that a commit would
 	// close. Its first transaction is repeated at the end.
 	Cycle []schedule.Txn `json:"cycle,omitempty"`
-	// Policy is the value of the parameter victim, in a lock exercise.
+	// Policy is the value of the parameter "victim", for a deadlock in a lock exercise.
 	Policy string `json:"policy,omitempty"`
-	// FirstCommitter is Write or Lock if By has done that to Item and committed first.
-	FirstCommitter Action         `json:"first_committer,omitempty"`
-	Comparisons    []Comparison   `json:"comparisons,omitempty"`
-	Intersections  []Intersection `json:"intersections,omitempty"`
-	Waited         time.Duration  `json:"waited_ns,omitempty"` // before a lock timeout
-	// Mechanism is a production system's own account of the step, as text. Every step of a RepCRec test has one.
-	Mechanism string `json:"mechanism,omitempty"`
+	// FirstCommitter is what the first committer did to the item, for a "write-conflict": "write" or "lock".
+	FirstCommitter Action `json:"first_committer,omitempty"`
+	// Comparisons are the timestamps that have decided a wait, an abort or an ignored write.
+	Comparisons []Comparison `json:"comparisons,omitempty"`
+	// Intersections are the sets that an exercise has compared, for "validation" and "no-conflict".
+	Intersections []Intersection `json:"intersections,omitempty"`
+	// Waited is the length of the wait before a "lock-timeout".
+	Waited time.Duration `json:"waited_ns,omitempty"`
+	// Every step of a RepCRec test has a Mechanism too.
+	Mechanism string `json:"mechanism,omitempty"` // a production system's own account of the step
 }
 
 // Cause is the kind of a reason. That of an abort is the name of its txnproto.AbortReason.
@@ -55,14 +62,13 @@ const (
 	NoHierarchy      Cause = "no-hierarchy"      // only a hierarchy could tell whether a lock covers the access
 	PrivateCopy      Cause = "private-copy"
 	NoConflict       Cause = "no-conflict" // a validation succeeds
-	SystemRule       Cause = "system-rule" // see Reason.Mechanism
+	SystemRule       Cause = "system-rule" // the field "mechanism" has the explanation
 
-	// These are the causes of RepCRec's own rules.
-	SiteUnavailable    Cause = "unavailable"
-	SiteFailure        Cause = "site-failure"
-	NoSnapshot         Cause = "no-snapshot"
-	FirstCommitterWins Cause = "first-committer-wins"
-	RWCycle            Cause = "rw-cycle"
+	SiteUnavailable    Cause = "unavailable"          // only in RepCRec tests
+	SiteFailure        Cause = "site-failure"         // only in RepCRec tests
+	NoSnapshot         Cause = "no-snapshot"          // only in RepCRec tests
+	FirstCommitterWins Cause = "first-committer-wins" // only in RepCRec tests
+	RWCycle            Cause = "rw-cycle"             // only in RepCRec tests
 )
 
 // CauseOf returns the cause of an abort.
@@ -73,12 +79,10 @@ func (c Cause) Is(r txnproto.AbortReason) bool { return c == CauseOf(r) }
 
 // Blocker is a transaction that is in the way of an operation.
 type Blocker struct {
-	Txn schedule.Txn `json:"transaction"`
-	// In a lock exercise, either Holds is its conflicting lock, or Queued says that its request is ahead.
-	Holds  string `json:"holds,omitempty"`
-	Queued bool   `json:"queued,omitempty"`
-	// Wounded says that the operation aborts it.
-	Wounded bool `json:"wounded,omitempty"`
+	Txn     schedule.Txn `json:"transaction"`       // the transaction that is in the way
+	Holds   string       `json:"holds,omitempty"`   // its conflicting lock, in a lock exercise
+	Queued  bool         `json:"queued,omitempty"`  // whether it has a request ahead in the queue instead
+	Wounded bool         `json:"wounded,omitempty"` // whether the operation aborts it
 }
 
 // StampKind names a timestamp or a commit bit as textbooks do.
@@ -89,16 +93,16 @@ const (
 	TS        StampKind = "TS"
 	RTS       StampKind = "RTS"
 	WTS       StampKind = "WTS"
-	CommitBit StampKind = "C" // its value is 0 or 1
+	CommitBit StampKind = "C" // a commit bit
 )
 
 // Stamp is the value of a timestamp or of a commit bit. It belongs to a transaction, an item or a version.
 type Stamp struct {
-	Kind    StampKind     `json:"kind"`
-	Txn     *schedule.Txn `json:"transaction,omitempty"`
-	Item    schedule.Item `json:"item,omitempty"`
-	Version *uint64       `json:"version,omitempty"`
-	Value   uint64        `json:"value"`
+	Kind    StampKind     `json:"kind"`                  // the textbook's name for it
+	Txn     *schedule.Txn `json:"transaction,omitempty"` // the transaction of a TS
+	Item    schedule.Item `json:"item,omitempty"`        // the item of any other kind
+	Version *uint64       `json:"version,omitempty"`     // the write timestamp of the version to which it belongs
+	Value   uint64        `json:"value"`                 // the timestamp, or 0 or 1 for a commit bit
 }
 
 // TimestampOf returns the stamp TS(t).
@@ -126,8 +130,8 @@ func VersionName(item schedule.Item, version *uint64) string {
 
 // Comparison is a pair of different timestamps that has decided a step.
 type Comparison struct {
-	Left  Stamp `json:"left"`
-	Right Stamp `json:"right"`
+	Left  Stamp `json:"left"`  // the left operand
+	Right Stamp `json:"right"` // the right operand
 }
 
 // String returns TS(T1)=3 < RTS(x)=8.
@@ -149,18 +153,17 @@ func List[T fmt.Stringer](values []T) string {
 
 // Intersection is one that a validation requires to be empty.
 type Intersection struct {
-	Own    Set      `json:"own"`
-	Other  Set      `json:"other"`
-	Common []string `json:"common"`
-	// Overlap says why the other transaction counts.
-	Overlap Overlap `json:"overlap"`
+	Own     Set      `json:"own"`     // a set of the transaction that validates
+	Other   Set      `json:"other"`   // a set of another transaction
+	Common  []string `json:"common"`  // the items in both
+	Overlap Overlap  `json:"overlap"` // why the other transaction counts
 }
 
 // Set is a read set or a write set.
 type Set struct {
-	Kind  string       `json:"kind"` // RS or WS
-	Txn   schedule.Txn `json:"transaction"`
-	Items []string     `json:"items"`
+	Kind  string       `json:"kind"`        // "RS" for a read set, or "WS" for a write set
+	Txn   schedule.Txn `json:"transaction"` // its owner
+	Items []string     `json:"items"`       // its members
 }
 
 // Overlap is how another transaction overlaps the one that validates.

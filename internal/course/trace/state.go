@@ -12,23 +12,22 @@ import (
 
 // State is what a scheduler knows at one moment. Steps share states, so a state is never changed.
 type State struct {
-	// Transactions are those that have begun, in that order. A RepCRec test omits those that have ended.
-	Transactions []TxnState          `json:"transactions"`
-	Locks        []LockQueue         `json:"locks,omitempty"`
-	Items        []ItemState         `json:"items,omitempty"`
-	Waits        []schedule.WaitEdge `json:"waits_for,omitempty"`
+	// A RepCRec test omits the Transactions that have ended.
+	Transactions []TxnState          `json:"transactions"`        // those that have begun, in that order
+	Locks        []LockQueue         `json:"locks,omitempty"`     // the lock table
+	Items        []ItemState         `json:"items,omitempty"`     // the timestamps or versions of the items
+	Waits        []schedule.WaitEdge `json:"waits_for,omitempty"` // the edges of the waits-for graph
 	// Availability has a line for RepCRec's sites that are down, and one for each group of unreadable copies.
 	Availability []string `json:"-"`
 }
 
 // TxnState is the state of a transaction's latest attempt.
 type TxnState struct {
-	Txn       schedule.Txn `json:"transaction"`
-	Status    Status       `json:"status"`
-	Timestamp uint64       `json:"timestamp,omitempty"`
-	// ReadSet and WriteSet are the items that it has read and written so far.
-	ReadSet  []schedule.Item `json:"read_set,omitempty"`
-	WriteSet []schedule.Item `json:"write_set,omitempty"`
+	Txn       schedule.Txn    `json:"transaction"`         // the transaction
+	Status    Status          `json:"status"`              // the phase of its latest attempt
+	Timestamp uint64          `json:"timestamp,omitempty"` // its timestamp
+	ReadSet   []schedule.Item `json:"read_set,omitempty"`  // the items that it has read so far
+	WriteSet  []schedule.Item `json:"write_set,omitempty"` // the items that it has written so far
 }
 
 // Status is the phase of a transaction.
@@ -46,40 +45,39 @@ const (
 
 // LockQueue is one entry of a lock table.
 type LockQueue struct {
-	Scope txnproto.LockScope `json:"scope"`
-	// Item is the locked item, or the first of a range that ends with Last. Txn is a locked transaction ID.
-	Item    schedule.Item `json:"item,omitempty"`
-	Last    schedule.Item `json:"last,omitempty"`
-	Txn     *schedule.Txn `json:"transaction,omitempty"`
-	Holders []LockRequest `json:"holders"`
-	Queue   []LockRequest `json:"queue"`
+	// Scope is what is locked: an "item", a "range", the gap at the "end", the "table" or a "transaction".
+	Scope   txnproto.LockScope `json:"scope"`
+	Item    schedule.Item      `json:"item,omitempty"`        // the locked item, or the first of a range
+	Last    schedule.Item      `json:"last,omitempty"`        // the last item of a range
+	Txn     *schedule.Txn      `json:"transaction,omitempty"` // the transaction whose ID is locked
+	Holders []LockRequest      `json:"holders"`               // the requests that have been granted
+	Queue   []LockRequest      `json:"queue"`                 // the requests that wait
 }
 
 // LockRequest is a transaction's mode on an item, on the gap before it, or on both.
 type LockRequest struct {
-	Txn  schedule.Txn `json:"transaction"`
-	Mode string       `json:"mode,omitempty"`
-	Gap  string       `json:"gap,omitempty"`
+	Txn  schedule.Txn `json:"transaction"`    // the requester
+	Mode string       `json:"mode,omitempty"` // the mode of the lock on the item
+	Gap  string       `json:"gap,omitempty"`  // the mode of the lock on the gap before it
 }
 
 // ItemState has an item's timestamps under a single-version protocol, and otherwise its versions.
 type ItemState struct {
-	Item      schedule.Item `json:"item"`
-	RTS       *uint64       `json:"rts,omitempty"`
-	WTS       *uint64       `json:"wts,omitempty"`
-	CommitBit *bool         `json:"commit_bit,omitempty"`
+	Item      schedule.Item `json:"item"`                 // the item
+	RTS       *uint64       `json:"rts,omitempty"`        // its read timestamp, under a single-version protocol
+	WTS       *uint64       `json:"wts,omitempty"`        // its write timestamp, under a single-version protocol
+	CommitBit *bool         `json:"commit_bit,omitempty"` // whether its current value is committed
 	// Uncommitted are the open transactions that have written the item.
 	Uncommitted []schedule.Txn `json:"uncommitted,omitempty"`
-	Versions    []Version      `json:"versions,omitempty"` // oldest first
+	Versions    []Version      `json:"versions,omitempty"` // its versions, oldest first, under a multiversion protocol
 }
 
 // Version is one version of an item.
 type Version struct {
 	Value
-	// RTS and WTS are set under multiversion timestamp ordering.
-	RTS       *uint64 `json:"rts,omitempty"`
-	WTS       *uint64 `json:"wts,omitempty"`
-	Committed bool    `json:"committed"`
+	RTS       *uint64 `json:"rts,omitempty"` // the read timestamp, under multiversion timestamp ordering
+	WTS       *uint64 `json:"wts,omitempty"` // the write timestamp, under multiversion timestamp ordering
+	Committed bool    `json:"committed"`     // whether the writer has committed
 }
 
 // maxStateSize bounds the number of operations times the number of items and transactions, for a run that

@@ -8,28 +8,30 @@
 // For schedules and exercises, a step is also the JSON field trace. SQL sessions and RepCRec tests have released JSON
 // forms of their own, which are derived from their steps, so the fields that only they set are not encoded.
 //
-// The names of fields and the values of enumerations in JSON are stable. docs/reference/schedule-json.md lists them.
+// The names of fields and the values of enumerations in JSON are stable. docs/reference/schedule-json.md is generated
+// from their comments, and omits the constants whose comments begin with "only in".
 package trace
 
 import "interleave/internal/course/schedule"
 
 // Step is one event of a run.
 type Step struct {
-	// Number is the position of the operation in the input, from 1. All steps of an operation have it. It is 0
-	// if the input has no such operation, as for the abort of an idle transaction.
+	// Number is the position of the operation in the input, from 1. All steps of an operation have it, and implicit
+	// commits follow the last operation. An implicit begin and the abort of an idle transaction have none.
 	Number int          `json:"number,omitempty"`
-	Txn    schedule.Txn `json:"transaction"`
-	// Attempt counts from 1, and exceeds 1 only if aborted transactions are restarted.
+	Txn    schedule.Txn `json:"transaction"` // the transaction that takes the step
+	// Attempt is the number of the attempt, which exceeds 1 only with --retry.
 	Attempt int `json:"attempt"`
-	Op      Op  `json:"op"`
-	// Resumed is set if an earlier step has blocked or deferred the operation.
+	Op      Op  `json:"op"` // the operation
+	// Resumed is true if an earlier step has blocked or deferred the operation.
 	Resumed  bool     `json:"resumed,omitempty"`
-	Decision Decision `json:"decision"`
-	Reason   Reason   `json:"reason,omitzero"`
+	Decision Decision `json:"decision"`        // what the scheduler decided
+	Reason   Reason   `json:"reason,omitzero"` // why it decided so
 	Effect
-	// Before is the state that led to an abort. It is set for Aborted, RolledBack and Unrecoverable.
+	// Before is the state that led to an "aborted", "rolled-back" or "unrecoverable" step, in which a deadlock still
+	// has its cycle.
 	Before *State `json:"state_before,omitempty"`
-	// State is the state after the step, or nil if the run keeps no states.
+	// State is the state after the step, unless the run keeps no states.
 	State *State `json:"state,omitempty"`
 
 	// Label is the step's number in the text, where only the first step of an operation has one. It may be empty.
@@ -44,15 +46,16 @@ type Step struct {
 
 // Op is the operation of a step.
 type Op struct {
+	// Action is the kind of operation: "savepoint", "rollback-to", "release", "compute", or one of the following.
 	Action Action `json:"action"`
 	// Items has the first and the last item of a scan, and otherwise all the items.
 	Items []schedule.Item `json:"items,omitempty"`
-	Mode  string          `json:"mode,omitempty"` // of a lock request
-	// Variable is the one that a computation assigns.
+	Mode  string          `json:"mode,omitempty"` // the mode of a lock request
+	// Variable is the variable that a computation assigns.
 	Variable schedule.Item `json:"variable,omitempty"`
-	// Text is the operation in the notation of schedules, and Short the same without its transaction.
+	// Text is the operation in the notation of schedules.
 	Text  string `json:"text"`
-	Short string `json:"-"`
+	Short string `json:"-"` // Text without its transaction
 	// Name is that of the step of an isolation tester spec to which an SQL statement belongs.
 	Name string `json:"-"`
 	// Line and Written are the place and the spelling of a RepCRec instruction in its file.
@@ -91,13 +94,13 @@ const (
 	Validate  Action = "validate"
 	Finish    Action = "finish"
 	Sequence  Action = "sequence"
-	Statement Action = "statement" // of SQL
+	Statement Action = "statement" // only in SQL sessions
 
-	// These instructions of a RepCRec test belong to no transaction.
-	FailSite    Action = "fail"
-	RecoverSite Action = "recover"
-	Dump        Action = "dump"
-	QueryState  Action = "querystate"
+	// These instructions belong to no transaction.
+	FailSite    Action = "fail"       // only in RepCRec tests
+	RecoverSite Action = "recover"    // only in RepCRec tests
+	Dump        Action = "dump"       // only in RepCRec tests
+	QueryState  Action = "querystate" // only in RepCRec tests
 )
 
 // Reads reports whether the action reads items.
@@ -124,29 +127,29 @@ type Decision string
 // The decisions.
 const (
 	Begun      Decision = "begun"
-	Granted    Decision = "granted"
-	Blocked    Decision = "blocked"
-	Deferred   Decision = "deferred" // an earlier operation of the transaction is blocked
-	Ignored    Decision = "ignored"  // by the Thomas write rule
-	Released   Decision = "released"
-	Valid      Decision = "valid"
-	Sequenced  Decision = "sequenced"
-	Computed   Decision = "computed"
-	Done       Decision = "done" // the operation needs no decision
+	Granted    Decision = "granted"   // an access or a lock is granted
+	Blocked    Decision = "blocked"   // the operation waits
+	Deferred   Decision = "deferred"  // an earlier operation of the transaction is blocked; not in simulated runs
+	Ignored    Decision = "ignored"   // by the Thomas write rule
+	Released   Decision = "released"  // a lock is released
+	Valid      Decision = "valid"     // a validation succeeds
+	Sequenced  Decision = "sequenced" // the transaction gets its place in the global order
+	Computed   Decision = "computed"  // a local computation
+	Done       Decision = "done"      // the operation needs no decision
 	Committed  Decision = "committed"
 	RolledBack Decision = "rolled-back" // by the transaction itself
 	Aborted    Decision = "aborted"     // by the protocol
-	NotRun     Decision = "not-run"     // the transaction has been aborted, or a RepCRec instruction does not apply
-	Pending    Decision = "pending"     // an SQL statement has been sent, and the run has ended without its reply
-	Failed     Decision = "failed"      // an SQL statement has returned an error
-	// Unrecoverable means that a cascading rollback has reached a transaction that has committed.
+	NotRun     Decision = "not-run"     // the transaction has been aborted, or the instruction does not apply; not in simulated runs
+	Pending    Decision = "pending"     // only in SQL sessions: the run has ended without the statement's reply
+	Failed     Decision = "failed"      // only in SQL sessions: the statement has returned an error
+	// Unrecoverable is the result of a cascading rollback that reaches a committed transaction.
 	Unrecoverable Decision = "unrecoverable"
 )
 
 // Effect is what a step has read, written or changed.
 type Effect struct {
-	Reads []Value `json:"reads,omitempty"`
-	// Wrote is set for a write that is performed, even if its value is unknown.
+	Reads []Value `json:"reads,omitempty"` // the values that were read
+	// Wrote is the value of a write that is performed, even if it is unknown.
 	Wrote *Value `json:"wrote,omitempty"`
 	// Result is the value of a computation, if it is known.
 	Result *schedule.ItemValue `json:"result,omitempty"`
@@ -158,9 +161,9 @@ type Effect struct {
 	Skipped []schedule.Item `json:"skipped,omitempty"`
 	// Held is the mode in which the transaction held the item before the step, in a lock exercise.
 	Held string `json:"held,omitempty"`
-	// Timestamp is that of an attempt that begins, and FirstTimestamp that of the transaction's first attempt.
-	// They are 0 if the protocol has no use for them.
-	Timestamp      uint64 `json:"timestamp,omitempty"`
+	// Timestamp is the timestamp of an attempt that begins, if the protocol has a use for it.
+	Timestamp uint64 `json:"timestamp,omitempty"`
+	// FirstTimestamp is the timestamp of the transaction's first attempt, in the same steps.
 	FirstTimestamp uint64 `json:"first_timestamp,omitempty"`
 	// Position is the transaction's place in the global order, from 1.
 	Position int `json:"position,omitempty"`
@@ -184,7 +187,7 @@ type Site struct {
 // Value is a value of an item that is read or written.
 type Value struct {
 	schedule.ItemValue
-	// Writer is nil for the initial value.
+	// Writer is the transaction that wrote the value. An initial value has none.
 	Writer *schedule.Txn `json:"writer,omitempty"`
 	// Version is the write timestamp of the version, under multiversion textbook rules.
 	Version *uint64 `json:"version,omitempty"`

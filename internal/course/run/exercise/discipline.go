@@ -13,10 +13,10 @@ import (
 
 // Verdict says whether a property holds, and otherwise which step violates it.
 type Verdict struct {
-	Holds bool `json:"holds"`
-	// NotChecked says that the exercise does not decide the property. Holds is then false, and means nothing.
+	Holds bool `json:"holds"` // whether the property holds
+	// NotChecked is true if the exercise does not decide the property. "holds" is then false, and means nothing.
 	NotChecked bool   `json:"not_checked,omitempty"`
-	Because    string `json:"because,omitempty"`
+	Because    string `json:"because,omitempty"` // the reason in words
 }
 
 // needsHierarchy is the verdict on a property that depends on an undeclared hierarchy.
@@ -33,15 +33,14 @@ func (v *Verdict) violate(format string, args ...any) {
 
 // Discipline has the properties of Eswaran, Gray, Lorie and Traiger 1976, for a lock exercise as it is written.
 type Discipline struct {
-	Transactions []TxnDiscipline `json:"transactions"`
-	// Legal says that no two transactions hold conflicting locks, so that no request has to wait.
-	// It is nil if the exercise gives no interleaving.
+	Transactions []TxnDiscipline `json:"transactions"` // the properties of each transaction
+	// Legal is whether no two transactions hold conflicting locks, so that no request has to wait. It is absent if the
+	// exercise gives no interleaving.
 	Legal *Verdict `json:"legal,omitempty"`
-	// Serializable is conflict serializability. It is nil if the exercise has neither accesses nor unlocks.
-	Serializable *Verdict `json:"conflict_serializable,omitempty"`
-	// Accesses is the schedule that Serializable is about, and Class its classification.
-	Accesses string                   `json:"accesses,omitempty"`
-	Class    *schedule.Classification `json:"classification,omitempty"`
+	// Serializable is conflict serializability. It is absent if the exercise has neither accesses nor unlocks.
+	Serializable *Verdict                 `json:"conflict_serializable,omitempty"`
+	Accesses     string                   `json:"accesses,omitempty"`       // the schedule that is tested for serializability
+	Class        *schedule.Classification `json:"classification,omitempty"` // the classification of that schedule
 
 	fromLocks bool // Accesses has a read for each S lock and a write for each X lock
 	notes     []string
@@ -49,17 +48,15 @@ type Discipline struct {
 
 // TxnDiscipline has the properties of one transaction.
 type TxnDiscipline struct {
-	Txn schedule.Txn `json:"transaction"`
-	// WellFormed says that it has the lock for each access, and unlocks exactly what it has locked.
+	Txn schedule.Txn `json:"transaction"` // the transaction
+	// WellFormed is whether it has the lock for each access, and unlocks exactly what it has locked.
 	WellFormed Verdict `json:"well_formed"`
-	// Intentions says that it locks each node after its parent, and releases it before. It is nil if the
-	// exercise has neither a hierarchy nor intention locks.
+	// Intentions is whether it locks each node after its parent, and releases it before. It is absent if the exercise
+	// has neither a hierarchy nor intention locks.
 	Intentions *Verdict `json:"intention_rules,omitempty"`
-	// TwoPhase says that it acquires no lock after it has released one.
-	TwoPhase Verdict `json:"two_phase"`
-	// Strict says that it also keeps its X locks until it commits or aborts, and Rigorous that it keeps all.
-	Strict   Verdict `json:"strict"`
-	Rigorous Verdict `json:"rigorous"`
+	TwoPhase   Verdict  `json:"two_phase"` // whether it acquires no lock after it has released one
+	Strict     Verdict  `json:"strict"`    // whether it also keeps its X locks until it commits or aborts
+	Rigorous   Verdict  `json:"rigorous"`  // whether it keeps all its locks until then
 }
 
 // lockHolder follows one transaction through the exercise.

@@ -33,35 +33,36 @@ func Protocols(kind notation.Kind) []string {
 
 // Answer is the answer to an exercise. Its field names in JSON are stable.
 type Answer struct {
-	Kind  string `json:"kind"` // locking or validation
-	Steps string `json:"schedule"`
-	// Discipline describes a lock exercise as it is written, whatever a lock table would do.
+	Kind  string `json:"kind"`     // "locking" or "validation"
+	Steps string `json:"schedule"` // the steps as they were read
+	// Discipline has the properties of a lock exercise as it is written, whatever a lock table would do.
 	Discipline *Discipline `json:"as_written,omitempty"`
-	// Hierarchy maps each node of a declared hierarchy to its parent, and a root to "".
+	// Hierarchy has the parent of each node of a declared hierarchy, which is empty for a root.
 	Hierarchy map[string]string `json:"hierarchy,omitempty"`
-	// Needs is set if the exercise has a hierarchy and no lock requests. Steps then includes these requests.
+	// Needs has the locks for each access, if the exercise has a hierarchy and no lock requests. "schedule" then
+	// includes these requests.
 	Needs []Needs  `json:"locks_needed,omitempty"`
-	Runs  []*Run   `json:"runs"`
-	Notes []string `json:"notes"`
+	Runs  []*Run   `json:"runs"`  // a run for each protocol
+	Notes []string `json:"notes"` // remarks on how the exercise was read
 
 	exercise *notation.Exercise
 }
 
 // Run is an exercise as one protocol executes it.
 type Run struct {
-	Protocol     string            `json:"protocol"`
-	Param        map[string]string `json:"param,omitempty"`
-	Steps        []Step            `json:"steps"`
-	Trace        []trace.Step      `json:"trace"` // the same steps, with typed reasons and states
-	Transactions []Outcome         `json:"transactions"`
+	Protocol     string            `json:"protocol"`        // the name of the protocol
+	Param        map[string]string `json:"param,omitempty"` // the parameters that were given
+	Steps        []Step            `json:"steps"`           // the events, in order
+	Trace        []trace.Step      `json:"trace"`           // the same steps, with typed reasons and states
+	Transactions []Outcome         `json:"transactions"`    // the state of each transaction at the end
 	// Waits is the waits-for graph of a lock exercise at its first deadlock, or otherwise at its end.
 	Waits *schedule.WaitsFor `json:"waits_for,omitempty"`
-	// Stuck says that a deadlock remains at the end.
+	// Stuck is true if a deadlock remains at the end.
 	Stuck bool `json:"stuck"`
 	// Order is the order in which the remaining transactions of a lock exercise can finish, or in
 	// which those of a validation exercise have validated.
 	Order []schedule.Txn `json:"order,omitempty"`
-	Notes []string       `json:"notes,omitempty"`
+	Notes []string       `json:"notes,omitempty"` // remarks on the run
 
 	showsAges bool // timestamps have decided something
 }
@@ -105,23 +106,22 @@ const (
 
 // Step is one event of a run.
 type Step struct {
-	// Number is the position in the exercise, from 1. It is 0 for the abort of a transaction that was not waiting.
+	// Number is the position in the exercise, from 1. The abort of a transaction that was not waiting has none.
 	Number   int          `json:"number,omitempty"`
-	Txn      schedule.Txn `json:"transaction"`
-	Op       string       `json:"op"`
-	Decision Decision     `json:"decision"`
-	// Late says that an earlier step has the same number: the operation was blocked or deferred.
+	Txn      schedule.Txn `json:"transaction"` // the transaction that takes the step
+	Op       string       `json:"op"`          // the operation as text
+	Decision Decision     `json:"decision"`    // what the scheduler decided
+	// Late is true if the operation was blocked or deferred, so that an earlier step has the same number.
 	Late bool `json:"late,omitempty"`
 	// Held is the mode that the transaction held on the item before the step.
 	Held     string    `json:"held,omitempty"`
-	Blockers []Blocker `json:"blockers,omitempty"`
+	Blockers []Blocker `json:"blockers,omitempty"` // the transactions in the way of a lock request
 	// Cycle is a deadlock, with its first transaction repeated at the end.
-	Cycle []schedule.Txn `json:"cycle,omitempty"`
-	// Reason is that of an abort, and By the transaction that caused it.
-	Reason      string        `json:"reason,omitempty"`
-	By          *schedule.Txn `json:"by,omitempty"`
-	Comparisons []Comparison  `json:"comparisons,omitempty"`
-	// State is the controller's after the step and its consequences, if Options.Explain is set and it has changed.
+	Cycle       []schedule.Txn `json:"cycle,omitempty"`
+	Reason      string         `json:"reason,omitempty"`      // the reason for an abort
+	By          *schedule.Txn  `json:"by,omitempty"`          // the transaction that has caused the abort
+	Comparisons []Comparison   `json:"comparisons,omitempty"` // the intersections that a validation requires to be empty
+	// State is the protocol's state after the step and its consequences, with --explain and if it has changed.
 	State []string `json:"state,omitempty"`
 
 	op       notation.Step
@@ -132,23 +132,22 @@ type Step struct {
 
 // Blocker is a transaction that is in the way of a lock request.
 type Blocker struct {
-	Txn schedule.Txn `json:"transaction"`
+	Txn schedule.Txn `json:"transaction"` // the transaction that is in the way
 	// Holds is its conflicting lock. If it is empty, its conflicting request is ahead in the queue.
 	Holds string `json:"holds,omitempty"`
-	// Wounded says that the request aborts it.
+	// Wounded is true if the request aborts it.
 	Wounded bool `json:"wounded,omitempty"`
 }
 
 // Outcome is the state of a transaction at the end of a run.
 type Outcome struct {
-	Txn schedule.Txn `json:"transaction"`
-	// State is active, blocked, validated, committed, rolled back or aborted.
-	State     string `json:"outcome"`
-	Reason    string `json:"reason,omitempty"`
-	Timestamp uint64 `json:"timestamp,omitempty"`
-	// ReadSet and WriteSet are those of a validation exercise.
-	ReadSet  []string `json:"read_set,omitempty"`
-	WriteSet []string `json:"write_set,omitempty"`
+	Txn schedule.Txn `json:"transaction"` // the transaction
+	// State is "active", "blocked", "validated", "committed", "rolled back" or "aborted".
+	State     string   `json:"outcome"`
+	Reason    string   `json:"reason,omitempty"`    // the reason for its abort
+	Timestamp uint64   `json:"timestamp,omitempty"` // its timestamp
+	ReadSet   []string `json:"read_set,omitempty"`  // its read set, in a validation exercise
+	WriteSet  []string `json:"write_set,omitempty"` // its write set, in a validation exercise
 }
 
 // The values of Outcome.State.

@@ -111,15 +111,15 @@ func (g granularity) conflict(other heldLocks, item string, mode locking.Mode) s
 
 // Needs are the locks that one access must request, from the root down.
 type Needs struct {
-	Access string       `json:"access"`
-	Txn    schedule.Txn `json:"transaction"`
-	Locks  []NodeLock   `json:"locks"`
+	Access string       `json:"access"`      // the read or write as text
+	Txn    schedule.Txn `json:"transaction"` // its transaction
+	Locks  []NodeLock   `json:"locks"`       // the locks that it must request, from the root down
 }
 
 // NodeLock is a lock on a node of the hierarchy.
 type NodeLock struct {
-	Mode string `json:"mode"`
-	Item string `json:"item"`
+	Mode string `json:"mode"` // the mode, such as IX
+	Item string `json:"item"` // the node
 }
 
 // String returns IS(db).

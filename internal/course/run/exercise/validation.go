@@ -17,12 +17,10 @@ var ErrOverlap = errors.New("forward validation allows no such read, because val
 
 // Comparison is one intersection that a validation requires to be empty.
 type Comparison struct {
-	Own   Set `json:"own"`
-	Other Set `json:"other"`
-	// Common is the intersection.
-	Common []string `json:"common"`
-	// Because says why the other transaction counts.
-	Because string `json:"because"`
+	Own     Set      `json:"own"`     // a set of the transaction that validates
+	Other   Set      `json:"other"`   // a set of another transaction
+	Common  []string `json:"common"`  // the items in both
+	Because string   `json:"because"` // why the other transaction counts
 
 	overlap trace.Overlap
 }

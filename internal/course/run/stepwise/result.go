@@ -31,15 +31,15 @@ const (
 // Step is one event of an executed schedule. Steps are in the order in which the events happened at the controller,
 // so an operation that blocks has one step for its wait and another for its result.
 type Step struct {
-	// Number is the operation's position in the schedule, from 1, in the first step of that operation. It is 0 in
-	// later steps, including those of later attempts, and in steps without an operation. So it is unique unless it is 0.
+	// Number is the operation's position in the schedule, from 1, in the first step of that operation. Later steps have
+	// none, even in later attempts, so it is unique.
 	Number  int          `json:"number,omitempty"`
-	At      event.Time   `json:"at_ns"`
-	Txn     schedule.Txn `json:"transaction"`
-	Attempt int          `json:"attempt"`
-	Op      string       `json:"op"`
-	Event   StepEvent    `json:"event"`
-	// Late is set if the operation has resumed after a wait. An earlier step then has its Number.
+	At      event.Time   `json:"at_ns"`       // the virtual time
+	Txn     schedule.Txn `json:"transaction"` // the transaction that takes the step
+	Attempt int          `json:"attempt"`     // the number of its attempt, from 1
+	Op      string       `json:"op"`          // the operation as text
+	Event   StepEvent    `json:"event"`       // what has happened
+	// Late is set if the operation has resumed after a wait. An earlier step then has its number.
 	Late bool `json:"late,omitempty"`
 	// Waited is the duration of the wait, in a step that ends one.
 	Waited time.Duration `json:"waited_ns,omitempty"`
@@ -49,24 +49,22 @@ type Step struct {
 	Wrote *int64 `json:"wrote,omitempty"`
 	// Result is the value of a computation, or a written value that is not an integer.
 	Result string `json:"result,omitempty"`
-	// Timestamp is the attempt's, in a begin; see Txn.Timestamp.
+	// Timestamp is the timestamp of an attempt that begins, on the same scale as in "transactions".
 	Timestamp uint64 `json:"timestamp,omitempty"`
-	// Comparison gives the timestamps that decided a wait, an abort or a skipped write.
-	Comparison string `json:"comparison,omitempty"`
-	// For lists the blockers of a wait, and Over names the item in conflict, or the gap after the last item.
-	For  []schedule.Txn `json:"for,omitempty"`
-	Over string         `json:"over,omitempty"`
+	// Comparison has the timestamps that decided a wait, an abort or a skipped write.
+	Comparison string         `json:"comparison,omitempty"`
+	For        []schedule.Txn `json:"for,omitempty"`  // the blockers of a wait
+	Over       string         `json:"over,omitempty"` // the item in conflict, or the gap after the last item
 	// Place is the transaction's position in the global order, from 1, in the step that assigns it.
-	Place int `json:"place,omitempty"`
-	// Reason is the cause of an abort, and By the transaction that has caused it, if that is known.
-	Reason string `json:"reason,omitempty"`
-	By     string `json:"by,omitempty"`
-	// Why names the mechanism behind the step, under a system such as spanner.
+	Place  int    `json:"place,omitempty"`
+	Reason string `json:"reason,omitempty"` // the cause of an abort
+	By     string `json:"by,omitempty"`     // the transaction that has caused it, if that is known
+	// Why is the mechanism behind the step, under a system such as "spanner".
 	Why string `json:"why,omitempty"`
 	// Skipped are the items whose writes a commit has ignored under the Thomas write rule.
 	Skipped []schedule.Item `json:"skipped,omitempty"`
-	// State describes the controller after all effects of the operation. Under Options.Explain, the last step of each
-	// operation has it if it has changed.
+	// State is the protocol's state after all effects of the operation. With --explain, the last step of each operation
+	// has it if it has changed.
 	State []string `json:"state,omitempty"`
 
 	op          int                  // index of the operation in the schedule, or -1
@@ -110,10 +108,10 @@ const endOfKeys = "end"
 
 // ItemRead is the value that a read has returned for one item.
 type ItemRead struct {
-	Item schedule.Item `json:"item"`
-	// State is known, fraction, unknown, absent, or skipped (SKIP LOCKED).
+	Item schedule.Item `json:"item"` // the item
+	// State is "known", "fraction", "unknown", "absent", or "skipped" (by SKIP LOCKED).
 	State string `json:"state"`
-	Value int64  `json:"value"`
+	Value int64  `json:"value"` // the integer, if the state is "known"
 	// Fraction is a value that is not an integer.
 	Fraction string `json:"fraction,omitempty"`
 	// From is the writer of the value: a transaction, "initial" or "own".
@@ -126,14 +124,14 @@ type ItemRead struct {
 
 // Txn is the outcome of one transaction of an executed schedule.
 type Txn struct {
-	Txn schedule.Txn `json:"transaction"`
+	Txn schedule.Txn `json:"transaction"` // the transaction
 	// Timestamp is that of its last attempt, or of its first if the protocol uses it as an age. It is
 	// the declared one if the protocol uses that, and 0 if the transaction never began or runs under a
 	// system that does not order transactions by age.
 	Timestamp uint64 `json:"timestamp"`
-	Attempts  int    `json:"attempts"`
-	Outcome   string `json:"outcome"` // committed, rolled back, aborted, waiting
-	Reason    string `json:"reason,omitempty"`
+	Attempts  int    `json:"attempts"`         // the number of its attempts
+	Outcome   string `json:"outcome"`          // "committed", "rolled back", "aborted" or "waiting"
+	Reason    string `json:"reason,omitempty"` // the reason for its abort
 	// NotRun are its operations in the input that were not reached.
 	NotRun []string `json:"not_run,omitempty"`
 
@@ -143,18 +141,18 @@ type Txn struct {
 
 // Result is a schedule as a protocol executed it.
 type Result struct {
-	Protocol     string            `json:"protocol"`
-	Param        map[string]string `json:"param,omitempty"`
+	Protocol     string            `json:"protocol"`        // the name of the protocol
+	Param        map[string]string `json:"param,omitempty"` // the parameters that were given
 	Help         string            `json:"-"`
-	Input        string            `json:"schedule"`
-	Transactions []Txn             `json:"transactions"`
-	Steps        []Step            `json:"steps"`
-	// Trace has the same steps with typed decisions, reasons and states; see docs/reference/schedule-json.md.
+	Input        string            `json:"schedule"`     // the schedule that was submitted
+	Transactions []Txn             `json:"transactions"` // the outcome of each transaction
+	Steps        []Step            `json:"steps"`        // the events with their times, and with reasons and states as text
+	// Trace has the same steps with typed decisions, reasons and states.
 	Trace []trace.Step `json:"trace"`
-	// TimestampUse is what timestamps decide under the protocol: order, age, victim or nothing.
+	// TimestampUse is what timestamps decide under the protocol, if anything.
 	TimestampUse TimestampUse `json:"timestamp_use,omitempty"`
-	// Textbook is the run of textbook timestamp ordering, if the protocol is one of its variants
-	// and Steps differ from it.
+	// Textbook is the run of textbook timestamp ordering, if the protocol is one of its variants and decides
+	// differently.
 	Textbook *Textbook `json:"textbook,omitempty"`
 	// Stuck is set if the run has stalled: transactions are blocked, and no event can resume them.
 	Stuck bool `json:"stuck"`
@@ -163,22 +161,20 @@ type Result struct {
 	// Executed is a single-version schedule that is view equivalent to the run. Its writes are either where they were
 	// granted, or at the commits that installed them. It is nil if neither placement is view equivalent.
 	Executed *schedule.Schedule `json:"-"`
-	// ExecutedText is Executed in text.
+	// ExecutedText is the text of a single-version schedule that is view equivalent to the run, if one was found.
 	ExecutedText string `json:"executed,omitempty"`
-	// Deferred is set if the writes of Executed are at the commits.
+	// Deferred is set if the writes of that schedule are at the commits.
 	Deferred bool `json:"writes_at_commit,omitempty"`
-	// Class is the classification of Executed.
+	// Class is the classification of that schedule.
 	Class *schedule.Classification `json:"classification,omitempty"`
 	// Waits is the waits-for graph when it had the most edges.
-	Waits schedule.WaitsFor `json:"waits_for"`
-	// Promised and Found are isolation levels; Kept is set if the history checker has found no anomaly that
-	// the promised level forbids.
-	Promised  string     `json:"promised"`
-	Found     string     `json:"found"`
-	Kept      bool       `json:"kept"`
-	Anomalies [][]string `json:"anomalies,omitempty"` // each with its cycle, one line per edge
-	Server    string     `json:"server,omitempty"`    // that the protocol models, and how to select another
-	Notes     []string   `json:"notes,omitempty"`
+	Waits     schedule.WaitsFor `json:"waits_for"`
+	Promised  string            `json:"promised"`            // the isolation level that the protocol guarantees
+	Found     string            `json:"found"`               // the level that was observed
+	Kept      bool              `json:"kept"`                // whether the checker has found no anomaly that the guarantee forbids
+	Anomalies [][]string        `json:"anomalies,omitempty"` // the anomalies, each with a line for each edge of its cycle
+	Server    string            `json:"server,omitempty"`    // the server that the protocol models, and how to select another
+	Notes     []string          `json:"notes,omitempty"`     // remarks on the run
 	// AnomalyNames has the usual name of each of Anomalies, such as write skew.
 	// It is part of the simulator's implementation.
 	AnomalyNames []string `json:"-"`

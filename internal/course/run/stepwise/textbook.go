@@ -11,7 +11,7 @@ import (
 
 // Textbook is the run of textbook timestamp ordering on a schedule that the protocol runs differently.
 type Textbook struct {
-	Algorithm string `json:"algorithm"`
+	Algorithm string `json:"algorithm"` // the name of the textbook's algorithm
 	schedule.TimestampTrace
 	// Difference is what the protocol does that the textbook's algorithm does not.
 	Difference string `json:"difference"`

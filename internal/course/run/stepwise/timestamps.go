@@ -18,7 +18,7 @@ const (
 	TimestampsUnused TimestampUse = ""
 	// TimestampsOrder is the serialization order. A restart gets a timestamp above all others.
 	TimestampsOrder TimestampUse = "order"
-	// TimestampsAge decides who waits and who aborts. A restart keeps its timestamp.
+	// TimestampsAge is the age that decides who waits and who aborts. A restart keeps its timestamp.
 	TimestampsAge TimestampUse = "age"
 	// TimestampsChooseVictim is the age by which a deadlock's victim is chosen. A restart keeps it.
 	TimestampsChooseVictim TimestampUse = "victim"

@@ -44,14 +44,14 @@ var variants = []rules{
 
 // Result is a schedule as one variant runs it. Its field names in JSON are stable.
 type Result struct {
-	Protocol  string       `json:"protocol"`
-	Algorithm string       `json:"algorithm"`
-	Trace     []trace.Step `json:"trace"`
+	Protocol  string       `json:"protocol"`  // the variant, as --protocol names it
+	Algorithm string       `json:"algorithm"` // its name in words
+	Trace     []trace.Step `json:"trace"`     // the events, in order
 	// Final is the state at the end. It is set even if the steps have no states.
 	Final *trace.State `json:"final"`
-	// Stuck says that delayed transactions wait for each other. The rules do not resolve such a deadlock.
+	// Stuck is true if delayed transactions wait for each other. The rules do not resolve such a deadlock.
 	Stuck bool     `json:"stuck"`
-	Notes []string `json:"notes,omitempty"`
+	Notes []string `json:"notes,omitempty"` // remarks on the run
 	// Waits is the waits-for graph when it had the most edges.
 	Waits schedule.WaitsFor `json:"waits_for"`
 
