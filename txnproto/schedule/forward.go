@@ -20,7 +20,7 @@ import (
 // the model. It panics on a schedule that New or Parse would refuse.
 func Classify(s *Schedule, opt Options) *Classification { return schedule.Classify(s, opt) }
 
-// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md and lock-exercises.md:
+// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md:
 // transactions that are named by letters, lock requests and validation steps. A text that Parse accepts has the same
 // meaning here.
 //

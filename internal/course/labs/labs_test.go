@@ -140,13 +140,14 @@ func TestColour(t *testing.T) {
 }
 
 func TestValuesAreDocumented(t *testing.T) {
-	doc, err := os.ReadFile("../../../docs/reference/labs.md")
+	doc, err := os.ReadFile("../../../docs/reference/schedules.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+	_, section, _ := strings.Cut(string(doc), "\n## Lab files\n")
 	for name, v := range values { // order: each is checked alone
-		if usage := strings.TrimSpace(name + " " + v.argument); !strings.Contains(string(doc), "`"+usage+"`") {
-			t.Errorf("docs/reference/labs.md does not describe %q", usage)
+		if usage := strings.TrimSpace(name + " " + v.argument); !strings.Contains(section, "`"+usage+"`") {
+			t.Errorf("docs/reference/schedules.md does not describe %q", usage)
 		}
 	}
 }

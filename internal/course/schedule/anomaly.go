@@ -13,16 +13,16 @@ type Code uint8
 // broad reading that a lock would have to prevent; and of Adya, Liskov and O'Neil,
 // "Generalized isolation level definitions", ICDE 2000.
 const (
-	P0      Code = iota // dirty write
+	P0      Code = iota // dirty write: an uncommitted write is overwritten
 	P1                  // dirty read, broad: the writer has not ended
 	A1                  // dirty read: what was read is undone later
-	A2                  // non-repeatable read
-	A3                  // phantom
-	P4                  // lost update
-	A5A                 // read skew
-	A5B                 // write skew
-	P2                  // fuzzy read, broad
-	P3                  // phantom, broad
+	A2                  // non-repeatable read: a repeated read sees a different write
+	A3                  // phantom: a repeated scan sees another transaction's insert or delete
+	P4                  // lost update: r1(x) w2(x) w1(x)
+	A5A                 // read skew: r1(x) w2(x) w2(y) r1(y)
+	A5B                 // write skew: r1(x) r2(y) w1(y) w2(x)
+	P2                  // fuzzy read, broad: a write of an item that an active transaction has read
+	P3                  // phantom, broad: the same for a range
 	G0                  // cycle of ww
 	G1a                 // aborted read
 	G1b                 // intermediate read

@@ -12,7 +12,7 @@ import (
 // maxExerciseText limits the bytes of an exercise with lock requests, validation steps or letters as names.
 const maxExerciseText = 64 << 10
 
-// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md and lock-exercises.md:
+// ParseExercise is [Parse] with the further notations of docs/reference/schedules.md:
 // transactions that are named by letters, lock requests and validation steps. It also skips a title, with a note.
 // A text that Parse accepts has the same meaning here.
 //
