@@ -4,6 +4,7 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,6 +25,7 @@ func TestDocumentedCommands(t *testing.T) {
 	}
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	t.Setenv("COLUMNS", "80")
+	gallery := copyGallery(t)
 	total := 0
 	for _, page := range manualPages(t) {
 		text := readPage(t, page)
@@ -32,11 +34,48 @@ func TestDocumentedCommands(t *testing.T) {
 			continue
 		}
 		total += len(examples)
+		if page == galleryPage {
+			examples = append(examples, gallery)
+		}
 		t.Run(strings.TrimPrefix(page, "docs/"), func(t *testing.T) { runPage(t, page, text, examples) })
 	}
 	if total < 30 {
 		t.Errorf("found only %d console blocks", total)
 	}
+}
+
+const galleryPage = "docs/guides/experiments.md"
+
+// galleryFigures maps each picture of galleryPage to the file that its command writes.
+var galleryFigures = map[string]string{
+	"gallery-warehouses.svg":  "warehouses/figures/throughput.svg",
+	"gallery-distributed.svg": "distributed/figures/throughput.svg",
+	"gallery-mix.svg":         "mix/figures/throughput.svg",
+	"gallery-epoch.svg":       "epoch/figures/throughput.svg",
+	"gallery-scale-out.svg":   "scale-out/figures/throughput.svg",
+	"gallery-ablation.svg":    "ablation/figures/throughput.svg",
+	"gallery-speed-up.svg":    "speed-up/figures/throughput-zipfian-keys.svg",
+	"gallery-cdf.svg":         "cdf/figures/latency-cdf.svg",
+	"gallery-panels.svg":      "panels/figures/throughput-zipfian-keys.svg",
+}
+
+// copyGallery returns a block that copies the figures of galleryPage to docs/images, where runPage compares them with
+// the committed pictures. Since the block names the figures' directories, their runs are not shortened.
+func copyGallery(t *testing.T) consoleExample {
+	t.Helper()
+	pictures := regexp.MustCompile(`\]\(\.\./images/([^)]+)\)`).FindAllStringSubmatch(readPage(t, galleryPage), -1)
+	if len(pictures) != len(galleryFigures) {
+		t.Errorf("%s has %d pictures, but galleryFigures has %d", galleryPage, len(pictures), len(galleryFigures))
+	}
+	var commands strings.Builder
+	for _, m := range pictures {
+		figure, ok := galleryFigures[m[1]]
+		if !ok {
+			t.Fatalf("%s shows %s, which is not in galleryFigures", galleryPage, m[1])
+		}
+		fmt.Fprintf(&commands, "$ cp %s docs/images/%s\n", figure, m[1])
+	}
+	return consoleExample{commands: commands.String()}
 }
 
 func runPage(t *testing.T, page, text string, examples []consoleExample) {
