@@ -1,4 +1,4 @@
-# A GitHub Actions workflow for the nightly job; see docs/reference/regression.md. Copy it to .github/workflows.
+# A GitHub Actions workflow for the nightly job; see docs/guides/nightly.md. Copy it to .github/workflows.
 name: nightly
 on:
   schedule: [{cron: '0 2 * * *'}]

@@ -41,7 +41,7 @@
 //
 // # Elections and leases
 //
-// A run without faults sends none of the following messages. docs/reference/fault-plans.md gives the timeouts.
+// A run without faults sends none of the following messages. docs/reference/cluster.md gives the timeouts.
 //
 // A leader sends heartbeats every tenth of the election timeout, or every quarter of the lease if
 // that is shorter. A follower that hears none for 1 to 2 election timeouts starts a pre-vote, and

@@ -32,7 +32,7 @@ type Changes struct {
 // The tolerance is relative to the old value, except for a metric that is itself a ratio, where it is an absolute
 // difference. The tests use the variation between seeds and the runs' own confidence intervals, and have a
 // family-wise error rate of 1% over all metrics and runs. A large change that the tests cannot confirm makes the
-// comparison Inconclusive. docs/reference/regression.md has the rules.
+// comparison Inconclusive. docs/reference/experiments.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	report, err := regress.Compare(old, new, tolerance)
 	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {

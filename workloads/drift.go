@@ -10,7 +10,7 @@ import (
 // short to detect it: SmallBank then rolls back about two requests, and a long run several percent.
 //
 // bank has no note. Its rollbacks also become more frequent, but its throughput and latency do not change measurably.
-// docs/evidence/searches.md has the measurements.
+// docs/evidence/simulator.md has the measurements.
 
 // driftIf returns the note on drift if the workload drifts.
 func driftIf(drifts bool) []note.Note {

@@ -9,7 +9,7 @@ import (
 )
 
 // Availability describes the effect of a run's faults on its clients. Times count from the start of the
-// clients, as in a fault plan. docs/concepts/faults.md has the definitions.
+// clients, as in a fault plan. docs/concepts/model.md has the definitions.
 type Availability struct {
 	Faults []Fault `json:"faults"` // the faults that started, in order
 

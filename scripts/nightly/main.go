@@ -4,7 +4,7 @@
 //
 // The exit code is 1 on a regression, 2 if the job did not complete and 3 if the comparison is
 // inconclusive, but go run turns every failure into 1.
-// The script cron runs it from cron and sends mail. See docs/reference/regression.md.
+// The script cron runs it from cron and sends mail. See docs/reference/experiments.md.
 package main
 
 import (

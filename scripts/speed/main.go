@@ -1,7 +1,7 @@
 //go:build unix
 
 // Command speed compares the CPU time and peak memory of the working tree with those of a
-// baseline commit, for docs/evidence/speed.md. Run it from the root of a clone:
+// baseline commit, for docs/evidence/simulator.md. Run it from the root of a clone:
 //
 //	go run ./scripts/speed [flags] COMMIT
 //	go run -trimpath ./scripts/speed -profile    rewrite the profile for release builds

@@ -1,6 +1,6 @@
 //go:build unix
 
-// Command tunecheck measures the quality of simulate tune, for docs/evidence/searches.md.
+// Command tunecheck measures the quality of simulate tune, for docs/evidence/simulator.md.
 //
 //	go run ./scripts/tunecheck grid [N...]   against an exhaustive grid and random search
 //	go run ./scripts/tunecheck null          false claims where no setting has an effect

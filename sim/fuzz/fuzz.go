@@ -1,5 +1,5 @@
 // Package fuzz tests a protocol under random workloads, settings and faults, from a Go test. It
-// draws the same cases as simulate fuzz --protocol NAME; see docs/reference/fuzzing.md.
+// draws the same cases as simulate fuzz --protocol NAME; see docs/reference/experiments.md.
 package fuzz
 
 import (

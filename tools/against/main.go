@@ -1,5 +1,5 @@
 // Command against runs SQL sessions on a real database and in the simulator, and compares the results.
-// scripts/against starts the server; see docs/evidence/differential-testing.md. It is a separate module, so that
+// scripts/against starts the server; see docs/evidence/simulator.md. It is a separate module, so that
 // the simulator does not depend on the drivers.
 //
 // # Random schedules

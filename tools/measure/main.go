@@ -6,7 +6,7 @@ cost. Each measurement is checked for isolation, values read and final rows.
 The workloads are ycsb and bank, without scans or inserts. etcd also takes one
 kill or pause fault. Three postgres servers cannot detect a deadlock that spans
 them. The servers keep their data under TMPDIR. Exit codes are as in simulate.
-// scripts/measure builds and starts it, and docs/guides/calibration.md describes its use. It needs Linux.
+// scripts/measure builds and starts it, and docs/guides/measure.md describes its use. It needs Linux.
 //
 //	calibrate          one client, two delays: message, CPU and fsync costs       calibrate.go
 //	count round trips  refuse a workload whose critical path is not the model's   roundtrips.go

@@ -51,15 +51,15 @@ func commandReference(w io.Writer) {
 
 // commandPages links the commands that have a page of their own. Their help would repeat that page.
 var commandPages = map[string]string{
-	"calibrate":   "[Calibration tables and reports](calibration.md)",
-	"compare":     "[Regression testing](regression.md#comparing-results)",
-	"fuzz":        "[Fuzzing](fuzzing.md)",
-	"join":        "[Measure on a real cluster](../guides/measure.md#several-machines)",
-	"measure":     "[Measure on a real cluster](../guides/measure.md)",
-	"nightly":     "[Regression testing](regression.md#the-nightly-job)",
+	"calibrate":   "[Calibration](experiments.md#calibration)",
+	"compare":     "[Comparing results](experiments.md#comparing-results)",
+	"fuzz":        "[Fuzzing](experiments.md#fuzzing)",
+	"join":        "[Measure and calibrate](../guides/measure.md#several-machines)",
+	"measure":     "[Measure and calibrate](../guides/measure.md)",
+	"nightly":     "[The nightly job](experiments.md#the-nightly-job)",
 	"schedule":    "[Schedules](schedules.md)",
-	"sensitivity": "[Sensitivity analysis](sensitivity.md)",
-	"tune":        "[Tuning](tuning.md)",
+	"sensitivity": "[Sensitivity analysis](experiments.md#sensitivity-analysis)",
+	"tune":        "[Tuning](experiments.md#tuning)",
 }
 
 func flagOption(f *pflag.Flag) option {

@@ -3,7 +3,7 @@
 // [Compare] pairs the runs of the two sides (the old and the new results), estimates the [Change] of each
 // metric, and tests all changes as one family with Holm's correction. Its [Report] has only typed values;
 // package changes puts them into words. The documentation of package reports describes the tests, and
-// docs/reference/regression.md the rules.
+// docs/reference/experiments.md the rules.
 //
 // metrics.go lists the metrics that are tested.
 package regress

@@ -7,7 +7,7 @@
 //	the Ledger's Demand, device totals ► CheckCosts   lower bounds on what the commits cost
 //	requests, replies, outcomes ─────► Service   progress, availability
 //
-// docs/reference/checks.md defines the checks, and docs/concepts/faults.md the metrics.
+// docs/reference/checks.md defines the checks, and docs/concepts/model.md the metrics.
 //
 // # Cost bounds
 //

@@ -8,7 +8,7 @@
 //	run       a full simulation (package sim)
 //
 // Open loads a lab, Lab.Play runs every case under every column, and Lab.Text tabulates the
-// results. The web UI renders the same values from Lab.Report and Lab.Traces. docs/reference/labs.md describes
+// results. The web UI renders the same values from Lab.Report and Lab.Traces. docs/reference/schedules.md describes
 // the file format.
 //
 // A built-in lab also needs a prediction, entries in expected_test.go and mutation_test.go, a file in

@@ -28,7 +28,7 @@ type value struct {
 	run      func(r *reports.Result) string
 }
 
-// values are the names allowed in Table.Values. docs/reference/labs.md describes them.
+// values are the names allowed in Table.Values. docs/reference/schedules.md describes them.
 var values = map[string]value{
 	"outcome":  {outcome: summary},
 	"measured": {outcome: func(o *Outcome, _ string) string { return o.Measured }},

@@ -1,5 +1,5 @@
 // Package fuzzer searches for bugs by simulating random cases: a protocol, a workload, settings and
-// a fault plan. It serves the fuzz command and package sim/fuzz; see docs/reference/fuzzing.md.
+// a fault plan. It serves the fuzz command and package sim/fuzz; see docs/reference/experiments.md.
 //
 // Cases are drawn from the settings table and the registries of protocols, workloads and faults, around
 // the defaults. ranges.go lists the settings and parameters that have their own range or are excluded. A

@@ -76,7 +76,7 @@ type clients interface {
 }
 
 // Shared is what all hosts of a run have in common: settings, pools, statistics, and the few global
-// numbers that docs/concepts/faults.md lists as simplifications. It gives no access to another host.
+// numbers that docs/concepts/model.md lists as simplifications. It gives no access to another host.
 type Shared struct {
 	// Detecting is set when failure detection begins, and Keepalives if the clients take part in it.
 	Detecting, Keepalives bool

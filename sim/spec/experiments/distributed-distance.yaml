@@ -13,7 +13,7 @@ answer: >
   With 50 clients per server, a 10 ms delay leaves the CPUs idle. It costs 2pl-nowait, which needs a
   round trip per remote operation, 90% of its throughput, and calvin about two thirds. The delay
   costs much less if there are enough clients to keep the CPUs busy, as at the published load
-  (docs/evidence/published-results.md). calvin leads even without a delay, because it spends less CPU
+  (docs/evidence/validation.md). calvin leads even without a delay, because it spends less CPU
   time on messages.
 figures: [throughput, latency]
 

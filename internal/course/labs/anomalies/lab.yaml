@@ -8,7 +8,7 @@ why: |-
   Error 40001 (serialization failure) prevents the anomaly by aborting one transaction, which the
   application must retry. PostgreSQL's repeatable read is snapshot isolation, so it also prevents
   phantom reads.
-source: PostgreSQL 17 (see docs/evidence/differential-testing.md)
+source: PostgreSQL 17 (see docs/evidence/simulator.md)
 columns:
   - {name: read committed, protocol: postgres, param: {default_transaction_isolation: read committed}}
   - {name: repeatable read, protocol: postgres, param: {default_transaction_isolation: repeatable read}}

@@ -5,7 +5,7 @@ why: >-
   update (SET n = n + 1) make clients wait. The higher isolation levels and a version column
   (modelled by the protocol occ-version) detect the conflict and force a retry. Spreading the load
   over 10 rows reduces retries.
-source: PostgreSQL 17 (see docs/evidence/differential-testing.md)
+source: PostgreSQL 17 (see docs/evidence/simulator.md)
 run:
   replication: none
   shards: "1"

@@ -1,5 +1,5 @@
 // Package repcrec runs the test files of RepCRec (Replicated Concurrency Control and Recovery), the
-// project of NYU's Advanced Database Systems course. docs/reference/repcrec.md states the rules, and the
+// project of NYU's Advanced Database Systems course. docs/reference/schedules.md states the rules, and the
 // choices made where the assignment is silent.
 //
 //	text ── Parse ──▶ File ── Run ──▶ []*Result

@@ -56,7 +56,7 @@ func events(r *Result) string {
 	return strings.Join(out, " ")
 }
 
-// The expected events follow from the rules in docs/reference/repcrec.md.
+// The expected events follow from the rules in docs/reference/schedules.md.
 func TestRules(t *testing.T) {
 	const (
 		two     = "begin(T1) begin(T2) "

@@ -1,5 +1,5 @@
 # End points of distributed-distance on the published cluster and load. An example based on the
-# paper's settings, with uncalibrated CPU costs. Results: docs/evidence/published-results.md.
+# paper's settings, with uncalibrated CPU costs. Results: docs/evidence/validation.md.
 protocol: [2pl-nowait, calvin]
 network: [0s, 10ms, 50ms]
 
