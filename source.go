@@ -8,7 +8,7 @@ import (
 // source has the manual, the Go files of the simulator, and the data that its packages embed. A pattern cannot exclude
 // files, so the tests come along. TestSource reports a file that is missing.
 //
-//go:embed docs/README.md docs/*/*.* CHANGELOG.md CONTRIBUTING.md CITATION.cff
+//go:embed docs/README.md docs/*/*.* ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md CITATION.cff
 //go:embed go.mod go.sum
 //go:embed cmd/internal/*/*.go cmd/live/*.go cmd/webworker/*.go
 //go:embed internal/analysis/*/*.go internal/base/*/*.go internal/base/input/*/*.go internal/check/*/*.go

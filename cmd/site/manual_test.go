@@ -38,7 +38,7 @@ func TestManualPages(t *testing.T) {
 			continue
 		}
 		for _, m := range link.FindAllStringSubmatch(string(content), -1) {
-			to, err := url.Parse(m[1])
+			to, err := url.Parse(strings.TrimPrefix(m[1], rootOf(name))) // Only a redirect has no <base>.
 			switch {
 			case err != nil:
 				t.Errorf("%s: %v", name, err)

@@ -59,7 +59,7 @@ func pack(archive, program string, checkout fs.FS) error {
 	contents, _ := fs.Glob(checkout, "docs/*.*")
 	manual, _ := fs.Glob(checkout, "docs/*/*.*")
 	examples, _ := fs.Glob(checkout, "examples/*.*")
-	for _, name := range append(slices.Concat(contents, manual, examples), "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff", "LICENSE", "THIRD_PARTY_NOTICES") {
+	for _, name := range append(slices.Concat(contents, manual, examples), "README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff", "LICENSE", "THIRD_PARTY_NOTICES") {
 		if data, err = fs.ReadFile(checkout, name); err != nil {
 			return err
 		}

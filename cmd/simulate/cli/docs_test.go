@@ -24,7 +24,10 @@ func manualPages(t *testing.T) []string {
 	if err != nil || len(docs) == 0 {
 		t.Fatalf("no pages in docs: %v", err)
 	}
-	return append([]string{"README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"}, docs...)
+	docs = slices.DeleteFunc(docs, func(page string) bool {
+		return slices.ContainsFunc(manual.Moves(), func(m manual.Move) bool { return m.From == page })
+	})
+	return append([]string{"README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"}, docs...)
 }
 
 func readPage(t *testing.T, page string) string {
@@ -90,8 +93,7 @@ func TestGuideQuotesTheExample(t *testing.T) {
 func TestManualLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
 	sourcePath := regexp.MustCompile("`((?:cmd|docs|examples|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w/-]+\\.(?:go|md|js|html|sql|yaml))`")
-	pointers, _ := fs.Glob(os.DirFS(checkout), "docs/[a-z]*.md")
-	for _, page := range append(manualPages(t), pointers...) {
+	for _, page := range manualPages(t) {
 		prose := codeBlock.ReplaceAllString(readPage(t, page), "")
 		for _, m := range link.FindAllStringSubmatch(prose, -1) {
 			target := page
@@ -112,6 +114,18 @@ func TestManualLinks(t *testing.T) {
 	}
 }
 
+// The tests of cmd/site check that each destination exists.
+func TestPointersToMovedPages(t *testing.T) {
+	for _, move := range manual.Moves() {
+		if move.Pointer {
+			link, _ := filepath.Rel(filepath.Dir(move.From), move.To)
+			expectPage(t, move.From, "Earlier releases name this page. It has moved to ["+move.To+"]("+filepath.ToSlash(link)+").\n")
+		} else if _, err := os.Stat(filepath.Join(checkout, move.From)); err == nil {
+			t.Errorf("%s exists, but the web UI redirects it", move.From)
+		}
+	}
+}
+
 // Messages, comments and examples name pages of the manual, and not the pointers that remain for released messages.
 func TestSourceNamesPages(t *testing.T) {
 	pages, named := manualPages(t), 0
@@ -123,7 +137,7 @@ func TestSourceNamesPages(t *testing.T) {
 				return err
 			case entry.Name() == "fixtures": // written by releases
 				return fs.SkipDir
-			case entry.IsDir() || strings.HasSuffix(file, "_test.go"):
+			case entry.IsDir() || strings.HasSuffix(file, "_test.go") || file == "internal/manual/moves.go":
 				return nil
 			}
 			for _, page := range pageName.FindAllString(readPage(t, file), -1) {
