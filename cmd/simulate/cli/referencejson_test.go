@@ -23,6 +23,9 @@ type jsonObjects struct {
 	headings map[reflect.Type]string
 }
 
+// fieldsWithOwnValues take only some constants of their types, and their comments say which.
+var fieldsWithOwnValues = []string{"trace.Reason.FirstCommitter", "trace.LockQueue.Scope"}
+
 func (s source) fieldReference(w io.Writer) {
 	o := jsonObjects{s, map[reflect.Type]string{}}
 	o.headings[reflect.TypeFor[runresult.Result]()] = "Result"
@@ -73,7 +76,11 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 		if options != "" {
 			kind += ", optional"
 		}
-		rows = append(rows, []string{markdownCode(name), kind, o.describe(comments[f.Name]) + o.enumeration(element)})
+		description := o.describe(comments[f.Name])
+		if !slices.Contains(fieldsWithOwnValues, typ.String()+"."+f.Name) {
+			description += o.enumeration(element)
+		}
+		rows = append(rows, []string{markdownCode(name), kind, description})
 	}
 	table(w, "Field, Type, Description", rows)
 	if len(metrics) > 0 {
@@ -104,7 +111,8 @@ func (s source) fieldComments(typ reflect.Type) map[string]declaration {
 	return fields
 }
 
-// enumeration lists the constants of a string type, each on its own line of a table cell.
+// enumeration lists the constants of a string type, each on its own line of a table cell. A comment that
+// begins with "only in" marks a constant that the documented JSON never has.
 func (s source) enumeration(typ reflect.Type) (text string) {
 	if typ == reflect.TypeFor[runresult.Verdict]() {
 		return " See [Verdicts](checks.md#verdicts)."
@@ -113,7 +121,7 @@ func (s source) enumeration(typ reflect.Type) (text string) {
 		return ""
 	}
 	for _, d := range s.ofType(filesOf(typ), typ.Name()) {
-		if value := stringValue(d.value); value != "" {
+		if value := stringValue(d.value); value != "" && !strings.HasPrefix(d.comment, "only in ") {
 			text += strings.TrimSuffix("<br>"+markdownCode(value)+": "+markdown(d.comment), ": ")
 		}
 	}

@@ -4,22 +4,12 @@ import (
 	"fmt"
 	"io"
 	"reflect"
-	"regexp"
-	"strings"
 
 	"interleave/internal/course"
 	"interleave/internal/course/render"
 	"interleave/internal/course/run/exercise"
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
-)
-
-var (
-	// unencodedConstant matches a value of an enumeration that never occurs in the JSON of a trace.
-	unencodedConstant = regexp.MustCompile("<br>`[a-z-]+`: only in [^<|]*[^<| ]")
-	// ownEnumeration matches the row of a field whose comment lists its values, because the constants of its type have
-	// other uses too. The group is the row without those constants.
-	ownEnumeration = regexp.MustCompile("(?m)^(\\| `(?:first_committer|scope)` [^<\n]*)<br>.*")
 )
 
 // scheduleFieldReference writes the objects of simulate schedule --format json, except those of SQL sessions.
@@ -49,13 +39,9 @@ func (s source) scheduleFieldReference(w io.Writer) {
 	for _, section := range sections {
 		o.headings[section.typ] = section.heading
 	}
-	var all strings.Builder
 	for _, section := range sections {
-		o.write(&all, section.typ, "## "+section.heading, section.prefix)
+		o.write(w, section.typ, "## "+section.heading, section.prefix)
 	}
-	text := unencodedConstant.ReplaceAllString(all.String(), "")
-	fmt.Fprint(w, ownEnumeration.ReplaceAllString(text, "$1 |"))
-
 	var classes [][]string
 	for _, f := range schedule.Classify(&schedule.Schedule{}, schedule.Options{}).Findings {
 		classes = append(classes, []string{markdownCode(f.Class.String()), f.Class.Title()})
