@@ -51,7 +51,8 @@ type Config struct {
 	Shards    int
 	Replicas  int
 	Machines  int
-	// ParallelLeaderSync says that a leader replicates an entry while it writes it to its own log.
+	// ParallelLeaderSync says that a leader replicates an entry while it writes it to its own log. As in etcd, the
+	// commit and the next batch still wait for the leader's own sync.
 	ParallelLeaderSync bool
 	// BlockingLogWrites says that a replica does nothing else for its log while it syncs, as in hashicorp/raft.
 	BlockingLogWrites bool
