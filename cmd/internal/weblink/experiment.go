@@ -8,7 +8,7 @@ import (
 
 const (
 	commandField = "command"
-	chartField   = "chart"
+	chartField   = "chart" // links of earlier releases have it; the web UI ignores it
 )
 
 // flags lists, for each subcommand, the flags other than settings that a link may have.

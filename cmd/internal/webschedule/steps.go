@@ -46,7 +46,7 @@ func (t traceRun) convert() Run {
 		blocked[step.Lane] = s.Decision == trace.Blocked || s.Decision == trace.Deferred
 		state, victim := s.State, noVictim
 		if isDeadlockVictim(s) && s.Before != nil {
-			state, victim = s.Before, step.Lane
+			state, victim = s.Before, step.Lane // The state before the abort still has the cycle.
 		}
 		if state != nil {
 			step.State = panels.tables(state, s)
