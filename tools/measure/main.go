@@ -1,11 +1,4 @@
 // Command measure runs one spec twice, on real servers and in the simulator, and compares the results.
-The simulator is calibrated first: the latencies of one client at two delays
-give the round trips of a transaction, which must equal the model's, and a fixed
-cost. Each measurement is checked for isolation, values read and final rows.
-
-The workloads are ycsb and bank, without scans or inserts. etcd also takes one
-kill or pause fault. Three postgres servers cannot detect a deadlock that spans
-them. The servers keep their data under TMPDIR. Exit codes are as in simulate.
 // scripts/measure builds and starts it, and docs/guides/measure.md describes its use. It needs Linux.
 //
 //	calibrate          one client, two delays: message, CPU and fsync costs       calibrate.go
