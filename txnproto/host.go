@@ -37,7 +37,8 @@ type Host interface {
 	ShardLog
 }
 
-// Timers schedules callbacks in virtual time. The controller must implement Timed.
+// Timers schedules callbacks in virtual time. The controller must implement Timed. The type event.Timer is in
+// package interleave/sim/event.
 type Timers interface {
 	// After schedules Timer(arg) after d. arg is opaque to the host.
 	After(d time.Duration, arg uint64) event.Timer

@@ -37,6 +37,7 @@ import (
 //	                            default, and a workload's parameter stays fixed
 //	Assumption  bool            a protocol's parameter describes the environment and not the design;
 //	                            simulate sensitivity varies any other only on request
+//	UnlimitedAtZero bool        0 removes the limit that a protocol's parameter sets, so charts put it last
 //
 // Its methods are:
 //
