@@ -13,7 +13,7 @@
 //
 //	source ── Load ──> Module (syntax, types, texts) ── Check ──> []Finding
 //	                                                     │
-//	   layers · calls · concurrency · floats · map order · methods · defaults · docs
+//	   layers · calls · concurrency · floats · map order · defaults · docs
 //	   messages · public packages · process · skips · text
 //
 // Rules that need types look at the non-test files that the present platform

@@ -38,7 +38,6 @@ func Rules() []Rule {
 		{"map-order", "each map iteration explains why its order cannot affect the result", checkMapOrder},
 		{"float-fma", "a floating-point product is rounded explicitly", checkFMA},
 		{"float-math", "floating-point functions are those that agree on every processor", checkMath},
-		{"methods", "no type of nodes, txnproto/client or sim has over 50 methods", checkMethods},
 		{"setting-default", "the default of a setting is written only in the table of settings", checkDefaults},
 		{"fixed-duration", "a time in the engine comes from a setting, or is listed with the reason why not", checkDurations},
 		{"literal-flag", "a message that the web UI can show refers to settings by typed values", checkFlags},

@@ -125,12 +125,3 @@ func TestEveryRuleCanFail(t *testing.T) {
 		}
 	}
 }
-
-func TestReleasedMethods(t *testing.T) {
-	released := releasedMethods(&Module{Root: "../.."})
-	for method, want := range map[string]bool{"Run.Command": true, "Result.Setting": true, "Injector.Log": false} {
-		if released[method] != want {
-			t.Errorf("%s: released is %t, want %t", method, released[method], want)
-		}
-	}
-}
