@@ -77,6 +77,22 @@ func TestBatchIntervalsByHand(t *testing.T) {
 	}
 }
 
+// Of the 23 adjacent pairs, 16 lie on the same side of the mean and 7 do not. With the correction of its bias, the lag-1
+// autocorrelation is 10/24, so the 24 batches are worth 24 × 14/34 independent ones. With 8 degrees of freedom, t is 2.306.
+func TestCorrelatedBatchesWidenTheIntervals(t *testing.T) {
+	s, end := series(4, 10, 10, 10, 30, 30, 30)
+	for i := range s.n {
+		s.b[i].finished, s.b[i].aborted = 40, 40-s.b[i].commits
+		s.b[i].latency = 600
+	}
+	c := s.confidence(end)
+	half := 2.306 * math.Sqrt(24.0/23) / math.Sqrt(24.0*14/34) // for deviations of ±1; independent batches would give 0.43
+	got := []float64{c.Throughput.Half, c.AbortRatio.Half, c.LatencyNS.Half}
+	if want := []float64{20 * half, 0.25 * half, 15 * half}; !slices.EqualFunc(got, want, near) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestWidenKeepsTheWiderInterval(t *testing.T) {
 	s, end := series(5, 10, 10, 30, 30) // merged, these are ten batches of 40 ± 20 txn/s
 	for half, want := range map[float64]float64{1: 2.262 * 20 / 3, 16: 16, stats.NoInterval: stats.NoInterval} {
