@@ -109,7 +109,7 @@ func useCommand(t *testing.T, simulate string) string {
 	url := expect(t, `http://127\.0\.0\.1:\d+/`, line)
 	expect(t, `"protocols":`, string(get(t, url)))
 	expect(t, `createView`, string(get(t, url+"watch/view.js")))
-	expect(t, `A course project`, string(get(t, url+"manual/")))
+	expect(t, `Course projects, schedules and labs`, string(get(t, url+"manual/")))
 	if result, problem := webclient.Connect(t, url).Call("watch.run", map[string]string{"link": "protocol=2pl&distribution=uniform&requests=50"}); result == nil {
 		t.Error(problem)
 	}
