@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"interleave/internal/manual"
 )
 
 // percentages returns the values of the percentages in text.
@@ -23,9 +25,8 @@ func percentages(text string) (values []float64) {
 
 // sectionAt returns the text from the heading that has the anchor to the next heading, or "" if there is no such heading.
 func sectionAt(page, anchor string) string {
-	toAnchor := strings.NewReplacer(" ", "-", ":", "")
 	for _, section := range regexp.MustCompile(`(?m)^#+ `).Split(page, -1) {
-		if title, text, _ := strings.Cut(section, "\n"); toAnchor.Replace(strings.ToLower(title)) == anchor {
+		if title, text, _ := strings.Cut(section, "\n"); manual.Anchor(title) == anchor {
 			return text
 		}
 	}
