@@ -22,7 +22,7 @@ type Reason struct {
 	LastGap bool `json:"last_gap,omitempty"`
 	// Mode is the lock on the item that covers an access, that a request needs, or that forbids a release.
 	Mode string `json:"mode,omitempty"`
-	// Blockers are the transactions in the way, for "lock-conflict" and "uncommitted-write".
+	// Blockers are the blocking transactions, for "lock-conflict" and "uncommitted-write".
 	Blockers []Blocker `json:"blockers,omitempty"`
 	// By is the transaction that has caused an abort, if it is known.
 	By *schedule.Txn `json:"by,omitempty"`
@@ -79,7 +79,7 @@ func (c Cause) Is(r txnproto.AbortReason) bool { return c == CauseOf(r) }
 
 // Blocker is a transaction that is in the way of an operation.
 type Blocker struct {
-	Txn     schedule.Txn `json:"transaction"`       // the transaction that is in the way
+	Txn     schedule.Txn `json:"transaction"`       // the blocking transaction
 	Holds   string       `json:"holds,omitempty"`   // its conflicting lock, in a lock exercise
 	Queued  bool         `json:"queued,omitempty"`  // whether it has a request ahead in the queue instead
 	Wounded bool         `json:"wounded,omitempty"` // whether the operation aborts it

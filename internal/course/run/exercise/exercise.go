@@ -115,7 +115,7 @@ type Step struct {
 	Late bool `json:"late,omitempty"`
 	// Held is the mode that the transaction held on the item before the step.
 	Held     string    `json:"held,omitempty"`
-	Blockers []Blocker `json:"blockers,omitempty"` // the transactions in the way of a lock request
+	Blockers []Blocker `json:"blockers,omitempty"` // the transactions that block a lock request
 	// Cycle is a deadlock, with its first transaction repeated at the end.
 	Cycle       []schedule.Txn `json:"cycle,omitempty"`
 	Reason      string         `json:"reason,omitempty"`      // the reason for an abort
@@ -132,7 +132,7 @@ type Step struct {
 
 // Blocker is a transaction that is in the way of a lock request.
 type Blocker struct {
-	Txn schedule.Txn `json:"transaction"` // the transaction that is in the way
+	Txn schedule.Txn `json:"transaction"` // the blocking transaction
 	// Holds is its conflicting lock. If it is empty, its conflicting request is ahead in the queue.
 	Holds string `json:"holds,omitempty"`
 	// Wounded is true if the request aborts it.
