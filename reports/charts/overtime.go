@@ -25,7 +25,7 @@ func (s *Set) OverTime() []Group {
 		}
 		seed := ""
 		if e := &scene.Entries[0]; len(e.Runs) > 1 {
-			seed = ", seed " + e.Runs[0].Setting("seed")
+			seed = ", seed " + e.Runs[0].Settings().Seed.String()
 		}
 		commits := s.overTime(scene, "Throughput (txn/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
 		aborts := s.overTime(scene, "Aborts (attempts/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })

@@ -116,7 +116,7 @@ func WithLosses(results []*Result) []*Result {
 	for _, r := range results {
 		switch {
 		case r.Availability != nil || r.Verdict.Failed() || r.Throughput == 0:
-		case r.Setting("failure-detection") == "true":
+		case r.Settings().FailureDetection:
 			withDetection[r.baselineKey()] = r
 		default:
 			without[r.baselineKey(settingtable.Timeouts...)] = r

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"interleave/internal/analysis/settings"
 	"interleave/internal/base/input"
 )
 
@@ -135,7 +136,7 @@ func (d *resultDecoder) readRun() error {
 	if err := json.Unmarshal(text, run); err != nil {
 		return inField(name, err)
 	}
-	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settingNames(run.Spec)) == 0 {
+	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settings.NamesIn(run.Spec)) == 0 {
 		return fmt.Errorf("%s is missing its spec or digest", name)
 	}
 	if err := run.checkRanges(); err != nil {

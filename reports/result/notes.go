@@ -25,7 +25,7 @@ func (r *Result) TypedNotes() []Note {
 	if len(r.Notes) == 0 {
 		return nil
 	}
-	notes := note.Match(r.Notes, r.NoteDetails, r.Setting("protocol"))
+	notes := note.Match(r.Notes, r.NoteDetails, r.Settings().ProtocolLabel)
 	for i := range notes {
 		if notes[i].Text == r.Unsteady {
 			notes[i].Kind = note.Unsteady

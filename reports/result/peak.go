@@ -1,7 +1,9 @@
 package result
 
+import "interleave/internal/analysis/settings"
+
 // PeakLoad is the value of the setting clients that asks for the load with the highest throughput.
-const PeakLoad = "peak"
+const PeakLoad = settings.PeakLoad
 
 // Peak describes the search that chose the number of clients of a run. The search has seeds of its own, so the runs
 // that differ only in their seed share one Peak, and none of them took part in the choice.
@@ -68,6 +70,6 @@ const (
 // AtPeak returns a copy of the result as that of a search for peak load. It is part of the simulator's implementation.
 func (r *Result) AtPeak(p Peak) *Result {
 	c := *r
-	c.Peak, c.specRead = &p, nil
+	c.Peak, c.decoded = &p, nil
 	return &c
 }

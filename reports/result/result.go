@@ -168,13 +168,9 @@ type Result struct {
 	missing  int             // see MissOthers
 	messages message.Catalog // see Messages
 
-	fromFile     bool                // see Printable
-	commit       string              // see Commit
-	settings     map[string]string   // see readSettings
-	specRead     *byte               // the start of the Spec that settings were read from
-	paramsOf     map[string][]string // the names of the parameters, by the setting that holds them
-	settingOrder []string            // see settingNames
-	matrix       string              // the full value of network, if settings has only its label
+	fromFile bool             // see Printable
+	commit   string           // see Commit
+	decoded  *decodedSettings // see Settings
 }
 
 // Row is an entry of the spec key rows.

@@ -21,3 +21,16 @@ func TestSharedParameterNameHasOneValue(t *testing.T) {
 		}
 	}
 }
+
+func TestSettingsFollowAChangedCopy(t *testing.T) {
+	r := Result{Spec: []byte(`{"clients":8}`), Command: "simulate run --clients 8"}
+	first := r.Settings()
+	otherSpec, otherCommand := r, r
+	otherSpec.Spec, otherCommand.Command = []byte(`{"clients":9}`), "simulate run"
+	if otherSpec.Settings().Clients != 9 || otherCommand.Settings().WasGiven("clients") {
+		t.Error("a copy has the settings of the original")
+	}
+	if r.Settings() != first {
+		t.Error("the original was decoded again")
+	}
+}

@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"time"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -107,8 +105,7 @@ func (p *Plan) choose() {
 	longest := time.Duration(p.Runs[0].WindowNS)
 	length, warmup := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
 	for _, r := range p.Runs {
-		own, _ := time.ParseDuration(r.Setting("warmup")) // the setting was validated before the run
-		warmup = min(warmup, own)
+		warmup = min(warmup, r.Settings().Warmup)
 		longest = min(longest, time.Duration(r.WindowNS))
 		if perLine := r.AttemptsPerS / float64(clientsOf(r)); perLine > 0 {
 			length = min(length, time.Duration(attemptsInLine/perLine*float64(time.Second)))
@@ -126,10 +123,7 @@ func (p *Plan) choose() {
 	p.To += p.From
 }
 
-func clientsOf(r *reports.Result) int {
-	n, _ := strconv.Atoi(runset.Clients(r))
-	return max(n, 1)
-}
+func clientsOf(r *reports.Result) int { return max(r.Settings().Clients, 1) }
 
 // Stretch returns a Keeper for the plan's interval, to record one run.
 func (p *Plan) Stretch() *Stretch { return &Stretch{From: p.From, To: p.To} }
@@ -141,7 +135,7 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 		n := clientsOf(r)
 		note := reports.FormatRate(r.Throughput) + " txn/s"
 		if p.several {
-			note += ", seed " + r.Setting("seed")
+			note += ", seed " + r.Settings().Seed.String()
 		}
 		if n > maxLines {
 			note = fmt.Sprintf("%d of %d clients, ", maxLines, n) + note

@@ -59,11 +59,7 @@ func closedLoop(s series) float64 {
 
 // inSystem is N by Little's law: throughput times the time of a whole round.
 var inSystem = figure{"implied clients", func(r *reports.Result) float64 {
-	think, err := time.ParseDuration(r.Setting("think")[len("exp:"):])
-	if err != nil {
-		return math.NaN()
-	}
-	return r.Throughput * (think + time.Duration(r.Latency.MeanNS)).Seconds()
+	return r.Throughput * (r.Settings().Think.Mean() + time.Duration(r.Latency.MeanNS)).Seconds()
 }}
 
 func clientsOf(s series) float64 { return float64(s.spec.Clients) }

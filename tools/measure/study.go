@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/reports"
@@ -189,11 +190,12 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 
 // command returns the command line that repeats a measurement.
 func (s *study) command(p *pair) string {
-	command := "scripts/measure " + s.system.name + strings.TrimPrefix(p.given.Command(), "simulate run")
+	command := shell.ParseCommand(p.given.Command())
+	command.Program = "scripts/measure " + s.system.name
 	for _, name := range slices.Sorted(maps.Keys(defaults)) {
-		if !strings.Contains(command, " --"+name+" ") { // it has the default of simulate run
-			command += " --" + name + " " + p.given.Get(name)
+		if !command.Has(name) { // it has the default of simulate run
+			command = command.With(name, p.given.Get(name))
 		}
 	}
-	return command
+	return command.String()
 }

@@ -115,7 +115,7 @@ func warnings(seeds []*pair, cell *calreport.Row) (all []string) {
 		busiest = max(busiest, p.measured.Measured.CPUUtilization)
 		for _, r := range []*reports.Result{p.measured, p.predicted} {
 			if r.Verdict.Failed() {
-				all = append(all, fmt.Sprintf("FAILED: %s, seed %d: %s: %s", r.Setting("protocol"), p.given.Seed, r.Verdict, r.Why))
+				all = append(all, fmt.Sprintf("FAILED: %s, seed %d: %s: %s", r.Settings().ProtocolLabel, p.given.Seed, r.Verdict, r.Why))
 			}
 		}
 	}

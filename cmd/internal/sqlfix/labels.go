@@ -17,13 +17,13 @@ import (
 // text would be the heading. Other results are returned unchanged.
 func LabelScripts(results []*reports.Result) ([]*reports.Result, error) {
 	versions := map[string][]*reports.Result{} // keyed by file names, with one result per protocol and SQL text
-	files := func(r *reports.Result) string { return r.Setting("sql") + "\n" + r.Setting("schema") }
+	files := func(r *reports.Result) string { return r.Settings().SQL + "\n" + r.Settings().Schema }
 	several := false
 	for _, r := range results {
 		known := versions[files(r)]
 		several = several || known != nil && sqlText(known[0]) != sqlText(r)
 		if !slices.ContainsFunc(known, func(o *reports.Result) bool {
-			return sqlText(o) == sqlText(r) && o.Setting("protocol") == r.Setting("protocol")
+			return sqlText(o) == sqlText(r) && o.Settings().ProtocolLabel == r.Settings().ProtocolLabel
 		}) {
 			versions[files(r)] = append(known, r)
 		}
@@ -46,7 +46,7 @@ func LabelScripts(results []*reports.Result) ([]*reports.Result, error) {
 	return labelled, nil
 }
 
-func sqlText(r *reports.Result) string { return r.Setting(pgbench.FilesName) }
+func sqlText(r *reports.Result) string { return r.Settings().SQLFiles }
 
 // versionNames maps each SQL text to a suffix for the protocol's name. The text that has the most other texts
 // among its fixes is taken to be the original, and gets no suffix. Its fixes get their labels, and unrelated
@@ -95,7 +95,7 @@ func fixNames(r *reports.Result) map[string]string {
 
 // asVariant returns a copy of r without the SQL text and with suffix appended to its protocol.
 func asVariant(r *reports.Result, suffix string) (*reports.Result, error) {
-	if r.Setting("workload") != "sql" {
+	if r.Settings().Workload != "sql" {
 		return r, nil
 	}
 	var settings map[string]json.RawMessage
@@ -104,8 +104,8 @@ func asVariant(r *reports.Result, suffix string) (*reports.Result, error) {
 	}
 	delete(settings, pgbench.FilesName)
 	variant := *r
-	settings["protocol"], _ = json.Marshal(r.Setting("protocol") + suffix) // Encoding a string cannot fail.
-	variant.Spec, _ = json.Marshal(settings)                               // The values are valid JSON.
+	settings["protocol"], _ = json.Marshal(r.Settings().ProtocolLabel + suffix) // Encoding a string cannot fail.
+	variant.Spec, _ = json.Marshal(settings)                                    // The values are valid JSON.
 	// A Result caches its settings, so the copy is decoded afresh.
 	var encoded bytes.Buffer
 	if err := reports.WriteJSON(&encoded, []*reports.Result{&variant}, r.Commit()); err != nil {

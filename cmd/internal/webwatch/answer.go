@@ -80,7 +80,7 @@ func ranking(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []rankt
 	for _, s := range conclusions[0].Standings {
 		for i := range s.Variants {
 			v := &s.Variants[i]
-			protocol := v.Runs[0].Setting("protocol")
+			protocol := v.Runs[0].Settings().ProtocolLabel
 			if (s.Mark(v) == rank.MarkWeaker || v.Exclusion() == rank.NoIsolation) && !slices.Contains(weaker, protocol) {
 				weaker = append(weaker, protocol)
 				text := label.ProtocolTitle(protocol) + " is not serializable, so it is not ranked."

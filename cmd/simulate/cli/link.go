@@ -99,7 +99,7 @@ func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Resul
 		if !e.Reached[i] {
 			reaches = "misses"
 		}
-		fmt.Fprintf(l.env.err, "  %s %s the goal %s\n", r.Setting("protocol"), reaches, input.Printable(e.Goal))
+		fmt.Fprintf(l.env.err, "  %s %s the goal %s\n", r.Settings().ProtocolLabel, reaches, input.Printable(e.Goal))
 	}
 	unchanged := true
 	for _, f := range e.Fixed {

@@ -77,9 +77,9 @@ func storedSweep(paths []string, results []*reports.Result) string {
 	if s == nil {
 		return first
 	}
-	bySeed := map[string]*reports.Result{}
+	bySeed := map[uint64]*reports.Result{}
 	for _, r := range results {
-		bySeed[r.Setting("seed")] = r
+		bySeed[uint64(r.Settings().Seed)] = r
 	}
 	// order: Seeds sorts them
 	return runset.Arguments(s.CommandFor(runs, runset.Seeds(slices.Collect(maps.Values(bySeed)), ",")))
@@ -89,7 +89,7 @@ func storedSweep(paths []string, results []*reports.Result) string {
 // returns nil if this build cannot repeat them.
 func sweepOf(results []*reports.Result) (s *spec.Spec, runs []spec.Run) {
 	for _, r := range results {
-		if r.Setting("seed") == results[0].Setting("seed") {
+		if r.Settings().Seed == results[0].Settings().Seed {
 			run, err := spec.StoredRun(r.Spec, r.Version)
 			if err != nil {
 				return nil, nil

@@ -102,7 +102,7 @@ func ProtocolParams(set *runset.Set) (all []Dimension) {
 // SweptUnder returns the protocols under which d has several values, within one named row.
 func (d Dimension) SweptUnder(set *runset.Set) []string {
 	return slices.DeleteFunc(runset.Protocols(set.Results), func(protocol string) bool {
-		own := slices.DeleteFunc(slices.Clone(set.Results), func(r *result.Result) bool { return r.Setting("protocol") != protocol })
+		own := slices.DeleteFunc(slices.Clone(set.Results), func(r *result.Result) bool { return r.Settings().ProtocolLabel != protocol })
 		return !set.With(own).VariesWithinRows(d.Text)
 	})
 }

@@ -97,7 +97,7 @@ func samePath(x, y *result.Result) bool {
 	}
 	return !runset.IsSystem(x) && !runset.IsSystem(y) && (x.Measured == nil) == (y.Measured == nil) &&
 		!slices.ContainsFunc(settingtable.Rows, changesPath) &&
-		cmp.Or(e.Commit, x.Setting("commit")) == cmp.Or(f.Commit, y.Setting("commit")) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
+		cmp.Or(e.Commit, x.Settings().Commit) == cmp.Or(f.Commit, y.Settings().Commit) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }
 
 // exceeds reports whether v has a significantly higher throughput than other. If either throughput has no

@@ -103,7 +103,7 @@ func tierOf(c Fix, baseline Fix) int {
 // Approximates reports whether the fix was simulated with a different protocol than the baseline, as an
 // approximation. Its result then lacks the lock waits and deadlocks of the baseline's system.
 func Approximates(c Fix, baseline Fix) bool {
-	return c.Result.Setting("protocol") != baseline.Result.Setting("protocol")
+	return c.Result.Settings().ProtocolLabel != baseline.Result.Settings().ProtocolLabel
 }
 
 func improves(fix, baseline *result.Result) bool {

@@ -38,7 +38,7 @@ func newNaming(set *runset.Set, promoted []dimension.Dimension) *naming {
 func (n *naming) point(dimensions []dimension.Dimension, r *result.Result) (p dimension.Point) {
 	for _, d := range dimensions {
 		v := d.ValueIn(r)
-		if d.Within == dimension.ProtocolParam && !slices.Contains(n.sweeps[d], r.Setting("protocol")) {
+		if d.Within == dimension.ProtocolParam && !slices.Contains(n.sweeps[d], r.Settings().ProtocolLabel) {
 			v.Text = ""
 		}
 		p = append(p, v)
@@ -55,7 +55,7 @@ func (n *naming) shows(setting string) bool {
 func (n *naming) variant(runs []*result.Result) Variant {
 	r := runs[0]
 	v := Variant{Runs: runs, Details: parts.Labels(n.shows, r.Setting)}
-	v.Name = r.Setting("protocol") + parts.Label(n.shows, r.Setting)
+	v.Name = r.Settings().ProtocolLabel + parts.Label(n.shows, r.Setting)
 	if v.ID = v.Name; v.UpperBound() {
 		v.ID += runset.UpperBoundSuffix
 	}
@@ -85,7 +85,7 @@ func (n *naming) design(setting string, r *result.Result) string {
 		}
 		return strings.Join(pairs, ", ")
 	default:
-		return strings.ReplaceAll(value, r.Setting("protocol")+".", "")
+		return strings.ReplaceAll(value, r.Settings().ProtocolLabel+".", "")
 	}
 }
 

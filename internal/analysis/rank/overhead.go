@@ -41,7 +41,7 @@ func (v *Variant) MainOverhead() Overhead {
 // committed requests: pipelined waits overlap, and abandoned requests have no latency.
 func abortedWaitShare(r *result.Result) float64 {
 	b := &r.Breakdown
-	if b[wire.PartLostAttempts] == 0 || r.GivenUp > 0 || r.Setting("pipeline") == "true" {
+	if b[wire.PartLostAttempts] == 0 || r.GivenUp > 0 || r.Settings().Pipeline {
 		return 0
 	}
 	blocked := float64(r.LockWaitNS-int64(b[wire.PartLockWait])) / float64(b[wire.PartLostAttempts])

@@ -20,7 +20,7 @@ func (conf *Configuration) LatencyBound() bool {
 
 func (v *Variant) latencyBound() bool {
 	r := v.Runs[0]
-	closedLoop := r.Setting("rate") == "0" && r.Setting("per-client") == "0" && r.Unfinished > 0 // a finite workload finishes
+	closedLoop := r.Settings().Rate == 0 && r.Settings().PerClient == 0 && r.Unfinished > 0 // a finite workload finishes
 	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}

@@ -1,6 +1,7 @@
 package rank
 
 import (
+	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -33,12 +34,12 @@ func (v *Variant) RatioTo(base *Variant) (ratio result.Interval, ok bool) {
 
 // paired returns the values of v and of o on their common seeds.
 func (v *Variant) paired(o *Variant) (own, other []float64) {
-	others := map[string]float64{}
+	others := map[settings.Seed]float64{}
 	for i, x := range o.samples {
-		others[o.Runs[i].Setting("seed")] = x.Mean
+		others[o.Runs[i].Settings().Seed] = x.Mean
 	}
 	for i, x := range v.samples {
-		if y, ok := others[v.Runs[i].Setting("seed")]; ok {
+		if y, ok := others[v.Runs[i].Settings().Seed]; ok {
 			own, other = append(own, x.Mean), append(other, y)
 		}
 	}

@@ -150,15 +150,14 @@ func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, add
 // withFailureDetection returns the successor of a fault plan's baseline from an earlier version, or nil. That baseline
 // had no timeouts, whereas a sweep now has a baseline for each of their values. The first one takes its place.
 func withFailureDetection(old *result.Result, apart []string, new []*result.Result) *result.Result {
-	const detection = "failure-detection"
-	if old.Setting(detection) == "true" {
+	if old.Settings().FailureDetection {
 		return nil
 	}
 	others := slices.DeleteFunc(slices.Clone(apart), func(name string) bool {
-		return name == detection || slices.Contains(settingtable.Timeouts, name)
+		return name == "failure-detection" || slices.Contains(settingtable.Timeouts, name)
 	})
 	for _, r := range new {
-		if r.Setting(detection) == "true" && minorVersion(r) != minorVersion(old) && runset.Key(r, others, "") == runset.Key(old, others, "") {
+		if r.Settings().FailureDetection && minorVersion(r) != minorVersion(old) && runset.Key(r, others, "") == runset.Key(old, others, "") {
 			return r
 		}
 	}

@@ -3,6 +3,7 @@ package regress
 import (
 	"math"
 	"slices"
+	"strconv"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
@@ -238,7 +239,7 @@ func (m *Metric) variance(p pair) (v float64, known bool) {
 // starvedDefinition names what Starved means in r. Values of different definitions are not comparable.
 func starvedDefinition(r *result.Result) string {
 	if r.Starvation == nil {
-		return "attempts " + r.Setting("starvation-attempts")
+		return "attempts " + strconv.Itoa(r.Settings().StarvationAttempts)
 	}
-	return "time " + r.Setting("starvation-after")
+	return "time " + r.Settings().StarvationAfter.String()
 }

@@ -16,7 +16,7 @@ type LoadChange struct {
 }
 
 // Moved reports whether the numbers of clients differ.
-func (l *LoadChange) Moved() bool { return runset.Clients(l.Old) != runset.Clients(l.New) }
+func (l *LoadChange) Moved() bool { return l.Old.Settings().Clients != l.New.Settings().Clients }
 
 // loadChangeOf returns nil if no search chose the loads, or if both searches had the same outcome.
 func loadChangeOf(p pair) *LoadChange {
@@ -47,7 +47,7 @@ func failedSearch(r *result.Result) bool { return r.Peak != nil && r.Verdict.Fai
 // chose.
 func (p pair) followsPeak(setting string) bool {
 	both := runset.Set{Results: []*result.Result{p.old, p.new}}
-	return runset.Clients(p.old) != runset.Clients(p.new) && both.FollowsPeak(setting)
+	return p.old.Settings().Clients != p.new.Settings().Clients && both.FollowsPeak(setting)
 }
 
 // comparableChanges is like changesOf, but if a search has moved the load, it keeps only the test of throughput.

@@ -53,6 +53,6 @@ func (s *Set) differsByDefault(column string) bool {
 	}
 	return !slices.ContainsFunc(s.Results, func(r *result.Result) bool {
 		isParam := slices.Contains(r.Params("param"), column) || slices.Contains(r.Params("workload-param"), column)
-		return isParam || r.Command == "" || WasGiven(r, column)
+		return isParam || r.Command == "" || r.Settings().WasGiven(column)
 	})
 }

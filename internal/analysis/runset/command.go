@@ -1,53 +1,27 @@
 package runset
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 
-	"interleave/internal/base/names"
 	"interleave/reports/result"
 )
-
-// A result's command line is its only record of which settings were given explicitly. This file is the one place
-// that parses that command line.
-
-// Flag is a flag of a run's command line. Its name is that of the setting in a result.
-type Flag struct{ Name, Value string }
-
-// Flags returns the flags of the command that asked for a run, without their quotes.
-func Flags(r *result.Result) (flags []Flag) {
-	for _, f := range strings.Split(RequestedCommand(r), " --")[1:] {
-		at := strings.IndexAny(f+" ", " =")
-		flags = append(flags, Flag{names.Resolve(f[:at]), strings.Trim(f[min(at+1, len(f)):], "'")})
-	}
-	return flags
-}
-
-// WasGiven reports whether the run's command gives a value for the setting.
-func WasGiven(r *result.Result, setting string) bool {
-	return slices.ContainsFunc(Flags(r), func(f Flag) bool { return f.Name == names.Resolve(setting) })
-}
 
 // CommandFor returns the command that repeats runs that differ only in their seeds, with any search for their load.
 func CommandFor(runs []*result.Result) string {
 	if len(runs) == 1 {
 		return RequestedCommand(runs[0])
 	}
-	command := seedFlag.ReplaceAllString(RequestedCommand(runs[0]), "")
+	command := runs[0].Settings().Command
 	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
-		command += " --run-length single" // the default with this many seeds is pooled
+		command = command.With("run-length", "single") // the default with this many seeds is pooled
 	}
-	return command + " --seed " + Seeds(runs, ",")
+	return command.With("seed", Seeds(runs, ",")).String()
 }
 
 // hasUnpooledWindow reports whether a run has an automatic window that is not pooled with those of other seeds.
 func hasUnpooledWindow(r *result.Result) bool {
-	extend := r.Setting("extend")
-	return (extend == "both" || extend == "requests") && r.Setting("run-length") == "single"
+	return r.Settings().ExtendsRequests && !r.Settings().PoolsSeeds
 }
-
-var seedFlag = regexp.MustCompile(` --seed \d+`)
 
 // Arguments returns a command that repeats runs, without the leading "simulate run".
 func Arguments(command string) string { return strings.TrimPrefix(command, "simulate run ") }

@@ -1,6 +1,9 @@
 package runset
 
-import "interleave/reports/result"
+import (
+	"interleave/internal/base/param"
+	"interleave/reports/result"
+)
 
 // Distribution is how a run chooses its keys.
 type Distribution struct {
@@ -10,7 +13,11 @@ type Distribution struct {
 
 // DistributionOf returns the key distribution of a run.
 func DistributionOf(r *result.Result) Distribution {
-	return Distribution{r.Setting("distribution"), r.Setting("theta")}
+	s := r.Settings()
+	if s.Theta == nil {
+		return Distribution{Name: s.Distribution}
+	}
+	return Distribution{s.Distribution, param.Value{Float: *s.Theta}.Format(param.Float)}
 }
 
 // String formats the distribution for a table cell: "zipfian 0.8".

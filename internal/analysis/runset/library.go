@@ -9,7 +9,7 @@ import (
 func LibraryShare(results []*result.Result) []note.Note {
 	var counts note.Args
 	for _, r := range results {
-		if r.Measured == nil && r.Setting("replication") == "raft" {
+		if r.Measured == nil && r.Settings().Replication == "raft" {
 			if counts.Total++; !r.RaftModel {
 				counts.Count++
 			}

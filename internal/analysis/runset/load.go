@@ -6,13 +6,8 @@ import (
 	"interleave/reports/result"
 )
 
-// Clients returns a run's number of clients as text. Unlike r.Setting("clients"), it is a number for a run at its peak too.
-func Clients(r *result.Result) string {
-	if r.Peak != nil {
-		return strconv.Itoa(r.Peak.Clients)
-	}
-	return r.Setting("clients")
-}
+// Clients formats a run's number of clients, which is a number for a run at its peak too.
+func Clients(r *result.Result) string { return strconv.Itoa(r.Settings().Clients) }
 
 // BusiestCPU returns the station with the highest utilization among those that have a Use, or nil.
 func BusiestCPU(r *result.Result) (busiest *result.Station) {

@@ -28,14 +28,14 @@ func MeansWithRuns(results []*result.Result, metricsOf func([]*result.Result) []
 			continue
 		}
 		base, first := BaseGroup(groups, g), g.runs[g.Seeds[0]]
-		m := result.SeedMeans{Protocol: first.Setting("protocol"), Row: first.Row, Seeds: g.Seeds, Settings: map[string]string{}}
+		m := result.SeedMeans{Protocol: first.Settings().ProtocolLabel, Row: first.Row, Seeds: g.Seeds, Settings: map[string]string{}}
 		for _, n := range columns {
 			if v := first.Setting(n); v != "" && n != "protocol" && n != "seed" {
 				m.Settings[n] = v
 			}
 		}
 		if g != base {
-			m.Base = base.runs[base.Seeds[0]].Setting("protocol")
+			m.Base = base.runs[base.Seeds[0]].Settings().ProtocolLabel
 			m.BaseParts = s.partsOf(base.runs[base.Seeds[0]])
 		}
 		m.Figures = g.means(base, metrics)

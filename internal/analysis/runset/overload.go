@@ -3,7 +3,6 @@ package runset
 import (
 	"math"
 	"slices"
-	"strconv"
 
 	"interleave/reports/result"
 )
@@ -25,7 +24,7 @@ const (
 
 // OverloadOf returns the reason why a run does not sustain its load, or Sustained.
 func OverloadOf(r *result.Result) Overload {
-	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
+	rate := r.Settings().Rate
 	switch {
 	case r.Verdict.Failed():
 		return Failed
@@ -43,7 +42,7 @@ const conclusiveRounds = 400
 
 // HasStuckRequests reports whether a run is flagged as unstable although its clients have completed many requests.
 func HasStuckRequests(r *result.Result) bool {
-	clients, _ := strconv.ParseUint(Clients(r), 10, 64)
+	clients := uint64(r.Settings().Clients)
 	return r.Unstable && r.Requests()-r.Unfinished >= conclusiveRounds*clients
 }
 
@@ -55,7 +54,7 @@ func TooShort(r *result.Result) bool {
 		return false
 	}
 	ended := r.Requests() - r.Unfinished
-	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
+	rate := r.Settings().Rate
 	// Even at capacity, the number of open requests is only a random walk with a standard deviation near √ended.
 	arrivalsPileUp := rate > 0 && (r.TurnedAway > 0 || float64(r.Unfinished) > 3*math.Sqrt(float64(ended)))
 	// Without old requests, the backlog consists of background writes.

@@ -27,7 +27,7 @@ func OwnSettings(r *result.Result) map[string]string {
 	own, e := map[string]string{}, Execution(r)
 	maps.Copy(own, e.Defaults)
 	maps.Copy(own, r.FixedSettings)
-	if e.Commit == result.NoCommitProtocol || e.Commit != "" && e.Commit != "two-phase" && r.Setting("commit") == settingtable.Default("commit") {
+	if e.Commit == result.NoCommitProtocol || e.Commit != "" && e.Commit != "two-phase" && r.Settings().Commit == settingtable.Default("commit") {
 		own["commit"] = e.Commit
 	}
 	return own
@@ -82,7 +82,7 @@ func (s *Set) Qualifier(r *result.Result) string {
 
 // Qualifiers returns the items of Qualifier.
 func (s *Set) Qualifiers(r *result.Result) (all []string) {
-	if s.mixesLogic && r.Setting("logic") == "node" {
+	if s.mixesLogic && r.Settings().StoredProcedures {
 		all = append(all, StoredProcedures)
 	}
 	if s.mixesDurability && r.RegionLoss != nil {

@@ -14,7 +14,7 @@ func RegionLossNotes(results []*result.Result) (notes []note.Note) {
 	for _, protocol := range Protocols(async) {
 		worst := note.Args{Protocol: protocol}
 		for _, r := range async {
-			if r.Setting("protocol") == protocol {
+			if r.Settings().ProtocolLabel == protocol {
 				worst.Count, worst.Duration = max(worst.Count, r.RegionLoss.Transactions), max(worst.Duration, time.Duration(r.RegionLoss.WindowNS))
 			}
 		}

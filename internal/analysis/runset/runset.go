@@ -108,9 +108,9 @@ func (s *Set) DerivedDefault(name string) bool {
 		return !slices.ContainsFunc(s.Results, hasUnpooledWindow)
 	}
 	regional := slices.Contains([]string{"network", "clients", "shards", "machines", "replicas"}, name) &&
-		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting("regions") == "" })
+		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Regions == "" })
 	return (name == "requests" || name == "warmup" || name == "extend" || regional) &&
-		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || WasGiven(r, name) })
+		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || r.Settings().WasGiven(name) })
 }
 
 // HasPeak reports whether a search chose the load of any run.
@@ -126,11 +126,11 @@ func (s *Set) FollowsPeak(name string) bool { return s.HasPeak() && s.DerivedDef
 func (s *Set) variesParams() bool {
 	params := map[string]string{}
 	for _, r := range s.Results {
-		p := r.Setting("protocol")
-		if old, ok := params[p]; ok && old != r.Setting("param") {
+		p := r.Settings().ProtocolLabel
+		if old, ok := params[p]; ok && old != r.Settings().Param {
 			return true
 		}
-		params[p] = r.Setting("param")
+		params[p] = r.Settings().Param
 	}
 	return false
 }
@@ -154,7 +154,7 @@ func (s *Set) Shared(name string) (value string, one bool) {
 // Label returns the table cells that identify a run: its protocol, with its named row if it has one, and its values of
 // the varying settings.
 func (s *Set) Label(r *result.Result) []string {
-	cells := []string{r.Setting("protocol")}
+	cells := []string{r.Settings().ProtocolLabel}
 	if r.Row != nil && r.Row.Name != cells[0] {
 		cells[0] = r.Row.Name + " (" + cells[0] + ")"
 	}
@@ -270,7 +270,7 @@ func Key(r *result.Result, settings []string, but string) string {
 // Protocols returns the distinct protocols of the results, in order of appearance.
 func Protocols(results []*result.Result) (names []string) {
 	for _, r := range results {
-		if name := r.Setting("protocol"); !slices.Contains(names, name) {
+		if name := r.Settings().ProtocolLabel; !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

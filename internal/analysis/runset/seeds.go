@@ -34,7 +34,7 @@ func (s *Set) SeedGroups() []SeedGroup {
 			at[key] = i
 			groups = append(groups, SeedGroup{Label: label, conditions: Key(r, conditions, ""), runs: map[string]*result.Result{}})
 		}
-		seed := r.Setting("seed")
+		seed := r.Settings().Seed.String()
 		if groups[i].runs[seed] == nil {
 			groups[i].Seeds = append(groups[i].Seeds, seed)
 		}
@@ -171,9 +171,7 @@ func FirstCollapsed(runs []*result.Result) *result.Result {
 func Seeds(runs []*result.Result, separator string) string {
 	var seeds []uint64
 	for _, r := range runs {
-		if seed, err := strconv.ParseUint(r.Setting("seed"), 10, 64); err == nil {
-			seeds = append(seeds, seed)
-		}
+		seeds = append(seeds, uint64(r.Settings().Seed))
 	}
 	slices.Sort(seeds)
 	var ranges []string

@@ -115,7 +115,7 @@ func TestLoadOfAPeakIdentifiesNoRun(t *testing.T) {
 
 func TestCommands(t *testing.T) {
 	r := &result.Result{Command: "simulate run --nodes 4 --check=false --classes 'a:1;b:2' --pipeline"}
-	wantPrinted(t, "[{machines 4} {check false} {classes a:1;b:2} {pipeline }] true false", Flags(r), WasGiven(r, "nodes"), WasGiven(r, "ops"))
+	wantPrinted(t, "[{machines 4} {check false} {classes a:1;b:2} {pipeline }] true false", r.Settings().Given, r.Settings().WasGiven("nodes"), r.Settings().WasGiven("ops"))
 	for _, c := range [][2]string{
 		{"--seed=7 --ops=2", "--seed 7 --ops 2"},
 		{"--seed=7 --ops=2 extend=both; seed=8", "--ops 2 --seed 7,8"},
@@ -171,4 +171,13 @@ func TestAnomalousUpperBound(t *testing.T) {
 		return AnomalousUpperBound(&result.Result{Isolation: result.Isolation{Promised: promised, Anomalies: make([]result.Anomaly, anomalies)}})
 	}
 	wantPrinted(t, "true false false", with("none", 1), with("none", 0), with("read-committed", 1))
+}
+
+func TestCommandForKeepsSeedsWithinValues(t *testing.T) {
+	const command = "simulate run --invariant 'select true --seed 7'"
+	runs := []*result.Result{
+		{Spec: []byte(`{"seed":2}`), Command: command + " --seed 2 --check=false"},
+		{Spec: []byte(`{"seed":1}`), Command: command + " --check=false"},
+	}
+	wantPrinted(t, command+" --check=false --seed 1,2", CommandFor(runs))
 }

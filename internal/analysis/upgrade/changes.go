@@ -4,10 +4,10 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
+	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
 
@@ -119,7 +119,7 @@ func copyRaisedThresholds(stored, repeated *result.Result) bool {
 
 // copyQueuedClasses covers release 0.7. Before it, all arrivals that were still queued counted in the first class.
 func copyQueuedClasses(stored, repeated *result.Result) bool {
-	if len(stored.Classes) < 2 || len(repeated.Classes) < 2 || stored.Setting("rate") == "0" ||
+	if len(stored.Classes) < 2 || len(repeated.Classes) < 2 || stored.Settings().Rate == 0 ||
 		stored.Classes[0].Unfinished <= repeated.Classes[0].Unfinished {
 		return false
 	}
@@ -145,7 +145,7 @@ func copyRecoveries(stored, repeated *result.Result) {
 func renameFlags(flags ...string) func(*result.Result) {
 	return func(r *result.Result) {
 		for _, flag := range flags {
-			r.Command = strings.ReplaceAll(r.Command, " --"+flag+" ", " --"+names.Shown(flag)+" ")
+			r.Command = shell.ParseCommand(r.Command).Renamed(flag, names.Shown(flag)).String()
 		}
 	}
 }

@@ -2,7 +2,11 @@
 // import sim/spec. To change a row, edit sim/spec/table.go and run go generate on this package.
 package settingtable
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/base/parts"
+)
 
 //go:generate go test interleave/sim/spec -run ^TestGeneratedTable$ -rewrite
 
@@ -23,6 +27,10 @@ type Row struct {
 	// DependsOnProtocol says that the setting may have an effect under one protocol of a sweep, and none under another.
 	DependsOnProtocol bool
 }
+
+// ImpliesDefault reports whether a spec that lacks the setting stands for its default. Every run has all the parts, so
+// that also holds for a part.
+func (r Row) ImpliesDefault() bool { return r.OmitDefault || parts.Is(r.Name) }
 
 // Named returns the row of a setting. It returns the zero Row for any other name, such as that of a parameter, or
 // of a setting from a later release.

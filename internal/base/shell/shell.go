@@ -1,7 +1,10 @@
 // Package shell writes commands that can be pasted into a POSIX shell, and reads them back.
 package shell
 
-import "strings"
+import (
+	"iter"
+	"strings"
+)
 
 const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-=:,/+@%"
 
@@ -23,25 +26,34 @@ func Quote(s string) string {
 }
 
 // Split is the inverse of Join. It knows only single quotes and backslashes, and expands nothing.
-func Split(command string) (words []string) {
-	var word strings.Builder
-	inWord, quoted, escaped := false, false, false
-	for _, c := range command + " " {
-		switch {
-		case c == '\'' && !escaped:
-			inWord, quoted = true, !quoted
-		case c == '\\' && !quoted && !escaped:
-			escaped = true
-		case c == ' ' && !quoted && !escaped:
-			if inWord {
-				words = append(words, word.String())
+func Split(command string) (all []string) {
+	for word := range words(command) {
+		all = append(all, word)
+	}
+	return all
+}
+
+// words yields each word without its quotes, and the offset at which it ends.
+func words(command string) iter.Seq2[string, int] {
+	return func(yield func(string, int) bool) {
+		var word strings.Builder
+		inWord, quoted, escaped := false, false, false
+		for i, c := range command + " " {
+			switch {
+			case c == '\'' && !escaped:
+				inWord, quoted = true, !quoted
+			case c == '\\' && !quoted && !escaped:
+				escaped = true
+			case c == ' ' && !quoted && !escaped:
+				if inWord && !yield(word.String(), i) {
+					return
+				}
+				word.Reset()
+				inWord = false
+			default:
+				word.WriteRune(c)
+				inWord, escaped = true, false
 			}
-			word.Reset()
-			inWord = false
-		default:
-			word.WriteRune(c)
-			inWord, escaped = true, false
 		}
 	}
-	return words
 }

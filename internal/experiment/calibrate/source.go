@@ -49,13 +49,10 @@ func isParam(c spec.Change) bool { return c.Setting == protocolParam || c.Settin
 
 // parseCommand returns the settings of a command as results store it, or nil if it is not one of simulate run.
 func parseCommand(command string) (s Settings) {
-	flags, ok := strings.CutPrefix(command, "simulate run ")
-	for words := shell.Split(flags); ok && len(words) > 0; words = words[1:] {
-		name, value, hasValue := strings.Cut(strings.TrimPrefix(words[0], "--"), "=")
-		if !hasValue && len(words) > 1 {
-			value, words = words[1], words[1:]
+	if c := shell.ParseCommand(command); c.Program == "simulate run" {
+		for _, f := range c.Flags {
+			s.Add(f.Name, f.Value)
 		}
-		s.Add(name, value)
 	}
 	return s.without(outputSettings...)
 }

@@ -11,7 +11,6 @@ package measure
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"interleave/internal/base/atomicfile"
@@ -141,14 +140,14 @@ func (s *Study) describe(r *result.Result, run *spec.Run, predicted *result.Resu
 // commandOf returns the command that measures a run again. It states the settings whose defaults differ from those of
 // simulate run.
 func commandOf(run *spec.Run) string {
-	command := run.CommandOf("measure")
+	command := shell.ParseCommand(run.CommandOf("measure"))
 	for _, name := range []string{"network", "fsync", "warmup", "requests"} {
 		isUnused := name == "requests" && run.Duration > 0
-		if !isUnused && !strings.Contains(command, " --"+name+" ") {
-			command += " " + shell.Join("--"+name, run.Get(name))
+		if !isUnused && !command.Has(name) {
+			command = command.With(name, run.Get(name))
 		}
 	}
-	return command
+	return command.String()
 }
 
 const (

@@ -19,7 +19,7 @@ func (s *Study) Table() string {
 		if measured.Verdict.Failed() {
 			continue
 		}
-		row := []string{predicted.Protocol(), predicted.Setting("clients"), predicted.Setting("seed")}
+		row := []string{predicted.Protocol(), strconv.Itoa(predicted.Settings().Clients), predicted.Settings().Seed.String()}
 		for _, name := range metrics {
 			cell := ""
 			if value, defined := measured.Measure(metric.All, name); defined {

@@ -4,23 +4,22 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/settings"
 	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
 	"interleave/reports"
 )
 
-var seedFlag = regexp.MustCompile(` --seed \d+`)
-
 // commandKey identifies a configuration: it is the command of any of its runs, without the seed.
 func commandKey(command string) string {
-	return input.Printable(seedFlag.ReplaceAllString(command, ""))
+	return input.Printable(settings.ConfigurationOf(shell.ParseCommand(command)))
 }
 
-func keyOf(r *reports.Result) string { return commandKey(runset.RequestedCommand(r)) }
+func keyOf(r *reports.Result) string { return input.Printable(r.Settings().Configuration) }
 
 // byConfiguration groups the results that differ only in their seeds, in order of appearance.
 func byConfiguration(results []*reports.Result) (groups [][]*reports.Result) {

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/shell"
@@ -87,10 +86,10 @@ func (n *night) workloads() (all []workload, untimed int, err error) {
 		}
 		w := workload{[]string{"--spec", file}, runset.Arguments(run.Command)}
 		// A shorter run could end before its faults.
-		if requests, _ := strconv.Atoi(run.Setting("requests")); requests > maxTimedRequests && !run.Faulted() {
+		if run.Settings().Requests > maxTimedRequests && !run.Faulted() {
 			limit := strconv.Itoa(maxTimedRequests)
 			w.arguments = append(w.arguments, "--requests", limit)
-			w.settings = strings.Replace(w.settings, " --requests "+run.Setting("requests"), "", 1) + " --requests " + limit
+			w.settings = runset.Arguments(shell.ParseCommand(run.Command).With("requests", limit).String())
 		}
 		all = append(all, w)
 	}

@@ -74,9 +74,7 @@ func (s *sizer) resume(h *history, b *baseline) {
 	j := s.job
 	l := &lengths{cmp.Or(j.Budget, DefaultBudget), j.Tolerance, map[string]int{}}
 	if b != nil && j.Budget == 0 {
-		automatic := func(r *reports.Result) bool {
-			return r.Setting("extend") == "both" || r.Setting("extend") == "requests"
-		}
+		automatic := func(r *reports.Result) bool { return r.Settings().ExtendsRequests }
 		if old := h.baseline().Lengths; old != nil {
 			l.Budget, l.Tolerance = old.Budget, old.Tolerance
 		} else if slices.ContainsFunc(b.own, automatic) {
@@ -96,13 +94,12 @@ func (s *sizer) resume(h *history, b *baseline) {
 func (s *sizer) inherit(baseline []*reports.Result) {
 	for _, stored := range baseline {
 		want := commandKey(formerdefaults.Command(stored))
-		requests, _ := strconv.Atoi(stored.Setting("requests"))
 		for _, r := range s.specified {
 			key := commandKey(r.Command())
 			if _, known := s.requests[key]; known || !s.lacksLength(r) {
 				continue
 			}
-			for _, length := range []int{0, requests} {
+			for _, length := range []int{0, stored.Settings().Requests} {
 				if sized, err := withLength(r, length); err == nil && commandKey(sized.Command()) == want {
 					s.choose(key, length)
 					s.inherited[key] = true

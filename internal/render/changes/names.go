@@ -29,7 +29,7 @@ func runID(n *regress.Naming, r *result.Result) string {
 	if r == nil {
 		return "speed of the program"
 	}
-	protocol := r.Setting("protocol")
+	protocol := r.Settings().ProtocolLabel
 	if r.UpperBound() {
 		protocol += runset.UpperBoundSuffix
 	}
@@ -95,7 +95,7 @@ func SeedMismatch(e *regress.SeedMismatchError) string {
 // ofSeeds lists the seeds of the runs, as a suffix for their name.
 func ofSeeds(runs []*result.Result) string {
 	if len(runs) == 1 {
-		return ", seed " + runs[0].Setting("seed")
+		return ", seed " + runs[0].Settings().Seed.String()
 	}
 	return ", seeds " + runset.Seeds(runs, ", ")
 }

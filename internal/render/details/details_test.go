@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
 	"interleave/internal/testutil/fake"
@@ -216,5 +218,21 @@ func TestExplainNamesAQueuedArrival(t *testing.T) {
 	r := c.Finish(event.Time(100*time.Millisecond), []collect.Open{{Client: -1, Arrival: event.Time(30 * time.Millisecond)}})
 	if lines := runtext.Explain(r); len(lines) != 2 || !strings.Contains(lines[1], "queued arrival") {
 		t.Errorf("%q", lines)
+	}
+}
+
+func TestHeadingShowsValuesThatResembleFlags(t *testing.T) {
+	for _, query := range []string{
+		"select sum(balance) = 10000 from accounts --check the total",
+		"select true --seed 1",
+		"select min(name) = 'a --nodes 2'",
+		"--check",
+	} {
+		r := fake.Run("a", 100, 1, "holds", query)
+		r.Command = shell.Join("simulate", "run", "--invariant", query, "--requests", "100")
+		w := runtext.Writer{Set: runset.New([]*result.Result{r})}
+		if got, want := w.NonDefaultSettings(), []string{"invariant " + query, "100 requests"}; !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }

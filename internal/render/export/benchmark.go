@@ -30,7 +30,7 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 	names := result.SettingNames(results)
 	apart := runset.Distinguishing(names, results)
 	for _, r := range results {
-		b.WriteString("BenchmarkRun/protocol=" + benchmarkName(r.Setting("protocol")))
+		b.WriteString("BenchmarkRun/protocol=" + benchmarkName(r.Settings().ProtocolLabel))
 		for _, n := range apart {
 			if n != "protocol" && n != "seed" {
 				b.WriteString("/" + n + "=" + benchmarkName(r.Setting(n)))

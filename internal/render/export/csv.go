@@ -63,7 +63,7 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 	metrics := metricsOf(results)
 	for _, r := range result.WithLosses(results) {
 		for _, f := range r.Values(metrics) {
-			write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
+			write(r, r.Settings().Seed.String(), string(r.Verdict), rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
 		}
 	}
 	means, firstRuns := runset.MeansWithRuns(results, metricsOf)

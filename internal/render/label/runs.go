@@ -72,14 +72,14 @@ func KeysID(d runset.Distribution) string { return d.String() + " keys" }
 // ProtocolInText names the run's protocol in a sentence, where a bare "none" would read as "no run".
 func ProtocolInText(r *result.Result) string {
 	if r.UpperBound() {
-		return r.Setting("protocol") + runset.NoIsolationSuffix
+		return r.Settings().ProtocolLabel + runset.NoIsolationSuffix
 	}
-	return r.Setting("protocol")
+	return r.Settings().ProtocolLabel
 }
 
 // KeysOf returns the display name of the run's key distribution, or "" if its workload has no such setting.
 func KeysOf(r *result.Result) string {
-	if r.Setting("distribution") == "" {
+	if r.Settings().Distribution == "" {
 		return ""
 	}
 	return Keys(runset.DistributionOf(r))

@@ -40,7 +40,7 @@ func BoundsSentence(b *rank.Bounds) string {
 // BoundsFootnote returns BoundsSentence, preceded by a sentence that introduces the protocol without isolation.
 func BoundsFootnote(b *rank.Bounds) string {
 	if sentence := BoundsSentence(b); sentence != "" {
-		return strings.ReplaceAll(label.Protocol(b.Run, b.Run.Setting("protocol"))+" guarantees no isolation. "+sentence, "`", "")
+		return strings.ReplaceAll(label.Protocol(b.Run, b.Run.Settings().ProtocolLabel)+" guarantees no isolation. "+sentence, "`", "")
 	}
 	return ""
 }

@@ -98,7 +98,7 @@ func joinClauses(clauses []Sentence) Sentence {
 
 // name returns the full name of a variant, as in "two-phase locking (victim=oldest)".
 func (w Wording) name(v *rank.Variant) Sentence {
-	protocol := v.Runs[0].Setting("protocol")
+	protocol := v.Runs[0].Settings().ProtocolLabel
 	full, details := label.ProtocolName(protocol), v.Details
 	switch {
 	case !w.ShortNames:

@@ -78,7 +78,7 @@ func (w *Writer) UpperBoundAnomalies(bounds string) []string {
 	for _, a := range sums {
 		found = append(found, prose.Unbroken(a.Name+" × "+label.AnomalyCount(&a)))
 	}
-	text := strings.TrimSpace(label.Protocol(last, last.Setting("protocol"))+" guarantees no isolation. "+bounds) + " "
+	text := strings.TrimSpace(label.Protocol(last, last.Settings().ProtocolLabel)+" guarantees no isolation. "+bounds) + " "
 	switch {
 	case found != nil:
 		text += "Anomalies in " + units.Quantity(runs, "run", "runs") + ": " + strings.Join(found, ", ") + "."
@@ -108,7 +108,7 @@ func (w *Writer) Checks(status result.CheckStatus) string {
 	var names, others []string
 	notMade := func(name string) bool {
 		return slices.ContainsFunc(w.Results, func(r *result.Result) bool {
-			return (r.Measured != nil || r.RaftModel || r.Setting("replication") == "quorum") && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
+			return (r.Measured != nil || r.RaftModel || r.Settings().Replication == "quorum") && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
 		})
 	}
 	for _, r := range w.Results {

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/settings"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/render/prose"
@@ -37,12 +38,13 @@ func (w *Writer) Heading() string {
 	}
 	add("classes ", get("classes"))
 	if !w.VariesKeys {
-		add("distribution ", w.Results[0].Setting("distribution"))
-		add("theta ", w.Results[0].Setting("theta"))
+		keys := runset.DistributionOf(w.Results[0])
+		add("distribution ", keys.Name)
+		add("theta ", keys.Theta)
 	}
 	add(prose.Counted(get("keys"), "key"))
 	// Each class has its own number of operations, which the table of classes shows.
-	if !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Setting("classes") != "" }) {
+	if !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Settings().Classes != "" }) {
 		add(prose.Counted(get("ops"), "operation per transaction", "operations per transaction"))
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
@@ -87,13 +89,13 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 		out = append(out, "also varied: "+strings.Join(following, ", "))
 	}
 	type use struct {
-		runset.Flag
+		settings.Assignment
 		protocol string
 		row      int
 	}
 	hidden := map[use]bool{} // Deciding this takes a pass over all runs.
 	for _, r := range w.Results {
-		for _, f := range runset.Flags(r) {
+		for _, f := range r.Settings().Given {
 			name, value := f.Name, f.Value
 			if r.Measured != nil && (name == "network" || name == "fsync") {
 				value = r.Setting(name) // the whole time, as in its prediction; the command has only the added delay
@@ -133,7 +135,7 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 
 // isShown reports whether a flag is among the settings that are shown elsewhere. Of the workload's parameters, only the
 // swept ones are.
-func (w *Writer) isShown(f runset.Flag, shown []string) bool {
+func (w *Writer) isShown(f settings.Assignment, shown []string) bool {
 	if f.Name != dimension.WorkloadParam {
 		return slices.Contains(shown, f.Name)
 	}
@@ -143,9 +145,9 @@ func (w *Writer) isShown(f runset.Flag, shown []string) bool {
 }
 
 // setByRow reports whether a flag of r belongs to its named row, because the protocol lacks it in another row.
-func (w *Writer) setByRow(r *result.Result, f runset.Flag) bool {
+func (w *Writer) setByRow(r *result.Result, f settings.Assignment) bool {
 	return r.Row != nil && slices.ContainsFunc(w.Results, func(o *result.Result) bool {
-		return runset.RowPosition(o) != r.Row.Position && o.Protocol() == r.Protocol() && !slices.Contains(runset.Flags(o), f)
+		return runset.RowPosition(o) != r.Row.Position && o.Protocol() == r.Protocol() && !slices.Contains(o.Settings().Given, f)
 	})
 }
 
@@ -176,7 +178,7 @@ func (w *Writer) SharedLogic() string {
 	if slices.ContainsFunc(w.Results, func(r *result.Result) bool {
 		return runset.Execution(r).Defaults["logic"] != "node" && r.Measured == nil
 	}) ||
-		w.Results[0].Setting("logic") != "node" {
+		!w.Results[0].Settings().StoredProcedures {
 		return ""
 	}
 	return runset.StoredProcedures

@@ -58,7 +58,7 @@ func (w *Writer) DecisiveNotes() []result.Note {
 		if n.Category != note.Departure {
 			return -1
 		}
-		return slices.Index(protocols, runs[n.Text][0].Setting("protocol"))
+		return slices.Index(protocols, runs[n.Text][0].Settings().ProtocolLabel)
 	}
 	slices.SortStableFunc(distinct, func(a, b result.Note) int { return place(a) - place(b) })
 	for _, n := range distinct {
@@ -154,7 +154,7 @@ func (w *Writer) NoteLines(notes []result.Note) string {
 // allowedAnomaly describes a lost update or write skew that occurred in the user's SQL transactions,
 // and that the isolation level allows. It returns nil if there is none.
 func allowedAnomaly(r *result.Result) message.Message {
-	if r.Verdict != result.VerdictOK || r.Setting("sql") == "" || r.UpperBound() {
+	if r.Verdict != result.VerdictOK || r.Settings().SQL == "" || r.UpperBound() {
 		return nil
 	}
 	for _, a := range r.Isolation.Anomalies {

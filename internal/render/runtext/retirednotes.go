@@ -33,7 +33,7 @@ var retiredNotes = map[note.Kind]func(biased, all []*result.Result) (scope strin
 		return nameProtocols(biasedProtocols(biased))
 	},
 	note.ImmediateWrites: func(biased, all []*result.Result) string {
-		buffersWrites := func(r *result.Result) bool { return r.Setting("write-path") == "buffered" }
+		buffersWrites := func(r *result.Result) bool { return r.Settings().BuffersWrites }
 		if !isUnfair(biased, all) || slices.ContainsFunc(all, buffersWrites) {
 			return ""
 		}

@@ -1,7 +1,6 @@
 package runtext
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,7 +36,7 @@ func UndefinedStarvation(class string, runs []*result.Result) []string {
 		candidates := append([]result.Class{*r.MeasuredClass(class)}, r.Classes...)
 		for _, k := range candidates {
 			if s := k.Starvation; s != nil && s.Censored && s.Threshold != nil {
-				name := r.Setting("protocol")
+				name := r.Settings().ProtocolLabel
 				if len(r.Classes) > 1 {
 					name += ", class " + k.Name
 				}
@@ -64,7 +63,7 @@ func starvedCount(r *result.Result, k *result.Class) string {
 	}
 	text += " took over " + units.Time(s.Threshold.AfterNS)
 	switch {
-	case r.Setting("starvation-after") != "":
+	case r.Settings().StarvationAfter > 0:
 	case s.Threshold.UncontendedNS == 0:
 		text += " (the slowest class's threshold; this class is too rare to calibrate)"
 	default:
@@ -78,7 +77,10 @@ func starvedCount(r *result.Result, k *result.Class) string {
 
 // AttemptLimit formats the run's setting starvation-attempts.
 func AttemptLimit(r *result.Result) string {
-	return cmp.Or(prose.Counted(r.Setting("starvation-attempts"), "attempt"), "the attempt limit")
+	if n := r.Settings().StarvationAttempts; n > 0 {
+		return prose.Counted(strconv.Itoa(n), "attempt")
+	}
+	return "the attempt limit"
 }
 
 // StarvingReason is the most frequent abort reason of the class's starved requests, or "" if
@@ -120,12 +122,12 @@ func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message
 	if reason == txnproto.Deadlock.String() {
 		// By Little's law, this many attempts are in progress on average.
 		running := r.AttemptsPerS * time.Duration(k.AttemptMean).Seconds()
-		if mpl := r.Setting("mpl"); (mpl == "" || mpl == "0") && running >= 4 {
+		if r.Settings().MPL == 0 && running >= 4 {
 			limit := message.SettingValue("mpl", strconv.Itoa(min(max(2, int(running/4)), 8)))
 			hints = append(hints, message.Sprintf("Limiting concurrency (%v) reduces deadlocks.", limit))
 		}
-		if policy := r.Setting(r.Setting("protocol") + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
-			youngest := message.SettingValue("param", r.Setting("protocol")+".victim=youngest")
+		if policy := r.Setting(r.Settings().ProtocolLabel + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
+			youngest := message.SettingValue("param", r.Settings().ProtocolLabel+".victim=youngest")
 			hints = append(hints, message.Sprintf("The policy victim=%s can abort the same request repeatedly; try %v.", policy, youngest))
 		}
 	}
@@ -134,8 +136,8 @@ func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message
 			hints = append(hints, message.Sprintf("Clock skew: the abort rate is %s with the slowest clocks and %s with the fastest.", units.Share(slow), units.Share(fast)))
 		}
 	}
-	if reason != "" && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Setting("retry") == "exponential" {
-		hints = append(hints, message.Sprintf("Exponential backoff (%v) is over half of the mean latency.", message.SettingValue("backoff-max", r.Setting("backoff-max"))))
+	if reason != "" && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Settings().Retry == "exponential" {
+		hints = append(hints, message.Sprintf("Exponential backoff (%v) is over half of the mean latency.", message.SettingValue("backoff-max", units.Duration(r.Settings().BackoffMax))))
 	}
 	return hints
 }
@@ -199,5 +201,5 @@ func (w *Writer) TraceCommand(r *result.Result, s *result.Starved) string {
 
 // ClocksMove reports whether the clients' clock offsets change during the run.
 func ClocksMove(r *result.Result) bool {
-	return r.Setting("clock-catch-up") == "true" || r.Setting("clock-drift") != "0" && r.Setting("clock-drift") != ""
+	return r.Settings().ClockCatchUp || r.Settings().ClockDrift > 0
 }

@@ -37,9 +37,9 @@ func (w *Writer) Name(r *result.Result) string {
 // Name names a run in a sentence, by its protocol and key distribution.
 func Name(r *result.Result) string {
 	if keys := label.KeysOf(r); keys != "" {
-		return r.Setting("protocol") + " under " + keys
+		return r.Settings().ProtocolLabel + " under " + keys
 	}
-	return r.Setting("protocol")
+	return r.Settings().ProtocolLabel
 }
 
 // NameAmong is like Name, but adds the other settings that distinguish r from the rest of the results.
@@ -70,7 +70,7 @@ func (w *Writer) ClassName(r *result.Result, k *result.Class) string {
 // subset is all the runs.
 func (w *Writer) among(some, all []*result.Result) string {
 	protocols := runset.Protocols(some)
-	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Setting("protocol")) }
+	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Settings().ProtocolLabel) }
 	switch {
 	case len(some) == len(all):
 		return ""

@@ -156,7 +156,7 @@ func (w *bodyWriter) columns() *columns {
 	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
 	if listsPeaks(w.Comparison) {
 		cols.remark = limitColumn
-		if bounded, ok := boundedLatencyColumn(w.Results[0].Setting("subject-to")); ok && w.By.Default() {
+		if bounded, ok := boundedLatencyColumn(w.Results[0].Settings().SubjectTo); ok && w.By.Default() {
 			cols.context[1] = bounded
 		}
 	}

@@ -28,7 +28,7 @@ func (s *screen) faultSummary() string {
 	confs := faulted.Configurations
 	shown := layout.Sampled(confs, max(2, maxFaultRows/(1+len(confs[0].Variants))))
 	// A plan that all configurations share is named once, above the table.
-	planOf := func(conf rank.Configuration) string { return conf.Variants[0].Runs[0].Setting("fault") }
+	planOf := func(conf rank.Configuration) string { return conf.Variants[0].Runs[0].Settings().Fault }
 	title, omitted := "", ""
 	if first := planOf(confs[0]); first != "" && !slices.ContainsFunc(confs, func(conf rank.Configuration) bool { return planOf(conf) != first }) {
 		title, omitted = s.Wrap("Fault plan: "+breakable(first)), "fault"
@@ -144,7 +144,7 @@ func (s *screen) faultRemarks(compared bool) (text string) {
 	if timeout := electionTimeout(s.Results); timeout != "" {
 		text = s.Wrap("Election timeout: " + timeout)
 	}
-	if !compared && !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Availability == nil || r.Setting("crash") != "" }) {
+	if !compared && !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Availability == nil || r.Settings().Crash != "" }) {
 		text += s.Style.Faint(s.baselineAdvice())
 	}
 	return text + s.skippedChecks()
@@ -158,7 +158,7 @@ func (s *screen) baselineAdvice() string {
 		return "To see the throughput lost, add " + flags[0] + ".\n"
 	}
 	for _, r := range s.Results {
-		if flag := shell.Join("--fault", r.Setting("fault")); !slices.Contains(flags, flag) {
+		if flag := shell.Join("--fault", r.Settings().Fault); !slices.Contains(flags, flag) {
 			flags = append(flags, flag)
 		}
 	}

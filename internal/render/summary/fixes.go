@@ -54,7 +54,7 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	}
 	for _, c := range all {
 		if rank.Approximates(c, all[0]) {
-			notes.Wrap("", c.Name+": approximated by protocol "+c.Result.Setting("protocol")+", so it ranks last among the correct results.")
+			notes.Wrap("", c.Name+": approximated by protocol "+c.Result.Settings().ProtocolLabel+", so it ranks last among the correct results.")
 		}
 	}
 	if slices.ContainsFunc(all, func(c rank.Fix) bool { return c.Result.Unsteady != "" }) {

@@ -5,7 +5,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -57,7 +56,7 @@ func (s *screen) undefinedStarvation() []string {
 func (s *screen) manyAttempts() string {
 	var worst *result.Result
 	for _, r := range s.Results {
-		if r.Starvation != nil && runset.WasGiven(r, "starvation-attempts") &&
+		if r.Starvation != nil && r.Settings().WasGiven("starvation-attempts") &&
 			(worst == nil || stats.Ratio(r.Starvation.ByAttempts, r.Requests()) > stats.Ratio(worst.Starvation.ByAttempts, worst.Requests())) {
 			worst = r
 		}
