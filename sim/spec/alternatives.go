@@ -197,7 +197,7 @@ func otherReplicas(f *Field, r *Run) []Alternative {
 // otherCPUs gives scarce and unlimited CPUs, the latter also together with unlimited disks.
 func otherCPUs(f *Field, r *Run) []Alternative {
 	all := listed("1", "0")(f, r)
-	if diskResident.met(r) {
+	if r.isDiskResident() {
 		all = append(all, f.alternative(r, "0", Change{Setting: "data-disks", Value: "0"}))
 	}
 	return all

@@ -17,7 +17,7 @@ var clientZonesSyntax = fmt.Sprintf("zone names joined by +, each with an option
 
 func clientZonesField() Field {
 	return zoneList(Field{
-		Name: clientZonesName, Default: zones.All, Want: clientZonesSyntax,
+		Name: clientZonesName, Want: clientZonesSyntax,
 		Help: "zones of the clients, joined by +; they get equal shares, or shares in proportion to weights, as in dallas:3+london:1",
 	}, zones.NormalizeWeighted, func(r *Run) *string { return &r.ClientZones })
 }

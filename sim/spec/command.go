@@ -107,7 +107,7 @@ func (c *commandLine) needsFlag(f *Field, value string) bool {
 			byDefault = one
 		}
 	}
-	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || r.fixes(f.Name) || f.omitDefault && !f.usedIn(r) {
+	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || r.fixes(f.Name) || f.row.OmitDefault && !f.usedIn(r) {
 		return false
 	}
 	return !(f.shorthand && f.Default == "" && value == r.workload().declaredDefault(f.Name) && value == r.workload().defaultOf(f.Name))

@@ -25,7 +25,7 @@ func defaultsOf(given assignments) defaults { return defaults{given, upgraderOf(
 
 // defaultable lists the settings for which a protocol can declare its own default in
 // txnproto.Protocol.Defaults.
-var defaultable = fieldTable.names(func(f *Field) bool { return f.defaultable })
+var defaultable = fieldTable.names(func(f *Field) bool { return f.row.Defaultable })
 
 // protocolDefault returns a protocol's own default for a setting, or "" if it has none.
 func protocolDefault(protocol, setting string) string {
@@ -268,9 +268,6 @@ func (f *Field) commonDefaultIn(r *Run) string {
 // slowest requests start to complete. Until then, throughput reflects only the fast requests: with
 // 256 clients on skewed keys, it falls by half within two seconds.
 const (
-	baseRequests      = 2000
-	baseWarmup        = 100 * time.Millisecond
-	baseClients       = 24 // the base values apply up to this number of clients
 	requestsPerClient = 40
 	warmupPerClient   = 8 * time.Millisecond
 	// These limits keep runs with thousands of clients cheap. A run reports if its warm-up was too short.

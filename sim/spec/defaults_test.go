@@ -46,8 +46,8 @@ func TestLaterSettingsOmitTheirDefault(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name := range settings {
-		if f, _ := fieldNamed(name); f.ifAbsent() == "" && !regexp.MustCompile(`(?m)^#?`+names.Shown(name)+`:`).Match(released) {
-			t.Errorf("%s is in the result of a default run: set omitDefault in its row", name)
+		if f, _ := fieldNamed(name); f.row.IfAbsent == "" && !regexp.MustCompile(`(?m)^#?`+names.Shown(name)+`:`).Match(released) {
+			t.Errorf("%s is in the result of a default run: set OmitDefault in its row", name)
 		}
 	}
 }

@@ -36,14 +36,14 @@ func (r *Run) HasFaults() bool { return r.Crash != "" || isPlan(r.Fault) }
 
 // DetectsFailures reports whether heartbeats, keepalives and timeouts are simulated.
 func (r *Run) DetectsFailures() bool {
-	return r.HasFaults() || r.FailureDetection && raftLibrary.met(r)
+	return r.HasFaults() || r.FailureDetection && r.usesRaft()
 }
 
 const failureDetectionName = "failure-detection"
 
 func failureDetectionField() Field {
 	return boolField(Field{
-		Name: failureDetectionName, Group: groupFaults, Default: "false", omitDefault: true, requires: []requirement{noFault, raftLibrary},
+		Name: failureDetectionName, Group: groupFaults,
 		Help: "simulate heartbeats and timeouts in a run without faults, as every run with faults does; true by default for the baseline of a fault plan",
 	}, func(r *Run) *bool { return &r.FailureDetection })
 }

@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/param"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
 )
@@ -47,24 +48,24 @@ type Field struct {
 	Outside bool            // the setting is excluded from a run's identity; file paths are an example
 	About   bool            // the setting is metadata of the whole comparison, which a Run does not store
 
-	// help is Help with its references to other settings. A row sets one of the two, and newTable derives the other.
+	// help is Help with its references to other settings. A field sets one of the two, and newTable derives the other.
 	help message.Message
 
-	requires    []requirement // conditions for the setting to have an effect; errors name the first unmet one
-	neutral     string        // the effective value when a requirement is unmet; "" means the default
-	single      bool          // the setting cannot be swept
-	embedded    bool          // the setting holds the files that others name; it has no flag, and commands omit it
-	shorthand   bool          // the setting is a shorthand for the workload parameter of the same name
-	omitDefault bool          // a run's JSON omits the default value, which keeps the JSON of older runs unchanged
-	defaultable bool          // a protocol can declare its own default, in txnproto.Protocol.Defaults
-	fixable     bool          // a system can fix the value, in commit.System.Settings
-	load        bool          // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
-	assumed     bool          // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
-	design      bool          // the value is part of a protocol's design; see Run.IsDesignChoice
-	enabledBy   Change        // accompanies an alternative in a run that does not otherwise use the setting
-	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
-	keyword     string        // a word that a numeric setting accepts as well
-	param       string        // the name of the parameter, in a field made by paramAsField
+	// newTable sets these, and Default, from the table of settings. They are zero if Outside is set.
+	row      settingtable.Row
+	requires []requirement
+
+	neutral   string // the effective value when a requirement is unmet; "" means the default
+	single    bool   // the setting cannot be swept
+	embedded  bool   // the setting holds the files that others name; it has no flag, and commands omit it
+	shorthand bool   // the setting is a shorthand for the workload parameter of the same name
+	load      bool   // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
+	assumed   bool   // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
+	design    bool   // the value is part of a protocol's design; see Run.IsDesignChoice
+	enabledBy Change // accompanies an alternative in a run that does not otherwise use the setting
+	commaFree bool   // a single KindText value never contains a comma, so commas separate values
+	keyword   string // a word that a numeric setting accepts as well
+	param     string // the name of the parameter, in a field made by paramAsField
 	// alternatives gives the plausible other values, if the default is an assumption that a ranking may depend on.
 	alternatives alternativesFunc
 	set          func(*Run, string) error

@@ -13,7 +13,6 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
 	"interleave/internal/engine/fault"
-	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/workloads/pgbench"
 )
@@ -29,31 +28,18 @@ const (
 	firstZone = "first"
 )
 
-var (
-	supportsCopies = requirement{
-		setting: "protocol", want: "calvin, slog or detock",
-		met: func(r *Run) bool { p, ok := txnproto.ProtocolNamed(r.Protocol); return ok && p.NewReplica != nil },
-	}
-	ordersGlobally = requirement{
-		setting: "protocol", want: "calvin or slog",
-		met: func(r *Run) bool { p, ok := txnproto.ProtocolNamed(r.Protocol); return ok && p.OrdersGlobally },
-	}
-	fullyReplicated = requirement{setting: fullReplicationName, want: "full-replication async or sync", met: (*Run).FullyReplicated}
-)
-
 func fullReplicationField() Field {
 	return choiceField(Field{
-		Name: fullReplicationName, Group: groupCluster, alternatives: usualValues, design: true, Default: copiesOff, omitDefault: true, defaultable: true,
-		Choices: oneOf(copiesOff, copiesAsync, copiesSync), requires: []requirement{supportsCopies},
-		Help: "every zone has a copy of all rows, and executes all transactions: async (a log is durable within its zone; the default of slog and detock) or sync (on a majority of its replicas, in several zones)",
+		Name: fullReplicationName, Group: groupCluster, alternatives: usualValues, design: true,
+		Choices: oneOf(copiesOff, copiesAsync, copiesSync),
+		Help:    "every zone has a copy of all rows, and executes all transactions: async (a log is durable within its zone; the default of slog and detock) or sync (on a majority of its replicas, in several zones)",
 	}, func(r *Run) *string { return &r.FullReplication })
 }
 
 func orderingZoneField() Field {
 	f := textField(Field{
-		Name: "ordering-zone", Group: groupCluster, Default: firstZone, omitDefault: true, commaFree: true, Want: "the name of a zone, or " + firstZone,
-		requires: []requirement{ordersGlobally, fullyReplicated},
-		help:     message.Sprintf("with %v: the zone of calvin's log, and of slog's order of multi-home transactions", message.Setting("full-replication")),
+		Name: "ordering-zone", Group: groupCluster, commaFree: true, Want: "the name of a zone, or " + firstZone,
+		help: message.Sprintf("with %v: the zone of calvin's log, and of slog's order of multi-home transactions", message.Setting("full-replication")),
 	}, func(r *Run) *string { return &r.OrderingZone })
 	f.set = func(r *Run, s string) error {
 		if r.OrderingZone = zones.Name(s); r.OrderingZone == "" {
@@ -73,7 +59,7 @@ func orderingZoneField() Field {
 
 // FullyReplicated reports whether every zone has a copy of all rows.
 func (r *Run) FullyReplicated() bool {
-	return (r.FullReplication == copiesAsync || r.FullReplication == copiesSync) && supportsCopies.met(r)
+	return (r.FullReplication == copiesAsync || r.FullReplication == copiesSync) && r.supportsCopies()
 }
 
 // LogsWithinZones reports whether the run is fully replicated, with all replicas of a log in one zone.

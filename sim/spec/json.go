@@ -19,7 +19,7 @@ func (r Run) MarshalJSON() ([]byte, error) {
 		f := &fieldTable[i]
 		text := f.get(&r)
 		// The JSON is also a spec file. It gives the warm-up, which turns off shorten unless that is given too.
-		omitted := f.omitDefault && f.Name != shortenName && text == f.Default && text == f.defaultIn(&r)
+		omitted := f.row.OmitDefault && f.Name != shortenName && text == f.Default && text == f.defaultIn(&r)
 		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || omitted {
 			continue
 		}
@@ -56,7 +56,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			if f.Default == "" || f.shorthand {
 				continue
 			}
-			if err := f.set(r, cmp.Or(f.ifAbsent(), f.firstDefault())); err != nil {
+			if err := f.set(r, cmp.Or(f.row.IfAbsent, f.firstDefault())); err != nil {
 				return err
 			}
 			continue

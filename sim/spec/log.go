@@ -20,15 +20,15 @@ const (
 
 func logWritesField() Field {
 	return choiceField(Field{
-		Name: logWritesName, Group: groupCluster, alternatives: usualValues, Default: writesBlocking, omitDefault: true, defaultable: true,
-		Choices: oneOf(writesBlocking, writesAsync), requires: []requirement{replicated},
-		Help: "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)",
+		Name: logWritesName, Group: groupCluster, alternatives: usualValues,
+		Choices: oneOf(writesBlocking, writesAsync),
+		Help:    "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)",
 	}, func(r *Run) *string { return &r.LogWrites })
 }
 
 func rpcsInFlightField() Field {
 	f := intField(Field{
-		Name: rpcsInFlightName, Group: groupCluster, alternatives: otherRPCsInFlight, Max: 1_000_000, requires: []requirement{replicated, severalReplicas},
+		Name: rpcsInFlightName, Group: groupCluster, alternatives: otherRPCsInFlight, Max: 1_000_000,
 		help: message.Sprintf("maximum number of unacknowledged AppendEntries requests to a follower; 0 = unlimited (default: 2, as in hashicorp/raft, or unlimited with %v)",
 			message.SettingValue(logWritesName, writesAsync)),
 	}, func(r *Run) *int { return &r.RPCsInFlight })
@@ -63,7 +63,7 @@ func otherRPCsInFlight(f *Field, r *Run) (all []Alternative) {
 
 func logBatchField() Field {
 	f := intField(Field{
-		Name: "log-batch", Group: groupCluster, alternatives: usualValues, Default: "64", Min: 1, Max: 1024, omitDefault: true,
+		Name: "log-batch", Group: groupCluster, alternatives: usualValues, Min: 1, Max: 1024,
 		Help: "maximum number of a shard's log entries in one sync or message; the default and the limit are those of hashicorp/raft",
 	}, func(r *Run) *int { return &r.LogBatch })
 	f.get = unsetIfZero(f.get, "0")
@@ -72,7 +72,7 @@ func logBatchField() Field {
 
 // BlocksInLogWrites reports whether a replica does nothing else for its log while it syncs. A single copy without
 // replication never blocks.
-func (r *Run) BlocksInLogWrites() bool { return r.LogWrites == writesBlocking && replicated.met(r) }
+func (r *Run) BlocksInLogWrites() bool { return r.LogWrites == writesBlocking && r.isReplicated() }
 
 // MaxRPCsInFlight returns the limit of unacknowledged AppendEntries requests to a follower, or 0 if there is none.
 func (r *Run) MaxRPCsInFlight() int {

@@ -17,20 +17,17 @@ const (
 	maxRetransmitTimeout  = time.Minute
 )
 
-var lossy = requirement{setting: "loss", want: "a loss above 0", heading: with("loss", ""), met: func(r *Run) bool { return r.Loss > 0 }}
-
 func lossRecoveryField() Field {
 	return choiceField(Field{
-		Name: lossRecoveryName, Group: groupCluster, alternatives: usualValues, Default: recoveryFast, omitDefault: true,
-		Choices: oneOf(recoveryFast, recoveryTimeout), requires: []requirement{lossy},
-		Help: "when a lost message is retransmitted: fast (one round trip after its link's next message, or else at the timeout; later messages wait for it) or timeout (only then; the default up to version 0.5)",
+		Name: lossRecoveryName, Group: groupCluster, alternatives: usualValues,
+		Choices: oneOf(recoveryFast, recoveryTimeout),
+		Help:    "when a lost message is retransmitted: fast (one round trip after its link's next message, or else at the timeout; later messages wait for it) or timeout (only then; the default up to version 0.5)",
 	}, func(r *Run) *string { return &r.LossRecovery })
 }
 
 func retransmitTimeoutField() Field {
 	f := durationField(Field{
-		Name: retransmitTimeoutName, Group: groupCluster, alternatives: usualValues, Default: "200ms", Min: float64(time.Microsecond),
-		omitDefault: true, requires: []requirement{lossy},
+		Name: retransmitTimeoutName, Group: groupCluster, alternatives: usualValues, Min: float64(time.Microsecond),
 		Want: "a duration such as 200ms, from 1µs to " + units.Duration(maxRetransmitTimeout),
 		Help: "minimum retransmission timeout, to which a link's round trip is added; the default is that of Linux",
 	}, func(r *Run) *time.Duration { return &r.RetransmitTimeout })

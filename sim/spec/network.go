@@ -35,7 +35,7 @@ const (
 
 func networkField() Field {
 	return networkValued(Field{
-		Name: networkName, Group: groupCluster, alternatives: otherNetworks, Default: "lan", Choices: networkNames, Times: true,
+		Name: networkName, Group: groupCluster, alternatives: otherNetworks, Choices: networkNames, Times: true,
 		help: message.Sprintf("network preset%v, CSV or Markdown file of round-trip times between zones in ms (FILE:a+b selects zones), or one-way message latency (distribution)", seeList("networks")),
 	}, func(r *Run) *string { return &r.Network })
 }
@@ -63,7 +63,7 @@ func networkValued(f Field, p func(*Run) *string) Field {
 
 func regionDelayField() Field {
 	f := durationField(Field{
-		Name: "region-delay", Group: groupCluster, alternatives: usualOr("50ms"), Default: "0s", omitDefault: true, requires: []requirement{severalZones},
+		Name: "region-delay", Group: groupCluster, alternatives: usualOr("50ms"),
 		Want: "a round-trip time such as 50ms, from 0s to " + units.Duration(zones.MaxRoundTrip),
 		Help: "time added to the round trip between every two different zones, half in each direction",
 	}, func(r *Run) *time.Duration { return &r.RegionDelay })
@@ -79,15 +79,10 @@ func regionDelayField() Field {
 
 func localLatencyField() Field {
 	return durationField(Field{
-		Name: localLatencyName, Group: groupCluster, alternatives: usualOr("10µs"), Default: "0s", omitDefault: true,
+		Name: localLatencyName, Group: groupCluster, alternatives: usualOr("10µs"),
 		help: message.Sprintf("latency of a message within a node, as from a stored procedure to a local shard; if %v is given as a duration and is shorter, that applies instead", message.Setting(networkName)),
 	}, func(r *Run) *time.Duration { return &r.LocalLatency })
 }
-
-var (
-	severalZones = requirement{setting: networkName, want: "a network of several zones", met: func(r *Run) bool { return r.hasZones(2) }}
-	threeZones   = requirement{setting: networkName, want: "a network of three or more zones", met: func(r *Run) bool { return r.hasZones(3) }}
-)
 
 // hasZones reports whether the run's network has at least n zones, where n is above 1. It is evaluated whenever a run
 // is printed, so it does not parse a matrix.

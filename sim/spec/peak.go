@@ -9,17 +9,16 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/base/message"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
 const subjectToName = "subject-to"
 
-var atPeak = requirement{setting: "clients", want: "clients peak", heading: with("clients", result.PeakLoad), met: func(r *Run) bool { return r.Peak }}
-
 // clientsField returns the setting clients, which is a number or result.PeakLoad.
 func clientsField() Field {
 	f := intField(Field{
-		Name: "clients", Group: groupClients, alternatives: usualValues, Default: strconv.Itoa(baseClients), Min: 1, Max: maxClients, load: true,
+		Name: "clients", Group: groupClients, alternatives: usualValues, Min: 1, Max: maxClients, load: true,
 		keyword: result.PeakLoad,
 		Help:    "number of clients, each running one request at a time, or peak for the number with the highest throughput; in an open loop, the maximum number of requests in service",
 	}, func(r *Run) *int { return &r.Clients })
@@ -27,7 +26,7 @@ func clientsField() Field {
 	f.set = func(r *Run, s string) error {
 		peak := strings.EqualFold(s, result.PeakLoad)
 		if peak {
-			s = f.Default
+			s = settingtable.Default(f.Name)
 		}
 		err := setNumber(r, s)
 		if err == nil {
@@ -46,8 +45,8 @@ func clientsField() Field {
 
 func subjectToField() Field {
 	f := textField(Field{
-		Name: subjectToName, Group: groupClients, Want: "a condition such as 'p99 < 50ms'", requires: []requirement{atPeak},
-		single: true, omitDefault: true, load: true,
+		Name: subjectToName, Group: groupClients, Want: "a condition such as 'p99 < 50ms'",
+		single: true, load: true,
 		Help: "a condition that the load must meet, such as 'p99 < 50ms'; may be repeated",
 	}, func(r *Run) *string { return &r.SubjectTo })
 	f.set = func(r *Run, s string) error {

@@ -25,7 +25,7 @@ const (
 
 func regionsField() Field {
 	f := networkField()
-	f.Name, f.Default, f.omitDefault, f.alternatives = regionsName, "", true, otherRegions
+	f.Name, f.alternatives = regionsName, otherRegions
 	f.help = message.Sprintf("a multi-region run with locality on this network (see %v); by default, each zone then has one node, one shard and %d clients, and multi-home is %v",
 		message.Setting("network"), clientsPerRegion, regionsMultiHome)
 	return networkValued(f, func(r *Run) *string { return &r.Regions })
@@ -79,7 +79,7 @@ func (r *Run) regionalDefault(setting string) string {
 			n = zoneCount(cmp.Or(r.Regions, r.Network))
 		}
 	case "replicas": // two nodes cannot hold three
-		if r.needsShardPerZone() && replicated.met(r) {
+		if r.needsShardPerZone() && r.isReplicated() {
 			n = min(zoneCount(cmp.Or(r.Regions, r.Network)), defaultReplicas)
 		}
 	}

@@ -162,15 +162,6 @@ func (f *Field) baselineDefault() string {
 	return ""
 }
 
-// ifAbsent returns the value that a run's JSON stands for if it lacks f because it is older than f. It returns "" if that
-// is the default, or if current runs may omit f too. StoredRun tells those apart by their version.
-func (f *Field) ifAbsent() string {
-	if f.omitDefault {
-		return ""
-	}
-	return f.baselineDefault()
-}
-
 // formerStart is the fixed value that the SQL clock had before it became a setting.
 const formerStart = "2000-01-01 00:00:00"
 

@@ -2,10 +2,9 @@ package spec
 
 import (
 	"slices"
-	"strings"
 
-	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
@@ -14,90 +13,119 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// requirement is a condition on one setting that must hold for another setting to have an effect.
+// requirement is a requirement in the table of settings, with its test.
 type requirement struct {
-	setting string
-	want    string          // describes the condition in an error
-	heading message.Message // optional prefix for a field's help; used only for the field's first requirement
-	met     func(*Run) bool
+	*settingtable.Requirement
+	met func(*Run) bool
 }
 
-// with returns the heading of a requirement on a setting, and on its value unless that is "".
-func with(setting, value string) message.Message {
-	return message.Sprintf("with %v", message.SettingValue(setting, value))
+func requirementsOf(row settingtable.Row) (all []requirement) {
+	for _, req := range row.Requires {
+		all = append(all, requirement{req, requirementTests[req]})
+	}
+	return all
 }
 
-// The requirements in the table of settings.
-var (
-	closedLoop = requirement{setting: "rate", want: "rate 0, a closed loop", met: func(r *Run) bool { return r.Rate == 0 }}
-	openLoop   = requirement{setting: "rate", want: "a rate above 0", heading: message.Text("open loop"), met: func(r *Run) bool { return r.Rate > 0 }}
-	limitedMPL = requirement{setting: "mpl", want: "an mpl above 0", heading: with("mpl", ""), met: func(r *Run) bool { return r.MPL > 0 }}
-	nodeLogic  = requirement{setting: "logic", want: "logic node", heading: with("logic", "node"), met: func(r *Run) bool { return r.Logic == "node" }}
-	checked    = requirement{setting: "check", want: "check true", met: func(r *Run) bool { return r.Check }}
+// requirementTests tells whether a run meets each requirement.
+var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
+	// TPC-C always batches some operations, and a workload from another module may do so.
+	settingtable.BatchedOperations: func(r *Run) bool {
+		p, ok := txnproto.ProtocolNamed(r.Protocol)
+		_, external := registry.Extended(registry.Workload, r.Workload)
+		return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || execmode.Of(r.controller(p)).BatchesLocks())
+	},
+	// Transactions may wait for the retry of a request, whose client would be waiting for them with another. The buffer
+	// is not supported either if transactions obtain a position in a global order.
+	settingtable.IndependentRetries: func(r *Run) bool {
+		p, ok := txnproto.ProtocolNamed(r.Protocol)
+		return ok && execmode.Of(p) != execmode.Sequenced && !r.controller(p).AwaitsRetries
+	},
+	// A system's client library may carry state from an attempt to its retry, such as an uncertainty interval.
+	settingtable.NoClientLibrary: func(r *Run) bool {
+		return systemNamed(r.Protocol) == nil
+	},
+	settingtable.OrdersGlobally: func(r *Run) bool {
+		p, ok := txnproto.ProtocolNamed(r.Protocol)
+		return ok && p.OrdersGlobally
+	},
+	settingtable.SchedulerThread: func(r *Run) bool { return r.hasStage(txnproto.CPUSchedule) },
+	settingtable.SequencerThread: func(r *Run) bool { return r.hasStage(txnproto.CPUSequence) },
+	settingtable.ServicesWithStandbys: func(r *Run) bool {
+		return r.HasOracle() || slices.ContainsFunc(r.Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
+	},
+	settingtable.SupportsCopies: (*Run).supportsCopies,
 
-	skewedClocks    = requirement{setting: "clock-skew", want: "a clock-skew above 0s", met: func(r *Run) bool { return r.ClockSkew > 0 }}
-	limitedCPUs     = requirement{setting: "cpus", want: "cpus above 0", met: func(r *Run) bool { return r.CPUs > 0 }}
-	diskResident    = requirement{setting: "page-io", want: "a page-io above 0s", met: func(r *Run) bool { return !r.PageIO.IsZero() }}
-	replicated      = requirement{setting: "replication", want: "raft or quorum", met: func(r *Run) bool { return r.Replication != "none" }}
-	quorumModel     = requirement{setting: "replication", want: "replication quorum", heading: with("replication", "quorum"), met: func(r *Run) bool { return r.Replication == "quorum" }}
-	automaticWindow = requirement{setting: "extend", want: "extend requests or both", met: (*Run).ExtendsRequests}
-	severalReplicas = requirement{setting: "replicas", want: "more than one replica", met: func(r *Run) bool { return r.Replicas > 1 }}
-	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: message.Text("with faults"), met: (*Run).DetectsFailures}
-	noFault         = requirement{setting: "fault", want: "a run without faults", met: func(r *Run) bool { return !r.HasFaults() }}
-	raftLibrary     = requirement{setting: "replication", want: "replication raft", met: func(r *Run) bool { return r.Replication == "raft" }}
+	settingtable.ClientClocks:    func(r *Run) bool { return r.Timestamps == client.FromClock },
+	settingtable.TimestampOracle: func(r *Run) bool { return r.Timestamps == client.FromOracle },
+	settingtable.SkewedClocks:    func(r *Run) bool { return r.ClockSkew > 0 },
 
-	followerReads = requirement{
-		setting: "read-path", want: "read-path follower", heading: with("read-path", "follower"),
-		met: func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
-	}
+	// A SQL client is one session, whose variables and settings pass from each script to the next.
+	settingtable.NoSQLSession: func(r *Run) bool {
+		return !registry.Is(registry.Workload, r.Workload, "sql")
+	},
 
-	// batchedOperations holds if a message can carry several operations. TPC-C always batches some operations,
-	// and a workload from another module may do so.
-	batchedOperations = requirement{
-		setting: "protocol", want: "pipeline, buffered writes, predeclared locks or workload tpcc",
-		met: func(r *Run) bool {
-			p, ok := txnproto.ProtocolNamed(r.Protocol)
-			_, external := registry.Extended(registry.Workload, r.Workload)
-			return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || execmode.Of(r.controller(p)).BatchesLocks())
-		},
-	}
+	settingtable.AtPeak:      func(r *Run) bool { return r.Peak },
+	settingtable.ManyClients: func(r *Run) bool { return r.Clients > baseClients || r.Peak },
+	settingtable.ClientLogic: func(r *Run) bool { return r.Logic != "node" },
+	settingtable.NodeLogic:   func(r *Run) bool { return r.Logic == "node" },
+	// Clients that start together and think for similar times arrive in waves, which take many rounds to disperse.
+	settingtable.NoThinkTime:  func(r *Run) bool { return r.Think.IsZero() },
+	settingtable.ClosedLoop:   func(r *Run) bool { return r.Rate == 0 },
+	settingtable.OpenLoop:     func(r *Run) bool { return r.Rate > 0 },
+	settingtable.LimitedMPL:   func(r *Run) bool { return r.MPL > 0 },
+	settingtable.ReleasedSlot: func(r *Run) bool { return r.MPL == 0 || !r.KeepPlace },
 
-	serviceFault = requirement{
-		setting: "fault", want: "a fault of a service or a zone", heading: message.Text("with faults of services or zones"),
-		met: func(r *Run) bool {
-			if !isPlan(r.Fault) {
-				return false
-			}
-			plan, _ := fault.Parse(r.Fault) // Validate reports an error
-			return plan.NeedsStandbys()
-		},
-	}
+	settingtable.DelayedRetry:   (*Run).delaysRetries,
+	settingtable.GivenBackoff:   func(r *Run) bool { return r.Retry == client.RetryFixed || r.Retry == client.RetryExponential },
+	settingtable.GrowingBackoff: func(r *Run) bool { return r.Retry == client.RetryExponential || r.Retry == client.RetryAdaptive },
+	settingtable.SameKeys:       func(r *Run) bool { return !r.FreshKeys },
 
-	servicesWithStandbys = requirement{
-		setting: "protocol", want: "a timestamp oracle, or a system whose services fail over",
-		met: func(r *Run) bool {
-			return r.HasOracle() || slices.ContainsFunc(r.Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
-		},
-	}
-)
+	settingtable.SeveralReplicas: func(r *Run) bool { return r.Replicas > 1 },
+	settingtable.QuorumModel:     func(r *Run) bool { return r.Replication == "quorum" },
+	settingtable.RaftLibrary:     (*Run).usesRaft,
+	settingtable.Replicated:      (*Run).isReplicated,
+	settingtable.FollowerReads:   func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
 
-func timestampsFrom(t client.TimestampSource) requirement {
-	return requirement{
-		setting: "timestamps", want: "timestamps " + t.String(), heading: with("timestamps", t.String()),
-		met: func(r *Run) bool { return r.Timestamps == t },
-	}
+	settingtable.SeveralZones:    func(r *Run) bool { return r.hasZones(2) },
+	settingtable.ThreeZones:      func(r *Run) bool { return r.hasZones(3) },
+	settingtable.PlacedByZone:    func(r *Run) bool { return r.Leaders != byNode },
+	settingtable.FullyReplicated: (*Run).FullyReplicated,
+	settingtable.Lossy:           func(r *Run) bool { return r.Loss > 0 },
+
+	settingtable.LimitedCPUs: func(r *Run) bool { return r.CPUs > 0 },
+
+	settingtable.DiskResident: (*Run).isDiskResident,
+
+	settingtable.AnyFault: (*Run).DetectsFailures,
+	settingtable.NoFault:  func(r *Run) bool { return !r.HasFaults() },
+	settingtable.ServiceFault: func(r *Run) bool {
+		if !isPlan(r.Fault) {
+			return false
+		}
+		plan, _ := fault.Parse(r.Fault) // Validate reports an error
+		return plan.NeedsStandbys()
+	},
+	settingtable.NoDetection: func(r *Run) bool { return !r.DetectsFailures() },
+
+	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
+	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
+	settingtable.AutomaticWarmup: (*Run).ExtendsWarmup,
+	settingtable.AutomaticWindow: (*Run).ExtendsRequests,
+	settingtable.Checked:         func(r *Run) bool { return r.Check },
 }
 
-func retryIsOneOf(policies ...client.RetryPolicy) requirement {
-	var names []string
-	for _, p := range policies {
-		names = append(names, client.RetryPolicyNames[p])
-	}
-	return requirement{
-		setting: "retry", want: "retry " + strings.Join(names, " or "),
-		met: func(r *Run) bool { return slices.Contains(policies, r.Retry) },
-	}
+func (r *Run) isDiskResident() bool { return !r.PageIO.IsZero() }
+
+func (r *Run) usesRaft() bool { return r.Replication == "raft" }
+
+func (r *Run) supportsCopies() bool {
+	p, ok := txnproto.ProtocolNamed(r.Protocol)
+	return ok && p.NewReplica != nil
 }
+
+func (r *Run) isReplicated() bool { return r.Replication != "none" }
+
+func (r *Run) delaysRetries() bool { return r.Retry != client.RetryImmediate }
 
 func meetsAll(r *Run, requirements []requirement) bool {
 	return !slices.ContainsFunc(requirements, func(req requirement) bool { return !req.met(r) })
@@ -106,13 +134,6 @@ func meetsAll(r *Run, requirements []requirement) bool {
 // usedIn reports whether the setting can affect the run.
 func (f *Field) usedIn(r *Run) bool {
 	return meetsAll(r, f.requires) && (!f.shorthand || r.workload().uses(f.Name)) && !r.fixes(f.Name)
-}
-
-// dependsOnProtocol reports whether the choice of protocol can decide if the setting has an effect.
-func (f *Field) dependsOnProtocol() bool {
-	return slices.ContainsFunc(f.requires, func(req requirement) bool {
-		return req.setting == "protocol" || slices.Contains(fixable, req.setting) || slices.Contains(defaultable, req.setting)
-	})
 }
 
 // Uses reports whether a setting can affect the run. It cannot if the run's protocol fixes it, or if a

@@ -189,7 +189,7 @@ func (r *Run) RetryPolicy() client.Retry {
 		Policy: r.Retry, Base: r.Backoff, Max: r.BackoffMax, Jitter: r.Jitter,
 		MaxAttempts: r.MaxAttempts, FreshKeys: r.FreshKeys,
 	}
-	if delayedRetry.met(r) {
+	if r.delaysRetries() {
 		policy.TimerSlack = r.TimerSlack
 	}
 	return policy

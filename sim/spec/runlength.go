@@ -15,9 +15,9 @@ func (r *Run) PoolsSeeds() bool { return r.RunLength == lengthPooled && r.Extend
 
 func runLengthField() Field {
 	return choiceField(Field{
-		Name: runLengthName, Group: groupMeasure, Default: lengthSingle, omitDefault: true, single: true,
-		Choices: oneOf(lengthSingle, lengthPooled), requires: []requirement{automaticWindow},
-		Help: "size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)",
+		Name: runLengthName, Group: groupMeasure, single: true,
+		Choices: oneOf(lengthSingle, lengthPooled),
+		Help:    "size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)",
 	}, func(r *Run) *string { return &r.RunLength })
 }
 

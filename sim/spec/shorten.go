@@ -3,6 +3,8 @@ package spec
 import (
 	"fmt"
 	"time"
+
+	"interleave/internal/base/settingtable"
 )
 
 // The default lengths of a run with many clients allow for a throughput that decays for seconds. The setting shorten
@@ -15,19 +17,11 @@ const (
 )
 
 // shortenable lists the requirements of shorten.
-var shortenable = []requirement{
-	closedLoop,
-	{setting: "clients", want: fmt.Sprintf("more than %d clients", baseClients), met: func(r *Run) bool { return r.Clients > baseClients || r.Peak }},
-	// Clients that start together and think for similar times arrive in waves, which take many rounds to disperse.
-	{setting: "think", want: "think 0s", met: func(r *Run) bool { return r.Think.IsZero() }},
-	{setting: "duration", want: "no duration", met: func(r *Run) bool { return r.Duration == 0 }},
-	{setting: "extend", want: "extend warmup or both", met: (*Run).ExtendsWarmup},
-	{setting: "warmup", want: "the default warm-up", met: func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) }},
-}
+var shortenable = requirementsOf(settingtable.Named(shortenName))
 
 func shortenField() Field {
 	return boolField(Field{
-		Name: shortenName, Group: groupMeasure, Default: "true", omitDefault: true, single: true, requires: shortenable,
+		Name: shortenName, Group: groupMeasure, single: true,
 		Help: fmt.Sprintf("let a closed loop of over %d clients use less than the default warm-up and requests if it reaches steady state early; the default was false up to version 0.5", baseClients),
 	}, func(r *Run) *bool { return &r.Shorten })
 }

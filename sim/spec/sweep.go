@@ -128,7 +128,7 @@ func sweptFields() []*Field {
 			return
 		}
 		for _, req := range f.requires {
-			if other, err := fieldNamed(req.setting); err == nil && other.Name != "protocol" {
+			if other, err := fieldNamed(req.Setting); err == nil && other.Name != "protocol" {
 				add(other)
 			}
 		}
@@ -179,7 +179,7 @@ func (w *sweep) cross(base Run, depth int) error {
 	}
 	f := w.fields[depth]
 	var values []string
-	if f.usedIn(&base) || f.dependsOnProtocol() { // the protocol is chosen later
+	if f.usedIn(&base) || f.row.DependsOnProtocol() { // the protocol is chosen later
 		values = w.defaults.values(f, &base)
 	}
 	if len(values) == 0 {
@@ -266,7 +266,7 @@ func (w *sweep) minRuns() int {
 // variesByProtocol reports whether the spec sweeps a field that some protocols fix or do not use.
 func (w *sweep) variesByProtocol() bool {
 	return slices.ContainsFunc(w.fields, func(f *Field) bool {
-		return len(w.given[f.Name].values) > 1 && (f.dependsOnProtocol() || slices.Contains(fixable, f.Name) && w.given.hasSystem())
+		return len(w.given[f.Name].values) > 1 && (f.row.DependsOnProtocol() || slices.Contains(fixable, f.Name) && w.given.hasSystem())
 	})
 }
 

@@ -17,7 +17,7 @@ import (
 // omit them, and a sweep does not vary them.
 
 // fixable lists the settings that a system can fix.
-var fixable = fieldTable.names(func(f *Field) bool { return f.fixable })
+var fixable = fieldTable.names(func(f *Field) bool { return f.row.Fixable })
 
 // systemClockSkew is the default clock-skew of a system, whose design assumes imperfect
 // clocks. It is TrueTime's average uncertainty (Corbett et al. 2012, section 3).

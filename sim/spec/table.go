@@ -11,13 +11,11 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/clienthook"
-	"interleave/nodes"
 	"interleave/sim/clock"
 	"interleave/sim/rng"
 	"interleave/txnproto/client"
-	"interleave/txnproto/commit"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
 	"interleave/workloads/sql"
@@ -61,10 +59,21 @@ const (
 var readPathNames = []string{"lease", "read-index", "follower"}
 
 // These are the defaults that other code computes with.
-const (
-	defaultStaleness = time.Second
-	defaultReplicas  = 3
+var (
+	defaultStaleness = parsedDefault("staleness", time.ParseDuration)
+	defaultReplicas  = parsedDefault("replicas", strconv.Atoi)
+	baseRequests     = parsedDefault("requests", strconv.Atoi)
+	baseWarmup       = parsedDefault("warmup", time.ParseDuration)
+	baseClients      = parsedDefault("clients", strconv.Atoi) // the base values apply up to this number of clients
 )
+
+func parsedDefault[T any](setting string, parse func(string) (T, error)) T {
+	value, err := parse(settingtable.Default(setting))
+	if err != nil {
+		panic(fmt.Sprintf("spec: the default of %s: %v", setting, err))
+	}
+	return value
+}
 
 // These limits keep a typing error from creating a run that does not fit in memory.
 const (
@@ -83,43 +92,29 @@ func Fields() []Field {
 	return slices.DeleteFunc(slices.Clone(fieldTable), func(f Field) bool { return f.About || f.embedded })
 }
 
-// fieldTable is the single list of settings and their defaults. The flags, spec files, schema, help, web UI, results,
-// comparisons, --vary and the fuzzer all follow from it.
-//
-// To add a setting:
-//
-//  1. Add a field to Run, and a row to one of the functions below. Choose a default that keeps the current
-//     behaviour, and set omitDefault, so that the results of existing commands do not change. If the setting has an
-//     effect only beside others, say so in requires: a spec in which no run uses it is then refused. Give it
-//     alternatives for simulate sensitivity, or a reason for having none in alternatives_test.go.
-//  2. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
-//     add a rule to ignoreRules in sim/ignored.go, which gives the run a note. A delay that can be as long as a
-//     round trip must also lengthen the default timeouts, in timeouts.go, or runs with faults may time out on it.
-//  3. Test it. TestNoSettingIsIgnoredSilently in package sim tries a new cost or delay under several protocols; add
-//     a probe there to state its effect. If a default run does not meet its requirements, give the probe, and
-//     TestCSVTellsRunsApart in package cli, the settings that do.
-//  4. Run go generate ./internal/base/settingtable, which copies the row for the packages that read results, and
-//     regenerate the reference: go test -tags slow ./cmd/simulate/cli -run TestReference -rewrite. If a golden
-//     file lists all settings, regenerate it too (see CONTRIBUTING.md).
-//  5. Give it, and each of its choices, a readable name for the web UI in cmd/internal/webtext/settings.go.
-//     If its name is not a good axis title, or it has a unit, add it to internal/analysis/dimension/titles.go.
+// fieldTable binds each row of package settingtable to its syntax, its help and its field of Run, and adds the metadata and
+// the file paths. The comment of that package says how to add a setting.
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // table is a list of settings.
 type table []Field
 
-// newTable concatenates groups of fields. It makes the settings that affect a run sweepable, and prefixes each
-// field's help with the heading of its first requirement.
+// newTable concatenates groups of fields, and binds them to their rows. It makes the settings that affect a run
+// sweepable, and prefixes each field's help with the heading of its first requirement.
 func newTable(groups ...[]Field) table {
 	t := slices.Concat(groups...)
 	for i := range t {
 		f := &t[i]
+		if !f.Outside {
+			f.row = settingtable.Named(f.Name)
+			f.Default, f.requires = f.row.Default, requirementsOf(f.row)
+		}
 		f.Many = f.Many || !f.Outside && !f.single && f.Kind != KindMap
 		if f.help == nil {
 			f.help = message.Text(f.Help)
 		}
-		if len(f.requires) > 0 && f.requires[0].heading != nil {
-			f.help = message.Sprintf("%v: %v", f.requires[0].heading, f.help)
+		if len(f.requires) > 0 && f.requires[0].Heading != nil {
+			f.help = message.Sprintf("%v: %v", f.requires[0].Heading, f.help)
 		}
 		f.Help = f.help.String()
 	}
@@ -144,7 +139,7 @@ func (t table) names(selected func(*Field) bool) []string {
 func protocolFields() []Field {
 	return []Field{
 		choiceField(Field{
-			Name: "protocol", Group: groupProtocol, Default: "2pl,to,occ,si", Choices: protocolNames,
+			Name: "protocol", Group: groupProtocol, Choices: protocolNames,
 			help: message.Sprintf("concurrency control protocols, or all%v", seeList("protocols")),
 		}, func(r *Run) *string { return &r.Protocol }),
 		mapField(Field{
@@ -155,27 +150,26 @@ func protocolFields() []Field {
 }
 
 func timestampFields() []Field {
-	clocks := timestampsFrom(client.FromClock)
 	return []Field{
 		enumField(Field{
-			Name: "timestamps", Group: groupTimestamps, alternatives: usualValues, Default: "counter", fixable: true,
+			Name: "timestamps", Group: groupTimestamps, alternatives: usualValues,
 			Help: "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
 		}, client.TimestampSourceNames, func(r *Run) *client.TimestampSource { return &r.Timestamps }),
 		durationField(Field{
-			Name: "clock-skew", Group: groupTimestamps, alternatives: usualOr("20ms"), Default: "0s", requires: []requirement{clocks},
+			Name: "clock-skew", Group: groupTimestamps, alternatives: usualOr("20ms"),
 			enabledBy: Change{Setting: "timestamps", Value: client.FromClock.String()},
 			Help:      "maximum clock offset; each client's offset is uniform within ± this value",
 		}, func(r *Run) *time.Duration { return &r.ClockSkew }),
 		floatField(Field{
-			Name: "clock-drift", Group: groupTimestamps, alternatives: usualOr("200"), Default: "0", Max: clock.MaxDrift, requires: []requirement{clocks, skewedClocks},
+			Name: "clock-drift", Group: groupTimestamps, alternatives: usualOr("200"), Max: clock.MaxDrift,
 			Help: "maximum drift rate, in parts per million; drift reverses at the skew bound",
 		}, func(r *Run) *float64 { return &r.ClockDrift }),
 		boolField(Field{
-			Name: "clock-catch-up", Group: groupTimestamps, alternatives: usualValues, Default: "false", requires: []requirement{clocks, skewedClocks},
+			Name: "clock-catch-up", Group: groupTimestamps, alternatives: usualValues,
 			Help: "after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp",
 		}, func(r *Run) *bool { return &r.ClockCatchUp }),
 		distField(Field{
-			Name: "oracle-service", Group: groupTimestamps, alternatives: usualValues, Default: "10µs", requires: []requirement{timestampsFrom(client.FromOracle)},
+			Name: "oracle-service", Group: groupTimestamps, alternatives: usualValues,
 			Help: "CPU time per timestamp request (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.OracleService }),
 	}
@@ -189,7 +183,7 @@ func workloadFields() []Field {
 	rmw.alternatives = otherReadShares
 	return []Field{
 		choiceField(Field{
-			Name: "workload", Group: groupWorkload, Default: "ycsb", Choices: workloadNames,
+			Name: "workload", Group: groupWorkload, Choices: workloadNames,
 			help: message.Sprintf("workload to run%v", seeList("workloads")),
 		}, func(r *Run) *string { return &r.Workload }),
 		mapField(Field{
@@ -201,7 +195,7 @@ func workloadFields() []Field {
 			Help: "YCSB core workload a to f, or custom; a core workload also sets the key distribution, unless distribution or theta is given",
 		}),
 		shorthandField(KindChoice, Field{
-			Name: "distribution", Group: groupWorkload, Default: "uniform,zipfian", Choices: distributionNames,
+			Name: "distribution", Group: groupWorkload, Choices: distributionNames,
 			help: message.Sprintf("key access distribution%v", seeList("distributions")),
 		}),
 		shorthandField(KindNumber, Field{
@@ -255,42 +249,42 @@ func clientFields() []Field {
 		clientsField(),
 		subjectToField(),
 		choiceField(Field{
-			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", defaultable: true, fixable: true,
+			Name: "logic", Group: groupClients, alternatives: usualValues,
 			Choices: oneOf("client", "node"),
 			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction or SQL statement; the default of calvin, aria, slog, detock and SQL)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolField(Field{
-			Name: "pipeline", Group: groupClients, alternatives: usualValues, Default: "false", fixable: true,
+			Name: "pipeline", Group: groupClients, alternatives: usualValues,
 			Help: "send a transaction's independent operations to their shards in parallel",
 		}, func(r *Run) *bool { return &r.Pipeline }),
 		choiceField(Field{
-			Name: "write-path", Group: groupClients, alternatives: usualValues, Default: writeImmediate, omitDefault: true, fixable: true,
+			Name: "write-path", Group: groupClients, alternatives: usualValues,
 			Choices: oneOf(writeImmediate, writeBuffered),
 			Help:    "when writes are sent to their shards: immediate (one round trip each) or buffered (with the commit request)",
 		}, func(r *Run) *string { return &r.WritePath }),
 		priorityField(),
 		distField(Field{
-			Name: "think", Group: groupClients, alternatives: usualOr("exp:10ms"), Default: "0s", requires: []requirement{closedLoop}, load: true,
+			Name: "think", Group: groupClients, alternatives: usualOr("exp:10ms"), load: true,
 			Help: "think time between a client's requests (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.Think }),
 		floatField(Field{
-			Name: "rate", Group: groupClients, Default: "0", Max: 1e9, load: true,
+			Name: "rate", Group: groupClients, Max: 1e9, load: true,
 			Help: "open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop",
 		}, func(r *Run) *float64 { return &r.Rate }),
 		intField(Field{
-			Name: "max-open", Group: groupClients, Default: "10000", Min: 1, Max: maxClients, requires: []requirement{openLoop}, load: true,
+			Name: "max-open", Group: groupClients, Min: 1, Max: maxClients, load: true,
 			Help: "maximum outstanding requests; further arrivals are rejected and counted",
 		}, func(r *Run) *int { return &r.MaxOpen }),
 		intField(Field{
-			Name: "per-client", Group: groupClients, Default: "0", Max: 1e6, requires: []requirement{closedLoop}, load: true,
+			Name: "per-client", Group: groupClients, Max: 1e6, load: true,
 			Help: "requests per client, with all clients starting together; 0 = unlimited",
 		}, func(r *Run) *int { return &r.PerClient }),
 		intField(Field{
-			Name: "mpl", Group: groupClients, alternatives: otherLimits, Default: "0", Max: maxClients, load: true,
+			Name: "mpl", Group: groupClients, alternatives: otherLimits, Max: maxClients, load: true,
 			help: message.Sprintf("multiprogramming level: maximum requests admitted concurrently; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
-			Name: "mpl-keep", Group: groupClients, alternatives: usualValues, Default: "false", requires: []requirement{limitedMPL}, load: true,
+			Name: "mpl-keep", Group: groupClients, alternatives: usualValues, load: true,
 			Help: "a request holds its slot during retry backoff instead of queueing again",
 		}, func(r *Run) *bool { return &r.KeepPlace }),
 	}
@@ -299,27 +293,27 @@ func clientFields() []Field {
 func retryFields() []Field {
 	return []Field{
 		enumField(Field{
-			Name: "retry", Group: groupRetry, alternatives: usualValues, Default: "exponential",
+			Name: "retry", Group: groupRetry, alternatives: usualValues,
 			help: message.Sprintf("retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to %v)", message.Setting("backoff-max")),
 		}, client.RetryPolicyNames, func(r *Run) *client.RetryPolicy { return &r.Retry }),
 		durationField(Field{
-			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10), Default: "1ms", requires: []requirement{delayedRetry},
+			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10),
 			help: message.Sprintf("delay before the first retry, before %v shortens it", message.Setting("jitter")),
 		}, func(r *Run) *time.Duration { return &r.Backoff }),
 		durationField(Field{
-			Name: "backoff-max", Group: groupRetry, alternatives: scaledBy(10), Default: "100ms", requires: []requirement{retryIsOneOf(client.RetryExponential, client.RetryAdaptive)},
+			Name: "backoff-max", Group: groupRetry, alternatives: scaledBy(10),
 			Help: "maximum delay before a retry",
 		}, func(r *Run) *time.Duration { return &r.BackoffMax }),
 		floatField(Field{
-			Name: "jitter", Group: groupRetry, alternatives: listed("0", "1"), Default: "0.5", Max: 1, requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential)},
+			Name: "jitter", Group: groupRetry, alternatives: listed("0", "1"), Max: 1,
 			Help: "each retry delay is shortened at random by up to this fraction",
 		}, func(r *Run) *float64 { return &r.Jitter }),
 		intField(Field{
-			Name: "max-attempts", Group: groupRetry, alternatives: usualOr("10"), Default: "0", Max: math.MaxInt32,
+			Name: "max-attempts", Group: groupRetry, alternatives: usualOr("10"), Max: math.MaxInt32,
 			Help: "maximum attempts per request; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MaxAttempts }),
 		boolField(Field{
-			Name: "fresh-keys", Group: groupRetry, alternatives: usualValues, Default: "false",
+			Name: "fresh-keys", Group: groupRetry, alternatives: usualValues,
 			Help: "retry with a new transaction of the same class, on newly drawn keys",
 		}, func(r *Run) *bool { return &r.FreshKeys }),
 		timerSlackField(),
@@ -331,45 +325,45 @@ func retryFields() []Field {
 func clusterFields() []Field {
 	return []Field{
 		intField(Field{
-			Name: "shards", Group: groupCluster, alternatives: usualValues, Default: "3", Min: 1, Max: maxMachines, fixable: true,
+			Name: "shards", Group: groupCluster, alternatives: usualValues, Min: 1, Max: maxMachines,
 			Help: "number of shards, each with its own replicated log",
 		}, func(r *Run) *int { return &r.Shards }),
-		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Default: strconv.Itoa(defaultReplicas), Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
-		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
+		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Min: 1, Max: 99, neutral: "1", Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
+		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
-			Name: "replication", Group: groupCluster, Default: "raft",
+			Name: "replication", Group: groupCluster,
 			Choices: oneOf("raft", "quorum", "none"),
 			Help:    "log replication: raft (hashicorp/raft in virtual time), quorum (its exact, faster model, without failures) or none",
 		}, func(r *Run) *string { return &r.Replication }),
 		choiceField(Field{
-			Name: initialLeadersName, Group: groupCluster, Default: leadersElected, omitDefault: true,
-			Choices: oneOf(leadersElected, leadersPreset), requires: []requirement{quorumModel},
-			Help: "elected (the run equals that under raft) or preset (no election, which only approximates raft; the default up to version 0.4)",
+			Name: initialLeadersName, Group: groupCluster,
+			Choices: oneOf(leadersElected, leadersPreset),
+			Help:    "elected (the run equals that under raft) or preset (no election, which only approximates raft; the default up to version 0.4)",
 		}, func(r *Run) *string { return &r.InitialLeaders }),
 		choiceField(Field{
-			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues, Default: syncSerial, omitDefault: true, defaultable: true,
-			Choices: oneOf(syncSerial, syncParallel), requires: []requirement{replicated, severalReplicas},
-			Help: "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
+			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues,
+			Choices: oneOf(syncSerial, syncParallel),
+			Help:    "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
 		}, func(r *Run) *string { return &r.LeaderSync }),
 		logWritesField(),
 		rpcsInFlightField(),
 		choiceField(Field{
-			Name: "placement", Group: groupCluster, alternatives: usualValues, Default: "hash",
+			Name: "placement", Group: groupCluster, alternatives: usualValues,
 			Choices: oneOf("hash", "range"),
 			Help:    "partitioning of keys across shards: hash or range",
 		}, func(r *Run) *string { return &r.Placement }),
 		choiceField(Field{
-			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: commit.Default, fixable: true,
+			Name: "commit", Group: groupCluster, alternatives: otherCommits,
 			Choices: commitNames,
 			help:    message.Sprintf("atomic commit protocol%v; default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with %v", seeList("commits"), message.SettingValue("logic", "client")),
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
-			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true, fixable: true,
+			Name: "read-path", Group: groupCluster, alternatives: usualValues,
 			Choices: oneOf(readPathNames...),
 			Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
 		}, func(r *Run) *string { return &r.ReadPath }),
 		durationField(Field{
-			Name: "staleness", Group: groupCluster, alternatives: usualValues, Default: units.Duration(defaultStaleness), Min: float64(time.Millisecond), requires: []requirement{followerReads},
+			Name: "staleness", Group: groupCluster, alternatives: usualValues, Min: float64(time.Millisecond),
 			Help: "a read-only transaction sees every write that was acknowledged this long before it began",
 		}, func(r *Run) *time.Duration { return &r.Staleness }),
 		regionsField(),
@@ -381,57 +375,57 @@ func clusterFields() []Field {
 		clientZonesField(),
 		fullReplicationField(),
 		orderingZoneField(),
-		floatField(Field{Name: "loss", Group: groupCluster, alternatives: usualOr("0.01"), Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
+		floatField(Field{Name: "loss", Group: groupCluster, alternatives: usualOr("0.01"), Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
 		lossRecoveryField(),
 		retransmitTimeoutField(),
 		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, alternatives: otherLinkBandwidths, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
-		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
+		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		choiceField(Field{
-			Name: "serve", Group: groupCluster, alternatives: usualValues, Default: "arrived",
+			Name: "serve", Group: groupCluster, alternatives: usualValues,
 			Choices: oneOf("arrived", "granted"),
 			help:    message.Sprintf("when an operation costs %v and %v: arrived (before concurrency control) or granted (only once it is allowed to proceed)", message.Setting("cpu-op"), message.Setting("page-io")),
 		}, func(r *Run) *string { return &r.Serve }),
 		choiceField(Field{
-			Name: "admission", Group: groupCluster, alternatives: usualValues, Default: "immediate", omitDefault: true, load: true,
-			Choices: oneOf("immediate", "idle-cpu"), requires: []requirement{nodeLogic, limitedCPUs},
-			Help: "when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)",
+			Name: "admission", Group: groupCluster, alternatives: usualValues, load: true,
+			Choices: oneOf("immediate", "idle-cpu"),
+			Help:    "when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)",
 		}, func(r *Run) *string { return &r.Admission }),
-		distField(Field{Name: "cpu-op", Group: groupCluster, alternatives: usualValues, Default: "exp:10µs", Help: "CPU time per operation, without its messages (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
-		durationField(Field{Name: "cpu-row", Group: groupCluster, alternatives: usualValues, Default: "1µs", omitDefault: true, Help: "CPU time per row that a scan covers"}, func(r *Run) *time.Duration { return &r.CPURow }),
-		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
-		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
-		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
-		durationField(Field{Name: "cpu-message", Group: groupCluster, alternatives: usualValues, Default: "5µs", Help: "CPU time to send or to receive a message, at every node and service"}, func(r *Run) *time.Duration { return &r.CPUMessage }),
-		durationField(Field{Name: "cpu-apply", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time for a follower, or etcd's leader, to apply one row of a log entry"}, func(r *Run) *time.Duration { return &r.CPUApply }),
+		distField(Field{Name: "cpu-op", Group: groupCluster, alternatives: usualValues, Help: "CPU time per operation, without its messages (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
+		durationField(Field{Name: "cpu-row", Group: groupCluster, alternatives: usualValues, Help: "CPU time per row that a scan covers"}, func(r *Run) *time.Duration { return &r.CPURow }),
+		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
+		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
+		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
+		durationField(Field{Name: "cpu-message", Group: groupCluster, alternatives: usualValues, Help: "CPU time to send or to receive a message, at every node and service"}, func(r *Run) *time.Duration { return &r.CPUMessage }),
+		durationField(Field{Name: "cpu-apply", Group: groupCluster, alternatives: usualValues, Help: "CPU time for a follower, or etcd's leader, to apply one row of a log entry"}, func(r *Run) *time.Duration { return &r.CPUApply }),
 		cpuSequenceField(),
 		cpuScheduleField(),
 		latchField(),
 		positiveDurationField(Field{
-			Name: "gc-interval", Group: groupCluster, alternatives: usualValues, Default: "1ms",
+			Name: "gc-interval", Group: groupCluster, alternatives: usualValues,
 			Help: "how often shards learn the timestamp of the oldest running transaction, below which they discard versions and read sets",
 		}, func(r *Run) *time.Duration { return &r.GCInterval }),
 		choiceField(Field{
-			Name: batchChecksName, Group: groupCluster, alternatives: usualValues, Default: checksSerial, omitDefault: true,
-			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},
-			help: message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
+			Name: batchChecksName, Group: groupCluster, alternatives: usualValues,
+			Choices: oneOf(checksSerial, checksBackground),
+			help:    message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
 		}, func(r *Run) *string { return &r.BatchChecks }),
-		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
+		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
 		logBatchField(),
-		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, alternatives: otherDiskBandwidths, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
-		distField(Field{Name: "page-io", Group: groupCluster, alternatives: usualOr("100µs"), Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
-		intField(Field{Name: "data-disks", Group: groupCluster, alternatives: listed("0"), Default: "1", Max: 4096, requires: []requirement{diskResident}, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
-		floatField(Field{Name: "buffer-hits", Group: groupCluster, alternatives: listed("0", "0.9"), Default: "0", Max: 1, requires: []requirement{diskResident}, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits }),
+		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, alternatives: otherDiskBandwidths, Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
+		distField(Field{Name: "page-io", Group: groupCluster, alternatives: usualOr("100µs"), Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
+		intField(Field{Name: "data-disks", Group: groupCluster, alternatives: listed("0"), Max: 4096, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
+		floatField(Field{Name: "buffer-hits", Group: groupCluster, alternatives: listed("0", "0.9"), Max: 1, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits }),
 		choiceField(Field{
-			Name: "page-writes", Group: groupCluster, alternatives: usualValues, Default: "later",
-			Choices: oneOf("later", "commit"), requires: []requirement{diskResident},
-			Help: "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
+			Name: "page-writes", Group: groupCluster, alternatives: usualValues,
+			Choices: oneOf("later", "commit"),
+			Help:    "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites }),
 	}
 }
 
 // positiveDurationField completes a duration that cannot be 0s. In a Run, 0 stands for its default.
 func positiveDurationField(f Field, p func(*Run) *time.Duration) Field {
-	f.Min, f.omitDefault = 1, true
+	f.Min = 1
 	f = durationField(f, p)
 	f.get = unsetIfZero(f.get, "0s")
 	return f
@@ -458,7 +452,7 @@ func faultFields() []Field {
 			Help: "how long a client or coordinator waits for a silent node (default: " + units.Duration(defaultRPCTimeout) + ", more on slow or lossy networks)",
 		}, func(r *Run) *time.Duration { return &r.RPCTimeout }),
 		boolField(Field{
-			Name: serviceFailoverName, Group: groupFaults, alternatives: usualValues, design: true, Default: "true", omitDefault: true, requires: []requirement{serviceFault, servicesWithStandbys},
+			Name: serviceFailoverName, Group: groupFaults, alternatives: usualValues, design: true,
 			Help: "the timestamp oracle and a system's services fail over to standbys in other zones",
 		}, func(r *Run) *bool { return &r.ServiceFailover }),
 	}
@@ -466,7 +460,7 @@ func faultFields() []Field {
 
 func measureFields() []Field {
 	requests := intField(Field{
-		Name: "requests", Group: groupMeasure, Default: strconv.Itoa(baseRequests), Min: 1, Max: maxCount,
+		Name: "requests", Group: groupMeasure, Min: 1, Max: maxCount,
 		Help: fmt.Sprintf("requests to measure after the warm-up; the default is raised to %d per client, and then adapts to the run", requestsPerClient),
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
@@ -476,7 +470,7 @@ func measureFields() []Field {
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := floatField(Field{
-		Name: "precision", Group: groupMeasure, Default: "0", Max: 0.5,
+		Name: "precision", Group: groupMeasure, Max: 0.5,
 		Help: "stop when the 95% confidence interval of throughput is this narrow: 0.05 or 5% means ±5%; 0 = never stop early",
 	}, func(r *Run) *float64 { return &r.Precision })
 	setFraction := precision.set
@@ -497,35 +491,35 @@ func measureFields() []Field {
 		requests,
 		length,
 		durationField(Field{
-			Name: "warmup", Group: groupMeasure, Default: units.Duration(baseWarmup),
+			Name: "warmup", Group: groupMeasure,
 			Help: fmt.Sprintf("virtual time before measurement starts; the default is raised to %v times the clients if there are over %d, and then adapts to the run", warmupPerClient, baseClients),
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		positiveDurationField(Field{
-			Name: "start-spread", Group: groupMeasure, Default: units.Duration(clienthook.StartSpread),
+			Name: "start-spread", Group: groupMeasure,
 			Help: "the clients of a closed loop start at random times within this interval, so that they do not run in lockstep",
 		}, func(r *Run) *time.Duration { return &r.StartSpread }),
 		extendField(),
 		shortenField(),
 		runLengthField(),
 		durationField(Field{
-			Name: "max-virtual-time", Group: groupMeasure, Default: "1h",
+			Name: "max-virtual-time", Group: groupMeasure,
 			Help: "limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound",
 		}, func(r *Run) *time.Duration { return &r.MaxVirtualTime }),
 		intField(Field{
-			Name: "seed", Group: groupMeasure, Default: "1", Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10),
+			Name: "seed", Group: groupMeasure, Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10),
 			Help: "random seed; the same spec and seed reproduce a run exactly",
 		}, func(r *Run) *rng.Seed { return &r.Seed }),
 		starvation,
 		intField(Field{
-			Name: "starvation-attempts", Group: groupMeasure, Default: "10", Min: 1, Max: math.MaxInt32,
+			Name: "starvation-attempts", Group: groupMeasure, Min: 1, Max: math.MaxInt32,
 			Help: "attempts above which a request counts in the metric starved_by_attempts",
 		}, func(r *Run) *int { return &r.StarvationAttempts }),
 		boolField(Field{
-			Name: "check", Group: groupMeasure, Default: "true",
+			Name: "check", Group: groupMeasure,
 			Help: "check the history against the isolation level that the protocol guarantees",
 		}, func(r *Run) *bool { return &r.Check }),
 		intField(Field{
-			Name: "check-window", Group: groupMeasure, Default: "0", Max: maxCount, requires: []requirement{checked},
+			Name: "check-window", Group: groupMeasure, Max: maxCount,
 			Help: "minimum number of recent transactions that the isolation check retains; the verdict does not depend on it; 0 = automatic",
 		}, func(r *Run) *int { return &r.CheckWindow }),
 	}

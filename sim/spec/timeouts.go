@@ -45,7 +45,7 @@ const (
 
 // timeoutField completes the field of a timeout. The empty text and the value 0 mean the default.
 func timeoutField(f Field, p func(*Run) *time.Duration) Field {
-	f.Group, f.requires = groupFaults, []requirement{anyFault}
+	f.Group = groupFaults
 	f = durationField(f, p)
 	set := f.set
 	f.get = unsetIfZero(f.get, "0s")

@@ -108,7 +108,7 @@ func (u upgrader) applySettings(r *Run) {
 // applySettingsExcept is like applySettings, but skips the settings for which isSet returns true.
 func (u upgrader) applySettingsExcept(r *Run, isSet func(setting string) bool) {
 	for i := range fieldTable {
-		if f := &fieldTable[i]; f.omitDefault && !isSet(f.Name) && f.usedIn(r) {
+		if f := &fieldTable[i]; f.row.OmitDefault && !isSet(f.Name) && f.usedIn(r) {
 			if value := u.formerDefault(f.Name, r); value != "" {
 				_ = f.set(r, value) // a default is valid
 			}

@@ -91,11 +91,11 @@ func (u usage) checkRequirements(f *Field) error {
 	for i, req := range f.requires {
 		switch {
 		case anyRun(u.runs, func(r *Run) bool { return meetsAll(r, f.requires[:i+1]) }):
-		case !anyRun(u.runs, func(r *Run) bool { return !r.fixes(req.setting) }):
+		case !anyRun(u.runs, func(r *Run) bool { return !r.fixes(req.Setting) }):
 			return inapplicablef(f.Name, "protocol", "%s has no effect with protocol %s, which always has %v: leave it out",
-				u.given.brief(f.Name), u.runs[0].Protocol, message.Name(req.setting, u.runs[0].Get(req.setting)))
+				u.given.brief(f.Name), u.runs[0].Protocol, message.Name(req.Setting, u.runs[0].Get(req.Setting)))
 		default:
-			return unusedf(f.Name, req.setting, "%s has no effect with %v: want %s", u.given.brief(f.Name), message.Name(req.setting, u.inEffect(req.setting)), req.want)
+			return unusedf(f.Name, req.Setting, "%s has no effect with %v: want %s", u.given.brief(f.Name), message.Name(req.Setting, u.inEffect(req.Setting)), req.Want)
 		}
 	}
 	return nil
@@ -218,7 +218,7 @@ func (u usage) notes() (texts []string) {
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		texts = append(texts, u.sweepNotes(f)...)
-		if !u.given.has(f.Name) || !f.dependsOnProtocol() && !slices.Contains(fixable, f.Name) {
+		if !u.given.has(f.Name) || !f.row.DependsOnProtocol() && !slices.Contains(fixable, f.Name) {
 			continue
 		}
 		if isStageCost(f.Name) && slices.Equal(u.given[f.Name].values, []string{"0s"}) {
@@ -255,16 +255,16 @@ func (u usage) sweepNotes(f *Field) (texts []string) {
 		return nil
 	}
 	for _, req := range f.requires {
-		refines := req.heading != nil || req.setting == "retry"
-		if refines || req.setting == "protocol" || len(u.given[req.setting].values) < 2 {
+		refines := req.Heading != nil || req.Setting == "retry"
+		if refines || req.Setting == "protocol" || len(u.given[req.Setting].values) < 2 {
 			continue
 		}
-		unmet := slices.DeleteFunc(slices.Clone(u.given[req.setting].values), func(value string) bool {
-			return anyRun(u.runs, func(r *Run) bool { return r.Get(req.setting) == value && req.met(r) }) ||
-				!anyRun(u.runs, func(r *Run) bool { return r.Get(req.setting) == value })
+		unmet := slices.DeleteFunc(slices.Clone(u.given[req.Setting].values), func(value string) bool {
+			return anyRun(u.runs, func(r *Run) bool { return r.Get(req.Setting) == value && req.met(r) }) ||
+				!anyRun(u.runs, func(r *Run) bool { return r.Get(req.Setting) == value })
 		})
 		if len(unmet) > 0 {
-			texts = append(texts, fmt.Sprintf("%s has no effect with %s %s", u.given.describe(f.Name), names.Shown(req.setting), units.Values(unmet)))
+			texts = append(texts, fmt.Sprintf("%s has no effect with %s %s", u.given.describe(f.Name), names.Shown(req.Setting), units.Values(unmet)))
 		}
 	}
 	return texts

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
 	"interleave/sim/netsim"
 )
@@ -17,7 +18,7 @@ const byNode = "by-node"
 
 func leadersField() Field {
 	return zoneList(Field{
-		Name: "leaders", Default: zones.Any, Want: "zone names joined by +, or " + zones.Any,
+		Name: "leaders", Want: "zone names joined by +, or " + zones.Any,
 		Help: "zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; by-node: spread by node number alone)",
 	}, func(s string) string { return zones.ParseList(s).String() }, func(r *Run) *string { return &r.Leaders })
 }
@@ -28,13 +29,11 @@ const (
 	followersNext    = "next"
 )
 
-var placedByZone = requirement{setting: "leaders", want: "leaders other than " + byNode, met: func(r *Run) bool { return r.Leaders != byNode }}
-
 func followersField() Field {
 	return choiceField(Field{
-		Name: followersName, Group: groupCluster, alternatives: usualValues, Default: followersNearest, omitDefault: true,
-		Choices: oneOf(followersNearest, followersNext), requires: []requirement{threeZones, placedByZone},
-		Help: "zones of a leader's followers, and of a service's standbys and logs: nearest (by round trip) or next (in the network's order; the default up to version 0.5)",
+		Name: followersName, Group: groupCluster, alternatives: usualValues,
+		Choices: oneOf(followersNearest, followersNext),
+		Help:    "zones of a leader's followers, and of a service's standbys and logs: nearest (by round trip) or next (in the network's order; the default up to version 0.5)",
 	}, func(r *Run) *string { return &r.Followers })
 }
 
@@ -42,11 +41,11 @@ func followersField() Field {
 // the text to store.
 func zoneList(f Field, normalize func(string) string, p func(*Run) *string) Field {
 	f = textField(f, p)
-	f.Group, f.omitDefault, f.commaFree = groupCluster, true, true
+	f.Group, f.commaFree = groupCluster, true
 	f.alternatives = otherZones
 	f.set = func(r *Run, s string) error {
 		list := zones.ParseList(s)
-		if slices.ContainsFunc(list.Names, func(name string) bool { return !namesZones(name) }) && list.String() != f.Default {
+		if slices.ContainsFunc(list.Names, func(name string) bool { return !namesZones(name) }) && list.String() != settingtable.Default(f.Name) {
 			return f.invalid(s)
 		}
 		if err := checkRepeatedZone(f.Name, list); err != nil {

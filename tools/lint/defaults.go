@@ -2,14 +2,15 @@ package lint
 
 import (
 	"go/ast"
+	"go/constant"
 	"go/token"
 	"go/types"
 	"strconv"
 	"strings"
 )
 
-// generatedSettings is the generated copy of the table of settings.
-const generatedSettings = "internal/base/settingtable/rows.go"
+// settingsFile is the file with the table of settings.
+const settingsFile = "internal/base/settingtable/table.go"
 
 // valueMark opens the comment that says why a setting must have this value, whatever its default is.
 const valueMark = "// value:"
@@ -48,7 +49,7 @@ func settingDefaults(m *Module) map[string]string {
 	defaults := map[string]string{}
 	for _, p := range m.Packages {
 		for _, f := range p.Files {
-			if f.Name != generatedSettings {
+			if f.Name != settingsFile {
 				continue
 			}
 			var setting string // a row begins with its name
@@ -57,7 +58,9 @@ func settingDefaults(m *Module) map[string]string {
 				case "Name":
 					setting = stringLiteral(b.value)
 				case "Default":
-					defaults[foldName(setting)] = stringLiteral(b.value)
+					if value := p.Info.Types[b.value].Value; value != nil {
+						defaults[foldName(setting)] = constant.StringVal(value)
+					}
 				}
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/render/prose"
 	"interleave/sim/spec"
 	"interleave/workloads"
@@ -72,11 +73,6 @@ type Choice struct {
 	Label string `json:"label"`
 }
 
-var unitOf = map[string]string{
-	"ops": "operations", "rate": "requests/s", "clock-drift": "ppm", "check-window": "transactions",
-	"bandwidth": "bytes/s", "disk-bandwidth": "bytes/s",
-}
-
 // groupFrom renames and divides the groups of the table. Each name applies from its setting to the end of that group.
 var groupFrom = map[string]string{"protocol": "Protocols", "regions": "Network", "cpus": "CPU", "fsync": "Disks"}
 
@@ -131,7 +127,7 @@ func builtInWorkloads() []workloads.Info {
 func newSetting(f *spec.Field, group string, base *spec.Spec, run *spec.Run, offered []workloads.Info) Setting {
 	help := webtext.Browser.Render(f.HelpMessage())
 	s := Setting{
-		Name: f.Name, Alias: names.Shown(f.Name), Label: webtext.SettingLabel(f.Name), Unit: unitOf[f.Name], Group: group,
+		Name: f.Name, Alias: names.Shown(f.Name), Label: webtext.SettingLabel(f.Name), Unit: settingtable.Named(f.Name).Unit, Group: group,
 		Help: prose.Capitalized(help) + ".", Allowed: f.Allowed(), Control: controlOf(f), Open: f.Times, Default: f.Default,
 		CanVary: f.Many && f.Name != "protocol" && f.Name != "seed", Typical: typicalValues[f.Name],
 		Workloads: workloadsWith(f, offered), Needs: needsOf(f, run), Replaces: replacedBy(f.Name),
@@ -174,7 +170,7 @@ func controlOf(f *spec.Field) Control {
 		return controlCheckbox
 	case f.Kind == spec.KindWhole:
 		return controlInteger
-	case webtext.IsShare(f.Name):
+	case settingtable.Named(f.Name).Share:
 		return controlPercent
 	case f.Kind == spec.KindNumber:
 		return controlNumber

@@ -25,12 +25,12 @@ func needsOf(f *spec.Field, run *spec.Run) (needs []Need) {
 		return []Need{{"replication", []string{"raft"}}}
 	}
 	row := settingtable.Named(f.Name)
-	if row.DependsOnProtocol {
+	if row.DependsOnProtocol() {
 		return nil
 	}
 	for _, other := range fields() {
 		closed := other.Kind == spec.KindChoice && !other.Times || other.Kind == spec.KindBool
-		if !closed || !slices.Contains(row.Requires, other.Name) && other.Name != "distribution" {
+		if !closed || !slices.Contains(row.RequiredSettings(), other.Name) && other.Name != "distribution" {
 			continue
 		}
 		choices := choicesOf(&other)

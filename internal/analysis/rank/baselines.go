@@ -14,7 +14,7 @@ import (
 
 // IsConditional reports whether a result can lack a setting because its protocol and parts do not use it.
 func IsConditional(setting string) bool {
-	return settingtable.Named(setting).DependsOnProtocol || slices.Contains(settingtable.ListedIfUnused, setting)
+	return settingtable.Named(setting).DependsOnProtocol() || slices.Contains(settingtable.ListedIfUnused, setting)
 }
 
 // shareBaselines copies each baseline into every configuration in which it would have the same result. It

@@ -56,7 +56,7 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 	case row.Defaultable:
 		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
 			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
-	case row.OmitDefault && row.DependsOnProtocol && !slices.Contains(settingtable.ListedIfUnused, setting):
+	case row.OmitDefault && row.DependsOnProtocol() && !slices.Contains(settingtable.ListedIfUnused, setting):
 		return s.variesOnlyWhereUnused(row)
 	default:
 		return false
@@ -68,7 +68,7 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
 	changed := slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Setting(row.Name) == row.Default })
 	_, one := s.With(changed).Shared(row.Name)
-	return one && !splits(row.Name, row.Requires, s.Results)
+	return one && !splits(row.Name, row.RequiredSettings(), s.Results)
 }
 
 // Qualifier returns the suffix for the name of a protocol that runs stored procedures, or replicates asynchronously,

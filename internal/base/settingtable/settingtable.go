@@ -1,14 +1,27 @@
-// Package settingtable is a generated copy of the table of settings, for the packages that read results and may not
-// import sim/spec. To change a row, edit sim/spec/table.go and run go generate on this package.
+// Package settingtable describes the settings of a run: their names, defaults, requirements and labels. Package sim/spec
+// binds each row to its syntax and to a field of Run. The flags, spec files, schema, help, web UI, results, comparisons,
+// --vary and the fuzzer all follow from the two.
+//
+// To add a setting:
+//
+//  1. Add a row to Rows. Choose a default that keeps the current behaviour, and set OmitDefault, so that the results
+//     of existing commands do not change.
+//  2. Add a field to spec.Run, and bind it in sim/spec/table.go. Give it alternatives for simulate sensitivity, or a
+//     reason for having none in alternatives_test.go.
+//  3. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
+//     add a rule to ignoreRules, which gives the run a note. A delay that can be as long as a round trip must also
+//     lengthen the default timeouts, in sim/spec/timeouts.go, or runs with faults may time out on it.
+//  4. Test it, and regenerate the reference (see CONTRIBUTING.md). TestNoSettingIsIgnoredSilently tries a new cost or
+//     delay under several protocols; add a probe there to state its effect. If a default run does not meet its
+//     requirements, give the probe, and TestCSVTellsRunsApart, the settings that do.
 package settingtable
 
 import (
 	"slices"
 
+	"interleave/internal/base/names"
 	"interleave/internal/base/parts"
 )
-
-//go:generate go test interleave/sim/spec -run ^TestGeneratedTable$ -rewrite
 
 // Row describes one setting of a run.
 type Row struct {
@@ -21,11 +34,36 @@ type Row struct {
 	IfAbsent string
 	// Defaultable says that a protocol may declare its own default.
 	Defaultable bool
-	// Requires names the settings whose values decide whether this one has an effect. If it has none, a result's
-	// spec omits it.
-	Requires []string
-	// DependsOnProtocol says that the setting may have an effect under one protocol of a sweep, and none under another.
-	DependsOnProtocol bool
+	// Fixable says that a system may fix the value, in commit.System.Settings.
+	Fixable bool
+	// Requires has the conditions for the setting to have an effect. A result's spec omits the setting unless all
+	// are met. A spec in which no run meets them is refused, with the first unmet one as the reason.
+	Requires []*Requirement
+
+	// Label and Unit stand beside the setting's input in the web UI.
+	Label, Unit string
+	// Share says that the web UI shows the values as percentages.
+	Share bool
+	// Values has the web UI's labels of choices, and of numbers with a special meaning.
+	Values map[string]string
+	// AxisTitle and AxisUnit label an axis of a chart. They are "" if the name is a good title.
+	AxisTitle, AxisUnit string
+}
+
+// RequiredSettings names the settings whose values decide whether this one has an effect.
+func (r Row) RequiredSettings() (settings []string) {
+	for _, req := range r.Requires {
+		settings = append(settings, req.Setting)
+	}
+	return slices.Compact(settings)
+}
+
+// DependsOnProtocol reports whether the setting may have an effect under one protocol of a sweep, and none under another.
+func (r Row) DependsOnProtocol() bool {
+	return slices.ContainsFunc(r.Requires, func(req *Requirement) bool {
+		other := Named(req.Setting)
+		return other.Name == "protocol" || other.Fixable || other.Defaultable
+	})
 }
 
 // ImpliesDefault reports whether a spec that lacks the setting stands for its default. Every run has all the parts, so
@@ -34,9 +72,22 @@ func (r Row) ImpliesDefault() bool { return r.OmitDefault || parts.Is(r.Name) }
 
 // Named returns the row of a setting. It returns the zero Row for any other name, such as that of a parameter, or
 // of a setting from a later release.
-func Named(name string) Row {
-	if i := slices.IndexFunc(Rows, func(r Row) bool { return r.Name == name }); i >= 0 {
-		return Rows[i]
+func Named(name string) Row { return find(Rows, name) }
+
+// LabelsOf is like Named, but also knows the labels of some workload parameters and fields of links, and accepts either
+// name of a renamed setting.
+func LabelsOf(name string) Row {
+	if row := Named(names.Resolve(name)); row.Name != "" {
+		return row
+	}
+	return find(otherNames, name)
+}
+
+func find(rows []Row, name string) Row {
+	for i := range rows {
+		if rows[i].Name == name {
+			return rows[i]
+		}
 	}
 	return Row{}
 }

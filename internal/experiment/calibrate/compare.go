@@ -102,7 +102,7 @@ func (r *row) scenario(settings Settings) (s calreport.Scenario) {
 	var common Settings
 	for _, c := range settings {
 		setting := settingtable.Named(c.Setting)
-		dependsOnDesign := setting.DependsOnProtocol || slices.ContainsFunc(setting.Requires, rank.IsDesign)
+		dependsOnDesign := setting.DependsOnProtocol() || slices.ContainsFunc(setting.RequiredSettings(), rank.IsDesign)
 		switch {
 		case rank.IsDesign(c.Setting):
 		case !dependsOnDesign:
