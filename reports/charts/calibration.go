@@ -4,8 +4,8 @@ import (
 	"math"
 	"strconv"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/render/calreport"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )

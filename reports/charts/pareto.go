@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/render/seriesstyle"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports/draw"
 )
 
@@ -21,7 +22,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	c.Canvas, c.Height = p.draw(nil)
 	for _, b := range t.searches {
 		style := t.styles[b.Label()]
-		front := frontOf(b.Explored, mx, my)
+		front := tunereport.Front(b.Explored, mx, my)
 		c.Canvas.Begin(seriesstyle.Colour(style), "")
 		for _, e := range b.Explored {
 			if e.Means == nil {
@@ -69,13 +70,13 @@ func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tune
 		}
 		vx, vy := config.Metrics[mx.Name], config.Metrics[my.Name]
 		x, y := p.x.At(vx.Mean), p.y.At(vy.Mean)
-		c.Canvas.Begin(seriesstyle.Colour(style), b.Label()+" "+kind+": "+mx.Of(config)+", "+my.Of(config))
+		c.Canvas.Begin(seriesstyle.Colour(style), b.Label()+" "+kind+": "+tunetext.Value(mx, config)+", "+tunetext.Value(my, config))
 		c.Canvas.Line("range", p.x.At(vx.Mean-vx.Half), y, p.x.At(vx.Mean+vx.Half), y)
 		c.Canvas.Line("range", x, p.y.At(vy.Mean-vy.Half), x, p.y.At(vy.Mean+vy.Half))
 		c.Canvas.Path(class, seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
-		c.Legend = append(c.Legend, sample(b.Name()+" "+kind, style, class))
+		c.Legend = append(c.Legend, sample(tunetext.Name(b)+" "+kind, style, class))
 	}
 }
 
@@ -84,7 +85,7 @@ func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tune
 func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Scale {
 	least, most := math.Inf(1), 0.0
 	for _, b := range t.searches {
-		for _, e := range frontOf(b.Explored, m, other) {
+		for _, e := range tunereport.Front(b.Explored, m, other) {
 			least, most = min(least, e.Means[m.Name]), max(most, e.Means[m.Name])
 		}
 		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
@@ -100,22 +101,3 @@ func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Sc
 }
 
 func covers(a axis, v float64) bool { return a.From <= v && v <= a.To }
-
-// frontOf returns the Pareto front, ordered from the best x to the best y. It ignores rejected configurations.
-func frontOf(points []tunereport.Point, mx, my *tunereport.Metric) []tunereport.Point {
-	loss := func(p tunereport.Point, m *tunereport.Metric) float64 {
-		if m.Maximize {
-			return -p.Means[m.Name]
-		}
-		return p.Means[m.Name]
-	}
-	var front []tunereport.Point
-	for _, p := range slices.SortedStableFunc(slices.Values(points), func(a, b tunereport.Point) int {
-		return cmp.Or(cmp.Compare(loss(a, mx), loss(b, mx)), cmp.Compare(loss(a, my), loss(b, my)))
-	}) {
-		if p.Means != nil && (front == nil || loss(p, my) < loss(front[len(front)-1], my)) {
-			front = append(front, p)
-		}
-	}
-	return front
-}

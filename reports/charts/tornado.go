@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/units"
-	"interleave/internal/render/sensreport"
+	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 	"interleave/sim/rng"
@@ -49,7 +50,7 @@ func swingsOf(q *sensreport.Question) (all []swing) {
 	given := q.Margin.Value
 	for i := range q.Alternatives {
 		a := &q.Alternatives[i]
-		if a.Margin == nil || a.Combined && a.Margin.High >= 1 { // a combination matters only if it reverses the order
+		if a.Margin == nil || a.Combined && !a.Margin.BelowOne() { // a combination matters only if it reverses the order
 			continue
 		}
 		at := slices.IndexFunc(all, func(s swing) bool { return s.setting == a.Setting && s.design == a.DesignChoice })
@@ -110,13 +111,13 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 				continue
 			}
 			class, m := "bar", a.Margin
-			if q.Second != "" && (a.Status != sensreport.Reverses || m.High >= 1) {
+			if q.Second != "" && (a.Status != sensreport.Reverses || !m.BelowOne()) {
 				class += " pale"
 			}
 			if m.Value < x.From || m.Value > x.To {
-				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+m.String()+".")
+				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+senstext.Factor(*m)+".")
 			}
-			c.Canvas.Begin(colours[side], a.Flags+": "+m.String())
+			c.Canvas.Begin(colours[side], a.Flags+": "+senstext.Factor(*m))
 			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
 			c.Canvas.Line("range", x.At(m.Low), y, x.At(m.High), y)
 			c.Canvas.End()

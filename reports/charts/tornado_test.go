@@ -3,7 +3,7 @@ package charts
 import (
 	"testing"
 
-	"interleave/internal/render/sensreport"
+	"interleave/internal/analysis/sensreport"
 	"interleave/reports/draw"
 )
 

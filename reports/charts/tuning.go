@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/render/seriesstyle"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports/draw"
 )
 
@@ -129,7 +130,7 @@ func (t *tuning) gains(m *tunereport.Metric) *Chart {
 	for _, b := range t.searches {
 		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			kind := []string{"default", tunedLabel(b)}[i]
-			bar, mean, half := intervalBar{name: b.Name() + " " + kind, text: "rejected", search: b, pale: i == 0}, "", ""
+			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + kind, text: "rejected", search: b, pale: i == 0}, "", ""
 			if v, ok := config.Metrics[m.Name]; ok {
 				bar.value, bar.text, mean, half = &v, m.Format(v.Mean), ftoa(v.Mean), ftoa(v.Half)
 			}
@@ -153,17 +154,17 @@ func tunedLabel(b *tunereport.Best) string {
 // effects shows how much each tuned setting changes a metric.
 func (t *tuning) effects(m *tunereport.Metric) *Chart {
 	c := &Chart{Kind: "effects", Of: m.Name, Title: "Effect of each setting on " + m.Title, Note: "No effect was measured"}
-	if seeds := tunereport.EffectSeeds(t.searches); seeds != "" {
+	if seeds := tunetext.EffectSeeds(t.searches); seeds != "" {
 		c.Note = "Against its default; 95% CI, " + seeds + "; pale: not significant"
 	}
 	c.Data = Table{Heads: plainRow("protocol", "setting", "default", "tuned", "seeds", m.Name+"_change", "half_width", "rejected_without").Cells, Left: 4}
 	var bars []intervalBar
 	for _, b := range t.searches {
 		for _, e := range t.report.EffectsOf(b) {
-			bar, mean, half := intervalBar{name: b.Name() + " " + e.Setting + "=" + e.Tuned, text: m.Effect(&e), search: b}, "", ""
+			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + e.Setting + "=" + e.Tuned, text: tunetext.EffectText(m, &e), search: b}, "", ""
 			if v, ok := e.Change[m.Name]; ok {
-				bar.text = m.MeanDifference(v)
-				bar.value, bar.pale, mean, half = &v, math.Abs(v.Mean) <= v.Half, ftoa(v.Mean), ftoa(v.Half)
+				bar.text = tunetext.MeanDifference(m, v)
+				bar.value, bar.pale, mean, half = &v, !e.Significant(m), ftoa(v.Mean), ftoa(v.Half)
 			}
 			bars = append(bars, bar)
 			c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), e.Setting, e.Default, e.Tuned, itoa(e.Seeds), mean, half, e.RejectedWithout))

@@ -1,7 +1,7 @@
 package figures
 
 import (
-	"interleave/internal/render/calreport"
+	"interleave/internal/analysis/calreport"
 	"interleave/reports/charts"
 )
 

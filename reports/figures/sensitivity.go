@@ -1,7 +1,7 @@
 package figures
 
 import (
-	"interleave/internal/render/sensreport"
+	"interleave/internal/analysis/sensreport"
 	"interleave/reports/charts"
 )
 

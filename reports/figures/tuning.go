@@ -1,7 +1,7 @@
 package figures
 
 import (
-	"interleave/internal/render/tunereport"
+	"interleave/internal/analysis/tunereport"
 	"interleave/reports/charts"
 )
 

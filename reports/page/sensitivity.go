@@ -5,7 +5,8 @@ import (
 	"html/template"
 	"io"
 
-	"interleave/internal/render/sensreport"
+	"interleave/internal/analysis/sensreport"
+	"interleave/internal/render/senstext"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
 )
@@ -14,7 +15,12 @@ import (
 var sensitivitySource string
 
 // sensitivityPage shares the templates of a table and of the notes with tuningPage.
-var sensitivityPage = template.Must(template.Must(tuningPage.Clone()).New("sensitivity").Parse(sensitivitySource))
+var sensitivityPage = template.Must(template.Must(tuningPage.Clone()).New("sensitivity").Funcs(template.FuncMap{
+	"heading":  senstext.Heading,
+	"sections": senstext.Sections,
+	"findings": senstext.Findings,
+	"notes":    senstext.Notes,
+}).Parse(sensitivitySource))
 
 // WriteSensitivity writes the page of a result of simulate sensitivity.
 func WriteSensitivity(w io.Writer, r *sensreport.Report) error {
@@ -29,8 +35,8 @@ func WriteSensitivity(w io.Writer, r *sensreport.Report) error {
 	return sensitivityPage.Execute(w, struct {
 		Report   *sensreport.Report
 		Sections []section
-		Full     sensreport.Detail
+		Full     senstext.Detail
 		Advice   string
 		Style    template.CSS
-	}{r, sections, sensreport.Full, sensreport.ReproductionAdvice, template.CSS(draw.CSS() + style)})
+	}{r, sections, senstext.Full, senstext.ReproductionAdvice, template.CSS(draw.CSS() + style)})
 }

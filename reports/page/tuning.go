@@ -5,8 +5,9 @@ import (
 	"html/template"
 	"io"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
 )
@@ -15,8 +16,16 @@ import (
 var tuningSource string
 
 var tuningPage = template.Must(template.New("tuning").Funcs(template.FuncMap{
-	"svg":    func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
-	"sample": sample,
+	"svg":         func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
+	"sample":      sample,
+	"title":       tunetext.Title,
+	"lead":        tunetext.Lead,
+	"name":        tunetext.Name,
+	"search":      tunetext.Search,
+	"findings":    tunetext.Findings,
+	"details":     tunetext.Details,
+	"failureText": tunetext.FailureText,
+	"notes":       tunetext.Notes,
 }).Parse(tuningSource))
 
 // WriteTuning writes the page of a result of simulate tune.
@@ -29,7 +38,7 @@ func WriteTuning(w io.Writer, r *tunereport.Report) error {
 	var scenarios []scenario
 	groups := charts.Tuning(r)
 	for i, searches := range r.Scenarios() {
-		scenarios = append(scenarios, scenario{groups[i], r.Summary(searches, layout.Styler{}), searches})
+		scenarios = append(scenarios, scenario{groups[i], tunetext.Summary(r, searches, layout.Styler{}), searches})
 	}
 	return tuningPage.Execute(w, struct {
 		Report    *tunereport.Report

@@ -28,9 +28,9 @@ import (
 	"syscall"
 	"time"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/tune"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/tune"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 )
 

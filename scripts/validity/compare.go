@@ -3,11 +3,11 @@ package main
 import (
 	"slices"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"

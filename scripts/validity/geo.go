@@ -10,9 +10,10 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/calreport"
+	"interleave/internal/render/caltext"
 	"interleave/reports/draw"
 	"interleave/sim/spec"
 )
@@ -108,7 +109,7 @@ func geoSection(cells []measuredCell) string {
 	median := func(m metric.Metric) float64 { return 100 * accuracyOf(light, m).Median }
 	return fmt.Sprintf(geoFormat, rows,
 		median(comparedThroughput), median(localP50), median(multiHomeP50),
-		100*accuracyOf(byShare, comparedThroughput).Mean, calreport.LeadsOf(reportRows(notFitted)))
+		100*accuracyOf(byShare, comparedThroughput).Mean, caltext.LeadsText(calreport.LeadsOf(reportRows(notFitted))))
 }
 
 // geoErrorRanges returns a table row with the lowest and the highest signed error of each metric in the cells.

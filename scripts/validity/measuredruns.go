@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/atomicfile"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/render/calreport"
 )
 
 // cellsFile has one row for each cell, as measured and as predicted.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/render/caltext"
 )
 
 // The errors beyond which a cell is listed as a miss.
@@ -60,7 +61,7 @@ func cellTable(cells []measuredCell, metrics ...metric.Metric) string {
 		c := &cells[i]
 		fmt.Fprintf(&b, "\n| %s | %s | %d |", c.variant(), c.conditions(), len(c.FileRows))
 		for _, m := range metrics {
-			measured, predicted, errorText := c.WithIntervals(m)
+			measured, predicted, errorText := caltext.WithIntervals(&c.Row, m)
 			fmt.Fprintf(&b, " %s | %s | %s |", measured, predicted, errorText)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 )
 

@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/render/calreport"
+	"interleave/internal/render/caltext"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -87,7 +88,7 @@ func (s *study) text() string {
 		cell, table := compare(seeds, metrics), layout.Table{Heads: heads, Names: 1}
 		rows := [][]string{{"measured"}, {"predicted"}, {"error"}}
 		for _, m := range metrics {
-			measured, predicted, errorText := cell.WithIntervals(m)
+			measured, predicted, errorText := caltext.WithIntervals(&cell, m)
 			rows[0], rows[1], rows[2] = append(rows[0], measured), append(rows[1], predicted), append(rows[2], errorText)
 		}
 		table.Rows, cells = rows, append(cells, cell)

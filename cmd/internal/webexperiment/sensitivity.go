@@ -9,15 +9,15 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/plot"
-	"interleave/internal/render/sensreport"
+	"interleave/internal/render/senstext"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 	htmlpage "interleave/reports/page"
 	"interleave/reports/result"
 	"interleave/sim/spec"
-	"interleave/txnproto/history"
 )
 
 func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
@@ -42,18 +42,18 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 func sensitivityOutcome(r *sensreport.Report) *outcome {
 	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Sensitivity(r) }}
 	o.offerReport(func(w io.Writer) error { return htmlpage.WriteSensitivity(w, r) }, r.WriteJSON)
-	o.Method = r.Effort() + ". A reversal counts only if it is significant on fresh seeds."
-	o.AddText(r.Notes()...)
+	o.Method = senstext.Effort(r) + ". A reversal counts only if it is significant on fresh seeds."
+	o.AddText(senstext.Notes(r)...)
 	for _, f := range r.Failures {
 		o.Failures = slices.Concat(o.Failures, blocks("failure", "A run failed a check, with the verdict "+f.Verdict+":"), blocks("command", f.Command))
 	}
-	detail := sensreport.Full
+	detail := senstext.Full
 	detail.Wording = webtext.Browser
-	named, tornadoes := r.Renamed(func(id string) string { return nameOf(id).inSentence() }), charts.Tornadoes(r)
+	named, tornadoes := senstext.Renamed(r, func(id string) string { return nameOf(id).inSentence() }), charts.Tornadoes(r)
 	for i := range r.Questions {
 		q := &r.Questions[i]
 		p := page{Title: q.Scenario, Charts: []chart{ranking(r, q), tornado(&tornadoes[i], &named.Questions[i])}}
-		for j, s := range named.Sections(&named.Questions[i], detail) {
+		for j, s := range senstext.Sections(named, &named.Questions[i], detail) {
 			text := sentenceCase(s.Text)
 			if j == 0 && q.Second == "" { // The text introduces a table.
 				p.Heading = "What moves the " + r.Title + " of " + named.Questions[i].First
@@ -62,8 +62,8 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 			}
 			p.Blocks = slices.Concat(p.Blocks, blocks("text", text), table(s.Table))
 		}
-		p.Sections = []section{{Title: "Details and commands", Blocks: slices.Concat(blocks("text", named.Questions[i].Findings(detail)...),
-			blocks("text", sensreport.ReproductionAdvice), blocks("command", q.Command))}}
+		p.Sections = []section{{Title: "Details and commands", Blocks: slices.Concat(blocks("text", senstext.Findings(&named.Questions[i], detail)...),
+			blocks("text", senstext.ReproductionAdvice), blocks("command", q.Command))}}
 		o.Pages = append(o.Pages, p)
 	}
 	return o
@@ -114,7 +114,7 @@ func ranking(r *sensreport.Report, q *sensreport.Question) chart {
 func order(q *sensreport.Question, names []seriesName) string {
 	var steps []string
 	for i, name := range names[1:] {
-		if next := q.Ranking[i+1]; next.Unranked != "" || next.Isolation == history.NoLevel.String() {
+		if !q.Ranking[i+1].Ranked() {
 			break
 		}
 		relation := "is level with "

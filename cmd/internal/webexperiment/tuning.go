@@ -4,20 +4,19 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
@@ -48,15 +47,15 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 func tuningOutcome(r *tunereport.Report) *outcome {
 	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Tuning(r) }}
 	o.offerReport(func(w io.Writer) error { return htmlpage.WriteTuning(w, r) }, r.WriteJSON)
-	o.Method = fmt.Sprintf("%s. Mean of %d runs on fresh seeds with 95%% confidence intervals.", r.Title(), r.Best[0].Seeds)
-	o.AddText(r.Notes()...)
+	o.Method = fmt.Sprintf("%s. Mean of %d runs on fresh seeds with 95%% confidence intervals.", tunetext.Title(r), r.Best[0].Seeds)
+	o.AddText(tunetext.Notes(r)...)
 	var names []seriesName
 	for i := range r.Best {
 		b := &r.Best[i]
 		name := nameOf(b.Label())
 		name.weak = !b.Serializable()
 		if names = append(names, name); len(b.Failures) > 0 {
-			o.Failures = slices.Concat(o.Failures, blocks("failure", name.inSentence()+": "+b.FailureText()), blocks("command", b.Failures[0].Command))
+			o.Failures = slices.Concat(o.Failures, blocks("failure", name.inSentence()+": "+tunetext.FailureText(b)), blocks("command", b.Failures[0].Command))
 		}
 	}
 	series, exported := newSeriesSet(names), charts.Tuning(r)
@@ -77,7 +76,7 @@ type tuning struct {
 func (t tuning) page() page {
 	scenario := t.searches[0].Scenario
 	p := page{Title: scenario, Heading: t.verdict(), Charts: []chart{t.gains(&t.Metrics[0]), t.gains(&t.Metrics[1])}}
-	p.Charts[0].Conclusion = t.Lead(scenario)
+	p.Charts[0].Conclusion = tunetext.Lead(t.Report, scenario)
 	t.addChanges(&p.Charts[0])
 	p.Blocks = slices.Concat(table(t.summary()), table(t.settings()))
 	effects, details := section{Title: "Effect of each setting"}, section{Title: "Details and commands"}
@@ -91,14 +90,14 @@ func (t tuning) page() page {
 	}
 	for _, b := range t.searches {
 		title := t.series.byID[b.Label()].Title
-		if b.Status == tunereport.Infeasible || b.Status == tunereport.Inconclusive || b.Status == tunereport.Unstable {
-			p.Caveats = append(p.Caveats, blocks("text", title+": "+webtext.Browser.Render(t.Findings(b)[0]))...)
+		if !b.Status.Acceptable() {
+			p.Caveats = append(p.Caveats, blocks("text", title+": "+webtext.Browser.Render(tunetext.Findings(t.Report, b)[0]))...)
 		}
-		if rows := table(t.Details(b)); rows != nil {
+		if rows := table(tunetext.Details(t.Report, b)); rows != nil {
 			effects.Blocks = slices.Concat(effects.Blocks, blocks("heading", title), rows)
 		}
-		details.Blocks = slices.Concat(details.Blocks, blocks("heading", title), blocks("text", prose.Capitalized(b.Search())+"."),
-			blocks("text", webtext.Browser.RenderAll(t.Findings(b))...), blocks("command", b.Command))
+		details.Blocks = slices.Concat(details.Blocks, blocks("heading", title), blocks("text", prose.Capitalized(tunetext.Search(b))+"."),
+			blocks("text", webtext.Browser.RenderAll(tunetext.Findings(t.Report, b))...), blocks("command", b.Command))
 	}
 	if effects.Blocks != nil {
 		p.Sections = append(p.Sections, effects)
@@ -136,19 +135,12 @@ func (t tuning) verdict() string {
 // largestGain returns the size of the significant gains, as in " by up to 3.3%". It is "" if a default has the value 0.
 func (t tuning) largestGain() string {
 	m, format := &t.Metrics[0], units.Percent
-	var gains []float64
-	for _, b := range t.searches {
-		if b.Status != tunereport.Improved {
-			continue
-		}
-		base := b.Default.Metrics[m.Name].Mean
-		if m.Unit == tunereport.Share {
-			base, format = 1, units.Points
-		}
-		if b.Change == nil || base == 0 {
-			return ""
-		}
-		gains = append(gains, math.Abs(b.Change.Mean/base))
+	gains := tunereport.Gains(t.searches, m)
+	if gains == nil {
+		return ""
+	}
+	if m.Unit == tunereport.Share {
+		format = units.Points
 	}
 	if len(gains) > 1 {
 		return " by up to " + format(slices.Max(gains))
@@ -160,14 +152,12 @@ func (t tuning) largestGain() string {
 func (t tuning) addChanges(c *chart) {
 	for i, b := range t.searches {
 		if b.Change != nil && b.Tuned.Settings != "" {
-			c.Groups[i].Label += ": " + t.Metrics[0].Difference(*b.Change)
+			c.Groups[i].Label += ": " + tunetext.Difference(&t.Metrics[0], *b.Change)
 			c.Footnotes = []string{"The test is on the differences paired by seed, whose interval follows the name. " +
 				"A gain can be significant even if the intervals of the bars overlap."}
 		}
 	}
 }
-
-var tuningUnits = map[string]metric.Unit{tunereport.Rate: metric.Rate, tunereport.Time: metric.Time, tunereport.Share: metric.Share, "": metric.Number}
 
 // gains compares the default and the tuned configuration of each protocol.
 func (t tuning) gains(m *tunereport.Metric) chart {
@@ -176,7 +166,7 @@ func (t tuning) gains(m *tunereport.Metric) chart {
 		e.Add(result.Interval(b.Default.Metrics[m.Name]))
 		e.Add(result.Interval(b.Tuned.Metrics[m.Name]))
 	}
-	scale := newValueScale(e, tuningUnits[m.Unit], m.Format, false)
+	scale := newValueScale(e, m.Kind(), m.Format, false)
 	c := chart{Title: sentenceCase(m.Title), Unit: direction(m.Maximize), Ticks: scale.ticks()}
 	for _, b := range t.searches {
 		s := t.series.byID[b.Label()]
@@ -209,7 +199,7 @@ func direction(higherIsBetter bool) string {
 
 // summary is the command line's table with full names, and without the two values that the chart has.
 func (t tuning) summary() *layout.Table {
-	table := t.Summary(t.searches, layout.Styler{})
+	table := tunetext.Summary(t.Report, t.searches, layout.Styler{})
 	table.Heads = slices.Delete(table.Heads, 1, 3)
 	for i, b := range t.searches {
 		table.Rows[i] = slices.Replace(table.Rows[i], 0, 3, t.series.byID[b.Label()].Title)

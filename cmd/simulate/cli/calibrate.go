@@ -6,11 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/experiment/calibrate"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
-	"interleave/internal/render/calreport"
+	"interleave/internal/render/caltext"
 	"interleave/reports/figures"
 	"interleave/sim/spec"
 )
@@ -130,7 +131,7 @@ func calibrationResult(plan *calibrate.Plan, r *calreport.Report) *searchResult 
 	return &searchResult{
 		failed: slices.ContainsFunc(r.Rows, func(row calreport.Row) bool { return row.Failed }),
 		text: func(env *environment, details bool) string {
-			return r.Text(styler, env.terminal.width, calreport.Detail(details))
+			return caltext.Text(r, styler, env.terminal.width, caltext.Detail(details))
 		},
 		json:  r.WriteJSON,
 		extra: func(note func(string)) ([]figures.File, error) { return calibrationFiles(plan, r, note) },

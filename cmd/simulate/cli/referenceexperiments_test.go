@@ -4,10 +4,10 @@ import (
 	"io"
 	"reflect"
 
+	"interleave/internal/analysis/calreport"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/render/calreport"
-	"interleave/internal/render/sensreport"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/analysis/tunereport"
 )
 
 // experimentFieldReference writes the JSON fields of tune, sensitivity and calibrate.

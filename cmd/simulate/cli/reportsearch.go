@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
-	"interleave/internal/render/sensreport"
 	"interleave/sim"
 )
 

@@ -5,9 +5,9 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/reportjson"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/reportjson"
 	"interleave/reports"
 	"interleave/sim"
 )

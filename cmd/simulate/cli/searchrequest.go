@@ -12,9 +12,9 @@ import (
 	"testing/fstest"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/reportjson"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
-	"interleave/internal/render/reportjson"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -5,10 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/sensitivity"
 	"interleave/internal/experiment/store"
-	"interleave/internal/render/sensreport"
+	"interleave/internal/render/senstext"
 	"interleave/reports/figures"
 	"interleave/reports/page"
 )
@@ -82,12 +83,12 @@ func sensitivityResult(r *sensreport.Report) *searchResult {
 	return &searchResult{
 		failed: len(r.Failures) > 0,
 		text: func(env *environment, details bool) string {
-			detail := sensreport.Brief
+			detail := senstext.Brief
 			if details {
-				detail = sensreport.Full
+				detail = senstext.Full
 			}
 			detail.Program = env.program.invocation
-			return r.Text(styler, env.terminal.width, detail)
+			return senstext.Text(r, styler, env.terminal.width, detail)
 		},
 		json:   r.WriteJSON,
 		page:   func(w io.Writer) error { return page.WriteSensitivity(w, r) },

@@ -5,10 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports/figures"
 	"interleave/reports/page"
 )
@@ -83,7 +84,7 @@ func tuningResult(r *tunereport.Report) *searchResult {
 	return &searchResult{
 		failed: r.Failed(),
 		text: func(env *environment, _ bool) string {
-			return r.Text(styler, env.terminal.width, env.program.invocation)
+			return tunetext.Text(r, styler, env.terminal.width, env.program.invocation)
 		},
 		json:   r.WriteJSON,
 		page:   func(w io.Writer) error { return page.WriteTuning(w, r) },

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim"
 )

@@ -23,11 +23,11 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/seeds"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -6,7 +6,7 @@ import (
 	"math"
 	"testing"
 
-	"interleave/internal/render/calreport"
+	"interleave/internal/analysis/calreport"
 )
 
 func TestCostsAreRecoveredOrRefused(t *testing.T) {

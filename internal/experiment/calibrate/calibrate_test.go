@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/leastsq"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/render/calreport"
 	"interleave/reports"
 	"interleave/reports/result"
 )

@@ -1,9 +1,9 @@
 package calibrate
 
 import (
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/calreport"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 )

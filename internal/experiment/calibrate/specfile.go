@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/units"
-	"interleave/internal/render/calreport"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

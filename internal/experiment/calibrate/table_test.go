@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/render/calreport"
+	"interleave/internal/analysis/calreport"
 	"interleave/sim/spec"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/calibrate"
-	"interleave/internal/render/calreport"
 	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

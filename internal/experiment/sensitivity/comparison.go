@@ -6,10 +6,10 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/label"
-	"interleave/internal/render/sensreport"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 	"interleave/txnproto/wire"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/rank"
-	"interleave/internal/render/sensreport"
+	"interleave/internal/analysis/sensreport"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/render/sensreport"
+	"interleave/internal/analysis/sensreport"
+	"interleave/internal/render/senstext"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -24,9 +25,9 @@ func TestLoadIsSearchedEvenIfGiven(t *testing.T) {
 	if l := r.Questions[0].Load; reversalsOf(r) != "occ --clients 400" || l.Status != sensreport.Reverses || l.Winner != "occ" || l.At != "400" {
 		t.Errorf("got %s, and %+v", reversalsOf(r), l)
 	}
-	wantText(t, r, sensreport.Brief, "Load (6 to 400 clients): at 400 clients, occ overtakes 2pl (", "--clients peak")
+	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): at 400 clients, occ overtakes 2pl (", "--clients peak")
 	r = analyze(t, twoProtocols+" --clients 2000", varying("fsync"), execute)
-	wantText(t, r, sensreport.Brief, "Load (125 to 8000 clients): at 125 clients, 2pl overtakes occ")
+	wantText(t, r, senstext.Brief, "Load (125 to 8000 clients): at 125 clients, 2pl overtakes occ")
 }
 
 func TestTheSearchOverLoadEnds(t *testing.T) {
@@ -42,7 +43,7 @@ func TestTheSearchOverLoadEnds(t *testing.T) {
 		{" --clients 25 --requests 1000", 1e9, "6 to 100"},
 	} {
 		execute := noisy(saturating(map[string]float64{"2pl": 10, "occ": 5}, map[string]float64{"2pl": c.capacity, "occ": c.capacity / 2}))
-		wantText(t, analyze(t, twoProtocols+c.flags, varying("fsync"), execute), sensreport.Brief, "Load ("+c.want+" clients): the ranking holds.")
+		wantText(t, analyze(t, twoProtocols+c.flags, varying("fsync"), execute), senstext.Brief, "Load ("+c.want+" clients): the ranking holds.")
 	}
 }
 
@@ -51,7 +52,7 @@ func TestLoadOfAnOpenLoop(t *testing.T) {
 		capacity := map[string]float64{"2pl": 1000, "occ": 3000}[r.Protocol]
 		out.Throughput, out.Unstable = min(r.Rate, capacity), r.Rate > capacity
 	}))
-	wantText(t, r, sensreport.Brief, "at 1600 requests/s, occ leads 2pl", "--clients peak in place of --rate", "occ leads --rate 1600 – 2pl unstable")
+	wantText(t, r, senstext.Brief, "at 1600 requests/s, occ leads 2pl", "--clients peak in place of --rate", "occ leads --rate 1600 – 2pl unstable")
 }
 
 func TestEachPeakIsSearchedOnce(t *testing.T) {
@@ -80,5 +81,5 @@ func TestATakeoverEndsTheSearchOverLoad(t *testing.T) {
 	if got := reversalsOf(r); got != "occ --clients 400; occ --clients 400" {
 		t.Errorf("got %s", got)
 	}
-	wantText(t, r, sensreport.Brief, "Load (6 to 400 clients): at 400 clients, occ overtakes 2pl (2.", "×) and to.")
+	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): at 400 clients, occ overtakes 2pl (2.", "×) and to.")
 }

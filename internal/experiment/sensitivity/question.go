@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/exit"
-	"interleave/internal/render/sensreport"
 )
 
 // question is the ranking of some protocols under one combination of the swept settings.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/render/runtext"
-	"interleave/internal/render/sensreport"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

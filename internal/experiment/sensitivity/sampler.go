@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/sensreport"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/rng"

@@ -28,9 +28,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/sensreport"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/quantity"
-	"interleave/internal/render/sensreport"
 	"interleave/sim/spec"
 )
 

@@ -7,8 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/tunereport"
+	"interleave/internal/render/tunetext"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/page"
@@ -16,7 +17,7 @@ import (
 )
 
 func textOf(r *tunereport.Report) string {
-	return strings.Join(strings.Fields(r.Text(layout.Styler{}, 80, "")), " ")
+	return strings.Join(strings.Fields(tunetext.Text(r, layout.Styler{}, 80, "")), " ")
 }
 
 // The default's p99 is 101 ms on average, against a bound of 100 ms. Any mpl meets the bound.
@@ -86,9 +87,9 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 			}
 		})
 		for _, searches := range report.Scenarios() {
-			summary := report.Summary(searches, layout.Styler{})
+			summary := tunetext.Summary(report, searches, layout.Styler{})
 			for i, b := range searches {
-				change, effect := summary.Rows[i][3], report.Details(b).Rows[0][3]
+				change, effect := summary.Rows[i][3], tunetext.Details(report, b).Rows[0][3]
 				if statuses[b.Status]++; b.Status != tunereport.Improved {
 					change = "(" + change + ")"
 				}

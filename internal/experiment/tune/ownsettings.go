@@ -1,8 +1,8 @@
 package tune
 
 import (
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/render/runtext"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 )
 

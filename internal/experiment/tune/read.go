@@ -11,9 +11,9 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/tunereport"
+	"interleave/internal/base/reportjson"
 	"interleave/internal/base/units"
-	"interleave/internal/render/reportjson"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 )
 

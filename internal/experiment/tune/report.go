@@ -9,9 +9,9 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim"
 )

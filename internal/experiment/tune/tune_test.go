@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"

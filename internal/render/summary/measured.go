@@ -4,11 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/render/calreport"
+	"interleave/internal/render/caltext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
@@ -45,7 +46,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 			if rivals == nil {
 				continue
 			}
-			row := compared(accuracy.Metrics, v.Runs, prediction.Runs)
+			row := calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs)
 			accuracy.Rows = append(accuracy.Rows, row)
 			if e, defined := row.Error(by.Metric()); defined {
 				errorOf[prediction.Runs[0]] = errorCell(by.Metric(), e)
@@ -59,7 +60,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 	accuracy.Summarize()
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
-	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, accuracy.ErrorTable(s.Width),
+	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
 		s.Wrap(conditions(measured))+s.remarks(failures == "", fullDetail))
 }
 
@@ -84,7 +85,7 @@ func pairedColumns(measured, predicted *screen, cell func(*rank.Variant, layout.
 const errorWidth = 8
 
 func errorCell(m metric.Metric, e float64) string {
-	text := calreport.ErrorText(m, e)
+	text := caltext.ErrorText(m, e)
 	if layout.Width(text) > errorWidth && m.Unit != metric.Share {
 		text = ">+9999%"
 	}
@@ -101,15 +102,6 @@ func predictionOf(v *rank.Variant, model *rank.Comparison) (conf *rank.Configura
 		}
 	}
 	return nil, rank.Variant{}
-}
-
-// compared returns the means of both sides. A run that has failed or committed nothing has no error.
-func compared(metrics []metric.Metric, measured, predicted []*result.Result) (row calreport.Row) {
-	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
-		row.Measured, _ = calreport.Estimates(metrics, measured)
-		row.Predicted, _ = calreport.Estimates(metrics, predicted)
-	}
-	return row
 }
 
 // conditions says what was measured, and under which delays.

@@ -2,10 +2,7 @@ package calreport
 
 import (
 	"slices"
-	"strings"
 	"testing"
-
-	"interleave/internal/base/layout"
 )
 
 // checkCounts requires the same counts in either order of the rows.
@@ -67,25 +64,5 @@ func TestWhichRowsArePaired(t *testing.T) {
 			c.edit(&rows[0])
 			checkCounts(t, rows, Leads{Right: c.leads}, Pairs{c.pairs, c.pairs})
 		})
-	}
-}
-
-func TestTextOfLeads(t *testing.T) {
-	r := example()
-	r.Summarize()
-	for _, c := range []struct {
-		leads Leads
-		want  string
-	}{
-		{r.Leads, "0 of 2 right, 2 missed, 0 reversed; 0 false"},
-		{Leads{Right: 400, Missed: 300, Reversed: 200, False: 100, Tied: 7}, "over 20%: 400 of 900 right, 300 missed, 200 reversed; 100 false"},
-		{Leads{False: 1, Tied: 2}, "; 1 false"},
-		{Leads{Tied: 2}, "No throughput lead over 20%"},
-		{Leads{}, "No two predicted rows"},
-	} {
-		r.Leads = c.leads
-		if text := r.Text(layout.Styler{}, layout.ScreenWidth, Brief); !strings.Contains(text, c.want) {
-			t.Errorf("want %q:\n%s", c.want, text)
-		}
 	}
 }

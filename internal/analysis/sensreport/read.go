@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/render/reportjson"
+	"interleave/internal/base/reportjson"
 	"interleave/reports/result"
 )
 
@@ -37,8 +37,8 @@ func (r *Report) validate() error {
 		if err := r.Questions[i].validate(); err != nil {
 			return fmt.Errorf("question %d: %w", i+1, err)
 		}
-		if q := &r.Questions[i]; (q.count(Reverses) == 0) != (r.ReversalsOf(q) == nil) {
-			return fmt.Errorf("question %d: %d alternatives have the status %s, but reversals has %d of it: want both or neither", i+1, q.count(Reverses), Reverses, len(r.ReversalsOf(q)))
+		if q := &r.Questions[i]; (q.Count(Reverses) == 0) != (r.ReversalsOf(q) == nil) {
+			return fmt.Errorf("question %d: %d alternatives have the status %s, but reversals has %d of it: want both or neither", i+1, q.Count(Reverses), Reverses, len(r.ReversalsOf(q)))
 		}
 	}
 	for i, x := range r.Reversals {

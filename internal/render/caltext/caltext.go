@@ -1,7 +1,7 @@
-package calreport
+// Package caltext words a calreport.Report for the terminal.
+package caltext
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
@@ -35,7 +35,7 @@ const (
 
 // page is a report that is being written as text.
 type page struct {
-	*Report
+	*calreport.Report
 	layout.Text
 	style  layout.Styler
 	width  int
@@ -43,7 +43,7 @@ type page struct {
 }
 
 // Text returns the report for a terminal of the given width.
-func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
+func Text(r *calreport.Report, style layout.Styler, width int, detail Detail) string {
 	p := &page{Report: r, style: style, width: width, detail: detail}
 	p.heading()
 	p.costs()
@@ -52,7 +52,7 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	case len(r.Accuracy) > 0:
 		p.errors()
 		p.leads()
-	case r.count(func(row *Row) bool { return !row.UsedForFit }) == 0:
+	case p.count(func(row *calreport.Row) bool { return !row.UsedForFit }) == 0:
 		p.Wrap("", "There is no accuracy to report, because every row was used for the fit. Use --on to fit on some rows and predict the others.")
 	default:
 		p.Wrap("", "There is no accuracy to report, because no row has a prediction that can be compared with its measurement.")
@@ -66,9 +66,9 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	return p.String()
 }
 
-func (r *Report) count(selected func(*Row) bool) (n int) {
-	for i := range r.Rows {
-		if selected(&r.Rows[i]) {
+func (p *page) count(selected func(*calreport.Row) bool) (n int) {
+	for i := range p.Rows {
+		if selected(&p.Rows[i]) {
 			n++
 		}
 	}
@@ -86,7 +86,7 @@ func (p *page) table(t *layout.Table) {
 }
 
 func (p *page) heading() {
-	measurements, fitted := 0, p.count(func(r *Row) bool { return r.UsedForFit })
+	measurements, fitted := 0, p.count(func(r *calreport.Row) bool { return r.UsedForFit })
 	for i := range p.Rows {
 		measurements += len(p.Rows[i].FileRows)
 	}
@@ -103,16 +103,16 @@ func (p *page) heading() {
 // costs lists the determined costs first. It never shows an undetermined cost without its reason.
 func (p *page) costs() {
 	separately := len(p.Costs) <= listedCosts || p.detail == Full
-	for _, status := range []Status{Determined, NoInterval, Imprecise, Collinear, TooFewRows, NotConverged, AtBound, NoEffect} {
+	for _, status := range []calreport.Status{calreport.Determined, calreport.NoInterval, calreport.Imprecise, calreport.Collinear, calreport.TooFewRows, calreport.NotConverged, calreport.AtBound, calreport.NoEffect} {
 		var texts []string
 		for _, c := range p.Costs {
 			if c.Status == status {
-				texts = append(texts, c.text(separately))
+				texts = append(texts, costText(&c, separately))
 			}
 		}
 		switch {
 		case texts == nil:
-		case status != Determined:
+		case status != calreport.Determined:
 			p.Wrap(p.style.Wait("Uncertain")+"  ", strings.Join(texts, ", ")+": "+reasons[status])
 		case separately:
 			for _, text := range texts {
@@ -122,7 +122,7 @@ func (p *page) costs() {
 			p.Wrap(p.style.Good("Fitted")+"  ", strings.Join(texts, ", "))
 		}
 	}
-	if p.Unused != nil && p.anyCostIs(Imprecise, Collinear, TooFewRows) {
+	if p.MoreMetricsMayHelp() {
 		var names []string
 		for _, m := range p.Unused {
 			names = append(names, m.String())
@@ -131,33 +131,29 @@ func (p *page) costs() {
 	}
 }
 
-func (r *Report) anyCostIs(statuses ...Status) bool {
-	return slices.ContainsFunc(r.Costs, func(c Cost) bool { return slices.Contains(statuses, c.Status) })
-}
-
 // reasons explains each status, and says what the predictions use.
-var reasons = map[Status]string{
-	NoInterval:   "no confidence interval, so the error may exceed 10%; add or repeat rows",
-	NoEffect:     "no effect on the rows of the fit, so left unchanged",
-	AtBound:      "no value matches the measurements; the predictions use the closest",
-	NotConverged: "the fit did not converge; the predictions use its last estimate",
-	TooFewRows:   "too few rows to determine it; the predictions use this estimate",
-	Collinear:    "the rows cannot tell these costs apart; the predictions use one of many equally good values",
-	Imprecise:    "the 95% confidence interval exceeds ±10%; the predictions use this estimate",
+var reasons = map[calreport.Status]string{
+	calreport.NoInterval:   "no confidence interval, so the error may exceed 10%; add or repeat rows",
+	calreport.NoEffect:     "no effect on the rows of the fit, so left unchanged",
+	calreport.AtBound:      "no value matches the measurements; the predictions use the closest",
+	calreport.NotConverged: "the fit did not converge; the predictions use its last estimate",
+	calreport.TooFewRows:   "too few rows to determine it; the predictions use this estimate",
+	calreport.Collinear:    "the rows cannot tell these costs apart; the predictions use one of many equally good values",
+	calreport.Imprecise:    "the 95% confidence interval exceeds ±10%; the predictions use this estimate",
 }
 
-func (c *Cost) text(withSettings bool) string {
-	if c.Status == NoEffect {
+func costText(c *calreport.Cost, withSettings bool) string {
+	if c.Status == calreport.NoEffect {
 		return c.Name
 	}
 	text := c.Name + layout.NoBreak + "×" + factorText(c.Factor)
-	if c.Status == Collinear {
+	if c.Status == calreport.Collinear {
 		text += " (with " + c.CollinearWith + ")"
 	}
 	if c.High > 0 {
 		text += strings.ReplaceAll(" ("+factorText(c.Low)+" to "+factorText(c.High)+")", " ", layout.NoBreak)
 	}
-	if c.Status != Determined || !withSettings || len(c.Settings) == 0 {
+	if c.Status != calreport.Determined || !withSettings || len(c.Settings) == 0 {
 		return text
 	}
 	var values []string
@@ -190,13 +186,8 @@ func magnitude(m metric.Metric, e float64) string {
 	return units.Percent(math.Abs(e))
 }
 
-// Compared returns the metrics that have an Accuracy.
-func (r *Report) Compared() []metric.Metric {
-	return slices.DeleteFunc(slices.Clone(r.Metrics), func(m metric.Metric) bool { return r.Accuracy[Key(m)].Rows == 0 })
-}
-
 // ErrorTable returns the table of each metric's errors, or "" if there are none.
-func (r *Report) ErrorTable(width int) string {
+func ErrorTable(r *calreport.Report, width int) string {
 	p := &page{Report: r, width: width, detail: Full}
 	if len(r.Accuracy) > 0 {
 		p.errors()
@@ -211,12 +202,12 @@ func (p *page) errors() {
 		metrics, omitted = metrics[:briefMetrics], len(metrics)-briefMetrics
 	}
 	t := layout.Table{Heads: []string{"Error of", "rows", "median", "mean", "largest", "bias"}, Names: 1}
-	repeated := slices.ContainsFunc(metrics, func(m metric.Metric) bool { return p.Accuracy[Key(m)].Spread != nil })
+	repeated := slices.ContainsFunc(metrics, func(m metric.Metric) bool { return p.Accuracy[calreport.Key(m)].Spread != nil })
 	if repeated {
 		t.Heads = append(t.Heads, "measured spread")
 	}
 	for _, m := range metrics {
-		a := p.Accuracy[Key(m)]
+		a := p.Accuracy[calreport.Key(m)]
 		cells := []string{m.Title(), strconv.Itoa(a.Rows), magnitude(m, a.Median), magnitude(m, a.Mean), magnitude(m, a.Largest), ErrorText(m, a.Bias)}
 		if a.Spread != nil {
 			cells = append(cells, magnitude(m, *a.Spread))
@@ -237,12 +228,12 @@ func (p *page) leads() {
 	}
 	p.Line("")
 	switch p.Leads {
-	case Leads{}:
+	case calreport.Leads{}:
 		p.Line("No two predicted rows compare protocols under the same conditions.")
-	case Leads{Tied: p.Leads.Tied}:
+	case calreport.Leads{Tied: p.Leads.Tied}:
 		p.Line("No throughput lead over 20% was measured or predicted.")
 	default:
-		p.Line("Throughput leads over 20%: " + p.Leads.String())
+		p.Line("Throughput leads over 20%: " + LeadsText(p.Leads))
 	}
 }
 
@@ -250,16 +241,9 @@ func (p *page) leads() {
 func (p *page) worstRows() {
 	t := rowTable("Worst rows")
 	for i, m := range p.Compared()[:min(2, len(p.Accuracy))] {
-		size := func(r Row) float64 {
-			if e, defined := r.Error(m); defined && !r.UsedForFit {
-				return math.Abs(e)
-			}
-			return 0
-		}
-		rows := slices.DeleteFunc(slices.Clone(p.Rows), func(r Row) bool { return size(r) == 0 })
-		slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(size(b), size(a)) })
+		rows := p.WorstRows(m)
 		for _, r := range rows[:min(3-i, len(rows))] {
-			t.Add(r.cells(m)...)
+			t.Add(rowCells(&r, m)...)
 		}
 	}
 	if t.Rows != nil {
@@ -273,10 +257,10 @@ func (p *page) allRows() {
 		t := rowTable(m.Heading())
 		for i := range p.Rows {
 			r := &p.Rows[i]
-			if _, isMeasured := r.Measured[Key(m)]; !isMeasured {
+			if _, isMeasured := r.Measured[calreport.Key(m)]; !isMeasured {
 				continue
 			}
-			cells := r.cells(m)
+			cells := rowCells(r, m)
 			if r.UsedForFit {
 				cells[len(cells)-1] = "(fit) " + cells[len(cells)-1]
 			}
@@ -291,9 +275,9 @@ func rowTable(title string) *layout.Table {
 	return &layout.Table{Heads: []string{title, "measured", "predicted", "error"}, Names: 1}
 }
 
-func (r *Row) cells(m metric.Metric) []string {
-	cells := []string{r.title(), m.Format(r.Measured[Key(m)]), "–", "–"}
-	if predicted, ok := r.Predicted[Key(m)]; ok {
+func rowCells(r *calreport.Row, m metric.Metric) []string {
+	cells := []string{rowTitle(r), m.Format(r.Measured[calreport.Key(m)]), "–", "–"}
+	if predicted, ok := r.Predicted[calreport.Key(m)]; ok {
 		cells[2] = m.Format(predicted)
 	}
 	if e, defined := r.Error(m); defined {
@@ -302,45 +286,20 @@ func (r *Row) cells(m metric.Metric) []string {
 	return cells
 }
 
-func (r *Row) title() string {
+func rowTitle(r *calreport.Row) string {
 	return strings.TrimSpace(fmt.Sprintf("%d: %s %s", r.FileRows[0], r.Protocol, r.Label))
 }
 
-// maxSimulationNoise is the relative half-width of a prediction above which it can mislead the fit. All rows share
-// their seeds, so that this error does not average out, and longer runs narrow the intervals of the costs.
-const maxSimulationNoise = 0.05
-
-// isNoisyFit reports whether a row of the fit has an imprecise prediction of its first rate or time.
-func (r *Report) isNoisyFit(row *Row) bool {
-	for _, m := range r.Metrics {
-		if predicted, ok := row.Predicted[Key(m)]; ok && (m.Unit == metric.Rate || m.Unit == metric.Time) {
-			return row.UsedForFit && row.PredictedHalf[Key(m)] > maxSimulationNoise*predicted
-		}
-	}
-	return false
-}
-
-// suspectRatio is the factor between a result and its expected size from which a wrong unit is the likely cause.
-const suspectRatio = 50
-
-func isSuspect(ratio float64) bool { return ratio > suspectRatio || ratio < 1.0/suspectRatio }
-
 // unitWarnings returns a warning for each rate or time whose predictions are off by orders of magnitude. If there
 // is none, it warns of such a factor, since a fit can hide a wrong unit in the costs.
-func (r *Report) unitWarnings() (texts []string) {
+func unitWarnings(r *calreport.Report) (texts []string) {
 	const advice = "Check the units, which a heading can give, as in \"throughput (M/s)\" or \"p99 (us)\"."
 	for _, m := range r.Metrics {
-		var ratios []float64
-		for i := range r.Rows {
-			if measured, predicted := r.Rows[i].Measured[Key(m)], r.Rows[i].Predicted[Key(m)]; measured > 0 && predicted > 0 {
-				ratios = append(ratios, predicted/measured)
-			}
-		}
-		if (m.Unit == metric.Rate || m.Unit == metric.Time) && ratios != nil && isSuspect(stats.Median(ratios)) {
-			texts = append(texts, fmt.Sprintf("The predicted %s is typically %s times the measured one.", m.Title(), factorText(stats.Median(ratios))))
+		if ratio, suspect := r.SuspectUnit(m); suspect {
+			texts = append(texts, fmt.Sprintf("The predicted %s is typically %s times the measured one.", m.Title(), factorText(ratio)))
 		}
 	}
-	if i := slices.IndexFunc(r.Costs, func(c Cost) bool { return isSuspect(c.Factor) }); i >= 0 && texts == nil {
+	if i := slices.IndexFunc(r.Costs, calreport.Cost.Suspect); i >= 0 && texts == nil {
 		texts = append(texts, "The fit changes "+r.Costs[i].Name+" by orders of magnitude.")
 	}
 	if texts == nil {
@@ -350,26 +309,20 @@ func (r *Report) unitWarnings() (texts []string) {
 }
 
 func (p *page) caveats() {
-	if texts := p.unitWarnings(); texts != nil {
+	if texts := unitWarnings(p.Report); texts != nil {
 		p.Line("")
 		p.Wrap("", strings.Join(texts, " "))
 	}
 	var lines []string
-	add := func(selected func(*Row) bool, text string) {
+	add := func(selected func(*calreport.Row) bool, text string) {
 		if n := p.count(selected); n > 0 {
 			lines = append(lines, text+": "+units.Plural(n, "row"))
 		}
 	}
-	add(func(r *Row) bool { return r.Verdict != "" && !r.Failed }, "Simulation stopped making progress (counted as predicted)")
-	add(func(r *Row) bool { return r.Unsteady && r.Verdict == "" }, "Simulation not in steady state")
-	add(func(r *Row) bool {
-		return !r.UsedForFit && !r.Failed && slices.ContainsFunc(p.Metrics, func(m metric.Metric) bool {
-			_, isMeasured := r.Measured[Key(m)]
-			_, defined := r.Error(m)
-			return isMeasured && !defined
-		})
-	}, "An error is left out (no prediction, or relative to 0)")
-	add(p.isNoisyFit, "Fitted with over 5% simulation noise (raise --requests)")
+	add(func(r *calreport.Row) bool { return r.Verdict != "" && !r.Failed }, "Simulation stopped making progress (counted as predicted)")
+	add(func(r *calreport.Row) bool { return r.Unsteady && r.Verdict == "" }, "Simulation not in steady state")
+	add(p.OmitsError, "An error is left out (no prediction, or relative to 0)")
+	add(p.IsNoisyFit, "Fitted with over 5% simulation noise (raise --requests)")
 	failures := 0
 	for i := range p.Rows {
 		if r := &p.Rows[i]; r.Failed {
@@ -387,4 +340,33 @@ func (p *page) caveats() {
 	for _, line := range lines {
 		p.Line(line)
 	}
+}
+
+// WithIntervals formats the measured value, the predicted value and the error of a metric. A value has its
+// confidence interval if that is known: "77.3 ±1%", "51.0% ±1.2", "172 ms ±9%".
+func WithIntervals(r *calreport.Row, m metric.Metric) (measured, predicted, errorText string) {
+	errorText = "undefined"
+	if e, defined := r.Error(m); defined {
+		errorText = ErrorText(m, e)
+	}
+	return withInterval(m, r.Measured, r.MeasuredHalf), withInterval(m, r.Predicted, r.PredictedHalf), errorText
+}
+
+func withInterval(m metric.Metric, means, halves calreport.Values) string {
+	mean, hasMean := means[calreport.Key(m)]
+	switch half, hasHalf := halves[calreport.Key(m)]; {
+	case !hasMean:
+		return "–"
+	case !hasHalf || mean == 0:
+		return m.FormatCell(mean)
+	case m.Unit == metric.Share:
+		return fmt.Sprintf("%s ±%.1f", m.FormatCell(mean), 100*half)
+	default:
+		return fmt.Sprintf("%s ±%.0f%%", m.FormatCell(mean), math.Ceil(100*half/mean))
+	}
+}
+
+// LeadsText gives the outcomes of the measured leads, and then the number of false ones.
+func LeadsText(l calreport.Leads) string {
+	return fmt.Sprintf("%d of %d right, %d missed, %d reversed; %d false", l.Right, l.Right+l.Missed+l.Reversed, l.Missed, l.Reversed, l.False)
 }

@@ -1,5 +1,5 @@
 // Package calreport is the result of simulate calibrate: measured and predicted metrics, the fitted costs, and the
-// accuracy of the predictions. It writes them as JSON and as text. The comments of the JSON fields appear in
+// accuracy of the predictions. Package caltext words them. The comments of the JSON fields appear in
 // docs/reference/experiment-json.md.
 package calreport
 
@@ -8,7 +8,7 @@ import (
 	"math"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/render/reportjson"
+	"interleave/internal/base/reportjson"
 )
 
 // FormatVersion is the version of the JSON format.

@@ -3,11 +3,7 @@ package sensreport
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
-
-	"interleave/internal/base/message"
-	"interleave/internal/render/prose"
 )
 
 // Load says whether another load reverses the ranking. Each load that was tried is also an Alternative.
@@ -43,47 +39,6 @@ func (l *Load) SetWinner(reversals []Reversal) {
 			l.Losers = append(l.Losers, x.Loser)
 		}
 	}
-}
-
-// loadText returns the answer about load in a sentence, followed by advice. It returns "" if there is none.
-func (q *Question) loadText(detail Detail) string {
-	l := q.Load
-	if l == nil {
-		return ""
-	}
-	unit, advice := "clients", message.SettingValue("clients", "peak")
-	if l.Setting == "rate" {
-		unit, advice = "requests/s", message.Sprintf("%v in place of %v", advice, message.Setting("rate"))
-	}
-	at := func(loads ...string) string {
-		if unit == "clients" && slices.Equal(loads, []string{"1"}) {
-			return "at 1 client"
-		}
-		return "at " + prose.JoinAnd(loads) + " " + unit
-	}
-	var answer string
-	switch {
-	case l.Status == NotTried:
-		return "Load: these runs allow no other load."
-	case l.Winner != "":
-		verb := "leads"
-		if l.Status == Reverses {
-			verb = "overtakes"
-		}
-		answer = fmt.Sprintf("%s, %s %s %s (%v)", at(l.At), l.Winner, verb, l.Losers[0], *l.Lead)
-		answer = prose.JoinAnd(append([]string{answer}, l.Losers[1:]...))
-	case l.Status == Undecided:
-		answer = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
-	case l.Status == NoLead && q.Tie != nil:
-		answer = "no load breaks the tie"
-	case l.Status == NoLead:
-		answer = "there is no ranking to reverse"
-	default:
-		answer = "the ranking holds"
-	}
-	comparison := message.Either(message.Text("use simulate run"), message.Text("choose the task “Compare”"))
-	return detail.Wording.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, %v with %v.",
-		l.From, l.To, unit, answer, comparison, advice)
 }
 
 func (l *Load) validate() error {

@@ -1,9 +1,13 @@
-package sensreport
+package senstext
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/analysis/sensreport"
+)
 
 // Renamed returns a copy of the report whose sentences and tables have other names for the protocols.
-func (r *Report) Renamed(name func(protocol string) string) *Report {
+func Renamed(r *sensreport.Report, name func(protocol string) string) *sensreport.Report {
 	n := renamer(name)
 	out := *r
 	out.Reversals, out.Questions = n.reversals(r.Reversals), slices.Clone(r.Questions)
@@ -29,7 +33,7 @@ func (n renamer) list(protocols []string) (names []string) {
 	return names
 }
 
-func (n renamer) reversals(all []Reversal) []Reversal {
+func (n renamer) reversals(all []sensreport.Reversal) []sensreport.Reversal {
 	all = slices.Clone(all)
 	for i := range all {
 		all[i].Winner, all[i].Loser = n(all[i].Winner), n(all[i].Loser)
@@ -38,7 +42,7 @@ func (n renamer) reversals(all []Reversal) []Reversal {
 }
 
 // question changes nothing that q shares with the original.
-func (n renamer) question(q *Question) {
+func (n renamer) question(q *sensreport.Question) {
 	q.First, q.Second = n.one(q.First), n.one(q.Second)
 	q.Ranking, q.Alternatives = slices.Clone(q.Ranking), slices.Clone(q.Alternatives)
 	for i := range q.Ranking {
@@ -48,7 +52,7 @@ func (n renamer) question(q *Question) {
 		q.Alternatives[i].Skipped = n.list(q.Alternatives[i].Skipped)
 	}
 	if q.Tie != nil {
-		q.Tie = &Tie{n.list(q.Tie.Protocols), n.reversals(q.Tie.Leads)}
+		q.Tie = &sensreport.Tie{Protocols: n.list(q.Tie.Protocols), Leads: n.reversals(q.Tie.Leads)}
 	}
 	if q.Load != nil {
 		load := *q.Load

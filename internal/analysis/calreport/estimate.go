@@ -1,8 +1,7 @@
 package calreport
 
 import (
-	"fmt"
-	"math"
+	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
@@ -35,26 +34,11 @@ func Estimates(metrics []metric.Metric, runs []*result.Result) (means, halves Va
 	return means, halves
 }
 
-// WithIntervals formats the measured value, the predicted value and the error of a metric. A value has its
-// confidence interval if that is known: "77.3 ±1%", "51.0% ±1.2", "172 ms ±9%".
-func (r *Row) WithIntervals(m metric.Metric) (measured, predicted, errorText string) {
-	errorText = "undefined"
-	if e, defined := r.Error(m); defined {
-		errorText = ErrorText(m, e)
+// RowOf returns the means of both sides. A run that has failed or committed nothing has no error.
+func RowOf(metrics []metric.Metric, measured, predicted []*result.Result) (row Row) {
+	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
+		row.Measured, _ = Estimates(metrics, measured)
+		row.Predicted, _ = Estimates(metrics, predicted)
 	}
-	return withInterval(m, r.Measured, r.MeasuredHalf), withInterval(m, r.Predicted, r.PredictedHalf), errorText
-}
-
-func withInterval(m metric.Metric, means, halves Values) string {
-	mean, hasMean := means[Key(m)]
-	switch half, hasHalf := halves[Key(m)]; {
-	case !hasMean:
-		return "–"
-	case !hasHalf || mean == 0:
-		return m.FormatCell(mean)
-	case m.Unit == metric.Share:
-		return fmt.Sprintf("%s ±%.1f", m.FormatCell(mean), 100*half)
-	default:
-		return fmt.Sprintf("%s ±%.0f%%", m.FormatCell(mean), math.Ceil(100*half/mean))
-	}
+	return row
 }

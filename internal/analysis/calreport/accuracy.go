@@ -1,6 +1,7 @@
 package calreport
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -62,4 +63,22 @@ func (r *Report) Summarize() {
 			r.Accuracy[Key(m)] = a
 		}
 	}
+}
+
+// Compared returns the metrics that have an Accuracy.
+func (r *Report) Compared() []metric.Metric {
+	return slices.DeleteFunc(slices.Clone(r.Metrics), func(m metric.Metric) bool { return r.Accuracy[Key(m)].Rows == 0 })
+}
+
+// WorstRows returns the held-out rows that have an error in m, the largest error first.
+func (r *Report) WorstRows(m metric.Metric) []Row {
+	size := func(r Row) float64 {
+		if e, defined := r.Error(m); defined && !r.UsedForFit {
+			return math.Abs(e)
+		}
+		return 0
+	}
+	rows := slices.DeleteFunc(slices.Clone(r.Rows), func(r Row) bool { return size(r) == 0 })
+	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(size(b), size(a)) })
+	return rows
 }

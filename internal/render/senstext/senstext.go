@@ -1,4 +1,5 @@
-package sensreport
+// Package senstext words a sensreport.Report for the terminal, the charts, the HTML report and the web UI.
+package senstext
 
 import (
 	"cmp"
@@ -8,13 +9,13 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
-	"interleave/txnproto/history"
 )
 
 // Detail selects how much of a report is shown, and how it names settings and commands.
@@ -33,7 +34,7 @@ var (
 )
 
 // Text returns the report in lines of at most width columns.
-func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
+func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) string {
 	var b strings.Builder
 	wrap := func(text string) {
 		if text != "" {
@@ -42,14 +43,14 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	}
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		wrap(r.Heading(q))
-		for _, s := range r.Sections(q, detail) {
+		wrap(Heading(r, q))
+		for _, s := range Sections(r, q, detail) {
 			wrap(s.Text)
 			if b.WriteString("\n"); s.Table != nil {
 				b.WriteString(indented(s.Table).Text(width) + "\n")
 			}
 		}
-		for _, line := range q.Findings(detail) {
+		for _, line := range Findings(q, detail) {
 			wrap(line)
 		}
 		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(detail.Program.Command(q.Command), width))
@@ -61,11 +62,11 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(detail.Program.Command(f.Command), width))
 	}
 	if detail.full {
-		for _, note := range r.Notes() {
+		for _, note := range Notes(r) {
 			wrap(note)
 		}
 	} else {
-		b.WriteString(style.Faint(r.Effort()+"    More: --details") + "\n")
+		b.WriteString(style.Faint(Effort(r)+"    More: --details") + "\n")
 	}
 	return b.String()
 }
@@ -74,7 +75,7 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 const ReproductionAdvice = "To reproduce an alternative, add its flags to:"
 
 // Heading states the ranking of a question.
-func (r *Report) Heading(q *Question) string {
+func Heading(r *sensreport.Report, q *sensreport.Question) string {
 	text := prose.Capitalized(r.Title)
 	if r.Title[0] == 'p' && r.Title[1] <= '9' { // p99
 		text = r.Title
@@ -93,7 +94,7 @@ func (r *Report) Heading(q *Question) string {
 		case i == len(q.Ranking)-1:
 		case row.LeadsNext:
 			text += ", ahead of"
-		case !q.Ranking[i+1].ranked():
+		case !q.Ranking[i+1].Ranked():
 			text += ";"
 		default:
 			text += ", level with"
@@ -102,76 +103,41 @@ func (r *Report) Heading(q *Question) string {
 	return text
 }
 
-// ranked reports whether the row takes part in the ranking.
-func (r *Row) ranked() bool { return r.Unranked == "" && r.Isolation != history.NoLevel.String() }
-
-// HasMargin reports whether Margin is a ratio of two values. It is not if one of the two leading protocols is unstable,
-// or has no valid value for another reason.
-func (q *Question) HasMargin() bool {
-	return !slices.ContainsFunc(q.Ranking, func(r Row) bool { return (r.Protocol == q.First || r.Protocol == q.Second) && r.Unranked != "" })
-}
-
 // render returns the Flags or the Refusal of an alternative in the wording of detail.
-func (q *Question) render(text string, detail Detail) string {
+func render(q *sensreport.Question, text string, detail Detail) string {
 	return detail.Wording.Render(q.Messages.Lookup(text))
 }
 
-func (q *Question) count(statuses ...Status) (n int) {
-	for _, a := range q.Alternatives {
-		if slices.Contains(statuses, a.Status) {
-			n++
-		}
-	}
-	return n
-}
-
-func (q *Question) countTried() int { return q.count(Holds, Reverses, Undecided, NoLead) }
-
-// Conclusion says whether the ranking of a question holds.
-func (r *Report) Conclusion(q *Question) string {
-	tried, reversing := q.countTried(), q.count(Reverses)
-	all := units.Plural(tried, "alternative")
-	switch {
-	case tried == 0:
+// conclusion says whether the ranking of a question holds.
+func conclusion(r *sensreport.Report, q *sensreport.Question) string {
+	all := units.Plural(q.CountTried(), "alternative")
+	switch q.Outcome() {
+	case sensreport.NothingTried:
 		return "No alternative could be tried."
-	case q.Second == "" && len(r.EffectTable(q, Brief).Rows) == 0:
+	case sensreport.Unmoved:
 		return "None of " + all + " moves it significantly."
-	case q.Second == "":
+	case sensreport.Moved:
 		return "Of " + all + ", these move it most:"
-	case q.Leads == 0:
+	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
-	case q.count(Holds) == 1 && tried == 1:
-		return "The ranking holds under the one alternative."
-	case q.count(Holds) == 0 && reversing == 0:
+	case sensreport.AllUndecided:
 		return "No reversal, but the ranking is undecided under every alternative."
-	case reversing == 0 && q.count(Undecided) == 0:
+	case sensreport.Robust:
+		if q.CountTried() == 1 {
+			return "The ranking holds under the one alternative."
+		}
 		return "The ranking holds under all " + all + "."
-	case reversing == 0:
-		return fmt.Sprintf("No reversal: the ranking holds under %d of %s, and is undecided under %d.", q.count(Holds), all, q.count(Undecided))
-	}
-	firstPlace := map[string]bool{}
-	for _, x := range r.ReversalsOf(q) {
-		if x.FirstPlace {
-			firstPlace[x.Flags] = true
+	case sensreport.PartlyUndecided:
+		return fmt.Sprintf("No reversal: the ranking holds under %d of %s, and is undecided under %d.", q.Count(sensreport.Holds), all, q.Count(sensreport.Undecided))
+	case sensreport.Reversed:
+		count := "none"
+		if n := r.CountNewLeaders(q); n > 0 {
+			count = strconv.Itoa(n)
 		}
+		return fmt.Sprintf("The ranking changes under %d of %s, and first place under %s.", q.Count(sensreport.Reverses), all, count)
+	default:
+		panic("senstext: unknown outcome")
 	}
-	count := "none"
-	if len(firstPlace) > 0 {
-		count = strconv.Itoa(len(firstPlace))
-	}
-	return fmt.Sprintf("The ranking changes under %d of %s, and first place under %s.", reversing, all, count)
-}
-
-// groupBy groups reversals by a key, in the order of its first occurrence.
-func groupBy[K comparable](all []Reversal, key func(Reversal) K) (groups [][]Reversal) {
-	for _, x := range all {
-		at := slices.IndexFunc(groups, func(g []Reversal) bool { return key(g[0]) == key(x) })
-		if at < 0 {
-			at, groups = len(groups), append(groups, nil)
-		}
-		groups[at] = append(groups[at], x)
-	}
-	return groups
 }
 
 // shareRows divides a number of rows evenly among groups of the given sizes, as far as they can use them.
@@ -188,10 +154,10 @@ func shareRows(sizes []int, rows int) []int {
 	return shown
 }
 
-// ReversalTable lists the reversals of a question by pair of protocols.
-func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
+// reversalTable lists the reversals of a question by pair of protocols.
+func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) *layout.Table {
 	t := &layout.Table{Heads: []string{"alternative", "lead", "reverses at", "loser's main overhead"}, Names: 1, Prose: 1}
-	all := groupBy(r.ReversalsOf(q), func(x Reversal) [2]string { return [2]string{x.Winner, x.Loser} })
+	all := r.ReversalsByPair(q)
 	groups := all[:min(len(all), detail.pairs)]
 	var sizes []int
 	for _, g := range groups {
@@ -205,7 +171,7 @@ func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
 		}
 		t.Add(title)
 		for _, x := range g[:shown] {
-			t.Add(q.render(x.Flags, detail), x.leadText(), x.Threshold.String(), x.Cause())
+			t.Add(render(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -241,23 +207,23 @@ func unbrokenFlags(flags string) string {
 }
 
 // leadText returns the lead, or a dash if the loser is not ranked.
-func (x *Reversal) leadText() string {
+func leadText(x sensreport.Reversal) string {
 	if x.Collapse != "" {
 		return "–"
 	}
-	return x.Lead.String()
+	return Factor(x.Lead)
 }
 
-// Cause says why the loser falls behind.
-func (x *Reversal) Cause() string {
+// cause says why the loser falls behind.
+func cause(x sensreport.Reversal) string {
 	if x.Collapse != "" || x.Overhead == nil {
 		return x.Collapse
 	}
 	return x.Overhead.Component + " " + units.Share(math.Round(100*x.Overhead.Share)/100)
 }
 
-// String returns the estimate, or else the range, or "" for nil.
-func (t *Threshold) String() string {
+// thresholdText returns the estimate, or else the range, or "" for nil.
+func thresholdText(t *sensreport.Threshold) string {
 	switch {
 	case t == nil:
 		return ""
@@ -268,12 +234,12 @@ func (t *Threshold) String() string {
 	}
 }
 
-// String returns the ratio as a factor.
-func (x Ratio) String() string {
+// Factor returns the ratio as a factor.
+func Factor(x sensreport.Ratio) string {
 	switch {
-	case x.Value >= MaxRatio:
-		return "≥" + strconv.Itoa(MaxRatio) + "×"
-	case x.Value <= 1.0/MaxRatio:
+	case x.Value >= sensreport.MaxRatio:
+		return "≥" + strconv.Itoa(sensreport.MaxRatio) + "×"
+	case x.Value <= 1.0/sensreport.MaxRatio:
 		return "≤0.01×"
 	case x.Value >= 10:
 		return fmt.Sprintf("%.0f×", x.Value)
@@ -282,59 +248,37 @@ func (x Ratio) String() string {
 	}
 }
 
-// LargestEffects returns the single alternatives that change the margin significantly, the largest change first.
-func (q *Question) LargestEffects() []Alternative {
-	const smallestShift = 1.05 // a smaller one may come from the short runs of the screening
-	all := slices.DeleteFunc(slices.Clone(q.Alternatives), func(a Alternative) bool {
-		return a.Combined || a.Margin == nil || a.Margin.Low <= q.Margin.High && a.Margin.High >= q.Margin.Low || q.Shift(&a) < smallestShift
-	})
-	slices.SortStableFunc(all, func(a, b Alternative) int { return cmp.Compare(q.Shift(&b), q.Shift(&a)) })
-	return all
-}
-
-// Label returns a protocol's name with its qualifier.
-func (q *Question) Label(protocol string) string {
-	if i := slices.IndexFunc(q.Ranking, func(r Row) bool { return r.Protocol == protocol }); i >= 0 {
-		return protocol + q.Ranking[i].Qualifier
-	}
-	return protocol
-}
-
-// Shift returns the factor, at least 1, by which an alternative changes the margin. REQUIRES: it has a margin.
-func (q *Question) Shift(a *Alternative) float64 {
-	return max(a.Margin.Value/q.Margin.Value, q.Margin.Value/a.Margin.Value)
-}
-
-// EffectTable lists the alternatives that move the metric of a single protocol most. It is empty for several.
-func (r *Report) EffectTable(q *Question, detail Detail) *layout.Table {
-	const moreThanReversals = 4 // the table has no titles
+// effectTable lists the alternatives that move the metric of a single protocol most. It is empty for several.
+func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) *layout.Table {
 	t := &layout.Table{Heads: []string{"alternative", r.Title, "change"}, Names: 1}
 	if q.Second != "" {
 		return t
 	}
-	for i, a := range q.LargestEffects() {
-		if i-moreThanReversals < detail.reversals && (detail.full || a.Margin.Seeds == q.Margin.Seeds) { // the others are estimates
-			change := "–"
-			if q.HasMargin() && a.Reason == "" {
-				change = a.Margin.asChange()
-			}
-			t.Add(q.render(a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
+	effects := q.MainEffects()
+	if detail.full {
+		effects = q.LargestEffects()
+	}
+	for _, a := range effects {
+		change := "–"
+		if q.HasMargin() && a.Reason == "" {
+			change = asChange(*a.Margin)
 		}
+		t.Add(render(q, a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
 	}
 	return t
 }
 
-func (x Ratio) asChange() string {
+func asChange(x sensreport.Ratio) string {
 	if x.Value >= 1 {
-		return x.String() + " better"
+		return Factor(x) + " better"
 	}
-	return Ratio{Value: 1 / x.Value}.String() + " worse"
+	return Factor(sensreport.Ratio{Value: 1 / x.Value}) + " worse"
 }
 
 // Findings returns sentences on the margin, on the alternatives without a verdict, and on what did not vary.
-func (q *Question) Findings(detail Detail) []string {
-	lines := q.only(false).alternativeFindings(detail)
-	for _, line := range q.only(true).alternativeFindings(detail) {
+func Findings(q *sensreport.Question, detail Detail) []string {
+	lines := alternativeFindings(only(q, false), detail)
+	for _, line := range alternativeFindings(only(q, true), detail) {
 		lines = append(lines, "Design choices. "+line)
 	}
 	if q.Fixed != nil {
@@ -344,14 +288,14 @@ func (q *Question) Findings(detail Detail) []string {
 		lines = append(lines, "Not tried: "+units.Plural(q.OmittedDesignChoices, "design choice")+", such as a protocol's parameters"+
 			detail.Wording.Render(message.CommandLineOnly(" (add --design-choices)")))
 	}
-	if slices.ContainsFunc(q.Ranking, func(r Row) bool { return r.Asynchronous }) {
+	if slices.ContainsFunc(q.Ranking, func(r sensreport.Row) bool { return r.Asynchronous }) {
 		lines = append(lines, label.AsyncNote)
 	}
 	return lines
 }
 
 // alternativeFindings returns sentences on the margin, and on the alternatives without a verdict.
-func (q *Question) alternativeFindings(detail Detail) (lines []string) {
+func alternativeFindings(q *sensreport.Question, detail Detail) (lines []string) {
 	add := func(title string, items []string) {
 		if more := len(items) - detail.listed; more > 0 {
 			items = append(items[:detail.listed], "and "+strconv.Itoa(more)+" more")
@@ -363,10 +307,10 @@ func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 	var largest []string
 	for _, a := range q.LargestEffects() {
 		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil && q.HasMargin() {
-			largest = append(largest, prose.Unbroken(q.render(a.Flags, detail)+" ("+cmp.Or(a.Unranked, a.Margin.String())+")"))
+			largest = append(largest, prose.Unbroken(render(q, a.Flags, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
 		}
 	}
-	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), largest)
+	add(fmt.Sprintf("The margin %s/%s (%s) moves most with", q.First, q.Second, Factor(q.Margin)), largest)
 
 	// In full, each reason has a line.
 	var titles []string
@@ -380,10 +324,10 @@ func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 		}
 		items[title] = append(items[title], item)
 	}
-	unbroken := func(a Alternative) string { return unbrokenFlags(q.render(a.Flags, detail)) }
-	margin := func(a Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
-	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
-		if a.Status == Undecided {
+	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(render(q, a.Flags, detail)) }
+	margin := func(a sensreport.Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
+	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b sensreport.Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
+		if a.Status == sensreport.Undecided {
 			list("Undecided", a.Reason, unbroken(a))
 		}
 	}
@@ -391,9 +335,9 @@ func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 		switch {
 		case a.Skipped == nil || a.Combined:
 		case len(a.Skipped) == len(q.Ranking):
-			list("Not possible", q.render(a.Refusal, detail), unbroken(a))
+			list("Not possible", render(q, a.Refusal, detail), unbroken(a))
 		default:
-			list("Not possible", q.render(a.Refusal, detail), unbroken(a)+" with "+prose.JoinAnd(a.Skipped))
+			list("Not possible", render(q, a.Refusal, detail), unbroken(a)+" with "+prose.JoinAnd(a.Skipped))
 		}
 	}
 	for _, title := range titles {
@@ -403,7 +347,7 @@ func (q *Question) alternativeFindings(detail Detail) (lines []string) {
 }
 
 // Effort says how many runs were executed, and by what.
-func (r *Report) Effort() string {
+func Effort(r *sensreport.Report) string {
 	text := units.Quantity(uint64(r.RunCount), "run", "runs")
 	if r.ModelRuns > 0 {
 		text += " (" + units.Count(uint64(r.RunCount-r.ModelRuns)) + " on hashicorp/raft, the rest on its model)"
@@ -412,7 +356,7 @@ func (r *Report) Effort() string {
 }
 
 // Notes returns sentences on the protocols' own settings and on the method.
-func (r *Report) Notes() (notes []string) {
+func Notes(r *sensreport.Report) (notes []string) {
 	for _, row := range r.Questions[0].Ranking {
 		if row.OwnSettings != nil {
 			notes = append(notes, row.Protocol+" runs with "+strings.Join(row.OwnSettings, ", ")+".")
@@ -421,5 +365,5 @@ func (r *Report) Notes() (notes []string) {
 	return append(notes,
 		"A reversal, or a lead that breaks a tie, is significant on fresh seeds, at 5% with a Bonferroni correction for the number of alternatives. "+
 			"Other margins and the values at which an order reverses are estimates from short runs.",
-		r.Effort()+".")
+		Effort(r)+".")
 }

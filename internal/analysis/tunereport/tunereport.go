@@ -1,5 +1,5 @@
-// Package tunereport holds the result of simulate tune, and writes it as text and JSON. The charts
-// and the HTML report read it too. The comments of the JSON fields appear in docs/reference/experiment-json.md.
+// Package tunereport holds the result of simulate tune and the conclusions that follow from it. Package tunetext words
+// them. The comments of the JSON fields appear in docs/reference/experiment-json.md.
 package tunereport
 
 import (
@@ -8,8 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/render/reportjson"
+	"interleave/internal/base/reportjson"
 	"interleave/txnproto/history"
 )
 
@@ -48,6 +49,14 @@ type Metric struct {
 	Unit     string               `json:"unit"`             // "txn/s", "ns", "share" or empty
 	Maximize bool                 `json:"higher_is_better"` // whether higher values are better
 	Format   func(float64) string `json:"-"`
+}
+
+// Kind returns Unit as a typed value.
+func (m *Metric) Kind() metric.Unit {
+	if unit, named := map[string]metric.Unit{Rate: metric.Rate, Time: metric.Time, Share: metric.Share}[m.Unit]; named {
+		return unit
+	}
+	return metric.Number
 }
 
 // Status is the conclusion of a search.
@@ -169,20 +178,9 @@ func (b *Best) UpperBound() bool { return b.Isolation == history.NoLevel.String(
 // Label is the protocol with its swept parts.
 func (b *Best) Label() string { return strings.TrimSpace(b.Protocol + " " + b.Parts) }
 
-// Name returns Label followed by Qualifier, with an asterisk if the protocol is weaker than serializable.
-func (b *Best) Name() string {
-	if b.Serializable() {
-		return b.Label() + b.Qualifier
-	}
-	if b.UpperBound() {
-		return b.Label() + b.Qualifier + " (no isolation) *"
-	}
-	return b.Label() + b.Qualifier + " *"
-}
-
 // Failed reports whether a search found no acceptable configuration, or a run failed a check.
 func (r *Report) Failed() bool {
-	return slices.ContainsFunc(r.Best, func(b Best) bool { return b.Status == Infeasible || b.Status == Unstable || b.Failures != nil })
+	return slices.ContainsFunc(r.Best, func(b Best) bool { return b.Status.Failed() || b.Failures != nil })
 }
 
 // Scenarios groups the searches by their swept settings, in order.

@@ -1,13 +1,14 @@
-// Package sensreport defines the result of simulate sensitivity, and writes it as JSON and as text.
-// The comments of the JSON fields appear in docs/reference/experiment-json.md.
+// Package sensreport holds the result of simulate sensitivity and the conclusions that follow from it. Package senstext
+// words them. The comments of the JSON fields appear in docs/reference/experiment-json.md.
 package sensreport
 
 import (
 	"io"
+	"slices"
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
-	"interleave/internal/render/reportjson"
+	"interleave/internal/base/reportjson"
 )
 
 // FormatVersion is the version of the JSON format.
@@ -166,4 +167,29 @@ func (r *Report) ReversalsOf(q *Question) (all []Reversal) {
 		}
 	}
 	return all
+}
+
+// Label returns a protocol's name with its qualifier.
+func (q *Question) Label(protocol string) string {
+	if i := slices.IndexFunc(q.Ranking, func(r Row) bool { return r.Protocol == protocol }); i >= 0 {
+		return protocol + q.Ranking[i].Qualifier
+	}
+	return protocol
+}
+
+// ReversalsByPair groups the reversals of a question by their winner and loser, the most important first.
+func (r *Report) ReversalsByPair(q *Question) [][]Reversal {
+	return groupBy(r.ReversalsOf(q), func(x Reversal) [2]string { return [2]string{x.Winner, x.Loser} })
+}
+
+// groupBy groups reversals by a key, in the order of its first occurrence.
+func groupBy[K comparable](all []Reversal, key func(Reversal) K) (groups [][]Reversal) {
+	for _, x := range all {
+		at := slices.IndexFunc(groups, func(g []Reversal) bool { return key(g[0]) == key(x) })
+		if at < 0 {
+			at, groups = len(groups), append(groups, nil)
+		}
+		groups[at] = append(groups[at], x)
+	}
+	return groups
 }

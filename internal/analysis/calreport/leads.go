@@ -2,7 +2,6 @@ package calreport
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 
 	"interleave/reports/result"
@@ -77,11 +76,6 @@ func LeadsOf(rows []Row) (l Leads) {
 		}
 	}
 	return l
-}
-
-// String gives the outcomes of the measured leads, and then the number of false ones.
-func (l Leads) String() string {
-	return fmt.Sprintf("%d of %d right, %d missed, %d reversed; %d false", l.Right, l.Right+l.Missed+l.Reversed, l.Missed, l.Reversed, l.False)
 }
 
 // Pairs counts the measured leads between different protocols whose other settings are equal. It is more lenient than
