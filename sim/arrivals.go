@@ -7,7 +7,7 @@ import (
 
 // divideArrivals assigns the arrivals of an open loop to zones, nodes and clocks in fixed proportions. Otherwise the
 // load on each zone, node or clock would depend on which sessions happen to be idle.
-func divideArrivals(r *run, cfg *client.Config) {
+func (r *run) divideArrivals(cfg *client.Config) {
 	clocks := r.stamping.Clocks
 	skewed := clocks != nil && clocks.Bound() > 0 && (r.protocol.Draws != 0 || r.protocol.System != nil)
 	cfg.Arrivals = clienthook.Arrivals{Rotate: skewed || cfg.AtNodes && r.spec.Machines > 1}

@@ -176,7 +176,7 @@ func (r *run) assemble() error {
 	report := reports.Config{
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
-		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: accountable(r),
+		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)
@@ -284,7 +284,7 @@ func (r *run) makeClients(info workloads.Info) {
 	if s.Rate == 0 {
 		cfg.MaxOpen = 0
 	} else {
-		divideArrivals(r, &cfg)
+		r.divideArrivals(&cfg)
 	}
 	if t := r.opt.Timeline; t != nil {
 		cfg.Observer, cfg.Watcher = &timelineObserver{r.collector, t, r.loop}, t

@@ -18,7 +18,7 @@ import (
 // faults, the clients also report to an auditor.
 func (r *run) startAudit(cfg *client.Config) {
 	if r.pilot == nil && r.retain == 0 {
-		r.ledger = audit.NewLedger(ledgerConfig(r))
+		r.ledger = audit.NewLedger(r.ledgerConfig())
 		cfg.Programs = r.ledger
 	}
 	if len(r.faults.plan) == 0 {
@@ -32,7 +32,7 @@ func (r *run) startAudit(cfg *client.Config) {
 }
 
 // ledgerConfig returns the configuration of the run's audit.Ledger.
-func ledgerConfig(r *run) audit.Config {
+func (r *run) ledgerConfig() audit.Config {
 	cfg := audit.Config{
 		Workload: r.workload, Clients: r.spec.Clients, ShardOf: r.placement.ShardOf, Now: r.loop.Now,
 		LogsInput: r.spec.Logic == "node" && execmode.Of(r.protocol).CanRunAtShards(),

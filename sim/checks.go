@@ -102,7 +102,7 @@ func hasCopies(s *spec.Run, cluster *nodes.Cluster, raftLibrary bool) bool {
 // accountable returns a function that reports whether every step of a request must account for its time. Timeouts,
 // retransmissions and crashes lose time that no message reports. It returns nil for the protocols of other modules,
 // whose interfaces do not oblige them to report their delays.
-func accountable(r *run) func() bool {
+func (r *run) accountable() func() bool {
 	for _, e := range registry.Selected(r.spec.Get) {
 		if e.Kind != registry.Workload {
 			return nil

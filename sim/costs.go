@@ -72,7 +72,7 @@ func (m *costMeter) collect() {
 // amount.
 //
 // REQUIRES: the run has reached its final state.
-func costBounds(r *run) (bounds []result.CostBound) {
+func (r *run) costBounds() (bounds []result.CostBound) {
 	s, meter := &r.spec, &r.window.costs
 	meter.collect()
 	h := audit.Hardware{
@@ -81,7 +81,7 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
 	h.Latch, h.RetryDiscount, h.RetryDelay = r.cluster.Config().Latch, s.RetryDiscount, shortestRetryDelay(s)
-	h.CPUMessage, h.MessageEnds, h.CPUApply, h.Followers = s.CPUMessage, chargeableEnds(r), s.CPUApply, h.Replicas/2
+	h.CPUMessage, h.MessageEnds, h.CPUApply, h.Followers = s.CPUMessage, r.chargeableEnds(), s.CPUApply, h.Replicas/2
 	// The rows of a scan are estimated from the leader's store, which a follower read may lack during a fault.
 	if !s.HasFaults() || s.LeaderReads() != nodes.ReadFollower {
 		h.CPURow, h.Shards = s.CPURow, uint64(s.Shards)
@@ -108,7 +108,7 @@ func costBounds(r *run) (bounds []result.CostBound) {
 
 // chargeableEnds returns audit.Hardware.MessageEnds. It is 0 under failure detection, when messages are also lost,
 // duplicated or discarded unread, and the network cannot tell periodic heartbeats from those that confirm a read.
-func chargeableEnds(r *run) uint64 {
+func (r *run) chargeableEnds() uint64 {
 	if nodes.DetectsFailures(r.cluster) {
 		return 0
 	}

@@ -20,10 +20,12 @@
 // window normally closes when runLength finds that enough requests have ended. It also closes when a fixed duration
 // has passed, or when the progressMonitor finds a stall. In each case, driver.end records the reason.
 //
-// Drain. The method finish calls measure to create the result from the window's statistics, and adds the notes. If
-// the run has faults, liveness.checkAndHeal heals the faults and checks that the cluster recovers. The clients then
-// start no more attempts, drain waits for the commits in progress, and awaitReplicas waits until every replica has
-// applied its log.
+// Diagnosis. The method finish calls measure to create the result from the window's statistics. The method observe
+// collects the other facts about the run in one plain value, from which package diagnosis derives the notes and advice.
+//
+// Drain. If the run has faults, liveness.checkAndHeal heals the faults and checks that the cluster recovers. The
+// clients then start no more attempts, drain waits for the commits in progress, and awaitReplicas waits until every
+// replica has applied its log.
 //
 // Checks. finalChecks.checkState compares the final data with the writes of the committed transactions, and
 // evaluates the workload's invariant. After execute has returned, runOn calls finalChecks.checkMeasurements to check

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/webcore"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
@@ -220,48 +219,4 @@ func (f *faults) describeActive() string {
 		return "; faults in effect: " + active.String()
 	}
 	return ""
-}
-
-// longerTimeout advises a longer RPC timeout for a run in which attempts timed out without a fault. The advised
-// timeout is never below the default. On a lossy network, longerTimeout gives no advice, because timing out and
-// retrying can be faster than waiting for a lost message to be retransmitted.
-func (f *faults) longerTimeout() (c note.Changes) {
-	const factor = 10
-	if f.spec.Loss > 0 {
-		return c
-	}
-	byDefault := *f.spec
-	byDefault.RPCTimeout = 0
-	return c.Set("rpc-timeout", oneDigit(max(factor*f.timeouts.RPC, byDefault.Timeouts().RPC)))
-}
-
-// The method note adds notes to the result for three cases: faults that did not act as planned, timeouts that no fault
-// explains, and clock jumps that are large enough to make leases unsafe.
-func (f *faults) note(report *reporter) {
-	in := f.injector
-	for _, late := range in.NotStarted() {
-		report.note(note.FaultNotStarted, note.Args{Subject: late.String(), Duration: late.At, Limit: f.driver.elapsed()})
-	}
-	if n := f.falseTimeouts; n > 0 {
-		report.note(note.FalseTimeouts, note.Args{Count: uint64(n), Limit: f.timeouts.RPC, Changes: f.longerTimeout()})
-	}
-	log := in.Log()
-	for _, applied := range log {
-		switch {
-		case applied.NoEffect:
-			report.note(note.FaultWithoutEffect, note.Args{Subject: applied.Fault.String(), Detail: applied.Targets})
-		case applied.Start < f.spec.Warmup && f.spec.Fault != "":
-			// Advise a warm-up that ends well before the first fault, so that the window includes some time without
-			// faults.
-			before := note.Changes{}.Set("warmup", oneDigit(log[0].Start/2))
-			report.note(note.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: f.spec.Warmup, Changes: before})
-		}
-	}
-	if node, setback := fault.LargestSetback(log, f.timeouts.Lease); setback >= f.timeouts.ClockMargin() {
-		risk := "stale reads are possible"
-		if f.spec.LeaderReads() == nodes.ReadIndex {
-			risk = "reads are safe, but a deposed coordinator can report a wrong outcome"
-		}
-		report.note(note.LeaseUnsafe, note.Args{Subject: txnproto.NodeID(node).String(), Duration: setback, Limit: f.timeouts.ClockMargin(), Detail: risk})
-	}
 }

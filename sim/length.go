@@ -4,30 +4,20 @@ import (
 	"math"
 	"time"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/base/note"
-	"interleave/internal/base/units"
+	"interleave/internal/analysis/diagnosis"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
 )
 
 // This file has the rules that end the warm-up and the measurement window. docs/concepts/statistics.md outlines the rules,
 // and scripts/validity measures the coverage of the resulting confidence intervals. The rules do not affect the
 // simulated events: a run has the same digest if the warm-up and the number of requests that the rules chose are
-// given explicitly.
+// given explicitly. Package diagnosis has the thresholds that also decide whether a run is reported as too short.
 
 const (
-	// These constants are lengths of the warm-up and of the window, in multiples of the mean age of the requests
-	// (requestStats.meanAge). An automatically extended run aims for a warm-up of warmupAges and a window of
-	// windowAges. Any run gets a warning if its warm-up is below shortWarmupAges, or its window is below
-	// shortWindowAges.
-	warmupAges, shortWarmupAges = 8, 3
-	windowAges, shortWindowAges = 24, 12
-
 	// A run with many clients may be shorter than its default lengths (spec.ShortestLength) if it has lasted
 	// settledAges mean ages. While throughput decays, the requests that are held up age with the run, which keeps the
 	// run below about half that number.
@@ -59,8 +49,6 @@ const (
 	// needs longRestartChain attempts, and an open loop whose requests queue. The window of either kind needs
 	// metastableRequests requests.
 	longRestartChain, metastableRequests = 100, 30_000
-	// classSamples is how many requests of each class a window needs.
-	classSamples = 10
 
 	// These constants limit the automatic extension of the warm-up and of the window. Each phase has a limit in
 	// requests, and a limit on requestStats.work, which counts operations plus one for each attempt. The limits in
@@ -133,7 +121,7 @@ func (l *runLength) settled(open []client.OpenRequest) bool {
 	mayThrash := m.blocking > float64(nearThrashingShare*m.response) && m.blocking < float64(pastThrashingShare*m.response)
 	// One deadlock can stall all clients until a timeout ends it. Such a stall matters even if it is rare, so the run
 	// must be several times as long as the protocol's timeouts.
-	mayStall := elapsed/warmupAges < nodes.LongestTimer(l.window.cluster)
+	mayStall := elapsed/diagnosis.WarmupAges < nodes.LongestTimer(l.window.cluster)
 	// If a request is far older than any that has ended, the tail of the latency has not been sampled.
 	unsampledTail := len(open) > 0 && now.Sub(open[0].Arrival) > 2*m.longestResponse
 	heavyTail := m.longestResponse.Seconds()*float64(l.clients.Ended()) > float64(heavyTailFactor*m.response)
@@ -194,7 +182,7 @@ func (l *runLength) warmupComplete() bool {
 		population = max(1, len(open))
 	}
 	return l.overloaded(open) ||
-		level && l.turnedOver(open, population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
+		level && l.turnedOver(open, population) && l.driver.elapsed()/diagnosis.WarmupAges >= l.stats.meanAge(now, open)
 }
 
 // rateIsStable reports whether the completion rate is about the same in the last two intervals between checks of the
@@ -263,12 +251,13 @@ func (l *runLength) windowExhausted(n uint64) bool {
 func (l *runLength) checkWindow(n uint64) {
 	now, open := l.loop.Now(), l.clients.Open()
 	age := l.stats.meanAge(now, open)
+	shortWarmup := diagnosis.WarmupTooShort(l.window.from.Sub(l.driver.began), now.Sub(l.window.from), age)
 	switch {
 	case l.overloaded(open):
 		l.driver.end(stopDone)
-	case l.shortened && !l.settled(open), l.warmupTooShort(age) && l.spec.ExtendsWarmup() && !l.warmupExhausted():
+	case l.shortened && !l.settled(open), shortWarmup && l.spec.ExtendsWarmup() && !l.warmupExhausted():
 		l.resumeWarmup() // slow requests appeared only after the warm-up had ended
-	case l.sampled(n) && l.rareClass() < 0 && now.Sub(l.window.from)/windowAges >= age:
+	case l.sampled(n) && diagnosis.RareClass(l.window.byClass, l.uncontended) < 0 && now.Sub(l.window.from)/diagnosis.WindowAges >= age:
 		l.driver.end(stopDone)
 	case n < tailRequests && !l.spec.PoolsSeeds():
 		l.requests = min(2*n, tailRequests)
@@ -308,24 +297,6 @@ func (l *runLength) minRequests() uint64 {
 	}
 }
 
-// rareClass returns the index of a class that has too few samples in the window, or -1 if there is none. It ignores
-// classes that occur neither in the window nor in the pilot run.
-func (l *runLength) rareClass() int {
-	for class, n := range l.window.byClass {
-		if n < classSamples && (n > 0 || l.uncontended[class] > 0) {
-			return class
-		}
-	}
-	return -1
-}
-
-// warmupTooShort reports whether the initial transient extends into the window, and the window is too short to make
-// the transient's effect negligible. The argument age is requestStats.meanAge.
-func (l *runLength) warmupTooShort(age time.Duration) bool {
-	const dilutingAges = 100
-	return l.window.from.Sub(l.driver.began)/shortWarmupAges < age && l.loop.Now().Sub(l.window.from)/dilutingAges < age
-}
-
 // endWhenPrecise schedules repeated checks of the confidence interval. The run ends at the first check that finds
 // the requested precision.
 func (l *runLength) endWhenPrecise() {
@@ -334,7 +305,7 @@ func (l *runLength) endWhenPrecise() {
 	h = l.loop.Handle("run.precision", func(uint64) {
 		// With a fixed warm-up, the window has no minimum length and only the precision decides. This reproduces the
 		// runs that earlier releases have stored.
-		long := !l.spec.ExtendsWarmup() || window/windowAges >= l.stats.meanAge(l.loop.Now(), l.clients.Open())
+		long := !l.spec.ExtendsWarmup() || window/diagnosis.WindowAges >= l.stats.meanAge(l.loop.Now(), l.clients.Open())
 		if long && l.collector.Precise(l.loop.Now(), l.spec.Precision) {
 			l.driver.end(stopDone)
 			return
@@ -343,59 +314,4 @@ func (l *runLength) endWhenPrecise() {
 		l.loop.At(l.window.from.Add(window), h, 0)
 	})
 	l.loop.At(l.window.from.Add(window), h, 0)
-}
-
-// advisor returns a lengthAdvisor for a run whose window has just closed with the result res.
-func (l *runLength) advisor(res *reports.Result, open []client.OpenRequest) lengthAdvisor {
-	return lengthAdvisor{l.spec, time.Duration(res.WarmupNS), time.Duration(res.WindowNS), l.collector.Ended(), l.stats.meanAge(l.loop.Now(), open)}
-}
-
-// noteUnsteady adds a note that explains why the run is not in a steady state. It advises a longer run if
-// that can help. A longer run cannot help if the backlog grows without bound, if a class never commits, or
-// if an open loop is at capacity.
-func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
-	res := report.result
-	args := note.Args{Detail: res.Unsteady}
-	a.age = max(a.age, time.Duration(res.OldestNS)) // the open requests are still getting older, so meanAge is an underestimate
-	switch {
-	case runset.TooShort(res) && len(res.NeverCommitted()) == 0 && l.spec.Rate == 0:
-		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(res.OldestNS) + ")"
-		args.Changes = a.steady(0)
-	case res.Unstable, len(res.NeverCommitted()) > 0, l.spec.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:
-	case l.collector.HasTransient(l.loop.Now()):
-		// An initial transient was found in the first half of the measurement window. Advise a warm-up as long as the
-		// current warm-up and window together, which is enough to cover the transient.
-		args.Changes = a.steady(a.warmup + a.window)
-	case l.spec.Rate == 0:
-		args.Changes = a.steady(0)
-	}
-	n := note.Unsteady.With(args)
-	res.Unsteady = n.Text
-	res.AddNotes(n)
-}
-
-// noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
-func (l *runLength) noteBeforeStart(report *reporter, a lengthAdvisor) {
-	if l.spec.Rate == 0 && a.warmup < a.startSpread() {
-		report.note(note.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: a.startSpread(), Changes: a.steady(0)})
-	}
-}
-
-// noteTooShort warns if the warm-up or the window is short relative to the mean age of the requests. It
-// also warns of a class with too few samples, and of drifting latency in an open loop.
-func (l *runLength) noteTooShort(report *reporter, a lengthAdvisor) {
-	const classMargin = 3
-	switch c, rare := &report.result.Confidence, l.rareClass(); {
-	case l.warmupTooShort(a.age):
-		report.note(note.WarmupTooShort, note.Args{Duration: a.warmup, Changes: a.steady(0)})
-	case a.window/shortWindowAges < a.age:
-		report.note(note.WindowTooShort, note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())})
-	case rare >= 0 && len(report.result.Classes) > 1:
-		n := l.window.byClass[rare]
-		report.note(note.RareClass, note.Args{
-			Subject: report.result.Classes[rare].Name, Count: uint64(n), Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
-		})
-	case l.spec.Rate > 0 && c.Batches > 0 && !c.LatencyNS.Known():
-		report.note(note.LatencyDrifts, note.Args{}) // no advice: an open loop at capacity never settles
-	}
 }

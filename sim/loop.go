@@ -3,13 +3,17 @@ package sim
 import (
 	"cmp"
 	"math"
-	"slices"
+	"strings"
 	"time"
 
+	"interleave/internal/analysis/diagnosis"
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/webcore"
 	"interleave/reports"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
+	"interleave/txnproto"
 )
 
 const (
@@ -78,11 +82,11 @@ func (r *run) closeWorkload() {
 // drain runs events after the measurement until done returns true or a timeout expires. It reports whether
 // done returned true.
 func (r *run) drain(done func() bool, batch int) bool {
-	return r.driver.drive(done, batch, drainBound(r))
+	return r.driver.drive(done, batch, r.drainBound())
 }
 
 // drainBound returns a time within which a correct cluster finishes its work in progress.
-func drainBound(r *run) time.Duration {
+func (r *run) drainBound() time.Duration {
 	network := r.net.Config()
 	slowest := max(time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), r.net.LongestRetransmission(), tailLatency(network))
 	// A distant follower that is behind receives only a few entries per round trip, so it needs many round
@@ -138,7 +142,8 @@ func (r *run) finish() error {
 	}
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
-	r.measure(now, open, waiting)
+	control := r.cluster.Control()
+	r.measure(now, open, waiting, &control)
 	// Availability is computed only for a run with faults. The web UI's smaller WebAssembly build (webcore.Enabled)
 	// cannot run faults; see faults.start.
 	if r.hasFaults && !webcore.Enabled {
@@ -148,11 +153,7 @@ func (r *run) finish() error {
 		return err
 	}
 	r.progress.explainStop(open, waiting)
-	r.faults.note(&r.reporter)
-	r.noteUnused()
-	r.noteServer()
-	r.noteRunLength(open)
-	r.result.AddNotes(slices.Concat(loadOf(r).bottlenecks(), biases(r), placementNotes(r), departureNotes(r), replacementNotes(&r.spec))...)
+	diagnosis.Diagnose(r.result, r.observe(open, &control))
 	if r.driver.stop == stopZeroTimeLoop && r.recorder != nil {
 		r.recorder.MarkUnfinished()
 	}
@@ -190,7 +191,7 @@ func (r *run) finish() error {
 		return err
 	}
 	if r.ledger != nil {
-		r.result.Costs = costBounds(r)
+		r.result.Costs = r.costBounds()
 	}
 	r.reportFinalState()
 	return nil
@@ -231,4 +232,31 @@ func (r *run) reportFinalState() {
 	}
 	// The digest also covers the attempts and the writes that completed during the drain.
 	r.result.Digest = r.collector.Digest()
+}
+
+// noteWorkload adds the workload's notes on the final state. A workload provides typed notes through its method
+// Notes, or only their text through the older method Left. The text from Left takes precedence, because a workload
+// in another module may embed a built-in workload and override only Left.
+func (r *run) noteWorkload() {
+	var notes []note.Note
+	if w, ok := r.workload.(interface {
+		Notes(final txnproto.View) []note.Note
+	}); ok {
+		notes = w.Notes(r.cluster.View())
+	}
+	if w, ok := r.workload.(interface {
+		Left(final txnproto.View) string
+	}); ok {
+		var texts []string
+		for line := range strings.Lines(w.Left(r.cluster.View())) {
+			texts = append(texts, strings.TrimSpace(line))
+		}
+		notes = note.Match(texts, notes, r.spec.Protocol)
+	}
+	if w, ok := r.workload.(interface{ Messages() message.Catalog }); ok {
+		for _, m := range w.Messages() { // order: each message has its own key
+			r.result.Messages().Add(m)
+		}
+	}
+	r.result.AddNotes(notes...)
 }

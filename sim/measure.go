@@ -14,7 +14,7 @@ import (
 )
 
 // measure creates the result from the statistics of the window, which ends at now.
-func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
+func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, control *txnproto.ControlStats) {
 	var busy, work time.Duration
 	for n := range r.spec.Machines {
 		w := r.cluster.Work(txnproto.NodeID(n))
@@ -27,10 +27,9 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 	res := r.collector.Finish(now, openRecords(open, waiting))
 	res.WarmupNS = int64(r.window.from.Sub(r.driver.began))
 	runset.MarkCensored(res)
-	control := r.cluster.Control()
-	res.SetControl(&control)
+	res.SetControl(control)
 	res.SetOperations(r.cluster.Decided())
-	res.Resources, res.FollowerReads, res.RegionLoss = r.resources(), r.followerReads(), regionLoss(r)
+	res.Resources, res.FollowerReads, res.RegionLoss = r.resources(), r.followerReads(), r.regionLoss()
 	if res.Zones != nil {
 		res.SetZoneBytes(r.zones.Names, r.net.ZoneBytes())
 		res.Zones.Placement = placementOf(r.cluster)
@@ -104,7 +103,7 @@ func (r *run) resources() reports.Resources {
 				QueueMean: s.MeanQueue(), QueueMax: s.MaxQueue,
 			})
 		}
-		res.Stations = append(res.Stations, stageStations(r, id)...)
+		res.Stations = append(res.Stations, r.stageStations(id)...)
 	}
 	addServices(&res, r.cluster)
 	for _, k := range r.net.Stats().Kinds {

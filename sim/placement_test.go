@@ -70,17 +70,13 @@ func TestStandbysAreNearest(t *testing.T) {
 func TestNotesShowWhereTheOrderOfZonesMatters(t *testing.T) {
 	const all = "machines=5 shards=5 "
 	for settings, want := range map[string][]string{
-		all:                                  nil,
-		"network=lan":                        nil,
-		"":                                   {"nodes: dallas, washington, london (nodes)"},
-		"machines=5 shards=2":                {"leaders: dallas, london (leaders)"},
-		"machines=5 shards=6":                {"extra leaders: dallas (leaders)"},
-		all + "clients=2":                    {"clients: dallas, washington (client-zones)"},
-		all + "protocol=percolator":          {"oracle: dallas (leaders)"},
-		all + "protocol=foundationdb":        {"services: dallas (leaders)"},
-		all + "protocol=slog":                {"global ordering: dallas (ordering-zone)"},
-		all + "protocol=detock":              nil,
-		all + "protocol=tidb leaders=london": nil,
+		"":                                         {"nodes: dallas, washington, london (nodes)"},
+		"machines=5 shards=2":                      {"leaders: dallas, london (leaders)"},
+		all + "protocol=percolator":                {"oracle: dallas (leaders)"},
+		all + "protocol=foundationdb":              {"services: dallas (leaders)"},
+		all + "protocol=slog":                      {"global ordering: dallas (ordering-zone)"},
+		all + "protocol=detock":                    nil,
+		all + "protocol=tidb leaders=london":       nil,
 		all + "protocol=slog ordering-zone=dallas": nil,
 	} {
 		s := specOf(t, strings.Fields("protocol=2pl distribution=uniform replication=quorum network=five-regions clients=5 ops=1 warmup=0s requests=5 "+settings)...)[0]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/tally"
@@ -175,7 +176,8 @@ func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, abor
 }
 
 func (p *progressMonitor) advice() message.Message {
-	return livelockAdvice(p.spec, p.cluster.Config().Net.Config())
+	settings := observeSettings(p.spec, p.cluster.Config().Net.Config())
+	return diagnosis.LivelockAdvice(&settings)
 }
 
 // explainAborts returns text that names the main abort reason. If the workload has several classes and exactly one

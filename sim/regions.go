@@ -8,7 +8,7 @@ import (
 // regionLoss returns the worst data loss that the failure of one region could have caused during the window, as a
 // number of committed transactions and as a period of time. It returns nil if there is only one region, or if
 // commits are durable in several regions.
-func regionLoss(r *run) *result.RegionLoss {
+func (r *run) regionLoss() *result.RegionLoss {
 	if !r.spec.LogsWithinZones() || len(r.zones.Names) == 1 {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
 	"interleave/internal/base/webcore"
@@ -99,7 +100,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 	} else if err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
-	r.explainClockBound()
+	diagnosis.ExplainClock(r.result, r.observeClock())
 	r.checks.list(r.liveness.skipped)
 	if opt.Wall {
 		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan), max(heap, process.HeapBytes()))
@@ -168,7 +169,7 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 	}
 }
 
-// describe records the spec, the command line, the version and the execution mode in the result.
+// describe records the spec, the command line, the fixed settings, the version and the execution mode.
 func (r *run) describe() error {
 	text, err := json.Marshal(r.spec)
 	if err != nil {
@@ -176,6 +177,7 @@ func (r *run) describe() error {
 	}
 	r.result.Spec = text
 	r.result.Command = r.spec.Command()
+	r.result.FixedSettings = r.spec.FixedSettings()
 	r.result.Version = Version
 	r.result.Execution = r.execution()
 	return nil

@@ -17,7 +17,7 @@ import (
 // Each instance of a service gets a machine. So does each spare (see commit.Spare), and each standby of a service
 // that elects its leader (see commit.Elected).
 func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
-	types, placer := r.spec.Services(), newServicePlacer(r, n)
+	types, placer := r.spec.Services(), r.newServicePlacer(n)
 	names := commit.ServiceNames(types)
 	spareSets := min(placer.members, len(placer.zones)) - 1
 	var services []servicenode.Config
@@ -60,7 +60,7 @@ type servicePlacer struct {
 // as a shard has replicas, so that it tolerates as many failures as a shard. The minimum is three machines, which
 // tolerate one failure. If service failover is off, or if the run's faults cannot make a standby necessary, the
 // service gets a single machine.
-func newServicePlacer(r *run, n *netsim.Config) servicePlacer {
+func (r *run) newServicePlacer(n *netsim.Config) servicePlacer {
 	t := r.faults.timeouts
 	p := servicePlacer{
 		net: n, zones: r.zones.Neighbours(r.zones.Primary()), members: 1,

@@ -57,6 +57,6 @@ func (r *run) placeOracle(n *netsim.Config) *nodes.OracleConfig {
 	if !r.spec.HasOracle() {
 		return nil
 	}
-	placer := newServicePlacer(r, n)
+	placer := r.newServicePlacer(n)
 	return &nodes.OracleConfig{Site: placer.add(0), Standbys: placer.addStandbys(), Service: r.spec.OracleService, MayFail: r.faults.plan.MayReachOracle()}
 }

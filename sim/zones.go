@@ -42,22 +42,6 @@ func weightedZones(l *zones.Layout, clients int) []uint8 {
 	return indexes
 }
 
-// zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should have
-// clients if the setting client-zones lists the zone. Without that setting, an open loop should have clients in
-// every zone, so that the arrivals are divided equally among the zones.
-func zonesWithoutClients(l *zones.Layout, s *spec.Run) (names []string) {
-	if l.Clients == nil && s.Rate == 0 {
-		return nil
-	}
-	withClients := l.ClientZones(s.Clients)
-	for _, z := range l.ClientZones(l.Cycle()) {
-		if !slices.Contains(withClients, z) {
-			names = append(names, l.Names[z])
-		}
-	}
-	return names
-}
-
 // placementOf returns the zones of the replicas and of the services, without standbys.
 func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 	cfg := cluster.Config()

@@ -21,9 +21,9 @@ var fixedDurations = []struct{ reason, names string }{
 		innodb.defaultPurgeDelay netsim.presetLoopback netsim.presetRetransmit replication.defaults fault.ClockJump fault.kinds`},
 	{"a limit on a setting", "netsim.Validate replica.longestInterval topology.Tick workloads.parseCourseTimes"},
 	{"a conversion of units, or rounding", `netsim.config pgbench.sleepUnits foundationdb.lifetime foundationdb.receive
-		postgres.OnWait fault.Draw sim.roundedUp sim.explain sim.meanAge sim.adviseLongerDuration`},
+		postgres.OnWait fault.Draw sim.explain sim.meanAge sim.adviseLongerDuration`},
 	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes workloads.Standard workloads.terminalPause"},
-	{"a threshold of a note or a metric", "sim.minOutage sim.shortBackoff foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
+	{"a threshold of a note or a metric", "sim.minOutage foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
 	{"when a run ends, or is checked", `sim.firstPrecisionCheck sim.progressCheckEvery sim.drainTimeout sim.stallTimeout
 		sim.watchdogInterval sim.checkWarmup sim.checkWarmupAt sim.recoveryTime sim.drainBound sim.tailLatency`},
 	{"outside the measurement window", "replication.settleEvery client.closeEvery sim.idleTime sim.startSpread"},

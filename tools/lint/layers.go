@@ -227,8 +227,8 @@ func (z zone) holds(dir string) bool {
 var (
 	// core is what the event loop calls: single-threaded state machines.
 	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/check", "internal/engine/codec", "internal/engine/fault", "internal/engine/storage", "internal/sql", "internal/analysis", "internal/render", "internal/course/schedule", "internal/course/trace", "internal/course/render", "internal/course/run", "txnproto", "nodes", "workloads", "reports"}
-	// floatCore is where a floating-point result reaches the simulation.
-	floatCore = zone{"sim", "txnproto", "nodes", "workloads", "internal/engine/storage", "internal/sql", "internal/course"}
+	// floatCore is where a floating-point result reaches the simulation or its notes.
+	floatCore = zone{"sim", "txnproto", "nodes", "workloads", "internal/engine/storage", "internal/sql", "internal/course", "internal/analysis/diagnosis"}
 )
 
 // raftHost reports whether a file hosts the real raft library, which brings

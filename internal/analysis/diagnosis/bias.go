@@ -1,4 +1,4 @@
-package sim
+package diagnosis
 
 import (
 	"slices"
@@ -9,38 +9,53 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
 	"interleave/internal/engine/fault"
-	"interleave/reports"
-	"interleave/sim/spec"
+	"interleave/reports/result"
 	"interleave/txnproto/client"
 	"interleave/txnproto/wire"
 )
 
 // biases returns a note for each combination of settings that distorts the run's result.
-func biases(r *run) (notes []note.Note) {
-	s, net := &r.spec, r.net.Config()
+func (r *run) biases() (notes []note.Note) {
+	s, l := &r.Settings, &r.Placement.Zones
 	// Advise as many nodes as there are zones, but only if the shards have more replicas in total than there are nodes
 	// now. Otherwise the additional nodes would hold no replica.
-	if n := len(net.Zones); s.Machines < min(n, s.Shards*s.CopiesOfShard()) && r.zones.Clients == nil {
+	if n := len(l.Names); s.Machines < min(n, s.Shards*s.CopiesOfShard) && l.Clients == nil {
 		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(n), Changes: note.Changes{}.Set("nodes", strconv.Itoa(n))}))
 	}
-	if empty := zonesWithoutClients(r.zones, s); empty != nil {
-		enough := note.Changes{}.Set("clients", strconv.Itoa(clientsForAllZones(r.zones)))
+	if empty := zonesWithoutClients(l, s); empty != nil {
+		enough := note.Changes{}.Set("clients", strconv.Itoa(clientsForAllZones(l)))
 		notes = append(notes, note.ZonesWithoutClients.With(note.Args{Detail: strings.Join(empty, ", "), Changes: enough}))
 	}
-	if s.Loss > 0 || slices.ContainsFunc(r.faults.plan, func(f fault.Fault) bool { return f.Kind.Name == "loss" }) {
+	if s.Loss > 0 || slices.ContainsFunc(r.Faults.Plan, func(f fault.Fault) bool { return f.Kind.Name == "loss" }) {
 		notes = append(notes, note.NoCongestionControl.With(note.Args{}))
 	}
-	if r.protocol.AwaitsRetries && retriesAreLate(r.result, s) {
+	if r.Protocol.AwaitsRetries && retriesAreLate(r.result, s) {
 		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
 	}
 	// A failed run gets no note that advises a longer backoff, because the verdict's explanation already gives that
 	// advice.
 	if res := r.result; retriesInterfere(res) && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
-		if args, short := shortBackoff(s, net); short {
+		if args, short := shortBackoff(s); short {
 			notes = append(notes, note.ShortBackoff.With(args))
 		}
 	}
 	return notes
+}
+
+// zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should have
+// clients if the setting client-zones lists the zone. Without that setting, an open loop should have clients in
+// every zone, so that the arrivals are divided equally among the zones.
+func zonesWithoutClients(l *zones.Layout, s *Settings) (names []string) {
+	if l.Clients == nil && s.Rate == 0 {
+		return nil
+	}
+	withClients := l.ClientZones(s.Clients)
+	for _, z := range l.ClientZones(l.Cycle()) {
+		if !slices.Contains(withClients, z) {
+			names = append(names, l.Names[z])
+		}
+	}
+	return names
 }
 
 // clientsForAllZones returns the smallest number of clients that gives every client zone at least one client.
@@ -52,7 +67,7 @@ func clientsForAllZones(l *zones.Layout) int {
 // retriesAreLate reports whether late retries slow down a protocol that waits for every aborted request to be
 // retried. Retries count as late if backoffs take a fifth of the measurement window. They also count as late if a
 // request has reached the retry limit, because that request is never retried.
-func retriesAreLate(res *reports.Result, s *spec.Run) bool {
+func retriesAreLate(res *result.Result, s *Settings) bool {
 	if res.AbortedAttempts == 0 {
 		return false
 	}
@@ -63,12 +78,15 @@ func retriesAreLate(res *reports.Result, s *spec.Run) bool {
 		backoffs >= float64(res.WindowNS)/5 && backoffs/float64(res.AbortedAttempts) >= float64(0.4*float64(res.Latency.MeanNS))
 }
 
+// retrySettings delay or limit retries.
+var retrySettings = []string{"backoff", "backoff-max", "jitter", "max-attempts"}
+
 // immediateRetries returns the changes of settings that make clients retry immediately and without limit. The
 // changes also remove the backoff settings, which are invalid with immediate retries.
-func immediateRetries(s *spec.Run) note.Changes {
+func immediateRetries(s *Settings) note.Changes {
 	c := note.Changes{}.Set("retry", "immediate")
-	for _, name := range []string{"backoff", "backoff-max", "jitter", "max-attempts"} {
-		if s.Changes(name) {
+	for _, name := range retrySettings {
+		if slices.Contains(s.Changed, name) {
 			c = c.Omit(name)
 		}
 	}

@@ -1,4 +1,4 @@
-package sim
+package diagnosis
 
 import (
 	"cmp"
@@ -9,9 +9,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports"
-	"interleave/sim/netsim"
-	"interleave/sim/spec"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
@@ -22,7 +20,7 @@ import (
 // Under timestamp ordering, the reads of a retry abort older writers. Under no-wait locking, the locks that a retry
 // acquires abort other transactions. Under the other protocols, a failed attempt does little harm, so a backoff only
 // replaces failed attempts with idle time.
-func retriesInterfere(res *reports.Result) bool {
+func retriesInterfere(res *result.Result) bool {
 	const (
 		// These are the minimum abort ratio under timestamp ordering, the minimum abort ratio under no-wait locking,
 		// and the minimum share of wasted work. In runs below these thresholds, a longer backoff had no measurable
@@ -34,15 +32,15 @@ func retriesInterfere(res *reports.Result) bool {
 	)
 	mostly := func(reason txnproto.AbortReason) bool { return 2*res.Aborts[reason.String()] > tally.Sum(res.Aborts) }
 	return (mostly(txnproto.TSOrder) && res.AbortRatio >= timestampAborts || mostly(txnproto.NoWait) && res.AbortRatio >= noWaitAborts) &&
-		res.WastedWork >= wasted && slices.ContainsFunc(res.Classes, func(k reports.Class) bool { return k.OpsMean >= severalOps })
+		res.WastedWork >= wasted && slices.ContainsFunc(res.Classes, func(k result.Class) bool { return k.OpsMean >= severalOps })
 }
 
 // shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs into the
 // same conflict again. If so, the returned note.Args hold the setting that limits the backoff, and the advised
 // changes.
-func shortBackoff(s *spec.Run, net *netsim.Config) (args note.Args, short bool) {
+func shortBackoff(s *Settings) (args note.Args, short bool) {
 	const trips = 10 // a transaction takes about this many round trips
-	trip := units.ThreeDigits(net.LongestRoundTrip())
+	trip := units.ThreeDigits(s.RoundTrip)
 	args = note.Args{Setting: "backoff-max", Value: units.Duration(s.BackoffMax), Duration: s.BackoffMax, Limit: trip}
 	switch {
 	case s.Retry == client.RetryImmediate:
@@ -74,12 +72,12 @@ func oneDigit(d time.Duration) string {
 	return units.Duration(d.Round(unit))
 }
 
-// livelockAdvice advises settings that end a livelock: a lower multiprogramming level (MPL) and, if the backoff is
+// LivelockAdvice advises settings that end a livelock: a lower multiprogramming level (MPL) and, if the backoff is
 // short, a longer backoff. Neither change is enough alone. A low MPL is not enough, because even two transactions
 // can abort each other forever if they retry immediately. A longer backoff is not enough, because many concurrent
 // transactions would need a backoff of minutes.
-func livelockAdvice(s *spec.Run, net *netsim.Config) message.Message {
-	args, short := shortBackoff(s, net)
+func LivelockAdvice(s *Settings) message.Message {
+	args, short := shortBackoff(s)
 	switch concurrent := min(s.Clients, cmp.Or(s.MPL, s.Clients)); {
 	case concurrent > 2:
 		args.Changes = args.Changes.Set("mpl", "2")

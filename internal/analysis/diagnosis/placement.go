@@ -1,4 +1,4 @@
-package sim
+package diagnosis
 
 import (
 	"slices"
@@ -7,13 +7,12 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
-	"interleave/sim/spec"
 )
 
 // placementNotes returns a note for each part of the run whose zones follow from the order in which the network
 // lists its zones. Each note names the setting that places the part explicitly.
-func placementNotes(r *run) (notes []note.Note) {
-	l, s := r.zones, &r.spec
+func (r *run) placementNotes() (notes []note.Note) {
+	l, s := &r.Placement.Zones, &r.Settings
 	if len(l.Names) == 1 {
 		return nil
 	}
@@ -34,14 +33,14 @@ func placementNotes(r *run) (notes []note.Note) {
 	if l.Clients == nil && s.Clients < len(l.Names) {
 		add("clients", "client-zones", l.Names[:s.Clients])
 	}
-	if l.Leaders == nil && !s.FullyReplicated() {
-		if len(s.Services()) > 0 {
+	if l.Leaders == nil && !s.FullyReplicated {
+		if r.Placement.HasServices {
 			add("services", "leaders", l.Names[:1])
-		} else if s.HasOracle() {
+		} else if r.Placement.HasOracle {
 			add("oracle", "leaders", l.Names[:1])
 		}
 	}
-	if s.Uses("ordering-zone") && !s.Changes("ordering-zone") {
+	if r.Placement.DefaultOrderingZone {
 		add("global ordering", "ordering-zone", l.Names[:1])
 	}
 	return notes
@@ -70,18 +69,4 @@ func zoneList(names []string) string {
 		return strings.Join(names, ", ")
 	}
 	return strings.Join(names[:shown], ", ") + " and " + strconv.Itoa(len(names)-shown) + " more"
-}
-
-// whyPlacementIsDefault explains that a setting had no effect, if the run's replicas and services would be in the
-// same places with the setting at its default.
-func whyPlacementIsDefault(r *run, reset func(*spec.Run)) string {
-	byDefault := r.spec.Clone()
-	reset(&byDefault)
-	l, _ := byDefault.Zones() // the run's own zones are valid
-	// The sites of the services follow those of the nodes and the clients. Services take a prefix of Neighbours.
-	services := r.net.Config().Sites[r.spec.Machines+len(l.Names):]
-	n := len(slices.Compact(slices.Sorted(slices.Values(services))))
-	sameServices := slices.Equal(r.zones.Neighbours(l.Primary())[:n], l.Neighbours(l.Primary())[:n])
-	sameReplicas := slices.EqualFunc(replicaNodes(r.zones, &r.spec), replicaNodes(l, &byDefault), slices.Equal)
-	return when(sameServices && sameReplicas, "(the default placement is the same)")
 }

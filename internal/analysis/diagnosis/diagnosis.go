@@ -1,0 +1,57 @@
+// Package diagnosis has the rules that explain a run to its user: what limited it, whether it was long enough, which
+// settings distorted it or had no effect, and what to change. No rule changes a run's verdict.
+//
+// A rule reads only the run's result and its [Observations], so it can be tested without simulating. Package sim
+// collects the observations, and package note has the wording.
+package diagnosis
+
+import (
+	"slices"
+
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+)
+
+// run is what the rules know about one run.
+type run struct {
+	*Observations
+	result *result.Result
+}
+
+// Diagnose adds the notes on a run to its result, and decides whether the run is reported as unsteady. The order of the
+// notes is part of a stored result.
+//
+// REQUIRES: the result has the measurements of the window, and the verdict of a stall or a livelock if there was one.
+func Diagnose(res *result.Result, o *Observations) {
+	r := &run{o, res}
+	r.noteFaults()
+	r.noteUnused()
+	if server := r.text(o.Protocol.Server); server != "" {
+		r.note(note.ModelledServer, note.Args{Detail: server})
+	}
+	r.noteRunLength()
+	res.AddNotes(slices.Concat(r.bottlenecks(), r.biases(), r.placementNotes())...)
+	r.noteDepartures()
+}
+
+// noteDepartures notes how the run differs from what a reader would assume. That includes reconnaissance, which
+// published evaluations often omit, and the built-ins that another module has replaced.
+func (r *run) noteDepartures() {
+	for _, d := range r.Protocol.Departures {
+		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, Detail: r.text(d)})
+	}
+	if r.Used.Reconnaissance {
+		r.note(note.Reconnaissance, note.Args{})
+	}
+	for _, e := range r.Extensions {
+		if e.Replaces {
+			r.result.AddNotes(e.Note())
+		}
+	}
+}
+
+func (r *run) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
+
+// text returns m as a string, and stores m in the result so that each user interface can render it in its own way.
+func (r *run) text(m message.Message) string { return r.result.Messages().Add(m) }

@@ -1,0 +1,146 @@
+package diagnosis
+
+import (
+	"time"
+
+	"interleave/internal/base/message"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/zones"
+	"interleave/internal/engine/fault"
+	"interleave/nodes"
+	"interleave/sim/station"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+)
+
+// Observations are the facts about a run that the rules need in addition to its result. They are taken when the
+// measurement window closes, and share no mutable state with the engine.
+type Observations struct {
+	Settings   Settings
+	Protocol   Protocol
+	Window     Window
+	Load       Load
+	Used       Used
+	Placement  Placement
+	Faults     Faults
+	Extensions []registry.Extension // the parts of the run that other modules have registered
+}
+
+// Settings are the settings that the rules read. A field without a comment has the value of the field or method of
+// spec.Run with the same name, or the mean if that is a distribution.
+type Settings struct {
+	Changed []string // those of [WatchedSettings] that do not have their default
+
+	Protocol, Logic, Replication, WaitClause      string
+	Shards, Replicas, CopiesOfShard, Machines     int
+	Clients, PerClient, MPL, MaxOpen, MaxAttempts int
+	Rate, Loss, Precision                         float64
+	FullyReplicated                               bool
+	LeaderReads                                   nodes.ReadPath
+	Timestamps                                    client.TimestampSource
+	Retry                                         client.RetryPolicy
+
+	Backoff, BackoffMax, Think, StartSpread           time.Duration
+	Warmup, Duration, MaxVirtualTime, StarvationAfter time.Duration
+	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply      time.Duration
+	Fsync, LocalLatency                               time.Duration
+
+	RoundTrip          time.Duration // the longest in the network
+	Loopback           time.Duration // the mean latency within a node, which the network can hold below LocalLatency
+	FormerLocalLatency bool          // LocalLatency is the default of an earlier version
+	SQL                bool          // the workload is the built-in one that runs SQL scripts
+}
+
+// Protocol describes the protocol as the run executed it.
+type Protocol struct {
+	// These fields are those of txnproto.Protocol.
+	Name                                   string
+	Draws                                  txnproto.Draws
+	Stages                                 []txnproto.Stage
+	WaitClauses, Priorities, AwaitsRetries bool
+
+	InOrder           bool              // nodes execute whole transactions in a sequenced order
+	OrderMatters      bool              // a transaction's operations cannot be reordered
+	BuiltInCommit     bool              // the commit protocol has the name of a built-in one
+	AvoidsReplication string            // why commits do not wait for replicas; "" if they do
+	Epoch             time.Duration     // of the sequencer; 0 if there is none
+	Server            message.Message   // the modelled database server, if the protocol can model several
+	Departures        []message.Message // the differences from the published design that affected this run
+}
+
+// Window describes the measurement window.
+type Window struct {
+	Length    time.Duration // the time since the warm-up ended or, if it never did, since the clients started
+	MeanAge   time.Duration // of the open requests
+	ByClass   []uint64      // the number of requests of each class that ended in the window
+	Finite    bool          // the workload has a fixed number of requests, or ran out of work
+	Precise   bool          // the run reached the precision that it asked for
+	Transient bool          // the run is unsteady, with an initial transient in the first half of the window
+
+	Uncontended        []time.Duration // the mean latency of each class with a single client
+	SlowestUncontended time.Duration   // 0 if it could not be measured
+}
+
+// Load is the load on the cluster's resources during the measurement window.
+type Load struct {
+	Nodes, Services []Machine
+	Link, Latch     float64 // the utilization of the busiest network link, and of the busiest row latch
+	LogTransfer     float64 // the largest fraction of the window that a log disk spent transferring bytes
+	LogWaits        nodes.LogWaits
+}
+
+// Machine is the load on a node or a service.
+type Machine struct {
+	station.CPUStats
+	Service string // "" for a node
+	Work    nodes.Work
+	Threads []Thread // those that have had work
+	// The backlogs are the work that is still queued at a node's CPUs, and at its busiest data disk.
+	CPUBacklog, DiskBacklog time.Duration
+}
+
+// Thread is the load on the single thread of one stage of a shard.
+type Thread struct {
+	station.CPUStats
+	Stage     txnproto.Stage
+	Shard     txnproto.ShardID
+	FixedTime time.Duration // the total of its time per transaction, which excludes checks
+}
+
+// Used says which mechanisms the run exercised.
+type Used struct {
+	Checks, BatchedChecks, ListSteps, Scans, FollowerApply, LatchWaits, GarbageCollection bool
+	ClockCatchUp, RetryDiscount, Pipelining, Loopback, Priorities, Reconnaissance         bool
+
+	AdmissionDelay        bool // a node delayed a new transaction
+	AdmissionWithoutShard bool // a node that leads no shard admitted a transaction
+}
+
+// Placement describes where the parts of the run are.
+type Placement struct {
+	Zones                  zones.Layout // without its function RoundTrip
+	NodesWithReplicas      int
+	HasServices, HasOracle bool
+	DefaultOrderingZone    bool // the protocol has a zone for global ordering, and the run does not choose it
+	// Each of these is set if the run changes the setting, but its default would place everything in the same way.
+	LeadersAsDefault, FollowersAsDefault bool
+}
+
+// Faults describes the planned faults and what became of them.
+type Faults struct {
+	Plan, NotStarted fault.Plan
+	Log              []fault.Record
+	Explicit         bool          // the run has the setting fault, and not only the setting crash
+	Elapsed          time.Duration // since the clients started
+	FalseTimeouts    int           // the number of attempts that timed out although no fault explains it
+
+	RPCTimeout, DefaultRPCTimeout, Lease, ClockMargin time.Duration // see spec.Timeouts
+}
+
+// Clock describes the clock that was furthest from true time, under a protocol that assumes a bound on that offset. It
+// is observed separately, because it covers the drain as well as the window.
+type Clock struct {
+	Protocol, Owner string
+	Offset, Bound   time.Duration
+	OnlyFreshness   bool // the protocol needs the bound for fresh reads, but not for its isolation level
+}

@@ -1,0 +1,239 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"interleave/internal/analysis/diagnosis"
+	"interleave/internal/base/message"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/execmode"
+	"interleave/internal/engine/fault"
+	"interleave/internal/sql/innodbserver"
+	"interleave/nodes"
+	"interleave/sim/clock"
+	"interleave/sim/event"
+	"interleave/sim/netsim"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+	"interleave/txnproto/commit"
+	"interleave/txnproto/history"
+)
+
+// observe collects what package diagnosis needs to know about a run whose window has just been measured. It does not
+// change the state of the run.
+func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats) *diagnosis.Observations {
+	load := r.observeLoad()
+	return &diagnosis.Observations{
+		Settings:   observeSettings(&r.spec, r.net.Config()),
+		Protocol:   r.observeProtocol(),
+		Window:     r.observeWindow(open),
+		Load:       load,
+		Used:       r.observeUse(control, load.Nodes),
+		Placement:  r.observePlacement(),
+		Faults:     r.observeFaults(),
+		Extensions: registry.Selected(r.spec.Get),
+	}
+}
+
+func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
+	return diagnosis.Settings{
+		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !s.Changes(name) }),
+		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication, WaitClause: s.WaitClause(),
+		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
+		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
+		Rate: s.Rate, Loss: s.Loss, Precision: s.Precision,
+		FullyReplicated: s.FullyReplicated(), LeaderReads: s.LeaderReads(), Timestamps: s.Timestamps, Retry: s.Retry,
+		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(), StartSpread: s.StartSpread,
+		Warmup: s.Warmup, Duration: s.Duration, MaxVirtualTime: s.MaxVirtualTime, StarvationAfter: s.StarvationAfter,
+		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
+		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
+		FormerLocalLatency: s.HasFormerDefault("local-latency"), SQL: registry.Is(registry.Workload, s.Workload, "sql"),
+	}
+}
+
+func (r *run) observeProtocol() diagnosis.Protocol {
+	p := r.protocol
+	o := diagnosis.Protocol{
+		Name: p.Name, Draws: p.Draws, Stages: slices.Clone(p.Stages),
+		WaitClauses: p.WaitClauses, Priorities: p.Priorities, AwaitsRetries: p.AwaitsRetries,
+		InOrder:           r.cluster.Config().InOrder,
+		OrderMatters:      execmode.ReleasesEarly(p) || execmode.Of(p).BatchesLocks(),
+		AvoidsReplication: r.spec.Avoids(txnproto.CostReplication),
+		Server:            innodbserver.Describe(p, r.params),
+		Departures:        r.departures(),
+	}
+	_, o.BuiltInCommit = commit.Named(r.spec.Commit)
+	o.Epoch, _ = execmode.Epoch(p, r.params)
+	// A workload gives only text. If that is the same, keep the message, which has the references to settings.
+	if w, ok := r.workload.(sqlWorkload); ok && w.Server() != o.Server.String() {
+		o.Server = message.Text(w.Server())
+	}
+	return o
+}
+
+// departures returns the differences between the protocol and its published design that affected this run.
+func (r *run) departures() (exercised []message.Message) {
+	res, s := r.result, &r.spec
+	summary := txnproto.RunSummary{
+		Params: r.params, Setting: s.Get, Shards: s.Shards, Replicas: s.CopiesOfShard(), Zones: len(r.zones.Names), FullyReplicated: s.FullyReplicated(),
+		Faults: s.HasFaults(), LeaderChanges: res.Resources.Elections,
+		Commits: res.Committed, LockWaits: res.LockWaits, Aborts: res.Aborts, Counters: res.ProtocolExtra,
+	}
+	if r.ledger != nil {
+		demand := r.ledger.Demand()
+		summary.ReadOnlyCommits, summary.WriteCommits, summary.BlindWrites = demand.ReadOnlyCommits, demand.WriteCommits, demand.BlindWrites
+	}
+	for _, d := range r.protocol.Departures {
+		if d.Applies == nil || d.Applies(&summary) {
+			exercised = append(exercised, d.Message())
+		}
+	}
+	return exercised
+}
+
+func (r *run) observeWindow(open []client.OpenRequest) diagnosis.Window {
+	now := r.loop.Now()
+	return diagnosis.Window{
+		Length: now.Sub(r.window.from), MeanAge: r.stats.meanAge(now, open), ByClass: slices.Clone(r.window.byClass),
+		Finite:      r.driver.total > 0 || r.driver.allDone(),
+		Precise:     r.spec.Precision > 0 && r.collector.Precise(now, r.spec.Precision),
+		Transient:   r.result.Unsteady != "" && r.collector.HasTransient(now),
+		Uncontended: slices.Clone(r.uncontended), SlowestUncontended: r.slowestUncontended,
+	}
+}
+
+func (r *run) observeLoad() diagnosis.Load {
+	c := r.cluster
+	l := diagnosis.Load{Link: r.net.BusiestLink(), Latch: nodes.LatchStats(c).Busiest, LogWaits: r.repl.Stats().Waits}
+	for n := range txnproto.NodeID(r.spec.Machines) {
+		cpu, log := c.CPU(n), c.Disk(n).Stats()
+		m := diagnosis.Machine{CPUStats: cpu.Stats(), Work: nodes.ServerOf(c, n).Work, Threads: r.stageLoads(n), CPUBacklog: cpu.Backlog()}
+		for _, d := range c.DataDisks(n) {
+			m.DiskBacklog = max(m.DiskBacklog, d.Backlog())
+		}
+		l.Nodes = append(l.Nodes, m)
+		l.LogTransfer = max(l.LogTransfer, share(event.TransferTime(log.Bytes, r.spec.DiskBandwidth), log.Window))
+	}
+	for i, s := range c.Services() {
+		l.Services = append(l.Services, diagnosis.Machine{CPUStats: s.CPU().Stats(), Service: s.Name(), Work: nodes.ServiceWork(c, i)})
+	}
+	return l
+}
+
+func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Machine) diagnosis.Used {
+	// The costMeter has collected only the work before the window.
+	scans, apply := r.window.costs.charges.Scans, r.window.costs.charges.Apply
+	for _, m := range machines {
+		scans += m.Work.ScanCPU
+		apply += m.Work.ApplyCPU
+	}
+	c := r.cluster
+	delayed, withoutShard := nodes.AdmissionEffect(c)
+	return diagnosis.Used{
+		Checks: control.Checks > 0, BatchedChecks: nodes.BatchesHadChecks(c), ListSteps: control.Steps > 0,
+		Scans: scans > 0, FollowerApply: apply > 0,
+		LatchWaits: nodes.LatchStats(c).Waits > 0, GarbageCollection: nodes.CollectedGarbage(c),
+		ClockCatchUp:  r.stamping.Clocks != nil && r.stamping.Clocks.Moves() > 0,
+		RetryDiscount: nodes.GaveRetryDiscount(c), Pipelining: r.clients.Pipelined(), Loopback: r.net.UsedLoopback(),
+		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(),
+		AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
+	}
+}
+
+func (r *run) observePlacement() diagnosis.Placement {
+	s, layout := &r.spec, *r.zones
+	layout.RoundTrip = nil
+	used := slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.cluster.Config().ReplicaNodes...))))
+	return diagnosis.Placement{
+		Zones: layout, NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
+		DefaultOrderingZone: s.Uses("ordering-zone") && !s.Changes("ordering-zone"),
+		LeadersAsDefault:    s.Changes("leaders") && r.placedAsDefault(func(s *spec.Run) { s.Leaders = "" }),
+		FollowersAsDefault:  s.Changes("followers") && r.placedAsDefault(func(s *spec.Run) { s.Followers = "" }),
+	}
+}
+
+// placedAsDefault reports whether the run's replicas and services would be in the same places after reset has
+// restored the default of a setting.
+func (r *run) placedAsDefault(reset func(*spec.Run)) bool {
+	byDefault := r.spec.Clone()
+	reset(&byDefault)
+	l, _ := byDefault.Zones() // the run's own zones are valid
+	// The sites of the services follow those of the nodes and the clients. Services take a prefix of Neighbours.
+	services := r.net.Config().Sites[r.spec.Machines+len(l.Names):]
+	n := len(slices.Compact(slices.Sorted(slices.Values(services))))
+	sameServices := slices.Equal(r.zones.Neighbours(l.Primary())[:n], l.Neighbours(l.Primary())[:n])
+	sameReplicas := slices.EqualFunc(replicaNodes(r.zones, &r.spec), replicaNodes(l, &byDefault), slices.Equal)
+	return sameServices && sameReplicas
+}
+
+func (r *run) observeFaults() diagnosis.Faults {
+	f, byDefault := &r.faults, r.spec
+	byDefault.RPCTimeout = 0
+	return diagnosis.Faults{
+		Plan: f.plan, NotStarted: f.injector.NotStarted(), Log: f.injector.Log(), Explicit: r.spec.Fault != "",
+		Elapsed: r.driver.elapsed(), FalseTimeouts: f.falseTimeouts,
+		RPCTimeout: f.timeouts.RPC, DefaultRPCTimeout: byDefault.Timeouts().RPC,
+		Lease: f.timeouts.Lease, ClockMargin: f.timeouts.ClockMargin(),
+	}
+}
+
+// observeClock returns the zero value unless the protocol assumes a bound on the offsets of clocks.
+func (r *run) observeClock() diagnosis.Clock {
+	bound, ok := r.spec.ClockBound()
+	if !ok || r.stamping.NodeClocks == nil {
+		return diagnosis.Clock{}
+	}
+	owner, offset := r.worstClock()
+	return diagnosis.Clock{
+		Protocol: r.spec.Protocol, Owner: owner, Offset: offset, Bound: bound,
+		OnlyFreshness: r.protocol.FreshReads && r.checks.guarantee != history.StrictSerializable.String(),
+	}
+}
+
+// worstClock returns the client or node whose clock was furthest from true time, and the size of that clock's offset.
+func (r *run) worstClock() (owner string, worst time.Duration) {
+	consider := func(name string, clocks *clock.Clocks, i int, jump time.Duration) {
+		offset := (clocks.Offset(i, r.loop.Now()) + jump).Abs()
+		// With drift, the offset varies over time. Assume the worst case: the bound on clock skew, plus the jump.
+		if r.spec.ClockDrift > 0 {
+			offset = clocks.Bound() + jump.Abs()
+		}
+		if offset > worst {
+			owner, worst = name, offset
+		}
+	}
+	for c := range r.stamping.Clocks.Len() {
+		consider(fmt.Sprint("client c", c), r.stamping.Clocks, c, 0)
+	}
+	log := r.faults.injector.Log()
+	for n := range r.stamping.NodeClocks.Len() {
+		for _, jump := range clockShifts(log, n) {
+			consider(txnproto.NodeID(n).String(), r.stamping.NodeClocks, n, jump)
+		}
+	}
+	return owner, worst
+}
+
+// clockShifts returns every total offset that clock jumps have given a node's clock during the run,
+// including 0.
+func clockShifts(log []fault.Record, node int) []time.Duration {
+	jumps := slices.DeleteFunc(slices.Clone(log), func(j fault.Record) bool {
+		return j.Fault.Kind != fault.ClockJump || !slices.Contains(j.Nodes, node)
+	})
+	shifts := []time.Duration{0}
+	for _, step := range jumps {
+		for _, at := range []time.Duration{step.Start, step.End} {
+			var sum time.Duration
+			for _, j := range jumps {
+				if j.Start <= at && (at < j.End || !j.Healed) {
+					sum += time.Duration(j.Fault.Value)
+				}
+			}
+			shifts = append(shifts, sum)
+		}
+	}
+	return shifts
+}
