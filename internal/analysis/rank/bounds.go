@@ -2,11 +2,9 @@ package rank
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
@@ -68,11 +66,8 @@ func (c *Comparison) checkBounds() {
 }
 
 // boundBy returns the status of v relative to the first of the candidates, the variants without isolation, that
-// has the same request and commit path. It also sets OtherWork on each candidate that did different work than v.
+// has the same request and commit path.
 func (v *Variant) boundBy(candidates []*Variant) BoundStatus {
-	for _, n := range candidates {
-		n.OtherWork = n.OtherWork || n.didOtherWork(v)
-	}
 	at := slices.IndexFunc(candidates, func(n *Variant) bool { return samePath(n.Runs[0], v.Runs[0]) })
 	switch {
 	case at < 0:
@@ -109,32 +104,7 @@ func (v Variant) exceeds(other *Variant) bool {
 	if !v.Value.Known() || !o.Value.Known() {
 		return v.Value.Mean > o.Value.Mean
 	}
-	return v.leads(&o)
-}
-
-// didOtherWork reports whether v gave up or rolled back more of its requests than o, or committed a
-// different mix of classes.
-func (v *Variant) didOtherWork(o *Variant) bool {
-	sum := func(of *Variant, count func(*result.Result) uint64) (n uint64) {
-		for _, r := range of.Runs {
-			n += count(r)
-		}
-		return n
-	}
-	// excess is the difference between the shares of two variants, minus three standard errors.
-	excess := func(v, o *Variant, part, whole func(*result.Result) uint64) float64 {
-		x, m, y, n := sum(v, part), max(sum(v, whole), 1), sum(o, part), max(sum(o, whole), 1)
-		pooled := stats.Ratio(x+y, m+n)
-		return stats.Ratio(x, m) - stats.Ratio(y, n) - float64(3*math.Sqrt(pooled*(1-pooled)*(1/float64(m)+1/float64(n))))
-	}
-	const negligible = 0.01
-	committed := func(r *result.Result) uint64 { return r.Committed }
-	failed := func(r *result.Result) uint64 { return r.GivenUp + r.RolledBack }
-	ended := func(r *result.Result) uint64 { return r.Committed + failed(r) }
-	return excess(v, o, failed, ended) > negligible || slices.ContainsFunc(v.Runs[0].Classes, func(k result.Class) bool {
-		ofClass := func(r *result.Result) uint64 { return cmp.Or(r.Class(k.Name), &result.Class{}).Committed }
-		return sum(o, committed) > 0 && max(excess(v, o, ofClass, committed), excess(o, v, ofClass, committed)) > negligible
-	})
+	return v.leads(&o, Alpha)
 }
 
 // With returns the names of the protocols that have the status.

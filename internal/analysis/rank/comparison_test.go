@@ -72,7 +72,7 @@ func TestRunWithoutIsolationAsAnUpperBound(t *testing.T) {
 		if status == Bounded {
 			name = "none (upper bound)"
 		}
-		want(t, fmt.Sprint("[a] ", name, " ", status == OtherWork, true), c.Bounds.With(status), v.Name, v.OtherWork, c.Bounds.Run == none)
+		want(t, fmt.Sprint("[a] ", name, " ", true), c.Bounds.With(status), v.Name, c.Bounds.Run == none)
 	}
 	check(Bounded, run("a", 102))
 	check(Exceeded, run("a", 102.1))
@@ -96,11 +96,11 @@ func TestRunWithoutIsolationAsAnUpperBound(t *testing.T) {
 	failing := func(n uint64) option {
 		return func(r *result.Result) {
 			r.Committed = 1000 - n
-			r.GivenUp, r.RolledBack = 100, n-100
+			r.GivenUp = n
 		}
 	}
 	mix := func(n uint64) option {
-		return func(r *result.Result) { r.Classes = []result.Class{{Name: "long", Committed: n}} }
+		return func(r *result.Result) { r.Classes = []result.Class{{Name: "long", Committed: n}, {Name: "short", Committed: 1000 - n}} }
 	}
 	check(Bounded, run("a", 1, failing(300)), failing(373))
 	check(OtherWork, run("a", 1, failing(300)), failing(374))

@@ -55,17 +55,19 @@ func (conf *Configuration) ByRank(serializable bool) []Variant {
 			out = append(out, v)
 		}
 	}
-	slices.SortStableFunc(out, func(x, y Variant) int {
-		switch {
-		case x.Ranked() == y.Ranked():
-			return cmp.Compare(x.By.Sign()*y.Value.Mean, x.By.Sign()*x.Value.Mean)
-		case x.Ranked():
-			return -1
-		default:
-			return 1
-		}
-	})
+	slices.SortStableFunc(out, betterFirst)
 	return out
+}
+
+func betterFirst(x, y Variant) int {
+	switch {
+	case x.Ranked() == y.Ranked():
+		return cmp.Compare(x.By.Sign()*y.Value.Mean, x.By.Sign()*x.Value.Mean)
+	case x.Ranked():
+		return -1
+	default:
+		return 1
+	}
 }
 
 // InRankOrder returns the serializable variants and then the weaker ones, each with the best first.

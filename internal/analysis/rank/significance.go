@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -30,17 +31,16 @@ func (v *Variant) Differs(o *Variant) bool {
 	return !Negligible(v.By.Metric().Unit, v.Value.Mean, o.Value.Mean)
 }
 
-// Beats reports whether v has a lead over o that is statistically significant and not negligible. A seed gives
-// every protocol the same transactions, so differences are paired by seed if there are several.
-func (v *Variant) Beats(o *Variant) bool {
-	switch {
-	case !v.Value.Known() || !v.Ranked() || !o.competes():
+// Beats reports whether v has a lead over o that is statistically significant and not negligible, and that it does not
+// owe to doing other work.
+func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) }
+
+func (v *Variant) beats(o *Variant, alpha float64) bool {
+	if !v.Value.Known() || !v.Ranked() || !o.competes() {
 		return false
-	case !o.Ranked():
-		return true
-	default:
-		return v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o) && !o.MayCatchUp(v)
 	}
+	ahead := !o.Ranked() || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
+	return ahead && !v.didOtherWork(o)
 }
 
 // competes reports whether v can win or lose a comparison. A variant that cannot sustain its load loses to every
@@ -51,24 +51,44 @@ func (v *Variant) competes() bool {
 }
 
 // leads reports whether v's lead over o is statistically significant. REQUIRES: v's value has a confidence interval.
-func (v *Variant) leads(o *Variant) bool {
+func (v *Variant) leads(o *Variant, alpha float64) bool {
 	if !o.Value.Known() {
 		return v.farAhead(o)
 	}
-	// A count often has the same difference for every seed by chance. The sample variance is then 0 and the t-test does
-	// not apply. Use the sign test, which needs six differences of the same sign or, for a share of the requests, the
-	// intervals, which allow for the number of requests.
-	const signTestPairs, roundingError = 6, 1e-9
-	m := v.By.Metric()
-	d, pairs := v.lead(o)
-	switch constant := d.Half <= roundingError*math.Abs(d.Mean); {
-	case pairs < 2, constant && m.OfRequests:
-		return float64(v.By.Sign()*(v.Value.Mean-o.Value.Mean)) > v.Value.Half+o.Value.Half
-	case constant && m.Unit == metric.Count:
-		return d.Mean > 0 && pairs >= signTestPairs
-	default:
-		return d.Mean > d.Half
+	d := v.Minus(o, alpha)
+	return d.Known() && v.By.Sign()*d.Mean > d.Half
+}
+
+// Minus returns the value of v minus that of o, with a confidence interval that has the error rate alpha. A seed gives
+// every protocol the same transactions, so the difference is paired by seed if there are several. It has no interval
+// unless both values have one.
+func (v *Variant) Minus(o *Variant, alpha float64) result.Interval {
+	d := result.Interval{Mean: v.Value.Mean - o.Value.Mean, Half: stats.NoInterval}
+	if !v.Value.Known() || !o.Value.Known() {
+		return d
 	}
+	// A count often has the same difference for every seed by chance. The sample variance is then 0 and the t-test does
+	// not apply. Use the sign test or, for a share of the requests, the intervals, which allow for the number of requests.
+	const roundingError = 1e-9
+	m := v.By.Metric()
+	lead, pairs := v.lead(o)
+	switch constant := lead.Half <= roundingError*math.Abs(lead.Mean); {
+	case pairs < 2, constant && m.OfRequests:
+		d.Half = (v.Value.Half + o.Value.Half) * widening(alpha, min(v.degrees(), o.degrees()))
+	case constant && m.Unit == metric.Count && math.Ldexp(2, -pairs) > alpha:
+	default:
+		d.Mean = v.By.Sign() * lead.Mean
+		d.Half = float64(lead.Half*widening(alpha, pairs-1)) + runset.WindowBias(&m, m.Class, v.Runs, o.Runs)
+	}
+	return d
+}
+
+// widening returns the factor that turns the half-width of a 95% t interval into that for the error rate alpha.
+func widening(alpha float64, df int) float64 {
+	if alpha == Alpha {
+		return 1
+	}
+	return stats.StudentQuantile(alpha/2, df) / stats.Student95(df)
 }
 
 // lead returns v's mean improvement over o on their common seeds, and the number of those seeds.

@@ -16,6 +16,7 @@ const (
 	Tie                        // all differences from the best value are negligible
 	Undecided                  // the values differ, but no variant or group has a significant lead
 	Decided                    // one variant leads, or several share the lead
+	Unlike                     // the variant with the best value did other work than a rival, so that none leads
 )
 
 // Standing is the outcome of the tests in one configuration. The marks of every table and the sentences of every
@@ -41,22 +42,24 @@ func (conf *Configuration) Standing() Standing {
 		s.Outcome = Untested
 	case len(rivals) > 1:
 		var leaders int
-		s.Outcome, leaders = outcomeOf(rivals)
+		s.Outcome, leaders = outcomeOf(rivals, Alpha)
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
 	}
 	return s
 }
 
 // outcomeOf returns the outcome among two or more variants in rank order, and the number of leaders.
-func outcomeOf(rivals []Variant) (outcome Outcome, leaders int) {
+func outcomeOf(rivals []Variant, alpha float64) (outcome Outcome, leaders int) {
 	top := &rivals[0]
 	// The variants that top does not beat are level with it.
-	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.Beats(&v) })
+	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.beats(&v, alpha) })
 	differs := func(v Variant) bool { return top.Differs(&v) }
 	untested := func(v Variant) bool {
 		return differs(v) && !v.Value.Known() || v.TooShort() || v.LowerBound() && len(level) > 1
 	}
 	switch n := len(level); {
+	case slices.ContainsFunc(level[1:], func(v Variant) bool { return top.Unlike(&v) }):
+		return Unlike, 0
 	case !top.Value.Known(), slices.ContainsFunc(level, untested):
 		return Untested, 0
 	case n == len(rivals) && !slices.ContainsFunc(level, differs):

@@ -22,7 +22,6 @@ type Variant struct {
 	By        By
 	Value     result.Interval   // the mean of the ranking's metric
 	samples   []result.Interval // the metric in each run
-	OtherWork bool              // it guarantees no isolation, and did less or different work than another variant
 	Undefined bool              // the metric is undefined in at least one run
 }
 

@@ -121,24 +121,52 @@ func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 
 // MetricOver is like IntervalOver, for the values of a metric in a class. A share of the requests gets at least the
 // Wilson score interval of all the runs' requests: if its events are rare, the seeds often agree by chance.
-// It is then widened by a bias that all seeds share: a window counts the starved requests at both of its ends.
+// It is then widened by WindowBias.
 func MetricOver(m *metric.Metric, class string, runs []*result.Result, values []float64) result.Interval {
 	const normal95 = 1.96
 	i := IntervalOver(runs, values)
 	if !m.OfRequests || !i.Known() {
 		return i
 	}
-	var requests, unfinished uint64
+	if requests, _ := countRequests(class, runs); requests > 0 {
+		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95)) + WindowBias(m, class, runs)
+	}
+	return i
+}
+
+// WindowBias returns the allowance for short windows in the interval of a mean over the runs of one side, or of the
+// difference between two sides. A window counts the starved requests at both of its ends. All seeds share that bias, so the
+// variation between them does not show it. It has the same sign on both sides, so the larger one bounds their difference.
+func WindowBias(m *metric.Metric, class string, sides ...[]*result.Result) (bias float64) {
+	if !m.OfRequests {
+		return 0
+	}
+	for _, runs := range sides {
+		requests, starvedAtEnd := countRequests(class, runs)
+		bias = max(bias, stats.Ratio(starvedAtEnd, requests))
+	}
+	return bias
+}
+
+func countRequests(class string, runs []*result.Result) (requests, starvedAtEnd uint64) {
 	for _, r := range runs {
 		k := cmp.Or(r.MeasuredClass(class), &result.Class{})
 		if requests += k.Requests(); k.Starvation != nil {
-			unfinished += k.Starvation.Unfinished
+			starvedAtEnd += k.Starvation.Unfinished
 		}
 	}
-	if requests > 0 {
-		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95)) + stats.Ratio(unfinished, requests)
+	return requests, starvedAtEnd
+}
+
+// Groups names the groups of requests that a total can hide: the transaction classes and the client zones, if there are
+// several of them.
+func Groups(r *result.Result) (names []string) {
+	for _, groups := range [][]result.Class{r.Classes, r.ZoneClasses()} {
+		for i := 0; i < len(groups) && len(groups) > 1; i++ {
+			names = append(names, groups[i].Name)
+		}
 	}
-	return i
+	return names
 }
 
 // NotSteady reports whether runs that differ only in their seeds do not represent a steady state: one of them

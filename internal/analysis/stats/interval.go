@@ -97,3 +97,10 @@ func WilsonHalf(p, n, z float64) float64 {
 	k := z * z / n
 	return (math.Abs(float64(k*(0.5-p))) + math.Sqrt(k*(float64(p*(1-p))+float64(k/4)))) / (1 + k)
 }
+
+// DifferenceError returns the standard error of the difference between the proportions p of m trials and q of n trials,
+// under the hypothesis that they estimate the same probability.
+func DifferenceError(p, m, q, n float64) float64 {
+	pooled := (float64(p*m) + float64(q*n)) / (m + n)
+	return math.Sqrt(pooled * (1 - pooled) * (1/m + 1/n))
+}

@@ -28,7 +28,7 @@ func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
 	t := w.text(c)
 	var all []Sentence
 	if c.Contested() {
-		all = slices.Concat(t.soleLeads(), t.sharedLeads(), t.ties(), t.untested())
+		all = slices.Concat(t.soleLeads(), t.sharedLeads(), t.ties(), t.unlike(), t.untested())
 	} else {
 		all = t.uncontested()
 	}
@@ -241,6 +241,14 @@ func (t *conclusionText) ties() []Sentence {
 	default:
 		return []Sentence{t.at(level, plain("the "+t.rivals()+" tie"+about))}
 	}
+}
+
+func (t *conclusionText) unlike() []Sentence {
+	unlike := t.Having(rank.Unlike)
+	if len(unlike) == 0 {
+		return nil
+	}
+	return []Sentence{t.at(unlike, plain("there is no winner in "+t.By.Metric().Title())).add(", because the " + t.rivals() + " did different work")}
 }
 
 func (t *conclusionText) untested() []Sentence {

@@ -45,7 +45,7 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 // before puts the outcome in the text's own metric before a line about the other metrics.
 // REQUIRES: there is a single configuration, in which no variant leads alone.
 func (t *conclusionText) before(others Sentence) Sentence {
-	own := slices.Concat(t.sharedLeads(), t.ties(), t.untested(), t.uncontested(), t.exclusions())
+	own := slices.Concat(t.sharedLeads(), t.ties(), t.unlike(), t.untested(), t.uncontested(), t.exclusions())
 	if own == nil {
 		return others
 	}
@@ -112,6 +112,8 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 		return plain("the differences are negligible in every metric")
 	case everywhere(rank.Tie):
 		return plain("the " + t.rivals() + " tie in every metric")
+	case everywhere(rank.Unlike):
+		return plain("there is no winner, because the " + t.rivals() + " did different work")
 	case everywhere(rank.Untested) && slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil }):
 		return plain("the differences are untested, because " + whyUntested(t.Standings))
 	case everywhere(rank.Untested):

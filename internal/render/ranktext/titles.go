@@ -51,13 +51,18 @@ func StableTitle(p dimension.Point) string {
 
 // scope names a configuration, as in " for theta 0.6". It is "" if nothing is swept.
 func scope(c *rank.Comparison, conf *rank.Configuration) string {
+	return prefixed(" for ", shortTitle(c, conf))
+}
+
+// shortTitle is like Title, but has only what tells the configuration from the others.
+func shortTitle(c *rank.Comparison, conf *rank.Configuration) string {
 	switch {
 	case len(c.Configurations) == 1:
 		return ""
 	case len(c.Swept) == 1 && conf.Values[0].Zipfian() && onlyZipfianSkew(c):
-		return " for theta " + conf.Values[0].Keys.Theta
+		return "theta " + conf.Values[0].Keys.Theta
 	default:
-		return " for " + Title(conf)
+		return Title(conf)
 	}
 }
 

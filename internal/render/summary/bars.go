@@ -243,9 +243,9 @@ func (w *columns) line(v, top *rank.Variant, best bool) string {
 		relative = w.style.Bad(ranktext.ExclusionText(v))
 	case v.TooShort():
 		relative = w.style.Wait(tooShort)
-	case v.OtherWork: // the two did different work, so a ratio would mislead
 	case best:
 		relative = w.style.Good("best")
+	case v.Unlike(top): // a ratio would mislead
 	case top.Ranked() && top.Value.Mean > 0 && v.Value.Mean >= 0:
 		relative = prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
 	}

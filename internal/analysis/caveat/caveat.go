@@ -1,0 +1,117 @@
+// Package caveat finds what keeps a comparison from being taken at face value.
+//
+// A side of a comparison is a group of runs that differ only in their seeds. [Of] returns the caveats of one side, and
+// [Against] those that it has beside another. Package rank adds those that depend on the metric, and decides the
+// outcome. Package caveattext has the only wording.
+//
+// An output shows every caveat that it gets, except for the kinds that it removes with [List.Without] because it has
+// marks of its own for them. A new kind therefore reaches all outputs without a change to any.
+package caveat
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/internal/base/note"
+)
+
+// Kind classifies a caveat. Its values are stored in the reports of searches.
+type Kind string
+
+// The kinds.
+const (
+	ClientLimit     Kind = "client-limit"     // arrivals wait for a free client; value is that wait's share of latency
+	Failed          Kind = "failed"           // a run failed a check, or reached a limit
+	Unstable        Kind = "unstable"         // a run stopped making progress, or had a growing backlog
+	NoPeak          Kind = "no-peak"          // no load is stable and meets the condition
+	MissingClass    Kind = "missing-class"    // no request of a class committed
+	GivenUp         Kind = "given-up"         // requests were given up or rejected; value is their share
+	RolledBack      Kind = "rolled-back"      // more requests were rolled back or failed than the rival's; value is their share
+	OtherMix        Kind = "other-mix"        // the commits are a lighter mix than the rival's; value is the share of a class
+	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival
+	Async           Kind = "async"            // it can lose commits with a region, unlike the rival
+	HiddenGroup     Kind = "hidden-group"     // a class or zone fares worse than under the rival, although the total does not
+	TooShort        Kind = "too-short"        // a run is too short to show whether it is stable
+	Unsteady        Kind = "unsteady"         // the runs are not in steady state
+	ShortWindow     Kind = "short-window"     // the warm-up or the window is so short that all seeds share a bias
+	LowerBound      Kind = "lower-bound"      // a higher load may raise the peak, by up to value if that is set
+	MissedCondition Kind = "missed-condition" // a peak met its condition in the search, but not on fresh seeds
+	Undefined       Kind = "undefined"        // the metric is undefined in a run
+	UnequalLength   Kind = "unequal-length"   // the metric is a total, and the rival's runs have another length
+)
+
+// Kinds lists all kinds, in the order in which they are shown.
+var Kinds = []Kind{
+	ClientLimit, Failed, Unstable, NoPeak, MissingClass, GivenUp, RolledBack, OtherMix, Weaker, Async, HiddenGroup,
+	TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
+}
+
+// Caveat is one reason why the value of a side cannot be taken at face value.
+type Caveat struct {
+	Kind  Kind   `json:"kind"`            // the kind of caveat
+	Side  string `json:"side"`            // the protocol or configuration that it is about
+	Rival string `json:"rival,omitempty"` // the other side, if it holds only beside that one
+	Scope string `json:"scope,omitempty"` // the settings under which it holds, if several were compared
+	Group string `json:"group,omitempty"` // the transaction class or client zone, unless it holds for all requests
+
+	Metric     string  `json:"metric,omitempty"`      // the metric that it is about, if any
+	Value      float64 `json:"value,omitempty"`       // the side's value of that metric, or as the kind defines it
+	RivalValue float64 `json:"rival_value,omitempty"` // the same value for the rival
+	Clients    int     `json:"clients,omitempty"`     // the number of clients, if that matters
+	// Detail is the verdict of a run, the condition of a peak, an isolation level, or the main reason for aborts.
+	Detail string       `json:"detail,omitempty"`
+	Advice note.Changes `json:"advice,omitzero"` // the settings that would remove it, if they are known
+}
+
+// OtherWork reports whether the side did less work than its rival, or other work, and so cannot beat it.
+func (c Caveat) OtherWork() bool {
+	return c.Rival != "" && slices.Contains([]Kind{MissingClass, GivenUp, RolledBack, OtherMix, UnequalLength}, c.Kind)
+}
+
+// List is the caveats of a comparison, in any order and possibly with repetitions.
+type List []Caveat
+
+// Only returns the caveats of the given kinds.
+func (l List) Only(kinds ...Kind) List {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !slices.Contains(kinds, c.Kind) })
+}
+
+// Without returns the caveats of all other kinds.
+func (l List) Without(kinds ...Kind) List {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return slices.Contains(kinds, c.Kind) })
+}
+
+// Has reports whether any caveat has one of the kinds.
+func (l List) Has(kinds ...Kind) bool { return len(l.Only(kinds...)) > 0 }
+
+// In returns the caveats with the given Scope.
+func (l List) In(scope string) List {
+	l = slices.Clone(l)
+	for i := range l {
+		l[i].Scope = scope
+	}
+	return l
+}
+
+// ByKind divides the caveats by kind, in the order of Kinds. The most serious caveat of each kind comes first.
+func (l List) ByKind() (all []List) {
+	for _, kind := range Kinds {
+		if same := l.Only(kind); len(same) > 0 {
+			slices.SortStableFunc(same, func(x, y Caveat) int { return cmp.Compare(y.weight(), x.weight()) })
+			all = append(all, same)
+		}
+	}
+	return all
+}
+
+// weight orders the caveats of one kind. One that holds beside a rival decides an outcome, and so outweighs the others.
+func (c Caveat) weight() float64 {
+	switch {
+	case c.Rival != "":
+		return 1 + max(c.Value-c.RivalValue, c.RivalValue-c.Value)
+	case c.Kind == LowerBound && c.Value == 0: // the peak may be any amount higher
+		return 1
+	default:
+		return c.Value
+	}
+}

@@ -1,0 +1,160 @@
+package caveat
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/reports/result"
+)
+
+// Two sides did the same work unless a share of their requests differs by more than runset.MaxExtraLoss plus this many
+// standard errors.
+const standardErrors = 3
+
+// fewestRequests is the number of requests from which it is no accident that none of them committed.
+const fewestRequests = 10
+
+// groupIn returns a class or a zone of a run, or all its requests for "". A group that the run lacks is empty.
+func groupIn(r *result.Result, group string) *result.Class {
+	return cmp.Or(r.MeasuredClass(cmp.Or(group, metric.All)), &result.Class{})
+}
+
+// classesOf names the transaction classes of the sides. It returns only "", for all requests, if no side has several.
+func classesOf(sides ...Side) (names []string) {
+	if !slices.ContainsFunc(sides, func(s Side) bool { return len(s.Runs[0].Classes) > 1 }) {
+		return []string{""}
+	}
+	for _, s := range sides {
+		for i := range s.Runs[0].Classes {
+			if name := s.Runs[0].Classes[i].Name; !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+// A count returns a number of requests of a group, and the number of which they are a share.
+type count func(r *result.Result, k *result.Class) (part, whole uint64)
+
+func ended(k *result.Class) uint64 { return k.Committed + k.RolledBack + k.GivenUp }
+
+// lost counts the requests that were given up. Rejected arrivals have no class yet, so each class has its share of them.
+func lost(r *result.Result, k *result.Class) (part, whole uint64) {
+	rejected := uint64(float64(r.TurnedAway) * stats.Ratio(ended(k), r.Committed+r.RolledBack+r.GivenUp))
+	return k.GivenUp + rejected, ended(k) + rejected
+}
+
+// rolledBack leaves out the requests that were given up, since these never got to decide.
+func rolledBack(_ *result.Result, k *result.Class) (part, whole uint64) {
+	return k.RolledBack, k.Committed + k.RolledBack
+}
+
+func ofCommits(r *result.Result, k *result.Class) (part, whole uint64) {
+	return k.Committed, r.Committed
+}
+
+// share is a count over all seeds.
+type share struct {
+	part, whole uint64
+	seedError   float64 // the standard error by the variation between seeds
+}
+
+func (s Side) share(group string, of count) (sum share) {
+	var seeds []float64
+	for _, r := range s.Runs {
+		part, whole := of(r, groupIn(r, group))
+		sum.part += part
+		sum.whole += whole
+		seeds = append(seeds, stats.Ratio(part, whole))
+	}
+	_, sum.seedError = stats.MeanAndError(seeds)
+	return sum
+}
+
+func (x share) value() float64 { return stats.Ratio(x.part, x.whole) }
+
+// exceeds reports whether x is clearly more than margin above y. Requests can fail in bursts, so the variation between
+// seeds counts if it is more than binomial.
+func (x share) exceeds(y share, margin float64) bool {
+	if x.whole == 0 || y.whole == 0 {
+		return false
+	}
+	binomial := stats.DifferenceError(x.value(), float64(x.whole), y.value(), float64(y.whole))
+	betweenSeeds := math.Sqrt(float64(x.seedError*x.seedError) + float64(y.seedError*y.seedError))
+	return x.value()-y.value()-margin > standardErrors*max(binomial, betweenSeeds)
+}
+
+// losses returns the classes that never commit, and those that lose many requests.
+func (s Side) losses() (all List) {
+	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }) {
+		return nil // the failure explains them
+	}
+	for _, class := range classesOf(s) {
+		keepsAborting := slices.ContainsFunc(s.Runs[0].NeverCommitted(), func(k result.Class) bool { return class == "" || k.Name == class })
+		switch x := s.share(class, lost); {
+		case s.share(class, ofCommits).part == 0 && (keepsAborting || x.whole >= fewestRequests):
+			all = append(all, Caveat{Kind: MissingClass, Group: class, Detail: s.mainReason(class)})
+		case x.value() > runset.MaxExtraLoss:
+			all = append(all, Caveat{Kind: GivenUp, Group: class, Value: x.value(), Detail: s.mainReason(class)})
+		}
+	}
+	return all
+}
+
+// mainReason names and defines the most frequent abort reason of a class, if aborts keep most of its requests from
+// ending by themselves. A longer run does not help those.
+func (s Side) mainReason(class string) string {
+	r := s.Runs[0]
+	k := groupIn(r, class)
+	reasons := tally.NamesByCount(k.Aborts)
+	if len(reasons) == 0 || k.GivenUp < k.Committed+k.RolledBack {
+		return ""
+	}
+	return reasons[0] + " (" + r.DescribeReason(reasons[0]) + ")"
+}
+
+// otherWork returns the most serious respect in which s did less work than its rival.
+func (s Side) otherWork(rival Side) List {
+	var all List
+	for _, class := range classesOf(rival, s) {
+		add := func(kind Kind, x, y share) {
+			all = append(all, Caveat{Kind: kind, Group: class, Value: x.value(), RivalValue: y.value(), Detail: s.mainReason(class)})
+		}
+		if x, y := s.share(class, lost), rival.share(class, lost); x.exceeds(y, runset.MaxExtraLoss) {
+			add(GivenUp, x, y)
+		}
+		if x, y := s.share(class, rolledBack), rival.share(class, rolledBack); x.exceeds(y, runset.MaxExtraLoss) {
+			add(RolledBack, x, y)
+		}
+		// The margin shrinks for a rare class, or most of that class could vanish unnoticed.
+		switch x, y := s.share(class, ofCommits), rival.share(class, ofCommits); {
+		case x.part == 0 && min(float64(y.part), y.value()*float64(x.whole)) >= fewestRequests:
+			add(MissingClass, x, y)
+		case y.exceeds(x, min(runset.MaxExtraLoss, y.value()/4)) && !s.heavierMix(rival):
+			add(OtherMix, x, y)
+		}
+	}
+	if all == nil {
+		return nil
+	}
+	return all.ByKind()[0][:1]
+}
+
+// heavierMix reports whether the classes that take long have a larger share of the commits of s than of its rival's. Such
+// a mix is no advantage: a protocol that starves its long transactions must not keep a faster one from winning.
+func (s Side) heavierMix(rival Side) bool {
+	both, excess := Side{Runs: slices.Concat(s.Runs, rival.Runs)}, 0.0
+	for _, class := range classesOf(rival, s) {
+		latency := both.share(class, func(_ *result.Result, k *result.Class) (uint64, uint64) {
+			return uint64(k.Latency.SumNS), k.Committed
+		})
+		excess += float64((s.share(class, ofCommits).value() - rival.share(class, ofCommits).value()) * latency.value())
+	}
+	return excess > 0
+}

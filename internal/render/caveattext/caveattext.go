@@ -1,0 +1,100 @@
+// Package caveattext has the only wording of caveats: a mark for a table or a legend, and a sentence.
+package caveattext
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/input"
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
+	"interleave/internal/render/prose"
+)
+
+// Mark returns a few words for a kind of caveat. Its sentence begins with them.
+func Mark(kind caveat.Kind) string { return marks[kind] }
+
+var marks = map[caveat.Kind]string{
+	caveat.ClientLimit:     "client limit",
+	caveat.Failed:          "failed",
+	caveat.Unstable:        "unstable",
+	caveat.NoPeak:          "no peak",
+	caveat.MissingClass:    "no commits",
+	caveat.GivenUp:         "gave up",
+	caveat.RolledBack:      "rollbacks",
+	caveat.OtherMix:        "other mix",
+	caveat.Weaker:          "weaker",
+	caveat.Async:           "async",
+	caveat.HiddenGroup:     "hidden by the total",
+	caveat.TooShort:        "too short",
+	caveat.Unsteady:        "not in steady state",
+	caveat.ShortWindow:     "short window",
+	caveat.LowerBound:      "lower bound",
+	caveat.MissedCondition: "condition missed",
+	caveat.Undefined:       "undefined",
+	caveat.UnequalLength:   "other length",
+}
+
+// Sentences returns one sentence for each kind among the caveats. It describes the most serious case, and names the other
+// sides. Names are in backquotes.
+func Sentences(caveats caveat.List, wording message.Renderer) (all []string) {
+	for _, same := range caveats.ByKind() {
+		c := printable(same[0])
+		text := prose.Capitalized(Mark(c.Kind)) + ": " + describe(c, wording)
+		if c.Advice != (note.Changes{}) {
+			text += "; " + input.Printable(wording.Render(c.Advice.Advise("use")))
+		}
+		all = append(all, text+"."+others(same))
+	}
+	return all
+}
+
+// Footnotes returns one short line for each kind among the caveats, as in "Gave up: occ, to".
+func Footnotes(caveats caveat.List) (all []string) {
+	for _, same := range caveats.ByKind() {
+		all = append(all, prose.Capitalized(Mark(same[0].Kind))+": "+strings.Join(sides(same), ", "))
+	}
+	return all
+}
+
+// printable escapes the names in a caveat, which may come from a file.
+func printable(c caveat.Caveat) caveat.Caveat {
+	for _, text := range []*string{&c.Side, &c.Rival, &c.Scope, &c.Group, &c.Metric, &c.Detail} {
+		*text = input.Printable(*text)
+	}
+	return c
+}
+
+func sides(caveats caveat.List) (names []string) {
+	for _, c := range caveats {
+		if name := input.Printable(c.Side); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// others says where else a kind of caveat applies than in the first case.
+func others(same caveat.List) string {
+	var items []string
+	if names := sides(same)[1:]; len(names) > prose.MaxListed {
+		items = append(items, strconv.Itoa(len(names))+" others")
+	} else {
+		for _, name := range names {
+			items = append(items, prose.Quoted(name))
+		}
+	}
+	scopes := map[string]bool{}
+	for _, c := range same {
+		scopes[c.Scope] = true
+	}
+	if len(scopes) > 1 {
+		items = append(items, prose.Counted(strconv.Itoa(len(scopes)-1), "more configuration"))
+	}
+	if items == nil {
+		return ""
+	}
+	return " Also affected: " + strings.Join(items, ", ") + "."
+}

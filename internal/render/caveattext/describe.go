@@ -1,0 +1,121 @@
+package caveattext
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// describe returns the clause that follows the mark of a caveat.
+func describe(c caveat.Caveat, wording message.Renderer) string {
+	side, rival, m := prose.Quoted(c.Side)+enclosed(" (", c.Scope, ")"), prose.Quoted(c.Rival), metricOf(c)
+	clients := units.Quantity(uint64(c.Clients), "client", "clients")
+	switch c.Kind {
+	case caveat.ClientLimit:
+		return "under " + side + ", arrivals" + enclosed(" in ", group(c), "") + " wait for a free client (" + units.Share(c.Value) +
+			" of latency), so the result reflects the " + clients + " as well as the protocol"
+	case caveat.Failed:
+		return "a run of " + side + " has the verdict " + c.Detail
+	case caveat.Unstable:
+		return side + " does not sustain the load (" + cmp.Or(c.Detail, "its backlog keeps growing") + ")"
+	case caveat.NoPeak:
+		return side + " " + whyNoPeak(c) + "; it is shown with " + clients
+	case caveat.MissingClass, caveat.GivenUp, caveat.RolledBack, caveat.OtherMix:
+		return side + " " + work(c) + enclosed("; main abort reason: ", c.Detail, "")
+	case caveat.Weaker:
+		return side + " guarantees less isolation (" + c.Detail + ") than " + rival
+	case caveat.Async:
+		return side + " can lose commits with a region, unlike " + rival
+	case caveat.HiddenGroup:
+		return "the " + m.Label + " of " + group(c) + " is " + m.Format(c.Value) + " under " + side + ", but " + m.Format(c.RivalValue) + " under " + rival
+	case caveat.TooShort:
+		return "the runs of " + side + " cannot show whether it is stable"
+	case caveat.Unsteady:
+		return "the values of " + side + " depend on the length of the run"
+	case caveat.ShortWindow:
+		return "the runs of " + side + " are too short, so their bias may exceed the confidence interval"
+	case caveat.LowerBound:
+		if c.Value == 0 {
+			return "the throughput of " + side + " still rises at " + clients + ", where the search ends"
+		}
+		return "further clients of " + side + " " + whyKnee(c) + ", but may add up to " + units.Share(c.Value) + " to its peak"
+	case caveat.MissedCondition:
+		return side + " met " + prose.Unbroken(c.Detail) + " in the search, but has " + m.Format(c.Value) + " on fresh seeds"
+	case caveat.Undefined:
+		return "in a run of " + side + ", the " + m.Title() + " is " + m.FormatUndefined()
+	case caveat.UnequalLength:
+		return wording.Sprintf("%s is a total, over %s requests of %s but %s of %s; set %v or %v", prose.Quoted(c.Metric),
+			units.Count(uint64(c.Value)), side, units.Count(uint64(c.RivalValue)), rival, message.Setting("requests"), message.Setting("duration"))
+	default:
+		panic("caveattext: no wording for the kind " + c.Kind)
+	}
+}
+
+// work says what a side left undone, and what follows from that.
+func work(c caveat.Caveat) string {
+	share, requests := units.Share(c.Value), cmp.Or(group(c), "its requests")
+	text := map[caveat.Kind]string{
+		caveat.MissingClass: "committed no request" + enclosed(" of ", group(c), ""),
+		caveat.GivenUp:      "abandoned " + share + " of " + requests,
+		caveat.RolledBack:   "rolled back or failed " + share + " of " + requests,
+		caveat.OtherMix:     "has " + share + " of its commits in " + requests,
+	}[c.Kind]
+	switch {
+	case c.Rival == "" && c.Kind == caveat.GivenUp:
+		return text + ", which latencies leave out"
+	case c.Rival == "":
+		return text
+	case c.Kind == caveat.MissingClass:
+		return text + ", unlike " + prose.Quoted(c.Rival) + ", so they did different work"
+	default:
+		return text + " and " + prose.Quoted(c.Rival) + " " + units.Share(c.RivalValue) + ", so they did different work"
+	}
+}
+
+func whyNoPeak(c caveat.Caveat) string {
+	switch {
+	case c.Group != "":
+		return "cannot be tested for " + prose.Unbroken(c.Detail) + ", because the class has too few commits in the search"
+	case c.Detail != "":
+		return "meets " + prose.Unbroken(c.Detail) + " at no load"
+	default:
+		return "is stable at no load"
+	}
+}
+
+func whyKnee(c caveat.Caveat) string {
+	if result.PeakLimit(c.Detail) == result.LimitBackoff {
+		return "mostly wait in backoff"
+	}
+	return "take too long to reach a steady state"
+}
+
+// group returns a text such as "class long" or "zone tokyo", or "" for all requests.
+func group(c caveat.Caveat) string {
+	if zone, ok := strings.CutPrefix(c.Group, metric.ZonePrefix); ok {
+		return "zone " + zone
+	}
+	return enclosed("class ", c.Group, "")
+}
+
+// metricOf looks up the metric of a caveat, which may have been stored by a program with other metrics.
+func metricOf(c caveat.Caveat) metric.Metric {
+	if m, err := result.KnownMetrics().ParseStored(c.Metric); err == nil {
+		return m
+	}
+	return metric.Named(c.Metric)
+}
+
+// enclosed returns text between before and after, or "" if it is empty.
+func enclosed(before, text, after string) string {
+	if text == "" {
+		return ""
+	}
+	return before + text + after
+}
