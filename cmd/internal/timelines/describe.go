@@ -5,8 +5,10 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/zones"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -74,11 +76,11 @@ func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 
 // WhyUnfinished explains a run in which the requests of some class do not finish. It returns "" for other runs.
 func WhyUnfinished(r *result.Result) string {
-	why := runtext.Uncommitted(r)
-	if why == "" && r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
+	losses := caveat.Of(caveat.Side{Name: r.Protocol(), Runs: []*result.Result{r}}).Only(caveat.MissingClass, caveat.GivenUp)
+	if len(losses) == 0 && r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
 		return "no request finished in the measurement window: the run is too short"
 	}
-	return why
+	return strings.TrimSuffix(strings.Join(caveattext.Sentences(losses, webtext.Browser), " "), ".")
 }
 
 // DescribeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".

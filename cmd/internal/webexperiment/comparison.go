@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -114,9 +115,7 @@ func (c *comparison) page(panel *panel) page {
 	for _, text := range ranktext.Unavailability(conclusions[0].Comparison) {
 		p.Heading, p.Blocks = asHeading(text), table(c.availabilityTable(panel))
 	}
-	writer := runtext.Writer{Set: runset.New(runs), Printer: prose.Printer{Wording: webtext.Browser}}
-	p.Caveats = blocks("text", slices.Concat(writer.Uncommitted(), ranktext.PeakCaveats(conclusions[0].Comparison))...)
-
+	p.Caveats = blocks("text", caveattext.Sentences(ranktext.CaveatsOf(conclusions[0]).Without(ranktext.Concluded...), webtext.Browser)...)
 	if p.Sweep != nil {
 		p.Sweep.Cursor = widestSpread(panel.configurations)
 	}

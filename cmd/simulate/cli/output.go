@@ -9,18 +9,20 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
-	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/export"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
@@ -210,10 +212,11 @@ func (o *output) noteCaveats(results []*reports.Result) {
 			}
 		}
 	}
-	if slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Peak != nil }) {
-		for _, text := range ranktext.PeakCaveats(rank.Compare(rank.By{}, results)) {
-			o.env.note(strings.ReplaceAll(text, layout.NoBreak, " "))
-		}
+	// The data show the guarantees and the state of each run.
+	caveats := ranktext.CaveatsOf(rank.Conclude(rank.By{}, results)).
+		Without(caveat.Weaker, caveat.Async, caveat.Failed, caveat.Unstable, caveat.TooShort, caveat.Unsteady, caveat.ShortWindow)
+	for _, text := range caveattext.Sentences(caveats, nil) {
+		o.env.note(prose.Breakable(text))
 	}
 	for _, n := range runset.LibraryShare(results) {
 		o.env.note(n.Text)

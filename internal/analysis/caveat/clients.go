@@ -18,10 +18,8 @@ const noticeableWait = 0.02
 // count if something else holds the clients up: an outage, an admission limit or a saturated resource.
 func (s Side) clientLimit() List {
 	first := s.Runs[0]
-	rate, _ := strconv.ParseFloat(first.Setting("rate"), 64)
-	clients, _ := strconv.Atoi(first.Setting("clients"))
-	mpl, _ := strconv.Atoi(first.Setting("mpl"))
-	heldUp := func(r *result.Result) bool { return r.Faulted() || runset.HighestUtilization(r) >= note.Saturated }
+	rate, clients, mpl := first.Settings().Rate, first.Settings().Clients, first.Settings().MPL
+	heldUp := func(r *result.Result) bool { return r.Faulted() || runset.Bottlenecked(r) }
 	if rate == 0 || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
 		return nil
 	}
@@ -44,6 +42,9 @@ func (s Side) clientLimit() List {
 	if everywhere {
 		worst.Group = ""
 		worst.Value, _ = s.admissionWait("")
+	}
+	if runset.ConflictShare(first) >= runset.Contended*(1-first.Breakdown.Share(wire.PartAdmission)) {
+		return List{worst} // The clients also act as admission control, so more of them may be worse.
 	}
 	// By Little's law, the mean number of busy clients is the arrival rate times the service time. A zone's share of the
 	// clients equals its share of the arrivals, so the slowest zone decides. Idle clients cost nothing.

@@ -198,7 +198,7 @@ func Mean[R Run](m Metric, runs []R) (mean float64, defined bool) {
 	return sum / float64(max(len(runs), 1)), len(runs) > 0
 }
 
-// Format formats a value or a difference with its unit: "51.0 ms", "12.5%", "1,200/s".
+// Format formats a value with its unit: "51.0 ms", "12.5%", "1,200/s".
 func (m Metric) Format(v float64) string {
 	switch {
 	case v < 0:
@@ -216,6 +216,15 @@ func (m Metric) Format(v float64) string {
 	default:
 		return units.Rate(v)
 	}
+}
+
+// FormatDifference is like FormatCell, for a difference or the half-width of an interval. That of a share is in
+// percentage points, because a percent sign there always means a relative amount.
+func (m Metric) FormatDifference(d float64) string {
+	if m.Unit == Share {
+		return units.Signed(min(d, 0), units.Points(math.Abs(d)))
+	}
+	return m.FormatCell(d)
 }
 
 // FormatCell is like Format, but omits the "/s" of a rate. It is for tables and charts whose heading shows the

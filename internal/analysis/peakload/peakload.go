@@ -57,3 +57,21 @@ func requestsFor(m metric.Metric) uint64 {
 	}
 	return margin * rarestClass * m.MinCommits()
 }
+
+// MinGain is the share of throughput below which a gain is not worth a higher load.
+const MinGain = 0.03
+
+// RisesBeyond reports whether throughput is known to rise beyond the load that a search chose. If the loads above it are
+// too close to show that, the slope is taken from a lower one.
+func RisesBeyond(p *result.Peak) bool {
+	const minSpan = 1.25
+	from, highest := 0.0, 0.0
+	for _, point := range p.Curve {
+		if point.Clients > p.Clients {
+			highest = max(highest, point.Throughput)
+		} else if minSpan*float64(point.Clients) <= float64(p.Curve[len(p.Curve)-1].Clients) {
+			from = point.Throughput
+		}
+	}
+	return highest >= (1+MinGain)*from
+}

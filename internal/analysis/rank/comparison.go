@@ -43,14 +43,19 @@ func Compare(by By, results []*result.Result) *Comparison {
 
 // Arrange is like Compare, for results to which result.WithLosses has already been applied.
 func Arrange(by By, results []*result.Result) *Comparison {
-	return arrange(by, results, dimension.Layout{}, nil)
+	return arrange(by, runset.New(results), dimension.Layout{}, nil)
+}
+
+// AtOwnLoads compares the throughput of runs for each of which a search has chosen the value of the setting load.
+func AtOwnLoads(load string, results []*result.Result) *Comparison {
+	return arrange(ByThroughput, runset.New(results, load), dimension.Layout{}, nil)
 }
 
 // arrange is Arrange for a layout. The values of the dimensions in promoted make separate configurations, although they
 // belong to the design.
-func arrange(by By, results []*result.Result, l dimension.Layout, promoted []dimension.Dimension) *Comparison {
-	c := &Comparison{Set: runset.New(results), By: by}
-	if finished, cut := result.Finished(results); len(finished) > 0 {
+func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Dimension) *Comparison {
+	c := &Comparison{Set: set, By: by}
+	if finished, cut := result.Finished(set.Results); len(finished) > 0 {
 		c.Results, c.Interrupted = finished, cut
 	} else {
 		return c // there are no configurations

@@ -16,7 +16,10 @@
 //
 //	Variant.Beats ─┬─► Standing of a configuration ─┬─► the marks of a table
 //	               │                                └─► Conclusion ─► sentences
+//	               ├─► Pair that a search has chosen
 //	               └─► Crossover of two variants
+//
+// A standing and a pair have an outcome and caveats. A variant that did other work than a rival cannot beat it.
 //
 // A lead must be statistically significant, and not negligible. The test is paired by seed if there are several seeds,
 // and otherwise uses the runs' own confidence intervals. docs/concepts/statistics.md describes it.

@@ -3,10 +3,7 @@ package rank
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/note"
-	"interleave/reports/result"
 )
 
 // nearLimit is the utilization from which queueing for a resource starts to decide throughput.
@@ -24,21 +21,7 @@ func (v *Variant) latencyBound() bool {
 	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}
-	bottleneck := slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
-		batched := n.Kind == note.EpochBound || n.Kind == note.FsyncBound // more clients only make the batches larger
-		return n.Category == note.Bottleneck && !batched
-	})
-	return !bottleneck && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
-}
-
-// Missed returns the comparisons of a condition that the mean of the variant's runs does not meet.
-func (v *Variant) Missed(condition metric.Conjunction) (missed metric.Conjunction) {
-	for _, c := range condition {
-		if value, defined := metric.Mean(c.Metric, v.Runs); defined && !c.Holds(value) {
-			missed = append(missed, c)
-		}
-	}
-	return missed
+	return !runset.Bottlenecked(r) && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }
 
 // PeaksAlong removes a swept setting, given by its index. It returns a configuration for each combination of the other

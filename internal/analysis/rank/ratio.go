@@ -1,19 +1,20 @@
 package rank
 
 import (
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
 
-// RatioTo returns the ratio of v's value to that of base. ok is false if either has no value, or if that of base is not
-// positive.
+// RatioTo returns the ratio of v's value to that of base. ok is false if either has no valid value, or if that of base
+// is not positive.
 //
 // The ratio is that of the means over the common seeds. Its interval is paired by seed, and comes from the delta method:
 // it is the t interval of the residuals y − ratio·x, divided by the mean of x (Cochran, Sampling Techniques, chapter 6).
 // There is none with fewer than two common seeds, or if the runs are not in steady state.
 func (v *Variant) RatioTo(base *Variant) (ratio result.Interval, ok bool) {
-	if v.Undefined || base.Undefined || base.Value.Mean <= 0 {
+	if !v.Valid() || !base.Valid() || base.Value.Mean <= 0 {
 		return result.Interval{Half: stats.NoInterval}, false
 	}
 	ys, xs := v.paired(base)
@@ -28,7 +29,9 @@ func (v *Variant) RatioTo(base *Variant) (ratio result.Interval, ok bool) {
 	for i := range ys {
 		ys[i] -= float64(ratio.Mean * xs[i])
 	}
-	ratio.Half = stats.Mean95(ys).Half / meanX
+	m := v.By.Metric()
+	bias := max(runset.WindowBias(&m, m.Class, v.Runs), ratio.Mean*runset.WindowBias(&m, m.Class, base.Runs))
+	ratio.Half = (stats.Mean95(ys).Half + bias) / meanX
 	return ratio, true
 }
 

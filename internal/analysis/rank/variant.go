@@ -141,6 +141,9 @@ func (v *Variant) Exclusion() Exclusion {
 // Ranked reports whether v takes part in the ranking.
 func (v *Variant) Ranked() bool { return v.Exclusion() == NotExcluded }
 
+// Valid reports whether v's value can be compared with others: it is ranked, or only lacks isolation.
+func (v *Variant) Valid() bool { return v.Ranked() || v.Exclusion() == NoIsolation }
+
 // ClassOutcome has the metrics of one transaction class under a variant, over all seeds.
 type ClassOutcome struct {
 	Name           string

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/reports/result"
 )
@@ -25,7 +26,7 @@ type View struct {
 // each choice that names nothing.
 func NewView(by By, results []*result.Result, l dimension.Layout) (*View, error) {
 	results = result.WithLosses(results)
-	v := &View{Comparison: arrange(by, results, l, nil), Layout: l}
+	v := &View{Comparison: arrange(by, runset.New(results), l, nil), Layout: l}
 	if len(v.Configurations) == 0 {
 		return v, nil
 	}
@@ -45,7 +46,7 @@ func NewView(by By, results []*result.Result, l dimension.Layout) (*View, error)
 		}
 	}
 	if promoted != nil {
-		v.Comparison = arrange(by, results, l, promoted)
+		v.Comparison = arrange(by, runset.New(results), l, promoted)
 	}
 	switch x {
 	case dimension.Rows: // the bars of each configuration
@@ -100,7 +101,7 @@ func (v *View) chooseAxis(results []*result.Result, promoted []dimension.Dimensi
 		if d == v.Panels {
 			continue
 		}
-		c := arrange(v.By, results, v.Layout, append(slices.Clone(promoted), d))
+		c := arrange(v.By, runset.New(results), v.Layout, append(slices.Clone(promoted), d))
 		if axis, n := dimension.Longest(c.Points(), v.Panels, false); axis.Dimension == d && n > most {
 			v.Comparison, v.Axis, most = c, axis, n
 		}

@@ -85,6 +85,9 @@ func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result
 		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: MetricOver(&defined.Metric, m.Class, g.Results(), values)}
 		if len(differences) > 1 {
 			d := IntervalOver(append(g.Results(), base.Results()...), differences)
+			if d.Known() {
+				d.Half += WindowBias(&defined.Metric, m.Class, g.Results(), base.Results())
+			}
 			f.Difference = &d
 		}
 		out = append(out, f)

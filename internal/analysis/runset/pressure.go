@@ -3,6 +3,7 @@ package runset
 import (
 	"slices"
 
+	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
@@ -30,4 +31,13 @@ func HighestUtilization(r *result.Result) (highest float64) {
 		}
 	}
 	return highest
+}
+
+// Bottlenecked reports whether a run has a bottleneck that more clients do not relieve. They do relieve a wait for a
+// batch, which they only make larger.
+func Bottlenecked(r *result.Result) bool {
+	relieved := []note.Kind{note.ClientsSaturated, note.EpochBound, note.FsyncBound}
+	return slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
+		return n.Category == note.Bottleneck && !slices.Contains(relieved, n.Kind)
+	})
 }

@@ -22,8 +22,8 @@ type Set struct {
 	mixesDurability bool
 }
 
-// New determines which settings vary among the results.
-func New(results []*result.Result) *Set {
+// New determines which settings vary among the results, other than the ignored ones.
+func New(results []*result.Result, ignored ...string) *Set {
 	s := &Set{Results: results, names: result.SettingNames(results)}
 	s.VariesKeys = slices.ContainsFunc(results, func(r *result.Result) bool { return DistributionOf(r) != DistributionOf(results[0]) })
 	for _, n := range s.names {
@@ -45,6 +45,7 @@ func New(results []*result.Result) *Set {
 			s.Varying = append(s.Varying, n)
 		}
 	}
+	s.Varying = slices.DeleteFunc(s.Varying, func(n string) bool { return slices.Contains(ignored, n) })
 	s.findCovarying()
 	s.mixesLogic = s.variesOnlyByProtocol("logic")
 	s.mixesDurability = !s.Varies("full-replication") && slices.ContainsFunc(results, func(r *result.Result) bool { return r.RegionLoss == nil })

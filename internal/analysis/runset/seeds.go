@@ -87,27 +87,6 @@ func (g *SeedGroup) Results() []*result.Result {
 	return all
 }
 
-// Interval returns the mean of a value over the seeds, with its confidence interval.
-func (g *SeedGroup) Interval(of func(*result.Result) float64) result.Interval {
-	values := make([]float64, len(g.Seeds))
-	for i, s := range g.Seeds {
-		values[i] = of(g.runs[s])
-	}
-	return IntervalOver(g.Results(), values)
-}
-
-// Difference returns the difference in throughput from base, paired by seed. ok is false if the groups
-// have fewer than two seeds in common.
-func (g *SeedGroup) Difference(base *SeedGroup) (i result.Interval, ok bool) {
-	var d []float64
-	for _, s := range g.Seeds {
-		if b, ok := base.runs[s]; ok {
-			d = append(d, g.runs[s].Throughput-b.Throughput)
-		}
-	}
-	return IntervalOver(append(g.Results(), base.Results()...), d), len(d) > 1
-}
-
 // IntervalOver returns the mean of values from runs that differ in their seeds, with its 95% confidence
 // interval. There is no interval if the runs are not in steady state: they then share a bias, which the
 // variation between them does not show.

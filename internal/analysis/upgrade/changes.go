@@ -31,6 +31,8 @@ type change struct {
 
 	// correctedIntervals are the metrics whose confidence interval over seeds is now computed differently.
 	correctedIntervals []string
+	// ofDifferences says that the correction is to the paired differences of these metrics, and not to their means.
+	ofDifferences bool
 }
 
 // changes is in ascending order of release. A new field of a result needs a row like that of Costs.
@@ -66,6 +68,7 @@ var changes = []change{
 
 	{release: "0.8", redefined: copyOwnLog},
 	{release: "0.8", redefined: copyLogLimit},
+	{release: "0.8", correctedIntervals: []string{"starved", "starved_by_attempts"}, ofDifferences: true},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.

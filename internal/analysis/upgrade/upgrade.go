@@ -69,9 +69,9 @@ func Comparable(stored, repeated *result.Result) (*result.Result, []Redefinition
 
 // IntervalCorrected reports whether the confidence interval of a metric over seeds was corrected after the given
 // version, which therefore derived another interval from the same results.
-func IntervalCorrected(metric, version string) bool {
+func IntervalCorrected(metric string, ofDifference bool, version string) bool {
 	return slices.ContainsFunc(changes, func(c change) bool {
-		return slices.Contains(c.correctedIntervals, metric) && c.isAfter(version)
+		return slices.Contains(c.correctedIntervals, metric) && c.ofDifferences == ofDifference && c.isAfter(version)
 	})
 }
 

@@ -116,7 +116,8 @@ func TestComparable(t *testing.T) {
 }
 
 func TestIntervalCorrected(t *testing.T) {
-	if !IntervalCorrected("starved", "0.4.0") || IntervalCorrected("starved", "0.5.0") || IntervalCorrected("throughput", "0.4.0") {
+	if !IntervalCorrected("starved", false, "0.4.0") || IntervalCorrected("starved", false, "0.5.0") || IntervalCorrected("throughput", false, "0.4.0") ||
+		!IntervalCorrected("starved", true, "0.7.0") || IntervalCorrected("starved", true, "0.8.0") {
 		t.Error("want a correction only for starved, and only after 0.4.0")
 	}
 }

@@ -10,11 +10,11 @@ import (
 
 // These are shares of the highest throughput.
 const (
-	tolerance = 0.02  // a load with a smaller loss is within noise of the peak
-	precision = 0.012 // the standard error to which the candidates for the peak are measured
-	minGain   = 0.03  // a smaller gain is not worth a higher load, or a look between two loads
-	kneeGain  = 0.05  // a smaller gain does not justify another doubling of clients that mostly wait in backoff
-	decline   = 0.1   // a larger loss at a higher load is thrashing
+	tolerance = 0.02             // a load with a smaller loss is within noise of the peak
+	precision = 0.012            // the standard error to which the candidates for the peak are measured
+	minGain   = peakload.MinGain // a smaller gain is not worth a higher load, or a look between two loads
+	kneeGain  = 0.05             // a smaller gain does not justify another doubling of clients that mostly wait in backoff
+	decline   = 0.1              // a larger loss at a higher load is thrashing
 )
 
 const (

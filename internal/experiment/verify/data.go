@@ -68,7 +68,7 @@ func (c dataChange) onlyInterval() bool {
 
 // isCorrectionOf reports whether the change is to an interval that the given release computed differently.
 func (c dataChange) isCorrectionOf(release string) bool {
-	return c.stored.kind == "mean" && c.onlyInterval() && upgrade.IntervalCorrected(c.stored.metric, release)
+	return c.stored.kind != "run" && c.onlyInterval() && upgrade.IntervalCorrected(c.stored.metric, c.stored.kind != "mean", release)
 }
 
 // String describes the change in three lines.

@@ -79,7 +79,8 @@ func sides(caveats caveat.List) (names []string) {
 // others says where else a kind of caveat applies than in the first case.
 func others(same caveat.List) string {
 	var items []string
-	if names := sides(same)[1:]; len(names) > prose.MaxListed {
+	names := slices.DeleteFunc(sides(same)[1:], func(name string) bool { return name == same[0].Rival && same[0].OtherWork() })
+	if len(names) > prose.MaxListed {
 		items = append(items, strconv.Itoa(len(names))+" others")
 	} else {
 		for _, name := range names {

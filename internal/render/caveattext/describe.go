@@ -57,7 +57,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	}
 }
 
-// work says what a side left undone, and what follows from that.
+// work says what a side left undone.
 func work(c caveat.Caveat) string {
 	share, requests := units.Share(c.Value), cmp.Or(group(c), "its requests")
 	text := map[caveat.Kind]string{
@@ -72,9 +72,9 @@ func work(c caveat.Caveat) string {
 	case c.Rival == "":
 		return text
 	case c.Kind == caveat.MissingClass:
-		return text + ", unlike " + prose.Quoted(c.Rival) + ", so they did different work"
+		return text + ", unlike " + prose.Quoted(c.Rival)
 	default:
-		return text + " and " + prose.Quoted(c.Rival) + " " + units.Share(c.RivalValue) + ", so they did different work"
+		return text + ", against " + units.Share(c.RivalValue) + " for " + prose.Quoted(c.Rival)
 	}
 }
 

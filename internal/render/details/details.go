@@ -2,15 +2,18 @@ package details
 
 import (
 	"io"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -32,8 +35,10 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	all := rank.Arrange(by, results)
 	ranked := all.Applicable()
+	// The notes and the failures of each run say more than these kinds do.
+	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async, caveat.Unsteady, caveat.ShortWindow)
 	_, err := io.WriteString(w, prose.Sections(
-		heading, rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
+		heading, t.Sentences(caveattext.Sentences(caveats, t.Wording)), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
 		crossoverTable(ranked, t.Printer), t.availability(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
@@ -88,7 +93,7 @@ func shortDigest(d string) string { return d[:min(len(d), 8)] }
 
 // verdicts describes the failed runs and the anomalies of the runs without isolation, and lists all notes.
 func (t runTables) verdicts() string {
-	return t.FailedRuns() + t.Sentences(t.Uncommitted()) + t.upperBoundExamples() + t.NoteLines(t.Notes()) + t.Sentences(runtext.UndefinedStarvation(metric.All, t.Results))
+	return t.FailedRuns() + t.upperBoundExamples() + t.NoteLines(t.Notes()) + t.Sentences(runtext.UndefinedStarvation(metric.All, t.Results))
 }
 
 // upperBoundExamples shows the anomalies of the first run without isolation that has any.
@@ -149,11 +154,10 @@ func (t runTables) overSeeds() string {
 	table := runtext.LabelledTable(names, "seeds", "throughput (txn/s)", "difference", "abort rate", "p99 latency")
 	for i := range groups {
 		g := &groups[i]
-		throughput := g.Interval(func(r *result.Result) float64 { return r.Throughput })
-		aborts := g.Interval(func(r *result.Result) float64 { return r.AbortRatio })
-		p99 := g.Interval(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })
-		table.Add(append(runset.Without(t.QualifiedLabel(g.Results()[0]), heads, "seed"), strconv.Itoa(len(g.Seeds)), prose.MarkUnsteady(!throughput.Known(), prose.Interval(throughput, units.Rate)),
-			differenceCell(g, runset.BaseGroup(groups, g)), prose.Interval(aborts, units.Percent), prose.Interval(p99, prose.Time))...)
+		v := rank.NewVariant("", rank.ByThroughput, g.Results())
+		cell := func(d *result.Definition) string { return prose.Interval(v.OverSeeds(d, metric.All), d.Metric) }
+		table.Add(append(runset.Without(t.QualifiedLabel(v.Runs[0]), heads, "seed"), strconv.Itoa(len(g.Seeds)), prose.MarkUnsteady(v.Unsteady(), cell(&result.ThroughputMetric)),
+			differenceCell(v, runset.BaseGroup(groups, g).Results()), cell(&result.AbortRateMetric), cell(&result.P99Metric))...)
 	}
 	base := "the first protocol"
 	if suffix := parts.Label(t.Varies, t.Results[0].Setting); suffix != "" {
@@ -162,30 +166,24 @@ func (t runTables) overSeeds() string {
 	return t.Titled("Means over seeds, with 95% confidence intervals", table, "difference: throughput minus that of "+base+", paired by seed")
 }
 
-// differenceCell formats the throughput of g minus that of base, paired by seed.
-func differenceCell(g, base *runset.SeedGroup) string {
-	switch i, ok := g.Difference(base); {
-	case g == base:
+// differenceCell formats the throughput of v minus that of base.
+func differenceCell(v *rank.Variant, base []*result.Result) string {
+	if v.Runs[0] == base[0] {
 		return ""
-	case !ok:
-		return "–"
-	case i.Mean < 0:
-		i.Mean = -i.Mean
-		return "−" + prose.Interval(i, units.Rate)
-	default:
-		return "+" + prose.Interval(i, units.Rate)
 	}
+	d := v.Minus(rank.NewVariant("", v.By, base), rank.Alpha)
+	return units.Signed(d.Mean, prose.Interval(result.Interval{Mean: math.Abs(d.Mean), Half: d.Half}, v.By.Metric()))
 }
 
 // intervals is the table of each run's own confidence intervals.
 func (t runTables) intervals() string {
 	g := t.Table("mean latency", "p99 latency", "starved")
 	for _, r := range t.Results {
-		cell := func(d *result.Definition, number func(float64) string) string {
-			return prose.Interval(result.Interval{Mean: d.Value(r, metric.All), Half: d.HalfWidth(r)}, number)
+		cell := func(d *result.Definition) string {
+			return prose.Interval(result.Interval{Mean: d.Value(r, metric.All), Half: d.HalfWidth(r)}, d.Metric)
 		}
-		g.Add(append(t.Label(r), prose.OrDash(r.Committed, cell(&result.MeanLatencyMetric, prose.Time)),
-			prose.OrDash(r.Committed, cell(&result.P99Metric, prose.Time)), runtext.StarvedCell(cell(&result.StarvedMetric, units.Share), metric.All, r))...)
+		g.Add(append(t.Label(r), prose.OrDash(r.Committed, cell(&result.MeanLatencyMetric)),
+			prose.OrDash(r.Committed, cell(&result.P99Metric)), runtext.StarvedCell(cell(&result.StarvedMetric), metric.All, r))...)
 	}
 	return t.Titled("Latency and starvation, with 95% confidence intervals", g)
 }

@@ -1,6 +1,7 @@
 package details
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,7 +26,7 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 		for j, v := range conf.InRankOrder() {
 			half, place := "–", strconv.Itoa(j+1)
 			if v.Value.Known() {
-				half = "±" + ranktext.FormatCell(c.By, v.Value.Half)
+				half = "±" + prose.Unbroken(c.By.Metric().FormatDifference(v.Value.Half))
 			}
 			switch standing.Mark(&v) {
 			case rank.MarkUnranked:
@@ -37,12 +38,13 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 			case rank.MarkWeaker:
 				place = "weaker"
 			case rank.MarkBehind, rank.MarkLevel:
+				place = cmp.Or(ranktext.Disqualification(standing, &v), place)
 			}
 			g.Add(slices.Concat([]string{v.Name}, conf.Texts(), []string{ranktext.ValueText(&v), half, place})...)
 		}
 	}
 	notes := []string{"best: significant lead; shared: shares the lead; weaker: " + ranktext.WeakerHeading}
-	for _, note := range ranktext.Caveats(c, nil) {
+	for _, note := range ranktext.SeedAdvice(c, nil) {
 		notes = append(notes, strings.ReplaceAll(note, "`", ""))
 	}
 	return p.Titled(ranktext.RankedBy(c.By), g, notes...)

@@ -4,14 +4,17 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/internal/analysis/peakload"
 	"interleave/reports/result"
 )
 
 // PeakLimit says in a word or two what limits the throughput of a peak.
 func PeakLimit(p *result.Peak) string {
 	switch {
-	case p.Shape == result.PeakBounded:
+	case p.Shape == result.PeakBounded && peakload.RisesBeyond(p):
 		return "condition"
+	case p.Shape == result.PeakBounded: // the loads that miss the condition were no faster
+		return "plateau"
 	case p.Shape == result.PeakRising:
 		return "nothing"
 	case p.Shape == result.PeakNone:

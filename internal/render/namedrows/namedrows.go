@@ -87,7 +87,8 @@ func Any(results []*result.Result) bool {
 
 // Table is a table of reports.Ranking.WriteTables. Each row starts with its name and its protocol.
 type Table struct {
-	Title string
-	Heads []string
-	Rows  [][]string
+	Title  string
+	Heads  []string
+	Rows   [][]string
+	Weaker []bool // for each row, whether it is weaker than serializable
 }

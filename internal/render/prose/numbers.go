@@ -4,6 +4,7 @@ import (
 	"math"
 	"strconv"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
@@ -63,9 +64,9 @@ func Exact(x float64) string {
 }
 
 // Interval formats the mean and, if it is known, the half-width: "110 ±24.8".
-func Interval(i result.Interval, number func(float64) string) string {
+func Interval(i result.Interval, m metric.Metric) string {
 	if !i.Known() {
-		return number(i.Mean)
+		return m.FormatCell(i.Mean)
 	}
-	return number(i.Mean) + " ±" + number(i.Half)
+	return m.FormatCell(i.Mean) + " ±" + m.FormatDifference(i.Half)
 }

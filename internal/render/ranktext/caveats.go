@@ -12,3 +12,6 @@ func CaveatsOf(c *rank.Conclusion) (all caveat.List) {
 	}
 	return all
 }
+
+// Concluded lists the kinds of caveat that the sentences of a conclusion state themselves.
+var Concluded = []caveat.Kind{caveat.Failed, caveat.Unstable, caveat.Weaker}

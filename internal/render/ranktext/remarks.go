@@ -5,13 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
-	"interleave/reports/result"
 )
 
 // ClassStarvation names the best and the worst protocol for the class that starves most, if they
@@ -34,45 +31,14 @@ func ClassStarvation(c *rank.Comparison) []string {
 	return []string{text}
 }
 
-// Caveats states the limitations of a ranking by a metric other than throughput.
-func Caveats(c *rank.Comparison, wording message.Renderer) []string {
-	if c.By.Default() {
+// SeedAdvice says how to test a metric for which a single run has no confidence interval, or returns nil.
+func SeedAdvice(c *rank.Comparison, wording message.Renderer) []string {
+	single := func(v rank.Variant) bool { return len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known() }
+	if c.By.Default() || !slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool { return slices.ContainsFunc(conf.Variants, single) }) {
 		return nil
 	}
-	m := c.By.Metric()
-	var undefined, single, unequal, lossy bool
-	for i := range c.Configurations {
-		first := c.Configurations[i].Variants[0].Runs[0]
-		for _, v := range c.Configurations[i].Variants {
-			// runtext.UndefinedStarvation gives the reason for this dash.
-			explained := m.Name == result.StarvedMetric.Name && runset.StarvedUndefined(m.Class, v.Runs...)
-			undefined = undefined || v.Undefined && !explained
-			single = single || len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known()
-			lossy = lossy || slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
-			unequal = unequal || slices.ContainsFunc(v.Runs, func(r *result.Result) bool {
-				return r.WindowNS != first.WindowNS && r.Committed+r.RolledBack+r.GivenUp != first.Committed+first.RolledBack+first.GivenUp
-			})
-		}
-	}
-	var all []string
-	if undefined && m.NeedsHistogram() {
-		all = append(all, "A dash marks a value that is "+m.FormatUndefined()+".")
-	} else if undefined {
-		all = append(all, "A dash marks a value that is undefined in at least one run.")
-	}
-	if single {
-		seeds := prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
-		all = append(all, "Some runs have no confidence interval for "+prose.Quoted(m.String())+"; to test differences, use several seeds ("+seeds+").")
-	}
-	if lossy && m.Unit == metric.Time {
-		all = append(all, wording.Sprintf("Some runs gave up or turned away over 1%% of their requests. Latencies leave these out, which favours such runs%v.",
-			message.CommandLineOnly("; see --details")))
-	}
-	if unequal && m.Total {
-		all = append(all, wording.Sprintf("Totals such as %s are not comparable between runs of different lengths; set %v or %v.",
-			prose.Quoted(m.String()), message.Setting("requests"), message.Setting("duration")))
-	}
-	return all
+	seeds := prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
+	return []string{"Some runs have no confidence interval for " + prose.Quoted(c.By.Metric().String()) + "; to test differences, use several seeds (" + seeds + ")."}
 }
 
 // Unavailability states the range of the unavailable time in one sentence, or returns nil if no fault was injected.

@@ -1,10 +1,12 @@
 package ranktext
 
 import (
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 )
 
@@ -53,10 +55,16 @@ func ValueCell(v *rank.Variant) string {
 // RatioCell formats the ratio of a variant's value to that of base for a table, with its confidence interval.
 func RatioCell(v, base *rank.Variant) string {
 	ratio, ok := v.RatioTo(base)
-	if !ok {
+	switch {
+	case !v.Valid() && !v.Undefined:
+		return ExclusionText(v)
+	case !ok:
 		return "–"
 	}
 	text := prose.MarkUnsteady(v.Unsteady() || base.Unsteady(), prose.Ratio(ratio.Mean)+"×")
+	if c, found := v.OtherWork(base); found {
+		return prose.Unbroken(text + " " + caveattext.Mark(c.Kind))
+	}
 	if ratio.Known() && v.ID != base.ID {
 		text += layout.NoBreak + "±" + prose.Ratio(ratio.Half)
 	}
@@ -87,18 +95,31 @@ func ExclusionText(v *rank.Variant) string {
 		if verdict := runset.FirstCollapsed(v.Runs).Verdict; verdict.NoProgress() {
 			return string(verdict)
 		}
-		return "unstable"
+		return caveattext.Mark(caveat.Unstable)
 	case rank.NoPeak:
-		return "no peak"
+		return caveattext.Mark(caveat.NoPeak)
 	case rank.Undefined:
-		return "undefined"
+		return caveattext.Mark(caveat.Undefined)
 	case rank.NoIsolation:
 		return "unranked"
 	case rank.Failed:
-		return "failed"
+		return caveattext.Mark(caveat.Failed)
 	default:
 		return ""
 	}
+}
+
+// Disqualification returns the mark that takes the place of a variant's rank in a standing, or "" if it has a rank.
+func Disqualification(s rank.Standing, v *rank.Variant) string {
+	if !v.Valid() {
+		return ExclusionText(v)
+	}
+	for _, o := range s.Contenders() {
+		if c, found := v.OtherWork(&o); found && o.Ranked() && v.Ranked() {
+			return caveattext.Mark(c.Kind)
+		}
+	}
+	return ""
 }
 
 // WeakerHeading introduces the protocols that do not guarantee serializability.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
@@ -43,7 +44,7 @@ func (w *Writer) DecisiveNotes() []result.Note {
 	runs := map[string][]*result.Result{}
 	for _, r := range results {
 		for _, n := range w.notesOf(r) {
-			if !isDecisive(n) {
+			if !isDecisive(n) || n.Kind == note.ClientsSaturated { // caveat.ClientLimit says that first
 				continue
 			}
 			if runs[n.Text] == nil {
@@ -112,7 +113,7 @@ func (w *Writer) runNotes() (serious, others []result.Note) {
 			add(&others, remark(w.Wording.Render(r.Messages().Lookup(n))))
 		}
 		_, noted := note.Find(r.TypedNotes(), note.NothingCommitted)
-		if r.Verdict == result.VerdictOK && r.Committed == 0 && Uncommitted(r) == "" && !noted {
+		if r.Verdict == result.VerdictOK && r.Committed == 0 && !caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Has(caveat.MissingClass, caveat.GivenUp) && !noted {
 			why := note.NothingCommitted.Note().Text
 			if tally.Sum(r.Aborts) > 0 {
 				why += "; " + mainReason(r, r.Aborts)
@@ -173,4 +174,10 @@ func unfinishedShare(r *result.Result) float64 {
 		return 0
 	}
 	return stats.Ratio(r.Unfinished, r.Unfinished+r.Committed)
+}
+
+// mainReason names and defines the most frequent of some abort reasons.
+func mainReason(r *result.Result, aborts map[string]uint64) string {
+	reason := tally.NamesByCount(aborts)[0]
+	return "main abort reason: " + reason + " (" + r.DescribeReason(reason) + ")"
 }

@@ -2,6 +2,7 @@ package runtext
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
@@ -116,4 +117,27 @@ func LabelledTable(settings []string, heads ...string) *layout.Table {
 		g.Labels = append(g.Labels, name)
 	}
 	return g
+}
+
+// Describe calls describe for each run, and returns a sentence for each distinct text other than "", with the runs
+// to which it applies.
+func (w *Writer) Describe(describe func(*result.Result) string) (sentences []string) {
+	var texts []string
+	runs := map[string][]*result.Result{}
+	for _, r := range w.Results {
+		if text := describe(r); text != "" {
+			if runs[text] == nil {
+				texts = append(texts, text)
+			}
+			runs[text] = append(runs[text], r)
+		}
+	}
+	for _, text := range texts {
+		among := strings.TrimSpace(w.among(runs[text], w.Results))
+		if among != "" {
+			text = among + ": " + text
+		}
+		sentences = append(sentences, prose.Capitalized(text)+".")
+	}
+	return sentences
 }

@@ -4,15 +4,20 @@ import (
 	"math"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
 )
+
+// markedInBars lists the kinds of caveat whose marks in a bar chart need no sentence.
+var markedInBars = []caveat.Kind{caveat.Weaker, caveat.Unstable}
 
 // bars returns a bar chart for each configuration, with a line for each protocol. room is the number of lines
 // available; protocols that do not fit are listed afterwards with their values.
@@ -29,14 +34,14 @@ func (w *bodyWriter) bars(room int) string {
 		if len(w.Configurations) > 1 {
 			b.WriteString(ranktext.Title(conf) + "\n")
 		}
-		strong, weak, best := conf.ByRank(true), conf.ByRank(false), conf.Standing().Best()
-		shown, also, top := strong, "", &conf.Contenders()[0]
+		strong, weak, standing := conf.ByRank(true), conf.ByRank(false), conf.Standing()
+		shown, also := strong, ""
 		if len(strong)+len(weak)+4 > room {
 			shown = strong[:min(len(strong), max(1, room-9))] // the headings and the lists take up to nine lines
 			also = w.listValues("others", strong[len(shown):])
 		}
 		for j := range shown {
-			b.WriteString(rows.line(&shown[j], top, shown[j].Name == best))
+			b.WriteString(rows.line(shown[j].Name, &shown[j], standing))
 		}
 		b.WriteString(also)
 		switch {
@@ -46,7 +51,7 @@ func (w *bodyWriter) bars(room int) string {
 		default:
 			b.WriteString(w.Style.Faint(ranktext.WeakerHeading) + "\n")
 			for j := range weak {
-				b.WriteString(rows.line(&weak[j], top, weak[j].Name == best))
+				b.WriteString(rows.line(weak[j].Name, &weak[j], standing))
 			}
 		}
 	}
@@ -134,26 +139,25 @@ var overheadColumn = remarkColumn{[2]string{"main overhead", "(% of latency)"}, 
 // columns holds the widths of the columns of a bar chart. The bar and overhead columns are omitted if their
 // width is 0.
 type columns struct {
-	name, value, ratio, bar, overhead int
-	maxValue                          float64 // value of the longest bar
-	by                                rank.By
-	context                           [3]contextColumn
-	remark                            remarkColumn
-	style                             layout.Styler
-	compact                           bool // there is no bar, and the least padding
+	name, value, half, ratio, bar, overhead int
+	maxValue                                float64 // value of the longest bar
+	by                                      rank.By
+	context                                 [3]contextColumn
+	remark                                  remarkColumn
+	style                                   layout.Styler
+	compact                                 bool // there is no bar, and the least padding
 }
 
 const (
 	ciHead      = "95% CI"
 	ratioHead   = "vs best"
-	tooShort    = "too short"
 	minBarWidth = 4
 )
 
 // columns chooses widths that fit all variants. If space is short, it omits the bars and the padding first, and then
 // the overhead.
 func (w *bodyWriter) columns() *columns {
-	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
+	cols := &columns{half: len(ciHead), ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
 	if listsPeaks(w.Comparison) {
 		cols.remark = limitColumn
 		if bounded, ok := boundedLatencyColumn(w.Results[0].Settings().SubjectTo); ok && w.By.Default() {
@@ -161,15 +165,13 @@ func (w *bodyWriter) columns() *columns {
 		}
 	}
 	for _, conf := range w.Configurations {
+		standing := conf.Standing()
 		for i := range conf.Variants {
 			v := &conf.Variants[i]
 			cols.name, cols.value = max(cols.name, layout.Width(v.Name)), max(cols.value, layout.Width(ranktext.ValueText(v)))
-			if cols.maxValue = max(cols.maxValue, v.Value.Mean); v.Exclusion() != rank.NoIsolation {
-				cols.ratio = max(cols.ratio, len(ranktext.ExclusionText(v)))
-			}
-			if v.TooShort() {
-				cols.ratio = max(cols.ratio, len(tooShort))
-			}
+			cols.maxValue = max(cols.maxValue, v.Value.Mean)
+			cols.half = max(cols.half, layout.Width(halfCell(v)))
+			cols.ratio = max(cols.ratio, layout.Width(cols.relativeCell(v, standing)))
 			if cell := cols.remark.cell(v, w.Style); cell != "" && !w.Faulted() {
 				cols.overhead = max(cols.overhead, len(cols.remark.heads[1]), layout.Width(cell))
 			}
@@ -220,7 +222,7 @@ func (w *columns) row(nameAndRate, half, ratio, bar string, context func(context
 	if w.compact {
 		gap = " "
 	}
-	text := layout.PadLeft(nameAndRate, w.name+1+w.value) + gap + layout.PadLeft(half, len(ciHead)) + gap + layout.PadLeft(ratio, w.ratio) + " "
+	text := layout.PadLeft(nameAndRate, w.name+1+w.value) + gap + layout.PadLeft(half, w.half) + gap + layout.PadLeft(ratio, w.ratio) + " "
 	if !w.compact {
 		text += layout.Pad(bar, w.bar) + " "
 	}
@@ -230,35 +232,47 @@ func (w *columns) row(nameAndRate, half, ratio, bar string, context func(context
 	return text + overhead
 }
 
-// line returns the line of one variant, with its value relative to that of top.
-func (w *columns) line(v, top *rank.Variant, best bool) string {
-	half, relative, overhead := "–", "–", ""
-	if t := v.Value; t.Known() && w.by.Metric().Unit == metric.Share { // a percentage of a percentage would mislead
-		half = "±" + units.Percent(max(t.Half, 0.001))
-	} else if t.Known() && t.Mean > 0 {
-		half = "±" + units.Share(max(t.Half/t.Mean, 0.001))
+// halfCell formats the half-width of a variant's confidence interval, relative to its value unless that is a share.
+func halfCell(v *rank.Variant) string {
+	switch m, t := v.By.Metric(), v.Value; {
+	case t.Known() && m.Unit == metric.Share:
+		return "±" + m.FormatDifference(max(t.Half, 0.001))
+	case t.Known() && t.Mean > 0:
+		return "±" + units.Share(max(t.Half/t.Mean, 0.001))
+	default:
+		return "–"
 	}
-	switch {
-	case !v.Ranked() && v.Exclusion() != rank.NoIsolation:
-		relative = w.style.Bad(ranktext.ExclusionText(v))
+}
+
+// relativeCell formats a variant's value relative to the best one, or says why it has no such ratio.
+func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
+	switch top, mark := &s.Contenders()[0], ranktext.Disqualification(s, v); {
+	case mark != "":
+		return w.style.Bad(mark)
 	case v.TooShort():
-		relative = w.style.Wait(tooShort)
-	case best:
-		relative = w.style.Good("best")
-	case v.Unlike(top): // a ratio would mislead
-	case top.Ranked() && top.Value.Mean > 0 && v.Value.Mean >= 0:
-		relative = prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
+		return w.style.Wait(caveattext.Mark(caveat.TooShort))
+	case v.Name == s.Best():
+		return w.style.Good("best")
+	case top.Ranked() && top.Value.Mean > 0 && v.Value.Mean >= 0 && s.Outcome != rank.Unlike && !v.Unlike(top):
+		return prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
+	default:
+		return "–"
 	}
+}
+
+// line returns the line of one variant of a standing.
+func (w *columns) line(name string, v *rank.Variant, s rank.Standing) string {
+	overhead := ""
 	if w.overhead > 0 {
 		overhead = w.remark.cell(v, w.style)
 	}
 	bar := w.style.Good(blocks(max(v.Value.Mean, 0) / max(w.maxValue, 1e-9) * float64(w.bar)))
 	context := func(c contextColumn) string { return c.cell(v) }
-	above, name := "", v.Name
+	above := ""
 	if layout.Width(name) > w.name {
 		above, name = name+"\n", ""
 	}
-	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(v), w.value), half, relative, bar, context, overhead))
+	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(v), w.value), halfCell(v), w.relativeCell(v, s), bar, context, overhead))
 }
 
 // blocks draws a bar of the given length, with a resolution of an eighth of a column.

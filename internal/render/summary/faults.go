@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
@@ -65,13 +66,14 @@ func (s *screen) faultSummary() string {
 	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
 	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
+	planned.caveats = planned.caveats.Without(caveat.Weaker)
 	remarks += s.Sentences(planned.undefinedStarvation())
 	library := runset.LibraryShare(s.Results)
 	remarks += s.Sentences(note.Texts(library))
 	if n := len(s.runs.Notes()) - len(library) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),
+	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "", fullDetail)+s.lastingLosses(shown),
 		s.Sentences(changingLead(faulted))+planned.starvation(true), remarks+planned.closingRemarks(failures == "", fullDetail))
 }
 

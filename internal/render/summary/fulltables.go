@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -17,7 +18,8 @@ import (
 )
 
 // WriteTables is like Write, but is not limited to one screen. The x-axis of the layout gives the columns, and each
-// combination of the other dimensions has its own table. Named rows come first, in order.
+// combination of the other dimensions has its own table. Named rows keep their order, except that those weaker than
+// serializable come last.
 func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.Result, width int) error {
 	printable := result.Printable(results)
 	s := newScreen(rank.Compare(by, printable), prose.For(w, width))
@@ -26,6 +28,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 	if measured, _ := runset.Paired(results); tables == nil || measured != nil {
 		return Write(w, by, results, width)
 	}
+	s.caveats = s.caveats.Without(caveat.Weaker)
 	failures := s.failures()
 	texts := []string{s.heading(), failures, s.Wrap(heading)}
 	// The definitions of the rows move below the tables if they would make one too wide.
@@ -38,6 +41,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 		if separate {
 			g = withOneName(t, named)
 		}
+		g.Rows = weakerLast(g.Rows, t.Weaker, s.Style)
 		texts = append(texts, strings.TrimLeft(s.Wrap(t.Title), "\n")+g.Text(s.Width))
 	}
 	if separate {
@@ -49,8 +53,20 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 		}
 		texts = append(texts, definitions)
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.skippedChecks()+s.closingRemarks(failures == "", briefAll))...))
+	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.caveatLines(failures == "", briefAll)+s.skippedChecks()+s.closingRemarks(failures == "", briefAll))...))
 	return err
+}
+
+// weakerLast moves the rows that are weaker than serializable below their heading.
+func weakerLast(rows [][]string, weaker []bool, style layout.Styler) [][]string {
+	groups := map[bool][][]string{}
+	for i, row := range rows {
+		groups[weaker[i]] = append(groups[weaker[i]], row)
+	}
+	if groups[true] == nil {
+		return rows
+	}
+	return slices.Concat(groups[false], [][]string{{style.Faint(ranktext.WeakerHeading)}}, groups[true])
 }
 
 // withOneName returns a table in which each row has only its name or, if it has none, its protocol.
@@ -96,6 +112,7 @@ func Tables(v *rank.View) (heading string, tables []namedrows.Table) {
 				cells = append(cells, fullCell(&v.Configurations[member], rows[i].Name, v.Base))
 			}
 			t.Rows = append(t.Rows, cells)
+			t.Weaker = append(t.Weaker, !rows[i].Serializable())
 		}
 		tables = append(tables, t)
 	}

@@ -34,6 +34,8 @@ func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) g
 			return gridCell{s.Best(), s.Best()}
 		case top.Undefined:
 			return gridCell{"–", "undefined"}
+		case s.Outcome == rank.Unlike:
+			return gridCell{"no winner", "no winner"}
 		case top.Unsteady():
 			return gridCell{prose.UnsteadyMark, "not in steady state"}
 		case s.Outcome == rank.Untested:

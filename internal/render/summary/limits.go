@@ -4,11 +4,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -40,27 +42,44 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	return prose.Sections(sc.heading(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
-		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(runset.LibraryShare(sc.Results))...)),
+	var atLimits []*result.Result
+	for _, l := range s.Limits {
+		atLimits = append(atLimits, l.nearest()...)
+	}
+	notes := (&runtext.Writer{Set: sc.With(atLimits), Printer: p}).DecisiveNotes()
+	notes = slices.DeleteFunc(notes, func(n result.Note) bool { return n.Category == note.Replication })
+	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
+		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(append(notes, runset.LibraryShare(sc.Results)...))...)),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
-// Table has a row for each limit.
+// nearest returns the runs at the limit or, if no load was carried, at the lowest load.
+func (l *Limit) nearest() []*result.Result {
+	if len(l.At) == 0 {
+		return l.Beyond
+	}
+	return l.At
+}
+
+// Table has a row for each limit, and the caveats of the runs at these limits.
 func (s *LoadSearch) Table(width int) string {
 	title := "Highest load before " + s.Condition + "\n"
 	limits := slices.DeleteFunc(slices.Clone(s.Limits), func(l Limit) bool { return len(l.At)+len(l.Beyond) == 0 })
 	if len(limits) == 0 {
 		return title + "No run of the search finished.\n"
 	}
-	all := runtext.Writer{Set: runset.New(s.Runs)}
-	all.Varying = slices.DeleteFunc(all.Varying, func(n string) bool { return n == "seed" || n == limits[0].Load })
+	all := runtext.Writer{Set: runset.New(s.Runs, "seed", limits[0].Load)}
 	g := all.Table("highest load", "throughput", "next load", "result at next load")
 	g.Prose = 1
+	var atLimits []*result.Result
 	for i := range limits {
 		l := &limits[i]
-		g.Add(append(all.QualifiedLabel(slices.Concat(l.At, l.Beyond)[0]), limitCells(l, s.Until)...)...)
+		atLimits = append(atLimits, l.nearest()...)
+		g.Add(append(all.QualifiedLabel(l.nearest()[0]), limitCells(l, s.Until)...)...)
 	}
-	return title + g.Text(width)
+	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, atLimits).Conclusion())
+	return p.Sentences(caveattext.Sentences(caveats.Only(caveat.ClientLimit), nil)) + title + g.Text(width) +
+		p.Sentences(caveattext.Sentences(caveats.Without(caveat.ClientLimit, caveat.Failed), nil))
 }
 
 func limitCells(l *Limit, until metric.Conjunction) []string {

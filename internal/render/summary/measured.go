@@ -41,7 +41,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 			if j == len(strong) {
 				text += s.Style.Faint(ranktext.WeakerHeading) + "\n"
 			}
-			text += cols.line(&v, &conf.Contenders()[0], v.Name == conf.Standing().Best())
+			text += cols.line(v.Name, &v, conf.Standing())
 			rivals, prediction := predictionOf(&v, model.Comparison)
 			if rivals == nil {
 				continue
@@ -51,13 +51,12 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 			if e, defined := row.Error(by.Metric()); defined {
 				errorOf[prediction.Runs[0]] = errorCell(by.Metric(), e)
 			}
-			best := prediction.Name == rivals.Standing().Best()
-			prediction.Name = predictedName
-			text += cols.line(&prediction, &rivals.Contenders()[0], best)
+			text += cols.line(predictedName, &prediction, rivals.Standing())
 		}
 		tables = append(tables, text)
 	}
 	accuracy.Summarize()
+	s.caveats = append(s.caveats, model.caveats...).Without(markedInBars...)
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
 	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
@@ -69,6 +68,7 @@ func pairedColumns(measured, predicted *screen, cell func(*rank.Variant, layout.
 	cols := (&bodyWriter{Comparison: measured.Comparison, Printer: measured.Printer}).columns()
 	other := (&bodyWriter{Comparison: predicted.Comparison, Printer: predicted.Printer}).columns()
 	cols.name = max(cols.name, len(predictedName))
+	cols.half = max(cols.half, other.half)
 	cols.ratio, cols.maxValue = max(cols.ratio, other.ratio), max(cols.maxValue, other.maxValue)
 	for _, conf := range predicted.Configurations {
 		for i := range conf.Variants {

@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
@@ -46,10 +48,12 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	if s.Faulted() && s.By.Default() {
 		n.Headline = append(ranktext.Unavailability(s.Comparison), changingLead(s.OnlyFaulted())...)
 	} else {
+		s.caveats = s.caveats.Without(ranktext.Concluded...)
 		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
-			ranktext.Caveats(ranked, wording), ranktext.Overheads(ranked))
+			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
 	}
-	n.Headline = slices.Concat(s.runs.Uncommitted(), n.Headline, s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
+	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), n.Headline,
+		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit, caveat.Failed), wording), s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, worst+".")
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })

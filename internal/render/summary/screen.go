@@ -5,11 +5,13 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -22,15 +24,27 @@ type screen struct {
 	*rank.Comparison
 	prose.Printer
 	runs *runtext.Writer
+	// caveats are stated in the heading and the remarks. A layout removes the kinds that its body shows.
+	caveats caveat.List
 }
 
 func newScreen(c *rank.Comparison, p prose.Printer) *screen {
-	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}}
+	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}, ranktext.CaveatsOf(c.Applicable().Conclusion())}
 }
 
-// heading says which settings the runs share, and whether their checks passed. It
-// leaves out the settings that are shown elsewhere.
+// of returns a screen with the same caveats, for some of the runs or another printer.
+func (s *screen) of(c *rank.Comparison, p prose.Printer) *screen {
+	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}, s.caveats}
+}
+
+// heading returns the line of settings, followed by any limit of the harness, which the reader must know first.
 func (s *screen) heading(elsewhere ...string) string {
+	return s.settingsLine(elsewhere...) + s.Sentences(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), s.Wording))
+}
+
+// settingsLine says which settings the runs share, and whether their checks passed. It
+// leaves out the settings that are shown elsewhere.
+func (s *screen) settingsLine(elsewhere ...string) string {
 	get := func(name string) string { v, _ := s.Shared(name); return v }
 	parts := []string{get("workload")}
 	if d := runset.DistributionOf(s.Results[0]); !s.VariesKeys && d != (runset.Distribution{}) {
@@ -38,7 +52,7 @@ func (s *screen) heading(elsewhere ...string) string {
 	}
 	if n := get("clients"); n == result.PeakLoad {
 		parts = append(parts, strings.TrimSuffix("peak load with "+get("subject-to"), " with "))
-	} else if n != "" && (get("rate") == "0" || get("rate") == "") {
+	} else if n != "" {
 		parts = append(parts, prose.Counted(n, "client"))
 	}
 	network := get("network")
@@ -122,7 +136,7 @@ func (s *screen) failures() string {
 // already includes the optional notes.
 func (s *screen) remarks(notes bool, level detail) string {
 	var b strings.Builder
-	b.WriteString(s.Sentences(s.runs.Uncommitted()))
+	b.WriteString(s.caveatLines(notes, level))
 	if text := ranktext.Standard(s.Comparison); text != "" {
 		b.WriteString(s.Wrap(text))
 	}
@@ -132,6 +146,18 @@ func (s *screen) remarks(notes bool, level detail) string {
 		b.WriteString(s.Wrap(text))
 	}
 	return b.String() + s.skippedChecks() + s.closingRemarks(notes, level)
+}
+
+// caveatLines states the caveats that are not in the heading, the failures or the closing remarks.
+func (s *screen) caveatLines(notes bool, level detail) string {
+	rest := s.caveats.Without(caveat.ClientLimit, caveat.Failed, caveat.Async)
+	if all := s.runs.OptionalNotes(); notes && len(all) > 0 {
+		rest = rest.Without(caveat.TooShort, caveat.Unsteady) // see firstNote
+		if level < briefAll && (all[0].Kind == note.WarmupTooShort || all[0].Kind == note.WindowTooShort) {
+			rest = rest.Without(caveat.ShortWindow)
+		}
+	}
+	return s.Sentences(caveattext.Sentences(rest, s.Wording))
 }
 
 // skippedChecks qualifies the heading, which says that the checks passed.

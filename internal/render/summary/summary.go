@@ -3,11 +3,12 @@ package summary
 import (
 	"io"
 	"math"
-	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
@@ -34,23 +35,31 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		_, err := io.WriteString(w, measuredSummary(by, measured, predicted, all.Printer))
 		return err
 	}
-	s := newScreen(all.Applicable(), all.Printer)
+	s := all.of(all.Applicable(), all.Printer)
+	if by.Metric().Name == result.StarvedMetric.Name && s.undefinedStarvation() != nil {
+		s.caveats = s.caveats.Without(caveat.Undefined)
+	}
+	unstable := s.caveats.Only(caveat.Unstable)
+	s.caveats = s.caveats.Without(markedInBars...)
 	form, conclusion := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
-	findings := s.Sentences(slices.Concat(ranktext.PeakCaveats(s.Comparison), ranktext.Caveats(s.Comparison, s.Wording)))
+	findings := s.Sentences(ranktext.SeedAdvice(s.Comparison, s.Wording))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
-	plain := newScreen(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
+	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := func(s *screen, level detail) string {
 		return prose.Sections(findings, s.remarks(failures == "", level))
 	}
 	room := prose.ScreenLines - strings.Count(heading+remarks(plain, briefAll), "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
-	// Bars show every lead at a glance, unless the lead changes hands.
-	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1) {
+	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
+	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1 || len(conclusion.Having(rank.Unlike)) > 0) {
 		headline = s.Sentences(ranktext.Headline(conclusion))
 		if !body.isBars {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
+	}
+	if !body.isBars && (headline == "" || conclusion.Excluded(rank.Collapsed) == nil) {
+		body.text += s.Sentences(caveattext.Sentences(unstable, s.Wording))
 	}
 	if body.isBars || by.Metric().Name == result.StarvedMetric.Name { // other tables have no starved share
 		body.text += s.Sentences(s.undefinedStarvation())
