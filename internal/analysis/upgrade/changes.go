@@ -12,7 +12,7 @@ import (
 )
 
 // A change is one way in which the results of a release differ from those of the release before it. It has one of
-// convert, added, redefined and correctedIntervals.
+// convert, added, redefined, correctedIntervals and correctedFields.
 type change struct {
 	release string // the major and minor version that made the change
 
@@ -33,6 +33,12 @@ type change struct {
 	correctedIntervals []string
 	// ofDifferences says that the correction is to the paired differences of these metrics, and not to their means.
 	ofDifferences bool
+
+	// correctedFields are the fields in the report of a search that are now derived differently from the same runs. Each
+	// is a path without list indexes, in which * matches any text. The path of a list or an object only allows it to be
+	// absent or to have another length; a final * also allows its contents to differ.
+	correctedFields []string
+	search          string // the name of that report; see SameReport
 }
 
 // changes is in ascending order of release. A new field of a result needs a row like that of Costs.
@@ -69,6 +75,7 @@ var changes = []change{
 	{release: "0.8", redefined: copyOwnLog},
 	{release: "0.8", redefined: copyLogLimit},
 	{release: "0.8", correctedIntervals: []string{"starved", "starved_by_attempts"}, ofDifferences: true},
+	{release: "0.8", search: "tuning", correctedFields: []string{"*.half_width", "*.significant", "best.status", "leads"}},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.

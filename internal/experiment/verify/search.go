@@ -1,16 +1,13 @@
 package verify
 
 import (
-	"encoding/json"
-	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
@@ -105,41 +102,30 @@ func (e *experiment) notDerived(s storedSearch, reason string) error {
 }
 
 // compareSearch compares the stored files of a search with the derived ones. Another build may render them
-// differently and add fields to the JSON, but must agree on every stored field.
+// differently and add fields to the JSON, but must agree on every stored field that has not been corrected since.
 func (e *experiment) compareSearch(s storedSearch, derived map[string]string) (summary string, _ error) {
 	report := s.kind.ReportFile()
 	stored, now := s.files[report], derived[report]
 	onlyRuns := s.kind == store.Limits // Its JSON has only the runs, which have been compared.
-	if stored != now && (!e.otherSource || !onlyRuns && !hasFieldsOf(now, stored)) {
+	version := sim.Version
+	if e.madeByOtherRelease() {
+		version = e.stored[0].Version
+	}
+	corrected, same := upgrade.SameReport(s.kind.Name, version, stored, now)
+	if stored != now && (!e.otherSource || !onlyRuns && !same) {
 		return "", e.notDerived(s, firstDifferentLine(stored, now))
 	}
 	changed, err := e.compareFiles(s.kind.SumsFile(), s.files, derived)
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("%s derived again from the runs: identical results\n", report) + describeRegenerated(len(derived)-1, changed), nil
-}
-
-// hasFieldsOf reports whether the JSON text now has every field of the text stored with the same value, except for
-// the release that wrote it and the commands, which name a former default once it has changed.
-func hasFieldsOf(now, stored string) bool {
-	var x, y any
-	return json.Unmarshal([]byte(now), &x) == nil && json.Unmarshal([]byte(stored), &y) == nil && hasValue(x, y)
-}
-
-func hasValue(now, stored any) bool {
-	switch stored := stored.(type) {
-	case map[string]any:
-		fields, ok := now.(map[string]any)
-		return ok && !slices.ContainsFunc(slices.Sorted(maps.Keys(stored)), func(key string) bool {
-			return key != "version" && key != "command" && !hasValue(fields[key], stored[key])
-		})
-	case []any:
-		items, ok := now.([]any)
-		return ok && slices.EqualFunc(items, stored, hasValue)
-	default:
-		return now == stored
+	summary = report + " derived again from the runs: identical results\n"
+	if corrected != nil {
+		// The other files show the corrected values too, so they differ in more than their rendering.
+		return summary + hanging("  except for fields that a later release corrected: ", input.Printable(strings.Join(corrected, ", "))) +
+			"all stored files match their checksums\n", nil
 	}
+	return summary + describeRegenerated(len(derived)-1, changed), nil
 }
 
 // noteUnlisted names the files of dir and of its figures that belong to none of its searches, and so are not verified.

@@ -24,20 +24,6 @@ func TestDiffDataAllowsOnlyAdditionsAndEscapes(t *testing.T) {
 	}
 }
 
-func TestAnotherBuildMayOnlyAddFieldsToAReport(t *testing.T) {
-	const stored = `{"version": "0.6.0", "best": [{"mean": 1}]}`
-	for now, want := range map[string]bool{ // order: each is checked alone
-		`{"version": "0.7.0", "best": [{"mean": 1, "new": 2}]}`:    true,
-		`{"version": "0.6.0", "best": [{"mean": 2}]}`:              false,
-		`{"version": "0.6.0", "best": [{"mean": 1}, {"mean": 1}]}`: false,
-		`{"version": "0.6.0"}`:                                     false,
-	} {
-		if got := hasFieldsOf(now, stored); got != want {
-			t.Errorf("%s: got %t", now, got)
-		}
-	}
-}
-
 func TestRunsWithOtherValuesDifferAtTheFirstSuchWrite(t *testing.T) {
 	trace := func(text string) string {
 		name := filepath.Join(t.TempDir(), "trace")
