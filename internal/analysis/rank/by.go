@@ -33,7 +33,8 @@ func Parse(name string, results []*result.Result) (By, error) {
 	}
 }
 
-// ByMetric returns the ranking by m. REQUIRES: higher or lower values of m are better.
+// ByMetric returns the ranking by m. If neither higher nor lower values of m are better, variants have values and
+// differences, but none beats another.
 func ByMetric(m metric.Metric) By {
 	if m == result.ThroughputMetric.Metric {
 		return By{}

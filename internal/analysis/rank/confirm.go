@@ -64,8 +64,8 @@ func (v *Variant) pValue(o *Variant) float64 {
 	if df := min(xdf, ydf); df > 0 && x+y > 0 {
 		add(difference, x+y, df)
 	}
-	if d, pairs := v.lead(o); pairs > 1 {
-		add(d.Mean, varianceOf(d, pairs-1), pairs-1)
+	if d, pairs := v.pairedDifference(o); pairs > 1 {
+		add(v.By.Sign()*d.Mean, varianceOf(d, pairs-1), pairs-1)
 	} else if tests == nil {
 		add(difference, varianceOf(v.Value, v.degrees())+varianceOf(o.Value, o.degrees()), min(v.degrees(), o.degrees()))
 	}

@@ -71,14 +71,14 @@ func (v *Variant) Minus(o *Variant, alpha float64) result.Interval {
 	// not apply. Use the sign test or, for a share of the requests, the intervals, which allow for the number of requests.
 	const roundingError = 1e-9
 	m := v.By.Metric()
-	lead, pairs := v.lead(o)
-	switch constant := lead.Half <= roundingError*math.Abs(lead.Mean); {
+	paired, pairs := v.pairedDifference(o)
+	switch constant := paired.Half <= roundingError*math.Abs(paired.Mean); {
 	case pairs < 2, constant && m.OfRequests:
 		d.Half = (v.Value.Half + o.Value.Half) * widening(alpha, min(v.degrees(), o.degrees()))
 	case constant && m.Unit == metric.Count && math.Ldexp(2, -pairs) > alpha:
 	default:
-		d.Mean = v.By.Sign() * lead.Mean
-		d.Half = float64(lead.Half*widening(alpha, pairs-1)) + runset.WindowBias(&m, m.Class, v.Runs, o.Runs)
+		d.Mean = paired.Mean
+		d.Half = float64(paired.Half*widening(alpha, pairs-1)) + runset.WindowBias(&m, m.Class, v.Runs, o.Runs)
 	}
 	return d
 }
@@ -91,11 +91,11 @@ func widening(alpha float64, df int) float64 {
 	return stats.StudentQuantile(alpha/2, df) / stats.Student95(df)
 }
 
-// lead returns v's mean improvement over o on their common seeds, and the number of those seeds.
-func (v *Variant) lead(o *Variant) (d result.Interval, pairs int) {
+// pairedDifference returns the mean of v minus o on their common seeds, and the number of those seeds.
+func (v *Variant) pairedDifference(o *Variant) (d result.Interval, pairs int) {
 	all, others := v.paired(o)
 	for i := range all {
-		all[i] = v.By.Sign() * (all[i] - others[i])
+		all[i] -= others[i]
 	}
 	return result.Interval(stats.Mean95(all)), len(all)
 }
