@@ -17,15 +17,15 @@ func TestAbortReasonPrecedesAdvice(t *testing.T) {
 	)
 	advice := regexp.MustCompile(`\b(try|use|increase|trace with) `)
 	for flags, subject := range map[string]string{
-		all + "--duration 60s":                      "No request committed",
-		all + "--duration 60s --details":            "No request committed",
-		all + "--duration 40s --rate 1":             "No request committed",
+		all + "--duration 60s":                      "committed no request;",
+		all + "--duration 60s --details":            "committed no request;",
+		all + "--duration 40s --rate 1":             "committed no request;",
 		all + "--requests 20":                       "no request completed",
 		all + "--requests 20 --max-attempts 2":      "no request completed",
 		all + "--max-virtual-time 30s":              "near livelock",
-		classes + "--duration 30s":                  "No request of class long committed",
+		classes + "--duration 30s":                  "committed no request of class long",
 		classes + "--requests 300":                  "no request of class long committed",
-		classes + "--requests 500 --max-attempts 2": "No request of class long committed",
+		classes + "--requests 500 --max-attempts 2": "committed no request of class long",
 	} {
 		out, _, _ := command(sim.Run, "", strings.Fields(run+flags)...)
 		first := advice.Split(oneLine(out), 2)[0]
@@ -37,5 +37,5 @@ func TestAbortReasonPrecedesAdvice(t *testing.T) {
 		}
 	}
 	wantOutput(t, "run --protocol occ --distribution uniform --replication quorum --keys 2 --ops 2 --rmw 1 --max-attempts 1 --requests 500",
-		exitOK, "Most requests were given up; main abort reason: ")
+		exitOK, "occ abandoned 99% of its requests", "abort reason: pending")
 }

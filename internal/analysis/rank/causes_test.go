@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/peakload"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -63,11 +62,6 @@ func TestLightLoadRanksOnlyLatency(t *testing.T) {
 	want(t, "false false false", light("", faulted), light("", livelocked), light("", peak(result.PeakPlateau, 0)))
 	want(t, "false true", light("", func(r *result.Result) { r.Unfinished = 0 }), light("", func(r *result.Result) { r.Unfinished = 1 }))
 	want(t, "false", light("", func(r *result.Result) { r.Measured = &result.Measurement{} }))
-}
-
-func TestMissedConditions(t *testing.T) {
-	condition, err := peakload.ParseCondition("throughput > 19 and throughput > 21 and long.p99 > 1s")
-	want(t, "throughput > 21 <nil>", variant(ByThroughput, seeds("a", 1, []float64{10, 30})...).Missed(condition), err)
 }
 
 func TestPeaksAlongASweep(t *testing.T) {

@@ -69,12 +69,6 @@ func TestDifferencesArePairedBySeed(t *testing.T) {
 	wantPrinted(t, "[2 3] map[commit:parallel ops:1 theta:0] map[commit:default]", means[1].Seeds, means[1].Settings, means[1].BaseParts)
 	starved := means[0].Figures[slices.IndexFunc(means[0].Figures, func(f result.SeedFigure) bool { return f.Metric == "starved" })]
 	wantPrinted(t, "0.0064", fmt.Sprintf("%.4f", starved.Mean.Half)) // 1.96² / (600 + 1.96²)
-
-	groups := New(runs).SeedGroups()
-	difference, twoSeeds := groups[2].Difference(&groups[1])
-	_, oneSeed := groups[3].Difference(&groups[1])
-	mean := groups[2].Interval(func(r *result.Result) float64 { return r.Throughput })
-	wantPrinted(t, "{270 762} {20 127} true false", fmt.Sprintf("%.0f %.0f", mean, difference), twoSeeds, oneSeed)
 }
 
 func TestLabels(t *testing.T) {

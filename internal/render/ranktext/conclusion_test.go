@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/render/caveattext"
 	"interleave/reports/result"
 )
 
@@ -157,11 +159,11 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 		{
 			[]*result.Result{run("2pl", 8, 1225, 1, plateau), run("occ", 8, 1119, 1, knee)},
 			"≥1,119/s At peak load, differences in throughput are untested: a peak is only a lower bound. " +
-				"The peak throughput of `occ` is a lower bound (≥): further clients mostly wait in backoff, but may add up to 20%.",
+				"Lower bound: further clients of `occ` mostly wait in backoff, but may add up to 20% to its peak.",
 		},
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)
-		sentences := append(Strings(Wording{}.Conclusion(conclusion)), PeakCaveats(conclusion.Comparison)...)
+		sentences := append(Strings(Wording{}.Conclusion(conclusion)), caveattext.Sentences(CaveatsOf(conclusion).Only(caveat.LowerBound), nil)...)
 		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
 			t.Errorf("%s\nwant %s", got, c.want)
 		}

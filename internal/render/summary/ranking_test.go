@@ -129,7 +129,7 @@ func TestLatencyRankingWarnsOfLostRequests(t *testing.T) {
 	results := fake.TwoProtocols("ops", 20)
 	for _, givenUp := range []uint64{0, results[0].Committed} {
 		results[0].GivenUp = givenUp
-		if got := rankedSummary(t, rankedBy(t, "p99"), results); strings.Contains(got, "gave up or") != (givenUp > 0) {
+		if got := rankedSummary(t, rankedBy(t, "p99"), results); strings.Contains(got, "There is no winner in p99 latency") != (givenUp > 0) {
 			t.Errorf("with %d requests given up:\n%s", givenUp, got)
 		}
 	}

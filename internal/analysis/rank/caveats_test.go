@@ -1,0 +1,69 @@
+package rank
+
+import (
+	"fmt"
+	"testing"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/reports/result"
+)
+
+func givesUp(r *result.Result) { r.GivenUp = r.Committed }
+
+func TestASideThatDidLessWorkCannotWin(t *testing.T) {
+	s := standing(ByThroughput, run("a", 200, givesUp), run("b", 100))
+	want(t, "true  true", s.Outcome == Unlike, s.Best(), s.Caveats(1).Has(caveat.GivenUp))
+	want(t, "a", standing(ByThroughput, run("a", 200), run("b", 100, givesUp)).Best())
+	want(t, "a", standing(ByThroughput, run("a", 200, givesUp), run("b", 100, givesUp)).Best())
+	want(t, "", standing(ByThroughput, run("a", 200, givesUp), run("b", 100, livelocked)).Best())
+}
+
+func TestTotalsOfUnequalRunsAreUnlike(t *testing.T) {
+	lasting := func(n uint64) option {
+		return func(r *result.Result) { r.Committed, r.WindowNS, r.Deadlocks = n, int64(n), n/10 }
+	}
+	runs := []*result.Result{run("a", 1, lasting(1000)), run("b", 1, lasting(2000))}
+	want(t, "true false", standing(by(t, "deadlocks"), runs...).Outcome == Unlike, standing(by(t, "deadlocks/commit"), runs...).Outcome == Unlike)
+}
+
+func TestVersusAtACorrectedErrorRate(t *testing.T) {
+	// The differences have a mean of 10 and a standard error of 2/√3. With two degrees of freedom, t is 4.303 or 9.925.
+	a, b := variant(ByThroughput, seeds("a", 1, []float64{108, 210, 312})...), variant(ByThroughput, seeds("b", 1, []float64{100, 200, 300})...)
+	p := b.Versus(a, Alpha)
+	want(t, "{-10.0 5.0} true true", fmt.Sprintf("%.1f", p.Difference), p.Outcome == Decided, p.Winner == a)
+	p = b.Versus(a, 0.01)
+	want(t, "{-10.0 11.5} true true", fmt.Sprintf("%.1f", p.Difference), p.Outcome == Undecided, p.Winner == nil)
+}
+
+func TestADifferenceOfSharesAllowsForShortWindows(t *testing.T) {
+	starving := func(unfinished uint64, shares ...float64) *Variant {
+		return variant(ByStarved, seeds(fmt.Sprint("p", shares[0]), 1, shares, func(r *result.Result) {
+			r.Committed, r.Unfinished, r.Starved = 1000-unfinished, unfinished, r.Throughput
+			r.Starvation = &result.Starvation{Unfinished: unfinished}
+		})...)
+	}
+	best := starving(0, 0.01, 0.01, 0.01)
+	want(t, "true false", best.Beats(starving(0, 0.029, 0.03, 0.031)), best.Beats(starving(20, 0.029, 0.03, 0.031)))
+	want(t, "{0.0200 0.0225}", fmt.Sprintf("%.4f", starving(20, 0.029, 0.03, 0.031).Minus(best, Alpha)))
+}
+
+func TestAZoneIsNotHiddenByTheTotal(t *testing.T) {
+	far := func(commits uint64) option {
+		return func(r *result.Result) {
+			r.WindowNS, r.Zones = 1e9, &result.Zones{Clients: []result.Class{{Name: "hub", Committed: 1000}, {Name: "far", Committed: commits}}}
+		}
+	}
+	hidden := func(own, rival uint64) (groups []string) {
+		for _, c := range standing(ByThroughput, run("a", 200, far(own)), run("b", 100, far(rival))).Caveats(1) {
+			groups = append(groups, c.Side, c.Group)
+		}
+		return groups
+	}
+	want(t, "[a zone:far] [] [] []", hidden(99, 200), hidden(100, 200), hidden(10, 99), hidden(200, 50))
+}
+
+func TestNoRatioToASideThatIsUnstable(t *testing.T) {
+	_, toUnstable := variant(ByP99, run("a", 1)).RatioTo(variant(ByP99, run("b", 20, livelocked)))
+	_, toUpperBound := variant(ByP99, run("a", 1)).RatioTo(variant(ByP99, run("b", 20, unisolated)))
+	want(t, "false true", toUnstable, toUpperBound)
+}
