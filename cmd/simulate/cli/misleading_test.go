@@ -23,10 +23,11 @@ func TestRunPreventsWrongConclusions(t *testing.T) {
 			`passed Client limit: .* the 24 clients .*use --clients 240\. Highest load`, `bottleneck`,
 		},
 		{
-			zipfian + "--protocol occ --rate 700 --requests 3000",
+			zipfian + "--protocol occ --rate 750 --requests 15000",
 			`24 clients · .*passed Client limit: under occ, arrivals wait for a free client`, `use --clients`,
 		},
 		{zipfian + "--protocol occ --rate 500 --clients 200 --requests 1000", `200 clients · `, `Client limit`},
+		{"run --replication quorum --workload queue --protocol 2pl,to", `to .* 0\.1\d×`, `no winner`},
 		{zipfian + "--protocol si,2pl --clients 16 --relative-to 2pl --requests 2000", `2pl 1\.00× weaker than serializable si `, `best`},
 		{
 			zipfian + "--protocol 2pl,to --rate 900 --relative-to 2pl --metric p99 --requests 3000 --seed 1..2",

@@ -74,6 +74,9 @@ func TestOtherWork(t *testing.T) {
 	check("", outcomes(0, 373), outcomes(0, 300))
 	check("rolled-back 0.374", outcomes(0, 374), outcomes(0, 300))
 	check("given-up 0.2", func(r *result.Result) { r.TurnedAway = 250 }, unchanged)
+	check("", func(r *result.Result) { r.RolledBack = 250 }, unchanged)
+	longer := func(r *result.Result) { r.Committed, r.RolledBack = 1500, 500 }
+	want(t, "rolled-back 0.25 --requests 2000", Against(closed(longer, noted(note.WorkloadDrifts)), closed()))
 	check("rolled-back 1", outcomes(0, 1000), unchanged)
 }
 

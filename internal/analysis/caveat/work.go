@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strconv"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
+	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
 
@@ -121,6 +123,8 @@ func (s Side) mainReason(class string) string {
 
 // otherWork returns the most serious respect in which s did less work than its rival.
 func (s Side) otherWork(rival Side) List {
+	// Both sides then finished a finite workload, and further rollbacks only found nothing left to do.
+	sameCommits := runset.Committed(s.Runs) == runset.Committed(rival.Runs)
 	var all List
 	for _, class := range classesOf(rival, s) {
 		add := func(kind Kind, x, y share) {
@@ -129,7 +133,7 @@ func (s Side) otherWork(rival Side) List {
 		if x, y := s.share(class, lost), rival.share(class, lost); x.exceeds(y, runset.MaxExtraLoss) {
 			add(GivenUp, x, y)
 		}
-		if x, y := s.share(class, rolledBack), rival.share(class, rolledBack); x.exceeds(y, runset.MaxExtraLoss) {
+		if x, y := s.share(class, rolledBack), rival.share(class, rolledBack); x.exceeds(y, runset.MaxExtraLoss) && !sameCommits {
 			add(RolledBack, x, y)
 		}
 		// The margin shrinks for a rare class, or most of that class could vanish unnoticed.
@@ -143,7 +147,13 @@ func (s Side) otherWork(rival Side) List {
 	if all == nil {
 		return nil
 	}
-	return all.ByKind()[0][:1]
+	worst := all.ByKind()[0][0]
+	// A workload that drifts rolls back more in a longer run.
+	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
+	if drifting, _ := s.noted(note.WorkloadDrifts); drifting > 0 && own > other && worst.Kind == RolledBack {
+		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
+	}
+	return List{worst}
 }
 
 // heavierMix reports whether the classes that take long have a larger share of the commits of s than of its rival's. Such
