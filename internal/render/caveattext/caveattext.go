@@ -51,10 +51,15 @@ func Sentences(caveats caveat.List, wording message.Renderer) (all []string) {
 	return all
 }
 
-// Footnotes returns one short line for each kind among the caveats, as in "Gave up: occ, to".
+// Footnotes returns one short line for each kind among the caveats, as in "Gave up: occ (class long), to".
 func Footnotes(caveats caveat.List) (all []string) {
 	for _, same := range caveats.ByKind() {
-		all = append(all, prose.Capitalized(Mark(same[0].Kind))+": "+strings.Join(sides(same), ", "))
+		names := sides(same)
+		for i, name := range names {
+			worst := slices.IndexFunc(same, func(c caveat.Caveat) bool { return input.Printable(c.Side) == name })
+			names[i] += enclosed(" (", group(printable(same[worst])), ")")
+		}
+		all = append(all, prose.Capitalized(Mark(same[0].Kind))+": "+strings.Join(names, ", "))
 	}
 	return all
 }
