@@ -3,6 +3,7 @@ package charts
 import (
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -20,7 +21,7 @@ const (
 // chart draws the measure m for the panel's protocols: as lines or groups of bars along its axis, or else as a bar for each.
 // Bars without an axis always have the full width.
 func (s *Set) chart(p *panel, m *measure, width float64) Chart {
-	c := Chart{Kind: m.Kind, Of: m.class, Under: p.title, captions: s.captions, Title: m.title(), Note: m.intervals(p.scenes)}
+	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(p.scenes), notes: p.axisNotes(s)}, m.By, p.scenes...)
 	bars, lines := s.extentsOf(m)
 	var values axis
 	switch {
@@ -34,8 +35,9 @@ func (s *Set) chart(p *panel, m *measure, width float64) Chart {
 		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars)
 	}
 	c.Canvas, c.Height = withTitleWithin(values.title(), width, c.Canvas, c.Height)
-	c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
-	c.failed, c.notes = failedRuns(p.scenes), append(peakNotes(p.scenes), p.axisNotes(s)...)
+	if anyEntry(isUnsteady, p.scenes...) {
+		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
+	}
 	return c
 }
 

@@ -7,6 +7,8 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -21,6 +23,7 @@ type distribution struct {
 	maxLatency int64
 	threshold  int64  // of starvation; 0 if it is unknown
 	lost       uint64 // the requests that were given up
+	ended      uint64 // the requests with any outcome
 }
 
 func distributionOf(e *reports.Entry, class string) distribution {
@@ -36,6 +39,7 @@ func distributionOf(e *reports.Entry, class string) distribution {
 		d.latencies, d.unfinished = percentile.Merge(d.latencies, latencies), percentile.Merge(d.unfinished, unfinished)
 		d.maxLatency = max(d.maxLatency, k.Latency.MaxNS)
 		d.lost += k.GivenUp
+		d.ended += k.Committed + k.RolledBack + k.GivenUp
 		if k.Starvation != nil && k.Starvation.Threshold != nil {
 			d.threshold = k.Starvation.Threshold.AfterNS
 		}
@@ -96,35 +100,30 @@ func (s *Set) latencyCDF(scene *reports.Scene, class string, named bool) (Chart,
 	scenes := []*reports.Scene{scene}
 	c := Chart{
 		Kind: "latency-cdf", Title: "Latency CDF", Legend: s.legend(scenes), Data: s.cdfTable(scene, class, all),
-		Note: "Lines: share of committed requests that took at most this long", notes: append(peakNotes(scenes), cdfNotes(scene, all)...),
-		captions: s.captions, weak: anyEntry(isWeak, scene), failed: failedRuns(scenes),
+		Note: "Lines: share of committed requests that took at most this long", notes: cdfNotes(scene, all),
 	}
+	by := rank.ByP99
 	if named {
+		by = by.OfClass(class)
 		c.Of, c.Title = class, c.Title+" of "+class
 	}
 	picture, height := newCDFPlot(s, all).draw()
 	c.Canvas, c.Height = withTitle(c.Title, picture, height)
-	return c, true
+	return s.showing(c, by, scene), true
 }
 
 // cdfNotes returns the footnotes on what the lines include and leave out.
 func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
-	var old, unsteady, empty, lost []string
+	var old, lost []string
 	for i := range scene.Entries {
 		if e := &scene.Entries[i]; lacksHistograms(*e) {
 			old = append(old, displayName(e))
 		}
 	}
 	for _, d := range all {
-		name := displayName(d.entry)
-		if d.entry.Unsteady {
-			unsteady = append(unsteady, name)
-		}
-		if len(d.latencies) == 0 {
-			empty = append(empty, name)
-		}
+		// A share that is too small for a caveat can still exceed the tail that the chart shows.
 		if d.lost > 0 {
-			lost = append(lost, units.Count(d.lost)+" under "+name)
+			lost = append(lost, units.Share(stats.Ratio(d.lost, d.ended))+" under "+displayName(d.entry))
 		}
 	}
 	list := func(heading string, items []string) {
@@ -133,8 +132,6 @@ func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
 		}
 	}
 	list("No histogram in results before version 0.7", old)
-	list("Too short or not in steady state", unsteady)
-	list("No commits", empty)
 	list("Given up, and not shown", lost)
 	if anyEntry(func(e reports.Entry) bool { return len(e.Runs) > 1 }, scene) {
 		notes = append(notes, "The requests of all seeds are pooled")

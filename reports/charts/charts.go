@@ -40,13 +40,13 @@ type Chart struct {
 	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
-	width          float64 // 0 means draw.Width
-	captions       captions
-	weak, unsteady bool     // the chart shows * (weak isolation) or ~ (no steady state), which need footnotes
-	failed         int      // the number of compared runs that failed
-	notes          []string // further footnotes, which precede Note
-	remarks        []string // remarks on the protocols, for a stand-alone figure
-	duplicates     int      // the number of earlier charts with the same base name
+	width      float64 // 0 means draw.Width
+	captions   captions
+	subject    subject
+	weak       bool     // the chart marks weak isolation with *
+	notes      []string // further footnotes, which precede Note
+	remarks    []string // remarks on the protocols, for a stand-alone figure
+	duplicates int      // the number of earlier charts with the same base name
 }
 
 // SVG returns the chart as an inline element of an HTML page.
@@ -97,9 +97,9 @@ type Set struct {
 	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
 	order      []int          // the indexes of Protocols, in the order of a legend
 	view       *rank.View
-	points     []dimension.Point                    // the values of each scene
-	bases      map[*reports.Entry][]*reports.Result // the runs of the layout's base row, beside each entry
-	extents    map[string][2]*plot.Extent           // see extentsOf
+	points     []dimension.Point // the values of each scene
+	sceneOf    map[*reports.Entry]*reports.Scene
+	extents    map[string][2]*plot.Extent // see extentsOf
 	captions   captions
 	panels     []panel
 	loadPanels []loadPanel
@@ -132,7 +132,7 @@ func (p *Protocol) Shown() string {
 func New(o *reports.Overview) *Set {
 	s := &Set{
 		Overview: o, view: cmp.Or(o.View, &rank.View{Comparison: &rank.Comparison{}}), captions: captions{}, positions: map[string]int{},
-		bases: map[*reports.Entry][]*reports.Result{}, extents: map[string][2]*plot.Extent{},
+		sceneOf: map[*reports.Entry]*reports.Scene{}, extents: map[string][2]*plot.Extent{},
 	}
 	if s.points = s.view.Points(); len(s.points) != len(o.Scenes) { // The caller has chosen the scenes.
 		s.points = make([]dimension.Point, len(o.Scenes))
@@ -147,9 +147,7 @@ func New(o *reports.Overview) *Set {
 				s.Protocols = append(s.Protocols, protocolOf(e))
 				bases[e.Name], s.positions[e.Name] = e.Runs[0].Protocol(), runset.RowPosition(e.Runs[0])
 			}
-			if base := entryNamed(&o.Scenes[i], s.view.Base); base != nil {
-				s.bases[e] = base.Runs
-			}
+			s.sceneOf[e] = &o.Scenes[i]
 		}
 	}
 	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int { return cmp.Compare(s.positions[a.Name], s.positions[b.Name]) })

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -247,26 +249,28 @@ func (p *loadPanel) exclusionText(reason result.LoadExclusion) string {
 	if reason == result.LoadCondition {
 		return "does not meet " + p.condition
 	}
-	return "load not sustained"
+	return caveattext.Mark(caveat.Unstable)
 }
 
-// footnotes explains the symbols that the panel uses, and what it leaves out.
-func (p *loadPanel) footnotes() (notes []string) {
-	var crosses, knees, noPeak []string
-	var ringed, rising, unsteady bool
+// footnotes explains the symbols that the panel uses, and what it leaves out. drawn has the kinds of caveat that the
+// symbols stand for.
+func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
+	var crosses []string
+	var ringed, rising bool
 	omitted := 0
 	for i := range p.curves {
 		c := &p.curves[i]
-		if c.knee {
-			knees = append(knees, displayName(c.entry))
-		}
 		if c.peak != nil {
 			ringed, rising = ringed || !c.rising, rising || c.rising
-		} else if !c.searching {
-			noPeak = append(noPeak, displayName(c.entry))
 		}
 		for _, at := range p.measurements(c) {
-			if unsteady = unsteady || at.unsteady(); !at.plottable() {
+			if at.unsteady() {
+				drawn = append(drawn, caveat.Unsteady)
+			}
+			if at.excluded == result.LoadUnstable && at.plottable() && !p.searched {
+				drawn = append(drawn, caveat.Unstable)
+			}
+			if !at.plottable() {
 				omitted++
 			} else if at.excluded != "" {
 				crosses = append(crosses, p.exclusionText(at.excluded))
@@ -284,10 +288,7 @@ func (p *loadPanel) footnotes() (notes []string) {
 	note(ringed && p.searched, "Rings: peaks, measured again on other seeds")
 	note(ringed && !p.searched, "Rings: highest sustained throughput")
 	note(rising, "≥ no peak found: throughput is highest at the highest load")
-	note(knees != nil, kneeNote+strings.Join(knees, ", "))
 	note(crosses != nil, "× "+strings.Join(slices.Compact(slices.Sorted(slices.Values(crosses))), ", or "))
 	note(omitted > 0, "Not shown: "+units.Plural(omitted, "load")+" at which a run failed or nothing committed")
-	note(noPeak != nil, "No load qualifies as a peak: "+strings.Join(noPeak, ", "))
-	note(unsteady, reports.Doubt+" "+unsteadyNote)
-	return notes
+	return notes, drawn
 }

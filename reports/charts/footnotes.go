@@ -2,30 +2,87 @@ package charts
 
 import (
 	"slices"
-	"strings"
 
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/render/ranktext"
 	"interleave/reports"
-	"interleave/reports/result"
 )
 
-const (
-	weakNote     = "* weaker than serializable"
-	unsteadyNote = "run too short or not in steady state"
+// footnoteColumns is the number of characters that fit the width of a chart.
+const footnoteColumns = 66
 
-	footnoteColumns = 66 // the number of characters that fit the width of a chart
-)
+// subject is what a chart compares. The chart's caveats derive from it, and only when they are printed, because a large
+// sweep has many charts that are never written.
+type subject struct {
+	set     *Set
+	metrics []rank.By
+	scenes  []*reports.Scene // each has some or all of the entries of one of the set's scenes
+	drawn   []caveat.Kind    // the kinds for which the picture has marks of its own
+}
 
-// Footnotes returns the lines to print below the chart: its Note and the meaning of its symbols.
+// showing returns c as a chart that compares the entries of scenes by a metric. Every chart of a Set passes through it.
+func (s *Set) showing(c Chart, by rank.By, scenes ...*reports.Scene) Chart {
+	c.subject = subject{s, []rank.By{by}, scenes, []caveat.Kind{caveat.Weaker}}
+	c.captions, c.weak = s.captions, anyEntry(isWeak, scenes...)
+	if anyEntry(isAtPeak, scenes...) && c.Kind != "load-curve" {
+		c.notes = slices.Insert(c.notes, 0, "Each value is measured at its own peak load")
+	}
+	return c
+}
+
+// caveats returns those of the entries shown. Their rivals are all entries of their configuration, since the other
+// charts of a group invite the same comparison.
+func (s *subject) caveats() (all caveat.List) {
+	var scenes []*reports.Scene
+	shown := map[*reports.Scene][]string{}
+	for _, part := range s.scenes {
+		for i := range part.Entries {
+			e := &part.Entries[i]
+			if isSearching(e) {
+				continue
+			}
+			scene := s.set.sceneOf[e]
+			if shown[scene] == nil {
+				scenes = append(scenes, scene)
+			}
+			shown[scene] = append(shown[scene], displayName(e))
+		}
+	}
+	for _, scene := range scenes {
+		for _, by := range s.metrics {
+			found := standingOf(scene, by).Caveats(len(s.set.Overview.Scenes))
+			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[scene], c.Side) })...)
+		}
+	}
+	return all.Without(s.drawn...)
+}
+
+// standingOf compares the entries of a configuration, under the names that a legend has for them.
+func standingOf(scene *reports.Scene, by rank.By) rank.Standing {
+	var conf rank.Configuration
+	for i := range scene.Entries {
+		e := &scene.Entries[i]
+		conf.Variants = append(conf.Variants, *rank.NewVariant(displayName(e), by, e.Runs))
+	}
+	return conf.Standing()
+}
+
+// Footnotes returns the lines to print below the chart: the caveats of the runs that it shows, and its Explanations.
 func (c *Chart) Footnotes() []string {
+	return append(caveattext.Footnotes(c.subject.caveats()), c.Explanations()...)
+}
+
+// Explanations returns the meaning of the chart's symbols, and its Note. It is for a page that states the caveats of all
+// its charts in one place.
+func (c *Chart) Explanations() []string {
 	var lines []string
 	if c.weak {
-		lines = append(lines, weakNote)
+		lines = append(lines, "* "+ranktext.WeakerHeading)
 	}
-	if c.unsteady {
-		lines = append(lines, reports.Doubt+" "+unsteadyNote)
-	}
-	if c.failed > 0 {
-		lines = append(lines, "Failed runs in this comparison: "+itoa(c.failed))
+	if slices.Contains(c.subject.drawn, caveat.Unsteady) {
+		lines = append(lines, reports.Doubt+" "+caveattext.Mark(caveat.Unsteady))
 	}
 	lines = append(lines, c.notes...)
 	if c.Note != "" {
@@ -41,49 +98,9 @@ func isDefined(e reports.Entry) bool { return !e.Undefined }
 
 func isAtPeak(e reports.Entry) bool { return e.Runs[0].Peak != nil }
 
-const kneeNote = "A higher load may still raise throughput: "
-
-// peakNotes returns the footnotes of a chart whose values are measured at different loads.
-func peakNotes(scenes []*reports.Scene) (notes []string) {
-	if anyEntry(isAtPeak, scenes...) {
-		notes = append(notes, "Each value is measured at its own peak load")
-	}
-	for _, shape := range []struct {
-		result.PeakShape
-		note string
-	}{
-		{result.PeakRising, "Throughput still rose at the highest load: "},
-		{result.PeakKnee, kneeNote},
-		{result.PeakNone, "No load qualifies as a peak: "},
-	} {
-		var names []string
-		for _, s := range scenes {
-			for i := range s.Entries {
-				if e := &s.Entries[i]; isAtPeak(*e) && e.Runs[0].Peak.Shape == shape.PeakShape && !slices.Contains(names, displayName(e)) {
-					names = append(names, displayName(e))
-				}
-			}
-		}
-		if names != nil {
-			notes = append(notes, shape.note+strings.Join(names, ", "))
-		}
-	}
-	return notes
-}
+// isSearching reports whether the search for the entry's peak is in progress, so that it has no measurements yet.
+func isSearching(e *reports.Entry) bool { return isAtPeak(*e) && e.Runs[0].Peak.Shape == "" }
 
 func anyEntry(match func(reports.Entry) bool, scenes ...*reports.Scene) bool {
 	return slices.ContainsFunc(scenes, func(s *reports.Scene) bool { return slices.ContainsFunc(s.Entries, match) })
-}
-
-func failedRuns(scenes []*reports.Scene) (n int) {
-	for _, s := range scenes {
-		for i := range s.Entries {
-			for _, r := range s.Entries[i].Runs {
-				if r.Verdict.Failed() {
-					n++
-				}
-			}
-		}
-	}
-	return n
 }

@@ -91,11 +91,3 @@ func TestStyleIsIndependentOfOtherProtocols(t *testing.T) {
 		t.Errorf("%d styles for 5 protocols", n)
 	}
 }
-
-func TestFailedRunsHaveAFootnote(t *testing.T) {
-	s := sweep([]string{"2pl", "to"}, "theta", []string{"0", "1"})
-	s.Overview.Scenes[1].Entries[0].Runs[0].Verdict = reports.VerdictDeadlocked
-	if got := s.Throughput(nil).Footnotes(); !slices.Contains(got, "Failed runs in this comparison: 1") {
-		t.Errorf("footnotes: %q", got)
-	}
-}

@@ -34,7 +34,7 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 			if v, ok := m.of(e); ok {
 				end := min(y.At(v.Mean), plotBottom-0.5)
 				s.drawBar(c, place, box{position{x, (end + plotBottom) / 2}, barWidth/2 - 0.5, (plotBottom - end) / 2})
-				drawWhisker(c, x, y, v, e.Unsteady)
+				drawWhisker(c, x, y, v, m.unsteady(e))
 			} else {
 				c.Text("mark", x, plotBottom-4, draw.Middle, "–")
 			}

@@ -5,24 +5,28 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
-// Keys shows the most contended keys in the configuration with the most conflicts, with a chart for
+// Keys shows the most contended keys in the configuration with the most conflicts per commit, with a chart for
 // each protocol. The table covers all configurations.
 func (s *Set) Keys() Group {
 	const keysShown = 6
 	var out Group
-	worst, most := -1, uint64(0)
+	worst, most := -1, -1.0
 	for i, scene := range s.scenes() {
-		sum := uint64(0)
+		sum, contended := 0.0, false
 		for j := range scene.Entries {
 			for _, k := range hottest(&scene.Entries[j]) {
-				sum += k.Waits + k.Aborts
+				sum += perCommit(k.Waits+k.Aborts, &scene.Entries[j])
+				contended = true
 			}
 		}
-		if sum > most {
+		if contended && sum > most {
 			worst, most = i, sum
 		}
 	}
@@ -34,10 +38,10 @@ func (s *Set) Keys() Group {
 		out.Title = scene.Title
 	}
 	out.Legend = []Sample{waitFill.sample("waits", "w"), abortFill.sample("aborts", "a")}
-	longest := uint64(0)
+	longest := 0.0
 	for i := range scene.Entries {
 		for _, k := range hottest(&scene.Entries[i]) {
-			longest = max(longest, k.Waits+k.Aborts)
+			longest = max(longest, perCommit(k.Waits+k.Aborts, &scene.Entries[i]))
 		}
 	}
 	for i := range scene.Entries {
@@ -46,14 +50,25 @@ func (s *Set) Keys() Group {
 		if len(keys) == 0 {
 			continue
 		}
-		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, captions: s.captions, Title: "Conflicts by key, " + displayName(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
-		c.weak = isWeak(*e)
-		c.Canvas, c.Height = s.keys(e, keys[:min(keysShown, len(keys))], float64(longest))
-		out.Charts = append(out.Charts, c)
+		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, Title: keysTitle(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
+		c.Canvas, c.Height = s.keys(e, keys[:min(keysShown, len(keys))], longest)
+		out.Charts = append(out.Charts, s.showing(c, rank.ByThroughput, &reports.Scene{Entries: scene.Entries[i : i+1]}))
 	}
 	out.Charts = sampleCharts(s, out.Charts)
 	out.Data = s.keysTable(s.scenes(), nil)
 	return out
+}
+
+func keysTitle(e *reports.Entry) string { return "Conflicts per commit by key, " + displayName(e) }
+
+// perCommit makes a count comparable between entries, whose runs differ in length. It is 0 if nothing committed.
+func perCommit(n uint64, e *reports.Entry) float64 { return stats.Ratio(n, e.Committed()) }
+
+func perCommitCell(n uint64, e *reports.Entry) Cell {
+	if e.Committed() == 0 {
+		return Cell{"–", ""}
+	}
+	return Cell{prose.Ratio(perCommit(n, e)), ftoa(perCommit(n, e))}
 }
 
 // hottest returns the entry's most contended keys, with their waits and aborts summed over the seeds. The key with
@@ -84,18 +99,18 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 	height := r.axis(c, axis{Scale: x})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
-		r.write(c, i, tickLabel(float64(k.Waits+k.Aborts)))
+		r.write(c, i, perCommitCell(k.Waits+k.Aborts, e).Shown)
 		for j, n := range []uint64{k.Waits, k.Aborts} {
-			if n == 0 {
+			if perCommit(n, e) == 0 {
 				continue
 			}
 			name, f := []string{"waits", "aborts"}[j], []fill{waitFill, abortFill}[j]
-			to := from + x.At(float64(n)) - x.Start
-			f.draw(c, barBox(from, to, y), name[:1], displayName(e)+", "+labels[i]+": "+strconv.FormatUint(n, 10)+" "+name)
+			to := from + x.At(perCommit(n, e)) - x.Start
+			f.draw(c, barBox(from, to, y), name[:1], displayName(e)+", "+labels[i]+": "+perCommitCell(n, e).Shown+" "+name+" per commit")
 			from = to
 		}
 	}
-	c, height = withTitle("Conflicts by key, "+displayName(e), c, height)
+	c, height = withTitle(keysTitle(e), c, height)
 	tagged := &draw.Canvas{}
 	tagged.Begin(Tag(s.indexOf(e)), "")
 	tagged.Add(c)
@@ -106,7 +121,12 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 // keysTable lists the most contended keys of one protocol or, if only is nil, of all.
 func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 	t := s.table(nil, []column{
-		{head: plain("key")}, {head: plain("waits")}, {head: Cell{"wait time", "wait_ns"}}, {head: plain("aborts")},
+		{head: plain("key")},
+		{head: Cell{"total waits", "waits"}},
+		{head: Cell{"total wait time", "wait_ns"}},
+		{head: Cell{"total aborts", "aborts"}},
+		{head: Cell{"waits per commit", "waits_per_commit"}},
+		{head: Cell{"aborts per commit", "aborts_per_commit"}},
 	})
 	for _, scene := range scenes {
 		for i := range scene.Entries {
@@ -118,7 +138,8 @@ func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 			for _, k := range hottest(e) {
 				t.Rows = append(t.Rows, Row{start.Class, append(slices.Clone(start.Cells),
 					plain(strconv.FormatUint(k.Key, 10)), plain(strconv.FormatUint(k.Waits, 10)),
-					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10))), start.Runs, start.named})
+					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10)),
+					perCommitCell(k.Waits, e), perCommitCell(k.Aborts, e)), start.Runs, start.named})
 			}
 		}
 	}

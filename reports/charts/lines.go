@@ -137,7 +137,7 @@ func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, 
 				continue
 			}
 			l.entry = entry
-			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(entry, p.axis.Name()+" "+p.xs[i].Tick()), begins, entry.Unsteady})
+			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(entry, p.axis.Name()+" "+p.xs[i].Tick()), begins, m.unsteady(entry)})
 			begins = false
 		}
 		out.lines = append(out.lines, l)

@@ -31,11 +31,8 @@ type loadCurve struct {
 	points []loadPoint // in ascending order of load
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
-	peak *loadPoint
-	knee bool // the search stopped early, so the peak is a lower bound
-	// searching is set while the search is in progress, and so has no peak yet.
-	searching bool
-	rising    bool // no higher load was measured, so the true peak may be higher
+	peak   *loadPoint
+	rising bool // no higher load was measured, so the true peak may be higher
 }
 
 // loadPoint has the measurements at one load.
@@ -106,7 +103,7 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 		return loadCurve{}
 	}
 	peak := e.Runs[0].Peak
-	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising, knee: peak.Shape == result.PeakKnee, searching: peak.Shape == ""}
+	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising}
 	for _, at := range peak.Curve {
 		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, scene: scene}
 		for i, l := range curveLatencies {
@@ -203,11 +200,14 @@ func (s *Set) loadCurves(panels []loadPanel) (groups []Group) {
 // loadGroup returns a chart for each latency. p99 is first, unless the condition bounds only the mean.
 func (s *Set) loadGroup(p *loadPanel) Group {
 	g := Group{Title: p.title, Legend: s.legend(p.scenes), Data: s.loadTable(p)}
+	notes, drawn := p.footnotes()
 	for i, l := range curveLatencies {
-		c := Chart{
+		c := s.showing(Chart{
 			Kind: "load-curve", Of: l.file, Under: p.title, Title: l.Heading() + " against throughput",
-			Legend: g.Legend, Data: g.Data, captions: s.captions, weak: anyEntry(isWeak, p.scenes...), notes: p.footnotes(),
-		}
+			Legend: g.Legend, Data: g.Data, notes: notes,
+		}, rank.ByMetric(l.Metric), p.scenes...)
+		c.subject.metrics = append(c.subject.metrics, rank.ByThroughput)
+		c.subject.drawn = append(c.subject.drawn, drawn...)
 		c.Note = measures[0].intervals(p.peakScenes())
 		c.Canvas, c.Height = newCurvePlot(s, p, i).draw()
 		g.Charts = append(g.Charts, c)
@@ -248,8 +248,10 @@ func (s *Set) loadTable(p *loadPanel) Table {
 	t := s.table(nil, []column{{head: plain("source")}, {head: plain("peak")}, {head: plain("excluded")}, {head: plain("load")}})
 	t.Left += 3
 	t.Heads = append(t.Heads, measures[0].heads()...)
-	for _, l := range curveLatencies {
-		t.Heads = append(t.Heads, new(measureOf(plot.Measure{By: rank.ByMetric(l.Metric)})).heads()...)
+	var latencies [len(curveLatencies)]measure
+	for i, l := range curveLatencies {
+		latencies[i] = measureOf(plot.Measure{By: rank.ByMetric(l.Metric)})
+		t.Heads = append(t.Heads, latencies[i].heads()...)
 	}
 	for i := range p.curves {
 		c := &p.curves[i]
@@ -262,9 +264,9 @@ func (s *Set) loadTable(p *loadPanel) Table {
 				peak = map[bool]string{false: "peak", true: "rising"}[c.rising]
 			}
 			row.Cells = append(row.Cells, plain(source), plain(peak), plain(string(at.excluded)), plain(ftoa(at.load)))
-			row.Cells = append(row.Cells, intervalCells(at.throughput, true, measures[0].text)...)
-			for j, l := range curveLatencies {
-				row.Cells = append(row.Cells, intervalCells(at.latency[j], at.throughput.Mean > 0, l.FormatCell)...)
+			row.Cells = append(row.Cells, measures[0].cells(at.throughput, true)...)
+			for j := range latencies {
+				row.Cells = append(row.Cells, latencies[j].cells(at.latency[j], at.throughput.Mean > 0)...)
 			}
 			t.Rows = append(t.Rows, row)
 		}

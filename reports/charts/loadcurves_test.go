@@ -65,7 +65,7 @@ func TestLoadCurves(t *testing.T) {
 		},
 		"an overloaded rate is not the peak": {
 			runs: []*reports.Result{atLoad("2pl", "rate", 100, 100, 5), atLoad("2pl", "rate", 200, 200, 9), unstable},
-			file: "load-curve-p99", want: []string{">200/s<", "× load not sustained"}, rows: []string{"runs,,unstable,400,300,"},
+			file: "load-curve-p99", want: []string{">200/s<", "× unstable"}, rows: []string{"runs,,unstable,400,300,"},
 		},
 		"the peak of a search is that of the reported runs": {
 			runs: []*reports.Result{atPeak("2pl", 1000, result.PeakPlateau, "", "")},
@@ -82,7 +82,7 @@ func TestLoadCurves(t *testing.T) {
 		},
 		"searches without a peak": {
 			runs: []*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", ""), atPeak("occ", 50, result.PeakNone, "", result.LoadFailed)},
-			file: "load-curve-p99", want: []string{">≥ 20 clients<", "No load qualifies as a peak: occ", "txn/s, log scale"}, absent: []string{"Rings", ">20 clients<"},
+			file: "load-curve-p99", want: []string{">≥ 20 clients<", "No peak: occ", "txn/s, log scale"}, absent: []string{"Rings", ">20 clients<"},
 		},
 	} {
 		chart, svg := firstCurve(t, c.runs...)
@@ -113,7 +113,7 @@ func TestNoLoadCurveWithoutLoads(t *testing.T) {
 
 func TestOtherChartsNameThePeakLoad(t *testing.T) {
 	c := New(reports.NewOverview([]*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", "")})).Throughput(nil)
-	if notes := strings.Join(c.Footnotes(), "\n"); !strings.Contains(notes, "own peak load\nThroughput still rose at the highest load: 2pl") {
+	if notes := strings.Join(c.Footnotes(), "\n"); !strings.Contains(notes, "Lower bound: 2pl\nEach value is measured at its own peak load") {
 		t.Errorf("footnotes: %s", notes)
 	}
 	if csv := c.Data.CSV(); !strings.HasPrefix(csv, "protocol,load,throughput,") || !strings.Contains(csv, "\n2pl,20,1000,") {

@@ -4,8 +4,10 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/reports"
@@ -20,9 +22,9 @@ type measure struct {
 	text       func(float64) string
 	class      string // the transaction class; "" for all requests
 	ranked     bool   // it is the metric by which protocols are ranked
-	// base returns the runs by whose value that of an entry is divided, or nil if they are missing. It is nil unless the
+	// base returns the entry by whose value that of an entry is divided, or nil if it is missing. It is nil unless the
 	// measure is a ratio.
-	base func(*reports.Entry) []*reports.Result
+	base func(*reports.Entry) *reports.Entry
 }
 
 // measureOf returns the measure with the labels of its metric.
@@ -64,7 +66,7 @@ func (s *Set) relative(m measure) measure {
 	}
 	m.name += " relative to " + s.Protocols[base].label()
 	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
-	m.base = func(e *reports.Entry) []*reports.Result { return s.bases[e] }
+	m.base = func(e *reports.Entry) *reports.Entry { return entryNamed(s.sceneOf[e], s.view.Base) }
 	return m
 }
 
@@ -105,9 +107,22 @@ func (m *measure) of(e *reports.Entry) (v reports.Interval, ok bool) {
 		return m.Of(e.Runs)
 	}
 	if base := m.base(e); base != nil {
-		return m.Ratio(e.Runs, base)
+		return m.Ratio(e.Runs, base.Runs)
 	}
 	return v, false
+}
+
+// unsteady reports whether the entry's value rests on runs that are not in steady state.
+func (m *measure) unsteady(e *reports.Entry) bool {
+	return e.Unsteady || m.base != nil && m.base(e) != nil && m.base(e).Unsteady
+}
+
+// halfText formats the half-width of a confidence interval.
+func (m *measure) halfText(half float64) string {
+	if m.base != nil {
+		return m.text(half)
+	}
+	return m.By.Metric().FormatDifference(half)
 }
 
 // value formats the mean.
@@ -117,7 +132,7 @@ func (m *measure) value(e *reports.Entry) string {
 		return "–"
 	}
 	text := m.text(v.Mean)
-	if e.Unsteady {
+	if m.unsteady(e) {
 		text = reports.Doubt + text
 	}
 	return text
@@ -148,10 +163,10 @@ func (m *measure) tooltip(e *reports.Entry, under string) string {
 	}
 	text += ": " + m.name + " " + m.value(e)
 	if v, ok := m.of(e); ok && v.Known() {
-		text += " ± " + m.text(v.Half)
+		text += " ± " + m.halfText(v.Half)
 	}
-	if e.Unsteady {
-		text += " (" + unsteadyNote + ")"
+	if m.unsteady(e) {
+		text += " (" + caveattext.Mark(caveat.Unsteady) + ")"
 	}
 	return text
 }

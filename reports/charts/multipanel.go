@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/svgtext"
 	"interleave/reports"
@@ -129,7 +130,9 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 		out.Canvas.Place(c.Canvas, x, below)
 		out.Height = max(out.Height, below+c.Height)
 		out.Kind, out.Of, out.Title = c.Kind, c.Of, c.Title
-		out.weak, out.unsteady = out.weak || c.weak, out.unsteady || c.unsteady
+		out.weak = out.weak || c.weak
+		out.subject.metrics = appendNew(out.subject.metrics, c.subject.metrics, func(a, b rank.By) bool { return a == b })
+		out.subject.drawn = append(out.subject.drawn, c.subject.drawn...)
 		out.notes = appendNew(out.notes, append(c.notes, c.Note), func(a, b string) bool { return a == b })
 		out.Legend = appendNew(out.Legend, c.Legend, func(a, b Sample) bool { return a.Text == b.Text })
 		scenes = appendNew(scenes, part.panel.scenes, func(a, b *reports.Scene) bool { return a == b })
@@ -137,7 +140,8 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 			axisColumn = part.panel.swept(s)
 		}
 	}
-	out.failed, out.notes = failedRuns(scenes), slices.DeleteFunc(out.notes, func(note string) bool { return note == "" })
+	out.subject.set, out.subject.scenes = s, scenes
+	out.notes = slices.DeleteFunc(out.notes, func(note string) bool { return note == "" })
 	out.Data = s.table(scenes, slices.Concat(axisColumn, peakColumn(scenes), columns))
 	return out
 }

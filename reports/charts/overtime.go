@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/rank"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -27,12 +28,11 @@ func (s *Set) OverTime() []Group {
 		if e := &scene.Entries[0]; len(e.Runs) > 1 {
 			seed = ", seed " + e.Runs[0].Settings().Seed.String()
 		}
-		commits := s.overTime(scene, "Throughput (txn/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
-		aborts := s.overTime(scene, "Aborts (attempts/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
+		commits := s.overTime(scene, rank.ByThroughput, "Throughput (txn/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
+		aborts := s.overTime(scene, rank.ByAbortRate, "Aborts (attempts/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
 		commits.Of, aborts.Of = "commits", "aborts"
 		for _, c := range []Chart{commits, aborts} {
 			c.Kind, c.Under, c.Legend, c.Data = "over-time", g.Title, s.legend([]*reports.Scene{scene}), g.Data
-			c.captions = s.captions
 			g.Charts = append(g.Charts, c)
 		}
 		groups = append(groups, g)
@@ -40,7 +40,7 @@ func (s *Set) OverTime() []Group {
 	return groups
 }
 
-func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.OverTime) []uint64) Chart {
+func (s *Set) overTime(scene *reports.Scene, by rank.By, title string, counts func(*reports.OverTime) []uint64) Chart {
 	var p linePlot
 	last, most := 0.0, 0.0
 	for i := range scene.Entries {
@@ -64,7 +64,7 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 	}
 	p.x = timeAxis(name, draw.UpTo(last, 6, plotLeft, plotRight))
 	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: title}
-	c := Chart{Title: title, weak: anyEntry(isWeak, scene)}
+	c := s.showing(Chart{Title: title}, by, scene)
 	c.Canvas, c.Height = p.draw(s)
 	if faults != nil {
 		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults)
@@ -72,7 +72,8 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 	return c
 }
 
-// timeTable has a row for each step of the time series, and columns for each protocol.
+// timeTable has a row for each step of the time series, and columns for each protocol. It shows rates. Its CSV form has
+// the counts, and the length of the step.
 func (s *Set) timeTable(scenes []*reports.Scene) Table {
 	t := Table{Left: len(s.Overview.Heads)}
 	for _, h := range s.Overview.Heads {
@@ -89,8 +90,9 @@ func (s *Set) timeTable(scenes []*reports.Scene) Table {
 	}
 	for i := range protocols {
 		p := &protocols[i]
-		t.Heads = append(t.Heads, Cell{p.Shown() + " commits", p.Name + " commits"}, Cell{"aborts", p.Name + " aborted_attempts"})
+		t.Heads = append(t.Heads, Cell{p.Shown() + " commits/s", p.Name + " commits"}, Cell{"aborts/s", p.Name + " aborted_attempts"})
 	}
+	t.Heads = append(t.Heads, Cell{"interval length", "step_ns"})
 	for _, scene := range scenes {
 		// Runs of different lengths have steps of different lengths.
 		var steps []int64
@@ -109,6 +111,9 @@ func (s *Set) timeTable(scenes []*reports.Scene) Table {
 // timeRows returns the rows for the protocols whose time series has the given step.
 func timeRows(scene *reports.Scene, protocols []Protocol, step int64) []Row {
 	var rows []Row
+	rate := func(n uint64) Cell {
+		return Cell{reports.FormatRate(float64(n) / (float64(step) / 1e9)), strconv.FormatUint(n, 10)}
+	}
 	for j := 0; ; j++ {
 		r := Row{}
 		for _, v := range scene.Values {
@@ -122,7 +127,7 @@ func timeRows(scene *reports.Scene, protocols []Protocol, step int64) []Row {
 			if at >= 0 {
 				run := scene.Entries[at].Runs[0]
 				if o := &run.OverTime; o.StepNS == step && j < len(o.Commits) {
-					commits, aborts = plain(strconv.FormatUint(o.Commits[j], 10)), plain(strconv.FormatUint(o.Aborts[j], 10))
+					commits, aborts = rate(o.Commits[j]), rate(o.Aborts[j])
 					r.Runs = append(r.Runs, run)
 				}
 			}
@@ -131,6 +136,7 @@ func timeRows(scene *reports.Scene, protocols []Protocol, step int64) []Row {
 		if r.Runs == nil {
 			return rows
 		}
+		r.Cells = append(r.Cells, Cell{reports.FormatTime(float64(step)), strconv.FormatInt(step, 10)})
 		rows = append(rows, r)
 	}
 }

@@ -3,9 +3,11 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
 
@@ -19,6 +21,7 @@ type segment struct {
 // stackedBars describes a stacked bar chart.
 type stackedBars struct {
 	name, title string
+	by          rank.By // the metric that the bars divide
 	whole       column
 	parts       []segment
 	note        string
@@ -43,7 +46,7 @@ func (s *Set) Time() Group {
 		}
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stackedBars{"time", "Latency breakdown (%)", mean, parts, "Aborted attempts include the lock waits within them"})
+	return s.stack(&stackedBars{"time", "Latency breakdown (%)", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
 }
 
 // Reasons shows why attempts were aborted.
@@ -59,7 +62,7 @@ func (s *Set) Reasons() Group {
 	all := column{Cell{"abort rate", "abort_ratio"}, func(e *reports.Entry) Cell {
 		return Cell{reports.FormatShare(e.AbortRatio.Mean), ftoa(e.AbortRatio.Mean)}
 	}}
-	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", all, parts, ""})
+	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", rank.ByAbortRate, all, parts, ""})
 }
 
 // runs returns the runs of all configurations.
@@ -106,13 +109,12 @@ func (s *Set) stack(k *stackedBars) Group {
 	}
 	out.Data = s.table(s.scenes(), columns)
 	for _, scene := range sampleCharts(s, s.scenes()) {
-		c := Chart{Kind: k.name, Title: k.title, Legend: out.Legend, Data: s.table([]*reports.Scene{scene}, columns)}
+		c := Chart{Kind: k.name, Title: k.title, Note: k.note, Legend: out.Legend, Data: s.table([]*reports.Scene{scene}, columns)}
 		if len(s.Overview.Scenes) > 1 {
-			c.Under, c.captions = scene.Title, s.captions
+			c.Under = scene.Title
 		}
-		c.Note, c.weak = k.note, anyEntry(isWeak, scene)
 		c.Canvas, c.Height = s.stackedBars(scene, k, min(most, 1))
-		out.Charts = append(out.Charts, c)
+		out.Charts = append(out.Charts, s.showing(c, k.by, scene))
 	}
 	return out
 }

@@ -127,26 +127,22 @@ func (m *measure) heads() []Cell {
 	return []Cell{{m.title(), m.column}, {"± 95% CI", m.column + "_half_width"}}
 }
 
-// intervalCells returns the cells below those headings.
-func intervalCells(v reports.Interval, defined bool, text func(float64) string) []Cell {
+// cells returns the cells below those headings.
+func (m *measure) cells(v reports.Interval, defined bool) []Cell {
 	cells := []Cell{{"–", ""}, {"–", ""}}
 	if defined {
-		cells[0] = Cell{text(v.Mean), ftoa(v.Mean)}
+		cells[0] = Cell{m.text(v.Mean), ftoa(v.Mean)}
 	}
 	if defined && v.Known() {
-		cells[1] = Cell{text(v.Half), ftoa(v.Half)}
+		cells[1] = Cell{m.halfText(v.Half), ftoa(v.Half)}
 	}
 	return cells
 }
 
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
-	cells := func(e *reports.Entry) []Cell {
-		v, ok := m.of(e)
-		return intervalCells(v, ok, m.text)
-	}
 	return []column{
-		{m.heads()[0], func(e *reports.Entry) Cell { return Cell{m.value(e), cells(e)[0].Raw} }},
-		{m.heads()[1], func(e *reports.Entry) Cell { return cells(e)[1] }},
+		{m.heads()[0], func(e *reports.Entry) Cell { return Cell{m.value(e), m.cells(m.of(e))[0].Raw} }},
+		{m.heads()[1], func(e *reports.Entry) Cell { return m.cells(m.of(e))[1] }},
 	}
 }
