@@ -12,6 +12,7 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
 	"interleave/internal/course/conflict"
@@ -87,10 +88,11 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		}
 		results[i], spans[i] = kept[i].Result, kept[i].Span()
 	}
+	limits, caveats := timelines.Caveats(rank.Conclude(rank.ByThroughput, results))
 	notes := timelines.Notes(s, results)
 	c := &Comparison{
 		Version: sim.Version, Same: l.Verdict(results), Theta: timelines.Theta(&runs[0]), Asked: l.Judge(s, results),
-		Notes: slices.Concat(notes.Notes, notes.MoreNotes),
+		Notes: slices.Concat(limits, caveats, notes.Notes, notes.MoreNotes),
 	}
 	differences, own := timelines.Differences(runs, results), runtext.OwnSettingsAmong(results)
 	for i, span := range timelines.Align(spans, results) {

@@ -7,8 +7,10 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/charts"
 )
@@ -38,4 +40,36 @@ func (c content) conclusion(chart *charts.Chart) template.HTML {
 		runs = append(runs, row.Runs...)
 	}
 	return sentences(ranktext.Headline(rank.Arrange(by, runs).Conclusion()))
+}
+
+// conclude sets the sentences that open the page. focus is the configuration of the first chart, or nil.
+func (c *content) conclude(results []*reports.Result, focus *reports.Scene) {
+	var remarks []string
+	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with its own prediction.
+		results, focus = measured, nil
+		remarks = []string{predictionsNote}
+	}
+	by := rank.ByMetric(c.Overview.Ranking.Metric())
+	all := rank.Compare(by, results)
+	c.Headline = sentences(append(summary.Findings(all, nil), remarks...))
+	if focus != nil && len(c.Overview.Scenes) > 1 && by.Default() {
+		var runs []*reports.Result
+		for i := range focus.Entries {
+			runs = append(runs, focus.Entries[i].Runs...)
+		}
+		c.Focus, c.Summary = focus.Label, c.Headline
+		c.Headline = sentences(summary.Findings(rank.Compare(by, runs), nil))
+	}
+
+	conclusions := []*rank.Conclusion{all.Applicable().Conclusion()}
+	for _, m := range plot.Main {
+		if charted := m != plot.Starvation || c.Overview.Starved != nil; charted && m.By != by {
+			conclusions = append(conclusions, rank.Conclude(m.By, results))
+		}
+	}
+	limits, caveats := ranktext.CaveatSentences(conclusions, nil, summary.Stated(all)...)
+	if text := ranktext.LatencyBound(all, nil); text != "" {
+		caveats = append(caveats, text+".")
+	}
+	c.Limits, c.Caveats = sentences(limits), sentences(caveats)
 }

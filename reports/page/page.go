@@ -16,7 +16,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/sequence"
@@ -59,6 +58,8 @@ type content struct {
 	Focus      string        // the configuration that Headline and Clients describe; "" unless there are several
 	Headline   template.HTML
 	Summary    template.HTML // the headline of all configurations, if Headline covers only one
+	Limits     template.HTML // the limits of the harness, which precede all results
+	Caveats    template.HTML // the other caveats, of all configurations and charted metrics
 	Clients    *lines        // the timeline of the clients
 	Sequences  *sequences
 	Weak       bool // some protocol is weaker than serializable
@@ -104,7 +105,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	set := charts.New(overview)
 	c := content{
 		About: about,
-		Set:   set, Script: template.JS(script), Headline: sentences(overview.Answer),
+		Set:   set, Script: template.JS(script),
 		Comparison: set.Measures(), Runs: runs(results), NoHistograms: slices.ContainsFunc(results, (*reports.Result).LacksHistograms),
 		Weak: slices.ContainsFunc(set.Protocols, func(p charts.Protocol) bool { return !p.Serializable }),
 	}
@@ -122,14 +123,8 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 			c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
 		}
 	}
-	if focus != nil && len(overview.Scenes) > 1 && by.Default() {
-		c.Focus, c.Headline, c.Summary = focus.Label, headline(focus), c.Headline
-	}
+	c.conclude(results, focus)
 	c.Measured = slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil })
-	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with its own prediction.
-		c.Focus, c.Summary = "", ""
-		c.Headline = sentences(append(by.ChartOverview(measured).Answer, predictionsNote))
-	}
 	c.Sequences = newSequences(examples)
 	if clients != nil {
 		c.Clients = &lines{Title: clients.Title, Picture: template.HTML(clients.SVG())}
@@ -147,15 +142,6 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	}
 	c.Style = template.CSS(css)
 	return pageTemplate.Execute(w, c)
-}
-
-// headline returns the summary sentences for one configuration.
-func headline(scene *reports.Scene) template.HTML {
-	var results []*reports.Result
-	for i := range scene.Entries {
-		results = append(results, scene.Entries[i].Runs...)
-	}
-	return sentences(reports.NewOverview(results).Answer)
 }
 
 func sample(s charts.Sample) template.HTML {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	runresult "interleave/reports/result"
 	"interleave/reports/timeline"
@@ -226,5 +227,31 @@ func TestPeaksOpenWithTheirCurves(t *testing.T) {
 	}
 	if !slices.ContainsFunc(all, func(p string) bool { return strings.Contains(p, "2pl, 8 clients: Throughput 1,000") }) {
 		t.Error("no bar shows the throughput with its load")
+	}
+}
+
+func TestCaveatsAreStatedOnce(t *testing.T) {
+	runs := slices.Concat(fake.RareClassStarves(`"rate":900,"clients":24`), fake.RareClassStarves(`"rate":1000,"clients":24`))
+	for _, r := range runs {
+		r.Breakdown[wire.PartAdmission], r.Breakdown[wire.PartNetwork] = 1e9, 1e9
+	}
+	page := strings.ReplaceAll(write(t, runs), "\u00a0", " ")
+	for _, want := range []string{"Client limit:", "Hidden by the total:", "under to, long 10"} {
+		if n := strings.Count(page, want); n != 1 {
+			t.Errorf("%q occurs %d times", want, n)
+		}
+	}
+	if strings.Index(page, "Client limit:") > strings.Index(page, "<main>") {
+		t.Error("the client limit follows the results")
+	}
+}
+
+func TestNamedTablesMarkWeakerRows(t *testing.T) {
+	runs := []*reports.Result{result("2pl", "serializable", 100, nil), result("si", "snapshot-isolation", 200, nil)}
+	for i, r := range runs {
+		r.Row = &runresult.Row{Name: "row " + r.Protocol(), Position: i + 1, Definition: r.Protocol()}
+	}
+	if table, _, _ := strings.Cut(write(t, runs), `<section class="opening">`); !strings.Contains(table, ">si *<td>") || !strings.Contains(table, ">2pl<td>") {
+		t.Error("want a mark on si alone")
 	}
 }

@@ -6,9 +6,10 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/zones"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -60,6 +61,18 @@ func impliedByProtocol(r *spec.Run, setting string) bool {
 	return r.FixedSettings()[setting] != "" || setting == "clock-skew" && r.Get("timestamps") != "clock"
 }
 
+// Caveats is ranktext.CaveatSentences in plain text, for runs that are shown with their failures, and with a mark if they
+// are not in steady state.
+func Caveats(conclusions ...*rank.Conclusion) (limits, others []string) {
+	limits, others = ranktext.CaveatSentences(conclusions, webtext.Browser, caveat.Failed, caveat.Unsteady)
+	for _, texts := range [][]string{limits, others} {
+		for i := range texts {
+			texts[i] = strings.ReplaceAll(texts[i], "`", "")
+		}
+	}
+	return limits, others
+}
+
 // Notes returns the notes on the settings and on the runs.
 func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	list.Add(s.NoteMessages()...)
@@ -74,13 +87,12 @@ func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	return list
 }
 
-// WhyUnfinished explains a run in which the requests of some class do not finish. It returns "" for other runs.
+// WhyUnfinished explains a run in which no request finishes. It returns "" for other runs.
 func WhyUnfinished(r *result.Result) string {
-	losses := caveat.Of(caveat.Side{Name: r.Protocol(), Runs: []*result.Result{r}}).Only(caveat.MissingClass, caveat.GivenUp)
-	if len(losses) == 0 && r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
+	if r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
 		return "no request finished in the measurement window: the run is too short"
 	}
-	return strings.TrimSuffix(strings.Join(caveattext.Sentences(losses, webtext.Browser), " "), ".")
+	return ""
 }
 
 // DescribeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".

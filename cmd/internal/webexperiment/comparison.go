@@ -13,7 +13,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -42,7 +41,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
-		titled("Summary", text.Headline),
+		titled("Summary", summary.Findings(ranked, webtext.Browser)),
 		titled("Starvation", text.Starved),
 	)}
 	v := &view{Method: method(configurations), Checks: checks(ranked), Failures: blocks("failure", text.Failures)}
@@ -55,8 +54,8 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	for _, reason := range runtext.UndefinedStarvation(metric.All, ranked.Results) {
 		v.Add(message.Text(reason + "."))
 	}
-	if where, found := ranktext.LatencyBoundScope(ranked); found {
-		v.Add(message.Sprintf("At this load, the ranking%s reflects latency. To compare capacity, use %v.", where, message.SettingValue("clients", result.PeakLoad)))
+	if text := ranktext.LatencyBound(ranked, webtext.Browser); text != "" {
+		v.AddText(text + ".")
 	}
 	return v
 }
@@ -107,7 +106,11 @@ func (c *comparison) page(panel *panel) page {
 	for i, m := range mainMeasures {
 		conclusion := rank.Conclude(m.By, runs)
 		conclusions = append(conclusions, conclusion)
-		p.Charts[i].Conclusion = strings.Join(ranktext.Strings(wording.Conclusion(conclusion)), " ")
+		sentences := ranktext.Strings(wording.Conclusion(conclusion))
+		if m == starvation {
+			sentences = append(sentences, ranktext.WhoStarves(conclusion.Comparison)...)
+		}
+		p.Charts[i].Conclusion = strings.Join(sentences, " ")
 		p.Charts[i].Files = c.files(runs, m)
 	}
 	p.Heading = asHeading(wording.Overall(conclusions...).String())
@@ -115,7 +118,7 @@ func (c *comparison) page(panel *panel) page {
 	for _, text := range ranktext.Unavailability(conclusions[0].Comparison) {
 		p.Heading, p.Blocks = asHeading(text), table(c.availabilityTable(panel))
 	}
-	p.Caveats = blocks("text", caveattext.Sentences(ranktext.CaveatsOf(conclusions[0]).Without(ranktext.Concluded...), webtext.Browser)...)
+	p.Caveats = blocks("text", slices.Concat(ranktext.CaveatSentences(conclusions, webtext.Browser, drawn...))...)
 	if p.Sweep != nil {
 		p.Sweep.Cursor = widestSpread(panel.configurations)
 	}

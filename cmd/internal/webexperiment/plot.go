@@ -4,8 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/ranktext"
 	"interleave/reports"
 	"interleave/reports/result"
 )
@@ -110,7 +113,7 @@ func (p *plotter) value(c *configuration, id string, m measure, scale valueScale
 		}
 	}
 	if out.Failed = hasFailed(*v); out.Failed {
-		out.Half = "failed"
+		out.Half = caveattext.Mark(caveat.Failed)
 	}
 	if p.timelines.bySeries(c) {
 		out.Timelines = p.timelines.ofRun(v.runs[0])
@@ -124,6 +127,9 @@ func hasFailed(v variant) bool {
 	return slices.ContainsFunc(v.runs, func(r *reports.Result) bool { return r.Verdict.Failed() })
 }
 
+// drawn lists the kinds of caveat for which the charts have symbols. They appear while the sweep is still in progress.
+var drawn = []caveat.Kind{caveat.Weaker, caveat.Unsteady, caveat.Failed}
+
 // footnotes explains the symbols of a panel's charts.
 func (p *plotter) footnotes(panel *panel) (notes []string) {
 	note := func(text string, applies func(variant) bool) {
@@ -131,8 +137,8 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
-	note("* weaker than serializable", func(v variant) bool { return p.series.byID[v.id].Weak })
-	note(reports.Doubt+" too short or not in steady state", isUnsteady)
+	note("* "+ranktext.WeakerHeading, func(v variant) bool { return p.series.byID[v.id].Weak })
+	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), isUnsteady)
 	note("× a run failed", func(v variant) bool { return panel.xs != nil && hasFailed(v) })
 	note("Each value is at its own peak load", func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
 	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {

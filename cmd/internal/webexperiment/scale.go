@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"unicode/utf8"
 
 	"interleave/cmd/internal/webtext"
@@ -58,13 +57,10 @@ func (s valueScale) value(v stats.Interval) value {
 }
 
 // halfWidth formats the half-width of an interval to follow its mean: in the same unit, which it omits, and with as
-// many decimals.
+// many decimals. That of a share is in percentage points.
 func halfWidth(v stats.Interval, unit metric.Unit) string {
 	if unit == metric.Share {
-		if percent := 100 * v.Half; percent > 0 && percent < 0.1 {
-			return strconv.FormatFloat(max(percent, 0.01), 'f', 2, 64)
-		}
-		return strings.TrimSuffix(units.Percent(v.Half), "%")
+		return units.Points(v.Half)
 	}
 	perUnit := 1.0
 	for unit == metric.Time && v.Mean >= 1000*perUnit && perUnit < 1e9 {

@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/plot"
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -348,8 +349,8 @@ func TestHalfWidth(t *testing.T) {
 	}{
 		{459, 19.04, metric.Rate, "19"},
 		{22286, 2051, metric.Rate, "2,051"},
-		{0.336, 0.036, metric.Share, "3.6"},
-		{0, 0.0003, metric.Share, "0.03"},
+		{0.336, 0.036, metric.Share, "3.6 pp"},
+		{0, 0.0003, metric.Share, "<0.1 pp"},
 		{206e6, 70.6e6, metric.Time, "71"},
 		{1.5e9, 120e6, metric.Time, "0.12"},
 		{9.13e6, 4e3, metric.Time, "0.004"},
@@ -371,5 +372,15 @@ func TestScaleCoversIntervals(t *testing.T) {
 		if s := newValueScale(e, metric.Share, reports.FormatShare, true); s.To < last.Mean+last.Half-1e-9 {
 			t.Errorf("the axis of %v ends at %v", values, s.To)
 		}
+	}
+}
+
+func TestTheTotalHidesNoStarvedClass(t *testing.T) {
+	p := comparisonView(fake.RareClassStarves(`"clients":24`), nil, &timelineLinks{listed: true}).Pages[0]
+	if got := p.Charts[slices.Index(mainMeasures, starvation)].Conclusion; !strings.Contains(got, "under to, long\u00a010") {
+		t.Errorf("the conclusion on starvation is %q", got)
+	}
+	if len(p.Caveats) != 1 || !strings.Contains(p.Caveats[0].Text, "of class long is 10") {
+		t.Errorf("the caveats are %+v", p.Caveats)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/cmd/internal/timelines"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
 	"interleave/internal/render/ranktext"
@@ -22,17 +23,23 @@ func conclude(results []*result.Result) (conclusions []*rank.Conclusion) {
 	return conclusions
 }
 
-// answer returns the sentences above the cards.
-func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence) {
+// answer returns the sentences above the cards, and the caveats that follow them.
+func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence, caveats []string) {
 	compared := conclusions[0].Comparison
 	// A run with faults has no steady state to rank.
-	for _, text := range ranktext.Unavailability(compared) {
-		sentences = append(sentences, ranktext.Sentence{{Text: text}})
-	}
+	sentences = plain(ranktext.Unavailability(compared))
 	if sentences == nil {
 		sentences = ranking(runs, conclusions)
 	}
-	return slices.Concat(failures(compared.Results), sentences, lostUpdates(compared.Results))
+	limits, caveats := timelines.Caveats(conclusions...)
+	return slices.Concat(plain(limits), failures(compared.Results), sentences, lostUpdates(compared.Results)), caveats
+}
+
+func plain(texts []string) (sentences []ranktext.Sentence) {
+	for _, text := range texts {
+		sentences = append(sentences, ranktext.Sentence{{Text: text}})
+	}
+	return sentences
 }
 
 // failures says how many runs failed, if any did. Their cards say why.
@@ -66,9 +73,8 @@ func lostUpdates(results []*result.Result) []ranktext.Sentence {
 	return nil
 }
 
-// ranking names the leaders. If there are no two protocols to compare, it names those that are left out because of their
-// isolation level.
-func ranking(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []ranktext.Sentence) {
+// ranking names the leaders, if there are two protocols to compare.
+func ranking(runs []spec.Run, conclusions []*rank.Conclusion) []ranktext.Sentence {
 	var wording ranktext.Wording
 	if theta, ok := commonSkew(runs); ok {
 		wording.Context = "at contention " + theta
@@ -76,22 +82,7 @@ func ranking(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []rankt
 	if slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested) {
 		return []ranktext.Sentence{append(wording.Overall(conclusions...), ranktext.Phrase{Text: "."})}
 	}
-	var weaker []string
-	for _, s := range conclusions[0].Standings {
-		for i := range s.Variants {
-			v := &s.Variants[i]
-			protocol := v.Runs[0].Settings().ProtocolLabel
-			if (s.Mark(v) == rank.MarkWeaker || v.Exclusion() == rank.NoIsolation) && !slices.Contains(weaker, protocol) {
-				weaker = append(weaker, protocol)
-				text := label.ProtocolTitle(protocol) + " is not serializable, so it is not ranked."
-				if v.Exclusion() == rank.NoIsolation {
-					text = "A run without isolation is not ranked."
-				}
-				sentences = append(sentences, ranktext.Sentence{{Text: text}})
-			}
-		}
-	}
-	return sentences
+	return nil
 }
 
 // leads reports, for each metric, whether a run is significantly better than all that it is compared with.

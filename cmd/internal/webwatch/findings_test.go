@@ -10,8 +10,10 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/internal/course/conflict"
 	"interleave/internal/render/prose"
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 	"interleave/txnproto"
+	"interleave/txnproto/wire"
 )
 
 func TestEachBarLeadsToItsOwnRequest(t *testing.T) {
@@ -131,5 +133,15 @@ func TestAnswerBeginsWithFailures(t *testing.T) {
 	got := answerText(mustCompare(t, link))
 	if !strings.HasPrefix(got, "1 of 2 runs failed.") || !strings.HasSuffix(got, "the outage lasts until the end.") {
 		t.Errorf("the answer is %q", got)
+	}
+}
+
+func TestAnswerHasTheCaveatsOfEveryMetric(t *testing.T) {
+	results := fake.RareClassStarves(`"rate":1000,"clients":24`)
+	results[0].Breakdown[wire.PartAdmission], results[0].Breakdown[wire.PartNetwork] = 1e9, 1e9
+	fake.AddFault(results[1], result.Availability{})
+	sentences, caveats := answer(nil, conclude(results))
+	if !strings.HasPrefix(sentences[0].String(), "Client limit: under 2pl") || len(caveats) != 1 || !strings.Contains(caveats[0], "of class long is 10") {
+		t.Errorf("got %v with %q", sentences, caveats)
 	}
 }

@@ -33,6 +33,7 @@ type Summary struct {
 	Link    string              `json:"link"` // with the digest of the runs
 	Command string              `json:"command"`
 	Answer  []ranktext.Sentence `json:"answer"`
+	Caveats []string            `json:"caveats,omitempty"` // on the Answer
 	Cards   []Standing          `json:"cards"`
 	Starved string              `json:"starved"` // defines the metric
 	// Provenance says whether the runs are those of the link's digest. Differs is set if they are not.
@@ -78,7 +79,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 	s.Provenance, s.Differs = describeProvenance(o.link, results)
 
 	conclusions := conclude(results)
-	s.Answer = answer(o.runs, conclusions)
+	s.Answer, s.Caveats = answer(o.runs, conclusions)
 	differences, own := timelines.Differences(o.runs, results), runtext.OwnSettingsAmong(results)
 	for i, span := range timelines.Align(spans, results) {
 		variant := strings.TrimSpace(describeSettings(differences[i]) + own[i].Qualifier)

@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/timelines"
-
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/render/ranktext"
 	"interleave/txnproto"
@@ -134,9 +133,9 @@ func TestCardsNameWhatDiffers(t *testing.T) {
 }
 
 func TestAnswerNamesWhatItLeavesOut(t *testing.T) {
-	got := answerText(mustCompare(t, strings.Replace(small, "occ", "si", 1)))
-	if want := "Snapshot isolation is not serializable, so it is not ranked."; got != want {
-		t.Errorf("the answer is %q, want %q", got, want)
+	got := mustCompare(t, strings.Replace(small, "occ", "si", 1)).Summary.Caveats
+	if want := "Weaker: si guarantees less isolation (snapshot) than 2pl."; !slices.Contains(got, want) {
+		t.Errorf("the caveats are %q, want %q", got, want)
 	}
 }
 

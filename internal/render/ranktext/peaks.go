@@ -7,12 +7,23 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/render/prose"
+	"interleave/reports/result"
 )
 
-// LatencyBoundScope reports whether a ranking by throughput is only one by latency, because the load is light. where is
+// LatencyBound says where a ranking by throughput reflects only latency, without a full stop, or returns "".
+func LatencyBound(c *rank.Comparison, wording message.Renderer) string {
+	where, found := latencyBoundScope(c)
+	if !found {
+		return ""
+	}
+	return "At this load the ranking" + where + " reflects latency; try " + prose.Unbroken(wording.Render(message.SettingValue("clients", result.PeakLoad)))
+}
+
+// latencyBoundScope reports whether a ranking by throughput is only one by latency, because the load is light. where is
 // "" if that is so in every configuration. Otherwise it names those in which some protocol leads.
-func LatencyBoundScope(c *rank.Comparison) (where string, found bool) {
+func latencyBoundScope(c *rank.Comparison) (where string, found bool) {
 	if !c.By.Default() {
 		return "", false
 	}

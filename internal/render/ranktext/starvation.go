@@ -93,6 +93,19 @@ func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
 	return "Starved classes" + scope(c, conf) + ", worst first:", rows
 }
 
+// WhoStarves is StarvedClasses as running text. It returns nil if that has no rows.
+func WhoStarves(c *rank.Comparison) []string {
+	title, rows := StarvedClasses(c)
+	if rows == nil {
+		return nil
+	}
+	var items []string
+	for _, row := range rows {
+		items = append(items, "under "+row[0]+", "+row[1])
+	}
+	return []string{title + " " + strings.Join(items, "; ") + "."}
+}
+
 // victimList describes the worst classes of one variant.
 func victimList(all []rank.Victim) string {
 	const most = 2

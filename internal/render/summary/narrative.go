@@ -13,6 +13,7 @@ import (
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -25,6 +26,37 @@ type Narrative struct {
 
 // starvedShown is the maximum number of runs whose starvation a narrative explains, the worst first.
 const starvedShown = 20
+
+// Findings returns the headline of a narrative without its caveats, for a page that states those of several metrics.
+func Findings(c *rank.Comparison, wording message.Renderer) (all []string) {
+	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
+	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
+	if c.Faulted() && c.By.Default() {
+		all = append(ranktext.Unavailability(c), changingLead(c.OnlyFaulted())...)
+	} else {
+		ranked := c.Applicable()
+		all = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
+			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
+	}
+	runs := runtext.Writer{Set: c.Set, Printer: prose.Printer{Wording: wording}}
+	all = append(all, runs.UpperBoundAnomalies(ranktext.BoundsSentence(&c.Bounds))...)
+	for i := range all {
+		all[i] = prose.BindUnits(all[i])
+	}
+	return all
+}
+
+// Stated returns the kinds of caveat that Findings and the failures of a narrative state themselves.
+func Stated(c *rank.Comparison) []caveat.Kind {
+	switch {
+	case c.Faulted() && c.By.Default():
+		return []caveat.Kind{caveat.Failed}
+	case slices.ContainsFunc(c.Rows(), func(v rank.Variant) bool { return !v.Serializable() }):
+		return []caveat.Kind{caveat.Failed, caveat.Weaker} // a conclusion names only the unstable contenders
+	default:
+		return ranktext.Concluded
+	}
+}
 
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
@@ -42,20 +74,11 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
-	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
-	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
-	ranked := s.Applicable()
-	if s.Faulted() && s.By.Default() {
-		n.Headline = append(ranktext.Unavailability(s.Comparison), changingLead(s.OnlyFaulted())...)
-	} else {
-		s.caveats = s.caveats.Without(ranktext.Concluded...)
-		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
-			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
-	}
-	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), n.Headline,
-		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit, caveat.Failed), wording), s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
+	s.caveats = s.caveats.Without(Stated(c)...)
+	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), Findings(c, wording),
+		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit), wording))
 	if worst := ranktext.WorstStarvation(c); worst != "" {
-		n.Starved = append(n.Starved, worst+".")
+		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })
 		byShare = slices.DeleteFunc(byShare, (*result.Result).Faulted)
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {

@@ -8,8 +8,6 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
 )
 
@@ -37,13 +35,4 @@ func listsPeaks(c *rank.Comparison) bool {
 		rows += len(conf.Variants)
 	}
 	return rows <= maxPeakRows && slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Peak != nil })
-}
-
-// loadRemark says where the ranking reflects only latency, or returns "".
-func (s *screen) loadRemark() string {
-	scope, found := ranktext.LatencyBoundScope(s.Comparison)
-	if !found {
-		return ""
-	}
-	return s.Wrap("At this load the ranking" + scope + " reflects latency; try " + prose.Unbroken("--clients peak"))
 }

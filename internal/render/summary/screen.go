@@ -141,7 +141,7 @@ func (s *screen) remarks(notes bool, level detail) string {
 		b.WriteString(s.Wrap(text))
 	}
 	b.WriteString(s.starvation(level >= briefStarvation))
-	b.WriteString(s.loadRemark())
+	b.WriteString(s.Sentences([]string{ranktext.LatencyBound(s.Comparison, s.Wording)}))
 	if text := s.manyAttempts(); text != "" {
 		b.WriteString(s.Wrap(text))
 	}

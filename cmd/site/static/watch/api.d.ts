@@ -262,6 +262,7 @@ export interface Summary {
 	link: string
 	command: string
 	answer: Array<Array<Phrase>>
+	caveats?: Array<string>
 	cards: Array<Standing>
 	starved: string
 	provenance: string

@@ -215,6 +215,7 @@ class WatchView {
 		return h('div', {class: 'answer'},
 			taskStatus(this.#state.task, 'Simulating'),
 			h('p', {role: 'status'}, sentences),
+			summary?.caveats?.map(text => h('p', {class: 'note'}, text)),
 			summary?.differs && h('p', {class: 'note'}, summary.provenance),
 		)
 	}
