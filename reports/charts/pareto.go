@@ -69,6 +69,7 @@ func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tune
 			kind, class, sample = tunedLabel(b), pointClass(true), lineSample
 		}
 		vx, vy := config.Metrics[mx.Name], config.Metrics[my.Name]
+		vx.Half, vy.Half = max(vx.Half, 0), max(vy.Half, 0) // A transient has no confidence interval.
 		x, y := p.x.At(vx.Mean), p.y.At(vy.Mean)
 		c.Canvas.Begin(seriesstyle.Colour(style), b.Label()+" "+kind+": "+tunetext.Value(mx, config)+", "+tunetext.Value(my, config))
 		c.Canvas.Line("range", p.x.At(vx.Mean-vx.Half), y, p.x.At(vx.Mean+vx.Half), y)
@@ -90,7 +91,7 @@ func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Sc
 		}
 		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			if v, ok := config.Metrics[m.Name]; ok {
-				least, most = min(least, v.Mean), max(most, v.Mean+v.Half)
+				least, most = min(least, v.Mean), max(most, v.Mean+max(v.Half, 0))
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
 	"interleave/reports/draw"
@@ -31,6 +32,7 @@ func Tuning(r *tunereport.Report) []Group {
 			for _, b := range searches {
 				c.weak = c.weak || !b.Serializable()
 			}
+			c.notes = caveattext.Footnotes(tunetext.Unmarked(r, searches))
 			c.Under = g.Title
 			all = append(all, *c)
 			countDuplicates(all)
@@ -73,6 +75,14 @@ func plainRow(texts ...string) Row {
 	return r
 }
 
+// halfWidthCell is empty if there is no confidence interval.
+func halfWidthCell(v stats.Interval) string {
+	if v.Half < 0 {
+		return ""
+	}
+	return ftoa(v.Half)
+}
+
 // intervalBar is a row of a bar chart. If value is nil, the row shows its name and text but no bar.
 type intervalBar struct {
 	name, text string
@@ -88,7 +98,8 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 	for _, b := range bars {
 		names, room = append(names, b.name), max(room, draw.TextWidth(b.text)+12)
 		if b.value != nil {
-			least, most = min(least, b.value.Mean-b.value.Half), max(most, b.value.Mean+b.value.Half)
+			half := max(b.value.Half, 0)
+			least, most = min(least, b.value.Mean-half), max(most, b.value.Mean+half)
 		}
 	}
 	r := rowsOf(names)
@@ -112,6 +123,8 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 				class += " pale"
 			}
 			c.Box(class, min(x.At(0), x.At(v.Mean)), y-barHeight/2, max(math.Abs(x.At(v.Mean)-x.At(0)), 0.5), barHeight)
+		}
+		if v := b.value; v != nil && v.Half >= 0 {
 			c.Line("range", x.At(v.Mean-v.Half), y, x.At(v.Mean+v.Half), y)
 			for _, end := range []float64{v.Mean - v.Half, v.Mean + v.Half} {
 				c.Line("range", x.At(end), y-3, x.At(end), y+3)
@@ -130,9 +143,9 @@ func (t *tuning) gains(m *tunereport.Metric) *Chart {
 	for _, b := range t.searches {
 		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			kind := []string{"default", tunedLabel(b)}[i]
-			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + kind, text: "rejected", search: b, pale: i == 0}, "", ""
+			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + kind, text: tunetext.Value(m, config), search: b, pale: i == 0}, "", ""
 			if v, ok := config.Metrics[m.Name]; ok {
-				bar.value, bar.text, mean, half = &v, m.Format(v.Mean), ftoa(v.Mean), ftoa(v.Half)
+				bar.value, bar.text, mean, half = &v, m.Format(v.Mean), ftoa(v.Mean), halfWidthCell(v)
 			}
 			bars = append(bars, bar)
 			c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, string(b.Status), config.Settings, mean, half, config.Command))
@@ -160,11 +173,11 @@ func (t *tuning) effects(m *tunereport.Metric) *Chart {
 	c.Data = Table{Heads: plainRow("protocol", "setting", "default", "tuned", "seeds", m.Name+"_change", "half_width", "rejected_without").Cells, Left: 4}
 	var bars []intervalBar
 	for _, b := range t.searches {
-		for _, e := range t.report.EffectsOf(b) {
+		for _, e := range b.Effects {
 			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + e.Setting + "=" + e.Tuned, text: tunetext.EffectText(m, &e), search: b}, "", ""
-			if v, ok := e.Change[m.Name]; ok {
+			if v, ok := e.Corrected[m.Name]; ok {
 				bar.text = tunetext.MeanDifference(m, v)
-				bar.value, bar.pale, mean, half = &v, !e.Significant(m), ftoa(v.Mean), ftoa(v.Half)
+				bar.value, bar.pale, mean, half = &v, !e.Significant(m), ftoa(v.Mean), halfWidthCell(v)
 			}
 			bars = append(bars, bar)
 			c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), e.Setting, e.Default, e.Tuned, itoa(e.Seeds), mean, half, e.RejectedWithout))

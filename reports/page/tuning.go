@@ -32,13 +32,15 @@ var tuningPage = template.Must(template.New("tuning").Funcs(template.FuncMap{
 func WriteTuning(w io.Writer, r *tunereport.Report) error {
 	type scenario struct {
 		charts.Group
-		Summary  *layout.Table
-		Searches []*tunereport.Best
+		Summary       *layout.Table
+		Searches      []*tunereport.Best
+		Before, After template.HTML // the caveats around Summary
 	}
 	var scenarios []scenario
 	groups := charts.Tuning(r)
 	for i, searches := range r.Scenarios() {
-		scenarios = append(scenarios, scenario{groups[i], tunetext.Summary(r, searches, layout.Styler{}), searches})
+		before, after := tunetext.Caveats(r, searches, nil)
+		scenarios = append(scenarios, scenario{groups[i], tunetext.Summary(r, searches, layout.Styler{}), searches, sentences(before), sentences(after)})
 	}
 	return tuningPage.Execute(w, struct {
 		Report    *tunereport.Report

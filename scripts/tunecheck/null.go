@@ -19,8 +19,11 @@ import (
 func falseClaims() {
 	const searches = 100
 	unpaired := func(r spec.Run) *reports.Result {
+		asked, _ := r.MarshalJSON() // a valid run
 		r.Seed = rng.Seed(r.Seed.Key(r.Command()))
-		return simulate(r)
+		result := *simulate(r)
+		result.Spec = asked // Results are paired by the seed that they state.
+		return &result
 	}
 	const workload = "protocol=2pl distribution=uniform keys=1000 read=1 ops=2 clients=4 warmup=5ms"
 	for _, c := range []struct {

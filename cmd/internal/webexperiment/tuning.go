@@ -77,6 +77,7 @@ func (t tuning) page() page {
 	scenario := t.searches[0].Scenario
 	p := page{Title: scenario, Heading: t.verdict(), Charts: []chart{t.gains(&t.Metrics[0]), t.gains(&t.Metrics[1])}}
 	p.Charts[0].Conclusion = tunetext.Lead(t.Report, scenario)
+	p.Caveats = blocks("text", slices.Concat(tunetext.Caveats(t.Report, t.searches, webtext.Browser))...)
 	t.addChanges(&p.Charts[0])
 	p.Blocks = slices.Concat(table(t.summary()), table(t.settings()))
 	effects, details := section{Title: "Effect of each setting"}, section{Title: "Details and commands"}
@@ -174,7 +175,7 @@ func (t tuning) gains(m *tunereport.Metric) chart {
 		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			s.Title = []string{"Default", "Tuned"}[i]
 			s.Short = s.Title
-			shown := bar{Series: s, Value: value{Text: "rejected"}, Pale: i == 0}
+			shown := bar{Series: s, Value: value{Text: tunetext.Value(m, config)}, Pale: i == 0}
 			if v, ok := config.Metrics[m.Name]; ok {
 				shown.Value = scale.value(v)
 			}

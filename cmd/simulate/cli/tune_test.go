@@ -75,7 +75,7 @@ func TestTunedCommandReproducesTheReport(t *testing.T) {
 		t.Fatalf("%s: %v: %s", best.Command, err, errs)
 	}
 	got, want := reports.MeansOverSeeds(again.Runs)[0].Figures[0].Mean, best.Tuned.Metrics["throughput"]
-	if math.Abs(got.Mean/want.Mean-1) > 1e-9 || math.Abs(got.Half/want.Half-1) > 1e-3 {
+	if math.Abs(got.Mean/want.Mean-1) > 1e-9 || math.Abs(got.Half/want.Half-1) > 1e-9 {
 		t.Errorf("%s gives %v, the report %v", best.Command, got, want)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
 )
 
 // Gained reports whether the tuned configuration is known to be preferable to the default.
@@ -38,7 +38,7 @@ func (b *Best) Detail() Detail {
 		return TooLittleData
 	case b.Status == Feasible && b.Default.ClearlyRejected():
 		return Stabilized
-	case b.Status == NotSignificant && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
+	case b.Status == NotSignificant && b.Reason != OtherWork && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
 		return DefaultMayBeFeasible
 	default:
 		return NoDetail
@@ -48,24 +48,18 @@ func (b *Best) Detail() Detail {
 // ClearlyRejected reports whether the configuration is rejected for another reason than the length of its runs.
 func (c *Configuration) ClearlyRejected() bool { return c.Rejected != "" && !c.TooShort }
 
-// LosesRequests reports whether the winner gives up or turns away enough requests to bias its latencies.
-func (b *Best) LosesRequests() bool { return b.Lost >= 0.01 }
+// ExcludesZero reports whether a difference has a confidence interval, and 0 lies outside it.
+func ExcludesZero(d stats.Interval) bool { return d.Half >= 0 && math.Abs(d.Mean) > d.Half }
 
-// Significant reports whether the effect on m was measured, and its confidence interval excludes 0.
+// Significant reports whether the effect on m was measured on the same work, and its confidence interval excludes 0.
 func (e *Effect) Significant(m *Metric) bool {
-	return math.Abs(e.Change[m.Name].Mean) > e.Change[m.Name].Half
+	return !e.OtherWork && ExcludesZero(e.Corrected[m.Name])
 }
 
 // Harmful reports whether a setting makes the objective significantly worse, with no constraint to justify that.
 func (r *Report) Harmful(e *Effect) bool {
 	m := &r.Metrics[0]
-	return len(r.Constraints) == 0 && e.Significant(m) && (e.Change[m.Name].Mean < 0) == m.Maximize
-}
-
-// Tied reports whether the objectives of two tuned protocols would tie in a ranking, even if they differ significantly.
-func (r *Report) Tied(a, b *Best) bool {
-	m := &r.Metrics[0]
-	return rank.Negligible(m.Kind(), a.Tuned.Metrics[m.Name].Mean, b.Tuned.Metrics[m.Name].Mean)
+	return len(r.Constraints) == 0 && e.Significant(m) && (e.Corrected[m.Name].Mean < 0) == m.Maximize
 }
 
 // Gains returns the size of each significant gain in the objective m: a difference for a share, and otherwise relative

@@ -71,15 +71,22 @@ func TestHarmfulEffects(t *testing.T) {
 		{-1.01, true, []string{"p99<1s"}, false},
 	} {
 		r := Report{Metrics: []Metric{{Name: "m", Maximize: c.maximize}}, Constraints: c.constraints}
-		if got := r.Harmful(&Effect{Change: map[string]stats.Interval{"m": {Mean: c.change, Half: 1}}}); got != c.want {
+		if got := r.Harmful(&Effect{Corrected: map[string]stats.Interval{"m": {Mean: c.change, Half: 1}}}); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }
 
-func TestLostRequestsMatterFromOnePercent(t *testing.T) {
-	if (&Best{Lost: 0.0099}).LosesRequests() || !(&Best{Lost: 0.01}).LosesRequests() {
-		t.Error("the threshold is not 1%")
+func TestUpgradeDerivesLossesAndCorrectedEffects(t *testing.T) {
+	effect := Effect{Seeds: 5, Change: map[string]stats.Interval{"m": {Mean: 3, Half: 2.776}}}
+	r := Report{Metrics: []Metric{{Name: "m"}}, Best: []Best{{Protocol: "a", Lost: 0.0099}, {Protocol: "b", Lost: 0.01}, {Effects: []Effect{effect}}, {}}}
+	r.Upgrade()
+	if len(r.Caveats) != 1 || r.Caveats[0].Side != "b" {
+		t.Errorf("caveats %+v, want one from a loss of 1%%", r.Caveats)
+	}
+	// Student's t with 4 degrees of freedom is 2.776 at 0.05 and 4.315 at 0.0125, two-sided.
+	if half := r.Best[2].Effects[0].Corrected["m"].Half; half < 4.31 || half > 4.32 {
+		t.Errorf("half-width %v, want 4.315", half)
 	}
 }
 
@@ -87,10 +94,13 @@ func withMean(mean float64) Configuration {
 	return Configuration{Metrics: map[string]stats.Interval{"m": {Mean: mean}}}
 }
 
-func TestSharesTieByTheirDifference(t *testing.T) {
+func TestUpgradeTiesSharesByTheirDifference(t *testing.T) {
 	for unit, want := range map[string]bool{Share: true, Rate: false, Time: false, "": false} {
 		r := Report{Metrics: []Metric{{Name: "m", Unit: unit}}}
-		if got := r.Tied(&Best{Tuned: withMean(1e-6)}, &Best{Tuned: withMean(2e-6)}); got != want {
+		r.Best = []Best{{Protocol: "a", Tuned: withMean(1e-6)}, {Protocol: "b", Tuned: withMean(2e-6)}}
+		r.Leads = []Lead{{First: "a", Second: "b"}}
+		r.Upgrade()
+		if got := r.Leads[0].Reason == Tie; got != want {
 			t.Errorf("unit %q: got %v", unit, got)
 		}
 	}

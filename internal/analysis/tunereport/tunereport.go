@@ -4,10 +4,10 @@ package tunereport
 
 import (
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/reportjson"
@@ -17,9 +17,6 @@ import (
 // FormatVersion is the version of the JSON. It increases when a field changes its meaning, but not
 // when one is added. Release 0.3.0 wrote version 1 without recording it.
 const FormatVersion = 1
-
-// Alpha bounds the probability that any interval of a family misses its value (Bonferroni).
-const Alpha = 0.05
 
 // Report is the result of all searches.
 type Report struct {
@@ -33,6 +30,9 @@ type Report struct {
 	Metrics     []Metric `json:"metrics"`         // the reported metrics, of which there are at least two, the objective first
 	Best        []Best   `json:"best"`            // the outcome of each search
 	Leads       []Lead   `json:"leads,omitempty"` // the comparison of the two best tuned protocols of each scenario
+	// Caveats are the reasons why the values on fresh seeds cannot be taken at face value. A side is a tuned protocol, or
+	// its default if the name begins with "untuned". Reports before version 0.8 lack them.
+	Caveats caveat.List `json:"caveats"`
 }
 
 // Units of a metric. Plain numbers have none.
@@ -66,11 +66,21 @@ type Status string
 const (
 	Improved       Status = "improved"        // significantly better than the default
 	Feasible       Status = "feasible"        // feasible, whereas the default is rejected or significantly misses a constraint
-	NotSignificant Status = "not-significant" // the gain or the default's miss of a constraint may be noise, or its runs are too short
+	NotSignificant Status = "not-significant" // the gain or the default's miss of a constraint may be noise, or does not count for the given "reason"
 	Unchanged      Status = "unchanged"       // the default is the best found
 	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
 	Infeasible     Status = "infeasible"      // significantly misses a constraint
 	Unstable       Status = "unstable"        // rejected on the fresh seeds
+)
+
+// Reason is why a difference decides nothing, other than noise.
+type Reason string
+
+// The reasons.
+const (
+	Tie       Reason = "tie"        // the difference is negligible
+	OtherWork Reason = "other-work" // the two sides did not do the same work
+	Untested  Reason = "untested"   // the runs are too short, or have no confidence interval
 )
 
 // Best is the result of one search.
@@ -80,6 +90,7 @@ type Best struct {
 	Command           string `json:"command"`            // the command that repeats the winner's runs
 	Scenario          string `json:"scenario,omitempty"` // the values of the other swept settings
 	Status            Status `json:"status"`             // the assessment of the winner
+	Reason            Reason `json:"reason,omitempty"`   // why the status is "not-significant", unless that is due to noise
 	Isolation         string `json:"isolation"`          // the isolation level that the protocol guarantees
 	Replication       string `json:"replication"`        // the replication of all reported values except "explored"
 	SearchReplication string `json:"search_replication"` // the replication that the search used
@@ -142,6 +153,10 @@ type Effect struct {
 	// rejected. These 95% confidence intervals are not corrected for multiple comparisons.
 	Change          map[string]stats.Interval `json:"change,omitempty"`
 	RejectedWithout string                    `json:"rejected_without,omitempty"` // why the winner is rejected if this setting is reset
+	// Corrected is the same change at the confidence level of the search's "change". Tables and charts show this one.
+	Corrected map[string]stats.Interval `json:"corrected_change,omitempty"`
+	// OtherWork is true if the setting changes which work is done, so that its effect is not a gain or a loss.
+	OtherWork bool `json:"other_work,omitempty"`
 }
 
 // Point is a configuration that the search sampled. Its means are noisy and biased by selection.
@@ -165,6 +180,7 @@ type Lead struct {
 	Second      string         `json:"second"`             // the runner-up
 	Difference  stats.Interval `json:"difference"`         // the objective of the first minus that of the second
 	Significant bool           `json:"significant"`        // whether the confidence interval excludes 0
+	Reason      Reason         `json:"reason,omitempty"`   // why the first does not lead, unless that is due to noise
 }
 
 // Serializable reports whether the protocol guarantees at least serializability.
@@ -197,22 +213,26 @@ func (r *Report) Scenarios() [][]*Best {
 	return groups
 }
 
-// EffectsOf returns the effects of a search, with intervals at the confidence level of Best.Change. If one setting was
-// tuned, its effect is the same difference as that change, so the two must be shown with the same test.
-func (r *Report) EffectsOf(b *Best) []Effect {
-	const maxDegrees = 1000 // bounds the work for a damaged report
-	effects := slices.Clone(b.Effects)
-	for i, e := range effects {
-		df := min(max(e.Seeds-1, 1), maxDegrees)
-		widening := stats.StudentQuantile(Alpha/2/float64(len(r.Best)), df) / stats.StudentQuantile(Alpha/2, df)
-		effects[i].Change = maps.Clone(e.Change)
-		for _, m := range r.Metrics {
-			if change, measured := e.Change[m.Name]; measured {
-				effects[i].Change[m.Name] = stats.Interval{Mean: change.Mean, Half: change.Half * widening}
-			}
+// Search returns the search with this label in a scenario. It is empty if a damaged report lacks that search.
+func (r *Report) Search(scenario, label string) Best {
+	if at := slices.IndexFunc(r.Best, func(b Best) bool { return b.Scenario == scenario && b.Label() == label }); at >= 0 {
+		return r.Best[at]
+	}
+	return Best{}
+}
+
+// AddCaveats adds those caveats of a scenario that the report does not have yet.
+func (r *Report) AddCaveats(scenario string, caveats caveat.List) {
+	for _, c := range caveats.In(scenario) {
+		if !slices.Contains(r.Caveats, c) {
+			r.Caveats = append(r.Caveats, c)
 		}
 	}
-	return effects
+}
+
+// CaveatsIn returns the caveats of a scenario, without their scope.
+func (r *Report) CaveatsIn(scenario string) caveat.List {
+	return slices.DeleteFunc(slices.Clone(r.Caveats), func(c caveat.Caveat) bool { return c.Scope != scenario }).In("")
 }
 
 // WriteJSON writes the report as indented JSON.

@@ -6,29 +6,25 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Outcome is the result of a search. All but Explored comes from fresh seeds.
+// Outcome is the result of a search. All but Explored comes from fresh seeds. It has only means: the caller
+// derives confidence intervals from the trials on those seeds.
 type Outcome struct {
 	Default, Winner Measured
 	// Discarded is the search's choice if the default replaced it as Winner, because on fresh
 	// seeds the default met the constraints and the choice did not, or did worse.
-	Discarded *Measured
-	// Gain is the objective of Winner minus that of Default, at the error rate Problem.Alpha.
-	Gain stats.Interval
-	// Significant says that Gain excludes zero in the objective's favour, and that neither point
-	// was rejected.
-	Significant bool
-	References  []Point // by constraint; nil for Absolute
-	Effects     []Effect
-	Explored    []Explored
-	Seeds       int     // fresh ones
-	Length      float64 // of the trials on the fresh seeds
-	Trials      int
+	Discarded  *Measured
+	References []Point // by constraint; nil for Absolute
+	Effects    []Effect
+	Explored   []Explored
+	Seeds      int     // fresh ones
+	Length     float64 // of the trials on the fresh seeds
+	Trials     int
 }
 
 // Measured is a point on the fresh seeds.
 type Measured struct {
 	Point    Point
-	Values   []stats.Interval // 95%, by metric
+	Means    []float64 // by metric
 	Rejected string
 	Checks   []Check // by constraint
 }
@@ -37,7 +33,6 @@ type Measured struct {
 type Check struct {
 	Bound float64
 	Holds bool // for the mean
-	Clear bool // the 95% interval of the paired slack lies on one side of the bound
 }
 
 // Feasible reports whether the point is acceptable and its means meet every constraint.
@@ -48,9 +43,9 @@ func (m *Measured) Feasible() bool {
 // Effect compares the winner with the same point but for one setting at its default.
 type Effect struct {
 	Dimension int
-	Seeds     int              // 0: not measured, because that point is invalid or the budget is spent
-	Change    []stats.Interval // by metric: the winner minus that point, 95%, paired
-	Rejected  string           // of that point
+	Point     Point  // the winner with that setting reset
+	Seeds     int    // 0: not measured, because that point is invalid or the budget is spent
+	Rejected  string // of that point
 }
 
 // Explored is a point that the search sampled. Its means are noisy and biased by selection.
@@ -61,20 +56,16 @@ type Explored struct {
 	Rejected string
 }
 
-const alpha = 0.05
-
 func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	o := &Outcome{Seeds: len(seeds), Length: s.lengths[seeds[0]], Explored: s.explored()}
 	if !s.measure(append([]*candidate{s.base, winner}, s.references...), seeds, s.Budget) || !s.measure([]*candidate{winner}, s.newSeeds(Soak, 1, s.Lengths.Longest), s.Budget) {
 		return nil // Run reserved the budget, so this is an error of the evaluator
 	}
 	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)
-	worse := s.Sign*(o.Winner.Values[0].Mean-o.Default.Values[0].Mean) < 0
+	worse := s.Sign*(o.Winner.Means[0]-o.Default.Means[0]) < 0
 	if choice := o.Winner; o.Default.Feasible() && (worse || !choice.Feasible()) {
 		o.Discarded, o.Winner, winner = &choice, o.Default, s.base
 	}
-	o.Gain = stats.PairedInterval(winner.values(0, seeds), s.base.values(0, seeds), s.Alpha)
-	o.Significant = s.Sign*o.Gain.Mean > o.Gain.Half && o.Winner.Rejected == "" && o.Default.Rejected == ""
 	for _, reference := range s.references {
 		if o.References = append(o.References, nil); reference != nil {
 			o.References[len(o.References)-1] = reference.point
@@ -88,17 +79,14 @@ func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 }
 
 func (s *search) measured(c *candidate, seeds []Seed) Measured {
-	m := Measured{Point: c.point, Rejected: c.rejection(seeds)}
+	m := Measured{Point: c.point, Means: c.means(seeds), Rejected: c.rejection(seeds)}
 	if why := c.samples[Seed{Stage: Soak}].Rejected; m.Rejected == "" && why != "" {
 		m.Rejected = why + " in a long run"
 	}
-	for metric := range c.samples[seeds[0]].Values {
-		m.Values = append(m.Values, stats.MeanInterval(c.values(metric, seeds), alpha))
-	}
 	for i, k := range s.Constraints {
 		slacks, bound := s.slacks(c, i, seeds)
-		slack := stats.MeanInterval(slacks, alpha)
-		m.Checks = append(m.Checks, Check{bound, k.holds(slack.Mean), k.holds(slack.Mean-slack.Half) == k.holds(slack.Mean+slack.Half)})
+		slack, _ := stats.MeanAndError(slacks)
+		m.Checks = append(m.Checks, Check{bound, k.Holds(slack)})
 	}
 	return m
 }
@@ -121,13 +109,8 @@ func (s *search) ablate(winner *candidate, seeds []Seed) []Effect {
 		}
 	}
 	for i, c := range variants {
-		if c == nil {
-			continue
-		}
-		e := &effects[i]
-		e.Seeds, e.Rejected = len(seeds), c.rejection(seeds)
-		for metric := range c.samples[seeds[0]].Values {
-			e.Change = append(e.Change, stats.PairedInterval(winner.values(metric, seeds), c.values(metric, seeds), alpha))
+		if c != nil {
+			effects[i] = Effect{Dimension: effects[i].Dimension, Point: c.point, Seeds: len(seeds), Rejected: c.rejection(seeds)}
 		}
 	}
 	return effects
@@ -136,15 +119,18 @@ func (s *search) ablate(winner *candidate, seeds []Seed) []Effect {
 func (s *search) explored() []Explored {
 	var all []Explored
 	for _, c := range s.all {
-		if len(c.seeds) == 0 {
-			continue
+		if len(c.seeds) > 0 {
+			all = append(all, Explored{Point: c.point, Means: c.means(c.seeds), Trials: len(c.seeds), Rejected: c.rejection(c.seeds)})
 		}
-		e := Explored{Point: c.point, Trials: len(c.seeds), Rejected: c.rejection(c.seeds)}
-		for metric := range c.samples[c.seeds[0]].Values {
-			mean, _ := stats.MeanAndError(c.values(metric, c.seeds))
-			e.Means = append(e.Means, mean)
-		}
-		all = append(all, e)
+	}
+	return all
+}
+
+// means returns the mean of each metric. REQUIRES: c has a sample on the first seed.
+func (c *candidate) means(seeds []Seed) (all []float64) {
+	for metric := range c.samples[seeds[0]].Values {
+		mean, _ := stats.MeanAndError(c.values(metric, seeds))
+		all = append(all, mean)
 	}
 	return all
 }

@@ -29,8 +29,7 @@ type Problem struct {
 	Space       Space
 	Sign        float64 // 1 to maximize the objective, -1 to minimize it
 	Constraints []Constraint
-	Budget      int     // trials, including confirmation and ablation; at least MinBudget
-	Alpha       float64 // two-sided error rate of the interval of the gain
+	Budget      int // trials, including confirmation and ablation; at least MinBudget
 	Seed        rng.Seed
 	Lengths     Lengths
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/analysis/stats"
 	"interleave/sim/rng"
 )
 
@@ -32,7 +33,6 @@ func noise(search int, t Trial) float64 {
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
 	seen, lengths := map[string]bool{}, map[Seed]float64{}
-	p.Alpha = 0.05
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
 		for _, trial := range trials {
 			if key := fmt.Sprint(trial); seen[key] || trial.Seed.Index >= MaxSeeds {
@@ -62,10 +62,7 @@ func TestFindsTheOptimumAndMeasuresItWithoutBias(t *testing.T) {
 			return Sample{Values: []float64{hill(t.Point) + 3*noise(i, t)}}
 		})
 		regret += (100 - hill(o.Winner.Point)) / searches
-		bias += (o.Winner.Values[0].Mean - hill(o.Winner.Point)) / searches
-		if !o.Significant {
-			t.Errorf("search %d: the gain %v is not significant", i, o.Gain)
-		}
+		bias += (o.Winner.Means[0] - hill(o.Winner.Point)) / searches
 	}
 	// The standard error of the bias is 3/√(8×40) = 0.17.
 	if regret > 1.5 || math.Abs(bias) > 0.5 {
@@ -77,10 +74,16 @@ func TestNoiseIsRarelyCalledAGain(t *testing.T) {
 	const searches = 400
 	claims := 0
 	for i := range searches {
+		value := func(t Trial) float64 { return 20 + noise(i, t)/math.Sqrt(t.Length) }
 		o := run(t, Problem{Space: cube(), Sign: -1, Budget: 40 + 80*(i%2), Seed: rng.Seed(i), Lengths: planned}, func(t Trial) Sample {
-			return Sample{Values: []float64{20 + noise(i, t)/math.Sqrt(t.Length)}}
+			return Sample{Values: []float64{value(t)}}
 		})
-		if o.Significant {
+		var gains []float64
+		for index := range o.Seeds {
+			seed := Seed{Fresh, index}
+			gains = append(gains, value(Trial{o.Default.Point, seed, o.Length})-value(Trial{o.Winner.Point, seed, o.Length}))
+		}
+		if gain := stats.Mean95(gains); gain.Mean > gain.Half {
 			claims++
 		}
 	}
@@ -93,10 +96,10 @@ func TestRelativeConstraintRefersToTheBestPoint(t *testing.T) {
 	// The least p[0] with hill ≥ 90 is 3; relative to the default it would be 0.
 	p := Problem{Space: cube(), Sign: -1, Budget: 400, Constraints: []Constraint{{Metric: 1, Sign: 1, Of: OfBest, Factor: 0.9}}}
 	o := run(t, p, func(t Trial) Sample { return Sample{Values: []float64{float64(t.Point[0]), hill(t.Point)}} })
-	if want := (Point{3, 3, 0}); !slices.Equal(o.Winner.Point, want) || o.Winner.Checks[0] != (Check{90, true, true}) || o.Default.Feasible() {
+	if want := (Point{3, 3, 0}); !slices.Equal(o.Winner.Point, want) || o.Winner.Checks[0] != (Check{90, true}) || o.Default.Feasible() {
 		t.Errorf("winner %+v, want %v", o.Winner, want)
 	}
-	if len(o.Effects) != 2 || o.Effects[0].Change[1].Mean != 27 || o.Effects[1].Change[1].Mean != 9 {
+	if len(o.Effects) != 2 || hill(o.Winner.Point)-hill(o.Effects[0].Point) != 27 || hill(o.Winner.Point)-hill(o.Effects[1].Point) != 9 {
 		t.Errorf("effects %+v, want 27 and 9", o.Effects)
 	}
 }
@@ -151,7 +154,7 @@ func TestEvaluatorErrorEndsTheSearch(t *testing.T) {
 	failure := errors.New("failure")
 	for failAt := 1; ; failAt++ {
 		calls := 0
-		_, err := Run(Problem{Space: cube(), Sign: 1, Budget: 80, Alpha: 0.05}, func(trials []Trial) (samples []Sample, _ error) {
+		_, err := Run(Problem{Space: cube(), Sign: 1, Budget: 80}, func(trials []Trial) (samples []Sample, _ error) {
 			if calls++; calls == failAt {
 				return nil, failure
 			}

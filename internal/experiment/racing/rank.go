@@ -53,7 +53,7 @@ func (s *search) score(c *candidate, g goal, seeds []Seed, margin float64) score
 		slack, standardError := stats.MeanAndError(slacks)
 		slack -= float64(margin * standardError)
 		relative := slack / cmp.Or(math.Abs(bound), 1)
-		if !s.Constraints[i].holds(slack) {
+		if !s.Constraints[i].Holds(slack) {
 			out.violation += max(-relative, math.SmallestNonzeroFloat64)
 		}
 		if s.Constraints[i].Of != OfDefault {
@@ -63,7 +63,8 @@ func (s *search) score(c *candidate, g goal, seeds []Seed, margin float64) score
 	return out
 }
 
-func (c Constraint) holds(slack float64) bool { return slack > 0 || slack == 0 && !c.Strict }
+// Holds reports whether the constraint is met if Sign × (value − bound) is slack.
+func (c Constraint) Holds(slack float64) bool { return slack > 0 || slack == 0 && !c.Strict }
 
 // slacks returns by how much c meets constraint i on each seed, and the mean bound. A relative
 // bound is paired by seed where the reference has that seed, and is its mean elsewhere.

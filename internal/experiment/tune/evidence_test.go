@@ -76,14 +76,14 @@ func TestEffectsStateTheirSeeds(t *testing.T) {
 	}
 }
 
-// The only tuned setting gains 0, 4, … 16 commits plus an offset on the five fresh seeds. As the offset grows, the gain
+// The only tuned setting gains 0, 40, … 160 commits plus an offset on the five fresh seeds. As the offset grows, the gain
 // first becomes significant alone, and then also after the correction for three searches.
 func TestOneDifferenceHasOneVerdict(t *testing.T) {
 	statuses := map[tunereport.Status]int{}
 	for offset := range uint64(5) {
 		report, _ := tuned(t, "--protocol 2pl,to,occ", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
 			if r.Get("mpl") != "0" {
-				result.Committed += 4*(uint64(r.Seed)%5) + 2*offset
+				result.Committed += 40*(uint64(r.Seed)%5) + 20*offset
 			}
 		})
 		for _, searches := range report.Scenarios() {
@@ -131,9 +131,9 @@ func TestReadReportRestoresTheText(t *testing.T) {
 // Whatever ReadReport accepts can be printed and drawn.
 func FuzzReadReport(f *testing.F) {
 	const config = `{"settings":"mpl=2","metrics":{"throughput":{"mean":5,"half_width":1},"p99":{"mean":9,"half_width":2}},"constraints":[{"metric":"p99","value":9}]}`
-	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"best":[{"status":"improved","seeds":5,` +
+	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"caveats":[{"kind":"hidden-group"},{"kind":"new"}],"best":[{"status":"improved","seeds":5,` +
 		`"default":` + config + `,"tuned":` + config + `,"discarded":` + config + `,"change":{"mean":-1},"failures":[{}],` +
-		`"effects":[{"seeds":2,"change":{"p99":{"mean":-3,"half_width":1}}}],"explored":[{"means":{"throughput":4,"p99":800}}]}]}`))
+		`"effects":[{"seeds":2,"corrected_change":{"p99":{"mean":-3,"half_width":1}}}],"explored":[{"means":{"throughput":4,"p99":800}}]}]}`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		r, err := ReadReport(text)
 		if err != nil {
@@ -156,7 +156,6 @@ func TestTooLittleDataIsNoWin(t *testing.T) {
 		{4000, tunereport.Feasible, "now stable"},
 	} {
 		report, _ := tuned(t, "--protocol occ --clients 10", Options{Budget: 40, Vary: []string{"mpl"}}, func(r *spec.Run, result *reports.Result) {
-			result.Spec, _ = r.MarshalJSON()
 			result.Committed, result.OldestNS, result.Unstable = c.committed, result.WindowNS, r.Get("mpl") == "0"
 		})
 		if text := textOf(report); report.Best[0].Status != c.status || !strings.Contains(text, c.want) {

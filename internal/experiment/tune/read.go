@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/reportjson"
 	"interleave/internal/base/units"
@@ -77,7 +78,10 @@ func restore(r *tunereport.Report) error {
 			if c == nil {
 				continue
 			}
-			lacks := func(m tunereport.Metric) bool { v, ok := c.Metrics[m.Name]; return !ok || v.Mean < 0 || v.Half < 0 }
+			lacks := func(m tunereport.Metric) bool {
+				v, ok := c.Metrics[m.Name]
+				return !ok || v.Mean < 0 || v.Half < 0 && v.Half != stats.NoInterval
+			}
 			if c.Rejected == "" && slices.ContainsFunc(r.Metrics, lacks) {
 				return fmt.Errorf("best %d: a metric of a configuration is missing or negative", i+1)
 			}
@@ -88,5 +92,6 @@ func restore(r *tunereport.Report) error {
 			}
 		}
 	}
+	r.Upgrade()
 	return nil
 }

@@ -236,7 +236,7 @@ type stepper struct {
 func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
 	problem := racing.Problem{
 		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
-		Budget: p.budget, Alpha: tunereport.Alpha / float64(len(p.searches)), Seed: s.base.Seed, Lengths: s.windows.Lengths,
+		Budget: p.budget, Seed: s.base.Seed, Lengths: s.windows.Lengths,
 	}
 	return func(yield func([]racing.Trial) bool) {
 		s.outcome, _ = racing.Run(problem, func(trials []racing.Trial) ([]racing.Sample, error) {

@@ -63,9 +63,13 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 			all = append(all, r)
 			result := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: reports.Latency{Count: 1000, P99NS: 1e8}}
 			result.RaftModel = job.Mode == pool.OnModel
+			result.Spec, _ = r.MarshalJSON()
+			result.Isolation.Promised = r.Guarantees()[0]
 			model(&r, result)
 			result.Throughput = float64(result.Committed) / (float64(result.WindowNS) / 1e9)
-			result.Classes = []reports.Class{{Name: "all", Committed: result.Committed, GivenUp: result.GivenUp}}
+			if result.Classes == nil {
+				result.Classes = []reports.Class{{Name: "all", Committed: result.Committed, GivenUp: result.GivenUp}}
+			}
 			results = append(results, result)
 		}
 		return results, nil
@@ -278,7 +282,7 @@ func TestOnlyLikeIsComparedWithLike(t *testing.T) {
 		"--protocol 2pl,occ":        "occ",
 		"--protocol 2pl,occ,si":     "occ", // si is fastest, but weaker
 		"--protocol 2pl,2pl-nowait": "",    // it loses requests
-		"--protocol si,rc":          "",
+		"--protocol si,rc":          "rc",  // with a caveat, as in simulate run
 	} {
 		report, _ := tuned(t, flags, Options{Minimize: "p99", Budget: 40}, func(r *spec.Run, result *reports.Result) {
 			result.Latency.P99NS = map[string]int64{"2pl": 4e7, "occ": 3e7, "si": 2e7, "rc": 1e7, "2pl-nowait": 1e6}[r.Protocol]

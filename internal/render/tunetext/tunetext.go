@@ -9,11 +9,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -34,15 +36,23 @@ func Title(r *tunereport.Report) string {
 // Text returns the report in lines of at most width columns.
 func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.Program) string {
 	wrap := func(lead, text string) string { return strings.Join(layout.Hang(lead, text, width), "\n") + "\n" }
+	sentences := func(all []string) (text string) {
+		for _, s := range all {
+			text += wrap("", strings.ReplaceAll(s, "`", ""))
+		}
+		return text
+	}
 	out := wrap("", Title(r))
 	for _, group := range r.Scenarios() {
 		if out += "\n"; group[0].Scenario != "" {
 			out += wrap("", group[0].Scenario)
 		}
-		out += Summary(r, group, style).Text(width)
+		before, after := Caveats(r, group, nil)
+		out += sentences(before) + Summary(r, group, style).Text(width)
 		if lead := Lead(r, group[0].Scenario); lead != "" {
 			out += wrap("", lead)
 		}
+		out += sentences(after)
 		for _, b := range group {
 			out += "\n" + wrap("", Name(b)+": "+Search(b))
 			for _, line := range Findings(r, b) {
@@ -62,6 +72,23 @@ func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.
 		out += wrap("", note)
 	}
 	return out
+}
+
+// Unmarked returns the caveats of a scenario's searches, except those that Name marks. Its asterisk does not tell two
+// weak isolation levels apart, which matters if no protocol is serializable, because one of them then leads.
+func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
+	all := r.CaveatsIn(group[0].Scenario)
+	if slices.ContainsFunc(group, (*tunereport.Best).Serializable) {
+		return all.Without(caveat.Weaker)
+	}
+	return all
+}
+
+// Caveats returns the sentences that go before and after the Summary of a scenario. They leave out the reasons for a
+// rejection, which Findings gives, and asynchronous replication, which is in Notes.
+func Caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Renderer) (before, after []string) {
+	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.TooShort, caveat.Undefined, caveat.Async)
+	return caveattext.Sentences(all.Only(caveat.ClientLimit), wording), caveattext.Sentences(all.Without(caveat.ClientLimit), wording)
 }
 
 func indent(text string) string {
@@ -84,12 +111,18 @@ var detailTexts = map[tunereport.Detail]string{
 	tunereport.DefaultMayBeFeasible: "default may be feasible",
 }
 
+var reasonTexts = map[tunereport.Reason]string{
+	tunereport.Tie:       "negligible",
+	tunereport.OtherWork: "not comparable",
+	tunereport.Untested:  "not tested",
+}
+
 // Summary tabulates the objective of the default and the tuned configurations.
 func Summary(r *tunereport.Report, group []*tunereport.Best, style layout.Styler) *layout.Table {
 	t := &layout.Table{Heads: []string{"protocol", "default", "tuned", "change", "result"}, Names: 1, Prose: 1}
 	m := &r.Metrics[0]
 	for _, b := range group {
-		change, result := "–", cmp.Or(detailTexts[b.Detail()], statusTexts[b.Status])
+		change, result := "–", cmp.Or(detailTexts[b.Detail()], reasonTexts[b.Reason], statusTexts[b.Status])
 		if b.Change != nil && b.Tuned.Settings != "" {
 			change = Difference(m, *b.Change)
 		}
@@ -114,13 +147,19 @@ func Value(m *tunereport.Metric, c *tunereport.Configuration) string {
 	return interval(m, c.Metrics[m.Name], "%")
 }
 
-// interval formats a non-negative mean with its half-width. percent is the unit of a share.
-func interval(m *tunereport.Metric, i stats.Interval, percent string) string {
-	half := m.Format(i.Half)
-	if m.Unit == tunereport.Share {
-		half = mean(m, i.Half) + percent
+// interval formats a non-negative mean with its half-width, if it has one. unit follows the mean of a share, whose
+// half-width is always in percentage points.
+func interval(m *tunereport.Metric, i stats.Interval, unit string) string {
+	switch {
+	case m.Unit == tunereport.Share && i.Half < 0:
+		return prose.Unbroken(mean(m, i.Mean) + cmp.Or(unit, " pp"))
+	case m.Unit == tunereport.Share:
+		return prose.Unbroken(mean(m, i.Mean) + unit + " ± " + mean(m, i.Half) + " pp")
+	case i.Half < 0:
+		return prose.Unbroken(m.Format(i.Mean))
+	default:
+		return prose.Unbroken(mean(m, i.Mean) + " ± " + m.Format(i.Half))
 	}
-	return prose.Unbroken(mean(m, i.Mean) + " ± " + half)
 }
 
 // mean formats a non-negative mean. It omits the unit of a rate or a share, which follows the half-width.
@@ -137,7 +176,7 @@ func mean(m *tunereport.Metric, v float64) string {
 
 // Difference formats a difference with its sign. A difference of shares is in percentage points.
 func Difference(m *tunereport.Metric, i stats.Interval) string {
-	return units.Signed(i.Mean, interval(m, stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, " pp"))
+	return units.Signed(i.Mean, interval(m, stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, ""))
 }
 
 // MeanDifference is Difference without the half-width.
@@ -152,25 +191,19 @@ func Lead(r *tunereport.Report, scenario string) string {
 		return ""
 	}
 	l, m := r.Leads[at], &r.Metrics[0]
-	first, second := tuned(r, scenario, l.First), tuned(r, scenario, l.Second)
+	first, second := r.Search(scenario, l.First), r.Search(scenario, l.Second)
 	x, y := label.FullName(first.Protocol, l.First), label.FullName(second.Protocol, l.Second)
 	switch {
-	case r.Tied(&first, &second):
+	case l.Reason == tunereport.Tie:
 		return fmt.Sprintf("After tuning, %s and %s tie.", x, y)
+	case l.Reason == tunereport.Untested:
+		return fmt.Sprintf("After tuning, the difference between %s and %s has no confidence interval.", x, y)
 	case !l.Significant:
 		return fmt.Sprintf("After tuning, %s and %s do not differ significantly.", x, y)
 	default:
 		lead := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
-		return fmt.Sprintf("After tuning, %s leads %s by %s.", x, y, interval(m, lead, " percentage points"))
+		return fmt.Sprintf("After tuning, %s leads %s by %s.", x, y, interval(m, lead, ""))
 	}
-}
-
-// tuned returns the search with this label in a scenario. It is empty if a damaged report lacks that search.
-func tuned(r *tunereport.Report, scenario, name string) tunereport.Best {
-	if at := slices.IndexFunc(r.Best, func(b tunereport.Best) bool { return b.Scenario == scenario && b.Label() == name }); at >= 0 {
-		return r.Best[at]
-	}
-	return tunereport.Best{}
 }
 
 // Search says how many configurations and runs the search tried, and how many configurations it rejected and
@@ -220,10 +253,7 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 	case b.Default.ClearlyRejected() && b.Tuned.Settings != "":
 		add("The default is rejected: %s.", b.Default.Rejected)
 	}
-	if b.LosesRequests() {
-		add("It gives up or turns away %s of the requests, which its latencies leave out.", units.Percent(b.Lost))
-	}
-	for _, e := range r.EffectsOf(b) {
+	for _, e := range b.Effects {
 		if r.Harmful(&e) {
 			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
 		}
@@ -294,7 +324,7 @@ func EffectSeeds(searches []*tunereport.Best) string {
 func Details(r *tunereport.Report, b *tunereport.Best) *layout.Table {
 	metrics := r.Metrics[:2]
 	t := &layout.Table{Heads: []string{"setting", "default", "tuned", metrics[0].Name + " effect", metrics[1].Name + " effect"}, Names: 1}
-	for _, e := range r.EffectsOf(b) {
+	for _, e := range b.Effects {
 		row := []string{e.Setting, e.Default, e.Tuned}
 		for _, m := range metrics {
 			row = append(row, EffectText(&m, &e))
@@ -306,12 +336,14 @@ func Details(r *tunereport.Report, b *tunereport.Best) *layout.Table {
 
 // EffectText formats the change of the metric that a setting causes, in parentheses unless it is significant.
 func EffectText(m *tunereport.Metric, e *tunereport.Effect) string {
-	change, measured := e.Change[m.Name]
+	change, measured := e.Corrected[m.Name]
 	switch {
 	case e.RejectedWithout != "":
 		return "required"
 	case !measured:
 		return "–"
+	case e.OtherWork:
+		return reasonTexts[tunereport.OtherWork]
 	case e.Significant(m):
 		return Difference(m, change)
 	default:

@@ -1,0 +1,157 @@
+package tune
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tunereport"
+	"interleave/internal/experiment/racing"
+	"interleave/reports"
+)
+
+// Every confidence interval and test of a report comes from package rank, so that simulate run gives the same ones for
+// the same runs.
+
+// reasons has the outcomes that rule out a winner for another reason than noise.
+var reasons = map[rank.Outcome]tunereport.Reason{rank.Tie: tunereport.Tie, rank.Unlike: tunereport.OtherWork, rank.Untested: tunereport.Untested}
+
+// variant returns a metric of a point on all fresh seeds.
+func (s *tuning) variant(p racing.Point, m metric.Metric) *rank.Variant {
+	return s.variantOn(s.outcome.Seeds, p, m)
+}
+
+// variantOn returns a metric of a point on the first so many fresh seeds.
+func (s *tuning) variantOn(seeds int, p racing.Point, m metric.Metric) *rank.Variant {
+	var runs []*reports.Result
+	for seed := range seeds {
+		runs = append(runs, s.results[freshKey(p, seed)])
+	}
+	name := s.base.Protocol + s.parts
+	if !slices.Equal(p, s.outcome.Winner.Point) {
+		name = "untuned " + name // Only the winner and the default are named in a report.
+	}
+	return rank.NewVariant(name, rank.ByMetric(m), runs)
+}
+
+// assess sets the change, status and reason of b, at the error rate alpha. It returns the caveats of the winner and of
+// the default.
+func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float64) caveat.List {
+	o := s.outcome
+	tuned, base := s.variant(o.Winner.Point, objective), s.variant(o.Default.Point, objective)
+	pair := tuned.Versus(base, alpha)
+	measured, changed := o.Default.Rejected == "" && o.Winner.Rejected == "", b.Tuned.Settings != ""
+	_, otherWork := tuned.OtherWork(base)
+	if measured && changed {
+		b.Change = new(stats.Interval(pair.Difference))
+	} else if measured {
+		b.Change = &stats.Interval{}
+	}
+	switch {
+	case o.Winner.Rejected != "":
+		b.Status = tunereport.Unstable
+	case clearlyMisses(&b.Tuned):
+		b.Status = tunereport.Infeasible
+	case !o.Winner.Feasible():
+		b.Status = tunereport.Inconclusive
+	case !changed:
+		b.Status = tunereport.Unchanged
+	case measured && otherWork: // which may also be how it meets a constraint
+		b.Status, b.Reason = tunereport.NotSignificant, tunereport.OtherWork
+	case measured && pair.Winner == tuned:
+		b.Status = tunereport.Improved
+	case b.Default.ClearlyRejected() || clearlyMisses(&b.Default):
+		b.Status = tunereport.Feasible
+	default:
+		b.Status, b.Reason = tunereport.NotSignificant, reasons[pair.Outcome]
+	}
+	return pair.Caveats
+}
+
+func clearlyMisses(c *tunereport.Configuration) bool {
+	return slices.ContainsFunc(c.Checks, func(k tunereport.Check) bool { return !k.Met && k.Significant })
+}
+
+// significant reports whether a point meets or misses constraint i by more than noise.
+func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
+	k, reference, check := g.constraints[i], s.outcome.References[i], point.Checks[i]
+	if k.Metric == len(g.metrics) { // the safeguard on lost requests, which is reported only if it is missed
+		_, found := s.variant(point.Point, g.metrics[0]).OtherWork(s.variant(reference, g.metrics[0]))
+		return found
+	}
+	m := g.metrics[k.Metric]
+	v := s.variant(point.Point, m)
+	value, bound := v.Value, check.Bound
+	if reference != nil {
+		if ratio, _ := v.RatioTo(s.variant(reference, m)); ratio.Known() {
+			value, bound = ratio, k.Factor
+		}
+	}
+	agrees := func(x float64) bool { return k.Holds(k.Sign*(x-bound)) == check.Holds }
+	if value.Known() {
+		return agrees(value.Mean-value.Half) && agrees(value.Mean+value.Half)
+	}
+	// A transient has no confidence interval, but a search must still fail if every seed misses the bound.
+	return !slices.ContainsFunc(v.Runs, func(r *reports.Result) bool {
+		x, _ := m.Of(r)
+		return !agrees(x)
+	})
+}
+
+// effect compares the winner with the point in which one setting is reset. alpha is the error rate of the winner's gain.
+func (s *tuning) effect(g *goal, e racing.Effect, alpha float64) tunereport.Effect {
+	o, one := s.outcome, &s.settings[e.Dimension]
+	effect := tunereport.Effect{
+		Setting: one.name, Default: one.values[o.Default.Point[e.Dimension]], Tuned: one.values[o.Winner.Point[e.Dimension]],
+		Seeds: e.Seeds, RejectedWithout: e.Rejected,
+	}
+	if e.Rejected != "" || e.Seeds == 0 {
+		return effect
+	}
+	effect.Change, effect.Corrected = map[string]stats.Interval{}, map[string]stats.Interval{}
+	for _, m := range g.metrics {
+		with, without := s.variantOn(e.Seeds, o.Winner.Point, m), s.variantOn(e.Seeds, e.Point, m)
+		effect.Change[m.String()] = stats.Interval(with.Minus(without, rank.Alpha))
+		effect.Corrected[m.String()] = stats.Interval(with.Minus(without, alpha))
+		if m == g.metrics[0] {
+			// As in a ranking, other work matters only if it may explain the better value.
+			effect.OtherWork = with.Versus(without, alpha).Outcome == rank.Unlike
+		}
+	}
+	return effect
+}
+
+// addLead compares the tuned protocols of a scenario that meet the constraints. Because the data choose the two best,
+// their confidence interval is corrected for every pair in the report.
+func (p *Plan) addLead(r *tunereport.Report, scenario string) {
+	var field rank.Configuration
+	for i, s := range p.searches {
+		switch {
+		case s.scenario != scenario:
+		case r.Best[i].Tuned.TooShort: // it may be the best
+			return
+		case r.Best[i].Status.Acceptable():
+			field.Variants = append(field.Variants, *s.variant(s.outcome.Winner.Point, p.goal.metrics[0]))
+		}
+	}
+	scenarios, pairs := r.Scenarios(), 0
+	for _, searches := range scenarios {
+		pairs += len(searches) * (len(searches) - 1) / 2
+	}
+	r.AddCaveats(scenario, field.Standing().Caveats(len(scenarios)))
+	best := field.Contenders()
+	if len(best) < 2 {
+		return
+	}
+	pair := best[0].Versus(&best[1], rank.Alpha/float64(pairs))
+	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Unranked {
+		return
+	}
+	difference := stats.Interval(pair.Difference)
+	r.Leads = append(r.Leads, tunereport.Lead{
+		Scenario: scenario, First: best[0].Name, Second: best[1].Name,
+		Difference: difference, Significant: tunereport.ExcludesZero(difference), Reason: reasons[pair.Outcome],
+	})
+}
