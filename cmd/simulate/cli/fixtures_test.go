@@ -165,7 +165,8 @@ func TestStoredSearches(t *testing.T) {
 			t.Fatal(err)
 		}
 		again := stdoutOf(t, words(t, "tune --spec "+pinned+" --vary victim=youngest,oldest --budget 40 --jobs 1 --format json --out "+dir)...)
-		wantValues(t, fileText(t, path+".json"), again, ".best[].tuned.metrics")
+		wantValues(t, fileText(t, path+".json"), again, ".best[].tuned.metrics.throughput.mean")
+		wantValues(t, fileText(t, path+".json"), again, ".best[].tuned.metrics.p99.mean")
 		for _, run := range runs {
 			if digest := jsonValues(t, fileText(t, run))[".runs[].digest"][0]; !slices.Contains(report[".runs[].digest"], digest) {
 				t.Errorf("report lacks %s", run)
@@ -202,7 +203,7 @@ func TestStoredPeaks(t *testing.T) {
 
 // A link to a search has the settings and options of the stored search of that name.
 func TestStoredExperimentLinks(t *testing.T) {
-	conclusions := map[string]string{"tune": ".best[].tuned.metrics", "sensitivity": ".questions[].ranking"}
+	conclusions := map[string]string{"tune": ".best[].tuned.metrics.throughput.mean", "sensitivity": ".questions[].ranking"}
 	eachRelease(t, "*.link", func(t *testing.T, path string) {
 		search := strings.TrimSuffix(path, ".link")
 		name := filepath.Base(search)

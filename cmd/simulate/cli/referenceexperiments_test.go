@@ -5,6 +5,7 @@ import (
 	"reflect"
 
 	"interleave/internal/analysis/calreport"
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
@@ -20,6 +21,8 @@ func (s source) experimentFieldReference(w io.Writer) {
 	}
 	o.headings[reflect.TypeFor[stats.Interval]()] = "Confidence interval" // The page itself has this section.
 
+	o.headings[reflect.TypeFor[caveat.Caveat]()] = "Caveat"
+	o.write(w, reflect.TypeFor[caveat.Caveat](), "## Caveat", "caveat: ")
 	o.write(w, reflect.TypeFor[tunereport.Report](), "## `tune`", "tune: ")
 	o.write(w, reflect.TypeFor[sensreport.Report](), "## `sensitivity`", "sensitivity: ")
 	for _, typ := range shared {
