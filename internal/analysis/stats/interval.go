@@ -11,22 +11,6 @@ type Interval struct {
 // NoInterval is the half-width of a mean for which no confidence interval can be estimated.
 const NoInterval = -1
 
-// MeanInterval returns the two-sided interval that misses the true mean with probability alpha.
-// REQUIRES: two or more independent values.
-func MeanInterval(values []float64, alpha float64) Interval {
-	mean, standardError := MeanAndError(values)
-	return Interval{mean, StudentQuantile(alpha/2, len(values)-1) * standardError}
-}
-
-// PairedInterval returns the MeanInterval of the differences a[i] − b[i].
-func PairedInterval(a, b []float64, alpha float64) Interval {
-	differences := make([]float64, len(a))
-	for i := range a {
-		differences[i] = a[i] - b[i]
-	}
-	return MeanInterval(differences, alpha)
-}
-
 // Mean95 returns the 95% confidence interval of the mean of independent values, as results store it.
 // The half-width is 0 for fewer than two values.
 func Mean95(values []float64) Interval {
