@@ -20,11 +20,12 @@ type subject struct {
 	metrics []rank.By
 	scenes  []*reports.Scene // each has some or all of the entries of one of the set's scenes
 	drawn   []caveat.Kind    // the kinds for which the picture has marks of its own
+	stored  caveat.List      // those of a search, whose report has no runs to derive them from
 }
 
 // showing returns c as a chart that compares the entries of scenes by a metric. Every chart of a Set passes through it.
 func (s *Set) showing(c Chart, by rank.By, scenes ...*reports.Scene) Chart {
-	c.subject = subject{s, []rank.By{by}, scenes, []caveat.Kind{caveat.Weaker}}
+	c.subject = subject{set: s, metrics: []rank.By{by}, scenes: scenes, drawn: []caveat.Kind{caveat.Weaker}}
 	c.captions, c.weak = s.captions, anyEntry(isWeak, scenes...)
 	if anyEntry(isAtPeak, scenes...) && c.Kind != "load-curve" {
 		c.notes = slices.Insert(c.notes, 0, "Each value is measured at its own peak load")
@@ -56,7 +57,7 @@ func (s *subject) caveats() (all caveat.List) {
 			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[scene], c.Side) })...)
 		}
 	}
-	return all.Without(s.drawn...)
+	return append(all, s.stored...).Without(s.drawn...)
 }
 
 // standingOf compares the entries of a configuration, under the names that a legend has for them.

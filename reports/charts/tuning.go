@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
 	"interleave/reports/draw"
@@ -32,7 +31,7 @@ func Tuning(r *tunereport.Report) []Group {
 			for _, b := range searches {
 				c.weak = c.weak || !b.Serializable()
 			}
-			c.notes = caveattext.Footnotes(tunetext.Unmarked(r, searches))
+			c.subject.stored = tunetext.Unmarked(r, searches)
 			c.Under = g.Title
 			all = append(all, *c)
 			countDuplicates(all)

@@ -52,6 +52,13 @@ func TestIntervalsAllowForShortWindows(t *testing.T) {
 }
 
 func TestGainsFollowTheRulesOfARanking(t *testing.T) {
+	rollBack := func(n uint64) func(*reports.Result) {
+		return func(r *reports.Result) {
+			r.Committed -= n
+			r.Classes[1].Committed -= n
+			r.RolledBack, r.Classes[1].RolledBack = n, n
+		}
+	}
 	for _, c := range []struct {
 		name, flags  string
 		change       func(*reports.Result)
@@ -60,8 +67,8 @@ func TestGainsFollowTheRulesOfARanking(t *testing.T) {
 	}{
 		{"a gain of 3%", "", func(r *reports.Result) { r.Latency.P99NS = 97e6 }, tunereport.Improved, "improved", ""},
 		{"a gain of 1%", "", func(r *reports.Result) { r.Latency.P99NS = 99e6 }, tunereport.NotSignificant, "negligible", ""},
-		{"few rollbacks", "", func(r *reports.Result) { r.Classes[1].RolledBack = 1 }, tunereport.Improved, "improved", ""},
-		{"rollbacks", "", func(r *reports.Result) { r.Classes[1].RolledBack = 100 }, tunereport.NotSignificant, "not comparable", "Rollbacks: "},
+		{"few rollbacks", "", rollBack(1), tunereport.Improved, "improved", ""},
+		{"rollbacks", "", rollBack(100), tunereport.NotSignificant, "not comparable", "Rollbacks: "},
 		{"a missing class", "", func(r *reports.Result) { r.Classes[1].Committed = 0 }, tunereport.NotSignificant, "not comparable", "No commits: "},
 		{"a transient", " --crash n1@300ms+2s", func(r *reports.Result) { r.Unsteady = "drifts" }, tunereport.NotSignificant, "not tested", "Not in steady state: "},
 	} {
@@ -85,8 +92,8 @@ func TestGainsFollowTheRulesOfARanking(t *testing.T) {
 			outputs = append(outputs, strings.Join(chart.Footnotes(), "\n"))
 		}
 		for _, output := range outputs {
-			if !strings.Contains(output, c.caveat) {
-				t.Errorf("%s: want %q in: %.500s", c.name, c.caveat, output)
+			if c.caveat != "" && strings.Count(output, c.caveat) != 1 {
+				t.Errorf("%s: want %q once in: %.500s", c.name, c.caveat, output)
 			}
 		}
 	}
