@@ -8,14 +8,12 @@ import (
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/changes"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/suggest"
 )
 
 // Changes is the outcome of comparing new results with old ones.
 type Changes struct {
 	Same, Different int  // the numbers of runs with equal and with different digests
-	Worse           bool // a metric has regressed, a run has started to fail, or a run is missing
+	Worse           bool // a metric has regressed, the work differs, a run has started to fail, or a run is missing
 	Unjudged        bool // a metric has changed, but a single seed gives no confidence interval to test the change
 	// Inconclusive says that a metric is much worse, but that the results cannot confirm it as a
 	// regression. Such a comparison is not a pass.
@@ -34,7 +32,7 @@ type Changes struct {
 // family-wise error rate of 1% over all metrics and runs. A large change that the tests cannot confirm makes the
 // comparison Inconclusive. docs/reference/experiments.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
-	report, err := regress.Compare(old, new, tolerance)
+	report, err := regress.Compare(old, new, regress.Uniform(tolerance))
 	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
 		return nil, errors.New(changes.SeedMismatch(mismatch))
 	} else if err != nil {
@@ -61,31 +59,23 @@ func (c *Changes) AddSpeed(s Speed, command string) {
 // versions whose cost models or defaults differ.
 func (c *Changes) Comparable() bool { return c.report.Comparable() }
 
-// view presents the comparison as simulate compare does, for writing to w.
-func (c *Changes) view(w io.Writer, width int) changes.View {
-	p := prose.For(w, width)
-	context := suggest.Context{Command: suggest.Compare, Program: p.Suggest.Program}
-	if c.report.Speed != nil {
-		context.Command = suggest.ComparePrograms
-	}
-	return changes.View{Report: &c.report, Printer: prose.Printer{Width: width, Style: p.Style, Suggest: context}}
-}
-
-func (c *Changes) plain() changes.View { return c.view(io.Discard, Width) }
+func (c *Changes) plain() changes.View { return changes.ForCompare(&c.report, io.Discard, Width) }
 
 // Text returns the comparison in lines of width columns.
-func (c *Changes) Text(width int) string { return c.view(io.Discard, width).Text() }
+func (c *Changes) Text(width int) string {
+	return changes.ForCompare(&c.report, io.Discard, width).Text()
+}
 
 // WriteText writes Text to w.
 func (c *Changes) WriteText(w io.Writer, width int) error {
-	_, err := io.WriteString(w, c.view(w, width).Text())
+	_, err := io.WriteString(w, changes.ForCompare(&c.report, w, width).Text())
 	return err
 }
 
 // WriteSummary is like WriteText, but shows only the largest changes if the text does not fit one screen.
 // It is part of the simulator's implementation.
 func (c *Changes) WriteSummary(w io.Writer, width int) error {
-	_, err := io.WriteString(w, c.view(w, width).Summary())
+	_, err := io.WriteString(w, changes.ForCompare(&c.report, w, width).Summary())
 	return err
 }
 
@@ -115,16 +105,14 @@ func (c *Changes) Markdown() string { return c.plain().Markdown() }
 // also fails if a digest differs. An inconclusive test case is reported as an error. Times and the host name are
 // constants, so the output is deterministic.
 func (c *Changes) JUnit(exact bool) (string, error) {
-	suite := changes.NewSuite("simulate compare")
-	suite.Add("compare", c.plain(), exact)
-	return suite.XML()
+	return c.plain().JUnit(exact)
 }
 
 // CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
 // of a spec. Each new configuration is compared with the old one that differs from it in the
 // fewest settings, and no run counts as missing. Each side must have a result.
 func CompareNearest(old, new []*Result, tolerance float64) *Changes {
-	return changesOf(regress.CompareNearest(old, new, tolerance))
+	return changesOf(regress.CompareNearest(old, new, regress.Uniform(tolerance)))
 }
 
 // Speed compares the CPU time that two programs take for the same runs. Old and New are the median times. Factor

@@ -2,13 +2,18 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/regress"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/changes"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/sim/programs"
@@ -32,7 +37,7 @@ run --format json, a directory written by --out, or - for standard input.
 
 Runs are matched by their settings. Equal digests mean identical events. Other
 runs are compared on throughput, mean and p99 latency, abort rate, starvation
-and, with faults, availability.
+and, with faults, availability. Classes and client zones are compared too.
 
 A regression is a change for the worse that exceeds the tolerance and is
 statistically significant. The test uses each run's confidence intervals or,
@@ -43,9 +48,9 @@ OLD and NEW can also be two simulate executables. They run alternately with the
 settings after --, and their CPU time is compared too. A statistically
 significant increase of 10% or more is a regression.
 
-The exit code is 1 on a regression, a newly failing run or a missing run. It is
-3 if a metric is much worse but the results cannot confirm it, as with one seed
-of a run with faults.`,
+The exit code is 1 on a regression, different work (such as more rollbacks), or
+a run that is missing, newly failing or newly unstable. It is 3 if a metric is
+much worse but the results cannot confirm it, as with one seed and faults.`,
 		Example: `  simulate run --format json > old.json
   simulate run --format json > new.json   # after changing the code or a flag
   simulate compare old.json new.json
@@ -73,27 +78,27 @@ func (cmd *compareCommand) parseArgs(c *cobra.Command, args []string) error {
 }
 
 func (cmd *compareCommand) run(c *cobra.Command, args []string) error {
-	before, after, tolerance := args[0], args[1], cmd.tolerance.share()
-	var changes *reports.Changes
+	before, after := args[0], args[1]
+	var report *regress.Report
 	var err error
 	switch first, second := programs.Is(before), programs.Is(after); {
 	case first != second:
 		return badf("files: only one of %s and %s is an executable: want two executables or two sets of results", before, after)
 	case first:
-		changes, err = cmd.comparePrograms(c.Context(), before, after, tolerance)
+		report, err = cmd.comparePrograms(c.Context(), before, after)
 	case len(cmd.settings) > 0:
 		return badf("files: settings after -- do not apply to saved results: want two executables")
 	default:
-		changes, err = cmd.compareResults(before, after, tolerance)
+		report, err = cmd.compareResults(before, after)
 	}
 	if err != nil {
 		return err
 	}
-	return cmd.showChanges(changes)
+	return cmd.showChanges(report)
 }
 
 // compareResults compares two sets of stored results.
-func (cmd *compareCommand) compareResults(before, after string, tolerance float64) (*reports.Changes, error) {
+func (cmd *compareCommand) compareResults(before, after string) (*regress.Report, error) {
 	old, err := readResults(cmd.env, before)
 	if err != nil {
 		return nil, err
@@ -105,8 +110,19 @@ func (cmd *compareCommand) compareResults(before, after string, tolerance float6
 	for _, r := range slices.Concat(old, new) {
 		r.Command = formerdefaults.PinnedCommand(r)
 	}
+	return cmd.compare(before, after, old, new)
+}
+
+// compare tests the results of the files or executables before and after.
+func (cmd *compareCommand) compare(before, after string, old, new []*reports.Result) (*regress.Report, error) {
+	if err := cmd.tolerance.Check(slices.Concat(old, new)); err != nil {
+		return nil, bad(err)
+	}
 	old, new = formerdefaults.Explicit(old, new)
-	c, err := reports.Compare(old, new, tolerance)
+	c, err := regress.Compare(old, new, cmd.tolerance.Tolerance)
+	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
+		err = errors.New(changes.SeedMismatch(mismatch))
+	}
 	if err != nil {
 		return nil, badf("%s, %s: %w", before, after, err)
 	}
@@ -114,49 +130,56 @@ func (cmd *compareCommand) compareResults(before, after string, tolerance float6
 }
 
 // comparePrograms runs two executables, and compares their results and their CPU time.
-func (cmd *compareCommand) comparePrograms(ctx context.Context, before, after string, tolerance float64) (*reports.Changes, error) {
+func (cmd *compareCommand) comparePrograms(ctx context.Context, before, after string) (*regress.Report, error) {
 	cmd.env.setGracePeriod(pool.Grace) // The child processes must be stopped.
 	meter := pool.NewMeter(cmd.env.err, cmd.pairs)
 	defer meter.Stop()
-	c, err := programs.Compare(ctx, before, after, cmd.settings, tolerance, cmd.pairs, func(pair int) { meter.Progress(pair, 1, 1) })
+	speed, results, err := programs.Time(ctx, before, after, cmd.settings, cmd.pairs, func(pair int) { meter.Progress(pair, 1, 1) })
 	switch {
 	case ctx.Err() != nil:
 		return nil, errInterrupted
 	case err != nil:
 		return nil, bad(err)
 	}
+	c, err := cmd.compare(before, after, results[0], results[1])
+	if err != nil {
+		return nil, err
+	}
+	command := []string{"simulate", "compare", before, after}
+	if len(cmd.settings) > 0 {
+		command = append(append(command, "--"), cmd.settings...)
+	}
+	c.AddSpeed(regress.Speed(speed), shell.Join(command...))
 	return c, nil
 }
 
 // showChanges prints the comparison and sets the exit code.
-func (cmd *compareCommand) showChanges(c *reports.Changes) error {
+func (cmd *compareCommand) showChanges(c *regress.Report) error {
+	plain := changes.ForCompare(c, io.Discard, reports.Width)
 	switch cmd.format {
 	case "markdown":
-		fmt.Fprint(cmd.env.out, c.Markdown())
+		fmt.Fprint(cmd.env.out, plain.Markdown())
 	case "junit":
-		text, err := c.JUnit(cmd.exact)
+		text, err := plain.JUnit(cmd.exact)
 		if err != nil {
 			return err
 		}
 		fmt.Fprint(cmd.env.out, text)
 	default:
-		text := cmd.env.newOutput(suggest.Context{})
-		write := c.WriteSummary
+		view := changes.ForCompare(c, cmd.env.newOutput(suggest.Context{}), cmd.env.terminal.width)
 		if cmd.details {
-			write = c.WriteText
+			cmd.env.show(view.Text())
+		} else {
+			cmd.env.show(view.Summary())
 		}
-		if err := write(text, cmd.env.terminal.width); err != nil {
-			return err
-		}
-		cmd.env.show(text.String())
 	}
 	switch {
-	case c.Worse:
+	case c.Worse():
 		cmd.env.fail()
 	case cmd.exact && c.Different > 0:
 		fmt.Fprintln(cmd.env.err, "simulate: --exact: the results are not identical to the baseline")
 		cmd.env.fail()
-	case c.Inconclusive:
+	case c.Inconclusive():
 		cmd.env.exitCode = exitInconclusive
 	}
 	return nil

@@ -48,9 +48,9 @@ loss of throughput it can detect.
 The directory keeps every night's results, the latest full report (report.txt
 and report.md) and a trend page (trend.html). An interrupted job resumes.
 
-The exit code is 1 on a regression, a failed check or an unusable baseline,
-2 if the job could not be completed, and 3 if a metric is much worse but the
-results cannot confirm it.`,
+The exit code is 1 on a regression, different work, a failed check or an
+unusable baseline, 2 if the job could not be completed, and 3 if a metric is
+much worse but the results cannot confirm it.`,
 		Example: `  simulate nightly --spec workload.yaml
   simulate nightly --spec workload.yaml --tolerance 2%
   simulate nightly --accept 'the new index slows down writes'`,
@@ -119,7 +119,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	job := nightly.Job{
 		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
 		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: string(cmd.env.program.invocation),
-		Tolerance: cmd.tolerance.share(), Exact: cmd.exact, Budget: cmd.budget,
+		Tolerance: cmd.tolerance.Tolerance, Exact: cmd.exact, Budget: cmd.budget,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,
 	}

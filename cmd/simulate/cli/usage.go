@@ -87,6 +87,9 @@ func flagError(c *cobra.Command, err error) error {
 	}
 	var value *pflag.InvalidValueError
 	if errors.As(err, &value) {
+		if _, explained := value.GetFlag().Value.(*toleranceFlag); explained {
+			return badf("%s: %w", value.GetFlag().Name, value.Unwrap())
+		}
 		return badf("%s: %q is not allowed: want %s", value.GetFlag().Name, value.GetValue(), allowedValues(value.GetFlag()))
 	}
 	var missing *pflag.ValueRequiredError

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 )
 
@@ -23,6 +24,8 @@ const (
 	VersionsDiffer                      // worse, but under another cost model or other defaults
 	DefinitionsDiffer                   // the two sides define the metric differently
 	LoadsDiffer                         // not tested: the metric depends on the load, and a search chose another one
+	NotComparable                       // the sides differ in their work or their guarantees, or the new one is unstable
+	GroupLoses                          // the total is significantly better, but a class or a zone is worse
 )
 
 // A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if
@@ -50,6 +53,8 @@ type Change struct {
 	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
 	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
+	sparse               bool    // the metric is of a group, and the change is within the sampling error of its requests
+	bias                 float64 // see runset.WindowBias
 	// Allowance is the part of Difference that may be due to the choice of a peak's load, and not to the system.
 	Allowance float64
 
@@ -59,6 +64,7 @@ type Change struct {
 	tests float64 // the number of alternative tests, for the Bonferroni correction
 	own   bool    // err includes the variance within runs, from their own confidence intervals
 
+	tolerance  float64 // of this metric
 	Assessment Assessment
 	tolerated  bool // it is a significant loss that only the tolerance keeps from being a regression
 
@@ -100,8 +106,31 @@ func (m *Metric) change(pairs []pair) Change {
 		c.Scale = min(1, max(min(c.Old, c.New), rarestShare)/commonShare)
 	}
 	c.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
+	c.sparse = m.inGroup() && c.withinSamplingError(pairs)
 	c.estimate(pairs)
+	c.allowForWindows(pairs)
 	return c
+}
+
+// allowForWindows widens the confidence interval of a share of the requests by the bias of short windows, and makes the
+// test ignore a difference of that size.
+//
+// A rise is tested in full unless the new runs are shorter. The bias consists of requests that are still starving at the
+// end, so it is the same on both sides if nothing has changed, and an allowance would excuse requests that never finish.
+func (c *Change) allowForWindows(pairs []pair) {
+	old, new := sides(pairs)
+	c.bias = runset.WindowBias(&c.id, c.id.Class, old, new)
+	asLong := func(p pair) bool {
+		return p.new.WindowNS >= p.old.WindowNS*9/10 || p.new.Requests() >= p.old.Requests()*9/10
+	}
+	if !c.worsened() || !slices.ContainsFunc(pairs, asLong) {
+		c.discount(c.bias)
+	}
+}
+
+// discount makes the test ignore a difference of up to the given amount.
+func (c *Change) discount(amount float64) {
+	c.shift = math.Copysign(max(0, math.Abs(c.shift)-amount), c.shift)
 }
 
 // estimate sets the shift and its standard error, for a t-test paired by seed.
@@ -192,7 +221,7 @@ func (c *Change) exceeds(tolerance float64) bool {
 // large reports whether the loss is so large that the comparison must not pass.
 func (c *Change) large(tolerance float64) bool {
 	switch {
-	case !c.exceeds(tolerance), c.secondary, c.sign == 0:
+	case !c.exceeds(tolerance), c.secondary, c.sparse, c.sign == 0, c.Assessment == NotComparable:
 		return false
 	case c.Share:
 		return -c.sign*c.Difference > largeShare
@@ -206,6 +235,9 @@ func (c *Change) large(tolerance float64) bool {
 	}
 }
 
+// fails reports whether the change keeps the comparison from passing.
+func (c *Change) fails() bool { return c.Assessment == Regression || c.large(c.tolerance) }
+
 // largeGain reports whether undoing the change would be a large loss.
 func (c *Change) largeGain(tolerance float64) bool {
 	undone := *c
@@ -215,8 +247,11 @@ func (c *Change) largeGain(tolerance float64) bool {
 
 // suspect reports whether the metric is worse by more than the tolerance, but no test has either confirmed or
 // ruled out a regression.
-func (c *Change) suspect(tolerance float64) bool {
-	return !c.secondary && c.worsened() && c.exceeds(tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
+func (c *Change) suspect() bool {
+	if c.sparse && c.resolution == nil { // the counts of a small group always fluctuate by more than the tolerance
+		return false
+	}
+	return !c.secondary && c.worsened() && c.exceeds(c.tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
 }
 
 // unresolved reports whether the confidence interval shows a loss, and reaches beyond the tolerance. That suffices
@@ -235,7 +270,7 @@ func (c *Change) excludesZero() bool { return math.Abs(c.shift) > stats.Student9
 
 // coarse reports whether the metric may take only a few distinct values; see minTailSeeds.
 func (c *Change) coarse() bool {
-	return c.resolution != nil || c.secondary || c.Share && max(c.Old, c.New) < commonShare
+	return c.resolution != nil || c.secondary || c.inGroup() || c.Share && max(c.Old, c.New) < commonShare
 }
 
 // assess returns the assessment of the change.
@@ -253,6 +288,8 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 		return NotSignificant
 	case !c.exceeds(tolerance):
 		return WithinTolerance
+	case c.sparse && c.resolution == nil: // small counts can agree by chance on any number of seeds
+		return TooFewSeeds
 	case !significant, c.coarse() && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance) && !c.largeGain(tolerance):
 		return TooFewSeeds
 	case c.worsened():
@@ -268,7 +305,7 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 func (c *Change) HalfWidth() float64 {
 	half := stats.Student95(c.DF) * c.err
 	if c.resolution == nil {
-		return half + c.Allowance
+		return half + c.Allowance + c.bias
 	}
 	return c.New * math.Abs(math.Expm1(math.Copysign(half, -c.Difference)))
 }

@@ -68,9 +68,9 @@ func moved(m *Metric, old, new, t float64, edits ...func(*Change)) Change {
 }
 
 func assessed(changes ...Change) *Report {
-	rep := &Report{Tolerance: 0.05}
+	rep := &Report{Tolerance: Uniform(0.05)}
 	for _, c := range changes {
-		rep.addChanged(c.pairs, []Change{c})
+		rep.addChanged(c.pairs, []Change{c}, workChange{})
 	}
 	rep.assess()
 	return rep

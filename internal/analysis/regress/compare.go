@@ -13,9 +13,6 @@ import (
 	"interleave/reports/result"
 )
 
-// DefaultTolerance is the tolerance of simulate compare and simulate nightly.
-const DefaultTolerance = 0.05
-
 // familyAlpha is the family-wise error rate: the probability that a comparison reports a regression
 // although nothing has changed.
 const familyAlpha = 0.01
@@ -31,10 +28,8 @@ type SeedMismatchError struct {
 func (*SeedMismatchError) Error() string { return "the old and the new runs have no seed in common" }
 
 // Compare pairs each new result with the old one that has the same values of the swept settings, and tests the
-// differences. tolerance is the largest change that does not count as a regression. It is relative to the old
-// value, except for a metric that is itself a share, where it is an absolute difference (see commonShare).
-// Neither old nor new may be empty.
-func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
+// differences. Neither old nor new may be empty.
+func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = prepare(old), prepare(new)
 	settings := result.SettingNames(slices.Concat(old, new))
@@ -91,7 +86,7 @@ func firstMismatch(settings []string, old *result.Result, new []*result.Result) 
 }
 
 // newReport starts a report, given a result of each side.
-func newReport(old, new *result.Result, tolerance float64) *Report {
+func newReport(old, new *result.Result, tolerance Tolerance) *Report {
 	return &Report{Tolerance: tolerance, Commits: [2]string{old.Commit(), new.Commit()}, Versions: [2]string{minorVersion(old), minorVersion(new)}}
 }
 
@@ -104,6 +99,8 @@ func minorVersion(r *result.Result) string {
 
 // pair is an old run with its new counterpart.
 type pair struct{ old, new *result.Result }
+
+func (p pair) newlyFailed() bool { return p.new.Verdict.Failed() && !p.old.Verdict.Failed() }
 
 func sides(pairs []pair) (old, new []*result.Result) {
 	for _, p := range pairs {
@@ -168,13 +165,15 @@ func withFailureDetection(old *result.Result, apart []string, new []*result.Resu
 // the change of each metric.
 func (rep *Report) compare(pairs []pair) {
 	if rep.count(pairs) {
-		rep.addChanged(pairs, comparableChanges(pairs, rep.Tolerance))
+		rep.addChanged(pairs, comparableChanges(pairs, rep.Tolerance), workChangeOf(pairs))
 	}
 }
 
-func (rep *Report) addChanged(pairs []pair, changes []Change) {
+func (rep *Report) addChanged(pairs []pair, changes []Change, work workChange) {
 	_, new := sides(pairs)
-	rep.Changed = append(rep.Changed, ChangedConfiguration{New: new, Changes: changes, Load: loadChangeOf(pairs[0])})
+	rep.Changed = append(rep.Changed, ChangedConfiguration{
+		New: new, Changes: changes, Load: loadChangeOf(pairs[0]), Caveats: caveatsOf(pairs, work), pairs: pairs, work: work,
+	})
 }
 
 // count records the identical pairs, the different ones and the new failures. It reports whether any pair differs.
@@ -190,7 +189,7 @@ func (rep *Report) count(pairs []pair) bool {
 			different++
 			rep.ValuesDiffer++
 		}
-		if p.new.Verdict.Failed() && !p.old.Verdict.Failed() {
+		if p.newlyFailed() {
 			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, p.new))
 		}
 	}
@@ -233,8 +232,9 @@ func (rep *Report) assess() {
 				significant = c.worsened() && isWorse[at] || !c.worsened() && isBetter[at]
 				at++
 			}
-			c.Assessment = c.assess(significant, rep.Tolerance)
-			if c.Assessment != Regression && c.regressedBefore && c.unresolved(rep.Tolerance) {
+			c.tolerance = rep.Tolerance.Of(c.Metric)
+			c.Assessment = c.assess(significant, c.tolerance)
+			if c.Assessment != Regression && c.regressedBefore && c.unresolved(c.tolerance) {
 				c.Assessment, c.Persists = Regression, true
 			}
 			if c.Assessment == Regression && !rep.Comparable() {
@@ -243,7 +243,11 @@ func (rep *Report) assess() {
 			c.tolerated = c.Assessment == WithinTolerance && rep.Comparable() && c.assess(significant, 0) == Regression
 			rep.Unjudged = rep.Unjudged || c.Assessment == SeedsNeeded && !c.secondary
 		}
+		failures := run.compareLikeWithLike()
 		rep.conclude(run)
+		for _, c := range failures {
+			rep.failFor(run, c)
+		}
 	}
 }
 
@@ -262,10 +266,10 @@ func (rep *Report) conclude(run *ChangedConfiguration) {
 	}
 	if worse := run.where(func(c *Change) bool { return c.Assessment == Regression }); worse != nil {
 		rep.Findings = append(rep.Findings, found(Regressed, worse))
-	} else if large := run.where(func(c *Change) bool { return c.large(rep.Tolerance) }); large != nil {
+	} else if large := run.where((*Change).fails); large != nil {
 		rep.Unconfirmed = append(rep.Unconfirmed, found(LargeLoss, large))
 	} else {
-		run.Possible = run.where(func(c *Change) bool { return c.suspect(rep.Tolerance) })
+		run.Possible = run.where((*Change).suspect)
 		run.Tolerated = run.where(func(c *Change) bool { return c.tolerated })
 		run.Improved = run.where(func(c *Change) bool { return c.Assessment == Improvement })
 	}

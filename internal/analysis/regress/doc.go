@@ -5,5 +5,6 @@
 // package changes puts them into words. The documentation of package reports describes the tests, and
 // docs/reference/experiments.md the rules.
 //
-// metrics.go lists the metrics that are tested.
+// metrics.go and groups.go list the metrics that are tested. likeness.go decides what the caveats of the two sides mean
+// for the verdict.
 package regress

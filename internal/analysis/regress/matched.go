@@ -49,7 +49,7 @@ type Match struct {
 
 // CompareMatched is like Compare, for one or more configurations that are already paired. All references together
 // form one family of tests, so their number does not raise the rate of false positives.
-func CompareMatched(matches []Match, tolerance float64) *Report {
+func CompareMatched(matches []Match, tolerance Tolerance) *Report {
 	var groups []runGroup
 	var stored, all, new []*result.Result
 	for _, m := range matches {
@@ -69,7 +69,7 @@ func CompareMatched(matches []Match, tolerance float64) *Report {
 			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, pairs[0].new))
 			groups[i].pairs = nil
 		} else if rep.count(pairs) {
-			rep.addChanged(pairs, m.changes(tolerance))
+			rep.addChanged(pairs, m.changes(tolerance), m.workChange())
 		}
 	}
 	settings := result.SettingNames(all)
@@ -87,8 +87,20 @@ func zip(old, new []*result.Result) []pair {
 	return pairs
 }
 
+// workChange compares the work with that of every reference, or small shifts could add up from one gain to the next. It
+// uses the shared load, because the share of requests that are given up depends on the load.
+func (m *Match) workChange() (w workChange) {
+	for _, ref := range m.Old {
+		since := workChangeOf(zip(ref.AtLoad, ref.counterparts(m.New).AtLoad))
+		if since.Kind != "" && (w.Kind == "" || w.repair) {
+			w = since
+		}
+	}
+	return w
+}
+
 // changes returns the change of each metric since its own reference, throughput first.
-func (m *Match) changes(tolerance float64) []Change {
+func (m *Match) changes(tolerance Tolerance) []Change {
 	changes := m.Old[0].changesTo(m.New, tolerance)
 	for _, ref := range m.Old[1:] {
 		since := ref.changesTo(ref.counterparts(m.New), tolerance)
@@ -112,7 +124,7 @@ func (m *Match) changes(tolerance float64) []Change {
 	return changes
 }
 
-func (s Sample) changesTo(new Sample, tolerance float64) []Change {
+func (s Sample) changesTo(new Sample, tolerance Tolerance) []Change {
 	changes := comparableChanges(zip(s.Runs, new.Runs), tolerance)
 	if slices.Equal(s.Runs, s.AtLoad) && slices.Equal(new.Runs, new.AtLoad) {
 		return changes

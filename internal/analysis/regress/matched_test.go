@@ -33,23 +33,23 @@ func TestEachMetricHasItsOwnReference(t *testing.T) {
 			map[string]Assessment{throughput: Regression, tail: WithinTolerance},
 		},
 	} {
-		expect(t, name, outcomes(CompareMatched([]Match{c.match}, 0.05)), c.want)
+		expect(t, name, outcomes(CompareMatched([]Match{c.match}, Uniform(0.05))), c.want)
 	}
-	rep := CompareMatched([]Match{{Old: gains, New: gains[1].Sample}}, 0.05)
+	rep := CompareMatched([]Match{{Old: gains, New: gains[1].Sample}}, Uniform(0.05))
 	expect(t, "the latest reference", []int{rep.Same, len(rep.Changed), len(rep.Runs)}, []int{5, 0, 1})
 }
 
 func TestLatencyIsComparedAtTheSharedLoad(t *testing.T) {
 	m := Match{Old: []Reference{{Sample: sample(peakAt(8))}}, New: sample(peakAt(64), p99(9000))}
-	rep := CompareMatched([]Match{m}, 0.05)
+	rep := CompareMatched([]Match{m}, Uniform(0.05))
 	expect(t, "no such runs", []any{outcomes(rep)["p99 latency"], rep.Tests, rep.Inconclusive(), rep.Changed[0].SharedLoad()}, []any{LoadsDiffer, 1, false, ""})
 
 	m.New.AtLoad = runsWith("clients 8 seed 1", "clients 8 seed 2", "clients 8 seed 3", "clients 8 seed 4", "clients 8 seed 5")
-	expect(t, "the same latency", outcomes(CompareMatched([]Match{m}, 0.05)), nil)
+	expect(t, "the same latency", outcomes(CompareMatched([]Match{m}, Uniform(0.05))), nil)
 	for _, r := range m.New.AtLoad {
 		r.Throughput, r.Latency.P99NS = 1, 3000
 	}
-	rep = CompareMatched([]Match{m}, 0.05)
+	rep = CompareMatched([]Match{m}, Uniform(0.05))
 	expect(t, "a longer tail", outcomes(rep), map[string]Assessment{"p99 latency": Regression})
 	expect(t, "its load", []string{rep.Changed[0].SharedLoad(), rep.Findings[0].Command}, []string{"8", "simulate run --clients 8 --seed 1..5"})
 }
@@ -60,7 +60,7 @@ func TestFailedSearchIsOneFinding(t *testing.T) {
 		r.Spec = plainRun("protocol 2pl seed 99").Spec
 	})
 	for _, rep := range []*Report{
-		CompareMatched([]Match{{Old: []Reference{{Sample: sample(peakAt(8))}}, New: failed}}, 0.05),
+		CompareMatched([]Match{{Old: []Reference{{Sample: sample(peakAt(8))}}, New: failed}}, Uniform(0.05)),
 		compared(t, fiveSeeds(peakAt(8)), failed.Runs),
 	} {
 		expect(t, "findings", []any{kinds(rep.Findings), rep.Findings[0].Command, len(rep.Settings), rep.Regressions()}, []any{[]FindingKind{NewlyFailed}, "the probe", 0, 0})

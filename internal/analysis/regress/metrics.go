@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -17,6 +18,7 @@ const minCommits, minSteps = 100, 10
 // Metric describes how the change of one metric is tested and formatted.
 type Metric struct {
 	Name    string
+	id      metric.Metric
 	of      func(r *result.Result) (value float64, defined bool)
 	half    func(r *result.Result) float64 // a run's own half-width, or stats.NoInterval; nil if runs never have one
 	samples func(r *result.Result) uint64  // the number of commits that it summarizes; nil if that does not apply
@@ -34,12 +36,19 @@ type Metric struct {
 	worseThroughout func(p pair) bool
 }
 
+// measured returns the Metric that tests id by the variation between seeds alone.
+func measured(id metric.Metric) *Metric {
+	return &Metric{
+		Name: id.Title(), id: id, Format: id.Format, sign: float64(id.Better), Share: id.Unit == metric.Share,
+		of: func(r *result.Result) (float64, bool) { return id.Of(r) },
+	}
+}
+
 // tested returns the Metric that tests d, over all requests, with the default test.
 func tested(d *result.Definition) *Metric {
-	return &Metric{
-		Name: d.Title(), of: d.Lookup, Format: d.Format, sign: float64(d.Better), Share: d.Unit == metric.Share,
-		half: d.HalfWidth,
-	}
+	m := measured(d.Metric)
+	m.of, m.half = d.Lookup, d.HalfWidth
+	return m
 }
 
 // ofCommitted is like tested, but the metric is undefined in a run without commits.
@@ -64,6 +73,9 @@ var mainMetrics = func() []*Metric {
 	return []*Metric{throughput, mean, tailLatency, ofCommitted(&result.AbortRateMetric)}
 }()
 
+// Throughput is the metric to which [Power] refers.
+var Throughput = mainMetrics[0]
+
 // starvedShare is the share of starved requests. It is tested only if some request starved, and only between
 // runs that use the same definition of starvation.
 var starvedShare = func() *Metric {
@@ -76,34 +88,16 @@ func commitsOf(r *result.Result) uint64 { return r.Committed }
 
 func nanosecond(*result.Result) float64 { return 1 }
 
-// classTail returns the p99 latency of a class. In the overall latency, a gain for many short requests
-// can hide a loss for a few long ones. The value of a class without commits is censored at the length
-// of the window.
-func classTail(name string) *Metric {
-	class := func(r *result.Result) *result.Class {
-		if k := r.Class(name); k != nil {
-			return k
-		}
-		return &result.Class{}
-	}
-	return &Metric{
-		Name: "p99 latency of " + name, sign: -1, Format: result.P99Metric.Format, resolution: nanosecond,
-		samples: func(r *result.Result) uint64 { return class(r).Committed },
-		of: func(r *result.Result) (float64, bool) {
-			k := class(r)
-			if k.Committed == 0 {
-				return float64(r.WindowNS), k.Starved > 0
-			}
-			return float64(k.Latency.P99NS), true
-		},
-	}
+// faultMetrics omits throughput_lost, which is derived from two throughputs that are both tested.
+var faultMetrics = []*Metric{
+	outage(&result.UnavailableMetric), outage(&result.FailoverMetric), outage(&result.RecoveryMetric), outage(&result.DegradedMetric),
 }
 
 // outage returns an availability metric. The time to recover of a run that ends degraded is censored at
 // the end of the run.
 func outage(d *result.Definition) *Metric {
 	return &Metric{
-		Name: d.Title(), sign: -1, Format: d.Format,
+		Name: d.Title(), id: d.Metric, sign: -1, Format: d.Format,
 		resolution: func(r *result.Result) float64 {
 			least := max(r.Availability.MinOutageNS, 1)
 			if d == &result.DegradedMetric {
@@ -127,25 +121,24 @@ func outage(d *result.Definition) *Metric {
 }
 
 // changesOf returns the changes of all metrics of one configuration, throughput first.
-func changesOf(pairs []pair, tolerance float64) (changes []Change) {
-	for i := range mainMetrics {
-		changes = append(changes, mainMetrics[i].change(pairs))
+func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
+	metrics := append(slices.Clone(mainMetrics), starvedShare)
+	for _, group := range runset.Groups(pairs[0].old) {
+		metrics = append(metrics, groupMetrics(group)...)
 	}
-	switch {
-	case !slices.ContainsFunc(pairs, func(p pair) bool { return p.old.StarvedCount+p.new.StarvedCount > 0 }):
-	case slices.ContainsFunc(pairs, func(p pair) bool { return starvedDefinition(p.old) != starvedDefinition(p.new) }):
-		changes = append(changes, Change{Metric: starvedShare, Assessment: DefinitionsDiffer})
-	default:
-		changes = append(changes, starvedShare.change(pairs))
-	}
-	if classes := pairs[0].old.Classes; len(classes) > 1 {
-		for i := range classes {
-			changes = append(changes, classTail(classes[i].Name).change(pairs))
+	redefined := slices.ContainsFunc(pairs, func(p pair) bool { return starvedDefinition(p.old) != starvedDefinition(p.new) })
+	for _, m := range metrics {
+		starves := func(p pair) bool { return m.requestsIn(p.old).Starved+m.requestsIn(p.new).Starved > 0 }
+		switch starvation := m.id.Name == starvedShare.id.Name; {
+		case starvation && !slices.ContainsFunc(pairs, starves):
+		case starvation && redefined:
+			changes = append(changes, Change{Metric: m, Assessment: DefinitionsDiffer})
+		default:
+			changes = append(changes, m.change(pairs))
 		}
 	}
-	// The metric throughput_lost is not tested, because it is derived from two throughputs that are both tested.
-	for _, d := range []*result.Definition{&result.UnavailableMetric, &result.FailoverMetric, &result.RecoveryMetric, &result.DegradedMetric} {
-		if c := outage(d).change(pairs); c.Seeds > 0 {
+	for _, m := range faultMetrics {
+		if c := m.change(pairs); c.Seeds > 0 {
 			changes = append(changes, c)
 		}
 	}
@@ -156,17 +149,17 @@ func changesOf(pairs []pair, tolerance float64) (changes []Change) {
 // divided by the number of commits. A counter is tested only if higher or lower is known to be better, and if
 // both sides have it: a new version may merely have started to count an event. Untested metrics are included if
 // they change by more than the tolerance.
-func protocolChanges(pairs []pair, tolerance float64) (changes []Change) {
+func protocolChanges(pairs []pair, tolerance Tolerance) (changes []Change) {
 	old, new := sides(pairs)
 	for _, d := range result.ProtocolMetrics(slices.Concat(new, old)) {
-		m := d.PerCommit()
-		j := &Metric{Name: m.Title(), of: func(r *result.Result) (float64, bool) { return m.Of(r) }, Format: m.Format, sign: float64(m.Better), secondary: true}
-		c := j.change(pairs)
+		m := measured(d.PerCommit())
+		m.secondary = true
+		c := m.change(pairs)
 		counts := func(r *result.Result) bool { _, ok := r.ProtocolExtra[d.Alias]; return ok }
-		if m.Better == metric.Neither || !slices.ContainsFunc(old, counts) || !slices.ContainsFunc(new, counts) {
+		if d.Better == metric.Neither || !slices.ContainsFunc(old, counts) || !slices.ContainsFunc(new, counts) {
 			c.sign, c.DF = 0, 0
 		}
-		if c.sign != 0 || c.exceeds(tolerance) {
+		if c.sign != 0 || c.exceeds(tolerance.Of(m)) {
 			changes = append(changes, c)
 		}
 	}

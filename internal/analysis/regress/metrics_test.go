@@ -27,7 +27,7 @@ func TestVarianceWithinRuns(t *testing.T) {
 		"wide share":        {abortMetric, edited(withError(0.3)), edited(withError(0.4)), 0.25},
 		"Poisson":           {rateMetric, edited(window, commits(16), rate(8)), edited(window, commits(0), rate(0)), 17. / 4},
 		"logarithmic":       {tailLatency, edited(half(2000)), edited(half(3000), p99(1000)), 5 * math.Ln2 * math.Ln2 / t2},
-		"never has its own": {classTail("long"), edited(withError(3)), edited(withError(3)), unknown},
+		"never has its own": {groupTail("long"), edited(withError(3)), edited(withError(3)), unknown},
 	} {
 		got, known := c.metric.variance(pair{c.old, c.new})
 		if !known {
@@ -89,7 +89,7 @@ func crashed(a result.Availability) edit {
 // further returns the old value, the new value, the floor and the sign of each metric beyond the main ones.
 func further(old, new edit) map[string][]float64 {
 	all := map[string][]float64{}
-	for _, c := range changesOf(zip(fiveSeeds(old), fiveSeeds(new)), 0.05)[4:] {
+	for _, c := range changesOf(zip(fiveSeeds(old), fiveSeeds(new)), Uniform(0.05))[4:] {
 		all[c.Name] = []float64{c.Old, c.New, c.floor, c.sign}
 	}
 	return all
@@ -112,8 +112,9 @@ func TestValuesOfClassTails(t *testing.T) {
 	a := result.Class{Name: "a", Committed: 1, Latency: result.Latency{P99NS: 10}}
 	b := result.Class{Name: "b", Committed: 1, Latency: result.Latency{P99NS: 20}}
 	expect(t, "one class", further(classes(a), classes(a)), nil)
-	expect(t, "starved", further(classes(a, b), classes(a, result.Class{Name: "b", Starved: 1})), map[string][]float64{
+	expect(t, "starved", further(classes(a, b), classes(a, result.Class{Name: "b", Starved: 1, Unfinished: 1})), map[string][]float64{
 		"p99 latency of a": {10, 10, 1, -1}, "p99 latency of b": {20, 900, 1, -1},
+		"throughput of a": {1e9 / 900, 1e9 / 900, 0, 1}, "throughput of b": {1e9 / 900, 0, 0, 1}, "starved share of b": {0, 1, 0, -1},
 	})
 	expect(t, "absent", further(classes(a, b), classes(a))["p99 latency of b"], []float64{0, 0, 0, -1})
 }

@@ -61,7 +61,7 @@ func pairSeeds(old, new []*result.Result) []pair {
 // CompareNearest is like Compare, for results whose settings or seeds need not match, as after an edit of a
 // spec. Each new configuration is compared with the old one that differs from it in the fewest settings, and no
 // run counts as missing. Neither old nor new may be empty.
-func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
+func CompareNearest(old, new []*result.Result, tolerance Tolerance) *Report {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = prepare(old), prepare(new)
 	settings := result.SettingNames(slices.Concat(old, new))

@@ -49,7 +49,7 @@ func TestRunsWithoutACounterpart(t *testing.T) {
 		"ops 1 seed 3": "the old and the new runs have no seed in common",
 		"ops 3 seed 1": "no new run matches the settings of a baseline run: none has ops 1",
 	} {
-		_, err := Compare(old, runsWith(new), 0)
+		_, err := Compare(old, runsWith(new), Uniform(0))
 		expect(t, new, fmt.Sprint(err), want)
 	}
 }
@@ -73,12 +73,12 @@ func TestSettingsThatDifferFromTheNearestRun(t *testing.T) {
 		},
 		"all protocols": {runsWith("protocol a logic client"), runsWith("protocol a logic node"), []SettingChange{change("logic", "client", "node")}},
 	} {
-		rep := CompareNearest(c.old, c.new, 0)
+		rep := CompareNearest(c.old, c.new, Uniform(0))
 		expect(t, name, []any{rep.Settings, rep.Same}, []any{c.want, len(c.new)})
 	}
 	a, b := runsWith("protocol a"), runsWith("protocol b")
 	expect(t, "naming", compared(t, a, b).Naming, Naming{Changed: []string{"protocol"}, Protocol: new(change("protocol", "a", "b"))})
-	expect(t, "naming of the nearest", CompareNearest(a, b, 0).Naming.Protocol, nil)
+	expect(t, "naming of the nearest", CompareNearest(a, b, Uniform(0)).Naming.Protocol, nil)
 }
 
 func TestEditsOfSQLFiles(t *testing.T) {

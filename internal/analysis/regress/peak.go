@@ -52,7 +52,7 @@ func (p pair) followsPeak(setting string) bool {
 
 // comparableChanges is like changesOf, but if a search has moved the load, it keeps only the test of throughput.
 // Every other metric depends on the load: a faster system peaks at more clients, where its latency may well be higher.
-func comparableChanges(pairs []pair, tolerance float64) []Change {
+func comparableChanges(pairs []pair, tolerance Tolerance) []Change {
 	changes := changesOf(pairs, tolerance)
 	if !pairs[0].loadMoved() {
 		return changes
@@ -70,7 +70,7 @@ func comparableChanges(pairs []pair, tolerance float64) []Change {
 // allowFor makes the test of c ignore a difference of up to the given share of the larger value.
 func (c *Change) allowFor(share float64) {
 	c.Allowance = float64(share * max(c.Old, c.New))
-	c.shift = math.Copysign(max(0, math.Abs(c.shift)-c.Allowance), c.shift)
+	c.discount(c.Allowance)
 	c.sustained = c.sustained && share == 0
 }
 

@@ -70,7 +70,7 @@ func TestComparePeaks(t *testing.T) {
 			nil,
 		},
 	} {
-		report, err := regress.Compare(c.old, c.new, 0.05)
+		report, err := regress.Compare(c.old, c.new, regress.Uniform(0.05))
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -88,7 +88,7 @@ func TestComparePeaks(t *testing.T) {
 
 func TestLargeLossOnTheSameCurveIsInconclusive(t *testing.T) {
 	m := fake.LoadModel{Capacity: 10_000, Tail: 3}
-	report, err := regress.Compare(m.Peak(66, "p99 < 50ms"), m.Peak(30, "p99 < 50ms"), 0.05)
+	report, err := regress.Compare(m.Peak(66, "p99 < 50ms"), m.Peak(30, "p99 < 50ms"), regress.Uniform(0.05))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +108,7 @@ func TestPeaksArePairedByTheirOwnSettings(t *testing.T) {
 		}
 		return runs
 	}
-	report, err := regress.Compare(atLoads(2000, 2100), atLoads(2200, 2000), 0.05)
+	report, err := regress.Compare(atLoads(2000, 2100), atLoads(2200, 2000), regress.Uniform(0.05))
 	if err != nil || report.Worse() || report.Different != 10 {
 		t.Errorf("error %v, changes %+v", err, report)
 	}

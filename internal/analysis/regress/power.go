@@ -51,7 +51,7 @@ func (c *Change) power(run *result.Result, family int) Power {
 // Forecast returns the power of a future comparison with these results as its baseline. Only the Tolerance, Naming,
 // Tests and Power of the report are meaningful. It assumes the hardest case: that every configuration changes, and that
 // the change alters every random draw, so that pairing by seed removes no variance. results must not be empty.
-func Forecast(results []*result.Result, tolerance float64) *Report {
+func Forecast(results []*result.Result, tolerance Tolerance) *Report {
 	rep := CompareNearest(results, results, tolerance)
 	groups := configurations(result.SettingNames(results), result.Printable(results))
 	throughputs := make([]Change, len(groups))

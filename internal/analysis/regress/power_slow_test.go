@@ -52,9 +52,9 @@ func TestDetectableLossHasItsStatedPower(t *testing.T) {
 		random := rand.New(rand.NewPCG(1, uint64(c.seeds)))
 		detected := func(fraction float64, trials int) (share float64) {
 			for range trials {
-				rep := &Report{Tolerance: c.tolerance}
+				rep := &Report{Tolerance: Uniform(c.tolerance)}
 				old := noisyRuns(random, c.seeds, mean, c.sd, c.intervals)
-				loss := fraction * Forecast(old, c.tolerance).Power[0].DetectableLoss(c.tolerance)
+				loss := fraction * Forecast(old, Uniform(c.tolerance)).Power[0].DetectableLoss(c.tolerance)
 				new := noisyRuns(random, c.seeds, mean*(1-loss), c.sd, c.intervals)
 				pairs := make([]pair, c.seeds)
 				for i := range pairs {

@@ -70,9 +70,9 @@ func TestForecastOfKnownVariances(t *testing.T) {
 		forecastRuns("d", stats.NoInterval, 999, 1001),
 		forecastRuns("e", stats.NoInterval, 0, 0),
 		forecastRuns("f", stats.NoInterval, 1000), // the only one without a test
-	), 0.05)
-	if rep.Tests != 5 || len(rep.Power) != 6 || rep.Tolerance != 0.05 {
-		t.Fatalf("%d tests of %d configurations at a tolerance of %g", rep.Tests, len(rep.Power), rep.Tolerance)
+	), Uniform(0.05))
+	if rep.Tests != 5 || len(rep.Power) != 6 || rep.Tolerance.Default != 0.05 {
+		t.Fatalf("%d tests of %d configurations at a tolerance of %g", rep.Tests, len(rep.Power), rep.Tolerance.Default)
 	}
 	expected := func(seeds int, err, alpha, df, testDF float64) Power {
 		critical, ratio := err*upperT(alpha/5, testDF), distuv.F{D1: df, D2: df}.Quantile(0.9)

@@ -1,6 +1,7 @@
 package regress
 
 import (
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
 )
@@ -13,7 +14,7 @@ type Report struct {
 	// ValuesUnknown those that lack a value digest on one side.
 	ValuesDiffer, ValuesUnknown int
 
-	Tolerance float64
+	Tolerance Tolerance
 	Commits   [2]string // the source revisions of the old and the new program
 	Versions  [2]string // their major and minor versions
 	Settings  []SettingChange
@@ -26,12 +27,12 @@ type Report struct {
 	Unjudged bool                   // a metric has changed, but cannot be tested with a single seed
 
 	Findings    []Finding // the confirmed regressions and the new failures
-	Unconfirmed []Finding // metrics that got much worse, but could not be confirmed as regressions
+	Unconfirmed []Finding // large losses that are not confirmed, and differences that another version may explain
 	Missing     []Finding // the runs that only the old results have
 	Speed       *Speed    // nil unless it was measured
 }
 
-// Worse reports whether a metric has regressed, a run has started to fail, or a run is missing.
+// Worse reports whether a metric has regressed, the work differs, a run has started to fail, or a run is missing.
 func (rep *Report) Worse() bool { return len(rep.Findings)+len(rep.Missing) > 0 }
 
 // Regressions returns the number of configurations in which a metric has regressed.
@@ -55,12 +56,14 @@ type FindingKind int
 
 // The kinds.
 const (
-	Regressed     FindingKind = iota // metrics are significantly worse
-	LargeLoss                        // metrics are much worse, but not significantly
-	NewlyFailed                      // the run fails, and its counterpart did not
-	MissingRun                       // old runs have no counterpart
-	SlowerProgram                    // the new program takes more CPU time
-	NoPeak                           // no load is sustained and meets the condition of a peak any more
+	Regressed      FindingKind = iota // metrics are significantly worse
+	LargeLoss                         // metrics are much worse, but not significantly
+	NewlyFailed                       // the run fails, and its counterpart did not
+	MissingRun                        // old runs have no counterpart
+	SlowerProgram                     // the new program takes more CPU time
+	NoPeak                            // no load is sustained and meets the condition of a peak any more
+	DifferentWork                     // the sides differ in which requests they commit
+	BecameUnstable                    // the new side does not sustain a load that the old one did
 )
 
 // Finding is one reason why a comparison does not pass.
@@ -69,6 +72,7 @@ type Finding struct {
 	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
 	Changes []*Change        // the metrics of a regression, confirmed or not
 	Cause   *Cause           // nil unless Changes is set; empty if the loads differ
+	Caveat  caveat.Caveat    // set for DifferentWork and BecameUnstable
 	Command string           // the command that repeats the runs
 }
 
@@ -84,8 +88,11 @@ type ChangedConfiguration struct {
 	New     []*result.Result
 	Changes []Change    // throughput first
 	Load    *LoadChange // nil unless a search chose a load, and the outcome has changed
+	Caveats caveat.List // of both sides, without those that are findings
+	pairs   []pair
+	work    workChange
 
-	// These are set only if the configuration has no finding.
+	// These are set only if the configuration has neither a regression nor a large loss.
 	Possible  []*Change // the unconfirmed losses
 	Tolerated []*Change // the significant losses that do not exceed the tolerance
 	Improved  []*Change // the significant gains that exceed it
@@ -100,14 +107,14 @@ func (r *ChangedConfiguration) SharedLoad() string {
 	return ""
 }
 
-// where returns the changes for which keep is true.
+// where returns the changes for which keep is true, without those of groups that only repeat their total.
 func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
 	for i := range r.Changes {
 		if keep(&r.Changes[i]) {
 			kept = append(kept, &r.Changes[i])
 		}
 	}
-	return kept
+	return withoutEchoes(kept)
 }
 
 // AddSpeed adds the comparison of the two programs' CPU times to the report. command repeats that measurement.

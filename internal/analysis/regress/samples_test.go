@@ -97,7 +97,7 @@ func kinds(findings []Finding) (all []FindingKind) {
 
 func compared(t *testing.T, old, new []*result.Result) *Report {
 	t.Helper()
-	rep, err := Compare(old, new, DefaultTolerance)
+	rep, err := Compare(old, new, Uniform(DefaultTolerance))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -88,9 +88,9 @@ func TestCompareTails(t *testing.T) {
 		{"requests queue behind a stall", queueing, []int64{10}, []int64{500}, inconclusive, "mean latency +4900%"},
 		{"the new interval exceeds the old mean", narrowLatency, []int64{10}, []int64{500}, regression, "REGRESSION 2pl: mean latency"},
 		{"nothing to test", faultedRate, []int64{100}, []int64{99}, pass, "No metric could be tested."},
-		{"a class stops committing", class, []int64{50}, []int64{0}, inconclusive, "p99 latency of long"},
+		{"a class stops committing", class, []int64{50}, []int64{0}, regression, "committed no request of class long"},
 	} {
-		got, err := regress.Compare(fake.Seeds("a", c.set, c.old...), fake.Seeds("b", c.set, c.new...), 0.05)
+		got, err := regress.Compare(fake.Seeds("a", c.set, c.old...), fake.Seeds("b", c.set, c.new...), regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -88,7 +88,7 @@ func TestCompare(t *testing.T) {
 		"a setting of later":     {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("a", 100, 1, "turbo", "on")}, false, "turbo – → on\n1 run, identical"},
 		"a setting of one row":   {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("c", 1, 1, "param", map[string]string{"2pl.victim": "oldest"}), fake.Run("b", 1, 1, "protocol", "to")}, false, "param – → 2pl.victim=oldest\n1 of 2 runs identical"},
 	} {
-		got, err := regress.Compare(c.old, c.new, 0.05)
+		got, err := regress.Compare(c.old, c.new, regress.Uniform(0.05))
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
@@ -97,11 +97,11 @@ func TestCompare(t *testing.T) {
 			t.Errorf("%s: worse %v, want %v and %q:\n%s", name, got.Worse(), c.worse, c.want, text)
 		}
 	}
-	if _, err := regress.Compare([]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1, "protocol", "occ")}, 0); err == nil {
+	if _, err := regress.Compare([]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1, "protocol", "occ")}, regress.Uniform(0)); err == nil {
 		t.Error("nothing in common, and no error")
 	}
 	var mismatch *regress.SeedMismatchError
-	if _, err := regress.Compare(seeds("a", 1, 2), seeds("a", 1, 2, 3, 4)[2:], 0); !errors.As(err, &mismatch) || !strings.Contains(changes.SeedMismatch(mismatch), "seed 1, 2 and the new results have seed 3, 4") {
+	if _, err := regress.Compare(seeds("a", 1, 2), seeds("a", 1, 2, 3, 4)[2:], regress.Uniform(0)); !errors.As(err, &mismatch) || !strings.Contains(changes.SeedMismatch(mismatch), "seed 1, 2 and the new results have seed 3, 4") {
 		t.Errorf("no seed in common: %v", err)
 	}
 }
@@ -115,11 +115,11 @@ func TestCompareJudgesTogether(t *testing.T) {
 		new = append(new, fake.Run("b", 100, 5, "protocol", fmt.Sprint("p", i)))
 	}
 	new[3] = fake.Run("b", 87, 5, "protocol", "p3")
-	alone, err := regress.Compare(old[3:4], new[3:4], 0.05)
+	alone, err := regress.Compare(old[3:4], new[3:4], regress.Uniform(0.05))
 	if err != nil {
 		t.Fatal(err)
 	}
-	among, err := regress.Compare(old, new, 0.05)
+	among, err := regress.Compare(old, new, regress.Uniform(0.05))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestSeedsToTell(t *testing.T) {
 		for _, r := range slices.Concat(old, new) {
 			r.Latency.MeanNS = 1e7 // it is the throughput alone that changes
 		}
-		c, err := regress.Compare(old, new, 0.05)
+		c, err := regress.Compare(old, new, regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -176,7 +176,7 @@ func TestCompareVersions(t *testing.T) {
 		old, new string
 		worse    bool
 	}{{"0.2.0", "0.2.1", true}, {"", "0.2.0", false}, {"0.2.0", "0.3.0", false}} {
-		report, err := regress.Compare(run(c.old, 1000), run(c.new, 100), 0.05)
+		report, err := regress.Compare(run(c.old, 1000), run(c.new, 100), regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -197,7 +197,7 @@ func TestCompareKeepsStarvationDefinitionsApart(t *testing.T) {
 		if c.byAttempts {
 			before.Starvation = nil
 		}
-		report, err := regress.Compare([]*result.Result{before}, []*result.Result{after}, 0.02)
+		report, err := regress.Compare([]*result.Result{before}, []*result.Result{after}, regress.Uniform(0.02))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -248,7 +248,7 @@ func TestCompareNearest(t *testing.T) {
 			[]string{"to, fsync 1ms: throughput −50%"},
 		},
 	} {
-		got := regress.CompareNearest(c.old, c.new, 0.05)
+		got := regress.CompareNearest(c.old, c.new, regress.Uniform(0.05))
 		found := slices.EqualFunc(view(got, layout.ScreenWidth).FindingLines(), c.losses, func(line, loss string) bool { return strings.HasPrefix(line, "REGRESSION  "+loss) })
 		if changes.Settings(got) != c.settings || !found {
 			t.Errorf("want %q and %q:\n%s", c.settings, c.losses, view(got, layout.ScreenWidth).Text())
@@ -275,7 +275,7 @@ func TestCompareCounters(t *testing.T) {
 		{2, lowerIsBetter, lowerIsBetter, "inconclusive", false},
 		{1, lowerIsBetter, lowerIsBetter, "needs more seeds", false},
 	} {
-		report, err := regress.Compare(fake.WithCounter("a", c.seeds, 2000, c.old), fake.WithCounter("b", c.seeds, 4000, c.new), 0.05)
+		report, err := regress.Compare(fake.WithCounter("a", c.seeds, 2000, c.old), fake.WithCounter("b", c.seeds, 4000, c.new), regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -310,7 +310,7 @@ func TestCompareNamesTheSlowerProgram(t *testing.T) {
 	} {
 		old, new := fake.Run("a", 100, 3), fake.Run("a", 100, 3)
 		old.Version, new.Version = "0.2.0", c.version
-		report, err := regress.Compare([]*result.Result{old}, []*result.Result{new}, 0.05)
+		report, err := regress.Compare([]*result.Result{old}, []*result.Result{new}, regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}

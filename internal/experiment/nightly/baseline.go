@@ -190,9 +190,11 @@ func (b *baseline) match(tonight []*reports.Result) []regress.Match {
 
 // admissible returns the added runs that may join the baseline. Further seeds of a configuration may do so only while
 // it performs as it did on the baseline's night, or the difference between the two nights would count as noise.
-func admissible(added []*reports.Result, matches []regress.Match, tolerance float64) []*reports.Result {
+func admissible(added []*reports.Result, matches []regress.Match, tolerance regress.Tolerance) []*reports.Result {
 	unchanged := []regress.Assessment{regress.NotAssessed, regress.NotSignificant, regress.WithinTolerance}
-	differs := func(c regress.Change) bool { return c.Size() > tolerance && !slices.Contains(unchanged, c.Assessment) }
+	differs := func(c regress.Change) bool {
+		return c.Size() > tolerance.Of(c.Metric) && !slices.Contains(unchanged, c.Assessment)
+	}
 	moved := map[string]bool{}
 	for _, m := range matches {
 		for _, changed := range regress.CompareMatched([]regress.Match{{Old: m.Old[:1], New: m.New}}, tolerance).Changed {

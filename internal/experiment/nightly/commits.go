@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
-	"interleave/internal/render/changes"
 )
 
 // maxCommits is how many commits a report or an entry lists.
@@ -86,15 +86,15 @@ func (r *report) commits(s *suspectRange, tonight, pkg string) {
 
 // bisection returns the commands that find the first bad commit, by comparing each commit's
 // results or CPU time with those of the last good one.
-func bisection(good, bad, pkg string, s *suspectRange, tolerance float64) string {
+func bisection(good, bad, pkg string, s *suspectRange, tolerance regress.Tolerance) string {
 	good, _, _ = strings.Cut(good, ",")
 	bad, _, _ = strings.Cut(bad, ",")
 	flags := "--pairs 1 "
 	if s.cpuTime {
 		flags = ""
 	}
-	if tolerance != regress.DefaultTolerance {
-		flags += "--tolerance " + changes.Tolerance(tolerance) + " "
+	if tolerance.Default != regress.DefaultTolerance || tolerance.Metrics != nil {
+		flags += shell.Join("--tolerance", tolerance.String()) + " "
 	}
 	return "git checkout -q " + good[:min(12, len(good))] + " && go build -o /tmp/good " + pkg + " && git checkout -q -\n" +
 		"git bisect start " + bad[:min(12, len(bad))] + " " + good[:min(12, len(good))] + "\n" +

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/regress"
 )
 
 // fakeGit installs a git whose commits are consecutive numbers.
@@ -35,7 +37,7 @@ func TestRangesOfCommits(t *testing.T) {
 			t.Errorf("%+v:\n%s", c, text)
 		}
 	}
-	wantText(t, bisection("a", "b", ".", &suspectRange{cpuTime: true}, 0.05), "compare /tmp/good")
+	wantText(t, bisection("a", "b", ".", &suspectRange{cpuTime: true}, regress.Uniform(0.05)), "compare /tmp/good")
 }
 
 func TestSuspectsStartAtTheLastGoodNight(t *testing.T) {

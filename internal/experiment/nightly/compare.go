@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
+	"interleave/internal/render/caveattext"
 	"interleave/reports"
 	"interleave/sim"
 )
@@ -65,9 +66,11 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	n.entry.Verdict = r.verdict().stored
 	n.entry.Edit = r.edit()
+	n.entry.Caveats = caveattext.Footnotes(r.caveats())
 	if !r.passes() {
 		n.entry.Findings = r.reasons()
-		n.entry.Summary = strings.Join(r.briefReasons(1), "; ")
+		unlike := r.unlike()
+		n.entry.Summary = strings.Join(append(r.briefReasons(1), unlike[:min(1, len(unlike))]...), "; ")
 	}
 	if text := n.sizer.outcome(n.results); text != "" {
 		r.inform("Run lengths", text)
@@ -77,7 +80,7 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	r.forecast = r.view(regress.Forecast(n.reference, n.job.Tolerance))
 	r.shortfall = n.sizer.shortfall(n.reference, r.forecast.Report)
-	r.finish(last)
+	r.finish(&n.entry, last)
 	return nil
 }
 
@@ -180,6 +183,9 @@ func (n *night) compareMetrics(title string, matches []regress.Match) metricsOf 
 			break
 		}
 	}
+	if slices.ContainsFunc(rep.Changed, func(c regress.ChangedConfiguration) bool { return c.Repaired() }) {
+		r.announce(title, "Requests that the baseline lost now commit. Use --accept to require that.")
+	}
 	if rep.Findings != nil {
 		f, since := rep.Findings[0], d.baseline()
 		if f.Changes != nil {
@@ -274,7 +280,11 @@ func (n *night) compareWithPrevious(e *entry) {
 	}
 	rep := regress.CompareMatched(matches, n.job.Tolerance)
 	if rep.Worse() && r.findings == nil || rep.Inconclusive() && r.passes() {
-		r.announce(title, "That night had better results, but they were not a confirmed improvement.")
+		if slices.ContainsFunc(rep.Findings, func(f regress.Finding) bool { return f.Kind == regress.DifferentWork }) {
+			r.announce(title, "That night did different work, so its results are not comparable.")
+		} else {
+			r.announce(title, "That night had better results, but they were not a confirmed improvement.")
+		}
 		return
 	}
 	r.table(comparison{title: title, View: r.view(rep), cause: causeOf(rep, n.executableSince(e.ID))})
@@ -299,7 +309,7 @@ func repeatsAll(old, tonight []*reports.Result) bool {
 // compareVersions compares the runs that an earlier version's results have in common with tonight's, or
 // all if there are none. A run keeps its command if the spec takes the new defaults, and its settings
 // if the spec pins the version.
-func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress.Report {
+func compareVersions(old, tonight []*reports.Result, tolerance regress.Tolerance) *regress.Report {
 	commands, matched := map[string]bool{}, map[string]bool{}
 	for _, r := range tonight {
 		commands[runset.RequestedCommand(r)] = true
@@ -318,6 +328,6 @@ func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress
 
 // sameSeries reports whether two results come from versions with the same costs and defaults.
 func sameSeries(a, b *reports.Result) bool {
-	changes, err := regress.Compare([]*reports.Result{a}, []*reports.Result{b}, 0)
+	changes, err := regress.Compare([]*reports.Result{a}, []*reports.Result{b}, regress.Tolerance{})
 	return err == nil && changes.Comparable()
 }

@@ -55,8 +55,11 @@ const (
 
 var errLocked = errors.New("locked by another nightly job")
 
-// open locks the directory, creating it if necessary, and reads its history.
-func open(root string) (*directory, error) {
+var reportFiles = []string{"report.txt", "report.md"}
+
+// open locks the directory, creating it if necessary, and reads its history. It removes the outdated files before it
+// writes anything, because on a full disk they could not be replaced.
+func open(root string, outdated ...string) (*directory, error) {
 	d := &directory{root: root}
 	err := os.MkdirAll(d.path(nightsDir), 0o777)
 	if err != nil {
@@ -64,6 +67,9 @@ func open(root string) (*directory, error) {
 	}
 	if d.lock, err = lockFile(d.path("lock")); err != nil {
 		return nil, fmt.Errorf("%s: %w", root, err)
+	}
+	for _, name := range outdated {
+		_ = os.Remove(d.path(name)) // if it cannot be replaced either, writing it reports the error
 	}
 	if err := d.load(); err != nil {
 		d.close()

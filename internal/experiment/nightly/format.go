@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/units"
 	"interleave/internal/render/changes"
 	"interleave/internal/render/label"
@@ -52,10 +53,8 @@ func (r *report) summary(limit int) string {
 	for _, reason := range r.briefReasons(limit) {
 		write("Verdict", printer.Wrap("  "+reason))
 	}
-	for _, c := range r.comparisons {
-		if c.ofBaseline {
-			write(c.title, c.brief(limit))
-		}
+	for _, c := range r.sinceBaseline() {
+		write(c.title, c.brief(limit))
 	}
 	for _, c := range r.comparisons {
 		if !c.ofBaseline {
@@ -94,15 +93,36 @@ func (r *report) briefReasons(limit int) []string {
 	if n := r.regressions(); n > 0 {
 		lines = append(lines, units.Plural(n, "configuration")+" regressed since the baseline")
 	}
+	if n := len(r.unlike()); n > 0 {
+		lines = append(lines, units.Plural(n, "change")+" in work or stability since the baseline")
+	}
 	return append(lines, r.problems...)
+}
+
+// sinceBaseline returns the comparisons with the baseline.
+func (r *report) sinceBaseline() []comparison {
+	return slices.DeleteFunc(slices.Clone(r.comparisons), func(c comparison) bool { return !c.ofBaseline })
+}
+
+// unlike describes the configurations that do different work than the baseline, or have become unstable.
+func (r *report) unlike() (lines []string) {
+	for _, c := range r.sinceBaseline() {
+		lines = append(lines, c.UnlikeLines()...)
+	}
+	return lines
+}
+
+func (r *report) caveats() (all caveat.List) {
+	for _, c := range r.sinceBaseline() {
+		all = append(all, c.Caveats()...)
+	}
+	return all
 }
 
 // regressions counts the configurations that have regressed since the baseline.
 func (r *report) regressions() (n int) {
-	for _, c := range r.comparisons {
-		if c.ofBaseline {
-			n += c.Regressions()
-		}
+	for _, c := range r.sinceBaseline() {
+		n += c.Regressions()
 	}
 	return n
 }

@@ -2,11 +2,14 @@ package nightly
 
 import (
 	"errors"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -63,7 +66,7 @@ func TestLossBelowTheTolerance(t *testing.T) {
 
 func TestBisectionUsesTheTolerance(t *testing.T) {
 	for tolerance, want := range map[float64]string{0.05: "--pairs 1 /tmp/good", 0.025: "--pairs 1 --tolerance 2.5% /tmp/good"} {
-		wantText(t, bisection("a", "b", ".", &suspectRange{settings: "--seed 1"}, tolerance), want)
+		wantText(t, bisection("a", "b", ".", &suspectRange{settings: "--seed 1"}, regress.Uniform(tolerance)), want)
 	}
 }
 
@@ -122,5 +125,19 @@ func TestManyRegressionsFitOneScreen(t *testing.T) {
 	f.accept("slower")
 	if text := f.summary(ErrRegression); !strings.Contains(text, "lost update") || strings.Contains(text, "--accept") {
 		t.Errorf("want the failure, which a new baseline does not remove: %s", text)
+	}
+}
+
+// A job can fail before it writes anything, as on a full disk. Here it cannot open its history.
+func TestReportIsDatedAndDoesNotOutliveItsNight(t *testing.T) {
+	f := newFixture(t)
+	f.expect(nil, "This night ran at 2027-01-02 02:00 UTC.")
+	must(t, os.Remove(filepath.Join(f.dir, historyFile)))
+	must(t, os.Mkdir(filepath.Join(f.dir, historyFile), 0o700))
+	if _, err := f.run(t.Context()); err == nil {
+		t.Fatal("the job completed")
+	}
+	if left, _ := filepath.Glob(filepath.Join(f.dir, "report.*")); left != nil {
+		t.Errorf("the previous night's %v remain", left)
 	}
 }

@@ -41,6 +41,9 @@ type entry struct {
 	Regressed metricsOf `json:"regressed,omitempty"`
 	Improved  metricsOf `json:"improved,omitempty"` // only what new seeds have confirmed
 	Lengths   *lengths  `json:"lengths,omitempty"`
+
+	Tolerances map[string]float64 `json:"tolerances,omitempty"` // of the metrics that have their own
+	Caveats    []string           `json:"caveats,omitempty"`    // of the comparison with the baseline, a line for each kind
 }
 
 // These are the values of entry.Verdict.

@@ -72,7 +72,7 @@ func newSizer(j *Job, h *history, b *baseline) *sizer {
 // resume adopts the choices of the earlier nights that had tonight's budget and tolerance.
 func (s *sizer) resume(h *history, b *baseline) {
 	j := s.job
-	l := &lengths{cmp.Or(j.Budget, DefaultBudget), j.Tolerance, map[string]int{}}
+	l := &lengths{cmp.Or(j.Budget, DefaultBudget), j.Tolerance.Of(regress.Throughput), map[string]int{}}
 	if b != nil && j.Budget == 0 {
 		automatic := func(r *reports.Result) bool { return r.Settings().ExtendsRequests }
 		if old := h.baseline().Lengths; old != nil {
@@ -222,7 +222,7 @@ type demand struct {
 func (s *sizer) demands(results []*reports.Result, forecast *regress.Report) (all []demand) {
 	growths := map[string]float64{}
 	for _, p := range forecast.Power {
-		growths[keyOf(p.Run)] = growth(p, forecast.Tolerance)
+		growths[keyOf(p.Run)] = growth(p, forecast.Tolerance.Of(regress.Throughput))
 	}
 	for _, runs := range byConfiguration(results) {
 		d := demand{growth: growths[keyOf(runs[0])]}
@@ -362,5 +362,5 @@ func (s *sizer) shortfall(results []*reports.Result, forecast *regress.Report) s
 		reason = "The budget is too small"
 	}
 	return fmt.Sprintf("%s to detect a loss of %s in %s: run a night with %s, and accept it.",
-		reason, units.Share(enoughLoss*forecast.Tolerance), units.Plural(growing, "configuration"), prose.Unbroken("--budget "+strconv.Itoa(budget)))
+		reason, units.Share(enoughLoss*forecast.Tolerance.Of(regress.Throughput)), units.Plural(growing, "configuration"), prose.Unbroken("--budget "+strconv.Itoa(budget)))
 }

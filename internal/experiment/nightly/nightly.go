@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
@@ -45,9 +46,9 @@ type Job struct {
 	Package    string // import path of its main package, if that is in another module
 	Invocation string // the shell words that start such a program
 
-	Tolerance float64 // as in regress.Compare
-	Exact     bool    // a run that is not identical to the baseline's fails the night
-	Budget    int     // for the lengths of runs, in millions of operations; 0 for that of the baseline
+	Tolerance regress.Tolerance
+	Exact     bool // a run that is not identical to the baseline's fails the night
+	Budget    int  // for the lengths of runs, in millions of operations; 0 for that of the baseline
 
 	Benchmark []string // arguments of simulate run for the CPU time benchmark; nil to time the runs of Spec
 	Pairs     int      // of timings; at least one
@@ -61,7 +62,7 @@ type Job struct {
 // Run executes and records the night. It returns ErrRegression or ErrInconclusive if the night does
 // not pass, and another error if the job did not complete.
 func (j *Job) Run(ctx context.Context) error {
-	d, err := open(j.Dir)
+	d, err := open(j.Dir, reportFiles...)
 	if err != nil {
 		return err
 	}
@@ -102,12 +103,23 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
+	known := results
+	if n.baseline != nil { // a class that has vanished is a finding, and not a mistake in the tolerance
+		known = append(n.baseline.original(), results...)
+	}
+	if err := j.Tolerance.Check(known); err != nil {
+		return nil, err
+	}
 	if n.results, err = d.stage(j.Executable, results, j.Commit); err != nil {
 		return nil, err
 	}
 	n.entry = entry{
-		Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Defaults: defaults, Commit: j.Commit, Tolerance: &j.Tolerance,
+		Version: historyVersion, Time: timestamp(j.Now()), Simulator: sim.Version, Defaults: defaults, Commit: j.Commit,
+		Tolerance: &j.Tolerance.Default, Tolerances: map[string]float64{},
 		Lengths: n.sizer.tonight, Runs: summarize(n.sizer.asSpecified(n.results)),
+	}
+	for _, own := range j.Tolerance.Metrics {
+		n.entry.Tolerances[own.Metric.String()] = own.Share
 	}
 	n.entry.ID = d.newID(&n.entry)
 	err = n.compare(ctx)
@@ -139,7 +151,7 @@ func ReportFailure(dir string, cause error) error {
 }
 
 func replaceReport(dir, why string) error {
-	d, err := open(dir)
+	d, err := open(dir, reportFiles...)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
@@ -101,7 +102,7 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 	j := Job{
 		Dir: f.dir, Spec: s, Runs: runs, Executable: executable, Build: "build " + f.executable, Pairs: 3,
 		Pool:      pool.Pool{Engine: after(f.engine, func(spec.Run, *reports.Result) { f.executed++ }), Parallel: 1, Log: io.Discard},
-		Tolerance: f.tolerance, Exact: f.exact, Format: f.format,
+		Tolerance: regress.Uniform(f.tolerance), Exact: f.exact, Format: f.format,
 		Budget: f.budget, Benchmark: f.benchmark, Invocation: f.invocation, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}

@@ -47,7 +47,7 @@ func alarms(t *testing.T, old, new [][]*reports.Result) (regressions, inconclusi
 			if was[0] == is[0] {
 				continue
 			}
-			rep, err := regress.Compare(was, is, regress.DefaultTolerance)
+			rep, err := regress.Compare(was, is, regress.Uniform(regress.DefaultTolerance))
 			must(t, err)
 			if comparisons++; rep.Worse() {
 				regressions++

@@ -31,7 +31,7 @@ func TestStatedLossIsDetectedInSimulatedRuns(t *testing.T) {
 		random, detected, stated := rand.New(rand.NewPCG(1, 2)), 0, 0.0
 		for range trials {
 			random.Shuffle(len(pool), func(i, j int) { pool[i], pool[j] = pool[j], pool[i] })
-			loss := regress.Forecast(pool[:seeds], tolerance).Power[0].DetectableLoss(tolerance)
+			loss := regress.Forecast(pool[:seeds], regress.Uniform(tolerance)).Power[0].DetectableLoss(tolerance)
 			var slower []*reports.Result
 			for _, r := range pool[seeds : 2*seeds] {
 				scaled := *r
@@ -39,7 +39,7 @@ func TestStatedLossIsDetectedInSimulatedRuns(t *testing.T) {
 				slower = append(slower, &scaled)
 			}
 			stated += loss / trials
-			if regress.CompareNearest(pool[:seeds], slower, tolerance).Changed[0].Changes[0].Assessment == regress.Regression {
+			if regress.CompareNearest(pool[:seeds], slower, regress.Uniform(tolerance)).Changed[0].Changes[0].Assessment == regress.Regression {
 				detected++
 			}
 		}

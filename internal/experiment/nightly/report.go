@@ -233,7 +233,7 @@ func (r *report) passes() bool { return r.verdict().err == nil }
 func (r *report) reasons() []string { return slices.Concat(r.findings, r.remarks) }
 
 // finish puts the verdict and the next steps before the details. last is the previous night, or nil.
-func (r *report) finish(last *entry) {
+func (r *report) finish(tonight, last *entry) {
 	j := r.job
 	text, markdown := r.text.String(), r.markdown.String()
 	r.text.Reset()
@@ -261,6 +261,8 @@ func (r *report) finish(last *entry) {
 	}
 	r.text.WriteString(text)
 	r.markdown.WriteString(markdown)
+	// A later job that cannot write to the directory leaves this report in place.
+	r.paragraph("Date", "This night ran at "+minute(tonight.Time)+" UTC.")
 	fmt.Fprintf(&r.text, "Trend report: %s\n", filepath.Join(j.Dir, trendFile))
 }
 
@@ -269,7 +271,7 @@ const powerTitle, acceptTitle = "Statistical power", "If the change is intended"
 // power states which loss the tolerance and the seeds can detect. It says how to detect smaller ones, unless the
 // night has failed or a comparison has more specific advice.
 func (r *report) power() string {
-	text := r.forecast.DetectableLoss() + " The tolerance is " + changes.Tolerance(r.job.Tolerance) + "."
+	text := r.forecast.DetectableLoss() + " The tolerance is " + r.job.Tolerance.String() + "."
 	if r.shortfall != "" {
 		return text + " " + r.shortfall
 	}
@@ -281,7 +283,7 @@ func (r *report) power() string {
 
 // acceptable reports whether a new baseline would remove a reason why the night does not pass.
 func (r *report) acceptable() bool {
-	return r.problems != nil || r.inconclusive || r.regressions() > 0
+	return r.problems != nil || r.inconclusive || r.regressions() > 0 || r.unlike() != nil
 }
 
 func acceptCommand(j *Job) string {

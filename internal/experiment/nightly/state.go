@@ -88,7 +88,7 @@ func assessedAs(a regress.Assessment, rep *regress.Report) metricsOf {
 // confirmed returns those of the improved metrics of m that fresh, a sample on new seeds, confirms. It must show
 // the improvement too, and must not be a regression from m.New, or later nights would be held to a lucky draw.
 // Waiting for the next night would confirm nothing, because it repeats the same draws.
-func confirmed(m regress.Match, fresh regress.Sample, improved []string, tolerance float64) []string {
+func confirmed(m regress.Match, fresh regress.Sample, improved []string, tolerance regress.Tolerance) []string {
 	since := func(old []regress.Reference, a regress.Assessment) []string {
 		return assessedAs(a, regress.CompareMatched([]regress.Match{{Old: old, New: fresh}}, tolerance))[keyOf(fresh.Runs[0])]
 	}

@@ -44,7 +44,7 @@ func BenchmarkPlantedLosses(b *testing.B) {
 	const draws, seeds, trials = 4, 5, 200
 	text, err := os.ReadFile("../../../examples/nightly.yaml")
 	must(b, err)
-	j := &Job{Spec: spec.New(), Build: "build", Tolerance: regress.DefaultTolerance, Pool: pool.Pool{Engine: sim.Run, Parallel: 1, Log: io.Discard}}
+	j := &Job{Spec: spec.New(), Build: "build", Tolerance: regress.Uniform(regress.DefaultTolerance), Pool: pool.Pool{Engine: sim.Run, Parallel: 1, Log: io.Discard}}
 	must(b, j.Spec.Load("nightly.yaml", text))
 	must(b, j.Spec.Set("version", "0.7.0")) // as in docs/evidence/simulator.md
 	j.Runs, err = j.Spec.Expand()

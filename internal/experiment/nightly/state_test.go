@@ -203,7 +203,7 @@ func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 				matches[i].Old = append(matches[i].Old, regress.Reference{Sample: stored[g.night][i], Metrics: g.metrics})
 			}
 		}
-		rep := regress.CompareMatched(matches, tolerance)
+		rep := regress.CompareMatched(matches, regress.Uniform(tolerance))
 		if rep.Worse() || rep.Inconclusive() {
 			e.Verdict, e.Regressed = worse, assessedAs(regress.Regression, rep)
 			failed++
@@ -211,7 +211,7 @@ func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 		improved := assessedAs(regress.Improvement, rep)
 		for i, m := range matches {
 			if key := keyOf(m.New.Runs[0]); improved[key] != nil {
-				e.Improved[key] = confirmed(m, draw(i), improved[key], tolerance)
+				e.Improved[key] = confirmed(m, draw(i), improved[key], regress.Uniform(tolerance))
 			}
 		}
 		maps.DeleteFunc(e.Improved, func(_ string, metrics []string) bool { return len(metrics) == 0 })

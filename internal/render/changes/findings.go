@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
@@ -13,7 +14,7 @@ import (
 
 var findingHeadings = map[regress.FindingKind]string{
 	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
-	regress.NoPeak: "FAILED",
+	regress.NoPeak: "FAILED", regress.DifferentWork: "DIFFERENT WORK", regress.BecameUnstable: "FAILED",
 }
 
 // findingText is a finding in words.
@@ -51,6 +52,8 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 			t.what = ": " + label.Failure(run).String()
 		case regress.NoPeak:
 			t.what = ": " + lostPeakText(run)
+		case regress.DifferentWork, regress.BecameUnstable:
+			t.what = ": " + strings.TrimSuffix(v.sentences(caveat.List{f.Caveat})[0], ".")
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:
@@ -100,6 +103,11 @@ func causeText(c *regress.Cause) string {
 // FindingLines returns a line for each regression, failure and missing run.
 func (v View) FindingLines() []string {
 	return oneLineEach(append(v.describeFindings(v.Findings), v.allMissing()...))
+}
+
+// UnlikeLines returns a line for each configuration that fails because it does different work or has become unstable.
+func (v View) UnlikeLines() []string {
+	return oneLineEach(v.describeFindings(slices.DeleteFunc(slices.Clone(v.Findings), func(f regress.Finding) bool { return f.Caveat.Kind == "" })))
 }
 
 // UnconfirmedLines returns a line for each loss that is not confirmed. Those that make the comparison

@@ -51,7 +51,7 @@ func TestCompareNamesChangedFiles(t *testing.T) {
 		{[]*result.Result{stored(old)}, []*result.Result{stored(new)}, want},
 		{[]*result.Result{stored(old), stored(new)}, []*result.Result{stored(old)}, "MISSING  2pl, sql-files sha256:"},
 	} {
-		report, err := regress.Compare(c.old, c.new, 0.05)
+		report, err := regress.Compare(c.old, c.new, regress.Uniform(0.05))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -72,7 +72,7 @@ func oddChanges(t *testing.T) *regress.Report {
 	}
 	c, err := regress.Compare(
 		[]*result.Result{row("a", 100, "<b>|*x*"), row("a", 100, "differs"), row("a", 100, "same"), row("a", 100, "gone")},
-		[]*result.Result{row("b", 50, "<b>|*x*"), row("b", 100, "differs"), row("a", 100, "same")}, 0.05)
+		[]*result.Result{row("b", 50, "<b>|*x*"), row("b", 100, "differs"), row("a", 100, "same")}, regress.Uniform(0.05))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,11 +45,19 @@ func NewSuite(name string) *Suite {
 	return &Suite{Name: name, Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
 }
 
+// JUnit returns the comparison as a suite of its own; see [Suite.Add].
+func (v View) JUnit(exact bool) (string, error) {
+	suite := NewSuite("simulate compare")
+	suite.Add("compare", v, exact)
+	return suite.XML()
+}
+
 // Add adds a test case of the class for each configuration of a comparison. If exact is true, a test case also
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	s.Stdout = strings.TrimSpace(strings.Join(append([]string{s.Stdout, v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed))...), "\n"))
+	remarks := slices.Concat([]string{s.Stdout}, v.sentences(v.Caveats()), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
+	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(rep.Unconfirmed)
 	for _, run := range rep.Runs {
 		name, failureType := runName(&rep.Naming, run), ""
@@ -68,7 +76,7 @@ func (s *Suite) Add(class string, v View, exact bool) {
 			test.Failure = &junitFailure{strings.Join(messages, "; "), cmp.Or(failureType, "DIFFERENT"), strings.Join(commands, "\n")}
 		} else if i := slices.IndexFunc(doubts, func(f findingText) bool { return f.run == name }); i >= 0 {
 			f := doubts[i]
-			test.Error = &junitFailure{f.heading() + f.what, junitType(f.kind), f.why + "\nreproduce: " + f.command}
+			test.Error = &junitFailure{f.heading() + f.what, junitType(regress.LargeLoss), f.why + "\nreproduce: " + f.command}
 		}
 		s.add(test)
 	}

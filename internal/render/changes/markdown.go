@@ -13,8 +13,8 @@ import (
 func (v View) Markdown() string {
 	rep := v.Report
 	var b strings.Builder
-	for _, l := range introduction(rep) {
-		b.WriteString(escapeMarkdown(l) + "\n\n")
+	for _, l := range v.introduction() {
+		b.WriteString(escapeMarkdown(prose.Breakable(l)) + "\n\n")
 	}
 	for _, f := range append(v.describeFindings(rep.Findings, rep.Unconfirmed), v.allMissing()...) {
 		b.WriteString("**" + f.heading() + "** " + escapeMarkdown(strings.TrimSpace(f.run+f.what+"\n"+prose.Breakable(f.why))) + "\n\n")

@@ -4,18 +4,13 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strconv"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 )
-
-// Tolerance formats a tolerance exactly, as --tolerance accepts it.
-func Tolerance(x float64) string {
-	return strconv.FormatFloat(math.Round(x*1e8)/1e6, 'f', -1, 64) + "%"
-}
 
 // toleranceBelow returns a round tolerance that is less than x, or 0.
 func toleranceBelow(x float64) float64 {
@@ -26,7 +21,12 @@ func toleranceBelow(x float64) float64 {
 	return max(0, math.Ceil(x/step)-1) * step
 }
 
-func toleranceFlag(x float64) string { return prose.Unbroken("--tolerance " + Tolerance(x)) }
+// toleranceFlag returns the flag that gives a metric the tolerance x, and keeps the other values of the list.
+func (v View) toleranceFlag(m *regress.Metric, x float64) string {
+	return prose.Unbroken(shell.Join("--tolerance", v.Tolerance.With(m, x).String()))
+}
+
+func (v View) throughputTolerance() float64 { return v.Tolerance.Of(regress.Throughput) }
 
 // ToleratedLosses names the significant losses that do not exceed the tolerance, and a tolerance under which the
 // largest is a regression. It returns "" if there are none.
@@ -39,7 +39,7 @@ func (v View) ToleratedLosses() string {
 	c := runs[0].changes[0]
 	lower := toleranceBelow(max(c.Size()-c.HalfWidth()/c.Scale, c.Size()/2))
 	return "BELOW TOLERANCE  " + v.listRuns(runs, changeWithInterval) + ". This is statistically significant, but within the " +
-		Tolerance(v.Tolerance) + " tolerance; to count it as a regression, use " + toleranceFlag(lower) + "."
+		v.Tolerance.String() + " tolerance; to count it as a regression, use " + v.toleranceFlag(c.Metric, lower) + "."
 }
 
 // measuredPower states the power of the comparison's own tests. A nightly report states it once for all its
@@ -74,7 +74,7 @@ func (v View) powerRange() (least, most regress.Power) {
 // REQUIRES: the report has the Power of some configuration.
 func (v View) DetectableLoss() string {
 	least, most := v.powerRange()
-	low, high := least.DetectableLoss(v.Tolerance), most.DetectableLoss(v.Tolerance)
+	low, high := least.DetectableLoss(v.throughputTolerance()), most.DetectableLoss(v.throughputTolerance())
 	text := detectableTitle + units.Share(low)
 	switch {
 	case low >= 1:
@@ -91,8 +91,8 @@ func (v View) DetectableLoss() string {
 // DetectableRange is a short form of DetectableLoss, without the names of runs.
 func (v View) DetectableRange() string {
 	least, most := v.powerRange()
-	low, high := units.Share(least.DetectableLoss(v.Tolerance)), units.Share(most.DetectableLoss(v.Tolerance))
-	if low == high || most.DetectableLoss(v.Tolerance) >= 1 {
+	low, high := units.Share(least.DetectableLoss(v.throughputTolerance())), units.Share(most.DetectableLoss(v.throughputTolerance()))
+	if low == high || most.DetectableLoss(v.throughputTolerance()) >= 1 {
 		return v.DetectableLoss()
 	}
 	return detectableTitle + low + " to " + high + "."
@@ -106,12 +106,12 @@ func (v View) PowerAdvice() string {
 	const minSeeds = 5
 	least, most := v.powerRange()
 	lower := toleranceBelow(least.Critical)
-	byTolerance := "To detect losses from " + units.Share(least.DetectableLoss(lower)) + ", use " + toleranceFlag(lower) + "."
+	byTolerance := "To detect losses from " + units.Share(least.DetectableLoss(lower)) + ", use " + v.toleranceFlag(regress.Throughput, lower) + "."
 	seeds := v.seeds(max(minSeeds, 2*most.Seeds))
 	switch {
-	case least.Critical >= min(1, v.Tolerance):
+	case least.Critical >= min(1, v.throughputTolerance()):
 		return "To detect smaller losses, use " + seeds + "."
-	case most.Critical < v.Tolerance:
+	case most.Critical < v.throughputTolerance():
 		return byTolerance
 	default:
 		return byTolerance + " The noisier runs need " + seeds + "."

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 )
 
@@ -42,7 +43,7 @@ func fits(text string, width int) bool {
 }
 
 // Introduction returns the lines that say how the two sides differ, and how many runs are identical.
-func (v View) Introduction() string { return v.paragraphs(introduction(v.Report)) }
+func (v View) Introduction() string { return v.paragraphs(v.introduction()) }
 
 // Brief lists at most limit findings, failures and the largest changes first, and counts the others. It then names
 // the changes that do not affect the verdict.
@@ -75,6 +76,11 @@ func (v View) Brief(limit int) string {
 	if limit > 1 || findings == nil {
 		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
 	}
+	if limit > 1 {
+		lines = append(lines, v.sentences(v.laterCaveats())...)
+	} else {
+		lines = append(lines, strings.Join(caveattext.Footnotes(v.laterCaveats()), " · "))
+	}
 	return b.String() + v.paragraphs(append(lines, v.noRegression()))
 }
 
@@ -90,11 +96,14 @@ func (v View) briefFinding(f findingText, all bool) string {
 }
 
 // urgency orders the findings of a summary.
-var urgency = map[regress.FindingKind]int{regress.NewlyFailed: 0, regress.NoPeak: 1, regress.SlowerProgram: 2, regress.Regressed: 3, regress.LargeLoss: 4}
+var urgency = map[regress.FindingKind]int{
+	regress.NewlyFailed: 0, regress.NoPeak: 1, regress.BecameUnstable: 2, regress.DifferentWork: 3,
+	regress.SlowerProgram: 4, regress.Regressed: 5, regress.LargeLoss: 6,
+}
 
 var findingNouns = map[regress.FindingKind]string{
 	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.LargeLoss: "inconclusive change",
-	regress.NoPeak: "lost peak",
+	regress.NoPeak: "lost peak", regress.DifferentWork: "work difference", regress.BecameUnstable: "unstable configuration",
 }
 
 // countFindings returns a line with the number of omitted findings of each kind, or "". They are sorted by kind.

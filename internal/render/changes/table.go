@@ -21,6 +21,8 @@ var assessments = map[regress.Assessment]string{
 	regress.VersionsDiffer:    "versions differ",
 	regress.DefinitionsDiffer: "definitions differ",
 	regress.LoadsDiffer:       "loads differ",
+	regress.NotComparable:     "not comparable",
+	regress.GroupLoses:        "a group loses",
 }
 
 // changeTable has a line with the name of each changed configuration, and a row for each of its metrics.

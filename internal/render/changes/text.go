@@ -1,10 +1,12 @@
 package changes
 
 import (
+	"io"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
@@ -16,6 +18,16 @@ type View struct {
 	*regress.Report
 	prose.Printer
 	named int // the number of configurations that a sentence names; 0 for the default
+}
+
+// ForCompare presents a comparison as simulate compare does, for writing to w.
+func ForCompare(rep *regress.Report, w io.Writer, width int) View {
+	p := prose.For(w, width)
+	context := suggest.Context{Command: suggest.Compare, Program: p.Suggest.Program}
+	if rep.Speed != nil {
+		context.Command = suggest.ComparePrograms
+	}
+	return View{Report: rep, Printer: prose.Printer{Width: width, Style: p.Style, Suggest: context}}
 }
 
 // Text returns the whole report for a terminal.
@@ -60,8 +72,9 @@ func (v View) explanation(f findingText) (text string) {
 }
 
 // introduction states how the two sides differ in their programs and settings, and how many runs are
-// identical.
-func introduction(rep *regress.Report) (lines []string) {
+// identical. A limit of the clients comes first.
+func (v View) introduction() []string {
+	rep, lines := v.Report, v.sentences(v.Caveats().Only(caveat.ClientLimit))
 	if old, new := rep.Commits[0], rep.Commits[1]; old != new && old != "" && new != "" {
 		lines = append(lines, "commits: "+shortCommit(old)+" → "+shortCommit(new))
 	}
@@ -104,7 +117,7 @@ func shortCommit(name string) string {
 
 // tableHeading returns the heading of the table of changes.
 func tableHeading(rep *regress.Report) string {
-	return "Changes (tolerance " + Tolerance(rep.Tolerance) + "; CI: confidence interval; pp: percentage points)"
+	return "Changes (tolerance " + rep.Tolerance.String() + "; CI: confidence interval; pp: percentage points)"
 }
 
 // certainty states the losses that do not affect the verdict, and the significance level and the power of the tests.
@@ -112,7 +125,8 @@ func (v View) certainty() []string {
 	if v.Different == 0 {
 		return nil
 	}
-	lines := append(v.loadChanges(len(v.Changed)), v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
+	lines := append(v.loadChanges(len(v.Changed)), v.sentences(v.laterCaveats())...)
+	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {
 		lines = append(lines, "Significance: 1% level, Holm-corrected for "+units.Quantity(uint64(v.Tests), "test", "tests")+". The CIs are uncorrected.")
 	}
@@ -127,7 +141,7 @@ func (v View) noRegression() string {
 	case v.Tests == 0:
 		return "No metric could be tested."
 	default:
-		return "No statistically significant regression beyond the " + Tolerance(v.Tolerance) + " tolerance."
+		return "No statistically significant regression beyond the " + v.Tolerance.String() + " tolerance."
 	}
 }
 

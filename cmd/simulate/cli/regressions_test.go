@@ -1,0 +1,91 @@
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"interleave/sim"
+)
+
+// comparisonCase runs commands in a directory of its own.
+type comparisonCase struct{ *testing.T }
+
+func newComparisonCase(t *testing.T) comparisonCase {
+	t.Chdir(t.TempDir())
+	return comparisonCase{t}
+}
+
+func (c comparisonCase) write(name, text string) {
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		c.Fatal(err)
+	}
+}
+
+// run expects an exit code and a text, and that no improvement is claimed.
+func (c comparisonCase) run(line string, wantCode int, want string) string {
+	c.Helper()
+	out, errs, code := command(sim.Run, "", strings.Fields(line)...)
+	text := strings.Join(strings.Fields(out+errs), " ")
+	if code != wantCode || !strings.Contains(text, want) || strings.Contains(strings.ToLower(text), "improve") {
+		c.Errorf("%s: exit %d, want %d, %q and no improvement:\n%s%s", line, code, wantCode, want, out, errs)
+	}
+	return out
+}
+
+func (c comparisonCase) wantInFile(name, want string) {
+	c.Helper()
+	if text, err := os.ReadFile(name); !strings.Contains(string(text), want) {
+		c.Errorf("%s: %v: want %q in:\n%s", name, err, want, text)
+	}
+}
+
+func TestNightlyFailsABrokenTransactionAndPassesItsRepair(t *testing.T) {
+	c := newComparisonCase(t)
+	const pick, night, finding = "\\set i random(1, 200)\n", "nightly --spec shop.yaml ", "committed no request of class buy"
+	buy := func(n string) { c.write("buy.sql", pick+"update item set stock = stock - "+n+" where id = :i;") }
+	c.write("schema.sql", "create table item (id int primary key, stock int check (stock >= 0));\ninsert into item select i, 1000 from generate_series(1, 200) i;")
+	c.write("browse.sql", pick+"select stock from item where id = :i;")
+	c.write("shop.yaml", "protocol: postgres\nsql: browse.sql@9+buy.sql@1\nschema: schema.sql\nclients: 2\nrequests: 600\nwarmup: 10ms\nseed: 1..3\n")
+	buy("1")
+	c.run(night+"--tolerance sell.p99=15%", exitBadInput, "want one of all, browse, buy")
+	c.run(night+"--tolerance 4%,buy.p99=15%", exitOK, "The tolerance is 4%,buy.p99=15%.")
+	c.wantInFile("nightly/history.jsonl", `"tolerances":{"buy.p99":0.15}`)
+	buy("2000")
+	c.run(night, exitFailed, finding)
+	c.run(night+"--format junit", exitFailed, `type="DIFFERENT WORK"`)
+	for _, name := range []string{"report.txt", "report.md", "trend.html", "history.jsonl"} {
+		c.wantInFile("nightly/"+name, finding)
+	}
+	c.wantInFile("nightly/report.txt", "--accept")
+	buy("1")
+	c.run(night, exitOK, "No regressions.")
+}
+
+func TestCompareNamesTheZoneThatLoses(t *testing.T) {
+	c := newComparisonCase(t)
+	for name, rtt := range map[string]string{"old": "60", "new": "180"} {
+		c.write("zones.csv", "from,to,rtt\nhub,near,2\nhub,far,"+rtt+"\nnear,far,"+rtt+"\n")
+		c.write(name, c.run("run --replication quorum --distribution uniform --protocol 2pl --ops 1 --leaders hub --client-zones hub:1+far:1 "+
+			"--clients 2 --seed 1..4 --requests 1000 --network zones.csv --format json", exitOK, ""))
+	}
+	for _, format := range []string{"text", "markdown", "junit"} {
+		c.run("compare old new --tolerance 1000,zone:far.p99=15 --format "+format, exitFailed, ": p99 latency of zone:far")
+	}
+	c.run("compare old new --tolerance 1000,throughput=30", exitFailed, ": throughput of zone:far")
+	c.run("compare old new --tolerance p99=300,zone:far.throughput=80,20", exitOK, "BELOW TOLERANCE")
+	c.run("compare old new --tolerance zone:near.p99=5", exitBadInput, "want one of all, zone:far, zone:hub")
+	c.run("compare old new --tolerance p50=5", exitBadInput, `tolerance: metric "p50" is not tested: want one of throughput,`)
+}
+
+func TestCompareStatesTheClientLimitFirst(t *testing.T) {
+	c := newComparisonCase(t)
+	for name, rate := range map[string]string{"old": "200", "new": "201"} {
+		c.write(name, c.run("run --replication quorum --distribution uniform --protocol 2pl --clients 2 --requests 500 --format json --rate "+rate, exitOK, ""))
+	}
+	for format, before := range map[string]string{"text": "^", "markdown": "^", "junit": "<system-out>"} {
+		if out := c.run("compare old new --format "+format, exitOK, ""); !strings.Contains("^"+out, before+"Client limit:") {
+			t.Errorf("the client limit is not first:\n%s", out)
+		}
+	}
+}
