@@ -4,31 +4,21 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/rank"
 	"interleave/reports/result"
 )
 
 // Estimates returns the means of metrics over runs that differ only in their seed, and the half-widths of their 95%
-// confidence intervals: by batch means for one run, and otherwise over the runs. It omits a metric that a run lacks.
+// confidence intervals, as simulate run gives them. It omits a metric that a run lacks.
 func Estimates(metrics []metric.Metric, runs []*result.Result) (means, halves Values) {
 	means, halves = Values{}, Values{}
 	for _, m := range metrics {
-		var values []float64
-		var interval result.Interval
-		for _, r := range runs {
-			var defined bool
-			if interval, defined = r.Estimate(m.Class, m.Name); defined {
-				values = append(values, interval.Mean)
-			}
+		v := rank.NewVariant("", rank.ByMetric(m), runs)
+		if !v.Undefined {
+			means[Key(m)] = v.Value.Mean
 		}
-		if len(values) < len(runs) {
-			continue
-		}
-		if len(runs) > 1 {
-			interval = result.Interval(stats.Mean95(values))
-		}
-		if means[Key(m)] = interval.Mean; interval.Known() {
-			halves[Key(m)] = interval.Half
+		if v.Value.Known() {
+			halves[Key(m)] = v.Value.Half
 		}
 	}
 	return means, halves

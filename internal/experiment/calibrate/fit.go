@@ -252,7 +252,7 @@ func (f *fit) simulationNoise(x []float64) ([]float64, error) {
 	for i, o := range f.observations {
 		half, known := o.relativeHalf(results[i])
 		if noise[i] = scales[i] * half; !known {
-			noise[i] = 1 // some seeds give no value at all
+			noise[i] = 1 // some seeds give no value at all, or the runs are not in steady state
 		}
 	}
 	return noise, nil

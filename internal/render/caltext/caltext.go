@@ -343,7 +343,7 @@ func (p *page) caveats() {
 }
 
 // WithIntervals formats the measured value, the predicted value and the error of a metric. A value has its
-// confidence interval if that is known: "77.3 ±1%", "51.0% ±1.2", "172 ms ±9%".
+// confidence interval if that is known: "77.3 ±1%", "51.0% ±1.2 pp", "172 ms ±9%".
 func WithIntervals(r *calreport.Row, m metric.Metric) (measured, predicted, errorText string) {
 	errorText = "undefined"
 	if e, defined := r.Error(m); defined {
@@ -360,7 +360,7 @@ func withInterval(m metric.Metric, means, halves calreport.Values) string {
 	case !hasHalf || mean == 0:
 		return m.FormatCell(mean)
 	case m.Unit == metric.Share:
-		return fmt.Sprintf("%s ±%.1f", m.FormatCell(mean), 100*half)
+		return m.FormatCell(mean) + " ±" + m.FormatDifference(half)
 	default:
 		return fmt.Sprintf("%s ±%.0f%%", m.FormatCell(mean), math.Ceil(100*half/mean))
 	}
