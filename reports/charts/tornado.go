@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
@@ -90,6 +92,7 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	if !q.HasMargin() {
 		c.notes = []string{"A protocol is not ranked under the given settings, so margins are not ratios"}
 	}
+	c.notes = append(c.notes, tornadoCaveats(q)...)
 	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
 	var names []string
 	for _, s := range swings {
@@ -110,28 +113,47 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 			if a == nil {
 				continue
 			}
-			class, m := "bar", a.Margin
+			class, m := "bar", a.Margin.Extent()
 			if q.Second != "" && (a.Status != sensreport.Reverses || !m.BelowOne()) {
 				class += " pale"
 			}
 			if m.Value < x.From || m.Value > x.To {
-				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+senstext.Factor(*m)+".")
+				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+senstext.Factor(m)+".")
 			}
-			c.Canvas.Begin(colours[side], a.Flags+": "+senstext.Factor(*m))
+			c.Canvas.Begin(colours[side], a.Flags+": "+senstext.Factor(m))
 			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
 			c.Canvas.Line("range", x.At(m.Low), y, x.At(m.High), y)
 			c.Canvas.End()
 			if side == 0 {
-				end := x.At(min(m.Low, cmp.Or(s.greatest, a).Margin.Low)) - 3
+				end := x.At(min(m.Low, cmp.Or(s.greatest, a).Margin.Extent().Low)) - 3
 				c.Canvas.Text("mark", end, y+4, draw.End, draw.Shortened(valueLabel(a), end-rows.nameWidth+4))
 			} else {
-				start := x.At(max(m.High, cmp.Or(s.least, a).Margin.High)) + 3
+				start := x.At(max(m.High, cmp.Or(s.least, a).Margin.Extent().High)) + 3
 				c.Canvas.Text("mark", start, y+4, draw.Start, draw.Shortened(valueLabel(a), draw.Width-start))
 			}
 		}
 	}
 	c.Canvas, c.Height = withTitle(x.title(), c.Canvas, c.Height)
 	return c
+}
+
+// tornadoCaveats returns the footnotes on the two protocols of the margin.
+func tornadoCaveats(q *sensreport.Question) []string {
+	var given, others caveat.List
+	for _, c := range q.Caveats { // Those of the ranking come first.
+		switch {
+		case c.Side != q.First && c.Side != q.Second:
+		case c.Scope == "":
+			given = append(given, c)
+		case !slices.ContainsFunc(given, func(g caveat.Caveat) bool { return g.Kind == c.Kind && g.Side == c.Side }):
+			others = append(others, c)
+		}
+	}
+	notes := caveattext.Footnotes(given)
+	for _, note := range caveattext.Footnotes(others) {
+		notes = append(notes, note+" (under some alternatives)")
+	}
+	return notes
 }
 
 // sideColours returns the colours of the bars to the left and to the right of the given margin. Each is that of the

@@ -18,6 +18,7 @@ var sensitivitySource string
 var sensitivityPage = template.Must(template.Must(tuningPage.Clone()).New("sensitivity").Funcs(template.FuncMap{
 	"heading":  senstext.Heading,
 	"sections": senstext.Sections,
+	"caveats":  senstext.CaveatsOf,
 	"findings": senstext.Findings,
 	"notes":    senstext.Notes,
 }).Parse(sensitivitySource))

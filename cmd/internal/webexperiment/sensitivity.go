@@ -62,6 +62,8 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 			}
 			p.Blocks = slices.Concat(p.Blocks, blocks("text", text), table(s.Table))
 		}
+		caveats := senstext.CaveatsOf(&named.Questions[i], detail)
+		p.Caveats = blocks("text", append(caveats.First, caveats.Rest...)...)
 		p.Sections = []section{{Title: "Details and commands", Blocks: slices.Concat(blocks("text", senstext.Findings(&named.Questions[i], detail)...),
 			blocks("text", senstext.ReproductionAdvice), blocks("command", q.Command))}}
 		o.Pages = append(o.Pages, p)
@@ -120,6 +122,8 @@ func order(q *sensreport.Question, names []seriesName) string {
 		relation := "is level with "
 		if q.Ranking[i].LeadsNext {
 			relation = "is ahead of "
+		} else if q.Ranking[i].Untested {
+			relation = "could not be tested against "
 		}
 		steps = append(steps, relation+name.inSentence())
 	}

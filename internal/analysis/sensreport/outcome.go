@@ -20,6 +20,7 @@ const (
 	PartlyUndecided         // it holds under some, and is undecided under the others
 	AllUndecided            // it neither holds nor is reversed under any
 	Reversed                // at least one reverses it
+	Untested                // none is shown to reverse or move it, but some could not be tested
 )
 
 // Outcome returns the answer to the question.
@@ -27,10 +28,12 @@ func (q *Question) Outcome() Outcome {
 	switch {
 	case q.CountTried() == 0:
 		return NothingTried
-	case q.Second == "" && len(q.MainEffects()) == 0:
-		return Unmoved
-	case q.Second == "":
+	case q.Second == "" && len(q.MainEffects()) > 0:
 		return Moved
+	case q.Count(Reverses) == 0 && len(q.Untested()) > 0:
+		return Untested
+	case q.Second == "":
+		return Unmoved
 	case q.Leads == 0:
 		return NoRanking
 	case q.Count(Reverses) > 0:
@@ -57,6 +60,11 @@ func (q *Question) Count(statuses ...Status) (n int) {
 // CountTried returns the number of alternatives that were tried.
 func (q *Question) CountTried() int { return q.Count(Holds, Reverses, Undecided, NoLead) }
 
+// Untested returns the alternatives whose runs allow no test.
+func (q *Question) Untested() []Alternative {
+	return slices.DeleteFunc(slices.Clone(q.Alternatives), func(a Alternative) bool { return !a.Untested })
+}
+
 // CountNewLeaders returns the number of alternatives under which first place changes.
 func (r *Report) CountNewLeaders(q *Question) int {
 	return len(byAlternative(slices.DeleteFunc(r.ReversalsOf(q), func(x Reversal) bool { return !x.FirstPlace })))
@@ -65,9 +73,6 @@ func (r *Report) CountNewLeaders(q *Question) int {
 func byAlternative(all []Reversal) [][]Reversal {
 	return groupBy(all, func(x Reversal) string { return x.Flags })
 }
-
-// BelowOne reports whether the ratio is significantly less than 1. For a margin, the runner-up then leads.
-func (x *Ratio) BelowOne() bool { return x.High < 1 }
 
 // Ranked reports whether the row takes part in the ranking.
 func (r *Row) Ranked() bool { return r.Unranked == "" && r.Isolation != history.NoLevel.String() }
@@ -78,11 +83,12 @@ func (q *Question) HasMargin() bool {
 	return !slices.ContainsFunc(q.Ranking, func(r Row) bool { return (r.Protocol == q.First || r.Protocol == q.Second) && r.Unranked != "" })
 }
 
-// LargestEffects returns the single alternatives that change the margin significantly, the largest change first.
+// LargestEffects returns the single alternatives that change the margin by more than any confidence intervals allow, the
+// largest change first.
 func (q *Question) LargestEffects() []Alternative {
 	const smallestShift = 1.05 // a smaller one may come from the short runs of the screening
 	all := slices.DeleteFunc(slices.Clone(q.Alternatives), func(a Alternative) bool {
-		return a.Combined || a.Margin == nil || a.Margin.Low <= q.Margin.High && a.Margin.High >= q.Margin.Low || q.Shift(&a) < smallestShift
+		return a.Combined || a.Margin == nil || a.Untested || a.Margin.overlaps(q.Margin) || q.Shift(&a) < smallestShift
 	})
 	slices.SortStableFunc(all, func(a, b Alternative) int { return cmp.Compare(q.Shift(&b), q.Shift(&a)) })
 	return all

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/reportjson"
@@ -50,6 +51,9 @@ type Question struct {
 	Fixed []string `json:"fixed,omitempty"`
 	// OmittedDesignChoices is the number of design choices that were not tried, because they were not requested.
 	OmittedDesignChoices int `json:"omitted_design_choices,omitempty"`
+	// Caveats are the reasons not to take the result at face value. Those of the ranking have no scope. Those of a
+	// reversal, a broken tie or another finding have the flags of its alternative as their scope.
+	Caveats caveat.List `json:"caveats,omitempty"`
 
 	// Messages has the references to settings in the Flags and the Refusal of each alternative. It is not stored.
 	Messages message.Catalog `json:"-"`
@@ -66,19 +70,8 @@ type Row struct {
 	Asynchronous bool           `json:"asynchronous,omitempty"`     // true if it can lose commits when a region fails
 	Unranked     string         `json:"unranked,omitempty"`         // why the value does not count
 	LeadsNext    bool           `json:"leads_next"`                 // whether it leads the next row significantly
+	Untested     bool           `json:"untested,omitempty"`         // true if a caveat keeps it from being tested against the next row
 }
-
-// Ratio is the factor by which one value is better than another, with its 95% confidence interval. It is between
-// 1/MaxRatio and MaxRatio.
-type Ratio struct {
-	Value float64 `json:"value"` // the factor by which one value is better than another, from 0.01 to 100
-	Low   float64 `json:"low"`   // the lower end of its 95% confidence interval
-	High  float64 `json:"high"`  // the upper end
-	Seeds int     `json:"seeds"` // the number of seeds on which it was measured
-}
-
-// MaxRatio also stands for a lead over a protocol that makes no progress.
-const MaxRatio = 100
 
 // Change is the value of one setting or parameter.
 type Change struct {
@@ -103,7 +96,7 @@ type Status string
 const (
 	Holds     Status = "holds"     // no lead is reversed
 	Reverses  Status = "reverses"  // a lead is reversed
-	Undecided Status = "undecided" // two protocols tie, the seeds disagree, or the new leader is disqualified
+	Undecided Status = "undecided" // two protocols tie, the seeds disagree, the new leader is disqualified, or no test is possible
 	NotTried  Status = "not-tried" // no lead was tested under it
 	NoLead    Status = "no-lead"   // it was tried, but the given settings have no ranking to reverse
 )
@@ -113,7 +106,8 @@ type Alternative struct {
 	Assumption
 	Combined bool     `json:"combined,omitempty"` // true if it consists of two other alternatives
 	Status   Status   `json:"status"`             // what it does to the ranking
-	Reason   string   `json:"reason,omitempty"`   // why it is undecided
+	Reason   string   `json:"reason,omitempty"`   // why it is undecided or untested
+	Untested bool     `json:"untested,omitempty"` // true if a caveat prevents a test, so that it may hide a reversal
 	Skipped  []string `json:"skipped,omitempty"`  // the protocols that refuse it
 	Refusal  string   `json:"refusal,omitempty"`  // the reason of the first of them
 	Margin   *Ratio   `json:"margin,omitempty"`   // the margin, if it was tried with both leading protocols

@@ -12,6 +12,8 @@ type Tie struct {
 	Protocols []string `json:"protocols"` // the protocols that share first place
 	// Leads are the significant leads of one of them over another, each under an alternative. They reverse no ranking.
 	Leads []Reversal `json:"leads"`
+	// Untested is true if they share first place only because a caveat keeps some of them from being tested.
+	Untested bool `json:"untested,omitempty"`
 }
 
 // CountBreaking returns the number of alternatives that break the tie.

@@ -75,6 +75,12 @@ var changes = []change{
 	{release: "0.8", redefined: copyOwnLog},
 	{release: "0.8", redefined: copyLogLimit},
 	{release: "0.8", correctedIntervals: []string{"starved", "starved_by_attempts"}, ofDifferences: true},
+	{release: "0.8", search: "sensitivity", correctedFields: []string{
+		"*.low", "*.high", "*.p_value", "*.threshold.*", "*.status", "*.reason", "*.undecided_at*",
+	}},
+	{release: "0.8", search: "calibration", correctedFields: []string{
+		"rows.predicted_half_width*", "costs.low", "costs.high", "costs.status", "costs.uncertain", "uncertain.*",
+	}},
 	{release: "0.8", search: "tuning", correctedFields: []string{"*.half_width", "*.significant", "best.status", "leads"}},
 }
 

@@ -62,7 +62,7 @@ func (q *question) combine() []*trial {
 func (q *question) promising(singles []*trial, lead int) (all []combination) {
 	p := q.leads[lead]
 	given := q.screening(q.given, p)
-	if q.isTie(p) || q.disqualification(given, p) != "" {
+	if q.isTie(p) || len(q.disqualification(given, p)) > 0 {
 		return nil
 	}
 	var narrowing []*trial

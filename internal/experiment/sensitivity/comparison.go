@@ -8,20 +8,16 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/experiment/pool"
 	"interleave/internal/render/label"
 	"interleave/reports/result"
-	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
 )
 
-const (
-	alpha = 0.05
-	// tieScore is the score of the largest negligible lead.
-	tieScore = rank.NegligibleRatio / 2
-)
+// tieScore is the score of the largest negligible lead.
+const tieScore = rank.NegligibleRatio / 2
 
-// comparison compares two variants on the same seeds.
+// comparison compares two variants on the same seeds. Its tests and confidence intervals are those of package rank. Its
+// scores steer the screening, which has too few seeds for a test.
 type comparison struct {
 	a, b *rank.Variant
 	// scores has a's advantage on each seed: the difference of the two values over their sum, which is about half
@@ -49,12 +45,14 @@ func newComparison(a, b *rank.Variant) *comparison {
 }
 
 func valueOf(by rank.By, r *result.Result) (value float64, valid bool) {
-	value, defined := by.Metric().Of(r)
-	return value, defined && runset.FirstCollapsed([]*result.Result{r}) == nil && !lacksPeak(r)
+	v := rank.NewVariant("", by, []*result.Result{r})
+	return v.Value.Mean, !v.Undefined && !overloaded(v)
 }
 
-// lacksPeak reports whether a run asked for its peak, but no load is stable and meets its condition.
-func lacksPeak(r *result.Result) bool { return r.Peak != nil && r.Peak.Shape == result.PeakNone }
+// overloaded reports whether a variant sustains no load that it was given, and so loses to every ranked one.
+func overloaded(v *rank.Variant) bool {
+	return v.Exclusion() == rank.Collapsed || v.Exclusion() == rank.NoPeak
+}
 
 func (c *comparison) swapped() *comparison { return newComparison(c.b, c.a) }
 
@@ -75,107 +73,56 @@ func (c *comparison) deviation() float64 {
 	return standardError * math.Sqrt(float64(len(c.scores)))
 }
 
-// pValue returns the one-sided p-value of a's lead, from a paired t-test.
-func (c *comparison) pValue() float64 {
-	mean, standardError := stats.MeanAndError(c.scores)
-	switch {
-	case standardError > 0:
-		return stats.StudentAbove(mean/standardError, len(c.scores)-1)
-	case mean <= 0:
-		return 1
+// undefined reports whether a variant lacks the metric, although it makes progress. It is then neither better nor worse.
+func (c *comparison) undefined() bool {
+	return c.a.Exclusion() == rank.Undefined || c.b.Exclusion() == rank.Undefined
+}
+
+// test returns the comparison as simulate run makes it.
+func (c *comparison) test() rank.Pair { return c.a.Versus(c.b, rank.Alpha) }
+
+// leads reports whether a beats b at the two-sided error rate alpha.
+func (c *comparison) leads(alpha float64) bool { return c.a.Versus(c.b, alpha).Winner == c.a }
+
+// untestable reports whether a caveat keeps the runs from showing either a lead or a tie.
+func (c *comparison) untestable() bool {
+	if c.undefined() || c.a.Exclusion() == rank.Failed || c.b.Exclusion() == rank.Failed {
+		return true
 	}
-	// Equal scores separate the two variants' runs completely, as one in (2n choose n) permutations does.
-	p := 1.0
-	for i := range c.scores {
-		p *= float64(i+1) / float64(len(c.scores)+i+1)
+	// A single run in steady state may lack a confidence interval too, but only needs a second seed.
+	unsteady := func(v *rank.Variant) bool { return v.Ranked() && v.Unsteady() }
+	needsSeeds := len(c.scores) == 1 && !unsteady(c.a) && !unsteady(c.b)
+	outcome := c.test().Outcome
+	return outcome == rank.Unlike || outcome == rank.Untested && !needsSeeds
+}
+
+// pValue returns the one-sided p-value that corresponds to the confidence interval of a's lead. If the lead has none, as
+// over a variant that collapses, it returns that of the sign test. It is only reported, and decides nothing.
+func (c *comparison) pValue() (p float64) {
+	n := len(c.scores)
+	if d := c.a.Minus(c.b, rank.Alpha); c.b.Ranked() && d.Half > 0 {
+		return stats.StudentAbove(stats.Student95(n-1)*math.Abs(d.Mean)/d.Half, n-1)
+	}
+	losses := len(slices.DeleteFunc(slices.Clone(c.scores), func(score float64) bool { return score > 0 }))
+	binomial := math.Ldexp(1, -n)
+	for k := range losses + 1 {
+		p += binomial
+		binomial = binomial * float64(n-k) / float64(k+1)
 	}
 	return p
 }
 
-// undefined reports whether a variant lacks the metric, although it makes progress. It is then neither better nor worse.
-func (c *comparison) undefined() bool {
-	lacks := func(v *rank.Variant) bool { return v.Undefined && runset.FirstCollapsed(v.Runs) == nil }
-	return lacks(c.a) || lacks(c.b)
-}
-
-// leads reports whether a's lead exceeds a tie, and is significant at the given level.
-func (c *comparison) leads(level float64) bool {
-	enoughData := !c.a.TooShort() && !c.b.MayCatchUp(c.a)
-	return enoughData && isRanked(c.a) && !c.undefined() && c.score() > tieScore && !c.negligible() && c.pValue() <= level
-}
-
-// negligible reports whether both variants are ranked, and so close that they tie in every ranking.
-func (c *comparison) negligible() bool {
-	return isRanked(c.a) && isRanked(c.b) && !c.a.Differs(c.b)
-}
-
-// exclusionOf is like v.Exclusion, but ranks a variant with a failed run. An analysis reports such runs itself; see
-// misbehaviour.
-func exclusionOf(v *rank.Variant) rank.Exclusion {
-	if e := v.Exclusion(); e != rank.Failed {
-		return e
+// ratio returns the factor by which a is better. If a value is invalid or zero, the score takes its place.
+func (c *comparison) ratio() sensreport.Ratio {
+	numerator, denominator := c.a, c.b
+	if c.a.By.Sign() < 0 {
+		numerator, denominator = c.b, c.a
 	}
-	return rank.NotExcluded
-}
-
-func isRanked(v *rank.Variant) bool { return exclusionOf(v) == rank.NotExcluded }
-
-// ratio returns the factor by which a is better. deviation is a lower bound on that of the scores, for samples that
-// are too small to estimate their own.
-func (c *comparison) ratio(deviation float64) sensreport.Ratio {
-	bounded := func(x float64) float64 { return min(max(x, 1.0/sensreport.MaxRatio), sensreport.MaxRatio) }
-	of := func(score float64) float64 {
-		score = min(max(score, -1), 1)
-		return bounded((1 + score) / (1 - score))
+	x, ok := numerator.RatioTo(denominator)
+	if !ok || x.Mean <= 0 {
+		x = result.Interval{Mean: (1 + c.score()) / (1 - c.score()), Half: stats.NoInterval}
 	}
-	n, score := len(c.scores), c.score()
-	value := of(score)
-	if x, y := c.a.Value.Mean, c.b.Value.Mean; isRanked(c.a) && isRanked(c.b) && x > 0 && y > 0 { // as simulate run shows it
-		if c.a.By.Sign() < 0 {
-			x, y = y, x
-		}
-		value = bounded(x / y)
-	}
-	degrees := max(n-1, 1)
-	if deviation > 0 {
-		degrees = max(degrees, screeningSeeds-1)
-	}
-	half := float64(stats.Student95(degrees)*max(deviation, c.deviation())) / math.Sqrt(float64(n))
-	return sensreport.Ratio{Value: value, Low: min(value, of(score-half)), High: max(value, of(score+half)), Seeds: n}
-}
-
-// misbehaviour returns what keeps a's lead over b from counting in these runs, or "".
-func (c *comparison) misbehaviour() string {
-	switch {
-	case slices.ContainsFunc(slices.Concat(c.a.Runs, c.b.Runs), pool.FailedCheck):
-		return "a run failed a check"
-	case c.a.Mean(runset.LostShare) > c.b.Mean(runset.LostShare)+runset.MaxExtraLoss:
-		return c.a.Name + " loses more requests"
-	default:
-		return ""
-	}
-}
-
-// weakerGuarantee returns the respect in which a guarantees less than b, or "".
-func (c *comparison) weakerGuarantee() string {
-	switch {
-	case weaker(c.a, c.b):
-		return c.a.Name + " has weaker isolation"
-	case c.a.Runs[0].RegionLoss != nil && c.b.Runs[0].RegionLoss == nil:
-		return c.a.Name + " can lose commits with a region"
-	default:
-		return ""
-	}
-}
-
-// weaker reports whether a guarantees less isolation than b. As in every ranking, serializability and strict
-// serializability count as equal.
-func weaker(a, b *rank.Variant) bool {
-	level := func(v *rank.Variant) history.Level {
-		l, _ := history.ParseLevel(v.Runs[0].Isolation.Promised) // no level, if it has none
-		return l
-	}
-	return !a.Serializable() && level(a) < level(b)
+	return sensreport.NewRatio(x, len(c.scores))
 }
 
 // overhead returns the component of latency in which b exceeds a most, or nil if there is none.
@@ -191,20 +138,4 @@ func (c *comparison) overhead() *sensreport.Overhead {
 		return nil
 	}
 	return &sensreport.Overhead{Component: label.Part(most), Share: (*result.Breakdown)(&loser).Share(most)}
-}
-
-// exclusion returns why a variant is not ranked, or "".
-func exclusion(v *rank.Variant) string {
-	switch r := runset.FirstCollapsed(v.Runs); {
-	case r != nil && r.Verdict.NoProgress():
-		return label.Verdict(r.Verdict)
-	case r != nil:
-		return "unstable"
-	case lacksPeak(v.Runs[0]):
-		return "no peak"
-	case v.Undefined:
-		return "undefined"
-	default:
-		return ""
-	}
 }

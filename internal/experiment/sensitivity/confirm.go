@@ -1,6 +1,11 @@
 package sensitivity
 
-import "math"
+import (
+	"math"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
+)
 
 const (
 	// largeScore is the score of a lead by a factor of 1.5.
@@ -17,21 +22,25 @@ func (q *question) confirm() error {
 	if err := q.chooseWindows(); err != nil {
 		return err
 	}
-	level := alpha / float64(max(tests, len(q.trials)))
+	// Only one direction counts, which doubles the two-sided error rate. It never exceeds that of simulate run.
+	level := min(2*rank.Alpha/float64(max(tests, len(q.trials))), rank.Alpha)
 	for seeds := 2; seeds <= freshSeeds; seeds *= 2 {
 		var samples []sample
 		q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) { samples = append(samples, t.confirmPair(p, seeds)...) })
 		if err := q.sampler.measure("confirmation", samples); err != nil {
 			return err
 		}
+		if err := q.lengthenWindows(); err != nil {
+			return err
+		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 			switch c := q.confirmation(t, p); {
-			case c.leads(alpha):
+			case c.leads(rank.Alpha):
 				*f = finding{state: holds}
 			case seeds == freshSeeds:
 				*f = q.verdict(t, p, level)
 			case c.score() >= -tieScore, seeds > 2 && -c.score() < promisingT*c.deviation()/math.Sqrt(freshSeeds):
-				*f = tie(c)
+				*f = inconclusive(c)
 			}
 		})
 	}
@@ -51,26 +60,40 @@ func (q *question) chooseWindows() error {
 	q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 		if full.score() > tieScore && short.score() > -largeScore {
-			*f = tie(full)
-		} else if max(short.score(), full.score()) > -largeScore || isRanked(short.a) != isRanked(full.a) || full.b.Unsteady() {
+			*f = inconclusive(full)
+		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() {
 			t.confirmation = fresh
 		}
 	})
 	return nil
 }
 
+// lengthenWindows repeats a trial's confirmation at full length if the short window has turned out to bias it.
+func (q *question) lengthenWindows() error {
+	var samples []sample
+	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
+		if t.confirmation == fresh || !q.confirmation(t, p).test().Caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow) {
+			return
+		}
+		t.confirmation = fresh
+		for row, seeds := range t.confirmed {
+			if seeds > 0 {
+				samples = append(samples, sample{t.runs[row], fresh, seeds})
+			}
+		}
+	})
+	return q.sampler.measure("confirmation", samples)
+}
+
 // verdict interprets the confirmation of a reversal.
 func (q *question) verdict(t *trial, p pair, level float64) finding {
 	c := q.confirmation(t, p)
-	challenge := c.swapped()
-	switch reason := q.disqualification(c, p); {
-	case !challenge.leads(level):
-		return tie(c)
-	case reason != "":
-		return finding{state: undecided, reason: reason}
-	case t.confirmation == fresh && !c.b.Beats(c.a): // simulate run would not confirm it
-		return finding{state: undecided, reason: "the runs are not in steady state"}
-	default:
-		return finding{state: reversed}
+	f, test := finding{state: reversed}, c.a.Versus(c.b, level)
+	if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
+		f = undecidedBy(obstacles)
+	} else if test.Winner != c.b {
+		f = inconclusive(c)
 	}
+	f.caveats = test.Caveats
+	return f
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/sensreport"
 	"interleave/reports/result"
@@ -139,7 +140,7 @@ func (q *question) settles(previous, t *trial, lead int, up bool) bool {
 	}
 	before, after := q.screening(previous, p), q.screening(t, p)
 	switch {
-	case !q.isTie(p) && after.swapped().weakerGuarantee() != "":
+	case q.disqualification(after, p).Has(caveat.Weaker, caveat.Async):
 		return true
 	case gains(before.b, after.b, up):
 		return false

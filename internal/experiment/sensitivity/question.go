@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/exit"
 )
 
@@ -31,24 +30,6 @@ type question struct {
 
 // pair is two rows, in their order under the given settings.
 type pair struct{ first, second int }
-
-// finding is what a trial does to one lead.
-type finding struct {
-	state     state
-	reason    string                // why it is undecided
-	threshold *sensreport.Threshold // of a reversal along a numeric setting
-}
-
-type state uint8
-
-const (
-	open      state = iota // the screening needs more seeds
-	holds                  // which includes a lead that the alternative does not affect
-	refused                // by one of the rows, or not tried on this lead
-	undecided              // a tie, or a lead that does not count
-	candidate              // the screening suggests a reversal
-	reversed
-)
 
 const (
 	// conclusiveT is the number of standard errors from zero at which the screening needs no more seeds.
@@ -133,11 +114,11 @@ func (q *question) rank() error {
 	}
 	slices.SortStableFunc(q.order, func(i, j int) int {
 		a, b := variants[i], variants[j]
-		return cmp.Or(cmp.Compare(exclusionOf(a), exclusionOf(b)), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
+		return cmp.Or(cmp.Compare(a.Exclusion(), b.Exclusion()), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
 	})
 	// A protocol without isolation is not ranked, and cannot win.
 	ranked := slices.DeleteFunc(slices.Clone(q.order), func(i int) bool { return variants[i].UpperBound() })
-	level := alpha / float64(len(ranked)*(len(ranked)-1)) // two-sided, since the data chose the order
+	level := rank.Alpha / float64(len(ranked)*(len(ranked)-1)/2)
 	for i, first := range ranked {
 		for _, second := range ranked[i+1:] {
 			if newComparison(variants[first], variants[second]).leads(level) {
@@ -150,7 +131,7 @@ func (q *question) rank() error {
 		if len(rows) >= 2 {
 			q.focus = pair{rows[0], rows[1]}
 			q.findTie(slices.DeleteFunc(slices.Clone(rows), func(i int) bool {
-				return variants[i].UpperBound() || variants[i].Exclusion() == rank.Undefined
+				return variants[i].UpperBound() || !variants[i].Ranked() && !overloaded(variants[i])
 			}))
 			break
 		}
@@ -177,16 +158,6 @@ func (q *question) findTie(rows []int) {
 // isTie reports whether the rows of a pair share first place under the given settings.
 func (q *question) isTie(p pair) bool {
 	return slices.Contains(q.tied, p.first) && slices.Contains(q.tied, p.second)
-}
-
-// disqualification returns why the second row of a pair cannot win whatever its lead, or "". c compares the two. Among
-// tied rows, a weaker guarantee is no obstacle, because there is no ranking that it would overturn.
-func (q *question) disqualification(c *comparison, p pair) string {
-	challenge := c.swapped()
-	if q.isTie(p) {
-		return challenge.misbehaviour()
-	}
-	return cmp.Or(challenge.misbehaviour(), challenge.weakerGuarantee())
 }
 
 // screen adds seeds to each trial until every lead clearly holds or appears reversed, or the seeds run out.
@@ -252,46 +223,40 @@ func (q *question) screeningOutcome(c *comparison, p pair) finding {
 	score, bound := c.score(), float64(conclusiveT*max(noise, c.deviation()))/math.Sqrt(float64(n))
 	switch {
 	case c.undefined():
-		return tie(c)
+		return inconclusive(c)
 	case n == 1 && score < max(clearScore, float64(clearT*noise)):
 		return finding{state: open}
+	case score > bound && !q.isTie(p) && n < screeningSeeds && c.untestable():
+		return finding{state: open} // The test for steady state has false positives, which further seeds outvote.
 	case score > bound, q.isTie(p) && score > -tieBreakingScore:
 		return finding{state: holds}
 	case score < -tieScore && (score < -bound || n == screeningSeeds):
-		if reason := q.disqualification(c, p); reason != "" {
-			return finding{state: undecided, reason: reason}
+		if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
+			return undecidedBy(obstacles)
 		}
 		return finding{state: candidate}
 	case n == 2, n < screeningSeeds && math.Abs(score) > tieScore:
 		return finding{state: open}
 	default:
-		return tie(c)
+		return inconclusive(c)
 	}
 }
 
-// recheck withdraws the finding that a lead holds if all screening seeds together contradict it. One clear seed
-// settles a lead, but later steps can add others, on which the leader falls behind or collapses.
+// recheck withdraws the finding that a lead holds if its runs allow no test, or if all screening seeds together do not
+// support it. One clear seed settles a lead, but later steps can add others, on which the leader falls behind or collapses.
 func (q *question) recheck(t *trial, p pair, f *finding) {
 	if q.isTie(p) || !t.isScreened(p) || t.isConfirmed(p) {
 		return
 	}
 	switch c := q.screening(t, p); {
 	case c.repeats(q.screening(q.given, p)):
-	case !isRanked(c.a):
-		*f = finding{state: undecided, reason: c.a.Name + " does not make steady progress on every seed"}
+	case overloaded(c.a), c.untestable():
+		*f = inconclusive(c)
 	case c.score() <= 0:
 		*f = finding{state: undecided, reason: "the seeds disagree on the order of " + c.a.Name + " and " + c.b.Name}
+	case len(c.scores) == screeningSeeds && !c.leads(rank.Alpha):
+		*f = inconclusive(c)
 	}
-}
-
-func tie(c *comparison) finding {
-	reason := c.a.Name + " and " + c.b.Name + " do not differ significantly"
-	if c.undefined() {
-		reason = c.a.By.Metric().String() + " is undefined"
-	} else if !isRanked(c.a) && !isRanked(c.b) {
-		reason = "neither " + c.a.Name + " nor " + c.b.Name + " makes steady progress"
-	}
-	return finding{state: undecided, reason: reason}
 }
 
 // refineLargestEffects gives more seeds to the alternatives that move the margin most, whose first estimates are

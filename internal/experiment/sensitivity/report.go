@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
+	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -18,13 +20,15 @@ import (
 // report returns the answer to the question, and its reversals.
 func (q *question) report() (sensreport.Question, []sensreport.Reversal) {
 	reversals, tieLeads := q.reversalReports()
+	caveats := q.rankingCaveats()
 	out := sensreport.Question{
-		Scenario: q.scenario, Command: q.command(q.given), Ranking: q.ranking(), Leads: q.significantLeads(),
-		First: q.rows[q.focus.first].name, Margin: q.confirmation(q.given, q.focus).ratio(0),
+		Scenario: q.scenario, Command: q.command(q.given), Ranking: q.ranking(caveats), Leads: q.significantLeads(), Caveats: caveats,
+		First: q.rows[q.focus.first].name, Margin: q.confirmation(q.given, q.focus).ratio(),
 		Alternatives: []sensreport.Alternative{}, Load: q.loadReport(reversals, tieLeads), Fixed: q.fixed, OmittedDesignChoices: q.omitted,
 	}
 	if q.tied != nil {
 		out.Tie = &sensreport.Tie{Leads: append([]sensreport.Reversal{}, tieLeads...)}
+		out.Tie.Untested = slices.ContainsFunc(q.leads[out.Leads:], func(p pair) bool { return q.confirmation(q.given, p).untestable() })
 		for _, row := range q.tied {
 			out.Tie.Protocols = append(out.Tie.Protocols, q.rows[row].name)
 		}
@@ -34,12 +38,53 @@ func (q *question) report() (sensreport.Question, []sensreport.Reversal) {
 	}
 	for _, t := range q.trials {
 		out.Alternatives = append(out.Alternatives, q.alternative(t))
+		out.Caveats = append(out.Caveats, distinct(q.caveatsUnder(t)).In(t.flags())...)
 		out.Messages.Add(t.settings())
 		if t.refusal != nil {
 			out.Messages.Add(message.Of(t.refusal))
 		}
 	}
 	return out, reversals
+}
+
+// rankingCaveats returns the caveats that simulate run gives the ranking.
+func (q *question) rankingCaveats() caveat.List {
+	var given rank.Configuration
+	for _, row := range q.order {
+		given.Variants = append(given.Variants, *q.variant(q.given, row, fresh, freshSeeds))
+	}
+	return given.Standing().Caveats(1)
+}
+
+// caveatsUnder returns the caveats of a trial's findings, or of its effect on a single protocol.
+func (q *question) caveatsUnder(t *trial) (all caveat.List) {
+	if len(q.rows) == 1 && t.isConfirmed(q.focus) {
+		c := q.confirmation(t, q.focus)
+		c.b.PlainName = "the given settings"
+		return slices.DeleteFunc(c.test().Caveats, func(x caveat.Caveat) bool { return x.Side == c.b.PlainName })
+	}
+	for _, f := range t.findings {
+		all = append(all, f.caveats...)
+	}
+	return all
+}
+
+// distinct removes the repetitions that arise because a row is part of several pairs.
+func distinct(all caveat.List) (kept caveat.List) {
+	for _, c := range all {
+		if !slices.Contains(kept, c) {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+// exclusion returns why a variant has no valid value, or "".
+func exclusion(v *rank.Variant) string {
+	if v.Valid() {
+		return ""
+	}
+	return ranktext.ExclusionText(v)
 }
 
 // significantLeads returns the number of leads that are not ties. They come first in q.leads.
@@ -56,14 +101,15 @@ func (q *question) command(t *trial) string {
 	return q.sampler.spec.CommandFor(runs, q.sampler.freshRange())
 }
 
-func (q *question) ranking() (rows []sensreport.Row) {
+func (q *question) ranking(caveats caveat.List) (rows []sensreport.Row) {
 	var firstRuns []*reports.Result
 	for at, i := range q.order {
 		v := q.variant(q.given, i, fresh, freshSeeds)
 		firstRuns = append(firstRuns, v.Runs[0])
 		rows = append(rows, sensreport.Row{
 			Protocol: v.Name, Value: stats.Interval(v.Value), Isolation: v.Runs[0].Isolation.Promised, Unranked: exclusion(v), Asynchronous: v.Runs[0].RegionLoss != nil,
-			Weaker:    slices.ContainsFunc(q.order, func(other int) bool { return weaker(v, q.variant(q.given, other, fresh, 1)) }),
+			Weaker:    slices.ContainsFunc(caveats, func(c caveat.Caveat) bool { return c.Kind == caveat.Weaker && c.Side == v.Name }),
+			Untested:  at+1 < len(q.order) && q.confirmation(q.given, pair{i, q.order[at+1]}).untestable(),
 			LeadsNext: at+1 < len(q.order) && slices.Contains(q.leads[:q.significantLeads()], pair{i, q.order[at+1]}),
 		})
 	}
@@ -106,15 +152,18 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	case len(q.leads) == 0 && t.has(q.focus), slices.ContainsFunc(ofTies, func(f finding) bool { return f.state != refused }):
 		a.Status = sensreport.NoLead
 	}
+	if at := slices.IndexFunc(t.findings, func(f finding) bool { return f.untested }); at >= 0 && a.Status != sensreport.Reverses {
+		a.Untested, a.Reason = true, t.findings[at].reason
+	}
 	if !t.isScreened(q.focus) {
 		return a
 	}
-	c, noise := q.screening(t, q.focus), q.noise(q.focus)
+	c := q.screening(t, q.focus)
 	if t.isConfirmed(q.focus) {
-		c, noise = q.confirmation(t, q.focus), 0
+		c = q.confirmation(t, q.focus)
 	}
 	if !c.undefined() {
-		a.Margin = new(c.ratio(noise))
+		a.Margin = new(c.ratio())
 	}
 	for _, v := range []*rank.Variant{c.b, c.a} {
 		if why := exclusion(v); why != "" {
@@ -123,6 +172,9 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	}
 	if len(q.rows) == 1 {
 		a.Result, a.Reason = c.a.Value.Mean, exclusion(c.a)
+		if f := inconclusive(c); f.untested && t.isConfirmed(q.focus) {
+			a.Untested, a.Reason = true, f.reason
+		}
 	}
 	return a
 }
@@ -143,7 +195,7 @@ func (q *question) reversalReports() (reversals, tieLeads []sensreport.Reversal)
 			c := comparisons[t]
 			x := sensreport.Reversal{
 				Scenario: q.scenario, Assumption: t.assumption(), Winner: c.a.Name, Loser: c.b.Name, FirstPlace: p.first == q.order[0] || q.isTie(p),
-				Lead: c.ratio(0), PValue: c.pValue(), Collapse: exclusion(c.b), Overhead: c.overhead(),
+				Lead: c.ratio(), PValue: c.pValue(), Collapse: exclusion(c.b), Overhead: c.overhead(),
 				Threshold: t.findings[lead].threshold, Command: q.command(t),
 			}
 			if q.isTie(p) {

@@ -18,7 +18,8 @@
 //	thresholds    three values on the way to each     3           short
 //
 // A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
-// breaks the tie. The fresh seeds take no part in choosing what to confirm. docs/concepts/statistics.md has the tests.
+// breaks the tie. The fresh seeds take no part in choosing what to confirm. The tests, confidence intervals and caveats
+// are those of package rank. Only the finding that a clear lead holds can rest on the scores of a few screening seeds.
 package sensitivity
 
 import (

@@ -210,11 +210,11 @@ func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {
 
 func TestWhatCannotWin(t *testing.T) {
 	for reason, with := range map[string]func(*reports.Result){
-		"occ has weaker isolation":                func(r *reports.Result) { r.Isolation.Promised = "snapshot" },
-		"occ loses more requests":                 func(r *reports.Result) { r.Classes[0].GivenUp = 100 },
-		"the runs are not in steady state":        func(r *reports.Result) { r.Unsteady = "still rising" },
-		"a run failed a check":                    func(r *reports.Result) { r.Verdict = reports.VerdictDurability },
-		"2pl and occ do not differ significantly": func(r *reports.Result) { r.Throughput = 1020 },
+		"Undecided (weaker)":                                  func(r *reports.Result) { r.Isolation.Promised = "snapshot" },
+		"Undecided (gave up)":                                 func(r *reports.Result) { r.GivenUp, r.Classes[0].GivenUp = 100, 100 },
+		"Untested (not in steady state)":                      func(r *reports.Result) { r.Unsteady = "still rising" },
+		"Untested (failed)":                                   func(r *reports.Result) { r.Verdict = reports.VerdictDurability },
+		"Undecided (2pl and occ do not differ significantly)": func(r *reports.Result) { r.Throughput = 1020 },
 	} {
 		r := analyze(t, twoProtocols, varying("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
 			if r.Protocol == "occ" {
@@ -227,7 +227,7 @@ func TestWhatCannotWin(t *testing.T) {
 		if len(r.Reversals) > 0 || (r.Failures != nil) != strings.Contains(reason, "failed") {
 			t.Errorf("%s: got %+v", reason, r)
 		}
-		wantText(t, r, senstext.Full, "No reversal", "Undecided ("+reason+"): --pipeline")
+		wantText(t, r, senstext.Full, "No reversal", reason+": --pipeline")
 	}
 }
 
@@ -275,7 +275,7 @@ func TestAsynchronousReplicationCannotWin(t *testing.T) {
 			out.Throughput, out.RegionLoss = 20*float64(r.Clients), &result.RegionLoss{}
 		}
 	}))
-	wantText(t, r, senstext.Full, "No reversal", "occ (async)", "occ can lose commits with a region", "async: the loss of a region")
+	wantText(t, r, senstext.Full, "No reversal", "occ (async)", "Undecided (async)", "async: the loss of a region")
 }
 
 func TestAnUndefinedMetricIsNeitherBetterNorWorse(t *testing.T) {

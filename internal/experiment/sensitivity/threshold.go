@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/quantity"
 	"interleave/sim/spec"
@@ -110,12 +111,11 @@ func (q *question) thresholdAlong(path []step, p pair, t *trial) *sensreport.Thr
 // bracket returns the indexes of the points on either side of the change of order. The first row is known to lead at
 // the first point, and the second row at the last. Each end moves inwards while the same row still leads.
 func bracket(points []*comparison) (from, to int) {
-	const level = alpha / 2 // either row may lead
 	from, to = 0, len(points)-1
-	for from+1 < to && points[from+1].leads(level) {
+	for from+1 < to && points[from+1].leads(rank.Alpha) {
 		from++
 	}
-	for to-1 > from && points[to-1].swapped().leads(level) {
+	for to-1 > from && points[to-1].swapped().leads(rank.Alpha) {
 		to--
 	}
 	return from, to

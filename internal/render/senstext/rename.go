@@ -51,8 +51,12 @@ func (n renamer) question(q *sensreport.Question) {
 	for i := range q.Alternatives {
 		q.Alternatives[i].Skipped = n.list(q.Alternatives[i].Skipped)
 	}
+	q.Caveats = slices.Clone(q.Caveats)
+	for i, c := range q.Caveats {
+		q.Caveats[i].Side, q.Caveats[i].Rival = n.one(c.Side), n.one(c.Rival)
+	}
 	if q.Tie != nil {
-		q.Tie = &sensreport.Tie{Protocols: n.list(q.Tie.Protocols), Leads: n.reversals(q.Tie.Leads)}
+		q.Tie = &sensreport.Tie{Protocols: n.list(q.Tie.Protocols), Leads: n.reversals(q.Tie.Leads), Untested: q.Tie.Untested}
 	}
 	if q.Load != nil {
 		load := *q.Load

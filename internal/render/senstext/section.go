@@ -58,7 +58,7 @@ func only(q *sensreport.Question, designChoices bool) *sensreport.Question {
 	part := *q
 	part.Alternatives = slices.DeleteFunc(slices.Clone(q.Alternatives), func(a sensreport.Alternative) bool { return a.DesignChoice != designChoices })
 	if q.Tie != nil {
-		part.Tie = &sensreport.Tie{Protocols: q.Tie.Protocols, Leads: selectReversals(q.Tie.Leads, designChoices)}
+		part.Tie = &sensreport.Tie{Protocols: q.Tie.Protocols, Leads: selectReversals(q.Tie.Leads, designChoices), Untested: q.Tie.Untested}
 	}
 	return &part
 }
@@ -83,6 +83,12 @@ func loadText(q *sensreport.Question, detail Detail) string {
 		}
 		return "at " + prose.JoinAnd(loads) + " " + unit
 	}
+	var untested []string
+	for _, a := range q.Untested() {
+		if a.Setting == l.Setting {
+			untested = append(untested, a.Value)
+		}
+	}
 	var answer string
 	switch {
 	case l.Status == sensreport.NotTried:
@@ -94,9 +100,11 @@ func loadText(q *sensreport.Question, detail Detail) string {
 		}
 		answer = fmt.Sprintf("%s, %s %s %s (%s)", at(l.At), l.Winner, verb, l.Losers[0], Factor(*l.Lead))
 		answer = prose.JoinAnd(append([]string{answer}, l.Losers[1:]...))
+	case untested != nil:
+		answer = "the ranking could not be tested " + at(untested...)
 	case l.Status == sensreport.Undecided:
 		answer = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
-	case l.Status == sensreport.NoLead && q.Tie != nil:
+	case l.Status == sensreport.NoLead && q.Tie != nil && !q.Tie.Untested:
 		answer = "no load breaks the tie"
 	case l.Status == sensreport.NoLead:
 		answer = "there is no ranking to reverse"
@@ -111,11 +119,22 @@ func loadText(q *sensreport.Question, detail Detail) string {
 // tieSection says under which alternatives each of the tied protocols leads. REQUIRES: there is a tie.
 func tieSection(q *sensreport.Question, detail Detail) Section {
 	breaking := q.Tie.CountBreaking()
-	subject, tried := prose.JoinAnd(q.Tie.Protocols)+" tie for first place", units.Plural(q.CountTried(), "alternative")
-	if breaking == 0 {
-		return Section{Text: fmt.Sprintf("%s, and none of %s breaks the tie.", subject, tried)}
+	names, tried := prose.JoinAnd(q.Tie.Protocols), units.Plural(q.CountTried(), "alternative")
+	var s Section
+	switch untested := len(q.Untested()); {
+	case q.Tie.Untested:
+		s.Text = fmt.Sprintf("These runs cannot rank %s. One of them is shown to lead under %d of %s.", names, breaking, tried)
+	case breaking > 0:
+		s.Text = fmt.Sprintf("%s tie for first place. The tie is broken under %d of %s.", names, breaking, tried)
+	case untested > 0:
+		s.Text = fmt.Sprintf("%s tie for first place, but %d of %s could not be tested.", names, untested, tried)
+	default:
+		s.Text = fmt.Sprintf("%s tie for first place, and none of %s breaks the tie.", names, tried)
 	}
-	return Section{Text: fmt.Sprintf("%s. The tie is broken under %d of %s.", subject, breaking, tried), Table: tieTable(q, detail)}
+	if breaking > 0 {
+		s.Table = tieTable(q, detail)
+	}
+	return s
 }
 
 // tieTable lists the alternatives by the protocol that leads. A row shows its smallest lead over the others.

@@ -43,14 +43,17 @@ func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) s
 	}
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		wrap(Heading(r, q))
+		caveats := CaveatsOf(q, detail)
+		for _, line := range append(caveats.First, Heading(r, q)) {
+			wrap(line)
+		}
 		for _, s := range Sections(r, q, detail) {
 			wrap(s.Text)
 			if b.WriteString("\n"); s.Table != nil {
 				b.WriteString(indented(s.Table).Text(width) + "\n")
 			}
 		}
-		for _, line := range Findings(q, detail) {
+		for _, line := range append(caveats.Rest, Findings(q, detail)...) {
 			wrap(line)
 		}
 		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(detail.Program.Command(q.Command), width))
@@ -96,6 +99,8 @@ func Heading(r *sensreport.Report, q *sensreport.Question) string {
 			text += ", ahead of"
 		case !q.Ranking[i+1].Ranked():
 			text += ";"
+		case row.Untested:
+			text += ", untested against"
 		default:
 			text += ", level with"
 		}
@@ -120,6 +125,11 @@ func conclusion(r *sensreport.Report, q *sensreport.Question) string {
 		return "Of " + all + ", these move it most:"
 	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
+	case sensreport.Untested:
+		if q.Second == "" {
+			return fmt.Sprintf("No effect is confirmed, but %d of %s could not be tested.", len(q.Untested()), all)
+		}
+		return fmt.Sprintf("No reversal is confirmed, but %d of %s could not be tested.", len(q.Untested()), all)
 	case sensreport.AllUndecided:
 		return "No reversal, but the ranking is undecided under every alternative."
 	case sensreport.Robust:
@@ -327,7 +337,9 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (lines []string)
 	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(render(q, a.Flags, detail)) }
 	margin := func(a sensreport.Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
 	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b sensreport.Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
-		if a.Status == sensreport.Undecided {
+		if a.Untested {
+			list("Untested", a.Reason, unbroken(a))
+		} else if a.Status == sensreport.Undecided {
 			list("Undecided", a.Reason, unbroken(a))
 		}
 	}
