@@ -36,6 +36,13 @@ func (a assignments) hasDimensions() bool {
 	return a.releaseIndex() >= slices.IndexFunc(releases, func(r release) bool { return r.version == "0.7.0" })
 }
 
+// RetestsShortRuns reports whether the spec's version is one in which simulate sensitivity repeats short runs at full
+// length if they prove too short. A stored analysis of an earlier version lacks those runs. It is part of the simulator's
+// implementation.
+func (s *Spec) RetestsShortRuns() bool {
+	return s.given.releaseIndex() >= slices.IndexFunc(releases, func(r release) bool { return r.version == "0.8.0" })
+}
+
 // A formerDefault is the default that a setting had in a release. For a setting that the release lacked, it is the
 // value that matches the release's behaviour.
 type formerDefault struct {

@@ -80,6 +80,20 @@ func TestABiasedShortWindowIsReplaced(t *testing.T) {
 	}
 }
 
+// The spec of a stored analysis must not ask for runs that its release did not execute.
+func TestAnUnsteadyScreeningIsRetested(t *testing.T) {
+	for version, want := range map[string]sensreport.Outcome{"0.7.0": sensreport.Untested, "0.8.0": sensreport.Robust} {
+		r := analyze(t, twoProtocols+" --version "+version, varying("pipeline"), noisy(pipelined(0.7, func(r *spec.Run, out *reports.Result) {
+			if !r.ExtendsRequests() {
+				unsteady(r, out)
+			}
+		})))
+		if got := r.Questions[0].Outcome(); got != want {
+			t.Errorf("version %s: got the outcome %v, want %v", version, got, want)
+		}
+	}
+}
+
 // As in simulate run, only a lead of more than a factor of two needs no confidence interval for the loser.
 func TestUnsteadyRunsLeaveAnAlternativeUntested(t *testing.T) {
 	for factor, want := range map[float64]sensreport.Outcome{0.4: sensreport.Robust, 0.6: sensreport.Untested, 1.5: sensreport.Untested, 3: sensreport.Untested} {

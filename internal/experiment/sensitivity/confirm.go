@@ -23,14 +23,18 @@ func (q *question) confirm() error {
 		return err
 	}
 	// Only one direction counts, which doubles the two-sided error rate. It never exceeds that of simulate run.
-	level := min(2*rank.Alpha/float64(max(tests, len(q.trials))), rank.Alpha)
+	q.alpha = min(2*rank.Alpha/float64(max(tests, len(q.trials))), rank.Alpha)
+	return q.addFreshSeeds(func(c *comparison) bool {
+		return c.score() >= -tieScore || len(c.scores) > 2 && -c.score() < promisingT*c.deviation()/math.Sqrt(freshSeeds)
+	})
+}
+
+// addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict.
+func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 	for seeds := 2; seeds <= freshSeeds; seeds *= 2 {
 		var samples []sample
 		q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) { samples = append(samples, t.confirmPair(p, seeds)...) })
 		if err := q.sampler.measure("confirmation", samples); err != nil {
-			return err
-		}
-		if err := q.lengthenWindows(); err != nil {
 			return err
 		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
@@ -38,8 +42,10 @@ func (q *question) confirm() error {
 			case c.leads(rank.Alpha):
 				*f = finding{state: holds}
 			case seeds == freshSeeds:
-				*f = q.verdict(t, p, level)
-			case c.score() >= -tieScore, seeds > 2 && -c.score() < promisingT*c.deviation()/math.Sqrt(freshSeeds):
+				verdict := q.verdict(t, p)
+				verdict.threshold = f.threshold // A retest follows the search for thresholds.
+				*f = verdict
+			case hopeless(c):
 				*f = inconclusive(c)
 			}
 		})
@@ -68,27 +74,38 @@ func (q *question) chooseWindows() error {
 	return nil
 }
 
-// lengthenWindows repeats a trial's confirmation at full length if the short window has turned out to bias it.
-func (q *question) lengthenWindows() error {
-	var samples []sample
-	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
-		if t.confirmation == fresh || !q.confirmation(t, p).test().Caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow) {
-			return
+// retest repeats at full length the reversals that a short window may have biased, and the findings that it has left
+// untested. The analysis chose that window itself, so the user should not have to correct it.
+func (q *question) retest() error {
+	if !q.sampler.spec.RetestsShortRuns() {
+		return nil
+	}
+	for _, t := range q.trials {
+		q.reopen(t)
+	}
+	return q.addFreshSeeds(func(c *comparison) bool { return len(c.scores) > 2 && c.untestable() })
+}
+
+// reopen makes candidates of those findings of a trial that need runs of full length.
+func (q *question) reopen(t *trial) {
+	reopened := false
+	for lead, p := range q.leads {
+		f, fullLength := &t.findings[lead], t.confirmation == fresh && t.isConfirmed(p)
+		if !fullLength && (f.untested || f.state == reversed) && f.caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow) {
+			f.state, reopened = candidate, true
 		}
+	}
+	if reopened && t.confirmation != fresh { // All reversals of a trial share its window.
+		q.each([]*trial{t}, reversed, func(_ *trial, _ pair, f *finding) { f.state = candidate })
 		t.confirmation = fresh
-		for row, seeds := range t.confirmed {
-			if seeds > 0 {
-				samples = append(samples, sample{t.runs[row], fresh, seeds})
-			}
-		}
-	})
-	return q.sampler.measure("confirmation", samples)
+		clear(t.confirmed)
+	}
 }
 
 // verdict interprets the confirmation of a reversal.
-func (q *question) verdict(t *trial, p pair, level float64) finding {
+func (q *question) verdict(t *trial, p pair) finding {
 	c := q.confirmation(t, p)
-	f, test := finding{state: reversed}, c.a.Versus(c.b, level)
+	f, test := finding{state: reversed}, c.a.Versus(c.b, q.alpha)
 	if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
 		f = undecidedBy(obstacles)
 	} else if test.Winner != c.b {

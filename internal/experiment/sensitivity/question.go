@@ -26,6 +26,8 @@ type question struct {
 	leads []pair // the significant ones, those of the best row first; then each pair of tied rows, in both orders
 	tied  []int  // the rows that share first place, or nil
 	focus pair   // the two leading rows; twice the same if there is only one
+
+	alpha float64 // the two-sided error rate of the test of one reversal
 }
 
 // pair is two rows, in their order under the given settings.
@@ -58,7 +60,7 @@ func (q *question) analyze() error {
 		}
 	}
 	q.each(q.trials, holds, q.recheck)
-	return nil
+	return q.retest()
 }
 
 func (q *question) variant(t *trial, row int, s stage, seeds int) *rank.Variant {
@@ -226,8 +228,6 @@ func (q *question) screeningOutcome(c *comparison, p pair) finding {
 		return inconclusive(c)
 	case n == 1 && score < max(clearScore, float64(clearT*noise)):
 		return finding{state: open}
-	case score > bound && !q.isTie(p) && n < screeningSeeds && c.untestable():
-		return finding{state: open} // The test for steady state has false positives, which further seeds outvote.
 	case score > bound, q.isTie(p) && score > -tieBreakingScore:
 		return finding{state: holds}
 	case score < -tieScore && (score < -bound || n == screeningSeeds):

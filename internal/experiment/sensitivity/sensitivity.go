@@ -16,6 +16,7 @@
 //	combinations  pairs of alternatives, likewise     1 to 6      short
 //	confirmation  the apparent reversals              8 fresh     as in simulate run
 //	thresholds    three values on the way to each     3           short
+//	retests       findings whose runs were too short  8 fresh     as in simulate run
 //
 // A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
 // breaks the tie. The fresh seeds take no part in choosing what to confirm. The tests, confidence intervals and caveats
