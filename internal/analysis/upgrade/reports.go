@@ -3,6 +3,7 @@ package upgrade
 import (
 	"encoding/json"
 	"maps"
+	"math"
 	"path"
 	"slices"
 	"strings"
@@ -47,6 +48,12 @@ func (d *reportDiff) agree(field string, stored, now any) bool {
 	case []any:
 		if items, ok := now.([]any); ok && len(items) == len(stored) {
 			return slices.EqualFunc(stored, items, func(x, y any) bool { return d.agree(field, x, y) })
+		}
+	case float64:
+		// Releases sum a mean in different ways, which changes its last bits.
+		const roundingError = 1e-9
+		if x, ok := now.(float64); ok && math.Abs(x-stored) <= roundingError*max(math.Abs(stored), 1) {
+			return true
 		}
 	default:
 		if now == stored {
