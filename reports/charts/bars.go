@@ -1,6 +1,7 @@
 package charts
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -35,7 +36,7 @@ func (s *Set) chart(p *panel, m *measure, width float64) Chart {
 		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars)
 	}
 	c.Canvas, c.Height = withTitleWithin(values.title(), width, c.Canvas, c.Height)
-	if anyEntry(isUnsteady, p.scenes...) {
+	if slices.ContainsFunc(p.scenes, m.marksUnsteady) {
 		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
 	}
 	return c

@@ -33,9 +33,9 @@ func (s *Set) showing(c Chart, by rank.By, scenes ...*reports.Scene) Chart {
 	return c
 }
 
-// caveats returns those of the entries shown. Their rivals are all entries of their configuration, since the other
-// charts of a group invite the same comparison.
-func (s *subject) caveats() (all caveat.List) {
+// caveats returns those of the entries shown, and the number of their configurations. The rivals of an entry are all
+// others of its configuration, since the other charts of a group invite the same comparison.
+func (s *subject) caveats() (all caveat.List, configurations int) {
 	var scenes []*reports.Scene
 	shown := map[*reports.Scene][]string{}
 	for _, part := range s.scenes {
@@ -53,11 +53,11 @@ func (s *subject) caveats() (all caveat.List) {
 	}
 	for _, scene := range scenes {
 		for _, by := range s.metrics {
-			found := standingOf(scene, by).Caveats(len(s.set.Overview.Scenes))
+			found := standingOf(scene, by).Caveats(len(s.set.Overview.Scenes)).In(scene.Label)
 			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[scene], c.Side) })...)
 		}
 	}
-	return append(all, s.stored...).Without(s.drawn...)
+	return append(all, s.stored...).Without(s.drawn...), len(scenes)
 }
 
 // standingOf compares the entries of a configuration, under the names that a legend has for them.
@@ -72,7 +72,28 @@ func standingOf(scene *reports.Scene, by rank.By) rank.Standing {
 
 // Footnotes returns the lines to print below the chart: the caveats of the runs that it shows, and its Explanations.
 func (c *Chart) Footnotes() []string {
-	return append(caveattext.Footnotes(c.subject.caveats()), c.Explanations()...)
+	var lines []string
+	caveats, configurations := c.subject.caveats()
+	for _, same := range caveats.ByKind() {
+		lines = append(lines, caveattext.Footnotes(same)[0]+where(same, configurations))
+	}
+	return append(lines, c.Explanations()...)
+}
+
+// where restricts a footnote to the configurations in which its caveats hold, unless they hold in all.
+func where(caveats caveat.List, configurations int) string {
+	scopes := map[string]bool{}
+	for _, c := range caveats {
+		scopes[c.Scope] = true
+	}
+	switch {
+	case len(scopes) >= configurations:
+		return ""
+	case len(scopes) == 1 && caveats[0].Scope != "":
+		return "; for " + caveats[0].Scope
+	default:
+		return "; in " + itoa(len(scopes)) + " of " + itoa(configurations) + " configurations"
+	}
 }
 
 // Explanations returns the meaning of the chart's symbols, and its Note. It is for a page that states the caveats of all
@@ -92,8 +113,7 @@ func (c *Chart) Explanations() []string {
 	return lines
 }
 
-func isWeak(e reports.Entry) bool     { return !e.Serializable }
-func isUnsteady(e reports.Entry) bool { return e.Unsteady }
+func isWeak(e reports.Entry) bool { return !e.Serializable }
 
 func isDefined(e reports.Entry) bool { return !e.Undefined }
 

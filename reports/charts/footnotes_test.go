@@ -49,15 +49,15 @@ func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
 }
 
 func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
-	for _, x := range []string{"", "protocol"} {
-		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Unstable = true })
+	for x, want := range map[string]string{"": "Unstable: occ; for clients 8", "protocol": "Unstable: occ"} { // order: each is tried alone
+		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Unstable, r.Unsteady = true, "backlog" })
 		c := s.Throughput(&s.Overview.Scenes[1])
 		for _, row := range c.Data.Rows {
 			if ratio := row.Cells[len(row.Cells)-2].Raw; (ratio == "") != (row.Runs[0].Settings().Clients == 8) {
 				t.Errorf("the row %v has the ratio %q", row.Cells, ratio)
 			}
 		}
-		if !slices.Contains(c.Footnotes(), "Unstable: occ") || strings.Contains(c.SVG(), "NaN") {
+		if !slices.Equal(c.Footnotes(), []string{want}) || strings.Contains(c.SVG(), "NaN") {
 			t.Errorf("got %q below %s", c.Footnotes(), c.SVG())
 		}
 	}

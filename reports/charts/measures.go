@@ -117,6 +117,16 @@ func (m *measure) unsteady(e *reports.Entry) bool {
 	return e.Unsteady || m.base != nil && m.base(e) != nil && m.base(e).Unsteady
 }
 
+// marksUnsteady reports whether any value that is drawn for a configuration is unsteady.
+func (m *measure) marksUnsteady(scene *reports.Scene) bool {
+	for i := range scene.Entries {
+		if _, ok := m.of(&scene.Entries[i]); ok && m.unsteady(&scene.Entries[i]) {
+			return true
+		}
+	}
+	return false
+}
+
 // halfText formats the half-width of a confidence interval.
 func (m *measure) halfText(half float64) string {
 	if m.base != nil {

@@ -48,10 +48,13 @@ func Findings(c *rank.Comparison, wording message.Renderer) (all []string) {
 
 // Stated returns the kinds of caveat that Findings and the failures of a narrative state themselves.
 func Stated(c *rank.Comparison) []caveat.Kind {
+	weakerCollapses := func(conf rank.Configuration) bool {
+		return slices.ContainsFunc(conf.ByRank(false), func(v rank.Variant) bool { return v.Exclusion() == rank.Collapsed })
+	}
 	switch {
 	case c.Faulted() && c.By.Default():
 		return []caveat.Kind{caveat.Failed}
-	case slices.ContainsFunc(c.Rows(), func(v rank.Variant) bool { return !v.Serializable() }):
+	case slices.ContainsFunc(c.Configurations, weakerCollapses):
 		return []caveat.Kind{caveat.Failed, caveat.Weaker} // a conclusion names only the unstable contenders
 	default:
 		return ranktext.Concluded
