@@ -23,7 +23,10 @@ const fewestRequests = 10
 
 // groupIn returns a class or a zone of a run, or all its requests for "". A group that the run lacks is empty.
 func groupIn(r *result.Result, group string) *result.Class {
-	return cmp.Or(r.MeasuredClass(cmp.Or(group, metric.All)), &result.Class{})
+	if k := r.MeasuredClass(cmp.Or(group, metric.All)); k != nil {
+		return k
+	}
+	return &result.Class{}
 }
 
 // classesOf names the transaction classes of the sides. It returns only "", for all requests, if no side has several.
