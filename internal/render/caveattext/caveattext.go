@@ -56,8 +56,7 @@ func Footnotes(caveats caveat.List) (all []string) {
 	for _, same := range caveats.ByKind() {
 		names := sides(same)
 		for i, name := range names {
-			worst := slices.IndexFunc(same, func(c caveat.Caveat) bool { return input.Printable(c.Side) == name })
-			names[i] += enclosed(" (", group(printable(same[worst])), ")")
+			names[i] += groupOf(same, name, "")
 		}
 		all = append(all, prose.Capitalized(Mark(same[0].Kind))+": "+strings.Join(names, ", "))
 	}
@@ -81,6 +80,15 @@ func sides(caveats caveat.List) (names []string) {
 	return names
 }
 
+// groupOf returns a text such as " (class long)" for the first caveat of a side, or "" if its group is the implied one.
+func groupOf(caveats caveat.List, side, implied string) string {
+	c := caveats[slices.IndexFunc(caveats, func(c caveat.Caveat) bool { return input.Printable(c.Side) == side })]
+	if c.Group == implied {
+		return ""
+	}
+	return enclosed(" (", group(printable(c)), ")")
+}
+
 // others says where else a kind of caveat applies than in the first case.
 func others(same caveat.List) string {
 	var items []string
@@ -89,7 +97,7 @@ func others(same caveat.List) string {
 		items = append(items, strconv.Itoa(len(names))+" others")
 	} else {
 		for _, name := range names {
-			items = append(items, prose.Quoted(name))
+			items = append(items, prose.Quoted(name)+groupOf(same, name, same[0].Group))
 		}
 	}
 	scopes := map[string]bool{}
