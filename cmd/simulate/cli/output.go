@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -212,10 +211,7 @@ func (o *output) noteCaveats(results []*reports.Result) {
 			}
 		}
 	}
-	// The data show the guarantees and the state of each run.
-	caveats := ranktext.CaveatsOf(rank.Conclude(rank.By{}, results)).
-		Without(caveat.Weaker, caveat.Async, caveat.Failed, caveat.Unstable, caveat.TooShort, caveat.Unsteady, caveat.ShortWindow)
-	for _, text := range caveattext.Sentences(caveats, nil) {
+	for _, text := range caveattext.Sentences(ranktext.CaveatsOf(rank.Conclude(rank.By{}, results)), nil) {
 		o.env.note(prose.Breakable(text))
 	}
 	for _, n := range runset.LibraryShare(results) {

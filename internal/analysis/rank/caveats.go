@@ -14,8 +14,12 @@ import (
 // number of configurations among which the tests of classes and zones share their error rate.
 func (s Standing) Caveats(family int) caveat.List {
 	unbeaten := s.Leaders
-	if s.Outcome == Tie || s.Outcome == Undecided {
+	switch s.Outcome {
+	case Tie, Undecided:
 		unbeaten = s.Others
+	case Untested:
+		unbeaten = s.Others[:1]
+	case Decided, Uncontested, Unranked, Unlike:
 	}
 	return slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(unbeaten, s.Contenders(), Alpha/float64(family)))
 }

@@ -48,7 +48,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.MissedCondition:
 		return side + " met " + prose.Unbroken(c.Detail) + " in the search, but has " + m.Format(c.Value) + " on fresh seeds"
 	case caveat.Undefined:
-		return "in a run of " + side + ", the " + m.Title() + " is " + m.FormatUndefined()
+		return "in a run of " + side + ", " + prose.Quoted(c.Metric) + " is " + m.FormatUndefined()
 	case caveat.UnequalLength:
 		return wording.Sprintf("%s is a total, over %s requests of %s but %s of %s; set %v or %v", prose.Quoted(c.Metric),
 			units.Count(uint64(c.Value)), side, units.Count(uint64(c.RivalValue)), rival, message.Setting("requests"), message.Setting("duration"))

@@ -17,7 +17,7 @@ import (
 )
 
 // markedInBars lists the kinds of caveat whose marks in a bar chart need no sentence.
-var markedInBars = []caveat.Kind{caveat.Weaker, caveat.Unstable}
+var markedInBars = []caveat.Kind{caveat.Weaker, caveat.Unstable, caveat.TooShort}
 
 // bars returns a bar chart for each configuration, with a line for each protocol. room is the number of lines
 // available; protocols that do not fit are listed afterwards with their values.

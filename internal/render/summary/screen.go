@@ -152,7 +152,7 @@ func (s *screen) remarks(notes bool, level detail) string {
 func (s *screen) caveatLines(notes bool, level detail) string {
 	rest := s.caveats.Without(caveat.ClientLimit, caveat.Failed, caveat.Async)
 	if all := s.runs.OptionalNotes(); notes && len(all) > 0 {
-		rest = rest.Without(caveat.TooShort, caveat.Unsteady) // see firstNote
+		rest = rest.Without(caveat.Unsteady) // see firstNote
 		if level < briefAll && (all[0].Kind == note.WarmupTooShort || all[0].Kind == note.WindowTooShort) {
 			rest = rest.Without(caveat.ShortWindow)
 		}

@@ -39,7 +39,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if by.Metric().Name == result.StarvedMetric.Name && s.undefinedStarvation() != nil {
 		s.caveats = s.caveats.Without(caveat.Undefined)
 	}
-	unstable := s.caveats.Only(caveat.Unstable)
+	unmarked := s.caveats.Only(caveat.Unstable, caveat.TooShort) // in a table
 	s.caveats = s.caveats.Without(markedInBars...)
 	form, conclusion := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
@@ -58,8 +58,11 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
 	}
-	if !body.isBars && (headline == "" || conclusion.Excluded(rank.Collapsed) == nil) {
-		body.text += s.Sentences(caveattext.Sentences(unstable, s.Wording))
+	if headline != "" && conclusion.Excluded(rank.Collapsed) != nil {
+		unmarked = unmarked.Without(caveat.Unstable)
+	}
+	if !body.isBars {
+		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
 	}
 	if body.isBars || by.Metric().Name == result.StarvedMetric.Name { // other tables have no starved share
 		body.text += s.Sentences(s.undefinedStarvation())

@@ -1,0 +1,109 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/note"
+	"interleave/internal/testutil/fake"
+	"interleave/reports"
+	runresult "interleave/reports/result"
+	"interleave/sim"
+	"interleave/sim/spec"
+	"interleave/txnproto/wire"
+)
+
+// A caveatExample compares 2pl with occ, which seems to be better but has a flaw.
+type caveatExample struct {
+	flaw   func(*reports.Result)
+	rate   int
+	metric string // one for which lower is better, or "" for throughput
+	peak   bool
+	tuned  string // takes the place of occ in tune, which has the isolation level from the settings
+}
+
+var caveatExamples = map[caveat.Kind]caveatExample{
+	caveat.ClientLimit:  {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
+	caveat.Failed:       {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
+	caveat.Unstable:     {flaw: func(r *reports.Result) { transient(r); r.Unstable = true }},
+	caveat.NoPeak:       {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakNone }},
+	caveat.MissingClass: {flaw: longRequests(0, 0, 5000)},
+	caveat.GivenUp:      {flaw: longRequests(3000, 2000, 0)},
+	caveat.RolledBack:   {flaw: longRequests(3000, 0, 2000)},
+	caveat.OtherMix:     {flaw: longRequests(1000, 0, 0)},
+	caveat.Weaker:       {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
+	caveat.Async:        {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
+	caveat.HiddenGroup:  {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
+	caveat.TooShort: {flaw: func(r *reports.Result) {
+		transient(r)
+		r.Unstable, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
+	}},
+	caveat.Unsteady:        {flaw: transient},
+	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
+	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakRising }},
+	caveat.MissedCondition: {peak: true, flaw: func(r *reports.Result) { r.AbortRatio = 0.6 }},
+	caveat.Undefined:       {metric: "p99", flaw: func(r *reports.Result) { r.Latency, r.Committed = runresult.Latency{}, 0 }},
+	caveat.UnequalLength: {metric: "deadlocks", flaw: func(r *reports.Result) {
+		r.Committed, r.Classes[0].Committed, r.Classes[1].Committed, r.WindowNS = 5000, 2500, 2500, r.WindowNS/2
+	}},
+}
+
+func transient(r *reports.Result) {
+	r.MarkUnsteady("throughput declines")
+	r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+}
+
+func longRequests(committed, givenUp, rolledBack uint64) func(*reports.Result) {
+	return func(r *reports.Result) {
+		long := &r.Classes[1]
+		long.Committed, long.GivenUp, long.RolledBack = committed, givenUp, rolledBack
+		r.Committed, r.GivenUp, r.RolledBack = r.Classes[0].Committed+committed, givenUp, rolledBack
+	}
+}
+
+func (e caveatExample) flawless() caveatExample {
+	e.flaw, e.tuned = nil, ""
+	return e
+}
+
+func (e caveatExample) ranking() string { return cmp.Or(e.metric, "throughput") }
+
+func (e caveatExample) protocols(subcommand string) string {
+	if strings.HasPrefix(subcommand, "tune") {
+		return "2pl," + cmp.Or(e.tuned, "occ")
+	}
+	return "2pl,occ"
+}
+
+// engine fabricates 10,000 commits in two classes and two zones. The abort rate jumps above 24 clients.
+func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*reports.Result, error) {
+	r := result(run, reports.VerdictOK)
+	r.Throughput = map[string]float64{"2pl": 1000, "occ": 1500, "si": 1500}[run.Protocol] + float64(run.Seed%7)
+	r.Version, r.Committed, r.WindowNS, r.Deadlocks = sim.Version, 10_000, int64(1e13/r.Throughput), uint64(1e6/r.Throughput)
+	r.Isolation = runresult.Isolation{Promised: "serializable", Found: "serializable"}
+	if run.Clients > 24 {
+		r.AbortRatio = 1
+	}
+	group := func(name string, length int64) reports.Class {
+		ns := length * r.WindowNS / 1000
+		return reports.Class{Name: name, Committed: 5000, Latency: runresult.Latency{Count: 5000, MeanNS: ns, P99NS: 2 * ns, SumNS: 5000 * ns}}
+	}
+	r.Classes = []reports.Class{group("short", 1), group("long", 5)}
+	r.Zones = &runresult.Zones{Clients: []reports.Class{group("hub", 3), group("far", 3)}}
+	r.Latency, r.Breakdown[wire.PartNetwork] = group("", 3).Latency, 1e9
+	r.Confidence = runresult.Confidence{Batches: 20, Throughput: reports.Interval{Mean: r.Throughput, Half: 10}}
+	if e.peak {
+		r = r.AtPeak(runresult.Peak{Clients: run.Clients, Shape: runresult.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
+	}
+	if run.Fault != "" && run.Fault != "none" {
+		fake.AddFault(r, runresult.Availability{})
+	}
+	flawed := e.flaw != nil && run.Protocol != "2pl"
+	if r.Digest = fmt.Sprint(flawed, run.Protocol, run.Seed); flawed {
+		e.flaw(r)
+	}
+	return r, nil
+}

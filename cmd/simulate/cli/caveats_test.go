@@ -1,0 +1,292 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/cmd/internal/webapi"
+	"interleave/cmd/internal/webexperiment"
+	"interleave/cmd/internal/webresult"
+	"interleave/cmd/internal/webwatch"
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/caveattext"
+	"interleave/reports"
+	runresult "interleave/reports/result"
+	"interleave/sim"
+)
+
+// A caveatOutput is one way to present a comparison.
+type caveatOutput struct {
+	name   string // a command with any of its flags, or a package of the web UI
+	render func(*testing.T, caveatExample) string
+	own    ownMarks
+	never  []caveat.Kind // the kinds that cannot arise in it
+}
+
+// ownMarks has the words with which an output shows some kinds in place of their marks.
+type ownMarks = map[caveat.Kind]string
+
+var (
+	ofPeaks = []caveat.Kind{caveat.NoPeak, caveat.LowerBound, caveat.MissedCondition}
+	// These need a choice of the metric.
+	ofTotals  = []caveat.Kind{caveat.UnequalLength}
+	ofMetrics = []caveat.Kind{caveat.Undefined, caveat.UnequalLength}
+)
+
+func caveatOutputs() []caveatOutput {
+	const sweep, tune, sensitivity = "--ops 1..6", "--vary backoff --budget 40", "--vary fsync"
+	const noted, concluded = "too short for reliable", "does not sustain the load"
+	bars := ownMarks{caveat.ShortWindow: noted}
+	tables := ownMarks{caveat.ShortWindow: "too short", caveat.Unstable: concluded}
+	rejected := ownMarks{caveat.Undefined: "rejected"}
+	findings := ownMarks{caveat.NoPeak: "no load meets", caveat.HiddenGroup: "throughput of zone:far"}
+	all := []caveatOutput{
+		{"run --format answer", printed("run"), bars, nil},
+		{"run, as a table", printed("run " + sweep), tables, nil},
+		{"run, as a grid", printed("run --keys 100..800:100 " + sweep), tables, nil},
+		{"run, as counts", printed("run --keys 100,200,300 --cpus 1..3 --ops 1..3"), tables, nil},
+		{"run --relative-to", printed("run --relative-to 2pl"), nil, nil},
+		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, []caveat.Kind{caveat.ClientLimit}},
+		{"run --format table", printed("run --details"), ownMarks{caveat.ShortWindow: noted, caveat.Unsteady: "throughput declines"}, nil},
+		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics)},
+		{"run --html", written("run --html", ""), ownMarks{caveat.Unstable: concluded}, nil},
+		{"run --figures", written("run --figures", "*.svg"), nil, nil},
+		{"measure", measuredAndPredicted, bars, slices.Concat(ofPeaks, ofTotals)},
+		{"tune", printed("tune " + tune), rejected, ofPeaks},
+		{"tune --html", written("tune "+tune+" --html", ""), rejected, ofPeaks},
+		{"tune --figures", written("tune "+tune+" --figures", "*.svg"), nil, ofPeaks},
+		{"sensitivity", printed("sensitivity " + sensitivity), ownMarks{caveat.Weaker: "(snapshot)"}, nil},
+		{"sensitivity --html", written("sensitivity "+sensitivity+" --html", ""), nil, nil},
+		{"sensitivity --figures", written("sensitivity "+sensitivity+" --figures", "*.svg"), nil, nil},
+		{"nightly", secondNight, findings, ofMetrics},
+		{"webexperiment", experimentView("run&seed=1..3"), nil, ofTotals},
+		{"webexperiment tune", experimentView("tune&vary=backoff&budget=40"), nil, slices.Concat(ofPeaks, ofMetrics)},
+		{"webexperiment sensitivity", experimentView("sensitivity&vary=fsync"), nil, ofMetrics},
+		{"webwatch", watchView, nil, slices.Concat(ofPeaks, ofTotals)},
+	}
+	for _, format := range formats {
+		if format.isDataOnly() {
+			all = append(all, caveatOutput{"run --format " + string(format), printed("run --format " + string(format)), nil, ofMetrics})
+		}
+	}
+	for _, format := range []string{"text", "markdown", "junit"} {
+		all = append(all, caveatOutput{"compare --format " + format, comparedWithFlawless(format), findings, ofMetrics})
+	}
+	return all
+}
+
+// withoutComparison lists the commands and formats that show no comparison of their own. report has the outputs of the
+// command that stored its input, and JSON has the results from which the caveats follow.
+var withoutComparison = []string{
+	"report", "run --format json", "calibrate", "explain", "fuzz", "list", "serve", "verify", "check", "lab", "schedule", "join", "schema", "man", "version", "worker",
+}
+
+func TestEveryCaveatReachesEveryOutput(t *testing.T) {
+	outputs := caveatOutputs()
+	for _, name := range existingOutputs(t) {
+		if !slices.Contains(withoutComparison, name) && !slices.ContainsFunc(outputs, func(o caveatOutput) bool { return strings.HasPrefix(o.name+" ", name+" ") }) {
+			t.Errorf("add %q to caveatOutputs, or to withoutComparison", name)
+		}
+	}
+	for _, o := range outputs {
+		t.Run(o.name, func(t *testing.T) {
+			controls := map[string]string{}
+			for _, kind := range caveat.Kinds {
+				example, ok := caveatExamples[kind]
+				if !ok {
+					t.Fatalf("add %s to caveatExamples", kind)
+				} else if slices.Contains(o.never, kind) {
+					continue
+				}
+				key := fmt.Sprint(example.flawless())
+				if controls[key] == "" {
+					controls[key] = o.render(t, example.flawless())
+				}
+				mark := cmp.Or(o.own[kind], caveattext.Mark(kind))
+				count := func(text string) int { return strings.Count(strings.ToLower(oneLine(text)), mark) }
+				if text := o.render(t, example); count(text) <= count(controls[key]) {
+					t.Errorf("%s: the flaw adds no %q to:\n%.2500s", kind, mark, text)
+				}
+			}
+		})
+	}
+}
+
+// existingOutputs names all commands with their pages and figures, the formats of run, and the packages of the web UI that
+// rank results.
+func existingOutputs(t *testing.T) (names []string) {
+	for _, s := range subcommands() {
+		c := s.new(&environment{})
+		names = append(names, c.Name())
+		for _, flag := range []string{"html", "figures"} {
+			if c.Flags().Lookup(flag) != nil && !slices.Contains(withoutComparison, c.Name()) && c.Name() != "measure" { // it has those of run
+				names = append(names, c.Name()+" --"+flag)
+			}
+		}
+	}
+	for _, format := range formats {
+		names = append(names, "run --format "+string(format))
+	}
+	files, _ := filepath.Glob("../../internal/web*/*.go")
+	for _, file := range files {
+		if strings.Contains(textOfFiles(t, file), `"interleave/internal/analysis/rank"`) {
+			names = append(names, filepath.Base(filepath.Dir(file)))
+		}
+	}
+	return names
+}
+
+func textOfFiles(t *testing.T, pattern string) (text string) {
+	files, _ := filepath.Glob(pattern)
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text += string(data)
+	}
+	return text
+}
+
+// run executes a command on the settings of the example.
+func (e caveatExample) run(line string) (stdout, stderr string) {
+	name, flags, _ := strings.Cut(line, " ")
+	line = fmt.Sprintf("%s --protocol %s --distribution uniform --rate %d %s", name, e.protocols(name), e.rate, flags)
+	if !strings.Contains(flags, "--replication") {
+		line += " --replication quorum"
+	}
+	if e.metric != "" && name == "tune" {
+		line += " --minimize " + e.metric
+	} else if e.metric != "" {
+		line += " --metric " + e.metric
+	}
+	stdout, stderr, _ = command(e.engine, "", strings.Fields(line)...)
+	return stdout, stderr
+}
+
+func printed(line string) func(*testing.T, caveatExample) string {
+	return func(_ *testing.T, e caveatExample) string {
+		stdout, stderr := e.run(line)
+		return stderr + stdout
+	}
+}
+
+func written(line, pattern string) func(*testing.T, caveatExample) string {
+	return func(t *testing.T, e caveatExample) string {
+		path := filepath.Join(t.TempDir(), "out")
+		e.run(line + " " + path)
+		return textOfFiles(t, filepath.Join(path, pattern))
+	}
+}
+
+func (e caveatExample) results(t *testing.T) []*reports.Result {
+	stdout, stderr := e.run("run --format json")
+	results, err := reports.ReadJSON(strings.NewReader(stdout))
+	if err != nil {
+		t.Fatal(err, stderr)
+	}
+	return results
+}
+
+func saved(t *testing.T, name, text string) string {
+	path := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// measuredAndPredicted has the flaw only in the measurements.
+func measuredAndPredicted(t *testing.T, e caveatExample) string {
+	measured := e.results(t)
+	for _, r := range measured {
+		r.Measured, r.Digest = &runresult.Measurement{System: "servers"}, "measured "+r.Digest
+	}
+	var file strings.Builder
+	if err := reports.WriteJSON(&file, append(measured, e.flawless().results(t)...), ""); err != nil {
+		t.Fatal(err)
+	}
+	stdout, stderr, _ := command(nil, "", "report", saved(t, "results.json", file.String()), "--metric", e.ranking())
+	return stderr + stdout
+}
+
+func comparedWithFlawless(format string) func(*testing.T, caveatExample) string {
+	return func(t *testing.T, e caveatExample) string {
+		before, _ := e.flawless().run("run --format json --seed 1..3")
+		after, _ := e.run("run --format json --seed 1..3")
+		stdout, _, _ := command(nil, "", "compare", saved(t, "old.json", before), saved(t, "new.json", after), "--format", format)
+		return stdout
+	}
+}
+
+func secondNight(t *testing.T, e caveatExample) string {
+	file := saved(t, "spec.yaml", fmt.Sprintf("{protocol: occ, distribution: uniform, replication: quorum, seed: 1..3, requests: 10000, rate: %d}", e.rate))
+	args := []string{"nightly", "--spec", file, "--dir", filepath.Join(t.TempDir(), "nights")}
+	command(e.flawless().engine, "", args...)
+	stdout, stderr, _ := command(e.engine, "", args...)
+	return stderr + stdout
+}
+
+// callView calls a method of the web UI, and returns the JSON of its result.
+func callView(t *testing.T, methods []webapi.Method, method string, params map[string]any) []byte {
+	request, _ := json.Marshal(map[string]any{"method": method, "params": params})
+	var response struct {
+		Result json.RawMessage
+		Error  string
+	}
+	if err := json.Unmarshal([]byte(webapi.Serve(t.Context(), methods, string(request), nil)), &response); err != nil || response.Error != "" {
+		t.Fatal(err, response.Error)
+	}
+	return response.Result
+}
+
+func (e caveatExample) link(subcommand string) string {
+	return fmt.Sprint("protocol=", e.protocols(subcommand), "&distribution=uniform&replication=quorum&rate=", e.rate)
+}
+
+func experimentView(subcommand string) func(*testing.T, caveatExample) string {
+	return func(t *testing.T, e caveatExample) string {
+		methods := webexperiment.Methods()
+		answer := callView(t, methods, "experiment.start", map[string]any{"link": e.link(subcommand) + "&command=" + subcommand})
+		for {
+			var step struct {
+				Done bool
+				View json.RawMessage
+				Jobs []struct {
+					Index int
+					Job   string
+				}
+			}
+			if err := json.Unmarshal(answer, &step); err != nil || step.Done {
+				return string(step.View)
+			}
+			var finished []map[string]any
+			for _, j := range step.Jobs {
+				var job pool.Job
+				if err := json.Unmarshal([]byte(j.Job), &job); err != nil {
+					t.Fatal(err)
+				}
+				r, _ := e.engine(t.Context(), job.Spec, sim.Options{})
+				encoded, _ := webresult.Encode(r)
+				finished = append(finished, map[string]any{"index": j.Index, "result": encoded})
+			}
+			answer = callView(t, methods, "experiment.record", map[string]any{"results": finished})
+		}
+	}
+}
+
+func watchView(t *testing.T, e caveatExample) string {
+	var runs []webwatch.Finished
+	for _, r := range e.results(t) {
+		encoded, _ := webresult.Encode(r)
+		runs = append(runs, webwatch.Finished{Result: encoded, Span: 1e9})
+	}
+	return string(callView(t, webwatch.Methods(), "watch.summarize", map[string]any{"link": e.link("run"), "runs": runs}))
+}
