@@ -32,6 +32,8 @@ var sectionRules = map[byte][]operandRule{
 		{after: "\x40\x41", delta: true},                  // i32.const: a jump target, after if
 		{after: "\x0b\x41", delta: true},                  // the same, after end
 		{after: "\x00\x41", delta: true},                  // the same, after a store
+		{after: "\x20\x01\x41"},                           // i32.const: the size of a stack frame
+		{after: "\x20\x01\xad\x42"},                       // i64.const: an offset in the stack frame
 		{after: "\x10"},                                   // call
 		{after: "\x42"},                                   // other i64.const
 		{after: "\x20\x01\x29\x03"},                       // i64.load from the stack
