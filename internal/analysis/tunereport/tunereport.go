@@ -111,6 +111,10 @@ type Best struct {
 	Tuned   Configuration `json:"tuned"`   // the winner
 	// Discarded is the search's choice, if it lost to the default on the fresh seeds.
 	Discarded *Configuration `json:"discarded,omitempty"`
+	// Worsened is the list of the other metrics in which the default beats the tuned configuration. It is set since version 0.8.
+	Worsened []string `json:"worsened,omitempty"`
+	// Unproven is a configuration that seemed better, but whose runs were too short to show that it is stable. It is set since version 0.8.
+	Unproven string `json:"unproven,omitempty"`
 	// Change is the objective of the winner minus that of the default, paired by seed. The confidence intervals of all
 	// searches are simultaneous, at the 95% level. It is null if either configuration was rejected.
 	Change   *stats.Interval     `json:"change"`

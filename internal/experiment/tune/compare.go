@@ -70,6 +70,31 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 	return pair.Caveats
 }
 
+// worsened names the metrics other than the objective in which the default beats the winner.
+func (s *tuning) worsened(g *goal) (names []string) {
+	o := s.outcome
+	for _, m := range g.metrics[1:] {
+		if o.Default.Rejected == "" && o.Winner.Rejected == "" && s.variant(o.Default.Point, m).Beats(s.variant(o.Winner.Point, m)) {
+			names = append(names, m.String())
+		}
+	}
+	return names
+}
+
+// unproven returns the settings of the best point that seems better than the winner, but was rejected by runs that are too
+// short to show whether it is stable.
+func (s *tuning) unproven(objective metric.Metric) (settings string) {
+	best := s.variant(s.outcome.Winner.Point, objective).Value.Mean
+	for _, e := range s.outcome.Explored {
+		collapsed := slices.ContainsFunc(s.collapsed, func(p racing.Point) bool { return slices.Equal(p, e.Point) })
+		better := float64(objective.Better)*(e.Means[0]-best) > 0 && !rank.Negligible(objective.Unit, e.Means[0], best)
+		if e.Rejected == unstable && !collapsed && better && s.outcome.Winner.Rejected == "" {
+			settings, best = s.changes(e.Point), e.Means[0]
+		}
+	}
+	return settings
+}
+
 func clearlyMisses(c *tunereport.Configuration) bool {
 	return slices.ContainsFunc(c.Checks, func(k tunereport.Check) bool { return !k.Met && k.Significant })
 }

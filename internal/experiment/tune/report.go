@@ -31,6 +31,7 @@ func (p *Plan) report() *tunereport.Report {
 	for _, s := range p.searches {
 		b := s.report(g, alpha)
 		r.AddCaveats(s.scenario, s.assess(&b, g.metrics[0], alpha))
+		b.Worsened, b.Unproven = s.worsened(g), s.unproven(g.metrics[0])
 		r.Best = append(r.Best, b)
 	}
 	p.addOwnSettings(r)

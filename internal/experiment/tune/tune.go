@@ -30,6 +30,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
@@ -79,6 +80,7 @@ type tuning struct {
 	outcome     *racing.Outcome
 	results     map[string]*reports.Result // of the fresh seeds, by freshKey
 	failures    []tunereport.Failure
+	collapsed   []racing.Point // those with a run that was long enough to show its instability
 }
 
 // Expand returns the runs of s, one for each search. It refuses an oversized sweep without
@@ -254,6 +256,9 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	}
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
+	}
+	if runset.FirstCollapsed([]*reports.Result{r}) != nil {
+		s.collapsed = append(s.collapsed, t.Point)
 	}
 	if pool.FailedCheck(r) {
 		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: pool.FailureCommand(s.runOf(t), r)})

@@ -253,6 +253,14 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 	case b.Default.ClearlyRejected() && b.Tuned.Settings != "":
 		add("The default is rejected: %s.", b.Default.Rejected)
 	}
+	if b.Unproven != "" {
+		add("%s may be better, but its runs are too short to show whether it is stable; raise %v.", b.Unproven, message.Setting("requests"))
+	}
+	for _, m := range r.Metrics {
+		if slices.Contains(b.Worsened, m.Name) {
+			add("The %s worsens from %s to %s.", m.Title, m.Format(b.Default.Metrics[m.Name].Mean), m.Format(b.Tuned.Metrics[m.Name].Mean))
+		}
+	}
 	for _, e := range b.Effects {
 		if r.Harmful(&e) {
 			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
