@@ -403,7 +403,7 @@ func TestNoCommitNoStarvation(t *testing.T) {
 	if err := reports.WriteTable(&table, []*reports.Result{r}, reports.Width); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(table.String(), "no request committed in the window") {
+	if !strings.Contains(table.String(), "2pl committed no request") {
 		t.Errorf("the report:\n%s", &table)
 	}
 }

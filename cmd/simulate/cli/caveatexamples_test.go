@@ -18,11 +18,12 @@ import (
 
 // A caveatExample compares 2pl with occ, which seems to be better but has a flaw.
 type caveatExample struct {
-	flaw   func(*reports.Result)
-	rate   int
-	metric string // one for which lower is better, or "" for throughput
-	peak   bool
-	tuned  string // takes the place of occ in tune, which has the isolation level from the settings
+	flaw        func(*reports.Result)
+	rate        int
+	metric      string // one for which lower is better, or "" for throughput
+	peak        bool
+	oneProtocol bool   // the rival is occ too, with another commit protocol
+	tuned       string // takes the place of occ in tune, which has the isolation level from the settings
 }
 
 var caveatExamples = map[caveat.Kind]caveatExample{
@@ -34,6 +35,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.GivenUp:      {flaw: longRequests(3000, 2000, 0)},
 	caveat.RolledBack:   {flaw: longRequests(3000, 0, 2000)},
 	caveat.OtherMix:     {flaw: longRequests(1000, 0, 0)},
+	caveat.FewerWrites:  {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
 	caveat.Weaker:       {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
 	caveat.Async:        {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
 	caveat.HiddenGroup:  {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
@@ -71,7 +73,11 @@ func (e caveatExample) flawless() caveatExample {
 
 func (e caveatExample) ranking() string { return cmp.Or(e.metric, "throughput") }
 
-func (e caveatExample) protocols(subcommand string) string {
+// sides returns the value of protocol, and any further setting after a separator.
+func (e caveatExample) sides(subcommand, separator string) string {
+	if e.oneProtocol {
+		return "occ" + separator + "commit=parallel,two-phase"
+	}
 	if strings.HasPrefix(subcommand, "tune") {
 		return "2pl," + cmp.Or(e.tuned, "occ")
 	}
@@ -81,7 +87,8 @@ func (e caveatExample) protocols(subcommand string) string {
 // engine fabricates 10,000 commits in two classes and two zones. The abort rate jumps above 24 clients.
 func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*reports.Result, error) {
 	r := result(run, reports.VerdictOK)
-	r.Throughput = map[string]float64{"2pl": 1000, "occ": 1500, "si": 1500}[run.Protocol] + float64(run.Seed%7)
+	rival := run.Protocol == "2pl" || run.Commit == "parallel"
+	r.Throughput = map[bool]float64{true: 1000, false: 1500}[rival] + float64(run.Seed%7)
 	r.Version, r.Committed, r.WindowNS, r.Deadlocks = sim.Version, 10_000, int64(1e13/r.Throughput), uint64(1e6/r.Throughput)
 	r.Isolation = runresult.Isolation{Promised: "serializable", Found: "serializable"}
 	if run.Clients > 24 {
@@ -89,11 +96,12 @@ func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*
 	}
 	group := func(name string, length int64) reports.Class {
 		ns := length * r.WindowNS / 1000
-		return reports.Class{Name: name, Committed: 5000, Latency: runresult.Latency{Count: 5000, MeanNS: ns, P99NS: 2 * ns, SumNS: 5000 * ns}}
+		return reports.Class{Name: name, Committed: 5000, OpsMean: 10, Latency: runresult.Latency{Count: 5000, MeanNS: ns, P99NS: 2 * ns, SumNS: 5000 * ns}}
 	}
 	r.Classes = []reports.Class{group("short", 1), group("long", 5)}
 	r.Zones = &runresult.Zones{Clients: []reports.Class{group("hub", 3), group("far", 3)}}
 	r.Latency, r.Breakdown[wire.PartNetwork] = group("", 3).Latency, 1e9
+	r.Resources.LogEntries = r.Committed
 	r.Confidence = runresult.Confidence{Batches: 20, Throughput: reports.Interval{Mean: r.Throughput, Half: 10}}
 	if e.peak {
 		r = r.AtPeak(runresult.Peak{Clients: run.Clients, Shape: runresult.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
@@ -101,8 +109,8 @@ func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*
 	if run.Fault != "" && run.Fault != "none" {
 		fake.AddFault(r, runresult.Availability{})
 	}
-	flawed := e.flaw != nil && run.Protocol != "2pl"
-	if r.Digest = fmt.Sprint(flawed, run.Protocol, run.Seed); flawed {
+	flawed := e.flaw != nil && !rival
+	if r.Digest = fmt.Sprint(flawed, rival, run.Seed); flawed {
 		e.flaw(r)
 	}
 	return r, nil

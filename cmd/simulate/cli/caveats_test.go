@@ -52,7 +52,7 @@ func caveatOutputs() []caveatOutput {
 		{"run, as a table", printed("run " + sweep), tables, nil},
 		{"run, as a grid", printed("run --keys 100..800:100 " + sweep), tables, nil},
 		{"run, as counts", printed("run --keys 100,200,300 --cpus 1..3 --ops 1..3"), tables, nil},
-		{"run --relative-to", printed("run --relative-to 2pl"), nil, nil},
+		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
 		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, []caveat.Kind{caveat.ClientLimit}},
 		{"run --format table", printed("run --details"), ownMarks{caveat.ShortWindow: noted, caveat.Unsteady: "throughput declines"}, nil},
 		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics)},
@@ -158,7 +158,7 @@ func textOfFiles(t *testing.T, pattern string) (text string) {
 // run executes a command on the settings of the example.
 func (e caveatExample) run(line string) (stdout, stderr string) {
 	name, flags, _ := strings.Cut(line, " ")
-	line = fmt.Sprintf("%s --protocol %s --distribution uniform --rate %d %s", name, e.protocols(name), e.rate, flags)
+	line = fmt.Sprintf("%s --protocol %s --distribution uniform --rate %d %s", name, e.sides(name, " --"), e.rate, flags)
 	if !strings.Contains(flags, "--replication") {
 		line += " --replication quorum"
 	}
@@ -248,7 +248,7 @@ func callView(t *testing.T, methods []webapi.Method, method string, params map[s
 }
 
 func (e caveatExample) link(subcommand string) string {
-	return fmt.Sprint("protocol=", e.protocols(subcommand), "&distribution=uniform&replication=quorum&rate=", e.rate)
+	return fmt.Sprint("protocol=", e.sides(subcommand, "&"), "&distribution=uniform&replication=quorum&rate=", e.rate)
 }
 
 func experimentView(subcommand string) func(*testing.T, caveatExample) string {

@@ -360,7 +360,7 @@ func TestFormats(t *testing.T) {
 			a := append([]string{}, args[:3]...)
 			a = append(append(a, format), args[3:]...)
 			out, errs, code := command(sim.Run, "", a...)
-			if code != 0 || errs != "" {
+			if code != 0 || (errs != "") != outputFormat(format).isDataOnly() { // those have no room for caveats
 				t.Fatalf("%s with %s jobs: exit %d: %s", format, jobs, code, errs)
 			}
 			return out

@@ -8,7 +8,7 @@ import (
 )
 
 // Each of these commands invites a wrong conclusion, which its answer must prevent.
-func TestRunPreventsWrongConclusions(t *testing.T) {
+func TestAnswersPreventWrongConclusions(t *testing.T) {
 	const (
 		uniform = "run --replication quorum --distribution uniform "
 		zipfian = "run --replication quorum --distribution zipfian "
@@ -28,6 +28,14 @@ func TestRunPreventsWrongConclusions(t *testing.T) {
 		},
 		{zipfian + "--protocol occ --rate 500 --clients 200 --requests 1000", `200 clients · `, `Client limit`},
 		{"run --replication quorum --workload queue --protocol 2pl,to", `to .* 0\.1\d×`, `no winner`},
+		{
+			"run --protocol 2pl --distribution uniform --clients 2 --fault crash:leader0@200ms --duration 2s --metric p99",
+			`unavailable time is .*coordinated omission`, `Client limit`,
+		},
+		{
+			"tune --replication quorum --protocol to --distribution zipfian --ops 4 --vary mpl=8 --budget 40 --requests 1000 --minimize abort_ratio",
+			`improved.*The throughput worsens from`, `may be better`,
+		},
 		{zipfian + "--protocol si,2pl --clients 16 --relative-to 2pl --requests 2000", `2pl 1\.00× weaker than serializable si `, `best`},
 		{
 			zipfian + "--protocol 2pl,to --rate 900 --relative-to 2pl --metric p99 --requests 3000 --seed 1..2",

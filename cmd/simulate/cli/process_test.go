@@ -127,7 +127,7 @@ func TestSignalSentTwice(t *testing.T) {
 		time.Sleep(10 * time.Millisecond) // two signals of a kind at once are one
 	}
 	err := cmd.Wait()
-	if cmd.ProcessState.ExitCode() != exitInterrupt || errs.String() != "simulate: interrupted after 2 of 6 runs\n" || strings.Count(out.String(), ",ok,run,all,throughput,") != 2 {
+	if cmd.ProcessState.ExitCode() != exitInterrupt || !strings.HasSuffix(errs.String(), "\nsimulate: interrupted after 2 of 6 runs\n") || strings.Count(out.String(), ",ok,run,all,throughput,") != 2 {
 		t.Errorf("%v: %s%s", err, errs, out)
 	}
 }

@@ -99,7 +99,7 @@ func renderAndCompare(text string, baseline []*reports.Result) {
 		return
 	}
 	for _, format := range formats {
-		_ = (&output{env: &environment{out: io.Discard}, format: format}).print(spec.New(), results)
+		_ = (&output{env: &environment{err: io.Discard, out: io.Discard}, format: format}).print(spec.New(), results)
 	}
 	_ = page.Write(io.Discard, results, nil, page.About{})
 	for _, sides := range [][2][]*reports.Result{{baseline, results}, {results, baseline}} {

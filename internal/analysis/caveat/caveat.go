@@ -28,6 +28,7 @@ const (
 	GivenUp         Kind = "given-up"         // requests were given up or rejected; value is their share
 	RolledBack      Kind = "rolled-back"      // more requests were rolled back or failed than the rival's; value is their share
 	OtherMix        Kind = "other-mix"        // the commits are a lighter mix than the rival's; value is the share of a class
+	FewerWrites     Kind = "fewer-writes"     // transactions do and log less than the rival's; value is their mean number of operations
 	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival
 	Async           Kind = "async"            // it can lose commits with a region, unlike the rival
 	HiddenGroup     Kind = "hidden-group"     // a class or zone fares worse than under the rival, although the total does not
@@ -42,7 +43,7 @@ const (
 
 // Kinds lists all kinds, in the order in which they are shown.
 var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, NoPeak, MissingClass, GivenUp, RolledBack, OtherMix, Weaker, Async, HiddenGroup,
+	ClientLimit, Failed, Unstable, NoPeak, MissingClass, GivenUp, RolledBack, OtherMix, FewerWrites, Weaker, Async, HiddenGroup,
 	TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
 }
 
@@ -65,7 +66,7 @@ type Caveat struct {
 
 // OtherWork reports whether the side did less work than its rival, or other work, and so cannot beat it.
 func (c Caveat) OtherWork() bool {
-	return c.Rival != "" && slices.Contains([]Kind{MissingClass, GivenUp, RolledBack, OtherMix, UnequalLength}, c.Kind)
+	return c.Rival != "" && slices.Contains([]Kind{MissingClass, GivenUp, RolledBack, OtherMix, FewerWrites, UnequalLength}, c.Kind)
 }
 
 // List is the caveats of a comparison, in any order and possibly with repetitions.
@@ -107,6 +108,8 @@ func (l List) ByKind() (all []List) {
 // weight orders the caveats of one kind. One that holds beside a rival decides an outcome, and so outweighs the others.
 func (c Caveat) weight() float64 {
 	switch {
+	case c.Kind == HiddenGroup && c.Value < c.RivalValue: // groups differ in size, so a loss of throughput is relative
+		return 2 - c.Value/c.RivalValue
 	case c.Rival != "":
 		return 1 + max(c.Value-c.RivalValue, c.RivalValue-c.Value)
 	case c.Kind == LowerBound && c.Value == 0: // the peak may be any amount higher

@@ -98,6 +98,15 @@ func TestOtherWorkInOneClass(t *testing.T) {
 	want(t, "", Against(closed(classes(200, result.Class{})), whole))
 }
 
+func TestFewerWrites(t *testing.T) {
+	doing := func(operations float64, entries uint64) Side {
+		return closed(classes(900, result.Class{Committed: 100, OpsMean: operations}), func(r *result.Result) { r.Resources.LogEntries = entries })
+	}
+	want(t, "fewer-writes long 7.9", Against(doing(7.9, 899), doing(10, 1000)))
+	want(t, "", Against(doing(8, 0), doing(10, 1000)))
+	want(t, "", Against(doing(1, 900), doing(10, 1000)))
+}
+
 func TestABurstOnOneSeedIsNotOtherWork(t *testing.T) {
 	rival := overSeeds(unchanged, unchanged, unchanged)
 	want(t, "", Against(overSeeds(outcomes(300, 0), unchanged, unchanged), rival))

@@ -148,7 +148,7 @@ func (s Side) otherWork(rival Side) List {
 		}
 	}
 	if all == nil {
-		return nil
+		return s.fewerWrites(rival)
 	}
 	worst := all.ByKind()[0][0]
 	// A workload that drifts rolls back more in a longer run.
@@ -157,6 +157,25 @@ func (s Side) otherWork(rival Side) List {
 		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
 	}
 	return List{worst}
+}
+
+// fewerWrites finds a class whose transactions still commit but have lost their effect, as when an UPDATE matches no row.
+// Neither sign suffices alone: an index saves operations, and a better commit protocol saves log entries. Both counts
+// depend on the protocol, so different protocols are not compared.
+func (s Side) fewerWrites(rival Side) List {
+	const fewerEntries, fewerOperations, fewestCommits = 0.9, 0.8, 100
+	entries := func(r *result.Result, _ *result.Class) (uint64, uint64) { return r.Resources.LogEntries, r.Committed }
+	own, other := s.Runs[0], rival.Runs[0]
+	if own.Settings().ProtocolLabel != other.Settings().ProtocolLabel || s.share("", entries).value() >= fewerEntries*rival.share("", entries).value() {
+		return nil
+	}
+	for i := range own.Classes {
+		x := &own.Classes[i]
+		if y := other.Class(x.Name); y != nil && min(x.Committed, y.Committed) >= fewestCommits && x.OpsMean < fewerOperations*y.OpsMean {
+			return List{{Kind: FewerWrites, Group: classesOf(s)[i], Value: x.OpsMean, RivalValue: y.OpsMean}}
+		}
+	}
+	return nil
 }
 
 // heavierMix reports whether the classes that take long have a larger share of the commits of s than of its rival's. Such

@@ -1,6 +1,7 @@
 package rank
 
 import (
+	"math"
 	"slices"
 
 	"interleave/internal/analysis/caveat"
@@ -13,15 +14,18 @@ import (
 // Caveats returns what keeps the standing, and the values of its variants, from being taken at face value. family is the
 // number of configurations among which the tests of classes and zones share their error rate.
 func (s Standing) Caveats(family int) caveat.List {
-	unbeaten := s.Leaders
+	examined := s.Leaders
 	switch s.Outcome {
 	case Tie, Undecided:
-		unbeaten = s.Others
+		examined = s.Others
 	case Untested:
-		unbeaten = s.Others[:1]
+		examined = s.Others[:1]
 	case Decided, Uncontested, Unranked, Unlike:
 	}
-	return slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(unbeaten, s.Contenders(), Alpha/float64(family)))
+	if s.Outcome != Unlike && len(s.Others) > 0 && s.Others[0].By.Default() { // a zone that is shut out also flatters the latency of a loser
+		examined = s.Contenders()
+	}
+	return slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(examined, s.Contenders(), Alpha/float64(family)))
 }
 
 func caveatsAmong(variants []Variant) (all caveat.List) {
@@ -81,10 +85,10 @@ func (v *Variant) didOtherWork(o *Variant) bool {
 	return slices.ContainsFunc(v.against(o), caveat.Caveat.OtherWork)
 }
 
-// hiddenGroups finds the classes and zones in which a rival beats a variant that is unbeaten in the total. The tests share
-// the error rate alpha.
-func hiddenGroups(unbeaten, rivals []Variant, alpha float64) (all caveat.List) {
-	for _, v := range unbeaten {
+// hiddenGroups finds the classes and zones in which a rival beats one of the variants by more than the totals suggest.
+// The tests share the error rate alpha.
+func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
+	for _, v := range examined {
 		m, groups := v.By.Metric(), runset.Groups(v.Runs[0])
 		if m.Class != metric.All || !m.PerClass {
 			return nil
@@ -93,7 +97,11 @@ func hiddenGroups(unbeaten, rivals []Variant, alpha float64) (all caveat.List) {
 			own := v.ofGroup(group)
 			for _, o := range rivals {
 				other := o.ofGroup(group)
-				if other.beatsInGroup(own, alpha/float64(len(groups)*len(unbeaten)*len(rivals))) {
+				explained := 1.0
+				if behind := o.Value.Mean / v.Value.Mean; m.Unit == metric.Rate && behind > 1 {
+					explained = behind * min(behind, clearLead)
+				}
+				if other.beatsInGroup(own, explained, alpha/float64(len(groups)*len(examined)*len(rivals))) {
 					all = append(all, caveat.Caveat{
 						Kind: caveat.HiddenGroup, Side: v.PlainName, Rival: o.PlainName, Group: group,
 						Metric: m.String(), Value: own.Value.Mean, RivalValue: other.Value.Mean,
@@ -110,17 +118,25 @@ func (v Variant) ofGroup(group string) *Variant {
 	return &v
 }
 
-// beatsInGroup is like beats, but ignores a small lead, which does not change how the total reads. A group has no
+// beatsInGroup is like beats, but ignores a lead that is hardly above the factor that the totals explain. A group has no
 // confidence interval within a run, and few seeds have little power at a corrected error rate. So a lead also counts if it
-// exceeds clearLead on every seed, and rests on enough requests.
-func (v *Variant) beatsInGroup(o *Variant, alpha float64) bool {
+// is far beyond the sampling error of the requests and, unless it is in throughput, exceeds clearLead on every seed.
+func (v *Variant) beatsInGroup(o *Variant, explained, alpha float64) bool {
 	const material, fewestRequests, deviations = 1.1, 100, 3
 	ahead := func(x, y, factor float64) bool { return v.By.Sign()*(x-y) > 0 && max(x, y) > factor*min(x, y) }
-	if !v.Ranked() || !o.Ranked() || !v.Differs(o) || !ahead(v.Value.Mean, o.Value.Mean, material) || v.Unlike(o) {
+	if !v.Ranked() || !o.Ranked() || !v.Differs(o) || !ahead(v.Value.Mean, o.Value.Mean, material*explained) || v.Unlike(o) {
 		return false
 	}
 	if v.beats(o, alpha) {
 		return true
+	}
+	m := v.By.Metric()
+	requests := func(r *result.Result) float64 { return float64(r.MeasuredClass(m.Class).Requests()) }
+	x, y := v.Mean(requests)*float64(len(v.Runs)), o.Mean(requests)*float64(len(o.Runs))
+	if m.Unit == metric.Rate {
+		const overdispersion = 2 // of commits under contention, relative to the deviation of a Poisson count
+		noise := math.Sqrt(v.Value.Mean*v.Value.Mean/max(x, 1) + o.Value.Mean*o.Value.Mean/max(y, 1))
+		return v.Value.Mean-o.Value.Mean > deviations*overdispersion*noise
 	}
 	own, other := v.paired(o)
 	for i := range own {
@@ -128,18 +144,6 @@ func (v *Variant) beatsInGroup(o *Variant, alpha float64) bool {
 			return false
 		}
 	}
-	m := v.By.Metric()
-	requests := func(r *result.Result) float64 { return float64(r.MeasuredClass(m.Class).Requests()) }
-	x, y := v.Mean(requests)*float64(len(own)), o.Mean(requests)*float64(len(own))
-	switch {
-	case m.Unit == metric.Rate:
-		return x >= fewestRequests
-	case min(x, y) < fewestRequests:
-		return false
-	case m.Unit == metric.Share:
-		noise := stats.DifferenceError(v.Value.Mean, x, o.Value.Mean, y)
-		return v.By.Sign()*(v.Value.Mean-o.Value.Mean) > deviations*noise
-	default:
-		return true
-	}
+	return min(x, y) >= fewestRequests &&
+		(m.Unit != metric.Share || math.Abs(v.Value.Mean-o.Value.Mean) > deviations*stats.DifferenceError(v.Value.Mean, x, o.Value.Mean, y))
 }

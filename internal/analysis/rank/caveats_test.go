@@ -59,7 +59,10 @@ func TestAZoneIsNotHiddenByTheTotal(t *testing.T) {
 		}
 		return groups
 	}
-	want(t, "[a zone:far] [] [] []", hidden(99, 200), hidden(100, 200), hidden(10, 99), hidden(200, 50))
+	// For 96 and 200 commits, six Poisson deviations are 103.2.
+	want(t, "[a zone:far] [] []", hidden(96, 200), hidden(97, 200), hidden(0, 36))
+	// b has half of the total throughput, so only a far larger loss is news.
+	want(t, "[] [b zone:far]", hidden(1000, 250), hidden(1000, 200))
 }
 
 func TestNoRatioToASideThatIsUnstable(t *testing.T) {

@@ -32,7 +32,7 @@ func workChangeOf(pairs []pair) (w workChange) {
 		k := p.old.MeasuredClass(w.Group)
 		return k != nil && k.Requests() > 0
 	})
-	w.repair = w.Side == oldSide && w.Kind != caveat.OtherMix && attempted
+	w.repair = w.Side == oldSide && w.Kind != caveat.OtherMix && w.Kind != caveat.FewerWrites && attempted
 	return w
 }
 

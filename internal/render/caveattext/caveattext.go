@@ -25,6 +25,7 @@ var marks = map[caveat.Kind]string{
 	caveat.GivenUp:         "gave up",
 	caveat.RolledBack:      "rollbacks",
 	caveat.OtherMix:        "other mix",
+	caveat.FewerWrites:     "fewer writes",
 	caveat.Weaker:          "weaker",
 	caveat.Async:           "async",
 	caveat.HiddenGroup:     "hidden by the total",

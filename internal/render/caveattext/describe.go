@@ -28,6 +28,9 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 		return side + " " + whyNoPeak(c) + "; it is shown with " + clients
 	case caveat.MissingClass, caveat.GivenUp, caveat.RolledBack, caveat.OtherMix:
 		return side + " " + work(c) + enclosed("; main abort reason: ", c.Detail, "")
+	case caveat.FewerWrites:
+		return side + " logs less, and a transaction" + enclosed(" of ", group(c), "") + " has " + units.Digits(c.Value) + " operations, against " +
+			units.Digits(c.RivalValue) + " for " + rival
 	case caveat.Weaker:
 		return side + " guarantees less isolation (" + c.Detail + ") than " + rival
 	case caveat.Async:

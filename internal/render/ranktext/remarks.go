@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
@@ -68,5 +69,9 @@ func Unavailability(c *rank.Comparison) []string {
 	case unended > 0:
 		text += ", and the outage lasts until the end in " + strconv.Itoa(unended) + " of " + strconv.Itoa(len(times)) + " runs"
 	}
-	return []string{"With faults, the unavailable time is " + text + "."}
+	text = "With faults, the unavailable time is " + text + "."
+	if m := c.By.Metric(); m.PerClass && m.Unit != metric.Rate && c.Results[0].Settings().Rate == 0 {
+		text += " A closed loop sends no requests meanwhile, so its " + m.Title() + " hides the outage (coordinated omission)."
+	}
+	return []string{text}
 }

@@ -105,7 +105,7 @@ func loadText(q *sensreport.Question, detail Detail) string {
 	case l.Status == sensreport.Undecided:
 		answer = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
 	case l.Status == sensreport.NoLead && q.Tie != nil && !q.Tie.Untested:
-		answer = "no load breaks the tie"
+		answer = "none of the loads tried shows a significant lead, but one between them may"
 	case l.Status == sensreport.NoLead:
 		answer = "there is no ranking to reverse"
 	default:
@@ -129,7 +129,7 @@ func tieSection(q *sensreport.Question, detail Detail) Section {
 	case untested > 0:
 		s.Text = fmt.Sprintf("%s tie for first place, but %d of %s could not be tested.", names, untested, tried)
 	default:
-		s.Text = fmt.Sprintf("%s tie for first place, and none of %s breaks the tie.", names, tried)
+		s.Text = fmt.Sprintf("%s tie for first place, and none of %s shows a significant lead.", names, tried)
 	}
 	if breaking > 0 {
 		s.Table = tieTable(q, detail)

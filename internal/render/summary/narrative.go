@@ -35,7 +35,10 @@ func Findings(c *rank.Comparison, wording message.Renderer) (all []string) {
 		all = append(ranktext.Unavailability(c), changingLead(c.OnlyFaulted())...)
 	} else {
 		ranked := c.Applicable()
-		all = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
+		if !c.By.Metric().Faults {
+			all = ranktext.Unavailability(c)
+		}
+		all = slices.Concat(all, ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
 			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
 	}
 	runs := runtext.Writer{Set: c.Set, Printer: prose.Printer{Wording: wording}}

@@ -87,6 +87,9 @@ func (s *screen) rankingHeading(ranked *rank.Comparison) string {
 	if plan, one := ranked.Shared("fault"); one && plan != "" && slices.Contains(s.Swept, "fault") {
 		text += s.Wrap("Fault plan: " + breakable(plan))
 	}
+	if !s.By.Metric().Faults {
+		text += s.Sentences(ranktext.Unavailability(ranked))
+	}
 	return text
 }
 

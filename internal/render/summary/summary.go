@@ -58,8 +58,8 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
 	}
-	if headline != "" && conclusion.Excluded(rank.Collapsed) != nil {
-		unmarked = unmarked.Without(caveat.Unstable)
+	if headline != "" {
+		unmarked = unmarked.Without(Stated(s.Comparison)...)
 	}
 	if !body.isBars {
 		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
