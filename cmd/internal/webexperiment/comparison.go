@@ -106,7 +106,7 @@ func (c *comparison) page(panel *panel) page {
 	for i, m := range mainMeasures {
 		conclusion := rank.Conclude(m.By, runs)
 		conclusions = append(conclusions, conclusion)
-		sentences := ranktext.Strings(wording.Conclusion(conclusion))
+		sentences := append(ranktext.Strings(wording.Conclusion(conclusion)), wording.BestValues(conclusion.Optima())...)
 		if m == starvation {
 			sentences = append(sentences, ranktext.WhoStarves(conclusion.Comparison)...)
 		}
@@ -114,6 +114,9 @@ func (c *comparison) page(panel *panel) page {
 		p.Charts[i].Files = c.files(runs, m)
 	}
 	p.Heading = asHeading(wording.Overall(conclusions...).String())
+	if best := wording.BestValues(conclusions[0].Optima()); len(best) == 1 && len(conclusions[0].Rows()) == 1 {
+		p.Heading = asHeading(best[0])
+	}
 	// As in the HTML report, runs with faults are judged by their availability, because they have no steady state.
 	for _, text := range ranktext.Unavailability(conclusions[0].Comparison) {
 		p.Heading, p.Blocks = asHeading(text), table(c.availabilityTable(panel))

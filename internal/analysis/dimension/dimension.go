@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )
@@ -77,6 +78,11 @@ func (d Dimension) unlimitedAtZero(protocol string) bool {
 
 // Text returns the text of a run's value.
 func (d Dimension) Text(r *result.Result) string { return d.ValueIn(r).Text }
+
+// Choosable reports whether one can choose the value, as of a limit or a timeout, and unlike a condition such as skew.
+func (d Dimension) Choosable() bool {
+	return d.Within == ProtocolParam || d.Within == "" && settingtable.Named(d.Setting).Choosable
+}
 
 // Proportional reports whether the values belong on a linear axis however they are spaced. They are either amounts of
 // hardware, with which throughput should grow in a straight line, or exponents already.

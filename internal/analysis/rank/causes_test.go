@@ -64,21 +64,6 @@ func TestLightLoadRanksOnlyLatency(t *testing.T) {
 	want(t, "false", light("", func(r *result.Result) { r.Measured = &result.Measurement{} }))
 }
 
-func TestPeaksAlongASweep(t *testing.T) {
-	peaks := func(by By) (all []any) {
-		c := Compare(by, []*result.Result{
-			run("w ops=1 mpl=1", 90, weak), run("a ops=1 mpl=1", 20), run("a ops=1 mpl=2", 30), run("a ops=1 mpl=3", 30),
-			run("a ops=1 mpl=4", 10), run("a ops=1 mpl=5", 90, livelocked), run("a ops=2 mpl=1", 5),
-		})
-		for _, conf := range c.PeaksAlong(slices.Index(c.Swept, "mpl")) {
-			all = append(all, conf.Texts(), names(conf.Variants), conf.Variants[0].Runs[0].Setting("mpl"))
-		}
-		return all
-	}
-	want(t, "[1] [a] 2 [2] [a] 1", peaks(ByThroughput)...)
-	want(t, "[1] [a] 4 [2] [a] 1", peaks(ByP99)...)
-}
-
 // starving starves so many of the 1,000 requests of the class long, which has the run's p99 latency.
 func starving(n uint64) option {
 	return func(r *result.Result) {

@@ -23,26 +23,3 @@ func (v *Variant) latencyBound() bool {
 	}
 	return !runset.Bottlenecked(r) && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }
-
-// PeaksAlong removes a swept setting, given by its index. It returns a configuration for each combination of the other
-// settings, in which each ranked, serializable variant has its best value over the removed setting.
-func (c *Comparison) PeaksAlong(axis int) (all []Configuration) {
-	for i := range c.Configurations {
-		others := slices.Delete(slices.Clone(c.Configurations[i].Values), axis, axis+1)
-		for _, v := range c.Configurations[i].Variants {
-			if !v.Ranked() || !v.Serializable() {
-				continue
-			}
-			at := slices.IndexFunc(all, func(conf Configuration) bool { return slices.Equal(conf.Values, others) })
-			if at < 0 {
-				at, all = len(all), append(all, Configuration{Values: others})
-			}
-			if best := all[at].Variant(v.Name); best == nil {
-				all[at].Variants = append(all[at].Variants, v)
-			} else if c.By.Sign()*v.Value.Mean > c.By.Sign()*best.Value.Mean {
-				*best = v
-			}
-		}
-	}
-	return all
-}

@@ -3,6 +3,7 @@ package rank
 import (
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
@@ -17,7 +18,8 @@ type Variant struct {
 	Definition string // what the name of its named row stands for; "" if it has none
 	Name       string // PlainName with qualifiers, for display; unique within a configuration
 	Runs       []*result.Result
-	Details    []string // what distinguishes it from its protocol's name: parts, parameters and qualifiers
+	Details    []string        // what distinguishes it from its protocol's name: parts, parameters and qualifiers
+	Point      dimension.Point // in a Sweep, the values that it stands for
 
 	By        By
 	Value     result.Interval   // the mean of the ranking's metric

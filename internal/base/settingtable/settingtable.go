@@ -36,6 +36,8 @@ type Row struct {
 	Defaultable bool
 	// Fixable says that a system may fix the value, in commit.System.Settings.
 	Fixable bool
+	// Choosable says that an operator chooses the value, so that a sweep has a best one. Other settings are conditions.
+	Choosable bool
 	// Requires has the conditions for the setting to have an effect. A result's spec omits the setting unless all
 	// are met. A spec in which no run meets them is refused, with the first unmet one as the reason.
 	Requires []*Requirement

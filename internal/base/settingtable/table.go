@@ -65,7 +65,7 @@ var Rows = []Row{
 	{Name: "holds", Label: "SQL invariant"},
 	{Name: "start-time", Label: "SQL start time"},
 
-	{Name: "clients", Default: defaultClients, Label: "Clients", Values: labels{"peak": "Peak load"}},
+	{Name: "clients", Choosable: true, Default: defaultClients, Label: "Clients", Values: labels{"peak": "Peak load"}},
 	{Name: "subject-to", OmitDefault: true, Requires: all(AtPeak), Label: "Constraint"},
 	{
 		Name: "logic", Default: "client", Defaultable: true, Fixable: true, Label: "Transaction logic",
@@ -82,16 +82,16 @@ var Rows = []Row{
 		Name: "rate", Default: "0", Label: "Arrival rate", Unit: "requests/s", AxisTitle: "Arrival rate", AxisUnit: "txn/s",
 		Values: labels{"0": "Closed loop"},
 	},
-	{Name: "max-open", Default: "10000", Requires: all(OpenLoop), Label: "Outstanding requests"},
+	{Name: "max-open", Choosable: true, Default: "10000", Requires: all(OpenLoop), Label: "Outstanding requests"},
 	{
 		Name: "per-client", Default: "0", Requires: all(ClosedLoop), Label: "Requests per client", AxisTitle: "Requests per client",
 		Values: labels{"0": "Unlimited"},
 	},
 	{
-		Name: "mpl", Default: "0", Label: "Multiprogramming level", AxisTitle: "Multiprogramming level", AxisUnit: "MPL",
+		Name: "mpl", Choosable: true, Default: "0", Label: "Multiprogramming level", AxisTitle: "Multiprogramming level", AxisUnit: "MPL",
 		Values: labels{"0": "Unlimited"},
 	},
-	{Name: "mpl-keep", Default: "false", Requires: all(LimitedMPL), Label: "Keep the slot during backoff"},
+	{Name: "mpl-keep", Choosable: true, Default: "false", Requires: all(LimitedMPL), Label: "Keep the slot during backoff"},
 
 	{
 		Name: "retry", Default: "exponential", Label: "Retry policy", AxisTitle: "Retry policy",
@@ -100,18 +100,18 @@ var Rows = []Row{
 			"adaptive": "Adaptive backoff",
 		},
 	},
-	{Name: "backoff", Default: "1ms", Requires: all(DelayedRetry), Label: "First backoff", AxisTitle: "Initial backoff"},
-	{Name: "backoff-max", Default: "100ms", Requires: all(GrowingBackoff), Label: "Longest backoff", AxisTitle: "Maximum backoff"},
-	{Name: "jitter", Default: "0.5", Requires: all(GivenBackoff), Label: "Backoff jitter", Share: true},
-	{Name: "max-attempts", Default: "0", Label: "Maximum attempts", Values: labels{"0": "Unlimited"}},
+	{Name: "backoff", Choosable: true, Default: "1ms", Requires: all(DelayedRetry), Label: "First backoff", AxisTitle: "Initial backoff"},
+	{Name: "backoff-max", Choosable: true, Default: "100ms", Requires: all(GrowingBackoff), Label: "Longest backoff", AxisTitle: "Maximum backoff"},
+	{Name: "jitter", Choosable: true, Default: "0.5", Requires: all(GivenBackoff), Label: "Backoff jitter", Share: true},
+	{Name: "max-attempts", Choosable: true, Default: "0", Label: "Maximum attempts", Values: labels{"0": "Unlimited"}},
 	{Name: "fresh-keys", Default: "false", Label: "Retry with new keys"},
 	{Name: "timer-slack", Default: "0s", OmitDefault: true, Requires: all(DelayedRetry), Label: "Timer slack"},
 	{
-		Name: "retry-buffer", Default: "0", OmitDefault: true,
+		Name: "retry-buffer", Choosable: true, Default: "0", OmitDefault: true,
 		Requires: all(DelayedRetry, ClosedLoop, NoSQLSession, ClientLogic, ReleasedSlot, NoFault, NoDetection, IndependentRetries, NoClientLibrary),
 		Label:    "Retry buffer",
 	},
-	{Name: "retry-discount", Default: "0", OmitDefault: true, Requires: all(SameKeys), Label: "CPU saving of a retry", Share: true},
+	{Name: "retry-discount", Choosable: true, Default: "0", OmitDefault: true, Requires: all(SameKeys), Label: "CPU saving of a retry", Share: true},
 
 	{Name: "shards", Default: "3", Fixable: true, Label: "Shards"},
 	{Name: "replicas", Default: "3", Requires: all(Replicated), Label: "Replicas per shard", AxisTitle: "Replicas per shard"},
@@ -135,7 +135,7 @@ var Rows = []Row{
 		Values: labels{"blocking": "Blocking, as in hashicorp/raft", "async": "Asynchronous"},
 	},
 	{
-		Name: "rpcs-in-flight", Requires: all(Replicated, SeveralReplicas),
+		Name: "rpcs-in-flight", Choosable: true, Requires: all(Replicated, SeveralReplicas),
 		Label: "Requests in flight to a follower", AxisTitle: "Requests in flight to a follower",
 	},
 	{Name: "placement", Default: "hash", Label: "Partitioning", Values: labels{"hash": "By hash", "range": "By range"}},
@@ -183,7 +183,7 @@ var Rows = []Row{
 		Name: "loss-recovery", Default: "fast", OmitDefault: true, Requires: all(Lossy), Label: "Loss recovery",
 		Values: labels{"fast": "Fast retransmit", "timeout": "Timeout only"},
 	},
-	{Name: "retransmit-timeout", Default: "200ms", OmitDefault: true, Requires: all(Lossy), Label: "Retransmission timeout"},
+	{Name: "retransmit-timeout", Choosable: true, Default: "200ms", OmitDefault: true, Requires: all(Lossy), Label: "Retransmission timeout"},
 	{
 		Name: "bandwidth", Label: "Network bandwidth", Unit: "bytes/s", AxisTitle: "Link bandwidth", AxisUnit: "bytes/s",
 		Values: labels{"0": "Unlimited"},
@@ -195,7 +195,7 @@ var Rows = []Row{
 		Values: labels{"arrived": "On arrival", "granted": "Once granted"},
 	},
 	{
-		Name: "admission", Default: "immediate", OmitDefault: true, Requires: all(NodeLogic, LimitedCPUs),
+		Name: "admission", Choosable: true, Default: "immediate", OmitDefault: true, Requires: all(NodeLogic, LimitedCPUs),
 		Label:  "Admission control",
 		Values: labels{"immediate": "Immediate", "idle-cpu": "When a CPU is idle"},
 	},
@@ -219,14 +219,14 @@ var Rows = []Row{
 		Label: "CPU time of the scheduler", AxisTitle: "Scheduler time per transaction",
 	},
 	{Name: "latch", Default: "0s", OmitDefault: true, Label: "Latch hold time", AxisTitle: "Latch hold time"},
-	{Name: "gc-interval", Default: "1ms", OmitDefault: true, Label: "Garbage collection interval"},
+	{Name: "gc-interval", Choosable: true, Default: "1ms", OmitDefault: true, Label: "Garbage collection interval"},
 	{
 		Name: "batch-checks", Default: "serial", OmitDefault: true, Requires: all(BatchedOperations), Label: "Checks of a batch",
 		Values: labels{"serial": "Serial", "background": "In the background"},
 	},
 
 	{Name: "fsync", Default: "lognormal:500µs,0.3", Label: "Log disk latency", AxisTitle: "fsync latency"},
-	{Name: "log-batch", Default: "64", OmitDefault: true, Label: "Log entries per batch"},
+	{Name: "log-batch", Choosable: true, Default: "64", OmitDefault: true, Label: "Log entries per batch"},
 	{
 		Name: "disk-bandwidth", Default: "500MB",
 		Label: "Log disk bandwidth", Unit: "bytes/s", AxisTitle: "Log disk bandwidth", AxisUnit: "bytes/s",
@@ -253,9 +253,9 @@ var Rows = []Row{
 		Name: "failure-detection", Default: "false", OmitDefault: true, Requires: all(NoFault, RaftLibrary),
 		Label: "Failure detection without faults",
 	},
-	{Name: "election-timeout", Requires: all(AnyFault), Label: "Election timeout"},
-	{Name: "lease", Requires: all(AnyFault), Label: "Leader lease"},
-	{Name: "rpc-timeout", Requires: all(AnyFault), Label: "RPC timeout"},
+	{Name: "election-timeout", Choosable: true, Requires: all(AnyFault), Label: "Election timeout"},
+	{Name: "lease", Choosable: true, Requires: all(AnyFault), Label: "Leader lease"},
+	{Name: "rpc-timeout", Choosable: true, Requires: all(AnyFault), Label: "RPC timeout"},
 	{
 		Name: "service-failover", Default: "true", OmitDefault: true, Requires: all(ServiceFault, ServicesWithStandbys),
 		Label: "Failover of services",

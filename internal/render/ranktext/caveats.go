@@ -6,15 +6,19 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
+	"interleave/internal/base/webcore"
 	"interleave/internal/render/caveattext"
 )
 
-// CaveatsOf returns the caveats of all standings, each with the title of its configuration as its scope.
+// CaveatsOf returns the caveats of all standings and optima, each with the title of its configuration as its scope.
 func CaveatsOf(c *rank.Conclusion) (all caveat.List) {
 	for _, s := range c.Standings {
 		all = append(all, s.Caveats(len(c.Standings)).In(shortTitle(c.Comparison, s.Configuration))...)
 	}
-	return all
+	if webcore.Enabled { // That build has no sweeps.
+		return all
+	}
+	return append(all, caveatsBetweenValues(c.Optima())...)
 }
 
 // Concluded lists the kinds of caveat that the sentences of a conclusion state themselves.

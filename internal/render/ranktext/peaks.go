@@ -3,10 +3,8 @@ package ranktext
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/internal/analysis/rank"
-	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -51,31 +49,3 @@ func latencyBoundScope(c *rank.Comparison) (where string, found bool) {
 
 // loads are the settings that determine the concurrency.
 var loads = []string{"mpl", "clients"}
-
-// maxPeakSentences is the maximum number of sentences of SweptPeaks.
-const maxPeakSentences = 4
-
-// SweptPeaks states the highest throughput of each protocol in a sweep of the load and of other settings, with the load at
-// which it occurs. There is a sentence for each combination of the other settings, unless there are too many.
-func SweptPeaks(c *rank.Comparison) (sentences []string) {
-	load := slices.IndexFunc(c.Swept, func(h string) bool { return slices.Contains(loads, h) })
-	if load < 0 || len(c.Swept) == 1 || len(c.Configurations) <= maxPeakSentences || !c.By.Default() {
-		return nil
-	}
-	peaks := c.PeaksAlong(load)
-	if len(peaks) > maxPeakSentences {
-		return nil
-	}
-	for _, conf := range peaks {
-		var items []string
-		for _, v := range conf.Contenders()[:min(len(conf.Variants), prose.MaxListed)] {
-			items = append(items, ValueText(&v)+layout.NoBreak+"("+prose.Quoted(v.Name)+prose.Unbroken(", "+c.Swept[load]+" "+v.Runs[0].Setting(c.Swept[load])+")"))
-		}
-		text := "Peak serializable throughput for " + Title(&conf) + ": " + strings.Join(items, ", ")
-		if s := conf.Standing(); len(conf.Variants) > 1 && s.Best() == "" {
-			text += "; no single leader"
-		}
-		sentences = append(sentences, text+".")
-	}
-	return sentences
-}

@@ -146,18 +146,19 @@ type columns struct {
 	remark                                  remarkColumn
 	style                                   layout.Styler
 	compact                                 bool // there is no bar, and the least padding
+	vsFirst                                 bool // see bodyWriter
 }
 
 const (
 	ciHead      = "95% CI"
-	ratioHead   = "vs best"
 	minBarWidth = 4
 )
 
 // columns chooses widths that fit all variants. If space is short, it omits the bars and the padding first, and then
 // the overhead.
 func (w *bodyWriter) columns() *columns {
-	cols := &columns{half: len(ciHead), ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
+	cols := &columns{half: len(ciHead), vsFirst: w.vsFirst, style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
+	cols.ratio = len(cols.ratioHead())
 	if listsPeaks(w.Comparison) {
 		cols.remark = limitColumn
 		if bounded, ok := boundedLatencyColumn(w.Results[0].Settings().SubjectTo); ok && w.By.Default() {
@@ -207,12 +208,19 @@ func headLine(line int) func(contextColumn) string {
 	return func(c contextColumn) string { return c.heads[line] }
 }
 
+func (w *columns) ratioHead() string {
+	if w.vsFirst {
+		return "vs first"
+	}
+	return "vs best"
+}
+
 func (w *columns) heads() string {
 	overhead, unit := "", ""
 	if w.overhead > 0 {
 		overhead, unit = w.remark.heads[0], w.remark.heads[1]
 	}
-	return endLine(w.row("", "", "", "", headLine(0), overhead)) + endLine(w.row(w.by.Metric().String(), ciHead, ratioHead, "", headLine(1), unit))
+	return endLine(w.row("", "", "", "", headLine(0), overhead)) + endLine(w.row(w.by.Metric().String(), ciHead, w.ratioHead(), "", headLine(1), unit))
 }
 
 func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
@@ -246,14 +254,19 @@ func halfCell(v *rank.Variant) string {
 
 // relativeCell formats a variant's value relative to the best one, or says why it has no such ratio.
 func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
-	switch top, mark := &s.Contenders()[0], ranktext.Disqualification(s, v); {
+	top, mark, best := &s.Contenders()[0], ranktext.Disqualification(s, v), s.Best()
+	alike := top.Ranked() && s.Outcome != rank.Unlike && !v.Unlike(top)
+	if w.vsFirst && v.Valid() { // other conditions are meant to be other work
+		top, mark, best, alike = &s.Variants[0], "", "", s.Variants[0].Valid()
+	}
+	switch {
 	case mark != "":
 		return w.style.Bad(mark)
 	case v.TooShort():
 		return w.style.Wait(caveattext.Mark(caveat.TooShort))
-	case v.Name == s.Best():
+	case v.Name == best:
 		return w.style.Good("best")
-	case top.Ranked() && top.Value.Mean > 0 && v.Value.Mean >= 0 && s.Outcome != rank.Unlike && !v.Unlike(top):
+	case alike && top.Value.Mean > 0 && v.Value.Mean >= 0:
 		return prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
 	default:
 		return "–"

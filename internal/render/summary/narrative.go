@@ -24,6 +24,9 @@ type Narrative struct {
 	Headline, Notes, Starved, OwnSettings, Placements []string
 }
 
+// optimaShown is the maximum number of best values that a narrative states.
+const optimaShown = 12
+
 // starvedShown is the maximum number of runs whose starvation a narrative explains, the worst first.
 const starvedShown = 20
 
@@ -38,7 +41,7 @@ func Findings(c *rank.Comparison, wording message.Renderer) (all []string) {
 		if !c.By.Metric().Faults {
 			all = ranktext.Unavailability(c)
 		}
-		all = slices.Concat(all, ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), ranktext.SweptPeaks(ranked),
+		all = slices.Concat(all, ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), bestValues(ranked.Optima(), optimaShown),
 			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
 	}
 	runs := runtext.Writer{Set: c.Set, Printer: prose.Printer{Wording: wording}}

@@ -3,11 +3,13 @@ package summary
 import (
 	"io"
 	"math"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -19,8 +21,12 @@ import (
 // rows.
 const minBodyLines = 12
 
+// optimaOnScreen is the maximum number of best values that a summary states.
+const optimaOnScreen = 6
+
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
-// runs were measured, peaks are compared, runs fail, protocols have settings of their own, many notes must be shown, or a whole command is
+// runs were measured, peaks or values of a setting are compared, runs fail,
+// protocols have settings of their own, many notes must be shown, or a whole command is
 // suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
@@ -41,7 +47,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	unmarked := s.caveats.Only(caveat.Unstable, caveat.TooShort) // in a table
 	s.caveats = s.caveats.Without(markedInBars...)
-	form, conclusion := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}, s.Conclusion()
+	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
 	findings := s.Sentences(ranktext.SeedAdvice(s.Comparison, s.Wording))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
@@ -49,7 +55,8 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	remarks := func(s *screen, level detail) string {
 		return prose.Sections(findings, s.remarks(failures == "", level))
 	}
-	room := prose.ScreenLines - strings.Count(heading+remarks(plain, briefAll), "\n") - 2 // blank lines
+	best := s.Sentences(bestValues(s.Optima(), optimaOnScreen))
+	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks(plain, briefAll), "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
 	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1 || len(conclusion.Having(rank.Unlike)) > 0) {
@@ -67,9 +74,10 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if body.isBars || by.Metric().Name == result.StarvedMetric.Name { // other tables have no starved share
 		body.text += s.Sentences(s.undefinedStarvation())
 	}
-	sentences := ranktext.SweptPeaks(s.Comparison)
+	headline += best
+	var sentences []string
 	if !body.hasOverhead {
-		sentences = append(sentences, ranktext.Overheads(s.Comparison)...)
+		sentences = ranktext.Overheads(s.Comparison)
 	}
 	// To fit the screen, shorten the remarks first, then the sentences. The conclusion stays whole.
 	level := fullDetail
@@ -85,6 +93,17 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	_, err := io.WriteString(w, prose.Sections(heading, failures, headline+s.Sentences(sentences), body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), remarks(s, level)))
 	return err
+}
+
+// bestValues states the optima if there are at most so many. Otherwise it states those under the last conditions, which are
+// usually the hardest, and counts the others.
+func bestValues(optima []rank.Optimum, most int) []string {
+	if len(optima) <= most {
+		return ranktext.BestValues(optima)
+	}
+	shown := slices.DeleteFunc(slices.Clone(optima), func(o rank.Optimum) bool { return !slices.Equal(o.Values, optima[len(optima)-1].Values) })
+	shown = shown[:min(len(shown), most)]
+	return append(ranktext.BestValues(shown), "The detailed tables have "+units.Plural(len(optima)-len(shown), "more best value")+".")
 }
 
 // detail is the level of detail of the remarks below the body.
@@ -108,10 +127,14 @@ type bodyWriter struct {
 	*rank.Comparison
 	prose.Printer
 	crossovers []rank.Crossover // a table that must omit columns keeps those next to a crossover
+	vsFirst    bool             // the variants are conditions, so bars compare them with the first instead of ranking them
 }
 
 // body chooses the most detailed form that fits in room lines.
 func (w *bodyWriter) body(room int) summaryBody {
+	if rows, ok := w.valuesAsRows(); ok && strings.Count(rows.text, "\n") <= max(room, maxValueLines) {
+		return rows
+	}
 	bars := summaryBody{w.bars(math.MaxInt), true, w.columns().overhead > 0}
 	switch {
 	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0 || listsPeaks(w.Comparison):

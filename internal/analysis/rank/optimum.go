@@ -1,0 +1,102 @@
+package rank
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/dimension"
+)
+
+// Sweep has the values of some swept settings as the variants of a configuration, for one row of a comparison. The
+// configuration's own values are those of the other settings.
+type Sweep struct {
+	Row Variant // at the first of the values
+	Configuration
+}
+
+// Sweeps compares each row with itself, across the swept dimensions for which across is true. It leaves out a row that
+// they do not affect.
+func (c *Comparison) Sweeps(across func(dimension.Dimension) bool) (all []Sweep) {
+	at := map[string]int{}
+	for _, i := range c.ascending() {
+		var rest Configuration
+		var point dimension.Point
+		var words []string
+		for _, value := range c.Configurations[i].Values {
+			if !across(value.Dimension()) {
+				rest.Values = append(rest.Values, value)
+			} else if value.Text != "" {
+				point = append(point, value)
+				words = append(words, strings.TrimPrefix(value.Dimension().Name()+" "+value.Label(), dimension.Keys.Name()+" "))
+			}
+		}
+		for _, v := range c.Configurations[i].Variants {
+			key := strings.Join(append(rest.Texts(), v.Name), "\x00")
+			if _, seen := at[key]; !seen {
+				at[key], all = len(all), append(all, Sweep{v, rest})
+			}
+			s := &all[at[key]]
+			if !slices.ContainsFunc(s.Variants, func(o Variant) bool { return o.Runs[0] == v.Runs[0] }) { // a baseline is shared
+				v.Point, v.Name = point, strings.Join(words, ", ")
+				v.PlainName = v.Name
+				s.Variants = append(s.Variants, v)
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(s Sweep) bool { return len(s.Variants) < 2 })
+}
+
+// Choosable reports whether the best value of a swept dimension means anything: one can choose it, and no condition
+// varies in step with it.
+func (c *Comparison) Choosable(d dimension.Dimension) bool {
+	return d.Choosable() && !slices.ContainsFunc(c.Following, func(o dimension.Dimension) bool {
+		return !o.Choosable() && d.Within == "" && c.InStep(d.Key(), o.Key())
+	})
+}
+
+// Optimum is the best value of the swept settings that one can choose, for one row under one set of conditions.
+type Optimum struct {
+	Row Variant
+	Standing
+	Top  Variant   // it has the best mean
+	Tied []Variant // the others that Top does not beat, in the order of their values
+	// AtEdge says that Top has the lowest or the highest value of a setting, so that a better one may lie beyond.
+	AtEdge bool
+}
+
+// Optima returns the optimum of each row under each set of conditions. It returns nil if only conditions are swept.
+func (c *Comparison) Optima() (all []Optimum) {
+	if params := dimension.ProtocolParams(c.Set); params != nil {
+		c = arrange(c.By, c.With(c.Results), dimension.Layout{}, params)
+	}
+	for _, s := range c.Sweeps(c.Choosable) {
+		if s.Row.UpperBound() {
+			continue
+		}
+		contenders := s.Contenders()
+		o := Optimum{Row: s.Row, Standing: s.Standing(), Top: contenders[0]}
+		for _, v := range s.Variants {
+			if v.Ranked() && v.among(contenders[1:]) && !o.Top.Beats(&v) {
+				o.Tied = append(o.Tied, v)
+			}
+		}
+		o.AtEdge = slices.ContainsFunc(o.Top.Point, s.endsAt)
+		all = append(all, o)
+	}
+	return all
+}
+
+// endsAt reports whether a number is the lowest or the highest of its setting in the sweep, although others exist beyond it.
+func (s *Sweep) endsAt(value dimension.Value) bool {
+	at := value.Position()
+	hasLower, hasHigher := at.Magnitude == 0 || at.Magnitude == 1, value.Unlimited()
+	for _, v := range s.Variants {
+		for _, other := range v.Point {
+			if other.Dimension() == value.Dimension() && other.Numeric() {
+				hasLower = hasLower || other.Position().Magnitude < at.Magnitude
+				hasHigher = hasHigher || other.Position().Magnitude > at.Magnitude
+			}
+		}
+	}
+	return value.Numeric() && (!hasLower || !hasHigher)
+}
