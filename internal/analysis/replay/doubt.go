@@ -30,6 +30,14 @@ type Doubt struct {
 
 	// Causes are the IDs of the faults that prolonged the doubt. There are none in an undisturbed commit.
 	Causes []int
+	// Election is set if the doubt outlasted its causes because one of the two shards had no leader yet.
+	Election *Election
+}
+
+// Election lasts from the end of a fault until a shard that it left without a leader is served again.
+type Election struct {
+	Shard txnproto.ShardID
+	Span
 }
 
 // Resolved reports whether the coordinator has ended the doubt.
@@ -88,6 +96,39 @@ func (in *Intervals) complete(d *Doubt, replicas [][]txnproto.NodeID) {
 		}
 	}
 	d.Causes = in.causes(d, replicas)
+	for _, s := range []txnproto.ShardID{d.Coordinator, d.Shard} {
+		if e := in.electionAfter(d, s, replicas[s]); e != nil && (d.Election == nil || e.End > d.Election.End) {
+			d.Election = e
+		}
+	}
+}
+
+// electionAfter returns the election in a shard for which d still waited when its causes had ended, or nil.
+func (in *Intervals) electionAfter(d *Doubt, s txnproto.ShardID, replicas []txnproto.NodeID) *Election {
+	if len(d.Causes) == 0 {
+		return nil
+	}
+	var healed time.Duration
+	for _, id := range d.Causes {
+		healed = max(healed, in.Faults[id].End)
+	}
+	hasLeader := slices.ContainsFunc(in.Leaderships, func(l Leadership) bool { return l.Shard == s && l.Serving <= healed && healed < l.End })
+	served := in.nextServing(s, healed)
+	if hasLeader || healed < d.Begin || served == Never || served > d.End {
+		return nil
+	}
+	// A fault that strikes a shard without a leader is not among the causes, but its time is not the election's either.
+	for _, f := range in.Faults {
+		if f.End < served && f.strikes(replicas) {
+			healed = max(healed, f.End)
+		}
+	}
+	return &Election{s, Span{healed, served}}
+}
+
+// strikes reports whether f affects one of some nodes.
+func (f Fault) strikes(nodes []txnproto.NodeID) bool {
+	return slices.ContainsFunc(f.Nodes, func(n txnproto.NodeID) bool { return slices.Contains(nodes, n) })
 }
 
 // nextServing returns the first time after t at which a leader of a shard starts to serve, or Never.
@@ -125,8 +166,7 @@ func (in *Intervals) causes(d *Doubt, replicas [][]txnproto.NodeID) []int {
 		if in.interrupts(f, d) {
 			direct = append(direct, f.ID)
 		}
-		onReplica := slices.ContainsFunc(f.Nodes, func(n txnproto.NodeID) bool { return slices.Contains(nodes, n) })
-		if f.overlaps(sinceAttempt) && (onReplica || f.Fault.B != nil) {
+		if f.overlaps(sinceAttempt) && (f.strikes(nodes) || f.Fault.B != nil) {
 			indirect = append(indirect, f.ID)
 		}
 	}

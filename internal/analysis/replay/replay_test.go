@@ -76,6 +76,34 @@ func TestDoubts(t *testing.T) {
 	}
 }
 
+func TestElectionAfterAFault(t *testing.T) {
+	type events = []runevent.Event
+	for name, c := range map[string]struct {
+		events events
+		want   Election
+	}{
+		"the crash ends first":    {events{at(499, runevent.FaultEnded{})}, Election{0, Span{499, 500}}},
+		"the election ends first": {events{at(501, runevent.FaultEnded{})}, Election{}},
+		"the crash never ends":    {nil, Election{}},
+		"the node crashes again": {
+			events{at(200, runevent.FaultEnded{}), at(250, started(1, "crash", 0)), at(300, runevent.FaultEnded{ID: 1})},
+			Election{0, Span{300, 500}},
+		},
+	} {
+		failover := events{
+			at(102, started(0, "crash", 0)), at(102, runevent.ServingEnded{Replica: s1n1, Term: 2}),
+			at(500, runevent.ServingBegan{Replica: s1n2, Term: 3}), at(510, decided(s2n3, s1n2)),
+		}
+		var got Election
+		if e := IntervalsOf(afterVote(append(failover, c.events...)...)).Doubts[0].Election; e != nil {
+			got = *e
+		}
+		if got != c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
 func TestStateOfALog(t *testing.T) {
 	entry := func(index, term uint64) runevent.EntryAppended {
 		return runevent.EntryAppended{Replica: s1n2, Entry: runevent.Entry{Index: index, Term: term}}

@@ -55,6 +55,14 @@ type Doubt struct {
 	// leader failed and its successor did not restore the branch, or unresolved if the run ended first.
 	Outcome    string    `json:"outcome"`
 	ResolvedBy *Resolver `json:"resolved_by,omitempty"`
+	Election   *Election `json:"election,omitempty"`
+}
+
+// Election is the part of a doubt in which the faults had ended, but a shard had no leader yet.
+type Election struct {
+	Shard string        `json:"shard"`
+	Begin time.Duration `json:"begin_ns"`
+	End   time.Duration `json:"end_ns"`
 }
 
 // Resolver is the leader of the coordinator's shard that sent the decision.
@@ -135,6 +143,9 @@ func doubtOf(d *replay.Doubt, in *replay.Intervals, end time.Duration, keyName f
 		if by := d.Resolver; by.Node != runevent.NoNode {
 			doubt.ResolvedBy = &Resolver{by.Node.String(), by.Term, by.Serving > in.Attempt(d.Txn).Begin, d.Presumed}
 		}
+	}
+	if e := d.Election; e != nil && e.End <= doubt.End {
+		doubt.Election = &Election{e.Shard.String(), e.Begin, e.End}
 	}
 	return doubt
 }

@@ -35,7 +35,11 @@ func (d *Doubt) interval() string {
 	} else if n > 1 {
 		text += fmt.Sprintf(", holding %s and %d more,", prose.Unbroken(d.Writes[0]), n-1)
 	}
-	return text + " because of " + strings.Join(d.Faults, " and ") + "."
+	text += " because of " + strings.Join(d.Faults, " and ")
+	if e := d.Election; e != nil {
+		text += fmt.Sprintf(", after which %s took another %s to elect a leader", e.Shard, prose.Unbroken(units.Time(int64(e.End-e.Begin))))
+	}
+	return text + "."
 }
 
 func (d *Doubt) resolution() string {
