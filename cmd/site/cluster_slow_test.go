@@ -67,7 +67,7 @@ func TestClusterMoveCrash(t *testing.T) {
 	// The address restores the run and the cursor, and the Back button the run before.
 	p.Click("#next-event")
 	stepTo(t, p, "Enter", "wins the election")
-	p.Wait(`new URLSearchParams(location.hash).get('at').startsWith(document.querySelector('.clock b').innerText.slice(0, 3))`)
+	p.Wait(`Math.abs(parseFloat(new URLSearchParams(location.hash).get('at')) - parseFloat(document.querySelector('.clock b').innerText)) < 0.001`)
 	var address string
 	p.Eval("location.href", &address)
 	p.Eval("void history.back()", nil)
@@ -122,6 +122,30 @@ func TestClusterScenarios(t *testing.T) {
 	visit(p, "view=cluster&protocol=percolator")
 	p.Wait(shows(".status.failed", "cannot draw") + ` && !document.querySelector('.node')`)
 	audit(t, p)
+}
+
+// A lecturer hides the outcome, which then stays hidden in other scenarios and in the link.
+func TestClusterHidesOutcome(t *testing.T) {
+	t.Parallel()
+	hidden := shows(".answer", "What happens next?") +
+		` && !/aborted|aborts|T\d+ committed|decision: |What if|new coordinator|elected/.test(document.querySelector('.cluster main').textContent)`
+	p := native.open(t, "view=cluster")
+	p.Wait(shows(".answer", "and then commits"))
+	p.Click("#hide-outcome")
+	p.Wait(hidden)
+	chooseFromMenu(p, "Scenario", "unreplicated")
+	p.Wait(hidden + ` && /unreplicated.*outcome=hidden/.test(location.hash)`)
+	audit(t, p)
+
+	press(p, ".answer", "Show the outcome")
+	p.Wait(shows(".answer", "and then aborts") + ` && document.querySelector('#transaction').selectedOptions[0].text.includes('(aborted)')`)
+	p.Press("ArrowLeft")
+	p.Wait(shows(".answer", "What happens next?"))
+
+	visit(p, "view=cluster&scenario=minority&outcome=hidden")
+	p.Wait(hidden + " && " + shows(".event", "is cut off"))
+	p.Click("#hide-outcome")
+	p.Wait(shows(".answer", "and then aborts") + ` && !location.hash.includes('outcome')`)
 }
 
 func TestClusterFromLab(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"interleave/txnproto"
 )
 
-// answer returns the sentence that says how a transaction ends, and why.
+// answer says how a transaction ends, and why.
 func answer(t *transaction) []Phrase {
 	phrases := []Phrase{{Text: fmt.Sprintf("Transaction %v ", t.Txn)}}
 	if open := first(t.doubts, func(d *replay.Doubt) bool { return d.End == replay.Never }); open != nil && t.outcome() == txnproto.Undecided {
@@ -36,7 +36,20 @@ func answer(t *transaction) []Phrase {
 	default:
 		phrases = append(phrases, Phrase{Text: "has not finished when the run ends"})
 	}
-	return append(phrases, tail...)
+	phrases = append(phrases, tail...)
+	if d != nil && d.Election != nil {
+		phrases = append(phrases, Phrase{Text: " " + t.electionText(d.Election)})
+	}
+	return phrases
+}
+
+// electionText accounts for the time in doubt that the length of the fault does not explain.
+func (h *history) electionText(e *replay.Election) string {
+	length := lengthText(e.End - e.Begin)
+	if replicas := h.Replicas[e.Shard]; len(replicas) == 1 {
+		return fmt.Sprintf("After the fault ends, %v takes another %s to time out and elect itself.", replicas[0], length)
+	}
+	return fmt.Sprintf("After the fault ends, %v takes another %s to elect a leader.", e.Shard, length)
 }
 
 // whyCommitted completes "it commits".

@@ -136,8 +136,9 @@ type Entry struct {
 
 // A Transaction is one that the user can follow.
 type Transaction struct {
-	Txn  uint64 `json:"txn"`
-	Text string `json:"text"`
+	Txn    uint64 `json:"txn"`
+	Text   string `json:"text"`             // what it does
+	Remark string `json:"remark,omitempty"` // "aborted" or "unfinished"
 	// Affected is set if a fault struck one of its shards while it ran.
 	Affected bool `json:"affected"`
 }
@@ -155,10 +156,11 @@ type Story struct {
 
 // A Lane is a client or a replica.
 type Lane struct {
-	Name   string `json:"name"`
-	Role   string `json:"role"`
-	Leads  []Span `json:"leads"`
-	Faulty []Span `json:"faulty"`
+	Name      string `json:"name"`
+	Role      string `json:"role"`
+	FirstRole string `json:"firstRole,omitempty"` // a replica's role when the story begins
+	Leads     []Span `json:"leads"`
+	Faulty    []Span `json:"faulty"`
 }
 
 // A Bar is a period in which a lane is in doubt, or waits.

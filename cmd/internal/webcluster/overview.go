@@ -63,11 +63,11 @@ func describeFaults(h *history, plan fault.Plan) (all []Fault) {
 }
 
 func transactions(h *history) (all []Transaction) {
-	outcomes := map[txnproto.Outcome]string{txnproto.Aborted: " (aborted)", txnproto.Undecided: " (unfinished)"}
+	outcomes := map[txnproto.Outcome]string{txnproto.Aborted: "aborted", txnproto.Undecided: "unfinished"}
 	for i := range h.Attempts {
 		t := h.transaction(h.Attempts[i].Txn)
 		affected := find(h.Faults, func(f *replay.Fault) bool { return t.life().contains(f.Begin) && t.isStruckBy(f) }) != nil
-		all = append(all, Transaction{uint64(t.Txn), fmt.Sprintf("%v%s: %s", t.Txn, outcomes[t.outcome()], t.summary()), affected})
+		all = append(all, Transaction{uint64(t.Txn), t.summary(), outcomes[t.outcome()], affected})
 	}
 	return all
 }

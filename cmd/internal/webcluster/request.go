@@ -90,6 +90,9 @@ func (r *request) parseOwnFields(fields []weblink.Field) (err error) {
 		}
 		r.txn = txnproto.TxnID(txn)
 	}
+	if text := weblink.Value(fields, "outcome"); text != "" && text != "hidden" {
+		return fmt.Errorf("link: outcome %q is not allowed: want hidden", text)
+	}
 	if text := weblink.Value(fields, "at"); text != "" {
 		if r.cursor, err = time.ParseDuration(text); err != nil || r.cursor < 0 {
 			return fmt.Errorf("link: at %q is not allowed: want a time of the run, such as 2.5s", text)

@@ -198,12 +198,15 @@ func (s *teller) describeLane(e runevent.Endpoint) Lane {
 		lane.Role = fmt.Sprint("runs ", s.waiter.Txn)
 		return lane
 	}
-	var leaders []txnproto.NodeID
+	var leaders, firstLeaders []txnproto.NodeID
 	for _, l := range s.Leaderships {
 		if l.Shard != e.Shard || !s.window.overlaps(s.span(l.Span)) {
 			continue
 		}
 		leaders = append(leaders, l.Node)
+		if l.Begin <= s.window.From {
+			firstLeaders = append(firstLeaders, l.Node)
+		}
 		if l.Node == e.Node {
 			lane.Leads = append(lane.Leads, s.span(l.Span))
 		}
@@ -214,6 +217,7 @@ func (s *teller) describeLane(e runevent.Endpoint) Lane {
 		}
 	}
 	lane.Role = s.roleOf(e.Replica, slices.Compact(leaders))
+	lane.FirstRole = s.roleOf(e.Replica, firstLeaders)
 	return lane
 }
 

@@ -62,8 +62,13 @@ func (s *teller) addElection(l *replay.Leadership) {
 			text = fmt.Sprintf("It has “%s %v” in entry %d, but cannot act on it until it has committed an entry of its own term.", r.Kind, s.Txn, r.Index)
 		}
 	}
+	title := fmt.Sprintf("%v wins the election for %v.", l.Node, l.Shard)
+	if len(s.Replicas[l.Shard]) == 1 {
+		title = fmt.Sprintf("%v elects itself the leader of %v.", l.Node, l.Shard)
+		text = sentences("Even the only replica of a shard first waits for its election timeout.", text)
+	}
 	s.add(l.Begin, Step{
-		Title: fmt.Sprintf("%v wins the election for %v.", l.Node, l.Shard), Text: text, Label: "elected",
+		Title: title, Text: text, Label: "elected",
 		Marks: s.mark(l.Replica, l.Begin, ring), Arrows: s.arrows(request, vote),
 	})
 }

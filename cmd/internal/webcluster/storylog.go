@@ -51,7 +51,7 @@ func (s *teller) describeRecord(r *record) (label, text string) {
 	case r.Kind == runevent.EntryCommit:
 		return label, "This makes the commit explicit, so that no later leader has to ask the participants."
 	case r.Kind == runevent.EntryAbort:
-		return label, "The entry cancels the transaction’s earlier entry in this log."
+		return label, fmt.Sprintf("The entry cancels the transaction’s earlier entry in this log, %s.", durable)
 	case r.Kind == runevent.EntryInstall:
 		return label, "The entry holds the participant’s writes, which only the coordinator had logged."
 	case r.Kind == runevent.EntryFinish:

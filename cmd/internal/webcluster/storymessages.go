@@ -66,6 +66,9 @@ func (s *teller) addMessages() {
 	for _, group := range groups {
 		m := group[0]
 		step := s.describeMessage(m)
+		if s.isOutdated(m) {
+			step.Title, step.Text = describeOutdated(m)
+		}
 		if fate := s.fate(m); fate != "" {
 			step.Text = fate
 			if m.Loss != "" {
@@ -79,6 +82,38 @@ func (s *teller) addMessages() {
 		step.Arrows = s.arrows(m)
 		s.add(fateTime(m), step)
 	}
+}
+
+// undecidedMessages names the messages that imply that their sender does not know the outcome.
+var undecidedMessages = map[runevent.MessageKind]string{
+	runevent.Operation: "operation", runevent.CommitRequest: "request to commit", runevent.StatusQuery: "request for the outcome",
+	runevent.Vote: "vote", runevent.Inquiry: "request for the decision", runevent.WritesDurable: "report on the writes",
+}
+
+// isOutdated reports whether the sender of such a message learns the outcome while the message travels.
+func (s *teller) isOutdated(m *replay.Message) bool {
+	if undecidedMessages[m.Kind] == "" {
+		return false
+	}
+	if m.From.Client >= 0 {
+		return s.Attempt.End < fateTime(m)
+	}
+	d := s.doubtAt(m.From.Replica, m.Begin-m.Delay)
+	return d != nil && slices.ContainsFunc(s.messages, func(told *replay.Message) bool {
+		arrivesFirst := cmp.Or(cmp.Compare(told.End, fateTime(m)), cmp.Compare(told.ID, m.ID)) < 0
+		return told.Kind == runevent.Decision && told.To == m.From && s.fate(told) == "" && d.Begin <= told.End && arrivesFirst
+	})
+}
+
+// describeOutdated tells of a message's arrival, which is the time of its step. The usual sentence tells of its
+// departure, and would have the sender ask for what it already knows.
+func describeOutdated(m *replay.Message) (title, text string) {
+	verb := "reaches"
+	if m.Loss != "" || m.End == replay.Never {
+		verb = "does not reach"
+	}
+	title = fmt.Sprintf("An earlier %s from %s %s %s.", undecidedMessages[m.Kind], endpointName(m.From), verb, endpointName(m.To))
+	return title, "Its sender has learned the outcome in the meantime."
 }
 
 // lateness explains a message whose step, which is at its arrival, would seem to contradict the state of a node.

@@ -128,6 +128,9 @@ func checkTransaction(t *transaction) string {
 	if len(story.Steps) == 0 {
 		return "the story is empty"
 	}
+	if title := askedTooLate(story); title != "" {
+		return "a step follows its answer: " + title
+	}
 	var previous time.Duration
 	for _, step := range story.Steps {
 		if !isSentence(step.Title) || !isSentence(step.Text) || step.At < previous || step.At > t.Recording.End+time.Microsecond {

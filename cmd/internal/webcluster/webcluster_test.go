@@ -59,8 +59,9 @@ var expectations = map[string][]string{
 		"is cut off", "appends “commit T", "in vain", "steps down", "wins the election.*no decision", "deletes entry",
 	},
 	"unreplicated": {
-		`stays in doubt for [2-4][\d.]+ s and then aborts, because n\d crashes before a decision is logged, and no replica can answer in its place\.$`,
-		"crashes", "for the decision.*is down", "restarts", "presumes an abort",
+		`stays in doubt for [2-4][\d.]+ s and then aborts, because n\d crashes before a decision is logged, and no replica can answer in its place\. ` +
+			`After the fault ends, n\d takes another [12][\d.]* s to time out and elect itself\.$`,
+		"crashes", "for the decision.*is down", "restarts", "elects itself.*election timeout", "presumes an abort",
 	},
 }
 
@@ -68,6 +69,9 @@ func checkScenario(t *testing.T, name, settings string) {
 	v := mustShow(t, "view=cluster&scenario="+name+settings, nil)
 	if got := textOf(v.Answer); !regexp.MustCompile(expectations[name][0]).MatchString(got) || v.Setup.Scenario != name {
 		t.Errorf("%s: the answer is %q", v.Link, got)
+	}
+	if title := askedTooLate(v.Story); title != "" {
+		t.Errorf("%s: %q follows its answer in\n%s", v.Link, title, transcript(v))
 	}
 	if events := strings.Join(expectations[name][1:], "(?s:.*)"); !regexp.MustCompile(events).MatchString(transcript(v)) {
 		t.Errorf("%s: want %q in\n%s", v.Link, expectations[name][1:], transcript(v))
@@ -143,6 +147,7 @@ func TestRefusals(t *testing.T) {
 		"scenario=commit&txn=x":                            `txn "x" is not allowed`,
 		"scenario=commit&at=-1s":                           `at "-1s" is not allowed`,
 		"scenario=commit&duration=1s&txn=9999":             "txn 9999 is not allowed: want one of the run's",
+		"scenario=commit&outcome=no":                       `outcome "no" is not allowed: want hidden`,
 		"scenario=commit&colour=red":                       "colour",
 		"protocol=2pl,occ":                                 "cannot draw 2 runs",
 		"protocol=percolator":                              "” is percolator: want a protocol under two-phase",
@@ -164,7 +169,7 @@ func TestCommandLineRefusesAnUnplannedScenario(t *testing.T) {
 	if _, err := live.ParseLink("view=cluster&scenario=minority&protocol=occ"); err == nil || !strings.Contains(err.Error(), "not its run") {
 		t.Errorf("got %v", err)
 	}
-	link, err := live.ParseLink("view=cluster&protocol=occ&fault=none&scenario=commit&txn=3&at=1s")
+	link, err := live.ParseLink("view=cluster&protocol=occ&fault=none&scenario=commit&txn=3&at=1s&outcome=hidden")
 	if err != nil || link.String() != "protocol=occ&fault=none" {
 		t.Errorf("got %v, %v", link, err)
 	}

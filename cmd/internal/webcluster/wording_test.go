@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/txnproto"
 )
@@ -143,4 +144,36 @@ func TestEndlessCrash(t *testing.T) {
 
 func TestClientsCountFromZero(t *testing.T) {
 	expectText(t, mustShow(t, "scenario=commit&duration=1s&clients=1", nil), "Client 0 asks")
+}
+
+var learns = regexp.MustCompile(`tells (s\d on n\d) to .* That ends|^(Client \d+) learns|aborted at (Client \d+)`)
+
+// askedTooLate returns the title of a step in which a lane asks or votes after it has learned the outcome, or "".
+func askedTooLate(story Story) string {
+	var informed []string
+	for _, step := range story.Steps {
+		if strings.Contains(step.Text, "as prepared") { // A restart has put a participant in doubt again.
+			informed = nil
+		}
+		for _, name := range informed {
+			if strings.HasPrefix(step.Title, name+" asks") || strings.HasPrefix(step.Title, name+" votes yes") {
+				return step.Title
+			}
+		}
+		if names := learns.FindStringSubmatch(step.Title + " " + step.Text); names != nil {
+			informed = append(informed, strings.Join(names[1:], ""))
+		}
+	}
+	return ""
+}
+
+func TestInquiryCrossesTheDecision(t *testing.T) {
+	expectText(t, mustShow(t, "scenario=crash-after&protocol=occ", nil),
+		`asks .* for the decision\. The message is lost`, `appends “finish.*\nAn earlier request for the decision from s\d on n\d reaches`)
+}
+
+func TestShortCrashNamesTheElection(t *testing.T) {
+	v := mustShow(t, "scenario=crash-before&duration=1s", nil)
+	v = mustShow(t, v.Link, &Edit{Action: endFault, At: v.Faults[0].From + 100*time.Millisecond})
+	expectText(t, v, `After the fault ends, s\d takes another [\d.]+ m?s to elect a leader`)
 }

@@ -52,5 +52,7 @@ func OfRuns(fields []Field) ([]Field, error) {
 
 // WithoutClusterFields returns the fields of a link of the Cluster view, except for those that do not affect its run.
 func WithoutClusterFields(fields []Field) []Field {
-	return slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return slices.Contains([]string{"view", "scenario", "txn", "at"}, f.Name) })
+	return slices.DeleteFunc(slices.Clone(fields), func(f Field) bool {
+		return slices.Contains([]string{"view", "scenario", "txn", "at", "outcome"}, f.Name)
+	})
 }

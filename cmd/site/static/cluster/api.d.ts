@@ -60,6 +60,7 @@ export interface Fault {
 export interface Lane {
 	name: string
 	role: string
+	firstRole?: string
 	leads: Array<Span>
 	faulty: Array<Span>
 }
@@ -166,6 +167,7 @@ export interface Story {
 export interface Transaction {
 	txn: number
 	text: string
+	remark?: string
 	affected: boolean
 }
 

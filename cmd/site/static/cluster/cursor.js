@@ -14,6 +14,8 @@ export class Cursor {
 	/** The index of the last event that has happened, or -1. Several events can have the same time. */
 	step = -1
 	playing = false
+	/** Whether the user wants to see the outcome only at the last event. */
+	hidesOutcome = false
 
 	/** @type {Step[]} */
 	#steps = []
@@ -53,6 +55,12 @@ export class Cursor {
 
 	/** The event before the cursor. It is the current one if the cursor has moved on since. */
 	get previousStep() { return this.#steps[this.step]?.at < this.time ? this.step : this.step - 1 }
+
+	/** Whether the view must now omit what happens after the cursor. */
+	get hidesFuture() { return this.hidesOutcome && this.step < this.#steps.length - 1 }
+
+	/** The time up to which the view may show the run. */
+	get horizon() { return this.hidesFuture ? this.time : Infinity }
 
 	pause() {
 		this.#stop()

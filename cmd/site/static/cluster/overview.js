@@ -2,6 +2,7 @@
 
 import {icon} from '../lib/components.js'
 import {h} from '../lib/dom.js'
+import {spansSoFar} from './disclosure.js'
 import {widthOf} from './labels.js'
 import {millisecond, roundInterval, second, seconds} from './time.js'
 
@@ -19,6 +20,7 @@ export function overview(view, cursor, width, measure) {
 	const place = (/** @type {Span} */ span) => `left: ${percent(span.from)}; width: ${percent(Math.min(span.to, view.duration) - span.from)}`
 	const fits = (/** @type {string} */ text, /** @type {Span} */ span) => widthOf(text) + 6 < (Math.min(span.to, view.duration) - span.from) / view.duration * width
 	const peak = Math.max(...view.commits.rates, 1)
+	const rates = view.commits.rates.map((rate, i, all) => (i + 1) / all.length * view.duration <= cursor.horizon ? rate : 0)
 	return h('section', {class: 'card overview', 'aria-label': 'The whole run'},
 		h('div', {class: 'names'},
 			h('p', {}, h('span', {}, 'Commits/s'), view.commits.scale),
@@ -26,11 +28,11 @@ export function overview(view, cursor, width, measure) {
 		),
 		h('div', {class: 'plot', ref: measure},
 			h('div', {}, view.faults.filter(fault => fault.from < view.duration).map(fault => h('div', {class: 'fault', style: place(fault)}))),
-			h('div', {class: 'bars'}, view.commits.rates.map(rate => h('i', {style: `height: ${100 * rate / peak}%`}))),
+			h('div', {class: 'bars'}, rates.map(rate => h('i', {style: `height: ${100 * rate / peak}%`}))),
 			h('div', {}, faultCaptions(view, width)),
 			view.shards.map(shard => h('div', {class: 'terms'},
-				shard.leaders.map(leader => h('span', {class: 'term', style: place(leader)}, fits(leader.node, leader) && leader.node)),
-				vacancies(shard, view.duration).map(span => fits('no leader', span) && h('span', {class: 'bad', style: place(span)}, 'no leader')),
+				spansSoFar(shard.leaders, cursor.horizon).map(leader => h('span', {class: 'term', style: place(leader)}, fits(leader.node, leader) && leader.node)),
+				spansSoFar(vacancies(shard, view.duration), cursor.horizon).map(span => fits('no leader', span) && h('span', {class: 'bad', style: place(span)}, 'no leader')),
 			)),
 			h('div', {class: 'ticks', 'aria-hidden': true}, ticks(view.duration, width).map(time => h('span', {style: `left: ${percent(time)}`}, time > 0 ? `${time / second} s` : '0'))),
 			h('div', {class: 'needle', style: `left: ${percent(cursor.time)}`}),

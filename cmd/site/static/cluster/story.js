@@ -27,7 +27,7 @@ export function storyCard({story, transactions}, layout, cursor, actions) {
 	return h('section', {class: 'card story', onkeydown},
 		h('header', {class: 'row'},
 			h('h2', {}, story.title),
-			selectorOf(transactions, story.txn, actions.follow),
+			selectorOf(transactions, story.txn, cursor.hidesFuture, actions.follow),
 			h('small', {class: 'row keys'}, h('i', {class: 'key write'}), 'log write', h('i', {class: 'key lead'}), 'leads its shard'),
 			h('div', {class: 'row push'},
 				h('small', {}, step ? `Event ${cursor.step + 1} of ${story.steps.length}` : `${story.steps.length} events`),
@@ -39,30 +39,32 @@ export function storyCard({story, transactions}, layout, cursor, actions) {
 			step ? [h('b', {}, step.title), ' ', step.text] : `The cursor is before the first event of T${story.txn}. Next event moves it there.`,
 		),
 		h('div', {class: 'sequence'},
-			laneNames(layout),
+			laneNames(layout, cursor.horizon),
 			h('div', {class: 'scroll', tabindex: 0, role: 'group', 'aria-label': 'Sequence chart', ref: actions.measure}, chart(layout, cursor)),
 		),
 	)
 }
 
-/** @type {WeakMap<Transaction[], import('../lib/dom.js').VNode>} A run can have thousands, and playback draws each frame. */
+/** @type {WeakMap<Transaction[], {hidesOutcomes: boolean, selector: import('../lib/dom.js').VNode}>} A run can have thousands, and playback draws each frame. */
 const selectors = new WeakMap()
 
 /**
  * @param {Transaction[]} transactions
  * @param {number} followed
+ * @param {boolean} hidesOutcomes
  * @param {(txn: number) => void} onFollow
  */
-function selectorOf(transactions, followed, onFollow) {
+function selectorOf(transactions, followed, hidesOutcomes, onFollow) {
 	const known = selectors.get(transactions)
-	if (known) return known
+	if (known?.hidesOutcomes === hidesOutcomes) return known.selector
+	const option = (/** @type {Transaction} */ {txn, remark, text}) => h('option', {value: txn}, `T${txn}${remark && !hidesOutcomes ? ` (${remark})` : ''}: ${text}`)
 	const group = (/** @type {string} */ label, /** @type {Transaction[]} */ members) =>
-		members.length > 0 && h('optgroup', {label}, members.map(({txn, text}) => h('option', {value: txn}, text)))
+		members.length > 0 && h('optgroup', {label}, members.map(option))
 	const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => onFollow(Number(event.target.value))
 	const selector = h('select', {id: 'transaction', 'aria-label': 'Transaction', value: followed, onchange},
 		group('Running when a fault began', transactions.filter(t => t.affected)),
 		group('Transactions', transactions.filter(t => !t.affected)),
 	)
-	selectors.set(transactions, selector)
+	selectors.set(transactions, {hidesOutcomes, selector})
 	return selector
 }

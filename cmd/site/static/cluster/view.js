@@ -61,10 +61,12 @@ export function createView(root, start, router) {
 
 	/** @param {View} view */
 	const linkOf = view => new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`)
+		.with('outcome', cursor.hidesOutcome ? 'hidden' : '')
 
 	/** @param {Link} link */
 	async function open(link) {
-		if (String(link.without('view')) === '') {
+		cursor.hidesOutcome = link.get('outcome') === 'hidden'
+		if (String(link.without('view', 'outcome')) === '') {
 			task.set(start.first)
 			cursor.reset(start.first) // It may be shown already, at another time.
 		} else if (!await show(link) && task.state === 'failed') {
@@ -94,9 +96,13 @@ export function createView(root, start, router) {
 		const view = await show(change(link, before), edit)
 		if (view) router.push(linkOf(view))
 		// The change can remove the button that has made it.
+		restoreFocus()
+		return view
+	}
+
+	function restoreFocus() {
 		const next = root.querySelector('#next-event')
 		if (document.activeElement === document.body && next instanceof HTMLElement) next.focus({preventScroll: true})
-		return view
 	}
 
 	/**
@@ -162,7 +168,9 @@ export function createView(root, start, router) {
 	function onCursorMove() {
 		drawAndReveal()
 		clearTimeout(addressTimer)
-		addressTimer = setTimeout(() => task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
+		// The timer can fire between a navigation and its event, and must not overwrite the new address.
+		const {hash} = location
+		addressTimer = setTimeout(() => location.hash === hash && task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
 	}
 
 	/** @param {View} view */
@@ -179,14 +187,33 @@ export function createView(root, start, router) {
 		)
 	}
 
+	/** @param {View} view */
+	function answer(view) {
+		if (!cursor.hidesFuture) return phrases(view.answer, actions.follow)
+		const skip = () => {
+			cursor.moveToStep(view.story.steps.length - 1)
+			restoreFocus()
+		}
+		return [h('b', {}, 'What happens next?'), ' The outcome appears at the last event. ', linkButton('Show the outcome', skip)]
+	}
+
+	function toggleOutcome() {
+		cursor.hidesOutcome = !cursor.hidesOutcome
+		onCursorMove()
+	}
+
 	function draw() {
-		const view = task.result, whatIf = view?.whatIf
+		const view = task.result, whatIf = !cursor.hidesFuture && view?.whatIf
 		render(root, h('main', {},
 			h('header', {},
 				h('h1', {}, view?.question ?? (task.state === 'failed' ? 'This link cannot be drawn' : 'Cluster')),
+				h('label', {class: 'row'},
+					h('input', {id: 'hide-outcome', type: 'checkbox', checked: cursor.hidesOutcome, onchange: toggleOutcome}),
+					h('small', {}, 'Hide the outcome'),
+				),
 				scenarioPicker(start, view?.setup.scenario ?? '', actions),
 				h('div', {},
-					h('p', {class: 'answer', 'aria-live': 'polite'}, view && phrases(view.answer, actions.follow)), ' ',
+					h('p', {class: 'answer', 'aria-live': 'polite'}, view && answer(view)), ' ',
 					h('p', {class: 'what-if'}, whatIf && linkButton(`${whatIf.text} →`, () => actions.edit(whatIf.edit))),
 				),
 			),
