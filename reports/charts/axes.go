@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/svgtext"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -59,27 +60,67 @@ func (a axis) label(v float64) string {
 	return tickLabel(x)
 }
 
-// labelStep returns the smallest n such that a horizontal axis can label every n-th tick without overlap.
-func (a axis) labelStep() int {
-	for n := 1; ; n++ {
-		free, fits := math.Inf(-1), true
-		for i := 0; i < len(a.Marks); i += n {
-			half, at := draw.TextWidth(a.label(a.Marks[i]))/2, a.At(a.Marks[i])
-			fits = fits && at-half >= free
-			free = at + half + 4
+// labelled returns the ticks of a horizontal axis that have room for a label.
+func (a axis) labelled() []float64 {
+	const gap, smallType = 4, 0.9
+	widthOf := func(v float64) float64 { return float64(smallType * draw.TextWidth(a.label(v))) }
+	fitting := func(leastWidth float64) (ticks []float64) {
+		free := math.Inf(-1)
+		for _, v := range a.Marks {
+			if half := float64(max(widthOf(v), leastWidth) / 2); a.At(v)-half >= free {
+				ticks = append(ticks, v)
+				free = a.At(v) + half + gap
+			}
 		}
-		if fits || n >= len(a.Marks) {
-			return n
-		}
+		return ticks
 	}
+	if len(fitting(0)) == len(a.Marks) {
+		return a.Marks
+	}
+	// If all labels get the same room, those of regular ticks are regular too.
+	widest := 0.0
+	for _, v := range a.Marks {
+		widest = max(widest, widthOf(v))
+	}
+	return fitting(widest)
 }
 
-// drawLabels writes the tick labels of a horizontal axis on the baseline y.
-func (a axis) drawLabels(c *draw.Canvas, y float64) {
-	for i, step := 0, a.labelStep(); i < len(a.Marks); i += step {
-		text := a.label(a.Marks[i])
-		c.Text("mark", min(a.At(a.Marks[i]), draw.Width-draw.TextWidth(text)/2), y, draw.Middle, text)
+// drawBelow writes the tick labels and the title of a horizontal axis at y, in a picture of the given width. It returns
+// the y at which they end.
+func (a axis) drawBelow(c *draw.Canvas, y, width float64) float64 {
+	write := func(class string, x float64, text string) {
+		half := float64(draw.TextWidth(text) / 2)
+		c.Text(class, max(min(x, width-half), half), y, draw.Middle, text)
 	}
+	y += 17
+	for _, v := range a.labelled() {
+		write("mark", a.At(v), a.label(v))
+	}
+	y += 4
+	for _, line := range svgtext.Wrap(a.title(), width) {
+		y += nameLine
+		write("", (a.Start+a.End)/2, line)
+	}
+	return y + 6
+}
+
+// drawTitleBeside writes the title of a vertical axis along it, in one or two lines.
+func (a axis) drawTitleBeside(c *draw.Canvas) {
+	const room, middle = 225, (top + plotBottom) / 2
+	if a.name == "" {
+		return
+	}
+	lines := svgtext.Wrap(a.title(), room)
+	if len(lines) == 1 {
+		c.VerticalText("", 18, middle, lines[0])
+		return
+	}
+	if draw.TextWidth(a.name) <= room { // The unit stays in one piece.
+		lines = []string{a.name, strings.TrimPrefix(a.title(), a.name+" ")}
+	}
+	last := len(lines) - 1
+	c.VerticalText("", 10, middle, draw.Shortened(strings.Join(lines[:last], " "), room))
+	c.VerticalText("", 10+nameLine, middle, lines[last])
 }
 
 // abbreviateFrom is the smallest value whose digits do not fit beside an axis.
@@ -99,18 +140,12 @@ func tickLabel(x float64) string {
 	return strconv.FormatFloat(math.Round(x*1e9)/1e9, 'f', -1, 64)
 }
 
-// xAxis returns the axis of a line chart that ends at right: the finest regular ticks that cover its values
-// and whose labels fit.
-func (p *panel) xAxis(right float64) (a axis, scale plot.XScale) {
+// xAxis returns the axis of a line chart of the given width.
+func (p *panel) xAxis(width float64) (axis, plot.XScale) {
 	title, unit := p.axis.Title()
-	duration := slices.ContainsFunc(p.xs, func(v dimension.Value) bool { return v.Position().Duration })
-	for _, scale = range plot.XScales(p.xs, plotLeft+10, right-16) {
-		if a = (axis{Scale: scale.Scale, name: title, unit: unit}); duration {
-			a = timeAxis(title, scale.Scale)
-		}
-		if a.labelStep() == 1 {
-			break
-		}
+	scale := plot.NewXScale(p.xs, plotLeft+10, width-rightMargin)
+	if slices.ContainsFunc(p.xs, func(v dimension.Value) bool { return v.Position().Duration }) {
+		return timeAxis(title, scale.Scale), scale
 	}
-	return a, scale
+	return axis{Scale: scale.Scale, name: title, unit: unit}, scale
 }

@@ -5,6 +5,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -14,28 +17,38 @@ const (
 	top          = 30.0 // the top of the plot, below the title
 	rowHeight    = 22.0
 	barHeight    = 14.0
-	axisHeight   = 22.0 // the height of the tick labels
 	valueWidth   = 62.0
 	maxNameWidth = 130.0
 )
 
 // chart draws the measure m for the panel's protocols: as lines or groups of bars along its axis, or else as a bar for each.
-// Bars without an axis always have the full width.
-func (s *Set) chart(p *panel, m *measure, width float64) Chart {
+// With sharesY, the y-axis has no title, because the panel to the left has the same.
+func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(p.scenes), notes: p.axisNotes(s)}, m.By, p.scenes...)
 	bars, lines := s.extentsOf(m)
+	c.width, c.shows = width, m.name+p.against()
 	var values axis
+	yAxis := func(extent *plot.Extent) axis {
+		y := m.axis(extent.Scale(m.kind(), p.hasLines(), 6, plotBottom, top))
+		if sharesY {
+			y.name = ""
+		}
+		return y
+	}
 	switch {
 	case p.hasLines():
-		c.Legend, values = lineLegend(s, p.scenes), m.axis(lines.Scale(m.kind(), true, 6, plotBottom, top))
+		c.Legend, values = lineLegend(s, p.scenes), yAxis(lines)
 		c.Canvas, c.Height = p.lines(s, m, values, width)
 	case p.xs != nil:
-		c.Legend, values = s.barLegend(p.scenes), m.axis(bars.Scale(m.kind(), false, 6, plotBottom, top))
+		c.Legend, values = s.barLegend(p.scenes), yAxis(bars)
 		c.Canvas, c.Height = p.groupedBars(s, m, values, width)
 	default:
-		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars)
+		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars, width)
 	}
-	c.Canvas, c.Height = withTitleWithin(values.title(), width, c.Canvas, c.Height)
+	c.addHeading(m.name)
+	if s.view.Layout.YScale == dimension.Log && !values.Logarithmic {
+		c.notes = append(c.notes, "The axis of "+label.InSentence(m.name)+" is linear, because not all values are positive")
+	}
 	if slices.ContainsFunc(p.scenes, m.marksUnsteady) {
 		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
 	}
@@ -46,6 +59,7 @@ func (s *Set) chart(p *panel, m *measure, width float64) Chart {
 func (s *Set) extentsOf(m *measure) (bars, lines *plot.Extent) {
 	if _, known := s.extents[m.column]; !known {
 		bars, lines = m.extents(s.panels)
+		bars.Wanted, lines.Wanted = s.view.Layout.YScale, s.view.Layout.YScale
 		s.extents[m.column] = [2]*plot.Extent{bars, lines}
 	}
 	return s.extents[m.column][0], s.extents[m.column][1]
@@ -54,52 +68,55 @@ func (s *Set) extentsOf(m *measure) (bars, lines *plot.Extent) {
 // rows is the layout of a bar chart. Names that are too long for their column are wrapped.
 type rows struct {
 	names     [][]string
+	width     float64 // the width of the chart
 	nameWidth float64 // the width of the column of names
 	height    float64 // the height of each row
 }
 
 const nameLine = 13.0 // the line spacing of a wrapped name
 
-func rowsOf(names []string) *rows {
-	r := &rows{height: rowHeight}
+func rowsOf(names []string, width float64) *rows {
+	r := &rows{width: width, height: rowHeight}
 	for _, name := range names {
 		var lines []string
 		for _, word := range strings.Fields(name) {
 			last := len(lines) - 1
-			if last >= 0 && (word == "*" || draw.TextWidth(lines[last]+" "+word) <= maxNameWidth) {
+			if last >= 0 && (word == "*" || word == unfairMark || draw.TextWidth(lines[last]+" "+word) <= min(maxNameWidth, float64(width/2)-8)) {
 				lines[last] += " " + word
 			} else {
 				lines = append(lines, word)
 			}
 		}
 		for _, l := range lines {
-			r.nameWidth = max(r.nameWidth, draw.TextWidth(l)+8)
+			r.nameWidth = max(r.nameWidth, nameWidth(l)+8)
 		}
 		r.names = append(r.names, lines)
 		r.height = max(r.height, float64(nameLine*float64(len(lines)))+5)
 	}
-	r.nameWidth = min(r.nameWidth, draw.Width/2)
+	r.nameWidth = min(r.nameWidth, width/2)
 	return r
 }
 
 // protocolRows returns a row for each protocol of a configuration, labelled with its short name.
-func (s *Set) protocolRows(scene *reports.Scene) *rows {
+func (s *Set) protocolRows(scene *reports.Scene, by rank.By, width float64) *rows {
+	unfair := s.unfairIn(scene, by)
 	var names []string
 	for i := range scene.Entries {
-		names = append(names, s.shortName(&scene.Entries[i]))
+		e := &scene.Entries[i]
+		names = append(names, marked(s.shortName(e), unfair[displayName(e)]))
 	}
-	return rowsOf(names)
+	return rowsOf(names, width)
 }
 
 // axis draws an axis below the rows, with a grid line at each tick.
 func (r *rows) axis(c *draw.Canvas, x axis) (height float64) {
-	bottom := top + float64(float64(len(r.names))*r.height)
 	for _, v := range x.Marks {
-		c.Line("grid", x.At(v), top-2, x.At(v), bottom)
+		c.Line("grid", x.At(v), top-2, x.At(v), r.bottom())
 	}
-	x.drawLabels(c, bottom+14)
-	return bottom + axisHeight
+	return x.drawBelow(c, r.bottom()-3, r.width)
 }
+
+func (r *rows) bottom() float64 { return top + float64(float64(len(r.names))*r.height) }
 
 // write draws the name and the value on either side of a row's bar.
 func (r *rows) write(c *draw.Canvas, row int, value string) {
@@ -109,15 +126,15 @@ func (r *rows) write(c *draw.Canvas, row int, value string) {
 		at := y + float64(nameLine*(float64(i)-float64(len(lines)-1)/2))
 		c.Text("", r.nameWidth-6, at, draw.End, draw.Shortened(l, r.nameWidth-6))
 	}
-	c.Text("", draw.Width, y, draw.End, value)
+	c.Text("", r.width, y, draw.End, value)
 }
 
 func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.height) }
 
 // bars draws a bar of the measure m for each protocol of a configuration, on an axis that covers the extent.
-func (s *Set) bars(scene *reports.Scene, m *measure, extent *plot.Extent) (*draw.Canvas, float64, axis) {
-	r := s.protocolRows(scene)
-	c, x := &draw.Canvas{}, extent.Scale(m.kind(), false, 4, r.nameWidth, draw.Width-valueWidth)
+func (s *Set) bars(scene *reports.Scene, m *measure, extent *plot.Extent, width float64) (*draw.Canvas, float64, axis) {
+	r := s.protocolRows(scene, m.By, width)
+	c, x := &draw.Canvas{}, extent.Scale(m.kind(), false, 4, r.nameWidth, width-valueWidth)
 	height := r.axis(c, m.axis(x))
 	for i := range scene.Entries {
 		e, y := &scene.Entries[i], r.middle(i)

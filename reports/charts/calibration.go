@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
@@ -56,9 +57,10 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 		c.Canvas.Path(pointClass(!r.UsedForFit), seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(itoa(r.FileRows[0]), r.Protocol, r.Label, strconv.FormatBool(r.UsedForFit), ftoa(measured), ftoa(predicted), r.Command))
+		c.commands = append(c.commands, r.Command)
 		if anyFitted = anyFitted || r.UsedForFit; !inLegend[r.Protocol] {
 			inLegend[r.Protocol] = true
-			c.Legend = append(c.Legend, markerSample(r.Protocol, style, pointClass(true)))
+			c.Legend = append(c.Legend, markerSample(label.Series(r.Protocol), style, pointClass(true)))
 		}
 	}
 	if anyFitted {
@@ -67,6 +69,7 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 	if anyInterval {
 		c.Note += " Bars: 95% CI of the measurement."
 	}
+	c.addHeading(c.Title)
 	return c
 }
 

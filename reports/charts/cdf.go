@@ -52,6 +52,18 @@ func (d *distribution) at(p float64) (ns int64, defined bool) {
 	return min(d.latencies.At(p), d.maxLatency), d.latencies.Count() >= percentile.MinSamples(p)
 }
 
+// hidesTail reports whether the committed requests alone understate the tail: an unfinished request is older than the
+// slowest of them, or the starved ones among the unfinished would fill the last percentile.
+func (d *distribution) hidesTail() bool {
+	var starved uint64
+	for _, b := range d.unfinished {
+		if d.threshold > 0 && b.Max() > d.threshold {
+			starved += b.Count
+		}
+	}
+	return d.unfinished.At(100) > d.maxLatency || 100*starved > d.latencies.Count()
+}
+
 func lacksHistograms(e reports.Entry) bool {
 	return slices.ContainsFunc(e.Runs, (*result.Result).LacksHistograms)
 }
@@ -107,8 +119,8 @@ func (s *Set) latencyCDF(scene *reports.Scene, class string, named bool) (Chart,
 		by = by.OfClass(class)
 		c.Of, c.Title = class, c.Title+" of "+class
 	}
-	picture, height := newCDFPlot(s, all).draw()
-	c.Canvas, c.Height = withTitle(c.Title, picture, height)
+	c.Canvas, c.Height = newCDFPlot(s, all).draw()
+	c.addHeading(c.Title)
 	return s.showing(c, by, scene), true
 }
 

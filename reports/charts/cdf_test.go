@@ -3,6 +3,7 @@ package charts
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,10 +54,22 @@ func TestLatencyCDF(t *testing.T) {
 }
 
 func TestEachNineOfACDFHasTheSameHeight(t *testing.T) {
-	p := newCDFPlot(nil, nil)
+	p := newCDFPlot(&Set{}, nil)
 	for nines, percent := range []float64{0, 90, 99, 99.9} {
 		if got := 3 * (plotBottom - p.heightOf(percent)) / (plotBottom - cdfTop); math.Abs(got-float64(nines)) > 1e-9 {
 			t.Errorf("%v%% is at %v thirds of the axis, want %d", percent, got, nines)
+		}
+	}
+}
+
+func TestUnfinishedRequestsAreShownOnlyIfTheyHideTheTail(t *testing.T) {
+	for _, c := range []struct {
+		ages []int64
+		want bool
+	}{{nil, false}, {[]int64{5, 50, 90}, false}, {[]int64{51, 90}, true}, {[]int64{91}, true}} {
+		d := distribution{latencies: percentile.Of(slices.Repeat([]int64{90}, 100)...), maxLatency: 90, threshold: 50, unfinished: percentile.Of(c.ages...)}
+		if got := d.hidesTail(); got != c.want {
+			t.Errorf("ages %v: got %v", c.ages, got)
 		}
 	}
 }

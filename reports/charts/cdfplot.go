@@ -13,8 +13,8 @@ import (
 )
 
 // cdfPlot draws distributions of latency. Its vertical axis is logarithmic in 1 / (1 - share), so that 90%, 99% and
-// 99.9% are equally far apart. The latency of an unfinished request is unknown, so it has no place on a line. Its age
-// is marked in a strip below the lines, on the same horizontal axis.
+// 99.9% are equally far apart. The latency of an unfinished request is unknown, so it has no place on a line. If that
+// hides the tail, its age is marked in a strip below the lines, on the same horizontal axis.
 type cdfPlot struct {
 	set    *Set
 	all    []distribution
@@ -47,7 +47,7 @@ func newCDFPlot(s *Set, all []distribution) *cdfPlot {
 	}
 	return &cdfPlot{
 		set: s, all: all,
-		x: timeAxis("Latency", draw.ByFactors(slices.Min(times), slices.Max(times), plotLeft, plotRight)),
+		x: timeAxis("Latency", draw.ByFactors(slices.Min(times), slices.Max(times), plotLeft, s.width-rightMargin)),
 		y: &draw.Scale{From: 1, To: float64(commits), Start: plotBottom, End: cdfTop, Logarithmic: true},
 		ticks: slices.DeleteFunc([]float64{50, 90, 99, 99.9, 99.99}, func(p float64) bool {
 			return percentile.MinSamples(p) > commits
@@ -66,18 +66,18 @@ func (p *cdfPlot) draw() (*draw.Canvas, float64) {
 	}
 	for _, percent := range append([]float64{0}, p.ticks...) {
 		y := p.heightOf(percent)
-		c.Line("grid", plotLeft, y, draw.Width, y)
+		c.Line("grid", plotLeft, y, p.set.width, y)
 		c.Text("mark", plotLeft-3, y+4, draw.End, ftoa(percent)+"%")
 	}
 	c.Line("axis", plotLeft, cdfTop, plotLeft, plotBottom)
-	c.Line("axis", plotLeft, plotBottom, draw.Width, plotBottom)
-	p.x.drawLabels(c, plotBottom+15)
-	c.Text("", (plotLeft+draw.Width)/2, plotBottom+32, draw.Middle, p.x.title())
+	c.Line("axis", plotLeft, plotBottom, p.set.width, plotBottom)
+	axis{Scale: &draw.Scale{}, name: "Share of committed requests"}.drawTitleBeside(c)
+	height := p.x.drawBelow(c, plotBottom, p.set.width)
 	p.thresholds()
 	for i := range p.all {
 		p.line(&p.all[i])
 	}
-	return c, p.unfinished(plotHeight)
+	return c, p.unfinished(height)
 }
 
 // thresholds draws the starvation threshold. If protocols differ in it, each has a line in its own colour.
@@ -102,7 +102,7 @@ func (p *cdfPlot) thresholds() {
 		}
 	}
 	half := float64(draw.TextWidth(label) / 2)
-	c.Text("mark", min(max(x, plotLeft+half), draw.Width-half), cdfTop-8, draw.Middle, label)
+	c.Text("mark", min(max(x, plotLeft+half), p.set.width-half), cdfTop-8, draw.Middle, label)
 }
 
 // line draws the steps of a distribution, with a marker at each tick for which it has enough commits.
@@ -152,7 +152,7 @@ func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
 func (p *cdfPlot) unfinished(y float64) float64 {
 	const rowHeight, halfStroke = 13.0, 3.0
 	rows := slices.DeleteFunc(slices.Clone(p.all), func(d distribution) bool { return len(d.unfinished) == 0 })
-	if len(rows) == 0 {
+	if !slices.ContainsFunc(rows, func(d distribution) bool { return d.hidesTail() }) {
 		return y
 	}
 	slices.SortStableFunc(rows, func(a, b distribution) int { return cmp.Compare(displayName(a.entry), displayName(b.entry)) }) // as in the legend
@@ -162,7 +162,7 @@ func (p *cdfPlot) unfinished(y float64) float64 {
 	for _, d := range rows {
 		y += rowHeight
 		count, oldest := d.unfinished.Count(), d.unfinished.At(100)
-		c.Line("grid", plotLeft, y, draw.Width, y)
+		c.Line("grid", plotLeft, y, p.set.width, y)
 		c.Text("mark", plotLeft-6, y+4, draw.End, units.Count(count))
 		var strokes draw.Path
 		last := math.Inf(-1)

@@ -40,19 +40,23 @@ type Chart struct {
 	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
-	width      float64 // 0 means draw.Width
-	captions   captions
-	subject    subject
-	weak       bool     // the chart marks weak isolation with *
-	notes      []string // further footnotes, which precede Note
-	remarks    []string // remarks on the protocols, for a stand-alone figure
-	duplicates int      // the number of earlier charts with the same base name
+	width         float64      // 0 means draw.Width
+	picture       *draw.Canvas // Canvas without its heading
+	pictureHeight float64
+	shows         string   // the first sentence of its caption, unless that is Title
+	commands      []string // those that repeat the runs of a search
+	captions      captions
+	subject       subject
+	weak          bool     // the chart marks weak isolation with *
+	notes         []string // further footnotes, which precede Note
+	remarks       []string // remarks on the protocols, for a stand-alone figure
+	duplicates    int      // the number of earlier charts with the same base name
 }
 
 // SVG returns the chart as an inline element of an HTML page.
 func (c *Chart) SVG() string { return c.Canvas.SVG(c.Width(), c.Height, c.Label()) }
 
-// Width returns the width of the chart, which is draw.Width unless it has several panels.
+// Width returns the width of the chart, which is draw.Width unless it has several panels or a chosen width.
 func (c *Chart) Width() float64 { return cmp.Or(c.width, draw.Width) }
 
 // Label returns the chart's title with its caption.
@@ -76,6 +80,8 @@ type Sample struct {
 	Text   string
 	Canvas draw.Canvas
 	Width  float64 // the width of the canvas, whose height is SampleHeight
+
+	side string // the name under which caveats know the series, unless that is Text
 }
 
 // SampleHeight is the height of a legend's samples.
@@ -107,6 +113,8 @@ type Set struct {
 	shared     string   // the leading words that all protocol names share
 
 	predictions predictions
+	forPaper    bool    // see ForPaper
+	width       float64 // the width of a chart without panels
 }
 
 // Protocol is one of the compared protocols.
@@ -132,7 +140,7 @@ func (p *Protocol) Shown() string {
 func New(o *reports.Overview) *Set {
 	s := &Set{
 		Overview: o, view: cmp.Or(o.View, &rank.View{Comparison: &rank.Comparison{}}), captions: captions{}, positions: map[string]int{},
-		sceneOf: map[*reports.Entry]*reports.Scene{}, extents: map[string][2]*plot.Extent{},
+		sceneOf: map[*reports.Entry]*reports.Scene{}, extents: map[string][2]*plot.Extent{}, width: draw.Width,
 	}
 	if s.points = s.view.Points(); len(s.points) != len(o.Scenes) { // The caller has chosen the scenes.
 		s.points = make([]dimension.Point, len(o.Scenes))
@@ -275,7 +283,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 			if m.ranked && len(by) > 1 && !anyEntry(isDefined, p.scenes...) {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
-			c := s.chart(&p, new(s.relative(m)), draw.Width)
+			c := s.chart(&p, new(s.relative(m)), s.width, false)
 			c.Data = s.table(p.scenes, slices.Concat(p.swept(s), peakColumn(p.scenes), s.columns(m)))
 			g.Charts = append(g.Charts, c)
 		}

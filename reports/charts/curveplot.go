@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/seriesstyle"
@@ -53,8 +54,9 @@ func newCurvePlot(s *Set, p *loadPanel, latency int) *curvePlot {
 		latencies = append(latencies, b.Bound)
 	}
 	// A linear axis of throughput shows the knee of a curve best, but would squeeze a much slower protocol against 0.
-	x := curveScale(throughputs, slices.Max(maxima) > 5*slices.Min(maxima), plotLeft, plotRight)
-	y := curveScale(latencies, slices.Max(latencies) > 8*slices.Min(latencies), plotBottom, top)
+	x := curveScale(throughputs, slices.Max(maxima) > 5*slices.Min(maxima), plotLeft, s.width-rightMargin)
+	wanted, wide := s.view.Layout.YScale, slices.Max(latencies) > 8*slices.Min(latencies)
+	y := curveScale(latencies, wanted == dimension.Log || wanted == "" && wide, plotBottom, top)
 	return &curvePlot{loadPanel: p, set: s, latency: latency, x: measures[0].axis(x), y: timeAxis(curveLatencies[latency].Heading(), y)}
 }
 
@@ -76,21 +78,26 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 				}
 			}
 		}
-		if len(s.Marks) <= maxTicks && (!horizontal || (axis{Scale: s}).labelStep() == 1) {
+		if len(s.Marks) <= maxTicks && (!horizontal || len(axis{Scale: s}.labelled()) == len(s.Marks)) {
 			break
 		}
+	}
+	if len(s.Marks) < 2 { // The range is narrow.
+		return draw.ByFactors(s.From, s.To, start, end)
 	}
 	return s
 }
 
 // draw draws the peaks above all curves, and their labels last, where they cover the least.
 func (p *curvePlot) draw() (*draw.Canvas, float64) {
-	frame := linePlot{x: p.x, y: p.y}
+	frame := linePlot{x: p.x, y: p.y, width: p.set.width}
+	p.labels.width = p.set.width
 	p.canvas = &draw.Canvas{}
 	for _, v := range p.x.Marks {
 		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
 	}
 	p.canvas.Add(frame.frame())
+	height := p.x.drawBelow(p.canvas, plotBottom, p.set.width)
 	for i := range p.curves {
 		p.drawCurve(&p.curves[i])
 	}
@@ -103,15 +110,15 @@ func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	}
 	for _, b := range p.boundsOn(p.latency) {
 		y := p.y.At(b.Bound)
-		p.canvas.Line("range d1", plotLeft, y, draw.Width, y)
-		p.labels.avoidLine(position{plotLeft, y}, position{draw.Width, y})
+		p.canvas.Line("range d1", plotLeft, y, p.set.width, y)
+		p.labels.avoidLine(position{plotLeft, y}, position{p.set.width, y})
 		at := p.labels.placeAlong(b.String(), y)
 		p.canvas.Text("mark", at.x, at.y, draw.Middle, b.String())
 	}
 	for i := range peaks {
 		p.labelPeak(&peaks[i])
 	}
-	return p.canvas, plotHeight
+	return p.canvas, height
 }
 
 func (p *curvePlot) position(at *loadPoint) position {

@@ -35,7 +35,7 @@ func timeOrigin(r *reports.Result) int64 {
 // each other.
 func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []reports.Fault) (*draw.Canvas, float64) {
 	const mostLabels, rowHeight, barHeight = 12, 22.0, 4.0
-	c := &draw.Canvas{}
+	c, right := &draw.Canvas{}, x.End+rightMargin
 	for i, f := range faults {
 		left := x.At(float64(f.FromNS))
 		width := max(x.At(float64(f.ToNS))-left, 1)
@@ -46,8 +46,8 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []repo
 		}
 		c.End()
 		if i < mostLabels {
-			name := draw.Shortened(f.Name, draw.Width)
-			c.Text("mark", min(left, draw.Width-draw.TextWidth(name)), height+17, draw.Start, name)
+			name := draw.Shortened(f.Name, right)
+			c.Text("mark", min(left, right-draw.TextWidth(name)), height+17, draw.Start, name)
 			height += rowHeight
 		}
 	}

@@ -13,9 +13,9 @@ func TestOverTimeShadesFaults(t *testing.T) {
 	r.WarmupNS = 1e7
 	r.SetAvailability(&reports.Availability{Faults: []reports.Fault{{Name: "pause:n2", FromNS: 15e6, ToNS: 25e6}}})
 	groups := s.OverTime()
-	// The axis runs from 0 to 30 ms over 296 units from 48, so 15 ms is at 196.
+	// The axis runs from 0 to 30 ms over 278 units from 66, so 15 ms is at 205.
 	faulted := groups[0].Charts[0].SVG()
-	for _, want := range []string{`class="fill pale"`, `x="196"`, ">pause:n2<", "Time since clients started"} {
+	for _, want := range []string{`class="fill pale"`, `x="205"`, ">pause:n2<", "Time since clients started"} {
 		if !strings.Contains(faulted, want) {
 			t.Errorf("no %s in %s", want, faulted)
 		}

@@ -1,15 +1,39 @@
 package charts
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strings"
+	"unicode"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/render/svgtext"
 	"interleave/reports/draw"
 )
 
-// Alone draws the chart as a stand-alone figure, with its caption and its legend above and its footnotes below. It
+// headingRoom is the height that a picture leaves empty for its heading.
+const headingRoom = 16.0
+
+// Figure draws the chart for a paper, with its legend but without a title or notes, which are in its Description. It
+// returns the figure and its height. It is part of the simulator's implementation.
+func (c *Chart) Figure() (*draw.Canvas, float64) {
+	caveats, _ := c.subject.caveats()
+	legend, unfair := slices.Clone(c.Legend), unfairSides(caveats)
+	for i := range legend {
+		s := &legend[i]
+		s.Text = marked(s.Text, unfair[cmp.Or(s.side, s.Text)])
+	}
+	out := &draw.Canvas{}
+	y := max(drawLegend(out, legend, 0, c.Width())-legendGap, 0) - headingRoom
+	out.Place(c.picture, 0, y)
+	return out, y + c.pictureHeight
+}
+
+// legendGap is the space below a legend.
+const legendGap = 6.0
+
+// Alone draws the chart for a screen, with its caption and its legend above and its footnotes below. It
 // returns the figure and its height.
 func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const captionHeight = 24
@@ -29,22 +53,43 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 	return out, y
 }
 
+// nameWidth is like draw.TextWidth, which underestimates a name in capitals, such as MVTO.
+func nameWidth(name string) float64 {
+	const extraPerCapital = 2.5
+	width := draw.TextWidth(name)
+	for _, r := range name {
+		if unicode.IsUpper(r) {
+			width += extraPerCapital
+		}
+	}
+	return width
+}
+
 // drawLegend draws a legend from y downwards, and returns the y at which it ends.
 func drawLegend(c *draw.Canvas, legend []Sample, y, width float64) float64 {
 	const textGap, gap, lineHeight = 5.0, 12.0, 18.0
 	if len(legend) == 0 {
 		return y
 	}
-	widthOf := func(s *Sample) float64 { return s.Width + textGap + draw.TextWidth(s.Text) + gap }
+	widthOf := func(s *Sample) float64 { return s.Width + textGap + nameWidth(s.Text) + gap }
 	column := 0.0 // a long entry spans columns, so that it does not put every other entry on a line of its own
 	for i := range legend {
 		column = max(column, min(widthOf(&legend[i]), (draw.Width+gap)/2))
 	}
-	x := 0.0
+	total := -gap
+	for i := range legend {
+		total += widthOf(&legend[i])
+	}
+	x, oneLine := 0.0, total <= width
+	if oneLine { // It is centred above the plot if there is room.
+		x = min((width+plotLeft-total)/2, width-total)
+	}
 	for i := range legend {
 		sample := &legend[i]
 		room := float64(column * math.Ceil(widthOf(sample)/column))
-		if i > 0 && x+room > width+gap {
+		if oneLine {
+			room = widthOf(sample)
+		} else if i > 0 && x+room > width+gap {
 			x, y = 0, y+lineHeight
 		}
 		c.Place(&sample.Canvas, x, y)
@@ -56,18 +101,14 @@ func drawLegend(c *draw.Canvas, legend []Sample, y, width float64) float64 {
 		}
 		x += room
 	}
-	return y + lineHeight + 6
+	return y + lineHeight + legendGap
 }
 
-// withTitle adds a title of any length to a picture that has room for one line of it. It returns the new picture and
-// its height.
-func withTitle(title string, picture *draw.Canvas, height float64) (*draw.Canvas, float64) {
-	return withTitleWithin(title, draw.Width, picture, height)
-}
-
-func withTitleWithin(title string, width float64, picture *draw.Canvas, height float64) (*draw.Canvas, float64) {
-	c := &draw.Canvas{}
-	extra := svgtext.TitleWithin(c, title, width)
-	c.Place(picture, 0, extra)
-	return c, height + extra
+// addHeading completes a chart whose Canvas has room for one line of a heading, which may have any length.
+func (c *Chart) addHeading(text string) {
+	c.picture, c.pictureHeight = c.Canvas, c.Height
+	c.Canvas = &draw.Canvas{}
+	extra := svgtext.TitleWithin(c.Canvas, text, c.Width())
+	c.Canvas.Place(c.picture, 0, extra)
+	c.Height += extra
 }

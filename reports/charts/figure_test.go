@@ -3,18 +3,22 @@ package charts
 import (
 	"fmt"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
 var textElement = regexp.MustCompile(`>([^<]*)</text>`)
 
-// textOf returns the words of a stand-alone figure.
+// textOf returns the words of an exported figure.
 func textOf(c *Chart) string {
-	canvas, height := c.Alone()
+	canvas, height := c.Figure()
 	var lines []string
 	for _, m := range textElement.FindAllStringSubmatch(canvas.SVG(draw.Width, height, ""), -1) {
 		lines = append(lines, m[1])
@@ -22,8 +26,8 @@ func textOf(c *Chart) string {
 	return strings.Join(lines, " ")
 }
 
-// A figure must name the value of each swept setting, unless the setting varies within the figure.
-func TestFiguresNameTheirSettings(t *testing.T) {
+// A caption must name the value of each swept setting, unless the setting varies within the figure.
+func TestCaptionsNameTheirSettings(t *testing.T) {
 	var results []*reports.Result
 	for _, ops := range []int{4, 16} {
 		for _, network := range []string{"lan", "five-regions"} {
@@ -49,12 +53,61 @@ func TestFiguresNameTheirSettings(t *testing.T) {
 			want = append(want, "clients "+run.Setting("clients"))
 		}
 		for _, setting := range want {
-			if text := textOf(&c); !strings.Contains(text, setting) {
-				t.Errorf("%s does not name %s: %s", c.FileName(), setting, text)
+			if text := strings.Join(c.Description().Sentences, " "); !strings.Contains(text, setting) || strings.Contains(textOf(&c), setting) {
+				t.Errorf("%s: want %s only in the caption: %s", c.FileName(), setting, text)
 			}
 		}
 	}
 	if len(kinds) != len(Kinds()) {
 		t.Errorf("only %v of %v were drawn", kinds, Kinds())
+	}
+}
+
+func TestEveryFigureMarksAnUnfairRow(t *testing.T) {
+	giveUp := func(r *reports.Result) { r.GivenUp, r.Classes[0].GivenUp = 50, 50 }
+	gaveUp := func(row Row) bool {
+		return slices.ContainsFunc(row.Runs, func(r *reports.Result) bool { return r.GivenUp > 0 })
+	}
+	for _, l := range []dimension.Layout{{}, {X: "protocol"}, {Panels: "protocol"}, {X: "protocol", Panels: "metric"}} {
+		for _, c := range ForPaper(loadSweep(l, giveUp).Overview).All() {
+			text, want := textOf(&c), slices.ContainsFunc(c.Data.Rows, gaveUp)
+			if strings.Contains(text, "OCC †") != want || slices.Contains(c.Description().Caveats, unfairNote) != want {
+				t.Errorf("%s with %+v: want a mark: %v; got %s", c.FileName(), l, want, text)
+			}
+			if regexp.MustCompile(`2pl|occ|2PL †|Gave up|Error bars`).MatchString(text) {
+				t.Errorf("%s with %+v has an identifier, a note or a wrong mark: %s", c.FileName(), l, text)
+			}
+		}
+	}
+}
+
+func TestEveryFigureHasTheChosenWidth(t *testing.T) {
+	position := regexp.MustCompile(`(?:["\d][ML]| x=")([\d.]+)`)
+	for _, l := range []dimension.Layout{{WidthMM: 55}, {WidthMM: 170}, {WidthMM: 55, X: "protocol"}, {WidthMM: 85, Panels: "metric"}} {
+		for _, c := range ForPaper(loadSweep(l, func(*reports.Result) {}).Overview).All() {
+			canvas, height := c.Figure()
+			right, want := 0.0, l.WidthMM*draw.Width/85
+			for _, m := range position.FindAllStringSubmatch(canvas.SVG(c.Width(), height, ""), -1) {
+				x, _ := strconv.ParseFloat(m[1], 64)
+				right = max(right, x)
+			}
+			if c.Width() != want || right < want-1 || right > want+1 {
+				t.Errorf("%s with %+v is %v wide and ends at %v, want %v", c.FileName(), l, c.Width(), right, want)
+			}
+		}
+	}
+}
+
+func TestPanelsShareTheTitleOfTheirYAxis(t *testing.T) {
+	c := ForPaper(loadSweep(dimension.Layout{Panels: "protocol"}, func(*reports.Result) {}).Overview).All()[0]
+	if text := textOf(&c); strings.Count(text, "Throughput") != 1 || strings.Count(c.SVG(), "rotate(-90") != 1 {
+		t.Errorf("want one vertical title in: %s", text)
+	}
+}
+
+func TestAnAblationHasTheColourOfItsProtocol(t *testing.T) {
+	c := ForPaper(sweep([]string{"occ"}, "commit", []string{"two-phase", "parallel"}).Overview).Throughput(nil)
+	if got := strings.Count(c.SVG(), `<g class="`+seriesstyle.Colour(seriesstyle.Of("occ"))); got != 2 {
+		t.Errorf("%d of 2 bars have the colour of occ in %s", got, c.SVG())
 	}
 }

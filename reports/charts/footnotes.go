@@ -26,6 +26,7 @@ type subject struct {
 // showing returns c as a chart that compares the entries of scenes by a metric. Every chart of a Set passes through it.
 func (s *Set) showing(c Chart, by rank.By, scenes ...*reports.Scene) Chart {
 	c.subject = subject{set: s, metrics: []rank.By{by}, scenes: scenes, drawn: []caveat.Kind{caveat.Weaker}}
+	c.width = s.width
 	c.captions, c.weak = s.captions, anyEntry(isWeak, scenes...)
 	if anyEntry(isAtPeak, scenes...) && c.Kind != "load-curve" {
 		c.notes = slices.Insert(c.notes, 0, "Each value is measured at its own peak load")
@@ -58,6 +59,38 @@ func (s *subject) caveats() (all caveat.List, configurations int) {
 		}
 	}
 	return append(all, s.stored...).Without(s.drawn...), len(scenes)
+}
+
+// unfairMark follows the name of a series whose values cannot be compared with the others. It stays in a figure even if
+// an author drops the caveats from its caption.
+const unfairMark, unfairNote = "†", unfairMark + " not a like-for-like comparison"
+
+// unfairSides returns the names that get the unfairMark.
+func unfairSides(caveats caveat.List) map[string]bool {
+	invalid := []caveat.Kind{caveat.Failed, caveat.Unstable, caveat.NoPeak}
+	sides := map[string]bool{}
+	for _, c := range caveats {
+		if c.OtherWork() || slices.Contains(invalid, c.Kind) {
+			sides[c.Side] = true
+		}
+	}
+	return sides
+}
+
+// unfairIn returns the unfairSides of a configuration. A page marks none, because its caveats are beside the charts.
+func (s *Set) unfairIn(scene *reports.Scene, by rank.By) map[string]bool {
+	if !s.forPaper {
+		return nil
+	}
+	caveats, _ := (&subject{set: s, metrics: []rank.By{by}, scenes: []*reports.Scene{scene}}).caveats()
+	return unfairSides(caveats)
+}
+
+func marked(name string, unfair bool) string {
+	if unfair {
+		return name + " " + unfairMark
+	}
+	return name
 }
 
 // standingOf compares the entries of a configuration, under the names that a legend has for them.

@@ -49,13 +49,13 @@ func TestGolden(t *testing.T) {
 			for line := range strings.Lines(d.Input) {
 				words := strings.Fields(line)
 				s := sweep([]string{"2pl", "si"}, words[0], words[1:])
-				all := s.All()
+				all := ForPaper(s.Overview).All()
 				switch d.Cmd {
 				case "axis":
 					a, _ := s.panels[0].xAxis(draw.Width)
 					out.WriteString(a.title() + ":")
-					for i := 0; i < len(a.Marks); i += a.labelStep() {
-						out.WriteString(" " + a.label(a.Marks[i]))
+					for _, v := range a.labelled() {
+						out.WriteString(" " + a.label(v))
 					}
 					out.WriteString("\n")
 				case "files":
@@ -67,7 +67,7 @@ func TestGolden(t *testing.T) {
 					if i < 0 {
 						d.Fatalf(t, "no chart of kind %q", d.Cmd)
 					}
-					canvas, height := all[i].Alone()
+					canvas, height := all[i].Figure()
 					out.WriteString(canvas.PrintSVG(draw.Width, height, 85, all[i].Title) + all[i].Data.CSV())
 				}
 			}

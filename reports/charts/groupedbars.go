@@ -3,7 +3,7 @@ package charts
 import (
 	"slices"
 
-	"interleave/internal/render/prose"
+	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/svgtext"
 	"interleave/reports"
@@ -19,11 +19,11 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 	barWidth, lines := min(filled*room/float64(len(places)), widest), 1
 	for i, scene := range p.scenes {
 		middle := plotLeft + float64((float64(i)+0.5)*room)
-		label := svgtext.Wrap(prose.OrNone(p.xs[i].Label()), max(room-2, draw.TextWidth("xx")))
-		for j, line := range label {
+		name := svgtext.Wrap(label.Value(p.xs[i]), max(room-2, draw.TextWidth("xx")))
+		for j, line := range name {
 			c.Text("mark", middle, plotBottom+17+float64(float64(j)*nameLine), draw.Middle, line)
 		}
-		lines = max(lines, len(label))
+		lines = max(lines, len(name))
 		for j, place := range places {
 			e := entryNamed(scene, s.Protocols[place].Name)
 			if e == nil {
@@ -43,8 +43,8 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 	}
 	extra := float64(float64(lines-1) * nameLine)
 	title, unit := p.axis.Title()
-	c.Text("", (plotLeft+width)/2, plotBottom+34+extra, draw.Middle, withUnit(title, unit))
-	return c, plotHeight + extra
+	x := axis{Scale: &draw.Scale{Start: plotLeft, End: width}, name: title, unit: unit}
+	return c, x.drawBelow(c, plotBottom+extra, width)
 }
 
 // drawWhisker draws the error bar of an upright bar, and the mark of runs that are not in steady state.

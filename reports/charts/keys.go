@@ -51,8 +51,12 @@ func (s *Set) Keys() Group {
 			continue
 		}
 		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, Title: keysTitle(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
-		c.Canvas, c.Height = s.keys(e, keys[:min(keysShown, len(keys))], longest)
-		out.Charts = append(out.Charts, s.showing(c, rank.ByThroughput, &reports.Scene{Entries: scene.Entries[i : i+1]}))
+		own := &reports.Scene{Entries: scene.Entries[i : i+1]}
+		name := marked(displayName(e), s.unfairIn(own, rank.ByThroughput)[displayName(e)])
+		c.Canvas, c.Height = s.keys(e, name, keys[:min(keysShown, len(keys))], longest)
+		c.addHeading(c.Title)
+		c.Canvas = tagged(Tag(s.indexOf(e)), c.Canvas)
+		out.Charts = append(out.Charts, s.showing(c, rank.ByThroughput, own))
 	}
 	out.Charts = sampleCharts(s, out.Charts)
 	out.Data = s.keysTable(s.scenes(), nil)
@@ -89,14 +93,14 @@ func hottest(e *reports.Entry) []reports.HotKey {
 	return all
 }
 
-func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
+func (s *Set) keys(e *reports.Entry, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
 	var labels []string
 	for _, k := range keys {
 		labels = append(labels, "key "+strconv.FormatUint(k.Key, 10))
 	}
-	r := rowsOf(labels)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)
-	height := r.axis(c, axis{Scale: x})
+	r := rowsOf(labels, s.width)
+	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, s.width-valueWidth)
+	height := r.axis(c, axis{Scale: x, name: "Conflicts per commit under " + protocol})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
 		r.write(c, i, perCommitCell(k.Waits+k.Aborts, e).Shown)
@@ -110,12 +114,16 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 			from = to
 		}
 	}
-	c, height = withTitle(keysTitle(e), c, height)
-	tagged := &draw.Canvas{}
-	tagged.Begin(Tag(s.indexOf(e)), "")
-	tagged.Add(c)
-	tagged.End()
-	return tagged, height
+	return c, height
+}
+
+// tagged returns a picture as one group of a class.
+func tagged(class string, picture *draw.Canvas) *draw.Canvas {
+	c := &draw.Canvas{}
+	c.Begin(class, "")
+	c.Add(picture)
+	c.End()
+	return c
 }
 
 // keysTable lists the most contended keys of one protocol or, if only is nil, of all.

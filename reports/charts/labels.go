@@ -23,8 +23,11 @@ func (a box) overlap(b box) float64 {
 }
 
 // labelPlacer places labels inside a plot, one after the other. Each label takes the candidate position that covers the
-// least of the lines, markers and earlier labels. The zero value is an empty plot.
-type labelPlacer struct{ taken []box }
+// least of the lines, markers and earlier labels.
+type labelPlacer struct {
+	width float64 // of the chart
+	taken []box
+}
 
 const (
 	labelHalfHeight = 6.0
@@ -51,7 +54,7 @@ func (l *labelPlacer) avoidLine(from, to position) {
 // cost returns the area that a label covers. Any part of it outside the plot counts several times.
 func (l *labelPlacer) cost(label box) float64 {
 	const outsideWeight = 20
-	plot := box{position{(plotLeft + draw.Width) / 2, (top - 8 + plotBottom) / 2}, (draw.Width-plotLeft)/2 - 1, (plotBottom-top+8)/2 - 1}
+	plot := box{position{(plotLeft + l.width) / 2, (top - 8 + plotBottom) / 2}, (l.width-plotLeft)/2 - 1, (plotBottom-top+8)/2 - 1}
 	cost := float64(outsideWeight * (label.overlap(label) - label.overlap(plot)))
 	for _, b := range l.taken {
 		cost += label.overlap(b)
@@ -71,7 +74,7 @@ func (l *labelPlacer) take(label box) position {
 // placeAlong places the label of a horizontal line, as far to the left as there is room.
 func (l *labelPlacer) placeAlong(text string, y float64) position {
 	best, least := box{}, math.Inf(1)
-	for x := plotLeft; x < draw.Width; x += 4 {
+	for x := plotLeft; x < l.width; x += 4 {
 		for _, side := range []float64{-1, 1} {
 			label := labelBox(text, position{x, y + float64(side*(labelHalfHeight+2))})
 			if cost := l.cost(label); cost < least {

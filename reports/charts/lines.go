@@ -15,7 +15,7 @@ import (
 type linePlot struct {
 	x, y   axis
 	lines  []line
-	width  float64 // 0 means draw.Width; with any other, the caller adds the title, which may need several lines
+	width  float64 // 0 means draw.Width
 	beyond float64 // the position of an infinite x
 }
 
@@ -35,18 +35,16 @@ type point struct {
 }
 
 const (
-	plotLeft   = 48.0
-	plotRight  = draw.Width - 16
-	plotBottom = 214.0
-	plotHeight = plotBottom + 40 // with the labels of the x axis
+	plotLeft    = 66.0
+	rightMargin = 16.0
+	plotRight   = draw.Width - rightMargin
+	plotBottom  = 214.0
 )
 
-// frame draws the axes and the grid.
+// frame draws the axes and the grid, except for the labels below the x-axis.
 func (p *linePlot) frame() *draw.Canvas {
 	c, width := &draw.Canvas{}, cmp.Or(p.width, draw.Width)
-	if p.width == 0 {
-		c.Text("title", 0, 14, draw.Start, p.y.title())
-	}
+	p.y.drawTitleBeside(c)
 	for _, v := range p.y.Marks {
 		c.Line("grid", plotLeft, p.y.At(v), width, p.y.At(v))
 		c.Text("mark", plotLeft-5, p.y.At(v)+4, draw.End, p.y.label(v))
@@ -60,22 +58,19 @@ func (p *linePlot) frame() *draw.Canvas {
 		frame.Line(p.x.At(v), plotBottom+4)
 	}
 	c.Path("axis", frame)
-	p.x.drawLabels(c, plotBottom+17)
-	if title := p.x.title(); title != "" {
-		c.Text("", (plotLeft+width)/2, plotBottom+34, draw.Middle, title)
-	}
 	return c
 }
 
 func (p *linePlot) draw(s *Set) (*draw.Canvas, float64) {
 	c := p.frame()
+	height := p.x.drawBelow(c, plotBottom, cmp.Or(p.width, draw.Width))
 	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	for i := range p.lines {
 		p.line(c, s, &p.lines[i])
 	}
 	c.End()
-	return c, plotHeight
+	return c, height
 }
 
 func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {

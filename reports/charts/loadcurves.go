@@ -210,6 +210,7 @@ func (s *Set) loadGroup(p *loadPanel) Group {
 		c.subject.drawn = append(c.subject.drawn, drawn...)
 		c.Note = measures[0].intervals(p.peakScenes())
 		c.Canvas, c.Height = newCurvePlot(s, p, i).draw()
+		c.addHeading(c.Title)
 		g.Charts = append(g.Charts, c)
 	}
 	if len(p.boundsOn(0)) == 0 && len(p.boundsOn(1)) > 0 {

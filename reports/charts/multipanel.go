@@ -5,14 +5,17 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/render/label"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/svgtext"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
-// wideWidth is the width of a figure of several panels: two columns of a paper, with the gap between them.
-const wideWidth, panelGap = 2*draw.Width + panelGap, 24.0
+// wideWidth is the usual width of a figure of several panels: two columns of a paper, with the gap between them.
+const wideWidth = 2*draw.Width + 24
+
+const panelGap = 8.0
 
 // subfigure is one panel of a figure.
 type subfigure struct {
@@ -34,6 +37,7 @@ func (s *Set) panelled(by []measure) (figures []Chart) {
 			if parts != nil {
 				c := s.figure(parts, columns)
 				c.Kind, c.Of, c.Title, c.Under = "metrics", "", "Main metrics", p.title
+				c.shows = c.Title + p.against()
 				figures = append(figures, c)
 			}
 		}
@@ -78,7 +82,7 @@ func (s *Set) panelGroups() (groups []panelGroup) {
 		s.captions[g.title] = ranktext.PointTitle(members.Rest)
 		for _, i := range members.Members {
 			own := slices.DeleteFunc(slices.Clone(rests[i]), func(v dimension.Value) bool { return slices.Contains(members.Rest, v) })
-			g.parts = append(g.parts, subfigure{panel: &s.panels[i], title: ranktext.PointTitle(own)})
+			g.parts = append(g.parts, subfigure{panel: &s.panels[i], title: label.Panel(own)})
 		}
 		groups = append(groups, g)
 	}
@@ -106,29 +110,32 @@ func (s *Set) byRow(p *panel) (parts []subfigure) {
 	return parts
 }
 
-// figure draws panels side by side, in rows of two or three. Its table has the given columns.
+// figure draws panels side by side, in rows of up to three. Its table has the given columns.
 func (s *Set) figure(parts []subfigure, columns []column) Chart {
-	const titleHeight, rowGap = 20.0, 10.0
-	perRow := panelsPerRow(parts)
-	width := (wideWidth+panelGap)/float64(perRow) - panelGap
-	out := Chart{Canvas: &draw.Canvas{}, width: wideWidth, captions: s.captions}
+	const titleHeight, rowGap = 14.0, 6.0
+	out := Chart{Canvas: &draw.Canvas{}, width: s.widthOr(wideWidth), captions: s.captions}
+	perRow := panelsPerRow(parts, out.width)
+	width := (out.width+panelGap)/float64(perRow) - panelGap
 	var scenes []*reports.Scene
 	var axisColumn []column
-	for i, y := 0, 0.0; i < len(parts); i++ {
+	for i, y := 0, headingRoom; i < len(parts); i++ {
 		part := &parts[i]
-		c := s.chart(part.panel, new(s.relative(part.measure)), width)
+		sharesY := i%perRow > 0 && part.hasAxisOf(&parts[i-1])
+		c := s.chart(part.panel, new(s.relative(part.measure)), width, sharesY)
 		if i%perRow == 0 && i > 0 {
 			y = out.Height + rowGap
 		}
-		x, below := float64(float64(i%perRow)*(width+panelGap)), y
+		x, below := float64(float64(i%perRow)*(width+panelGap)), y-headingRoom+c.pictureHeight
+		out.Canvas.Place(c.picture, x, y-headingRoom)
 		if part.title != "" {
 			for _, line := range svgtext.Wrap("("+letterOf(i)+") "+part.title, width) {
-				out.Canvas.Text("", x, below+14, draw.Start, line)
+				middle := min((plotLeft+width)/2, width-float64(draw.TextWidth(line)*0.43))
+				out.Canvas.Text("", x+middle, below+10, draw.Middle, line)
 				below += titleHeight
 			}
 		}
-		out.Canvas.Place(c.Canvas, x, below)
-		out.Height = max(out.Height, below+c.Height)
+		out.Height = max(out.Height, below)
+		out.shows = c.shows
 		out.Kind, out.Of, out.Title = c.Kind, c.Of, c.Title
 		out.weak = out.weak || c.weak
 		out.subject.metrics = appendNew(out.subject.metrics, c.subject.metrics, func(a, b rank.By) bool { return a == b })
@@ -140,19 +147,28 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 			axisColumn = part.panel.swept(s)
 		}
 	}
+	out.picture, out.pictureHeight = out.Canvas, out.Height
 	out.subject.set, out.subject.scenes = s, scenes
 	out.notes = slices.DeleteFunc(out.notes, func(note string) bool { return note == "" })
 	out.Data = s.table(scenes, slices.Concat(axisColumn, peakColumn(scenes), columns))
 	return out
 }
 
-// panelsPerRow prefers full rows. Only a chart with an x-axis can be narrower than a column.
-func panelsPerRow(parts []subfigure) int {
-	wide := slices.ContainsFunc(parts, func(p subfigure) bool { return p.panel.xs == nil })
-	if n := len(parts); wide || n < 3 || n%2 == 0 && n%3 != 0 {
-		return 2
+// hasAxisOf reports whether two panels have the same y-axis.
+func (f *subfigure) hasAxisOf(other *subfigure) bool {
+	return f.measure.column == other.measure.column && other.panel.xs != nil && f.panel.hasLines() == other.panel.hasLines()
+}
+
+// panelsPerRow prefers full rows, as far as they fit the width. Horizontal bars need more room, for their names.
+func panelsPerRow(parts []subfigure, width float64) int {
+	narrowest, preferred := 170.0, 3
+	if slices.ContainsFunc(parts, func(p subfigure) bool { return p.panel.xs == nil }) {
+		narrowest = 280
 	}
-	return 3
+	if n := len(parts); n < 3 || n%2 == 0 && n%3 != 0 {
+		preferred = 2
+	}
+	return max(min(preferred, int(width/narrowest)), 1)
 }
 
 // letterOf labels the i-th panel.

@@ -28,8 +28,8 @@ func (s *Set) OverTime() []Group {
 		if e := &scene.Entries[0]; len(e.Runs) > 1 {
 			seed = ", seed " + e.Runs[0].Settings().Seed.String()
 		}
-		commits := s.overTime(scene, rank.ByThroughput, "Throughput (txn/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
-		aborts := s.overTime(scene, rank.ByAbortRate, "Aborts (attempts/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
+		commits := s.overTime(scene, rank.ByThroughput, "Throughput (txn/s)", seed, func(o *reports.OverTime) []uint64 { return o.Commits })
+		aborts := s.overTime(scene, rank.ByAbortRate, "Aborts (attempts/s)", seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
 		commits.Of, aborts.Of = "commits", "aborts"
 		for _, c := range []Chart{commits, aborts} {
 			c.Kind, c.Under, c.Legend, c.Data = "over-time", g.Title, s.legend([]*reports.Scene{scene}), g.Data
@@ -40,8 +40,8 @@ func (s *Set) OverTime() []Group {
 	return groups
 }
 
-func (s *Set) overTime(scene *reports.Scene, by rank.By, title string, counts func(*reports.OverTime) []uint64) Chart {
-	var p linePlot
+func (s *Set) overTime(scene *reports.Scene, by rank.By, title, seed string, counts func(*reports.OverTime) []uint64) Chart {
+	p := linePlot{width: s.width}
 	last, most := 0.0, 0.0
 	for i := range scene.Entries {
 		e := &scene.Entries[i]
@@ -62,13 +62,14 @@ func (s *Set) overTime(scene *reports.Scene, by rank.By, title string, counts fu
 	for _, f := range faults {
 		last = max(last, float64(f.ToNS))
 	}
-	p.x = timeAxis(name, draw.UpTo(last, 6, plotLeft, plotRight))
+	p.x = timeAxis(name, draw.UpTo(last, 6, plotLeft, s.width-rightMargin))
 	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: title}
-	c := s.showing(Chart{Title: title}, by, scene)
+	c := s.showing(Chart{Title: title + seed, shows: title + " over time" + seed}, by, scene)
 	c.Canvas, c.Height = p.draw(s)
 	if faults != nil {
 		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults)
 	}
+	c.addHeading(c.Title)
 	return c
 }
 

@@ -54,6 +54,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	for _, b := range t.searches {
 		t.markers(c, &p, b, mx, my)
 	}
+	c.addHeading("Pareto front")
 	return c
 }
 
@@ -77,7 +78,7 @@ func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tune
 		c.Canvas.Path(class, seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
-		c.Legend = append(c.Legend, sample(tunetext.Name(b)+" "+kind, style, class))
+		c.Legend = append(c.Legend, sample(t.name(b, kind, i == 0), style, class))
 	}
 }
 

@@ -61,7 +61,9 @@ func lineLegend(s *Set, scenes []*reports.Scene) (out []Sample) {
 		if s.predictions.isMeasured(p.Name) {
 			out = append(out, markerSample(p.Shown(), style, pointClass(p.Serializable)))
 		} else {
-			out = append(out, lineSample(p.Shown()+" predicted", style, ""))
+			sample := lineSample(p.Shown()+" predicted", style, "")
+			sample.side = p.Shown()
+			out = append(out, sample)
 		}
 	}
 	return out

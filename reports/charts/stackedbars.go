@@ -21,6 +21,7 @@ type segment struct {
 // stackedBars describes a stacked bar chart.
 type stackedBars struct {
 	name, title string
+	axisTitle   string
 	by          rank.By // the metric that the bars divide
 	whole       column
 	parts       []segment
@@ -46,7 +47,7 @@ func (s *Set) Time() Group {
 		}
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stackedBars{"time", "Latency breakdown (%)", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
+	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
 }
 
 // Reasons shows why attempts were aborted.
@@ -62,7 +63,7 @@ func (s *Set) Reasons() Group {
 	all := column{Cell{"abort rate", "abort_ratio"}, func(e *reports.Entry) Cell {
 		return Cell{reports.FormatShare(e.AbortRatio.Mean), ftoa(e.AbortRatio.Mean)}
 	}}
-	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", rank.ByAbortRate, all, parts, ""})
+	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, ""})
 }
 
 // runs returns the runs of all configurations.
@@ -114,6 +115,7 @@ func (s *Set) stack(k *stackedBars) Group {
 			c.Under = scene.Title
 		}
 		c.Canvas, c.Height = s.stackedBars(scene, k, min(most, 1))
+		c.addHeading(k.title)
 		out.Charts = append(out.Charts, s.showing(c, k.by, scene))
 	}
 	return out
@@ -122,11 +124,10 @@ func (s *Set) stack(k *stackedBars) Group {
 func letter(i int) string { return string(rune('a' + i)) }
 
 func (s *Set) stackedBars(scene *reports.Scene, k *stackedBars, most float64) (*draw.Canvas, float64) {
-	r := s.protocolRows(scene)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.nameWidth, draw.Width-valueWidth)
-	c.Text("title", 0, 14, draw.Start, k.title)
-	c.Text("mark", draw.Width, 14, draw.End, k.whole.head.Shown)
-	height := r.axis(c, axis{Scale: x, perUnit: 0.01})
+	r := s.protocolRows(scene, k.by, s.width)
+	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.nameWidth, s.width-valueWidth)
+	c.Text("mark", s.width, top-4, draw.End, k.whole.head.Shown)
+	height := r.axis(c, axis{Scale: x, name: k.axisTitle, unit: "%", perUnit: 0.01})
 	for i := range scene.Entries {
 		e, sum, y := &scene.Entries[i], 0.0, r.middle(i)
 		c.Begin(Tag(s.indexOf(e)), "")

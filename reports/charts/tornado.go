@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/label"
 	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
@@ -79,9 +80,9 @@ const valueRoom = 66
 // tornado draws a bar from the given margin to that under each setting's most extreme alternatives.
 func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	c := Chart{
-		Kind: "sensitivity", Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q),
+		Kind: "sensitivity", Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q), commands: []string{q.Command},
 		Title: "Margin " + q.First + "/" + q.Second + " in " + r.Title,
-		Note:  "Below 1, " + q.Second + " leads. Solid: confirmed reversal. Error bars: 95% CI",
+		Note:  "Below 1, " + label.Series(q.Second) + " leads. Solid: confirmed reversal. Error bars: 95% CI",
 	}
 	if q.Label(q.First) != q.First || q.Label(q.Second) != q.Second {
 		c.Note = q.Label(q.First) + " against " + q.Label(q.Second) + ". " + c.Note
@@ -92,6 +93,16 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 	if !q.HasMargin() {
 		c.notes = []string{"A protocol is not ranked under the given settings, so margins are not ratios"}
 	}
+	unfair := unfairSides(slices.DeleteFunc(slices.Clone(q.Caveats), func(c caveat.Caveat) bool { return c.Scope != "" }))
+	nameOf := func(side string) string { return marked(label.Series(side), unfair[side]) }
+	axisTitle := "Relative " + r.Title + " of " + nameOf(q.First)
+	if q.Second != "" {
+		axisTitle = "Lead of " + nameOf(q.First) + " over " + nameOf(q.Second) + " in " + r.Title
+	}
+	if unfair[q.First] || unfair[q.Second] {
+		c.notes = append(c.notes, unfairNote)
+	}
+	c.shows = axisTitle + " as each setting varies"
 	c.notes = append(c.notes, tornadoCaveats(q)...)
 	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
 	var names []string
@@ -101,11 +112,11 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 		}
 		names = append(names, s.setting)
 	}
-	rows := rowsOf(names)
+	rows := rowsOf(names, draw.Width)
 	rows.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
-	x := axis{Scale: marginScale(swings, given, rows.nameWidth+valueRoom, draw.Width-valueRoom), name: c.Title}
+	x := axis{Scale: marginScale(swings, given, rows.nameWidth+valueRoom, draw.Width-valueRoom), name: axisTitle, unit: "×"}
 	c.Height = rows.axis(c.Canvas, x)
-	c.Canvas.Line("axis", x.At(1), top-2, x.At(1), c.Height-axisHeight)
+	c.Canvas.Line("axis", x.At(1), top-2, x.At(1), rows.bottom())
 	for i, s := range swings {
 		y := rows.middle(i)
 		rows.write(c.Canvas, i, "")
@@ -133,7 +144,7 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 			}
 		}
 	}
-	c.Canvas, c.Height = withTitle(x.title(), c.Canvas, c.Height)
+	c.addHeading(c.Title)
 	return c
 }
 

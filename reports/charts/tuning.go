@@ -2,10 +2,12 @@ package charts
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
 	"interleave/reports/draw"
@@ -21,7 +23,7 @@ func Tuning(r *tunereport.Report) []Group {
 	var groups []Group
 	var all []Chart
 	for _, searches := range r.Scenarios() {
-		t := tuning{r, searches, seriesstyle.Assign(protocolOf)}
+		t := tuning{r, searches, seriesstyle.Assign(protocolOf), unfairSides(tunetext.Unmarked(r, searches))}
 		objective, other := &r.Metrics[0], &r.Metrics[1]
 		g := Group{Title: searches[0].Scenario}
 		for _, c := range []*Chart{t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)} {
@@ -30,6 +32,14 @@ func Tuning(r *tunereport.Report) []Group {
 			}
 			for _, b := range searches {
 				c.weak = c.weak || !b.Serializable()
+				for _, command := range []string{b.Default.Command, b.Tuned.Command} {
+					if command != "" && !slices.Contains(c.commands, command) {
+						c.commands = append(c.commands, command)
+					}
+				}
+			}
+			if len(t.unfair) > 0 {
+				c.notes = append(c.notes, unfairNote)
 			}
 			c.subject.stored = tunetext.Unmarked(r, searches)
 			c.Under = g.Title
@@ -47,6 +57,16 @@ type tuning struct {
 	report   *tunereport.Report
 	searches []*tunereport.Best
 	styles   map[string]int
+	unfair   map[string]bool // see unfairSides
+}
+
+// name labels a bar or a marker of a search's default or tuned configuration.
+func (t *tuning) name(b *tunereport.Best, detail string, isDefault bool) string {
+	side := b.Label()
+	if isDefault && b.Default.Settings != b.Tuned.Settings {
+		side = "untuned " + side
+	}
+	return marked(label.Series(tunetext.Name(b))+" "+detail, t.unfair[side])
 }
 
 func metricAxis(name string, m *tunereport.Metric, s *draw.Scale) axis {
@@ -101,7 +121,7 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 			least, most = min(least, b.value.Mean-half), max(most, b.value.Mean+half)
 		}
 	}
-	r := rowsOf(names)
+	r := rowsOf(names, draw.Width)
 	r.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
 	scale := draw.UpTo(most, 4, r.nameWidth, draw.Width-room)
 	if signed && least < 0 {
@@ -131,7 +151,7 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 		}
 		c.End()
 	}
-	return withTitle(x.title(), c, height)
+	return c, height
 }
 
 // gains compares the default and the tuned configuration of each protocol.
@@ -142,7 +162,7 @@ func (t *tuning) gains(m *tunereport.Metric) *Chart {
 	for _, b := range t.searches {
 		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			kind := []string{"default", tunedLabel(b)}[i]
-			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + kind, text: tunetext.Value(m, config), search: b, pale: i == 0}, "", ""
+			bar, mean, half := intervalBar{name: t.name(b, kind, i == 0), text: tunetext.Value(m, config), search: b, pale: i == 0}, "", ""
 			if v, ok := config.Metrics[m.Name]; ok {
 				bar.value, bar.text, mean, half = &v, m.Format(v.Mean), ftoa(v.Mean), halfWidthCell(v)
 			}
@@ -151,6 +171,7 @@ func (t *tuning) gains(m *tunereport.Metric) *Chart {
 		}
 	}
 	c.Canvas, c.Height = t.bars(m.Title, m, bars, false)
+	c.addHeading(c.Title)
 	return c
 }
 
@@ -173,7 +194,7 @@ func (t *tuning) effects(m *tunereport.Metric) *Chart {
 	var bars []intervalBar
 	for _, b := range t.searches {
 		for _, e := range b.Effects {
-			bar, mean, half := intervalBar{name: tunetext.Name(b) + " " + e.Setting + "=" + e.Tuned, text: tunetext.EffectText(m, &e), search: b}, "", ""
+			bar, mean, half := intervalBar{name: t.name(b, e.Setting+"="+e.Tuned, false), text: tunetext.EffectText(m, &e), search: b}, "", ""
 			if v, ok := e.Corrected[m.Name]; ok {
 				bar.text = tunetext.MeanDifference(m, v)
 				bar.value, bar.pale, mean, half = &v, !e.Significant(m), ftoa(v.Mean), halfWidthCell(v)
@@ -183,5 +204,6 @@ func (t *tuning) effects(m *tunereport.Metric) *Chart {
 		}
 	}
 	c.Canvas, c.Height = t.bars("effect on "+m.Title, m, bars, true)
+	c.addHeading(c.Title)
 	return c
 }

@@ -32,13 +32,14 @@ type Canvas struct{ items []item }
 
 // item is a path or a text, or the beginning or the end of a group.
 type item struct {
-	kind  itemKind
-	class string
-	path  Path
-	text  string // the content of a text, or the tooltip of a group
-	x, y  float64
-	at    Anchor
-	data  []string
+	kind     itemKind
+	class    string
+	path     Path
+	text     string // the content of a text, or the tooltip of a group
+	x, y     float64
+	at       Anchor
+	vertical bool // the text reads upwards
+	data     []string
 }
 
 type itemKind uint8
@@ -73,6 +74,11 @@ func (c *Canvas) End() { c.items = append(c.items, item{kind: endItem}) }
 // Text writes one line, with its baseline at y.
 func (c *Canvas) Text(class string, x, y float64, at Anchor, text string) {
 	c.items = append(c.items, item{kind: textItem, class: class, x: x, y: y, at: at, text: text})
+}
+
+// VerticalText writes one line that reads upwards, with its baseline at x and its middle at y.
+func (c *Canvas) VerticalText(class string, x, y float64, text string) {
+	c.items = append(c.items, item{kind: textItem, class: class, x: x, y: y, at: Middle, vertical: true, text: text})
 }
 
 // Path draws p. Shapes of the same style are best combined into one path.

@@ -22,6 +22,12 @@ type Surface interface {
 	Text(x, y, size float64, at Anchor, colour, text string)
 }
 
+// A VerticalWriter is a Surface that can rotate text. Any other Surface receives vertical text through its method Text.
+type VerticalWriter interface {
+	// VerticalText writes a line that reads upwards, with its baseline at x and its middle at y.
+	VerticalText(x, y, size float64, colour, text string)
+}
+
 // Ink is the fill and stroke style of a path.
 type Ink struct {
 	Fill, Stroke string // #rrggbb
@@ -53,7 +59,11 @@ func (c *Canvas) Print(s Surface) {
 			s.Paint(inkOf(it.class, own))
 		case textItem:
 			l := styleOf(it.class)
-			s.Text(it.x, it.y, l.size, it.at, l.paint(l.fill, own), it.text)
+			if w, ok := s.(VerticalWriter); ok && it.vertical {
+				w.VerticalText(it.x, it.y, l.size, l.paint(l.fill, own), it.text)
+			} else {
+				s.Text(it.x, it.y, l.size, it.at, l.paint(l.fill, own), it.text)
+			}
 		}
 	}
 }
@@ -187,5 +197,13 @@ func (s *svgSurface) Paint(ink Ink) {
 }
 
 func (s *svgSurface) Text(x, y, size float64, at Anchor, colour, text string) {
-	s.b.WriteString(`<text x="` + num(x) + `" y="` + num(y) + `" font-size="` + num(size) + `" fill="` + colour + `" text-anchor="` + []string{"start", "middle", "end"}[at] + `">` + html.EscapeString(text) + "</text>\n")
+	s.text(x, y, size, at, colour, "", text)
+}
+
+func (s *svgSurface) VerticalText(x, y, size float64, colour, text string) {
+	s.text(x, y, size, Middle, colour, rotation(x, y), text)
+}
+
+func (s *svgSurface) text(x, y, size float64, at Anchor, colour, attributes, text string) {
+	s.b.WriteString(`<text x="` + num(x) + `" y="` + num(y) + `" font-size="` + num(size) + `" fill="` + colour + `" text-anchor="` + []string{"start", "middle", "end"}[at] + `"` + attributes + ">" + html.EscapeString(text) + "</text>\n")
 }

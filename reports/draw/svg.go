@@ -54,6 +54,9 @@ func (c *Canvas) elements(b *strings.Builder) {
 			b.WriteString(`"/>`)
 		case textItem:
 			b.WriteString("<text" + classOf(it.class) + ` x="` + num(it.x) + `" y="` + num(it.y) + `"`)
+			if it.vertical {
+				b.WriteString(rotation(it.x, it.y))
+			}
 			switch it.at {
 			case Middle:
 				b.WriteString(` text-anchor="middle"`)
@@ -65,6 +68,9 @@ func (c *Canvas) elements(b *strings.Builder) {
 		}
 	}
 }
+
+// rotation returns the attribute that makes a text at a point read upwards.
+func rotation(x, y float64) string { return ` transform="rotate(-90 ` + num(x) + " " + num(y) + `)"` }
 
 func classOf(class string) string {
 	if class == "" {

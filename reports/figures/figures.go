@@ -1,10 +1,10 @@
 // Package figures writes the charts of a comparison as figures for a paper: each as SVG and PDF, with
-// its data as CSV.
+// its data as CSV. The figures have no titles or notes; one text file has the captions of all.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // write figures, use the command "simulate report --figures".
 //
-// The figures fit a column without scaling: they are 85 mm wide, with 8-point text. A figure of several
+// The figures fit a column without scaling: by default they are 85 mm wide, with 8-point text. A figure of several
 // panels fits two columns. Dashes, markers and
 // letters duplicate the colours, for printing in greyscale. Equal results give equal bytes.
 package figures
@@ -19,13 +19,12 @@ import (
 	"codeberg.org/go-fonts/liberation/liberationsansregular"
 	"codeberg.org/go-pdf/fpdf"
 
+	"interleave/internal/render/caption"
+	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
 )
-
-// columnMM is the width of a figure: that of one column in a two-column paper.
-const columnMM = 85.0
 
 // pointsPerMM converts millimetres to the unit of PDF.
 const pointsPerMM = 72 / 25.4
@@ -34,7 +33,7 @@ const pointsPerMM = 72 / 25.4
 type File struct{ Name, Text string }
 
 // Files returns the figures for one or more results. kinds selects among charts.Kinds; if it is empty, all kinds
-// are drawn.
+// are drawn. The last file has their captions.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 	return RankedFiles(results, reports.Ranking{}, kinds...)
 }
@@ -42,13 +41,18 @@ func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 // RankedFiles is like Files, but orders the protocols by the given ranking. Unless the ranking is the default, it
 // also draws the charts of the ranking's metric.
 func RankedFiles(results []*reports.Result, by reports.Ranking, kinds ...string) ([]File, error) {
-	return filesOf(selected(results, by, kinds))
+	return filesOf(selected(results, by, kinds), caption.SweepFile)
 }
 
-func filesOf(all []charts.Chart) ([]File, error) {
+func filesOf(all []charts.Chart, captionsFile string) ([]File, error) {
+	if len(all) == 0 {
+		return nil, nil
+	}
 	var out []File
+	var captions []caption.Caption
 	for _, c := range all {
-		canvas, height := c.Alone()
+		captions = append(captions, c.Description())
+		canvas, height := c.Figure()
 		printed, err := pdf(canvas, c.Width(), height, c.Label())
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c.FileName(), err)
@@ -57,14 +61,14 @@ func filesOf(all []charts.Chart) ([]File, error) {
 		onPaper.Box("hollow", 0, 0, c.Width(), height)
 		onPaper.Add(canvas)
 		out = append(out,
-			File{c.FileName() + ".svg", onPaper.PrintSVG(c.Width(), height, columnMM*c.Width()/draw.Width, c.Label())},
+			File{c.FileName() + ".svg", onPaper.PrintSVG(c.Width(), height, plot.ColumnMM*c.Width()/draw.Width, c.Label())},
 			File{c.FileName() + ".pdf", printed}, File{c.FileName() + ".csv", c.Data.CSV()})
 	}
-	return out, nil
+	return append(out, File{captionsFile, caption.Text(captions)}), nil
 }
 
 func selected(results []*reports.Result, by reports.Ranking, kinds []string) []charts.Chart {
-	return charts.New(by.ChartOverview(results)).Selected(kinds)
+	return charts.ForPaper(by.ChartOverview(results)).Selected(kinds)
 }
 
 // page is a draw.Surface for a PDF page.
@@ -74,7 +78,7 @@ type page struct {
 }
 
 func pdf(c *draw.Canvas, width, height float64, title string) (string, error) {
-	p := page{scale: columnMM * pointsPerMM / draw.Width}
+	p := page{scale: plot.ColumnMM * pointsPerMM / draw.Width}
 	p.to = fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: width * p.scale, Ht: height * p.scale}})
 	p.to.SetCreationDate(time.Unix(0, 0).UTC()) // a fixed date keeps the output deterministic
 	p.to.SetModificationDate(time.Unix(0, 0).UTC())
@@ -151,6 +155,17 @@ func (p *page) Text(x, y, size float64, at draw.Anchor, colour, text string) {
 	case draw.Start: // no adjustment
 	}
 	p.to.Text(x, y*p.scale, text)
+}
+
+func (p *page) VerticalText(x, y, size float64, colour, text string) {
+	p.to.SetFont("sans", "", size*p.scale) // A font that is set within the transformation would end with it.
+	p.to.TransformBegin()
+	// TransformRotate would multiply by a cosine, whose rounding may depend on the processor.
+	_, height := p.to.GetPageSize()
+	right, up := float64(x*p.scale), height-float64(y*p.scale)
+	p.to.Transform(fpdf.TransformMatrix{B: 1, C: -1, E: right + up, F: up - right})
+	p.Text(x, y, size, draw.Middle, colour, text)
+	p.to.TransformEnd()
 }
 
 // rgb reads #rrggbb.

@@ -50,7 +50,7 @@ func textString(text string) string {
 func MissingGlyphs(results []*reports.Result, kinds ...string) string {
 	var check glyphCheck
 	for _, c := range selected(results, reports.Ranking{}, kinds) {
-		canvas, _ := c.Alone()
+		canvas, _ := c.Figure()
 		canvas.Print(&check)
 	}
 	return string(check.missing)

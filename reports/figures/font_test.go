@@ -27,7 +27,7 @@ func TestClassNamesInAnyScript(t *testing.T) {
 		names = append(names, f.Name)
 	}
 	slices.Sort(names)
-	if err != nil || len(slices.Compact(names)) != 9 {
-		t.Errorf("want three files for each class, got %q, %v", names, err)
+	if err != nil || len(slices.Compact(names)) != 10 {
+		t.Errorf("want three files for each class and the captions, got %q, %v", names, err)
 	}
 }

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/render/caption"
 	"interleave/reports/charts"
 )
 
@@ -11,5 +12,5 @@ func Tuning(r *tunereport.Report) ([]File, error) {
 	for _, g := range charts.Tuning(r) {
 		all = append(all, g.Charts...)
 	}
-	return filesOf(all)
+	return filesOf(all, caption.TuningFile)
 }

@@ -1,7 +1,9 @@
 package spec
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/message"
@@ -17,6 +19,9 @@ func metadataFields() []Field {
 		f.set = func(_ *Run, s string) error {
 			if f.Kind == KindChoice && !slices.Contains(f.Choices(), s) {
 				return unknownName(f.Name, s, f.Choices())
+			}
+			if f.Name == figureWidthName {
+				return checkFigureWidth(s)
 			}
 			if f.Name == rowsName {
 				_, _, err := splitRow(s)
@@ -40,7 +45,18 @@ func metadataFields() []Field {
 		metadata(Field{Name: "x", Kind: KindText, Want: "a swept setting or parameter", Help: "setting or parameter on the x-axis of the charts"}),
 		metadata(Field{Name: "panels", Kind: KindText, Want: "a swept setting or parameter, or metric", Help: "setting or parameter whose values are the panels of one figure, or metric"}),
 		metadata(Field{Name: "relative-to", Kind: KindText, Want: "the name of a row", Help: "row by whose values the charts and tables divide those of the others"}),
+		metadata(Field{Name: "y-scale", Kind: KindChoice, Choices: oneOf("linear", "log"), Help: "scale of the metric's axis in the charts; by default it depends on the data"}),
+		metadata(Field{Name: figureWidthName, Kind: KindText, Want: figureWidths, Help: "width of the figures, instead of 85mm, or 176mm with panels"}),
 	}
+}
+
+const figureWidthName, figureWidths = "figure-width", "a width from 55mm to 300mm"
+
+func checkFigureWidth(text string) error {
+	if mm, err := strconv.ParseFloat(strings.TrimSuffix(text, "mm"), 64); err == nil && 55 <= mm && mm <= 300 {
+		return nil
+	}
+	return fmt.Errorf("%s: %.80q is not allowed: want %s", figureWidthName, text, figureWidths)
 }
 
 const noFigures = "none"

@@ -103,8 +103,8 @@ func tickLabel(v float64, unit metric.Unit) string {
 
 // placePoints positions the ascending values of a line, and says which of their labels fit.
 func placePoints(xs []dimension.Value) (points []point) {
-	const characterWidth = 7.0 / 270                       // as a fraction of the narrowest axis
-	scale, free := plot.XScales(xs, 0, 1)[0], math.Inf(-1) // free is where the last label ends
+	const characterWidth = 7.0 / 270                      // as a fraction of the narrowest axis
+	scale, free := plot.NewXScale(xs, 0, 1), math.Inf(-1) // free is where the last label ends
 	for _, x := range xs {
 		p := point{At: math.Round(1e4*scale.Of(x)) / 1e4, Label: webtext.SettingValue(x.Setting, x.Position().Number)}
 		half := characterWidth * float64(utf8.RuneCountInString(p.Label)+1) / 2

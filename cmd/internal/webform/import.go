@@ -107,7 +107,7 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 	if ignored := s.IgnoredTestbedSettings(); len(ignored) > 0 {
 		notes = append(notes, "ignored: "+strings.Join(ignored, ", "))
 	}
-	for _, name := range []string{"history", "data-dir", "question", "source", "figures", "metric", "x", "panels", "relative-to"} {
+	for _, name := range []string{"history", "data-dir", "question", "source", "figures", "metric", "x", "panels", "relative-to", "y-scale", "figure-width"} {
 		if s.Texts(name) != nil {
 			notes = append(notes, name+" has no effect in the web UI")
 		}

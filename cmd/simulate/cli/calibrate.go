@@ -12,6 +12,7 @@ import (
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
 	"interleave/internal/render/caltext"
+	"interleave/internal/render/caption"
 	"interleave/reports/figures"
 	"interleave/sim/spec"
 )
@@ -145,7 +146,9 @@ func calibrationFiles(plan *calibrate.Plan, r *calreport.Report, note func(strin
 		return nil, err
 	}
 	for _, f := range files {
-		r.Figures = append(r.Figures, f.Name)
+		if !caption.IsFile(f.Name) {
+			r.Figures = append(r.Figures, f.Name)
+		}
 	}
 	specs, warnings := plan.Specs(r)
 	for _, text := range warnings {

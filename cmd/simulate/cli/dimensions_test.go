@@ -87,14 +87,14 @@ func TestAnyNumericDimensionGivesCurves(t *testing.T) {
 	const uniform = "distribution: uniform\nprotocol: [2pl, calvin]\n"
 	for _, c := range []struct{ text, axis, column, values string }{
 		{hotSpec, "0.6|Fraction of accesses to the hot set", "hot-ops", "0.2|0.4|0.6"},
-		{"workload: tpcc\nworkload-param: {warehouses: [4, 1, 2]}", "1|2|3|4|Warehouses", "warehouses", "1|2|4"},
+		{"workload: tpcc\nworkload-param: {warehouses: [4, 1, 2]}", "1|2|4|Warehouses", "warehouses", "1|2|4"},
 		{uniform + "workload-param: {remote: [0, 0.5, 1], txn-shards: 2}", "1|Fraction of distributed transactions", "remote", "0|0.5|1"},
 		{uniform + "param: {epoch: [3ms, 1ms, 10ms]}", "10|Epoch (ms, log scale)", "epoch", "1ms|3ms|10ms"},
 		{uniform + "bandwidth: [0, 1GB, 500MB]", "Link bandwidth (bytes/s)|unlimited", "bandwidth", "500MB|1GB|0"},
 		{uniform + "mpl: [0, 2, 4, 8]", "8|Multiprogramming level (MPL)|unlimited", "mpl", "2|4|8|0"},
 		{
 			uniform + "together: [nodes, shards, clients]\nnodes: [3, 6, 12, 24]\nshards: [3, 6, 12, 24]\nclients: [8, 16, 32, 64]",
-			"0|5|10|15|20|25|Nodes|", "machines", "3|6|12|24",
+			"|3|6|12|24|Nodes", "machines", "3|6|12|24",
 		},
 	} {
 		if _, names := figuresOf(t, c.text, ""); names != "throughput" {
@@ -124,14 +124,26 @@ func TestPinnedVersionKeepsFileNames(t *testing.T) {
 	}
 }
 
+func TestWidthAndScaleAreStoredWithTheSweep(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantOutput(t, briefRun+"--protocol 2pl --ops 1,2 --figure-width 120mm --y-scale log --out o", exitOK)
+	wantOutput(t, "report o --figures again", exitOK)
+	for _, dir := range []string{"o/figures", "again"} {
+		if svg := textOfFiles(t, dir+"/throughput*.svg"); !strings.Contains(svg, `width="120mm"`) || !strings.Contains(svg, "(txn/s, log scale)") {
+			t.Errorf("%s: want 120 mm and a logarithmic axis in:\n%s", dir, svg)
+		}
+	}
+	wantOutput(t, "verify o", exitOK, "identical contents")
+}
+
 func TestLayoutFlags(t *testing.T) {
 	const sweep = "protocol: [2pl, to]\ndistribution: uniform\nclients: [2, 4, 8]\npipeline: [false, true]\nseed: 1..2"
 	for _, c := range []struct{ flags, names, texts, summary string }{
 		{"--x pipeline", "throughput-clients-2 throughput-clients-4 throughput-clients-8", "false|true|Pipeline", "by pipeline clients 2 protocol false true"},
-		{"--panels pipeline", "throughput", "(b) pipeline true", ""},
-		{"--panels protocol --pipeline=true", "throughput", "(b) to", ""},
+		{"--panels pipeline", "throughput", "(b) Pipeline = true", ""},
+		{"--panels protocol --pipeline=true", "throughput", "(b) TO", ""},
 		{"--panels metric --charts aborts --pipeline=true", "metrics", "Abort rate", ""},
-		{"--relative-to to --pipeline=true", "throughput", "Throughput relative to to (×)", "2pl 1.00× ±0 1.00× ±0"},
+		{"--relative-to to --pipeline=true", "throughput", "Throughput relative to TO (×)", "2pl 1.00× ±0 1.00× ±0"},
 	} {
 		summary, names := figuresOf(t, sweep, c.flags)
 		if names != c.names || !strings.Contains(oneLine(summary), c.summary) {
@@ -139,12 +151,13 @@ func TestLayoutFlags(t *testing.T) {
 		}
 		file := "f/" + strings.Fields(names)[0] + ".svg"
 		wide := strings.Contains(fileText(t, file), `width="175.7mm"`)
-		if got := textsIn(t, file); !strings.Contains(got, c.texts) || strings.Count("|"+got, "|2pl|") != 1 || wide != strings.HasPrefix(c.flags, "--panels") {
+		if got := textsIn(t, file); !strings.Contains(got, c.texts) || strings.Count("|"+got, "|2PL|") != 1 || wide != strings.HasPrefix(c.flags, "--panels") {
 			t.Errorf("%s: two columns wide: %v; got the texts %s, want one legend and %s", c.flags, wide, got, c.texts)
 		}
 	}
 	for flags, want := range map[string]string{
 		"--x ops":                    `x: "ops" is not swept: want one of clients, pipeline, protocol`,
+		"--figure-width 54":          `figure-width: "54" is not allowed: want a width from 55mm to 300mm`,
 		"--relative-to x":            `relative-to: "x" is not a row: want one of 2pl, to`,
 		"--x clients --until p99>1s": "x: cannot be used with --until",
 	} { // The engine panics if a run starts.

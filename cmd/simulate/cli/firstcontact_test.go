@@ -93,9 +93,13 @@ func TestOutNamesWhatItWrote(t *testing.T) {
 	if len(figures) == 0 {
 		t.Fatal("no figures")
 	}
+	captions := filepath.Join(dir, store.FiguresDir, "captions.txt")
+	if !strings.Contains(errs, "throughput.pdf aborts.pdf latency.pdf and 2 more\nCaptions "+captions) {
+		t.Errorf("the main figures and the captions are not named in:\n%s", errs)
+	}
 	for _, f := range figures {
-		if !strings.Contains(errs, filepath.Base(f)) {
-			t.Errorf("%s is not named in:\n%s", f, errs)
+		if !strings.Contains(fileText(t, captions), "\n"+filepath.Base(f)+"\n") {
+			t.Errorf("%s has no caption", f)
 		}
 	}
 	report := filepath.Join(dir, "report.html")

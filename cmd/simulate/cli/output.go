@@ -125,8 +125,13 @@ func (o *output) noteUnused(saved bool) {
 			o.env.notef("--%s has no effect with --format %s", flag[0], o.format)
 		}
 	}
-	if o.layout.panels != "" && !hasFigures {
-		o.env.note("--panels has no effect without --figures or --out")
+	for _, flag := range [][2]string{{"panels", o.layout.panels}, {"figure-width", o.layout.width}} {
+		if flag[1] != "" && !hasFigures {
+			o.env.notef("--%s has no effect without --figures or --out", flag[0])
+		}
+	}
+	if o.layout.yScale != "" && !hasCharts {
+		o.env.note("--y-scale has no effect without --figures, --html or --out")
 	}
 }
 

@@ -30,9 +30,10 @@ func TestStoredProceduresAreNamedInEveryFormat(t *testing.T) {
 		t.Errorf("want one ranking with the row %q, and no bias:\n%s", row, out)
 	}
 	wantOutput(t, briefRun+"--protocol foundationdb,calvin --details --seed 1,2", exitOK, row+" 2 ")
-	for _, file := range []string{page, filepath.Join(dir, "throughput.svg")} {
-		if text := oneLine(fileText(t, file)); !strings.Contains(text, "calvin (stored") || !strings.Contains(text, "foundationdb: write-path buffered") {
-			t.Errorf("%s does not name the settings of its rows", filepath.Base(file))
+	const own = "foundationdb: write-path buffered"
+	for _, c := range [][2]string{{"report.html", "calvin (stored"}, {"report.html", own}, {"throughput.svg", "Calvin (stored"}, {"captions.txt", own}} {
+		if !strings.Contains(oneLine(fileText(t, filepath.Join(dir, c[0]))), c[1]) {
+			t.Errorf("%s lacks %q", c[0], c[1])
 		}
 	}
 	wantOutput(t, "tune --protocol 2pl,calvin --jobs 1 --distribution uniform --clients 2 --requests 40 --warmup 0s --vary mpl=1,2 --budget 40", exitOK, row)

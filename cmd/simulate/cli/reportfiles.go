@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/input"
+	"interleave/internal/render/caption"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 )
@@ -97,13 +98,21 @@ func (f *reportFiles) list(env *environment, format outputFormat) {
 	}
 }
 
-// listFigures names each chart among the files of dir once, on standard error.
+// listFigures names the main figures among the files of dir and their captions, on standard error.
 func listFigures(env *environment, dir string, files []string) {
-	files = slices.DeleteFunc(slices.Clone(files), func(name string) bool { return filepath.Ext(name) != ".pdf" })
-	if len(files) > 0 {
-		fmt.Fprintf(env.err, "Figures  %s%c, as PDF, SVG and CSV:\n", filepath.Clean(dir), filepath.Separator)
-		describe(env.err, "%-9s", "", strings.Join(files, " "))
+	captions := slices.IndexFunc(files, caption.IsFile)
+	if captions < 0 {
+		return
 	}
+	all := slices.DeleteFunc(slices.Clone(files), func(name string) bool { return filepath.Ext(name) != ".pdf" })
+	main := caption.Main(all)
+	text := strings.Join(main, " ")
+	if rest := len(all) - len(main); rest > 0 {
+		text += fmt.Sprintf(" and %d more", rest)
+	}
+	fmt.Fprintf(env.err, "Figures  %s%c, as PDF, SVG and CSV:\n", filepath.Clean(dir), filepath.Separator)
+	describe(env.err, "%-9s", "", text)
+	fmt.Fprintf(env.err, "Captions %s\n", filepath.Join(dir, files[captions]))
 }
 
 // chartsFlag lists the kinds of chart that --figures writes; nil means all. The flag may be repeated.

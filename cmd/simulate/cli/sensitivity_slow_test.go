@@ -26,7 +26,7 @@ func TestSensitivityIsStoredAndReported(t *testing.T) {
 		t.Errorf("exit %d: %s%s", code, errs, cmp.Diff(want, got))
 	}
 	figures := contents(t, "first")
-	if d := cmp.Diff(figures, contents(t, "again")) + cmp.Diff(fileText(t, "first.html"), fileText(t, "again.html")); d != "" || len(figures) != 3 {
+	if d := cmp.Diff(figures, contents(t, "again")) + cmp.Diff(fileText(t, "first.html"), fileText(t, "again.html")); d != "" || len(figures) != 4 {
 		t.Errorf("%d figure files: %s", len(figures), d)
 	}
 	if err := os.WriteFile("analysis.json", []byte(stored), 0o666); err != nil {

@@ -9,12 +9,23 @@ import (
 
 // Layout has a user's choices of how to show a comparison. The zero value leaves them all to the defaults.
 type Layout struct {
-	X          string // the name of the dimension on the x-axis
-	Panels     string // the name of the dimension whose values are the panels of one figure, or ByMetric
-	RelativeTo string // the name of the row by whose values the others are divided
+	X          string  // the name of the dimension on the x-axis
+	Panels     string  // the name of the dimension whose values are the panels of one figure, or ByMetric
+	RelativeTo string  // the name of the row by whose values the others are divided
+	YScale     Scale   // the scale of the axis of a metric
+	WidthMM    float64 // the width of exported figures
 	// Former selects the charts of the releases before 0.7, whose file names a spec with such a version keeps.
 	Former bool
 }
+
+// Scale is the kind of an axis. With the zero value, it depends on the data.
+type Scale string
+
+// The scales that a user can choose.
+const (
+	Linear Scale = "linear"
+	Log    Scale = "log"
+)
 
 // ByMetric is the value of Layout.Panels that gives a panel for each metric.
 const ByMetric = "metric"

@@ -7,6 +7,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strconv"
+	"strings"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/note"
@@ -88,7 +90,8 @@ func runsOf(results []*reports.Result) ([]spec.Run, error) {
 
 // Layout returns the layout of the charts that a spec asks for.
 func Layout(s *spec.Spec) dimension.Layout {
-	l := dimension.Layout{X: s.Get("x"), Panels: s.Get("panels"), RelativeTo: s.Get("relative-to")}
+	l := dimension.Layout{X: s.Get("x"), Panels: s.Get("panels"), RelativeTo: s.Get("relative-to"), YScale: dimension.Scale(s.Get("y-scale"))}
+	l.WidthMM, _ = strconv.ParseFloat(strings.TrimSuffix(s.Get("figure-width"), "mm"), 64) // The spec has checked it.
 	l.Former = s.HasFormerCharts() && l.X == "" && l.Panels == ""
 	return l
 }

@@ -41,7 +41,7 @@ func TestLinearScalingIsAStraightLine(t *testing.T) {
 			e.Add(result.Interval{Mean: 1000 * x.Position().Magnitude})
 		}
 		e.AddGrowth(xs, 2000, 32000)
-		x, y := XScales(xs, 0, 1)[0], e.Scale(metric.Rate, true, 6, 0, 1)
+		x, y := NewXScale(xs, 0, 1), e.Scale(metric.Rate, true, 6, 0, 1)
 		slope := func(i int) float64 {
 			return (y.At(1000*xs[i].Position().Magnitude) - y.At(2000)) / (x.Of(xs[i]) - x.Of(xs[0]))
 		}
@@ -65,7 +65,7 @@ func TestSaturatingThroughputStartsAtZero(t *testing.T) {
 
 func TestUnlimitedLiesBeyondTheNumbers(t *testing.T) {
 	for _, xs := range [][]dimension.Value{values("mpl", "2", "4", "8", "0"), values("mpl", "4", "0"), values("rate", "100", "900", "0")} {
-		s := XScales(xs, 0, 100)[0]
+		s := NewXScale(xs, 0, 100)
 		if last := s.Of(xs[len(xs)-1]); last < s.End+10 || last > 100 || s.Of(xs[len(xs)-2]) > s.End {
 			t.Errorf("%v: the last value is at %v, and the numbers end at %v", xs, last, s.End)
 		}
@@ -83,5 +83,20 @@ func TestCensoredStarvationHasNoValue(t *testing.T) {
 	}
 	if _, ok := Starvation.Of([]*result.Result{run(false), run(true)}); ok {
 		t.Error("a censored run has a starved share")
+	}
+}
+
+func TestWantedScale(t *testing.T) {
+	for _, c := range []struct {
+		wanted dimension.Scale
+		lowest float64
+		log    bool
+	}{{"", 50, false}, {dimension.Log, 50, true}, {dimension.Log, 0, false}, {"", 1, true}, {dimension.Linear, 1, false}} {
+		e := Extent{Wanted: c.wanted}
+		e.Add(result.Interval{Mean: c.lowest})
+		e.Add(result.Interval{Mean: 100})
+		if s := e.Scale(metric.Time, true, 6, 0, 1); s.Logarithmic != c.log || s.From > c.lowest {
+			t.Errorf("%+v: got %+v", c, s)
+		}
 	}
 }

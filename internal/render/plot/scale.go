@@ -3,7 +3,6 @@ package plot
 import (
 	"cmp"
 	"math"
-	"slices"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
@@ -12,11 +11,16 @@ import (
 	"interleave/reports/result"
 )
 
+// ColumnMM is the printed width of draw.Width: that of one column in a two-column paper.
+const ColumnMM = 85.0
+
 // wideRange is the ratio of the highest value to the lowest from which an axis may be logarithmic.
 const wideRange = 8
 
 // Extent is the range of values that an axis must cover. The zero value is empty.
 type Extent struct {
+	Wanted dimension.Scale // the user's choice, if any
+
 	lowest, highest float64 // of the positive means
 	least, most     float64 // of the confidence intervals
 	negative        float64 // the lowest mean if it is negative, as a loss of throughput can be
@@ -51,12 +55,20 @@ func (e *Extent) AddGrowth(xs []dimension.Value, first, last float64) {
 // Scale returns the scale of the values, with at most the given number of linear steps.
 //
 // It starts at 0, except that lines may have a logarithmic one: for times that span a wide range, and for a rate that
-// grows in proportion to a logarithmic x, which would otherwise look exponential.
+// grows in proportion to a logarithmic x, which would otherwise look exponential. Wanted overrides this
+// choice, but cannot put a mean of 0 on a logarithmic scale.
 func (e *Extent) Scale(unit metric.Unit, lines bool, steps, start, end float64) *draw.Scale {
 	const emptyShare = 0.1
 	wide := unit == metric.Time && e.highest > wideRange*e.lowest
 	switch {
-	case lines && (wide || unit == metric.Rate && e.proportional && !e.zero):
+	case e.Wanted == dimension.Log && !e.zero && !e.Empty():
+		const margin = 1.1 // The shortest bar must have a length.
+		most := e.most
+		if unit == metric.Share {
+			most = min(most, 1)
+		}
+		return draw.ByFactors(e.least/margin, most, start, end)
+	case e.Wanted == "" && lines && (wide || unit == metric.Rate && e.proportional && !e.zero):
 		return draw.ByFactors(e.least, e.most, start, end)
 	case lines && e.negative < 0:
 		return draw.Covering(e.negative, e.most, steps, start, end)
@@ -83,30 +95,18 @@ func (s XScale) Of(v dimension.Value) float64 {
 	return s.Beyond
 }
 
-// XScales returns scales for the ascending values of a line, from the finest ticks to the coarsest.
-func XScales(xs []dimension.Value, start, end float64) (scales []XScale) {
+// NewXScale returns the scale for the ascending values of a line, with a tick at each.
+func NewXScale(xs []dimension.Value, start, end float64) XScale {
 	at, beyond := magnitudes(xs), end
 	if len(at) < len(xs) {
 		const gap, margin = 0.27, 0.06 // as fractions of the axis; the label is wider than a number
 		beyond, end = end-float64(margin*(end-start)), end-float64(gap*(end-start))
 	}
-	add := func(s *draw.Scale) { scales = append(scales, XScale{s, beyond}) }
-	from, to := at[0], at[len(at)-1]
-	if logarithmic(xs) {
-		if marks := logTicks(at); marks != nil {
-			add(&draw.Scale{From: from, To: to, Start: start, End: end, Marks: marks, Logarithmic: true})
-		}
-		add(draw.ByFactors(from, to, start, end))
-		return scales
+	s := &draw.Scale{From: at[0], To: at[len(at)-1], Start: start, End: end, Marks: at, Logarithmic: logarithmic(xs)}
+	if s.From == s.To { // A scale needs a range.
+		s.To += max(math.Abs(s.To), 1)
 	}
-	steps := 8.0
-	if xs[0].Dimension() != dimension.Keys && !slices.ContainsFunc(at, func(x float64) bool { return x != math.Trunc(x) }) {
-		steps = max(1, min(steps, to-from)) // no fractional ticks for a count
-	}
-	for ; steps >= 1; steps-- {
-		add(draw.Covering(from, to, steps, start, end))
-	}
-	return scales
+	return XScale{s, beyond}
 }
 
 // magnitudes returns the finite magnitudes of values.
@@ -124,33 +124,4 @@ func logarithmic(xs []dimension.Value) bool {
 	at := magnitudes(xs)
 	from, to := at[0], at[len(at)-1]
 	return !xs[0].Dimension().Proportional() && from > 0 && to >= wideRange*from && stats.Median(at)-from < (to-from)/3
-}
-
-// logTicks returns ticks for a logarithmic axis such that every value of xs falls on a tick. The ticks are xs
-// itself if it is a geometric sequence, and otherwise successive doublings of xs[0]. It returns nil if the
-// doublings miss a value. REQUIRES: xs is ascending and positive.
-func logTicks(xs []float64) []float64 {
-	if geometric(xs) {
-		return xs
-	}
-	ticks := []float64{xs[0]}
-	for _, x := range xs {
-		for ticks[len(ticks)-1] < x {
-			ticks = append(ticks, 2*ticks[len(ticks)-1])
-		}
-		if ticks[len(ticks)-1] != x {
-			return nil
-		}
-	}
-	return ticks
-}
-
-// geometric reports whether consecutive values have a constant ratio.
-func geometric(xs []float64) bool {
-	for i := 2; i < len(xs); i++ {
-		if math.Abs(xs[i]/xs[i-1]-xs[1]/xs[0]) > 1e-9 {
-			return false
-		}
-	}
-	return true
 }

@@ -109,9 +109,11 @@ func AssignByName(names []string) map[string]int {
 	return Assign(protocolOf)
 }
 
+// MaxVariants is the number of lines of one colour that a reader can follow.
+const MaxVariants = 4
+
 // coloursOf returns the colour of each series.
 func coloursOf(series []preference) []int {
-	const maxVariants = 4 // more lines of one colour are hard to follow
 	var protocols []preference
 	variants := map[preference]int{}
 	for _, p := range series {
@@ -119,7 +121,7 @@ func coloursOf(series []preference) []int {
 			protocols = append(protocols, p)
 		}
 	}
-	if len(protocols) == 1 || slices.ContainsFunc(protocols, func(p preference) bool { return variants[p] > maxVariants }) {
+	if len(protocols) == 1 || slices.ContainsFunc(protocols, func(p preference) bool { return variants[p] > MaxVariants }) {
 		return distinctColours(series)
 	}
 	byProtocol := distinctColours(protocols)

@@ -14,6 +14,11 @@ func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.
 // WithOtherLine returns a style with the same colour and marker, and other dashes.
 func WithOtherLine(style int) int { return (style + pack(0, 0, 1)) % pack(0, 0, draw.Shapes) }
 
+// WithColourOf returns a style with the same marker and dashes, in the usual colour of a protocol.
+func WithColourOf(style int, protocol string) int {
+	return style - style%draw.Colours + Of(protocol)%draw.Colours
+}
+
 // Marker returns the style's marker, centred on a point.
 func Marker(style int, x, y float64) draw.Path { return ScaledMarker(style, x, y, 1) }
 

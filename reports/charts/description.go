@@ -1,0 +1,87 @@
+package charts
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/shell"
+	"interleave/internal/render/caption"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/render/label"
+)
+
+// Description returns the caption that goes with Figure. It is part of the simulator's implementation.
+func (c *Chart) Description() caption.Caption {
+	caveats, _ := c.subject.caveats()
+	d := caption.Caption{
+		File: c.FileName() + ".pdf", Sentences: []string{cmp.Or(c.shows, c.Title)},
+		Caveats: caveattext.Sentences(caveats, nil), Commands: c.commands,
+	}
+	settings := []string{c.Caption()}
+	if s := c.subject.set; s != nil {
+		settings = append(settings, strings.ReplaceAll(s.Overview.Settings, " · ", "; "))
+		d.Commands, d.Redraw = c.subject.commands(), s.redrawCommand(c.Kind)
+		if len(unfairSides(caveats)) > 0 {
+			d.Caveats = slices.Insert(d.Caveats, 0, unfairNote)
+		}
+	}
+	if settings = slices.DeleteFunc(settings, func(text string) bool { return text == "" }); len(settings) > 0 {
+		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
+	}
+	d.Sentences = slices.Concat(d.Sentences, c.Explanations(), c.remarks)
+	return d
+}
+
+// against returns the words that follow the name of a metric to say what the panel's x-axis is.
+func (p *panel) against() string {
+	if p.xs == nil {
+		return ""
+	}
+	title, _ := p.axis.Title()
+	return ", by " + label.InSentence(title)
+}
+
+// commands returns the commands that repeat the runs shown. Those that differ only in their protocol become one.
+func (s *subject) commands() (all []string) {
+	protocols := map[string][]string{} // by the rest of the command
+	for _, scene := range s.scenes {
+		for i := range scene.Entries {
+			runs := scene.Entries[i].Runs
+			command := shell.ParseCommand(runset.CommandFor(runs))
+			rest := command.Without("protocol").String()
+			if !slices.Contains(all, rest) {
+				all = append(all, rest)
+			}
+			if command.Has("protocol") {
+				protocols[rest] = append(protocols[rest], runs[0].Protocol())
+			}
+		}
+	}
+	for i, rest := range all {
+		if names := slices.Compact(slices.Sorted(slices.Values(protocols[rest]))); names != nil {
+			all[i] += " " + shell.Join("--protocol", strings.Join(names, ","))
+		}
+	}
+	return all
+}
+
+// redrawCommand returns the command that draws the charts of a kind in the set's layout.
+func (s *Set) redrawCommand(kind string) string {
+	words := []string{"simulate", "report", "RESULTS", "--figures", "DIR"}
+	add := func(applies bool, flag, value string) {
+		if applies {
+			words = append(words, flag, value)
+		}
+	}
+	l, by := s.view.Layout, s.Overview.Ranking
+	add(slices.Contains(Kinds(), kind), "--charts", kind)
+	add(!by.Default(), "--metric", by.Metric().String())
+	add(l.X != "", "--x", l.X)
+	add(l.Panels != "", "--panels", l.Panels)
+	add(l.RelativeTo != "", "--relative-to", l.RelativeTo)
+	add(l.YScale != "", "--y-scale", string(l.YScale))
+	add(l.WidthMM != 0, "--figure-width", ftoa(l.WidthMM))
+	return shell.Join(words...)
+}

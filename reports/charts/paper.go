@@ -1,0 +1,55 @@
+package charts
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
+	"interleave/internal/render/seriesstyle"
+	"interleave/reports"
+	"interleave/reports/draw"
+)
+
+// ForPaper is like New, for charts that are exported with Chart.Figure. They have the width that the layout asks for,
+// and the names that the literature has for the protocols. It is part of the simulator's implementation.
+func ForPaper(o *reports.Overview) *Set {
+	renamed := *o
+	renamed.Scenes = slices.Clone(o.Scenes)
+	for i := range renamed.Scenes {
+		entries := slices.Clone(o.Scenes[i].Entries)
+		for j := range entries {
+			if e := &entries[j]; e.Runs[0].Row == nil { // A named row keeps the user's name.
+				e.Label = label.Series(cmp.Or(e.Label, e.Name))
+			}
+		}
+		renamed.Scenes[i].Entries = entries
+	}
+	s := New(&renamed)
+	s.forPaper = true
+	s.width = s.widthOr(draw.Width)
+	s.keepProtocolColour()
+	return s
+}
+
+// keepProtocolColour gives the variants of a single protocol its colour, because the other colours stand for other
+// protocols elsewhere in a paper. It makes an exception for many variants along an x-axis, which only a legend names.
+func (s *Set) keepProtocolColour() {
+	protocol := s.Overview.Scenes[0].Entries[0].Runs[0].Protocol()
+	several := anyEntry(func(e reports.Entry) bool { return e.Runs[0].Protocol() != protocol }, s.scenes()...)
+	crowded := len(s.Protocols) > seriesstyle.MaxVariants && slices.ContainsFunc(s.panels, func(p panel) bool { return p.xs != nil })
+	if several || crowded {
+		return
+	}
+	for _, p := range s.Protocols {
+		s.styles[p.Name] = seriesstyle.WithColourOf(s.styles[p.Name], protocol)
+	}
+}
+
+// widthOr returns the width that the layout asks for, or else the usual one.
+func (s *Set) widthOr(usual float64) float64 {
+	if mm := s.view.Layout.WidthMM; s.forPaper && mm > 0 {
+		return mm * draw.Width / plot.ColumnMM
+	}
+	return usual
+}
