@@ -26,7 +26,7 @@ func TestDeparturesOfDeadlockPrevention(t *testing.T) {
 	const hotRows = "replication=quorum clients=8 requests=200 keys=8 ops=4 "
 	for settings, want := range map[string][]string{
 		"protocol=2pl-woundwait " + hotRows:                 nil,
-		"protocol=2pl-waitdie " + hotRows:                   {"older waiter"},
+		"protocol=2pl-waitdie " + hotRows:                   {"older transaction waits"},
 		"protocol=2pl-waitdie " + oneHotRow + "clients=2":   nil,
 		"protocol=bamboo " + hotRows:                        {"first conflict", "retires every write"},
 		"protocol=bamboo " + hotRows + "param=retire-ops=1": {"first conflict"},

@@ -17,7 +17,7 @@ func init() {
 				"or youngest-guarded (the same, but a reader that would pass a waiter dies if any holder is older, as in Bamboo's testbed)",
 		}},
 		Departures: []txnproto.Departure{{
-			Text:    "aborts a requester behind an older waiter; DBx1000 compares it only with the holders",
+			Text:    "also aborts if an older transaction waits, unlike DBx1000",
 			Applies: func(run *txnproto.RunSummary) bool { return run.Counters[deathsBehindWaiter.Name] > 0 },
 		}},
 	}, func(locks *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {

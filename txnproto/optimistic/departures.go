@@ -4,7 +4,7 @@ import "interleave/txnproto"
 
 // sharding is the departure that "Sharding" in doc.go describes.
 var sharding = txnproto.Departure{
-	Text: "is a single-node design; here prepared reads also block writers",
+	Text: "locks what it read while it commits; the paper does not",
 	Applies: func(run *txnproto.RunSummary) bool {
 		return run.Shards > 1 && run.LockWaits+run.Aborts[txnproto.Pending.String()] > 0
 	},

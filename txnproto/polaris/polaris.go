@@ -13,7 +13,7 @@ func init() {
 		Help:   "Silo with priorities: a transaction reserves the rows it accesses against writers of lower priority, and repeated aborts raise its priority",
 		Source: "Ye, Hwang, Chen, Yu 2023",
 		Departures: []txnproto.Departure{{
-			Text:    "is a single-node design; here it holds its latches through the commit protocol and the log write",
+			Text:    "locks rows until its commit is logged; the paper does not",
 			Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 },
 		}},
 		Params: []txnproto.Param{

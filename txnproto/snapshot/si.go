@@ -174,6 +174,6 @@ func init() {
 
 // firstCommitterAborts is a departure of conflict=first-committer, which alone aborts for this reason.
 var firstCommitterAborts = txnproto.Departure{
-	Text:    "also aborts on a conflict with a prepared transaction, which may not commit first",
+	Text:    "also aborts on a conflict with a commit that may still fail",
 	Applies: func(run *txnproto.RunSummary) bool { return run.Aborts[txnproto.Pending.String()] > 0 },
 }

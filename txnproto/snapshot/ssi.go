@@ -146,7 +146,7 @@ func init() {
 		Help:    "serializable snapshot isolation (SSI): MVCC that also aborts on a dangerous structure of two consecutive read-write antidependencies",
 		Source:  "Cahill, Röhm, Fekete 2008; Ports, Grittner 2012 (sec. 3.2, 5.4)",
 		Departures: []txnproto.Departure{{
-			Text:    "is a single-node design; here a transaction also waits for conflicting prepared ones",
+			Text:    "waits for conflicting commits to finish; the paper does not",
 			Applies: func(run *txnproto.RunSummary) bool { return run.Shards > 1 && run.LockWaits > 0 },
 		}, firstCommitterAborts},
 		Params:       append(deadlockParams(), conflictParam),
