@@ -23,6 +23,19 @@ func TestShortHelpFitsTwoScreens(t *testing.T) {
 	}
 }
 
+func TestFullHelpBeginsWithTheCommonFlags(t *testing.T) {
+	help, _, _ := command(sim.Run, "", "run", "--help")
+	previous := 0
+	for _, name := range strings.Fields("protocol metric workload theta clients nodes out sql think retry requests figures clock-drift") {
+		entry := "\n  --" + name + " "
+		at := strings.Index(help, entry)
+		if at < previous || strings.Count(help, entry) != 1 {
+			t.Errorf("--%s is out of order, or not listed exactly once", name)
+		}
+		previous = at
+	}
+}
+
 func TestNewcomersGetAHint(t *testing.T) {
 	for word, want := range map[string]string{
 		"skew": "--theta 0.9", "contention": "--theta 0.9", "threads": "--clients 32", "plot": "--figures DIR",

@@ -46,7 +46,8 @@ const shortRunFooter = `
 regions, faults and SQL. "simulate list" names the protocols and workloads.
 `
 
-// commonFlags are the flags that run -h shows, with descriptions that fit on one line with the default.
+// commonFlags are the flags that run -h shows, with descriptions that fit on one line with the default. They also come
+// first in run --help.
 var commonFlags = []struct {
 	heading string
 	flags   [][2]string // name and description
@@ -64,7 +65,9 @@ var commonFlags = []struct {
 		{"keys", "number of rows; fewer rows mean more conflicts"},
 		{"ops", "operations per transaction"},
 		{"read", "fraction of operations that are reads"},
+		{"classes", "transaction classes, as in 'short:9:ops=4;long:1:ops=40'"},
 		{"clients", "number of concurrent clients, or peak for the best of each row"},
+		{"mpl", "most requests admitted at once; 0 = unlimited"},
 		{"backoff", "delay before an aborted transaction is retried"},
 	}},
 	{"Cluster", [][2]string{
@@ -117,25 +120,52 @@ func printShortRunHelp(c *cobra.Command) {
 	fmt.Fprint(w, shortRunFooter)
 }
 
-// printFullRunHelp lists every flag of run under its heading, with its default.
+// printFullRunHelp lists every flag of run once, with its default. The common flags come first.
 func printFullRunHelp(c *cobra.Command) {
 	w := c.OutOrStdout()
 	fmt.Fprint(w, c.Long)
-	group := ""
-	for _, f := range spec.Fields() {
-		if f.Group != group {
-			group = f.Group
-			fmt.Fprintf(w, "\n%s:\n", group)
+	heading := ""
+	write := func(f flagHelp) {
+		if f.heading != heading {
+			heading = f.heading
+			fmt.Fprintf(w, "\n%s:\n", heading)
 		}
-		describe(w, "  --%-22s ", names.Shown(f.Name), withDefault(f.Help, f.Default))
+		describe(w, "  --%-22s ", f.name, f.text)
 	}
-	fmt.Fprint(w, "\nInput, execution and output:\n")
-	c.Flags().VisitAll(func(f *pflag.Flag) {
-		if isSetting(f) || f.Name == "help" {
-			return
+	rest := runFlagsByTopic(c)
+	for _, group := range commonFlags {
+		for _, flag := range group.flags {
+			at := slices.IndexFunc(rest, func(f flagHelp) bool { return f.name == flag[0] })
+			write(flagHelp{group.heading, rest[at].name, rest[at].text})
+			rest = slices.Delete(rest, at, at+1)
 		}
-		_, help := pflag.UnquoteUsage(f)
-		describe(w, "  --%-22s ", f.Name, withDefault(help, f.DefValue))
-	})
+	}
+	fmt.Fprint(w, "\nMost experiments need only the flags above. The others follow by topic.\n")
+	for _, f := range rest {
+		write(f)
+	}
 	fmt.Fprint(w, runFooter)
+}
+
+// flagHelp is the entry of a flag in the full help.
+type flagHelp struct{ heading, name, text string }
+
+// runFlagsByTopic returns all flags of run: those of the load, then those of the output, and then the details of the model.
+func runFlagsByTopic(c *cobra.Command) []flagHelp {
+	var load, output, model []flagHelp
+	for _, f := range spec.Fields() {
+		entry := flagHelp{f.Group, names.Shown(f.Name), withDefault(f.Help, f.Default)}
+		if slices.Contains([]string{"Workload", "Clients", "Retry", "Measurement"}, f.Group) {
+			load = append(load, entry)
+		} else {
+			model = append(model, entry)
+		}
+	}
+	c.Flags().VisitAll(func(f *pflag.Flag) {
+		if !isSetting(f) && f.Name != "help" {
+			_, help := pflag.UnquoteUsage(f)
+			output = append(output, flagHelp{"Input, execution and output", f.Name, withDefault(help, f.DefValue)})
+		}
+	})
+	return slices.Concat(load, output, model)
 }
