@@ -10,6 +10,7 @@ import (
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/commitpath"
 	"interleave/internal/engine/commitwire"
+	"interleave/internal/engine/dedicated"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/runevent"
 	"interleave/nodes"
@@ -110,6 +111,9 @@ func (r *run) assemble() error {
 	}
 	if r.priorities, err = s.Priorities(r.workload); err != nil {
 		return err
+	}
+	if w, ok := r.workload.(dedicated.Workload); ok && s.DedicatedClients && s.Rate == 0 {
+		w.Dedicate(dedicated.Assign(w.ClassWeights(), s.Clients))
 	}
 	r.indexed, _ = r.workload.(indexedWorkload)
 	if w, ok := r.workload.(interface{ RunOn(protocol string) }); ok {

@@ -140,3 +140,28 @@ func TestQueueCostPerJob(t *testing.T) {
 		}
 	}
 }
+
+func TestMakespan(t *testing.T) {
+	makespan := func(settings string) (time.Duration, bool) {
+		r := runOne(t, specOf(t, strings.Fields("protocol=2pl replication=none "+settings)...)[0])
+		ns, defined := r.Measure("all", "makespan_ns")
+		return time.Duration(ns), defined
+	}
+	// Six writes take 100 ms each on the only CPU.
+	const writers = "distribution=uniform keys=1 ops=1 update=1 shards=1 cpus=1 cpu-op=100ms clients=3 "
+	if d, _ := makespan(writers + "per-client=2"); d < 600*time.Millisecond || d > 620*time.Millisecond {
+		t.Errorf("makespan %v, want a little over 600ms", d)
+	}
+	for settings, want := range map[string]bool{
+		writers + "requests=6 warmup=0s":        false,
+		writers + "per-client=2 warmup=50ms":    false,
+		writers + "per-client=2 duration=300ms": false,
+		"workload=two-transfers":                true,
+		"workload=queue":                        true,
+		"workload=queue requests=30":            false,
+	} {
+		if _, defined := makespan(settings); defined != want {
+			t.Errorf("%s: defined is %v", settings, defined)
+		}
+	}
+}

@@ -183,6 +183,7 @@ func probes() []probe {
 		{"election-timeout", "50ms", "150ms", failing + crashing, rises("unavailability", unavailable)},
 		{"lease", "10ms", "45ms", failing + "fault=partition:leader0/nodes" + faultTime, falls("the time without a leader", leaderless)},
 		{"rpc-timeout", "20ms", "300ms", failing + crashing, slower},
+		{"dedicated-clients", "false", "true", "clients=4 classes=short:1:ops=2;long:1:ops=4", changes},
 		{"service-failover", "true", "false", failing + "timestamps=oracle network=three-zones fault=crash:zone=tokyo-1" + faultTime, rises("unavailability", unavailable)},
 	}
 	for _, k := range fault.Kinds() {

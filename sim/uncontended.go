@@ -51,6 +51,7 @@ func aloneSpec(s *spec.Run, zone string) spec.Run {
 	p := s.Clone()
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
 	p.Priority, p.ClientZones = "", zone
+	p.DedicatedClients = false // the one client must run every class
 	makePilotForeign(&p)
 	p.Retry, p.MaxAttempts = client.RetryImmediate, 2
 	p.Seed, p.Check, p.DataDir, p.Requests = 1, false, "", 0

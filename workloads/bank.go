@@ -97,6 +97,8 @@ type bank struct {
 	together   bool // see Pipeline
 	draws      draws
 	byShard    shardChoice
+
+	classOfClient []txnproto.ClassID // nil unless the clients are dedicated
 }
 
 func newBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
@@ -284,7 +286,9 @@ func (p *bankProgram) draw() {
 	}
 	s := w.draws.shapeOf(&p.gen.streams, p.n, 0)
 	p.class = classTransfer
-	if w.audit > 0 && s.Float64() < w.audit {
+	if w.classOfClient != nil {
+		p.class = w.classOfClient[p.gen.client]
+	} else if w.audit > 0 && s.Float64() < w.audit {
 		p.class = classAudit
 	}
 	p.amount = 1 + txnproto.Value(s.Uint64n(w.amountMax))

@@ -52,6 +52,7 @@ type class struct {
 // mix is the classes with their weights.
 type mix struct {
 	classes []class
+	weights []float64
 	upto    []float64 // cumulative weights; the last is the sum
 }
 
@@ -219,6 +220,7 @@ func (m *mix) add(c class, weight float64) {
 		sum += m.upto[n-1]
 	}
 	m.classes = append(m.classes, c)
+	m.weights = append(m.weights, weight)
 	m.upto = append(m.upto, sum)
 }
 

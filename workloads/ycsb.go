@@ -112,6 +112,8 @@ type ycsb struct {
 	draws      draws
 	byShard    shardChoice
 	hotOp      int // of workload hot-row: the number, from 1, of the operation on that row
+
+	classOfClient []txnproto.ClassID // nil unless the clients are dedicated
 }
 
 func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
@@ -389,7 +391,9 @@ func (p *ycsbProgram) draw() (inserts uint64) {
 func (p *ycsbProgram) drawShape() (inserts uint64) {
 	w := p.gen.w
 	s := w.draws.shapeOf(&p.gen.streams, p.n, p.fresh)
-	if class := w.mix.pick(s); p.fresh == 0 {
+	if class := w.mix.pick(s); w.classOfClient != nil {
+		p.class = w.classOfClient[p.gen.client]
+	} else if p.fresh == 0 {
 		p.class = class
 	}
 	c := &w.mix.classes[p.class]

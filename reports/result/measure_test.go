@@ -12,8 +12,9 @@ import (
 // Every CSV metric and top-level JSON number is in the metric table, and the reverse.
 func TestMetricTable(t *testing.T) {
 	r := &Result{
+		Spec:      []byte(`{"per-client":5}`),
 		Committed: 20, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
-		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{},
+		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{Clients: 4},
 		Availability: &Availability{Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
 	}
 	r.Classes = []Class{{Name: "a", Committed: 20, LatencyHistogram: "KA==", Starvation: r.Starvation}, {Name: "idle"}}

@@ -81,6 +81,8 @@ var classMetrics = []Definition{
 // runMetrics are measured for the run as a whole.
 var runMetrics = []Definition{
 	define("window_ns", metric.Time, neither, "length of the measurement window, from the end of the warm-up to the end of the run", ofRun(func(r *Result) int64 { return r.WindowNS })),
+	define(metric.Makespan, metric.Time, lower, "time until a finite workload, such as one with --per-client, has finished; undefined after a warm-up or if the run ends earlier",
+		ofRun(func(r *Result) int64 { return r.WindowNS }).onlyIf(coversWorkload)).notInCSV(),
 	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofFlag(func(r *Result) bool { return r.Unsteady != "" })),
 	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, else 0", ofFlag(func(r *Result) bool { return r.Unstable }).onlyIf(hasStarvation)),
 	define("overloaded", metric.Count, lower, "1 if most requests are starved, else 0", ofFlag(func(r *Result) bool { return r.Overloaded }).onlyIf(hasStarvation)),
@@ -126,6 +128,24 @@ var runMetrics = []Definition{
 	define("longest_outage_ns", metric.Time, lower, "longest time without a commit after a fault; 0 without an outage", ofFaults((*Availability).longestOutage)).notInCSV(),
 	define("failovers", metric.Count, lower, "leader changes", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
 	peakClientsMetric, ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
+}
+
+// coversWorkload reports whether the window spans a finite workload, from the start of its clients to the end of its work.
+func coversWorkload(r *Result, _ *Class) bool {
+	s := r.Settings()
+	if s.Warmup > 0 || s.Rate > 0 {
+		return false
+	}
+	requests := s.PerClient * s.Clients
+	switch s.Workload {
+	case "queue": // It ends with its last job, even if some workers still poll.
+		if jobs, err := strconv.ParseUint(s.Text("keys"), 10, 64); err == nil && r.Committed >= jobs {
+			return true
+		}
+	case "two-transfers":
+		requests = cmp.Or(requests, s.Requests, s.Clients)
+	}
+	return requests > 0 && r.Committed+r.RolledBack+r.GivenUp >= uint64(requests)
 }
 
 func defineLatency(statistic string, of func(*Class) int64) Definition {

@@ -16,6 +16,7 @@ var withoutAlternatives = map[string]string{
 	"priority":                            "its values name the classes of one workload",
 	"rate":                                "the search over load varies it in an open loop",
 	"max-open":                            "it bounds only the backlog of an unstable run, which is not ranked",
+	"dedicated-clients":                   "it changes what the weights of the classes mean, and so the work that is compared",
 	"per-client":                          "it sets the length of a run",
 	"replication initial-leaders":         "they select how Raft is simulated; replicas varies the replication",
 	"fault crash failure-detection":       "a fault plan is the subject of an experiment",

@@ -123,6 +123,8 @@ func (v *validator) checkPeak() error {
 		return conflictf([]string{"clients", "fault", "crash"}, "peak cannot be used with faults, under which throughput is not steady: want a number, such as the peak without faults")
 	case r.PerClient > 0:
 		return conflictf([]string{"clients", "per-client"}, "peak cannot be used with per-client %d, which ends the load before throughput is steady: want per-client 0", r.PerClient)
+	case r.DedicatedClients:
+		return conflictf([]string{"clients", dedicatedName}, "peak cannot be used with dedicated clients, whose mix of commits changes with the load: want a number, or a list to sweep")
 	case info.Clients > 0 || info.Requests > 0:
 		return inapplicablef("clients", "workload", "peak cannot be used with workload %s, which has a fixed set of requests: want a number", r.Workload)
 	}
@@ -147,9 +149,12 @@ func checkConditionMetric(r *Run, m metric.Metric) error {
 	}
 }
 
-// CheckMetricScope rejects a metric of a transaction class or a zone that the run does not report.
+// CheckMetricScope rejects a metric of a transaction class, a zone or a finite workload that the run does not report.
 // It is part of the simulator's implementation.
 func CheckMetricScope(r *Run, m metric.Metric) error {
+	if m.Name == metric.Makespan && (r.FiniteRequests() == 0 || r.Warmup > 0) {
+		return message.Errorf("%s needs a finite workload: want %v and no warm-up", m, message.Setting("per-client"))
+	}
 	if m.NeedsZones() {
 		return m.CheckZones(r.ReportedZones())
 	}

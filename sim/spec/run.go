@@ -42,6 +42,8 @@ type Run struct {
 	MPL       int      // maximum requests admitted concurrently; 0 means unlimited
 	KeepPlace bool     // a request holds its MPL slot during retry backoff
 
+	DedicatedClients bool // each client of a closed loop runs only one transaction class
+
 	Shards         int
 	Replicas       int // per shard
 	Machines       int

@@ -52,6 +52,7 @@ const (
 	checksSerial     = "serial"
 	checksBackground = "background"
 
+	dedicatedName       = "dedicated-clients"
 	serviceFailoverName = "service-failover"
 )
 
@@ -279,6 +280,10 @@ func clientFields() []Field {
 			Name: "per-client", Group: groupClients, Max: 1e6, load: true,
 			Help: "requests per client, with all clients starting together; 0 = unlimited",
 		}, func(r *Run) *int { return &r.PerClient }),
+		boolField(Field{
+			Name: dedicatedName, Group: groupClients, load: true,
+			Help: "divide the clients among the transaction classes by weight, instead of the requests; each class gets at least one client",
+		}, func(r *Run) *bool { return &r.DedicatedClients }),
 		intField(Field{
 			Name: "mpl", Group: groupClients, alternatives: otherLimits, Max: maxClients, load: true,
 			help: message.Sprintf("multiprogramming level: maximum requests admitted concurrently; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),

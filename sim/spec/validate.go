@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/internal/engine/dedicated"
 	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/txnproto"
@@ -163,14 +164,31 @@ func checkWorkload(r *Run) error {
 	if err == nil {
 		_, err = r.Priorities(w)
 	}
+	if err == nil && r.DedicatedClients {
+		err = checkDedicatedClients(r, dedicated.Classes(w))
+	}
 	if c, ok := errors.AsType[*workloads.Clash](err); ok {
 		return conflictOf(workloadParamKeys(c.Params), err)
 	}
 	return err
 }
 
+// checkDedicatedClients checks that the clients can be divided among a number of classes.
+func checkDedicatedClients(r *Run, classes int) error {
+	switch {
+	case r.Rate > 0: // the setting is unused
+		return nil
+	case classes < 2:
+		return conflictf([]string{dedicatedName, "classes", "workload"}, "workload %s has no mix of classes to divide the clients among: want at least two weighted classes or scripts", r.Workload)
+	case r.Clients < classes:
+		return conflictf([]string{"clients", dedicatedName}, "%d is too few for dedicated clients: want at least %d, one for each class", r.Clients, classes)
+	default:
+		return nil
+	}
+}
+
 // sameWorkload reports whether two runs agree in everything that checkWorkload reads.
 func sameWorkload(r, o *Run) bool {
-	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority &&
+	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority && r.DedicatedClients == o.DedicatedClients &&
 		r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam) && sameHomes(r, o)
 }

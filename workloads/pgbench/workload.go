@@ -66,6 +66,14 @@ func (w *Workload) pick(s *rng.Stream) txnproto.ClassID {
 	return txnproto.ClassID(c)
 }
 
+// ClassWeights returns the weight of each script.
+func (w *Workload) ClassWeights() (weights []float64) {
+	for _, s := range w.scripts {
+		weights = append(weights, float64(s.Weight))
+	}
+	return weights
+}
+
 // InitialKeys implements txnproto.Workload.
 func (w *Workload) InitialKeys() uint64 { return w.db.InitialKeys() }
 

@@ -87,6 +87,8 @@ var sweeps = map[string]string{
 	"regions":  "three-zones five-regions",
 	"workload": "ycsb smallbank bank",
 	"fsync":    "100µs 1ms 10ms",
+
+	"dedicated-clients": "", // The default workload has only one class.
 }
 
 // suggestSweep returns values for a sweep of a setting, or nil. run is a run of base.

@@ -43,6 +43,10 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 		transient(r)
 		r.Unstable, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
 	}},
+	caveat.NeverRan: {flaw: func(r *reports.Result) {
+		inPilot := &runresult.Starvation{Threshold: &runresult.Threshold{UncontendedNS: 1e6}}
+		r.Classes = append(r.Classes, reports.Class{Name: "rare", Starvation: inPilot})
+	}},
 	caveat.Unsteady:        {flaw: transient},
 	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
 	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakRising }},

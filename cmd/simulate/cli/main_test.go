@@ -425,9 +425,10 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"batch-checks":  "--pipeline",
 		"followers":     "--network five-regions",
 		"loss-recovery": "--loss 0.1", "retransmit-timeout": "--loss 0.1",
-		"initial-leaders":  "--replication quorum",
-		"service-failover": "--fault pause:service=oracle@1s --timestamps oracle",
-		"staleness":        "--read-path follower --protocol si", "leaders": "--network five-regions", "client-zones": "--network five-regions",
+		"dedicated-clients": "--workload smallbank",
+		"initial-leaders":   "--replication quorum",
+		"service-failover":  "--fault pause:service=oracle@1s --timestamps oracle",
+		"staleness":         "--read-path follower --protocol si", "leaders": "--network five-regions", "client-zones": "--network five-regions",
 	}
 	for _, f := range spec.Fields() {
 		if !f.Many || f.ShapesWorkload() && f.Kind == spec.KindNumber && f.Name != "theta" { // shares must sum to 1

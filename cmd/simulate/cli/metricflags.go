@@ -132,6 +132,7 @@ type metricScope struct {
 	zones    func() []string // the zones with clients; none if every network has one zone
 	faults   bool            // Some run has a fault plan.
 	baseline bool            // Some run has no fault plan.
+	finite   bool            // Some run measures the whole of a finite workload.
 	old      bool            // Some result has no latency histogram.
 	measured bool            // The runs are on real servers.
 }
@@ -144,6 +145,7 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 			}
 			return all
 		},
+		finite:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.FiniteRequests() > 0 && r.Warmup == 0 }),
 		faults:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }),
 		baseline: slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.HasFaults() }),
 		classes: func() (all []string) {
@@ -180,6 +182,10 @@ func scopeOfResults(results []*reports.Result) metricScope {
 		faults:   slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability != nil }),
 		baseline: slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability == nil }),
 		old:      slices.ContainsFunc(finished, (*reports.Result).LacksHistograms),
+		finite: slices.ContainsFunc(results, func(r *reports.Result) bool {
+			_, defined := r.Measure(metric.All, metric.Makespan)
+			return defined || r.Settings().PerClient > 0
+		}),
 		classes: func() (all []string) {
 			for _, r := range results {
 				for _, k := range slices.Concat(r.Classes, r.LocalityClasses()) {
@@ -197,6 +203,8 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 		switch {
 		case m.Faults && !s.faults:
 			return badf("%s: %s is measured only in runs with faults: want runs with --fault or --crash", flag, m)
+		case m.Name == metric.Makespan && !s.finite:
+			return badf("%s: %s needs a finite workload: want runs with --per-client and no warm-up", flag, m)
 		case m.NeedsBaseline() && !s.baseline:
 			return badf("%s: %s needs runs without faults to compare with: want --fault none as well", flag, m)
 		case m.NeedsHistogram() && s.old:

@@ -116,7 +116,7 @@ func (o *output) record(s *spec.Spec, runs []spec.Run) error {
 func (o *output) noteUnused(saved bool) {
 	hasFigures := saved || o.files.figures != ""
 	hasCharts := hasFigures || o.files.html != ""
-	addsColumn := o.metrics.rank.by.Metric().NeedsHistogram() && o.format != formatBench
+	addsColumn := export.OnRequest(o.metrics.rank.by.Metric()) && o.format != formatBench
 	if !o.metrics.rank.by.Default() && !addsColumn && !hasCharts && o.format.isDataOnly() {
 		o.env.notef("--metric has no effect with --format %s", o.format)
 	}

@@ -25,6 +25,7 @@ const (
 	Unstable        Kind = "unstable"         // a run stopped making progress, or had a growing backlog
 	NoPeak          Kind = "no-peak"          // no load is stable and meets the condition
 	MissingClass    Kind = "missing-class"    // no request of a class committed
+	NeverRan        Kind = "never-ran"        // a class had no request in some runs; value is their share
 	GivenUp         Kind = "given-up"         // requests were given up or rejected; value is their share
 	RolledBack      Kind = "rolled-back"      // more requests were rolled back or failed than the rival's; value is their share
 	OtherMix        Kind = "other-mix"        // the commits are a lighter mix than the rival's; value is the share of a class
@@ -43,7 +44,7 @@ const (
 
 // Kinds lists all kinds, in the order in which they are shown.
 var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, NoPeak, MissingClass, GivenUp, RolledBack, OtherMix, FewerWrites, Weaker, Async, HiddenGroup,
+	ClientLimit, Failed, Unstable, NoPeak, MissingClass, NeverRan, GivenUp, RolledBack, OtherMix, FewerWrites, Weaker, Async, HiddenGroup,
 	TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
 }
 

@@ -98,6 +98,28 @@ func TestOtherWorkInOneClass(t *testing.T) {
 	want(t, "", Against(closed(classes(200, result.Class{})), whole))
 }
 
+func TestMixOfDedicatedClients(t *testing.T) {
+	with := func(short, long uint64) Side {
+		return side(`"clients":10,"dedicated-clients":true`, classes(short, result.Class{Committed: long}), func(r *result.Result) { r.WindowNS = 1e9 })
+	}
+	rival := with(10_000, 10_000)
+	want(t, "", Against(with(40_000, 20_000), rival))
+	// The margin is 100 commits, and three standard errors are 419 more.
+	want(t, "", Against(with(40_000, 9490), rival))
+	want(t, "other-mix long 0.191", Against(with(40_000, 9470), rival))
+}
+
+func TestClassThatNeverRan(t *testing.T) {
+	ran, absent := classes(8, result.Class{Committed: 1}), classes(9, result.Class{})
+	want(t, "never-ran long 0.25 --dedicated-clients", Of(overSeeds(ran, absent, ran, ran)))
+	want(t, "", Of(overSeeds(ran, classes(8, result.Class{Unfinished: 1}))))
+	want(t, "", Of(overSeeds(absent, absent))) // its weight is 0
+	inPilot := classes(9, result.Class{Starvation: &result.Starvation{Threshold: &result.Threshold{UncontendedNS: 1}}})
+	want(t, "never-ran long 1 --dedicated-clients", Of(side(`"clients":2`, inPilot)))
+	want(t, "never-ran long 1", Of(side(`"clients":1`, inPilot)))
+	want(t, "never-ran long 1", Of(side(`"clients":2,"rate":5`, inPilot)))
+}
+
 func TestFewerWrites(t *testing.T) {
 	doing := func(operations float64, entries uint64) Side {
 		return closed(classes(900, result.Class{Committed: 100, OpsMean: operations}), func(r *result.Result) { r.Resources.LogEntries = entries })

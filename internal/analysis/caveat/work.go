@@ -112,6 +112,45 @@ func (s Side) losses() (all List) {
 	return all
 }
 
+// neverRan returns the classes of which some run drew no request, so that it measured another workload.
+func (s Side) neverRan() (all List) {
+	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
+		return nil // these runs have a more serious caveat
+	}
+	classes := slices.DeleteFunc(classesOf(s), func(class string) bool { return !s.hasWeight(class) })
+	var advice note.Changes
+	first := s.Runs[0]
+	plainLoop := first.Settings().Rate == 0 && first.Peak == nil && first.Measured == nil
+	if plainLoop && !s.Dedicated() && first.Settings().Clients >= len(classes) {
+		advice = advice.Set("dedicated-clients", "true")
+	}
+	for _, class := range classes {
+		without := 0
+		for _, r := range s.Runs {
+			if groupIn(r, class).Requests() == 0 {
+				without++
+			}
+		}
+		if without > 0 {
+			all = append(all, Caveat{Kind: NeverRan, Group: class, Value: float64(without) / float64(len(s.Runs)), Advice: advice})
+		}
+	}
+	return all
+}
+
+// hasWeight reports whether a class occurred in any run, or in the pilot run, which searches for rare classes. A result
+// also lists the classes whose weight is 0.
+func (s Side) hasWeight(class string) bool {
+	return slices.ContainsFunc(s.Runs, func(r *result.Result) bool {
+		k := groupIn(r, class)
+		inPilot := k.Starvation != nil && k.Starvation.Threshold != nil && k.Starvation.Threshold.UncontendedNS > 0
+		return inPilot || k.Requests() > 0
+	})
+}
+
+// Dedicated reports whether each class has its own clients. The mix of commits then follows from the speed of each class.
+func (s Side) Dedicated() bool { return s.Runs[0].Settings().DedicatedClients }
+
 // mainReason names and defines the most frequent abort reason of a class, if aborts keep most of its requests from
 // ending by themselves. A longer run does not help those.
 func (s Side) mainReason(class string) string {
@@ -128,6 +167,7 @@ func (s Side) mainReason(class string) string {
 func (s Side) otherWork(rival Side) List {
 	// Both sides then finished a finite workload, and further rollbacks only found nothing left to do.
 	sameCommits := runset.Committed(s.Runs) == runset.Committed(rival.Runs)
+	dedicated := s.Dedicated() && rival.Dedicated()
 	var all List
 	for _, class := range classesOf(rival, s) {
 		add := func(kind Kind, x, y share) {
@@ -143,12 +183,14 @@ func (s Side) otherWork(rival Side) List {
 		switch x, y := s.share(class, ofCommits), rival.share(class, ofCommits); {
 		case x.part == 0 && min(float64(y.part), y.value()*float64(x.whole)) >= fewestRequests:
 			add(MissingClass, x, y)
+		case dedicated && !s.slowerIn(class, rival): // its share fell only because other classes gained
 		case y.exceeds(x, min(runset.MaxExtraLoss, y.value()/4)) && !s.heavierMix(rival):
 			add(OtherMix, x, y)
 		}
 	}
-	if all == nil {
-		return s.fewerWrites(rival)
+	// With dedicated clients, another mix is a consequence of transactions that do less, and must not hide them.
+	if fewer := s.fewerWrites(rival); all == nil || dedicated && fewer != nil && len(all.Without(OtherMix)) == 0 {
+		return fewer
 	}
 	worst := all.ByKind()[0][0]
 	// A workload that drifts rolls back more in a longer run.
@@ -176,6 +218,14 @@ func (s Side) fewerWrites(rival Side) List {
 		}
 	}
 	return nil
+}
+
+// slowerIn reports whether a class clearly has a lower throughput under s than under its rival.
+func (s Side) slowerIn(class string, rival Side) bool {
+	// As a share of the window's nanoseconds, the commits have the standard error of a Poisson process.
+	rate := func(r *result.Result, k *result.Class) (uint64, uint64) { return k.Committed, uint64(r.WindowNS) }
+	x, y := s.share(class, rate), rival.share(class, rate)
+	return y.exceeds(x, float64(runset.MaxExtraLoss*y.value()))
 }
 
 // heavierMix reports whether the classes that take long have a larger share of the commits of s than of its rival's. Such

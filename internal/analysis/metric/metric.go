@@ -81,8 +81,9 @@ const (
 	ReasonPrefix    = "aborts_"
 	CounterPrefix   = "counter_"
 	PerCommitSuffix = "/commit"
-	CommitShare     = "share" // a class's share of the commits, which only runs with home regions report
-	ZonePrefix      = "zone:" // "zone:tokyo" is the class of the requests from clients in zone tokyo
+	Makespan        = "makespan_ns" // only a finite workload has it
+	CommitShare     = "share"       // a class's share of the commits, which only runs with home regions report
+	ZonePrefix      = "zone:"       // "zone:tokyo" is the class of the requests from clients in zone tokyo
 )
 
 // Named returns a metric of class All whose short name and label derive from its name in CSV.

@@ -24,6 +24,9 @@ type workChange struct {
 func workChangeOf(pairs []pair) (w workChange) {
 	old, new := caveatSides(pairs)
 	for _, c := range slices.Concat(caveat.Against(new, old), caveat.Against(old, new)) {
+		if c.Kind == caveat.OtherMix && old.Dedicated() && new.Dedicated() {
+			continue // a class has become faster or slower, which its own tests show
+		}
 		if c.OtherWork() && (w.Kind == "" || w.Kind == caveat.OtherMix && c.Kind != caveat.OtherMix) {
 			w.Caveat = c
 		}

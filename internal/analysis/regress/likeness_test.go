@@ -68,6 +68,16 @@ func TestLikeIsComparedWithLike(t *testing.T) {
 	expect(t, "the mix of another version", kinds(compared(t, old, fiveSeeds(rarer)).Unconfirmed), different)
 }
 
+func TestMixOfDedicatedClientsIsLeftToEachClass(t *testing.T) {
+	dedicated := func(r *result.Result) { r.Spec = append([]byte(`{"dedicated-clients":true,`), r.Spec[1:]...) }
+	fast, slow := fiveSeeds(dedicated, shop(group("buy", 100, 2000))), fiveSeeds(dedicated, shop(group("buy", 40, 2000)))
+	for _, r := range slow {
+		r.Digest = "slow"
+	}
+	expect(t, "a slower class", kinds(compared(t, fast, slow).Findings), []FindingKind{Regressed})
+	expect(t, "a faster class", len(compared(t, slow, fast).Findings), 0)
+}
+
 func farZone(committed uint64, p99 int64, starved uint64) edit {
 	return func(r *result.Result) {
 		far := group("far", committed, p99)

@@ -64,6 +64,7 @@ func (v *Values) parse() {
 	v.Think, _ = rng.ParseDist(t["think"])
 	v.Rate, _ = strconv.ParseFloat(t["rate"], 64)
 	v.PerClient, _ = strconv.Atoi(t["per-client"])
+	v.DedicatedClients = t["dedicated-clients"] == "true"
 	v.MPL, _ = strconv.Atoi(t["mpl"])
 
 	v.Retry = t["retry"]

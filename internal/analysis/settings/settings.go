@@ -39,6 +39,7 @@ type Values struct {
 	Think            rng.Dist
 	Rate             float64 // 0 in a closed loop
 	PerClient, MPL   int
+	DedicatedClients bool
 
 	Retry      string
 	BackoffMax time.Duration

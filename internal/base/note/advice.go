@@ -35,9 +35,12 @@ func (c Changes) List() []Change {
 func (c Changes) Message() message.Message {
 	var set, omitted []message.Message
 	for _, x := range c.List() {
-		if x.Value == "" {
+		switch x.Value {
+		case "":
 			omitted = append(omitted, message.Setting(x.Setting))
-		} else {
+		case "true": // a boolean flag takes no separate value
+			set = append(set, message.Setting(x.Setting))
+		default:
 			set = append(set, message.SettingValue(x.Setting, x.Value))
 		}
 	}

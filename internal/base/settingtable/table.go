@@ -87,6 +87,7 @@ var Rows = []Row{
 		Name: "per-client", Default: "0", Requires: all(ClosedLoop), Label: "Requests per client", AxisTitle: "Requests per client",
 		Values: labels{"0": "Unlimited"},
 	},
+	{Name: "dedicated-clients", Default: "false", OmitDefault: true, Requires: all(ClosedLoop), Label: "Dedicate clients to classes"},
 	{
 		Name: "mpl", Choosable: true, Default: "0", Label: "Multiprogramming level", AxisTitle: "Multiprogramming level", AxisUnit: "MPL",
 		Values: labels{"0": "Unlimited"},

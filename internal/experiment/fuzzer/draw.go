@@ -152,6 +152,8 @@ func (d *drawer) drawLate() {
 	for _, draw := range d.late {
 		draw()
 	}
+	// This draw comes last, so that it changes no other setting of a case.
+	d.draw("dedicated-clients", "", sometimes("true").withChance(0.1))
 	// If CPU time is free, a procedure that retries at once on a local shard would keep virtual time from advancing.
 	if d.run.Logic == "node" && d.run.Get("retry") == "immediate" && d.run.CPUCheck == 0 {
 		d.try(setting{"local-latency", "10µs", true})

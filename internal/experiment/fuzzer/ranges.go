@@ -51,7 +51,7 @@ var settingRules = map[string]rule{
 	"protocol": derived, "param": derived, "workload": derived, "workload-param": derived,
 	"fault": derived, "think": derived, "rate": derived, "duration": derived, "requests": derived, "seed": derived,
 	"leaders": derived, "client-zones": derived, "service-failover": derived,
-	"full-replication": derived, "ordering-zone": derived,
+	"full-replication": derived, "ordering-zone": derived, "dedicated-clients": derived,
 
 	"replication":       excluded("only raft models faults; see faultFreeRules"),
 	"initial-leaders":   excluded("only elected leaders can be compared with hashicorp/raft"),

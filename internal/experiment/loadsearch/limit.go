@@ -40,6 +40,8 @@ func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) 
 		switch key := seeds.Key(unloaded); {
 		case unloaded.Peak:
 			return nil, exit.Badf("until: cannot be used with clients peak, which is a search too: want only one of them; subject-to bounds a peak")
+		case unloaded.DedicatedClients && unloaded.Rate == 0:
+			return nil, exit.Badf("until: cannot be used with dedicated clients, whose mix of commits changes with the load: want a sweep of clients instead")
 		case starts[key]:
 			return nil, exit.Badf("until: %s has several values: want one starting value for the search", l.setting)
 		default:

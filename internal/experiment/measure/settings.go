@@ -56,7 +56,7 @@ var reasons = []struct{ settings, why string }{
 	{"check", "every real run is checked"},
 	{"fault crash", "a real run ends at its first fault"},
 	{"timestamps", "the clients' process is the timestamp counter"},
-	{"rate per-client mpl retry-buffer", "the clients form a plain closed loop"},
+	{"rate per-client dedicated-clients mpl retry-buffer", "the clients form a plain closed loop"},
 	{"logic write-path read-path", "the clients send each operation to its leader"},
 	{"leader-sync log-writes", "the log is that of hashicorp/raft"},
 	{"page-io", "the rows are in memory"},

@@ -22,6 +22,7 @@ var marks = map[caveat.Kind]string{
 	caveat.Unstable:        "unstable",
 	caveat.NoPeak:          "no peak",
 	caveat.MissingClass:    "no commits",
+	caveat.NeverRan:        "class never ran",
 	caveat.GivenUp:         "gave up",
 	caveat.RolledBack:      "rollbacks",
 	caveat.OtherMix:        "other mix",

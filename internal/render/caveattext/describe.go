@@ -28,6 +28,12 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 		return side + " " + whyNoPeak(c) + "; it is shown with " + clients
 	case caveat.MissingClass, caveat.GivenUp, caveat.RolledBack, caveat.OtherMix:
 		return side + " " + work(c) + enclosed("; main abort reason: ", c.Detail, "")
+	case caveat.NeverRan:
+		text := side + " had no request of " + group(c)
+		if c.Value < 1 {
+			text += " on " + units.Share(c.Value) + " of its seeds"
+		}
+		return text
 	case caveat.FewerWrites:
 		return side + " logs less, and a transaction" + enclosed(" of ", group(c), "") + " has " + units.Digits(c.Value) + " operations, against " +
 			units.Digits(c.RivalValue) + " for " + rival

@@ -32,7 +32,7 @@ const (
 )
 
 // WriteCSV writes a row for each metric of each run and transaction class, and for the means over
-// seeds. See runset.Set.CSVColumns for the positions of the settings. It adds any percentiles among named.
+// seeds. See runset.Set.CSVColumns for the positions of the settings. For named, see OnRequest.
 func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
@@ -58,7 +58,7 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
 	}
 	metricsOf := func(results []*result.Result) []result.Definition {
-		return withPercentiles(result.CSVMetrics(results), named)
+		return withRequested(result.CSVMetrics(results), named)
 	}
 	metrics := metricsOf(results)
 	for _, r := range result.WithLosses(results) {
@@ -97,11 +97,14 @@ func RowCells(row *result.Row) []string {
 	return []string{row.Name, strconv.Itoa(row.Position)}
 }
 
-// withPercentiles appends the percentiles among named that metrics lacks.
-func withPercentiles(metrics []result.Definition, named []metric.Metric) []result.Definition {
+// OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile and for the makespan.
+func OnRequest(m metric.Metric) bool { return m.NeedsHistogram() || m.Name == metric.Makespan }
+
+// withRequested appends the metrics among named that are written on request, unless metrics has them.
+func withRequested(metrics []result.Definition, named []metric.Metric) []result.Definition {
 	for _, m := range named {
-		if m.NeedsHistogram() && !slices.ContainsFunc(metrics, func(d result.Definition) bool { return d.Name == m.Name }) {
-			d, _ := new(result.Result).Definition(m.Name) // A percentile is defined alike in every run.
+		if OnRequest(m) && !slices.ContainsFunc(metrics, func(d result.Definition) bool { return d.Name == m.Name }) {
+			d, _ := new(result.Result).Definition(m.Name) // It is defined alike in every run.
 			metrics = append(metrics, d)
 		}
 	}

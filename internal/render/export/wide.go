@@ -111,7 +111,7 @@ func WideHeader(settings []string) []string {
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number. Any further percentiles among named follow, and are those of all requests. The name and position of a named row come last.
+// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row come last.
 func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
@@ -123,9 +123,9 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 	if peaks {
 		heads = append(heads, "peak_shape", "peak_limit", "peak_resource", "peak_subject_to")
 	}
-	percentiles := withPercentiles(nil, named)
-	for i := range percentiles {
-		heads = append(heads, percentiles[i].Name)
+	requested := withRequested(nil, named)
+	for i := range requested {
+		heads = append(heads, requested[i].Name)
 	}
 	rowHeads := rowColumns(results)
 	out.Write(append(heads, rowHeads...))
@@ -151,8 +151,8 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		if peak := cmp.Or(r.Peak, &result.Peak{}); peaks {
 			row = append(row, string(peak.Shape), string(peak.Limit), peak.Resource, peak.SubjectTo)
 		}
-		for i := range percentiles {
-			row = append(row, wideCell(r, percentiles[i].Name))
+		for i := range requested {
+			row = append(row, wideCell(r, requested[i].Name))
 		}
 		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
 	}
