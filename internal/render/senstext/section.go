@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 )
@@ -111,9 +112,12 @@ func loadText(q *sensreport.Question, detail Detail) string {
 	default:
 		answer = "the ranking holds"
 	}
+	text := fmt.Sprintf("Load (%s to %s %s): %s.", l.From, l.To, unit, answer)
+	if shell.ParseCommand(q.Command).Has("dedicated-clients") {
+		return text // There is no search for the peak of dedicated clients.
+	}
 	comparison := message.Either(message.Text("use simulate run"), message.Text("choose the task “Compare”"))
-	return detail.Wording.Sprintf("Load (%s to %s %s): %s. To compare the protocols at their peaks, %v with %v.",
-		l.From, l.To, unit, answer, comparison, advice)
+	return detail.Wording.Sprintf("%s To compare the protocols at their peaks, %v with %v.", text, comparison, advice)
 }
 
 // tieSection says under which alternatives each of the tied protocols leads. REQUIRES: there is a tie.
