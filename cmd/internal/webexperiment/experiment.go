@@ -16,6 +16,7 @@ import (
 	"interleave/internal/experiment/loadsearch"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
@@ -84,6 +85,7 @@ type experiment struct {
 	searches []*loadsearch.Peak // of the jobs that the plan waits for
 	finished int                // the runs of the earlier batches
 	digests  []*reports.Result  // of those runs, except for probes; they have no other field
+	archive  *archive
 	outcome  *outcome
 	err      error
 }
@@ -104,9 +106,12 @@ func newExperiment(address string) (*experiment, error) {
 		return nil, err
 	}
 	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
+	e.archive = newArchive(e.opened)
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
 		follow := func(searches []*loadsearch.Peak) { e.searches = searches }
-		e.outcome, e.err = e.plan.run(search.WithPeaks(e.executor(yield, false), e.executor(yield, true), follow))
+		probe := e.archive.keeping(store.ProbesDir, e.executor(yield, true))
+		execute := search.WithPeaks(e.executor(yield, false), probe, follow)
+		e.outcome, e.err = e.plan.run(e.archive.keeping(".", execute))
 	})
 	return e, nil
 }
@@ -135,6 +140,7 @@ func (e *experiment) advance() (*step, error) {
 	}
 	if !more {
 		e.link = e.link.Ran(e.digests)
+		e.archive.offerIn(e.outcome, e.link.Digest)
 		e.outcome.Add(e.notes...)
 		e.outcome.qualifyHeadings()
 		s := e.step(&e.outcome.view)

@@ -7,7 +7,10 @@ import (
 	"io"
 	"slices"
 
+	"interleave/internal/experiment/outfiles"
+	"interleave/internal/experiment/store"
 	"interleave/reports/figures"
+	"interleave/sim/spec"
 )
 
 // outcome is the result of an experiment of any kind.
@@ -16,6 +19,9 @@ type outcome struct {
 	writers map[string]fileWriter // of the Files, by name
 	// figures returns some of the files of the charts, including the named one if it exists.
 	figures func(name string) ([]figures.File, error)
+	// derived returns the files of the --out directory other than the runs. Only a search records its request and the
+	// checksums of its runs.
+	derived func(ctx context.Context, request outfiles.Request, runSums string) (map[string]string, error)
 }
 
 type fileWriter func(context.Context, io.Writer) error
@@ -28,10 +34,19 @@ func (o *outcome) offer(name, label string, write fileWriter) {
 	o.Files, o.writers[name] = append(o.Files, download{name, label}), write
 }
 
-// offerReport adds the files of a tuning or a sensitivity analysis.
-func (o *outcome) offerReport(writeHTML, writeJSON func(io.Writer) error) {
-	o.offer("report.html", "HTML report", func(_ context.Context, w io.Writer) error { return writeHTML(w) })
-	o.offer("results.json", "All data (JSON)", func(_ context.Context, w io.Writer) error { return writeJSON(w) })
+// offerSearch adds the files of a tuning or a sensitivity analysis.
+func (o *outcome) offerSearch(kind store.Kind, s *spec.Spec, options any, r outfiles.Report) {
+	o.offer("report.html", "HTML report", func(_ context.Context, w io.Writer) error { return r.Page(w) })
+	o.offer("results.json", "All data (JSON)", func(_ context.Context, w io.Writer) error { return r.JSON(w) })
+	o.figures = func(string) ([]figures.File, error) { return r.Charts() }
+	o.derived = func(_ context.Context, request outfiles.Request, runSums string) (map[string]string, error) {
+		text, err := request.Text(options)
+		if err != nil {
+			return nil, err
+		}
+		files, err := outfiles.Search(kind, s, r)
+		return kind.Files(text, files, runSums), err
+	}
 }
 
 // file returns a download, with the bytes that the command line writes under that name.

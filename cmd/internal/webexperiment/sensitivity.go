@@ -10,7 +10,9 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/sensreport"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/senstext"
 	"interleave/reports/charts"
@@ -21,7 +23,7 @@ import (
 )
 
 func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
-	analysis, err := webform.PlanSensitivity(s, e)
+	analysis, options, err := webform.PlanSensitivity(s, e)
 	if err != nil {
 		return nil, err
 	}
@@ -34,14 +36,18 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 			return nil, err
 		}
 		o := sensitivityOutcome(report)
+		o.offerSearch(store.Sensitivity, s, options, outfiles.Report{
+			JSON:   report.WriteJSON,
+			Page:   func(w io.Writer) error { return htmlpage.WriteSensitivity(w, report) },
+			Charts: func() ([]figures.File, error) { return figures.Sensitivity(report) },
+		})
 		o.AddText(analysis.Notes...)
 		return o, nil
 	}}, nil
 }
 
 func sensitivityOutcome(r *sensreport.Report) *outcome {
-	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Sensitivity(r) }}
-	o.offerReport(func(w io.Writer) error { return htmlpage.WriteSensitivity(w, r) }, r.WriteJSON)
+	o := &outcome{}
 	o.Method = senstext.Effort(r) + ". A reversal counts only if it is significant on fresh seeds."
 	o.AddText(senstext.Notes(r)...)
 	for _, f := range r.Failures {

@@ -10,6 +10,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/internal/experiment/htmlreport"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
@@ -70,8 +71,18 @@ func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLi
 		}
 		return nil, nil
 	}
+	drawPictures := func(ctx context.Context) (htmlreport.Pictures, error) {
+		return htmlreport.DrawPictures(ctx, replay, results, func(string) {}) // Built-in protocols cause no warning.
+	}
+	o.derived = func(ctx context.Context, _ outfiles.Request, _ string) (map[string]string, error) {
+		pictures, err := drawPictures(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return outfiles.Sweep(s, results, pictures)
+	}
 	o.offer(store.ReportFile, "HTML report", func(ctx context.Context, w io.Writer) error {
-		pictures, err := htmlreport.DrawPictures(ctx, replay, results, func(string) {}) // Built-in protocols cause no warning.
+		pictures, err := drawPictures(ctx)
 		if err != nil {
 			return err
 		}

@@ -12,8 +12,10 @@ import (
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/tunetext"
@@ -26,7 +28,7 @@ import (
 )
 
 func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
-	searches, err := webform.PlanTuning(s, e)
+	searches, options, err := webform.PlanTuning(s, e)
 	if err != nil {
 		return nil, err
 	}
@@ -40,13 +42,18 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 		if err != nil {
 			return nil, err
 		}
-		return tuningOutcome(report), nil
+		o := tuningOutcome(report)
+		o.offerSearch(store.Tuning, s, options, outfiles.Report{
+			JSON:   report.WriteJSON,
+			Page:   func(w io.Writer) error { return htmlpage.WriteTuning(w, report) },
+			Charts: func() ([]figures.File, error) { return figures.Tuning(report) },
+		})
+		return o, nil
 	}}, nil
 }
 
 func tuningOutcome(r *tunereport.Report) *outcome {
-	o := &outcome{figures: func(string) ([]figures.File, error) { return figures.Tuning(r) }}
-	o.offerReport(func(w io.Writer) error { return htmlpage.WriteTuning(w, r) }, r.WriteJSON)
+	o := &outcome{}
 	o.Method = fmt.Sprintf("%s. Mean of %d runs on fresh seeds with 95%% confidence intervals.", tunetext.Title(r), r.Best[0].Seeds)
 	o.AddText(tunetext.Notes(r)...)
 	var names []seriesName

@@ -49,7 +49,7 @@ func StaticStart(ctx context.Context) (*StartData, error) {
 	for err == nil && !s.Done {
 		var finished []finishedJob
 		for _, j := range s.Jobs {
-			e, err := execute(ctx, executeParams{j.Job}, func(float64) {})
+			e, err := execute(ctx, executeParams{j.Job}, nil)
 			if err := cmp.Or(ctx.Err(), err); err != nil {
 				c.experiment.stop()
 				return nil, err
@@ -133,13 +133,13 @@ type execution struct {
 	Result string `json:"result"` // see package webresult
 }
 
-func execute(ctx context.Context, p executeParams, progress webapi.Progress) (*execution, error) {
+func execute(ctx context.Context, p executeParams, _ webapi.Progress) (*execution, error) {
 	var job pool.Job
 	if err := json.Unmarshal([]byte(p.Job), &job); err != nil {
 		return nil, err
 	}
 	job = pool.Job{Spec: job.Spec, Mode: job.Mode, Peak: job.Peak} // The other fields name the command line's files.
-	result, err := pool.Engine(sim.Run).Execute(ctx, job, func(done, total int64) { progress(float64(done) / float64(max(total, 1))) })
+	result, err := pool.Engine(sim.Run).Execute(ctx, job, func(_, _ int64) {})
 	if err != nil {
 		return nil, err
 	}

@@ -18,10 +18,10 @@ import (
 func searchAction(link live.Link, e weblink.Experiment) (string, error) {
 	s, _ := link.Spec() // It has runs.
 	if e.Command == "sensitivity" {
-		_, err := PlanSensitivity(s, e)
+		_, _, err := PlanSensitivity(s, e)
 		return "Run the test", err
 	}
-	plan, err := PlanTuning(s, e)
+	plan, _, err := PlanTuning(s, e)
 	if err != nil {
 		return "", err
 	}
@@ -29,27 +29,31 @@ func searchAction(link live.Link, e weblink.Experiment) (string, error) {
 }
 
 // PlanTuning validates the settings and the fields of a link that tunes.
-func PlanTuning(s *spec.Spec, e weblink.Experiment) (*tune.Plan, error) {
+func PlanTuning(s *spec.Spec, e weblink.Experiment) (*tune.Plan, *tune.Options, error) {
 	text := cmp.Or(e.Value("budget"), strconv.Itoa(tune.DefaultBudget))
 	budget, err := strconv.Atoi(text)
 	if err != nil || budget > weblink.MaxRuns {
-		return nil, message.ErrorIn("budget", "%q is not allowed: want a number of runs up to %d", text, weblink.MaxRuns)
+		return nil, nil, message.ErrorIn("budget", "%q is not allowed: want a number of runs up to %d", text, weblink.MaxRuns)
 	}
 	runs, err := tune.Expand(s)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return tune.New(s, runs, tune.Options{
+	options := tune.Options{
 		Maximize: e.Value("maximize"), Minimize: e.Value("minimize"), SubjectTo: e.Values("subject-to"), Vary: e.Values("vary"),
 		Budget: budget,
-	})
+	}
+	plan, err := tune.New(s, runs, options)
+	return plan, &options, err
 }
 
 // PlanSensitivity validates the settings and the fields of a link that tests a ranking.
-func PlanSensitivity(s *spec.Spec, e weblink.Experiment) (*sensitivity.Plan, error) {
+func PlanSensitivity(s *spec.Spec, e weblink.Experiment) (*sensitivity.Plan, *sensitivity.Options, error) {
 	runs, err := sensitivity.Expand(s)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return sensitivity.New(s, runs, sensitivity.Options{Metric: e.Value("metric"), Vary: e.Values("vary")})
+	options := sensitivity.Options{Metric: e.Value("metric"), Vary: e.Values("vary")}
+	plan, err := sensitivity.New(s, runs, options)
+	return plan, &options, err
 }

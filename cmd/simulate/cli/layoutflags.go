@@ -69,13 +69,3 @@ func (f *layoutFlags) check(env *environment, s *spec.Spec, results []*reports.R
 	env.notef("ignoring the spec's %v", err)
 	return nil
 }
-
-// rankingOf returns the ranking and the layout that a spec has for its results.
-func rankingOf(s *spec.Spec, results []*reports.Result) (by reports.Ranking, err error) {
-	if name := s.Get("metric"); name != "" {
-		if by, err = reports.RankResultsBy(name, results); err != nil {
-			return by, badf("metric: %w", err)
-		}
-	}
-	return by.WithLayout(htmlreport.Layout(s)), nil
-}

@@ -13,45 +13,27 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/reportjson"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
 
-// searchRequest is what a search was asked, with every input that it read. The flags are kept apart from the spec
-// file, because a search tells them apart when it varies a setting.
-type searchRequest struct {
-	FormatVersion int               `json:"format_version"`
-	Version       string            `json:"version"`
-	Defaults      string            `json:"defaults,omitempty"`
-	Settings      []string          `json:"settings"` // the flags of settings, each as NAME=VALUE
-	Options       json.RawMessage   `json:"options"`
-	Testbed       string            `json:"testbed,omitempty"` // the name of Spec, if it is a testbed's configuration
-	Spec          string            `json:"spec,omitempty"`    // the settings of --spec or --link
-	Files         map[string][]byte `json:"files,omitempty"`   // the files that flags or options name
-}
-
-const searchRequestVersion = 1
-
 // newSearchRequest returns the text of a request. REQUIRES: the search has been planned from the settings.
 func newSearchRequest(s *settingsFlags, options any) (string, error) {
-	r := searchRequest{FormatVersion: searchRequestVersion, Version: sim.Version, Defaults: s.defaults, Settings: []string{}, Files: s.inputs.contents}
+	r := outfiles.Request{Defaults: s.defaults, Files: s.inputs.contents}
 	for _, given := range s.given {
 		r.Settings = append(r.Settings, given.name+"="+given.value)
 	}
-	if err := r.setSpec(*s); err != nil {
+	if err := recordSpec(&r, *s); err != nil {
 		return "", err
 	}
-	var encoded, text bytes.Buffer
-	err := reportjson.Write(&encoded, options)
-	r.Options = encoded.Bytes()
-	err = cmp.Or(err, reportjson.Write(&text, r))
-	return text.String(), err
+	return r.Text(options)
 }
 
-// setSpec records the spec file or the link. A spec is printed anew, which embeds the files that it names.
-func (r *searchRequest) setSpec(s settingsFlags) error {
+// recordSpec records the spec file or the link. A spec is printed anew, which embeds the files that it names.
+func recordSpec(r *outfiles.Request, s settingsFlags) error {
 	if testbed.Detect(s.text) != testbed.None {
 		text, err := input.Read(s.file, bytes.NewReader(s.text), spec.MaxFileBytes)
 		r.Testbed, r.Spec = s.file, string(text)
@@ -75,8 +57,8 @@ func (r *searchRequest) setSpec(s settingsFlags) error {
 
 // restoreSearch returns the plan of a stored request.
 func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
-	var r searchRequest
-	if err := reportjson.Read([]byte(text), &r, 0, searchRequestVersion); err != nil {
+	var r outfiles.Request
+	if err := reportjson.Read([]byte(text), &r, 0, outfiles.RequestVersion); err != nil {
 		return nil, err
 	}
 	s := &settingsFlags{defaults: r.Defaults, inputs: &inputFiles{contents: r.Files, sealed: true}}

@@ -23,7 +23,7 @@ type sweep struct {
 	output   *output
 	link     linkReporter
 	svg      string // the file of --svg
-	// experiment says whether to write the files of experimentFiles to the --out directory once it has all the
+	// experiment says whether to write the files of outfiles.Sweep to the --out directory once it has all the
 	// runs. It is set only if the spec alone can reproduce those runs, so not with --part or --until.
 	experiment bool
 	written    []string // the names of those files, once they have been written

@@ -3,6 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/verify"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -85,7 +86,7 @@ func (cmd *verifyCommand) verifier() *verify.Verifier {
 		Formats: verify.Formats{
 			KindOf:      func(dir string) verify.DirKind { return dirKinds[kindOfDir(dir)] },
 			ReadResults: func(file string) ([]*reports.Result, error) { return readResults(env, file) },
-			SweepFiles:  experimentFiles,
+			SweepFiles:  outfiles.Sweep,
 			SearchFiles: searchFiles,
 		},
 		Output: verify.Output{

@@ -45,6 +45,14 @@ func (k Kind) ReportFile() string { return k.Name + ".json" }
 // SumsFile names the file with the checksums of the request, of the files derived from the results and of the runs.
 func (k Kind) SumsFile() string { return k.Name + ".sha256" }
 
+// Files returns all files of a finished search except its runs, whose checksums are runSums.
+func (k Kind) Files(request string, derived map[string]string, runSums string) map[string]string {
+	files := maps.Clone(derived)
+	files[k.RequestFile()] = request
+	files[k.SumsFile()] = Checksums(files) + runSums
+	return files
+}
+
 // KindsIn returns the kinds of the searches that have begun or finished in dir.
 func KindsIn(dir string) []Kind {
 	return slices.DeleteFunc([]Kind{Limits, Tuning, Sensitivity, Calibration}, func(k Kind) bool {
@@ -89,13 +97,11 @@ func (a *Artifact) hasRequest(name string) bool {
 func (a *Artifact) Finish(derived map[string]string) error {
 	held := atomicfile.Lock(a.Dir)
 	defer held.Close()
-	files := maps.Clone(derived)
-	files[a.RequestFile()] = a.Request
 	sums, err := a.checksumsOfRuns()
 	if err != nil {
 		return err
 	}
-	files[a.SumsFile()] = Checksums(files) + sums
+	files := a.Files(a.Request, derived, sums)
 	changed, err := changedFiles(a.Dir, files)
 	if err != nil {
 		return err

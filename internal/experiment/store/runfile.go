@@ -38,13 +38,22 @@ func FileName(r *spec.Run) string {
 
 // Save writes the run file path. part identifies the writer; see atomicfile.Create.
 func Save(path, build, part string, r *result.Result) error {
-	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), result.FormatVersion, []*result.Result{r}}, "", "  ")
+	text, err := EncodeRun(build, r)
 	if err != nil {
 		return err
 	}
+	return writeRunFile(path, build, part, text)
+}
+
+// EncodeRun returns the text of a run file.
+func EncodeRun(build string, r *result.Result) ([]byte, error) {
+	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), result.FormatVersion, []*result.Result{r}}, "", "  ")
+	if err != nil {
+		return nil, err
+	}
 	text = append(text, '\n')
 	Seal(text)
-	return writeRunFile(path, build, part, text)
+	return text, nil
 }
 
 // BuildIn returns the build that made the run in a file, "" where that does not say.
