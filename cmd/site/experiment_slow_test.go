@@ -3,6 +3,8 @@
 package site
 
 import (
+	"archive/zip"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -163,6 +165,7 @@ func TestExperimentOnBothKindsOfWorker(t *testing.T) {
 					t.Errorf("%s differs from a native worker's:\ngot  %.500q\nwant %.500q", name, got, downloads[name])
 				}
 			}
+			expectArchive(t, p, downloads["data.csv"])
 			failAndStopExperiment(t, p)
 		})
 	}
@@ -176,6 +179,7 @@ func failAndStopExperiment(t *testing.T, p *browser.Page) {
 	const twoPoints = "document.querySelectorAll('.chart:first-child .dot').length == 2 && document.querySelectorAll('.conclusion.pending').length == 4"
 	visit(p, "command=run&protocol=occ&distribution=uniform&replication=none&requests=50,100,100000000")
 	p.Wait(shows(".head .status", "2 of 3 runs finished") + " && " + twoPoints)
+	p.Wait("Math.abs(document.querySelector('.head progress').value - 2/3) < 1e-3")
 	p.Click(".head .status button")
 	p.Wait(shows(".head .status", "Stopped: 2 of 3") + " && " + twoPoints)
 	audit(t, p)
@@ -186,4 +190,61 @@ func failAndStopExperiment(t *testing.T, p *browser.Page) {
 	p.Wait("window.firstCount == '2 of 3'")
 	p.Click(".head .status button")
 	p.Wait(shows(".head .status", "Stopped"))
+}
+
+// expectArchive checks that the page's ZIP file has the given data.csv.
+func expectArchive(t *testing.T, p *browser.Page, want string) {
+	t.Helper()
+	var name string
+	p.Eval("document.querySelector('[data-file$=zip]').dataset.file", &name)
+	content := strings.NewReader(download(p, name))
+	archive, err := zip.NewReader(content, content.Size())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := fs.ReadFile(archive, strings.TrimSuffix(name, ".zip")+"/data.csv"); err != nil || string(got) != want {
+		t.Errorf("data.csv of %s is %.200q (%v), want %.200q", name, got, err, want)
+	}
+}
+
+func TestFindWhoStarvesAndReturn(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl,occ&distribution=uniform&keys=300&mpl=8,16&replication=none&requests=400&warmup=0s&starvation-after=40ms")
+	p.Wait(experimentDone)
+	p.Wait("[...document.querySelectorAll('.readout')].every(e => e.getBoundingClientRect().top > e.previousElementSibling.getBoundingClientRect().bottom)")
+	p.Wait("document.querySelector('#form-varied').length <= 12")
+	p.Click("h2:has([for=form-varied]) .link")
+	p.Wait("document.querySelector('#form-varied').length > 50")
+
+	t.Log("The results can be exported after a change of the form.")
+	p.Click("#form-short-and-long")
+	p.Wait(shows(".notice", "out of date"))
+	p.Wait("document.querySelector('#form-read').placeholder == 'By class'")
+	first := download(p, "data.csv")
+
+	t.Log("A starved share opens its worst request, in Experiment and in Watch.")
+	p.Click("#form-run")
+	p.Wait(experimentDone + " && " + shows(".sections > .command", "long:1:ops=40"))
+	p.Click(".results .readout tr:last-child .link")
+	p.Wait(shows("dialog h3", "class long") + " && " + shows("dialog .attempts", "validation failure"))
+	audit(t, p)
+	p.Press("Escape")
+	p.Click(".readout p a")
+	p.Wait(watchIsDone + " && " + shows(".findings", "long"))
+	p.Click(".run:last-child .metrics .link")
+	p.Wait(shows(".request h3", "class long") + " && " + shows(".attempts", "validation failure"))
+
+	t.Log("The first experiment can be reopened after a reload.")
+	p.Click("nav [data-view=experiment]")
+	p.Wait(experimentDone)
+	var address string
+	p.Eval("location.href", &address)
+	p.Open("about:blank")
+	p.Open(address)
+	p.Wait(experimentDone + " && document.querySelectorAll('.history + div a').length == 2")
+	p.Click(".history")
+	audit(t, p)
+	p.Click(".history + div a:nth-child(2)")
+	p.Wait(experimentDone + " && !" + shows(".sections > .command", "long:1"))
+	expectArchive(t, p, first)
 }

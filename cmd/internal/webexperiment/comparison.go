@@ -42,7 +42,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
 		titled("Summary", summary.Findings(ranked, webtext.Browser)),
-		titled("Starvation", text.Starved),
+		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
 	)}
 	v := &view{Method: method(configurations), Checks: checks(ranked), Failures: blocks("failure", text.Failures)}
 	for _, panel := range panels {

@@ -49,9 +49,9 @@ type step struct {
 	View  view   `json:"view"`
 	Stage string `json:"stage"` // what the batch is for
 	Count string `json:"count"` // says how many runs have finished
-	// FractionBefore and FractionPerJob place the batch on a progress bar. Both are 0 if the number of runs is unknown.
-	FractionBefore float64 `json:"fractionBefore"`
-	FractionPerJob float64 `json:"fractionPerJob"`
+	// Fraction is the share of the runs that have finished, or 0 if their number is unknown. A run in progress does not
+	// count, because it may extend itself or be repeated on hashicorp/raft.
+	Fraction float64 `json:"fraction"`
 
 	Link         string  `json:"link"` // in canonical form; it has a digest once Done is set
 	Command      string  `json:"command"`
@@ -105,7 +105,7 @@ func newExperiment(address string) (*experiment, error) {
 	if e.plan, err = planners[e.kind.Command](s, e.kind); err != nil {
 		return nil, err
 	}
-	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
+	e.link, e.notes = e.canonicalLink(s), s.NoteMessages()
 	e.archive = newArchive(e.opened)
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
 		follow := func(searches []*loadsearch.Peak) { e.searches = searches }
@@ -114,6 +114,22 @@ func newExperiment(address string) (*experiment, error) {
 		e.outcome, e.err = e.plan.run(e.archive.keeping(".", execute))
 	})
 	return e, nil
+}
+
+// canonicalLink returns the shortest link that repeats the experiment. A search does not vary a setting that is given,
+// so its link keeps even those that have their default value.
+func (e *experiment) canonicalLink(s *spec.Spec) live.Link {
+	link := live.LinkTo(s)
+	if e.kind.Command == "run" {
+		return link
+	}
+	for _, given := range e.opened.Settings {
+		listed := slices.ContainsFunc(link.Settings, func(other live.Setting) bool { return other.Name == given.Name })
+		if !listed && s.AtDefault(given.Name) {
+			link.Settings = append(link.Settings, given)
+		}
+	}
+	return link
 }
 
 // executor returns the executor that suspends the plan until the page has executed the jobs.
@@ -227,7 +243,7 @@ func (e *experiment) preview() *step {
 		bound = "at most "
 	}
 	s.Count = fmt.Sprintf("%d of %s%s finished", done, bound, units.Plural(total, "run"))
-	s.FractionBefore, s.FractionPerJob = float64(e.finished)/float64(total), 1/float64(total)
+	s.Fraction = float64(done) / float64(total)
 	return s
 }
 

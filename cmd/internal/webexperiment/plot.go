@@ -108,6 +108,10 @@ func (p *plotter) value(c *configuration, id string, m measure, scale valueScale
 	out := value{Text: "–"}
 	if mean, ok := m.of(v); ok {
 		out = scale.value(mean)
+		if m.Kind == starvation.Kind && !v.missing {
+			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.values), " · ")
+			out.Worst = victimOf(v.runs, m.By.Metric().Class, label)
+		}
 		if out.Unsteady = isUnsteady(*v); out.Unsteady {
 			out.Text = reports.Doubt + out.Text
 		}

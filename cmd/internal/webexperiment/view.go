@@ -123,12 +123,13 @@ type tick struct {
 
 // value is a mean with its confidence interval.
 type value struct {
-	Text      string `json:"text"`
-	Half      string `json:"half"`          // the half-width of the interval, or "" if there is none
-	Mark      *mark  `json:"mark,omitzero"` // nil if there is nothing to draw
-	Unsteady  bool   `json:"unsteady,omitempty"`
-	Failed    bool   `json:"failed,omitempty"`
-	Timelines string `json:"timelines,omitempty"` // a link of Watch, if its point or group has none
+	Text      string  `json:"text"`
+	Half      string  `json:"half"`          // the half-width of the interval, or "" if there is none
+	Mark      *mark   `json:"mark,omitzero"` // nil if there is nothing to draw
+	Unsteady  bool    `json:"unsteady,omitempty"`
+	Failed    bool    `json:"failed,omitempty"`
+	Timelines string  `json:"timelines,omitempty"` // a link of Watch, if its point or group has none
+	Worst     *victim `json:"worst,omitzero"`      // of a starved share
 }
 
 // mark has the positions of a mean and of the ends of its interval.

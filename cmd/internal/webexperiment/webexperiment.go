@@ -9,6 +9,7 @@
 //	page ─ execute {job} ──────► any worker ──► {result}
 //	page ─ record {results} ───► coordinator ─► step {view, and the next jobs once all have results}
 //	page ─ download {file} ────► coordinator ─► {data}
+//	page ─ request {victim} ───► any worker ──► the attempts of a starved request
 package webexperiment
 
 import (
@@ -72,6 +73,7 @@ func Methods() []webapi.Method {
 		webapi.NewMethod("experiment.execute", execute),
 		webapi.NewMethod("experiment.record", c.record),
 		webapi.NewMethod("experiment.download", c.download),
+		webapi.NewMethod("experiment.request", describeVictim),
 	}
 }
 

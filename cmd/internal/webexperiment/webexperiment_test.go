@@ -100,6 +100,9 @@ func TestSweepInAnyOrder(t *testing.T) {
 		if want := fmt.Sprintf("%d of 8 runs finished", 7-i); s.Count != want || p.Charts[0].Conclusion != "" || p.Heading != "Comparing 2 protocols" {
 			t.Errorf("got %q, %q and %q, want %q and no conclusion", s.Count, p.Heading, p.Charts[0].Conclusion, want)
 		}
+		if want := float64(7-i) / 8; s.Fraction != want {
+			t.Errorf("the progress is %v at %q", s.Fraction, s.Count)
+		}
 		if len(p.Sweep.Points) != len(points) || p.Sweep.Points[1].At != points[1].At {
 			t.Errorf("the axis has changed from %v to %v", points, p.Sweep.Points)
 		}
@@ -252,8 +255,8 @@ func TestDefaultExperiment(t *testing.T) {
 func TestPeakLoad(t *testing.T) {
 	const link = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
 	c, first, last := run(t, link)
-	if first.Stage != "Searching for peak load" || first.FractionPerJob != 0 {
-		t.Errorf("the first stage is %q, and a job is %v of an unknown total", first.Stage, first.FractionPerJob)
+	if first.Stage != "Searching for peak load" || first.Fraction != 0 {
+		t.Errorf("the first stage is %q, with %v of an unknown total", first.Stage, first.Fraction)
 	}
 	results := inPool(t, link)
 	var want strings.Builder
@@ -382,5 +385,19 @@ func TestTheTotalHidesNoStarvedClass(t *testing.T) {
 	}
 	if len(p.Caveats) != 1 || !strings.Contains(p.Caveats[0].Text, "of class long is 10") {
 		t.Errorf("the caveats are %+v", p.Caveats)
+	}
+}
+
+func TestLinkOfASearchKeepsAFixedDefault(t *testing.T) {
+	for command, want := range map[string]bool{"run": false, "tune": true} {
+		var c coordinator
+		s, err := c.start(t.Context(), startParams{"protocol=occ&backoff-max=100ms&command=" + command + brief}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.experiment.stop()
+		if strings.Contains(s.Link, "backoff-max") != want {
+			t.Errorf("the link is %s", s.Link)
+		}
 	}
 }

@@ -27,6 +27,8 @@ type Catalog struct {
 	Objectives []Objective                 `json:"objectives"`
 	// Common lists the settings that are most often varied. A form falls back on the first one that applies.
 	Common []string `json:"common"`
+	// ShortAndLong is the preset of the setting classes.
+	ShortAndLong Preset `json:"shortAndLong"`
 }
 
 // Setting describes the control of one setting.
@@ -79,7 +81,7 @@ var groupFrom = map[string]string{"protocol": "Protocols", "regions": "Network",
 func newCatalog(offered []workloads.Info) (*Catalog, error) {
 	c := &Catalog{
 		Labels: map[string]string{}, States: map[string]map[string]State{},
-		Tasks: tasks(), Objectives: objectives, Common: commonlyVaried,
+		Tasks: tasks(), Objectives: objectives, Common: commonlyVaried, ShortAndLong: shortAndLong,
 	}
 	for _, name := range []string{"together", "rows", weblink.DefaultsField, "vary", "budget", "maximize", "metric"} {
 		c.Labels[name] = webtext.SettingLabel(name)

@@ -90,6 +90,8 @@ func defaultIn(runs []spec.Run, f *spec.Field) string {
 		return readable(f.Name, strings.Split(f.Default, ","))
 	case f.Default != "" && len(runs) == 0:
 		return webtext.SettingValue(f.Name, f.Default)
+	case isShare(f.Name) && valuesIn(runs, "classes") != nil:
+		return "By class"
 	case slices.Contains(automatic, f.Name):
 		return "Automatic"
 	default:
@@ -107,9 +109,12 @@ func valuesIn(runs []spec.Run, name string) (values []string) {
 	return values
 }
 
+// isShare reports whether a setting is the share of a kind of operation.
+func isShare(name string) bool { return name == "read" || slices.Contains(otherShares, name) }
+
 // impliedShare returns the share of a kind of operation that the workload derives from its other parameters, or "".
 func impliedShare(r *spec.Run, name string) string {
-	if name != "read" && !slices.Contains(otherShares, name) || !r.Uses(name) {
+	if !isShare(name) || !r.Uses(name) {
 		return ""
 	}
 	// The shares do not depend on the keys, and a skewed distribution takes long to set up.

@@ -1,10 +1,10 @@
 package webwatch
 
 import (
-	"slices"
 	"strings"
 
-	"interleave/internal/analysis/rank"
+	"interleave/cmd/internal/timelines"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -53,12 +53,9 @@ func availability(r *result.Result) Finding {
 	return Finding{Title: "Availability", Text: strings.Join(items, " · ")}
 }
 
-// starvationByClass lists the classes with the worst first. Its example is the slowest starved request of that class.
+// starvationByClass lists the classes with the worst first.
 func starvationByClass(r *result.Result) Finding {
-	var victims []rank.Victim
-	for _, conf := range rank.Arrange(rank.ByThroughput, []*result.Result{r}).Configurations {
-		victims = append(victims, conf.Victims()...)
-	}
+	victims := timelines.Victims(r)
 	var items []string
 	for _, v := range victims {
 		items = append(items, prose.Unbroken(v.Class+" "+ranktext.ShareAndCause(v)))
@@ -68,11 +65,14 @@ func starvationByClass(r *result.Result) Finding {
 			items = append(items, prose.Unbroken(k.Name+" "+runtext.StarvedCell("0%", k.Name, r)))
 		}
 	}
-	f := Finding{Title: "Starved", Text: strings.Join(items, ", ")}
-	// A request without attempts never left the queue.
-	isExample := func(s result.Starved) bool { return victims != nil && s.Class == victims[0].Class && s.Attempts > 0 }
-	if i := slices.IndexFunc(r.StarvedBy, isExample); i >= 0 {
-		f.Example = txnproto.RequestID(r.StarvedBy[i].Request)
+	return Finding{Title: "Starved", Text: strings.Join(items, ", "), Example: worstRequest(r)}
+}
+
+// worstRequest returns the starved request that simulate run --follow worst shows, or 0 if there is none.
+func worstRequest(r *result.Result) txnproto.RequestID {
+	victims := timelines.Victims(r)
+	if victims == nil {
+		return 0
 	}
-	return f
+	return txnproto.RequestID(runset.WorstRequest(r, victims[0].Class).Request)
 }

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
@@ -47,6 +48,8 @@ type Reading struct {
 	Unit  string  `json:"unit"`
 	// Detail has the confidence interval or the counts behind the value, or is "".
 	Detail string `json:"detail"`
+	// Worst is the worst of the requests in a starved share, or 0.
+	Worst txnproto.RequestID `json:"worst,omitempty"`
 }
 
 // Overhead is the dominant part of latency, as a sentence that begins with Share.
@@ -110,6 +113,7 @@ func readingsOf(r *result.Result) []Reading {
 	}
 	// The runs choose their own lengths, so only the share can be compared.
 	starved := Reading{Value: r.Starved, Text: units.Share(r.Starved), Detail: units.Count(r.StarvedCount) + " of " + units.Quantity(r.Requests(), "transaction", "transactions")}
+	starved.Worst = worstRequest(r)
 	if r.Starvation != nil && r.Starvation.Censored {
 		starved = Reading{Text: "–", Detail: "The run is too short for its starvation threshold."}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/pool"
@@ -187,11 +188,8 @@ func requestOf(ctx context.Context, e *executor, run spec.Run, txn txnproto.TxnI
 // worstRequest returns the most starved request of a run or, if none starved, the slowest one. Among those that the
 // result lists, it prefers a request of the given class.
 func worstRequest(ctx context.Context, e *executor, run spec.Run, result *reports.Result, class string) (txnproto.RequestID, error) {
-	// A request without attempts never left the queue.
-	started := slices.DeleteFunc(slices.Clone(result.StarvedBy), func(s reports.Starved) bool { return s.Attempts == 0 })
-	if len(started) > 0 {
-		i := max(0, slices.IndexFunc(started, func(s reports.Starved) bool { return s.Class == class }))
-		return txnproto.RequestID(started[i].Request), nil
+	if s := runset.WorstRequest(result, class); s.Attempts > 0 {
+		return txnproto.RequestID(s.Request), nil
 	}
 	w := &timeline.Worst{From: time.Duration(result.WarmupNS)}
 	_, err := e.replay(ctx, run, w)

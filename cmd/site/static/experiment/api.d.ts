@@ -7,6 +7,13 @@ export type Methods = {
 	'experiment.execute': {params: ExecuteParams, result: Execution}
 	'experiment.record': {params: RecordParams, result: Step}
 	'experiment.download': {params: DownloadParams, result: FileContent}
+	'experiment.request': {params: Victim, result: Request}
+}
+
+export interface Attempt {
+	number: number
+	start: string
+	events: Array<string>
 }
 
 export interface Bar {
@@ -109,6 +116,13 @@ export interface Remark {
 	tone: string
 }
 
+export interface Request {
+	title: string
+	summary: Array<string>
+	attempts: Array<Attempt>
+	blockers: Array<number>
+}
+
 export interface Section {
 	title: string
 	charts: Array<Chart>
@@ -138,8 +152,7 @@ export interface Step {
 	view: View
 	stage: string
 	count: string
-	fractionBefore: number
-	fractionPerJob: number
+	fraction: number
 	link: string
 	command: string
 	reproduction?: Remark
@@ -170,6 +183,17 @@ export interface Value {
 	unsteady?: boolean
 	failed?: boolean
 	timelines?: string
+	worst?: Victim
+}
+
+export interface Victim {
+	spec: string
+	modelInexact: boolean
+	warmup: number
+	class: string
+	request: number
+	label: string
+	hints: Array<string>
 }
 
 export interface View {

@@ -1,16 +1,19 @@
 // A chart of horizontal bars, in groups.
 
 import {h} from '../lib/dom.js'
-import {maxNameLength, percent, seriesName, timelinesLink} from './series.js'
+import {maxNameLength, percent, seriesName, timelinesLink, valueText} from './series.js'
 
 /** @import {Bar, Chart, Tick} from './api.js' */
 
-/** @param {Chart} chart */
-export function barChart({groups, ticks}) {
+/**
+ * @param {Chart} chart
+ * @param {import('./series.js').OnVictim} onVictim
+ */
+export function barChart({groups, ticks}, onVictim) {
 	return h('div', {class: 'bars'},
 		groups.map(({label, timelines, bars}) => [
 			(label || timelines) && h('p', {class: 'group'}, label && h('b', {}, label), label && timelines && ' · ', timelinesLink(timelines)),
-			bars.map(bar => row(bar, ticks)),
+			bars.map(bar => row(bar, ticks, onVictim)),
 		]),
 		h('div', {class: 'axis', 'aria-hidden': true}, [ticks.at(0), ticks.length > 1 && ticks.at(-1)].map(tick => tick && h('span', {}, tick.label))),
 	)
@@ -19,8 +22,9 @@ export function barChart({groups, ticks}) {
 /**
  * @param {Bar} bar
  * @param {Tick[]} ticks
+ * @param {import('./series.js').OnVictim} onVictim
  */
-function row({series, value, pale}, ticks) {
+function row({series, value, pale}, ticks, onVictim) {
 	const {mark} = value
 	return h('div', {class: 'bar'},
 		h('span', {class: 'name'}, seriesName(series, value, series.title.length > maxNameLength)),
@@ -32,7 +36,7 @@ function row({series, value, pale}, ticks) {
 				[mark.low, mark.high].map(x => h('line', {x1: percent(x), x2: percent(x), y1: 8, y2: 16})),
 			),
 		),
-		h('b', {}, value.text),
+		h('b', {}, valueText(value, onVictim)),
 		h('span', {class: value.failed ? 'bad' : 'muted'}, value.half),
 	)
 }

@@ -1,7 +1,7 @@
 // A line chart with a cursor. It is drawn in percentages, so it takes any width while its text keeps its size.
 
 import {h} from '../lib/dom.js'
-import {maxNameLength, percent, seriesName, timelinesLink} from './series.js'
+import {percent, seriesName, timelinesLink, valueText} from './series.js'
 
 /** @import {Chart, Mark, Point, Series, SweepAxis, Value} from './api.js' */
 /** @typedef {{x: number, mark: Mark}} Vertex */
@@ -12,8 +12,9 @@ const maxMarkers = 25 // on one line
  * @param {Chart} chart
  * @param {SweepAxis} sweep
  * @param {import('./cursor.js').Cursor} sharedCursor
+ * @param {import('./series.js').OnVictim} onVictim
  */
-export function lineChart(chart, sweep, sharedCursor) {
+export function lineChart(chart, sweep, sharedCursor, onVictim) {
 	const {points, series} = sweep, cursor = sharedCursor.index(sweep)
 	const spoken = cursor >= 0 && `${points[cursor].label}: ${chart.lines.map((line, i) => `${series[i].title} ${line[cursor].text}`).join(', ')}`
 	const description = {'aria-label': `${chart.title} by ${sweep.title}`, 'aria-valuetext': spoken || undefined}
@@ -34,7 +35,7 @@ export function lineChart(chart, sweep, sharedCursor) {
 				h('text', {x: '50%', y: '100%', dy: 34}, sweep.title),
 			),
 		),
-		cursor >= 0 && readout(chart, sweep, cursor, freeCorner(segments.flat(), series)),
+		cursor >= 0 && readout(chart, sweep, cursor, onVictim),
 	)
 }
 
@@ -84,37 +85,20 @@ function pointMarker({mark, failed, unsteady}, point, {style, weak}) {
 }
 
 /**
- * Returns the CSS classes of a corner in which the readout covers no line, or "below" if there is none.
- * @param {Vertex[][]} segments
- * @param {Series[]} series
- */
-function freeCorner(segments, series) {
-	const longestName = Math.max(...series.map(({title, short}) => (title.length > maxNameLength ? short : title).length))
-	const width = (6.2 * longestName + 112) / 366, height = (16 * series.length + 24) / 170 // as fractions of a typical plot
-	const samples = segments.flatMap(segment => segment.flatMap((to, i) => {
-		const from = segment[i - 1] ?? to
-		return [.2, .4, .6, .8, 1].map(t => ({x: from.x + t * (to.x - from.x), y: from.mark.at + t * (to.mark.at - from.mark.at)}))
-	}))
-	const corners = [{top: true, left: true}, {top: false, left: true}, {top: true, left: false}, {top: false, left: false}]
-	const free = corners.find(({top, left}) => !samples.some(({x, y}) => (left ? x : 1 - x) < width && (top ? 1 - y : y) < height))
-	return free && width < .8 && height < .7 ? `${free.top ? 'top' : 'bottom'}-${free.left ? 'left' : 'right'}` : 'below'
-}
-
-/**
- * Lists the values at the cursor.
+ * Lists the values at the cursor. It stands below the chart, where it covers no data.
  * @param {Chart} chart
  * @param {SweepAxis} sweep
  * @param {number} cursor
- * @param {string} corner
+ * @param {import('./series.js').OnVictim} onVictim
  */
-function readout({lines}, {points, series}, cursor, corner) {
+function readout({lines}, {points, series}, cursor, onVictim) {
 	const {label, timelines} = points[cursor]
 	const row = (/** @type {Value} */ value, /** @type {Series} */ s) => h('tr', {},
-		h('th', {scope: 'row'}, seriesName(s, value, corner !== 'below' && s.title.length > maxNameLength)),
-		h('td', {}, value.text),
+		h('th', {scope: 'row'}, seriesName(s, value, false)),
+		h('td', {}, valueText(value, onVictim)),
 		h('td', {class: value.failed ? 'bad' : 'muted'}, value.half),
 	)
-	return h('div', {class: `readout ${corner}`},
+	return h('div', {class: 'readout'},
 		h('p', {}, `At ${label}`, timelines && ' · ', timelinesLink(timelines)),
 		h('table', {}, h('tbody', {}, lines.map((line, i) => row(line[cursor], series[i])))),
 	)

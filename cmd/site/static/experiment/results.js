@@ -17,13 +17,15 @@ const formats = ['svg', 'pdf', 'csv']
 export class Results {
 	#onChange
 	#onDownload
+	#onVictim
 	#pageIndex = 0
 	#cursor
 
-	/** @param {{onChange: () => void, onDownload: (file: string) => void}} handlers */
-	constructor({onChange, onDownload}) {
+	/** @param {{onChange: () => void, onDownload: (file: string) => void, onVictim: import('./series.js').OnVictim}} handlers */
+	constructor({onChange, onDownload, onVictim}) {
 		this.#onChange = onChange
 		this.#onDownload = onDownload
+		this.#onVictim = onVictim
 		this.#cursor = new Cursor(onChange)
 	}
 
@@ -38,10 +40,10 @@ export class Results {
 
 	/**
 	 * @param {Step | undefined} step
-	 * @param {{stale: boolean, status: Child}} state
+	 * @param {{stale: boolean, canExport: boolean, status: Child, history: Child}} state
 	 */
-	render(step, {stale, status}) {
-		if (!step) return h('header', {class: 'head'}, h('div', {}, h('h1', {}, 'Experiment'), status))
+	render(step, {stale, canExport, status, history}) {
+		if (!step) return [h('header', {class: 'head'}, h('div', {}, h('h1', {}, 'Experiment'), status)), h('div', {class: 'actions row'}, history)]
 		const {view} = step, page = this.#page(view)
 		return [
 			h('header', {class: 'head'},
@@ -52,7 +54,8 @@ export class Results {
 				),
 			),
 			h('div', {class: 'actions row'},
-				menu({label: ['Export', icon('down')], class: 'button', disabled: stale || !step.done},
+				history,
+				menu({label: ['Export', icon('down')], class: 'button', disabled: !canExport},
 					view.files.map(file => this.#downloadButton(file.name, file.label))),
 				shareButton(),
 			),
@@ -102,7 +105,7 @@ export class Results {
 		return charts.length > 0 && h('div', {class: 'charts'}, charts.map(chart => h('section', {class: 'card chart'},
 			h('header', {class: 'row'}, h('h2', {}, chart.title), h('small', {}, chart.unit), this.#saveMenu(chart)),
 			h('p', {class: done ? 'conclusion' : 'conclusion pending'}, done ? chart.conclusion : 'The conclusion follows when all runs have finished.'),
-			h('div', {}, this.#picture(chart, page), chart.footnotes.length > 0 && h('p', {class: 'note'}, chart.footnotes.join(' · '))),
+			h('div', {}, this.#picture(chart, page), footnotes(chart)),
 		)))
 	}
 
@@ -112,7 +115,7 @@ export class Results {
 	 */
 	#picture(chart, {sweep}) {
 		if (chart.svg) return h('div', {class: 'figure', innerHTML: chart.svg})
-		return sweep && chart.lines.length > 0 ? lineChart(chart, sweep, this.#cursor) : barChart(chart)
+		return sweep && chart.lines.length > 0 ? lineChart(chart, sweep, this.#cursor, this.#onVictim) : barChart(chart, this.#onVictim)
 	}
 
 	/** @param {Chart} chart */
@@ -139,6 +142,13 @@ export class Results {
  * @param {boolean} stale
  */
 const dimmable = (name, stale) => ({class: stale ? `${name} stale` : name, inert: stale})
+
+/** @param {Chart} chart */
+function footnotes(chart) {
+	const values = [...chart.lines.flat(), ...chart.groups.flatMap(group => group.bars.map(bar => bar.value))]
+	const texts = values.some(value => value.worst) ? ['Click a share to see its worst request', ...chart.footnotes] : chart.footnotes
+	return texts.length > 0 && h('p', {class: 'note'}, texts.join(' · '))
+}
 
 /**
  * Says how the values were measured and checked.

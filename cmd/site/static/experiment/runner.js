@@ -68,7 +68,7 @@ export class ExperimentRunner {
 	 * @param {(step: Step) => void} onStep
 	 * @param {Required<CallOptions>} options
 	 */
-	async #runBatch({jobs, fractionBefore, fractionPerJob}, known, pool, onStep, {signal, onProgress}) {
+	async #runBatch({jobs}, known, pool, onStep, {signal, onProgress}) {
 		/** @type {FinishedJob[]} results that the coordinator has not received yet */
 		const unsent = []
 		const missing = jobs.filter(({index}, i) => {
@@ -76,11 +76,9 @@ export class ExperimentRunner {
 			if (result) unsent.push({index, result})
 			return !result
 		})
-		const fractions = jobs.map(() => 0) // of each job
-		for (const {index} of unsent) fractions[index] = 1
+		onProgress({phase: 'run', fraction: 0}) // The steps have the progress.
 		const executed = pool.forEach(missing, async ({index, job}, worker) => {
-			const {result} = await worker.call('experiment.execute', {job}, {signal, onProgress: ({fraction}) => { fractions[index] = fraction }})
-			fractions[index] = 1
+			const {result} = await worker.call('experiment.execute', {job}, {signal})
 			this.#cache.set(job, result)
 			unsent.push({index, result})
 		})
@@ -88,7 +86,6 @@ export class ExperimentRunner {
 			await Promise.race([executed, new Promise(resolve => setTimeout(resolve, pauseMs))])
 			signal.throwIfAborted()
 			const began = performance.now()
-			onProgress({phase: 'run', fraction: fractionBefore + fractionPerJob * fractions.reduce((sum, fraction) => sum + fraction)})
 			if (unsent.length > 0) {
 				const step = await this.#coordinator.call('experiment.record', {results: takeResults(unsent)})
 				signal.throwIfAborted()

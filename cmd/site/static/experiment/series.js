@@ -1,9 +1,10 @@
 // What line charts and bar charts show alike.
 
-import {marker} from '../lib/components.js'
+import {linkButton, marker} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 
-/** @import {Series, Value} from './api.js' */
+/** @import {Series, Value, Victim} from './api.js' */
+/** @typedef {(victim: Victim) => void} OnVictim */
 
 /** A longer name leaves too little room for the data. */
 export const maxNameLength = 20
@@ -18,6 +19,13 @@ export function seriesName({title, short, style}, {timelines}, abbreviate) {
 	const name = title === short ? title : [!abbreviate && h('span', {class: 'long'}, title), h('abbr', {class: abbreviate ? undefined : 'short', title}, short)]
 	return [marker(style), timelines ? h('a', {href: `#${timelines}`, title: 'Show its timelines'}, name) : name]
 }
+
+/**
+ * The text of a value. A starved share opens its worst request.
+ * @param {Value} value
+ * @param {OnVictim} onVictim
+ */
+export const valueText = ({text, worst}, onVictim) => worst ? linkButton(text, () => onVictim(worst), `${text} starved: show the worst request`) : text
 
 /** @param {string} [link] */
 export const timelinesLink = link => link && h('a', {href: `#${link}`}, 'timelines')

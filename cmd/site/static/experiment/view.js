@@ -8,7 +8,9 @@ import {Link} from '../lib/link.js'
 import {Memo} from '../lib/session.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Form} from './form.js'
+import {History} from './history.js'
 import {Results} from './results.js'
+import {WorstRequestDialog} from './worstrequest.js'
 
 /** @import {Start, Step} from './api.js' */
 /** @import {Router, View} from '../main.js' */
@@ -35,7 +37,9 @@ class ExperimentView {
 	#router
 	#runner = new ExperimentRunner()
 	#form = new Form({settings, onChange: () => this.#edit(), onRun: () => this.#submit()})
-	#results = new Results({onChange: () => this.#draw(), onDownload: file => this.#download(file)})
+	#results = new Results({onChange: () => this.#draw(), onDownload: file => this.#download(file), onVictim: victim => this.#worst.open(victim)})
+	#worst = new WorstRequestDialog(() => this.#draw())
+	#history = new History(() => this.#draw())
 	/** @type {Task<Step>} */
 	#experiment = new Task(() => this.#draw())
 	/** @type {Task<void>} */
@@ -63,6 +67,7 @@ class ExperimentView {
 
 	/** @param {Link} link */
 	open(link) {
+		this.#worst.close()
 		const draft = this.#draft.get()
 		if (draft?.link !== String(link)) {
 			this.#openAndRun(link)
@@ -73,6 +78,11 @@ class ExperimentView {
 		this.#form.open(link)
 		this.#addressIsDraft = true
 		this.#edit()
+	}
+
+	/** @param {boolean} visible */
+	setVisible(visible) {
+		if (!visible) this.#worst.close()
 	}
 
 	/** @param {Link} link */
@@ -123,6 +133,7 @@ class ExperimentView {
 		this.#export.set(undefined)
 		if (first?.done) {
 			this.#results.reset()
+			this.#history.add(link, first)
 			this.#experiment.set(first)
 			return
 		}
@@ -131,6 +142,7 @@ class ExperimentView {
 			options.signal.throwIfAborted()
 			this.#link = new Link(last.link)
 			if (!this.#addressIsDraft) this.#router.replace(this.#link)
+			this.#history.add(this.#link, last)
 			this.#show(last)
 			return last
 		})
@@ -161,8 +173,14 @@ class ExperimentView {
 				panelShortcut('Settings'),
 				edited && step && h('p', {class: 'notice', role: 'status'},
 					'The settings have changed, so these results are out of date. ', linkButton('Run the new settings', () => this.#submit())),
-				this.#results.render(step, {stale: edited || !this.#stepIsCurrent, status: this.#status()}),
+				this.#results.render(step, {
+					stale: edited || !this.#stepIsCurrent,
+					canExport: this.#stepIsCurrent && state === 'done',
+					status: this.#status(),
+					history: this.#history.render(step?.command),
+				}),
 				h('div', {class: 'export-status'}, taskStatus(this.#export, 'Preparing the file')),
+				this.#worst.render(),
 			),
 			// The next action after a change is to run it, even if the last experiment has not ended.
 			this.#form.render({running: state === 'running' && !edited, onStop: () => this.#experiment.cancel()}),
@@ -181,8 +199,8 @@ class ExperimentView {
 		if (task.state === 'running' && task.progress?.phase === 'run' && step && !step.done) {
 			return h('div', {class: 'status running'},
 				h('span', {}, h('span', {role: 'status'}, step.stage), `: ${step.count}`),
-				step.fractionPerJob > 0
-					? h('progress', {'aria-label': step.stage, max: 1, value: task.progress.fraction})
+				step.fraction > 0
+					? h('progress', {'aria-label': step.stage, max: 1, value: step.fraction})
 					: h('progress', {'aria-label': step.stage, key: 'indeterminate'}),
 				linkButton('Stop', () => task.cancel()),
 			)

@@ -4,19 +4,26 @@
 const prefix = `interleave ${new URL('.', document.baseURI).pathname} `
 
 /**
- * Memo is one value in the tab's session storage. If the browser forbids that, it stays undefined.
+ * Memo is one value in the browser's storage. If the browser forbids that, it stays undefined.
  * @template Value must survive a conversion to JSON
  */
 export class Memo {
 	#key
+	#storage
 
-	/** @param {string} name */
-	constructor(name) { this.#key = prefix + name }
+	/**
+	 * @param {string} name
+	 * @param {'sessionStorage' | 'localStorage'} storage the latter outlasts the tab
+	 */
+	constructor(name, storage = 'sessionStorage') {
+		this.#key = prefix + name
+		this.#storage = storage
+	}
 
 	/** @returns {Value | undefined} */
 	get() {
 		try {
-			return JSON.parse(sessionStorage.getItem(this.#key) ?? 'null') ?? undefined
+			return JSON.parse(window[this.#storage].getItem(this.#key) ?? 'null') ?? undefined
 		} catch {
 			return undefined
 		}
@@ -25,7 +32,7 @@ export class Memo {
 	/** @param {Value | undefined} value */
 	set(value) {
 		try {
-			sessionStorage.setItem(this.#key, JSON.stringify(value ?? null))
+			window[this.#storage].setItem(this.#key, JSON.stringify(value ?? null))
 		} catch {
 			// The page works without it.
 		}

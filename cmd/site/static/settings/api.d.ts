@@ -14,6 +14,7 @@ export interface Catalog {
 	tasks: Array<Task>
 	objectives: Array<Objective>
 	common: Array<string>
+	shortAndLong: Preset
 }
 
 export interface Choice {
@@ -59,6 +60,12 @@ export interface Objective {
 
 export interface Parameter {
 	example: string
+	help: string
+}
+
+export interface Preset {
+	value: string
+	label: string
 	help: string
 }
 

@@ -15,7 +15,7 @@ export const sections = fields => [
 	taskSection(fields),
 	protocolSection(fields),
 	fields.plan.isComparison ? varySection(fields) : searchSections(fields),
-	groupSection(fields, 'Workload', fields.rows('workload'), loadRows(fields), fields.rows('keys', 'ops', 'read'), skewRows(fields)),
+	groupSection(fields, 'Workload', fields.rows('workload'), loadRows(fields), fields.rows('keys'), lengthRows(fields), fields.rows('read'), skewRows(fields)),
 	groupSection(fields, 'Cluster', fields.rows('shards', 'replicas', 'network')),
 	otherSection(fields),
 ]
@@ -47,10 +47,15 @@ function varySection(fields) {
 	const {plan, settings} = fields, {varied, variables} = plan
 	const option = (/** @type {Setting} */ {name, label}) => h('option', {value: name}, label)
 	const isCommon = (/** @type {Setting} */ {name}) => settings.catalog.common.includes(name)
-	const groups = Map.groupBy(variables.filter(setting => !isCommon(setting)), setting => setting.group)
+	const isListedByGroup = (/** @type {Setting} */ setting) => !isCommon(setting) && (plan.listsAllVariables || setting === varied)
+	const groups = Map.groupBy(variables.filter(isListedByGroup), setting => setting.group)
+	const toggleAll = () => {
+		plan.listsAllVariables = !plan.listsAllVariables
+		settings.redraw()
+	}
 	const setRuns = withValue(text => { plan.runs = Math.max(1, Math.round(Number(text))) })
 	return h('section', {key: 'vary'},
-		h('h2', {}, h('label', {for: 'form-varied'}, 'Vary')),
+		h('h2', {}, h('label', {for: 'form-varied'}, 'Vary'), linkButton(plan.listsAllVariables ? 'List the usual settings' : 'List all settings', toggleAll)),
 		h('select', {id: 'form-varied', value: varied?.name ?? '', onchange: withValue(name => plan.vary(settings.find(name)))},
 			variables.filter(isCommon).map(option),
 			h('option', {value: ''}, 'Nothing'),
@@ -123,6 +128,25 @@ function limitRow(fields) {
 	const shown = limit.replace(/\s*ms$/, '')
 	const input = textInput(shown, set, props, shown.endsWith('s') ? undefined : 'ms')
 	return [h('label', {for: props.id}, 'p99 latency limit'), input, fields.claim('subject-to')]
+}
+
+/**
+ * The number of operations, or the preset of classes that have their own.
+ * @param {Fields} fields
+ */
+function lengthRows(fields) {
+	const {link, plan, settings} = fields, classes = settings.get('classes'), ops = settings.get('ops')
+	if (!settings.applies(link, classes) || plan.varied === classes) return fields.rows('ops')
+	const {value, label, help} = settings.catalog.shortAndLong, isChosen = link.getAll('classes').join() === value
+	const choose = (/** @type {boolean} */ checked) => {
+		if (plan.varied === ops) plan.vary(undefined)
+		plan.set(ops, [])
+		plan.set(classes, checked ? [value] : [])
+	}
+	return [
+		checkbox(isChosen, choose, {id: 'form-short-and-long'}, label),
+		isChosen ? [h('p', {class: 'note preset'}, help), fields.claim('classes')] : fields.rows('ops'),
+	]
 }
 
 /**

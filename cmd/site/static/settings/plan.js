@@ -16,6 +16,8 @@ export class Plan {
 	varied
 	/** @type {string[]} the protocols that have a checkbox */
 	listed = []
+	/** Vary lists every setting, instead of the usual ones. */
+	listsAllVariables = false
 
 	#settings
 	/** @type {string[] | undefined} the values that the varied setting had before it was varied */

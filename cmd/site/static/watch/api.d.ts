@@ -202,6 +202,7 @@ export interface Reading {
 	text: string
 	unit: string
 	detail: string
+	worst?: number
 }
 
 export interface Request {

@@ -45,7 +45,7 @@ export function card(run, context) {
 			run.meetsGoal !== undefined && h('p', {class: run.meetsGoal ? 'good' : 'bad'}, run.meetsGoal ? '✓ Goal met' : '✗ Goal not met'),
 			!stale && outcome?.failure && h('p', {class: 'bad'}, `Failed. ${sentence(outcome.failure)}`),
 		),
-		h('div', {}, readings(run, context.runs, context.disclosure), !stale && !context.disclosure.concealed && findings(run, name, context)),
+		h('div', {}, readings(run, context), !stale && !context.disclosure.concealed && findings(run, name, context)),
 		h('div', {class: 'timeline'},
 			h('div', {class: staleRecording && 'stale', inert: staleRecording}, recording && axis
 				? timeline(recording, axis, `Timeline of the clients: ${name}`, {highlight, onSelect, onHover: context.onHover})
@@ -68,7 +68,7 @@ function findings(run, name, {onSelect}) {
 	const all = run.outcome?.findings ?? []
 	return all.length > 0 && h('ul', {class: 'findings'}, all.map(({title, text, isBad, example}) => h('li', {class: isBad && 'bad'},
 		h('b', {}, `${title}: `), text, ' ',
-		example !== undefined && linkButton('Example', () => onSelect(run, {request: example, tick: 0}), `Example of a starved request: ${name}`),
+		example !== undefined && linkButton('Worst request', () => onSelect(run, {request: example, tick: 0}), `Worst request: ${name}`),
 	)))
 }
 

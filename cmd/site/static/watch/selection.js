@@ -3,6 +3,7 @@
 import {icon, linkButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {Task, taskStatus} from '../lib/task.js'
+import {attemptsTable} from './attempts.js'
 import {conflictIn} from './bars.js'
 
 /**
@@ -83,12 +84,7 @@ export class Selection {
 				),
 				h('button', {type: 'button', class: 'button push', 'aria-label': 'Close the request', onclick: close}, icon('close')),
 			),
-			request && h('div', {class: 'attempts', tabindex: 0, role: 'group', 'aria-label': 'Attempts'}, h('table', {class: 'table'},
-				h('thead', {}, h('tr', {}, ['Attempt', 'Start', 'Events'].map(head => h('th', {scope: 'col'}, head)))),
-				h('tbody', {}, request.attempts.map(({number, start, events}) => h('tr', {},
-					h('th', {scope: 'row'}, number), h('td', {}, start), h('td', {}, events.map(event => h('p', {}, event))),
-				))),
-			)),
+			request && attemptsTable(request),
 			request && conflict && h('p', {class: 'row'},
 				h('small', {}, request.blockers.length > 0 && 'Dashed: the requests in its way'),
 				h('span', {class: 'push'}, linkButton('Open as a schedule', () => onInspect(conflict))),

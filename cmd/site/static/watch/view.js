@@ -186,7 +186,7 @@ class WatchView {
 			this.#heading(),
 			h('div', {class: 'card drive'}, slider(state.contention, theta => this.#setContention(theta)), this.#playback.render(sharedAxis(runs))),
 			this.#answer(),
-			scores(runs, tour.disclosure),
+			scores(context),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(showsUnfinished), !tour.active),
 			definitions(state.current?.summary?.starved),

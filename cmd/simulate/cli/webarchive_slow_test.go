@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 import (
@@ -64,9 +66,9 @@ func TestWebArchiveIsAnOutDirectory(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got, commandLine := unpackWebArchive(t, link)
 			want := t.TempDir()
-			same := append(strings.Fields(strings.ReplaceAll(commandLine, "'", ""))[1:], "--out", want)
+			same := append(words(t, commandLine)[1:], "--jobs", "1", "--out", want)
 			for _, args := range [][]string{{"verify", got}, same} {
-				if out, log, code := command(sim.Run, "", append(args, "--jobs", "1")...); code != 0 {
+				if out, log, code := command(sim.Run, "", args...); code != 0 {
 					t.Fatalf("%q: exit code %d\n%s%s", args, code, out, log)
 				}
 			}

@@ -1,0 +1,51 @@
+// The list of finished experiments. It has only their links, because the runner finds their runs among the saved results.
+
+import {icon} from '../lib/components.js'
+import {h} from '../lib/dom.js'
+import {Memo} from '../lib/session.js'
+import {menu} from './menu.js'
+
+/** @typedef {{link: string, heading: string, command: string}} Entry */
+
+const maxEntries = 50
+
+export class History {
+	/** @type {Memo<Entry[]>} */
+	#saved = new Memo('experiments', 'localStorage')
+	/** The newest comes first. */
+	#entries = this.#saved.get() ?? []
+	#onChange
+
+	/** @param {() => void} onChange */
+	constructor(onChange) { this.#onChange = onChange }
+
+	/**
+	 * Adds an experiment. One that was reopened keeps its place.
+	 * @param {import('../lib/link.js').Link} link
+	 * @param {import('./api.js').Step} last its last step
+	 */
+	add(link, {view, command}) {
+		const entries = this.#saved.get() ?? this.#entries // Another tab may have added some.
+		const entry = {link: String(link), heading: view.pages[0].heading, command}
+		const index = entries.findIndex(other => other.command === command)
+		this.#set(index < 0 ? [entry, ...entries].slice(0, maxEntries) : entries.with(index, entry))
+	}
+
+	/** @param {Entry[]} entries */
+	#set(entries) {
+		this.#entries = entries
+		this.#saved.set(entries)
+	}
+
+	/** @param {string | undefined} shown the command of the results on the page */
+	render(shown) {
+		const clear = () => {
+			this.#set([])
+			this.#onChange()
+		}
+		return menu({label: ['History', icon('down')], class: 'button history', disabled: this.#entries.length === 0}, [
+			this.#entries.map(({link, heading, command}) => h('a', {href: `#${link}`, 'aria-current': command === shown}, heading, h('small', {}, command))),
+			h('button', {type: 'button', onclick: clear}, 'Clear the history'),
+		])
+	}
+}
