@@ -70,7 +70,7 @@ func (a *archive) offerIn(o *outcome, digest string) {
 
 func (a *archive) files(ctx context.Context, o *outcome) (map[string]string, error) {
 	files, checksummed := map[string]string{}, map[string]string{}
-	for name, r := range a.runs {
+	for name, r := range a.runs { // order: each run is encoded alone
 		// A worker cannot read its executable, so this build ID has no hash.
 		text, err := store.EncodeRun(sim.Version+", web UI", r)
 		if err != nil {
