@@ -92,6 +92,8 @@ var wording = ranktext.Wording{Setting: func(setting, values string) string {
 	switch setting {
 	case "theta":
 		return "skew " + values
+	case "mpl":
+		return "MPL " + values
 	case "clients", "keys", "shards":
 		return prose.Counted(values, strings.TrimSuffix(setting, "s"))
 	default:
@@ -106,7 +108,9 @@ func (c *comparison) page(panel *panel) page {
 	for i, m := range mainMeasures {
 		conclusion := rank.Conclude(m.By, runs)
 		conclusions = append(conclusions, conclusion)
-		sentences := append(ranktext.Strings(wording.Conclusion(conclusion)), wording.BestValues(conclusion.Optima())...)
+		// Only the first chart says why there is no best value, which is usually the same for all.
+		optima := slices.DeleteFunc(conclusion.Optima(), func(o rank.Optimum) bool { return i > 0 && o.Outcome != rank.Decided })
+		sentences := append(ranktext.Strings(wording.Conclusion(conclusion)), wording.BestValues(optima)...)
 		if m == starvation {
 			sentences = append(sentences, ranktext.WhoStarves(conclusion.Comparison)...)
 		}
