@@ -5,11 +5,14 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/shell"
+	"interleave/internal/base/units"
 	"interleave/internal/render/caption"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
+	"interleave/reports/result"
 )
 
 // Description returns the caption that goes with Figure. It is part of the simulator's implementation.
@@ -30,8 +33,31 @@ func (c *Chart) Description() caption.Caption {
 	if settings = slices.DeleteFunc(settings, func(text string) bool { return text == "" }); len(settings) > 0 {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
 	}
-	d.Sentences = slices.Concat(d.Sentences, c.Explanations(), c.remarks)
+	d.Sentences = slices.Concat(d.Sentences, c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
+}
+
+// starvation defines the starved share if the chart shows it, with the range of the thresholds.
+func (s *subject) starvation() []string {
+	var thresholds []int64
+	for _, by := range s.metrics {
+		for _, scene := range s.scenes {
+			for i := range scene.Entries {
+				for _, k := range scene.Entries[i].Runs[0].Classes {
+					m := by.Metric()
+					shown := m.Name == result.StarvedMetric.Name && (m.Class == metric.All || m.Class == k.Name)
+					if shown && k.Starvation != nil && k.Starvation.Threshold != nil {
+						thresholds = append(thresholds, k.Starvation.Threshold.AfterNS)
+					}
+				}
+			}
+		}
+	}
+	if thresholds == nil {
+		return nil
+	}
+	ends := slices.Compact([]string{units.Time(slices.Min(thresholds)), units.Time(slices.Max(thresholds))})
+	return []string{"A request is starved if it is given up, or takes longer than the threshold of its class (" + strings.Join(ends, " to ") + ")"}
 }
 
 // against returns the words that follow the name of a metric to say what the panel's x-axis is.

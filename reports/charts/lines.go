@@ -13,10 +13,10 @@ import (
 
 // linePlot is a line chart.
 type linePlot struct {
-	x, y   axis
-	lines  []line
-	width  float64 // 0 means draw.Width
-	beyond float64 // the position of an infinite x
+	x, y  axis
+	lines []line
+	width float64      // 0 means draw.Width
+	swept *plot.XScale // it places the values that x cannot; nil unless x is a swept dimension
 }
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
@@ -94,6 +94,11 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 		x, y := p.at(at.x), p.y.At(at.y)
 		if at.half > 0 && !l.noMarkers {
 			c.Line("spread", x, p.y.At(at.y-at.half), x, p.y.At(at.y+at.half))
+			for _, end := range []float64{at.y - at.half, at.y + at.half} {
+				if p.y.From < end && end < p.y.To { // a bar that the axis cuts off has no cap
+					c.Line("spread", x-3, p.y.At(end), x+3, p.y.At(end))
+				}
+			}
 		}
 		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
@@ -117,7 +122,7 @@ func pointClass(serializable bool) string {
 // lines compares the protocols over the numeric values of a dimension.
 func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, float64) {
 	x, scale := p.xAxis(width)
-	out := linePlot{x: x, y: y, width: width, beyond: scale.Beyond}
+	out := linePlot{x: x, y: y, width: width, swept: &scale}
 	for _, protocol := range s.Protocols {
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name), noLine: s.predictions.isMeasured(protocol.Name)}
 		begins := true
@@ -139,30 +144,37 @@ func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, 
 	}
 	c, height := out.draw(s)
 	if last := p.xs[len(p.xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
-		drawBeyond(c, scale, last.Tick())
+		text := last.Tick()
+		if draw.TextWidth(text+x.label(scale.To))/2 > scale.Beyond-scale.End {
+			text = "∞"
+		}
+		drawBeyond(c, scale.End, scale.Beyond, text)
+	}
+	if scale.Zero < scale.Start {
+		drawBeyond(c, scale.Start, scale.Zero, "0")
 	}
 	return c, height
 }
 
-// drawBeyond labels the position of an unlimited value, and breaks the axis before it.
-func drawBeyond(c *draw.Canvas, s plot.XScale, label string) {
-	gap := (s.End + s.Beyond) / 2
+// drawBeyond labels the position of a value that lies beyond an end of the scale, and breaks the axis between them.
+func drawBeyond(c *draw.Canvas, end, at float64, label string) {
+	gap := (end + at) / 2
 	var marks draw.Path
-	marks.Move(s.Beyond, plotBottom)
-	marks.Line(s.Beyond, plotBottom+4)
+	marks.Move(at, plotBottom)
+	marks.Line(at, plotBottom+4)
 	for _, x := range []float64{gap - 2, gap + 2} {
 		marks.Move(x-2, plotBottom+4)
 		marks.Line(x+2, plotBottom-4)
 	}
 	c.Box("hollow", gap-2, plotBottom-1, 4, 2)
 	c.Path("axis", marks)
-	c.Text("mark", s.Beyond, plotBottom+17, draw.Middle, label)
+	c.Text("mark", at, plotBottom+17, draw.Middle, label)
 }
 
 // at returns the position of an x.
 func (p *linePlot) at(x float64) float64 {
-	if math.IsInf(x, 1) {
-		return p.beyond
+	if p.swept != nil {
+		return p.swept.Place(x)
 	}
 	return p.x.At(x)
 }

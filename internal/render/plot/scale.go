@@ -85,19 +85,31 @@ func (e *Extent) Scale(unit metric.Unit, lines bool, steps, start, end float64) 
 type XScale struct {
 	*draw.Scale
 	Beyond float64 // the position of such a value
+	Zero   float64 // the position of 0 if the scale is logarithmic, which is before its start
 }
 
 // Of returns the position of a value.
-func (s XScale) Of(v dimension.Value) float64 {
-	if x := v.Position().Magnitude; !math.IsInf(x, 1) {
+func (s XScale) Of(v dimension.Value) float64 { return s.Place(v.Position().Magnitude) }
+
+// Place returns the position of a magnitude.
+func (s XScale) Place(x float64) float64 {
+	switch {
+	case math.IsInf(x, 1):
+		return s.Beyond
+	case x == 0 && s.Logarithmic:
+		return s.Zero
+	default:
 		return s.At(x)
 	}
-	return s.Beyond
 }
 
 // NewXScale returns the scale for the ascending values of a line, with a tick at each.
 func NewXScale(xs []dimension.Value, start, end float64) XScale {
-	at, beyond := magnitudes(xs), end
+	const crowded = 100 // over this range, a linear axis would put most values on top of 0
+	at, zero, beyond := magnitudes(xs), start, end
+	if len(at) > 2 && at[0] == 0 && at[len(at)-1] >= crowded*at[1] && logarithmic(xs[1:]) {
+		xs, at, start = xs[1:], at[1:], start+(end-start)/5
+	}
 	if len(at) < len(xs) {
 		const gap, margin = 0.27, 0.06 // as fractions of the axis; the label is wider than a number
 		beyond, end = end-float64(margin*(end-start)), end-float64(gap*(end-start))
@@ -106,7 +118,7 @@ func NewXScale(xs []dimension.Value, start, end float64) XScale {
 	if s.From == s.To { // A scale needs a range.
 		s.To += max(math.Abs(s.To), 1)
 	}
-	return XScale{s, beyond}
+	return XScale{s, beyond, zero}
 }
 
 // magnitudes returns the finite magnitudes of values.
