@@ -286,7 +286,7 @@ func clientFields() []Field {
 		}, func(r *Run) *bool { return &r.DedicatedClients }),
 		intField(Field{
 			Name: "mpl", Group: groupClients, alternatives: otherLimits, Max: maxClients, load: true,
-			help: message.Sprintf("multiprogramming level: maximum requests admitted concurrently; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),
+			help: message.Sprintf("multiprogramming level, or admission limit: maximum concurrent requests; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
 			Name: "mpl-keep", Group: groupClients, alternatives: usualValues, load: true,

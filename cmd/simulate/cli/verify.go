@@ -1,6 +1,9 @@
 package cli
 
 import (
+	"os"
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"interleave/internal/experiment/outfiles"
@@ -62,6 +65,9 @@ func (cmd *verifyCommand) run(c *cobra.Command, args []string) error {
 	if len(args) == 1 {
 		if cmd.settings.file != "" || len(cmd.settings.given) > 0 || c.Flags().Changed("runs") {
 			return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with stored results", args[0])
+		}
+		if info, err := os.Stat(args[0]); err == nil && !info.IsDir() && strings.HasSuffix(args[0], ".zip") {
+			return badf("verify: %s is an archive: want the directory in it, so unpack it first", args[0])
 		}
 		return cmd.verifier().Stored(c.Context(), args[0])
 	}

@@ -62,7 +62,7 @@ func (m Metric) MinCommits() uint64 {
 // FormatUndefined returns the text for a value that is undefined, with the reason if the metric has only one.
 func (m Metric) FormatUndefined() string {
 	if m.Name == Makespan {
-		return "undefined (the window does not cover a whole finite workload)"
+		return "undefined (a warm-up, or a limit on the requests or the duration, cut the workload short)"
 	}
 	if m.Name == "starved" {
 		return "undefined (no requests, or too short a run)"

@@ -100,7 +100,9 @@ func TestRunWithoutIsolationAsAnUpperBound(t *testing.T) {
 		}
 	}
 	mix := func(n uint64) option {
-		return func(r *result.Result) { r.Classes = []result.Class{{Name: "long", Committed: n}, {Name: "short", Committed: 1000 - n}} }
+		return func(r *result.Result) {
+			r.Classes = []result.Class{{Name: "long", Committed: n}, {Name: "short", Committed: 1000 - n}}
+		}
 	}
 	check(Bounded, run("a", 1, failing(300)), failing(373))
 	check(OtherWork, run("a", 1, failing(300)), failing(374))

@@ -64,6 +64,11 @@ type Optimum struct {
 	AtEdge bool
 }
 
+// Close reports whether all of Tied differ only negligibly from Top. Otherwise more data may tell them apart.
+func (o *Optimum) Close() bool {
+	return !slices.ContainsFunc(o.Tied, func(v Variant) bool { return o.Top.Differs(&v) })
+}
+
 // Optima returns the optimum of each row under each set of conditions. It returns nil if only conditions are swept.
 func (c *Comparison) Optima() (all []Optimum) {
 	if params := dimension.ProtocolParams(c.Set); params != nil {
@@ -90,6 +95,9 @@ func (c *Comparison) Optima() (all []Optimum) {
 func (s *Sweep) endsAt(value dimension.Value) bool {
 	at := value.Position()
 	hasLower, hasHigher := at.Magnitude == 0 || at.Magnitude == 1, value.Unlimited()
+	if given := s.Variants[len(s.Variants)-1].Runs[0].Settings(); value.Setting == "mpl" && at.Magnitude >= float64(given.Clients) {
+		hasHigher = true // it admits every client already
+	}
 	for _, v := range s.Variants {
 		for _, other := range v.Point {
 			if other.Dimension() == value.Dimension() && other.Numeric() {

@@ -20,8 +20,15 @@ func TestOptima(t *testing.T) {
 		run("a mpl=2", 10), run("a mpl=4", 30), run("a mpl=8", 29), run("a mpl=16", 90, livelocked),
 		run("b mpl=2", 10), run("b mpl=4", 20), run("b mpl=8", 30), run("b mpl=16", 40),
 	}
-	want(t, "a[]: mpl 4 [mpl 8] false; b[]: mpl 16 [] true;", optima(ByThroughput, runs...)...)
+	want(t, "a[]: mpl 4 [mpl 8] false; b[]: mpl 16 [] false;", optima(ByThroughput, runs...)...) // there are 10 clients
 	want(t, "a[]: mpl 2 [] true; b[]: mpl 2 [] true;", optima(ByP99, runs...)...)
+}
+
+func TestNoiseIsNotATie(t *testing.T) {
+	isClose := func(second float64) bool {
+		return compare(run("a mpl=2", 100, within(50)), run("a mpl=4", second)).Optima()[0].Close()
+	}
+	want(t, "true false", isClose(99), isClose(60))
 }
 
 func TestNothingLiesBeyondOneOrUnlimited(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
+	"interleave/internal/base/webcore"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
@@ -111,6 +112,9 @@ func (t *conclusionText) soleLeads() []Sentence {
 		clause := t.wording.names(l.Leaders)
 		if i == 0 {
 			clause = clause.add(" has the " + Superlative(t.By))
+			if !webcore.Enabled && t.opening == "" && t.Swept != nil && t.Optima() != nil {
+				clause = clause.add(" of the " + t.rivals()) // or "highest at mpl 8" would read as its best value
+			}
 		}
 		clause = clause.add(t.places.where(l.Standings))
 		switch margin := largestMarginText(l); {

@@ -76,7 +76,7 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 500, 100), run("2pl", 16, 500, 100), run("to", 16, 800, 300)},
-			"Timestamp ordering has the highest throughput at 16 clients, by 1.6×. At 8, the protocols tie.",
+			"Timestamp ordering has the highest throughput of the protocols at 16 clients, by 1.6×. At 8, the protocols tie.",
 			"At 16 clients, the best protocol depends on the metric",
 		},
 		{
@@ -91,7 +91,7 @@ func TestConclusionAndOverall(t *testing.T) {
 				run("etcd", 16, 900, 100), run("calvin", 16, 600, 900, unstable), run("silo", 16, 500, 900, unstable),
 				run("etcd", 32, 900, 900, unstable), run("calvin", 32, 600, 900, unstable), run("silo", 32, 500, 900, unstable),
 			},
-			"etcd has the highest throughput at 16 clients. At 8, the protocols tie. " +
+			"etcd has the highest throughput of the protocols at 16 clients. At 8, the protocols tie. " +
 				"Calvin and Silo do not sustain the load from 16 on, and etcd at 32.",
 			"etcd is the only clear leader, in throughput and p99 latency",
 		},

@@ -34,6 +34,8 @@ func (w Wording) optimum(o *rank.Optimum) string {
 	switch {
 	case o.Outcome == rank.Unranked, o.Outcome == rank.Uncontested:
 		return "no two of the values can be ranked"
+	case o.Outcome == rank.Unlike && o.Top.Runs[0].Settings().DedicatedClients:
+		return "no value is best for all classes, so rank by the metric of one"
 	case o.Outcome == rank.Unlike:
 		return "no value is best, because they lead to different work"
 	case o.Outcome == rank.Untested:
@@ -42,6 +44,8 @@ func (w Wording) optimum(o *rank.Optimum) string {
 		return "no value has a significant lead"
 	case o.Tied == nil:
 		return top + " is best" + value + edge
+	case !o.Close():
+		return top + " is best" + value + edge + ", but not significantly better than " + w.tied(o.Tied)
 	default:
 		return top + " is best" + value + edge + ", and ties with " + w.tied(o.Tied)
 	}
@@ -82,6 +86,7 @@ func caveatsBetweenValues(optima []rank.Optimum) (all caveat.List) {
 		for _, c := range o.Caveats(len(optima)) {
 			if c.Rival != "" {
 				c.Side, c.Scope = o.Row.PlainName, PointTitle(slices.Concat(o.Values, o.Variant(c.Side).Point))
+				c.Rival = o.Row.PlainName + " (" + c.Rival + ")"
 				all = append(all, c)
 			}
 		}
