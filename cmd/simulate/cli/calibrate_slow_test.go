@@ -36,8 +36,8 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	if math.Abs(r.Fitted["cpu"]-2) > 0.05 || !r.Rows[0].UsedForFit || r.Rows[3].UsedForFit || r.Accuracy["throughput"].Rows != 1 {
 		t.Errorf("got %+v", r)
 	}
-	if files, _ := filepath.Glob("fitted/*.*"); len(files) != 7 {
-		t.Errorf("want one spec, the request, the JSON, the checksums and a figure in three formats, got %v", files)
+	if files, _ := filepath.Glob("fitted/*.*"); len(files) != 8 {
+		t.Errorf("want one spec, the request, the JSON, the checksums, the captions and a figure in three formats, got %v", files)
 	}
 	var n atomic.Int64
 	if _, errs, code := command(counted(&n), "", words(t, line+" --fit cpu")...); code != exitOK || n.Load() != 0 {
