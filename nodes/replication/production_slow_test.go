@@ -288,6 +288,9 @@ func TestModelPredictsTheLibraryInProduction(t *testing.T) {
 			requests: min(500*c.clients, 20_000), latency: rng.Lognormal(c.latency, 0.1), sync: rng.Lognormal(c.sync, 0.3),
 			blocking: true, maxInFlight: c.inFlight, quorum: true,
 		}
+		if c.reader { // There is one read for about ten writes, and its latency varies far more.
+			sc.requests *= 20
+		}
 		wantWrite, wantRead := productionLatencies(t, sc)
 		relativeError := func(res raftResult) float64 {
 			if c.reader {
