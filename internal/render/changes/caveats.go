@@ -4,7 +4,10 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/input"
+	"interleave/internal/base/note"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/prose"
 )
 
 // Caveats returns the caveats of the changed configurations, other than those that are findings.
@@ -18,10 +21,22 @@ func (v View) Caveats() (all caveat.List) {
 // laterCaveats returns those that the introduction does not state.
 func (v View) laterCaveats() caveat.List { return v.Caveats().Without(caveat.ClientLimit) }
 
-// sentences words caveats without backquotes, because the sides have descriptions instead of names.
+// sentences words caveats without backquotes, because the sides have descriptions instead of names. The command that
+// compares takes no settings, so advice says where to change them.
 func (v View) sentences(caveats caveat.List) (all []string) {
-	for _, text := range caveattext.Sentences(caveats, v.Wording) {
-		all = append(all, strings.ReplaceAll(text, "`", ""))
+	for _, same := range caveats.ByKind() {
+		var advice []string
+		for _, change := range same[0].Advice.List() {
+			if change.Value != "" {
+				advice = append(advice, v.Suggest.Setting(change.Setting, change.Value))
+			}
+		}
+		same[0].Advice = note.Changes{}
+		text := strings.ReplaceAll(caveattext.Sentences(same, v.Wording)[0], "`", "")
+		if advice != nil {
+			text += " Use " + input.Printable(prose.JoinAnd(advice)) + "."
+		}
+		all = append(all, text)
 	}
 	return all
 }
