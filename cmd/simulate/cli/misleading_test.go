@@ -2,8 +2,11 @@ package cli
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
+	"interleave/internal/analysis/caveat"
+	"interleave/reports"
 	"interleave/sim"
 )
 
@@ -49,5 +52,25 @@ func TestAnswersPreventWrongConclusions(t *testing.T) {
 		if text := oneLine(out); code != exitOK || !regexp.MustCompile(c.want).MatchString(text) || regexp.MustCompile(c.not).MatchString(text) {
 			t.Errorf("%s: exit %d; want %q but not %q:\n%s%s", c.line, code, c.want, c.not, out, stderr)
 		}
+	}
+}
+
+func TestTuneNamesABetterValueThatShortRunsRejected(t *testing.T) {
+	for kind, named := range map[caveat.Kind]bool{caveat.TooShort: true, caveat.Unstable: false} {
+		e := caveatExample{flaw: func(r *reports.Result) {
+			if r.Settings().MPL == 8 {
+				r.Throughput *= 2
+				caveatExamples[kind].flaw(r)
+			}
+		}}
+		if out, stderr := e.run("tune --vary mpl=8 --budget 40"); strings.Contains(out, "mpl=8 may be better") != named {
+			t.Errorf("%s:\n%s%s", kind, out, stderr)
+		}
+	}
+}
+
+func TestVerifySaysToUnpackAnArchive(t *testing.T) {
+	if _, stderr, code := command(nil, "", "verify", saved(t, "experiment.zip", "PK\x03\x04")); code == exitOK || !strings.Contains(stderr, "unpack it") {
+		t.Errorf("exit %d: %s", code, stderr)
 	}
 }
