@@ -87,9 +87,10 @@ func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	return list
 }
 
-// WhyUnfinished explains a run in which no request finishes. It returns "" for other runs.
+// WhyUnfinished explains a run that is too short for any request to finish. It returns "" for other runs, including those
+// whose requests keep aborting, which have a caveat.
 func WhyUnfinished(r *result.Result) string {
-	if r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
+	if r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && len(r.NeverCommitted()) == 0 {
 		return "no request finished in the measurement window: the run is too short"
 	}
 	return ""
