@@ -127,6 +127,10 @@ func TestFewerWrites(t *testing.T) {
 	want(t, "fewer-writes long 7.9", Against(doing(7.9, 899), doing(10, 1000)))
 	want(t, "", Against(doing(8, 0), doing(10, 1000)))
 	want(t, "", Against(doing(1, 900), doing(10, 1000)))
+	repeated := doing(7.9, 899) // as in a damaged file
+	r := repeated.Runs[0]
+	r.Classes = []result.Class{r.Classes[0], r.Classes[0], r.Classes[1]}
+	want(t, "fewer-writes long 7.9", Against(repeated, doing(10, 1000)))
 }
 
 func TestABurstOnOneSeedIsNotOtherWork(t *testing.T) {

@@ -214,7 +214,11 @@ func (s Side) fewerWrites(rival Side) List {
 	for i := range own.Classes {
 		x := &own.Classes[i]
 		if y := other.Class(x.Name); y != nil && min(x.Committed, y.Committed) >= fewestCommits && x.OpsMean < fewerOperations*y.OpsMean {
-			return List{{Kind: FewerWrites, Group: classesOf(s)[i], Value: x.OpsMean, RivalValue: y.OpsMean}}
+			c := Caveat{Kind: FewerWrites, Value: x.OpsMean, RivalValue: y.OpsMean}
+			if len(own.Classes) > 1 {
+				c.Group = x.Name
+			}
+			return List{c}
 		}
 	}
 	return nil
