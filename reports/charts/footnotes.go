@@ -115,17 +115,13 @@ func (c *Chart) Footnotes() []string {
 
 // where restricts a footnote to the configurations in which its caveats hold, unless they hold in all.
 func where(caveats caveat.List, configurations int) string {
-	scopes := map[string]bool{}
-	for _, c := range caveats {
-		scopes[c.Scope] = true
-	}
-	switch {
-	case len(scopes) >= configurations:
+	switch scopes := caveats.ScopeCount(); {
+	case scopes >= configurations:
 		return ""
-	case len(scopes) == 1 && caveats[0].Scope != "":
+	case scopes == 1 && caveats[0].Scope != "":
 		return "; for " + caveats[0].Scope
 	default:
-		return "; in " + itoa(len(scopes)) + " of " + itoa(configurations) + " configurations"
+		return "; in " + itoa(scopes) + " of " + itoa(configurations) + " configurations"
 	}
 }
 

@@ -23,7 +23,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	o, kind := &cmd.output, kinds[0]
 	unfinished := store.CheckFinished(dir, kinds...)
 	_, runs, _ := store.SplitRuns(dir, nil)
-	forRuns := len(givenFlags(c, "metric", "require", "charts", "x", "panels", "relative-to", "y-scale", "figure-width")) > 0 || !o.format.isText()
+	forRuns := len(givenFlags(c, append([]string{"metric", "require", "charts"}, layoutNames...)...)) > 0 || !o.format.isText()
 	switch {
 	case kind == store.Calibration && runs != nil: // It shares the directory of a sweep, whose runs these are.
 	case unfinished != nil && runs == nil:

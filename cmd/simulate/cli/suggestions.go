@@ -21,14 +21,14 @@ import (
 
 // outputFlags are the flags of run that say what to do with its results. They mean something else, or nothing, to
 // another command.
-var outputFlags = []string{"out", "part", "html", "figures", "charts", "x", "panels", "relative-to", "y-scale", "figure-width", "format", "details", "require", "svg", "trace", "wall", "jobs"}
+var outputFlags = append([]string{"out", "part", "html", "figures", "charts", "format", "details", "require", "svg", "trace", "wall", "jobs"}, layoutNames...)
 
 // suggestions tells the renderers what the reader can add to this command line. runs are those of s.
 func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.Run) (context suggest.Context) {
 	if !cmd.output.format.isText() {
 		return context
 	}
-	if len(givenFlags(c, "metric", "require", "html", "figures", "trace", "x", "panels", "relative-to", "y-scale", "figure-width")) > 0 || historyFileOf(runs) != "" {
+	if len(givenFlags(c, append([]string{"metric", "require", "html", "figures", "trace"}, layoutNames...)...)) > 0 || historyFileOf(runs) != "" {
 		context.Refused = []string{"follow"} // See checkFollow and checkMetrics.
 	}
 	if !c.Flags().Changed("fault") {

@@ -84,7 +84,18 @@ func (l List) Without(kinds ...Kind) List {
 }
 
 // Has reports whether any caveat has one of the kinds.
-func (l List) Has(kinds ...Kind) bool { return len(l.Only(kinds...)) > 0 }
+func (l List) Has(kinds ...Kind) bool {
+	return slices.ContainsFunc(l, func(c Caveat) bool { return slices.Contains(kinds, c.Kind) })
+}
+
+// ScopeCount returns the number of different scopes of the caveats.
+func (l List) ScopeCount() int {
+	scopes := map[string]bool{}
+	for _, c := range l {
+		scopes[c.Scope] = true
+	}
+	return len(scopes)
+}
 
 // In returns the caveats with the given Scope.
 func (l List) In(scope string) List {

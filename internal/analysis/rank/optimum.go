@@ -64,8 +64,8 @@ type Optimum struct {
 	AtEdge bool
 }
 
-// Close reports whether all of Tied differ only negligibly from Top. Otherwise more data may tell them apart.
-func (o *Optimum) Close() bool {
+// IsTie reports whether all of Tied differ only negligibly from Top. Otherwise more data may tell them apart.
+func (o *Optimum) IsTie() bool {
 	return !slices.ContainsFunc(o.Tied, func(v Variant) bool { return o.Top.Differs(&v) })
 }
 

@@ -25,10 +25,10 @@ func TestOptima(t *testing.T) {
 }
 
 func TestNoiseIsNotATie(t *testing.T) {
-	isClose := func(second float64) bool {
-		return compare(run("a mpl=2", 100, within(50)), run("a mpl=4", second)).Optima()[0].Close()
+	isTie := func(second float64) bool {
+		return compare(run("a mpl=2", 100, within(50)), run("a mpl=4", second)).Optima()[0].IsTie()
 	}
-	want(t, "true false", isClose(99), isClose(60))
+	want(t, "true false", isTie(99), isTie(60))
 }
 
 func TestNothingLiesBeyondOneOrUnlimited(t *testing.T) {

@@ -102,12 +102,8 @@ func others(same caveat.List) string {
 			items = append(items, prose.Quoted(name)+groupOf(same, name, same[0].Group))
 		}
 	}
-	scopes := map[string]bool{}
-	for _, c := range same {
-		scopes[c.Scope] = true
-	}
-	if len(scopes) > 1 {
-		items = append(items, prose.Counted(strconv.Itoa(len(scopes)-1), "more configuration"))
+	if scopes := same.ScopeCount(); scopes > 1 {
+		items = append(items, prose.Counted(strconv.Itoa(scopes-1), "more configuration"))
 	}
 	if items == nil {
 		return ""

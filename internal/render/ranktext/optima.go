@@ -44,7 +44,7 @@ func (w Wording) optimum(o *rank.Optimum) string {
 		return "no value has a significant lead"
 	case o.Tied == nil:
 		return top + " is best" + value + edge
-	case !o.Close():
+	case !o.IsTie():
 		return top + " is best" + value + edge + ", but not significantly better than " + w.tied(o.Tied)
 	default:
 		return top + " is best" + value + edge + ", and ties with " + w.tied(o.Tied)

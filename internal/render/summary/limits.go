@@ -42,15 +42,19 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	var atLimits []*result.Result
-	for _, l := range s.Limits {
-		atLimits = append(atLimits, l.nearest()...)
-	}
-	notes := (&runtext.Writer{Set: sc.With(atLimits), Printer: p}).DecisiveNotes()
+	notes := (&runtext.Writer{Set: sc.With(s.atLimits()), Printer: p}).DecisiveNotes()
 	notes = slices.DeleteFunc(notes, func(n result.Note) bool { return n.Category == note.Replication })
 	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
 		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(append(notes, runset.LibraryShare(sc.Results)...))...)),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
+}
+
+// atLimits returns the runs that stand for the limits.
+func (s *LoadSearch) atLimits() (runs []*result.Result) {
+	for _, l := range s.Limits {
+		runs = append(runs, l.nearest()...)
+	}
+	return runs
 }
 
 // nearest returns the runs at the limit or, if no load was carried, at the lowest load.
@@ -71,13 +75,11 @@ func (s *LoadSearch) Table(width int) string {
 	all := runtext.Writer{Set: runset.New(s.Runs, "seed", limits[0].Load)}
 	g := all.Table("highest load", "throughput", "next load", "result at next load")
 	g.Prose = 1
-	var atLimits []*result.Result
 	for i := range limits {
 		l := &limits[i]
-		atLimits = append(atLimits, l.nearest()...)
 		g.Add(append(all.QualifiedLabel(l.nearest()[0]), limitCells(l, s.Until)...)...)
 	}
-	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, atLimits).Conclusion())
+	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, s.atLimits()).Conclusion())
 	return p.Sentences(caveattext.Sentences(caveats.Only(caveat.ClientLimit), nil)) + title + g.Text(width) +
 		p.Sentences(caveattext.Sentences(caveats.Without(caveat.ClientLimit, caveat.Failed), nil))
 }

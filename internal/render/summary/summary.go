@@ -25,9 +25,8 @@ const minBodyLines = 12
 const optimaOnScreen = 6
 
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
-// runs were measured, peaks or values of a setting are compared, runs fail,
-// protocols have settings of their own, many notes must be shown, or a whole command is
-// suggested in place of a flag.
+// runs were measured, peaks or values of a setting are compared, runs fail, protocols have settings of their own, many
+// notes must be shown, or a whole command is suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
 		return nil
