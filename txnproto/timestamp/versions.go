@@ -1,8 +1,6 @@
 package timestamp
 
 import (
-	"fmt"
-
 	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
@@ -32,9 +30,9 @@ type (
 
 // chain lists one key's versions in descending order of W-ts.
 type chain struct {
-	newest      versionID
-	uncommitted int32 // number of uncommitted versions
-	baseRTS     txnproto.Timestamp
+	newest, oldest versionID
+	uncommitted    int32 // number of uncommitted versions
+	baseRTS        txnproto.Timestamp
 }
 
 type version struct {
@@ -42,6 +40,7 @@ type version struct {
 	wts, rts txnproto.Timestamp
 	chain    chainID
 	older    versionID // the next version in the chain
+	newer    versionID // the previous one
 
 	uncommitted bool
 	writer      int32     // while uncommitted: the writer's Txn.Slot
@@ -80,13 +79,13 @@ func (s *versions) latestBefore(x chainID, ts txnproto.Timestamp) versionID {
 	return v
 }
 
-// seek returns the link to the first version of x with a W-ts of at most ts.
-func (s *versions) seek(x chainID, ts txnproto.Timestamp) *versionID {
-	link := &s.chains[x].newest
-	for *link != 0 && s.all[*link].wts > ts {
-		link = &s.all[*link].older
+// seek returns the first version of x with a W-ts of at most ts, and the one before it.
+func (s *versions) seek(x chainID, ts txnproto.Timestamp) (newer, v versionID) {
+	v = s.chains[x].newest
+	for v != 0 && s.all[v].wts > ts {
+		newer, v = v, s.all[v].older
 	}
-	return link
+	return newer, v
 }
 
 // hasUncommitted reports whether the open transaction with timestamp ts has a version of x.
@@ -94,7 +93,7 @@ func (s *versions) hasUncommitted(x chainID, ts txnproto.Timestamp) bool {
 	if s.chains[x].uncommitted == 0 {
 		return false
 	}
-	v := *s.seek(x, ts)
+	_, v := s.seek(x, ts)
 	return v != 0 && s.all[v].wts == ts
 }
 
@@ -117,9 +116,12 @@ func (s *versions) rts(x chainID, v versionID) *txnproto.Timestamp {
 // create inserts tx's uncommitted version into x, the chain of k. REQUIRES: open was called for tx.
 func (s *versions) create(x chainID, tx *txnproto.Txn, k txnproto.Key) {
 	v := freelist.Index(&s.all, &s.free)
-	link, w := s.seek(x, tx.TS), &s.byTxn[tx.Slot]
-	s.all[v] = version{key: k, wts: tx.TS, chain: x, older: *link, uncommitted: true, writer: int32(tx.Slot), sibling: w.latest}
-	*link, w.latest = v, v
+	w := &s.byTxn[tx.Slot]
+	s.all[v] = version{key: k, wts: tx.TS, chain: x, uncommitted: true, writer: int32(tx.Slot), sibling: w.latest}
+	w.latest = v
+	newer, older := s.seek(x, tx.TS)
+	s.link(x, newer, v)
+	s.link(x, v, older)
 	if s.chains[x].uncommitted++; s.chains[x].uncommitted == 1 {
 		s.uncommittedKeys.Set(k, x)
 	}
@@ -165,36 +167,37 @@ func (s *versions) resolve(id versionID, o txnproto.Outcome) {
 		v.uncommitted = false
 		return
 	}
-	link := &s.chains[v.chain].newest
-	for *link != id {
-		if *link == 0 {
-			panic(fmt.Sprintf("timestamp: key %d has no version with timestamp %d", v.key, v.wts))
-		}
-		link = &s.all[*link].older
+	s.remove(id)
+}
+
+// collectGarbage makes the versions of x its base version in turn, as long as they are committed and have a W-ts of at
+// most oldestTS. That is the lowest timestamp of an open transaction, so none can read the versions that they replace.
+// It starts at the old end, because the chain of a hot row has a version for each of its open writers.
+func (s *versions) collectGarbage(x chainID, oldestTS txnproto.Timestamp) {
+	c := &s.chains[x]
+	for c.oldest != 0 && !s.all[c.oldest].uncommitted && s.all[c.oldest].wts <= oldestTS {
+		c.baseRTS = s.all[c.oldest].rts
+		s.remove(c.oldest)
 	}
-	*link = v.older
+}
+
+// remove unlinks a version from its chain, and frees it.
+func (s *versions) remove(id versionID) {
+	v := &s.all[id]
+	s.link(v.chain, v.newer, v.older)
 	s.free = append(s.free, id)
 }
 
-// collectGarbage makes the newest committed version with W-ts ≤ oldest the base version of x, and
-// frees the older ones. oldest is the lowest timestamp of an open transaction, so none can read them.
-func (s *versions) collectGarbage(x chainID, oldest txnproto.Timestamp) {
-	link := &s.chains[x].newest
-	for *link != 0 && (s.all[*link].wts > oldest || s.all[*link].uncommitted) {
-		link = &s.all[*link].older
+// link makes two versions neighbours in chain x. 0 stands for an end of the chain.
+func (s *versions) link(x chainID, newer, older versionID) {
+	if newer != 0 {
+		s.all[newer].older = older
+	} else {
+		s.chains[x].newest = older
 	}
-	base := *link
-	if base == 0 {
-		return
-	}
-	for v := base; v != 0; v = s.all[v].older {
-		if s.all[v].uncommitted {
-			return // the chain is collected again when that writer finishes
-		}
-	}
-	s.chains[x].baseRTS = s.all[base].rts
-	*link = 0
-	for v := base; v != 0; v = s.all[v].older {
-		s.free = append(s.free, v)
+	if older != 0 {
+		s.all[older].newer = newer
+	} else {
+		s.chains[x].oldest = newer
 	}
 }
