@@ -70,14 +70,17 @@ func (g *WaitsFor) BlockingHolders(r *Request) []*Txn {
 // BlockerIDs returns the distinct blockers of r, for messages and reports. It charges no CPU time.
 func (g *WaitsFor) BlockerIDs(r *Request) []txnproto.TxnID {
 	g.ids = g.ids[:0]
+	holderWaits := false
 	for h := range r.Entry.Holders() {
+		holderWaits = holderWaits || h.Waiting()
 		if h != r && Conflict(h.Held, r.Want) {
 			g.ids = append(g.ids, h.Txn.ID)
 		}
 	}
 	switch q := r.Entry.queue; {
 	case r.Upgrade || r.SkipsQueue():
-	case q.plain():
+	case q.plain(), q.skipping == 0 && q.wanted.gapModes == 0 && !holderWaits:
+		// The row modes decide, whether the queue is sorted by arrival or by age.
 		g.ids = q.appendConflicting(g.ids, r)
 	default:
 		ahead := q.ids[:q.position(r)]

@@ -222,3 +222,34 @@ func checkBlockerIDs(t *testing.T, g *WaitsFor, r *Request) {
 		t.Fatalf("the blockers of %v are %v, want %v", r.Txn.ID, got, want)
 	}
 }
+
+// In a queue that is sorted by age, BlockerIDs filters the modes instead of following the links. Upgrades can stand
+// anywhere in such a queue, and each of their transactions must still be named once.
+func TestBlockersInAnOrderedQueue(t *testing.T) {
+	for seed := range uint64(60) {
+		rng, h := rand.New(rand.NewPCG(seed, 2)), newHotRow()
+		ages := rng.Perm(30)
+		h.graph.table.Precedes = func(a, b *Txn) bool { return ages[a.ID-1] > ages[b.ID-1] }
+		modes := [][]Mode{{S, S, X}, {S, U, X}, {IS, IX, S, SIX, X}}[seed%3]
+		for range ages {
+			h.arrive(modes[rng.IntN(len(modes))])
+		}
+		if first := h.txns[0]; seed%2 == 1 {
+			h.request(first, X)
+		}
+		for _, txn := range h.txns {
+			if !txn.Waiting() {
+				continue
+			}
+			var want []txnproto.TxnID
+			for _, b := range txn.Wait.Request.AppendBlockers(nil) {
+				if !slices.Contains(want, b.ID) {
+					want = append(want, b.ID)
+				}
+			}
+			if got := h.graph.BlockerIDs(txn.Wait.Request); !slices.Equal(got, want) {
+				t.Fatalf("seed %d: %v waits for %v, want %v", seed, txn.ID, got, want)
+			}
+		}
+	}
+}
