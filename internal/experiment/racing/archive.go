@@ -63,10 +63,14 @@ func (s *search) missing(candidates []*candidate, seeds []Seed) []Trial {
 	return trials
 }
 
-// measure evaluates the candidates on the seeds. It evaluates nothing and returns false if that
-// would bring the number of trials above limit.
+// measure evaluates the candidates on the seeds, as one batch.
 func (s *search) measure(candidates []*candidate, seeds []Seed, limit int) bool {
-	trials := s.missing(candidates, seeds)
+	return s.evaluateBatch(s.missing(candidates, seeds), limit)
+}
+
+// evaluateBatch evaluates the trials. It evaluates nothing and returns false if that would bring
+// the number of trials above limit.
+func (s *search) evaluateBatch(trials []Trial, limit int) bool {
 	if s.err != nil || s.spent+len(trials) > limit {
 		return false
 	}

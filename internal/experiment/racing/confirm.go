@@ -58,7 +58,10 @@ type Explored struct {
 
 func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	o := &Outcome{Seeds: len(seeds), Length: s.lengths[seeds[0]], Explored: s.explored()}
-	if !s.measure(append([]*candidate{s.base, winner}, s.references...), seeds, s.Budget) || !s.measure([]*candidate{winner}, s.newSeeds(Soak, 1, s.Lengths.Longest), s.Budget) {
+	fresh := s.missing(append([]*candidate{s.base, winner}, s.references...), seeds)
+	// The soak trial can take as long as all the fresh ones. In a batch of its own, it would keep all but one core idle.
+	soak := s.missing([]*candidate{winner}, s.newSeeds(Soak, 1, s.Lengths.Longest))
+	if !s.evaluateBatch(append(fresh, soak...), s.Budget) {
 		return nil // Run reserved the budget, so this is an error of the evaluator
 	}
 	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)

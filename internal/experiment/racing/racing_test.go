@@ -29,11 +29,14 @@ func noise(search int, t Trial) float64 {
 }
 
 // run checks what every search owes its evaluator: no repeated trial, none beyond the budget,
-// one length for each seed, and short trials only in screening.
+// one length for each seed, short trials only in screening, and other work beside the longest trial.
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
 	seen, lengths := map[string]bool{}, map[Seed]float64{}
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
+		if len(trials) == 1 && trials[0].Seed.Stage == Soak {
+			t.Fatal("the soak trial has a batch of its own")
+		}
 		for _, trial := range trials {
 			if key := fmt.Sprint(trial); seen[key] || trial.Seed.Index >= MaxSeeds {
 				t.Fatalf("trial %v is repeated, or its seed is out of range", trial)
