@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/engine/fault"
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -30,7 +31,7 @@ func newFaultyWorld(t *testing.T, s setup) *world {
 // change and clients die. Beyond what the fuzzer checks, finish verifies that no message leaks,
 // that all timers stop, and that the parts of each latency sum to it.
 func TestTransfersSurviveUnreliableMessages(t *testing.T) {
-	for seed := range uint64(crashSeeds / 2) {
+	for seed := range suite.Choose[uint64](t, 12, 300) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s := setup{seed: seed, protocol: testTwoPhase(seed / 3)}
 			s.protocol.CoordinatorLog = seed%3 == 1

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -39,7 +40,7 @@ func testTwoPhase(seed uint64) *txnproto.Protocol {
 func surviveCrashes(t *testing.T, protocol func(seed uint64) *txnproto.Protocol) {
 	var reasons [txnproto.NumReasons + 1]int
 	audits := 0
-	for seed := range uint64(crashSeeds) {
+	for seed := range suite.Choose[uint64](t, 24, 600) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := runCrashes(t, seed, protocol(seed))
 			audits += w.seen.audits

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -12,7 +13,7 @@ import (
 // writer, so no committed transaction has read an aborted write. With recoverable=false, some committed transactions
 // have read aborted writes (G1a). Both the protocol's counter and the isolation checker must report those reads.
 func TestCascades(t *testing.T) {
-	for _, replication := range []string{"none", "quorum", "raft"} {
+	for _, replication := range suite.Choose(t, []string{"quorum"}, []string{"none", "quorum", "raft"}) {
 		for _, recoverable := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s/recoverable=%v", replication, recoverable), func(t *testing.T) {
 				spec := specOf(t, "protocol=2pl-basic", fmt.Sprintf("param=2pl-basic.recoverable=%v", recoverable), "replication="+replication,

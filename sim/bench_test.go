@@ -68,8 +68,8 @@ func BenchmarkQuorum(b *testing.B) {
 //	go test ./sim -run '^$' -bench HotRow/postgres -benchtime 5x
 func BenchmarkHotRow(b *testing.B) {
 	variants := [][]string{{"protocol=2pl", "param=2pl.detect=probe"}, {"protocol=innodb", "param=innodb.server=mysql"}}
-	for _, p := range txnproto.Protocols() {
-		variants = append(variants, []string{"protocol=" + p.Name})
+	for _, name := range builtinProtocols() {
+		variants = append(variants, []string{"protocol=" + name})
 	}
 	for _, variant := range variants {
 		_, name, _ := strings.Cut(variant[len(variant)-1], "=")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/txnproto/wire"
 )
@@ -130,6 +131,9 @@ func TestCalvinCommits(t *testing.T) {
 // nodes, so no shard has a replica on every node.
 func TestCalvinSurvivesCrashes(t *testing.T) {
 	for i, plan := range []string{"n1@40ms+400ms,n2@900ms+500ms", "n1@31ms+1s,n4@32ms+2s", "n3@25ms+200ms,n5@33ms+300ms", "n2@27ms+300ms,n1@600ms+1s"} {
+		if !suite.Samples(t, 3, i) {
+			continue
+		}
 		commit := []string{"coordinator-log", "two-phase"}[i%2]
 		r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "commit="+commit, "shards=5", "machines=5", "keys=60", "distribution=uniform", "ops=4", "clients=12", "requests=500", "warmup=10ms",
 			"scan=0.2", "insert=0.2", "update=0.3", "workload-param=delete=0.1", "workload-param=scan-length-max=8", "crash="+plan, fmt.Sprint("seed=", i+1))[0])

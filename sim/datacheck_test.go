@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/txnproto"
 )
@@ -62,7 +63,7 @@ func (c *corrupter) Prepare(tx *txnproto.Txn) txnproto.Answer {
 }
 
 func TestWrongDataFailsEveryRun(t *testing.T) {
-	for _, c := range []struct {
+	for i, c := range []struct {
 		settings string
 		verdict  reports.Verdict
 		why      string
@@ -78,7 +79,10 @@ func TestWrongDataFailsEveryRun(t *testing.T) {
 		{"protocol=broken-data-exempt keys=6 ops=4 read=0.7 update=0.3 pipeline=true", reports.VerdictIsolation, `violated its isolation level`},
 		{"protocol=broken-data-exempt keys=6 ops=4 scan=0.7 update=0.3", reports.VerdictIsolation, `violated its isolation level`},
 	} {
-		for _, replication := range []string{"none", "quorum", "raft"} {
+		for j, replication := range []string{"none", "quorum", "raft"} {
+			if !suite.Samples(t, 3, i, j) {
+				continue
+			}
 			r := runFaulty(t, "distribution=uniform clients=4 requests=30 warmup=0s replication="+replication+" "+c.settings)
 			if r.Verdict != c.verdict || !regexp.MustCompile(c.why).MatchString(r.Why) {
 				t.Errorf("%s on %s: %s: %s", c.settings, replication, r.Verdict, r.Why)

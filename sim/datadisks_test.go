@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/txnproto/wire"
 )
@@ -108,12 +109,14 @@ func TestDataDisksAndCrashes(t *testing.T) {
 
 // Page writes delay a commit by a varying time after its validation. Transactions therefore reach the log in an
 // order that differs from their validation order. The isolation level must still hold.
-func TestPageWritesAtCommitKeepIsolation(t *testing.T) { pageWritesKeepIsolation(t, mainProtocols) }
-
-func pageWritesKeepIsolation(t *testing.T, protocols []string) {
-	for _, protocol := range protocols {
+func TestPageWritesAtCommitKeepIsolation(t *testing.T) {
+	protocols := testedProtocols(t)
+	for i, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
-			for _, shards := range []string{"1", "2"} {
+			for j, shards := range []string{"1", "2"} {
+				if !suite.Samples(t, 2, i, j) {
+					continue
+				}
 				mustBeOK(t, runWith(t, "protocol="+protocol, "shards="+shards, "distribution=uniform", "keys=30", "ops=3", "update=0.3", "rmw=0.3",
 					"clients=8", "page-io=exp:5ms", "data-disks=0", "buffer-hits=0.9", "page-writes=commit", "warmup=100ms", "requests=3000"))
 			}

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -68,10 +69,7 @@ func mustRepeat(t *testing.T, s spec.Run, first *reports.Result) {
 var protocols = []string{"2pl", "2pl-basic", "2pl-nowait", "2pl-ordered", "2pl-timeout", "2pl-waitdie", "2pl-woundwait", "to", "to-thomas", "to-strict", "mvto", "rc", "si", "ssi", "mv2pl", "postgres", "occ", "occ-parallel", "occ-forward", "occ-version", "silo", "tictoc", "calvin", "sqlite", "innodb", "bamboo", "polaris"}
 
 func TestEveryProtocolSatisfiesItsLevel(t *testing.T) {
-	everyProtocolSatisfiesItsLevel(t, mainProtocols)
-}
-
-func everyProtocolSatisfiesItsLevel(t *testing.T, protocols []string) {
+	protocols := testedProtocols(t)
 	workloads := [][]string{
 		{"workload=ycsb", "keys=100", "theta=0.9", "distribution=zipfian", "ops=6"},
 		{"workload=ycsb", "keys=50", "distribution=uniform", "ops=4", "scan=0.3", "insert=0.2", "update=0.2", "workload-param=delete=0.1", "workload-param=scan-length-max=8"},
@@ -79,8 +77,11 @@ func everyProtocolSatisfiesItsLevel(t *testing.T, protocols []string) {
 		{"workload=bank", "keys=30", "distribution=uniform", "workload-param=access=read"},
 	}
 	for i, w := range workloads {
-		for _, replication := range []string{"none", "quorum", "raft"} {
-			for _, protocol := range protocols {
+		for j, replication := range []string{"none", "quorum", "raft"} {
+			for k, protocol := range protocols {
+				if !suite.Samples(t, 3, i, j, k) {
+					continue
+				}
 				t.Run(fmt.Sprintf("%s/%s/%d", protocol, replication, i), func(t *testing.T) {
 					requests := "600"
 					if replication == "raft" {
@@ -100,7 +101,7 @@ func everyProtocolSatisfiesItsLevel(t *testing.T, protocols []string) {
 					if first.Committed == 0 {
 						t.Fatal("nothing was committed")
 					}
-					if w[0] == "workload=ycsb" { // crashesLoseNothing already checks that the bank workload is deterministic
+					if w[0] == "workload=ycsb" { // TestCrashesLoseNothing already checks that the bank workload is deterministic
 						mustRepeat(t, spec, first)
 					}
 				})
@@ -256,7 +257,7 @@ func TestLeaderlessRunHasAVerdict(t *testing.T) {
 // hide the concurrent changes of other transactions to the same row.
 func TestSavepointsPreserveIsolation(t *testing.T) {
 	for _, protocol := range protocols {
-		for seed := range 8 {
+		for seed := range suite.Choose(t, 2, 8) {
 			mustBeOK(t, runOne(t, specOf(t, "protocol="+protocol, "replication=none", "distribution=uniform", "keys=3", "ops=3", "clients=4",
 				"shards=1", "machines=1", "replicas=1", "workload-param=undo=0.5", "requests=60", "warmup=0s", fmt.Sprint("seed=", seed))[0]))
 		}
@@ -485,9 +486,8 @@ func TestSingleClientLatency(t *testing.T) {
 
 // A single client must never wait or abort because of its own earlier attempts, even if its messages overtake each
 // other. The client accesses only a few rows. It rolls back some transactions completely, and others to a savepoint.
-func TestSingleClientNeverConflicts(t *testing.T) { singleClientNeverConflicts(t, mainProtocols) }
-
-func singleClientNeverConflicts(t *testing.T, protocols []string) {
+func TestSingleClientNeverConflicts(t *testing.T) {
+	protocols := testedProtocols(t)
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			cases := [][]string{
@@ -568,12 +568,14 @@ func TestSkewHurts(t *testing.T) {
 
 // Nodes crash and restart under hashicorp/raft. The total balance must be preserved, the isolation level
 // must hold, the replicas must agree, and no state may leak.
-func TestCrashesLoseNothing(t *testing.T) { crashesLoseNothing(t, mainProtocols) }
-
-func crashesLoseNothing(t *testing.T, protocols []string) {
+func TestCrashesLoseNothing(t *testing.T) {
+	protocols := testedProtocols(t)
 	plans := []string{"n1@50ms+1s", "n2@50ms+3s,n3@6s+1s", "n1@30ms+500ms,n1@4s+500ms", "n3@60ms"}
 	for i, plan := range plans {
-		for _, protocol := range protocols {
+		for j, protocol := range protocols {
+			if !suite.Samples(t, 3, i, j) {
+				continue
+			}
 			t.Run(fmt.Sprintf("%s/%s", protocol, plan), func(t *testing.T) {
 				settings := []string{
 					"protocol=" + protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
@@ -599,5 +601,7 @@ func crashesLoseNothing(t *testing.T, protocols []string) {
 	}
 }
 
-// mainProtocols has one protocol of each family. The slow tests cover the others.
-var mainProtocols = []string{"2pl", "to", "occ", "si", "calvin"}
+// testedProtocols returns one protocol of each family, or all of them in the slow suite.
+func testedProtocols(t *testing.T) []string {
+	return suite.Choose(t, []string{"2pl", "to", "occ", "si", "calvin"}, protocols)
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"
@@ -100,12 +101,15 @@ func (v listingView) ChangedKeys() []txnproto.Key {
 // same error as a check that reads the unchanged rows too.
 func TestFinalCheckFindsChangedRows(t *testing.T) {
 	const regions = "regions=rtt:a=0.1/1;b=1/0.1 shards=4 "
-	for _, settings := range []string{
+	for i, settings := range []string{
 		"protocol=2pl replication=raft",
 		"protocol=mvto replication=quorum placement=range",
 		regions + "protocol=slog replication=quorum",
 		regions + "protocol=calvin replication=quorum full-replication=sync",
 	} {
+		if !suite.Samples(t, 2, i) {
+			continue
+		}
 		violations := 0
 		for _, run := range specOf(t, strings.Fields(settings+" workload="+corruptedTPCCName+" clients=5 requests=50 warmup=0s seed=1..8")...) {
 			res, err := sim.Run(t.Context(), run, sim.Options{Final: func(w txnproto.Workload, final txnproto.View) {

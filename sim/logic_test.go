@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -77,7 +78,10 @@ func TestPipelineOfTPCC(t *testing.T) {
 // Nodes crash while they execute transactions. The clients must learn the outcomes of their commits, the
 // other shards must release their locks, and the isolation level must hold.
 func TestNodesDieWithTheirTransactions(t *testing.T) {
-	for _, protocol := range []string{"2pl", "2pl-ordered", "occ", "si", "to", "calvin"} {
+	for i, protocol := range []string{"2pl", "2pl-ordered", "occ", "si", "to", "calvin"} {
+		if !suite.Samples(t, 3, i) {
+			continue
+		}
 		r := runWith(t, "protocol="+protocol, "logic=node", "replication=raft", "workload=bank", "keys=50", "requests=1500",
 			"crash=n1@150ms+100ms,n2@400ms+100ms,n3@600ms+100ms")
 		if r.Verdict != reports.VerdictOK || r.Committed < 1000 {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -41,8 +42,11 @@ func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
 // differ in who requests timestamps from the oracle. Under wound-wait, only clients do. Under si, coordinators do
 // too. Under percolator, clients also request a timestamp when they commit.
 func TestOracleFailsOver(t *testing.T) {
-	for _, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
-		for _, fault := range []string{"crash:service=oracle", "pause:service=oracle", "partition:service=oracle", "crash:zone=a", "pause:zone=a", "partition:zone=a"} {
+	for i, protocol := range []string{"2pl-woundwait", "si", "percolator"} {
+		for j, fault := range []string{"crash:service=oracle", "pause:service=oracle", "partition:service=oracle", "crash:zone=a", "pause:zone=a", "partition:zone=a"} {
+			if !suite.Samples(t, 3, i, j) {
+				continue
+			}
 			r := runSettings(t, withStandbys+"client-zones=b+c protocol="+protocol+" fault="+fault+"@200ms")
 			mustBeOK(t, r)
 			failovers, outage := oracleFailovers(r), time.Duration(r.Availability.UnavailableNS)

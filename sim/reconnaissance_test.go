@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/txnproto/wire"
 )
@@ -37,13 +38,16 @@ func runStatements(t *testing.T, protocol, statements string) *reports.Result {
 const upsert = "insert into parent values (:k, 1) on conflict (id) do update set "
 
 func TestAStatementReadsItsPageOnce(t *testing.T) {
-	for _, statement := range []string{
+	for i, statement := range []string{
 		"select n from parent where id = :k;",
 		"select n from parent where id = :k and n > 0 for update;",
 		"update parent set n = n + 1 where id = :k and n > 0;",
 		upsert + "n = parent.n + 1;",
 	} {
-		for _, protocol := range []string{"2pl", "2pl-ordered", "calvin", "occ", "si", "postgres", "innodb"} {
+		for j, protocol := range []string{"2pl", "2pl-ordered", "calvin", "occ", "si", "postgres", "innodb"} {
+			if !suite.Samples(t, 2, i, j) {
+				continue
+			}
 			if got := meanPart(runStatements(t, protocol, statement), wire.PartDataDisk); got != 5*time.Millisecond {
 				t.Errorf("%s: %s takes %v at the data disk, want 5ms", protocol, statement, got)
 			}

@@ -12,9 +12,11 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/fault"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
+	"interleave/txnproto"
 )
 
 // A probe changes one setting from one value to another.
@@ -302,6 +304,9 @@ func (c comparison) names(protocol string) bool {
 	return slices.ContainsFunc(c.notes, func(n string) bool { return slices.Contains(strings.FieldsFunc(n, isPunctuation), protocol) })
 }
 
+// effective is the outcome of a probe that has its expected effect.
+const effective = "effective"
+
 // outcomeOf returns the outcome of the probe under one protocol. It fails the test if that outcome is not
 // acceptable.
 func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cache resultCache) string {
@@ -341,26 +346,39 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 		t.Errorf("%s: want %s (same events: %v; latency %.0f to %.0f ns)\n%s\n%s",
 			protocol, p.effect.name, before.Digest == after.Digest, meanLatency(before), meanLatency(after), before.Command, after.Command)
 	}
-	return "effective"
+	return effective
+}
+
+// builtinProtocols omits the protocols that tests have registered.
+func builtinProtocols() (names []string) {
+	for _, p := range txnproto.AllProtocols() {
+		if _, external := registry.Extended(registry.Protocol, p.Name); !external && !strings.HasPrefix(p.Name, "broken-") {
+			names = append(names, p.Name)
+		}
+	}
+	return names
 }
 
 func isPunctuation(c rune) bool { return strings.ContainsRune(" ,:;", c) }
 
-func TestNoSettingIsIgnoredSilently(t *testing.T) {
-	checkSettingEffects(t, []string{"2pl", "to", "occ", "calvin", "spanner"})
-}
-
-// checkSettingEffects checks every setting for costs, commit and read/write paths, placement and faults under each
+// TestNoSettingIsIgnoredSilently checks every setting for costs, commit and read/write paths, placement and faults under each
 // protocol. The setting must have its expected effect, be rejected, or be reported as having no effect. A new
-// setting is covered automatically (see derivedProbes).
-func checkSettingEffects(t *testing.T, protocols []string) {
+// setting is covered automatically (see derivedProbes). The default suite leaves a probe once it has shown its effect.
+func TestNoSettingIsIgnoredSilently(t *testing.T) {
+	protocols := suite.Choose(t, []string{"2pl", "to", "occ", "calvin", "spanner"}, builtinProtocols())
+	oneEffectSuffices := suite.Choose(t, true, false)
 	outcomes, cache, settings := map[string]int{}, resultCache{}, map[string]bool{}
-	for _, p := range probes() {
+	for i, p := range probes() {
 		settings[p.setting] = true
 		t.Run(p.setting+"="+p.to, func(t *testing.T) {
 			old, new := p.compare(t, protocols, p.from), p.compare(t, protocols, p.to)
-			for _, protocol := range protocols {
-				outcomes[p.outcomeOf(t, protocol, old, new, cache)]++
+			for j := range protocols {
+				// The protocols take turns to be first.
+				outcome := p.outcomeOf(t, protocols[(i+j)%len(protocols)], old, new, cache)
+				outcomes[outcome]++
+				if outcome == effective && oneEffectSuffices {
+					break
+				}
 			}
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -30,7 +31,7 @@ func TestSQLTransfers(t *testing.T) {
 		"locks.sql":  draw + "begin;\nselect balance from accounts where id in (:a, :b) order by id for update;\nselect balance from accounts where id = :a \\gset\n" + write,
 		"report.sql": "select sum(balance) from accounts;",
 	})
-	for _, c := range []struct {
+	for i, c := range []struct {
 		script, protocol, logic string
 		loses                   bool
 	}{
@@ -45,6 +46,9 @@ func TestSQLTransfers(t *testing.T) {
 		{"reads", "ssi", "node", false},
 		{"reads", "to", "client", false},
 	} {
+		if !suite.Samples(t, 2, i) {
+			continue
+		}
 		r := runWith(t, "sql="+c.script+".sql@3+report.sql", "schema=bank.sql", "protocol="+c.protocol, "logic="+c.logic,
 			"holds=select sum(balance) = 10000 from accounts", "clients=8", "requests=400")
 		if lost := r.Verdict == reports.VerdictInvariant; lost != c.loses || !lost && r.Verdict != reports.VerdictOK || r.Committed < 300 {
@@ -89,9 +93,12 @@ commit;`,
  and (select count(*) from customers a join customers b on a.email = b.email) = (select count(*) from customers)
  and (select count(*) from customers c join orders o on o.customer = c.id) = (select count(*) from orders)`
 	const firstCommitter = " param=conflict=first-committer"
-	for _, protocol := range []string{
+	for i, protocol := range []string{
 		"2pl", "occ", "si", "rc", "ssi", "calvin", "to", "tictoc", "2pl-waitdie", "postgres", "si" + firstCommitter, "ssi" + firstCommitter,
 	} {
+		if !suite.Samples(t, 3, i) {
+			continue
+		}
 		shards := "shards=3"
 		// Test si, rc and postgres on one shard only. With several shards, they release the lock on a foreign key's parent
 		// row before the transaction commits.

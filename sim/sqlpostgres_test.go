@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -103,8 +104,11 @@ select v from t where id = :b for key share;
 delete from t where u = :a;
 commit;`,
 	})
-	for _, level := range []string{"read committed", "repeatable read", "serializable"} {
-		for _, shards := range []string{"1", "3"} {
+	for i, level := range []string{"read committed", "repeatable read", "serializable"} {
+		for j, shards := range []string{"1", "3"} {
+			if !suite.Samples(t, 2, i, j) {
+				continue
+			}
 			r := runWith(t, "sql=upsert.sql@2+move.sql+delete.sql", "schema=schema.sql", "protocol=postgres", "shards="+shards,
 				"param=default_transaction_isolation="+level, "param=deadlock_timeout=5ms", "clients=6", "requests=400")
 			if r.Verdict != reports.VerdictOK || r.Committed < 200 {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -32,7 +33,8 @@ func claimJob(where, order, finish string) string {
 // Each request uses a few operations and rows, however many jobs are waiting or done.
 func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 	const pending, done = "status = 'pending'", "update jobs set status = 'done'"
-	for _, c := range []struct{ name, index, script string }{
+	protocols := []string{"2pl", "postgres", "innodb"}
+	for i, c := range []struct{ name, index, script string }{
 		{"primary key", "", claimJob("true", "id", "delete from jobs")},
 		{"descending", "", claimJob("true", "id desc", "delete from jobs")},
 		{"descending composite", "create index i on jobs (status, id);", claimJob(pending, "id desc", done)},
@@ -40,7 +42,8 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 		{"producer", "create index i on jobs (status, id);", "insert into jobs (status) values ('pending');\n" + claimJob(pending, "id", done)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			for _, r := range jobQueue(t, c.index, c.script, "true", "protocol=2pl,postgres,innodb", "clients=4", "requests=300") {
+			chosen := suite.Choose(t, protocols[i%len(protocols)], strings.Join(protocols, ","))
+			for _, r := range jobQueue(t, c.index, c.script, "true", "protocol="+chosen, "clients=4", "requests=300") {
 				if noted := strings.Contains(r.Isolation.Note, "SKIP LOCKED"); noted != strings.Contains(r.Command, "--protocol 2pl") {
 					t.Errorf("%s: note %q", r.Command, r.Isolation.Note)
 				}

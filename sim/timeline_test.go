@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/event"
@@ -62,7 +63,8 @@ func (e *checkingKeeper) Keep(a *timeline.Attempt) {
 
 // Recording a timeline does not change the run, and the timeline agrees with the result's counts.
 func TestTimelineChangesNothing(t *testing.T) {
-	for _, protocol := range []string{"2pl", "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ", "occ-forward", "calvin"} {
+	quick := []string{"2pl", "occ", "calvin"}
+	for _, protocol := range suite.Choose(t, quick, append(quick, "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ-forward")) {
 		for _, replication := range []string{"quorum", "raft"} {
 			if replication == "raft" && protocol != "2pl" {
 				continue // the timeline does not depend on the replication layer, so one protocol on raft is enough

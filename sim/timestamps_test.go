@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/course/schedule"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -44,15 +45,17 @@ var clocked = [][]string{
 }
 
 // Clock skew causes aborts, but never violates the isolation level.
-func TestSkewedClocksPreserveIsolation(t *testing.T) { skewedClocksPreserveIsolation(t, mainProtocols) }
-
-func skewedClocksPreserveIsolation(t *testing.T, protocols []string) {
-	for _, replication := range []string{"none", "quorum", "raft"} {
+func TestSkewedClocksPreserveIsolation(t *testing.T) {
+	protocols := testedProtocols(t)
+	for j, replication := range []string{"none", "quorum", "raft"} {
 		clocks := clocked
 		if replication == "raft" {
 			clocks = clocked[:1] // these runs are slow, so one configuration is enough
 		}
 		for i, c := range clocks {
+			if !suite.Samples(t, 2, i, j) {
+				continue
+			}
 			t.Run(fmt.Sprintf("%s/%d", replication, i), func(t *testing.T) {
 				mixedWorkloads(t, timestampProtocols(t, protocols, false), append([]string{"replication=" + replication, "timestamps=clock"}, c...))
 			})
@@ -62,10 +65,9 @@ func skewedClocksPreserveIsolation(t *testing.T, protocols []string) {
 
 // With a slow oracle, commits are decided long before they get their timestamps, and overtake each other. The
 // isolation level must still hold.
-func TestOraclePreservesIsolation(t *testing.T) { oraclePreservesIsolation(t, mainProtocols) }
-
-func oraclePreservesIsolation(t *testing.T, protocols []string) {
-	for _, replication := range []string{"none", "quorum", "raft"} {
+func TestOraclePreservesIsolation(t *testing.T) {
+	protocols := testedProtocols(t)
+	for _, replication := range suite.Choose(t, []string{"quorum"}, []string{"none", "quorum", "raft"}) {
 		t.Run(replication, func(t *testing.T) {
 			mixedWorkloads(t, timestampProtocols(t, protocols, true), []string{"replication=" + replication, "timestamps=oracle", "oracle-service=exp:300us"})
 		})
@@ -88,9 +90,8 @@ func mixedWorkloads(t *testing.T, protocols, settings []string) {
 }
 
 // Runs must pass their checks when leaders crash, whether timestamps come from clocks or from an oracle.
-func TestTimestampsSurviveCrashes(t *testing.T) { timestampsSurviveCrashes(t, mainProtocols) }
-
-func timestampsSurviveCrashes(t *testing.T, protocols []string) {
+func TestTimestampsSurviveCrashes(t *testing.T) {
+	protocols := testedProtocols(t)
 	for _, source := range []string{"clock", "oracle"} {
 		for _, protocol := range timestampProtocols(t, protocols, source == "oracle") {
 			t.Run(source+"/"+protocol, func(t *testing.T) {
@@ -114,7 +115,7 @@ func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 // Without skew, clocks order attempts by their start time, as timestamps=counter does. The two timestamp sources must
 // therefore give about the same abort rate.
 func TestExactClocksAreNearlyACounter(t *testing.T) {
-	for _, protocol := range []string{"to", "2pl-waitdie"} {
+	for _, protocol := range suite.Choose(t, []string{"to"}, []string{"to", "2pl-waitdie"}) {
 		var rates []reports.Interval
 		for _, source := range []string{"counter", "clock"} {
 			res := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "keys=1000", "timestamps="+source, "requests=4000")[0])
@@ -141,7 +142,7 @@ func TestSlowClocksStarve(t *testing.T) {
 		}
 		return res.ClientGroups[0].AbortRatio, res.ClientGroups[3].AbortRatio, res.AbortRatio
 	}
-	for _, protocol := range []string{"to", "mvto"} {
+	for _, protocol := range suite.Choose(t, []string{"to"}, []string{"to", "mvto"}) {
 		_, _, exact := ratios(protocol)
 		slow, fast, all := ratios(protocol, "clock-skew=10ms")
 		if slow < 2*fast || all < 1.5*exact {

@@ -3,11 +3,13 @@ package sim_test
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -83,12 +85,13 @@ func TestLocalLatency(t *testing.T) {
 
 // A log that syncs n entries in 10 ms commits 100n transactions a second, under hashicorp/raft and its model alike.
 func TestLogBatchBoundsThroughput(t *testing.T) {
-	for batch, want := range map[string]float64{"4": 400, "100": 10_000} {
+	for _, batch := range suite.Choose(t, []int{4}, []int{4, 100}) {
+		want := 100 * float64(batch)
 		// A blocked leader commits several batches at once, so the window must have hundreds of syncs.
-		settings := "protocol=none shards=1 update=1 ops=1 clients=1000 fsync=10ms network=10us warmup=100ms duration=5s log-batch=" + batch
+		settings := "protocol=none shards=1 update=1 ops=1 clients=1000 fsync=10ms network=10us warmup=100ms duration=5s log-batch=" + strconv.Itoa(batch)
 		model, library := runAtNoCost(t, settings+" replication=quorum"), runAtNoCost(t, settings+" replication=raft")
 		if math.Abs(model.Throughput/want-1) > 0.01 || model.Digest != library.Digest {
-			t.Errorf("log-batch %s: %v/s in the model and %v/s in the library, want %v and equal digests", batch, model.Throughput, library.Throughput, want)
+			t.Errorf("log-batch %d: %v/s in the model and %v/s in the library, want %v and equal digests", batch, model.Throughput, library.Throughput, want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/txnproto/history"
 )
@@ -18,7 +19,8 @@ func runWith(t *testing.T, settings ...string) *reports.Result {
 // TPC-C runs with high contention, on one warehouse. Every protocol except rc must satisfy TPC-C's consistency
 // conditions. Under rc, two Delivery transactions must violate a condition by delivering the same order.
 func TestTPCC(t *testing.T) {
-	for _, protocol := range []string{"2pl", "2pl-ordered", "calvin", "occ", "si", "ssi", "tictoc", "to", "mvto", "rc"} {
+	quick := []string{"2pl", "calvin", "si", "rc"}
+	for _, protocol := range suite.Choose(t, quick, append(quick, "2pl-ordered", "occ", "ssi", "tictoc", "to", "mvto")) {
 		r := runWith(t, "workload=tpcc", "protocol="+protocol, "clients=12", "requests=300",
 			"workload-param=warehouses=1", "workload-param=transactions=new-order=40,payment=30,delivery=20,order-status=5,stock-level=5")
 		if protocol == "rc" {

@@ -24,6 +24,7 @@ func (c counts) String() string {
 // record is one line of `go test -json`, as `go doc test2json` describes it.
 type record struct {
 	Action, Package, ImportPath, Test, Output, FailedBuild string
+	Key, Value                                             string  // of an attribute
 	Elapsed                                                float64 // seconds
 }
 
@@ -40,12 +41,13 @@ type counter struct {
 	w        io.Writer
 	packages map[string]*tally
 	builds   map[string][]string // compiler output by import path
+	sampled  []string            // "PACKAGE TEST" for each top-level test that has run only a sample of its cases
 }
 
 // count reads records from r to the end and writes the report, without the
 // closing line, to w. Lines that are no records are passed on.
-func count(r io.Reader, w io.Writer) (counts, error) {
-	c := counter{w: w, packages: map[string]*tally{}, builds: map[string][]string{}}
+func count(r io.Reader, w io.Writer) (*counter, error) {
+	c := &counter{w: w, packages: map[string]*tally{}, builds: map[string][]string{}}
 	in := bufio.NewReader(r)
 	for {
 		line, err := in.ReadString('\n')
@@ -61,10 +63,10 @@ func count(r io.Reader, w io.Writer) (counts, error) {
 			break
 		}
 		if err != nil {
-			return c.counts, err
+			return c, err
 		}
 	}
-	return c.counts, c.unfinished()
+	return c, c.unfinished()
 }
 
 // unfinished reports packages that began and never ended.
@@ -98,6 +100,11 @@ func (c *counter) add(rec record) {
 	case "run":
 		for name, ok := parent(rec.Test); ok; name, ok = parent(name) {
 			p.parents[name] = true
+		}
+	case "attr":
+		top, _, _ := strings.Cut(rec.Test, "/")
+		if test := rec.Package + " " + top; rec.Key == "size" && rec.Value == "quick" && !slices.Contains(c.sampled, test) {
+			c.sampled = append(c.sampled, test)
 		}
 	case "output":
 		p.output[rec.Test] = append(p.output[rec.Test], rec.Output)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"strings"
 	"testing"
 )
@@ -99,8 +100,8 @@ func TestCount(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			var out strings.Builder
 			got, err := count(strings.NewReader(tc.in), &out)
-			if got != tc.want {
-				t.Errorf("counted %+v, want %+v", got, tc.want)
+			if got.counts != tc.want {
+				t.Errorf("counted %+v, want %+v", got.counts, tc.want)
 			}
 			if tc.fails == "" != (err == nil) || err != nil && !strings.Contains(err.Error(), tc.fails) {
 				t.Errorf("error %v, want one with %q", err, tc.fails)
@@ -114,5 +115,18 @@ func TestCount(t *testing.T) {
 				t.Errorf("output has what nobody needs:\n%s", out.String())
 			}
 		})
+	}
+}
+
+func TestSampledTestsAreListedOnce(t *testing.T) {
+	c, err := count(strings.NewReader(`{"Action":"attr","Package":"p","Test":"TestA/x","Key":"size","Value":"quick"}
+{"Action":"attr","Package":"p","Test":"TestA","Key":"size","Value":"quick"}
+{"Action":"attr","Package":"p","Test":"TestB","Key":"owner","Value":"quick"}
+{"Action":"attr","Package":"q","Test":"TestA","Key":"size","Value":"quick"}
+{"Action":"pass","Package":"p"}
+{"Action":"pass","Package":"q"}
+`), io.Discard)
+	if got := strings.Join(c.sampled, ", "); err != nil || got != "p TestA, q TestA" {
+		t.Errorf("got %q (%v), want TestA of p and of q", got, err)
 	}
 }

@@ -2,13 +2,15 @@
 // person wants of it: one line a package, the full output of what failed, and
 // at the end how many tests passed, failed and were skipped.
 //
-//	go test -json ./... | go run ./scripts/testcount [-totals FILE]
+//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-sampled FILE]
 //
 // A test with subtests is not counted itself, they are; it counts when it fails
 // although none of them did. A package that fails without a failed test (it
 // does not build, or its process died) counts as one failure. With -totals,
 // `passed failed skipped` is appended to FILE, for a caller that adds up several
-// runs. Exit status: 0 all passed, 1 something failed, 2 no test ran or the
+// runs. With -sampled, `PACKAGE TEST` is appended to FILE for each test that has
+// more cases in the slow suite (see internal/testutil/suite).
+// Exit status: 0 all passed, 1 something failed, 2 no test ran or the
 // input cannot be read.
 package main
 
@@ -16,20 +18,25 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"strings"
 )
 
 func main() {
 	totals := flag.String("totals", "", "append the three counts to this `file`")
+	sampled := flag.String("sampled", "", "append the tests that ran only a sample of their cases to this `file`")
 	flag.Parse()
 	c, err := count(os.Stdin, os.Stdout)
 	if err == nil && *totals != "" {
 		err = appendLine(*totals, fmt.Sprintln(c.passed, c.failed, c.skipped))
 	}
+	if err == nil && *sampled != "" && len(c.sampled) > 0 {
+		err = appendLine(*sampled, strings.Join(c.sampled, "\n")+"\n")
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "testcount:", err)
 		os.Exit(2)
 	}
-	fmt.Println(c)
+	fmt.Println(c.counts)
 	switch {
 	case c.failed > 0:
 		os.Exit(1)

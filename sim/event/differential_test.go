@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"interleave/internal/testutil/suite"
 )
 
 // reference is a straightforward implementation of the loop: a binary heap ordered by time and sequence
@@ -367,7 +369,7 @@ func (r randChooser) below(n int) int { return r.IntN(n) }
 func (r randChooser) bits() uint64    { return r.Uint64() }
 
 func TestLoopAgreesWithHeap(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range suite.Choose[uint64](t, 20, 60) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			p := newPair()
 			r := randChooser{rand.New(rand.NewPCG(seed, 7))}

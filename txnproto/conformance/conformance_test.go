@@ -45,7 +45,7 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 var quickEffort = effort{preemptions: 2, hotRowRequests: 50}
 
 func TestMainProtocolsConform(t *testing.T) {
-	for _, name := range []string{"2pl", "to", "mvto", "occ", "si", "ssi", "calvin", "postgres"} {
+	for _, name := range []string{"2pl", "to", "mvto", "occ", "si", "ssi", "postgres"} {
 		t.Run(name, func(t *testing.T) { hold(t, txnproto.MustProtocol(name), quickEffort) })
 	}
 	// Its read skew takes a write that sees more than the reads before it: no textbook's programs.

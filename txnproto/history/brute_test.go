@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 )
 
 // The brute-force checker does not use a dependency graph. It searches for a serial order, or an order of
@@ -480,7 +481,7 @@ func witnessed(res *Result) error {
 }
 
 func TestAgainstBruteForce(t *testing.T) {
-	const n = 20_000
+	n := suite.Choose(t, 6000, 20_000)
 	broken := compareWithBruteForce(t, 1, n)
 	t.Logf("broken of %d, by level: %v", n, broken)
 	for i, l := range Levels() {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // onlineStats holds statistics about how an online check ran.
@@ -68,7 +70,7 @@ func sameVerdict(got, want *Result) error {
 // order. That order is a hard case, because a record can refer to a transaction that the online check has already
 // discarded.
 func TestOnlineOnShuffledHistories(t *testing.T) {
-	for seed := range uint64(4000) {
+	for seed := range suite.Choose[uint64](t, 1500, 4000) {
 		g := generator{rand.New(rand.NewPCG(seed, 4))}
 		h := g.serial(2+g.IntN(12), 2+g.IntN(8))
 		for range g.IntN(3) {

@@ -21,7 +21,7 @@ func TestBasicRandomRuns(t *testing.T) {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprintf("recoverable=%v/%d", yes, shards), func(t *testing.T) {
 				sum := map[string]uint64{}
-				for seed := range rng.Seed(basicSeeds) {
+				for seed := range rng.Seed(1000) {
 					changes := int(seed % 3)
 					r := runBasic(t, yes, shards, changes, seed)
 					if err := controltest.Serializable(r.History); err != nil {

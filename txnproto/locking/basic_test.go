@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -129,7 +130,7 @@ func TestBasicEveryInterleaving(t *testing.T) {
 			if len(programs) > 2 {
 				three++
 			}
-			if yes && (len(programs) == 2 || three <= basicThree) {
+			if yes && (len(programs) == 2 || three <= suite.Choose(t, 1, 100)) {
 				tries = append(tries, programs)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -84,7 +85,7 @@ func programs(seed rng.Seed, keys txnproto.Key) func(client, n int) []txnproto.O
 func TestFamilyIsSerializableAndEnds(t *testing.T) {
 	for _, m := range members {
 		t.Run(m.String(), func(t *testing.T) {
-			for seed := range rng.Seed(seedsPerMember) {
+			for seed := range suite.Choose[rng.Seed](t, 4, 50) {
 				runMember(t, m, 1+2*int(seed%2), seed)
 			}
 		})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -35,7 +36,7 @@ func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
 		for _, detect := range []string{"immediate", "interval", "wait"} {
 			for _, shards := range []int{1, 3} {
 				t.Run(fmt.Sprintf("%s/%s/%d", victim, detect, shards), func(t *testing.T) {
-					for seed := range rng.Seed(6) {
+					for seed := range suite.Choose[rng.Seed](t, 2, 6) {
 						runWorld(t, shards, seed, map[string]string{
 							"victim": victim, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms",
 							"update-lock": []string{"x", "u"}[seed%2],

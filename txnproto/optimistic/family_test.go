@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -59,7 +60,9 @@ func runSerializable(t *testing.T, seeds, from rng.Seed) {
 
 // Random clients on one and on several shards, with leader changes: every history is serializable,
 // every transaction finishes, and no state leaks.
-func TestFamilyIsSerializableAndEnds(t *testing.T) { runSerializable(t, 60, 0) }
+func TestFamilyIsSerializableAndEnds(t *testing.T) {
+	runSerializable(t, suite.Choose[rng.Seed](t, 15, 60), 0)
+}
 
 // reserveAtOnce returns the protocol with a reservation threshold of 0, so that short runs
 // have many reservations.
@@ -90,7 +93,7 @@ func reserveAtOnce(t testing.TB, name string) *txnproto.Protocol {
 // With reservations, every transaction still finishes and no state leaks.
 func TestReservationsAreReleased(t *testing.T) {
 	for _, name := range []string{"occ", "occ-version", "occ-forward", "silo", "tictoc"} {
-		for seed := range rng.Seed(40) {
+		for seed := range suite.Choose[rng.Seed](t, 12, 40) {
 			r := runFamily(t, reserveAtOnce(t, name), nil, 3, seed)
 			if name == "occ-version" {
 				continue

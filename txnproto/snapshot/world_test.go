@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -20,7 +21,7 @@ func TestRandomRunsKeepTheirLevel(t *testing.T) {
 	for _, name := range names {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
-				for seed := range rng.Seed(60) {
+				for seed := range suite.Choose[rng.Seed](t, 15, 60) {
 					runWorld(t, name, shards, seed)
 				}
 			})
@@ -67,7 +68,8 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 		{txnproto.RepeatableRead, txnproto.Serializable, txnproto.DefaultLevel, txnproto.Serializable},
 	}
 	spared := 0 // runs in which somebody asked for less, and got less
-	for seed := range rng.Seed(150) {
+	seeds := suite.Choose(t, 48, 150)
+	for seed := range rng.Seed(seeds) {
 		r, err := controltest.RunWorld(controltest.WorldConfig{
 			Config: controltest.Config{
 				Protocol: p, Shards: 1 + int(seed%2)*2, Keys: 6, Present: []txnproto.Key{0, 2, 3, 5}, Seed: seed,
@@ -89,7 +91,7 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 			nothingLeft(t, seed, s.Controller())
 		}
 	}
-	if spared < 50 {
+	if spared < seeds/3 {
 		t.Errorf("%d runs broke snapshots somewhere: the levels are not tested against each other", spared)
 	}
 }
@@ -98,7 +100,7 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 // prepared transaction has read stays protected.
 func TestManyLeaders(t *testing.T) {
 	for _, name := range names {
-		for seed := range rng.Seed(40) {
+		for seed := range suite.Choose[rng.Seed](t, 12, 40) {
 			runManyLeaders(t, name, seed)
 		}
 	}

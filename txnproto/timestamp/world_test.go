@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
@@ -19,7 +20,7 @@ func TestRandomRunsFollowTimestamps(t *testing.T) {
 	for _, name := range names {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
-				for seed := range rng.Seed(60) {
+				for seed := range suite.Choose[rng.Seed](t, 20, 60) {
 					runWorld(t, name, shards, seed)
 				}
 			})

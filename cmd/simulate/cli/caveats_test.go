@@ -17,6 +17,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	runresult "interleave/reports/result"
 	"interleave/sim"
@@ -88,7 +89,7 @@ var withoutComparison = []string{
 	"report", "run --format json", "calibrate", "explain", "fuzz", "list", "serve", "verify", "check", "lab", "schedule", "join", "schema", "man", "version", "worker",
 }
 
-// Each output gets a tenth of the kinds here, and the others in TestEveryCaveatReachesEveryOutput.
+// In the default suite, each output gets one kind.
 func TestCaveatsReachEveryOutput(t *testing.T) {
 	outputs := caveatOutputs()
 	for _, name := range existingOutputs(t) {
@@ -96,23 +97,20 @@ func TestCaveatsReachEveryOutput(t *testing.T) {
 			t.Errorf("add %q to caveatOutputs, or to withoutComparison", name)
 		}
 	}
-	checkCaveats(t, isQuickCaveat)
-}
-
-func isQuickCaveat(output, kind int) bool { return (output+kind)%10 == 0 }
-
-// checkCaveats tests the chosen pairs of an output and a kind, which are given by their indexes.
-func checkCaveats(t *testing.T, chosen func(output, kind int) bool) {
-	for i, o := range caveatOutputs() {
+	for _, kind := range caveat.Kinds {
+		if _, ok := caveatExamples[kind]; !ok {
+			t.Fatalf("add %s to caveatExamples", kind)
+		}
+	}
+	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
 			controls := map[string]string{}
-			for k, kind := range caveat.Kinds {
-				example, ok := caveatExamples[kind]
-				if !ok {
-					t.Fatalf("add %s to caveatExamples", kind)
-				} else if slices.Contains(o.never, kind) || !chosen(i, k) {
+			kinds := slices.DeleteFunc(slices.Clone(caveat.Kinds), func(k caveat.Kind) bool { return slices.Contains(o.never, k) })
+			for k, kind := range kinds {
+				if !suite.Samples(t, len(kinds), i, k) {
 					continue
 				}
+				example := caveatExamples[kind]
 				key := fmt.Sprint(example.flawless())
 				if controls[key] == "" {
 					controls[key] = o.render(t, example.flawless())

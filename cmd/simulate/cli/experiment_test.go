@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/experiment/store"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -156,7 +157,10 @@ func TestVerifyNamesTheRunThatDiffers(t *testing.T) {
 
 func TestExperimentsOfTheProgram(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, name := range spec.Experiments() {
+	for i, name := range spec.Experiments() {
+		if !suite.Samples(t, 4, i) {
+			continue
+		}
 		out, errs, code := command(sim.Run, "", "list", "experiments", name)
 		if code != 0 || errs != "" || !strings.Contains(out, "\nsource: ") || !strings.Contains(out, "\nsetup: ") || !strings.Contains(out, "\nanswer: ") || !strings.Contains(out, "\nfigures: ") {
 			t.Errorf("%s: exit %d: %s%s", name, code, out, errs)

@@ -42,6 +42,9 @@ func TestMain(m *testing.M) {
 			panic(err)
 		}
 		defer os.RemoveAll(dir)
+		// Copying and comparing the test binary would take most of a short night.
+		stub := filepath.Join(dir, "executable")
+		keptExecutable = func() (string, error) { return stub, os.WriteFile(stub, []byte("#!/bin/sh\nexit 1\n"), 0o700) }
 		m.Run()
 		return
 	}

@@ -16,6 +16,9 @@ import (
 	"interleave/sim/spec"
 )
 
+// keptExecutable returns the file that a night stores, so that later nights can time it.
+var keptExecutable = pool.Executable
+
 // nightlySettings is the built-in spec of simulate nightly. scripts/nightly has the same spec as a file.
 var nightlySettings = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}} // value: a stored baseline needs the same runs
 
@@ -103,7 +106,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 		settings.given = nightlySettings
 	}
 	s, runs, errSpec := settings.expand(cmd.env, (*spec.Spec).Expand)
-	executable, errExecutable := pool.Executable()
+	executable, errExecutable := keptExecutable()
 	build, errBuild := buildID()
 	if err := errors.Join(errSpec, errExecutable, errBuild); err != nil {
 		return nightly.ReportFailure(cmd.dir, err)

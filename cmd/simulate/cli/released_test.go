@@ -9,10 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim"
 )
 
-// eachRelease runs test in the fixtures directory, for every release that has the named fixture.
+// eachRelease runs test in the fixtures directory, for every release that has the named fixture. The default suite
+// takes only the oldest and the newest of those.
 // The releases themselves wrote these files: see fixtures/regenerate.
 func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path string)) {
 	t.Chdir("fixtures")
@@ -20,8 +22,12 @@ func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path stri
 	if len(paths) == 0 {
 		t.Fatalf("no release has %s", pattern)
 	}
+	releaseOf := func(path string) string { return strings.Split(filepath.ToSlash(path), "/")[0] }
+	oldest, newest := releaseOf(paths[0]), releaseOf(paths[len(paths)-1])
 	for _, path := range paths {
-		t.Run(path, func(t *testing.T) { test(t, path) })
+		if release := releaseOf(path); release == oldest || release == newest || suite.Choose(t, false, true) {
+			t.Run(path, func(t *testing.T) { test(t, path) })
+		}
 	}
 }
 
@@ -75,7 +81,11 @@ func jsonValues(t *testing.T, text string) map[string][]any {
 
 // Commands, flags, choices and parameters. A deprecated one may be hidden, but must be accepted.
 func TestReleasedCommandLine(t *testing.T) {
-	root := newRootCommand(&environment{out: io.Discard})
+	// All completions use one root command, because cobra never frees those that have registered theirs.
+	var out strings.Builder
+	root := newRootCommand(&environment{out: &out})
+	root.SetErr(io.Discard)
+	registerCompletions(root)
 	offered := map[string]string{} // completions, by the line typed so far
 	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
 		for _, line := range splitLines(fileText(t, path)) {
@@ -96,8 +106,12 @@ func TestReleasedCommandLine(t *testing.T) {
 				typed := word[:strings.Index(word[:len(word)-1], "=")+1]
 				typedLine := row[0] + " " + typed
 				if offered[typedLine] == "" {
-					out := stdoutOf(t, slices.Concat([]string{"__completeNoDesc"}, args, []string{typed})...)
-					offered[typedLine] = "\n" + out
+					out.Reset()
+					root.SetArgs(slices.Concat([]string{"__completeNoDesc"}, args, []string{typed}))
+					if err := root.Execute(); err != nil {
+						t.Fatalf("%s: %v", typedLine, err)
+					}
+					offered[typedLine] = "\n" + out.String()
 				}
 				if strings.Contains(offered[typedLine], "\n"+word+"\n") {
 					continue

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/sim"
 )
 
 var (
@@ -98,7 +96,7 @@ func TestSuggestionsWork(t *testing.T) {
 	} {
 		line, file, _ := strings.Cut(strings.Replace(line, "json > ", "json|", 1), "|")
 		args := words(t, line)
-		out, errs, code := command(sim.Run, "", args...)
+		out, errs, code := command(shared, "", args...)
 		if code == exitBadInput {
 			t.Fatalf("%s: %s", line, errs)
 		}
@@ -120,7 +118,7 @@ func TestSuggestionsWork(t *testing.T) {
 			}
 			if key := strings.Join(s, " "); !tried[key] {
 				tried[key] = true
-				if _, errs, code := command(sim.Run, "", s...); code == exitBadInput {
+				if _, errs, code := command(shared, "", s...); code == exitBadInput {
 					t.Errorf("%s suggests %s: %s", line, key, errs)
 				}
 			}
@@ -145,7 +143,7 @@ func TestIntendedCommandsWork(t *testing.T) {
 		if args[0] == "tune" {
 			args = append(args, "--vary", "backoff", "--budget", "40")
 		}
-		if _, errs, code := command(sim.Run, "", args...); code == exitBadInput {
+		if _, errs, code := command(shared, "", args...); code == exitBadInput {
 			t.Errorf("%s: %s", c.meant, errs)
 		}
 	}

@@ -119,7 +119,7 @@ func TestVerifyResultFiles(t *testing.T) {
 // An engine with other digests stands for a release that has corrected the model.
 func TestVerifyNamesTheReleaseOfCorrectedResults(t *testing.T) {
 	corrected := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-		res, err := sim.Run(ctx, r, o)
+		res, err := shared(ctx, r, o)
 		if err == nil {
 			res.Digest = "0" + res.Digest
 		}

@@ -8,7 +8,11 @@ import (
 	"testing"
 
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 )
+
+// effort multiplies the number of random schedules.
+func effort(t *testing.T) int { return suite.Choose(t, 1, 20) }
 
 // The tests of this file decide small schedules by trying everything the definitions
 // speak of, from the operations alone, and hold the findings to that.
@@ -214,7 +218,7 @@ func serialOrders(ts []touch, txns []Txn, equal func(serial []touch) bool) [][]T
 func TestSerializabilityBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	in := map[string]int{}
-	for range 1500 * effort {
+	for range 1500 * effort(t) {
 		s := random(r, mix{txns: 4, items: 3, ops: 4, scans: true, updates: true, savepoints: true, aborts: true})
 		c := Classify(s, Options{MaxOrders: 100})
 		ts, txns := projection(s)
@@ -256,7 +260,7 @@ func compareOrders(t *testing.T, s *Schedule, v Finding, got Orders, want [][]Tx
 func TestRecoveryBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	count := map[Class][3]int{}
-	for range 4000 * effort {
+	for range 4000 * effort(t) {
 		s := random(r, mix{txns: 3, items: 2, ops: 6, scans: true, savepoints: true, aborts: true, begins: true})
 		c := Classify(s, Options{})
 		ts, undone, end := touches(s), undoneAt(s), ends(s)
@@ -320,7 +324,7 @@ func TestRecoveryBruteForce(t *testing.T) {
 func TestTimestampOrderBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	var count [2][3]int
-	for range 4000 * effort {
+	for range 4000 * effort(t) {
 		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, begins: true, aborts: true})
 		c := Classify(s, Options{})
 		basic, thomas := true, true

@@ -94,7 +94,7 @@ func lockPointsExist(s *Schedule, d discipline) bool {
 func TestLockPointsBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 8))
 	var count [3][3]int
-	for range 300 * effort {
+	for range 300 * effort(t) {
 		s := random(r, mix{txns: 3, items: 3, ops: 3, scans: true, updates: true, begins: true, aborts: true})
 		c := Classify(s, Options{})
 		for d := twoPhase; d <= rigorousTwoPhase; d++ {
@@ -153,7 +153,7 @@ func phased(locks []held) bool {
 func TestLocksBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 10))
 	var count [3]int
-	for i := range 400 * effort {
+	for i := range 400 * effort(t) {
 		s := random(r, mix{txns: 2, items: 2, ops: 2})
 		s.Ops = slices.DeleteFunc(s.Ops, func(op Op) bool { return op.Kind.Ends() })
 		v := Classify(s, Options{}).Finding(TwoPhaseLocking)
@@ -192,7 +192,7 @@ func TestInclusions(t *testing.T) {
 		{CommitOrdered, ConflictSerializable},
 	}
 	seen := make([]int, len(implied))
-	for range 1500 * effort {
+	for range 1500 * effort(t) {
 		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, aborts: true, allEnd: true})
 		c := Classify(s, Options{})
 		for i, im := range implied {

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // TestPictures reads the pictures of random schedules back: they are well-formed, all
@@ -17,7 +19,7 @@ import (
 // should be.
 func TestPictures(t *testing.T) {
 	r := rand.New(rand.NewPCG(15, 16))
-	for range 300 {
+	for range suite.Choose(t, 100, 300) {
 		s := random(r, mix{txns: 7, items: 5, ops: 8, scans: true, updates: true, savepoints: true, begins: true, aborts: true, decorated: true})
 		c := Classify(s, Options{MaxOrders: 1})
 		graph, lanes := c.GraphSVG(), TimelineSVG(s)

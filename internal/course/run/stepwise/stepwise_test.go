@@ -11,6 +11,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/course/schedule"
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
 )
@@ -256,7 +257,7 @@ func serially(s *schedule.Schedule, run *Result) map[schedule.Item]int64 {
 func TestScheduleForms(t *testing.T) {
 	r := rand.New(rand.NewPCG(23, 24))
 	explained := 0
-	for range 60 {
+	for range suite.Choose(t, 20, 60) {
 		s := formSchedule(t, r)
 		for _, p := range txnproto.Protocols() {
 			if strings.HasPrefix(p.Name, "broken-") {

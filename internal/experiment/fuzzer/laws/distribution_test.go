@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -16,8 +17,6 @@ import (
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
-
-var recomputedRuns = 4
 
 // A loggedRequest is put together from the attempts of a timeline, which does not depend on the collector.
 type loggedRequest struct {
@@ -107,7 +106,7 @@ func (t *trial) matchesClass(r spec.Run, res *result.Result, class string, k exa
 }
 
 func TestPercentilesAndStarvationMatchTheRequests(t *testing.T) {
-	starving := 0
+	recomputedRuns, starving := suite.Choose(t, 4, 100), 0
 	for n := range recomputedRuns {
 		outcome := try(rng.Seed(*seed).Stream(fmt.Sprint("recomputed run ", n)), func(t *trial) {
 			c := command{

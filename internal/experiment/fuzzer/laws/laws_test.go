@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -8,13 +9,14 @@ import (
 	"sync"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	_ "interleave/internal/testutil/tuned"
 	"interleave/sim/rng"
 )
 
 var (
 	seed  = flag.Uint64("seed", 1, "seed of the cases")
-	cases = flag.Int("cases", 12, "number of cases")
+	cases = flag.Int("cases", 0, "number of cases (default 12, or 300 in the slow suite)")
 )
 
 type law struct {
@@ -59,7 +61,7 @@ func TestLaws(t *testing.T) {
 			t.Fatalf("the law applies to none of %d settings", draws)
 		})
 	}
-	for n := 1; n <= *cases; n++ {
+	for n := 1; n <= cmp.Or(*cases, suite.Choose(t, 12, 300)); n++ {
 		run(laws[(n-1)%len(laws)], n)
 		if n%len(laws) == 0 { // This law simulates nothing, so it takes no case from the others.
 			run(law{"company", anyCompany}, n)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 )
 
@@ -114,7 +115,7 @@ func checkEdges(t *testing.T, d *detector, txn txnproto.TxnID, want []txnproto.T
 }
 
 func TestSharedEdgeListsKeepTheirReports(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range suite.Choose[uint64](t, 6, 20) {
 		rng, q := rand.New(rand.NewPCG(seed, 1)), newExclusiveQueue(2*minSharedEdges)
 		for step := 0; len(q.txns) > 1; step++ {
 			switch waiter, dice := 1+rng.IntN(len(q.txns)-1), rng.IntN(20); {

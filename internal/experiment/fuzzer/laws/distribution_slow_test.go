@@ -1,5 +1,0 @@
-//go:build slow
-
-package laws
-
-func init() { recomputedRuns = 100 }
