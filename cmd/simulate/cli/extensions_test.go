@@ -40,7 +40,7 @@ func chatty(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, erro
 }
 
 func TestWorkersMayPrint(t *testing.T) {
-	cmd, out, errs := start(t, "chatty", t.TempDir(), "--protocol", "2pl,occ", "--distribution", "uniform", "--format", "json")
+	cmd, out, errs := start(t, "chatty", t.TempDir(), "--protocol", "2pl,occ", "--distribution", "uniform", "--jobs", "2", "--format", "json")
 	err := cmd.Wait()
 	if results, errJSON := reports.ReadJSON(out); err != nil || len(results) != 2 {
 		t.Errorf("%d results, want 2: %v, %v: %s", len(results), err, errJSON, errs)
