@@ -1,6 +1,8 @@
 package timestamp
 
 import (
+	"fmt"
+
 	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
@@ -70,12 +72,9 @@ func (s *versions) ensure(k txnproto.Key) chainID {
 	return chainID(*ref)
 }
 
-// latestBefore returns the version of x with the highest W-ts below ts.
+// latestBefore returns the version of x with the highest W-ts below ts. REQUIRES: ts > 0.
 func (s *versions) latestBefore(x chainID, ts txnproto.Timestamp) versionID {
-	v := s.chains[x].newest
-	for v != 0 && s.all[v].wts >= ts {
-		v = s.all[v].older
-	}
+	_, v := s.seek(x, ts-1)
 	return v
 }
 
@@ -184,6 +183,10 @@ func (s *versions) collectGarbage(x chainID, oldestTS txnproto.Timestamp) {
 // remove unlinks a version from its chain, and frees it.
 func (s *versions) remove(id versionID) {
 	v := &s.all[id]
+	linked := s.chains[v.chain].newest == id || v.newer != 0 && s.all[v.newer].older == id
+	if !linked {
+		panic(fmt.Sprintf("timestamp: key %d has no version with timestamp %d", v.key, v.wts))
+	}
 	s.link(v.chain, v.newer, v.older)
 	s.free = append(s.free, id)
 }
