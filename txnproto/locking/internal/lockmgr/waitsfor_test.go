@@ -238,17 +238,8 @@ func TestBlockersInAnOrderedQueue(t *testing.T) {
 			h.request(first, X)
 		}
 		for _, txn := range h.txns {
-			if !txn.Waiting() {
-				continue
-			}
-			var want []txnproto.TxnID
-			for _, b := range txn.Wait.Request.AppendBlockers(nil) {
-				if !slices.Contains(want, b.ID) {
-					want = append(want, b.ID)
-				}
-			}
-			if got := h.graph.BlockerIDs(txn.Wait.Request); !slices.Equal(got, want) {
-				t.Fatalf("seed %d: %v waits for %v, want %v", seed, txn.ID, got, want)
+			if txn.Waiting() {
+				checkBlockerIDs(t, &h.graph, txn.Wait.Request)
 			}
 		}
 	}
