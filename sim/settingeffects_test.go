@@ -363,7 +363,8 @@ func isPunctuation(c rune) bool { return strings.ContainsRune(" ,:;", c) }
 
 // TestNoSettingIsIgnoredSilently checks every setting for costs, commit and read/write paths, placement and faults under each
 // protocol. The setting must have its expected effect, be rejected, or be reported as having no effect. A new
-// setting is covered automatically (see derivedProbes). The default suite leaves a probe once it has shown its effect.
+// setting is covered automatically (see derivedProbes). The default suite skips the remaining protocols of a probe once
+// one has shown its effect.
 func TestNoSettingIsIgnoredSilently(t *testing.T) {
 	protocols := suite.Choose(t, []string{"2pl", "to", "occ", "calvin", "spanner"}, builtinProtocols())
 	oneEffectSuffices := suite.Choose(t, true, false)
