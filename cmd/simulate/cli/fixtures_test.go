@@ -113,6 +113,47 @@ func TestStoredDirectories(t *testing.T) {
 	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
 }
 
+// In the samples since 0.8.0, some requests starve, so that verify has to reproduce the metrics of starvation too.
+func TestStoredContendedRuns(t *testing.T) {
+	eachRelease(t, "searches.tar.gz", func(t *testing.T, path string) {
+		release := filepath.Dir(path)
+		nights, _ := filepath.Glob(release + "/nightly/nights/*/results.json")
+		for _, stored := range []string{release + "/out", release + "/results.json", slices.Max(nights)} {
+			if starved := jsonValues(t, stdoutOf(t, "report", stored, "--format", "json"))[".runs[].starved_count"]; starved[0] == 0.0 {
+				t.Errorf("%s: no request starved", stored)
+			}
+			wantOutput(t, "verify "+stored, exitOK, "1 run reproduced: identical events and metrics")
+		}
+	})
+}
+
+// Each file of simulate measure --out opens with the command that reads it.
+func TestStoredMeasurements(t *testing.T) {
+	eachRelease(t, "measure", func(t *testing.T, dir string) {
+		results, table, fitted := dir+"/"+measuredResults, dir+"/"+measuredTable, dir+"/"+measuredSpec
+		stored := fileText(t, results)
+		wantValues(t, stored, stdoutOf(t, "report", results, "--format", "json"), "")
+		wantOutput(t, "report "+results+" --html "+filepath.Join(t.TempDir(), "report.html"), exitOK, "2pl measured", "predicted")
+		wantOutput(t, "compare --exact "+results+" "+results, exitOK, "identical to the baseline")
+		wantOutput(t, "verify "+results, exitBadInput, "measured on real servers")
+		wantOutput(t, "calibrate "+table+" --spec "+fitted, exitOK, "Predicted 1 row")
+
+		// The fitted spec repeats the prediction.
+		again := jsonValues(t, stdoutOf(t, "run", "--spec", fitted, "--format", "json"))[".runs[].digest"]
+		if digests := jsonValues(t, stored)[".runs[].digest"]; len(again) != 1 || !slices.Contains(digests, again[0]) {
+			t.Errorf("%s gives the digests %v, want one of %v", fitted, again, digests)
+		}
+	})
+}
+
+func TestStoredConditionalSettings(t *testing.T) {
+	eachRelease(t, "spec-conditional.yaml", func(t *testing.T, path string) {
+		results := filepath.Dir(path) + "/results-conditional.json"
+		wantValues(t, fileText(t, results), stdoutOf(t, "run", "--spec", path, "--format", "json"), ".runs[].conditional_settings")
+		wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events and metrics")
+	})
+}
+
 func TestStoredSweepsOverSeeds(t *testing.T) {
 	eachRelease(t, "two-seeds", func(t *testing.T, dir string) {
 		wantOutput(t, "verify "+dir, exitOK, "runs reproduced: identical events and metrics")

@@ -3,10 +3,7 @@
 package cli
 
 import (
-	"archive/tar"
-	"compress/gzip"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -37,38 +34,18 @@ func eachManual(t *testing.T, test func(t *testing.T, release string, commands [
 	})
 }
 
-func extract(archive, dir string) error {
-	file, err := os.Open(archive)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	unzipped, err := gzip.NewReader(file)
-	if err != nil {
-		return err
-	}
-	for entries := tar.NewReader(unzipped); ; {
-		h, err := entries.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		if h.Typeflag != tar.TypeReg {
-			continue
-		}
-		path := filepath.Join(dir, h.Name)
-		text, err := io.ReadAll(entries)
-		if err := errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, text, 0o666)); err != nil {
-			return err
-		}
-	}
-}
-
-func TestEveryReleaseHasItsManual(t *testing.T) {
+// Releases up to 0.7.0 have the files of their manuals. Each later one has a small sample of every stored format instead.
+func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
 	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
-		if _, err := os.Stat(filepath.Join(filepath.Dir(path), "manual.tar.gz")); err != nil {
-			t.Error(err)
+		release, want := filepath.Dir(path), []string{"manual.tar.gz"}
+		if !slices.Contains([]string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"}, release) {
+			want = strings.Fields(`spec.yaml results.json results.csv rc.jsonl link.txt lab nightly out measure
+				calibration limits peaks sensitivity tune`)
+		}
+		for _, name := range want {
+			if _, err := os.Stat(filepath.Join(release, name)); err != nil {
+				t.Error(err)
+			}
 		}
 	})
 }

@@ -1,23 +1,70 @@
 package cli
 
 import (
+	"archive/tar"
+	"compress/gzip"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"interleave/internal/testutil/suite"
 	"interleave/sim"
 )
 
-// eachRelease runs test in the fixtures directory, for every release that has the named fixture. The default suite
+// unpackedFixtures returns a copy of the fixtures directory in which the archives of searches are unpacked.
+var unpackedFixtures = sync.OnceValues(func() (string, error) {
+	dir := filepath.Join(os.Getenv(sharedRunsVariable), "fixtures")
+	err := os.CopyFS(dir, os.DirFS("fixtures"))
+	archives, _ := filepath.Glob("fixtures/*/searches.tar.gz")
+	for _, archive := range archives {
+		err = errors.Join(err, extract(archive, filepath.Join(dir, filepath.Base(filepath.Dir(archive)))))
+	}
+	return dir, err
+})
+
+func extract(archive, dir string) error {
+	file, err := os.Open(archive)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	unzipped, err := gzip.NewReader(file)
+	if err != nil {
+		return err
+	}
+	for entries := tar.NewReader(unzipped); ; {
+		h, err := entries.Next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		if h.Typeflag != tar.TypeReg {
+			continue
+		}
+		path := filepath.Join(dir, h.Name)
+		text, err := io.ReadAll(entries)
+		if err := errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, text, 0o666)); err != nil {
+			return err
+		}
+	}
+}
+
+// eachRelease runs test in the unpacked fixtures, for every release that has the named fixture. The default suite
 // takes only the oldest and the newest of those.
 // The releases themselves wrote these files: see fixtures/regenerate.
 func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path string)) {
-	t.Chdir("fixtures")
+	dir, err := unpackedFixtures()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
 	paths, _ := filepath.Glob("[0-9]*/" + pattern)
 	if len(paths) == 0 {
 		t.Fatalf("no release has %s", pattern)

@@ -176,7 +176,8 @@ workload-param:
 #think: "0s" # think time between a client's requests (distribution)
 #rate: 0 # open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop
 #per-client: 0 # requests per client, with all clients starting together; 0 = unlimited
-#mpl: 0 # multiprogramming level: maximum requests admitted concurrently; with --mpl-keep, the connection pool size; 0 = unlimited
+#dedicated-clients: false # divide the clients among the transaction classes by weight, instead of the requests; each class gets at least one client
+#mpl: 0 # multiprogramming level, or admission limit: maximum concurrent requests; with --mpl-keep, the connection pool size; 0 = unlimited
 
 # Retry
 #retry: exponential # retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to --backoff-max)
@@ -236,6 +237,7 @@ workload-param:
 #start-spread: 1ms # the clients of a closed loop start at random times within this interval, so that they do not run in lockstep
 #extend: both # what to extend until the run reaches steady state: warmup, requests, both or none (default: whichever of the two is not given)
 #run-length: single # size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)
+#collapse-guard: auto # when lock waits or many restarts lengthen a run to test for a late collapse: auto (not for the lock waits of calvin and slog, and less if pooled runs mostly wait in backoff) or always, the default up to version 0.7
 #max-virtual-time: 1h # limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound
 #seed: 1 # random seed; the same spec and seed reproduce a run exactly
 #starvation-attempts: 10 # attempts above which a request counts in the metric starved_by_attempts
