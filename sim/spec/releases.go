@@ -158,6 +158,8 @@ var releases = []release{{
 	constants: "log-writes rpcs-in-flight",
 }, {
 	version: "0.8.0",
+}, {
+	version: "0.9.0",
 }}
 
 const figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"

@@ -21,7 +21,7 @@ var earlierDirectories = []string{
 	"testdata/2986fd4", "testdata/438edb8",
 	"../../../cmd/simulate/cli/fixtures/0.2.0/nightly", "../../../cmd/simulate/cli/fixtures/0.3.0/nightly", "../../../cmd/simulate/cli/fixtures/0.4.0/nightly",
 	"../../../cmd/simulate/cli/fixtures/0.5.0/nightly", "../../../cmd/simulate/cli/fixtures/0.6.0/nightly",
-	"../../../cmd/simulate/cli/fixtures/0.7.0/nightly",
+	"../../../cmd/simulate/cli/fixtures/0.7.0/nightly", "../../../cmd/simulate/cli/fixtures/0.8.0/nightly",
 }
 
 func TestEarlierHistoriesOpenWhole(t *testing.T) {
@@ -55,10 +55,13 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		must(t, os.CopyFS(f.dir, os.DirFS(source)))
 		before := f.recorded()
 		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
-		// With the defaults of these releases, their runs have the same digests today.
-		if release := filepath.Base(filepath.Dir(source)); release >= "0.3.0" && release != "testdata" {
+		switch release := filepath.Base(filepath.Dir(source)); {
+		case release == "0.8.0": // It has the current defaults. Its spec is fixtures/inputs/contended.yaml.
+			f.spec = "protocol: occ\ndistribution: [uniform, zipfian]\nclients: 24\nreplication: quorum\nrequests: 300\nwarmup: 0s\n"
+			f.expect(nil, "1 run, identical to the baseline", "tonight's results become the baseline")
+		case release >= "0.3.0" && release != "testdata": // With their defaults, these runs have the same digests today.
 			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
-		} else {
+		default:
 			f.expect(ErrRegression, "the baseline is from an incompatible version")
 			f.accept("upgrade")
 		}
