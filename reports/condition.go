@@ -36,13 +36,13 @@ func (c *Condition) comparisons() metric.Conjunction {
 
 // Holds evaluates the condition on the means of runs that differ only in their seeds. It always returns true if
 // one of the runs fails or does not sustain its load. A comparison whose metric is undefined, such as latency when
-// nothing committed, counts as true.
+// nothing committed, counts as true, as does one on starvation if most requests are late.
 func (c *Condition) Holds(runs []*Result) bool {
 	if slices.ContainsFunc(runs, func(r *Result) bool { return runset.OverloadOf(r) != runset.Sustained }) {
 		return true
 	}
 	for _, x := range c.comparisons() {
-		if v, defined := metric.Mean(x.Metric, runs); defined && !x.Holds(v) {
+		if v, defined := metric.Mean(x.Metric, runs); defined && !x.Holds(v) && !metric.HiddenByOverload(x.Metric, runs...) {
 			return false
 		}
 	}

@@ -108,7 +108,7 @@ func (by Ranking) ChartOverview(results []*Result) *Overview {
 func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
 	o := &Overview{
 		Answer: text.Headline, Settings: text.Settings, Kept: c.Passed(), Passed: text.Passed, Failures: text.Failures,
-		Notes: text.Notes, Starved: text.Starved, Heads: c.Heads, Ranking: by, View: c,
+		Notes: text.Notes, Starved: text.Starved, Heads: c.Heads, Ranking: Ranking{c.By, by.layout}, View: c,
 		OwnSettings: text.OwnSettings, Bounds: text.Bounds, Placements: text.Placements,
 	}
 	for i := range c.Configurations {

@@ -68,7 +68,7 @@ func TestSharesOfArrivals(t *testing.T) {
 	} {
 		r := runFaulty(t, farAndNear+"requests=1000 "+c.settings)
 		wantShares(t, r, r.Zones.Clients, c.shares...)
-		if n, _ := note.Find(r.TypedNotes(), note.ZonesWithoutClients); n.Args.Detail != c.empty || r.StarvedCount > 0 {
+		if n, _ := note.Find(r.TypedNotes(), note.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
 			t.Errorf("%s: %d starved and the notes %q, want none starved and no clients in %q", c.settings, r.StarvedCount, r.Notes, c.empty)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/recording"
@@ -181,6 +182,7 @@ func (r *run) assemble() error {
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
 		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
+		Overtaking: r.thresholds != nil && s.Get("starvation-rule") == result.RuleOvertaken,
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)
@@ -311,6 +313,7 @@ func (r *run) makeClients(info workloads.Info) {
 		}
 		r.clients = client.New(r.loop, s.Seed, r.workload, r.cluster, cfg)
 		r.clients.OnTurnedAway, r.clients.OnRequestEnd = r.collector.TurnedAway, r.length.requestEnded
+		r.clients.OnArrival, r.clients.OnTimeout = r.collector.RequestArrived, r.faults.outages.requestsHeld
 	}
 	r.cluster.SetClients(r.clientsOfCluster())
 }

@@ -32,6 +32,9 @@ func (r *run) connect() {
 		clients: r.clients, collector: r.collector, uncontended: r.uncontended,
 	}
 	r.faults.spec, r.faults.driver, r.faults.cluster, r.faults.logs = s, &r.driver, r.cluster, r.repl
+	r.faults.outages = outages{
+		loop: r.loop, collector: r.collector, uncontended: r.slowestUncontended, retryTime: 2*r.faults.timeouts.RPC + s.BackoffMax,
+	}
 	r.progress = progressMonitor{
 		spec: s, loop: r.loop, driver: &r.driver, window: &r.window, faults: &r.faults, report: report,
 		clients: r.clients, cluster: r.cluster, collector: r.collector,

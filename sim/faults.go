@@ -6,12 +6,10 @@ import (
 	"time"
 
 	"interleave/internal/base/webcore"
-	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
 	"interleave/nodes/replication"
-	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -25,6 +23,7 @@ type faults struct {
 	driver   *driver
 	cluster  *nodes.Cluster
 	logs     nodes.Replication
+	outages  outages
 
 	plan       fault.Plan
 	conditions *fault.Conditions
@@ -80,11 +79,15 @@ func (f *faults) start(clients *client.Clients) (err error) {
 	cfg := f.cluster.Config()
 	shape := f.spec.FaultShape()
 	shape.Services = namesBySite(f.cluster.Services())
+	record := faultEvents(cfg.Events)
 	f.injector, err = fault.Inject(f.plan, fault.Config{
 		Loop: cfg.Loop, Conditions: f.conditions, Shape: shape,
 		ClientSites: len(cfg.Net.Config().Zones), SiteZones: cfg.Net.Config().Sites,
-		Clients: faultClients{clients, f.auditor.service, cfg.Loop}, Cluster: &faultTarget{f.cluster, f.leaders.last},
-		OnChange: faultEvents(cfg.Events),
+		Clients: faultClients{clients, f}, Cluster: &faultTarget{f.cluster, f.leaders.last},
+		OnChange: func(id int, change fault.Record) {
+			record(id, change)
+			f.outages.faultChanged(change)
+		},
 	})
 	if err != nil {
 		return fmt.Errorf("fault: %w", err)
@@ -155,18 +158,27 @@ func (t *faultTarget) SlowDisk(node int, factor float64) {
 // faultClients implements fault.Clients.
 type faultClients struct {
 	clients *client.Clients
-	service *audit.Service
-	loop    *event.Loop
+	faults  *faults
 }
 
 func (c faultClients) Kill(id int) {
-	c.service.SetDead(txnproto.ClientID(id), true, c.loop.Now())
+	c.setDead(id, true)
 	c.clients.Kill(txnproto.ClientID(id))
 }
 
 func (c faultClients) Revive(id int) {
-	c.service.SetDead(txnproto.ClientID(id), false, c.loop.Now())
+	c.setDead(id, false)
 	c.clients.Revive(txnproto.ClientID(id))
+}
+
+func (c faultClients) setDead(id int, dead bool) {
+	c.faults.auditor.service.SetDead(txnproto.ClientID(id), dead, c.faults.driver.loop.Now())
+	c.faults.outages.requestsHeld()
+}
+
+// isDead reports whether a fault has stopped a client. id is negative for an arrival that has none yet.
+func (f *faults) isDead(id txnproto.ClientID) bool {
+	return f.auditor != nil && id >= 0 && f.auditor.service.Dead(id)
 }
 
 // recoveryTime returns how long a lack of progress is tolerated after a fault. The limit is generous, because a run

@@ -99,7 +99,9 @@ func midway(strike func(*run)) func(*run) {
 }
 
 func reportPhantomRequest(r *run) {
-	r.collector.RequestEnded(&client.RequestRecord{Attempts: 1, Arrival: r.window.from, End: r.loop.Now()})
+	now := r.loop.Now()
+	r.collector.RequestArrived(now)
+	r.collector.RequestEnded(&client.RequestRecord{Attempts: 1, Arrival: now, End: now + 1})
 }
 
 // failedChecks reports for each check and law of a short run whether it has failed. Later settings override earlier ones.

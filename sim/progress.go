@@ -122,6 +122,7 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	p.round.aborts.Add(reason, 1)
 	if reason == txnproto.RPCTimeout {
 		p.faults.countTimeout()
+		p.faults.outages.requestsHeld() // a shard without a leader refuses calls, so that only the attempt times out
 	}
 	k := &p.round
 	lasted := p.loop.Now().Sub(k.from)

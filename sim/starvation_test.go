@@ -7,15 +7,15 @@ import (
 
 const steadyLengths = " warmup=1s requests=3000"
 
-func TestStarvationIsAboutTime(t *testing.T) {
+func TestLatenessIsAboutTime(t *testing.T) {
 	blocked := skewed(t, "protocol=2pl param=2pl.detect=wait param=2pl.detect-after=1s"+steadyLengths)
 	// Immediate retries finish sooner only if commits are quick, as they are with asynchronous log writes.
 	backoff := skewed(t, "protocol=occ log-writes=async"+steadyLengths)
 	immediate := skewed(t, "protocol=occ log-writes=async retry=immediate"+steadyLengths)
-	if blocked.Starved < 5*backoff.Starved || blocked.Starvation.Cause != "blocking" || backoff.Starvation.Cause != "restarts" {
+	if *blocked.Late < 5*(*backoff.Late) || blocked.Starvation.Cause != "blocking" || backoff.Starvation.Cause != "restarts" {
 		t.Errorf("2pl: %v %+v; occ: %v %+v", blocked.Starved, blocked.Starvation, backoff.Starved, backoff.Starvation)
 	}
-	if immediate.Starved >= backoff.Starved || immediate.Starvation.ByAttempts < 3*backoff.Starvation.ByAttempts {
+	if *immediate.Late >= *backoff.Late || immediate.Starvation.ByAttempts < 3*backoff.Starvation.ByAttempts {
 		t.Errorf("immediate retries take more attempts and less time: %+v, with backoff %+v", immediate.Starvation, backoff.Starvation)
 	}
 	if backoff.Overloaded || backoff.Unstable {
@@ -52,7 +52,7 @@ func TestThresholdIsTheSameForEveryProtocol(t *testing.T) {
 func TestStarvationAfter(t *testing.T) {
 	// 2,000 clients share one processor that takes 1 ms for each request.
 	const queue = "protocol=2pl replication=none shards=1 machines=1 cpus=1 cpu-op=1ms ops=1 read=1 rmw=0 clients=2000 warmup=5s requests=4000"
-	if r := skewed(t, queue); !r.Overloaded || r.Starvation.Cause != "other" || r.Unstable {
+	if r := skewed(t, queue+" starvation-rule=late"); !r.Overloaded || r.Starvation.Cause != "other" || r.Unstable {
 		t.Errorf("overloaded %v, unstable %v, %+v", r.Overloaded, r.Unstable, r.Starvation)
 	}
 	if r := skewed(t, queue+" starvation-after=3s"); r.Overloaded || r.StarvedCount != 0 {
@@ -63,7 +63,7 @@ func TestStarvationAfter(t *testing.T) {
 	}
 }
 
-func TestIdleClusterStarvesNobody(t *testing.T) {
+func TestIdleClusterMakesNobodyLate(t *testing.T) {
 	const reads, fast = "read=1 rmw=0 ops=1 shards=1 ", " network=2us"
 	for name, settings := range map[string]string{
 		"distant clients": reads + "protocol=si network=five-regions clients=5",
@@ -73,8 +73,8 @@ func TestIdleClusterStarvesNobody(t *testing.T) {
 		"validation":      reads + "protocol=occ cpu-commit=100ms clients=1",
 		"rare writes":     "read=0.99 rmw=0.01 ops=1 protocol=2pl fsync=1s clients=1",
 	} {
-		if r := skewed(t, settings+" think=10ms warmup=0s requests=300"); r.StarvedCount > 0 {
-			t.Errorf("%s: %d starved, with the threshold %+v", name, r.StarvedCount, r.Starvation.Threshold)
+		if r := skewed(t, settings+" think=10ms warmup=0s requests=300"); r.Starvation.Late > 0 {
+			t.Errorf("%s: %d late, with the threshold %+v", name, r.Starvation.Late, r.Starvation.Threshold)
 		}
 	}
 }

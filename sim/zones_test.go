@@ -38,7 +38,7 @@ func TestLatencyByClientZone(t *testing.T) {
 				t.Errorf("%s: %s has %.1f ms, want %v", placement, zone, ns/1e6, want[i])
 			}
 		}
-		if _, defined := r.Measure("zone:b", "committed"); defined || r.StarvedCount > 0 {
+		if _, defined := r.Measure("zone:b", "committed"); defined || r.Starvation.Late > 0 {
 			t.Errorf("%s: zone b has clients, or %d requests are starved", placement, r.StarvedCount)
 		}
 	}

@@ -53,15 +53,15 @@ func (d *distribution) at(p float64) (ns int64, defined bool) {
 }
 
 // hidesTail reports whether the committed requests alone understate the tail: an unfinished request is older than the
-// slowest of them, or the starved ones among the unfinished would fill the last percentile.
+// slowest of them, or the late ones among the unfinished would fill the last percentile.
 func (d *distribution) hidesTail() bool {
-	var starved uint64
+	var late uint64
 	for _, b := range d.unfinished {
 		if d.threshold > 0 && b.Max() > d.threshold {
-			starved += b.Count
+			late += b.Count
 		}
 	}
-	return d.unfinished.At(100) > d.maxLatency || 100*starved > d.latencies.Count()
+	return d.unfinished.At(100) > d.maxLatency || 100*late > d.latencies.Count()
 }
 
 func lacksHistograms(e reports.Entry) bool {
@@ -162,7 +162,7 @@ func (s *Set) cdfTable(scene *reports.Scene, class string, all []distribution) T
 		m := metric.Percentile(p)
 		t.Heads = append(t.Heads, Cell{m.Short, m.Name})
 	}
-	t.Heads = append(t.Heads, Cell{"max", "latency_max_ns"}, Cell{"starved after", "starvation_after_ns"},
+	t.Heads = append(t.Heads, Cell{"max", "latency_max_ns"}, Cell{"late after", "starvation_after_ns"},
 		plain("unfinished"), Cell{"oldest", "oldest_unfinished_ns"})
 	count := func(n uint64) Cell { return Cell{units.Count(n), strconv.FormatUint(n, 10)} }
 	duration := func(ns int64, defined bool) Cell {

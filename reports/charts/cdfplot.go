@@ -89,14 +89,14 @@ func (p *cdfPlot) thresholds() {
 	slices.SortStableFunc(known, func(a, b distribution) int { return cmp.Compare(a.threshold, b.threshold) })
 	least, most := known[0].threshold, known[len(known)-1].threshold
 	c, x := &p.canvas, p.x.At(float64(least))
-	label := "starved after " + units.Time(least)
+	label := "late after " + units.Time(least)
 	if least == most {
 		c.Line("range d1", x, cdfTop-4, x, plotBottom)
 	} else {
 		label += " to " + units.Time(most)
 		for _, d := range known {
 			own := p.x.At(float64(d.threshold))
-			c.Begin(p.set.class(d.entry), displayName(d.entry)+": starved after "+units.Time(d.threshold))
+			c.Begin(p.set.class(d.entry), displayName(d.entry)+": late after "+units.Time(d.threshold))
 			c.Line("spread d1", own, cdfTop-4, own, plotBottom)
 			c.End()
 		}

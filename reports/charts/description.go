@@ -12,7 +12,7 @@ import (
 	"interleave/internal/render/caption"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
-	"interleave/reports/result"
+	"interleave/internal/render/runtext"
 )
 
 // Description returns the caption that goes with Figure. It is part of the simulator's implementation.
@@ -45,7 +45,7 @@ func (s *subject) starvation() []string {
 			for i := range scene.Entries {
 				for _, k := range scene.Entries[i].Runs[0].Classes {
 					m := by.Metric()
-					shown := m.Name == result.StarvedMetric.Name && (m.Class == metric.All || m.Class == k.Name)
+					shown := m.CountsStarved() && (m.Class == metric.All || m.Class == k.Name)
 					if shown && k.Starvation != nil && k.Starvation.Threshold != nil {
 						thresholds = append(thresholds, k.Starvation.Threshold.AfterNS)
 					}
@@ -57,7 +57,7 @@ func (s *subject) starvation() []string {
 		return nil
 	}
 	ends := slices.Compact([]string{units.Time(slices.Min(thresholds)), units.Time(slices.Max(thresholds))})
-	return []string{"A request is starved if it is given up, or takes longer than the threshold of its class (" + strings.Join(ends, " to ") + ")"}
+	return []string{"A request is starved if it " + runtext.StarvationRule(s.scenes[0].Entries[0].Runs[0], "the threshold of its class ("+strings.Join(ends, " to ")+")")}
 }
 
 // against returns the words that follow the name of a metric to say what the panel's x-axis is.

@@ -89,14 +89,19 @@ func (s *Set) latencies() []measure {
 	return out
 }
 
-// starvation returns the share of starved requests, by class if there are several.
+// starvation returns the share of starved requests, by class if there are several. If the runs count them by different
+// rules, it returns the late share instead.
 func (s *Set) starvation() []measure {
+	share := starved
+	if runset.MixedRules(s.view.Results) {
+		share = measureOf(plot.Measure{By: starved.By.For(s.view.Results), Kind: starved.Kind})
+	}
 	var out []measure
 	for _, class := range s.classes {
-		out = append(out, starved.in(class))
+		out = append(out, share.in(class))
 	}
 	if out == nil {
-		return []measure{starved}
+		return []measure{share}
 	}
 	return out
 }

@@ -68,8 +68,10 @@ func (c *content) conclude(results []*reports.Result, focus *reports.Scene) {
 		}
 	}
 	limits, caveats := ranktext.CaveatSentences(conclusions, nil, summary.Stated(all)...)
-	if text := ranktext.LatencyBound(all, nil); text != "" {
-		caveats = append(caveats, text+".")
+	for _, text := range []string{ranktext.Overloaded(all), ranktext.LatencyBound(all, nil)} {
+		if text != "" {
+			caveats = append(caveats, text+".")
+		}
 	}
 	c.Limits, c.Caveats = sentences(limits), sentences(caveats)
 }

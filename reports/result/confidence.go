@@ -16,11 +16,12 @@ type Confidence struct {
 	AbortRatio Interval  `json:"abort_ratio"`              // the interval of the abort rate
 	P99NS      *Interval `json:"latency_p99_ns,omitempty"` // the interval of the p99 latency; since version 0.3
 	Starved    *Interval `json:"starved,omitempty"`        // the interval of the starved share; since version 0.3
+	Late       *Interval `json:"late,omitempty"`           // the interval of the late share; since version 0.9
 }
 
 // Withdraw marks every half-width as unknown, and keeps the means.
 func (c *Confidence) Withdraw() {
-	for _, i := range []*Interval{&c.Throughput, &c.LatencyNS, &c.AbortRatio, c.P99NS, c.Starved} {
+	for _, i := range []*Interval{&c.Throughput, &c.LatencyNS, &c.AbortRatio, c.P99NS, c.Starved, c.Late} {
 		if i != nil {
 			i.Half = stats.NoInterval
 		}

@@ -13,10 +13,10 @@ import (
 type Definition struct {
 	metric.Metric
 	source
-	interval   func(*Confidence) Interval // selects the run's own confidence interval; nil if there is none
-	sampled    func(*Class) bool          // whether the class has data for the metric; nil if always defined
-	censorable bool                       // undefined if the run is too short to show starvation
-	jsonOnly   bool
+	interval func(*Confidence) Interval // selects the run's own confidence interval; nil if there is none
+	sampled  func(*Class) bool          // whether the class has data for the metric; nil if always defined
+	censored func(*Result, *Class) bool // whether the run is too short for the metric; nil if it never is
+	jsonOnly bool
 }
 
 // define returns the Definition of a metric. Its short name and title derive from name, and help defaults to the
@@ -48,7 +48,10 @@ func (d Definition) within(interval func(*Confidence) Interval) Definition {
 
 func (d Definition) sampledIf(sampled func(*Class) bool) Definition { d.sampled = sampled; return d }
 
-func (d Definition) unlessCensored() Definition { d.censorable = true; return d }
+func (d Definition) unless(censored func(*Result, *Class) bool) Definition {
+	d.censored = censored
+	return d
+}
 
 func (d Definition) ofRequests() Definition { d.OfRequests = true; return d.sampledIf(hasRequests) }
 

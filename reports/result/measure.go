@@ -56,7 +56,7 @@ func (r *Result) Estimate(class, name string) (Interval, bool) {
 	}
 	v, present := d.read(r, k)
 	switch {
-	case !present, v == 0 && d.sampled != nil && !d.sampled(k), d.censorable && !starvationKnown(k), perCommit && (!d.Total || k.Committed == 0):
+	case !present, v == 0 && d.sampled != nil && !d.sampled(k), d.censored != nil && d.censored(r, k), perCommit && (!d.Total || k.Committed == 0):
 		return undefined, false
 	case perCommit:
 		return Interval{v / float64(k.Committed), stats.NoInterval}, true

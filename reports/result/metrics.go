@@ -30,10 +30,15 @@ var (
 	MeanLatencyMetric = defineLatency("mean", func(k *Class) int64 { return k.Latency.MeanNS }).aliased("latency").
 				within(func(c *Confidence) Interval { return c.LatencyNS })
 	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
-	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
-		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
-		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().unlessCensored().
+	StarvedMetric = define(metric.Starved, metric.Share, lower, "share of requests that were given up, or were late and passed over by later requests; see --starvation-rule",
+		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().unless(starvedCensored).
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
+	StarvedWorstMetric = define(metric.StarvedWorst, metric.Share, lower, "the largest starved share of any transaction class",
+		ofRun((*Result).worstStarved)).titled("starved share of the worst class").ofRequests().unless(starvedCensored).notInCSV()
+	LateMetric = define(metric.Late, metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
+		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
+		ofStarvation(func(k *Class) float64 { return stats.Ratio(lateCount(k), k.Requests()) })).titled("late share").ofRequests().unless(lateCensored).
+		within(func(c *Confidence) Interval { return orUnknown(cmp.Or(c.Late, c.Starved)) }) // the two were equal before version 0.9
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
 
@@ -61,16 +66,16 @@ var classMetrics = []Definition{
 	defineTotal("rolled_back", neither, "requests rolled back by the application; not counted as aborts", ofClass(func(k *Class) uint64 { return k.RolledBack })),
 	defineTotal("given_up", lower, "requests abandoned at the retry limit (--max-attempts)", ofClass(func(k *Class) uint64 { return k.GivenUp })),
 	define("unfinished", metric.Count, lower, "requests still in progress at the end of the run", ofClass(func(k *Class) uint64 { return k.Unfinished })),
-	StarvedMetric,
-	define("starved_censored", metric.Count, lower, "1 if the run is too short for the starvation threshold, so that the starved share is undefined, else 0",
+	StarvedMetric, LateMetric,
+	define("starved_censored", metric.Count, lower, "1 if the run is too short for requests to starve, so that the starved share is undefined, else 0",
 		ofStarvation(func(k *Class) int { return map[bool]int{true: 1}[k.Starvation.Censored] })),
 	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
 		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).ofRequests(),
-	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).unlessCensored().notInCSV(),
+	defineTotal(metric.StarvedCount, lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).unless(starvedCensored).notInCSV(),
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),
 	defineTotal("starved_other_ns", lower, "remaining time of starved requests", ofStarvation(func(k *Class) int64 { return k.Starvation.OtherNS }).simulatedOnly()),
-	define("starvation_after_ns", metric.Time, neither, "the latency above which a request of the class is starved", ofStarvation(func(k *Class) int64 { return k.Starvation.Threshold.AfterNS }).
+	define("starvation_after_ns", metric.Time, neither, "the latency above which a request of the class is late", ofStarvation(func(k *Class) int64 { return k.Starvation.Threshold.AfterNS }).
 		onlyIf(func(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Threshold != nil })).titled("starvation threshold"),
 	define("attempts_mean", metric.Number, lower, "mean number of attempts of a committed request", ofClass(func(k *Class) float64 { return k.Attempts.Mean })).titled("mean attempts").sampledIf(hasCommits),
 	define("attempts_p99", metric.Count, lower, "99th percentile of the attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.P99 })).titled("p99 attempts").sampledIf(hasCommits),
@@ -85,13 +90,14 @@ var runMetrics = []Definition{
 		ofRun(func(r *Result) int64 { return r.WindowNS }).onlyIf(coversWorkload)).notInCSV(),
 	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofFlag(func(r *Result) bool { return r.Unsteady != "" })),
 	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, else 0", ofFlag(func(r *Result) bool { return r.Unstable }).onlyIf(hasStarvation)),
-	define("overloaded", metric.Count, lower, "1 if most requests are starved, else 0", ofFlag(func(r *Result) bool { return r.Overloaded }).onlyIf(hasStarvation)),
+	define("overloaded", metric.Count, lower, "1 if most requests exceed the starvation threshold, else 0", ofFlag(func(r *Result) bool { return r.Overloaded }).onlyIf(hasStarvation)),
 	define("warmup_ns", metric.Time, neither, "length of the warm-up, including any automatic extension", ofRun(func(r *Result) int64 { return r.WarmupNS }).onlyIf(hasStarvation)),
 	define("virtual_ns", metric.Time, neither, "total virtual time: initial leader election, warm-up and window", ofRun(func(r *Result) int64 { return r.VirtualNS })).notInCSV(),
 	defineTotal("turned_away", lower, "open loop: arrivals rejected at the admission limit (--max-open)", ofRun(func(r *Result) uint64 { return r.TurnedAway })),
 	define("attempts_per_s", metric.Rate, neither, "finished attempts per virtual second", ofRun(func(r *Result) float64 { return r.AttemptsPerS })).titled("attempt rate"),
 	define("aborts_per_commit", metric.Number, lower, "aborted attempts / committed requests; may exceed 1", ofRun(func(r *Result) float64 { return r.AbortsPerCommit })).sampledIf(hasCommits),
 	define("wasted_work", metric.Share, lower, "CPU and disk time of aborted attempts, as a share of that of all attempts", ofNodes(func(r *Result) float64 { return r.WastedWork })),
+	StarvedWorstMetric,
 	define("longest_wait_ns", metric.Time, lower, "longest time a client waited without a commit", ofRun(func(r *Result) int64 { return r.LongestWaitNS })),
 	define("oldest_unfinished_ns", metric.Time, lower, "age of the oldest unfinished request", ofRun(func(r *Result) int64 { return r.OldestNS })).notInCSV(),
 	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client, in a closed loop: 1 if all n clients commit equally often, and 1/n if only one commits", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),

@@ -1,14 +1,27 @@
 package result
 
-// Threshold is the response time beyond which a request of one class is starved.
+import (
+	"slices"
+
+	"interleave/internal/analysis/stats"
+)
+
+// Threshold is the response time beyond which a request of one class is late.
 type Threshold struct {
 	UncontendedNS int64 `json:"uncontended_ns"` // the mean latency of the class with a single client; 0 if unknown
-	AfterNS       int64 `json:"after_ns"`       // the threshold; if 0 (unknown), no response time counts as starvation
+	AfterNS       int64 `json:"after_ns"`       // the threshold; if 0 (unknown), no response time counts as late
 }
 
-// Starvation describes the starved requests of a run or a class: those that were given up, or
-// whose response time (age, if unfinished) exceeds the threshold of their class.
+// Starvation describes the late and the starved requests of a run or a class. A request is late if it was given up, or if its
+// response time (age, if unfinished) exceeds the threshold of its class. The rule says which of them are starved.
 type Starvation struct {
+	// Rule is "overtaken" if only the late requests that were given up or passed over are starved, and "late" if all are.
+	// Results before version 0.9 lack it, and have the rule "late".
+	Rule           string `json:"rule,omitempty"`
+	Late           uint64 `json:"late,omitempty"`            // the number of late requests; since version 0.9
+	LateUnfinished uint64 `json:"late_unfinished,omitempty"` // late requests still in progress at the end; since version 0.9
+	SlowestNS      int64  `json:"slowest_ns,omitempty"`      // the response time or age of the slowest starved request; since version 0.9
+
 	Threshold     *Threshold `json:"threshold,omitempty"` // the threshold, unless the requests belong to several classes
 	OverThreshold uint64     `json:"over_threshold"`      // requests that exceeded the threshold of their class
 	// BlockingNS is the time of the starved requests in lock waits, except short ones that add up only because of
@@ -19,7 +32,7 @@ type Starvation struct {
 	Cause      string `json:"cause,omitempty"`      // the largest of the three: "blocking", "restarts" or "other"
 	ByAttempts uint64 `json:"by_attempts"`          // requests, starved or not, with more attempts than --starvation-attempts
 	Unfinished uint64 `json:"unfinished,omitempty"` // starved requests still in progress at the end; since version 0.5
-	// Censored is true if the run was too short for the slow, unfinished requests of a class to reach its threshold. The
+	// Censored is true if the run was too short for the slow, unfinished requests of a class to starve. The
 	// starved share is then undefined, and its stored value is only a lower bound; since version 0.7.
 	Censored bool `json:"censored,omitempty"`
 }
@@ -31,5 +44,65 @@ const (
 	CauseOther    = "other"
 )
 
-// starvationKnown reports whether the run was long enough to count the starved requests of k.
-func starvationKnown(k *Class) bool { return k.Starvation == nil || !k.Starvation.Censored }
+// The values of Starvation.Rule.
+const (
+	RuleOvertaken = "overtaken"
+	RuleLate      = "late"
+)
+
+// StarvationRule returns the rule by which the run's requests count as starved. Shares under different rules are not
+// comparable. It returns "" for results before version 0.3, which count attempts.
+func (r *Result) StarvationRule() string {
+	switch {
+	case r.Starvation == nil:
+		return ""
+	case r.Starvation.Rule == "":
+		return RuleLate
+	default:
+		return r.Starvation.Rule
+	}
+}
+
+// OverloadHidesStarvation reports whether most requests are over their threshold, under a rule that need not count them as
+// starved. Such a run meets no upper bound on starvation. Unlike Overloaded, this also holds for a run with faults.
+func (r *Result) OverloadHidesStarvation() bool {
+	return r.StarvationRule() == RuleOvertaken && 2*r.Starvation.OverThreshold > r.Requests()
+}
+
+// LateRequests returns the number of late requests, and how many of them are unfinished. Unlike the fields of
+// Starvation, it is also valid for results before version 0.9.
+func (k *Class) LateRequests() (all, unfinished uint64) {
+	switch s := k.Starvation; {
+	case s == nil:
+		return k.Starved, 0
+	case s.Rule == "":
+		return k.Starved, s.Unfinished
+	default:
+		return s.Late, s.LateUnfinished
+	}
+}
+
+func lateCount(k *Class) uint64 {
+	n, _ := k.LateRequests()
+	return n
+}
+
+// worstStarved returns the largest starved share of any transaction class.
+func (r *Result) worstStarved() (share float64) {
+	for i := range r.Classes {
+		share = max(share, stats.Ratio(r.Classes[i].Starved, r.Classes[i].Requests()))
+	}
+	return share
+}
+
+// starvedCensored reports whether the run was too short to count the starved requests of k.
+func starvedCensored(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Censored }
+
+// lateCensored reports whether the run was too short even to count the late requests of k.
+func lateCensored(r *Result, k *Class) bool {
+	noneLate := func(k Class) bool { return starvedCensored(r, &k) && lateCount(&k) == 0 }
+	if r.Class(k.Name) != nil {
+		return noneLate(*k)
+	}
+	return starvedCensored(r, k) && slices.ContainsFunc(r.Classes, noneLate)
+}

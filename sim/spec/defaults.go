@@ -121,6 +121,7 @@ func (d defaults) complete(r *Run) error {
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
 	d.chooseCollapseGuard(r)
+	d.chooseStarvationRule(r)
 	return nil
 }
 
@@ -253,6 +254,8 @@ func (f *Field) commonDefaultIn(r *Run) string {
 		if w := scaledWarmup(r.Clients, r.Rate, r.Duration); w > 0 {
 			return units.Duration(w)
 		}
+	case starvationRuleName:
+		return r.defaultStarvationRule()
 	case "clock-skew":
 		if r.FixedSettings()["timestamps"] == "clock" {
 			return units.Duration(systemClockSkew)

@@ -56,6 +56,9 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			if f.Default == "" || f.shorthand {
 				continue
 			}
+			if f.Name == starvationRuleName { // its default follows the threshold
+				continue
+			}
 			if err := f.set(r, cmp.Or(f.row.IfAbsent, f.firstDefault())); err != nil {
 				return err
 			}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/base/registry"
+	"interleave/reports/result"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
 )
@@ -157,7 +158,8 @@ var releases = []release{{
 	defaults:  []formerDefault{{logWritesName, writesAsync, nil}, {collapseGuardName, guardAlways, nil}},
 	constants: "log-writes rpcs-in-flight",
 }, {
-	version: "0.8.0",
+	version:  "0.8.0",
+	defaults: []formerDefault{{starvationRuleName, result.RuleLate, nil}},
 }, {
 	version: "0.9.0",
 }}

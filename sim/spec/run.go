@@ -123,6 +123,7 @@ type Run struct {
 	CollapseGuard      string        // auto or always; see CollapseExemptions
 	MaxVirtualTime     time.Duration
 	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency
+	StarvationRule     string        // overtaken or late; "" means late if StarvationAfter is set, and otherwise overtaken
 	StarvationAttempts int
 	Check              bool
 	CheckWindow        int // minimum transactions that the isolation check retains; 0 means automatic

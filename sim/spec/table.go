@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
@@ -486,11 +485,6 @@ func measureFields() []Field {
 		}
 		return setFraction(r, s)
 	}
-	starvation := durationField(Field{
-		Name: "starvation-after", Group: groupMeasure, Min: 1,
-		Help: fmt.Sprintf("latency above which a request counts as starved (default: %d times the uncontended latency of its class)", metric.StarvationFactor),
-	}, func(r *Run) *time.Duration { return &r.StarvationAfter })
-	starvation.get = unsetIfZero(starvation.get, "0s")
 	return []Field{
 		precision,
 		requests,
@@ -515,7 +509,8 @@ func measureFields() []Field {
 			Name: "seed", Group: groupMeasure, Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10),
 			Help: "random seed; the same spec and seed reproduce a run exactly",
 		}, func(r *Run) *rng.Seed { return &r.Seed }),
-		starvation,
+		starvationAfterField(),
+		starvationRuleField(),
 		intField(Field{
 			Name: "starvation-attempts", Group: groupMeasure, Min: 1, Max: math.MaxInt32,
 			Help: "attempts above which a request counts in the metric starved_by_attempts",

@@ -47,6 +47,9 @@ func (j *journal) openRequest(r *request) {
 	now := j.now()
 	r.record = client.RequestRecord{Request: j.requests, Client: r.id, Class: r.program.Class(), Arrival: now, Begin: now}
 	j.open[r.id] = r
+	if j.collector != nil {
+		j.collector.RequestArrived(now)
+	}
 }
 
 func (j *journal) beginAttempt(r *request) {

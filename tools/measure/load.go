@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -28,6 +29,7 @@ func measure(ctx context.Context, d *deployment, delay time.Duration, predicted 
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	cfg := reports.Config{Classes: d.workload.Classes(), Clients: d.run.Clients, StarvationAttempts: d.run.StarvationAttempts}
+	cfg.Overtaking = predicted.StarvationRule() == result.RuleOvertaken
 	for _, class := range predicted.Classes {
 		cfg.Thresholds = append(cfg.Thresholds, *class.Starvation.Threshold)
 	}

@@ -28,7 +28,7 @@ const (
 var supported = []string{
 	"protocol", "param", "workload", "workload-param", "mix", "distribution", "theta", "keys", "ops", "read", "update", "rmw", "classes", "ycsb-file",
 	"clients", "think", "retry", "backoff", "backoff-max", "jitter", "max-attempts", "fresh-keys", "placement", "network",
-	"fault", "election-timeout", "rpc-timeout", "duration", "warmup", "seed", "starvation-after", "starvation-attempts",
+	"fault", "election-timeout", "rpc-timeout", "duration", "warmup", "seed", "starvation-after", "starvation-rule", "starvation-attempts",
 }
 
 // defaults replace those of simulate run, which assume that time is free.

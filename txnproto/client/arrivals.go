@@ -121,7 +121,6 @@ func (c *Clients) arrive(uint64) {
 	if c.closing {
 		return
 	}
-	now := c.loop.Now()
 	c.loop.After(c.gap.Draw(c.arrivals), c.hArrive, 0)
 	p := c.drawPool()
 	// Only this pool's backlog counts towards MaxOpen. Otherwise the backlog of a failed region would grow until
@@ -133,6 +132,7 @@ func (c *Clients) arrive(uint64) {
 		}
 		return
 	}
+	now := c.arrived()
 	if p.idle.len() > 0 {
 		c.serve(p, c.takeIdle(p), now)
 		return

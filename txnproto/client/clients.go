@@ -67,6 +67,10 @@ type Clients struct {
 	OnRequestEnd func(ended uint64)
 	// OnTurnedAway, if set, is called for each arrival that is rejected.
 	OnTurnedAway func()
+	// OnArrival, if set, is called for each other arrival, before its request starts or queues.
+	OnArrival func(now event.Time)
+	// OnTimeout, if set, is called when a client stops waiting for a reply.
+	OnTimeout func()
 
 	begins clienthook.BeginObserver // Config.Observer, if it is one
 
@@ -178,6 +182,15 @@ func (c *Clients) requestOpened() txnproto.RequestID {
 	c.requests++
 	c.open++
 	return txnproto.RequestID(c.requests)
+}
+
+// arrived reports the arrival of a request, and returns its time.
+func (c *Clients) arrived() event.Time {
+	now := c.loop.Now()
+	if c.OnArrival != nil {
+		c.OnArrival(now)
+	}
+	return now
 }
 
 // result returns r in a shared buffer, so that passing it to a program does not allocate.

@@ -79,7 +79,7 @@ func (b *retryBuffer) next() {
 	}
 	switch {
 	case len(b.waiting) < c.cfg.RetryBuffer && c.mayOpen(s):
-		s.request.open(s.now())
+		s.request.open(s.c.arrived())
 	case len(b.waiting) > 0:
 		c.pause(s, firstDue.Add(c.cfg.Retry.TimerSlack).Sub(s.now()))
 	}

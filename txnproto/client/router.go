@@ -459,6 +459,9 @@ func (r *router) onTimeout(token uint64) {
 // giveUp handles the timeout of the current call.
 func (r *router) giveUp() {
 	r.stopWaiting()
+	if report := r.s.c.OnTimeout; report != nil {
+		report()
+	}
 	switch s := r.s; s.state {
 	case stateOp:
 		r.chargeFailover(r.elapsed())

@@ -54,8 +54,10 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	for _, reason := range runtext.UndefinedStarvation(metric.All, ranked.Results) {
 		v.Add(message.Text(reason + "."))
 	}
-	if text := ranktext.LatencyBound(ranked, webtext.Browser); text != "" {
-		v.AddText(text + ".")
+	for _, text := range []string{ranktext.Overloaded(ranked), ranktext.LatencyBound(ranked, webtext.Browser)} {
+		if text != "" {
+			v.AddText(text + ".")
+		}
 	}
 	return v
 }

@@ -4,10 +4,12 @@ import (
 	"math"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // measure is a metric that a comparison shows, with the words that the web UI has for it.
@@ -20,7 +22,7 @@ var (
 	throughput = measure{plot.Throughput, "Throughput", "commits per second"}
 	abortRate  = measure{plot.AbortRate, "Abort rate", "share of attempts that abort"}
 	latency    = measure{plot.Latency, "p99 latency", "99% of transactions are faster"}
-	starvation = measure{plot.Starvation, "Starvation", "share over the starvation threshold"}
+	starvation = measure{plot.Starvation, "Starvation", "share that is late and passed over"}
 
 	mainMeasures = []measure{throughput, abortRate, latency, starvation}
 )
@@ -43,6 +45,7 @@ func classMeasures(r *reports.Result) (all []measure) {
 // of returns the mean over a variant's runs, as the exported figures have it. It has no confidence interval until all
 // have finished. ok is false if there is no value, such as a latency without commits.
 func (m measure) of(v *variant) (mean stats.Interval, ok bool) {
+	m.By = m.By.For(v.runs)
 	value, ok := m.Of(v.runs)
 	mean = stats.Interval(value)
 	if v.missing {
@@ -51,10 +54,17 @@ func (m measure) of(v *variant) (mean stats.Interval, ok bool) {
 	return mean, ok
 }
 
-// unitOver explains the metric. For starvation, it gives the threshold if the runs nearly agree on it.
+// unitOver explains the metric. If all late requests count as starved, it gives their threshold, provided that the runs
+// nearly agree on it.
 func (m measure) unitOver(runs []*reports.Result) string {
 	const tolerance = 1.15
 	if m.Kind != starvation.Kind || len(runs) == 0 {
+		return m.unit
+	}
+	if m.By.For(runs) == rank.ByWorstClass {
+		return "share of the class that starves most"
+	}
+	if runs[0].StarvationRule() == result.RuleOvertaken {
 		return m.unit
 	}
 	least, most := math.Inf(1), 0.0
@@ -64,7 +74,7 @@ func (m measure) unitOver(runs []*reports.Result) string {
 	}
 	switch {
 	case least == 0 || most > tolerance*least:
-		return m.unit
+		return "share over the starvation threshold"
 	case least == most:
 		return "share slower than " + units.Time(int64(most))
 	default:

@@ -8,8 +8,11 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webresult"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
+	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -111,13 +114,29 @@ func readingsOf(r *result.Result) []Reading {
 		p99 = Reading{Value: float64(r.Latency.P99NS), Detail: "median: " + units.Time(r.Latency.P50NS)}
 		p99.Text, p99.Unit, _ = strings.Cut(units.Time(r.Latency.P99NS), " ")
 	}
-	// The runs choose their own lengths, so only the share can be compared.
-	starved := Reading{Value: r.Starved, Text: units.Share(r.Starved), Detail: units.Count(r.StarvedCount) + " of " + units.Quantity(r.Requests(), "transaction", "transactions")}
-	starved.Worst = worstRequest(r)
-	if r.Starvation != nil && r.Starvation.Censored {
-		starved = Reading{Text: "–", Detail: "The run is too short for its starvation threshold."}
+	return []Reading{throughput, aborts, p99, starvedReading(r)}
+}
+
+// starvedReading returns the starved share by which r is ranked. The runs choose their own lengths, so only a share can be
+// compared.
+func starvedReading(r *result.Result) Reading {
+	runs := []*result.Result{r}
+	if runset.StarvedUndefined(metric.All, r) {
+		return Reading{Text: "–", Detail: "The run is too short for transactions to starve."}
 	}
-	return []Reading{throughput, aborts, p99, starved}
+	class, of := metric.All, ""
+	if worst := runset.WorstClass(runs); worst != "" && rank.ByStarved.For(runs) == rank.ByWorstClass {
+		class, of = worst, " of class "+worst
+	}
+	k, share := r.MeasuredClass(class), result.StarvedMetric.Value(r, class)
+	detail := units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "transaction", "transactions") + of
+	if slowest := runset.SlowestVictim(class, r); slowest > 0 {
+		detail += "; the slowest took " + units.Time(slowest)
+	}
+	if r.Overloaded {
+		detail += "; " + runtext.Overload(r)
+	}
+	return Reading{Value: share, Text: units.Share(share), Detail: detail, Worst: worstRequest(r)}
 }
 
 func describeOverhead(r *result.Result) Overhead {

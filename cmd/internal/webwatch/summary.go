@@ -123,5 +123,8 @@ func describeStarvation(runs []spec.Run, results []*result.Result) string {
 	if !raised && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.StarvationAfter != 0 }) {
 		text += fmt.Sprintf(" (%d× the time without contention)", metric.StarvationFactor)
 	}
+	if results[0].StarvationRule() == result.RuleOvertaken {
+		text += " while many later transactions overtook it"
+	}
 	return text
 }

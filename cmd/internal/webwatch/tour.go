@@ -69,7 +69,7 @@ func tour() []Question {
 			"Reads take no locks, so writers do not wait for them.",
 	}, {
 		Setup: "One transaction in ten has 40 operations instead of 4. " +
-			"A transaction is starved if it takes over 50 times as long as it would alone, retries included.",
+			"A transaction is starved if it takes over 50 times as long as it would alone, while later ones overtake it.",
 		Ask:  "Which protocol starves the most long transactions?",
 		Link: "protocol=2pl,to,occ&theta=0.8&classes=short:9:ops%3D4%3Blong:1:ops%3D40" + zipfian, Choices: protocolChoices("2pl", "to", "occ"),
 		Metric: slices.Index(metrics, rank.ByStarved), class: "long", Answer: 2,

@@ -29,7 +29,7 @@ type batches struct {
 
 type batch struct {
 	commits, finished, aborted uint64
-	ended, starved             uint64 // the requests that ended, and the starved ones among them
+	ended, late, starved       uint64 // the requests that ended, and the late and the starved ones among them
 	latency                    time.Duration
 	latencies                  coarseHistogram
 }
@@ -37,6 +37,7 @@ type batch struct {
 func (b *batch) add(o *batch) {
 	b.commits, b.finished, b.aborted = b.commits+o.commits, b.finished+o.finished, b.aborted+o.aborted
 	b.ended, b.starved, b.latency = b.ended+o.ended, b.starved+o.starved, b.latency+o.latency
+	b.late += o.late
 	for i, n := range &o.latencies {
 		b.latencies[i] += n
 	}
@@ -79,10 +80,13 @@ func (s *batches) commit(t event.Time, latency time.Duration) {
 	b.latencies[coarseBin(latency)]++
 }
 
-func (s *batches) request(t event.Time, starved bool) {
+func (s *batches) request(t event.Time, d delay) {
 	b := s.at(t)
 	b.ended++
-	if starved {
+	if d >= late {
+		b.late++
+	}
+	if d == starved {
 		b.starved++
 	}
 }

@@ -32,9 +32,9 @@ func TestBatchesMergeWhenFull(t *testing.T) {
 		now := at(7).Add(time.Duration(i) * time.Microsecond)
 		s.commit(now, 3)
 		s.attempt(now, i%2 == 1)
-		s.request(now, i%2 == 1)
+		s.request(now, []delay{inTime, starved}[i%2])
 	}
-	want := batch{commits: 2, finished: 2, aborted: 1, ended: 2, starved: 1, latency: 6, latencies: coarseHistogram{3: 2}}
+	want := batch{commits: 2, finished: 2, aborted: 1, ended: 2, late: 1, starved: 1, latency: 6, latencies: coarseHistogram{3: 2}}
 	if s.length != 2*time.Microsecond || s.n != 33 || s.b[0] != want || s.b[31] != want {
 		t.Errorf("%d batches of %v, the first %v", s.n, s.length, s.b[0])
 	}

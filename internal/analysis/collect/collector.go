@@ -24,6 +24,9 @@ type Config struct {
 	// Thresholds are the starvation thresholds, by ClassID. Without them, StarvationAttempts decides
 	// which requests are starved, and the result has no Starvation.
 	Thresholds []result.Threshold
+	// Overtaking selects result.RuleOvertaken instead of result.RuleLate. It needs Thresholds, and a call of
+	// Collector.RequestArrived for each request.
+	Overtaking bool
 	// Groups are the ranges of clock offsets that are reported separately, and GroupOf maps each client
 	// to its group. Both may be empty.
 	Groups  []ClockRange
@@ -63,19 +66,20 @@ type Open struct {
 	Reason   txnproto.AbortReason // the reason for its last abort
 	// Blocked and Restarting are as in client.RequestRecord.
 	Blocked, Restarting time.Duration
+	ClientDead          bool // nobody is left to finish it
 }
 
 // Collector turns the events of a run into a Result. It is fed from the event
 // loop in order of virtual time:
 //
 //	c := New(cfg)
-//	c.AttemptEnded, c.RequestEnded, c.Waited, c.Installed, c.Work …
+//	c.RequestArrived, c.AttemptEnded, c.RequestEnded, c.Waited, c.Installed, c.Work …
 //	c.ResetWindow(now) // when the warm-up is over
 //	…
 //	r := c.Finish(now, open)
 //
 // It implements txnproto.Observer and txnproto.WaitObserver. Once warm, feeding it
-// allocates nothing; its memory is proportional to clients and classes.
+// allocates nothing; its memory is proportional to clients, classes and open requests.
 type Collector struct {
 	cfg     Config
 	digest  digest
@@ -88,6 +92,7 @@ type Collector struct {
 	keys    *hotKeys
 	batches batches
 	slowest slowestList
+	order   overtaking // covers the warm-up too
 	start   event.Time // the start of the window
 
 	lastAttempt                      histogram // the latency of the attempts that committed
@@ -120,6 +125,7 @@ type classStats struct {
 	attemptStats
 	endings       [client.NumEndings]uint64
 	starved       uint64
+	undecided     bool // see the delay of that name
 	starvation    result.Starvation
 	starvedAborts tally.Aborts // the aborts of all attempts of the starved requests
 	committedOps  uint64       // the operations of the attempts that committed
@@ -150,6 +156,9 @@ func newClassStats() classStats {
 func New(cfg Config) *Collector {
 	if len(cfg.Classes) == 0 {
 		panic("reports: a workload has at least one class")
+	}
+	if cfg.Overtaking && cfg.Thresholds == nil {
+		panic("reports: Overtaking needs Thresholds")
 	}
 	c := &Collector{cfg: cfg, keys: newHotKeys(hotKeysTracked), homes: newLocalities(&cfg), lastAttempt: newHistogram(maxLatency)}
 	c.digest.init(cfg.Trace)
@@ -225,6 +234,16 @@ func (c *Collector) Barren() (n uint64, most txnproto.AbortReason) {
 	return c.abortStreak.Total(), c.abortStreak.Commonest()
 }
 
+// RequestArrived is called when a request arrives, even if it must queue for a client.
+func (c *Collector) RequestArrived(now event.Time) {
+	if c.cfg.Overtaking {
+		c.order.arrive(now)
+	}
+}
+
+// Outage says that a fault may hold up requests until the given time. What completes before then overtakes nobody.
+func (c *Collector) Outage(end event.Time) { c.order.outage(end) }
+
 // RequestEnded implements txnproto.Observer.
 func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	c.digest.request(r)
@@ -234,10 +253,11 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 		c.badBreakdowns++
 	}
 	c.totalWaitInBreakdowns += r.Parts[wire.PartLockWait]
-	starved := c.countStarvation(&slowRequest{
+	delay := c.judgeEnded(r)
+	c.countStarvation(&slowRequest{
 		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts,
 		age: latency, blocked: r.Blocked, restarting: r.Restarting, ended: r.Ending.String(), reason: r.Reason,
-	}, r.Ending == client.EndGivenUp, c.homes.requestEnded(r))
+	}, delay, c.homes.requestEnded(r))
 	c.classes[r.Class].requestEnded(r)
 	if g := c.groupOf(r.Client); g != nil {
 		g.requestEnded(r)
@@ -247,7 +267,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	}
 	c.aborted.End(r.Client, r.Request).aborts.Reset()
 	c.clientServed(r, latency)
-	c.batches.request(r.End, starved)
+	c.batches.request(r.End, delay)
 	if r.Ending == client.EndCommitted {
 		c.batches.commit(r.End, latency)
 		c.lastAttempt.record(int64(r.End.Sub(r.LastTry)))

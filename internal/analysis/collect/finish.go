@@ -125,7 +125,7 @@ func (s *classStats) resultWithHistograms(name string) result.Class {
 	return k
 }
 
-// unfinished counts the open requests, and returns how many of them are old: starved, or
+// unfinished counts the open requests, and returns how many of them are old: late, or
 // restarting for most of the window.
 func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (old uint64) {
 	r.Unfinished = uint64(len(open))
@@ -141,10 +141,15 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		c.open += now.Sub(max(o.Arrival, c.start))
 		r.OldestNS = max(r.OldestNS, int64(age))
 		c.addUnfinishedWait(o, now)
-		if c.countStarvation(&slowRequest{
+		delay := c.judgeUnfinished(o, now, r.Committed+r.RolledBack)
+		if fallback[o.Class] > 0 && age > fallback[o.Class] {
+			delay = starved
+		}
+		c.countStarvation(&slowRequest{
 			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
 			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,
-		}, fallback[o.Class] > 0 && age > fallback[o.Class], nil) || o.Attempts > 2 && age > now.Sub(c.start)/2 {
+		}, delay, nil)
+		if delay >= late || o.Attempts > 2 && age > now.Sub(c.start)/2 {
 			old++
 		}
 	}
@@ -208,7 +213,7 @@ func (c *Collector) groupResults(groups []classStats, names []string) (all []res
 	for i := range groups {
 		k := groups[i].resultWithHistograms(names[i])
 		if c.cfg.Thresholds != nil {
-			k.Starvation = withCause(groups[i].starvation)
+			k.Starvation = c.withCause(groups[i].starvation)
 		}
 		all = append(all, k)
 	}

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/reports/result"
+	"interleave/sim/event"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 )
 
 // shortWait is the mean lock wait per attempt, in multiples of the uncontended latency, below which a starved
@@ -22,13 +25,20 @@ func addStarvation(s *result.Starvation, o *result.Starvation) {
 	s.OverThreshold += o.OverThreshold
 	s.ByAttempts += o.ByAttempts
 	s.Unfinished += o.Unfinished
+	s.Late += o.Late
+	s.LateUnfinished += o.LateUnfinished
+	s.SlowestNS = max(s.SlowestNS, o.SlowestNS)
 	s.BlockingNS += o.BlockingNS
 	s.RestartsNS += o.RestartsNS
 	s.OtherNS += o.OtherNS
 }
 
-// withCause returns a copy of s with Cause set.
-func withCause(s result.Starvation) *result.Starvation {
+// withCause returns a copy of s with Rule and Cause set.
+func (c *Collector) withCause(s result.Starvation) *result.Starvation {
+	s.Rule = result.RuleLate
+	if c.cfg.Overtaking {
+		s.Rule = result.RuleOvertaken
+	}
 	switch max(s.BlockingNS, s.RestartsNS, s.OtherNS) {
 	case 0:
 	case s.BlockingNS:
@@ -41,35 +51,98 @@ func withCause(s result.Starvation) *result.Starvation {
 	return &s
 }
 
-// countStarvation classifies a completed or unfinished request, and reports whether it is starved. If starved is
-// true, the request counts as starved regardless of the thresholds, for example because it was given up.
-// locality is nil if the request has none.
-func (c *Collector) countStarvation(s *slowRequest, starved bool, locality *classStats) bool {
+// delay says how badly a request was delayed.
+type delay int
+
+const (
+	inTime    delay = iota
+	late            // over its threshold, but not starved
+	undecided       // late and unfinished, in a run that is too short to show whether it is starved
+	starved
+)
+
+// judge applies what all rules have in common. It returns late only if the order of completions must decide.
+func (c *Collector) judge(class txnproto.ClassID, age time.Duration, attempts int) delay {
+	switch {
+	case c.cfg.Thresholds == nil && attempts > c.cfg.StarvationAttempts:
+		return starved
+	case !c.overThreshold(class, age):
+		return inTime
+	case c.cfg.Overtaking:
+		return late
+	default:
+		return starved
+	}
+}
+
+// judgeEnded judges a request that has ended, and records its place in the order of completions.
+func (c *Collector) judgeEnded(r *client.RequestRecord) delay {
+	age, givenUp := r.End.Sub(r.Arrival), r.Ending == client.EndGivenUp
+	d := c.judge(r.Class, age, r.Attempts)
+	if givenUp || d == late && c.order.since(r.Arrival).passedOver(age, c.uncontended(r.Class)) {
+		d = starved
+	}
+	if c.cfg.Overtaking {
+		c.order.end(r.Arrival, r.End, !givenUp, c.uncontended(r.Class))
+	}
+	return d
+}
+
+// judgeUnfinished judges a request by its age. completed is the number of requests that committed or rolled back in the
+// window.
+func (c *Collector) judgeUnfinished(o *Open, now event.Time, completed uint64) delay {
+	age := now.Sub(o.Arrival)
+	if d := c.judge(o.Class, age, o.Attempts); d != late || o.ClientDead {
+		return d
+	}
+	// A class that never finishes can occupy all clients, and then nobody is left to overtake it.
+	k := &c.classes[o.Class]
+	neverFinishes := k.endings[client.EndCommitted]+k.endings[client.EndRolledBack] == 0 && (completed == 0 || k.aborts.Total() > 0)
+	passed, uncontended := c.order.since(o.Arrival), c.uncontended(o.Class)
+	old := age > now.Sub(c.order.began)/metric.AgesPerRun && o.Arrival >= c.order.outageEnd
+	switch {
+	case neverFinishes, passed.passedOver(age, uncontended):
+		return starved
+	case old && !passed.inLine(age, uncontended):
+		return undecided
+	default:
+		return late
+	}
+}
+
+// countStarvation counts a completed or unfinished request. locality is nil if the request has none.
+func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStats) {
 	var one result.Starvation
 	if s.attempts > c.cfg.StarvationAttempts {
 		one.ByAttempts = 1
 	}
-	if after := c.threshold(s.class); after > 0 && s.age > after {
+	if d == inTime && one.ByAttempts == 0 {
+		return
+	}
+	if c.overThreshold(s.class, s.age) {
 		one.OverThreshold = 1
 	}
-	starved = starved || one.OverThreshold > 0 || c.cfg.Thresholds == nil && one.ByAttempts > 0
-	if !starved && one.ByAttempts == 0 {
-		return false
+	if d >= late {
+		one.Late = 1
+		if s.ended == stillOpen {
+			one.LateUnfinished = 1
+		}
+	}
+	if d == undecided {
+		c.classes[s.class].undecided = true
 	}
 	var aborts tally.Aborts // empty for an arrival that is still queued
 	if s.client >= 0 {
 		aborts = c.aborted.At(s.client, s.request).aborts
 	}
-	if starved {
+	if d == starved {
 		blocking := min(s.blocked, s.age)
 		restarts := min(s.restarting, s.age-blocking) // a backoff is counted in full when it begins
 		if c.cfg.Thresholds != nil && s.attempts > 1 && int64(blocking)/int64(s.attempts) < shortWait*c.cfg.Thresholds[s.class].UncontendedNS {
 			blocking, restarts = 0, restarts+blocking
 		}
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
-		if s.ended == stillOpen {
-			one.Unfinished = 1
-		}
+		one.Unfinished, one.SlowestNS = one.LateUnfinished, int64(s.age)
 		c.slowest.offer(*s)
 	}
 	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client), locality} {
@@ -77,18 +150,30 @@ func (c *Collector) countStarvation(s *slowRequest, starved bool, locality *clas
 			continue
 		}
 		addStarvation(&group.starvation, &one)
-		if starved {
+		if d == starved {
 			group.addStarved(aborts)
 		}
 	}
-	return starved
 }
 
-func (c *Collector) threshold(class txnproto.ClassID) time.Duration {
+func (c *Collector) overThreshold(class txnproto.ClassID, age time.Duration) bool {
 	if c.cfg.Thresholds == nil {
-		return 0
+		return false
 	}
-	return time.Duration(c.cfg.Thresholds[class].AfterNS)
+	after := time.Duration(c.cfg.Thresholds[class].AfterNS)
+	return after > 0 && age > after
+}
+
+// uncontended returns the uncontended latency of a class. One that was too rare to be measured gets that of the slowest
+// class, as it gets its threshold.
+func (c *Collector) uncontended(class txnproto.ClassID) time.Duration {
+	ns := c.cfg.Thresholds[class].UncontendedNS
+	if ns == 0 {
+		for _, t := range c.cfg.Thresholds {
+			ns = max(ns, t.UncontendedNS)
+		}
+	}
+	return time.Duration(ns)
 }
 
 // fallbackAges returns, for each class, the age above which an unfinished request counts as starved if the
@@ -122,15 +207,17 @@ func (c *Collector) starvation(r *result.Result) {
 	if c.cfg.Thresholds == nil {
 		return
 	}
-	r.Starvation, r.Overloaded = withCause(all), 2*all.OverThreshold > r.Requests()
+	r.Starvation, r.Overloaded = c.withCause(all), 2*all.OverThreshold > r.Requests()
+	r.Late = new(stats.Ratio(all.Late, r.Requests()))
 	for i, t := range c.cfg.Thresholds {
-		r.Classes[i].Starvation = withCause(c.classes[i].starvation)
+		r.Classes[i].Starvation = c.withCause(c.classes[i].starvation)
 		r.Classes[i].Starvation.Threshold = &t
+		r.Classes[i].Starvation.Censored = c.classes[i].undecided && c.classes[i].starved == 0
 	}
 	if len(r.Classes) == 1 {
 		r.Starvation.Threshold = r.Classes[0].Starvation.Threshold
 	}
 	for i := range c.groups {
-		r.ClientGroups[i].Starvation = withCause(c.groups[i].starvation)
+		r.ClientGroups[i].Starvation = c.withCause(c.groups[i].starvation)
 	}
 }

@@ -32,7 +32,10 @@ func TestStarvationAndItsCause(t *testing.T) {
 		c.ResetWindow(0)
 		c.RequestEnded(&k.request)
 		r := c.Finish(200, nil)
-		k.want.Threshold = &threshold
+		k.want.Threshold, k.want.Rule = &threshold, result.RuleLate
+		if k.want.Cause != "" {
+			k.want.Late, k.want.SlowestNS = 1, int64(k.request.End)
+		}
 		if !reflect.DeepEqual(r.Starvation, &k.want) || (r.Starved == 1) != (k.want.Cause != "") {
 			t.Errorf("got %+v and a share of %v, want %+v", r.Starvation, r.Starved, k.want)
 		}
@@ -40,12 +43,13 @@ func TestStarvationAndItsCause(t *testing.T) {
 }
 
 // The second class has no threshold, so its request is never starved.
-func TestOverloadedMeansMostRequestsStarve(t *testing.T) {
+func TestOverloadedMeansMostRequestsAreLate(t *testing.T) {
 	for _, n := range []uint64{1, 2} {
 		c := New(Config{Classes: []string{"a", "b"}, Clients: 1, Thresholds: []result.Threshold{{AfterNS: 10}, {}}})
 		starved := slices.Repeat([]Open{{Attempts: 1, Blocked: 60, Restarting: 30}}, int(n))
 		r := c.Finish(100, append(starved, Open{Class: 1}))
 		want := result.Starvation{OverThreshold: n, ByAttempts: n, Unfinished: n, BlockingNS: int64(60 * n), RestartsNS: int64(30 * n), OtherNS: int64(10 * n), Cause: "blocking"}
+		want.Rule, want.Late, want.LateUnfinished, want.SlowestNS = result.RuleLate, n, n, 100
 		if *r.Starvation != want || r.Overloaded != (n == 2) {
 			t.Errorf("%d of %d starved: %+v, overloaded %v", n, n+1, r.Starvation, r.Overloaded)
 		}

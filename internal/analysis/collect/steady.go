@@ -17,7 +17,7 @@ import (
 const maxBacklogGrowth = 0.25
 
 // checkSteadyState marks a run that is not in steady state. old is the number of its unfinished requests
-// that are starved, or have been restarting for most of the window.
+// that are late, or have been restarting for most of the window.
 func (c *Collector) checkSteadyState(r *result.Result, now event.Time, old uint64) {
 	left := stats.Ratio(c.open-c.response, c.open)
 	backlog := units.Quantity(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + units.Time(r.OldestNS) + ")"

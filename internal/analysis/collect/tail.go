@@ -27,16 +27,22 @@ func (h *coarseHistogram) from(bin int) uint64 {
 	return n
 }
 
-// tailIntervals adds the confidence intervals of the p99 latency and of the starved share to r.
+// tailIntervals adds the confidence intervals of the p99 latency and of the starved and late shares to r.
 func (s batches) tailIntervals(r *result.Result, now event.Time, latency *histogram) {
 	c := &r.Confidence
 	c.P99NS, c.Starved = &result.Interval{Mean: float64(r.Latency.P99NS), Half: stats.NoInterval}, &result.Interval{Mean: r.Starved, Half: stats.NoInterval}
+	if r.Late != nil {
+		c.Late = &result.Interval{Mean: *r.Late, Half: stats.NoInterval}
+	}
 	full := s.regroup(now)
 	if full == nil || !c.LatencyNS.Known() { // if latency drifts, so does its tail
 		return
 	}
 	if z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.starved, b.ended }); ok {
 		c.Starved.Half = stats.WilsonHalf(r.Starved, float64(r.Requests()), z)
+	}
+	if z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.late, b.ended }); ok && c.Late != nil {
+		c.Late.Half = stats.WilsonHalf(c.Late.Mean, float64(r.Requests()), z)
 	}
 	// Compute a confidence interval for the share of latencies above p99, and convert its ends to latencies with
 	// the histogram. The resulting interval is asymmetric, and its longer side is reported.

@@ -70,12 +70,13 @@ func TestTailIntervalsByHand(t *testing.T) {
 		slowest := time.Duration(1024)
 		for i := range 10_000 {
 			latency, slow := c.ordinary, i%1000 < c.slow[i/1000%2]
+			d := inTime
 			if slow {
 				slowest++
-				latency = slowest
+				latency, d = slowest, starved
 			}
 			s.commit(at(i/1000), latency)
-			s.request(at(i/1000), slow)
+			s.request(at(i/1000), d)
 			h.record(int64(latency))
 		}
 		r := &result.Result{Committed: 10_000, Starved: 0.02, Latency: h.latencySummary()}

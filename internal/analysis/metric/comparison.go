@@ -210,7 +210,7 @@ func (c Comparison) String() string { return c.Name + " " + string(c.Op) + " " +
 func (all Conjunction) MetBy(r Run) bool {
 	return !slices.ContainsFunc(all, func(c Comparison) bool {
 		v, defined := c.Metric.Of(r)
-		return !defined || !c.Holds(v)
+		return !defined || !c.Holds(v) || FailsByOverload(c, r)
 	})
 }
 

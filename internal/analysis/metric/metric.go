@@ -110,6 +110,7 @@ func (m Metric) PerCommit() Metric {
 // Run supplies the metric values of one run. *result.Result implements it.
 type Run interface {
 	Measure(class, name string) (value float64, defined bool)
+	OverloadHidesStarvation() bool
 }
 
 // CheckClass returns an error unless the metric's class is All or one of classes. In a run with home regions,

@@ -80,6 +80,8 @@ func TestErrors(t *testing.T) {
 
 type values map[string]float64
 
+func (v values) OverloadHidesStarvation() bool { return v["all.late"] > 0.5 }
+
 func (v values) Measure(class, name string) (float64, bool) {
 	x, ok := v[class+"."+name]
 	return x, ok

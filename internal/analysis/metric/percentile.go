@@ -64,7 +64,7 @@ func (m Metric) FormatUndefined() string {
 	if m.Name == Makespan {
 		return "undefined (a warm-up, or a limit on the requests or the duration, cut the workload short)"
 	}
-	if m.Name == "starved" {
+	if m.Name == Starved || m.Name == StarvedWorst || m.Name == Late {
 		return "undefined (no requests, or too short a run)"
 	}
 	if !m.NeedsHistogram() {

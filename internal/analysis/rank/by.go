@@ -2,8 +2,10 @@ package rank
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -18,6 +20,9 @@ var (
 	ByP99        = By{result.P99Metric.Metric}
 	ByStarved    = By{result.StarvedMetric.Metric}
 )
+
+// ByWorstClass ranks each variant by the transaction class that it starves most.
+var ByWorstClass = By{result.StarvedWorstMetric.Metric}
 
 // Parse returns the ranking by a metric such as p99 or long.starved. It also accepts the abort reasons
 // and counters that occur in results.
@@ -49,6 +54,25 @@ func (by By) OfClass(class string) By {
 	return ByMetric(m)
 }
 
+// For returns the ranking that answers by's question about the given runs. That is by itself, except for starvation:
+//
+//   - Runs with different rules of starvation are ranked by their late share, which they have in common.
+//   - Runs with several classes are ranked by their worst class, because a rare class hardly affects the total. Under
+//     result.RuleLate, the total keeps its meaning.
+func (by By) For(runs []*result.Result) By {
+	m := by.Metric()
+	switch {
+	case m.CountsStarved() && runset.MixedRules(runs):
+		return ByMetric(result.LateMetric.Metric).OfClass(m.Class)
+	case by == ByStarved && slices.ContainsFunc(runs, func(r *result.Result) bool {
+		return len(r.Classes) > 1 && r.StarvationRule() == result.RuleOvertaken
+	}):
+		return ByWorstClass
+	default:
+		return by
+	}
+}
+
 // Default reports whether the ranking is by the throughput of all requests.
 func (by By) Default() bool { return by == By{} }
 
@@ -64,7 +88,10 @@ func (by By) Metric() metric.Metric {
 func (by By) of(r *result.Result) (value result.Interval, defined bool) {
 	switch {
 	case !by.Default():
-		return r.Estimate(by.chosen.Class, by.chosen.Name)
+		value, defined = r.Estimate(by.chosen.Class, by.chosen.Name)
+		// A run that commits nothing must not win because its requests have not yet become late.
+		tooEarly := r.Committed == 0 && (by.chosen.OfRequests || by.chosen.CountsStarved()) && r.StarvedCount < max(r.Requests(), 1)
+		return value, defined && !tooEarly
 	case r.HasInterval():
 		return result.Interval{Mean: r.Throughput, Half: r.Confidence.Throughput.Half}, true
 	default:

@@ -60,6 +60,7 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 	} else {
 		return c // there are no configurations
 	}
+	c.By = by.For(c.Results)
 	settings := slices.DeleteFunc(c.LabelHeads(), func(name string) bool { return name == "seed" || IsDesign(name) })
 	conditions, following := dimension.Conditions(c.Set, settings, l)
 	var heads []dimension.Dimension
@@ -74,7 +75,7 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 	naming, at := newNaming(c.Set, promoted), map[string]int{}
 	for _, g := range c.SeedGroups() {
 		v := naming.variant(g.Results())
-		v.evaluate(by)
+		v.evaluate(c.By)
 		conf := Configuration{Values: naming.point(conditions, v.Runs[0]), Stored: naming.point(heads, v.Runs[0])}
 		key := strings.Join(conf.Texts(), "\x00")
 		if _, ok := at[key]; !ok {

@@ -3,6 +3,7 @@ package rank
 import (
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/reports/result"
 )
@@ -18,7 +19,7 @@ func (v *Variant) TooShort() bool { return v.Ranked() && slices.ContainsFunc(v.R
 // starved share. Its value could then be anything.
 func (v *Variant) LacksSamples() bool {
 	m := v.By.Metric()
-	censored := m.Name == result.StarvedMetric.Name && runset.StarvedUndefined(m.Class, v.Runs...)
+	censored := (m.CountsStarved() || m.Name == metric.Late) && runset.StarvedUndefined(m.Class, v.Runs...)
 	return v.Exclusion() == Undefined && !v.UpperBound() && (m.NeedsHistogram() || censored)
 }
 

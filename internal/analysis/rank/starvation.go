@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
@@ -17,6 +18,7 @@ type Victim struct {
 	// Unbounded says that the backlog of a run grew, with starved requests of the class still unfinished. Each counts
 	// once, however long it holds up its client, so Share understates the starvation.
 	Unbounded bool
+	SlowestNS int64          // the response time or age of the slowest starved request, over all seeds; 0 if it is unknown
 	Cause     string         // a value of result.Starvation.Cause, over all seeds; "" if it is unknown
 	Run       *result.Result // the seed with the worst starvation of the class
 }
@@ -52,6 +54,7 @@ func (v *Variant) victim(class string) Victim {
 		}
 	}
 	worst.Cause = runset.StarvationCause(observed...)
+	worst.SlowestNS = runset.SlowestVictim(class, v.Runs...)
 	worst.Share = shares / float64(len(v.Runs))
 	return worst
 }
@@ -71,7 +74,8 @@ func (conf *Configuration) Victims() (all []Victim) {
 }
 
 // WorstStarvation returns the worst victim of the runs without faults, and its configuration. That is nil if no request
-// starved. Runs with faults are compared apart, because an outage starves every open request.
+// starved, or if the rules of starvation differ. Runs with faults are compared apart, because an outage makes every open
+// request late.
 func (c *Comparison) WorstStarvation() (worst Victim, in *Configuration) { return c.worstVictim(false) }
 
 // WorstStarvationWithFaults is like WorstStarvation, for the runs with faults.
@@ -80,6 +84,9 @@ func (c *Comparison) WorstStarvationWithFaults() (worst Victim, in *Configuratio
 }
 
 func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration) {
+	if runset.MixedRules(c.Results) {
+		return Victim{}, nil
+	}
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
 		for _, v := range conf.Victims() {
@@ -89,6 +96,27 @@ func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration)
 		}
 	}
 	return worst, in
+}
+
+// Overload is a variant under which most requests are late, in at least one run.
+type Overload struct {
+	Configuration *Configuration
+	Variant       *Variant
+	Late          float64 // the late share, as a mean over the seeds
+}
+
+// Overloads returns the overloaded variants of all configurations, with the largest late share first.
+func (c *Comparison) Overloads() (all []Overload) {
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		for j := range conf.Variants {
+			if v := &conf.Variants[j]; slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Overloaded }) {
+				all = append(all, Overload{conf, v, v.OverSeeds(&result.LateMetric, metric.All).Mean})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(x, y Overload) int { return cmp.Compare(y.Late, x.Late) })
+	return all
 }
 
 // StarvationRange is the best and the worst variant for the class that starves most.

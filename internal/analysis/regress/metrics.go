@@ -234,5 +234,5 @@ func starvedDefinition(r *result.Result) string {
 	if r.Starvation == nil {
 		return "attempts " + strconv.Itoa(r.Settings().StarvationAttempts)
 	}
-	return "time " + r.Settings().StarvationAfter.String()
+	return r.StarvationRule() + " " + r.Settings().StarvationAfter.String()
 }

@@ -18,10 +18,11 @@ type ThresholdCheck struct {
 
 // Miss is a run that misses a threshold.
 type Miss struct {
-	Run     *result.Result
-	Value   float64
-	Defined bool
-	excess  float64 // the distance from the bound
+	Run        *result.Result
+	Value      float64
+	Defined    bool
+	Overloaded bool    // the run misses the threshold whatever its value; see metric.FailsByOverload
+	excess     float64 // the distance from the bound
 }
 
 // CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
@@ -35,8 +36,10 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 		switch v, defined := t.Metric.Of(r); {
 		case !defined, r.Peak != nil && r.Peak.Shape == result.PeakNone:
 			c.Misses = append(c.Misses, Miss{Run: r, excess: math.Inf(1)})
+		case metric.FailsByOverload(t, r):
+			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Overloaded: true, excess: math.Inf(1)})
 		case !t.Holds(v):
-			c.Misses = append(c.Misses, Miss{r, v, true, math.Abs(v - t.Bound)})
+			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
 		case r.Unsteady != "":
 			c.Unsteady++
 		}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/reports/result"
 )
 
@@ -58,12 +59,17 @@ func TooShort(r *result.Result) bool {
 	// Even at capacity, the number of open requests is only a random walk with a standard deviation near √ended.
 	arrivalsPileUp := rate > 0 && (r.TurnedAway > 0 || float64(r.Unfinished) > 3*math.Sqrt(float64(ended)))
 	// Without old requests, the backlog consists of background writes.
-	ageing := r.OldestNS > r.WindowNS/4 || r.Starvation != nil && r.Starvation.Unfinished > 0
+	ageing := r.OldestNS > r.WindowNS/4 || hasLateUnfinished(r.MeasuredClass(metric.All))
 	// The many requests of a fast class say nothing about how long those of a slow class take.
 	slowClassAges := len(r.Classes) > 1 && slices.ContainsFunc(r.Classes, func(k result.Class) bool {
-		return k.Starvation != nil && k.Starvation.Unfinished > 0 && r.WindowNS/conclusiveRounds < k.Latency.MeanNS
+		return hasLateUnfinished(&k) && r.WindowNS/conclusiveRounds < k.Latency.MeanNS
 	})
 	return ageing && !arrivalsPileUp && (!HasStuckRequests(r) || slowClassAges)
+}
+
+func hasLateUnfinished(k *result.Class) bool {
+	_, unfinished := k.LateRequests()
+	return unfinished > 0
 }
 
 // fewArrived reports whether chance explains why a short run falls short of its arrival rate: it completed the requests

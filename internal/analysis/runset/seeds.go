@@ -107,7 +107,7 @@ func MetricOver(m *metric.Metric, class string, runs []*result.Result, values []
 	if !m.OfRequests || !i.Known() {
 		return i
 	}
-	if requests, _ := countRequests(class, runs); requests > 0 {
+	if requests, _ := countRequests(m, class, runs); requests > 0 {
 		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95)) + WindowBias(m, class, runs)
 	}
 	return i
@@ -121,20 +121,38 @@ func WindowBias(m *metric.Metric, class string, sides ...[]*result.Result) (bias
 		return 0
 	}
 	for _, runs := range sides {
-		requests, starvedAtEnd := countRequests(class, runs)
+		requests, starvedAtEnd := countRequests(m, class, runs)
 		bias = max(bias, stats.Ratio(starvedAtEnd, requests))
 	}
 	return bias
 }
 
-func countRequests(class string, runs []*result.Result) (requests, starvedAtEnd uint64) {
+// countRequests returns the number of requests of which m is a share, and the number of unfinished ones that it may count.
+func countRequests(m *metric.Metric, class string, runs []*result.Result) (requests, atEnd uint64) {
+	if m.Name == metric.StarvedWorst {
+		class = cmp.Or(WorstClass(runs), rarestClass(runs[0]))
+	}
 	for _, r := range runs {
 		k := cmp.Or(r.MeasuredClass(class), &result.Class{})
-		if requests += k.Requests(); k.Starvation != nil {
-			starvedAtEnd += k.Starvation.Unfinished
+		_, unfinished := k.LateRequests()
+		if m.CountsStarved() && k.Starvation != nil {
+			unfinished = k.Starvation.Unfinished
+		}
+		requests += k.Requests()
+		atEnd += unfinished
+	}
+	return requests, atEnd
+}
+
+// rarestClass returns the transaction class with the fewest requests, among those that have any.
+func rarestClass(r *result.Result) string {
+	class, fewest := metric.All, r.Requests()
+	for _, k := range r.Classes {
+		if n := k.Requests(); 0 < n && n < fewest {
+			class, fewest = k.Name, n
 		}
 	}
-	return requests, starvedAtEnd
+	return class
 }
 
 // Groups names the groups of requests that a total can hide: the transaction classes and the client zones, if there are

@@ -3,6 +3,7 @@ package runset
 import (
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/reports/result"
 )
 
@@ -21,14 +22,16 @@ func StarvedUndefined(class string, runs ...*result.Result) bool {
 // MarkCensored sets Starvation.Censored in each class whose starvation the end of the run may hide, and then also in
 // the groups that mix the classes. It changes nothing that r shares with a shallow copy.
 func MarkCensored(r *result.Result) {
-	// A request that starves stays unfinished. If all unfinished ones are young, they end long before the threshold.
-	const agesPerRun = 3
 	length := r.WarmupNS + r.WindowNS
 	hidden := func(k result.Class) bool {
 		s := k.Starvation
-		return k.Starved == 0 && k.Unfinished > 0 && s != nil && s.Threshold != nil && length/ThresholdsPerRun < s.Threshold.AfterNS
+		if s == nil || s.Threshold == nil {
+			return false
+		}
+		belowThreshold := k.Starved == 0 && k.Unfinished > 0 && length/ThresholdsPerRun < s.Threshold.AfterNS
+		return s.Censored || belowThreshold && r.OldestNS > length/metric.AgesPerRun
 	}
-	if r.OldestNS <= length/agesPerRun || !slices.ContainsFunc(r.Classes, hidden) {
+	if !slices.ContainsFunc(r.Classes, hidden) {
 		return
 	}
 	r.Starvation, r.Classes = censored(r.Starvation), censoredIf(hidden, r.Classes)
@@ -70,7 +73,7 @@ func StarvationCause(seeds ...*result.Class) string {
 		if s := k.Starvation; s != nil {
 			starved += k.Starved
 			givenUp += k.GivenUp
-			sum.OverThreshold += s.OverThreshold
+			sum.OverThreshold += StarvedOverThreshold(k)
 			sum.BlockingNS += s.BlockingNS
 			sum.RestartsNS += s.RestartsNS
 			sum.OtherNS += s.OtherNS
@@ -90,4 +93,54 @@ func StarvationCause(seeds ...*result.Class) string {
 	default:
 		return result.CauseOther
 	}
+}
+
+// StarvedOverThreshold returns the number of starved requests that exceeded their threshold. The others were given up
+// sooner. REQUIRES: k.Starvation is not nil.
+func StarvedOverThreshold(k *result.Class) uint64 {
+	late, _ := k.LateRequests()
+	return k.Starvation.OverThreshold - (late - k.Starved)
+}
+
+// SlowestVictim returns the response time or age of the slowest starved request of a class, or of metric.All, in any of the
+// runs. It returns 0 if none starved, or if a result of an earlier release does not list it.
+func SlowestVictim(class string, runs ...*result.Result) (ns int64) {
+	for _, r := range runs {
+		if k := r.MeasuredClass(class); k != nil && k.Starvation != nil {
+			ns = max(ns, k.Starvation.SlowestNS)
+		}
+		for _, s := range r.StarvedBy {
+			if class == metric.All || s.Class == class {
+				ns = max(ns, s.AgeNS)
+			}
+		}
+	}
+	return ns
+}
+
+// MixedRules reports whether the runs count starved requests by different rules, so that their shares are not comparable.
+func MixedRules(runs []*result.Result) bool {
+	rules := map[string]bool{}
+	for _, r := range runs {
+		if r.Requests() > 0 {
+			rules[r.StarvationRule()] = true
+		}
+	}
+	return len(rules) > 1
+}
+
+// WorstClass returns the transaction class with the largest starved share in runs that differ only in their seeds, or "" if
+// no request starved.
+func WorstClass(runs []*result.Result) (class string) {
+	worst := 0.0
+	for _, k := range runs[0].Classes {
+		sum := 0.0
+		for _, r := range runs {
+			sum += result.StarvedMetric.Value(r, k.Name)
+		}
+		if sum > worst {
+			class, worst = k.Name, sum
+		}
+	}
+	return class
 }

@@ -82,6 +82,8 @@ var changes = []change{
 		"rows.predicted_half_width*", "costs.low", "costs.high", "costs.status", "costs.uncertain", "uncertain.*",
 	}},
 	{release: "0.8", search: "tuning", correctedFields: []string{"*.half_width", "*.significant", "best.status", "leads"}},
+
+	{release: "0.9", added: copyLate},
 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
@@ -286,4 +288,17 @@ func copyLogLimit(stored, repeated *result.Result) bool {
 	}
 	stored.Peak.Limit, stored.Peak.Resource = repeated.Peak.Limit, repeated.Peak.Resource
 	return true
+}
+
+// copyLate copies the fields that tell late requests from starved ones. An earlier run is repeated under its own rule, so
+// its starved requests are still compared.
+func copyLate(stored, repeated *result.Result) {
+	if stored.Late != nil {
+		return
+	}
+	stored.Late, stored.Confidence.Late = repeated.Late, repeated.Confidence.Late
+	eachStarvation(stored, repeated, func(stored, repeated *result.Starvation) {
+		stored.Rule, stored.SlowestNS = repeated.Rule, repeated.SlowestNS
+		stored.Late, stored.LateUnfinished = repeated.Late, repeated.LateUnfinished
+	})
 }

@@ -288,6 +288,10 @@ var Rows = []Row{
 	{Name: "max-virtual-time", Default: "1h", Label: "Virtual time limit"},
 	{Name: "seed", Default: "1", Label: "Random seed"},
 	{Name: "starvation-after", Label: "Starvation threshold"},
+	{
+		Name: "starvation-rule", Default: "overtaken", OmitDefault: true, Label: "Starved requests",
+		Values: labels{"overtaken": "Late and overtaken", "late": "All that are late"},
+	},
 	{Name: "starvation-attempts", Default: "10", Label: "Starvation threshold in attempts"},
 	{Name: "check", Default: "true", Label: "Isolation check"},
 	{

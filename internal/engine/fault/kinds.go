@@ -130,6 +130,19 @@ func (f Fault) Silences() bool {
 	return k.StopsNodes() || k.Scope == ScopeCut || k.Scope == ScopeBridge || k.Name == "pause" || k.Name == "loss"
 }
 
+// Lengthen estimates how long a request takes under a fault that slows it down, given its normal latency.
+func (f Fault) Lengthen(latency time.Duration) time.Duration {
+	const messagesInRequest = 8
+	switch f.Kind.Name {
+	case "slow-disk":
+		return time.Duration(f.Value * float64(latency))
+	case "delay":
+		return latency + messagesInRequest*f.Kind.Value.span(f.Value)/2
+	default:
+		return latency
+	}
+}
+
 // Form returns the kind's syntax.
 func (k *Kind) Form() string {
 	form := k.Name

@@ -114,7 +114,28 @@ func readTable(name, text string, macros map[string]bool, o Options) (*table, er
 	if empty != nil {
 		t.notes.add("ignoring rows without a measurement: " + units.Values(empty))
 	}
+	t.keepStarvationRule()
 	return t, nil
+}
+
+// keepStarvationRule predicts the starved share by the rule that measured it. The tables of simulate measure name that
+// rule in their commands since version 0.9. For csv-wide, see assumeDefaults.
+func (t *table) keepStarvationRule() {
+	const name = "starvation-rule"
+	hasStarved := slices.ContainsFunc(t.columns, func(c column) bool { return c.role == metricColumn && c.metric.CountsStarved() })
+	if !hasStarved || t.isWide() {
+		return
+	}
+	for _, m := range t.measurements {
+		if m.command != nil && !m.command.has(name) {
+			m.command.Add(name, result.RuleLate)
+		}
+	}
+}
+
+// isWide reports whether the table has the format csv-wide.
+func (t *table) isWide() bool {
+	return slices.ContainsFunc(t.columns, func(c column) bool { return c.heading == "digest" })
 }
 
 func newMeasurement(row sheet.Row, protocol string) *measurement {
@@ -220,7 +241,7 @@ func (t *table) dropConstant(costs []cost) {
 // assumeDefaults notes what has to be assumed without a spec file, and returns any flag that this takes.
 func (t *table) assumeDefaults(source Source) (assumed Settings) {
 	// csv-wide does not say which release wrote it, and its commands leave out that release's defaults.
-	if slices.ContainsFunc(t.columns, func(c column) bool { return c.heading == "digest" }) {
+	if t.isWide() {
 		t.notes.add(`assuming this release's defaults; if an earlier one wrote the table, add a --spec with its version, such as "version: 0.7.0"`)
 	}
 	const name = "distribution"

@@ -31,6 +31,8 @@ func describePlan(text string, o Options) string {
 }
 
 var tableCases = []struct{ text, want string }{
+	{"starved,command\n0.1,simulate run --protocol occ\n", "protocol occ starvation-rule late starved[0.1]"},
+	{"starved,command\n0.1,simulate run --protocol occ --starvation-rule overtaken\n", "protocol occ starvation-rule overtaken starved[0.1]"},
 	{"Protocol;Clients;Throughput (txn/s);Abort rate [%];p99_ms\nNO_WAIT;1k;1.234,5;35;1,5\n", "protocol 2pl-nowait clients 1000 throughput[1234.5] abort_ratio[0.35] latency_p99_ns[1.5e+06]"},
 	{"fsync (ms),cpu_op,throughput,abort_ratio,latency_p99_ns\n2,5 us,1.5M,12%,700\n", "fsync 2ms cpu-op '5µs' throughput[1.5e+06] abort_ratio[0.12] latency_p99_ns[700]"},
 	{"nodes,victim,value-bytes,p50\n1,oldest,10,2 ms\n", "machines 1 param victim=oldest workload-param value-bytes=10 latency_p50_ns[2e+06]"},

@@ -64,7 +64,7 @@ var settingRules = map[string]rule{
 	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "shorten": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
 	"collapse-guard": endsEarly,
 	"check":          weakerCheck, "check-window": weakerCheck,
-	"starvation-after": reportOnly, "starvation-attempts": reportOnly,
+	"starvation-after": reportOnly, "starvation-rule": reportOnly, "starvation-attempts": reportOnly,
 	"schema": needsFile, "ycsb-file": needsFile, "data-dir": needsFile, "history": needsFile,
 	"holds":      excluded("depends on the schema"),
 	"priority":   excluded("starves the lower classes by design"),

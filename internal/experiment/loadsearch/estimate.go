@@ -108,6 +108,9 @@ func deviationOf(r *result.Result) float64 {
 // load where only the mean meets a bound, half of the reported runs would miss it. The margin is therefore the standard
 // deviation of the difference between that mean and a reported run, which is longer than these.
 func test(c metric.Comparison, results []*result.Result) (holds, borderline bool) {
+	if metric.FailsByOverload(c, results...) {
+		return false, len(results) < minSeeds
+	}
 	values := make([]float64, len(results))
 	for i, r := range results {
 		var defined bool

@@ -87,7 +87,8 @@ func (s *Study) Measure(i int) error {
 		return err
 	}
 	config.Dir, config.Spec = s.Dir, string(predicted.Spec)
-	// Both sides have the same thresholds, so that their starved shares can be compared.
+	// Both sides have the same rule and thresholds, so that their starved shares can be compared.
+	config.Overtaking = predicted.StarvationRule() == result.RuleOvertaken
 	slowest := predicted.Latency.MaxNS
 	for _, class := range predicted.Classes {
 		slowest = max(slowest, class.Starvation.Threshold.UncontendedNS)

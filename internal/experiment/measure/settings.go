@@ -43,7 +43,7 @@ var (
 		classes ycsb-file clients pipeline priority think retry backoff backoff-max jitter max-attempts fresh-keys timer-slack
 		shards replicas machines replication commit placement leaders followers client-zones network fsync log-batch
 		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
-		starvation-after starvation-attempts history`)
+		starvation-after starvation-rule starvation-attempts history`)
 	// modelCosts describe hardware, of which the cluster has its own.
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth`)
 	// predictionOnly settings are reported as not applying to the measurement.

@@ -56,9 +56,9 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		before := f.recorded()
 		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
 		switch release := filepath.Base(filepath.Dir(source)); {
-		case release == "0.8.0": // It has the current defaults. Its spec is fixtures/inputs/contended.yaml.
+		case release == "0.8.0": // Its spec is fixtures/inputs/contended.yaml.
 			f.spec = "protocol: occ\ndistribution: [uniform, zipfian]\nclients: 24\nreplication: quorum\nrequests: 300\nwarmup: 0s\n"
-			f.expect(nil, "1 run, identical to the baseline", "tonight's results become the baseline")
+			f.expect(nil, "1 run, identical to the baseline", "The runs keep the defaults of version 0.8.0: starvation-rule=late")
 		case release >= "0.3.0" && release != "testdata": // With their defaults, these runs have the same digests today.
 			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
 		default:

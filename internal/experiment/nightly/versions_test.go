@@ -82,7 +82,8 @@ func recordedBy07(t *testing.T) *fixture {
 	f.spec, f.engine = "version: 0.7.0\n"+unversioned, byLog(0.08)
 	wantText(t, f.summary(nil), "Pilot runs lengthened 2 configurations")
 	asWritten := strings.NewReplacer(" --log-writes async", "", `"log-writes":"async",`, "", `"log-writes": "async",`, "",
-		" --collapse-guard always", "", `"collapse-guard":"always",`, "", `"collapse-guard": "always",`, "", `"`+sim.Version+`"`, `"0.7.0"`)
+		" --collapse-guard always", "", `"collapse-guard":"always",`, "", `"collapse-guard": "always",`, "",
+		" --starvation-rule late", "", `"starvation-rule":"late",`, "", `"starvation-rule": "late",`, "", `"`+sim.Version+`"`, `"0.7.0"`)
 	for name, text := range f.recorded() {
 		writeFile(t, filepath.Join(f.dir, name), asWritten.Replace(text))
 	}
@@ -91,7 +92,7 @@ func recordedBy07(t *testing.T) *fixture {
 }
 
 func TestNewDefaultIsNoRegression(t *testing.T) {
-	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async collapse-guard=always. To adopt those of " + sim.Version
+	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async collapse-guard=always starvation-rule=late. To adopt those of " + sim.Version
 	for version, step := range map[string]string{"": "run the job once with --defaults", "version: 0.7.0\n": "set version to"} {
 		f := recordedBy07(t)
 		unversioned := f.spec

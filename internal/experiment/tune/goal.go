@@ -113,6 +113,13 @@ func (g *goal) references() (n int) {
 	return n
 }
 
+// boundsStarvation reports whether a constraint has an upper bound on starvation, which r is too overloaded to meet.
+func (g *goal) boundsStarvation(r *reports.Result) bool {
+	return slices.ContainsFunc(g.constraints[:g.given], func(c racing.Constraint) bool {
+		return c.Sign < 0 && metric.HiddenByOverload(g.metrics[c.Metric], r)
+	})
+}
+
 // unstable is the reason for rejecting a run whose backlog grows.
 const unstable = "unstable"
 
@@ -134,6 +141,8 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
+	case g.boundsStarvation(r):
+		s.Rejected = "overloaded"
 	case r.Overloaded:
 		s.Suspect = "overloaded"
 	case r.Unsteady != "" && !transient:

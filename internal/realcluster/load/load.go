@@ -39,6 +39,7 @@ type Config struct {
 	StallTimeout time.Duration
 
 	Thresholds         []result.Threshold // of starvation, by class
+	Overtaking         bool               // see collect.Config
 	StarvationAttempts int
 
 	Dir     string    // for a temporary file; "" means the system's directory
@@ -93,6 +94,7 @@ func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluste
 	}
 	l.collector = collect.New(collect.Config{
 		Classes: db.Workload.Classes(), Clients: db.Plan.Clients, Thresholds: cfg.Thresholds, StarvationAttempts: cfg.StarvationAttempts,
+		Overtaking: cfg.Overtaking,
 	})
 	for id := range txnproto.ClientID(db.Plan.Clients) {
 		l.sessions = append(l.sessions, newSession(l, id))

@@ -78,6 +78,7 @@ func (s *session) serve() (err error) {
 	now := s.now()
 	r := &client.RequestRecord{Request: s.requests, Client: s.id, Class: s.program.Class(), Arrival: now, Begin: now}
 	s.request = r
+	s.collector.RequestArrived(now)
 	if r.Ending, err = s.retry(r); err != nil {
 		return err
 	}

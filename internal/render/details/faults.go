@@ -27,7 +27,7 @@ func (t runTables) availability() string {
 		"unavailable: a needed shard commits nothing",
 		"degraded: throughput is below 70% of the baseline before the fault, by more than noise",
 		"recover: from the start of a fault until both are over",
-		"Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as starved.")
+		"Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as late.")
 }
 
 // faultEvents lists the faults and leader changes of each run, in order of time.

@@ -36,30 +36,32 @@ func (t runTables) classTable(heads []string, cells func(*result.Result, *result
 	return g
 }
 
-// starvationTable shows, for each class, the starvation threshold, the number of starved requests, and how their
-// latency divides among the causes.
+// starvationTable shows, for each class, the starvation threshold, the numbers of late and starved requests, and how
+// the latency of the starved ones divides among the causes.
 func (t runTables) starvationTable() string {
 	if !slices.ContainsFunc(t.Results, func(r *result.Result) bool {
-		return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts > 0
+		return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts+r.Starvation.Late > 0
 	}) {
 		return ""
 	}
-	g := t.classTable([]string{"threshold", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
+	g := t.classTable([]string{"threshold", "late", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
 		s := k.Starvation
 		if s == nil || s.Threshold == nil {
-			return []string{runtext.AttemptLimit(r), units.Count(k.Starved), "–", "–", "–", "–"}
+			return []string{runtext.AttemptLimit(r), "–", units.Count(k.Starved), "–", "–", "–", "–"}
 		}
 		share := func(ns int64) string { return serverSide(r, prose.OrDash(k.Starved, runtext.StarvationShare(s, ns))) }
-		return []string{units.Time(s.Threshold.AfterNS), runtext.StarvedCell(units.Count(k.Starved), k.Name, r), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), units.Count(s.ByAttempts)}
+		late, _ := k.LateRequests()
+		return []string{units.Time(s.Threshold.AfterNS), units.Count(late), runtext.StarvedCell(units.Count(k.Starved), k.Name, r), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), units.Count(s.ByAttempts)}
 	})
 	notes := []string{
+		"late: requests that were given up or exceeded the threshold",
 		"lock wait, retries, other: shares of the starved requests' latency",
 		"retries: aborted attempts and backoff, including short, repeated lock waits",
 		"over attempt limit: requests with more than --starvation-attempts attempts",
 	}
 	for _, r := range t.Results {
 		if r.Overloaded {
-			notes = append(notes, "overloaded (most requests starved): "+t.Name(r))
+			notes = append(notes, "overloaded (most requests are late): "+t.Name(r))
 		}
 	}
 	return t.Titled("Starvation", g, notes...)

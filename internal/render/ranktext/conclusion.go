@@ -223,7 +223,7 @@ func (t *conclusionText) rival() string {
 func (t *conclusionText) rivals() string { return t.rival() + "s" }
 
 // absences says what a value of 0 means, for the metrics in which it is common.
-var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves"}
+var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves", rank.ByWorstClass: "no request starves"}
 
 func (t *conclusionText) ties() []Sentence {
 	level, about := t.Having(rank.Tie, rank.Undecided), ""

@@ -22,15 +22,29 @@ func WorstStarvation(c *rank.Comparison) string {
 	if conf == nil {
 		return ""
 	}
-	text := "Worst starvation"
-	if v.Run.Overloaded {
-		text = "Overloaded (most requests starved)"
-	}
-	text += scope(c, conf) + ": " + v.Variant.PlainName
+	text := "Worst starvation" + scope(c, conf) + ": " + v.Variant.PlainName
 	if len(v.Run.Classes) > 1 {
 		text += ", class " + v.Class
 	}
-	return text + ", " + ShareAndCause(v) + criterion(v.Run, v.Run.Class(v.Class)) + unbounded(v)
+	return text + ", " + ShareAndCause(v) + severity(v) + unbounded(v)
+}
+
+// Overloaded names the variant with the largest late share, if most of its requests are late, and counts the other such
+// variants. It returns "" if there is none.
+func Overloaded(c *rank.Comparison) string {
+	all := c.Overloads()
+	if all == nil {
+		return ""
+	}
+	worst := all[0]
+	text := "Overloaded" + scope(c, worst.Configuration) + ": " + worst.Variant.PlainName + ", " + units.Share(worst.Late) + " late"
+	if s := worst.Variant.Runs[0].Starvation; s != nil && s.Threshold != nil {
+		text += " " + prose.Unbroken("(over "+units.Time(s.Threshold.AfterNS)+")")
+	}
+	if len(all) > 1 {
+		text += ", and " + prose.Unbroken(strconv.Itoa(len(all)-1)+" more")
+	}
+	return text
 }
 
 // ShareAndCause returns a text such as "12% by restarts". A seed that is too short makes the share a lower bound.
@@ -42,17 +56,17 @@ func ShareAndCause(v rank.Victim) string {
 	return text
 }
 
-// criterion says what made the requests of a class count as starved.
-func criterion(r *result.Result, k *result.Class) string {
-	switch s := k.Starvation; {
-	case s == nil || s.Threshold == nil:
-		return " (more than " + runtext.AttemptLimit(r) + ", or unfinished)"
-	case s.OverThreshold == 0:
+// severity says how badly a victim's requests fare, as in " (slowest 2.3 s)", or returns "" if that is unknown.
+func severity(v rank.Victim) string {
+	switch k := v.Run.Class(v.Class); {
+	case k.Starvation == nil || k.Starvation.Threshold == nil:
+		return " (more than " + runtext.AttemptLimit(v.Run) + ", or unfinished)"
+	case runset.StarvedOverThreshold(k) == 0:
 		return " " + prose.Unbroken("(given up)")
-	case s.OverThreshold < k.Starved:
-		return " (given up, or latency over " + units.Time(s.Threshold.AfterNS) + ")"
+	case v.SlowestNS == 0:
+		return ""
 	default:
-		return " " + prose.Unbroken("(latency over "+units.Time(s.Threshold.AfterNS)+")")
+		return " " + prose.Unbroken("(slowest "+units.Time(v.SlowestNS)+")")
 	}
 }
 
@@ -113,12 +127,11 @@ func victimList(all []rank.Victim) string {
 	for _, v := range all[:min(len(all), most)] {
 		items = append(items, prose.Unbroken(v.Class+" "+ShareAndCause(v)))
 	}
+	if all[0].SlowestNS > 0 {
+		items[0] += severity(all[0])
+	}
 	if len(all) > most {
 		items = append(items, prose.Unbroken(strconv.Itoa(len(all)-most)+" more"))
 	}
-	text := strings.Join(items, ", ")
-	if all[0].Run.Overloaded {
-		text += "; overloaded"
-	}
-	return text + unbounded(all[0])
+	return strings.Join(items, ", ") + unbounded(all[0])
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
@@ -27,8 +28,11 @@ func StarvedCell(cell, class string, runs ...*result.Result) string {
 }
 
 // UndefinedStarvation says why the starved share of a class, or of metric.All, is undefined. It describes the first
-// run in which it is, and returns nil if there is none.
+// run in which it is, and returns nil if there is none. It also says if the shares of the runs are not comparable.
 func UndefinedStarvation(class string, runs []*result.Result) []string {
+	if runset.MixedRules(runs) {
+		return []string{"The runs count starvation by different rules, so their starved shares are not comparable; compare the metric late"}
+	}
 	for _, r := range runs {
 		if !runset.StarvedUndefined(class, r) {
 			continue
@@ -43,12 +47,37 @@ func UndefinedStarvation(class string, runs []*result.Result) []string {
 				if slices.ContainsFunc(runs, func(o *result.Result) bool { return o.Protocol() != r.Protocol() && runset.StarvedUndefined(class, o) }) {
 					name += ", among others"
 				}
-				return []string{"Starvation is undefined for " + name + ": a run of " + units.Time(r.WarmupNS+r.WindowNS) + " is too short; a threshold of " +
-					units.Time(s.Threshold.AfterNS) + " needs " + units.Time(runset.ThresholdsPerRun*s.Threshold.AfterNS)}
+				return []string{"Starvation is undefined for " + name + ": " + whyCensored(r.WarmupNS+r.WindowNS, s.Threshold)}
 			}
 		}
 	}
 	return nil
+}
+
+func whyCensored(lengthNS int64, t *result.Threshold) string {
+	text := "a run of " + units.Time(lengthNS) + " is too short"
+	if needed := runset.ThresholdsPerRun * t.AfterNS; lengthNS < needed {
+		return text + "; a threshold of " + units.Time(t.AfterNS) + " needs " + units.Time(needed)
+	}
+	return text + " to show whether its unfinished requests are passed over"
+}
+
+// Overload describes runs that meet no upper bound on starvation, because most of their requests are late.
+func Overload(runs ...*result.Result) string {
+	late := 0.0
+	for _, r := range runs {
+		late = max(late, result.LateMetric.Value(r, metric.All))
+	}
+	return "overloaded " + prose.Unbroken("("+units.Share(late)+" late)")
+}
+
+// StarvationRule completes the sentence "A request is starved if it ...". thresholds names the thresholds of the run's classes.
+func StarvationRule(r *result.Result, thresholds string) string {
+	text := "is given up, or takes longer than " + thresholds
+	if r.StarvationRule() == result.RuleOvertaken {
+		text += " while many later requests overtake it"
+	}
+	return text
 }
 
 // starvedCount says how many requests of the class starved, and by which criterion.
@@ -58,8 +87,11 @@ func starvedCount(r *result.Result, k *result.Class) string {
 	switch {
 	case s == nil || s.Threshold == nil:
 		return text + " took more than " + AttemptLimit(r) + " or did not finish"
-	case s.OverThreshold == 0:
+	case runset.StarvedOverThreshold(k) == 0:
 		return text + " reached the retry limit"
+	}
+	if r.StarvationRule() == result.RuleOvertaken {
+		text += " were passed over and"
 	}
 	text += " took over " + units.Time(s.Threshold.AfterNS)
 	switch {

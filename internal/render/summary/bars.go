@@ -111,14 +111,14 @@ func contextColumns(by rank.By, peaks bool) [3]contextColumn {
 	switch {
 	case peaks && by.Default():
 		return [3]contextColumn{clientsColumn, p99Column, starvedColumn}
-	case peaks && by == rank.ByStarved:
+	case peaks && by.Metric().CountsStarved():
 		return [3]contextColumn{clientsColumn, throughputColumn, p99Column}
 	case peaks:
 		return [3]contextColumn{clientsColumn, throughputColumn, starvedColumn}
 	case by.Default():
 		return [3]contextColumn{abortColumn, p99Column, starvedColumn}
-	case by == rank.ByStarved:
-		return [3]contextColumn{throughputColumn, abortColumn, p99Column}
+	case by.Metric().CountsStarved():
+		return [3]contextColumn{slowestVictimColumn(by.Metric().Class), lateColumn, throughputColumn}
 	case by == rank.ByAbortRate:
 		return [3]contextColumn{throughputColumn, p99Column, starvedColumn}
 	default:
@@ -159,6 +159,9 @@ const (
 func (w *bodyWriter) columns() *columns {
 	cols := &columns{half: len(ciHead), vsFirst: w.vsFirst, style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
 	cols.ratio = len(cols.ratioHead())
+	if w.By == rank.ByWorstClass {
+		cols.remark = worstClassColumn
+	}
 	if listsPeaks(w.Comparison) {
 		cols.remark = limitColumn
 		if bounded, ok := boundedLatencyColumn(w.Results[0].Settings().SubjectTo); ok && w.By.Default() {

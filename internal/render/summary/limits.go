@@ -120,6 +120,9 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 	}
 	var values []string
 	for _, x := range until {
+		if metric.HiddenByOverload(x.Metric, runs...) {
+			return runtext.Overload(runs...)
+		}
 		text := x.Metric.FormatUndefined()
 		if v, defined := metric.Mean(x.Metric, runs); defined {
 			text = prose.Unbroken(x.Metric.Format(v))

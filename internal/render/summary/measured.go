@@ -22,6 +22,7 @@ const predictedName = "  predicted"
 // own. It shows every row, however many there are.
 func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.Printer) string {
 	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
+	by = s.By
 	accuracy := &calreport.Report{Metrics: []metric.Metric{by.Metric()}}
 	for _, d := range []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric, result.StarvedMetric.Metric} {
 		if d != by.Metric() {

@@ -94,6 +94,9 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 			n.Starved = append(n.Starved, s.runs.Explain(r)...)
 		}
 	}
+	if overloaded := ranktext.Overloaded(c); overloaded != "" {
+		n.Headline = append(n.Headline, overloaded+".")
+	}
 	for _, texts := range [][]string{n.Headline, n.Notes, n.Starved} {
 		for i := range texts {
 			texts[i] = prose.BindUnits(texts[i])

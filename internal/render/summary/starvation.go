@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -21,8 +22,37 @@ var starvedColumn = contextColumn{[2]string{"", "starved"}, 7, func(v *rank.Vari
 	return runtext.StarvedCell(units.Share(v.Mean(func(r *result.Result) float64 { return r.Starved })), metric.All, v.Runs...)
 }}
 
-// starvation says who starves and why: under each variant if there are several classes, and otherwise under the worst.
+// slowestVictimColumn says how badly the starved requests of a class fare. Their share only says how many there are.
+func slowestVictimColumn(class string) contextColumn {
+	return contextColumn{[2]string{"slowest", "victim"}, 7, func(v *rank.Variant) string {
+		of := class
+		if v.By == rank.ByWorstClass {
+			of = runset.WorstClass(v.Runs)
+		}
+		ns := runset.SlowestVictim(of, v.Runs...)
+		return prose.OrDash(uint64(ns), prose.Time(float64(ns)))
+	}}
+}
+
+var lateColumn = contextColumn{[2]string{"", "late"}, 5, func(v *rank.Variant) string {
+	late, defined := metric.Mean(result.LateMetric.Metric, v.Runs)
+	if !defined {
+		return "–"
+	}
+	return units.Share(late)
+}}
+
+var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.Variant, _ layout.Styler) string {
+	return runset.WorstClass(v.Runs)
+}, true}
+
+// starvation says who starves and why, and which variants are overloaded.
 func (s *screen) starvation(brief bool) string {
+	return s.victims(brief) + s.Sentences([]string{ranktext.Overloaded(s.Comparison)})
+}
+
+// victims covers each variant if there are several classes, and otherwise the worst.
+func (s *screen) victims(brief bool) string {
 	title, rows := ranktext.StarvedClasses(s.Comparison)
 	if rows == nil {
 		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
@@ -45,7 +75,7 @@ func (s *screen) starvation(brief bool) string {
 
 // undefinedStarvation explains a dash in place of the starved share.
 func (s *screen) undefinedStarvation() []string {
-	if m := s.By.Metric(); m.Name == result.StarvedMetric.Name {
+	if m := s.By.Metric(); m.CountsStarved() {
 		return runtext.UndefinedStarvation(m.Class, s.Results)
 	}
 	return runtext.UndefinedStarvation(metric.All, s.Results)

@@ -41,7 +41,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		return err
 	}
 	s := all.of(all.Applicable(), all.Printer)
-	if by.Metric().Name == result.StarvedMetric.Name && s.undefinedStarvation() != nil {
+	if s.By.Metric().CountsStarved() && s.undefinedStarvation() != nil {
 		s.caveats = s.caveats.Without(caveat.Undefined)
 	}
 	unmarked := s.caveats.Only(caveat.Unstable, caveat.TooShort) // in a table
@@ -70,7 +70,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if !body.isBars {
 		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
 	}
-	if body.isBars || by.Metric().Name == result.StarvedMetric.Name { // other tables have no starved share
+	if body.isBars || s.By.Metric().CountsStarved() { // other tables have no starved share
 		body.text += s.Sentences(s.undefinedStarvation())
 	}
 	headline += best

@@ -61,6 +61,9 @@ func missedValue(t metric.Comparison, m regress.Miss) string {
 	if !m.Defined {
 		return t.Metric.FormatUndefined()
 	}
+	if m.Overloaded {
+		return runtext.Overload(m.Run)
+	}
 	v := m.Value
 	text := t.Metric.Format(v)
 	if v == t.Bound || text != t.Metric.Format(t.Bound) {

@@ -29,7 +29,7 @@ func TestReadsPassQueuedWriters(t *testing.T) {
 		t.Fatalf("error %v, result %+v", err, r)
 	}
 	reads, updates := r.Classes[0], r.Classes[1]
-	if 10*reads.Latency.P99NS > updates.Latency.P50NS || reads.Starved > 0 {
+	if 10*reads.Latency.P99NS > updates.Latency.P50NS || reads.Starvation.Late > 0 {
 		t.Errorf("%d reads starved; their latency is %+v, and that of updates %+v", reads.Starved, reads.Latency, updates.Latency)
 	}
 }

@@ -40,8 +40,8 @@ func (l requestLog) Keep(a *timeline.Attempt) {
 
 // exactClass has the requests of one class in the window.
 type exactClass struct {
-	latencies, ages   []int64 // of the committed and of the unfinished requests
-	requests, starved int
+	latencies, ages []int64 // of the committed and of the unfinished requests
+	requests, late  int
 }
 
 func (l requestLog) class(name string, r spec.Run, res *result.Result) (k exactClass) {
@@ -62,7 +62,7 @@ func (l requestLog) class(name string, r spec.Run, res *result.Result) (k exactC
 		}
 		k.requests++
 		if givenUp || age > res.Classes[q.class].Starvation.Threshold.AfterNS {
-			k.starved++
+			k.late++
 		}
 	}
 	slices.Sort(k.latencies)
@@ -96,12 +96,20 @@ func (t *trial) matchesClass(r spec.Run, res *result.Result, class string, k exa
 			t.fail(fmt.Sprintf("%s.p%v of %d commits is %v (defined: %v), want %v", class, float64(perMille)/10, n, got, defined, want), r)
 		}
 	}
-	got, _ := res.Measure(class, "starved")
-	if stored := res.MeasuredClass(class); stored.Starvation.Censored { // The metric is undefined, but the counts are exact.
-		got = float64(stored.Starved) / float64(stored.Requests())
+	stored := res.MeasuredClass(class)
+	got, _ := res.Measure(class, "late")
+	if stored.Starvation.Censored { // The metric may be undefined, but the counts are exact.
+		got = float64(stored.Starvation.Late) / float64(stored.Requests())
 	}
-	if got != float64(k.starved)/float64(max(k.requests, 1)) {
-		t.fail(fmt.Sprintf("%s.starved is %v, want %d of %d", class, got, k.starved, k.requests), r)
+	if got != float64(k.late)/float64(max(k.requests, 1)) {
+		t.fail(fmt.Sprintf("%s.late is %v, want %d of %d", class, got, k.late, k.requests), r)
+	}
+	fewest := stored.GivenUp
+	if r.StarvationAfter > 0 {
+		fewest = uint64(k.late)
+	}
+	if stored.Starved < fewest || stored.Starved > uint64(k.late) {
+		t.fail(fmt.Sprintf("%d requests of %s starved, want %d to %d", stored.Starved, class, fewest, k.late), r)
 	}
 }
 

@@ -53,12 +53,12 @@ func nobodyStarves(t *trial) {
 }
 
 func (t *trial) starvesNobody(r spec.Run) {
-	if res := t.measure(r); res.StarvedCount > 0 {
+	if res := t.measure(r); res.Starvation.Late > 0 {
 		t.exempt(res.AbortedAttempts > 0, "a request conflicts with one that has ended, as under clock skew")
 		t.exempt(r.Clients > 1 && runset.HighestUtilization(res) > 0.25, "the hardware is so slow that a few clients queue for it")
 		heavyTail := r.Loss > 0 || strings.HasPrefix(r.Get("network"), "lognormal")
-		t.exempt(heavyTail && res.StarvedCount == 1, "the network delays one message for longer than any in the pilot run")
-		t.fail(fmt.Sprintf("an idle cluster starves %d of %d requests", res.StarvedCount, res.Requests()), r)
+		t.exempt(heavyTail && res.Starvation.Late == 1, "the network delays one message for longer than any in the pilot run")
+		t.fail(fmt.Sprintf("an idle cluster makes %d of %d requests late", res.Starvation.Late, res.Requests()), r)
 	}
 }
 

@@ -1,0 +1,117 @@
+package sim_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/internal/testutil/suite"
+	"interleave/reports/result"
+)
+
+const (
+	oneUpdate    = " ops=1 read=0 rmw=1 "
+	shortAndLong = " theta=0.9 classes=short:9:ops=2;long:1:ops=20 "
+	fairLength   = " warmup=0s requests=4000"
+	lowThreshold = " starvation-after=10ms starvation-rule=overtaken " // a few clients would make nobody late
+)
+
+// The textbooks prove that these designs starve nobody: a queue serves its requests in order, and under wound-wait or
+// wait-die, a request keeps its age until it is the oldest. Each case has late requests, so that the rule must decide.
+func TestStarvationFreeDesigns(t *testing.T) {
+	for i, settings := range []string{
+		"protocol=2pl distribution=uniform keys=1 clients=8" + oneUpdate + lowThreshold,
+		"protocol=2pl distribution=uniform keys=1 clients=300" + oneUpdate,
+		// Most requests need other rows, and complete while the queue of the hottest row advances.
+		"protocol=2pl theta=0.99 clients=64" + oneUpdate,
+		"protocol=2pl theta=0.99 clients=300" + oneUpdate,
+		"protocol=2pl-woundwait theta=1.2 clients=8" + lowThreshold,
+		"protocol=2pl-woundwait theta=1.2 clients=64",
+		"protocol=2pl-woundwait theta=0.9 ops=2 clients=300",
+		"protocol=2pl-woundwait clients=200" + shortAndLong,
+		"protocol=2pl-waitdie clients=200",
+		"protocol=2pl-woundwait theta=1.1 clients=200 think=300ms",
+		"protocol=2pl-woundwait rate=2000",
+		"protocol=2pl theta=1.2 clients=300 network=five-regions" + oneUpdate,
+		"protocol=mv2pl distribution=uniform keys=1 clients=100 dedicated-clients=true classes=read:1:ops=1,read=1,rmw=0;write:30:ops=1,read=0,rmw=1",
+		"protocol=2pl distribution=uniform cpus=1 cpu-op=200us clients=200 dedicated-clients=true classes=short:20:ops=1,read=1,rmw=0;long:1:ops=4,read=1,rmw=0",
+	} {
+		t.Run(fmt.Sprint(i), func(t *testing.T) {
+			t.Parallel()
+			r := runWith(t, withZipfian(settings+fairLength)...)
+			if r.StarvedCount > 0 || r.Starvation.Censored || *r.Late == 0 {
+				t.Errorf("%s: %d starved, %+v", settings, r.StarvedCount, r.Starvation)
+			}
+		})
+	}
+}
+
+// These designs give a request no precedence for having waited, or even hold its age or its class against it.
+func TestDesignsThatStarve(t *testing.T) {
+	const lowPriority = "protocol=2pl-woundwait theta=1.2 classes=high:1:ops=4;low:1:ops=4 priority=high=1 dedicated-clients=true"
+	for _, c := range []struct {
+		settings, class string
+		least           float64
+	}{
+		{"protocol=2pl param=victim=oldest theta=1.2 ops=4", "all", 0.005},
+		{"protocol=2pl-nowait" + shortAndLong, "long", 0.05},
+		{"protocol=occ" + shortAndLong, "long", 0.05},
+		{lowPriority, "low", 0.9},
+	} {
+		for _, clients := range []int{24, 200} {
+			t.Run(fmt.Sprint(c.settings, clients), func(t *testing.T) {
+				t.Parallel()
+				r := runWith(t, withZipfian(fmt.Sprintf("%s clients=%d warmup=1s requests=%d", c.settings, clients, max(3000, 40*clients)))...)
+				if share, _ := r.Measure(c.class, "starved"); share < c.least {
+					t.Errorf("%v of class %s starved, want at least %v", share, c.class, c.least)
+				}
+			})
+		}
+	}
+}
+
+// Below capacity, only repeated aborts make a request late, so most late requests must count as starved.
+func TestOCCStarvesInOpenLoopsAndWithThinkTimes(t *testing.T) {
+	for _, load := range []string{"rate=600 clients=300", "think=300ms clients=200"} {
+		if r := skewed(t, "protocol=occ "+load+steadyLengths); 2*r.StarvedCount <= r.Starvation.Late {
+			t.Errorf("%s: %d starved, %+v", load, r.StarvedCount, r.Starvation)
+		}
+	}
+}
+
+// In an open loop, requests for the healthy shards keep completing during a fault.
+func TestFaultsMakeRequestsLateButNotStarved(t *testing.T) {
+	quick := []string{"crash:leader0@300ms+1s", "slow-disk=100:leader0@300ms+1s", "client-death:c0@300ms"}
+	for _, fault := range suite.Choose(t, quick, append(quick, "partition:leader0@300ms+1s", "pause:n1@300ms+1s", "delay=50ms:n2@300ms+1s", "client-death:c0@300ms+1s")) {
+		r := runWith(t, withZipfian("protocol=2pl distribution=uniform replication=raft shards=6 rate=300 clients=500 duration=2500ms fault="+fault+oneUpdate)...)
+		if r.StarvedCount > 0 || r.Starvation.Censored || *r.Late == 0 {
+			t.Errorf("%s: %d starved, %+v", fault, r.StarvedCount, r.Starvation)
+		}
+	}
+}
+
+func TestFormerRuleOfStarvation(t *testing.T) {
+	const queue = "protocol=2pl-woundwait theta=1.2 clients=64 warmup=0s requests=500 "
+	current := skewed(t, queue)
+	if current.StarvationRule() != result.RuleOvertaken || current.StarvedCount > 0 || !current.Overloaded {
+		t.Fatalf("%d starved, %+v", current.StarvedCount, current.Starvation)
+	}
+	given := fmt.Sprintf("starvation-after=%dns", current.Starvation.Threshold.AfterNS)
+	for _, former := range []string{"version=0.8.0", "starvation-rule=late", given} {
+		r := skewed(t, queue+former)
+		if r.StarvationRule() != result.RuleLate || r.Starved != *current.Late || *r.Late != r.Starved || r.Digest != current.Digest {
+			t.Errorf("%s: starved %v, want %v; %+v", former, r.Starved, *current.Late, r.Starvation)
+		}
+	}
+	if r := skewed(t, queue+given+" starvation-rule=overtaken"); r.StarvedCount > 0 || *r.Late != *current.Late {
+		t.Errorf("with a threshold and the rule overtaken: %d starved, %+v", r.StarvedCount, r.Starvation)
+	}
+}
+
+// withZipfian completes the settings of a run whose history need not be checked.
+func withZipfian(settings string) []string {
+	if !strings.Contains(settings, "distribution=") {
+		settings += " distribution=zipfian"
+	}
+	return strings.Fields(settings + " check=false")
+}

@@ -1,0 +1,54 @@
+package spec
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"interleave/internal/analysis/metric"
+	"interleave/reports/result"
+)
+
+const starvationRuleName = "starvation-rule"
+
+func starvationAfterField() Field {
+	f := durationField(Field{
+		Name: "starvation-after", Group: groupMeasure, Min: 1,
+		Help: fmt.Sprintf("latency above which a request is late (default: %d times the uncontended latency of its class)", metric.StarvationFactor),
+	}, func(r *Run) *time.Duration { return &r.StarvationAfter })
+	f.get = unsetIfZero(f.get, "0s")
+	return f
+}
+
+func starvationRuleField() Field {
+	f := choiceField(Field{
+		Name: starvationRuleName, Group: groupMeasure, single: true,
+		Choices: oneOf(result.RuleOvertaken, result.RuleLate),
+		Help:    "which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after and up to version 0.8",
+	}, func(r *Run) *string { return &r.StarvationRule })
+	// The default is not stored, so that it still follows a threshold that a program sets later.
+	set := f.set
+	f.set = func(r *Run, rule string) error {
+		if rule == r.defaultStarvationRule() {
+			r.StarvationRule = ""
+			return nil
+		}
+		return set(r, rule)
+	}
+	f.get = func(r *Run) string { return cmp.Or(r.StarvationRule, r.defaultStarvationRule()) }
+	return f
+}
+
+// defaultStarvationRule treats a threshold that the user chose as a deadline.
+func (r *Run) defaultStarvationRule() string {
+	if r.StarvationAfter > 0 {
+		return result.RuleLate
+	}
+	return result.RuleOvertaken
+}
+
+// chooseStarvationRule sets the rule again, now that the threshold on which its default depends is known.
+func (d defaults) chooseStarvationRule(r *Run) {
+	f, _ := fieldNamed(starvationRuleName)
+	_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+}
