@@ -12,7 +12,6 @@ import (
 const (
 	oneUpdate    = " ops=1 read=0 rmw=1 "
 	shortAndLong = " theta=0.9 classes=short:9:ops=2;long:1:ops=20 "
-	fairLength   = " warmup=0s requests=4000"
 	lowThreshold = " starvation-after=10ms starvation-rule=overtaken " // a few clients would make nobody late
 )
 
@@ -30,6 +29,9 @@ func TestStarvationFreeDesigns(t *testing.T) {
 		"protocol=2pl-woundwait theta=0.9 ops=2 clients=300",
 		"protocol=2pl-woundwait clients=200" + shortAndLong,
 		"protocol=2pl-waitdie clients=200",
+		// Short transactions pass those that back off, but the oldest one never loses again.
+		"protocol=2pl-waitdie clients=24 warmup=1s",
+		"protocol=2pl-woundwait workload=smallbank theta=0.9 clients=100 warmup=1s",
 		"protocol=2pl-woundwait theta=1.1 clients=200 think=300ms",
 		"protocol=2pl-woundwait rate=2000",
 		"protocol=2pl theta=1.2 clients=300 network=five-regions" + oneUpdate,
@@ -38,7 +40,7 @@ func TestStarvationFreeDesigns(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			t.Parallel()
-			r := runWith(t, withZipfian(settings+fairLength)...)
+			r := runWith(t, withDefaults(settings+" requests=4000")...)
 			if r.StarvedCount > 0 || r.Starvation.Censored || *r.Late == 0 {
 				t.Errorf("%s: %d starved, %+v", settings, r.StarvedCount, r.Starvation)
 			}
@@ -61,7 +63,7 @@ func TestDesignsThatStarve(t *testing.T) {
 		for _, clients := range []int{24, 200} {
 			t.Run(fmt.Sprint(c.settings, clients), func(t *testing.T) {
 				t.Parallel()
-				r := runWith(t, withZipfian(fmt.Sprintf("%s clients=%d warmup=1s requests=%d", c.settings, clients, max(3000, 40*clients)))...)
+				r := runWith(t, withDefaults(fmt.Sprintf("%s clients=%d warmup=1s requests=%d", c.settings, clients, max(3000, 40*clients)))...)
 				if share, _ := r.Measure(c.class, "starved"); share < c.least {
 					t.Errorf("%v of class %s starved, want at least %v", share, c.class, c.least)
 				}
@@ -83,10 +85,17 @@ func TestOCCStarvesInOpenLoopsAndWithThinkTimes(t *testing.T) {
 func TestFaultsMakeRequestsLateButNotStarved(t *testing.T) {
 	quick := []string{"crash:leader0@300ms+1s", "slow-disk=100:leader0@300ms+1s", "client-death:c0@300ms"}
 	for _, fault := range suite.Choose(t, quick, append(quick, "partition:leader0@300ms+1s", "pause:n1@300ms+1s", "delay=50ms:n2@300ms+1s", "client-death:c0@300ms+1s")) {
-		r := runWith(t, withZipfian("protocol=2pl distribution=uniform replication=raft shards=6 rate=300 clients=500 duration=2500ms fault="+fault+oneUpdate)...)
+		r := runWith(t, withDefaults("protocol=2pl distribution=uniform replication=raft shards=6 rate=300 clients=500 duration=2500ms fault="+fault+oneUpdate)...)
 		if r.StarvedCount > 0 || r.Starvation.Censored || *r.Late == 0 {
 			t.Errorf("%s: %d starved, %+v", fault, r.StarvedCount, r.Starvation)
 		}
+	}
+}
+
+func TestFaultsDoNotHideStarvation(t *testing.T) {
+	r := runWith(t, withDefaults("protocol=occ replication=raft duration=3s fault=loss=0.001:all@0s+3s"+shortAndLong)...)
+	if share, _ := r.Measure("long", "starved"); share < 0.05 {
+		t.Errorf("%v of the long requests starved", share)
 	}
 }
 
@@ -108,10 +117,13 @@ func TestFormerRuleOfStarvation(t *testing.T) {
 	}
 }
 
-// withZipfian completes the settings of a run whose history need not be checked.
-func withZipfian(settings string) []string {
+// withDefaults adds skewed keys and no warm-up, unless the settings say otherwise.
+func withDefaults(settings string) []string {
 	if !strings.Contains(settings, "distribution=") {
 		settings += " distribution=zipfian"
+	}
+	if !strings.Contains(settings, "warmup=") {
+		settings += " warmup=0s"
 	}
 	return strings.Fields(settings + " check=false")
 }

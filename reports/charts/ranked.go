@@ -3,6 +3,7 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
 	"interleave/reports"
@@ -16,6 +17,9 @@ func (s *Set) ranked() []measure {
 	}
 	m := s.Overview.Ranking.Metric()
 	out := measureOf(plot.Measure{By: rank.ByMetric(m), Kind: "metric " + m.String()})
+	if out.By == rank.ByWorstClass { // The figure keeps the name that it has without classes.
+		out.Kind = "metric " + metric.Starved
+	}
 	out.ranked = true
 	return []measure{out}
 }

@@ -63,10 +63,11 @@ func (r *Result) StarvationRule() string {
 	}
 }
 
-// OverloadHidesStarvation reports whether most requests are over their threshold, under a rule that need not count them as
-// starved. Such a run meets no upper bound on starvation. Unlike Overloaded, this also holds for a run with faults.
+// OverloadHidesStarvation reports whether most requests are over their threshold or the run stopped making progress, under a
+// rule that need not count its requests as starved. Such a run meets no upper bound on starvation. Unlike Overloaded, this
+// can also hold for a run with faults.
 func (r *Result) OverloadHidesStarvation() bool {
-	return r.StarvationRule() == RuleOvertaken && 2*r.Starvation.OverThreshold > r.Requests()
+	return r.StarvationRule() == RuleOvertaken && (2*r.Starvation.OverThreshold > r.Requests() || r.Verdict.NoProgress())
 }
 
 // LateRequests returns the number of late requests, and how many of them are unfinished. Unlike the fields of

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/metric"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -168,8 +169,15 @@ var studies = []checked{
 		{"lengthens the other two tails", 1.5, 3, func(o outcome) float64 {
 			return least(func(p string) float64 { return o.p999(p+" retry=exponential") / o.p999(p+" retry=fixed") }, "polaris", "2pl-woundwait")
 		}},
-		{"more of them exceed", 1.5, 3, func(o outcome) float64 {
+		{"under a tenth as many", 0, 0.1, func(o outcome) float64 {
 			return o.entry("polaris retry=fixed", "").Starved.Mean / o.entry("silo retry=fixed", "").Starved.Mean
+		}},
+		{"more of them exceed", 1.5, 3, func(o outcome) float64 {
+			late := func(protocol string) float64 {
+				share, _ := metric.Mean(reports.KnownMetrics().MustParse("late"), o.entry(protocol+" retry=fixed", "").Runs)
+				return share
+			}
+			return late("polaris") / late("silo")
 		}},
 	}},
 	{"hot-row", "", "", []claim{

@@ -116,8 +116,14 @@ type clientStats struct {
 
 // abortedRequest is the collector's state for an open request. It is empty until an attempt of the request aborts.
 type abortedRequest struct {
-	arrival event.Time
-	aborts  tally.Aborts
+	arrival   event.Time
+	aborts    tally.Aborts
+	conflicts uint64 // the aborts that no fault has caused
+}
+
+func (a *abortedRequest) reset() {
+	a.aborts.Reset()
+	a.conflicts = 0
 }
 
 // classStats accumulates the metrics of one class, or one group of clients, over the window.
@@ -219,6 +225,7 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 		request := c.aborted.At(a.Client, a.Request)
 		request.arrival = a.Arrival
 		request.aborts.Add(a.Reason, 1)
+		c.lostConflict(a, request)
 		if a.KeyKnown {
 			c.keys.aborted(a.Key)
 		}
@@ -253,11 +260,12 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 		c.badBreakdowns++
 	}
 	c.totalWaitInBreakdowns += r.Parts[wire.PartLockWait]
-	delay := c.judgeEnded(r)
-	c.countStarvation(&slowRequest{
-		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts,
+	request := &slowRequest{
+		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts, arrival: r.Arrival,
 		age: latency, blocked: r.Blocked, restarting: r.Restarting, ended: r.Ending.String(), reason: r.Reason,
-	}, delay, c.homes.requestEnded(r))
+	}
+	delay := c.judgeEnded(request, r.Ending == client.EndGivenUp)
+	c.countStarvation(request, delay, c.homes.requestEnded(r))
 	c.classes[r.Class].requestEnded(r)
 	if g := c.groupOf(r.Client); g != nil {
 		g.requestEnded(r)
@@ -265,7 +273,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	if z := c.zoneOf(r.Client); z != nil {
 		z.requestEnded(r)
 	}
-	c.aborted.End(r.Client, r.Request).aborts.Reset()
+	c.aborted.End(r.Client, r.Request).reset()
 	c.clientServed(r, latency)
 	c.batches.request(r.End, delay)
 	if r.Ending == client.EndCommitted {

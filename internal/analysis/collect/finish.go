@@ -141,14 +141,15 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		c.open += now.Sub(max(o.Arrival, c.start))
 		r.OldestNS = max(r.OldestNS, int64(age))
 		c.addUnfinishedWait(o, now)
-		delay := c.judgeUnfinished(o, now, r.Committed+r.RolledBack)
+		request := &slowRequest{
+			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts, arrival: o.Arrival,
+			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,
+		}
+		delay := c.judgeUnfinished(request, o.ClientDead, r.Committed+r.RolledBack)
 		if fallback[o.Class] > 0 && age > fallback[o.Class] {
 			delay = starved
 		}
-		c.countStarvation(&slowRequest{
-			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
-			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,
-		}, delay, nil)
+		c.countStarvation(request, delay, nil)
 		if delay >= late || o.Attempts > 2 && age > now.Sub(c.start)/2 {
 			old++
 		}

@@ -14,13 +14,15 @@ import (
 //
 // A wait is measured in rounds. In one round, as many requests complete as are open on average, so a request spends
 // one round in a first-come, first-served queue of any length. It is overtaken if it waits for more than
-// metric.StarvationRounds rounds, with two exceptions:
+// metric.StarvationRounds rounds, with three refinements:
 //
 //   - A long request needs more turns at each queue, so its rounds are longer: they count the uncontended latency of the
 //     completed requests, in multiples of its own.
 //   - Requests that do not compete with it also complete. If one request in twenty updates a hot row, the wait in that
 //     row's queue lasts twenty rounds. But then the oldest open request keeps completing, which it does not if it is
-//     being passed over. See inLine.
+//     being passed over. See inOrderPerRound.
+//   - Even a request that will win its next conflict sleeps through its backoff, so the line moves more slowly under
+//     wound-wait or wait-die. See agePrevails.
 //
 // The memory is proportional to the number of open requests.
 type overtaking struct {
@@ -31,7 +33,11 @@ type overtaking struct {
 	open     uint64
 	began    event.Time // the first arrival
 
-	// Completions do not count up to the end of the latest outage.
+	// These count the requests that completed as the oldest open one, after restarts had made them late, and all aborts of the
+	// oldest open request.
+	oldestPrevailed, oldestAborted uint64
+
+	// The completions up to the end of the latest outage do not count against the requests that it may have held up.
 	outageEnd event.Time
 	atOutage  completions
 }
@@ -58,7 +64,17 @@ const (
 	// A line also moves if its oldest request completes once in longestTurn uncontended latencies. That matters if the
 	// rounds are short because the other requests are much faster, as local reads are beside distant writes.
 	longestTurn = 5
+	// If age prevails, a line may move this many times more slowly.
+	backoffAllowance = 10
 )
+
+// wait describes a late request.
+type wait struct {
+	arrival     event.Time
+	age         time.Duration
+	uncontended time.Duration
+	conflicts   uint64 // the aborts that no fault has caused
+}
 
 // rounds returns the length of the period for a request with the given uncontended latency.
 func (c completions) rounds(uncontended time.Duration) float64 {
@@ -73,16 +89,34 @@ func (c completions) rounds(uncontended time.Duration) float64 {
 	return n / meanOpen
 }
 
-// inLine reports whether requests were served oldest first while a request waited for the given time.
-func (c completions) inLine(wait, uncontended time.Duration) bool {
-	turns := float64(c.inOrder)
-	return turns > inOrderPerRound*c.rounds(uncontended) || turns*longestTurn*float64(uncontended) > float64(wait)
+// judge returns the number of rounds that count against an open request, and whether requests were served oldest first
+// meanwhile.
+func (o *overtaking) judge(w wait) (rounds float64, inLine bool) {
+	passed := o.since(w)
+	rounds = passed.rounds(w.uncontended)
+	turns := float64(passed.inOrder)
+	if o.agePrevails() {
+		turns = backoffAllowance * (turns + 1) // the last turn is incomplete
+	}
+	return rounds, turns > inOrderPerRound*rounds || turns*longestTurn*float64(w.uncontended) > float64(w.age)
 }
 
-// passedOver reports whether the completions overtook a request that waited for the given time.
-func (c completions) passedOver(wait, uncontended time.Duration) bool {
-	return c.rounds(uncontended) > metric.StarvationRounds && !c.inLine(wait, uncontended)
+// passedOver reports whether an open request was overtaken.
+func (o *overtaking) passedOver(w wait) bool {
+	rounds, inLine := o.judge(w)
+	return rounds > metric.StarvationRounds && !inLine
 }
+
+// agePrevails reports whether requests that have restarted many times succeed once they are the oldest, and the oldest is
+// hardly ever aborted. That is the property by which wound-wait and wait-die are proved free of starvation. Where age
+// gives no precedence, the oldest request is aborted about as often as it succeeds, or more.
+func (o *overtaking) agePrevails() bool {
+	const successesPerAbort = 5
+	return o.oldestPrevailed > successesPerAbort*o.oldestAborted
+}
+
+// isOldest reports whether no open request has arrived before an open one.
+func (o *overtaking) isOldest(arrived event.Time) bool { return o.arrivals[o.oldest].at == arrived }
 
 // arrive opens a request. REQUIRES: no request has arrived after at.
 func (o *overtaking) arrive(at event.Time) {
@@ -108,9 +142,10 @@ func (o *overtaking) find(at event.Time) int {
 }
 
 // since returns the completions that count against an open request.
-func (o *overtaking) since(arrived event.Time) completions {
-	from := o.arrivals[o.find(arrived)].before
-	if from.n < o.atOutage.n {
+func (o *overtaking) since(w wait) completions {
+	from := o.arrivals[o.find(w.arrival)].before
+	// An outage does not explain the wait of a request that keeps losing conflicts.
+	if from.n < o.atOutage.n && w.conflicts <= metric.StarvationRounds {
 		from = o.atOutage
 	}
 	t := o.total
@@ -120,13 +155,16 @@ func (o *overtaking) since(arrived event.Time) completions {
 // end closes a request. One that was given up has overtaken nobody, so it is not completed.
 func (o *overtaking) end(arrived, now event.Time, completed bool, uncontended time.Duration) {
 	i := o.find(arrived)
-	if completed && now >= o.outageEnd {
+	if completed {
 		o.total.n++
 		o.total.open += o.open
 		o.total.work += uncontended
 		if i == o.oldest {
 			o.total.inOrder++
 		}
+	}
+	if now < o.outageEnd {
+		o.atOutage = o.total
 	}
 	o.open--
 	o.arrivals[i].open--

@@ -36,7 +36,7 @@ func (l *line) arrive(class txnproto.ClassID, n int) {
 	for range n {
 		l.now++
 		l.RequestArrived(l.now)
-		l.waiting = append(l.waiting, Open{Class: class, Arrival: l.now, Attempts: 1})
+		l.waiting = append(l.waiting, Open{Request: txnproto.RequestID(l.now), Class: class, Arrival: l.now, Attempts: 1})
 	}
 }
 
@@ -45,7 +45,7 @@ func (l *line) end(i int, d time.Duration, e client.Ending) txnproto.ClassID {
 	o := l.waiting[i]
 	l.waiting = slices.Delete(l.waiting, i, i+1)
 	l.now = l.now.Add(d)
-	l.RequestEnded(&client.RequestRecord{Class: o.Class, Arrival: o.Arrival, End: l.now, Attempts: 1, Ending: e})
+	l.RequestEnded(&client.RequestRecord{Request: o.Request, Class: o.Class, Arrival: o.Arrival, End: l.now, Attempts: 1, Ending: e, Restarting: o.Restarting})
 	return o.Class
 }
 
@@ -164,10 +164,52 @@ func TestOutageIsNotOvertaking(t *testing.T) {
 	}
 }
 
-func TestUnfinishedRequests(t *testing.T) {
-	abort := func(l *line) {
-		l.AttemptEnded(&client.AttemptRecord{Class: 1, Outcome: txnproto.Aborted, Reason: txnproto.Deadlock})
+func (l *line) abort(i int, reason txnproto.AbortReason) {
+	o := &l.waiting[i]
+	l.AttemptEnded(&client.AttemptRecord{Request: o.Request, Class: o.Class, Arrival: o.Arrival, Outcome: txnproto.Aborted, Reason: reason})
+}
+
+func TestOutageDoesNotExplainLostConflicts(t *testing.T) {
+	for _, c := range []struct {
+		reason txnproto.AbortReason
+		aborts int
+		want   uint64
+	}{{txnproto.Validation, 5, 0}, {txnproto.Validation, 6, 1}, {txnproto.RPCTimeout, 6, 0}} {
+		l := newLine(1)
+		l.arrive(0, 1)
+		l.Outage(event.Never)
+		l.pass(100, tick)
+		for range c.aborts {
+			l.abort(0, c.reason)
+		}
+		l.end(0, 0, client.EndCommitted)
+		if got := l.finish().StarvedCount; got != c.want {
+			t.Errorf("%d aborts for %v: %d starved, want %d", c.aborts, c.reason, got, c.want)
+		}
 	}
+}
+
+// The oldest of two requests backs off for four rounds, and then commits. All but the first thus wait for eight rounds.
+func TestBackoffIsNotStarvationIfAgePrevails(t *testing.T) {
+	for abortsOfOldest, want := range []uint64{0, 9} {
+		l := newLine(1)
+		l.arrive(0, 1)
+		for range 10 {
+			l.arrive(0, 1)
+			for range abortsOfOldest {
+				l.abort(0, txnproto.Validation)
+			}
+			l.pass(11, 5*tick)
+			l.waiting[0].Restarting = 60 * tick
+			l.end(0, 0, client.EndCommitted)
+		}
+		if r := l.finish(); r.StarvedCount != want || r.Starvation.Late != 11 {
+			t.Errorf("%d aborts of the oldest: %d starved, want %d; %+v", abortsOfOldest, r.StarvedCount, want, r.Starvation)
+		}
+	}
+}
+
+func TestUnfinishedRequests(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		passing  int
@@ -178,7 +220,7 @@ func TestUnfinishedRequests(t *testing.T) {
 		{"overtaken", 100, func(*line) {}, 1, false},
 		{"its client is dead", 100, func(l *line) { l.waiting[0].ClientDead = true }, 0, false},
 		{"the run ends after two rounds", 4, func(*line) {}, 0, true},
-		{"its class only aborts", 4, abort, 1, false},
+		{"its class only aborts", 4, func(l *line) { l.abort(0, txnproto.Deadlock) }, 1, false},
 		{"nothing completes", 0, func(*line) {}, 1, false},
 	} {
 		l := newLine(1, 1)
@@ -211,7 +253,7 @@ func TestSimultaneousArrivals(t *testing.T) {
 		o.end(5, 5, true, tick)
 	}
 	o.arrive(5)
-	if want := (completions{n: 6, inOrder: 6, open: 9, work: 6 * tick}); o.total != want || o.since(5).n != 0 {
+	if want := (completions{n: 6, inOrder: 6, open: 9, work: 6 * tick}); o.total != want || o.since(wait{arrival: 5}).n != 0 {
 		t.Errorf("%+v, want %+v", o.total, want)
 	}
 }

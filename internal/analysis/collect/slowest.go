@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/sim/event"
 	"interleave/txnproto"
 )
 
@@ -16,6 +17,7 @@ type slowRequest struct {
 	client              txnproto.ClientID
 	class               txnproto.ClassID
 	attempts            int
+	arrival             event.Time
 	age                 time.Duration
 	blocked, restarting time.Duration // parts of age
 	ended               string

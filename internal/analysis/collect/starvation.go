@@ -4,13 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/reports/result"
-	"interleave/sim/event"
-	"interleave/txnproto"
-	"interleave/txnproto/client"
 )
 
 // shortWait is the mean lock wait per attempt, in multiples of the uncontended latency, below which a starved
@@ -49,65 +45,6 @@ func (c *Collector) withCause(s result.Starvation) *result.Starvation {
 		s.Cause = result.CauseOther
 	}
 	return &s
-}
-
-// delay says how badly a request was delayed.
-type delay int
-
-const (
-	inTime    delay = iota
-	late            // over its threshold, but not starved
-	undecided       // late and unfinished, in a run that is too short to show whether it is starved
-	starved
-)
-
-// judge applies what all rules have in common. It returns late only if the order of completions must decide.
-func (c *Collector) judge(class txnproto.ClassID, age time.Duration, attempts int) delay {
-	switch {
-	case c.cfg.Thresholds == nil && attempts > c.cfg.StarvationAttempts:
-		return starved
-	case !c.overThreshold(class, age):
-		return inTime
-	case c.cfg.Overtaking:
-		return late
-	default:
-		return starved
-	}
-}
-
-// judgeEnded judges a request that has ended, and records its place in the order of completions.
-func (c *Collector) judgeEnded(r *client.RequestRecord) delay {
-	age, givenUp := r.End.Sub(r.Arrival), r.Ending == client.EndGivenUp
-	d := c.judge(r.Class, age, r.Attempts)
-	if givenUp || d == late && c.order.since(r.Arrival).passedOver(age, c.uncontended(r.Class)) {
-		d = starved
-	}
-	if c.cfg.Overtaking {
-		c.order.end(r.Arrival, r.End, !givenUp, c.uncontended(r.Class))
-	}
-	return d
-}
-
-// judgeUnfinished judges a request by its age. completed is the number of requests that committed or rolled back in the
-// window.
-func (c *Collector) judgeUnfinished(o *Open, now event.Time, completed uint64) delay {
-	age := now.Sub(o.Arrival)
-	if d := c.judge(o.Class, age, o.Attempts); d != late || o.ClientDead {
-		return d
-	}
-	// A class that never finishes can occupy all clients, and then nobody is left to overtake it.
-	k := &c.classes[o.Class]
-	neverFinishes := k.endings[client.EndCommitted]+k.endings[client.EndRolledBack] == 0 && (completed == 0 || k.aborts.Total() > 0)
-	passed, uncontended := c.order.since(o.Arrival), c.uncontended(o.Class)
-	old := age > now.Sub(c.order.began)/metric.AgesPerRun && o.Arrival >= c.order.outageEnd
-	switch {
-	case neverFinishes, passed.passedOver(age, uncontended):
-		return starved
-	case old && !passed.inLine(age, uncontended):
-		return undecided
-	default:
-		return late
-	}
 }
 
 // countStarvation counts a completed or unfinished request. locality is nil if the request has none.
@@ -154,26 +91,6 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 			group.addStarved(aborts)
 		}
 	}
-}
-
-func (c *Collector) overThreshold(class txnproto.ClassID, age time.Duration) bool {
-	if c.cfg.Thresholds == nil {
-		return false
-	}
-	after := time.Duration(c.cfg.Thresholds[class].AfterNS)
-	return after > 0 && age > after
-}
-
-// uncontended returns the uncontended latency of a class. One that was too rare to be measured gets that of the slowest
-// class, as it gets its threshold.
-func (c *Collector) uncontended(class txnproto.ClassID) time.Duration {
-	ns := c.cfg.Thresholds[class].UncontendedNS
-	if ns == 0 {
-		for _, t := range c.cfg.Thresholds {
-			ns = max(ns, t.UncontendedNS)
-		}
-	}
-	return time.Duration(ns)
 }
 
 // fallbackAges returns, for each class, the age above which an unfinished request counts as starved if the

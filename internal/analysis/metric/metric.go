@@ -109,7 +109,9 @@ func (m Metric) PerCommit() Metric {
 
 // Run supplies the metric values of one run. *result.Result implements it.
 type Run interface {
+	// Measure returns the metric with the given name in CSV, for a class or for All.
 	Measure(class, name string) (value float64, defined bool)
+	// OverloadHidesStarvation reports whether the run meets no upper bound on starvation.
 	OverloadHidesStarvation() bool
 }
 

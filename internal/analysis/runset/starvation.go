@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
 
@@ -143,4 +144,13 @@ func WorstClass(runs []*result.Result) (class string) {
 		}
 	}
 	return class
+}
+
+// CommandWithRule returns the command of a result for a table that has no version. It names the current rule of starvation,
+// because a command without one may be that of a release with the former rule.
+func CommandWithRule(r *result.Result) string {
+	if r.StarvationRule() != result.RuleOvertaken || r.Command == "" {
+		return r.Command
+	}
+	return shell.ParseCommand(r.Command).With("starvation-rule", result.RuleOvertaken).String()
 }

@@ -118,24 +118,19 @@ func readTable(name, text string, macros map[string]bool, o Options) (*table, er
 	return t, nil
 }
 
-// keepStarvationRule predicts the starved share by the rule that measured it. The tables of simulate measure name that
-// rule in their commands since version 0.9. For csv-wide, see assumeDefaults.
+// keepStarvationRule predicts the starved share by the rule that measured it. The commands in our own tables name
+// that rule, unless it is the former one; see runset.CommandWithRule.
 func (t *table) keepStarvationRule() {
 	const name = "starvation-rule"
 	hasStarved := slices.ContainsFunc(t.columns, func(c column) bool { return c.role == metricColumn && c.metric.CountsStarved() })
-	if !hasStarved || t.isWide() {
+	if !hasStarved {
 		return
 	}
 	for _, m := range t.measurements {
-		if m.command != nil && !m.command.has(name) {
+		if m.command != nil && !m.command.has(name) && !m.settings.has(name) {
 			m.command.Add(name, result.RuleLate)
 		}
 	}
-}
-
-// isWide reports whether the table has the format csv-wide.
-func (t *table) isWide() bool {
-	return slices.ContainsFunc(t.columns, func(c column) bool { return c.heading == "digest" })
 }
 
 func newMeasurement(row sheet.Row, protocol string) *measurement {
@@ -241,7 +236,7 @@ func (t *table) dropConstant(costs []cost) {
 // assumeDefaults notes what has to be assumed without a spec file, and returns any flag that this takes.
 func (t *table) assumeDefaults(source Source) (assumed Settings) {
 	// csv-wide does not say which release wrote it, and its commands leave out that release's defaults.
-	if t.isWide() {
+	if slices.ContainsFunc(t.columns, func(c column) bool { return c.heading == "digest" }) {
 		t.notes.add(`assuming this release's defaults; if an earlier one wrote the table, add a --spec with its version, such as "version: 0.7.0"`)
 	}
 	const name = "distribution"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/base/shell"
+	"interleave/internal/analysis/runset"
 )
 
 // Table returns the measurements that passed their checks, as CSV for simulate calibrate. The last column has the
@@ -28,9 +28,7 @@ func (s *Study) Table() string {
 			}
 			row = append(row, cell)
 		}
-		// A command without the rule is one of version 0.8, which had another default.
-		command := shell.ParseCommand(predicted.Command).With("starvation-rule", predicted.StarvationRule())
-		rows = append(rows, append(row, command.String()))
+		rows = append(rows, append(row, runset.CommandWithRule(predicted)))
 	}
 	var text strings.Builder
 	_ = csv.NewWriter(&text).WriteAll(rows) // A Builder does not fail.

@@ -56,7 +56,7 @@ func (n *night) compare(ctx context.Context) error {
 		if err := n.compareWithBaseline(ctx, base); err != nil {
 			return err
 		}
-		if r.dropped != nil {
+		if len(r.dropped) > 0 {
 			r.nameDropped(n.job.restorationAdvice(base))
 		}
 		if last.ID != base.ID {

@@ -33,6 +33,7 @@ import (
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/search"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -122,7 +123,16 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 			return by, err
 		}
 	}
+	if by == rank.ByStarved && slices.ContainsFunc(runs, ranksWorstClass) {
+		return rank.ByWorstClass, nil
+	}
 	return by, nil
+}
+
+// ranksWorstClass anticipates rank.By.For, for a run that has no result yet.
+func ranksWorstClass(r spec.Run) bool {
+	w, err := r.NewWorkload()
+	return err == nil && len(w.Classes()) > 1 && r.Get("starvation-rule") == result.RuleOvertaken
 }
 
 // questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.

@@ -118,6 +118,7 @@ func (s *session) retry(r *client.RequestRecord) (client.Ending, error) {
 		}
 		mean := cmp.Or(s.latency.Mean(), max(s.Retry.Base, s.now().Sub(r.Begin)))
 		backoff := s.Retry.Delay(tx.Attempt+1, mean, s.random("clients/backoff", rng.Hash(s.serial, uint64(tx.Attempt))))
+		r.Restarting += backoff // A client cannot tell how much of an attempt was blocked.
 		if err := s.sleep(backoff + s.Retry.TimerSlack); err != nil {
 			return 0, err
 		}

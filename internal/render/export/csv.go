@@ -98,7 +98,9 @@ func RowCells(row *result.Row) []string {
 }
 
 // OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile and for the makespan.
-func OnRequest(m metric.Metric) bool { return m.NeedsHistogram() || m.Name == metric.Makespan }
+func OnRequest(m metric.Metric) bool {
+	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.StarvedWorst}, m.Name)
+}
 
 // withRequested appends the metrics among named that are written on request, unless metrics has them.
 func withRequested(metrics []result.Definition, named []metric.Metric) []result.Definition {

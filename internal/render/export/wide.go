@@ -63,7 +63,7 @@ func wideCell(r *result.Result, name string) string {
 	}
 	d, _ := r.Definition(name)
 	v, present := d.Lookup(r)
-	if name == result.StarvedMetric.Name { // The other columns have always had 0 for a value without data.
+	if d.CountsStarved() || name == metric.Late { // The other columns have always had 0 for a value without data.
 		v, present = r.Measure(metric.All, name)
 	}
 	switch {
@@ -149,7 +149,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for p := range wideParts {
 			row = append(row, serverSideCSV(r, itoa(int64(r.Breakdown[p]))))
 		}
-		row = append(row, r.Command)
+		row = append(row, runset.CommandWithRule(r))
 		for _, name := range swept {
 			row = append(row, r.ExactSetting(name))
 		}

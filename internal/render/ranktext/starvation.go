@@ -65,6 +65,8 @@ func severity(v rank.Victim) string {
 		return " " + prose.Unbroken("(given up)")
 	case v.SlowestNS == 0:
 		return ""
+	case v.Run.StarvationRule() == result.RuleLate:
+		return " " + prose.Unbroken("(over "+units.Time(k.Starvation.Threshold.AfterNS)+",") + " " + prose.Unbroken("slowest "+units.Time(v.SlowestNS)+")")
 	default:
 		return " " + prose.Unbroken("(slowest "+units.Time(v.SlowestNS)+")")
 	}

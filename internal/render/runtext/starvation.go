@@ -62,10 +62,13 @@ func whyCensored(lengthNS int64, t *result.Threshold) string {
 	return text + " to show whether its unfinished requests are passed over"
 }
 
-// Overload describes runs that meet no upper bound on starvation, because most of their requests are late.
+// Overload describes runs that meet no upper bound on starvation, because most of their requests are late or stuck.
 func Overload(runs ...*result.Result) string {
 	late := 0.0
 	for _, r := range runs {
+		if r.Verdict.NoProgress() {
+			return string(r.Verdict)
+		}
 		late = max(late, result.LateMetric.Value(r, metric.All))
 	}
 	return "overloaded " + prose.Unbroken("("+units.Share(late)+" late)")

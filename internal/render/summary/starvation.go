@@ -48,8 +48,10 @@ var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.V
 
 // starvation says who starves and why, and which variants are overloaded.
 func (s *screen) starvation(brief bool) string {
-	return s.victims(brief) + s.Sentences([]string{ranktext.Overloaded(s.Comparison)})
+	return s.victims(brief) + s.overloaded()
 }
+
+func (s *screen) overloaded() string { return s.Sentences([]string{ranktext.Overloaded(s.Comparison)}) }
 
 // victims covers each variant if there are several classes, and otherwise the worst.
 func (s *screen) victims(brief bool) string {

@@ -10,8 +10,8 @@ answer: >
   With the fixed delay, polaris cuts p99.9 from silo's 51 ms (95% CI: 35%) to 9.5 ms (2%), for
   about 6% less throughput. Wound-wait reaches 5.4 ms (6%), for 35% less. Exponential backoff
   does not shorten silo's tail, costs it 17% of its throughput, and lengthens the other two tails.
-  Polaris shortens the tail but does not reduce the share of starved requests: more of them exceed
-  50 times the uncontended latency than under silo.
+  Polaris starves under a tenth as many requests as silo, although more of them exceed 50 times
+  the uncontended latency.
 figures: [latency, starvation, throughput]
 
 protocol: [silo, polaris, 2pl-woundwait]

@@ -1,0 +1,111 @@
+package collect
+
+import (
+	"time"
+
+	"interleave/internal/analysis/metric"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+)
+
+// delay says how badly a request was delayed.
+type delay int
+
+const (
+	inTime    delay = iota
+	late            // over its threshold, but not starved
+	undecided       // late and unfinished, in a run that is too short to show whether it is starved
+	starved
+)
+
+// judge applies what all rules have in common. It returns late only if the order of completions must decide.
+func (c *Collector) judge(s *slowRequest) delay {
+	switch {
+	case c.cfg.Thresholds == nil && s.attempts > c.cfg.StarvationAttempts:
+		return starved
+	case !c.overThreshold(s.class, s.age):
+		return inTime
+	case c.cfg.Overtaking:
+		return late
+	default:
+		return starved
+	}
+}
+
+// judgeEnded judges a request that has ended, and records its place in the order of completions.
+func (c *Collector) judgeEnded(s *slowRequest, givenUp bool) delay {
+	d := c.judge(s)
+	if d == late && !givenUp && 2*s.restarting > s.age && c.order.isOldest(s.arrival) {
+		c.order.oldestPrevailed++
+	}
+	if givenUp || d == late && c.order.passedOver(c.waitOf(s)) {
+		d = starved
+	}
+	if c.cfg.Overtaking {
+		c.order.end(s.arrival, s.arrival.Add(s.age), !givenUp, c.uncontended(s.class))
+	}
+	return d
+}
+
+// judgeUnfinished judges a request by its age. completed is the number of requests that committed or rolled back in the
+// window.
+func (c *Collector) judgeUnfinished(s *slowRequest, clientDead bool, completed uint64) delay {
+	if d := c.judge(s); d != late || clientDead {
+		return d
+	}
+	// A class that never finishes can occupy all clients, and then nobody is left to overtake it.
+	k := &c.classes[s.class]
+	neverFinishes := k.endings[client.EndCommitted]+k.endings[client.EndRolledBack] == 0 && (completed == 0 || k.aborts.Total() > 0)
+	w := c.waitOf(s)
+	_, inLine := c.order.judge(w)
+	length := s.arrival.Sub(c.order.began) + s.age
+	old := s.age > length/metric.AgesPerRun && s.arrival >= c.order.outageEnd
+	switch {
+	case neverFinishes, c.order.passedOver(w):
+		return starved
+	case old && !inLine:
+		return undecided
+	default:
+		return late
+	}
+}
+
+// lostConflict records an aborted attempt in the order of completions, unless a fault aborted it.
+func (c *Collector) lostConflict(a *client.AttemptRecord, request *abortedRequest) {
+	if a.Reason == txnproto.RPCTimeout || a.Reason == txnproto.LeaderChange {
+		return
+	}
+	request.conflicts++
+	if c.cfg.Overtaking && c.order.isOldest(a.Arrival) {
+		c.order.oldestAborted++
+	}
+}
+
+// waitOf describes a late request for the order of completions.
+func (c *Collector) waitOf(s *slowRequest) wait {
+	w := wait{arrival: s.arrival, age: s.age, uncontended: c.uncontended(s.class)}
+	if s.client >= 0 {
+		w.conflicts = c.aborted.At(s.client, s.request).conflicts
+	}
+	return w
+}
+
+func (c *Collector) overThreshold(class txnproto.ClassID, age time.Duration) bool {
+	if c.cfg.Thresholds == nil {
+		return false
+	}
+	after := time.Duration(c.cfg.Thresholds[class].AfterNS)
+	return after > 0 && age > after
+}
+
+// uncontended returns the uncontended latency of a class. One that was too rare to be measured gets that of the slowest
+// class, as it gets its threshold.
+func (c *Collector) uncontended(class txnproto.ClassID) time.Duration {
+	ns := c.cfg.Thresholds[class].UncontendedNS
+	if ns == 0 {
+		for _, t := range c.cfg.Thresholds {
+			ns = max(ns, t.UncontendedNS)
+		}
+	}
+	return time.Duration(ns)
+}
