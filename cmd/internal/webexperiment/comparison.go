@@ -172,6 +172,9 @@ func widestSpread(configurations []*configuration) (index int) {
 // valueTable has a row for each variant of each configuration, and a column for each main measure.
 func (c *comparison) valueTable(panel *panel, conclusions []*rank.Conclusion) *layout.Table {
 	t := &layout.Table{Heads: []string{"Protocol", throughput.title + " (txn/s)", abortRate.title, latency.title, starvation.title}, Names: 1}
+	if conclusions[len(conclusions)-1].By == rank.ByWorstClass {
+		t.Heads[len(t.Heads)-1] += ", worst class"
+	}
 	for _, conf := range panel.configurations {
 		if text := title(conf.values); text != "" {
 			t.Add(text)

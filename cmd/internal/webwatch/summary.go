@@ -120,11 +120,11 @@ func describeStarvation(runs []spec.Run, results []*result.Result) string {
 	if highest := units.Time(slices.Max(thresholds)); highest != units.Time(slices.Min(thresholds)) {
 		text += " to " + highest
 	}
+	if results[0].StarvationRule() == result.RuleOvertaken {
+		return text + " while many others overtook it"
+	}
 	if !raised && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.StarvationAfter != 0 }) {
 		text += fmt.Sprintf(" (%d× the time without contention)", metric.StarvationFactor)
-	}
-	if results[0].StarvationRule() == result.RuleOvertaken {
-		text += " while many later transactions overtook it"
 	}
 	return text
 }

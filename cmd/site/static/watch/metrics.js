@@ -10,7 +10,7 @@ const metrics = [
 	{name: 'Throughput', short: 'txn/s', meaning: 'commits per second'},
 	{name: 'Abort rate', short: 'Aborts', meaning: 'share of attempts that abort'},
 	{name: 'p99 latency', short: 'p99', meaning: '99% of transactions are faster'},
-	{name: 'Starved', short: 'Starved', meaning: 'took far longer than without contention, while later transactions overtook it'},
+	{name: 'Starved', short: 'Starved', meaning: 'took very long while many others overtook it'},
 ]
 
 /**
