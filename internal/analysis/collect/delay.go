@@ -57,13 +57,13 @@ func (c *Collector) judgeUnfinished(s *slowRequest, clientDead bool, completed u
 	k := &c.classes[s.class]
 	neverFinishes := k.endings[client.EndCommitted]+k.endings[client.EndRolledBack] == 0 && (completed == 0 || k.aborts.Total() > 0)
 	w := c.waitOf(s)
-	_, inLine := c.order.judge(w)
+	_, queueMoves := c.order.judge(w)
 	length := s.arrival.Sub(c.order.began) + s.age
 	old := s.age > length/metric.AgesPerRun && s.arrival >= c.order.outageEnd
 	switch {
 	case neverFinishes, c.order.passedOver(w):
 		return starved
-	case old && !inLine:
+	case old && !queueMoves:
 		return undecided
 	default:
 		return late

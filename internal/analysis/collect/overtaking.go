@@ -21,7 +21,7 @@ import (
 //   - Requests that do not compete with it also complete. If one request in twenty updates a hot row, the wait in that
 //     row's queue lasts twenty rounds. But then the oldest open request keeps completing, which it does not if it is
 //     being passed over. See inOrderPerRound.
-//   - Even a request that will win its next conflict sleeps through its backoff, so the line moves more slowly under
+//   - Even a request that will win its next conflict sleeps through its backoff, so the queue moves more slowly under
 //     wound-wait or wait-die. See agePrevails.
 //
 // The memory is proportional to the number of open requests.
@@ -58,13 +58,13 @@ type arrival struct {
 }
 
 const (
-	// A line moves if its oldest request completes inOrderPerRound times in a round. Where the oldest request has no
+	// The queue moves if its oldest request completes inOrderPerRound times in a round. Where the oldest request has no
 	// advantage, that happens about once in a round at most.
 	inOrderPerRound = 2
-	// A line also moves if its oldest request completes once in longestTurn uncontended latencies. That matters if the
+	// It also moves if its oldest request completes once in longestTurn uncontended latencies. That matters if the
 	// rounds are short because the other requests are much faster, as local reads are beside distant writes.
 	longestTurn = 5
-	// If age prevails, a line may move this many times more slowly.
+	// If age prevails, the queue may move this many times more slowly.
 	backoffAllowance = 10
 )
 
@@ -91,7 +91,7 @@ func (c completions) rounds(uncontended time.Duration) float64 {
 
 // judge returns the number of rounds that count against an open request, and whether requests were served oldest first
 // meanwhile.
-func (o *overtaking) judge(w wait) (rounds float64, inLine bool) {
+func (o *overtaking) judge(w wait) (rounds float64, queueMoves bool) {
 	passed := o.since(w)
 	rounds = passed.rounds(w.uncontended)
 	turns := float64(passed.inOrder)
@@ -103,8 +103,8 @@ func (o *overtaking) judge(w wait) (rounds float64, inLine bool) {
 
 // passedOver reports whether an open request was overtaken.
 func (o *overtaking) passedOver(w wait) bool {
-	rounds, inLine := o.judge(w)
-	return rounds > metric.StarvationRounds && !inLine
+	rounds, queueMoves := o.judge(w)
+	return rounds > metric.StarvationRounds && !queueMoves
 }
 
 // agePrevails reports whether requests that have restarted many times succeed once they are the oldest, and the oldest is
