@@ -267,7 +267,10 @@ var allAdvice = []advice{{
 }, {
 	phrase: "reduces deadlocks",
 	helped: func(before, after *reports.Result) bool { return after.AbortsPerCommit < before.AbortsPerCommit/2 },
-	more:   []string{skewedKeys + "keys=30 requests=1000", skewedKeys + "workload=bank keys=10 clients=100 param=victim=oldest requests=1000"},
+	more: []string{
+		skewedKeys + "keys=30 requests=1000 starvation-rule=late", // aborting the youngest passes nobody over
+		skewedKeys + "workload=bank keys=10 clients=100 param=victim=oldest requests=1000",
+	},
 }, {
 	phrase: "abort the same request repeatedly",
 	helped: func(before, after *reports.Result) bool { return after.Attempts.Max < before.Attempts.Max*2/3 },
