@@ -24,7 +24,7 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 		r.collector.Work(true, w.MessageCPU-wastedMessages+w.UsefulCPU+w.UsefulDisk+w.UsefulPages+w.RolledBackCPU+w.RolledBackDisk+w.RolledBackPages)
 		r.collector.Work(false, wastedMessages+w.WastedCPU+w.WastedDisk+w.WastedPages)
 	}
-	res := r.collector.Finish(now, r.openRecords(open, waiting))
+	res := r.collector.Finish(now, openRecords(open, waiting, r.faults.isDead))
 	res.WarmupNS = int64(r.window.from.Sub(r.driver.began))
 	runset.MarkCensored(res)
 	res.SetControl(control)
@@ -58,7 +58,7 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 // the nodes. A client cannot tell whether its own pending operation is blocked, so the blocked time is an estimate. It
 // is the time for which the operation has been pending, multiplied by the fraction of all pending operations that are
 // blocked.
-func (r *run) openRecords(open []client.OpenRequest, waiting int) []reports.Open {
+func openRecords(open []client.OpenRequest, waiting int, isDead func(txnproto.ClientID) bool) []reports.Open {
 	pending := 0
 	for i := range open {
 		if open[i].Pending > 0 {
@@ -71,7 +71,7 @@ func (r *run) openRecords(open []client.OpenRequest, waiting int) []reports.Open
 		records = append(records, reports.Open{
 			Request: o.Request, Client: o.Client, Class: o.Class, Attempts: o.Attempt, Arrival: o.Arrival, Reason: o.Reason,
 			Blocked: o.Blocked + o.Pending/time.Duration(max(pending, 1))*time.Duration(min(waiting, pending)), Restarting: o.Restarting,
-			ClientDead: r.faults.isDead(o.Client),
+			ClientDead: isDead(o.Client),
 		})
 	}
 	return records

@@ -116,14 +116,8 @@ type clientStats struct {
 
 // abortedRequest is the collector's state for an open request. It is empty until an attempt of the request aborts.
 type abortedRequest struct {
-	arrival   event.Time
-	aborts    tally.Aborts
-	conflicts uint64 // the aborts that no fault has caused
-}
-
-func (a *abortedRequest) reset() {
-	a.aborts.Reset()
-	a.conflicts = 0
+	arrival event.Time
+	aborts  tally.Aborts
 }
 
 // classStats accumulates the metrics of one class, or one group of clients, over the window.
@@ -225,7 +219,7 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 		request := c.aborted.At(a.Client, a.Request)
 		request.arrival = a.Arrival
 		request.aborts.Add(a.Reason, 1)
-		c.lostConflict(a, request)
+		c.judgeAborted(a)
 		if a.KeyKnown {
 			c.keys.aborted(a.Key)
 		}
@@ -248,7 +242,8 @@ func (c *Collector) RequestArrived(now event.Time) {
 	}
 }
 
-// Outage says that a fault may hold up requests until the given time. What completes before then overtakes nobody.
+// Outage says that a fault may hold up requests until the given time. What completes before then overtakes only
+// the requests that keep losing conflicts.
 func (c *Collector) Outage(end event.Time) { c.order.outage(end) }
 
 // RequestEnded implements txnproto.Observer.
@@ -273,7 +268,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	if z := c.zoneOf(r.Client); z != nil {
 		z.requestEnded(r)
 	}
-	c.aborted.End(r.Client, r.Request).reset()
+	c.aborted.End(r.Client, r.Request).aborts.Reset()
 	c.clientServed(r, latency)
 	c.batches.request(r.End, delay)
 	if r.Ending == client.EndCommitted {

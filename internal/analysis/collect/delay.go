@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/tally"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
@@ -70,24 +71,35 @@ func (c *Collector) judgeUnfinished(s *slowRequest, clientDead bool, completed u
 	}
 }
 
-// lostConflict records an aborted attempt in the order of completions, unless a fault aborted it.
-func (c *Collector) lostConflict(a *client.AttemptRecord, request *abortedRequest) {
-	if a.Reason == txnproto.RPCTimeout || a.Reason == txnproto.LeaderChange {
-		return
-	}
-	request.conflicts++
-	if c.cfg.Overtaking && c.order.isOldest(a.Arrival) {
+// judgeAborted counts an aborted attempt if the oldest open request has lost a conflict.
+func (c *Collector) judgeAborted(a *client.AttemptRecord) {
+	if c.cfg.Overtaking && isConflict(a.Reason) && c.order.isOldest(a.Arrival) {
 		c.order.oldestAborted++
 	}
+}
+
+// isConflict reports whether the cause of an abort is other than a fault.
+func isConflict(reason txnproto.AbortReason) bool {
+	return reason != txnproto.RPCTimeout && reason != txnproto.LeaderChange
 }
 
 // waitOf describes a late request for the order of completions.
 func (c *Collector) waitOf(s *slowRequest) wait {
 	w := wait{arrival: s.arrival, age: s.age, uncontended: c.uncontended(s.class)}
-	if s.client >= 0 {
-		w.conflicts = c.aborted.At(s.client, s.request).conflicts
+	for _, aborts := range c.abortsOf(s) {
+		if isConflict(aborts.Reason) {
+			w.conflicts += aborts.N
+		}
 	}
 	return w
+}
+
+// abortsOf returns the aborts of an open request. An arrival that is still queued has none.
+func (c *Collector) abortsOf(s *slowRequest) tally.Aborts {
+	if s.client < 0 {
+		return nil
+	}
+	return c.aborted.At(s.client, s.request).aborts
 }
 
 func (c *Collector) overThreshold(class txnproto.ClassID, age time.Duration) bool {

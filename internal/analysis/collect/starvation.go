@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/tally"
 	"interleave/reports/result"
 )
 
@@ -68,10 +67,6 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 	if d == undecided {
 		c.classes[s.class].undecided = true
 	}
-	var aborts tally.Aborts // empty for an arrival that is still queued
-	if s.client >= 0 {
-		aborts = c.aborted.At(s.client, s.request).aborts
-	}
 	if d == starved {
 		blocking := min(s.blocked, s.age)
 		restarts := min(s.restarting, s.age-blocking) // a backoff is counted in full when it begins
@@ -88,7 +83,7 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 		}
 		addStarvation(&group.starvation, &one)
 		if d == starved {
-			group.addStarved(aborts)
+			group.addStarved(c.abortsOf(s))
 		}
 	}
 }

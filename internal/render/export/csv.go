@@ -97,7 +97,8 @@ func RowCells(row *result.Row) []string {
 	return []string{row.Name, strconv.Itoa(row.Position)}
 }
 
-// OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile and for the makespan.
+// OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile, the makespan, the late
+// share and the starved share of the worst class.
 func OnRequest(m metric.Metric) bool {
 	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.StarvedWorst}, m.Name)
 }
