@@ -2,10 +2,9 @@ package reports
 
 import (
 	"io"
-	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/summary"
 	"interleave/reports/result"
@@ -38,7 +37,7 @@ func (c *Condition) comparisons() metric.Conjunction {
 // one of the runs fails or does not sustain its load. A comparison whose metric is undefined, such as latency when
 // nothing committed, counts as true, as does one on starvation if most requests are late.
 func (c *Condition) Holds(runs []*Result) bool {
-	if slices.ContainsFunc(runs, func(r *Result) bool { return runset.OverloadOf(r) != runset.Sustained }) {
+	if !steady.Of(runs...).Sustained() {
 		return true
 	}
 	for _, x := range c.comparisons() {

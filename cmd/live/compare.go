@@ -13,6 +13,7 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
 	"interleave/internal/course/conflict"
@@ -119,7 +120,7 @@ func describe(recording *timelines.Recording, differences []weblink.Field, own r
 	for _, n := range r.TypedNotes() {
 		d.Notes = append(d.Notes, webtext.Browser.Render(note.Message(n, *r.Messages())))
 	}
-	if r.Unsteady != "" {
+	if steady.Of(r).NotSteady() {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
 	}
 	for _, f := range differences {

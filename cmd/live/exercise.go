@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/steady"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -162,7 +163,8 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	asked := sha256.Sum256([]byte(task.String()))
 	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}}
 	for _, r := range results {
-		reached := goal.MetBy(r) && !r.Verdict.Failed() && !r.Unstable
+		state := steady.Of(r)
+		reached := goal.MetBy(r) && state.Failure == nil && !state.BacklogGrows()
 		e.Reached, e.Solved = append(e.Reached, reached), e.Solved || reached
 	}
 	fixed := slices.Clone(l.Fixed)

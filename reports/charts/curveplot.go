@@ -244,7 +244,7 @@ func (p *curvePlot) tooltip(c *loadCurve, at *loadPoint) string {
 		l.Title() + " " + l.FormatCell(at.latency[p.latency].Mean)
 	switch {
 	case at.excluded != "":
-		return text + " (" + p.exclusionText(at.excluded) + ")"
+		return text + " (" + p.exclusionText(at) + ")"
 	case at.entry == nil:
 		return text + " (short runs of the search)"
 	default:
@@ -252,11 +252,17 @@ func (p *curvePlot) tooltip(c *loadCurve, at *loadPoint) string {
 	}
 }
 
-func (p *loadPanel) exclusionText(reason result.LoadExclusion) string {
-	if reason == result.LoadCondition {
+func (p *loadPanel) exclusionText(at *loadPoint) string {
+	switch {
+	case at.excluded == result.LoadCondition:
 		return "does not meet " + p.condition
+	case at.entry == nil: // a search stores no more than that
+		return caveattext.Mark(caveat.Unstable)
+	case at.state.Failure == nil && !at.state.BacklogGrows():
+		return "saturated"
+	default:
+		return caveattext.Mark(caveat.OfState(at.state))
 	}
-	return caveattext.Mark(caveat.Unstable)
 }
 
 // footnotes explains the symbols that the panel uses, and what it leaves out. drawn has the kinds of caveat that the
@@ -274,13 +280,13 @@ func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
 			if at.unsteady() {
 				drawn = append(drawn, caveat.Unsteady)
 			}
-			if at.excluded == result.LoadUnstable && at.plottable() && !p.searched {
-				drawn = append(drawn, caveat.Unstable)
+			if at.state.BacklogGrows() && at.plottable() && !p.searched {
+				drawn = append(drawn, caveat.OfState(at.state))
 			}
 			if !at.plottable() {
 				omitted++
 			} else if at.excluded != "" {
-				crosses = append(crosses, p.exclusionText(at.excluded))
+				crosses = append(crosses, p.exclusionText(&at))
 			}
 		}
 	}

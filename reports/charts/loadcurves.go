@@ -7,8 +7,8 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
 	"interleave/reports"
@@ -37,6 +37,7 @@ type loadCurve struct {
 
 // loadPoint has the measurements at one load.
 type loadPoint struct {
+	state      steady.State // that of the entry, if there is one
 	load       float64
 	throughput reports.Interval
 	latency    [len(curveLatencies)]reports.Interval
@@ -117,8 +118,8 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 	return c
 }
 
-// sweptCurve returns a protocol's curve over the loads of a panel. Its peak is the sustained load with the highest
-// throughput.
+// sweptCurve returns a protocol's curve over the loads of a panel. Its peak is the load with the highest
+// throughput among those that are sustained in a steady state.
 func sweptCurve(p *panel, protocol string) (c loadCurve) {
 	for i, scene := range p.scenes {
 		if e := entryNamed(scene, protocol); e != nil && !p.xs[i].ClosedLoop() {
@@ -126,7 +127,7 @@ func sweptCurve(p *panel, protocol string) (c loadCurve) {
 		}
 	}
 	for i := range c.points {
-		if at := &c.points[i]; at.excluded == "" && at.plottable() && (c.peak == nil || at.throughput.Mean > c.peak.throughput.Mean) {
+		if at := &c.points[i]; at.excluded == "" && !at.state.NotSteady() && at.plottable() && (c.peak == nil || at.throughput.Mean > c.peak.throughput.Mean) {
 			c.peak, c.rising = at, i == len(c.points)-1
 		}
 	}
@@ -140,15 +141,11 @@ func measuredPoint(load float64, scene *reports.Scene, e *reports.Entry) loadPoi
 	for i, l := range curveLatencies {
 		p.latency[i] = v.OverSeeds(l.Definition, metric.All)
 	}
-	for _, r := range e.Runs {
-		switch runset.OverloadOf(r) {
-		case runset.Failed:
-			p.excluded = result.LoadFailed
-			return p
-		case runset.Saturated, runset.GrowingBacklog:
-			p.excluded = result.LoadUnstable
-		case runset.Sustained:
-		}
+	switch p.state = v.State(); {
+	case p.state.Failure != nil:
+		p.excluded = result.LoadFailed
+	case !p.state.Sustained():
+		p.excluded = result.LoadUnstable
 	}
 	return p
 }

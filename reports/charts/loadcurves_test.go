@@ -45,7 +45,11 @@ func firstCurve(t *testing.T, runs ...*reports.Result) (Chart, string) {
 }
 
 func TestLoadCurves(t *testing.T) {
-	unstable := atLoad("2pl", "rate", 400, 300, 900)
+	saturated, unstable := atLoad("2pl", "rate", 400, 300, 900), atLoad("2pl", "rate", 800, 300, 900)
+	unstable.Unstable, unstable.TurnedAway = true, 100
+	unsteady, tooShort := atLoad("occ", "clients", 128, 589, 940), atLoad("occ", "clients", 256, 791, 772)
+	unsteady.MarkUnsteady("throughput declines")
+	tooShort.Unstable, tooShort.OldestNS = true, 1e9
 	failed := atLoad("2pl", "clients", 64, 5000, 1)
 	failed.Verdict = reports.VerdictIsolation
 	for name, c := range map[string]struct {
@@ -64,8 +68,12 @@ func TestLoadCurves(t *testing.T) {
 			file: "load-curve-p99", want: []string{">≥ 8 clients<"}, absent: []string{"Rings", "log scale"}, rows: []string{"runs,rising,,8,"},
 		},
 		"an overloaded rate is not the peak": {
-			runs: []*reports.Result{atLoad("2pl", "rate", 100, 100, 5), atLoad("2pl", "rate", 200, 200, 9), unstable},
-			file: "load-curve-p99", want: []string{">200/s<", "× unstable"}, rows: []string{"runs,,unstable,400,300,"},
+			runs: []*reports.Result{atLoad("2pl", "rate", 100, 100, 5), atLoad("2pl", "rate", 200, 200, 9), saturated, unstable},
+			file: "load-curve-p99", want: []string{">200/s<", "× saturated, or unstable"}, rows: []string{"runs,,unstable,400,300,"},
+		},
+		"only a steady load is the peak": {
+			runs: []*reports.Result{atLoad("occ", "clients", 8, 477, 81), atLoad("occ", "clients", 32, 466, 921), unsteady, tooShort},
+			file: "load-curve-p99", want: []string{">8 clients<", "× too short"}, absent: []string{"unstable", ">128 clients<"},
 		},
 		"the peak of a search is that of the reported runs": {
 			runs: []*reports.Result{atPeak("2pl", 1000, result.PeakPlateau, "", "")},

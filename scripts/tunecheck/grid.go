@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/experiment/tune"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -54,7 +55,7 @@ func (p *point) mean(from, n int) float64 {
 		if _, done := p.bySeed[seed]; !done {
 			r := p.run.Clone()
 			r.Seed, p.bySeed[seed] = rng.Seed(seed), 0
-			if result := simulate(r); !result.Verdict.Failed() && !result.Unstable {
+			if result := simulate(r); !result.Verdict.Failed() && !steady.Of(result).BacklogGrows() {
 				p.bySeed[seed] = result.Throughput
 			}
 		}

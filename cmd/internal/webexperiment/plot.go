@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
@@ -125,7 +125,7 @@ func (p *plotter) value(c *configuration, id string, m measure, scale valueScale
 	return out
 }
 
-func isUnsteady(v variant) bool { return !v.missing && runset.NotSteady(v.runs) }
+func isUnsteady(v variant) bool { return !v.missing && steady.Of(v.runs...).NotSteady() }
 
 func hasFailed(v variant) bool {
 	return slices.ContainsFunc(v.runs, func(r *reports.Result) bool { return r.Verdict.Failed() })

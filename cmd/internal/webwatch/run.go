@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/units"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
@@ -103,7 +104,7 @@ func readingsOf(r *result.Result) []Reading {
 	if i := r.Confidence.Throughput; i.Known() {
 		throughput.Detail = "95% confidence interval: ±" + units.Rate(i.Half) + " txn/s"
 	}
-	if r.Unsteady != "" {
+	if steady.Of(r).NotSteady() {
 		throughput.Text, throughput.Detail = reports.Doubt+throughput.Text, "The run is too short, or not in steady state."
 	}
 	aborts, p99 := undefined, undefined

@@ -14,6 +14,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/units"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -73,7 +74,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 	if o.isPoint {
 		s.Command = results[0].Command
 	}
-	if slices.ContainsFunc(results, func(r *result.Result) bool { return r.Unsteady != "" }) {
+	if slices.ContainsFunc(results, func(r *result.Result) bool { return steady.Of(r).NotSteady() }) {
 		s.Notes.AddText("The sign " + reports.Doubt + " marks a run that is too short, or not in steady state.")
 	}
 	s.Provenance, s.Differs = describeProvenance(o.link, results)

@@ -5,8 +5,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/peakload"
-	"interleave/internal/analysis/runset"
-	"interleave/internal/base/note"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -47,49 +46,38 @@ func (s Side) level() history.Level {
 	return level
 }
 
-// state returns the most serious reason why the runs do not measure a steady state.
-func (s Side) state() List {
-	if r := runset.FirstCollapsed(s.Runs); r != nil {
-		c := Caveat{Kind: Unstable}
-		if r.Verdict.NoProgress() {
-			c.Detail = string(r.Verdict)
-		}
-		return List{c}
+// ofState has the caveat of each kind of state that has one.
+var ofState = map[steady.Kind]Kind{steady.ShortWindow: ShortWindow, steady.Unsteady: Unsteady, steady.TooShort: TooShort, steady.Unstable: Unstable}
+
+// OfState returns the kind of caveat that runs in a state have, or "" if they have none.
+func OfState(s steady.State) Kind {
+	if s.Failure != nil && s.Kind != steady.Unstable {
+		return Failed
 	}
-	if at := slices.IndexFunc(s.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }); at >= 0 {
-		return List{{Kind: Failed, Detail: string(s.Runs[at].Verdict)}}
-	}
-	// Like the test for steady state, that for a short window has false positives, so a few runs among many do not count.
-	switch noted, advice := s.noted(note.Unsteady, note.WarmupTooShort, note.WindowTooShort); {
-	case slices.ContainsFunc(s.Runs, runset.TooShort):
-		return List{{Kind: TooShort, Advice: advice}}
-	case runset.NotSteady(s.Runs):
-		return List{{Kind: Unsteady, Advice: advice}}
-	case 2*noted >= len(s.Runs):
-		return List{{Kind: ShortWindow, Advice: advice}}
-	default:
-		return nil
-	}
+	return ofState[s.Kind]
 }
 
-// noted counts the runs that have a note of one of the kinds, and returns the first advice of these notes.
-func (s Side) noted(kinds ...note.Kind) (runs int, advice note.Changes) {
-	for _, r := range s.Runs {
-		notes := r.TypedNotes()
-		if at := slices.IndexFunc(notes, func(n result.Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
-			runs++
-			if advice == (note.Changes{}) {
-				advice = notes[at].Args.Changes
-			}
-		}
+// state returns the most serious reason why the runs do not measure a steady state.
+func (s Side) state() List {
+	state := steady.Of(s.Runs...)
+	c := Caveat{Kind: OfState(state)}
+	switch {
+	case c.Kind == "":
+		return nil
+	case c.Kind == Failed:
+		c.Detail = string(state.Failure.Verdict)
+	case state.Evidence.Verdict.NoProgress():
+		c.Detail = string(state.Evidence.Verdict)
+	default:
+		c.Advice = state.Remedy
 	}
-	return runs, advice
+	return List{c}
 }
 
 // peak returns the caveats of a load that a search chose.
 func (s Side) peak() (all List) {
 	p := s.Runs[0].Peak
-	if p == nil || runset.FirstCollapsed(s.Runs) != nil || s.Runs[0].Verdict.Failed() {
+	if p == nil || steady.Of(s.Runs...).Kind == steady.Unstable || s.Runs[0].Verdict.Failed() {
 		return nil
 	}
 	condition, _ := peakload.ParseCondition(p.SubjectTo) // nil if it names a metric that this build lacks

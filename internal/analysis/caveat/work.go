@@ -195,7 +195,7 @@ func (s Side) otherWork(rival Side) List {
 	worst := all.ByKind()[0][0]
 	// A workload that drifts rolls back more in a longer run.
 	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
-	if drifting, _ := s.noted(note.WorkloadDrifts); drifting > 0 && own > other && worst.Kind == RolledBack {
+	if _, drifts := note.Find(s.Runs[0].TypedNotes(), note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
 		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
 	}
 	return List{worst}

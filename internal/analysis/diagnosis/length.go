@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
@@ -108,7 +108,7 @@ func (r *run) noteUnsteady(a lengthAdvisor) {
 	args := note.Args{Detail: res.Unsteady}
 	a.age = max(a.age, time.Duration(res.OldestNS)) // the open requests are still getting older, so their mean age is an underestimate
 	switch {
-	case runset.TooShort(res) && len(res.NeverCommitted()) == 0 && r.Settings.Rate == 0:
+	case steady.Of(res).Kind == steady.TooShort && len(res.NeverCommitted()) == 0 && r.Settings.Rate == 0:
 		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(res.OldestNS) + ")"
 		args.Changes = a.steady(0)
 	case res.Unstable, len(res.NeverCommitted()) > 0, r.Settings.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:

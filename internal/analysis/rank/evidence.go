@@ -1,10 +1,9 @@
 package rank
 
 import (
-	"slices"
-
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
 
@@ -13,7 +12,7 @@ import (
 
 // TooShort reports whether v is ranked, but has a run that is too short to tell whether it is stable. Its value then
 // has no confidence interval.
-func (v *Variant) TooShort() bool { return v.Ranked() && slices.ContainsFunc(v.Runs, runset.TooShort) }
+func (v *Variant) TooShort() bool { return v.Ranked() && v.State().Kind == steady.TooShort }
 
 // LacksSamples reports whether v would be a contender, but has a run that is too short to give its percentile or its
 // starved share. Its value could then be anything.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
 
@@ -28,16 +28,21 @@ const (
 // of the results (see tierOf) and then by throughput, except that the recommended fix is first. deadlocking
 // names the fixes that can deadlock.
 func Fixes(all []Fix, deadlocking []string) []Fix {
+	return rankFixes(all, deadlocking, steady.TooShort)
+}
+
+// rankFixes is like Fixes. Runs of the kind unstable, or of a worse one, count as unstable.
+func rankFixes(all []Fix, deadlocking []string, unstable steady.Kind) []Fix {
 	baseline, listed := all[0], all
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(x, y Fix) int {
-		return cmp.Or(cmp.Compare(tierOf(x, baseline), tierOf(y, baseline)), cmp.Compare(y.Result.Throughput, x.Result.Throughput))
+		return cmp.Or(cmp.Compare(tierOf(x, baseline, unstable), tierOf(y, baseline, unstable)), cmp.Compare(y.Result.Throughput, x.Result.Throughput))
 	})
 	if !all[0].Right {
 		return all
 	}
-	top := tierOf(all[0], baseline)
-	candidates := withoutDeadlocks(slices.DeleteFunc(slices.Clone(all), func(c Fix) bool { return tierOf(c, baseline) != top }), deadlocking)
+	top := tierOf(all[0], baseline, unstable)
+	candidates := withoutDeadlocks(slices.DeleteFunc(slices.Clone(all), func(c Fix) bool { return tierOf(c, baseline, unstable) != top }), deadlocking)
 	if slices.Contains(candidates, baseline) {
 		candidates = slices.DeleteFunc(candidates, func(c Fix) bool { return !improves(c.Result, baseline.Result) })
 	}
@@ -62,14 +67,7 @@ func Fixes(all []Fix, deadlocking []string) []Fix {
 // UndecidedFix returns the name of the fix that Fixes would recommend instead if the runs that are too short proved
 // stable, or "" if the recommendation does not depend on them.
 func UndecidedFix(all []Fix, deadlocking []string) string {
-	ifStable := slices.Clone(all)
-	for i, c := range all {
-		if runset.TooShort(c.Result) {
-			ifStable[i].Result = new(*c.Result)
-			ifStable[i].Result.Unstable = false
-		}
-	}
-	if name := Fixes(ifStable, deadlocking)[0].Name; name != Fixes(all, deadlocking)[0].Name {
+	if name := rankFixes(all, deadlocking, steady.Unstable)[0].Name; name != Fixes(all, deadlocking)[0].Name {
 		return name
 	}
 	return ""
@@ -87,11 +85,11 @@ func withoutDeadlocks(all []Fix, deadlocking []string) []Fix {
 }
 
 // tierOf classifies a fix by the reliability of its result; 0 is the most reliable.
-func tierOf(c Fix, baseline Fix) int {
+func tierOf(c, baseline Fix, unstable steady.Kind) int {
 	switch {
 	case !c.Right:
 		return 3
-	case c.Result.Unstable:
+	case steady.Of(c.Result).Kind >= unstable:
 		return 2
 	case Approximates(c, baseline):
 		return 1

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
 
@@ -44,7 +45,7 @@ func (v *Variant) victim(class string) Victim {
 		k := cmp.Or(r.Class(class), &result.Class{})
 		s := cmp.Or(k.Starvation, &result.Starvation{})
 		seed := Victim{Variant: v, Class: class, Run: r, Share: stats.Ratio(k.Starved, k.Requests())}
-		seed.Unbounded = s.Unfinished > 0 && (runset.HasStuckRequests(r) || runset.FirstCollapsed([]*result.Result{r}) != nil)
+		seed.Unbounded = s.Unfinished > 0 && steady.Of(r).Stuck()
 		shares += seed.Share
 		if worst.Run == nil || worseFirst(seed, worst) < 0 {
 			worst = seed

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -86,8 +87,11 @@ func (v *Variant) Throughput() result.Interval {
 	return v.OverSeeds(&result.ThroughputMetric, metric.All)
 }
 
+// State returns the state of the runs.
+func (v *Variant) State() steady.State { return steady.Of(v.Runs...) }
+
 // Unsteady reports whether the runs are not in steady state.
-func (v *Variant) Unsteady() bool { return runset.NotSteady(v.Runs) }
+func (v *Variant) Unsteady() bool { return v.State().NotSteady() }
 
 // Serializable reports whether the protocol guarantees serializability or strict serializability.
 func (v *Variant) Serializable() bool {
@@ -124,8 +128,8 @@ const (
 
 // Exclusion returns the reason why v is not ranked, if there is one.
 func (v *Variant) Exclusion() Exclusion {
-	switch {
-	case runset.FirstCollapsed(v.Runs) != nil:
+	switch state := v.State(); {
+	case state.Kind == steady.Unstable:
 		return Collapsed
 	case v.Runs[0].Peak != nil && v.Runs[0].Peak.Shape == result.PeakNone:
 		return NoPeak
@@ -133,7 +137,7 @@ func (v *Variant) Exclusion() Exclusion {
 		return Undefined
 	case v.UpperBound():
 		return NoIsolation
-	case slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }):
+	case state.Failure != nil:
 		return Failed
 	default:
 		return NotExcluded

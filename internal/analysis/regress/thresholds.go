@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
 
@@ -40,7 +41,7 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Overloaded: true, excess: math.Inf(1)})
 		case !t.Holds(v):
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
-		case r.Unsteady != "":
+		case steady.Of(r).NotSteady():
 			c.Unsteady++
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/parts"
 	"interleave/reports/result"
 )
@@ -92,7 +93,7 @@ func (g *SeedGroup) Results() []*result.Result {
 // variation between them does not show.
 func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 	i := result.Interval(stats.Mean95(values))
-	if NotSteady(runs) {
+	if steady.Of(runs...).NotSteady() {
 		i.Half = stats.NoInterval
 	}
 	return i
@@ -164,31 +165,6 @@ func Groups(r *result.Result) (names []string) {
 		}
 	}
 	return names
-}
-
-// NotSteady reports whether runs that differ only in their seeds do not represent a steady state: one of them
-// has collapsed or may have (see TooShort), or at least half are marked as unsteady. The test for a transient has
-// false positives, so a few marked runs among many do not count.
-func NotSteady(runs []*result.Result) bool {
-	n := 0
-	for _, r := range runs {
-		if r.Unsteady != "" {
-			n++
-		}
-	}
-	return n > 0 && 2*n >= len(runs) || FirstCollapsed(runs) != nil || slices.ContainsFunc(runs, TooShort)
-}
-
-// FirstCollapsed returns the first run that collapsed, that is, stopped making progress or had a growing
-// backlog and is not TooShort. It returns nil if no run did. A collapse with one seed shows that the other seeds could
-// collapse too, so none of the runs is ranked.
-func FirstCollapsed(runs []*result.Result) *result.Result {
-	for _, r := range runs {
-		if r.Verdict.NoProgress() || r.Unstable && !TooShort(r) {
-			return r
-		}
-	}
-	return nil
 }
 
 // Seeds lists the seeds of the runs in ascending order. Three or more consecutive ones form a range:

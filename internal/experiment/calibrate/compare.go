@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/experiment/pool"
@@ -28,7 +29,7 @@ func (s sample) compare(results []*reports.Result, metrics []metric.Metric, vary
 	}
 	r.describe(&out, varying)
 	for i, result := range results {
-		out.Unsteady = out.Unsteady || result.Unsteady != ""
+		out.Unsteady = out.Unsteady || steady.Of(result).NotSteady()
 		if pool.FailedCheck(result) && !out.Failed {
 			runs, _ := s.runs() // they have been executed
 			out.Failed, out.Verdict, out.Command = true, string(result.Verdict), pool.FailureCommand(runs[i], result)

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -51,17 +52,14 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	e.throughput, e.stdErr = throughputOf(p.results)
 	_, resource := bottleneckOf(p.results)
 	e.saturated = resource != ""
-	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool {
-		return slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool { return n.Kind == note.WarmupTooShort || n.Kind == note.WindowTooShort })
-	})
+	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool { return steady.Of(r).Kind == steady.ShortWindow })
 	e.backingOff = meanOf(p.results, func(r *result.Result) float64 { return r.Breakdown.Share(wire.PartBackoff) }) > backoffShare
 	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
-	switch {
-	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Verdict.Failed() }):
+	switch state := steady.Of(p.results...); {
+	case state.Failure != nil:
 		e.excluded = result.LoadFailed
-	case slices.ContainsFunc(p.results, func(r *result.Result) bool { return r.Unstable }):
-		e.excluded = result.LoadUnstable
-		e.undecided = runset.FirstCollapsed(p.results) == nil
+	case state.BacklogGrows():
+		e.excluded, e.undecided = result.LoadUnstable, state.Kind == steady.TooShort
 	default:
 		for _, c := range condition {
 			holds, borderline := test(c, p.results)

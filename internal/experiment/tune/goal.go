@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
@@ -134,10 +135,10 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Values = append(s.Values, v)
 	}
 	s.Values = append(s.Values, runset.LostShare(r))
-	switch {
-	case r.Verdict.Failed():
+	switch state := steady.Of(r); {
+	case state.Failure != nil:
 		s.Rejected = string(r.Verdict)
-	case r.Unstable:
+	case state.BacklogGrows():
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
@@ -145,7 +146,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Rejected = "overloaded"
 	case r.Overloaded:
 		s.Suspect = "overloaded"
-	case r.Unsteady != "" && !transient:
+	case state.NotSteady() && !transient:
 		s.Suspect = "not in steady state"
 	}
 	return s

@@ -30,7 +30,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
@@ -257,7 +257,7 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
 	}
-	if runset.FirstCollapsed([]*reports.Result{r}) != nil {
+	if steady.Of(r).Kind == steady.Unstable {
 		s.collapsed = append(s.collapsed, t.Point)
 	}
 	if pool.FailedCheck(r) {

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
@@ -81,7 +82,7 @@ func (t runTables) summary() string {
 		if peaks {
 			cells = append(cells, runset.Clients(r))
 		}
-		cells = append(cells, prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
+		cells = append(cells, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
 			prose.OrDash(r.Committed, units.Time(r.Latency.P50NS)), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS)),
 			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), runtext.StarvedCell(units.Share(r.Starved), metric.All, r), fair, r.Isolation.Found, shortDigest(r.Digest))
 		g.Add(cells...)

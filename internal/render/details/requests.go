@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -153,7 +154,7 @@ func (t runTables) standards() string {
 		if r.Standard == nil || r.Standard.Counts != first.Counts || len(r.Standard.Responses) != len(first.Responses) {
 			continue
 		}
-		cells := append(t.Label(r), prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Standard.PerMinute)))
+		cells := append(t.Label(r), prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Standard.PerMinute)))
 		for i, x := range r.Standard.Responses {
 			text := prose.OrDash(r.Classes[i].Committed, units.Time(x.P90NS))
 			if !x.OK {

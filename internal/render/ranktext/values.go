@@ -4,7 +4,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
@@ -92,7 +91,7 @@ func ValueText(v *rank.Variant) string {
 func ExclusionText(v *rank.Variant) string {
 	switch v.Exclusion() {
 	case rank.Collapsed:
-		if verdict := runset.FirstCollapsed(v.Runs).Verdict; verdict.NoProgress() {
+		if verdict := v.State().Evidence.Verdict; verdict.NoProgress() {
 			return string(verdict)
 		}
 		return caveattext.Mark(caveat.Unstable)

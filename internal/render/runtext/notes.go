@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
@@ -170,7 +171,7 @@ func allowedAnomaly(r *result.Result) message.Message {
 // unfinishedShare measures how far a run is from steady state, by the share of its requests that are
 // unfinished. It is 0 for a run in steady state.
 func unfinishedShare(r *result.Result) float64 {
-	if r.Unsteady == "" {
+	if !steady.Of(r).NotSteady() {
 		return 0
 	}
 	return stats.Ratio(r.Unfinished, r.Unfinished+r.Committed)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
@@ -25,7 +26,7 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	undecided := rank.UndecidedFix(all, deadlocking)
 	var conclusion string
 	switch first := &ranked[0]; {
-	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c rank.Fix) bool { return rank.InconclusiveVerdict(c.Result.Verdict) }):
+	case first.Right && steady.Of(first.Result).BacklogGrows(), !first.Right && slices.ContainsFunc(all, func(c rank.Fix) bool { return rank.InconclusiveVerdict(c.Result.Verdict) }):
 		conclusion = s.Bad("No fix is both correct and stable:") + " try a lower load or a longer run."
 	case !first.Right:
 		conclusion = s.Bad("No fix gives a correct result.")
@@ -57,7 +58,7 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 			notes.Wrap("", c.Name+": approximated by protocol "+c.Result.Settings().ProtocolLabel+", so it ranks last among the correct results.")
 		}
 	}
-	if slices.ContainsFunc(all, func(c rank.Fix) bool { return c.Result.Unsteady != "" }) {
+	if slices.ContainsFunc(all, func(c rank.Fix) bool { return steady.Of(c.Result).NotSteady() }) {
 		notes.Wrap(prose.UnsteadyMark+": ", "not in steady state.")
 	}
 	if server, found := note.Find(all[0].Result.TypedNotes(), note.ModelledServer); found {
@@ -113,7 +114,7 @@ func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Tab
 		} else if rank.InconclusiveVerdict(r.Verdict) {
 			correct = s.Bad(label.Verdict(r.Verdict))
 		}
-		cells := []string{c.Name, correct, prose.MarkUnsteady(r.Unsteady != "", units.Rate(r.Throughput)), units.Share(r.AbortRatio), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS))}
+		cells := []string{c.Name, correct, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), units.Share(r.AbortRatio), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS))}
 		if failures {
 			failed, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
 			cells = append(cells, strconv.FormatUint(failed.Args.Count, 10))

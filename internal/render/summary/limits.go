@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
@@ -104,19 +105,15 @@ func limitCells(l *Limit, until metric.Conjunction) []string {
 
 // describeLoad gives the value of the metric, or the reason why the load is not sustained.
 func describeLoad(until metric.Conjunction, runs []*result.Result) string {
-	for _, r := range runs {
-		switch runset.OverloadOf(r) {
-		case runset.Failed:
-			return "run failed: " + label.Verdict(r.Verdict)
-		case runset.Saturated:
-			return "saturated at " + units.Rate(runset.CompletionRate(r)) + "/s"
-		case runset.GrowingBacklog:
-			if runset.TooShort(r) {
-				return "too short to tell if stable"
-			}
-			return "unstable (growing backlog)"
-		case runset.Sustained:
-		}
+	switch state := steady.Of(runs...); {
+	case state.Failure != nil:
+		return "run failed: " + label.Verdict(state.Failure.Verdict)
+	case state.Saturated != nil:
+		return "saturated at " + units.Rate(steady.CompletionRate(state.Saturated)) + "/s"
+	case state.Kind == steady.TooShort:
+		return "too short to tell if stable"
+	case state.Kind == steady.Unstable:
+		return "unstable (growing backlog)"
 	}
 	var values []string
 	for _, x := range until {
