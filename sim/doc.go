@@ -16,7 +16,7 @@
 // Election. execute runs events until every shard has a leader. It then starts the fault plan
 // (faults.start), the watchdog (progressMonitor.start) and the clients.
 //
-// Warm-up and measurement. The warm-up ends in runLength.openWindow, which resets all statistics. The measurement
+// Warm-up and measurement. The warm-up ends in runLength.check, which resets all statistics. The measurement
 // window normally closes when runLength finds that enough requests have ended. It also closes when a fixed duration
 // has passed, or when the progressMonitor finds a stall. In each case, driver.end records the reason.
 //

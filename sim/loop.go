@@ -122,7 +122,7 @@ func (r *run) interrupted() bool {
 			if r.window.open {
 				done = int64(r.clients.Ended() - r.window.endedBefore)
 			}
-			r.opt.Progress(done, max(int64(r.spec.Requests), int64(r.length.requests)))
+			r.opt.Progress(done, max(int64(r.spec.Requests), int64(r.length.step.Requests)))
 		}
 	}
 	return r.ctx.Err() != nil || r.replayFailed() || r.opt.Timeline != nil && r.opt.Timeline.Enough(r.loop.Now())

@@ -29,7 +29,9 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 	return &diagnosis.Observations{
 		Settings:   observeSettings(&r.spec, r.net.Config()),
 		Protocol:   r.observeProtocol(),
-		Window:     r.observeWindow(open),
+		Plan:       r.length.plan,
+		Snapshot:   r.length.snapshot(open),
+		Window:     diagnosis.Window{Finite: r.driver.total > 0 || r.driver.allDone(), SlowestUncontended: r.slowestUncontended},
 		Load:       load,
 		Used:       r.observeUse(control, load.Nodes),
 		Placement:  r.observePlacement(),
@@ -44,10 +46,10 @@ func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication, WaitClause: s.WaitClause(),
 		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
 		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
-		Rate: s.Rate, Loss: s.Loss, Precision: s.Precision,
+		Rate: s.Rate, Loss: s.Loss,
 		FullyReplicated: s.FullyReplicated(), LeaderReads: s.LeaderReads(), Timestamps: s.Timestamps, Retry: s.Retry,
-		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(), StartSpread: s.StartSpread,
-		Warmup: s.Warmup, Duration: s.Duration, MaxVirtualTime: s.MaxVirtualTime, StarvationAfter: s.StarvationAfter,
+		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
+		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
 		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
 		FormerLocalLatency: s.HasFormerDefault("local-latency"), SQL: registry.Is(registry.Workload, s.Workload, "sql"),
@@ -92,17 +94,6 @@ func (r *run) departures() (exercised []message.Message) {
 		}
 	}
 	return exercised
-}
-
-func (r *run) observeWindow(open []client.OpenRequest) diagnosis.Window {
-	now := r.loop.Now()
-	return diagnosis.Window{
-		Length: now.Sub(r.window.from), MeanAge: r.stats.meanAge(now, open), ByClass: slices.Clone(r.window.byClass),
-		Finite:      r.driver.total > 0 || r.driver.allDone(),
-		Precise:     r.spec.Precision > 0 && r.collector.Precise(now, r.spec.Precision),
-		Transient:   r.result.Unsteady != "" && r.collector.HasTransient(now),
-		Uncontended: slices.Clone(r.uncontended), SlowestUncontended: r.slowestUncontended,
-	}
 }
 
 func (r *run) observeLoad() diagnosis.Load {

@@ -3,7 +3,7 @@ package spec
 import "interleave/txnproto"
 
 // A run takes longer if it shows a sign that its throughput may yet collapse. The setting collapse-guard says whether it
-// may discount the signs that do not apply to it. The rules are in sim/length.go.
+// may discount the signs that do not apply to it. The rules are in package steady.
 const (
 	collapseGuardName = "collapse-guard"
 	guardAuto         = "auto"

@@ -1,5 +1,7 @@
 package spec
 
+import "interleave/internal/analysis/steady"
+
 const (
 	runLengthName = "run-length"
 	lengthSingle  = "single"
@@ -8,7 +10,7 @@ const (
 
 // PooledSeeds is the number of seeds from which a sweep pools them: their windows together, rather than each one,
 // must be long enough for a reliable confidence interval.
-const PooledSeeds = 3
+const PooledSeeds = steady.PooledSeeds
 
 // PoolsSeeds reports whether the automatic window is sized for a mean over at least PooledSeeds seeds.
 func (r *Run) PoolsSeeds() bool { return r.RunLength == lengthPooled && r.ExtendsRequests() }

@@ -8,7 +8,7 @@ import (
 )
 
 // The default lengths of a run with many clients allow for a throughput that decays for seconds. The setting shorten
-// lets a run without such a decay use less. The rules that recognize such a run are in sim/length.go.
+// lets a run without such a decay use less. The rules that recognize such a run are in package steady.
 const (
 	shortenName = "shorten"
 	// shortRequestsPerClient is the minimum window of a shortened run. With fewer requests, the test for a growing

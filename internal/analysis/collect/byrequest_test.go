@@ -33,14 +33,3 @@ func TestInterleavedRequests(t *testing.T) {
 		t.Errorf("the longest commit gap is %d ns, want the 30 ms before the only commit", r.LongestWaitNS)
 	}
 }
-
-// 100 completions are many for one client, but too few to judge a backlog of 50 buffered requests.
-func TestShortRunWithRetryBufferIsNotUnstable(t *testing.T) {
-	c := newTestCollector(1, "all")
-	for committed, want := range map[uint64]bool{100: false, 1000: true} { // order: the cases are independent
-		r := &result.Result{Committed: committed, Unfinished: 50, OldestNS: 1, WindowNS: 2}
-		if got := c.backlogGrows(r, 0.3, 1); got != want {
-			t.Errorf("%d commits: unstable is %v, want %v", committed, got, want)
-		}
-	}
-}

@@ -421,9 +421,9 @@ func TestStartIsFound(t *testing.T) {
 				c.batches.commit(at(i)+1, ms)
 			}
 		}
-		start, before, after := c.batches.transient(at(10_000))
-		if found := start > 0; found != (rate > 1) || found && (start < time.Second/2 || start > 2*time.Second || before < 1.5*after) {
-			t.Errorf("rate %d: a start of %v with %.0f commits/s, then %.0f", rate, start, before, after)
+		got := c.batches.transient(at(10_000))
+		if found := got.Length > 0; found != (rate > 1) || found && (got.Length < time.Second/2 || got.Length > 2*time.Second || got.Before < 1.5*got.After) {
+			t.Errorf("rate %d: a transient of %v with %.0f commits/s, then %.0f", rate, got.Length, got.Before, got.After)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
@@ -63,7 +64,8 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		c.batches.widen(&r.Confidence, now)
 	}
 	c.batches.tailIntervals(r, now, &all.latency)
-	c.checkSteadyState(r, now, old)
+	backlog := steady.Backlog{Clients: c.cfg.Clients, OpenLoop: c.cfg.OpenLoop, Old: old, Growth: stats.Ratio(c.open-c.response, c.open)}
+	steady.Mark(r, backlog, c.batches.transient(now))
 	r.Laws = c.laws(r, all)
 	return r
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
@@ -24,9 +25,11 @@ func healthy() *run {
 			Settings: Settings{
 				Protocol: "p", Shards: 3, Replicas: 3, CopiesOfShard: 3, Machines: 3, Clients: 10,
 				Retry: client.RetryExponential, Backoff: ms, BackoffMax: 100 * ms, RoundTrip: ms,
-				Warmup: time.Second, StartSpread: ms, MaxVirtualTime: time.Hour,
+				Warmup: time.Second,
 			},
-			Window:    Window{Length: time.Second, MeanAge: 5 * ms, SlowestUncontended: 10 * ms},
+			Plan:      steady.Plan{StartSpread: ms, MaxVirtualTime: time.Hour},
+			Snapshot:  steady.Snapshot{Elapsed: 2 * time.Second, MeanAge: 5 * ms, Window: steady.Window{Length: time.Second}},
+			Window:    Window{SlowestUncontended: 10 * ms},
 			Placement: Placement{Zones: zones.Layout{Names: []string{"a"}, Nodes: 3}},
 			Faults:    Faults{RPCTimeout: 30 * ms, Lease: 100 * ms, ClockMargin: 50 * ms},
 		},

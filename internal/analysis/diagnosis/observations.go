@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"time"
 
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/zones"
@@ -18,6 +19,8 @@ import (
 type Observations struct {
 	Settings   Settings
 	Protocol   Protocol
+	Plan       steady.Plan
+	Snapshot   steady.Snapshot // at the end of the window
 	Window     Window
 	Load       Load
 	Used       Used
@@ -34,16 +37,16 @@ type Settings struct {
 	Protocol, Logic, Replication, WaitClause      string
 	Shards, Replicas, CopiesOfShard, Machines     int
 	Clients, PerClient, MPL, MaxOpen, MaxAttempts int
-	Rate, Loss, Precision                         float64
+	Rate, Loss                                    float64
 	FullyReplicated                               bool
 	LeaderReads                                   nodes.ReadPath
 	Timestamps                                    client.TimestampSource
 	Retry                                         client.RetryPolicy
 
-	Backoff, BackoffMax, Think, StartSpread           time.Duration
-	Warmup, Duration, MaxVirtualTime, StarvationAfter time.Duration
-	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply      time.Duration
-	Fsync, LocalLatency                               time.Duration
+	Backoff, BackoffMax, Think                   time.Duration
+	Warmup, StarvationAfter                      time.Duration
+	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply time.Duration
+	Fsync, LocalLatency                          time.Duration
 
 	RoundTrip          time.Duration // the longest in the network
 	Loopback           time.Duration // the mean latency within a node, which the network can hold below LocalLatency
@@ -70,15 +73,8 @@ type Protocol struct {
 
 // Window describes the measurement window.
 type Window struct {
-	Length    time.Duration // the time since the warm-up ended or, if it never did, since the clients started
-	MeanAge   time.Duration // of the open requests
-	ByClass   []uint64      // the number of requests of each class that ended in the window
-	Finite    bool          // the workload has a fixed number of requests, or ran out of work
-	Precise   bool          // the run reached the precision that it asked for
-	Transient bool          // the run is unsteady, with an initial transient in the first half of the window
-
-	Uncontended        []time.Duration // the mean latency of each class with a single client
-	SlowestUncontended time.Duration   // 0 if it could not be measured
+	Finite             bool          // the workload has a fixed number of requests, or ran out of work
+	SlowestUncontended time.Duration // 0 if it could not be measured
 }
 
 // Load is the load on the cluster's resources during the measurement window.

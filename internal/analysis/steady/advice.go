@@ -1,20 +1,18 @@
-package diagnosis
+package steady
 
 import (
-	"cmp"
 	"math"
 	"strconv"
 	"time"
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/clienthook"
 	"interleave/reports/result"
 )
 
-// lengthAdvisor advises settings that lengthen a run that was too short.
-type lengthAdvisor struct {
-	settings       *Settings
+// advisor advises settings that lengthen a run that was too short.
+type advisor struct {
+	plan           *Plan
 	warmup, window time.Duration // the lengths of the finished run's warm-up and window
 	requests       uint64        // number of requests that ended in the window
 	age            time.Duration // the mean age of the open requests
@@ -22,7 +20,7 @@ type lengthAdvisor struct {
 
 // atLeast returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
 // returns no settings if such a run would be impractically long.
-func (a lengthAdvisor) atLeast(warmup, window float64) (c note.Changes) {
+func (a advisor) atLeast(warmup, window float64) (c note.Changes) {
 	const maxRequests, maxSeconds = 10e6, 1e6
 	warmup, window = max(warmup, a.warmup.Seconds()), max(window, a.window.Seconds())
 	requests := float64(a.requests) * window / a.window.Seconds()
@@ -33,13 +31,13 @@ func (a lengthAdvisor) atLeast(warmup, window float64) (c note.Changes) {
 		c = c.Set("warmup", roundedUp(warmup))
 	}
 	switch {
-	case a.settings.Duration > 0:
+	case a.plan.Duration > 0:
 		c = c.Set("duration", roundedUp(warmup+window))
 	case window > a.window.Seconds():
 		c = c.Set("requests", strconv.Itoa((int(requests)/100+1)*100))
 	}
 	// The longer run may have a lower throughput, so allow it twice the expected virtual time.
-	if total := 2 * (warmup + window); total > a.settings.MaxVirtualTime.Seconds() {
+	if total := 2 * (warmup + window); total > a.plan.MaxVirtualTime.Seconds() {
 		c = c.Set("max-virtual-time", strconv.Itoa(int(math.Ceil(total/1800)))+"h")
 	}
 	return c
@@ -56,22 +54,22 @@ func roundedUp(seconds float64) string {
 
 // longerBy returns the settings for a window that is longer by the given factor. The advice also removes
 // --precision, which would end the window early again.
-func (a lengthAdvisor) longerBy(factor float64) note.Changes {
+func (a advisor) longerBy(factor float64) note.Changes {
 	return a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds())))
 }
 
-// steady returns the settings for a run that can reach a steady state. The advised warm-up is at least WarmupAges
+// steady returns the settings for a run that can reach a steady state. The advised warm-up is at least warmupAges
 // times the mean age of the requests, and at least minWarmup. The advised window is at least
-// WindowAges times the mean age.
-func (a lengthAdvisor) steady(minWarmup time.Duration) note.Changes {
-	if a.settings.Rate == 0 && a.warmup < a.startSpread() {
-		minWarmup = max(minWarmup, 2*a.startSpread())
+// windowAges times the mean age.
+func (a advisor) steady(minWarmup time.Duration) note.Changes {
+	if !a.plan.OpenLoop && a.warmup < a.plan.StartSpread {
+		minWarmup = max(minWarmup, 2*a.plan.StartSpread)
 	}
-	return a.withoutPrecision(a.atLeast(max(minWarmup, WarmupAges*a.age).Seconds(), (WindowAges * a.age).Seconds()))
+	return a.withoutPrecision(a.atLeast(max(minWarmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
 
-func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {
-	if a.settings.Precision > 0 && c != (note.Changes{}) {
+func (a advisor) withoutPrecision(c note.Changes) note.Changes {
+	if a.plan.Precision > 0 && c != (note.Changes{}) {
 		return c.Omit("precision")
 	}
 	return c
@@ -80,26 +78,18 @@ func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {
 // precise returns the settings for a run that reaches the requested precision. The width of a confidence interval is
 // inversely proportional to the square root of the window's length. A generous margin costs nothing, because the run
 // stops as soon as it is precise enough.
-func (a lengthAdvisor) precise(res *result.Result) note.Changes {
-	const margin, minCommits = 4, 1000 // Collector.Precise requires minCommits commits
-	factor := max(1, minCommits/float64(max(res.Committed, 1)))
+func (a advisor) precise(res *result.Result) note.Changes {
+	const margin = 4
+	factor := max(1, minForPrecision/float64(max(res.Committed, 1)))
 	if i := res.Confidence.Throughput; i.Known() {
-		excess := i.Half / float64(i.Mean*a.settings.Precision)
+		excess := i.Half / float64(i.Mean*a.plan.Precision)
 		factor = max(factor, float64(excess*excess))
 	}
 	return a.atLeast(0, float64(margin*factor*a.window.Seconds()))
 }
 
-// firstCommits advises a longer window for a run in which no request has ended. The uncontended parameter is the
-// latency of the slowest class in the absence of contention.
-func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
-	gap := max(uncontended, a.age, a.settings.Think, a.window/2).Seconds()
-	if a.settings.Rate > 0 {
-		gap = max(gap, 1/a.settings.Rate)
-	}
-	return a.atLeast(0, float64(WindowAges*gap))
-}
-
-func (a lengthAdvisor) startSpread() time.Duration {
-	return cmp.Or(a.settings.StartSpread, clienthook.StartSpread)
+// firstCommits advises a longer window for a run in which no request has ended. gap is the expected time
+// between the commits of a client without contention.
+func (a advisor) firstCommits(gap time.Duration) note.Changes {
+	return a.atLeast(0, float64(windowAges*max(gap, a.age, a.window/2).Seconds()))
 }

@@ -1,0 +1,128 @@
+package steady
+
+import (
+	"time"
+
+	"interleave/internal/base/note"
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// These constants are lengths of the warm-up and of the window, in multiples of the mean age of the requests. An
+// automatically extended run aims for warmupAges and windowAges. Any run gets a note if it is below the short ones.
+const (
+	warmupAges, shortWarmupAges = 8, 3
+	windowAges, shortWindowAges = 24, 12
+)
+
+// shortWarmup reports whether the initial transient extends into the window, and the window is too short to make
+// the transient's effect negligible.
+func (s *Snapshot) shortWarmup() bool {
+	const dilutingAges = 100
+	return s.warmup()/shortWarmupAges < s.MeanAge && s.Window.Length/dilutingAges < s.MeanAge
+}
+
+// Finished is a simulated run whose window has ended.
+type Finished struct {
+	Plan     Plan
+	Snapshot Snapshot
+	// Disturbed says that the run is not meant to reach a steady state, because of a finite workload, a fault or a
+	// failover.
+	Disturbed bool
+	// FallingBehind says which background work cannot keep up, or is "".
+	FallingBehind string
+	// Gap is the expected time between two commits of a client, or two arrivals, without contention.
+	Gap time.Duration
+}
+
+func (f *Finished) advisor(r *result.Result) advisor {
+	return advisor{&f.Plan, time.Duration(r.WarmupNS), time.Duration(r.WindowNS), ended(r), f.Snapshot.MeanAge}
+}
+
+// Assess completes what Mark has found, by what only a simulation can observe. It adds the notes that say why the run is
+// not steady, and which lengths would make it so.
+func (f *Finished) Assess(r *result.Result) {
+	a, longerHelps := f.advisor(r), len(r.NeverCommitted()) == 0
+	switch {
+	case r.Verdict == result.VerdictCutShort:
+	case r.Verdict.Failed():
+		r.MarkUnsteady("the run ended with the verdict " + string(r.Verdict))
+		r.Overloaded = r.Overloaded && r.Committed > 0
+	case f.Disturbed:
+		r.Unsteady, r.Unstable = "", false
+	case f.FallingBehind != "":
+		r.MarkUnsteady(f.FallingBehind)
+		r.Unstable = true
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+	case r.Unsteady != "":
+		f.noteUnsteady(r, a)
+		f.noteBeforeStart(r, a)
+	case r.Committed > 0 && r.WindowNS > 0 && longerHelps:
+		f.noteTooShort(r, a)
+		if !f.Snapshot.shortWarmup() { // otherwise the run already has a note with the same advice
+			f.noteBeforeStart(r, a)
+		}
+	}
+	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
+		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits(f.Gap)}))
+	}
+}
+
+// AssessPrecision adds a note if the run has not reached the precision that it asked for. REQUIRES: Assess was called.
+func (f *Finished) AssessPrecision(r *result.Result) {
+	if p := f.Plan.Precision; p > 0 && len(r.NeverCommitted()) == 0 && !f.Snapshot.Window.Precise(p) {
+		args := note.Args{Share: p}
+		if r.Unsteady == "" { // otherwise the advice for a steady state takes precedence
+			args.Changes = f.advisor(r).precise(r)
+		}
+		r.AddNotes(note.PrecisionMissed.With(args))
+	}
+}
+
+// noteUnsteady adds a note that explains why the run is not in a steady state. It advises a longer run if
+// that can help. A longer run cannot help if the backlog grows without bound, if a class never commits, or
+// if an open loop is at capacity.
+func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
+	args, open := note.Args{Detail: r.Unsteady}, f.Plan.OpenLoop
+	a.age = max(a.age, time.Duration(r.OldestNS)) // the open requests are still getting older, so their mean age is an underestimate
+	switch {
+	case kindOf(r) == TooShort && len(r.NeverCommitted()) == 0 && !open:
+		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(r.OldestNS) + ")"
+		args.Changes = a.steady(0)
+	case r.Unstable, len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
+	case f.Snapshot.Window.Transient.Length > 0: // it is in the first half of the window, so this warm-up covers it
+		args.Changes = a.steady(a.warmup + a.window)
+	case !open:
+		args.Changes = a.steady(0)
+	}
+	n := note.Unsteady.With(args)
+	r.Unsteady = n.Text
+	r.AddNotes(n)
+}
+
+// noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
+func (f *Finished) noteBeforeStart(r *result.Result, a advisor) {
+	if !f.Plan.OpenLoop && a.warmup < f.Plan.StartSpread {
+		r.AddNotes(note.WarmupBeforeStart.With(note.Args{Duration: a.warmup, Limit: f.Plan.StartSpread, Changes: a.steady(0)}))
+	}
+}
+
+// noteTooShort warns if the warm-up or the window is short relative to the mean age of the requests. It
+// also warns of a class with too few samples, and of drifting latency in an open loop.
+func (f *Finished) noteTooShort(r *result.Result, a advisor) {
+	const classMargin = 3
+	switch c, rare := &r.Confidence, f.Snapshot.Window.rareClass(); {
+	case f.Snapshot.shortWarmup():
+		r.AddNotes(note.WarmupTooShort.With(note.Args{Duration: a.warmup, Changes: a.steady(0)}))
+	case a.window/shortWindowAges < a.age:
+		r.AddNotes(note.WindowTooShort.With(note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())}))
+	case rare >= 0 && len(r.Classes) > 1:
+		n := f.Snapshot.Window.ByClass[rare]
+		r.AddNotes(note.RareClass.With(note.Args{
+			Subject: r.Classes[rare].Name, Count: n, Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
+		}))
+	case f.Plan.OpenLoop && c.Batches > 0 && !c.LatencyNS.Known():
+		r.AddNotes(note.LatencyDrifts.Note()) // no advice: an open loop at capacity never settles
+	}
+}

@@ -1,0 +1,75 @@
+package steady
+
+import (
+	"math"
+
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+)
+
+// Backlog describes the requests that are in progress when a window ends.
+type Backlog struct {
+	Clients  int
+	OpenLoop bool
+	Old      uint64 // the number of requests that are late, or have been restarting for most of the window
+	// Growth is the increase over the window of the summed age of the requests in progress, as a share of the total time
+	// that requests were in progress.
+	Growth float64
+}
+
+// maxBacklogGrowth is the largest Growth in steady state. A stationary run stays below it unless it has fewer than about
+// 20 requests per client.
+const maxBacklogGrowth = 0.25
+
+// Mark marks a simulated or measured run whose window shows that it is not in steady state.
+func Mark(r *result.Result, b Backlog, throughput Transient) {
+	backlog := units.Quantity(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + units.Time(r.OldestNS) + ")"
+	switch {
+	case len(r.NeverCommitted()) > 0:
+		backlog += "; some keep aborting"
+	case b.OpenLoop:
+		backlog += "; the arrival rate exceeds the completion rate"
+	default:
+		backlog += ", which biases results towards fast requests"
+	}
+	if r.Unstable = b.grows(r); r.Unstable {
+		r.MarkUnsteady("unstable, with a growing backlog: " + backlog)
+		return
+	}
+	if r.Confidence.Batches == 0 {
+		return
+	}
+	switch t := throughput; {
+	case b.Growth > maxBacklogGrowth:
+		r.MarkUnsteady(backlog)
+	case t.Length > 0:
+		r.MarkUnsteady("throughput is " + units.Rate(t.Before) + " txn/s for the first " + units.Time(int64(t.Length)) + ", then " + units.Rate(t.After) + " txn/s")
+	case r.Confidence.Throughput.Half >= r.Confidence.Throughput.Mean:
+		r.Confidence.Withdraw() // the interval would include a negative throughput
+	}
+}
+
+// grows reports whether old requests accumulated over the window.
+func (b Backlog) grows(r *result.Result) bool {
+	const (
+		// In a short run, the backlog ages even if the system is stable. A run is long enough to be called
+		// unstable after fewRounds requests per client if the growth exceeds maxBacklogGrowth, or after
+		// conclusiveRounds if stuckShare of the clients are stuck for the whole window.
+		fewRounds  = 20
+		stuckShare = 0.05
+		// fullQueue is a number of queued requests per session. A run that rejects arrivals is unstable if its
+		// queue is at least this long: only the rejections keep the backlog from growing. With a shorter queue,
+		// rejections are the normal admission control of a stable system.
+		fullQueue = 10
+	)
+	ended, clients, old, growth := ended(r), uint64(b.Clients), b.Old, b.Growth
+	if b.OpenLoop {
+		// At capacity, the queue is a random walk with a standard deviation near √ended.
+		queued := max(old, r.Unfinished-min(r.Unfinished, clients))
+		return float64(queued) > 3*math.Sqrt(float64(ended+1)) && growth > 0 && r.TurnedAway == 0 ||
+			r.TurnedAway > 0 && queued >= min(fullQueue*clients, 1000) || old > 0 && growth > maxBacklogGrowth && ended >= fewRounds*clients
+	}
+	clients = max(clients, r.Unfinished) // each request in a retry buffer ages like a client's own
+	return old > 0 && (growth > maxBacklogGrowth && (ended >= fewRounds*clients || r.OldestNS > r.WindowNS && growth > 2*maxBacklogGrowth) ||
+		growth > stuckShare && r.OldestNS > r.WindowNS && ended >= conclusiveRounds*clients)
+}

@@ -1,0 +1,36 @@
+package steady
+
+import (
+	"math"
+	"time"
+
+	"interleave/internal/analysis/stats"
+)
+
+// Transient is a first part of the window whose mean differs from that of the rest. The zero value stands for none.
+type Transient struct {
+	Length        time.Duration
+	Before, After float64 // the means during and after it
+}
+
+// FindTransient detects an initial transient in the means of batches of the given length. The truncation point minimizes
+// the standard error of the remaining mean (MSER: White 1997, An effective truncation heuristic for bias reduction in
+// simulation output), within the first half of the window. There is a transient if the confidence interval of the
+// remainder excludes the overall mean.
+func FindTransient(values []float64, batch time.Duration) Transient {
+	cut, least := 0, math.Inf(1)
+	for i := range len(values)/2 + 1 {
+		n := float64(len(values) - i)
+		_, squares := stats.MeanAndSquares(values[i:])
+		if e := squares / float64(n*n); e < least {
+			cut, least = i, e
+		}
+	}
+	all, _ := stats.MeanAndSquares(values)
+	rest := stats.Series95(values[cut:])
+	if cut == 0 || rest.Half != stats.NoInterval && math.Abs(all-rest.Mean) <= rest.Half {
+		return Transient{}
+	}
+	before, _ := stats.MeanAndSquares(values[:cut])
+	return Transient{time.Duration(cut) * batch, before, rest.Mean}
+}
