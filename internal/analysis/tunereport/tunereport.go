@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/note"
 	"interleave/internal/base/reportjson"
 	"interleave/txnproto/history"
 )
@@ -115,6 +116,8 @@ type Best struct {
 	Worsened []string `json:"worsened,omitempty"`
 	// Unproven is a configuration that seemed better, but whose runs were too short to show that it is stable. It is set since version 0.8.
 	Unproven string `json:"unproven,omitempty"`
+	// Advice is the run lengths that would show whether a configuration is stable, if that is undecided. It is set since version 0.9.
+	Advice note.Changes `json:"advice,omitzero"`
 	// Change is the objective of the winner minus that of the default, paired by seed. The confidence intervals of all
 	// searches are simultaneous, at the 95% level. It is null if either configuration was rejected.
 	Change   *stats.Interval     `json:"change"`

@@ -19,15 +19,19 @@ type search struct {
 	seeds           [Fresh + 1]int   // used so far, by stage
 	lengths         map[Seed]float64 // of the trials of each used seed
 	screeningLength float64          // of the next race
-	spent           int
+	spent           int              // trials, without the longer repeats of the confirmation
+	appeals         int
 	err             error // once set, nothing more is evaluated
 }
 
 // candidate is a point with its samples.
 type candidate struct {
 	point   Point
-	seeds   []Seed // in order of evaluation
+	seeds   []Seed // in order of evaluation, without those of the stage Soak
 	samples map[Seed]Sample
+	// If cleared is set, a long trial has shown that the point is acceptable. Selection then ignores the suspicions of
+	// trials that were too short.
+	cleared bool
 }
 
 func (s *search) candidate(p Point) *candidate {
@@ -84,7 +88,10 @@ func (s *search) evaluateBatch(trials []Trial, limit int) bool {
 	s.spent += len(trials)
 	for i, t := range trials {
 		c := s.byKey[t.Point.key()]
-		c.seeds, c.samples[t.Seed] = append(c.seeds, t.Seed), samples[i]
+		if _, repeated := c.samples[t.Seed]; !repeated && t.Seed.Stage != Soak {
+			c.seeds = append(c.seeds, t.Seed)
+		}
+		c.samples[t.Seed] = samples[i]
 	}
 	return true
 }
@@ -110,6 +117,22 @@ func (c *candidate) values(metric int, seeds []Seed) []float64 {
 	return values
 }
 
+// evidence returns the seeds that decide whether c is acceptable. Short trials may miss a reason for suspicion, so they
+// must not outvote longer ones.
+func (s *search) evidence(c *candidate) []Seed {
+	if c.samples[appealSeed].Rejected != "" {
+		return []Seed{appealSeed}
+	}
+	isLong := func(seed Seed) bool { return s.lengths[seed] >= 1 }
+	if s.Former || !slices.ContainsFunc(c.seeds, isLong) {
+		return c.seeds
+	}
+	return slices.DeleteFunc(slices.Clone(c.seeds), func(seed Seed) bool { return !isLong(seed) && c.samples[seed].Rejected == "" })
+}
+
+// rejected reports whether the samples so far make c unacceptable.
+func (s *search) rejected(c *candidate) bool { return c.rejection(s.evidence(c)) != "" }
+
 // rejection says why the samples on the seeds make c unacceptable, or is empty.
 func (c *candidate) rejection(seeds []Seed) string {
 	suspects, why := 0, ""
@@ -117,6 +140,7 @@ func (c *candidate) rejection(seeds []Seed) string {
 		switch sample := c.samples[seed]; {
 		case sample.Rejected != "":
 			return sample.Rejected
+		case sample.Short && c.cleared && seed.Stage != Fresh:
 		case sample.Suspect != "":
 			suspects, why = suspects+1, sample.Suspect
 		}

@@ -57,13 +57,16 @@ type Explored struct {
 }
 
 func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
-	o := &Outcome{Seeds: len(seeds), Length: s.lengths[seeds[0]], Explored: s.explored()}
-	fresh := s.missing(append([]*candidate{s.base, winner}, s.references...), seeds)
+	o := &Outcome{Seeds: len(seeds), Explored: s.explored()}
+	measured := append([]*candidate{s.base, winner}, s.references...)
+	fresh := s.missing(measured, seeds)
 	// The soak trial can take as long as all the fresh ones. In a batch of its own, it would keep all but one core idle.
 	soak := s.missing([]*candidate{winner}, s.newSeeds(Soak, 1, s.Lengths.Longest))
 	if !s.evaluateBatch(append(fresh, soak...), s.Budget) {
 		return nil // Run reserved the budget, so this is an error of the evaluator
 	}
+	repeats := s.lengthen(measured, seeds)
+	o.Length = s.lengths[seeds[0]]
 	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)
 	worse := s.Sign*(o.Winner.Means[0]-o.Default.Means[0]) < 0
 	if choice := o.Winner; o.Default.Feasible() && (worse || !choice.Feasible()) {
@@ -77,7 +80,7 @@ func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	if o.Winner.Rejected == "" {
 		o.Effects = s.ablate(winner, seeds)
 	}
-	o.Trials = s.spent
+	o.Trials = s.spent + repeats
 	return o
 }
 
@@ -123,7 +126,7 @@ func (s *search) explored() []Explored {
 	var all []Explored
 	for _, c := range s.all {
 		if len(c.seeds) > 0 {
-			all = append(all, Explored{Point: c.point, Means: c.means(c.seeds), Trials: len(c.seeds), Rejected: c.rejection(c.seeds)})
+			all = append(all, Explored{Point: c.point, Means: c.means(c.seeds), Trials: len(c.seeds), Rejected: c.rejection(s.evidence(c))})
 		}
 	}
 	return all

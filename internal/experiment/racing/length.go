@@ -7,11 +7,12 @@ import (
 )
 
 // Lengths bounds the length of a trial, as a multiple of the standard length. A trial that is shorter than the
-// standard may be biased, and may miss a reason to reject its point. In the zero value, both bounds are 1.
+// standard may be biased, and may miss a reason to reject its point. In the zero value, every trial has the length 1.
 type Lengths struct {
 	Shortest float64 // of screening trials; at most 1
-	Longest  float64 // of the final race and the confirmation; at least 1
-	// If Unplanned is set, the final race and the confirmation always have the length Longest.
+	Longest  float64 // that noise can call for in the climb and the confirmation; at least 1
+	Limit    float64 // of trials that replace others which were too short; 0 if there are to be none
+	// If Unplanned is set, the climb and the confirmation always have the length Longest.
 	Unplanned bool
 }
 
@@ -43,8 +44,13 @@ func (s *search) failsProbe(g goal, c *candidate, short []Seed, limit int) bool 
 		s.newSeeds(Probe, 1, 1)
 	}
 	probe := []Seed{probeSeed}
-	return s.measure([]*candidate{c}, probe, limit) &&
-		(c.rejection(probe) != "" || s.score(c, g, probe, 0).violation > 0 && s.score(c, g, short, 0).violation == 0)
+	if !s.measure([]*candidate{c}, probe, limit) {
+		return false
+	}
+	if s.mayAppeal(c, probe) {
+		s.hear(c, limit)
+	}
+	return c.rejection(probe) != "" || s.score(c, g, probe, 0).violation > 0 && s.score(c, g, short, 0).violation == 0
 }
 
 // planLength returns the length of the next stage, from the samples that the field has on the seeds of the last one.

@@ -9,7 +9,7 @@ const (
 	eliteCount = 3 // carried from one race to the next
 	finalists  = 4
 	raceSeeds  = 4  // of the candidates that finish a race
-	finalSeeds = 12 // at most, in each round of the final race
+	finalSeeds = 12 // at most, of a candidate in the climb
 )
 
 // optimize returns the best candidate for g that it finds before the search has spent limit trials.
@@ -30,6 +30,9 @@ func (s *search) optimize(g goal, limit int) (best *candidate, length float64) {
 	races, final := s.divide(limit - s.spent)
 	screening := limit - final
 	var seeds []Seed
+	if races == 0 {
+		ranked, seeds = s.survey(g, ranked, screening)
+	}
 	for race := range races {
 		elites := ranked
 		if race > 0 {
@@ -41,24 +44,49 @@ func (s *search) optimize(g goal, limit int) (best *candidate, length float64) {
 			s.reviewScreening(g, top(ranked, eliteCount), seeds, screening)
 		}
 	}
-	return s.finalRace(g, s.chooseFinalists(g, ranked), anchors, seeds, limit)
+	if races > 0 {
+		ranked = s.chooseFinalists(g, ranked)
+	}
+	if s.Former {
+		return s.finalRace(g, ranked, anchors, seeds, limit)
+	}
+	return s.climbFrom(g, ranked, anchors, seeds, limit)
 }
 
 // divide returns the number of races for an optimization with the given number of trials, and how many of the trials
-// are left for the final race. It rules out short trials if there would be too few races to review them.
+// are left for the climb. It rules out short trials if there would be too few races to review them.
 func (s *search) divide(trials int) (races, final int) {
 	const trialsPerRace, fewestShortRaces = 20, 3
 	scale := bits.Len(uint(len(s.Space.Dimensions)))
+	forNeighbours, fewestRaces := s.Space.adjacent(), 0
+	if s.Former {
+		forNeighbours, fewestRaces = 0, 1
+	}
 	if s.screeningLength < 1 {
-		// A trial of the final race costs as much as several short ones, which find more by trying new points.
+		// A trial of the climb costs as much as several short ones, which find more by trying new points.
 		final = max(trials/12, 3*finalists)
+		final += min(forNeighbours, max(trials-final-fewestShortRaces*trialsPerRace, 0))
 		if races = min(max(1+scale, fewestShortRaces), (trials-final)/trialsPerRace); races >= fewestShortRaces {
 			return races, final
 		}
 		s.screeningLength = 1
 	}
-	final = trials / 5
-	return min(2+scale, max((trials-final)/trialsPerRace, 1)), final
+	final = min(trials/5+forNeighbours, trials*3/5)
+	if races = min(2+scale, max((trials-final)/trialsPerRace, fewestRaces)); races == 0 {
+		final = trials * 3 / 5
+	}
+	return races, final
+}
+
+// survey replaces the races if the budget is too small for one. It ranks the elites and new candidates on a single
+// seed, and leaves further seeds to the climb.
+func (s *search) survey(g goal, elites []*candidate, limit int) (ranked []*candidate, rankedOn []Seed) {
+	seeds := s.newSeeds(Screening, 1, 1)
+	field := slices.Concat(elites, s.entrants(elites, limit-s.spent-len(elites), true))
+	if !s.measure(field, seeds, limit) {
+		return elites, nil
+	}
+	return s.rank(field, g, seeds, 0), seeds
 }
 
 // race sets new candidates against the elites and returns those that finish, best first, with
@@ -79,9 +107,10 @@ func (s *search) race(g goal, elites, anchors []*candidate, first bool, target, 
 			break
 		}
 		rankedOn = seeds[:round.seeds]
+		s.appeal(g, field, rankedOn, limit)
 		ranked = s.rank(field, g, rankedOn, 0)
 		entrants = top(slices.DeleteFunc(slices.Clone(ranked), func(c *candidate) bool {
-			return slices.Contains(elites, c) || c.rejection(c.seeds) != ""
+			return slices.Contains(elites, c) || s.rejected(c)
 		}), round.keep)
 	}
 	return ranked, rankedOn
@@ -93,7 +122,7 @@ func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 	var entrants []*candidate
 	for draw := 0; len(entrants) < n && draw < 2*drawsEach*n; draw++ {
 		var p Point
-		if first && (len(elites) == 1 || draw%2 == 0) || elites[0].rejection(elites[0].seeds) != "" {
+		if first && (len(elites) == 1 || draw%2 == 0) || s.rejected(elites[0]) {
 			p = s.Space.scatter(s.random)
 		} else {
 			p = s.Space.offspring(s.random, elites)
@@ -102,7 +131,7 @@ func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 			continue
 		}
 		c := s.candidate(p)
-		admitted := len(c.seeds) == 0 || draw >= drawsEach*n && c.rejection(c.seeds) == ""
+		admitted := len(c.seeds) == 0 || draw >= drawsEach*n && !s.rejected(c)
 		if admitted && !slices.Contains(elites, c) && !slices.Contains(entrants, c) {
 			entrants = append(entrants, c)
 		}
@@ -110,7 +139,7 @@ func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 	return entrants
 }
 
-// chooseFinalists returns the field of the final race. The best candidates of short trials may all miss a constraint
+// chooseFinalists returns the field of the climb. The best candidates of short trials may all miss a constraint
 // in longer ones, so the field then includes the leader that did best in its probe.
 func (s *search) chooseFinalists(g goal, ranked []*candidate) []*candidate {
 	var fallback []*candidate
@@ -119,34 +148,6 @@ func (s *search) chooseFinalists(g goal, ranked []*candidate) []*candidate {
 		fallback = top(s.rank(probed, g, []Seed{probeSeed}, 0), 1)
 	}
 	return top(distinct(slices.Concat(top(ranked, finalists-1), fallback, ranked)), finalists)
-}
-
-// finalRace halves the field twice on seeds of the stage Final, and returns what optimize returns.
-// It plans its length from the seeds screened, and ranks without the short trials. Constraints must
-// now hold by one standard error: the optimum usually lies on a bound, where half of all fresh
-// samples miss it.
-func (s *search) finalRace(g goal, field, anchors []*candidate, screened []Seed, limit int) (best *candidate, length float64) {
-	length = s.planLength(g, field, screened)
-	earlier := slices.DeleteFunc(slices.Clone(field[0].seeds), func(seed Seed) bool {
-		return s.lengths[seed] < 1 || len(s.missing(field, []Seed{seed})) > 0
-	})
-	var seeds []Seed
-	for _, rounds := range []int{2, 1} {
-		field = top(field, 2*rounds)
-		runners := distinct(slices.Concat(field, anchors))
-		n := min((limit-s.spent)/len(runners), finalSeeds)
-		if rounds == 2 {
-			n = min(n, max(n*3/5, 1))
-		}
-		if more := s.newSeeds(Final, n, length); s.measure(runners, more, limit) {
-			seeds = append(seeds, more...)
-		}
-		field = s.rank(field, g, slices.Concat(earlier, seeds), 1)
-	}
-	if len(seeds) > 1 {
-		length = s.planLength(g, field, seeds)
-	}
-	return field[0], length
 }
 
 // prune resets each setting of the winner that leaves its latest sample exactly as it is. If it has a
@@ -181,7 +182,7 @@ func (s *search) prune(winner *candidate, limit int) *candidate {
 		}
 		// Two settings may each be redundant only while the other is set.
 		c := s.candidate(p)
-		if s.measure([]*candidate{c}, []Seed{latest}, limit) && c.rejection(c.seeds) == "" && slices.Equal(c.samples[latest].Values, winner.samples[latest].Values) {
+		if s.measure([]*candidate{c}, []Seed{latest}, limit) && !s.rejected(c) && slices.Equal(c.samples[latest].Values, winner.samples[latest].Values) {
 			pruned = c
 		}
 	}

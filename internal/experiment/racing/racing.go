@@ -1,8 +1,8 @@
 // Package racing optimizes a noisy function of discrete settings under constraints. It knows
 // nothing of the simulator: the caller evaluates batches of trials.
 //
-//	reference searches ─► races ─► final race ─► pruning ─► confirmation ─► ablation
-//	└──────────────────── search seeds ────────────────┘    └───── fresh seeds ─────┘
+//	reference searches ─► races ─► climb ─► pruning ─► confirmation ─► ablation
+//	└────────────────── search seeds ─────────────┘    └───── fresh seeds ─────┘
 //
 // The method is iterated racing (López-Ibáñez, Dubois-Lacoste, Pérez Cáceres, Stützle and
 // Birattari 2016): each race sets the elites of the last one against candidates sampled near them,
@@ -10,9 +10,11 @@
 // (Jamieson and Talwalkar 2016), because its few seeds give a statistical test little power. And
 // candidates come from mutation and crossover of elites, not from a distribution per setting.
 //
-// The races screen with short trials, for as long as those can rank the candidates. The final race
-// and the confirmation have at least the standard length. Each is longer if the noise of the stage
-// before it calls for that (see length.go).
+// A local search, the climb, then sets the best candidates against their neighbours.
+//
+// The races screen with short trials, for as long as those can rank the candidates. The climb and
+// the confirmation have at least the standard length. Each is longer if the noise of the stage
+// before it calls for that (see length.go), or if its trials prove too short (see lengthen.go).
 //
 // The outcome depends only on the Problem and the samples, so a search can be replayed from stored
 // samples.
@@ -29,9 +31,16 @@ type Problem struct {
 	Space       Space
 	Sign        float64 // 1 to maximize the objective, -1 to minimize it
 	Constraints []Constraint
-	Budget      int // trials, including confirmation and ablation; at least MinBudget
-	Seed        rng.Seed
-	Lengths     Lengths
+	// Budget is a number of trials, and at least MinBudget. It includes the confirmation and the ablation, but not the
+	// repeats of a confirmation that proves too short.
+	Budget  int
+	Seed    rng.Seed
+	Lengths Lengths
+	// TooShort reports whether the trials of a point on the first so many fresh seeds need to be longer. It is called
+	// only if Lengths.Limit is set.
+	TooShort func(p Point, seeds int) bool
+	// If Former is set, the search asks for the trials that it did up to release 0.8.
+	Former bool
 }
 
 // MinBudget returns the smallest budget for a number of constraints of kind OfBest.
@@ -65,7 +74,7 @@ const (
 	Probe     Stage = iota // looks for a rejection of a leader that short trials have chosen
 	Screening              // selects among many candidates
 	Final                  // selects among the last few candidates
-	Soak                   // a single long trial of the winner, which only looks for a rejection
+	Soak                   // a single long trial, which only decides whether a point is acceptable
 	Fresh                  // measures; never selects among candidates
 )
 
@@ -78,7 +87,7 @@ type Seed struct {
 // MaxSeeds bounds the seeds of a stage.
 const MaxSeeds = 100
 
-// Trial is one evaluation. A search never repeats one.
+// Trial is one evaluation. A search repeats one only with a greater length.
 type Trial struct {
 	Point  Point
 	Seed   Seed
@@ -90,6 +99,7 @@ type Sample struct {
 	Values   []float64 // all finite, also in a rejected sample
 	Rejected string    // why the point is unacceptable, whatever its other samples are
 	Suspect  string    // why it is unacceptable if most of its samples say so
+	Short    bool      // the trial was too short for its point, which may explain Suspect
 }
 
 // Evaluator returns a sample for each trial, in order.
@@ -115,7 +125,11 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		}
 	}
 	fresh := freshSeeds(p.Budget)
-	limit := p.Budget - 1 - fresh*(2+len(relative)) - min(3*fresh, p.Budget/8)
+	forAblation := min(3*fresh, p.Budget/8)
+	if len(p.Space.Dimensions) == 1 && !p.Former {
+		forAblation = 0 // Resetting the only setting gives the default.
+	}
+	limit := p.Budget - 1 - fresh*(2+len(relative)) - forAblation
 	for n, i := range relative {
 		c := p.Constraints[i]
 		// The main search gets the largest share, although it also inherits these samples.
@@ -127,6 +141,7 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		main.constraints = append(main.constraints, i)
 	}
 	winner, length := s.optimize(main, limit-min(len(p.Space.Dimensions), limit/20))
+	length = s.lengthFor(length, winner, s.base)
 	o := s.confirm(s.prune(winner, limit), s.newSeeds(Fresh, fresh, length))
 	if s.err != nil {
 		return nil, s.err

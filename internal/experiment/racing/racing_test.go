@@ -29,12 +29,12 @@ func noise(search int, t Trial) float64 {
 }
 
 // run checks what every search owes its evaluator: no repeated trial, none beyond the budget,
-// one length for each seed, short trials only in screening, and other work beside the longest trial.
+// one length for each seed unless the confirmation is lengthened, short trials only in screening, and other work beside the longest trial.
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
-	seen, lengths := map[string]bool{}, map[Seed]float64{}
+	seen, budgeted, lengths := map[string]bool{}, map[string]bool{}, map[Seed]float64{}
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
-		if len(trials) == 1 && trials[0].Seed.Stage == Soak {
+		if len(trials) == 1 && trials[0].Seed == (Seed{Stage: Soak}) {
 			t.Fatal("the soak trial has a batch of its own")
 		}
 		for _, trial := range trials {
@@ -43,7 +43,9 @@ func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 			} else {
 				seen[key] = true
 			}
-			if length, used := lengths[trial.Seed]; used && length != trial.Length || trial.Seed.Stage != Screening && trial.Length < 1 {
+			budgeted[fmt.Sprint(trial.Point, trial.Seed)] = true
+			lengthened := p.Lengths.Limit > 0 && trial.Seed.Stage == Fresh && trial.Length > lengths[trial.Seed]
+			if length, used := lengths[trial.Seed]; used && length != trial.Length && !lengthened || trial.Seed.Stage != Screening && trial.Length < 1 {
 				t.Fatalf("trial %v is too short, or differs in length from others on its seed", trial)
 			}
 			lengths[trial.Seed] = trial.Length
@@ -51,7 +53,7 @@ func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 		}
 		return samples, nil
 	})
-	if err != nil || o.Trials != len(seen) || o.Trials > p.Budget {
+	if err != nil || o.Trials != len(seen) || len(budgeted) > p.Budget {
 		t.Fatalf("error %v, %d trials with a budget of %d", err, len(seen), p.Budget)
 	}
 	return o

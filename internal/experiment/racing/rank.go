@@ -24,6 +24,11 @@ type score struct {
 	changed   int
 }
 
+func (x score) compare(y score) int {
+	return cmp.Or(cmp.Compare(x.rejected, y.rejected), cmp.Compare(x.violation, y.violation),
+		cmp.Compare(x.loss, y.loss), cmp.Compare(x.tightness, y.tightness), cmp.Compare(x.changed, y.changed))
+}
+
 // rank sorts candidates by their samples on the seeds, best first. With nil seeds, each is judged
 // on its own. A constraint must hold by margin standard errors.
 func (s *search) rank(candidates []*candidate, g goal, seeds []Seed, margin float64) []*candidate {
@@ -35,17 +40,13 @@ func (s *search) rank(candidates []*candidate, g goal, seeds []Seed, margin floa
 			scores[c] = s.score(c, g, seeds, margin)
 		}
 	}
-	return slices.SortedStableFunc(slices.Values(candidates), func(a, b *candidate) int {
-		x, y := scores[a], scores[b]
-		return cmp.Or(cmp.Compare(x.rejected, y.rejected), cmp.Compare(x.violation, y.violation),
-			cmp.Compare(x.loss, y.loss), cmp.Compare(x.tightness, y.tightness), cmp.Compare(x.changed, y.changed))
-	})
+	return slices.SortedStableFunc(slices.Values(candidates), func(a, b *candidate) int { return scores[a].compare(scores[b]) })
 }
 
 func (s *search) score(c *candidate, g goal, seeds []Seed, margin float64) score {
 	mean, _ := stats.MeanAndError(c.values(g.metric, seeds))
 	out := score{loss: -g.sign * mean, changed: len(s.Space.Changed(c.point))}
-	if c.rejection(c.seeds) != "" {
+	if s.rejected(c) {
 		out.rejected = 1
 	}
 	for _, i := range g.constraints {

@@ -56,6 +56,33 @@ func (s *Space) reverted(p Point, dimension int) (Point, bool) {
 	return p, s.normalize(p)
 }
 
+// neighbours returns the valid points that differ from p in one setting: by one step if its values are ordered, and
+// otherwise in any way.
+func (s *Space) neighbours(p Point, dimension int) (all []Point) {
+	d := s.Dimensions[dimension]
+	for value := range d.Size {
+		if step := value - p[dimension]; d.Ordered && step != 1 && step != -1 {
+			continue
+		}
+		q := slices.Clone(p)
+		q[dimension] = value
+		if s.normalize(q) && !slices.Equal(p, q) {
+			all = append(all, q)
+		}
+	}
+	return all
+}
+
+// adjacent returns the largest number of neighbours that a point has in the ordered settings.
+func (s *Space) adjacent() (n int) {
+	for _, d := range s.Dimensions {
+		if d.Ordered {
+			n += min(d.Size-1, 2)
+		}
+	}
+	return n
+}
+
 // scatter draws a point for the first race. It leaves many settings at their defaults: in a large
 // space, nearly every uniform draw contains a value that ruins it.
 func (s *Space) scatter(random *rng.Stream) Point {

@@ -1,13 +1,16 @@
 package tune
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/base/note"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
 )
@@ -25,15 +28,11 @@ func (s *tuning) variant(p racing.Point, m metric.Metric) *rank.Variant {
 
 // variantOn returns a metric of a point on the first so many fresh seeds.
 func (s *tuning) variantOn(seeds int, p racing.Point, m metric.Metric) *rank.Variant {
-	var runs []*reports.Result
-	for seed := range seeds {
-		runs = append(runs, s.results[freshKey(p, seed)])
-	}
 	name := s.base.Protocol + s.parts
 	if !slices.Equal(p, s.outcome.Winner.Point) {
 		name = "untuned " + name // Only the winner and the default are named in a report.
 	}
-	return rank.NewVariant(name, rank.ByMetric(m), runs)
+	return rank.NewVariant(name, rank.ByMetric(m), s.freshRuns(p, seeds))
 }
 
 // assess sets the change, status and reason of b, at the error rate alpha. It returns the caveats of the winner and of
@@ -81,18 +80,32 @@ func (s *tuning) worsened(g *goal) (names []string) {
 	return names
 }
 
-// unproven returns the settings of the best point that seems better than the winner, but was rejected by runs that are too
-// short to show whether it is stable.
-func (s *tuning) unproven(objective metric.Metric) (settings string) {
+// unproven returns the best point that seems better than the winner, but was rejected by runs that are too short to
+// show whether it is stable. It returns nil if there is none.
+func (s *tuning) unproven(objective metric.Metric) (p racing.Point) {
 	best := s.variant(s.outcome.Winner.Point, objective).Value.Mean
 	for _, e := range s.outcome.Explored {
-		collapsed := slices.ContainsFunc(s.collapsed, func(p racing.Point) bool { return slices.Equal(p, e.Point) })
+		collapsed := s.growing[fmt.Sprint(e.Point)].Kind == steady.Unstable
 		better := float64(objective.Better)*(e.Means[0]-best) > 0 && !rank.Negligible(objective.Unit, e.Means[0], best)
 		if e.Rejected == unstable && !collapsed && better && s.outcome.Winner.Rejected == "" {
-			settings, best = s.changes(e.Point), e.Means[0]
+			p, best = e.Point, e.Means[0]
 		}
 	}
-	return settings
+	return p
+}
+
+// remedy returns the lengths that would show whether the first undecided configuration of b is stable.
+func (s *tuning) remedy(b *tunereport.Best, unproven racing.Point) note.Changes {
+	p := unproven
+	switch {
+	case b.Tuned.TooShort:
+		p = s.outcome.Winner.Point
+	case b.ChoiceIsUnproven():
+		p = s.outcome.Discarded.Point
+	case b.Default.TooShort:
+		p = s.outcome.Default.Point
+	}
+	return s.growing[fmt.Sprint(p)].Remedy
 }
 
 func clearlyMisses(c *tunereport.Configuration) bool {
@@ -115,14 +128,17 @@ func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
 		}
 	}
 	agrees := func(x float64) bool { return k.Holds(k.Sign*(x-bound)) == check.Holds }
-	if value.Known() {
-		return agrees(value.Mean-value.Half) && agrees(value.Mean+value.Half)
-	}
-	// A transient has no confidence interval, but a search must still fail if every seed misses the bound.
-	return !slices.ContainsFunc(v.Runs, func(r *reports.Result) bool {
+	unanimous := !slices.ContainsFunc(v.Runs, func(r *reports.Result) bool {
 		x, _ := m.Of(r)
 		return !agrees(x)
 	})
+	// A search must fail if every seed misses the bound. That is so even if a transient has no confidence interval, or one
+	// very long latency stretches the interval beyond the bound.
+	missesLatency := !check.Holds && m.Unit == metric.Time && reference == nil && !g.former
+	if !value.Known() || unanimous && missesLatency {
+		return unanimous
+	}
+	return agrees(value.Mean-value.Half) && agrees(value.Mean+value.Half)
 }
 
 // effect compares the winner with the point in which one setting is reset. alpha is the error rate of the winner's gain.

@@ -49,7 +49,7 @@ func TestDefaultMissesWithinTheNoise(t *testing.T) {
 // manyEffects is a search in which every changed setting helps, with too small a budget to reset
 // each on all fresh seeds.
 func manyEffects(t *testing.T) *tunereport.Report {
-	report, _ := tuned(t, "--protocol 2pl", Options{Budget: 80, Vary: []string{"mpl,backoff,jitter,victim"}}, func(r *spec.Run, result *reports.Result) {
+	report, _ := tuned(t, "--protocol 2pl", Options{Budget: 60, Vary: []string{"mpl,backoff,jitter,victim"}}, func(r *spec.Run, result *reports.Result) {
 		result.Committed += uint64(10*strings.Count(r.Command(), "--")) + uint64(r.Seed%3)
 	})
 	return report

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
@@ -22,6 +23,7 @@ type goal struct {
 	constraints []racing.Constraint
 	texts       []string // by constraint
 	given       int      // the first so many constraints are the user's, the rest safeguards
+	former      bool     // the spec is of release 0.8 or earlier, whose stored searches must repeat
 }
 
 func newGoal(o *Options) (*goal, error) {
@@ -126,7 +128,8 @@ const unstable = "unstable"
 
 // sample judges one run. If transient is set, the run need not be in steady state.
 func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
-	var s racing.Sample
+	state := steady.Of(r)
+	s := racing.Sample{Short: needsLongerRuns(state)}
 	for _, m := range g.metrics {
 		v, defined := m.Of(r)
 		if !defined {
@@ -135,19 +138,27 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Values = append(s.Values, v)
 	}
 	s.Values = append(s.Values, runset.LostShare(r))
-	switch state := steady.Of(r); {
+	switch {
 	case state.Failure != nil:
 		s.Rejected = string(r.Verdict)
-	case state.BacklogGrows():
+	case state.Kind == steady.Unstable, state.Kind == steady.TooShort && g.former:
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
 	case g.boundsStarvation(r):
 		s.Rejected = "overloaded"
 	case r.Overloaded:
-		s.Suspect = "overloaded"
-	case state.NotSteady() && !transient:
+		s.Suspect, s.Short = "overloaded", false
+	case transient:
+	case state.Kind == steady.TooShort:
+		s.Suspect = unstable
+	case state.Kind == steady.Unsteady:
 		s.Suspect = "not in steady state"
 	}
 	return s
+}
+
+// needsLongerRuns reports whether runs are too short for their values or their stability to be trusted.
+func needsLongerRuns(state steady.State) bool {
+	return state.Kind == steady.TooShort || state.Remedy != note.Changes{}
 }

@@ -31,7 +31,12 @@ func (p *Plan) report() *tunereport.Report {
 	for _, s := range p.searches {
 		b := s.report(g, alpha)
 		r.AddCaveats(s.scenario, s.assess(&b, g.metrics[0], alpha))
-		b.Worsened, b.Unproven = s.worsened(g), s.unproven(g.metrics[0])
+		b.Worsened = s.worsened(g)
+		unproven := s.unproven(g.metrics[0])
+		if unproven != nil {
+			b.Unproven = s.changes(unproven)
+		}
+		b.Advice = s.remedy(&b, unproven)
 		r.Best = append(r.Best, b)
 	}
 	p.addOwnSettings(r)

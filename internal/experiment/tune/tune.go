@@ -11,15 +11,18 @@
 // # Stages
 //
 // Run lengths are multiples of the minimum measurement window. Package racing plans them from the
-// noise of earlier runs, within the bounds that newWindows sets. In the final race, constraints must
+// noise of earlier runs, within the bounds that newWindows sets. In the climb, constraints must
 // hold by one standard error.
 //
-//	stage                    seeds                      length     share of the budget
-//	races                    1, 2, then 4               0.15 or 1  about 70%
-//	probe of their leaders   1                          1          a few runs
-//	final race of four       up to 24 more              1 to 2.5   about 6%
-//	stability of the winner  1                          automatic  one run
-//	measurement and effects  budget / 25, from 5 to 30  1 to 2.5   20 to 25%
+//	stage                        seeds                      length     share of the budget
+//	races                        1, 2, then 4               0.15 or 1  about 65%
+//	probe of their leaders       1                          1          a few runs
+//	climb among the neighbours   up to 12                   1 to 2.5   about 12%
+//	stability of a leader        1                          automatic  1 to 5 runs
+//	measurement and effects      budget / 25, from 5 to 30  1 to 10    20 to 25%
+//
+// A small budget has a single seed in place of the races, and gives the climb a larger share. A measurement that proves
+// too short is repeated with longer windows, at most twice, and these repeats do not count against the budget.
 package tune
 
 import (
@@ -80,7 +83,7 @@ type tuning struct {
 	outcome     *racing.Outcome
 	results     map[string]*reports.Result // of the fresh seeds, by freshKey
 	failures    []tunereport.Failure
-	collapsed   []racing.Point // those with a run that was long enough to show its instability
+	growing     map[string]steady.State // by point, that of its most conclusive run with a growing backlog
 }
 
 // Expand returns the runs of s, one for each search. It refuses an oversized sweep without
@@ -104,6 +107,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	g.former = !s.ConfirmsSearches()
 	vary, err := parseVariations(s, runs, o.Vary)
 	switch least := racing.MinBudget(g.references()); {
 	case err != nil:
@@ -123,7 +127,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		if err := search.CheckMetrics(&r, g.metrics...); err != nil {
 			return nil, err
 		}
-		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}}
+		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}, growing: map[string]steady.State{}}
 		one.parts = designOf(s, row)
 		r = r.Clone()
 		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
@@ -152,7 +156,7 @@ func scenarioOf(row search.Row) string {
 	return strings.Join(swept, ", ")
 }
 
-// Budget returns the most runs that Run executes.
+// Budget returns the most runs that Run executes, apart from the repeats of runs that prove too short.
 func (p *Plan) Budget() int { return p.budget * len(p.searches) }
 
 // seed maps the seeds of a search into a block of its own for each value of --seed.
@@ -213,7 +217,7 @@ func (p *Plan) RunPart(execute search.Executor, part search.Part) error {
 		if len(jobs) == 0 {
 			return nil
 		}
-		results, err := execute(fmt.Sprintf("tuning (at most %d runs)", p.budget*len(searches)), jobs)
+		results, err := execute(fmt.Sprintf("tuning (budget of %d runs)", p.budget*len(searches)), jobs)
 		if err != nil {
 			return err
 		}
@@ -238,7 +242,10 @@ type stepper struct {
 func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
 	problem := racing.Problem{
 		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
-		Budget: p.budget, Seed: s.base.Seed, Lengths: s.windows.Lengths,
+		Budget: p.budget, Seed: s.base.Seed, Lengths: s.windows.Lengths, Former: p.goal.former,
+		TooShort: func(point racing.Point, seeds int) bool {
+			return needsLongerRuns(steady.Of(s.freshRuns(point, seeds)...))
+		},
 	}
 	return func(yield func([]racing.Trial) bool) {
 		s.outcome, _ = racing.Run(problem, func(trials []racing.Trial) ([]racing.Sample, error) {
@@ -257,14 +264,22 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
 	}
-	if steady.Of(r).Kind == steady.Unstable {
-		s.collapsed = append(s.collapsed, t.Point)
+	if state, key := steady.Of(r), fmt.Sprint(t.Point); state.BacklogGrows() && state.Kind >= s.growing[key].Kind {
+		s.growing[key] = state
 	}
 	if pool.FailedCheck(r) {
 		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: pool.FailureCommand(s.runOf(t), r)})
 	}
 	// The tests for steady state raise too many false alarms in a short window.
 	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0 || t.Length < 1)
+}
+
+// freshRuns returns the results of a point on the first so many fresh seeds.
+func (s *tuning) freshRuns(p racing.Point, seeds int) (runs []*reports.Result) {
+	for seed := range seeds {
+		runs = append(runs, s.results[freshKey(p, seed)])
+	}
+	return runs
 }
 
 // freshKey identifies the run of a point on one of the fresh seeds.

@@ -13,6 +13,8 @@ import (
 const (
 	// shortestWindow and longestWindow are multiples of the minimum of the automatic window.
 	shortestWindow, longestWindow = 0.15, 2.5
+	// windowLimit is the multiple up to which a search lengthens windows that prove too short.
+	windowLimit = 10
 	// leastRequestsPerClient bounds a screening window from below in a closed loop.
 	leastRequestsPerClient = 8
 )
@@ -40,6 +42,9 @@ func newWindows(s *spec.Spec, r *spec.Run, g *goal) windows {
 	w := windows{standard: r.Requests, automatic: s.GivenFor(r, "extend")}
 	if !w.automatic {
 		w.Longest = longestWindow
+	}
+	if !w.automatic && s.ConfirmsSearches() {
+		w.Limit = windowLimit
 	}
 	if w.Unplanned = s.FixesTuningWindows(); w.Unplanned || s.GivenFor(r, "requests") || !suitsShortWindows(r, g) {
 		return w

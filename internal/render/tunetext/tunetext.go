@@ -14,6 +14,7 @@ import (
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
@@ -68,8 +69,8 @@ func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.
 		}
 	}
 	out += "\n"
-	for _, note := range Notes(r) {
-		out += wrap("", note)
+	for _, text := range Notes(r) {
+		out += wrap("", text)
 	}
 	return out
 }
@@ -87,7 +88,10 @@ func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 // Caveats returns the sentences that go before and after the Summary of a scenario. They leave out the reasons for a
 // rejection, which Findings gives, and asynchronous replication, which is in Notes.
 func Caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Renderer) (before, after []string) {
-	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.TooShort, caveat.Undefined, caveat.Async)
+	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
+	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
+		all = all.Without(caveat.TooShort)
+	}
 	return caveattext.Sentences(all.Only(caveat.ClientLimit), wording), caveattext.Sentences(all.Without(caveat.ClientLimit), wording)
 }
 
@@ -235,9 +239,13 @@ func FailureText(b *tunereport.Best) string {
 func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message) {
 	add := func(format string, args ...any) { lines = append(lines, message.Sprintf(format, args...)) }
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
+	lengthen := message.Sprintf("raise %v", message.Setting("requests"))
+	if b.Advice != (note.Changes{}) {
+		lengthen = b.Advice.Advise("use")
+	}
 	switch {
 	case b.Tuned.TooShort:
-		add("The runs are too short to show that any configuration is stable; raise %v.", message.Setting("requests"))
+		add("The runs are too short to show that any configuration is stable; %v.", lengthen)
 	case b.Status == tunereport.Unstable:
 		add("No configuration was confirmed on fresh seeds. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == tunereport.Infeasible:
@@ -245,18 +253,18 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 	case b.Status == tunereport.Inconclusive:
 		add("The constraints were not confirmed on fresh seeds; %v.", repeat)
 	case b.Discarded != nil && b.Discarded.TooShort:
-		add("The search chose %s, but its runs are too short to show whether it is stable; raise %v.", b.Discarded.Settings, message.Setting("requests"))
+		add("The search chose %s, but its runs are too short to show whether it is stable; %v.", b.Discarded.Settings, lengthen)
 	case b.Discarded != nil:
 		add("The search chose %s, which %s.", b.Discarded.Settings, whyDiscarded(r, b))
 	}
 	switch {
 	case b.Default.TooShort && !b.Tuned.TooShort:
-		add("The runs are too short to show whether the default is stable, so it may be better; raise %v.", message.Setting("requests"))
+		add("The runs are too short to show whether the default is stable, so it may be better; %v.", lengthen)
 	case b.Default.ClearlyRejected() && b.Tuned.Settings != "":
 		add("The default is rejected: %s.", b.Default.Rejected)
 	}
 	if b.Unproven != "" {
-		add("%s may be better, but its runs are too short to show whether it is stable; raise %v.", b.Unproven, message.Setting("requests"))
+		add("%s may be better, but its runs are too short to show whether it is stable; %v.", b.Unproven, lengthen)
 	}
 	for _, m := range r.Metrics {
 		if slices.Contains(b.Worsened, m.Name) {
@@ -276,7 +284,7 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 		add("%s", line)
 	}
 	if seeds := effectSeeds(b); seeds != nil && seeds[0] < b.Seeds {
-		add("The effects use only %d of the %d fresh seeds; for narrower intervals, %v.", seeds[0], b.Seeds, repeat)
+		add("The effects use only %d of the %d fresh seeds.", seeds[0], b.Seeds)
 	}
 	return lines
 }

@@ -1,0 +1,115 @@
+package racing
+
+import (
+	"math"
+	"slices"
+)
+
+// This file has what a search does about trials that prove too short. Nothing in it applies unless Lengths.Limit is set.
+
+const (
+	// growth is the factor by which trials that were too short are lengthened.
+	growth = 3
+	// maxAppeals bounds the cost of a problem in which no length is enough.
+	maxAppeals = 4
+)
+
+// appealSeed is the seed of the long trials that decide appeals. The first seed of its stage is that of the winner.
+var appealSeed = Seed{Soak, 1}
+
+// appeal gives a long trial to the candidate that would lead the field on the seeds, if only trials that were too
+// short keep it from doing so. The other candidates lose anyway, so their stability is not worth a long trial.
+func (s *search) appeal(g goal, field []*candidate, seeds []Seed, limit int) {
+	for {
+		best, least := (*candidate)(nil), score{}
+		for _, c := range field {
+			x := s.score(c, g, seeds, 0)
+			if s.mayAppeal(c, s.evidence(c)) {
+				x.rejected = 0
+			}
+			if best == nil || x.compare(least) < 0 {
+				best, least = c, x
+			}
+		}
+		if !s.mayAppeal(best, s.evidence(best)) || !s.hear(best, limit) {
+			return
+		}
+	}
+}
+
+// mayAppeal reports whether c is rejected on the seeds only by trials that were too short, and can still get a long one.
+func (s *search) mayAppeal(c *candidate, seeds []Seed) bool {
+	if _, heard := c.samples[appealSeed]; heard || s.Lengths.Limit == 0 || s.appeals == maxAppeals {
+		return false
+	}
+	ifCleared := *c
+	ifCleared.cleared = true
+	return c.rejection(seeds) != "" && ifCleared.rejection(seeds) == ""
+}
+
+// hear decides the appeal of c. It reports whether the budget allowed that.
+func (s *search) hear(c *candidate, limit int) bool {
+	s.lengths[appealSeed] = s.Lengths.Limit / 2
+	if !s.measure([]*candidate{c}, []Seed{appealSeed}, limit) {
+		return false
+	}
+	s.appeals++
+	c.cleared = c.rejection([]Seed{appealSeed}) == ""
+	return true
+}
+
+// lengthFor returns the length with which the confirmation starts. It is the planned one, unless half of a candidate's
+// trials of that length have already proved too short.
+func (s *search) lengthFor(planned float64, candidates ...*candidate) float64 {
+	for _, c := range candidates {
+		trials, short := 0, 0
+		for _, seed := range c.seeds {
+			if s.lengths[seed] < planned {
+				continue
+			}
+			trials++
+			if c.samples[seed].Short {
+				short++
+			}
+		}
+		if short > 1 && 2*short >= trials {
+			return s.longer(planned)
+		}
+	}
+	return planned
+}
+
+// longer returns the length that follows one that was too short. It returns the same length if Lengths.Limit leaves
+// too little room for a repeat to help.
+func (s *search) longer(length float64) float64 {
+	if 2*length > s.Lengths.Limit {
+		return length
+	}
+	return min(growth*length, s.Lengths.Limit)
+}
+
+// lengthen repeats the trials of the candidates on the fresh seeds with ever greater lengths, until they are long
+// enough for all candidates or have reached the limit. It returns the number of repeated trials. The decision ignores
+// the values of the samples, so their intervals need no correction for optional stopping.
+func (s *search) lengthen(candidates []*candidate, seeds []Seed) (repeats int) {
+	candidates = distinct(candidates)
+	tooShort := func(c *candidate) bool { return s.TooShort(c.point, len(seeds)) }
+	for {
+		length := s.longer(s.lengths[seeds[0]])
+		if length == s.lengths[seeds[0]] || !slices.ContainsFunc(candidates, tooShort) {
+			return repeats
+		}
+		var trials []Trial
+		for _, c := range candidates {
+			for _, seed := range seeds {
+				s.lengths[seed] = length
+				trials = append(trials, Trial{c.point, seed, length})
+			}
+		}
+		if !s.evaluateBatch(trials, math.MaxInt) {
+			return repeats
+		}
+		s.spent -= len(trials)
+		repeats += len(trials)
+	}
+}

@@ -1,0 +1,10 @@
+package spec
+
+import "slices"
+
+// ConfirmsSearches reports whether the spec's version is one in which simulate tune tries its winner's neighbours and
+// lengthens runs that prove too short, and --until confirms its load on fresh seeds. A stored search of an earlier
+// version lacks those runs. It is part of the simulator's implementation.
+func (s *Spec) ConfirmsSearches() bool {
+	return s.given.releaseIndex() >= slices.IndexFunc(releases, func(r release) bool { return r.version == "0.9.0" })
+}
