@@ -51,7 +51,8 @@ func (c *Condition) Holds(runs []*Result) bool {
 // Limit is the highest load at which a condition does not hold, for one protocol and one combination of settings.
 // Load names the setting that was raised, clients or rate. Carried is the highest load found at which the
 // condition is false, and Passed is the lowest at which it is true; each is 0 if no such load was found. At has
-// the runs at the load Carried, and Beyond has those at the load Passed.
+// the runs at the load Carried, and Beyond has those at the load Passed. If the runs of At have fresh seeds, Confirmed
+// has the confidence interval of each metric of the condition.
 type Limit = summary.Limit
 
 // WriteLimits writes LimitsText to w.

@@ -14,6 +14,7 @@ type File struct {
 	// OverSeeds has the means over seeds, with an entry for each set of runs that differ only in their seed.
 	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
 	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
+	Limits     []LoadLimit `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
 	Runs       []*Result   `json:"runs"`                 // one result for each run
 }
 
@@ -57,4 +58,17 @@ type Crossover struct {
 	From      string            `json:"from"`               // the lower of the two values that bracket the crossover
 	To        string            `json:"to"`                 // the higher of these values
 	Settings  map[string]string `json:"settings,omitempty"` // the values of the other swept settings
+}
+
+// LoadLimit is the highest load of one row before the condition of --until is met.
+type LoadLimit struct {
+	Protocol  string            `json:"protocol"`           // the protocol of the row
+	Row       *Row              `json:"row,omitempty"`      // the named row, if it is one
+	Settings  map[string]string `json:"settings,omitempty"` // the row's values of the settings that vary in the comparison
+	Setting   string            `json:"setting"`            // the setting that was raised: clients or rate
+	Load      int               `json:"load"`               // the highest load that holds, or 0 if none does
+	TooHigh   int               `json:"too_high"`           // the lowest load above it at which the condition was met, or 0 if there is none
+	Confirmed bool              `json:"confirmed"`          // whether the load was confirmed on fresh seeds
+	Figures   []SeedFigure      `json:"figures,omitempty"`  // the metrics of the condition on those seeds
+	Commands  []string          `json:"commands,omitempty"` // the commands that repeat the runs at the load
 }

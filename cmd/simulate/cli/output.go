@@ -61,7 +61,8 @@ type output struct {
 	layout  layoutFlags
 	files   reportFiles
 	suggest suggest.Context
-	part    search.Part // It is set if the results are only those of one part.
+	part    search.Part           // It is set if the results are only those of one part.
+	limits  []runresult.LoadLimit // They are set if the results are those of --until.
 }
 
 // define adds the flags to c.
@@ -151,8 +152,8 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	var err error
 	switch o.format {
 	case formatJSON:
-		if o.isPart() {
-			return o.printPartJSON(results)
+		if o.isPart() || o.limits != nil {
+			return o.printAnnotatedJSON(results)
 		}
 		return by.WriteJSON(out, results, commitFor(results))
 	case formatBench:
@@ -195,9 +196,13 @@ func (o *output) markPart() {
 	}
 }
 
-func (o *output) printPartJSON(results []*reports.Result) error {
-	by := rank.ByMetric(o.metrics.rank.by.Metric())
-	return export.WritePartJSON(o.env.out, by, results, commitFor(results), new(runresult.Part(o.part)))
+// printAnnotatedJSON prints a result file that also says which part it is, or which limits --until found.
+func (o *output) printAnnotatedJSON(results []*reports.Result) error {
+	file := runresult.File{Commit: commitFor(results), Limits: o.limits}
+	if o.isPart() {
+		file.Part = new(runresult.Part(o.part))
+	}
+	return export.WriteFile(o.env.out, rank.ByMetric(o.metrics.rank.by.Metric()), results, file)
 }
 
 // noteCaveats prints the caveats and warnings of the results on standard error.

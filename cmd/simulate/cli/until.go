@@ -8,15 +8,19 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/loadsearch"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/export"
 	"interleave/internal/render/suggest"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/figures"
+	runresult "interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -56,31 +60,30 @@ type limitOptions struct {
 type loadLimits struct {
 	condition *reports.Condition
 	limits    []reports.Limit
-	tried     []*reports.Result
+	tried     []*reports.Result // see loadsearch.Limit.Tried
 }
 
 // searchLimits finds the limit of each row. After an error of execute, it also returns what is known so far.
-func searchLimits(runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*loadLimits, error) {
-	all, err := loadsearch.NewLimits(runs, condition)
+func searchLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*loadLimits, error) {
+	all, err := loadsearch.NewLimits(s, runs, condition)
 	if err != nil {
 		return nil, err
 	}
 	var searches []*loadsearch.Search
 	for _, l := range all {
-		searches = append(searches, &l.Search)
+		searches = append(searches, l.Searches()...)
 	}
 	err = loadsearch.Run(searches, execute)
 	found := &loadLimits{condition: condition}
 	for _, l := range all {
-		found.tried, found.limits = append(found.tried, l.Results()...), append(found.limits, l.Outcome())
+		found.tried, found.limits = append(found.tried, l.Tried()...), append(found.limits, l.Outcome())
 	}
 	return found, err
 }
 
-// findLimits implements --until for the runs of the part. It prints the limits; the results include every run that
-// was tried.
+// findLimits implements --until for the runs of the part. It prints the limits, and the runs that were tried.
 func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []spec.Run) error {
-	if _, err := loadsearch.NewLimits(all, cmd.until.condition); err != nil { // Every part refuses what the whole does.
+	if _, err := loadsearch.NewLimits(sw.spec, all, cmd.until.condition); err != nil { // Every part refuses what the whole does.
 		return err
 	}
 	plan := &searchPlan{kind: store.Limits, spec: sw.spec, options: limitOptions{cmd.until.String()}}
@@ -89,7 +92,7 @@ func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []sp
 		return err
 	}
 	sw.executor.store = stored
-	found, err := searchLimits(runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+	found, err := searchLimits(sw.spec, runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 		results, err := sw.executor.run(ctx, round)
 		return results, cmp.Or(err, ctx.Err())
 	})
@@ -97,6 +100,7 @@ func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []sp
 		return err
 	}
 	result := found.result(sw.spec)
+	sw.output.limits = found.records()
 	var written []string
 	var saveErr error
 	if err == nil && cmd.out != "" && !cmd.part.isSet() {
@@ -129,7 +133,7 @@ func planLimits(env *environment, settings *settingsFlags, options *limitOptions
 		return nil, fmt.Errorf("until: %w", err)
 	}
 	return &searchPlan{kind: store.Limits, spec: s, run: func(execute search.Executor) (*searchResult, error) {
-		found, err := searchLimits(runs, condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+		found, err := searchLimits(s, runs, condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 			return execute("", pool.NewJobs(round))
 		})
 		if err != nil {
@@ -143,6 +147,11 @@ func (l *loadLimits) table(width int) string {
 	return reports.LimitLines(l.condition, l.limits, l.tried, width)
 }
 
+func (l *loadLimits) records() []runresult.LoadLimit {
+	until, _ := metric.Until.Parse(reports.KnownMetrics(), l.condition.Text) // the text of a parsed condition
+	return (&summary.LoadSearch{Until: until, Limits: l.limits, Runs: l.tried}).Records()
+}
+
 // result returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
 func (l *loadLimits) result(s *spec.Spec) *searchResult {
 	r := &searchResult{
@@ -152,7 +161,9 @@ func (l *loadLimits) result(s *spec.Spec) *searchResult {
 			_ = reports.WriteLimits(text, l.condition, l.limits, l.tried, env.terminal.width) // A buffer does not fail.
 			return text.String()
 		},
-		json: func(w io.Writer) error { return reports.Ranking{}.WriteJSON(w, l.tried, "") },
+		json: func(w io.Writer) error {
+			return export.WriteFile(w, rank.By{}, l.tried, runresult.File{Limits: l.records()})
+		},
 		page: func(w io.Writer) error {
 			return htmlreport.Write(w, s, l.tried, htmlreport.Pictures{}, reports.Ranking{})
 		},

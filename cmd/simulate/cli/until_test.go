@@ -2,12 +2,15 @@ package cli
 
 import (
 	"context"
+	"encoding/json"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	runresult "interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -31,11 +34,11 @@ func loaded(n *atomic.Int64) pool.Engine {
 func TestUntil(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ args, want string }{
-		{"--until p99>50ms", "2pl 50 clients 5,000/s 51 p99 is 51.0 ms to 16 clients 1,600/s 17 p99 is 51.0 ms"},
-		{"--until p99>50ms --seed 1..3 --clients 3000", "2pl 50 clients 5,000/s 51 p99 is 51.0 ms to 16 clients 1,600/s 17 p99 is 51.0 ms"},
-		{"--until p99>1ms", "2pl 1 client 100/s 2 p99 is 2.00 ms to none – 1 p99 is 3.00 ms"},
+		{"--until p99>50ms", "2pl 50 clients 5,000/s 50.0 ms ± 0 51 p99 is 51.0 ms to 16 clients 1,600/s 48.0 ms ± 0 17 p99 is 51.0 ms"},
+		{"--until p99>50ms --seed 1..3 --clients 3000", "2pl 50 clients 5,000/s 50.0 ms ± 0 51 p99 is 51.0 ms to 16 clients 1,600/s 48.0 ms ± 0 17 p99 is 51.0 ms"},
+		{"--until p99>1ms", "2pl 1 client 100/s 1.00 ms ± 0 2 p99 is 2.00 ms to none – – 1 p99 is 3.00 ms"},
 		{"--until p99>5000s", "2pl 100,000 clients 10,000,000/s – not tried; at the highest load, p99 is 100 s"},
-		{"--until starved>10% --rate 50", "2pl 775 arrivals/s 2,400/s 781 saturated at 700/s"},
+		{"--until starved>10% --rate 50", "2pl 775 arrivals/s 2,400/s 0% ± 0% 781 saturated at 700/s"},
 	} {
 		var n atomic.Int64
 		args := append([]string{"--protocol", "2pl,to", "--distribution", "uniform", "--jobs", "1"}, strings.Fields(c.args)...)
@@ -59,7 +62,31 @@ func TestUntilKeepsEveryRun(t *testing.T) {
 		return loaded(&first)(ctx, r, o)
 	}, "", args...)
 	got, errs, code := command(loaded(&again), "", args...)
-	if got != want || replays == 0 || replays > 3 || code != 0 || errs != "" || again.Load() != 0 || int64(strings.Count(got, `"digest"`)) != first.Load()-replays {
+	stored, _ := filepath.Glob("kept/*.run.json")
+	if got != want || replays == 0 || replays > 3 || code != 0 || errs != "" || again.Load() != 0 || int64(len(stored)) != first.Load()-replays {
 		t.Errorf("exit %d after %d and %d runs: %s%s", code, first.Load(), again.Load(), errs, got)
+	}
+}
+
+// limitsOf returns the limits in the JSON of a command.
+func limitsOf(t *testing.T, engine pool.Engine, args ...string) []runresult.LoadLimit {
+	t.Helper()
+	out, errs, code := command(engine, "", append(args, "--format", "json")...)
+	var file runresult.File
+	if err := json.Unmarshal([]byte(out), &file); err != nil || code != 0 {
+		t.Fatalf("exit %d, %v: %s", code, err, errs)
+	}
+	return file.Limits
+}
+
+func TestUntilHasItsLimitsInJSON(t *testing.T) {
+	limits := limitsOf(t, loaded(new(atomic.Int64)), "--protocol", "to", "--distribution", "uniform", "--ops", "2,4", "--until", "p99 > 50ms")
+	if len(limits) != 2 {
+		t.Fatalf("limits %+v, want one for each value of ops", limits)
+	}
+	l := limits[1]
+	if l.Protocol != "to" || l.Settings["ops"] != "4" || l.Setting != "clients" || l.Load != 16 || l.TooHigh != 17 || !l.Confirmed ||
+		len(l.Commands) != 5 || len(l.Figures) != 1 || l.Figures[0].Mean.Mean != 48e6 {
+		t.Errorf("limit %+v, want 16 clients with a p99 of 48 ms on 5 seeds", l)
 	}
 }

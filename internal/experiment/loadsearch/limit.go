@@ -1,6 +1,7 @@
 package loadsearch
 
 import (
+	"slices"
 	"strconv"
 
 	"interleave/internal/base/exit"
@@ -16,21 +17,27 @@ const limitResolution = 100
 // Limit finds the highest load at which a condition does not hold. It doubles the load until the condition holds, or
 // halves it until it does not, and then bisects the interval. If the condition is not monotonic in the load, it finds
 // a boundary within the first interval that doubling or halving brackets.
+//
+// Near that boundary, noise decides which loads pass, so a confirmation follows.
 type Limit struct {
 	Search
-	condition *reports.Condition
-	setting   string // clients, or rate in an open loop
-	start     int
-	runs      []spec.Run // They differ only in their seed.
+	confirmation *confirmation // nil if the search has none
+	condition    *reports.Condition
+	setting      string // clients, or rate in an open loop
+	start        int
+	runs         []spec.Run // They differ only in their seed.
 }
 
-// NewLimits returns a search for each group of runs that differ only in their seed.
-func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
+// NewLimits returns a search for each group of runs that differ only in their seed. The runs are those of s.
+func NewLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
 	var all []*Limit
 	starts := map[string]bool{} // the rows, without their load
 	for _, row := range seeds.Group(runs) {
 		l := &Limit{condition: condition, setting: "clients", start: min(row[0].Clients, MaxLoad), runs: row}
 		l.next, l.runAt = l.probes, l.runOnSeed
+		if s.ConfirmsSearches() {
+			l.confirmation = newConfirmation(l)
+		}
 		unloaded := row[0]
 		if unloaded.Rate > 0 {
 			l.setting, l.start, unloaded.Rate = "rate", min(max(1, int(unloaded.Rate)), MaxLoad), 1
@@ -51,8 +58,34 @@ func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) 
 	return all, nil
 }
 
+// Searches returns what Run must complete for the limit to be known.
+func (l *Limit) Searches() []*Search {
+	if l.confirmation == nil {
+		return []*Search{&l.Search}
+	}
+	return []*Search{&l.Search, &l.confirmation.Search}
+}
+
+// Tried returns the results on the given seeds, which form a sweep over the load, and any result of the confirmation
+// that failed.
+func (l *Limit) Tried() []*reports.Result {
+	tried := l.Results()
+	if l.confirmation != nil {
+		tried = append(tried, slices.DeleteFunc(l.confirmation.Results(), func(r *reports.Result) bool { return !r.Verdict.Failed() })...)
+	}
+	return tried
+}
+
 // Outcome returns the limit, as far as it is known.
 func (l *Limit) Outcome() reports.Limit {
+	if l.confirmation == nil || len(l.confirmation.curve) == 0 {
+		return l.boundary()
+	}
+	return l.confirmation.outcome()
+}
+
+// boundary returns the limit on the given seeds.
+func (l *Limit) boundary() reports.Limit {
 	limit := reports.Limit{Load: l.setting}
 	for _, p := range l.curve {
 		if l.condition.Holds(p.results) {
@@ -65,7 +98,7 @@ func (l *Limit) Outcome() reports.Limit {
 }
 
 func (l *Limit) probes() []probe {
-	limit, load := l.Outcome(), 0
+	limit, load := l.boundary(), 0
 	switch low, high := limit.Carried, limit.Passed; {
 	case low == 0 && high == 0:
 		load = l.start
@@ -83,7 +116,10 @@ func (l *Limit) probes() []probe {
 }
 
 func (l *Limit) runOnSeed(load, seed int) (spec.Run, error) {
-	r := l.runs[seed].Clone()
+	return l.atLoad(l.runs[seed].Clone(), load)
+}
+
+func (l *Limit) atLoad(r spec.Run, load int) (spec.Run, error) {
 	if err := r.Set(l.setting, strconv.Itoa(load)); err != nil {
 		return r, exit.Bad(err)
 	}

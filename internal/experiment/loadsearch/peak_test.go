@@ -36,7 +36,7 @@ func peakRun(t *testing.T, settings ...string) *spec.Run {
 	return &expand(t, settings...)[0]
 }
 
-func expand(t *testing.T, settings ...string) []spec.Run {
+func specOf(t *testing.T, settings ...string) *spec.Spec {
 	t.Helper()
 	s := spec.New()
 	settings = append([]string{"protocol", "2pl", "distribution", "uniform", "clients", "peak"}, settings...)
@@ -45,7 +45,12 @@ func expand(t *testing.T, settings ...string) []spec.Run {
 			t.Fatal(err)
 		}
 	}
-	runs, err := s.Expand()
+	return s
+}
+
+func expand(t *testing.T, settings ...string) []spec.Run {
+	t.Helper()
+	runs, err := specOf(t, settings...).Expand()
 	if err != nil {
 		t.Fatal(err)
 	}

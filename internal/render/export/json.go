@@ -11,15 +11,17 @@ import (
 
 // WriteJSON writes a result file: the runs, their means over seeds, and their crossovers under a ranking.
 func WriteJSON(w io.Writer, by rank.By, results []*result.Result, commit string) error {
-	return WritePartJSON(w, by, results, commit, nil)
+	return WriteFile(w, by, results, result.File{Commit: commit})
 }
 
-// WritePartJSON is like WriteJSON for the runs of one part of a sweep. part is nil for all runs.
-func WritePartJSON(w io.Writer, by rank.By, results []*result.Result, commit string, part *result.Part) error {
+// WriteFile is like WriteJSON, and takes from file the fields that do not follow from the runs.
+func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.File) error {
 	if results == nil {
 		results = []*result.Result{}
 	}
-	b, err := json.MarshalIndent(result.File{Version: result.FormatVersion, Commit: commit, Part: part, OverSeeds: runset.MeansOverSeeds(results), Crossovers: rank.ConfirmedCrossovers(by, results), Runs: result.WithLosses(results)}, "", "  ")
+	file.Version, file.Runs = result.FormatVersion, result.WithLosses(results)
+	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, results)
+	b, err := json.MarshalIndent(file, "", "  ")
 	if err != nil {
 		return err
 	}

@@ -27,6 +27,9 @@ type Limit struct {
 	// Each is 0 if no such load was found. At and Beyond are the runs at those two loads.
 	Carried, Passed int
 	At, Beyond      []*result.Result
+	// Confirmed is nil unless the runs of At have fresh seeds, which the search for the boundary did not use. It then
+	// has the 95% confidence interval of each metric of the condition in these runs.
+	Confirmed []result.Interval
 }
 
 // LoadSearch is the outcome of raising the load until a condition becomes true.
@@ -34,7 +37,7 @@ type LoadSearch struct {
 	Condition string             // as the user gave it
 	Until     metric.Conjunction // its comparisons
 	Limits    []Limit
-	Runs      []*result.Result // all runs of the search
+	Runs      []*result.Result // those on the given seeds, and any others that failed
 }
 
 // Text returns the shared settings, any failures and the table of limits.
@@ -74,34 +77,91 @@ func (s *LoadSearch) Table(width int) string {
 		return title + "No run of the search finished.\n"
 	}
 	all := runtext.Writer{Set: runset.New(s.Runs, "seed", limits[0].Load)}
-	g := all.Table("highest load", "throughput", "next load", "result at next load")
+	heads, method := []string{"highest load", "throughput", "next load", "result at next load"}, []string(nil)
+	var confirmed metric.Conjunction // the comparisons that have a column
+	if at := slices.IndexFunc(limits, func(l Limit) bool { return l.Confirmed != nil }); at >= 0 {
+		confirmed, heads = s.Until, heads[:2]
+		for _, x := range confirmed {
+			heads = append(heads, nameOf(x))
+		}
+		heads = append(heads, "too high", "result there")
+		method = []string{"Each highest load is confirmed on " + units.Plural(len(limits[at].At), "fresh seed") +
+			", with 95% confidence intervals. Any load between it and the one that is too high is undecided."}
+	}
+	g := all.Table(heads...)
 	g.Prose = 1
 	for i := range limits {
 		l := &limits[i]
-		g.Add(append(all.QualifiedLabel(l.nearest()[0]), limitCells(l, s.Until)...)...)
+		g.Add(slices.Concat(all.QualifiedLabel(l.nearest()[0]), l.carriedCells(), l.confirmedCells(confirmed), l.passedCells(s.Until))...)
 	}
 	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, s.atLimits()).Conclusion())
 	return p.Sentences(caveattext.Sentences(caveats.Only(caveat.ClientLimit), nil)) + title + g.Text(width) +
-		p.Sentences(caveattext.Sentences(caveats.Without(caveat.ClientLimit, caveat.Failed), nil))
+		p.Sentences(append(method, caveattext.Sentences(caveats.Without(caveat.ClientLimit, caveat.Failed), nil)...))
 }
 
-func limitCells(l *Limit, until metric.Conjunction) []string {
-	cells := []string{"none", "–"}
-	if l.Carried > 0 {
-		rate := 0.0
+// Records returns the limits as a result file has them.
+func (s *LoadSearch) Records() (records []result.LoadLimit) {
+	for _, l := range s.Limits {
+		if len(l.nearest()) == 0 {
+			continue
+		}
+		run := l.nearest()[0]
+		record := result.LoadLimit{
+			Protocol: run.Settings().ProtocolLabel, Row: run.Row, Settings: map[string]string{},
+			Setting: l.Load, Load: l.Carried, TooHigh: l.Passed, Confirmed: l.Confirmed != nil,
+		}
+		for _, name := range runset.New(s.Runs, "seed", l.Load).Columns() {
+			if value := run.Setting(name); value != "" && name != "protocol" && name != "seed" {
+				record.Settings[name] = value
+			}
+		}
 		for _, r := range l.At {
-			rate += r.Throughput / float64(len(l.At))
+			record.Commands = append(record.Commands, r.Command)
 		}
-		cells = []string{units.Quantity(uint64(l.Carried), "client", "clients"), units.Rate(rate) + "/s"}
-		if l.Load == "rate" {
-			cells[0] = units.Count(uint64(l.Carried)) + " arrivals/s"
+		for i, value := range l.Confirmed {
+			if value.Known() {
+				m := s.Until[i].Metric
+				record.Figures = append(record.Figures, result.SeedFigure{Class: m.Class, Metric: m.Name, Mean: value})
+			}
 		}
+		records = append(records, record)
 	}
-	if l.Passed == 0 {
-		return append(cells, "–", "not tried; at the highest load, "+describeLoad(until, l.At))
-	}
-	return append(cells, units.Count(uint64(l.Passed)), describeLoad(until, l.Beyond))
+	return records
 }
+
+func (l *Limit) carriedCells() []string {
+	if l.Carried == 0 {
+		return []string{"none", "–"}
+	}
+	load, rate := units.Quantity(uint64(l.Carried), "client", "clients"), 0.0
+	if l.Load == "rate" {
+		load = units.Count(uint64(l.Carried)) + " arrivals/s"
+	}
+	for _, r := range l.At {
+		rate += r.Throughput / float64(len(l.At))
+	}
+	return []string{load, units.Rate(rate) + "/s"}
+}
+
+func (l *Limit) confirmedCells(until metric.Conjunction) (cells []string) {
+	for i, x := range until {
+		cell := "–"
+		if l.Confirmed != nil && l.Confirmed[i].Known() {
+			cell = prose.Unbroken(x.Metric.Format(l.Confirmed[i].Mean) + " ± " + x.Metric.Format(l.Confirmed[i].Half))
+		}
+		cells = append(cells, cell)
+	}
+	return cells
+}
+
+func (l *Limit) passedCells(until metric.Conjunction) []string {
+	if l.Passed == 0 {
+		return []string{"–", "not tried; at the highest load, " + describeLoad(until, l.At)}
+	}
+	return []string{units.Count(uint64(l.Passed)), describeLoad(until, l.Beyond)}
+}
+
+func nameOf(x metric.Comparison) string { return strings.ReplaceAll(x.Name, "_", " ") }
 
 // describeLoad gives the value of the metric, or the reason why the load is not sustained.
 func describeLoad(until metric.Conjunction, runs []*result.Result) string {
@@ -124,7 +184,7 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 		if v, defined := metric.Mean(x.Metric, runs); defined {
 			text = prose.Unbroken(x.Metric.Format(v))
 		}
-		values = append(values, strings.ReplaceAll(x.Name, "_", " ")+" is "+text)
+		values = append(values, nameOf(x)+" is "+text)
 	}
 	return strings.Join(values, ", ")
 }
