@@ -1,17 +1,12 @@
-//go:build unix
-
-// Command tunecheck measures the quality of simulate tune, for docs/evidence/simulator.md.
+// Command tunecheck measures the quality of the searches, for docs/evidence/simulator.md.
 //
-//	go run ./scripts/tunecheck grid [N...]   against an exhaustive grid and random search
-//	go run ./scripts/tunecheck null          false claims where no setting has an effect
+//	go run ./scripts/tunecheck tuning SEED   tune against a grid
+//	go run ./scripts/tunecheck peaks SEED    --clients peak against a grid
+//	go run ./scripts/tunecheck limits SEED   the load of --until against long runs
+//	go run ./scripts/tunecheck null          false claims of tune where no setting has an effect
 //
-// N selects scenarios, from 1. All five take about ten CPU minutes.
-//
-// A grid varies mpl, retry, backoff, backoff-max and one more setting: 576 points for 2pl and
-// 2pl-timeout, and 540 for the others. Runs have Zipfian keys, quorum replication and 500 requests. The
-// grid uses three seeds per point; its ten best are then compared on ten more, which its CPU time
-// excludes. Tune and random search (one seed per point) get 140 runs, three times each. Every choice is
-// measured on 30 fresh seeds.
+// The first three draw ten configurations from SEED, and print the CSV file of the same name. Each takes about ten CPU
+// minutes. After a change to a search, use a new seed.
 //
 // The null check tunes the retry settings of a read-only workload, once with common seeds and twice with
 // unrelated seeds for each configuration, so that the winner is always a lucky one. The last searches plan the
@@ -20,36 +15,46 @@ package main
 
 import (
 	"context"
+	"encoding/csv"
 	"fmt"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
-	"syscall"
-	"time"
 
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/tune"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
 
+// checks has the header of each CSV file, and the function that draws and measures one of its rows.
+var checks = map[string]struct {
+	header string
+	row    func(drawer) []string
+}{
+	"tuning": {tuningHeader, checkTuning},
+	"peaks":  {peakHeader, checkPeak},
+	"limits": {limitHeader, checkLimit},
+}
+
 func main() {
+	const configurations = 10
 	sim.TuneProcess()
 	switch args := os.Args[1:]; {
 	case len(args) == 1 && args[0] == "null":
 		falseClaims()
-	case len(args) > 0 && args[0] == "grid":
-		fmt.Println("| Scenario | Points | Default | Grid best | Tuned (worst) | Random (worst) | CPU, tuned / grid |\n|---|--:|--:|--:|--:|--:|--:|")
-		for i, s := range scenarios {
-			if len(args) == 1 || slices.Contains(args[1:], strconv.Itoa(i+1)) {
-				s.compare()
-			}
+	case len(args) == 2 && checks[args[0]].row != nil:
+		check, out := checks[args[0]], csv.NewWriter(os.Stdout)
+		d := drawer{rng.Seed(must(strconv.ParseUint(args[1], 10, 64))).Stream(args[0])}
+		fmt.Println(check.header)
+		for range configurations {
+			must(0, out.WriteAll([][]string{check.row(d)}))
 		}
 	default:
-		fmt.Fprintln(os.Stderr, "usage: tunecheck grid [N...] | tunecheck null")
+		fmt.Fprintln(os.Stderr, "usage: tunecheck tuning|peaks|limits SEED, or tunecheck null")
 		os.Exit(2)
 	}
 }
@@ -79,6 +84,14 @@ func simulate(r spec.Run) *reports.Result {
 	return must(sim.Run(context.Background(), r, sim.Options{}))
 }
 
+// simulateAll implements loadsearch.Executor.
+func simulateAll(runs []spec.Run, _ int) (results []*reports.Result, _ error) {
+	for _, r := range runs {
+		results = append(results, simulate(r))
+	}
+	return results, nil
+}
+
 // search tunes one protocol, executing each run with engine.
 func search(s *spec.Spec, o tune.Options, engine func(spec.Run) *reports.Result) *tunereport.Best {
 	plan := must(tune.New(s, must(tune.Expand(s)), o))
@@ -89,10 +102,4 @@ func search(s *spec.Spec, o tune.Options, engine func(spec.Run) *reports.Result)
 		}
 		return results, nil
 	})).Best[0]
-}
-
-func cpuTime() time.Duration {
-	var usage syscall.Rusage
-	must(0, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
