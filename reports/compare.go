@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"errors"
 	"io"
 	"time"
 
@@ -24,7 +23,7 @@ type Changes struct {
 
 // Compare pairs each new result with the old one that has the same values of the swept settings, and
 // tests the differences. Any other setting in which the two sides differ is reported as a change. Runs
-// that differ only in their seeds are tested together.
+// that differ only in their seeds are tested together, with an unpaired test if the sides have no seed in common.
 //
 // A metric has regressed if it is worse by more than the tolerance and the change is statistically significant.
 // The tolerance is relative to the old value, except for a metric that is itself a ratio, where it is an absolute
@@ -33,9 +32,7 @@ type Changes struct {
 // comparison Inconclusive. docs/reference/experiments.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	report, err := regress.Compare(old, new, regress.Uniform(tolerance))
-	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
-		return nil, errors.New(changes.SeedMismatch(mismatch))
-	} else if err != nil {
+	if err != nil {
 		return nil, err
 	}
 	return changesOf(report), nil

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -120,9 +119,6 @@ func (cmd *compareCommand) compare(before, after string, old, new []*reports.Res
 	}
 	old, new = formerdefaults.Explicit(old, new)
 	c, err := regress.Compare(old, new, cmd.tolerance.Tolerance)
-	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
-		err = errors.New(changes.SeedMismatch(mismatch))
-	}
 	if err != nil {
 		return nil, badf("%s, %s: %w", before, after, err)
 	}

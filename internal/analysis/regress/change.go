@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
 )
 
 // Assessment is the outcome of testing the change of one metric.
@@ -47,7 +48,7 @@ const commonShare, rarestShare = 0.1, 0.001
 type Change struct {
 	*Metric
 	pairs                []pair  // the runs that were compared
-	Seeds                int     // the number of seeds for which both sides have the metric
+	Seeds                int     // the number of seeds for which both sides have the metric; if unpaired, that of the smaller side
 	Old, New, Difference float64 // means over the seeds
 	Scale                float64 // the tolerance is a fraction of this: Old or, for a share, at most 1
 	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
@@ -87,7 +88,8 @@ func (m *Metric) change(pairs []pair) Change {
 		_, inNew := m.of(p.new)
 		return !inOld || !inNew
 	})
-	if c.Seeds = len(pairs); c.Seeds == 0 {
+	old, new := sides(pairs)
+	if c.Seeds = min(len(old), len(new)); c.Seeds == 0 {
 		return c
 	}
 	for _, p := range pairs {
@@ -99,7 +101,7 @@ func (m *Metric) change(pairs []pair) Change {
 			c.floor = max(c.floor, m.resolution(p.old), m.resolution(p.new))
 		}
 	}
-	c.Old, c.New = c.Old/float64(c.Seeds), c.New/float64(c.Seeds)
+	c.Old, c.New = c.Old/float64(len(pairs)), c.New/float64(len(pairs))
 	c.Difference = c.New - c.Old
 	c.Scale = c.Old
 	if m.Share {
@@ -107,7 +109,11 @@ func (m *Metric) change(pairs []pair) Change {
 	}
 	c.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
 	c.sparse = m.inGroup() && c.withinSamplingError(pairs)
-	c.estimate(pairs)
+	if len(pairs) > c.Seeds {
+		c.estimateUnpaired(pairs)
+	} else {
+		c.estimatePaired(pairs)
+	}
 	c.allowForWindows(pairs)
 	return c
 }
@@ -133,43 +139,73 @@ func (c *Change) discount(amount float64) {
 	c.shift = math.Copysign(max(0, math.Abs(c.shift)-amount), c.shift)
 }
 
-// estimate sets the shift and its standard error, for a t-test paired by seed.
+// estimatePaired sets the shift and its standard error, for a t-test paired by seed.
 //
 // If the runs have no confidence intervals of their own, the paired test has few degrees of freedom. The
 // two-sample test has twice as many, and is more powerful if a change has decorrelated the pairs. The more
 // significant of the two tests is then used, with a Bonferroni correction.
-func (c *Change) estimate(pairs []pair) {
-	var was, is, by []float64
-	own, n := 0.0, float64(len(pairs))
-	c.own = true
+func (c *Change) estimatePaired(pairs []pair) {
+	var differences []float64
 	for _, p := range pairs {
-		x, y := c.scaled(p.old), c.scaled(p.new)
-		was, is, by = append(was, x), append(is, y), append(by, y-x)
-		v, known := c.variance(p)
-		own, c.own = own+v, c.own && known
+		differences = append(differences, c.scaled(p.new)-c.scaled(p.old))
 	}
 	var squares float64
-	c.shift, squares = stats.MeanAndSquares(by)
+	c.shift, squares = stats.MeanAndSquares(differences)
 	c.DF = len(pairs) - 1
-	if c.own {
-		squares += withinRunDF * own / n
+	var within float64
+	if within, c.own = c.withinRuns(pairs); c.own {
+		squares += float64(withinRunDF * within)
 		c.DF += withinRunDF
 	}
 	if c.DF == 0 {
 		return
 	}
-	c.err = math.Sqrt(squares / float64(c.DF) / n)
+	c.err = math.Sqrt(squares / float64(c.DF) / float64(len(pairs)))
 	if c.own {
 		return
 	}
-	_, oldSquares := stats.MeanAndSquares(was)
-	_, newSquares := stats.MeanAndSquares(is)
 	c.tests = 2
 	unpaired := *c
-	unpaired.err, unpaired.DF = math.Sqrt((oldSquares+newSquares)/(n-1)/n), 2*c.DF
+	unpaired.estimateUnpaired(pairs)
 	if direction := math.Copysign(1, c.shift); unpaired.pValue(direction) < c.pValue(direction) {
 		*c = unpaired
 	}
+}
+
+// estimateUnpaired sets the shift and its standard error, for a two-sample t-test. The sides share one estimate of the
+// variance, because the hypothesis is that nothing has changed.
+func (c *Change) estimateUnpaired(pairs []pair) {
+	summarize := func(runs []*result.Result) (mean, squares float64) {
+		var values []float64
+		for _, r := range runs {
+			values = append(values, c.scaled(r))
+		}
+		return stats.MeanAndSquares(values)
+	}
+	old, new := sides(pairs)
+	oldMean, oldSquares := summarize(old)
+	newMean, newSquares := summarize(new)
+	squares := oldSquares + newSquares
+	c.shift = newMean - oldMean
+	c.DF = len(old) + len(new) - 2
+	var within float64
+	if within, c.own = c.withinRuns(pairs); c.own {
+		squares += float64(withinRunDF * within / 2) // a difference has the variance of two runs
+		c.DF += withinRunDF
+	}
+	c.err = math.Sqrt(squares / float64(c.DF) * (1/float64(len(old)) + 1/float64(len(new))))
+}
+
+// withinRuns returns the mean variance of a pair's difference by the runs' own confidence intervals, if all have one.
+func (c *Change) withinRuns(pairs []pair) (variance float64, known bool) {
+	for _, p := range pairs {
+		v, known := c.variance(p)
+		if !known {
+			return 0, false
+		}
+		variance += v
+	}
+	return variance / float64(len(pairs)), true
 }
 
 // pValue is the one-sided p-value of an increase (direction 1) or a decrease (-1).

@@ -53,6 +53,34 @@ func TestStandardErrorOfAChange(t *testing.T) {
 	expect(t, "one run lacks an interval", rateMetric.change(mixed).own, false)
 }
 
+func TestUnpairedChange(t *testing.T) {
+	for _, c := range []struct {
+		name              string
+		old, new          []float64
+		own, variance, df float64
+	}{
+		// The sums of squares are 8 and 2, so the pooled variance is 10/3.
+		{"unequal sides", []float64{98, 100, 102}, []float64{89, 91}, 0, 10. / 3 * (1./3 + 1./2), 3},
+		{"equal differences", []float64{98, 100, 102}, []float64{88, 90, 92}, 0, 8. / 3, 4},
+		{"one new run", []float64{98, 100, 102}, []float64{90}, 0, 4 * (1./3 + 1), 2},
+		// A variance of 9 on 8 degrees of freedom adds 72 to the sums of squares.
+		{"own intervals", []float64{98, 100, 102}, []float64{89, 91}, 3, 82. / 11 * (1./3 + 1./2), 11},
+	} {
+		sample := func(rates []float64) (runs []*result.Result) {
+			for _, x := range rates {
+				r := edited(rate(x))
+				if c.own > 0 {
+					withError(c.own)(r)
+				}
+				runs = append(runs, r)
+			}
+			return runs
+		}
+		got := rateMetric.change(crossed(sample(c.old), sample(c.new)))
+		expect(t, c.name, []float64{got.Old, got.New, got.shift, got.err * got.err, float64(got.DF), got.tests}, []float64{100, 90, -10, c.variance, c.df, 1})
+	}
+}
+
 // moved returns a change with the given t statistic on 10 degrees of freedom. The one-sided critical values are 2.228
 // at 2.5%, 2.764 at 1% and 3.169 at 0.5%.
 func moved(m *Metric, old, new, t float64, edits ...func(*Change)) Change {

@@ -17,18 +17,9 @@ import (
 // although nothing has changed.
 const familyAlpha = 0.01
 
-// SeedMismatchError reports a configuration that is in both the old and the new results, but with no seed in
-// common.
-type SeedMismatchError struct {
-	Naming   *Naming
-	Old, New []*result.Result
-}
-
-// Error returns a message without the names of the runs. changes.SeedMismatch returns the full message.
-func (*SeedMismatchError) Error() string { return "the old and the new runs have no seed in common" }
-
 // Compare pairs each new result with the old one that has the same values of the swept settings, and tests the
-// differences. Neither old nor new may be empty.
+// differences. The tests of a configuration are unpaired if its two sides have no seed in common. Neither old nor new may
+// be empty.
 func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = prepare(old), prepare(new)
@@ -36,35 +27,43 @@ func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 	apart := runset.Distinguishing(settings, old, new)
 	groups, added := pairRuns(apart, old, new)
 	rep := newReport(old[0], new[0], tolerance)
-	rep.diffSettings(settings, apart, groups, files)
 	rep.Added = len(added)
 	matched := 0
-	for _, g := range groups {
-		if len(g.pairs) == 0 {
-			rep.Runs = append(rep.Runs, g.missing[0])
-			others := slices.DeleteFunc(slices.Clone(added), func(r *result.Result) bool {
-				return runset.Key(r, apart, "seed") != runset.Key(g.missing[0], apart, "seed")
-			})
-			switch {
-			case len(others) == 0:
+	for i := range groups {
+		g := &groups[i]
+		if len(g.pairs) > 0 {
+			if len(g.missing) > 0 {
 				rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
-			case failedSearch(others[0]):
-				rep.Findings, matched = append(rep.Findings, newFinding(NewlyFailed, others[0])), matched+1
-			default:
-				return nil, &SeedMismatchError{&rep.Naming, g.missing, others}
 			}
+			matched++
+			rep.Runs = append(rep.Runs, g.pairs[0].new)
+			rep.compare(g.pairs)
 			continue
 		}
-		if len(g.missing) > 0 {
+		otherSeeds := slices.DeleteFunc(slices.Clone(added), func(r *result.Result) bool {
+			return runset.Key(r, apart, "seed") != runset.Key(g.missing[0], apart, "seed")
+		})
+		switch {
+		case len(otherSeeds) == 0:
+			rep.Runs = append(rep.Runs, g.missing[0])
 			rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
+		case failedSearch(otherSeeds[0]):
+			matched++
+			rep.Runs = append(rep.Runs, g.missing[0])
+			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, otherSeeds[0]))
+		default:
+			matched++
+			g.pairs = crossed(g.missing, otherSeeds)
+			rep.Added -= len(otherSeeds)
+			rep.Independent = true
+			rep.Runs = append(rep.Runs, otherSeeds[0])
+			rep.compare(g.pairs)
 		}
-		matched++
-		rep.Runs = append(rep.Runs, g.pairs[0].new)
-		rep.compare(g.pairs)
 	}
 	if matched == 0 {
 		return nil, errors.New("no new run matches the settings of a baseline run" + firstMismatch(apart, old[0], new))
 	}
+	rep.diffSettings(settings, apart, groups, files)
 	rep.assess()
 	return rep, nil
 }
@@ -102,9 +101,27 @@ type pair struct{ old, new *result.Result }
 
 func (p pair) newlyFailed() bool { return p.new.Verdict.Failed() && !p.old.Verdict.Failed() }
 
+// crossed pairs every old run with every new one, which is how two independent samples are represented. A mean over
+// these pairs is the mean of each side, and a condition that holds for all of them holds however the runs are paired.
+func crossed(old, new []*result.Result) (pairs []pair) {
+	for _, was := range old {
+		for _, is := range new {
+			pairs = append(pairs, pair{was, is})
+		}
+	}
+	return pairs
+}
+
+// sides returns the runs of each side. A run occurs once, even if the pairs are crossed.
 func sides(pairs []pair) (old, new []*result.Result) {
+	inOld, inNew := map[*result.Result]bool{}, map[*result.Result]bool{}
 	for _, p := range pairs {
-		old, new = append(old, p.old), append(new, p.new)
+		if !inOld[p.old] {
+			old, inOld[p.old] = append(old, p.old), true
+		}
+		if !inNew[p.new] {
+			new, inNew[p.new] = append(new, p.new), true
+		}
 	}
 	return old, new
 }
@@ -176,10 +193,12 @@ func (rep *Report) addChanged(pairs []pair, changes []Change, work workChange) {
 	})
 }
 
-// count records the identical pairs, the different ones and the new failures. It reports whether any pair differs.
+// count records the new runs that are identical to their counterparts, the different ones and the new failures. It reports
+// whether any differs.
 func (rep *Report) count(pairs []pair) bool {
+	_, new := sides(pairs)
 	different := 0
-	for _, p := range pairs {
+	for _, p := range pairs[:len(new)] { // crossed pairs begin with one for each new run
 		switch {
 		case p.old.Digest != p.new.Digest, !sameMeasurements(p.old, p.new):
 			different++
@@ -189,16 +208,18 @@ func (rep *Report) count(pairs []pair) bool {
 			different++
 			rep.ValuesDiffer++
 		}
-		if p.newlyFailed() {
+		if slices.ContainsFunc(pairs, func(q pair) bool { return q.new == p.new && q.newlyFailed() }) {
 			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, p.new))
 		}
 	}
 	if pairs[0].lostPeak() {
-		_, new := sides(pairs)
 		rep.Findings = append(rep.Findings, newFinding(NoPeak, new...))
 	}
-	rep.Same += len(pairs) - different
+	rep.Same += len(new) - different
 	rep.Different += different
+	if different == 0 {
+		rep.Unchanged = append(rep.Unchanged, new)
+	}
 	return different > 0
 }
 

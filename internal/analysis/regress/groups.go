@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -24,19 +26,57 @@ func ofGroup(d *result.Definition, group string) *Metric {
 	return m
 }
 
-// groupTail returns the p99 latency of a group. If its requests starve and none commits, the value is censored at the
-// length of the window.
+// groupTail returns the p99 latency of a group.
 func groupTail(group string) *Metric {
+	return groupLatency(group, func(l *result.Latency) int64 { return l.P99NS })
+}
+
+// groupMedian returns the median latency of a group. It stands in for the p99 of a small group, which is merely the latency
+// of its slowest request, and can vary too much to show that all requests have become slower. It has the p99's tolerance.
+func groupMedian(group string) *Metric {
+	m := groupLatency(group, func(l *result.Latency) int64 { return l.P50NS })
+	m.Name, m.secondary = strings.Replace(m.Name, "p99", "p50", 1), true
+	return m
+}
+
+// groupLatency returns a percentile of a group's latency. If no request commits, although one has starved or has been in
+// progress for the whole window, the value is censored at the age of the oldest. Leaving out such a run would discard the
+// very seeds on which the group was slowest.
+func groupLatency(group string, of func(*result.Latency) int64) *Metric {
 	m := ofGroup(&result.P99Metric, group)
 	m.resolution = nanosecond
 	m.of = func(r *result.Result) (float64, bool) {
 		k := m.requestsIn(r)
-		if k.Committed == 0 {
-			return float64(r.WindowNS), k.Starved > 0
+		if k.Committed > 0 {
+			return float64(of(&k.Latency)), true
 		}
-		return float64(k.Latency.P99NS), true
+		ages, _ := percentile.Decode(k.UnfinishedHistogram) // ReadJSON has checked it
+		oldest := ages.At(100)
+		return float64(max(oldest, r.WindowNS)), k.Starved > 0 || oldest > r.WindowNS
 	}
 	return m
+}
+
+// needsMedian reports whether a group has too few commits for a p99, and enough seeds to confirm a change of its median.
+func needsMedian(group string, pairs []pair) bool {
+	old, new := sides(pairs)
+	m := groupTail(group)
+	oldCommits, _ := m.countIn(old)
+	newCommits, _ := m.countIn(new)
+	return min(oldCommits, newCommits) < fewestForP99 && min(len(old), len(new)) >= minTailSeeds
+}
+
+// fewestForP99 is the number of commits of which ten lie beyond the p99.
+const fewestForP99 = 1000
+
+// countIn returns the numbers of commits and of requests that the metric summarizes in the runs.
+func (m *Metric) countIn(runs []*result.Result) (commits, requests float64) {
+	for _, r := range runs {
+		k := m.requestsIn(r)
+		commits += float64(k.Committed)
+		requests += float64(k.Requests())
+	}
+	return commits, requests
 }
 
 func (m *Metric) inGroup() bool { return m.id.PerClass && m.id.Class != metric.All }
@@ -49,25 +89,21 @@ func (m *Metric) requestsIn(r *result.Result) *result.Class {
 // withinSamplingError reports whether a group has so few requests that chance may explain its change. The rule for large
 // losses has no correction for multiple tests, so without this check every small group would add false positives.
 func (c *Change) withinSamplingError(pairs []pair) bool {
-	const (
-		standardErrors = 4
-		fewestForP50   = 5
-		fewestForP99   = 1000 // ten of them lie beyond the p99
-	)
+	const standardErrors, fewestForP50 = 4, 5
+	old, new := sides(pairs)
 	var commits, requests [2]float64
+	commits[0], requests[0] = c.countIn(old)
+	commits[1], requests[1] = c.countIn(new)
+	median, tail := groupMedian(c.id.Class), groupTail(c.id.Class)
 	shifted := true    // on every seed, the median of one side exceeds the p99 of the other
 	consistent := true // every seed agrees on the direction; one stall can dominate the mean of the p99
 	for _, p := range pairs {
-		fast, slow := c.requestsIn(p.old), c.requestsIn(p.new)
-		for side, k := range []*result.Class{fast, slow} {
-			commits[side] += float64(k.Committed)
-			requests[side] += float64(k.Requests())
-		}
+		fast, slow := p.old, p.new
 		if !c.worsened() {
 			fast, slow = slow, fast
 		}
-		consistent = consistent && (slow.Committed == 0 || slow.Latency.P99NS > fast.Latency.P99NS)
-		shifted = shifted && (slow.Committed == 0 || slow.Latency.P50NS > fast.Latency.P99NS)
+		consistent = consistent && tail.scaled(slow) > tail.scaled(fast)
+		shifted = shifted && median.scaled(slow) > tail.scaled(fast)
 	}
 	switch fewest := min(commits[0], commits[1]); {
 	case c.Share:

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/percentile"
 	"interleave/reports/result"
 )
 
@@ -89,7 +90,11 @@ func farZone(committed uint64, p99 int64, starved uint64) edit {
 func TestTheTotalHidesNoGroup(t *testing.T) {
 	for name, new := range map[string]edit{"throughput": farZone(50, 1000, 0), "p99 latency": farZone(100, 1200, 0), "starved share": farZone(100, 1000, 10)} {
 		rep := compared(t, fiveSeeds(farZone(100, 1000, 0)), fiveSeeds(new, rate(1200)))
-		expect(t, name, outcomes(rep), map[string]Assessment{"throughput": GroupLoses, name + " of zone:far": Regression})
+		want := map[string]Assessment{"throughput": GroupLoses, name + " of zone:far": Regression}
+		if name == "p99 latency" {
+			want["p50 latency of zone:far"] = Regression
+		}
+		expect(t, name, outcomes(rep), want)
 	}
 }
 
@@ -114,6 +119,42 @@ func TestLargeLossesOfSmallGroups(t *testing.T) {
 	stalled := fiveSeeds(farZone(1000, 100, 0), rate(1001))
 	farZone(1000, 10_000, 0)(stalled[0])
 	expect(t, "a stall on one seed", compared(t, fiveSeeds(farZone(1000, 100, 0)), stalled).Inconclusive(), false)
+}
+
+// The latencies are those of a zone whose round trip has grown from 60 ms to 150 ms.
+func TestASlowerSmallZoneRegresses(t *testing.T) {
+	const ms = 1_000_000
+	seeds := func(groups ...result.Class) []*result.Result {
+		runs := fiveSeeds()
+		for i, r := range runs {
+			r.WindowNS, r.Zones = 1500*ms, &result.Zones{Clients: []result.Class{group("hub", 900, 1000), groups[i]}}
+			r.Digest = fmt.Sprint(groups[i])
+		}
+		return runs
+	}
+	commits := func(n uint64, median, slowest int64) result.Class {
+		return result.Class{Name: "far", Committed: n, Latency: result.Latency{P50NS: median * ms, P99NS: slowest * ms}}
+	}
+	one := func(latency int64) result.Class { return commits(1, latency, latency) }
+	unfinished := func(age int64) result.Class {
+		return result.Class{Name: "far", Unfinished: 1, UnfinishedHistogram: percentile.Of(age * ms).Encode()}
+	}
+	regressed := func(old, new []*result.Result) (names []string) {
+		for _, f := range compared(t, old, new).Findings {
+			for _, c := range f.Changes {
+				names = append(names, c.Name)
+			}
+		}
+		return names
+	}
+	const tail, median = "p99 latency of zone:far", "p50 latency of zone:far"
+
+	old := seeds(one(1035), one(912), one(790), one(931), one(975))
+	expect(t, "censored", regressed(old, seeds(one(2568), unfinished(1800), one(1963), unfinished(1900), unfinished(1700))), []string{tail, median})
+	expect(t, "too young to count", regressed(old, seeds(one(2568), unfinished(1400), one(1963), unfinished(1400), unfinished(1400))), nil)
+
+	old = seeds(commits(4, 560, 628), commits(3, 628, 1500), commits(4, 494, 563), commits(3, 567, 985), commits(4, 503, 566))
+	expect(t, "a noisy tail", regressed(old, seeds(commits(2, 1107, 1310), commits(2, 964, 1119), commits(2, 797, 1125), one(952), commits(2, 993, 1140))), []string{median})
 }
 
 func TestShortWindowsExcuseNoRiseInStarvation(t *testing.T) {

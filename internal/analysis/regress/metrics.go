@@ -25,8 +25,8 @@ type Metric struct {
 	Format  func(x float64) string
 	sign    float64 // 1 if higher is better, -1 if lower is, and 0 if it is not tested
 	Share   bool    // it is a share, so its change is absolute and not relative
-	// secondary marks a metric that a protocol defines itself. Its variance is unknown, so only a statistically
-	// confirmed change affects the outcome of the comparison.
+	// secondary marks a metric that a protocol defines itself, or the median of a small group. Its variance is unknown,
+	// so only a statistically confirmed change affects the outcome of the comparison.
 	secondary bool
 	// resolution is the smallest value that a run can measure. It is set for durations with a
 	// long right tail, which are tested on a logarithmic scale.
@@ -125,6 +125,9 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 	metrics := append(slices.Clone(mainMetrics), starvedShare)
 	for _, group := range runset.Groups(pairs[0].old) {
 		metrics = append(metrics, groupMetrics(group)...)
+		if needsMedian(group, pairs) {
+			metrics = append(metrics, groupMedian(group))
+		}
 	}
 	redefined := slices.ContainsFunc(pairs, func(p pair) bool { return starvedDefinition(p.old) != starvedDefinition(p.new) })
 	for _, m := range metrics {

@@ -114,6 +114,7 @@ func TestValuesOfClassTails(t *testing.T) {
 	expect(t, "one class", further(classes(a), classes(a)), nil)
 	expect(t, "starved", further(classes(a, b), classes(a, result.Class{Name: "b", Starved: 1, Unfinished: 1})), map[string][]float64{
 		"p99 latency of a": {10, 10, 1, -1}, "p99 latency of b": {20, 900, 1, -1},
+		"p50 latency of a": {0, 0, 1, -1}, "p50 latency of b": {0, 900, 1, -1},
 		"throughput of a": {1e9 / 900, 1e9 / 900, 0, 1}, "throughput of b": {1e9 / 900, 0, 0, 1}, "starved share of b": {0, 1, 0, -1},
 	})
 	expect(t, "absent", further(classes(a, b), classes(a))["p99 latency of b"], []float64{0, 0, 0, -1})

@@ -45,13 +45,18 @@ func TestRunsWithoutACounterpart(t *testing.T) {
 	old := runsWith("ops 1 seed 1", "ops 1 seed 2", "ops 2 seed 1", "ops 2 seed 2")
 	rep := compared(t, old, runsWith("ops 1 seed 1", "ops 3 seed 1"))
 	expect(t, "counts", []any{rep.Same, rep.Added, len(rep.Runs), rep.Worse(), kinds(rep.Missing)}, []any{1, 1, 2, true, []FindingKind{MissingRun, MissingRun}})
-	for new, want := range map[string]string{
-		"ops 1 seed 3": "the old and the new runs have no seed in common",
-		"ops 3 seed 1": "no new run matches the settings of a baseline run: none has ops 1",
-	} {
-		_, err := Compare(old, runsWith(new), Uniform(0))
-		expect(t, new, fmt.Sprint(err), want)
-	}
+	_, err := Compare(old, runsWith("ops 3 seed 1"), Uniform(0))
+	expect(t, "no match", fmt.Sprint(err), "no new run matches the settings of a baseline run: none has ops 1")
+}
+
+func TestSidesWithoutACommonSeed(t *testing.T) {
+	old, new := fiveSeeds()[:2], fiveSeeds(rate(900))[2:]
+	rep := compared(t, old, new)
+	expect(t, "counts", []any{rep.Independent, rep.Different, rep.Added, len(rep.Missing), kinds(rep.Findings)}, []any{true, 3, 0, 0, []FindingKind{Regressed}})
+	expect(t, "runs", len(rep.Findings[0].Runs), 3)
+	expect(t, "settings", rep.Settings, []SettingChange{{Setting: "seed", Old: "1,2", New: "3..5"}})
+	new[1].Verdict = result.VerdictIsolation
+	expect(t, "a failed run", kinds(compared(t, old, new).Findings), []FindingKind{NewlyFailed, Regressed})
 }
 
 func TestSettingsThatDifferFromTheNearestRun(t *testing.T) {

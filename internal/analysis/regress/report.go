@@ -20,11 +20,13 @@ type Report struct {
 	Settings  []SettingChange
 	Naming    Naming
 
-	Runs     []*result.Result       // one run of each configuration; a nil entry stands for the CPU time test
-	Changed  []ChangedConfiguration // the configurations in which a digest differs
-	Tests    int                    // the number of hypothesis tests in the family
-	Power    []Power                // of the test of each changed configuration
-	Unjudged bool                   // a metric has changed, but cannot be tested with a single seed
+	Runs        []*result.Result       // one run of each configuration; a nil entry stands for the CPU time test
+	Changed     []ChangedConfiguration // the configurations in which a digest differs
+	Unchanged   [][]*result.Result     // the new runs of each of the other configurations
+	Tests       int                    // the number of hypothesis tests in the family
+	Power       []Power                // of the test of each changed configuration
+	Unjudged    bool                   // a metric has changed, but cannot be tested with a single seed
+	Independent bool                   // the sides of some configuration have no seed in common, so its tests are unpaired
 
 	Findings    []Finding // the confirmed regressions and the new failures
 	Unconfirmed []Finding // large losses that are not confirmed, and differences that another version may explain

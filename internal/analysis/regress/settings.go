@@ -53,7 +53,8 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 	var compared []*result.Result
 	affected := map[int][]*result.Result{} // by index in Settings
 	for _, g := range groups {
-		for _, p := range g.pairs {
+		_, new := sides(g.pairs)
+		for _, p := range g.pairs[:len(new)] { // further pairs are crossed, and differ only in their seeds
 			compared = append(compared, p.new)
 			for _, n := range settings {
 				if p.old.Setting(n) == p.new.Setting(n) || p.followsPeak(n) {

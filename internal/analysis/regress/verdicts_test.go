@@ -1,7 +1,6 @@
 package regress_test
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -74,6 +73,7 @@ func TestCompare(t *testing.T) {
 		"no interval, worse":     {[]*result.Result{blind(fake.Run("a", 100, 3))}, []*result.Result{blind(fake.Run("b", 60, 3))}, false, "needs more seeds"},
 		"interval of everything": {[]*result.Result{fake.Run("a", 100, 40)}, []*result.Result{fake.Run("b", 60, 30)}, false, "needs more seeds"},
 		"fewer seeds":            {seeds("a", 100, 200, 300), seeds("a", 100), true, "MISSING  2pl, seeds 2, 3\n  reproduce: simulate run --again --seed 2,3\n"},
+		"other seeds":            {seeds("a", 100, 101), seeds("b", 1, 1, 80, 81, 82)[2:], true, "seed 1,2 → 3..5\nWithout a seed in common, the tests are unpaired.\n3 runs, none identical"},
 		"aborts":                 {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{aborts(fake.Run("b", 100, 3), 0.2)}, true, "REGRESSION  2pl: abort rate"},
 		"fails":                  {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{failed(fake.Run("b", 100, 3))}, true, "FAILED  2pl: isolation check failed: lost update"},
 		"failed before":          {[]*result.Result{failed(fake.Run("a", 100, 3))}, []*result.Result{failed(fake.Run("b", 100, 3))}, false, "No statistically significant regression"},
@@ -99,10 +99,6 @@ func TestCompare(t *testing.T) {
 	}
 	if _, err := regress.Compare([]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1, "protocol", "occ")}, regress.Uniform(0)); err == nil {
 		t.Error("nothing in common, and no error")
-	}
-	var mismatch *regress.SeedMismatchError
-	if _, err := regress.Compare(seeds("a", 1, 2), seeds("a", 1, 2, 3, 4)[2:], regress.Uniform(0)); !errors.As(err, &mismatch) || !strings.Contains(changes.SeedMismatch(mismatch), "seed 1, 2 and the new results have seed 3, 4") {
-		t.Errorf("no seed in common: %v", err)
 	}
 }
 

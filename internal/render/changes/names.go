@@ -86,12 +86,6 @@ func Settings(rep *regress.Report) string {
 	return strings.Join(items, " · ")
 }
 
-// SeedMismatch returns the message for runs without a common seed.
-func SeedMismatch(e *regress.SeedMismatchError) string {
-	return fmt.Sprintf("%s: the baseline has seed %s and the new results have seed %s: want a seed in common",
-		runName(e.Naming, e.New[0]), runset.Seeds(e.Old, ", "), runset.Seeds(e.New, ", "))
-}
-
 // ofSeeds lists the seeds of the runs, as a suffix for their name.
 func ofSeeds(runs []*result.Result) string {
 	if len(runs) == 1 {

@@ -87,6 +87,9 @@ func (v View) introduction() []string {
 	if rep.Added > 0 {
 		lines = append(lines, "only in the new results: "+units.Quantity(uint64(rep.Added), "run", "runs"))
 	}
+	if rep.Independent {
+		lines = append(lines, "Without a seed in common, the tests are unpaired.")
+	}
 	if rep.ValuesDiffer > 0 {
 		lines = append(lines, "Written values differ in "+units.Quantity(uint64(rep.ValuesDiffer), "run", "runs")+" with otherwise identical events.")
 	}
