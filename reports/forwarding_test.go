@@ -18,7 +18,7 @@ func TestFunctionsForward(t *testing.T) {
 	if !regressed.Worse || !slower.Worse {
 		t.Errorf("worse with half the throughput: %v; with 40 times the CPU time: %v", regressed.Worse, slower.Worse)
 	}
-	_, mismatch := Compare(
+	unpaired, _ := Compare(
 		[]*Result{fake.Run("a", 1, 1, "seed", 1), fake.Run("a", 1, 1, "seed", 2)},
 		[]*Result{fake.Run("a", 1, 1, "seed", 3), fake.Run("a", 1, 1, "seed", 4)}, 0)
 	cures := []Cure{{Name: "baseline", Result: old[0]}, {Name: "fast", Right: true, Result: old[0]}, {Name: "ordered", Right: true, Result: new[0]}}
@@ -30,15 +30,15 @@ func TestFunctionsForward(t *testing.T) {
 	}
 	thresholds, _ := CheckThresholds(condition.comparisons(), new, Width)
 	for want, got := range map[string]string{
-		"throughput −50%":                regressed.Findings()[0],
-		"fsync 1ms → 2ms":                regressed.ChangedSettings(),
-		"40.0× the CPU time":             slower.Text(Width),
-		"the new results have seed 3, 4": fmt.Sprint(mismatch),
-		"Recommended fix: fast":          fixes,
-		"ordered":                        safe,
-		"met throughput < 60":            oneLine(thresholds),
-		"throughput < 60":                LimitsText(condition, nil, old, Width),
-		"class long: ":                   fmt.Sprint(Explain(fake.ThreeRuns()[2])),
+		"throughput −50%":       regressed.Findings()[0],
+		"fsync 1ms → 2ms":       regressed.ChangedSettings(),
+		"40.0× the CPU time":    slower.Text(Width),
+		"seed 1,2 → 3,4":        unpaired.ChangedSettings(),
+		"Recommended fix: fast": fixes,
+		"ordered":               safe,
+		"met throughput < 60":   oneLine(thresholds),
+		"throughput < 60":       LimitsText(condition, nil, old, Width),
+		"class long: ":          fmt.Sprint(Explain(fake.ThreeRuns()[2])),
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)

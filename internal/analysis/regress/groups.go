@@ -129,12 +129,14 @@ func (c *Change) hides(other *Change) bool {
 	return !c.inGroup() && other.inGroup() && (other.fails() || possible)
 }
 
-// withoutEchoes drops the changes of groups that only repeat a change of their total.
+// withoutEchoes drops the changes of groups that only repeat a change of their total, and a median beside its p99.
 func withoutEchoes(changes []*Change) []*Change {
 	const standsOut = 1.5
 	return slices.DeleteFunc(slices.Clone(changes), func(c *Change) bool {
-		return c.inGroup() && slices.ContainsFunc(changes, func(total *Change) bool {
-			return !total.inGroup() && total.id.Name == c.id.Name && c.Size() < standsOut*total.Size()
+		return c.inGroup() && slices.ContainsFunc(changes, func(other *Change) bool {
+			repeatsTotal := !other.inGroup() && other.id.Name == c.id.Name && c.Size() < standsOut*other.Size()
+			repeatsTail := c.secondary && !other.secondary && other.id == c.id
+			return repeatsTotal || repeatsTail
 		})
 	})
 }

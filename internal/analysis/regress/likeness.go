@@ -7,11 +7,11 @@ import (
 )
 
 // The names of the two sides in caveats.
-const oldSide, newSide = "the baseline", "the new side"
+const OldSide, NewSide = "the baseline", "the new side"
 
 func caveatSides(pairs []pair) (old, new caveat.Side) {
 	was, is := sides(pairs)
-	return caveat.Side{Name: oldSide, Runs: was}, caveat.Side{Name: newSide, Runs: is}
+	return caveat.Side{Name: OldSide, Runs: was}, caveat.Side{Name: NewSide, Runs: is}
 }
 
 // workChange says how the two sides of a configuration differ in the work that they did. It is zero if they did the same.
@@ -35,7 +35,7 @@ func workChangeOf(pairs []pair) (w workChange) {
 		k := p.old.MeasuredClass(w.Group)
 		return k != nil && k.Requests() > 0
 	})
-	w.repair = w.Side == oldSide && w.Kind != caveat.OtherMix && w.Kind != caveat.FewerWrites && attempted
+	w.repair = w.Side == OldSide && w.Kind != caveat.OtherMix && w.Kind != caveat.FewerWrites && attempted
 	return w
 }
 
@@ -74,14 +74,14 @@ func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
 	if otherWork && !failed && (!r.work.repair || r.where((*Change).fails) != nil) {
 		failures = append(failures, r.work.Caveat)
 	}
-	_, wasUnstable := r.caveatOf(oldSide, caveat.Unstable, caveat.Failed)
-	if c, unstable := r.caveatOf(newSide, caveat.Unstable); unstable && !wasUnstable {
+	_, wasUnstable := r.caveatOf(OldSide, caveat.Unstable, caveat.Failed)
+	if c, unstable := r.caveatOf(NewSide, caveat.Unstable); unstable && !wasUnstable {
 		failures = append(failures, c)
 	}
-	_, disqualified := r.caveatOf(newSide, caveat.Failed, caveat.Unstable, caveat.NoPeak, caveat.Weaker, caveat.Async)
+	_, disqualified := r.caveatOf(NewSide, caveat.Failed, caveat.Unstable, caveat.NoPeak, caveat.Weaker, caveat.Async)
 	gainsCount := !failed && !disqualified && failures == nil
 	// Giving up more requests is no excuse for serving the others worse.
-	lossesCount := !otherWork || r.work.Kind == caveat.GivenUp && r.work.Side == newSide
+	lossesCount := !otherWork || r.work.Kind == caveat.GivenUp && r.work.Side == NewSide
 	for i := range r.Changes {
 		switch c := &r.Changes[i]; {
 		case !gainsCount && c.Assessment == Improvement, !lossesCount && (c.fails() || c.suspect() || c.tolerated):
@@ -102,7 +102,7 @@ func (rep *Report) failFor(run *ChangedConfiguration, c caveat.Caveat) {
 	f.Caveat = c
 	run.Caveats = slices.DeleteFunc(run.Caveats, func(o caveat.Caveat) bool { return o.Kind == c.Kind && o.Group == c.Group })
 	// Other costs or defaults can overload a system or shift its mix, but they do not break a transaction.
-	broken := c.Side == newSide && (c.Kind == caveat.MissingClass || c.Kind == caveat.RolledBack)
+	broken := c.Side == NewSide && (c.Kind == caveat.MissingClass || c.Kind == caveat.RolledBack)
 	if rep.Comparable() || broken {
 		rep.Findings = append(rep.Findings, f)
 	} else {

@@ -150,7 +150,7 @@ func TestASlowerSmallZoneRegresses(t *testing.T) {
 	const tail, median = "p99 latency of zone:far", "p50 latency of zone:far"
 
 	old := seeds(one(1035), one(912), one(790), one(931), one(975))
-	expect(t, "censored", regressed(old, seeds(one(2568), unfinished(1800), one(1963), unfinished(1900), unfinished(1700))), []string{tail, median})
+	expect(t, "censored", regressed(old, seeds(one(2568), unfinished(1800), one(1963), unfinished(1900), unfinished(1700))), []string{tail})
 	expect(t, "too young to count", regressed(old, seeds(one(2568), unfinished(1400), one(1963), unfinished(1400), unfinished(1400))), nil)
 
 	old = seeds(commits(4, 560, 628), commits(3, 628, 1500), commits(4, 494, 563), commits(3, 567, 985), commits(4, 503, 566))

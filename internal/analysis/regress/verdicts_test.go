@@ -50,6 +50,8 @@ func TestCompare(t *testing.T) {
 		r.Confidence.Throughput.Half, r.Confidence.LatencyNS.Half = stats.NoInterval, stats.NoInterval
 		return r
 	}
+	overloaded := fake.Run("a", 100, 3)
+	overloaded.Unstable = true
 	var many []*result.Result
 	for i := range 5 {
 		many = append(many, fake.Run("a", 1, 1, "protocol", fmt.Sprint("p", i)))
@@ -70,23 +72,24 @@ func TestCompare(t *testing.T) {
 		"no commit any more": {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{few(fake.Run("b", 1, 0), 0)}, true, "REGRESSION  2pl: throughput\n"},
 		"few commits":        {[]*result.Result{few(fake.Run("a", 1, 0), 9)}, []*result.Result{few(fake.Run("b", 1, 0), 7)}, false, "not significant"},
 		// Leaders were lost for much of the time: the run's own parts say nothing of chance.
-		"no interval, worse":     {[]*result.Result{blind(fake.Run("a", 100, 3))}, []*result.Result{blind(fake.Run("b", 60, 3))}, false, "needs more seeds"},
-		"interval of everything": {[]*result.Result{fake.Run("a", 100, 40)}, []*result.Result{fake.Run("b", 60, 30)}, false, "needs more seeds"},
-		"fewer seeds":            {seeds("a", 100, 200, 300), seeds("a", 100), true, "MISSING  2pl, seeds 2, 3\n  reproduce: simulate run --again --seed 2,3\n"},
-		"other seeds":            {seeds("a", 100, 101), seeds("b", 1, 1, 80, 81, 82)[2:], true, "seed 1,2 → 3..5\nWithout a seed in common, the tests are unpaired.\n3 runs, none identical"},
-		"aborts":                 {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{aborts(fake.Run("b", 100, 3), 0.2)}, true, "REGRESSION  2pl: abort rate"},
-		"fails":                  {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{failed(fake.Run("b", 100, 3))}, true, "FAILED  2pl: isolation check failed: lost update"},
-		"failed before":          {[]*result.Result{failed(fake.Run("a", 100, 3))}, []*result.Result{failed(fake.Run("b", 100, 3))}, false, "No statistically significant regression"},
-		"a changed skew":         {[]*result.Result{fake.Run("a", 100, 1, "distribution", "zipfian", "theta", 0.6)}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl under zipfian keys\n"},
-		"changed keys":           {[]*result.Result{fake.Run("a", 100, 1, "distribution", "uniform")}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl\n"},
-		"another protocol":       {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("b", 100, 1, "protocol", "to")}, false, "\n2pl → to\n"},
-		"one seed is too few":    {[]*result.Result{fake.Run("a", 100, 5)}, []*result.Result{fake.Run("b", 90, 5)}, false, "POSSIBLE REGRESSION  2pl: throughput −10%, mean latency +11%. "},
-		"a part":                 {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 configurations are only in the baseline: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
-		"missing":                {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1)}, true, "MISSING  to, seed 1\n"},
-		"added":                  {[]*result.Result{fake.Run("a", 1, 1)}, []*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, false, "only in the new results: 1 run\n"},
-		"one setting":            {[]*result.Result{fake.Run("a", 100, 1, "fsync", "1ms")}, []*result.Result{fake.Run("b", 100, 1, "fsync", "2ms")}, false, "settings that differ: fsync 1ms → 2ms\n"},
-		"a setting of later":     {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("a", 100, 1, "turbo", "on")}, false, "turbo – → on\n1 run, identical"},
-		"a setting of one row":   {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("c", 1, 1, "param", map[string]string{"2pl.victim": "oldest"}), fake.Run("b", 1, 1, "protocol", "to")}, false, "param – → 2pl.victim=oldest\n1 of 2 runs identical"},
+		"no interval, worse":      {[]*result.Result{blind(fake.Run("a", 100, 3))}, []*result.Result{blind(fake.Run("b", 60, 3))}, false, "needs more seeds"},
+		"interval of everything":  {[]*result.Result{fake.Run("a", 100, 40)}, []*result.Result{fake.Run("b", 60, 30)}, false, "needs more seeds"},
+		"fewer seeds":             {seeds("a", 100, 200, 300), seeds("a", 100), true, "MISSING  2pl, seeds 2, 3\n  reproduce: simulate run --again --seed 2,3\n"},
+		"other seeds":             {seeds("a", 100, 101), seeds("b", 1, 1, 80, 81, 82)[2:], true, "seed 1,2 → 3..5\nWithout a seed in common, the tests are unpaired.\n3 runs, none identical"},
+		"identical, but unstable": {[]*result.Result{overloaded}, []*result.Result{overloaded}, false, "identical to the baseline\nUnstable: 2pl does not sustain the load"},
+		"aborts":                  {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{aborts(fake.Run("b", 100, 3), 0.2)}, true, "REGRESSION  2pl: abort rate"},
+		"fails":                   {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{failed(fake.Run("b", 100, 3))}, true, "FAILED  2pl: isolation check failed: lost update"},
+		"failed before":           {[]*result.Result{failed(fake.Run("a", 100, 3))}, []*result.Result{failed(fake.Run("b", 100, 3))}, false, "No statistically significant regression"},
+		"a changed skew":          {[]*result.Result{fake.Run("a", 100, 1, "distribution", "zipfian", "theta", 0.6)}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl under zipfian keys\n"},
+		"changed keys":            {[]*result.Result{fake.Run("a", 100, 1, "distribution", "uniform")}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl\n"},
+		"another protocol":        {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("b", 100, 1, "protocol", "to")}, false, "\n2pl → to\n"},
+		"one seed is too few":     {[]*result.Result{fake.Run("a", 100, 5)}, []*result.Result{fake.Run("b", 90, 5)}, false, "POSSIBLE REGRESSION  2pl: throughput −10%, mean latency +11%. "},
+		"a part":                  {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 configurations are only in the baseline: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
+		"missing":                 {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1)}, true, "MISSING  to, seed 1\n"},
+		"added":                   {[]*result.Result{fake.Run("a", 1, 1)}, []*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, false, "only in the new results: 1 run\n"},
+		"one setting":             {[]*result.Result{fake.Run("a", 100, 1, "fsync", "1ms")}, []*result.Result{fake.Run("b", 100, 1, "fsync", "2ms")}, false, "settings that differ: fsync 1ms → 2ms\n"},
+		"a setting of later":      {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("a", 100, 1, "turbo", "on")}, false, "turbo – → on\n1 run, identical"},
+		"a setting of one row":    {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("c", 1, 1, "param", map[string]string{"2pl.victim": "oldest"}), fake.Run("b", 1, 1, "protocol", "to")}, false, "param – → 2pl.victim=oldest\n1 of 2 runs identical"},
 	} {
 		got, err := regress.Compare(c.old, c.new, regress.Uniform(0.05))
 		if err != nil {

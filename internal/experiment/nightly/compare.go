@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
@@ -44,6 +45,8 @@ func (n *night) compare(ctx context.Context) error {
 	r, d := &n.report, n.dir
 	n.reference = n.results
 	r.failures(n.results)
+	r.tonight = r.view(regress.CompareNearest(n.results, n.results, n.job.Tolerance))
+	r.tonightsCaveats = r.tonight.UnchangedCaveats().Without(caveat.Failed)
 	base, last := d.baseline(), d.latest()
 	switch {
 	case d.damage != "":
@@ -69,7 +72,7 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	n.entry.Verdict = r.verdict().stored
 	n.entry.Edit = r.edit()
-	n.entry.Caveats = caveattext.Footnotes(r.caveats())
+	n.entry.Caveats = append(r.caveatMarks(), caveattext.Footnotes(r.caveats())...)
 	if !r.passes() {
 		n.entry.Findings = r.reasons()
 		unlike := r.unlike()

@@ -53,6 +53,13 @@ func (r *report) summary(limit int) string {
 	for _, reason := range r.briefReasons(limit) {
 		write("Verdict", printer.Wrap("  "+reason))
 	}
+	switch {
+	case len(r.tonightsCaveats) == 0:
+	case limit > 1:
+		write(caveatsTitle, printer.Sentences(r.caveatSentences()))
+	default:
+		write("Verdict", printer.Wrap("  "+strings.Join(r.caveatMarks(), " · ")))
+	}
 	for _, c := range r.sinceBaseline() {
 		write(c.title, c.brief(limit))
 	}
@@ -66,6 +73,9 @@ func (r *report) summary(limit int) string {
 	}
 	for _, line := range r.listRuns("  ", r.dropped, limit) {
 		write(droppedTitle, printer.Wrap(line))
+	}
+	if r.passes() && limit > 1 {
+		write(resultsTitle, r.throughputs(limit))
 	}
 	if r.findings == nil {
 		write(powerTitle, printer.Wrap(r.power()))
@@ -156,6 +166,7 @@ func (r *report) junit() (string, error) {
 	for _, x := range r.failed {
 		problems = append(problems, "FAILED  "+r.job.command(x.Command))
 	}
+	suite.Stdout = strings.Join(r.caveatSentences(), "\n")
 	suite.AddCheck("nightly", "checks and baseline", problems)
 	for _, c := range r.comparisons {
 		if c.ofBaseline {

@@ -141,3 +141,39 @@ func TestReportIsDatedAndDoesNotOutliveItsNight(t *testing.T) {
 		t.Errorf("the previous night's %v remain", left)
 	}
 }
+
+func TestEveryNightStatesItsCaveatsAndThroughputs(t *testing.T) {
+	f := newFixture(t)
+	f.scaleThroughput(1)
+	steadily := f.engine
+	// The throughputs of the seeds are 1001, 1002 and 1003, so the half-width is 2.48.
+	wantText(t, f.summary(nil), "No regressions. ", "2pl under uniform keys 1,002/s ±0.2%")
+	wantText(t, f.summary(nil), "identical to the baseline", "2pl under uniform keys 1,002/s ±0.2%")
+
+	f = newFixture(t)
+	f.engine = after(steadily, func(_ spec.Run, r *reports.Result) { r.Unstable = true })
+	const unstable = "Unstable: 2pl under uniform keys does not sustain the load"
+	for range 2 {
+		text := f.summary(nil)
+		wantText(t, text, "No regressions, but the results have caveats.", "~1,002/s unstable")
+		if n := strings.Count(text, unstable); n != 1 {
+			t.Errorf("the caveat is stated %d times, want once:\n%s", n, text)
+		}
+	}
+	wantText(t, f.file("report.txt"), unstable)
+	wantText(t, f.file("report.md"), unstable)
+	wantText(t, f.file(trendFile), "Unstable: 2pl under uniform keys")
+	f.format = JUnit
+	text, err := f.run(t.Context())
+	must(t, err)
+	wantText(t, text, unstable)
+}
+
+func TestReplacedRunsAreNotLacking(t *testing.T) {
+	f := newFixture(t)
+	f.expect(nil)
+	f.spec += "fsync: 3ms\n"
+	if report := f.expect(ErrRegression, "replaced 3 runs"); strings.Contains(report, droppedTitle) {
+		t.Errorf("every run has a counterpart, but some are said to be dropped:\n%s", report)
+	}
+}

@@ -43,7 +43,7 @@ type entry struct {
 	Lengths   *lengths  `json:"lengths,omitempty"`
 
 	Tolerances map[string]float64 `json:"tolerances,omitempty"` // of the metrics that have their own
-	Caveats    []string           `json:"caveats,omitempty"`    // of the comparison with the baseline, a line for each kind
+	Caveats    []string           `json:"caveats,omitempty"`    // of the runs and of their comparison with the baseline, a line for each kind
 }
 
 // These are the values of entry.Verdict.

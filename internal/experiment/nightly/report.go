@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
@@ -36,14 +37,16 @@ type report struct {
 	inconclusive bool
 	suspect      *suspectRange
 
-	comparisons   []comparison
-	problems      []string // the findings that are not part of a comparison, without the failed runs
-	failed        []*reports.Result
-	dropped       []*reports.Result // the baseline's runs that no run of tonight repeats or replaces
-	announcements []announcement    // the paragraphs that the summary repeats
-	outdated      int               // the number of findings that only ask for a new baseline
-	forecast      changes.View      // the power of a comparison with the baseline
-	shortfall     string            // the advice for runs that are too short for the tolerance, or ""
+	comparisons     []comparison
+	problems        []string // the findings that are not part of a comparison, without the failed runs
+	failed          []*reports.Result
+	dropped         []*reports.Result // the baseline's runs that no run of tonight repeats or replaces
+	announcements   []announcement    // the paragraphs that the summary repeats
+	outdated        int               // the number of findings that only ask for a new baseline
+	tonight         changes.View      // tonight's runs compared with themselves, which groups and names them
+	tonightsCaveats caveat.List       // without those of failed runs, which are findings
+	forecast        changes.View      // the power of a comparison with the baseline
+	shortfall       string            // the advice for runs that are too short for the tolerance, or ""
 }
 
 // comparison is a section of the report that compares tonight's runs with earlier ones.
@@ -232,6 +235,8 @@ func (r *report) verdict() verdict {
 		return verdict{inconclusive, "Inconclusive: large changes could not be tested.", ErrInconclusive}
 	case r.remarks != nil:
 		return verdict{passed, "No confirmed regressions. Changes to review:", nil}
+	case len(r.tonightsCaveats) > 0:
+		return verdict{passed, "No regressions, but the results have caveats.", nil}
 	default:
 		return verdict{passed, "No regressions.", nil}
 	}
@@ -253,6 +258,9 @@ func (r *report) finish(tonight, last *entry) {
 	if reasons := r.reasons(); len(reasons) > 0 {
 		r.codeBlock("Verdict", prose.Breakable(strings.Join(reasons, "\n")))
 	}
+	for _, line := range r.caveatSentences() {
+		r.paragraph(caveatsTitle, prose.Wrap(line, reports.Width, "  "))
+	}
 	if r.suspect == nil && last != nil {
 		r.suspect = &suspectRange{since: last, title: last.label("the previous night")}
 	}
@@ -271,6 +279,7 @@ func (r *report) finish(tonight, last *entry) {
 	}
 	r.text.WriteString(text)
 	r.markdown.WriteString(markdown)
+	r.codeBlock(resultsTitle, strings.TrimSuffix(r.throughputs(len(r.tonight.Unchanged)), "\n"))
 	// A later job that cannot write to the directory leaves this report in place.
 	r.paragraph("Date", "This night ran at "+minute(tonight.Time)+" UTC.")
 	fmt.Fprintf(&r.text, "Trend report: %s\n", filepath.Join(j.Dir, trendFile))

@@ -53,7 +53,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		case regress.NoPeak:
 			t.what = ": " + lostPeakText(run)
 		case regress.DifferentWork, regress.BecameUnstable:
-			t.what = ": " + strings.TrimSuffix(v.sentences(caveat.List{f.Caveat})[0], ".")
+			t.what = ": " + strings.TrimSuffix(v.CaveatSentences(caveat.List{f.Caveat})[0], ".")
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:

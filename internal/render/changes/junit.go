@@ -56,7 +56,7 @@ func (v View) JUnit(exact bool) (string, error) {
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	remarks := slices.Concat([]string{s.Stdout}, v.sentences(v.Caveats()), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
+	remarks := slices.Concat([]string{s.Stdout}, v.CaveatSentences(v.Caveats()), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
 	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(rep.Unconfirmed)
 	for _, run := range rep.Runs {

@@ -77,7 +77,7 @@ func (v View) Brief(limit int) string {
 		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
 	}
 	if limit > 1 {
-		lines = append(lines, v.sentences(v.laterCaveats())...)
+		lines = append(lines, v.CaveatSentences(v.laterCaveats())...)
 	} else {
 		lines = append(lines, strings.Join(caveattext.Footnotes(v.laterCaveats()), " · "))
 	}

@@ -74,7 +74,7 @@ func (v View) explanation(f findingText) (text string) {
 // introduction states how the two sides differ in their programs and settings, and how many runs are
 // identical. A limit of the clients comes first.
 func (v View) introduction() []string {
-	rep, lines := v.Report, v.sentences(v.Caveats().Only(caveat.ClientLimit))
+	rep, lines := v.Report, v.CaveatSentences(v.Caveats().Only(caveat.ClientLimit))
 	if old, new := rep.Commits[0], rep.Commits[1]; old != new && old != "" && new != "" {
 		lines = append(lines, "commits: "+shortCommit(old)+" → "+shortCommit(new))
 	}
@@ -125,10 +125,7 @@ func tableHeading(rep *regress.Report) string {
 
 // certainty states the losses that do not affect the verdict, and the significance level and the power of the tests.
 func (v View) certainty() []string {
-	if v.Different == 0 {
-		return nil
-	}
-	lines := append(v.loadChanges(len(v.Changed)), v.sentences(v.laterCaveats())...)
+	lines := append(v.loadChanges(len(v.Changed)), v.CaveatSentences(v.laterCaveats())...)
 	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {
 		lines = append(lines, "Significance: 1% level, Holm-corrected for "+units.Quantity(uint64(v.Tests), "test", "tests")+". The CIs are uncorrected.")

@@ -1,0 +1,54 @@
+package nightly
+
+import (
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+)
+
+const caveatsTitle, resultsTitle = "Caveats", "Results"
+
+// caveatSentences states the caveats of tonight's runs. They do not depend on a baseline: a run that is unstable on every
+// night never regresses, but neither does it guard anything.
+func (r *report) caveatSentences() []string { return r.tonight.CaveatSentences(r.tonightsCaveats) }
+
+// caveatMarks is a short form of caveatSentences, which counts the configurations if there are several.
+func (r *report) caveatMarks() (lines []string) {
+	for _, same := range r.tonightsCaveats.ByKind() {
+		names := map[string]bool{}
+		for _, c := range same {
+			names[c.Side] = true
+		}
+		if len(names) > 1 {
+			same = caveat.List{{Kind: same[0].Kind, Side: units.Plural(len(names), "configuration")}}
+		}
+		lines = append(lines, caveattext.Footnotes(same)...)
+	}
+	return lines
+}
+
+// throughputs returns a table of the first limit configurations of tonight, and counts the others.
+func (r *report) throughputs(limit int) string {
+	all := r.tonight.Unchanged
+	t := &layout.Table{Heads: []string{"configuration", "throughput", prose.CIHead}, Names: 1}
+	for _, runs := range all[:min(limit, len(all))] {
+		v := rank.NewVariant("", rank.ByThroughput, runs)
+		half := "–"
+		switch {
+		case !v.Valid():
+			half = ranktext.ExclusionText(v)
+		case v.Value.Known() && v.Value.Mean > 0:
+			half = "±" + units.Share(v.Value.Half/v.Value.Mean)
+		}
+		t.Add(r.tonight.RunName(runs[0]), ranktext.ValueText(v), half)
+	}
+	text := t.Text(printer.Width - 2) // the full report indents it
+	if more := len(all) - limit; more > 0 {
+		text += "and " + units.Plural(more, "more configuration") + "\n"
+	}
+	return text
+}
