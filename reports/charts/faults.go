@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -80,8 +82,8 @@ func (s *Set) Availability() Table {
 	var columns []column
 	for _, m := range reports.AvailabilityMetrics() {
 		columns = append(columns, column{Cell{m.Title, m.Name}, func(e *reports.Entry) Cell {
-			text, raw := m.Mean(e.Runs)
-			return Cell{text, raw}
+			_, raw := m.Mean(e.Runs)
+			return Cell{prose.Breakable(runtext.AvailabilityIntervals(e.Runs, m)[0]), raw}
 		}})
 	}
 	return s.table(s.faultedScenes(), columns)

@@ -206,7 +206,7 @@ func (c *comparison) availabilityTable(panel *panel) *layout.Table {
 			t.Add(text)
 		}
 		for _, v := range conf.variants {
-			t.Add(append([]string{c.series.byID[v.id].Title}, runtext.AvailabilityCells(v.runs, metrics...)...)...)
+			t.Add(append([]string{c.series.byID[v.id].Title}, runtext.AvailabilityIntervals(v.runs, metrics...)...)...)
 		}
 	}
 	return t

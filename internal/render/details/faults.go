@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
@@ -28,6 +29,21 @@ func (t runTables) availability() string {
 		"degraded: throughput is below 70% of the baseline before the fault, by more than noise",
 		"recover: from the start of a fault until both are over",
 		"Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as late.")
+}
+
+// availabilityOverSeeds has a row for each group of runs with faults that differ only in their seeds.
+func (t runTables) availabilityOverSeeds() string {
+	heads, metrics := t.LabelHeads(), runtext.AvailabilityMetrics()
+	g := runtext.LabelledTable(runset.Without(heads, heads, "seed"), runtext.AvailabilityHeads(metrics)...)
+	for _, group := range t.SeedGroups() {
+		if runs := group.Results(); len(runs) > 1 && runs[0].Faulted() {
+			g.Add(append(runset.Without(t.QualifiedLabel(runs[0]), heads, "seed"), runtext.AvailabilityIntervals(runs, metrics...)...)...)
+		}
+	}
+	if len(g.Rows) == 0 {
+		return ""
+	}
+	return t.Titled("Availability over seeds, with 95% confidence intervals", g)
 }
 
 // faultEvents lists the faults and leader changes of each run, in order of time.

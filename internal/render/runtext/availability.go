@@ -2,7 +2,10 @@ package runtext
 
 import (
 	"slices"
+	"strings"
 
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -48,20 +51,16 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	if m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Degraded) {
 		return "still degraded", "" // a mean over only the runs that recovered would be too low
 	}
-	var sum, n float64
-	for _, r := range runs {
-		if v, defined := m.of(r); defined {
-			sum, n = sum+v, n+1
-		}
-	}
+	values := m.values(runs)
+	n, mean := len(values), stats.Mean95(values).Mean
 	switch {
 	case n == 0 && m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Faulted) && runs[0].Measured == nil:
 		return "baseline too short", ""
 	case n == 0:
 		return "–", ""
-	case sum == 0 && m.Name == TimeToRecover.Name:
+	case mean == 0 && m.Name == TimeToRecover.Name:
 		return "no drop", prose.Exact(0)
-	case sum == 0 && m.Name == UnavailableTime.Name:
+	case mean == 0 && m.Name == UnavailableTime.Name:
 		var resolution int64 // shorter outages are indistinguishable from normal gaps
 		for _, r := range runs {
 			if r.Faulted() {
@@ -70,7 +69,36 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 		}
 		return "< " + units.Time(resolution), prose.Exact(0)
 	}
-	return m.format(sum / n), prose.Exact(sum / n)
+	return m.format(mean), prose.Exact(mean)
+}
+
+// values returns the metric in the runs for which it is defined.
+func (m AvailabilityMetric) values(runs []*result.Result) (values []float64) {
+	for _, r := range runs {
+		if v, defined := m.of(r); defined {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+// halfWidth formats the half-width of the confidence interval of Mean over the seeds. It returns "" if there is none, or
+// if the mean is shown in words.
+func (m AvailabilityMetric) halfWidth(runs []*result.Result) string {
+	values := m.values(runs)
+	i := runset.IntervalOver(runs, values)
+	if _, raw := m.Mean(runs); raw == "" || len(values) < 2 || !i.Known() || i.Mean == 0 {
+		return ""
+	}
+	return "±" + prose.Unbroken(m.format(i.Half))
+}
+
+// AvailabilityHalfWidths returns a cell with the half-width of each of AvailabilityCells, or "" where it has none.
+func AvailabilityHalfWidths(runs []*result.Result, metrics ...AvailabilityMetric) (cells []string) {
+	for _, m := range metrics {
+		cells = append(cells, m.halfWidth(runs))
+	}
+	return cells
 }
 
 // formatLoss formats a share of throughput lost, which is negative if the run with faults was faster.
@@ -94,6 +122,15 @@ func AvailabilityCells(runs []*result.Result, metrics ...AvailabilityMetric) (ce
 	for _, m := range metrics {
 		text, _ := m.Mean(runs)
 		cells = append(cells, prose.Unbroken(text))
+	}
+	return cells
+}
+
+// AvailabilityIntervals is like AvailabilityCells, but a mean over seeds is followed by its half-width.
+func AvailabilityIntervals(runs []*result.Result, metrics ...AvailabilityMetric) []string {
+	cells := AvailabilityCells(runs, metrics...)
+	for i, half := range AvailabilityHalfWidths(runs, metrics...) {
+		cells[i] = strings.TrimSpace(cells[i] + " " + half)
 	}
 	return cells
 }

@@ -47,13 +47,13 @@ func (s *screen) faultSummary() string {
 			g.Add(breakable(name))
 		}
 		for _, v := range rank.InRowOrder(conf.ByRank(true)) {
-			g.Add(s.faultRow(&v, compared, metrics)...)
+			g.Rows = append(g.Rows, s.faultRows(&v, compared, metrics)...)
 		}
 		for j, v := range rank.InRowOrder(conf.ByRank(false)) {
 			if j == 0 {
 				g.Add(s.Style.Faint(ranktext.WeakerHeading))
 			}
-			g.Add(s.faultRow(&v, compared, metrics)...)
+			g.Rows = append(g.Rows, s.faultRows(&v, compared, metrics)...)
 		}
 	}
 	// Rather than split the table, omit what the loss and the unavailable time already reflect.
@@ -126,19 +126,25 @@ func breakable(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, ", ", ","), ",", ", ")
 }
 
-func (s *screen) faultRow(v *rank.Variant, compared bool, metrics []runtext.AvailabilityMetric) []string {
-	row := []string{v.Name}
-	if compared {
-		row = append(row, runtext.AvailabilityCells(v.Runs, runtext.FaultFreeThroughput)...)
+// faultRows returns the row of a variant and, if it has several seeds, one with its confidence intervals. Beside the means,
+// they would not fit the screen.
+func (s *screen) faultRows(v *rank.Variant, compared bool, metrics []runtext.AvailabilityMetric) [][]string {
+	row := func(name, rate, starved string, cells func([]*result.Result, ...runtext.AvailabilityMetric) []string) []string {
+		first := []string{name, rate}
+		if compared {
+			first = slices.Concat([]string{name}, cells(v.Runs, runtext.FaultFreeThroughput), []string{rate}, cells(v.Runs, runtext.ThroughputLost))
+		}
+		return slices.Concat(first, cells(v.Runs, metrics...), []string{starved})
 	}
 	rate := units.Rate(v.Value.Mean)
 	if slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }) {
 		rate = s.Style.Bad("FAILED")
 	}
-	if row = append(row, rate); compared {
-		row = append(row, runtext.AvailabilityCells(v.Runs, runtext.ThroughputLost)...)
+	rows := [][]string{row(v.Name, rate, starvedColumn.cell(v), runtext.AvailabilityCells)}
+	if len(v.Runs) > 1 && v.Value.Known() {
+		rows = append(rows, row(layout.NoBreak+layout.NoBreak+prose.CIHead, "±"+units.Rate(v.Value.Half), "", runtext.AvailabilityHalfWidths))
 	}
-	return slices.Concat(row, runtext.AvailabilityCells(v.Runs, metrics...), []string{starvedColumn.cell(v)})
+	return rows
 }
 
 // faultRemarks returns the lines below the fault table.
