@@ -21,24 +21,29 @@ type caveatExample struct {
 	flaw        func(*reports.Result)
 	rate        int
 	metric      string // one for which lower is better, or "" for throughput
+	classes     string // the setting, if the metric is that of a class; it then needs several seeds
 	peak        bool
+	both        bool   // the rival has the flaw too
 	oneProtocol bool   // the rival is occ too, with another commit protocol
 	tuned       string // takes the place of occ in tune, which has the isolation level from the settings
 }
 
 var caveatExamples = map[caveat.Kind]caveatExample{
-	caveat.ClientLimit:  {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
-	caveat.Failed:       {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
-	caveat.Unstable:     {flaw: func(r *reports.Result) { transient(r); r.Unstable = true }},
-	caveat.NoPeak:       {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakNone }},
-	caveat.MissingClass: {flaw: longRequests(0, 0, 5000)},
-	caveat.GivenUp:      {flaw: longRequests(3000, 2000, 0)},
-	caveat.RolledBack:   {flaw: longRequests(3000, 0, 2000)},
-	caveat.OtherMix:     {flaw: longRequests(1000, 0, 0)},
-	caveat.FewerWrites:  {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
-	caveat.Weaker:       {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
-	caveat.Async:        {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
-	caveat.HiddenGroup:  {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
+	caveat.ClientLimit:     {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
+	caveat.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
+	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Unstable = true }},
+	caveat.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakNone }},
+	caveat.MissingClass:    {flaw: longRequests(0, 0, 5000)},
+	caveat.GivenUp:         {flaw: longRequests(3000, 2000, 0)},
+	caveat.RolledBack:      {flaw: longRequests(3000, 0, 2000)},
+	caveat.OtherMix:        {flaw: longRequests(1000, 0, 0)},
+	caveat.FewerWrites:     {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
+	caveat.Weaker:          {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
+	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
+	caveat.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
+	caveat.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
+	caveat.TradeOff:        {metric: "short.p99", classes: "short:1:ops=1;long:1:ops=5", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
+	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, runresult.Availability{}) }},
 	caveat.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
 		r.Unstable, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
@@ -106,6 +111,7 @@ func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*
 	r.Zones = &runresult.Zones{Clients: []reports.Class{group("hub", 3), group("far", 3)}}
 	r.Latency, r.Breakdown[wire.PartNetwork] = group("", 3).Latency, 1e9
 	r.Resources.LogEntries = r.Committed
+	r.Execution = &runresult.Execution{Commit: "two-phase"}
 	r.Confidence = runresult.Confidence{Batches: 20, Throughput: reports.Interval{Mean: r.Throughput, Half: 10}}
 	if e.peak {
 		r = r.AtPeak(runresult.Peak{Clients: run.Clients, Shape: runresult.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
@@ -113,7 +119,7 @@ func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*
 	if run.Fault != "" && run.Fault != "none" {
 		fake.AddFault(r, runresult.Availability{})
 	}
-	flawed := e.flaw != nil && !rival
+	flawed := e.flaw != nil && (!rival || e.both)
 	if r.Digest = fmt.Sprint(flawed, rival, run.Seed); flawed {
 		e.flaw(r)
 	}

@@ -37,8 +37,11 @@ type ownMarks = map[caveat.Kind]string
 var (
 	ofPeaks = []caveat.Kind{caveat.NoPeak, caveat.LowerBound, caveat.MissedCondition}
 	// These need a choice of the metric.
-	ofTotals  = []caveat.Kind{caveat.UnequalLength}
-	ofMetrics = []caveat.Kind{caveat.Undefined, caveat.UnequalLength}
+	ofTotalsAndClasses = []caveat.Kind{caveat.UnequalLength, caveat.TradeOff}
+	ofMetrics          = []caveat.Kind{caveat.Undefined, caveat.UnequalLength, caveat.TradeOff}
+	// The other outputs always have several seeds, or name no leader.
+	ofOneSeed  = []caveat.Kind{caveat.OneSeed}
+	ofRankings = []caveat.Kind{caveat.OneSeed, caveat.UnequalSettings}
 )
 
 func caveatOutputs() []caveatOutput {
@@ -54,23 +57,23 @@ func caveatOutputs() []caveatOutput {
 		{"run, as a grid", printed("run --keys 100..800:100 " + sweep), tables, nil},
 		{"run, as counts", printed("run --keys 100,200,300 --cpus 1..3 --ops 1..3"), tables, nil},
 		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
-		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, []caveat.Kind{caveat.ClientLimit}},
+		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit})},
 		{"run --format table", printed("run --details"), ownMarks{caveat.ShortWindow: noted, caveat.Unsteady: "throughput declines"}, nil},
 		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics)},
 		{"run --html", written("run --html", ""), ownMarks{caveat.Unstable: concluded}, nil},
 		{"run --figures", written("run --figures", "captions*.txt"), nil, nil},
-		{"measure", measuredAndPredicted, bars, slices.Concat(ofPeaks, ofTotals)},
-		{"tune", printed("tune " + tune), rejected, ofPeaks},
-		{"tune --html", written("tune "+tune+" --html", ""), rejected, ofPeaks},
-		{"tune --figures", written("tune "+tune+" --figures", "captions*.txt"), nil, ofPeaks},
-		{"sensitivity", printed("sensitivity " + sensitivity), ownMarks{caveat.Weaker: "(snapshot)"}, nil},
-		{"sensitivity --html", written("sensitivity "+sensitivity+" --html", ""), nil, nil},
-		{"sensitivity --figures", written("sensitivity "+sensitivity+" --figures", "captions*.txt"), nil, nil},
-		{"nightly", secondNight, findings, ofMetrics},
-		{"webexperiment", experimentView("run&seed=1..3"), nil, ofTotals},
-		{"webexperiment tune", experimentView("tune&vary=backoff&budget=40"), nil, slices.Concat(ofPeaks, ofMetrics)},
-		{"webexperiment sensitivity", experimentView("sensitivity&vary=fsync"), nil, ofMetrics},
-		{"webwatch", watchView, nil, slices.Concat(ofPeaks, ofTotals)},
+		{"measure", measuredAndPredicted, bars, slices.Concat(ofPeaks, ofTotalsAndClasses)},
+		{"tune", printed("tune " + tune), rejected, slices.Concat(ofPeaks, ofOneSeed)},
+		{"tune --html", written("tune "+tune+" --html", ""), rejected, slices.Concat(ofPeaks, ofOneSeed)},
+		{"tune --figures", written("tune "+tune+" --figures", "captions*.txt"), nil, slices.Concat(ofPeaks, ofOneSeed)},
+		{"sensitivity", printed("sensitivity " + sensitivity), ownMarks{caveat.Weaker: "(snapshot)"}, ofOneSeed},
+		{"sensitivity --html", written("sensitivity "+sensitivity+" --html", ""), nil, ofOneSeed},
+		{"sensitivity --figures", written("sensitivity "+sensitivity+" --figures", "captions*.txt"), nil, ofOneSeed},
+		{"nightly", secondNight, findings, slices.Concat(ofMetrics, ofRankings)},
+		{"webexperiment", experimentView("run&seed=1..3"), nil, slices.Concat(ofTotalsAndClasses, ofOneSeed)},
+		{"webexperiment tune", experimentView("tune&vary=backoff&budget=40"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed)},
+		{"webexperiment sensitivity", experimentView("sensitivity&vary=fsync"), nil, slices.Concat(ofMetrics, ofOneSeed)},
+		{"webwatch", watchView, nil, slices.Concat(ofPeaks, ofTotalsAndClasses)},
 	}
 	for _, format := range formats {
 		if format.isDataOnly() {
@@ -78,7 +81,7 @@ func caveatOutputs() []caveatOutput {
 		}
 	}
 	for _, format := range []string{"text", "markdown", "junit"} {
-		all = append(all, caveatOutput{"compare --format " + format, comparedWithFlawless(format), findings, ofMetrics})
+		all = append(all, caveatOutput{"compare --format " + format, comparedWithFlawless(format), findings, slices.Concat(ofMetrics, ofRankings)})
 	}
 	return all
 }
@@ -167,6 +170,12 @@ func (e caveatExample) run(line string) (stdout, stderr string) {
 	line = fmt.Sprintf("%s --protocol %s --distribution uniform --rate %d %s", name, e.sides(name, " --"), e.rate, flags)
 	if !strings.Contains(flags, "--replication") {
 		line += " --replication quorum"
+	}
+	if e.classes != "" {
+		line += " --classes " + e.classes
+	}
+	if e.classes != "" && name == "run" {
+		line += " --seed 1..3"
 	}
 	if e.metric != "" && name == "tune" {
 		line += " --minimize " + e.metric

@@ -28,6 +28,7 @@ func TestAnswersPreventWrongConclusions(t *testing.T) {
 			zipfian + "--protocol occ --rate 750 --requests 15000",
 			`24 clients · .*passed Client limit: under occ, arrivals wait for a free client`, `use --clients`,
 		},
+		{zipfian + "--protocol 2pl,occ --rate 1200 --requests 2000 --warmup 200ms", `unstable`, `Client limit|--clients`},
 		{zipfian + "--protocol occ --rate 500 --clients 200 --requests 1000", `200 clients · `, `Client limit`},
 		{"run --replication quorum --workload queue --protocol 2pl,to", `to .* 0\.1\d×`, `no winner`},
 		{

@@ -32,7 +32,10 @@ const (
 	FewerWrites     Kind = "fewer-writes"     // transactions do and log less than the rival's; value is their mean number of operations
 	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival
 	Async           Kind = "async"            // it can lose commits with a region, unlike the rival
+	UnequalSettings Kind = "unequal-settings" // it leads with settings that it chose itself, and that the rival lacks
 	HiddenGroup     Kind = "hidden-group"     // a class or zone fares worse than under the rival, although the total does not
+	TradeOff        Kind = "trade-off"        // it leads in one class or zone, but another fares worse than under the rival
+	OneSeed         Kind = "one-seed"         // it is a single run with faults, whose outages have no confidence interval
 	TooShort        Kind = "too-short"        // a run is too short to show whether it is stable
 	Unsteady        Kind = "unsteady"         // the runs are not in steady state
 	ShortWindow     Kind = "short-window"     // the warm-up or the window is so short that all seeds share a bias
@@ -44,8 +47,8 @@ const (
 
 // Kinds lists all kinds, in the order in which they are shown.
 var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, NoPeak, MissingClass, NeverRan, GivenUp, RolledBack, OtherMix, FewerWrites, Weaker, Async, HiddenGroup,
-	TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
+	ClientLimit, Failed, Unstable, NoPeak, MissingClass, NeverRan, GivenUp, RolledBack, OtherMix, FewerWrites, Weaker, Async,
+	UnequalSettings, HiddenGroup, TradeOff, OneSeed, TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
 }
 
 // Caveat is one reason why the value of a side cannot be taken at face value.
@@ -60,7 +63,8 @@ type Caveat struct {
 	Value      float64 `json:"value,omitempty"`       // the side's value of that metric, or as the kind defines it
 	RivalValue float64 `json:"rival_value,omitempty"` // the same value for the rival
 	Clients    int     `json:"clients,omitempty"`     // the number of clients, if that matters
-	// Detail is the verdict of a run, the condition of a peak, an isolation level, or the main reason for aborts.
+	// Detail is the verdict of a run, the condition of a peak, an isolation level, the main reason for aborts, or the
+	// names of unequal settings.
 	Detail string       `json:"detail,omitempty"`
 	Advice note.Changes `json:"advice,omitzero"` // the settings that would remove it, if they are known
 }
@@ -120,8 +124,8 @@ func (l List) ByKind() (all []List) {
 // weight orders the caveats of one kind. One that holds beside a rival decides an outcome, and so outweighs the others.
 func (c Caveat) weight() float64 {
 	switch {
-	case c.Kind == HiddenGroup && c.Value < c.RivalValue: // groups differ in size, so a loss of throughput is relative
-		return 2 - c.Value/c.RivalValue
+	case c.Kind == HiddenGroup && c.Value < c.RivalValue, c.Kind == TradeOff: // groups differ in size, so a loss is relative
+		return 2 - min(c.Value, c.RivalValue)/max(c.Value, c.RivalValue)
 	case c.Rival != "":
 		return 1 + max(c.Value-c.RivalValue, c.RivalValue-c.Value)
 	case c.Kind == LowerBound && c.Value == 0: // the peak may be any amount higher

@@ -107,6 +107,16 @@ func TestMixOfDedicatedClients(t *testing.T) {
 	// The margin is 100 commits, and three standard errors are 419 more.
 	want(t, "", Against(with(40_000, 9490), rival))
 	want(t, "other-mix long 0.191", Against(with(40_000, 9470), rival))
+
+	lighter, shortP99 := with(40_000, 5000), result.P99Metric.Metric
+	want(t, "other-mix long 0.111", AgainstIn(shortP99, lighter, rival))
+	shortP99.Class = "short"
+	want(t, "", AgainstIn(shortP99, lighter, rival))
+	want(t, "missing-class long 0", AgainstIn(shortP99, with(40_000, 0), rival))
+	shared := func(short, long uint64) Side { return closed(classes(short, result.Class{Committed: long})) }
+	want(t, "other-mix long 0.111", AgainstIn(shortP99, shared(40_000, 5000), shared(10_000, 10_000)))
+	lighter.Runs[0].Version = "0.8.0"
+	want(t, "other-mix long 0.111", AgainstIn(shortP99, lighter, rival))
 }
 
 func TestClassThatNeverRan(t *testing.T) {
@@ -168,7 +178,22 @@ func TestClientLimit(t *testing.T) {
 	}
 	want(t, "", Of(side(open, waits(19, 0))))
 	want(t, "client-limit 0.02 --clients 100", Of(side(open, waits(20, 0))))
-	want(t, "client-limit 0.5", Of(side(open, waits(500, 100))))
+	completes := func(perSecond uint64) option {
+		return func(r *result.Result) { r.Committed, r.WindowNS = perSecond, 1e9 }
+	}
+	// Conflicts take a fifth of the time after admission.
+	want(t, "client-limit 0.5", Of(side(open, waits(500, 100), completes(1000))))
+	want(t, "unstable 0", Of(side(open, waits(500, 100), completes(500), func(r *result.Result) { r.Unstable = true })))
+	want(t, "client-limit 0.5 --clients 100", Of(side(open, waits(500, 99), completes(1000))))
+	// Lock waits of 5% allow twice as many requests in progress, and those of 13% too few more.
+	want(t, "client-limit 0.5 --clients 100", Of(side(open, waits(500, 25), completes(501))))
+	want(t, "client-limit 0.5 --clients 20", Of(side(open, waits(500, 25), completes(499))))
+	want(t, "", Of(side(open, waits(500, 65), completes(499))))
+	// Restarts do not thrash.
+	restarts := func(r *result.Result) {
+		r.Breakdown = result.Breakdown{wire.PartAdmission: 500, wire.PartBackoff: 65, wire.PartNetwork: 435}
+	}
+	want(t, "client-limit 0.5 --clients 100", Of(side(open, restarts, completes(499))))
 	want(t, "", Of(closed(waits(500, 0))))
 	want(t, "", Of(side(open+`,"mpl":4`, waits(500, 0))))
 	want(t, "", Of(side(open, waits(500, 0), noted(note.CPUSaturated))))

@@ -1,10 +1,12 @@
 package caveat
 
 import (
+	"math"
 	"slices"
 	"strconv"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -14,8 +16,12 @@ import (
 // all of that wait, so that it raises the tail of the latency long before the mean.
 const noticeableWait = 0.02
 
+// Contended is the Detail of a ClientLimit that more clients may not remove, because they would conflict more.
+const Contended = "contended"
+
 // clientLimit finds out whether the arrivals of an open loop wait for a client, in all zones or in some. That does not
-// count if something else holds the clients up: an outage, an admission limit or a saturated resource.
+// count if something else holds the clients up: an outage, an admission limit, a saturated resource, or conflicts that
+// keep the protocol from sustaining the load.
 func (s Side) clientLimit() List {
 	first := s.Runs[0]
 	rate, clients, mpl := first.Settings().Rate, first.Settings().Clients, first.Settings().MPL
@@ -43,18 +49,50 @@ func (s Side) clientLimit() List {
 		worst.Group = ""
 		worst.Value, _ = s.admissionWait("")
 	}
-	if runset.ConflictShare(first) >= runset.Contended*(1-first.Breakdown.Share(wire.PartAdmission)) {
-		return List{worst} // The clients also act as admission control, so more of them may be worse.
+	switch more := s.helpfulClients(rate * longest); {
+	case more > 0:
+		worst.Advice = note.Changes{}.Set("clients", strconv.Itoa(more))
+	case steady.Of(s.Runs...).Sustained():
+		worst.Detail = Contended
+	default:
+		return nil
 	}
-	// By Little's law, the mean number of busy clients is the arrival rate times the service time. A zone's share of the
-	// clients equals its share of the arrivals, so the slowest zone decides. Idle clients cost nothing.
-	const headroom = 10
-	enough := headroom * max(clients, 1)
-	for float64(enough) < 2*rate*longest {
+	return List{worst}
+}
+
+// helpfulClients returns a number of clients that would shorten the wait for one, or 0 if conflicts are the limit. The
+// clients then act as admission control, and more of them may be worse.
+//
+// By Little's law, the mean number of busy clients is the arrival rate times the service time. A zone's share of the
+// clients equals its share of the arrivals, so busy is that number for the slowest zone.
+func (s Side) helpfulClients(busy float64) int {
+	const headroom, leastGain = 10, 1.25
+	var conflicts, blocked, completed float64 // the first two are shares of the service time
+	for _, r := range s.Runs {
+		n := float64(len(s.Runs))
+		service := 1 - r.Breakdown.Share(wire.PartAdmission)
+		restarts := r.Breakdown.Share(wire.PartBackoff) + r.Breakdown.Share(wire.PartLostAttempts)
+		conflicts += runset.ConflictShare(r) / service / n
+		blocked += (runset.ConflictShare(r) - restarts) / service / n
+		completed += steady.CompletionRate(r) / n
+	}
+	if conflicts >= runset.Contended {
+		return 0
+	}
+	given := s.Runs[0].Settings()
+	// Lock waits grow with up to the square of the requests in progress, and then thrash. If the arrivals need more
+	// growth than that allows, only a bounded number of clients helps.
+	if room := math.Sqrt(runset.Contended / blocked); blocked > 0 && given.Rate > room*completed {
+		if room < leastGain {
+			return 0
+		}
+		return int(math.Ceil(room * float64(given.Clients)))
+	}
+	enough := headroom * max(given.Clients, 1) // idle clients cost nothing
+	for float64(enough) < 2*busy {
 		enough *= headroom
 	}
-	worst.Advice = note.Changes{}.Set("clients", strconv.Itoa(enough))
-	return List{worst}
+	return enough
 }
 
 // admissionWait returns the share of a group's latency before admission, and the mean time after it in seconds.

@@ -5,11 +5,13 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -150,6 +152,17 @@ func (s Side) hasWeight(class string) bool {
 
 // Dedicated reports whether each class has its own clients. The mix of commits then follows from the speed of each class.
 func (s Side) Dedicated() bool { return s.Runs[0].Settings().DedicatedClients }
+
+// AgainstIn is Against for a comparison in one metric. With dedicated clients, the mix of commits does not affect the
+// metric of a single class, whose clients do the same work on both sides.
+func AgainstIn(m metric.Metric, s, rival Side) List {
+	all := Against(s, rival)
+	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) || m.Name == metric.StarvedWorst
+	if ofOneClass && s.Dedicated() && rival.Dedicated() && !upgrade.RankedByMix(s.Runs[0]) {
+		return all.Without(OtherMix)
+	}
+	return all
+}
 
 // mainReason names and defines the most frequent abort reason of a class, if aborts keep most of its requests from
 // ending by themselves. A longer run does not help those.

@@ -3,6 +3,7 @@ package rank
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
@@ -25,7 +26,18 @@ func (s Standing) Caveats(family int) caveat.List {
 	if s.Outcome != Unlike && len(s.Others) > 0 && s.Others[0].By.Default() { // a zone that is shut out also flatters the latency of a loser
 		examined = s.Contenders()
 	}
-	return slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(examined, s.Contenders(), Alpha/float64(family)))
+	alpha := Alpha / float64(family)
+	all := slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(examined, s.Contenders(), alpha), tradeOffs(s.Leaders, s.Others, alpha))
+	for i := range s.Leaders {
+		all = append(all, caveat.OfLead(s.Leaders[i].side(), sidesOf(s.Others), sidesOf(s.Contenders()))...)
+	}
+	compared := family > 1 || len(s.Variants) > 1
+	for _, v := range s.InRankOrder() {
+		if compared && len(v.Runs) == 1 && v.faulted() {
+			all = append(all, caveat.Caveat{Kind: caveat.OneSeed, Side: v.PlainName})
+		}
+	}
+	return all
 }
 
 func caveatsAmong(variants []Variant) (all caveat.List) {
@@ -50,10 +62,18 @@ func caveatsAmong(variants []Variant) (all caveat.List) {
 
 func (v *Variant) side() caveat.Side { return caveat.Side{Name: v.PlainName, Runs: v.Runs} }
 
-// against is caveat.Against with the rule for totals, which favour the shorter runs if lower is better, and otherwise
+func sidesOf(variants []Variant) (sides []caveat.Side) {
+	for i := range variants {
+		sides = append(sides, variants[i].side())
+	}
+	return sides
+}
+
+// against is caveat.AgainstIn with the rule for totals, which favour the shorter runs if lower is better, and otherwise
 // the longer ones.
 func (v *Variant) against(o *Variant) caveat.List {
-	all, m := caveat.Against(v.side(), o.side()), v.By.Metric()
+	m := v.By.Metric()
+	all := caveat.AgainstIn(m, v.side(), o.side())
 	if !m.Total {
 		return all
 	}
@@ -102,15 +122,50 @@ func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
 					explained = behind * min(behind, clearLead)
 				}
 				if other.beatsInGroup(own, explained, alpha/float64(len(groups)*len(examined)*len(rivals))) {
-					all = append(all, caveat.Caveat{
-						Kind: caveat.HiddenGroup, Side: v.PlainName, Rival: o.PlainName, Group: group,
-						Metric: m.String(), Value: own.Value.Mean, RivalValue: other.Value.Mean,
-					})
+					all = append(all, own.behind(other, caveat.HiddenGroup, m))
 				}
 			}
 		}
 	}
 	return all
+}
+
+// tradeOffs finds the classes or zones that pay for a lead in the metric of another. The tests share the error rate alpha.
+func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
+	for _, v := range leaders {
+		m := v.By.Metric()
+		favoured := v.Runs[0].MeasuredClass(m.Class)
+		if m.Class == metric.All || !m.PerClass || favoured == nil {
+			return nil
+		}
+		isZone := func(group string) bool { return strings.HasPrefix(group, metric.ZonePrefix) }
+		groups := slices.DeleteFunc(runset.Groups(v.Runs[0]), func(g string) bool { return g == favoured.Name || isZone(g) != isZone(favoured.Name) })
+		costs := []By{v.By.OfClass(metric.All)}
+		if v.side().Dedicated() && !costs[0].Default() { // without dedicated clients, all classes have a fixed share of the throughput
+			costs = []By{ByThroughput, costs[0]}
+		}
+		each := alpha / float64(len(leaders)*len(rivals)*len(groups)*len(costs))
+		for _, group := range groups {
+			for _, o := range rivals {
+				for _, by := range costs {
+					own, other := NewVariant(v.PlainName, by.OfClass(group), v.Runs), NewVariant(o.PlainName, by.OfClass(group), o.Runs)
+					if other.beatsInGroup(own, 1, each) {
+						all = append(all, own.behind(other, caveat.TradeOff, by.Metric()))
+						break
+					}
+				}
+			}
+		}
+	}
+	return all
+}
+
+// behind returns the caveat that v is worse than o in the group by which both are ranked. m is their metric in all requests.
+func (v *Variant) behind(o *Variant, kind caveat.Kind, m metric.Metric) caveat.Caveat {
+	return caveat.Caveat{
+		Kind: kind, Side: v.PlainName, Rival: o.PlainName, Group: v.By.Metric().Class,
+		Metric: m.String(), Value: v.Value.Mean, RivalValue: o.Value.Mean,
+	}
 }
 
 func (v Variant) ofGroup(group string) *Variant {

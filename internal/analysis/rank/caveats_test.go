@@ -70,3 +70,40 @@ func TestNoRatioToASideThatIsUnstable(t *testing.T) {
 	_, toUpperBound := variant(ByP99, run("a", 1)).RatioTo(variant(ByP99, run("b", 20, unisolated)))
 	want(t, "false true", toUnstable, toUpperBound)
 }
+
+func TestTheWinnerOfAClassWithDedicatedClients(t *testing.T) {
+	sample := func(protocol string, shortP99 int64, longCommits uint64) (runs []*result.Result) {
+		for seed := range int64(3) {
+			runs = append(runs, run(fmt.Sprint(protocol, " dedicated-clients=true seed=", seed+1), 100, func(r *result.Result) {
+				r.WindowNS, r.Committed = 1e9, 4000+longCommits
+				r.Classes = []result.Class{
+					{Name: "short", Committed: 4000, Latency: result.Latency{P99NS: shortP99 + seed*shortP99/100, SumNS: 4000}},
+					{Name: "long", Committed: longCommits, Latency: result.Latency{P99NS: 5000, SumNS: 10 * int64(longCommits)}},
+				}
+			}))
+		}
+		return runs
+	}
+	outcome := func(longCommits uint64) string {
+		s := Conclude(by(t, "short.p99"), append(sample("occ", 1600, longCommits), sample("2pl", 2450, 1000)...)).Standings[0]
+		text := s.Best()
+		for _, c := range s.Caveats(1) {
+			text += fmt.Sprint(" ", []any{c.Kind, c.Group, c.Metric, c.Value, c.RivalValue})
+		}
+		return text
+	}
+	want(t, "occ [trade-off long throughput 500 1000]", outcome(500))
+	want(t, "occ", outcome(950))
+}
+
+func TestOutagesOfOneSeedAreNotComparable(t *testing.T) {
+	warned := func(runs ...*result.Result) bool {
+		c := Conclude(ByThroughput, runs)
+		return c.Standings[0].Caveats(len(c.Standings)).Has(caveat.OneSeed)
+	}
+	want(t, "true", warned(run("a", 100, faulted), run("b", 100, faulted)))
+	want(t, "true", warned(run("a ops=1", 100, faulted), run("a ops=2", 100, faulted)))
+	want(t, "false", warned(run("a", 100, faulted)))
+	want(t, "false", warned(run("a", 100), run("b", 100)))
+	want(t, "false", warned(append(seeds("a", 1, []float64{1, 2}, faulted), seeds("b", 1, []float64{1, 2}, faulted)...)...))
+}

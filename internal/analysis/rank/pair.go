@@ -35,10 +35,11 @@ func (v *Variant) Versus(o *Variant, alpha float64) Pair {
 	case first.Ranked() && second.competes():
 		p.Outcome, _ = outcomeOf(both, alpha)
 	}
-	unbeaten := both
-	if p.Outcome == Decided {
-		p.Winner, unbeaten = first, both[:1]
+	if p.Outcome != Decided {
+		p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both, both, alpha))
+		return p
 	}
-	p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(unbeaten, both, alpha))
+	p.Winner = first
+	p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both[:1], both, alpha), tradeOffs(both[:1], both[1:], alpha))
 	return p
 }

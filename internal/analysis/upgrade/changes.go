@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
@@ -84,7 +85,13 @@ var changes = []change{
 	{release: "0.8", search: "tuning", correctedFields: []string{"*.half_width", "*.significant", "best.status", "leads"}},
 
 	{release: "0.9", added: copyLate},
+	{release: "0.9", search: "tuning", correctedFields: []string{"caveats*"}},
+	{release: "0.9", search: "sensitivity", correctedFields: []string{"questions.caveats*", "*.reason"}},
 }
+
+// RankedByMix reports whether r is from the release in which the mix of dedicated clients could keep a protocol from
+// winning in the metric of one class. Its stored searches chose their runs by that rule, so its results keep it.
+func RankedByMix(r *result.Result) bool { return strings.HasPrefix(r.Version, "0.8.") }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
 func field[T any](of func(*result.Result) *T) func(stored, repeated *result.Result) {

@@ -57,5 +57,5 @@ func undecidedBy(caveats caveat.List) finding {
 // rows, a weaker guarantee is no obstacle, because there is no ranking that it would overturn.
 func (q *question) disqualification(c *comparison, p pair) caveat.List {
 	side := func(v *rank.Variant) caveat.Side { return caveat.Side{Name: v.Name, Runs: v.Runs} }
-	return slices.DeleteFunc(caveat.Against(side(c.b), side(c.a)), func(x caveat.Caveat) bool { return q.isTie(p) && !x.OtherWork() })
+	return slices.DeleteFunc(caveat.AgainstIn(c.b.By.Metric(), side(c.b), side(c.a)), func(x caveat.Caveat) bool { return q.isTie(p) && !x.OtherWork() })
 }

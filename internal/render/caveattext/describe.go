@@ -18,8 +18,12 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	clients := units.Quantity(uint64(c.Clients), "client", "clients")
 	switch c.Kind {
 	case caveat.ClientLimit:
-		return "under " + side + ", arrivals" + enclosed(" in ", group(c), "") + " wait for a free client (" + units.Share(c.Value) +
+		text := "under " + side + ", arrivals" + enclosed(" in ", group(c), "") + " wait for a free client (" + units.Share(c.Value) +
 			" of latency), so the result reflects the " + clients + " as well as the protocol"
+		if c.Detail == caveat.Contended {
+			text += "; because of conflicts, more clients may not help"
+		}
+		return text
 	case caveat.Failed:
 		return "a run of " + side + " has the verdict " + c.Detail
 	case caveat.Unstable:
@@ -41,7 +45,12 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 		return side + " guarantees less isolation (" + c.Detail + ") than " + rival
 	case caveat.Async:
 		return side + " can lose commits with a region, unlike " + rival
-	case caveat.HiddenGroup:
+	case caveat.UnequalSettings:
+		return side + " chose its own " + prose.JoinAnd(strings.Split(c.Detail, ",")) + ", which may explain its lead over " + rival
+	case caveat.OneSeed:
+		seeds := message.Either(message.SettingValue("seed", "1..5"), message.Sprintf("several seeds")) // Watch takes only one
+		return wording.Sprintf("the outages of %s can double by chance, so do not compare them; use %v", side, seeds)
+	case caveat.HiddenGroup, caveat.TradeOff:
 		return "the " + m.Label + " of " + group(c) + " is " + m.Format(c.Value) + " under " + side + ", but " + m.Format(c.RivalValue) + " under " + rival
 	case caveat.TooShort:
 		return "the runs of " + side + " cannot show whether it is stable"

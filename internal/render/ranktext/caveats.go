@@ -15,6 +15,9 @@ func CaveatsOf(c *rank.Conclusion) (all caveat.List) {
 	for _, s := range c.Standings {
 		all = append(all, s.Caveats(len(c.Standings)).In(shortTitle(c.Comparison, s.Configuration))...)
 	}
+	if len(all.Only(caveat.OneSeed)) == 1 { // the other runs have no faults, and so no outages to compare
+		all = all.Without(caveat.OneSeed)
+	}
 	if webcore.Enabled { // That build has no sweeps.
 		return all
 	}

@@ -34,7 +34,9 @@ func ClassStarvation(c *rank.Comparison) []string {
 
 // SeedAdvice says how to test a metric for which a single run has no confidence interval, or returns nil.
 func SeedAdvice(c *rank.Comparison, wording message.Renderer) []string {
-	single := func(v rank.Variant) bool { return len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known() }
+	single := func(v rank.Variant) bool {
+		return len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known() && !v.Runs[0].Faulted()
+	}
 	if c.By.Default() || !slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool { return slices.ContainsFunc(conf.Variants, single) }) {
 		return nil
 	}

@@ -44,3 +44,23 @@ func TestFaultSummaryGolden(t *testing.T) {
 	early.Availability.Baseline, early.Availability.RecoveryNS, early.Availability.DegradedNS = 0, nil, nil
 	golden.Check(t, "faults.txt", strings.Join([]string{compared, plans, summaryOf(t, harmless, early), summaryOf(t, fake.WithFaultPlan("2pl", long, 1, 800))}, "----\n"))
 }
+
+func TestOutagesHaveIntervalsOverSeeds(t *testing.T) {
+	var runs []*result.Result
+	for _, protocol := range []string{"2pl", "occ"} {
+		for i, outage := range []int64{1e9, 15e8, 2e9} {
+			r := fake.WithFaultPlan(protocol, fake.CutLeader, i+1, float64(790+10*i))
+			r.Availability.UnavailableNS = outage
+			runs = append(runs, r)
+		}
+	}
+	// The half-width is 4.303 standard deviations over √3.
+	const row, warning = "2pl 800 1.50 s 100 ms 1.40 s 1.60 s 24% 95% CI ±24.8 ±1.24 s ", "do not compare them; use --seed 1..5"
+	words := func(runs ...*result.Result) string { return strings.Join(strings.Fields(summaryOf(t, runs...)), " ") }
+	if text := words(runs...); !strings.Contains(text, row) || strings.Contains(text, warning) {
+		t.Errorf("three seeds: want %q and no warning:\n%s", row, text)
+	}
+	if text := words(runs[0], runs[3]); strings.Contains(text, "95% CI") || !strings.Contains(text, warning) {
+		t.Errorf("one seed: want a warning and no interval:\n%s", text)
+	}
+}

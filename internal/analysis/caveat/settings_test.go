@@ -1,0 +1,36 @@
+package caveat
+
+import (
+	"testing"
+
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+)
+
+func TestLeadsThatRestOnSettings(t *testing.T) {
+	// The defaults are those that are in effect, as pairs of a name and a value.
+	protocol := func(name, commit string, defaults ...string) Side {
+		e := result.Execution{Commit: commit, Defaults: map[string]string{}}
+		settings := map[string]string{"logic": "client", "commit": "default", "log-writes": "blocking"}
+		for i := 0; i < len(defaults); i += 2 {
+			e.Defaults[defaults[i]], settings[defaults[i]] = defaults[i+1], defaults[i+1]
+		}
+		r := fake.Executed(name, 100, e, "logic", settings["logic"], "commit", settings["commit"], "log-writes", settings["log-writes"])
+		return Side{name, []*result.Result{r}}
+	}
+	locking, aria := protocol("2pl", "two-phase"), protocol("aria", "coordinator-log", "logic", "node")
+	calvin := protocol("calvin", result.NoCommitProtocol, "logic", "node", "log-writes", "async")
+	system := protocol("system", "", "log-writes", "async")
+	system.Runs[0].FixedSettings = map[string]string{"logic": "client"}
+	lead := func(sides ...Side) List { return OfLead(sides[0], sides[1:], sides) }
+
+	want(t, "unequal-settings 0 --logic node --commit coordinator-log", lead(aria, locking))
+	want(t, "unequal-settings 0 --logic node --commit coordinator-log --log-writes blocking", lead(aria, calvin, locking))
+	want(t, "unequal-settings 0 --logic client --commit two-phase --log-writes async", lead(calvin, locking))
+	want(t, "unequal-settings 0 --log-writes async", lead(system, locking))
+	want(t, "", lead(locking, aria, calvin))                                              // it leads despite their settings
+	want(t, "", lead(aria, system))                                                       // a system cannot be given them
+	want(t, "", lead(aria, locking, protocol("2pl", "coordinator-log", "logic", "node"))) // an equal row is shown
+	want(t, "unequal-settings 0 --log-writes async", lead(calvin, protocol("2pl", "two-phase", "logic", "node")))
+	want(t, "", lead(calvin, protocol("2pl", "two-phase", "logic", "node", "log-writes", "async")))
+}
