@@ -59,7 +59,7 @@ func caveatOutputs() []caveatOutput {
 		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
 		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit})},
 		{"run --format table", printed("run --details"), ownMarks{caveat.ShortWindow: noted, caveat.Unsteady: "throughput declines"}, nil},
-		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics)},
+		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed)},
 		{"run --html", written("run --html", ""), ownMarks{caveat.Unstable: concluded}, nil},
 		{"run --figures", written("run --figures", "captions*.txt"), nil, nil},
 		{"measure", measuredAndPredicted, bars, slices.Concat(ofPeaks, ofTotalsAndClasses)},

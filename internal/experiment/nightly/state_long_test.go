@@ -46,7 +46,6 @@ func BenchmarkPlantedLosses(b *testing.B) {
 	must(b, err)
 	j := &Job{Spec: spec.New(), Build: "build", Tolerance: regress.Uniform(regress.DefaultTolerance), Pool: pool.Pool{Engine: sim.Run, Parallel: 1, Log: io.Discard}}
 	must(b, j.Spec.Load("nightly.yaml", text))
-	must(b, j.Spec.Set("version", "0.7.0")) // as in docs/evidence/simulator.md
 	j.Runs, err = j.Spec.Expand()
 	must(b, err)
 	x, err := newRunner(j, &directory{root: b.TempDir()})
