@@ -114,13 +114,12 @@ func crossed(old, new []*result.Result) (pairs []pair) {
 
 // sides returns the runs of each side. A run occurs once, even if the pairs are crossed.
 func sides(pairs []pair) (old, new []*result.Result) {
-	inOld, inNew := map[*result.Result]bool{}, map[*result.Result]bool{}
 	for _, p := range pairs {
-		if !inOld[p.old] {
-			old, inOld[p.old] = append(old, p.old), true
+		if !slices.Contains(old, p.old) {
+			old = append(old, p.old)
 		}
-		if !inNew[p.new] {
-			new, inNew[p.new] = append(new, p.new), true
+		if !slices.Contains(new, p.new) {
+			new = append(new, p.new)
 		}
 	}
 	return old, new
