@@ -28,7 +28,7 @@ func (r *run) connect() {
 		byClass: make([]uint64, len(r.uncontended)),
 	}
 	r.length = runLength{
-		plan: planOf(s), loop: r.loop, driver: &r.driver, window: &r.window, stats: &r.stats,
+		plan: planOf(s, r.workload), loop: r.loop, driver: &r.driver, window: &r.window, stats: &r.stats,
 		clients: r.clients, collector: r.collector, uncontended: r.uncontended,
 	}
 	r.faults.spec, r.faults.driver, r.faults.cluster, r.faults.logs = s, &r.driver, r.cluster, r.repl

@@ -11,7 +11,9 @@ import (
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"
+	"interleave/txnproto"
 	"interleave/txnproto/client"
+	"interleave/workloads"
 )
 
 // runLength carries out the steps of the stopping rule in package steady, which end the warm-up and the measurement
@@ -31,15 +33,10 @@ type runLength struct {
 	timer event.HandlerID
 }
 
-func planOf(s *spec.Run) steady.Plan {
-	warmup, requests := spec.ShortestLength(s)
-	p := steady.Plan{
-		Clients: s.Clients, Sessions: mostStarted(s), OpenLoop: s.Rate > 0,
-		Warmup: s.Warmup, Requests: uint64(s.Requests), ExtendsWarmup: s.ExtendsWarmup(), ExtendsRequests: s.ExtendsRequests(), Pooled: s.PoolsSeeds(),
-		ShortestWarmup: warmup, ShortestRequests: uint64(requests),
-		Duration: s.Duration, MaxVirtualTime: s.MaxVirtualTime, Precision: s.Precision, StartSpread: cmp.Or(s.StartSpread, clienthook.StartSpread),
-	}
-	p.DiscountsLockWaits, p.DiscountsRestarts = spec.CollapseExemptions(s)
+func planOf(s *spec.Run, workload txnproto.Workload) steady.Plan {
+	p := spec.PlanOf(s)
+	p.Sessions, p.StartSpread = mostStarted(s), cmp.Or(s.StartSpread, clienthook.StartSpread)
+	p.Drifts = p.Drifts && workloads.Drifts(workload)
 	return p
 }
 
@@ -49,16 +46,21 @@ func mostStarted(s *spec.Run) int { return s.Clients * max(bufferedRetries(s), 1
 // planWarmup schedules the first check of the warm-up.
 func (l *runLength) planWarmup() {
 	l.step, l.timer = l.plan.First(), l.loop.Handle("run.window", func(uint64) { l.check(l.plan.AtTime) })
-	l.loop.At(l.driver.began.Add(l.step.At), l.timer, 0)
+	if l.step.Requests == 0 {
+		l.loop.At(l.driver.began.Add(l.step.At), l.timer, 0)
+	}
 }
 
 // requestEnded is called after each request, with the number of requests ended so far.
 func (l *runLength) requestEnded(ended uint64) {
+	if l.window.open {
+		ended -= l.window.endedBefore
+	}
 	switch {
-	case !l.window.open || l.driver.ended():
-	case l.driver.allDone():
+	case l.driver.ended():
+	case l.window.open && l.driver.allDone():
 		l.driver.end(stopDone)
-	case l.plan.Due(&l.step, ended-l.window.endedBefore, l.stats.Work, l.driver.elapsed()):
+	case l.plan.Due(&l.step, ended, l.stats.Work, l.driver.elapsed()):
 		l.check(l.plan.AtRequest)
 	}
 }

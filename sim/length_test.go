@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
 	"interleave/reports"
 )
 
@@ -57,7 +59,7 @@ func TestGivenLengthsAreKept(t *testing.T) {
 }
 
 func TestExtensionIsBounded(t *testing.T) {
-	if r := skewed(t, "protocol=to theta=0"); r.WarmupNS != 100e6 || r.Committed != 2000 {
+	if r := skewed(t, "protocol=to theta=0"); r.WarmupNS > 100e6+2*r.Latency.MaxNS || r.Committed != 2000 {
 		t.Errorf("an uncontended run was extended to %d ns and %d requests", r.WarmupNS, r.Committed)
 	}
 	// Three seconds of virtual time are enough for the minimum number of requests. The automatic extension of the
@@ -81,7 +83,7 @@ const crowded = "ops=2 network=uniform:1ms,2ms clients=100 "
 func TestSteadyRunIsShortened(t *testing.T) {
 	const settings = crowded + "protocol=2pl theta=0 "
 	short, full := skewed(t, settings), skewed(t, settings+"shorten=false")
-	if short.WarmupNS > 400e6 || short.Committed != 2000 || full.WarmupNS != 800e6 || full.Committed != 4000 || len(short.Notes) > 0 {
+	if short.WarmupNS > 400e6 || short.Committed != 2000 || full.WarmupNS < 800e6 || full.Committed != 4000 || len(short.Notes) > 0 {
 		t.Errorf("%d requests after %d ns, and %d after %d ns at full length; notes %q", short.Committed, short.WarmupNS, full.Committed, full.WarmupNS, short.Notes)
 	}
 	if half := short.Confidence.Throughput.Half; math.Abs(short.Throughput-full.Throughput) > half {
@@ -93,8 +95,8 @@ func TestSteadyRunIsShortened(t *testing.T) {
 }
 
 // Calvin's lock waits take the share of latency at which two-phase locking thrashes.
-func TestOrderedLocksShortenOnlyTheWarmup(t *testing.T) {
-	const calvin = "protocol=calvin theta=0 ops=2 param=epoch=3ms "
+func TestFormerRuleShortensOnlyTheWarmupOfOrderedLocks(t *testing.T) {
+	const calvin = "stopping-rule=v1 protocol=calvin theta=0 ops=2 param=epoch=3ms "
 	if r := skewed(t, calvin+"clients=160"); r.WarmupNS > 200e6 || r.Committed != 6400 {
 		t.Errorf("%d requests after %d ns, want the default window after a short warm-up", r.Committed, r.WarmupNS)
 	}
@@ -103,14 +105,50 @@ func TestOrderedLocksShortenOnlyTheWarmup(t *testing.T) {
 	}
 }
 
-func TestUnsettledRunKeepsItsWarmup(t *testing.T) {
+func TestFormerRuleKeepsTheWarmupOfAnUnsettledRun(t *testing.T) {
 	for reason, settings := range map[string]string{
 		"throughput decays":      "protocol=to theta=0.99",
 		"locking may thrash":     "protocol=2pl theta=0 keys=600",
 		"a deadlock would stall": "protocol=2pl-timeout theta=0 param=lock-timeout=1s",
 	} {
-		if r := skewed(t, crowded+"requests=100 "+settings); r.WarmupNS != 800e6 {
+		if r := skewed(t, crowded+"stopping-rule=v1 requests=100 "+settings); r.WarmupNS != 800e6 {
 			t.Errorf("%s, but the warm-up is %d ns", reason, r.WarmupNS)
 		}
+	}
+}
+
+// With 130 requests in flight, the queue of a follower is a random walk. Runs of 300 s have a mean latency near 215 ms, and
+// the first 2,000 requests one of 22 ms.
+func TestGrowingQueueOfAFollowerIsMarked(t *testing.T) {
+	const pipeline = "protocol=2pl theta=0 keys=1000000 shards=1 ops=1 update=1 write-path=buffered fsync=lognormal:4ms,0.3 clients=2000 rate=2000 "
+	if r := skewed(t, pipeline+"rpcs-in-flight=130"); r.Unsteady == "" || r.HasInterval() {
+		t.Errorf("a latency of %d ns after %d requests is not marked", r.Latency.MeanNS, r.Committed)
+	}
+	if r := skewed(t, pipeline+"rpcs-in-flight=2"); !r.HasInterval() || r.Committed > 40_000 {
+		t.Errorf("with a short pipeline: %d requests, notes %q", r.Committed, r.Notes)
+	}
+}
+
+func TestDriftingWorkloadHasEqualLengths(t *testing.T) {
+	fast, slow := skewed(t, "workload=smallbank protocol=2pl"), skewed(t, "workload=smallbank protocol=occ")
+	if a, b := fast.Committed+fast.RolledBack, slow.Committed+slow.RolledBack; a != 20_000 || b != a {
+		t.Errorf("windows of %d and %d requests", a, b)
+	}
+	if unlike := caveat.Against(caveat.Side{Runs: []*reports.Result{slow}}, caveat.Side{Runs: []*reports.Result{fast}}); unlike != nil {
+		t.Errorf("the runs did other work: %+v", unlike)
+	}
+}
+
+// In a closed loop that waits for batches, throughput hardly varies between seeds, and a window that begins with a batch
+// would miss the true value on all of them.
+func TestBatchesDoNotBiasTheMeanOverSeeds(t *testing.T) {
+	const calvin = "protocol=calvin ops=2 clients=100 "
+	var runs []*reports.Result
+	for seed := range 5 {
+		runs = append(runs, skewed(t, fmt.Sprintf("%srun-length=pooled seed=%d", calvin, seed+1)))
+	}
+	got, long := rank.NewVariant("", rank.By{}, runs).Throughput(), skewed(t, calvin+"requests=40000")
+	if math.Abs(got.Mean-long.Throughput) > got.Half {
+		t.Errorf("%g ± %g txn/s, but %g in a long run", got.Mean, got.Half, long.Throughput)
 	}
 }

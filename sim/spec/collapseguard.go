@@ -2,7 +2,7 @@ package spec
 
 import "interleave/txnproto"
 
-// A run takes longer if it shows a sign that its throughput may yet collapse. The setting collapse-guard says whether it
+// Under stopping-rule v1, a run takes longer if it shows a sign that its throughput may yet collapse. The setting collapse-guard says whether it
 // may discount the signs that do not apply to it. The rules are in package steady.
 const (
 	collapseGuardName = "collapse-guard"
@@ -14,7 +14,7 @@ func collapseGuardField() Field {
 	return choiceField(Field{
 		Name: collapseGuardName, Group: groupMeasure, single: true,
 		Choices: oneOf(guardAuto, guardAlways),
-		Help:    "when lock waits or many restarts lengthen a run to test for a late collapse: auto (not for the lock waits of calvin and slog, and less if pooled runs mostly wait in backoff) or always, the default up to version 0.7",
+		Help:    "under stopping-rule v1, when lock waits or many restarts lengthen a run to test for a late collapse: auto (not for the lock waits of calvin and slog, and less if pooled runs mostly wait in backoff) or always, the default up to version 0.7",
 	}, func(r *Run) *string { return &r.CollapseGuard })
 }
 

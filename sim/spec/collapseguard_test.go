@@ -8,13 +8,15 @@ import (
 func TestCollapseExemptions(t *testing.T) {
 	type exemptions struct{ lockWaits, restarts bool }
 	for settings, want := range map[string]exemptions{
-		"protocol=2pl":                                {},
-		"protocol=2pl-ordered":                        {},
-		"protocol=calvin":                             {lockWaits: true},
-		"protocol=calvin requests=500":                {},
+		"protocol=2pl version=0.8.0":                  {},
+		"protocol=2pl-ordered version=0.8.0":          {},
+		"protocol=calvin":                             {},
+		"protocol=calvin version=0.8.0":               {lockWaits: true},
+		"protocol=calvin collapse-guard=auto":         {lockWaits: true},
+		"protocol=calvin requests=500 version=0.8.0":  {},
 		"protocol=calvin version=0.7.0":               {},
-		"seed=1..3":                                   {restarts: true},
-		"seed=1..3 rate=100":                          {},
+		"seed=1..3 version=0.8.0":                     {restarts: true},
+		"seed=1..3 rate=100 version=0.8.0":            {},
 		"seed=1..3 collapse-guard=always":             {},
 		"seed=1..3 version=0.5.0":                     {},
 		"seed=1..3 version=0.7.0 collapse-guard=auto": {restarts: true},

@@ -120,6 +120,7 @@ func (d defaults) complete(r *Run) error {
 	d.chooseExtension(r)
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
+	d.chooseStoppingRule(r)
 	d.chooseCollapseGuard(r)
 	d.chooseStarvationRule(r)
 	return nil

@@ -159,7 +159,7 @@ var releases = []release{{
 	constants: "log-writes rpcs-in-flight",
 }, {
 	version:  "0.8.0",
-	defaults: []formerDefault{{starvationRuleName, result.RuleLate, nil}},
+	defaults: []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
 }, {
 	version: "0.9.0",
 }}

@@ -104,12 +104,14 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	},
 	settingtable.NoDetection: func(r *Run) bool { return !r.DetectsFailures() },
 
-	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
-	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
-	settingtable.AutomaticWarmup: (*Run).ExtendsWarmup,
-	settingtable.AutomaticWindow: (*Run).ExtendsRequests,
-	settingtable.PooledOrOrdered: func(r *Run) bool { return r.PoolsSeeds() || r.ordersGlobally() },
-	settingtable.Checked:         func(r *Run) bool { return r.Check },
+	settingtable.NoDuration:         func(r *Run) bool { return r.Duration == 0 },
+	settingtable.DefaultWarmup:      func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
+	settingtable.AutomaticWarmup:    (*Run).ExtendsWarmup,
+	settingtable.AutomaticWindow:    (*Run).ExtendsRequests,
+	settingtable.PooledOrOrdered:    func(r *Run) bool { return r.PoolsSeeds() || r.ordersGlobally() },
+	settingtable.AutomaticOrOpen:    func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() || r.Rate > 0 },
+	settingtable.FormerStoppingRule: func(r *Run) bool { return r.StoppingRule == ruleFormer },
+	settingtable.Checked:            func(r *Run) bool { return r.Check },
 }
 
 func (r *Run) isDiskResident() bool { return !r.PageIO.IsZero() }

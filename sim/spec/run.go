@@ -120,6 +120,7 @@ type Run struct {
 	StartSpread        time.Duration // 0 means the default
 	Shorten            bool          // a run that reaches steady state early may use less than Warmup and Requests
 	RunLength          string        // single or pooled; see PoolsSeeds
+	StoppingRule       string        // v2, or v1 for that of versions 0.3 to 0.8
 	CollapseGuard      string        // auto or always; see CollapseExemptions
 	MaxVirtualTime     time.Duration
 	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency

@@ -500,6 +500,7 @@ func measureFields() []Field {
 		extendField(),
 		shortenField(),
 		runLengthField(),
+		stoppingRuleField(),
 		collapseGuardField(),
 		durationField(Field{
 			Name: "max-virtual-time", Group: groupMeasure,

@@ -228,7 +228,7 @@ func TestBrowserIsNotToldToPassFlags(t *testing.T) {
 
 func TestNotesNameSettingsByTheirLabels(t *testing.T) {
 	for link, want := range map[string]string{
-		"requests=20&warmup=0s":          "set “Warm-up” to ",
+		"requests=20&warmup=0s":          "set “Extend until steady” to ",
 		"max-virtual-time=1ms&warmup=0s": "reached “Virtual time limit: 1ms”",
 	} {
 		parsed, _ := live.ParseLink("protocol=2pl&distribution=uniform&replication=none&" + link)

@@ -208,7 +208,7 @@ func TestBrowserIsNotToldToPassFlags(t *testing.T) {
 	flag := regexp.MustCompile(`[ (]--[a-z]+`)
 	for settings, setting := range map[string]string{ // order: each is tried alone
 		"replicas=5":                                      "nodes",
-		"replication=none&requests=20&warmup=0s":          "warmup",
+		"replication=none&requests=20&warmup=0s":          "extend",
 		"replication=none&max-virtual-time=1ms&warmup=0s": "max-virtual-time",
 	} {
 		var text string

@@ -43,6 +43,8 @@ func (b *batch) add(o *batch) {
 	}
 }
 
+func (b *batch) latencyRatio() (total, commits uint64) { return uint64(b.latency), b.commits }
+
 func (s *batches) init(start event.Time) { *s = batches{start: start, length: firstBatchNS} }
 
 func (s *batches) at(t event.Time) *batch {
@@ -161,7 +163,7 @@ func (s *batches) intervals(full []batch) result.Confidence {
 		}
 	}
 	c.Throughput, c.AbortRatio = result.Interval(stats.Series95(throughput)), result.Interval(stats.Series95(aborts))
-	latency, _ := stats.Ratio95(full, func(b *batch) (uint64, uint64) { return uint64(b.latency), b.commits })
+	latency, _ := stats.Ratio95(full, (*batch).latencyRatio)
 	c.LatencyNS = result.Interval(latency)
 	if aborted == 0 && finished > 0 {
 		c.AbortRatio.Half = 3 / float64(finished) // the rule of three bounds the rate of an event that was not observed

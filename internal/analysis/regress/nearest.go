@@ -23,7 +23,7 @@ func configurations(settings []string, runs []*result.Result) (groups [][]*resul
 
 // IsLength reports whether a setting only says how many requests a run measures.
 func IsLength(setting string) bool {
-	return setting == "requests" || setting == "extend" || setting == "run-length" || setting == "collapse-guard"
+	return setting == "requests" || setting == "extend" || setting == "run-length" || setting == "collapse-guard" || setting == "stopping-rule"
 }
 
 // nearest returns the index of the first configuration that differs from r in the fewest settings.

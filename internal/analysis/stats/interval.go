@@ -33,16 +33,7 @@ func Mean95(values []float64) Interval {
 func Series95(values []float64) Interval {
 	const minEffective = 4
 	i := Mean95(values)
-	_, squares := MeanAndSquares(values)
-	if squares == 0 {
-		return i
-	}
-	products := 0.0
-	for at := 1; at < len(values); at++ {
-		products += float64((values[at] - i.Mean) * (values[at-1] - i.Mean))
-	}
-	n := float64(len(values))
-	r := products/squares + 1/n // the estimate has a bias of about −1/n
+	n, r := float64(len(values)), Autocorrelation(values)
 	if r <= 0 {
 		return i
 	}
@@ -55,24 +46,49 @@ func Series95(values []float64) Interval {
 	return i
 }
 
+// Autocorrelation estimates the lag-1 autocorrelation of a series. It returns 0 if the series is constant.
+func Autocorrelation(values []float64) float64 {
+	if len(values) == 0 {
+		return 0
+	}
+	mean, squares := MeanAndSquares(values)
+	if squares == 0 {
+		return 0
+	}
+	products := 0.0
+	for at := 1; at < len(values); at++ {
+		products += float64((values[at] - mean) * (values[at-1] - mean))
+	}
+	return products/squares + 1/float64(len(values)) // the plain estimate has a bias of about −1/n
+}
+
 // Ratio95 estimates Σy / Σx over a series of batches, and also returns Σx. The mean of the batches' own
 // ratios would overweight those with a small x, so the interval is that of the residuals y − ratio·x
 // (the delta method).
 func Ratio95[B any](batches []B, of func(*B) (y, x uint64)) (i Interval, sumX float64) {
+	mean, residuals, sumX := RatioResiduals(batches, of)
+	if sumX == 0 {
+		return Interval{Half: NoInterval}, 0
+	}
+	return Interval{mean, Series95(residuals).Half}, sumX
+}
+
+// RatioResiduals returns Σy / Σx, the residuals on which Ratio95 rests, and Σx. All are zero if Σx is.
+func RatioResiduals[B any](batches []B, of func(*B) (y, x uint64)) (mean float64, residuals []float64, sumX float64) {
 	sumY := 0.0
 	for at := range batches {
 		y, x := of(&batches[at])
 		sumY, sumX = sumY+float64(y), sumX+float64(x)
 	}
 	if sumX == 0 {
-		return Interval{Half: NoInterval}, 0
+		return 0, nil, 0
 	}
-	mean, residuals := sumY/sumX, make([]float64, len(batches))
+	mean, residuals = sumY/sumX, make([]float64, len(batches))
 	for at := range batches {
 		y, x := of(&batches[at])
 		residuals[at] = (float64(y) - float64(mean*float64(x))) * float64(len(batches)) / sumX
 	}
-	return Interval{mean, Series95(residuals).Half}, sumX
+	return mean, residuals, sumX
 }
 
 // WilsonHalf returns the longer side of the Wilson score interval of a proportion p in n trials, at z

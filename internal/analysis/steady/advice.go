@@ -55,13 +55,36 @@ func roundedUp(seconds float64) string {
 // longerBy returns the settings for a window that is longer by the given factor. The advice also removes
 // --precision, which would end the window early again.
 func (a advisor) longerBy(factor float64) note.Changes {
-	return a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds())))
+	return a.orAutomatic(a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds()))))
 }
 
-// steady returns the settings for a run that can reach a steady state. The advised warm-up is at least warmupAges
+// orAutomatic completes the advice to use certain lengths. They are estimated from a run that was too short, and are often
+// too short again. The stopping rule does better, so the advice is to let it choose any length that was fixed. If it has
+// reached its limits, the estimates become its minimums, which raises the limits.
+func (a advisor) orAutomatic(lengths note.Changes) (c note.Changes) {
+	switch p := a.plan; {
+	case !p.CanExtend || p.fixesLengths():
+		return lengths
+	case p.Duration > 0:
+		return a.withoutPrecision(c.Set("extend", "both").Omit("duration"))
+	case !p.ExtendsWarmup || !p.ExtendsRequests:
+		return a.withoutPrecision(c.Set("extend", "both"))
+	case lengths == c:
+		return c
+	default:
+		return lengths.Set("extend", "both")
+	}
+}
+
+// steady returns the settings for a run that can reach a steady state, with a warm-up of at least minWarmup.
+func (a advisor) steady(minWarmup time.Duration) note.Changes {
+	return a.orAutomatic(a.lengthsFor(minWarmup))
+}
+
+// lengthsFor estimates the lengths of such a run. The advised warm-up is at least warmupAges
 // times the mean age of the requests, and at least minWarmup. The advised window is at least
 // windowAges times the mean age.
-func (a advisor) steady(minWarmup time.Duration) note.Changes {
+func (a advisor) lengthsFor(minWarmup time.Duration) note.Changes {
 	if !a.plan.OpenLoop && a.warmup < a.plan.StartSpread {
 		minWarmup = max(minWarmup, 2*a.plan.StartSpread)
 	}
@@ -91,5 +114,5 @@ func (a advisor) precise(res *result.Result) note.Changes {
 // firstCommits advises a longer window for a run in which no request has ended. gap is the expected time
 // between the commits of a client without contention.
 func (a advisor) firstCommits(gap time.Duration) note.Changes {
-	return a.atLeast(0, float64(windowAges*max(gap, a.age, a.window/2).Seconds()))
+	return a.orAutomatic(a.atLeast(0, float64(windowAges*max(gap, a.age, a.window/2).Seconds())))
 }

@@ -58,6 +58,10 @@ func (f *Finished) Assess(r *result.Result) {
 	case r.Unsteady != "":
 		f.noteUnsteady(r, a)
 		f.noteBeforeStart(r, a)
+	case f.Plan.latencyDrifts(&f.Snapshot):
+		n := note.Unsteady.With(note.Args{Detail: "latency still drifts, so a queue is at or near its capacity", Changes: a.orAutomatic(note.Changes{})})
+		r.MarkUnsteady(n.Text)
+		r.AddNotes(n)
 	case r.Committed > 0 && r.WindowNS > 0 && longerHelps:
 		f.noteTooShort(r, a)
 		if !f.Snapshot.shortWarmup() { // otherwise the run already has a note with the same advice
@@ -90,10 +94,14 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 	case kindOf(r) == TooShort && len(r.NeverCommitted()) == 0 && !open:
 		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(r.OldestNS) + ")"
 		args.Changes = a.steady(0)
+	case kindOf(r) == TooShort && len(r.NeverCommitted()) == 0:
+		args.Changes = a.orAutomatic(note.Changes{})
 	case r.Unstable, len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case f.Snapshot.Window.Transient.Length > 0: // it is in the first half of the window, so this warm-up covers it
 		args.Changes = a.steady(a.warmup + a.window)
-	case !open:
+	case open:
+		args.Changes = a.orAutomatic(note.Changes{})
+	default:
 		args.Changes = a.steady(0)
 	}
 	n := note.Unsteady.With(args)
@@ -104,7 +112,7 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 // noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
 func (f *Finished) noteBeforeStart(r *result.Result, a advisor) {
 	if !f.Plan.OpenLoop && a.warmup < f.Plan.StartSpread {
-		r.AddNotes(note.WarmupBeforeStart.With(note.Args{Duration: a.warmup, Limit: f.Plan.StartSpread, Changes: a.steady(0)}))
+		r.AddNotes(note.WarmupBeforeStart.With(note.Args{Duration: a.warmup, Limit: f.Plan.StartSpread, Changes: a.lengthsFor(0)}))
 	}
 }
 

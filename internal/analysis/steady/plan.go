@@ -14,7 +14,7 @@ type Plan struct {
 	ExtendsWarmup, ExtendsRequests bool
 	Pooled                         bool // the window is sized for a mean over PooledSeeds or more seeds
 
-	// A run that is clearly in steady state needs only these lengths.
+	// These are the minimums of a run that may be shortened, and otherwise equal Warmup and Requests.
 	ShortestWarmup   time.Duration
 	ShortestRequests uint64
 
@@ -22,8 +22,13 @@ type Plan struct {
 	Precision                float64       // 0 unless the run ends once its throughput is known this precisely
 	StartSpread              time.Duration // the time in which the clients of a closed loop start
 
-	// A run may discount these signs of a collapse.
-	DiscountsLockWaits, DiscountsRestarts bool
+	Seed        uint64
+	CanExtend   bool // the run could be given automatic lengths
+	OrdersLocks bool // all locks of a transaction are requested at once and in a global order, so they cannot thrash
+	Drifts      bool // the workload drifts, and the warm-up is the default
+
+	// Former selects the rule of versions 0.3 to 0.8, which may discount two signs of a collapse.
+	Former, DiscountsLockWaits, DiscountsRestarts bool
 }
 
 // PooledSeeds is the number of seeds from which their windows together, rather than each one, must be long enough for a

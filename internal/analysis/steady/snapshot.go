@@ -48,7 +48,9 @@ type Window struct {
 type Series struct {
 	Commits    uint64
 	Throughput result.Interval
-	Transient  Transient
+	Transient  Transient // of the throughput
+	Latency    result.Interval
+	LatencyAge time.Duration // the AutocorrelationTime of the latency
 }
 
 // warmup returns the length of the warm-up. REQUIRES: it has ended.

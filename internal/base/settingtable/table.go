@@ -281,7 +281,11 @@ var Rows = []Row{
 		Values: labels{"single": "For a single run", "pooled": "For a mean over seeds"},
 	},
 	{
-		Name: "collapse-guard", Default: "auto", OmitDefault: true, Requires: all(ClosedLoop, AutomaticWindow, PooledOrOrdered),
+		Name: "stopping-rule", Default: "v2", OmitDefault: true, Requires: all(AutomaticOrOpen), Label: "Stopping rule",
+		Values: labels{"v2": "Since version 0.9", "v1": "Up to version 0.8"},
+	},
+	{
+		Name: "collapse-guard", Default: "auto", OmitDefault: true, Requires: all(ClosedLoop, AutomaticWindow, PooledOrOrdered, FormerStoppingRule),
 		Label:  "Test for a late collapse",
 		Values: labels{"auto": "Where needed", "always": "Always"},
 	},

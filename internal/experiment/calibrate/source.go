@@ -21,7 +21,7 @@ const (
 
 var (
 	// lengthSettings together decide when a run ends.
-	lengthSettings = []string{requestsName, "duration", "precision", "extend", "run-length", "collapse-guard"}
+	lengthSettings = []string{requestsName, "duration", "precision", "extend", "run-length", "stopping-rule", "collapse-guard"}
 	// outputSettings name files that a run writes.
 	outputSettings = []string{"history", "data-dir"}
 )

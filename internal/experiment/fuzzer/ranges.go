@@ -62,8 +62,8 @@ var settingRules = map[string]rule{
 	"subject-to":        excluded("bounds a search over several runs"),
 
 	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "shorten": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
-	"collapse-guard": endsEarly,
-	"check":          weakerCheck, "check-window": weakerCheck,
+	"stopping-rule": endsEarly, "collapse-guard": endsEarly,
+	"check": weakerCheck, "check-window": weakerCheck,
 	"starvation-after": reportOnly, "starvation-rule": reportOnly, "starvation-attempts": reportOnly,
 	"schema": needsFile, "ycsb-file": needsFile, "data-dir": needsFile, "history": needsFile,
 	"holds":      excluded("depends on the schema"),

@@ -48,7 +48,7 @@ var (
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth`)
 	// predictionOnly settings are reported as not applying to the measurement.
 	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders
-		rpc-timeout shorten run-length collapse-guard max-virtual-time check-window`))
+		rpc-timeout shorten run-length stopping-rule collapse-guard max-virtual-time check-window`))
 )
 
 // reasons say why the settings with these names are refused.

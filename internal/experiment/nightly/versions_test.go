@@ -83,6 +83,7 @@ func recordedBy07(t *testing.T) *fixture {
 	wantText(t, f.summary(nil), "Pilot runs lengthened 2 configurations")
 	asWritten := strings.NewReplacer(" --log-writes async", "", `"log-writes":"async",`, "", `"log-writes": "async",`, "",
 		" --collapse-guard always", "", `"collapse-guard":"always",`, "", `"collapse-guard": "always",`, "",
+		" --stopping-rule v1", "", `"stopping-rule":"v1",`, "", `"stopping-rule": "v1",`, "",
 		" --starvation-rule late", "", `"starvation-rule":"late",`, "", `"starvation-rule": "late",`, "", `"`+sim.Version+`"`, `"0.7.0"`)
 	for name, text := range f.recorded() {
 		writeFile(t, filepath.Join(f.dir, name), asWritten.Replace(text))
@@ -92,7 +93,7 @@ func recordedBy07(t *testing.T) *fixture {
 }
 
 func TestNewDefaultIsNoRegression(t *testing.T) {
-	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async collapse-guard=always starvation-rule=late. To adopt those of " + sim.Version
+	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async collapse-guard=always starvation-rule=late stopping-rule=v1. To adopt those of " + sim.Version
 	for version, step := range map[string]string{"": "run the job once with --defaults", "version: 0.7.0\n": "set version to"} {
 		f := recordedBy07(t)
 		unversioned := f.spec

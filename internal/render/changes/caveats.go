@@ -42,7 +42,9 @@ func (v View) CaveatSentences(caveats caveat.List) (all []string) {
 	for _, same := range caveats.ByKind() {
 		var advice []string
 		for _, change := range same[0].Advice.List() {
-			if change.Value != "" {
+			if change.Value == "" {
+				advice = append(advice, "no "+change.Setting)
+			} else {
 				advice = append(advice, v.Suggest.Setting(change.Setting, change.Value))
 			}
 		}

@@ -34,3 +34,14 @@ func FindTransient(values []float64, batch time.Duration) Transient {
 	before, _ := stats.MeanAndSquares(values[:cut])
 	return Transient{time.Duration(cut) * batch, before, rest.Mean}
 }
+
+// AutocorrelationTime returns for how long a series of batches stays on one side of its mean, given their deviations from
+// it. For a lag-1 autocorrelation of r, that is r/(1−r) batches. It returns 0 if the series varies by less than
+// latencyPrecision. A queue at capacity is a random walk, for which this time grows with the run.
+func AutocorrelationTime(deviations []float64, mean float64, batch time.Duration) time.Duration {
+	n, r := float64(len(deviations)), stats.Autocorrelation(deviations)
+	if _, squares := stats.MeanAndSquares(deviations); r <= 0 || math.Sqrt(squares/n) <= latencyPrecision*mean {
+		return 0
+	}
+	return time.Duration(r / max(1-r, 1/n) * float64(batch))
+}
