@@ -20,6 +20,9 @@ var longRuns = stage{"301..303", 200_000}
 func checkLimit(d drawer) []string {
 	base := d.system()
 	start := d.one("rate=100", "rate=100", "clients=4")
+	if slices.Contains(base, "think=2ms") { // An open loop has no think time.
+		start = "clients=4"
+	}
 	// The bound is a multiple of the latency at a light load, so that every system has a limit.
 	name, known := d.one("p99", "p99", "mean"), reports.KnownMetrics()
 	latency := known.MustParse(name)
