@@ -5,8 +5,8 @@
 //	go run ./scripts/tunecheck limits SEED   the load of --until against long runs
 //	go run ./scripts/tunecheck null          false claims of tune where no setting has an effect
 //
-// The first three draw ten configurations from SEED, and print the CSV file of the same name. Each takes about ten CPU
-// minutes. After a change to a search, use a new seed.
+// The first three draw ten configurations from SEED, and print the CSV file of the same name. Each takes five to ten
+// CPU minutes. After a change to a search, use a new seed.
 //
 // The null check tunes the retry settings of a read-only workload, once with common seeds and twice with
 // unrelated seeds for each configuration, so that the winner is always a lucky one. The last searches plan the

@@ -12,8 +12,13 @@ import (
 
 const peakHeader = "command,lower_bound,peak_clients,peak_throughput,grid_clients,grid_throughput,difference_percent,headroom_percent"
 
-// checkPeak compares --clients peak with a grid of 0.5 to 8 times the chosen load, in steps of √2. The grid ends early
-// once throughput has fallen by 15%.
+// mostClients bounds the cost of a grid. Higher loads are tried only up to twice the chosen one.
+const mostClients = 1024
+
+var peakScreening = stage{"101", 20_000}
+
+// checkPeak compares --clients peak with a grid of 0.5 to 8 times the chosen load. The grid ends early once throughput
+// has fallen by 15%.
 func checkPeak(d drawer) []string {
 	base := d.system()
 	asked := append(slices.Clone(base), "clients=peak")
@@ -22,19 +27,21 @@ func checkPeak(d drawer) []string {
 	peak := search.Outcome()
 
 	at := func(clients int) []string { return []string{"clients=" + strconv.Itoa(clients)} }
-	var grid []point
-	highest := 0.0
-	for step := -2; step <= 6; step++ {
-		clients := int(math.Ceil(float64(peak.Clients) * math.Pow(2, float64(step)/2)))
-		// A window with few requests for each client overstates the throughput.
-		long := stage{screening.seeds, max(selection.requests, 40*clients)}
-		p := point{at(clients), long.throughput(slices.Concat(base, at(clients)))}
-		grid, highest = append(grid, p), max(highest, p.throughput)
-		if p.throughput < 0.85*highest {
+	var best point
+	for _, factor := range []float64{0.5, 0.7, 1, 1.4, 2, 4, 8} {
+		clients := int(math.Ceil(factor * float64(peak.Clients)))
+		if factor > 2 && clients > mostClients {
 			break
 		}
+		p := point{at(clients), peakScreening.throughput(slices.Concat(base, at(clients)))}
+		if p.throughput < 0.85*best.throughput {
+			break
+		}
+		if p.throughput > best.throughput {
+			best = p
+		}
 	}
-	best := bestOf(base, grid)
+	best.throughput = judgement.throughput(slices.Concat(base, best.settings))
 	throughput, percent := difference(base, at(peak.Clients), best)
 	lowerBound, headroom := peak.Shape == result.PeakKnee, ""
 	if lowerBound {
