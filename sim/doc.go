@@ -17,8 +17,8 @@
 // (faults.start), the watchdog (progressMonitor.start) and the clients.
 //
 // Warm-up and measurement. The warm-up ends in runLength.check, which resets all statistics. The measurement
-// window normally closes when runLength finds that enough requests have ended. It also closes when a fixed duration
-// has passed, or when the progressMonitor finds a stall. In each case, driver.end records the reason.
+// window normally closes when the stopping rule of package steady finds that it is long enough. It also closes when a
+// fixed duration has passed, or when the progressMonitor finds a stall. In each case, driver.end records the reason.
 //
 // Diagnosis. The method finish calls measure to create the result from the window's statistics. The method observe
 // collects the other facts about the run in one plain value, from which package diagnosis derives the notes and advice.
@@ -47,21 +47,6 @@
 //     outside it.
 //   - hashicorp/raft reports to the global sink of go-metrics. A program that installs its own global sink
 //     also receives the metrics of the simulated replicas.
-//
-// # Run length
-//
-// docs/concepts/statistics.md describes how the warm-up and the window are extended automatically, and length.go implements
-// the rules. The warm-up is limited to a number of requests; if --requests is given, the limit is twice its value.
-// The warm-up also ends after 1.5 million operations (including those of aborted attempts), after a third of
-// --duration, or after a tenth of --max-virtual-time. The window ends at the latest after 3 million operations, or
-// after half of --max-virtual-time.
-//
-// Contention raises the minimum length of the window. The percentages are shares of total latency:
-//
-//	Minimum window   Condition
-//	 6,000 requests  conflicts (lock waits and retries) take over 3%
-//	20,000 requests  retries take over 3%, and conflicts take under 30%
-//	30,000 requests  queueing in an open loop takes over 3%, or a request needs 100 attempts
 //
 // # Livelocks and stalls
 //

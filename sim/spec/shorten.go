@@ -8,7 +8,7 @@ import (
 )
 
 // The default lengths of a run with many clients allow for a throughput that decays for seconds. The setting shorten
-// lets a run without such a decay use less. The rules that recognize such a run are in package steady.
+// lets the stopping rule of package steady decide whether it needs them.
 const (
 	shortenName = "shorten"
 	// shortRequestsPerClient is the minimum window of a shortened run. With fewer requests, the test for a growing

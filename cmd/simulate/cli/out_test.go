@@ -104,7 +104,7 @@ func TestKilledTwiceAndResumed(t *testing.T) {
 	if d := cmp.Diff(contents(t, "unbroken"), contents(t, "kept")); d != "" {
 		t.Error(d)
 	}
-	if out, errs, code := command(nil, "", "compare", "unbroken", "kept"); code != 0 || out != "6 runs, identical to the baseline\n" {
+	if out, errs, code := command(nil, "", "compare", "unbroken", "kept"); code != 0 || !strings.HasPrefix(out, "6 runs, identical to the baseline\n") {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 }

@@ -14,7 +14,7 @@ import (
 var (
 	// printedCommand matches a command that ends its line, after a colon, a label or an indent.
 	printedCommand = regexp.MustCompile(`(?m)(?:: |^ +)simulate ([a-z]+(?: .*)?)$`)
-	printedFlag    = regexp.MustCompile(`--([a-z][a-z-]*)(?: (FILE|json|none --fault \S+|none|worst|buffered|oracle|'[^']*'|\d[\w.%]*[\w%]|\d))?`)
+	printedFlag    = regexp.MustCompile(`--([a-z][a-z-]*)(?: (FILE|json|none --fault \S+|none|worst|both|buffered|oracle|'[^']*'|\d[\w.%]*[\w%]|\d))?`)
 	htmlCommand    = regexp.MustCompile(`>(simulate [^<]*--[^<]*)<`)
 )
 
@@ -125,7 +125,7 @@ func TestSuggestionsWork(t *testing.T) {
 		}
 	}
 	t.Logf("tried %d suggestions", len(tried))
-	for _, want := range []string{"Trace: --follow worst", "  trace: simulate run", "simulate sensitivity", "add or replace its flag in", "sweep/spec.yaml --requests ", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {
+	for _, want := range []string{"Trace: --follow worst", "  trace: simulate run", "simulate sensitivity", "add or replace its flag in", "sweep/spec.yaml --extend both", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {
 		if !strings.Contains(printed, want) {
 			t.Errorf("no command has printed %q", want)
 		}

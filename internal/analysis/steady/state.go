@@ -84,9 +84,12 @@ func (s State) Stuck() bool {
 	return s.Kind == Unstable || s.Kind == TooShort && servedOthers(s.Evidence)
 }
 
+// NoteKinds are the kinds of the notes that give the reason for the state of a run.
+var NoteKinds = []note.Kind{note.Unsteady, note.WarmupTooShort, note.WindowTooShort}
+
 func remedyOf(runs []*result.Result) note.Changes {
 	for _, r := range runs {
-		if n, found := noteOf(r, note.Unsteady, note.WarmupTooShort, note.WindowTooShort); found && n.Args.Changes != (note.Changes{}) {
+		if n, found := noteOf(r, NoteKinds...); found && n.Args.Changes != (note.Changes{}) {
 			return n.Args.Changes
 		}
 	}

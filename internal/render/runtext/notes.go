@@ -82,24 +82,33 @@ func (w *Writer) DecisiveNotes() []result.Note {
 
 // Notes returns all notes. Those that invalidate the measurements come first.
 func (w *Writer) Notes() []result.Note {
-	serious, others := w.runNotes()
+	serious, others := w.runNotes(nil)
 	return slices.Concat(serious, w.DecisiveNotes(), others)
 }
 
 // Caveats returns the notes on features that the workload accepts but does not model. A summary shows them all.
 func (w *Writer) Caveats() []string {
-	_, others := w.runNotes()
+	_, others := w.runNotes(nil)
 	return note.Texts(slices.DeleteFunc(others, func(n result.Note) bool { return n.Category != note.Caveat }))
 }
 
-// OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones.
+// OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones. A summary shows the
+// state of a set of seeds, so they do not include the doubts about one run of a set that is steady.
 func (w *Writer) OptionalNotes() []result.Note {
-	return slices.DeleteFunc(slices.Concat(w.runNotes()), func(n result.Note) bool { return n.Category == note.Caveat })
+	outvoted := map[*result.Result]bool{}
+	for _, g := range w.SeedGroups() {
+		if runs := g.Results(); steady.Of(runs...).Kind == steady.Steady {
+			for _, r := range runs {
+				outvoted[r] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Concat(w.runNotes(outvoted)), func(n result.Note) bool { return n.Category == note.Caveat })
 }
 
 // runNotes returns the notes for which isDecisive is false, each once. serious holds those that invalidate the
-// measurements. A note about a single run begins with the run's name.
-func (w *Writer) runNotes() (serious, others []result.Note) {
+// measurements. A note about a single run begins with the run's name. Those on the state of the outvoted runs are left out.
+func (w *Writer) runNotes(outvoted map[*result.Result]bool) (serious, others []result.Note) {
 	seen := map[string]bool{}
 	add := func(list *[]result.Note, n result.Note) {
 		if !seen[n.Text] {
@@ -128,6 +137,9 @@ func (w *Writer) runNotes() (serious, others []result.Note) {
 			serious = append(serious, remark(w.Wording.Sprintf("%s: %v", w.Name(r), n)))
 		}
 		for _, n := range slices.DeleteFunc(w.notesOf(r), isDecisive) {
+			if outvoted[r] && slices.Contains(steady.NoteKinds, n.Kind) {
+				continue
+			}
 			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
 				n.Text = w.Name(r) + ": " + n.Text
 			}

@@ -1,0 +1,57 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/note"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/testutil/suite"
+	"interleave/reports"
+)
+
+// Every output must give runs the state that package steady gives them, and no worse one.
+func TestStatesReachEveryOutput(t *testing.T) {
+	states := []caveat.Kind{caveat.ShortWindow, caveat.Unsteady, caveat.TooShort, caveat.Unstable}
+	outputs := append(caveatOutputs(), caveatOutput{name: "load curves", render: written("run --clients 4,8,16 --charts load-curve --figures", "captions*.txt")})
+	for i, o := range outputs {
+		t.Run(o.name, func(t *testing.T) {
+			for k, state := range states {
+				if !suite.Samples(t, len(states), i, k) {
+					continue
+				}
+				example := caveatExamples[state]
+				text, control := o.render(t, example), o.render(t, example.flawless())
+				adds := func(mark string) bool {
+					return strings.Count(strings.ToLower(oneLine(text)), mark) > strings.Count(strings.ToLower(oneLine(control)), mark)
+				}
+				if !adds(cmp.Or(o.own[state], caveattext.Mark(state))) {
+					t.Errorf("the state %s is missing from:\n%.2500s", state, text)
+				}
+				// The metric unstable of CSV is the stored flag, which also covers a run that is too short.
+				if state != caveat.Unstable && !strings.Contains(o.name, "csv") && adds(caveattext.Mark(caveat.Unstable)) {
+					t.Errorf("the state %s is called unstable in:\n%.2500s", state, text)
+				}
+			}
+		})
+	}
+}
+
+// The summary must not ask for longer runs because of one seed among five. --details still has its note.
+func TestSummaryHasTheStateOfAllSeeds(t *testing.T) {
+	for shortSeeds, advised := range map[int]bool{2: false, 3: true} {
+		e := caveatExample{flaw: func(r *reports.Result) {
+			if int(r.Settings().Seed) <= shortSeeds {
+				r.AddNotes(note.WarmupTooShort.With(note.Args{Changes: note.Changes{}.Set("extend", "both")}))
+			}
+		}}
+		summary, _ := e.run("run --seed 1..5")
+		details, _ := e.run("run --seed 1..5 --details")
+		if got := fmt.Sprint(strings.Contains(oneLine(summary), "--extend both"), strings.Contains(oneLine(details), "--extend both")); got != fmt.Sprint(advised, true) {
+			t.Errorf("with %d short seeds:\n%s\n%s", shortSeeds, summary, details)
+		}
+	}
+}
