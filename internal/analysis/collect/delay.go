@@ -36,8 +36,11 @@ func (c *Collector) judge(s *slowRequest) delay {
 // judgeEnded judges a request that has ended, and records its place in the order of completions.
 func (c *Collector) judgeEnded(s *slowRequest, givenUp bool) delay {
 	d := c.judge(s)
-	if d == late && !givenUp && 2*s.restarting > s.age && c.order.isOldest(s.arrival) {
-		c.order.oldestPrevailed++
+	if d == late && !givenUp && c.order.isOldest(s.arrival) {
+		c.order.oldestLate++
+		if 2*s.restarting > s.age {
+			c.order.oldestPrevailed++
+		}
 	}
 	if givenUp || d == late && c.order.passedOver(c.waitOf(s)) {
 		d = starved

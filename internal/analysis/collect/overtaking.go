@@ -33,9 +33,9 @@ type overtaking struct {
 	open     uint64
 	began    event.Time // the first arrival
 
-	// These count the requests that completed as the oldest open one, after restarts had made them late, and all aborts of the
-	// oldest open request.
-	oldestPrevailed, oldestAborted uint64
+	// These count the late requests that completed as the oldest open one, those of them that restarts had made late, and all
+	// aborts of the oldest open request.
+	oldestLate, oldestPrevailed, oldestAborted uint64
 
 	// The completions up to the end of the latest outage do not count against the requests that it may have held up.
 	outageEnd event.Time
@@ -109,10 +109,11 @@ func (o *overtaking) passedOver(w wait) bool {
 
 // agePrevails reports whether requests that have restarted many times succeed once they are the oldest, and the oldest is
 // hardly ever aborted. That is the property by which wound-wait and wait-die are proved free of starvation. Where age
-// gives no precedence, the oldest request is aborted about as often as it succeeds, or more.
+// gives no precedence, the oldest request is aborted about as often as it succeeds, or more. Such requests must
+// also be common among the late ones. Otherwise one of them would change the judgement of a long run, but not of a short one.
 func (o *overtaking) agePrevails() bool {
-	const successesPerAbort = 5
-	return o.oldestPrevailed > successesPerAbort*o.oldestAborted
+	const successesPerAbort, latePerSuccess = 5, 10
+	return o.oldestPrevailed > successesPerAbort*o.oldestAborted && latePerSuccess*o.oldestPrevailed >= o.oldestLate
 }
 
 // isOldest reports whether no open request has arrived before an open one.

@@ -209,6 +209,25 @@ func TestBackoffIsNotStarvationIfAgePrevails(t *testing.T) {
 	}
 }
 
+// As above, but only one request owes its delay to restarts. A rare restart does not excuse the waits of the others.
+func TestRareRestartDoesNotMakeAgePrevail(t *testing.T) {
+	for waited, want := range map[int]uint64{9: 8 + 2, 10: 9 + 3} { // one in ten is common enough, but only until the next
+		q := newQueue(1)
+		q.arrive(0, 1)
+		for i := range waited + 3 {
+			q.arrive(0, 1)
+			q.pass(11, 5*tick)
+			if i == waited {
+				q.waiting[0].Restarting = 60 * tick
+			}
+			q.end(0, 0, client.EndCommitted)
+		}
+		if r := q.finish(); r.StarvedCount != want {
+			t.Errorf("after %d waits: %d starved, want %d", waited, r.StarvedCount, want)
+		}
+	}
+}
+
 func TestUnfinishedRequests(t *testing.T) {
 	for _, c := range []struct {
 		name     string
