@@ -43,6 +43,8 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 			target = words(t, "run --spec small.yaml")
 		case strings.HasSuffix(text[:at[0]], "simulate run with "):
 			target = words(t, "run --spec small.yaml")
+		case strings.HasSuffix(text[:at[0]], "simulate tune with "):
+			target = words(t, "tune --spec small.yaml --protocol 2pl --vary backoff --budget 40")
 		case strings.HasSuffix(text[:at[0]], "simulate tune with a larger "):
 			target = []string{"tune"}
 		case (printing.Flags().Lookup(name) == nil || isSettingName(name)) && rerun != nil:

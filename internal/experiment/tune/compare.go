@@ -87,7 +87,7 @@ func (s *tuning) unproven(objective metric.Metric) (p racing.Point) {
 	for _, e := range s.outcome.Explored {
 		collapsed := s.growing[fmt.Sprint(e.Point)].Kind == steady.Unstable
 		better := float64(objective.Better)*(e.Means[0]-best) > 0 && !rank.Negligible(objective.Unit, e.Means[0], best)
-		if e.Rejected == unstable && !collapsed && better && s.outcome.Winner.Rejected == "" {
+		if backlogGrows(e.Rejected) && !collapsed && better && s.outcome.Winner.Rejected == "" {
 			p, best = e.Point, e.Means[0]
 		}
 	}

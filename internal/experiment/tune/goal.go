@@ -123,8 +123,10 @@ func (g *goal) boundsStarvation(r *reports.Result) bool {
 	})
 }
 
-// unstable is the reason for rejecting a run whose backlog grows.
-const unstable = "unstable"
+// These are the reasons for rejecting a run whose backlog grows. Up to version 0.8, both were called unstable.
+const unstable, tooShort = "unstable", "too short"
+
+func backlogGrows(reason string) bool { return reason == unstable || reason == tooShort }
 
 // sample judges one run. If transient is set, the run need not be in steady state.
 func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
@@ -151,7 +153,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Suspect, s.Short = "overloaded", false
 	case transient:
 	case state.Kind == steady.TooShort:
-		s.Suspect = unstable
+		s.Suspect = tooShort
 	case state.Kind == steady.Unsteady:
 		s.Suspect = "not in steady state"
 	}

@@ -83,7 +83,7 @@ func (s *tuning) report(g *goal, alpha float64) tunereport.Best {
 
 func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configuration {
 	c := tunereport.Configuration{Settings: s.changes(m.Point), Command: s.command(m.Point), Rejected: m.Rejected}
-	c.TooShort = m.Rejected == unstable && s.variant(m.Point, g.metrics[0]).State().Kind != steady.Unstable
+	c.TooShort = backlogGrows(m.Rejected) && s.variant(m.Point, g.metrics[0]).State().Kind != steady.Unstable
 	if m.Rejected != "" {
 		return c // its averages are not sustainable, or leave requests out
 	}

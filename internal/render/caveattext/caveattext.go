@@ -44,12 +44,17 @@ var marks = map[caveat.Kind]string{
 
 // Sentences returns one sentence for each kind among the caveats. It describes the most serious case, and names the other
 // sides. Names are in backquotes.
-func Sentences(caveats caveat.List, wording message.Renderer) (all []string) {
+func Sentences(caveats caveat.List, wording message.Renderer) []string {
+	return SentencesAdvising("use", caveats, wording)
+}
+
+// SentencesAdvising is like Sentences, with the words that precede the flags of any advice.
+func SentencesAdvising(verb string, caveats caveat.List, wording message.Renderer) (all []string) {
 	for _, same := range caveats.ByKind() {
 		c := printable(same[0])
 		text := prose.Capitalized(Mark(c.Kind)) + ": " + describe(c, wording)
 		if c.Advice != (note.Changes{}) {
-			text += "; " + input.Printable(wording.Render(c.Advice.Advise("use")))
+			text += "; " + input.Printable(wording.Render(c.Advice.Advise(verb)))
 		}
 		all = append(all, text+"."+others(same))
 	}

@@ -92,8 +92,12 @@ func Caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Ren
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
 		all = all.Without(caveat.TooShort)
 	}
-	return caveattext.Sentences(all.Only(caveat.ClientLimit), wording), caveattext.Sentences(all.Without(caveat.ClientLimit), wording)
+	sentences := func(caveats caveat.List) []string { return caveattext.SentencesAdvising(repeatWith, caveats, wording) }
+	return sentences(all.Only(caveat.ClientLimit)), sentences(all.Without(caveat.ClientLimit))
 }
+
+// repeatWith introduces advice. It names the command, because simulate report prints the advice too.
+const repeatWith = "repeat simulate tune with"
 
 func indent(text string) string {
 	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
@@ -241,7 +245,7 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	lengthen := message.Sprintf("raise %v", message.Setting("requests"))
 	if b.Advice != (note.Changes{}) {
-		lengthen = b.Advice.Advise("use")
+		lengthen = b.Advice.Advise(repeatWith)
 	}
 	switch {
 	case b.Tuned.TooShort:
