@@ -46,23 +46,22 @@ var (
 
 func caveatOutputs() []caveatOutput {
 	const sweep, tune, sensitivity = "--ops 1..6", "--vary backoff --budget 40", "--vary fsync"
-	const noted, concluded = "too short for reliable", "does not sustain the load"
-	bars := ownMarks{caveat.ShortWindow: noted}
-	tables := ownMarks{caveat.ShortWindow: "too short", caveat.Unstable: concluded}
+	const concluded = "does not sustain the load"
+	tables := ownMarks{caveat.Unstable: concluded}
 	rejected := ownMarks{caveat.Undefined: "rejected"}
 	findings := ownMarks{caveat.NoPeak: "no load meets", caveat.HiddenGroup: "throughput of zone:far"}
 	all := []caveatOutput{
-		{"run --format answer", printed("run"), bars, nil},
+		{"run --format answer", printed("run"), nil, nil},
 		{"run, as a table", printed("run " + sweep), tables, nil},
 		{"run, as a grid", printed("run --keys 100..800:100 " + sweep), tables, nil},
 		{"run, as counts", printed("run --keys 100,200,300 --cpus 1..3 --ops 1..3"), tables, nil},
 		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
-		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), bars, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit})},
-		{"run --format table", printed("run --details"), ownMarks{caveat.ShortWindow: noted, caveat.Unsteady: "throughput declines"}, nil},
+		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), nil, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit})},
+		{"run --format table", printed("run --details"), nil, nil},
 		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed)},
 		{"run --html", written("run --html", ""), ownMarks{caveat.Unstable: concluded}, nil},
 		{"run --figures", written("run --figures", "captions*.txt"), nil, nil},
-		{"measure", measuredAndPredicted, bars, slices.Concat(ofPeaks, ofTotalsAndClasses)},
+		{"measure", measuredAndPredicted, nil, slices.Concat(ofPeaks, ofTotalsAndClasses)},
 		{"tune", printed("tune " + tune), rejected, slices.Concat(ofPeaks, ofOneSeed)},
 		{"tune --html", written("tune "+tune+" --html", ""), rejected, slices.Concat(ofPeaks, ofOneSeed)},
 		{"tune --figures", written("tune "+tune+" --figures", "captions*.txt"), nil, slices.Concat(ofPeaks, ofOneSeed)},

@@ -55,13 +55,13 @@ func (f *Finished) Assess(r *result.Result) {
 		r.MarkUnsteady(f.FallingBehind)
 		r.Unstable = true
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
-	case r.Unsteady != "":
-		f.noteUnsteady(r, a)
-		f.noteBeforeStart(r, a)
-	case f.Plan.latencyDrifts(&f.Snapshot):
+	case f.Plan.latencyDrifts(&f.Snapshot) && !r.Unstable && longerHelps:
 		n := note.Unsteady.With(note.Args{Detail: "latency still drifts, so a queue is at or near its capacity", Changes: a.orAutomatic(note.Changes{})})
 		r.MarkUnsteady(n.Text)
 		r.AddNotes(n)
+	case r.Unsteady != "":
+		f.noteUnsteady(r, a)
+		f.noteBeforeStart(r, a)
 	case r.Committed > 0 && r.WindowNS > 0 && longerHelps:
 		f.noteTooShort(r, a)
 		if !f.Snapshot.shortWarmup() { // otherwise the run already has a note with the same advice

@@ -57,7 +57,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.Unsteady:
 		return "the values of " + side + " depend on the length of the run"
 	case caveat.ShortWindow:
-		return "the runs of " + side + " are too short, so their bias may exceed the confidence interval"
+		return "the runs of " + side + " are so brief that their bias may exceed the confidence interval"
 	case caveat.LowerBound:
 		if c.Value == 0 {
 			return "the throughput of " + side + " still rises at " + clients + ", where the search ends"

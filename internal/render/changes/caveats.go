@@ -40,10 +40,10 @@ func (v View) laterCaveats() caveat.List { return v.Caveats().Without(caveat.Cli
 // compares takes no settings, so advice says where to change them.
 func (v View) CaveatSentences(caveats caveat.List) (all []string) {
 	for _, same := range caveats.ByKind() {
-		var advice []string
+		var advice, omitted []string
 		for _, change := range same[0].Advice.List() {
 			if change.Value == "" {
-				advice = append(advice, "no "+change.Setting)
+				omitted = append(omitted, change.Setting)
 			} else {
 				advice = append(advice, v.Suggest.Setting(change.Setting, change.Value))
 			}
@@ -52,6 +52,9 @@ func (v View) CaveatSentences(caveats caveat.List) (all []string) {
 		text := strings.ReplaceAll(caveattext.Sentences(same, v.Wording)[0], "`", "")
 		if advice != nil {
 			text += " Use " + input.Printable(prose.JoinAnd(advice)) + "."
+		}
+		if omitted != nil {
+			text += " Also remove the setting " + input.Printable(prose.JoinAnd(omitted)) + "."
 		}
 		all = append(all, text)
 	}

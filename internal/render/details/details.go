@@ -37,7 +37,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	all := rank.Arrange(by, results)
 	ranked := all.Applicable()
 	// The notes and the failures of each run say more than these kinds do.
-	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async, caveat.Unsteady, caveat.ShortWindow)
+	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async)
 	_, err := io.WriteString(w, prose.Sections(
 		heading, t.Sentences(caveattext.Sentences(caveats, t.Wording)), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
 		t.Sentences(ranktext.BestValues(ranked.Optima())), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),

@@ -156,11 +156,15 @@ func (s *screen) caveatLines(notes bool, level detail) string {
 	rest := s.caveats.Without(caveat.ClientLimit, caveat.Failed, caveat.Async)
 	if all := s.runs.OptionalNotes(); notes && len(all) > 0 {
 		rest = rest.Without(caveat.Unsteady) // see firstNote
-		if level < briefAll && (all[0].Kind == note.WarmupTooShort || all[0].Kind == note.WindowTooShort) {
+		if level < briefAll && isShortWindow(all[0]) {
 			rest = rest.Without(caveat.ShortWindow)
 		}
 	}
 	return s.Sentences(caveattext.Sentences(rest, s.Wording))
+}
+
+func isShortWindow(n result.Note) bool {
+	return n.Kind == note.WarmupTooShort || n.Kind == note.WindowTooShort
 }
 
 // skippedChecks qualifies the heading, which says that the checks passed.
@@ -217,6 +221,9 @@ func (s *screen) decisiveNotes() (shown []result.Note) {
 func (s *screen) firstNote(all []result.Note, brief bool) string {
 	const unsteady = prose.UnsteadyMark + " not in steady state"
 	lead, text := "note: ", all[0].Text
+	if isShortWindow(all[0]) {
+		lead = caveattext.Mark(caveat.ShortWindow) + ": "
+	}
 	switch {
 	case brief:
 		lead, text = "", units.Quantity(uint64(len(all)), "note", "notes")+" on these results: see --details"
