@@ -15,11 +15,13 @@ type search struct {
 	all             []*candidate // in order of creation
 	byKey           map[string]*candidate
 	base            *candidate       // the default
+	runnerUp        *candidate       // of the latest climb; it may be nil
 	references      []*candidate     // by constraint; nil for Absolute, and for OfBest before its search
 	seeds           [Fresh + 1]int   // used so far, by stage
 	lengths         map[Seed]float64 // of the trials of each used seed
 	screeningLength float64          // of the next race
-	spent           int              // trials, without the longer repeats of the confirmation
+	spent           int              // trials, without the repeats of the confirmation
+	repeats         int              // trials of those repeats
 	appeals         int
 	err             error // once set, nothing more is evaluated
 }

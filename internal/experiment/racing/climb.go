@@ -11,6 +11,8 @@ const (
 	indifference = 0.02
 	// decisive is the number of standard errors by which a challenger must fall short of such a gain to drop out.
 	decisive = 2
+	// clearLead is the relative gain with which a challenger takes the lead on a single seed.
+	clearLead = 0.06
 	// otherChoiceDeficit is the deficit with which an untried value of an unordered setting waits for its turn. Such
 	// values are many and most are worse, so they come after the close rivals.
 	otherChoiceDeficit = 0.08
@@ -54,6 +56,7 @@ func (s *search) climbFrom(g goal, field, anchors []*candidate, screened []Seed,
 		c.review()
 	}
 	seeds := c.seedsOf(c.leader)
+	s.runnerUp = c.runnerUp()
 	final := slices.DeleteFunc(slices.Clone(seeds), func(seed Seed) bool { return seed.Stage != Final })
 	if len(final) > 1 {
 		return c.leader, s.planLength(g, distinct(append([]*candidate{c.leader}, c.field...)), final)
@@ -175,5 +178,23 @@ func (c *climb) review() {
 		seeds = seeds[:1]
 	}
 	level := slices.DeleteFunc(slices.Clone(c.field), func(one *candidate) bool { return len(c.seedsOf(one)) < len(seeds) })
-	c.crown(c.rank(distinct(append([]*candidate{c.leader}, level...)), c.goal, seeds, 1)[0])
+	best := c.rank(distinct(append([]*candidate{c.leader}, level...)), c.goal, seeds, 1)[0]
+	// Among many equals, one is always lucky on the first seed. Following it would spend the budget on its neighbours.
+	if len(seeds) > 1 || c.rejected(c.leader) || c.deficit(best) < indifference-clearLead {
+		c.crown(best)
+	}
+}
+
+// runnerUp returns the best challenger on the first seed whose trials were all long enough, or nil. It is the least
+// likely to share a flaw of the leader that only longer trials reveal.
+func (c *climb) runnerUp() *candidate {
+	sound := slices.DeleteFunc(slices.Clone(c.field), func(one *candidate) bool {
+		seeds := c.seedsOf(one)
+		short := slices.ContainsFunc(seeds, func(seed Seed) bool { return one.samples[seed].Short })
+		return one == c.leader || len(seeds) == 0 || short || c.rejected(one)
+	})
+	if len(sound) == 0 {
+		return nil
+	}
+	return c.rank(sound, c.goal, c.order[:1], 0)[0]
 }

@@ -65,7 +65,9 @@ func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	if !s.evaluateBatch(append(fresh, soak...), s.Budget) {
 		return nil // Run reserved the budget, so this is an error of the evaluator
 	}
-	repeats := s.lengthen(measured, seeds)
+	planned := s.lengths[seeds[0]]
+	s.lengthen(measured, seeds)
+	winner = s.replace(winner, seeds, planned)
 	o.Length = s.lengths[seeds[0]]
 	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)
 	worse := s.Sign*(o.Winner.Means[0]-o.Default.Means[0]) < 0
@@ -80,7 +82,7 @@ func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	if o.Winner.Rejected == "" {
 		o.Effects = s.ablate(winner, seeds)
 	}
-	o.Trials = s.spent + repeats
+	o.Trials = s.spent + s.repeats
 	return o
 }
 

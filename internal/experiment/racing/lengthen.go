@@ -1,6 +1,7 @@
 package racing
 
 import (
+	"maps"
 	"math"
 	"slices"
 )
@@ -89,27 +90,49 @@ func (s *search) longer(length float64) float64 {
 }
 
 // lengthen repeats the trials of the candidates on the fresh seeds with ever greater lengths, until they are long
-// enough for all candidates or have reached the limit. It returns the number of repeated trials. The decision ignores
-// the values of the samples, so their intervals need no correction for optional stopping.
-func (s *search) lengthen(candidates []*candidate, seeds []Seed) (repeats int) {
-	candidates = distinct(candidates)
+// enough for all candidates or have reached the limit. The decision ignores the values of the samples, so their
+// intervals need no correction for optional stopping.
+func (s *search) lengthen(candidates []*candidate, seeds []Seed) {
 	tooShort := func(c *candidate) bool { return s.TooShort(c.point, len(seeds)) }
 	for {
 		length := s.longer(s.lengths[seeds[0]])
-		if length == s.lengths[seeds[0]] || !slices.ContainsFunc(candidates, tooShort) {
-			return repeats
+		if length == s.lengths[seeds[0]] || !slices.ContainsFunc(distinct(candidates), tooShort) || !s.repeat(candidates, seeds, length) {
+			return
 		}
-		var trials []Trial
-		for _, c := range candidates {
-			for _, seed := range seeds {
-				s.lengths[seed] = length
-				trials = append(trials, Trial{c.point, seed, length})
-			}
-		}
-		if !s.evaluateBatch(trials, math.MaxInt) {
-			return repeats
-		}
-		s.spent -= len(trials)
-		repeats += len(trials)
 	}
+}
+
+// repeat evaluates the candidates anew on the seeds, together with further trials. None counts against the budget.
+func (s *search) repeat(candidates []*candidate, seeds []Seed, length float64, trials ...Trial) bool {
+	for _, c := range distinct(candidates) {
+		for _, seed := range seeds {
+			s.lengths[seed] = length
+			trials = append(trials, Trial{c.point, seed, length})
+		}
+	}
+	if !s.evaluateBatch(trials, math.MaxInt) {
+		return false
+	}
+	s.spent -= len(trials)
+	s.repeats += len(trials)
+	return true
+}
+
+// replace returns the runner-up if the confirmation has rejected the winner, and otherwise the winner. It then starts
+// the confirmation again, at the given length.
+func (s *search) replace(winner *candidate, seeds []Seed, length float64) *candidate {
+	next := s.runnerUp
+	if s.Lengths.Limit == 0 || next == nil || next == winner || next == s.base || s.measured(winner, seeds).Rejected == "" {
+		return winner
+	}
+	candidates := append([]*candidate{s.base, next}, s.references...)
+	if !s.repeat(candidates, seeds, length, s.missing([]*candidate{next}, []Seed{{Stage: Soak}})...) {
+		return winner
+	}
+	s.lengthen(candidates, seeds)
+	if !slices.Contains(candidates, winner) {
+		// The ablation may need this point, and must not pair trials of different lengths.
+		maps.DeleteFunc(winner.samples, func(seed Seed, _ Sample) bool { return seed.Stage == Fresh })
+	}
+	return next
 }

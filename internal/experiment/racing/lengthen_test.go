@@ -56,3 +56,23 @@ func TestConfirmationStopsAtTheLimit(t *testing.T) {
 		t.Errorf("confirmed at the lengths %v, want %v", lengths, want)
 	}
 }
+
+// The best point needs long trials, and one of those rejects it. The second best is far better than the default.
+func TestRunnerUpReplacesARejectedWinner(t *testing.T) {
+	var length float64 // of the latest fresh trial
+	p := Problem{Space: Space{Dimensions: []Dimension{{Size: 3, Ordered: true, Weight: 1}}}, Sign: 1, Budget: 40, Lengths: Lengths{Limit: 10}}
+	p.TooShort = func(p Point, _ int) bool { return p[0] == 2 && length < 3 }
+	o := run(t, p, func(t Trial) Sample {
+		s := Sample{Values: []float64{[]float64{10, 19, 20}[t.Point[0]]}}
+		if t.Seed.Stage == Fresh {
+			length = t.Length
+		}
+		if t.Point[0] == 2 && t.Seed == (Seed{Fresh, 4}) && t.Length >= 3 {
+			s.Rejected = "unstable"
+		}
+		return s
+	})
+	if !slices.Equal(o.Winner.Point, Point{1}) || o.Length != 1 || o.Discarded != nil {
+		t.Errorf("winner %+v at length %v, want [1] at 1", o.Winner, o.Length)
+	}
+}

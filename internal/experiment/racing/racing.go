@@ -32,7 +32,7 @@ type Problem struct {
 	Sign        float64 // 1 to maximize the objective, -1 to minimize it
 	Constraints []Constraint
 	// Budget is a number of trials, and at least MinBudget. It includes the confirmation and the ablation, but not the
-	// repeats of a confirmation that proves too short.
+	// repeats of a confirmation that proves too short, or that rejects the winner.
 	Budget  int
 	Seed    rng.Seed
 	Lengths Lengths
@@ -87,7 +87,7 @@ type Seed struct {
 // MaxSeeds bounds the seeds of a stage.
 const MaxSeeds = 100
 
-// Trial is one evaluation. A search repeats one only with a greater length.
+// Trial is one evaluation. A search repeats one only on the fresh seeds.
 type Trial struct {
 	Point  Point
 	Seed   Seed

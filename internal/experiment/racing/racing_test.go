@@ -33,19 +33,23 @@ func noise(search int, t Trial) float64 {
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
 	seen, budgeted, lengths := map[string]bool{}, map[string]bool{}, map[Seed]float64{}
+	trialCount := 0
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
 		if len(trials) == 1 && trials[0].Seed == (Seed{Stage: Soak}) {
 			t.Fatal("the soak trial has a batch of its own")
 		}
 		for _, trial := range trials {
-			if key := fmt.Sprint(trial); seen[key] || trial.Seed.Index >= MaxSeeds {
+			trialCount++
+			repeatable := p.Lengths.Limit > 0 && trial.Seed.Stage == Fresh
+			if key := fmt.Sprint(trial); seen[key] && !repeatable || trial.Seed.Index >= MaxSeeds {
 				t.Fatalf("trial %v is repeated, or its seed is out of range", trial)
 			} else {
 				seen[key] = true
 			}
-			budgeted[fmt.Sprint(trial.Point, trial.Seed)] = true
-			lengthened := p.Lengths.Limit > 0 && trial.Seed.Stage == Fresh && trial.Length > lengths[trial.Seed]
-			if length, used := lengths[trial.Seed]; used && length != trial.Length && !lengthened || trial.Seed.Stage != Screening && trial.Length < 1 {
+			if !repeatable {
+				budgeted[fmt.Sprint(trial)] = true
+			}
+			if length, used := lengths[trial.Seed]; used && length != trial.Length && !repeatable || trial.Seed.Stage != Screening && trial.Length < 1 {
 				t.Fatalf("trial %v is too short, or differs in length from others on its seed", trial)
 			}
 			lengths[trial.Seed] = trial.Length
@@ -53,7 +57,7 @@ func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 		}
 		return samples, nil
 	})
-	if err != nil || o.Trials != len(seen) || len(budgeted) > p.Budget {
+	if err != nil || o.Trials != trialCount || len(budgeted) > p.Budget {
 		t.Fatalf("error %v, %d trials with a budget of %d", err, len(seen), p.Budget)
 	}
 	return o

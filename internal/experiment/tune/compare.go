@@ -84,6 +84,11 @@ func (s *tuning) worsened(g *goal) (names []string) {
 // show whether it is stable. It returns nil if there is none.
 func (s *tuning) unproven(objective metric.Metric) (p racing.Point) {
 	best := s.variant(s.outcome.Winner.Point, objective).Value.Mean
+	if s.windows.Limit > 0 {
+		// Points that led have had a long run. The mean of any other is above the winner's by luck, unless it is far above.
+		const luck = 0.1
+		best *= 1 + float64(luck*float64(objective.Better))
+	}
 	for _, e := range s.outcome.Explored {
 		collapsed := s.growing[fmt.Sprint(e.Point)].Kind == steady.Unstable
 		better := float64(objective.Better)*(e.Means[0]-best) > 0 && !rank.Negligible(objective.Unit, e.Means[0], best)

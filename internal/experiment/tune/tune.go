@@ -22,7 +22,8 @@
 //	measurement and effects      budget / 25, from 5 to 30  1 to 10    20 to 25%
 //
 // A small budget has a single seed in place of the races, and gives the climb a larger share. A measurement that proves
-// too short is repeated with longer windows, at most twice, and these repeats do not count against the budget.
+// too short is repeated with longer windows, at most twice. If it rejects the winner, the runner-up is measured instead.
+// These repeats do not count against the budget.
 package tune
 
 import (
@@ -74,10 +75,10 @@ type Plan struct {
 // tuning tunes one protocol under one combination of settings.
 type tuning struct {
 	*space
-	scenario    string // the swept settings, but for the parts
-	parts       string // see parts.Label
-	onModel     bool   // the model of Raft executes its runs
-	replayed    bool   // the default and the winner have been replayed on hashicorp/raft
+	scenario    string  // the swept settings, but for the parts
+	parts       string  // see parts.Label
+	onModel     bool    // the model of Raft executes its runs
+	replayedAt  float64 // the length of the runs that hashicorp/raft replays; 0 until the measurement starts
 	libraryRuns int
 	windows     windows
 	outcome     *racing.Outcome
@@ -172,16 +173,21 @@ func (s *tuning) runOf(t racing.Trial) spec.Run {
 	return r
 }
 
-// jobsOf returns the jobs of a batch of trials. The first batch on fresh seeds measures the default and the
-// winner, one of which is recommended: their first seed is replayed on hashicorp/raft.
+// jobsOf returns the jobs of a batch of trials. A batch that starts to measure the default on fresh seeds also has the
+// winner, and one of the two is recommended: their first seed is replayed on hashicorp/raft.
 func (s *tuning) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
-	replayed := s.replayed
+	first := racing.Seed{Stage: racing.Fresh}
+	at := slices.IndexFunc(trials, func(t racing.Trial) bool { return t.Seed == first && len(s.Changed(t.Point)) == 0 })
+	if at >= 0 && s.replayedAt == 0 {
+		s.replayedAt = trials[at].Length
+	}
+	replays := at >= 0 && trials[at].Length == s.replayedAt
 	for _, t := range trials {
 		job := pool.NewJob(s.runOf(t))
 		switch {
 		case !s.onModel:
-		case !replayed && t.Seed == racing.Seed{Stage: racing.Fresh}:
-			job.Mode, s.replayed = pool.OnBoth, true
+		case replays && t.Seed == first:
+			job.Mode = pool.OnBoth
 		default:
 			job.Mode = pool.OnModel
 		}
