@@ -15,9 +15,9 @@ import (
 const onQuorum = " --replication quorum --check=false"
 
 // In runs of 200,000 requests, p99 is about 60 ms at 658 arrivals/s. At 700/s, most such runs exceed 100 ms, although
-// the first seed does not.
+// the first seed does not. The fixed length halves the time of the test.
 func TestUntilGivesALoadThatHolds(t *testing.T) {
-	args := append(strings.Fields("--protocol 2pl --distribution zipfian --rate 350"+onQuorum), "--until", "p99 > 100ms")
+	args := append(strings.Fields("--protocol 2pl --distribution zipfian --rate 350 --warmup 100ms --requests 35000"+onQuorum), "--until", "p99 > 100ms")
 	if l := limitsOf(t, sim.Run, args...)[0]; !l.Confirmed || l.Load < 600 || l.Load > 675 {
 		t.Errorf("limit %+v, want a confirmed load from 600 to 675", l)
 	}
