@@ -13,8 +13,9 @@ const (
 // overtimeHelps reports whether the run is likely to reach a steady state in overtime. It is not if its slowest requests
 // are about as old as the run, since their latency could then be anything.
 func (p *Plan) overtimeHelps(s *Snapshot) bool {
+	const stuckAge = 0.9
 	runs := float64(windowAges*s.MeanAge.Seconds()) / s.Elapsed.Seconds() // the window that it needs, relative to the run so far
-	return s.turnedOver(s.slowest(), 0) &&
+	return s.slowest().Seconds() <= stuckAge*s.Elapsed.Seconds() &&
 		runs*float64(s.Ended) <= float64(overtimeFactor*p.mostRequests()) && runs*float64(s.Work) <= overtimeFactor*maxWindowWork
 }
 

@@ -71,6 +71,7 @@ func TestStoppingRule(t *testing.T) {
 		"overtime is not enough":  {nil, func(s *Snapshot) { s.MeanAge = 9 * time.Second }, 20_000, 40_000},
 		"too much work":           {nil, func(s *Snapshot) { s.MeanAge, s.Work = 6*time.Second, 150*s.Ended }, 10_000, 20_000},
 		"one slow request":        {nil, func(s *Snapshot) { s.LongestResponse = min(s.Elapsed*2/3, 5*time.Second) }, 100, 9900},
+		"ever slower requests":    {nil, func(s *Snapshot) { s.Oldest = min(s.Elapsed*8/10, 60*time.Second) }, 80_000, 40_000},
 		"a stuck request":         {nil, func(s *Snapshot) { s.Oldest = s.Elapsed }, 20_000, 40_000},
 		"a fixed window":          {func(p *Plan) { p.ExtendsRequests = false }, func(s *Snapshot) { s.MeanAge = time.Second }, 4000, 2000},
 		"a fixed warm-up":         {func(p *Plan) { p.ExtendsWarmup = false }, func(s *Snapshot) { s.MeanAge = time.Second }, 100, 24_000},
