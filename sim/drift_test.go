@@ -30,6 +30,7 @@ func TestOnlyDriftingWorkloadsSaySo(t *testing.T) {
 		{"distribution=uniform read=0.5 insert=0.5", false},
 		{"distribution=zipfian", false},
 		{"workload=bank", false},
+		{"workload=bank rate=1000", true},
 	} {
 		r := runFlags(t, strings.Fields("protocol=2pl replication=quorum clients=3 warmup=1ms requests=10 "+c.flags))
 		n, found := note.Find(r.TypedNotes(), note.WorkloadDrifts)

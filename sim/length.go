@@ -36,7 +36,7 @@ type runLength struct {
 func planOf(s *spec.Run, workload txnproto.Workload) steady.Plan {
 	p := spec.PlanOf(s)
 	p.Sessions, p.StartSpread = mostStarted(s), cmp.Or(s.StartSpread, clienthook.StartSpread)
-	p.Drifts = p.Drifts && workloads.Drifts(workload)
+	p.Drifts = p.Drifts && workloads.Drifts(workload, p.OpenLoop)
 	return p
 }
 

@@ -14,6 +14,7 @@ import (
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/workloads"
 )
 
 const (
@@ -258,5 +259,7 @@ func (r *run) noteWorkload() {
 			r.result.Messages().Add(m)
 		}
 	}
-	r.result.AddNotes(notes...)
+	if r.result.AddNotes(notes...); workloads.Drifts(r.workload, r.spec.Rate > 0) {
+		r.result.AddNotes(note.WorkloadDrifts.Note())
+	}
 }
