@@ -12,7 +12,6 @@ import (
 
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
-	"interleave/reports"
 )
 
 // The tests of this file check, without simulating, that the generator writes the committed CSV files and their sections
@@ -139,33 +138,6 @@ func TestStarvationFile(t *testing.T) {
 	table, err := starvationCSV(cells)
 	expectFile(t, starvationCellsFile, table, err)
 	expectSection(t, starvationPart, starvationSummary(cells))
-}
-
-func TestShortenedFile(t *testing.T) {
-	table := committed(t, shortenedFile)
-	section, err := shortenedSection(table)
-	expectPart(t, shortenedPart, section, err)
-	if !strings.HasPrefix(table, shortenedColumns+"\n") {
-		t.Errorf("%s: want the columns %s", shortenedFile, shortenedColumns)
-	}
-
-	// A run with 102 ± 3 txn/s covers the reference of 100, and one with 95 ± 3 does not.
-	run := func(throughput float64, windowNS int64) []*reports.Result {
-		r := &reports.Result{Throughput: throughput, WindowNS: windowNS}
-		r.Confidence = reports.Confidence{
-			Batches: 10, Throughput: reports.Interval{Mean: throughput, Half: 3}, P99NS: &reports.Interval{}, Starved: &reports.Interval{},
-		}
-		return []*reports.Result{r}
-	}
-	stored := committedRows(t, shortenedFile, len(shortenedConfigurations)*len(comparedMetrics))
-	for i, c := range shortenedConfigurations {
-		rows := c.rows(run(102, 1e9), run(95, 4e9), reference{throughputMetric: 100})
-		first := stored[i*len(comparedMetrics)]
-		want := []string{first[0], first[1], first[2], "0.25", first[4], "+2.0", "1", "1", "-5.0", "0", "1"}
-		if diff := cmp.Diff(want, rows[0]); diff != "" || len(first) != len(want) {
-			t.Errorf("%s has the row %q; a generated row differs:\n%s", shortenedFile, first, diff)
-		}
-	}
 }
 
 func TestClaimsFile(t *testing.T) {

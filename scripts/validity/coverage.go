@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/steady"
 	"interleave/reports"
 	"interleave/reports/result"
 )
@@ -19,7 +20,8 @@ const (
 
 	// The reference is a mean over several seeds, because a seed has a lasting effect that one long run
 	// does not average out.
-	referenceRuns, referenceRequests = 10, 100_000
+	referenceRuns, referenceRequests = 6, 100_000
+	referenceWarmup                  = "10s"
 	firstReferenceSeed               = 1001
 
 	// sampledGroups is how many random subsets of the seeds stand for the commands with several seeds.
@@ -69,21 +71,26 @@ func (e coveredMetric) interval(group []*reports.Result) (interval reports.Inter
 type reference [metrics]float64
 
 // referenceOf executes n long runs of a configuration.
-func referenceOf(flags string, n int) (reference, error) {
-	return referenceAfter(flags, "--warmup 30s", n)
-}
-
-// referenceAfter is like referenceOf, but takes the flags that decide the warm-up.
-func referenceAfter(flags, warmup string, n int) (truth reference, err error) {
-	runs, err := resultsOf(fmt.Sprintf("%s %s --seed %d..%d --requests %d --max-virtual-time 100h",
-		flags, warmup, firstReferenceSeed, firstReferenceSeed+n-1, referenceRequests))
+func referenceOf(flags string, n int) (truth reference, err error) {
+	runs, err := resultsOf(fmt.Sprintf("%s --warmup %s --seed %d..%d --requests %d --max-virtual-time 100h",
+		flags, referenceWarmup, firstReferenceSeed, firstReferenceSeed+n-1, referenceRequests))
 	if err != nil {
 		return truth, err
 	}
 	for e := range metrics {
 		truth[e], _ = stats.MeanAndSquares(e.values(runs))
 	}
+	if rate := runs[0].Settings().Rate; rate > 0 { // a stable open loop completes requests at exactly that rate
+		truth[throughputMetric] *= rate / meanCompletionRate(runs)
+	}
 	return truth, nil
+}
+
+func meanCompletionRate(runs []*reports.Result) (mean float64) {
+	for _, r := range runs {
+		mean += steady.CompletionRate(r) / float64(len(runs))
+	}
+	return mean
 }
 
 // sampleOf executes seeds 1 to n of a configuration, with the automatic window of the given run-length.

@@ -20,36 +20,34 @@ const (
 	coverageColumns = "set,workload,protocol,run_length,seeds,mean_requests,runs_with_intervals," +
 		"throughput,mean_latency,p99,p99_intervals,starved_share,p99_bias"
 
-	singleSeeds, pooledSeeds = 200, 100
-
-	// coverageDefaults is the release with whose defaults coverageFile was measured. TestCoverage uses the current ones.
-	coverageDefaults = "0.5.0"
+	singleSeeds, pooledSeeds = 30, 40
 )
 
 // configuration is one protocol on one workload.
 type configuration struct{ set, workload, protocol, settings string }
 
-// coverageConfigurations returns the set on which the rules for the run length were developed, and a set
-// that was chosen after they were final.
-func coverageConfigurations() (all []configuration) {
-	const zipfian = "--distribution zipfian --theta "
-	for _, workload := range []struct{ name, settings string }{
-		{"theta 0.6", zipfian + "0.6"},
-		{"theta 0.8", zipfian + "0.8"},
-		{"theta 0.99", zipfian + "0.99"},
-		{"short/long", zipfian + "0.8 --classes " + mixedClasses},
-	} {
-		for _, protocol := range []string{"2pl", "to", "occ", "si", "2pl-nowait"} {
-			all = append(all, configuration{"development", workload.name, protocol, workload.settings})
-		}
-	}
-	return append(all,
-		configuration{"held-out", "five regions", "spanner", zipfian + "0.7 --network five-regions --machines 5"},
-		configuration{"held-out", "48 clients", "2pl-woundwait", zipfian + "0.7 --clients 48"},
-		configuration{"held-out", "SmallBank", "ssi", zipfian + "0.7 --workload smallbank"},
-		configuration{"held-out", "TPC-C", "2pl", "--workload tpcc"},
-		configuration{"held-out", "open loop", "occ", zipfian + "0.7 --rate 1000"},
-	)
+const zipfian, uniform = "--distribution zipfian --theta ", "--distribution uniform "
+
+// coverageConfigurations has four sets. The stopping rule was developed on configurations like those of the first two.
+// The others were drawn at random once it was final, and their open loops have 85% of a closed loop's throughput.
+var coverageConfigurations = []configuration{
+	{"development", "theta 0.8", "2pl", zipfian + "0.8"},
+	{"development", "theta 0.8", "to", zipfian + "0.8"},
+	{"development", "theta 0.8", "2pl-nowait", zipfian + "0.8"},
+	{"development", "short/long", "2pl", zipfian + "0.8 --classes " + mixedClasses},
+	{"critical", "near thrashing", "2pl", uniform + "--keys 30000 --clients 380"},
+	{"critical", "slow decay", "to", zipfian + "0.45 --clients 256"},
+	{"critical", "94% of capacity", "2pl", uniform + "--rate 2150"},
+	{"held-out", "bank; 16 clients", "mv2pl", zipfian + "0.7 --workload bank --clients 16"},
+	{"held-out", "bank; 8 clients", "mv2pl", zipfian + "0.6 --workload bank --clients 8"},
+	{"held-out", "bank; 96 clients", "silo", zipfian + "0.4 --workload bank --clients 96"},
+	{"held-out", "uniform; 192 clients", "mv2pl", uniform + "--clients 192 --ops 12 --network 1ms"},
+	{"held-out", "TPC-C; think time", "mvto", "--workload tpcc --clients 16 --network 1ms --think 20ms"},
+	{"held-out", "uniform; open loop", "2pl-waitdie", uniform + "--clients 96 --ops 8 --rate 7050"},
+	{"held-out", "theta 0.4; 192 clients", "calvin", zipfian + "0.4 --clients 192 --ops 12"},
+	{"held-out", "theta 0.9; 192 clients", "occ", zipfian + "0.9 --clients 192 --ops 4 --network 1ms"},
+	{"held-out", "theta 0.6; open loop", "to", zipfian + "0.6 --clients 16 --ops 4 --network 1ms --rate 645"},
+	{"drifting", "bank; open loop", "occ", uniform + "--workload bank --clients 16 --network 1ms --rate 715"},
 }
 
 // String returns the columns of coverageFile from mean_requests on.
@@ -63,8 +61,8 @@ func (c *coverage) String() string {
 // writeCoverage measures all configurations and writes the text of coverageFile.
 func writeCoverage(w io.Writer) error {
 	fmt.Fprintln(w, coverageColumns)
-	for _, config := range coverageConfigurations() {
-		flags := "--version " + coverageDefaults + " --protocol " + config.protocol + " " + config.settings
+	for _, config := range coverageConfigurations {
+		flags := "--protocol " + config.protocol + " " + config.settings
 		truth, err := referenceOf(flags, referenceRuns)
 		if err != nil {
 			return err
@@ -73,7 +71,7 @@ func writeCoverage(w io.Writer) error {
 			runLength string
 			runs      int
 			seeds     []int // of a command
-		}{{"single", singleSeeds, []int{1}}, {"pooled", pooledSeeds, []int{1, 3, 5}}} {
+		}{{"single", singleSeeds, []int{1}}, {"pooled", pooledSeeds, []int{5}}} {
 			runs, err := sampleOf(flags, sample.runLength, sample.runs)
 			if err != nil {
 				return err

@@ -37,7 +37,7 @@ func TestCoverage(t *testing.T) {
 	for _, protocol := range []string{"to", "si", "occ", "2pl-nowait --theta 0.99"} {
 		flags := "--distribution zipfian --protocol " + protocol
 		single, singleErr := sampleOf(flags, "single", 30)
-		pooled, pooledErr := sampleOf(flags, "pooled", pooledSeeds)
+		pooled, pooledErr := sampleOf(flags, "pooled", 100)
 		if err := errors.Join(singleErr, pooledErr); err != nil {
 			t.Fatal(err)
 		}

@@ -8,7 +8,7 @@
 // intervals instead of the claims, and with -real it predicts the stored runs of real servers.
 // With -starvation it predicts those that have short and long transactions.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
-// published measurements across regions. With -shortened it compares shortened runs with those of full length.
+// published measurements across regions.
 // With -rankings it tests the manual's explanations of rankings, and -commands and -only then apply to those.
 //
 //	claims.go    the claims, each with its source, its runs and its judge
@@ -18,7 +18,6 @@
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
 //	coverage*.go the coverage of confidence intervals, and its table
-//	shortened.go the bias and the coverage of shortened runs
 //	compare.go   measurements beside their predictions, from simulate calibrate
 //	geo*.go      published measurements across regions, their predictions, tables and figure
 //	page.go      the tables of the claims
@@ -44,8 +43,7 @@ import (
 func main() {
 	sim.TuneProcess()
 	only := flag.String("only", "", "print the claims that match this `regexp`, and write nothing")
-	intervals := flag.Bool("coverage", false, "measure the coverage of the confidence intervals, with the defaults of "+coverageDefaults+", instead of the claims")
-	shortened := flag.Bool("shortened", false, "measure the bias and the coverage of shortened runs instead of the claims")
+	intervals := flag.Bool("coverage", false, "measure the coverage of the confidence intervals instead of the claims")
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")
 	starved := flag.Bool("starvation", false, "predict the stored measurements of starvation instead of measuring the claims")
 	geo := flag.Bool("geo", false, "predict the published measurements of calvin, slog and detock instead of measuring the claims")
@@ -71,8 +69,6 @@ func main() {
 		err = runGeo()
 	case *intervals:
 		err = runCoverage()
-	case *shortened:
-		err = runShortened()
 	case err == nil:
 		if findings := check(claims, chosen); *only == "" {
 			err = write(findings)
@@ -132,18 +128,6 @@ func runCoverage() error {
 		return err
 	}
 	return cmp.Or(os.WriteFile(coverageFile, []byte(table.String()), 0o666), coveragePart.write(section))
-}
-
-func runShortened() error {
-	var table strings.Builder
-	if err := writeShortened(io.MultiWriter(&table, os.Stdout)); err != nil {
-		return err
-	}
-	section, err := shortenedSection(table.String())
-	if err != nil {
-		return err
-	}
-	return cmp.Or(os.WriteFile(shortenedFile, []byte(table.String()), 0o666), shortenedPart.write(section))
 }
 
 func runRealSystems() error {

@@ -69,11 +69,6 @@ func TestPageQuotesTheConstants(t *testing.T) {
 		fmt.Sprintf("mean of %d runs of %d requests", referenceRuns, referenceRequests),
 		fmt.Sprintf("has %d single runs", singleSeeds),
 		fmt.Sprintf("drawn from %d of", pooledSeeds),
-		"uses `--defaults " + coverageDefaults + "`",
-		fmt.Sprintf("compared %d runs", shortenedSeeds),
-		fmt.Sprintf("with %d of full length", fullSeeds),
-		fmt.Sprintf("mean of %d long runs", shortenedReferenceRuns),
-		"with `--defaults " + shortenedDefaults + "`",
 	} {
 		if !strings.Contains(page, phrase) {
 			t.Errorf("%s lacks %q", pageFile, phrase)

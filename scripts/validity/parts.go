@@ -26,7 +26,6 @@ var (
 	claimCountPart   = part{pageFile, "number of expectations"}
 	rankingCountPart = part{pageFile, "number of explanations"}
 	coveragePart     = part{pageFile, "coverage"}
-	shortenedPart    = part{pageFile, "shortened runs"}
 	missesPart       = part{appendixFile, "largest errors"}
 	claimsPart       = part{appendixFile, "expectations"}
 	refutationsPart  = part{appendixFile, "false explanations"}
