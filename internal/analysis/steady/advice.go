@@ -16,6 +16,7 @@ type advisor struct {
 	warmup, window time.Duration // the lengths of the finished run's warm-up and window
 	requests       uint64        // number of requests that ended in the window
 	age            time.Duration // the mean age of the open requests
+	gap            time.Duration // see Finished.Gap
 }
 
 // atLeast returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
@@ -63,7 +64,7 @@ func (a advisor) longerBy(factor float64) note.Changes {
 // reached its limits, the estimates become its minimums, which raises the limits.
 func (a advisor) orAutomatic(lengths note.Changes) (c note.Changes) {
 	switch p := a.plan; {
-	case !p.CanExtend || p.fixesLengths():
+	case !p.CanExtend, p.fixesLengths(), p.Duration > 0 && a.tooSlowForDefaults():
 		return lengths
 	case p.Duration > 0:
 		return a.withoutPrecision(c.Set("extend", "both").Omit("duration"))
@@ -74,6 +75,15 @@ func (a advisor) orAutomatic(lengths note.Changes) (c note.Changes) {
 	default:
 		return lengths.Set("extend", "both")
 	}
+}
+
+// tooSlowForDefaults reports whether a run of the default length might reach its limit of virtual time.
+func (a advisor) tooSlowForDefaults() bool {
+	perRequest := max(a.gap, a.window)
+	if a.requests > 0 {
+		perRequest = a.window / time.Duration(a.requests)
+	}
+	return perRequest > a.plan.MaxVirtualTime/tailRequests
 }
 
 // steady returns the settings for a run that can reach a steady state, with a warm-up of at least minWarmup.
@@ -111,8 +121,7 @@ func (a advisor) precise(res *result.Result) note.Changes {
 	return a.atLeast(0, float64(margin*factor*a.window.Seconds()))
 }
 
-// firstCommits advises a longer window for a run in which no request has ended. gap is the expected time
-// between the commits of a client without contention.
-func (a advisor) firstCommits(gap time.Duration) note.Changes {
-	return a.orAutomatic(a.atLeast(0, float64(windowAges*max(gap, a.age, a.window/2).Seconds())))
+// firstCommits advises a longer window for a run in which no request has ended.
+func (a advisor) firstCommits() note.Changes {
+	return a.orAutomatic(a.atLeast(0, float64(windowAges*max(a.gap, a.age, a.window/2).Seconds())))
 }

@@ -37,7 +37,7 @@ type Finished struct {
 }
 
 func (f *Finished) advisor(r *result.Result) advisor {
-	return advisor{&f.Plan, time.Duration(r.WarmupNS), time.Duration(r.WindowNS), ended(r), f.Snapshot.MeanAge}
+	return advisor{&f.Plan, time.Duration(r.WarmupNS), time.Duration(r.WindowNS), ended(r), f.Snapshot.MeanAge, f.Gap}
 }
 
 // Assess completes what Mark has found, by what only a simulation can observe. It adds the notes that say why the run is
@@ -69,7 +69,7 @@ func (f *Finished) Assess(r *result.Result) {
 		}
 	}
 	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
-		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits(f.Gap)}))
+		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits()}))
 	}
 }
 

@@ -143,11 +143,12 @@ func TestFormerPooledWindowAfterARestartChain(t *testing.T) {
 
 func TestRemedy(t *testing.T) {
 	for want, change := range map[string]func(*Plan){
-		"--extend both":                              func(p *Plan) { p.ExtendsWarmup = false },
-		"--extend both without --duration":           func(p *Plan) { p.ExtendsRequests, p.Duration = false, 1100*ms },
-		"--extend both without --precision":          func(p *Plan) { p.ExtendsRequests, p.Precision = false, 0.1 },
-		"--warmup 4s --requests 12100 --extend both": nil,
-		"--warmup 4s --requests 12100":               func(p *Plan) { p.CanExtend = false },
+		"--extend both":                                    func(p *Plan) { p.ExtendsWarmup = false },
+		"--extend both without --duration":                 func(p *Plan) { p.ExtendsRequests, p.Duration = false, 1100*ms },
+		"--warmup 4s --duration 16s --max-virtual-time 1h": func(p *Plan) { p.Duration, p.MaxVirtualTime = 1100*ms, 5*time.Second },
+		"--extend both without --precision":                func(p *Plan) { p.ExtendsRequests, p.Precision = false, 0.1 },
+		"--warmup 4s --requests 12100 --extend both":       nil,
+		"--warmup 4s --requests 12100":                     func(p *Plan) { p.CanExtend = false },
 	} {
 		r := &result.Result{Verdict: result.VerdictOK, Committed: 1000, WarmupNS: 100e6, WindowNS: 1e9}
 		f := Finished{Plan: automatic(change), Snapshot: Snapshot{Elapsed: 1100 * ms, MeanAge: 500 * ms, Window: Window{Length: time.Second}}}

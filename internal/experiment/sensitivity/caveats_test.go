@@ -50,7 +50,7 @@ func TestAReversalHasTheRatioAndTheCaveatsOfItsRuns(t *testing.T) {
 	if len(r.Reversals) != 1 || r.Reversals[0].Lead != (sensreport.Ratio{Value: want.Mean, Low: want.Mean - want.Half, High: want.Mean + want.Half, Seeds: freshSeeds}) {
 		t.Errorf("got %+v, want a lead of %+v", r.Reversals, want)
 	}
-	wantText(t, r, senstext.Brief, "Short window: the runs of occ (--pipeline) are too short", "use --requests 9000")
+	wantText(t, r, senstext.Brief, "Short window: the runs of occ (--pipeline) are so brief", "use --requests 9000")
 
 	var stored, html strings.Builder
 	if err := r.WriteJSON(&stored); err != nil {

@@ -42,7 +42,7 @@ func TestAReversalInShortRunsSaysSo(t *testing.T) {
 		}
 		return results, nil
 	})
-	wantText(t, r, senstext.Brief, "occ overtakes 2pl --clients 96", "(--clients 96) are too short", "use --requests")
+	wantText(t, r, senstext.Brief, "occ overtakes 2pl --clients 96", "(--clients 96) are so brief", "use --extend both")
 }
 
 // The command of a trial, and that of its question with the trial's flags, both include the trial's runs.
