@@ -132,7 +132,7 @@ func (s *search) replace(winner *candidate, seeds []Seed, length float64) *candi
 	s.lengthen(candidates, seeds)
 	if !slices.Contains(candidates, winner) {
 		// The ablation may need this point, and must not pair trials of different lengths.
-		maps.DeleteFunc(winner.samples, func(seed Seed, _ Sample) bool { return seed.Stage == Fresh })
+		maps.DeleteFunc(winner.samples, func(seed Seed, _ Sample) bool { return seed.Stage == Fresh }) // order: each entry is deleted or kept by itself
 	}
 	return next
 }
