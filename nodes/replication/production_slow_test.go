@@ -292,6 +292,14 @@ func TestModelPredictsTheLibraryInProduction(t *testing.T) {
 			sc.requests *= 20
 		}
 		wantWrite, wantRead := productionLatencies(t, sc)
+		if c.inFlight == 1 && c.clients > 100 { // The library is not deterministic, and its runs then differ by up to 12%.
+			const runs = 5
+			for range runs - 1 {
+				write, _ := productionLatencies(t, sc)
+				wantWrite += write
+			}
+			wantWrite /= runs
+		}
 		relativeError := func(res raftResult) float64 {
 			if c.reader {
 				return float64(mean(res.readLatencies))/float64(wantRead) - 1
