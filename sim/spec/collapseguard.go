@@ -35,6 +35,5 @@ func (r *Run) ordersGlobally() bool {
 
 // chooseCollapseGuard sets collapse-guard even in a run that does not use it, because a nightly job may yet pool the run.
 func (d defaults) chooseCollapseGuard(r *Run) {
-	f, _ := fieldNamed(collapseGuardName)
-	_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+	d.setAgain(collapseGuardName, r)
 }

@@ -126,6 +126,12 @@ func (d defaults) complete(r *Run) error {
 	return nil
 }
 
+// setAgain gives a setting with a single value that value, or its default, whether or not r uses it.
+func (d defaults) setAgain(name string, r *Run) {
+	f, _ := fieldNamed(name)
+	_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+}
+
 // keepSmallBankMix gives SmallBank its default mix in a sweep whose parameter transactions is meant for TPC-C.
 // Such a sweep was valid before SmallBank had the parameter.
 func (d defaults) keepSmallBankMix(r *Run) {

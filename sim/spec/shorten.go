@@ -53,6 +53,6 @@ func (d defaults) chooseShorten(r *Run) {
 	case !d.given.has(shortenName) && (d.given.has("warmup") || d.given.has("requests") && hasScaledWindow(r)):
 		r.Shorten = false
 	default:
-		_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+		d.setAgain(shortenName, r)
 	}
 }

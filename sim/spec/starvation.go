@@ -49,6 +49,5 @@ func (r *Run) defaultStarvationRule() string {
 
 // chooseStarvationRule sets the rule again, now that the threshold on which its default depends is known.
 func (d defaults) chooseStarvationRule(r *Run) {
-	f, _ := fieldNamed(starvationRuleName)
-	_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+	d.setAgain(starvationRuleName, r)
 }

@@ -18,8 +18,7 @@ func stoppingRuleField() Field {
 
 // chooseStoppingRule sets stopping-rule even in a run that does not use it, because a search may yet extend the run.
 func (d defaults) chooseStoppingRule(r *Run) {
-	f, _ := fieldNamed(stoppingRuleName)
-	_ = f.set(r, d.values(f, r)[0]) // the parser has validated it
+	d.setAgain(stoppingRuleName, r)
 	if d.given.has(collapseGuardName) && !d.given.has(stoppingRuleName) {
 		r.StoppingRule = ruleFormer
 	}
