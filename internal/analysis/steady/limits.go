@@ -3,25 +3,25 @@ package steady
 import "time"
 
 // Each phase has a usual limit in requests, which a large Plan.Requests raises, and one on Totals.Work. A run that would
-// be too short at these limits may take overtimeFactor times as much, if that is likely to be enough.
+// be too short at these limits may take raisedLimitFactor times as much, if that is likely to be enough.
 const (
 	maxWarmupRequests, maxWarmupWork = 20_000, 1_500_000
 	maxWindowRequests, maxWindowWork = 40_000, 3_000_000
-	overtimeFactor                   = 5
+	raisedLimitFactor                = 5
 )
 
-// overtimeHelps reports whether the run is likely to reach a steady state in overtime. It is not if its slowest requests
+// higherLimitsHelp reports whether the run is likely to reach a steady state within the raised limits. It is not if its slowest requests
 // are about as old as the run, since their latency could then be anything.
-func (p *Plan) overtimeHelps(s *Snapshot) bool {
+func (p *Plan) higherLimitsHelp(s *Snapshot) bool {
 	const stuckAge = 0.9
 	runs := float64(windowAges*s.MeanAge.Seconds()) / s.Elapsed.Seconds() // the window that it needs, relative to the run so far
 	return s.slowest().Seconds() <= stuckAge*s.Elapsed.Seconds() &&
-		runs*float64(s.Ended) <= float64(overtimeFactor*p.mostRequests()) && runs*float64(s.Work) <= overtimeFactor*maxWindowWork
+		runs*float64(s.Ended) <= float64(raisedLimitFactor*p.mostRequests()) && runs*float64(s.Work) <= raisedLimitFactor*maxWindowWork
 }
 
-func limitFactor(overtime bool) uint64 {
-	if overtime {
-		return overtimeFactor
+func limitFactor(raised bool) uint64 {
+	if raised {
+		return raisedLimitFactor
 	}
 	return 1
 }
@@ -43,8 +43,8 @@ func (p *Plan) longestWarmup() time.Duration {
 
 // warmupExhausted reports whether the warm-up has reached a limit in time, requests or work.
 // If the window has a fixed number of requests, the warm-up is limited to twice that number, so that a short run stays short.
-func (p *Plan) warmupExhausted(s *Snapshot, overtime bool) bool {
-	factor := limitFactor(overtime)
+func (p *Plan) warmupExhausted(s *Snapshot, raised bool) bool {
+	factor := limitFactor(raised)
 	most := 2 * p.Requests
 	if p.ExtendsRequests || p.Duration > 0 {
 		most = max(most, maxWarmupRequests)
@@ -54,7 +54,7 @@ func (p *Plan) warmupExhausted(s *Snapshot, overtime bool) bool {
 
 // windowExhausted reports whether a window of n requests has reached a limit, or cannot be extended at all.
 func (p *Plan) windowExhausted(step *Step, n, work uint64, elapsed time.Duration) bool {
-	factor := limitFactor(step.overtime)
+	factor := limitFactor(step.raised)
 	return !p.ExtendsRequests || n >= factor*p.mostRequests() || work-step.workBefore >= factor*maxWindowWork || elapsed >= p.MaxVirtualTime/2
 }
 

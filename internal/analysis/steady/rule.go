@@ -37,11 +37,11 @@ const (
 
 // checkWarmup ends the warm-up, or plans its next check.
 func (p *Plan) checkWarmup(step Step, s *Snapshot) Step {
-	exhausted := p.warmupExhausted(s, p.ExtendsRequests && p.overtimeHelps(s))
+	exhausted := p.warmupExhausted(s, p.ExtendsRequests && p.higherLimitsHelp(s))
 	complete := s.turnedOver(s.slowest(), p.population(s)) && s.Elapsed/warmupAges >= s.MeanAge
 	switch {
 	case p.fixesLengths():
-		step.overtime = true
+		step.raised = true
 		step = p.openWindow(step, s, p.ShortestRequests)
 		step.Requests = p.driftWindow()
 		return step
@@ -65,10 +65,10 @@ func (p *Plan) offset() uint64 {
 
 // checkWindow ends the window, extends it, or resumes the warm-up.
 func (p *Plan) checkWindow(step Step, s *Snapshot) Step {
-	n, least, helps := s.Window.Ended, p.minimum(s), p.overtimeHelps(s)
+	n, least, helps := s.Window.Ended, p.minimum(s), p.higherLimitsHelp(s)
 	enough := n >= least && p.representative(s)
-	// A run in overtime must also become precise. Otherwise it would end as soon as it passed the other tests by chance.
-	step.overtime = helps && (step.overtime || !enough && p.windowExhausted(&step, n, s.Work, s.Elapsed))
+	// A run beyond its usual limits must also become precise. Otherwise it would end as soon as it passed the other tests by chance.
+	step.raised = helps && (step.raised || !enough && p.windowExhausted(&step, n, s.Work, s.Elapsed))
 	switch {
 	case !p.ExtendsRequests, p.fixesLengths(), p.cannotCatchUp(s):
 		step.Phase = Done

@@ -25,7 +25,7 @@ type Step struct {
 	opening    bool   // the window opens at the next check
 	least      uint64 // the minimum number of requests in the window
 	workBefore uint64 // Totals.Work when the window opened
-	overtime   bool   // the window may exceed its usual limits
+	raised     bool   // the window may exceed its usual limits
 	formerMemory
 }
 
@@ -44,7 +44,7 @@ func (p *Plan) Due(step *Step, n, work uint64, elapsed time.Duration) bool {
 	case step.Requests == 0:
 		return false
 	case step.Phase == WarmingUp:
-		return n >= step.Requests || elapsed >= p.longestWarmup() || p.fixesLengths() && work >= overtimeFactor*maxWarmupWork
+		return n >= step.Requests || elapsed >= p.longestWarmup() || p.fixesLengths() && work >= raisedLimitFactor*maxWarmupWork
 	default:
 		return n >= step.least && (n >= step.Requests || p.windowExhausted(step, n, work, elapsed))
 	}

@@ -22,7 +22,7 @@ type search struct {
 	screeningLength float64          // of the next race
 	spent           int              // trials, without the repeats of the confirmation
 	repeats         int              // trials of those repeats
-	appeals         int
+	retests         int
 	err             error // once set, nothing more is evaluated
 }
 
@@ -122,8 +122,8 @@ func (c *candidate) values(metric int, seeds []Seed) []float64 {
 // evidence returns the seeds that decide whether c is acceptable. Short trials may miss a reason for suspicion, so they
 // must not outvote longer ones.
 func (s *search) evidence(c *candidate) []Seed {
-	if c.samples[appealSeed].Rejected != "" {
-		return []Seed{appealSeed}
+	if c.samples[retestSeed].Rejected != "" {
+		return []Seed{retestSeed}
 	}
 	isLong := func(seed Seed) bool { return s.lengths[seed] >= 1 }
 	if s.Former || !slices.ContainsFunc(c.seeds, isLong) {

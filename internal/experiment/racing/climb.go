@@ -170,7 +170,7 @@ func (c *climb) advance(challengers []*candidate) bool {
 func (c *climb) review() {
 	for _, one := range c.field {
 		if seeds := c.seedsOf(one); len(seeds) > 0 && len(seeds) <= len(c.seedsOf(c.leader)) {
-			c.appeal(c.goal, distinct([]*candidate{c.leader, one}), seeds, c.limit)
+			c.retestLeader(c.goal, distinct([]*candidate{c.leader, one}), seeds, c.limit)
 		}
 	}
 	seeds := c.seedsOf(c.leader)

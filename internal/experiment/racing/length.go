@@ -47,8 +47,8 @@ func (s *search) failsProbe(g goal, c *candidate, short []Seed, limit int) bool 
 	if !s.measure([]*candidate{c}, probe, limit) {
 		return false
 	}
-	if s.mayAppeal(c, probe) {
-		s.hear(c, limit)
+	if s.mayRetest(c, probe) {
+		s.retest(c, limit)
 	}
 	return c.rejection(probe) != "" || s.score(c, g, probe, 0).violation > 0 && s.score(c, g, short, 0).violation == 0
 }

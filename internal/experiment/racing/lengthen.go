@@ -11,36 +11,36 @@ import (
 const (
 	// growth is the factor by which trials that were too short are lengthened.
 	growth = 3
-	// maxAppeals bounds the cost of a problem in which no length is enough.
-	maxAppeals = 4
+	// maxRetests bounds the cost of a problem in which no length is enough.
+	maxRetests = 4
 )
 
-// appealSeed is the seed of the long trials that decide appeals. The first seed of its stage is that of the winner.
-var appealSeed = Seed{Soak, 1}
+// retestSeed is the seed of the long trials of retests. The first seed of its stage is that of the winner.
+var retestSeed = Seed{Soak, 1}
 
-// appeal gives a long trial to the candidate that would lead the field on the seeds, if only trials that were too
+// retestLeader gives a long trial to the candidate that would lead the field on the seeds, if only trials that were too
 // short keep it from doing so. The other candidates lose anyway, so their stability is not worth a long trial.
-func (s *search) appeal(g goal, field []*candidate, seeds []Seed, limit int) {
+func (s *search) retestLeader(g goal, field []*candidate, seeds []Seed, limit int) {
 	for {
 		best, least := (*candidate)(nil), score{}
 		for _, c := range field {
 			x := s.score(c, g, seeds, 0)
-			if s.mayAppeal(c, s.evidence(c)) {
+			if s.mayRetest(c, s.evidence(c)) {
 				x.rejected = 0
 			}
 			if best == nil || x.compare(least) < 0 {
 				best, least = c, x
 			}
 		}
-		if !s.mayAppeal(best, s.evidence(best)) || !s.hear(best, limit) {
+		if !s.mayRetest(best, s.evidence(best)) || !s.retest(best, limit) {
 			return
 		}
 	}
 }
 
-// mayAppeal reports whether c is rejected on the seeds only by trials that were too short, and can still get a long one.
-func (s *search) mayAppeal(c *candidate, seeds []Seed) bool {
-	if _, heard := c.samples[appealSeed]; heard || s.Lengths.Limit == 0 || s.appeals == maxAppeals {
+// mayRetest reports whether c is rejected on the seeds only by trials that were too short, and can still get a long one.
+func (s *search) mayRetest(c *candidate, seeds []Seed) bool {
+	if _, retested := c.samples[retestSeed]; retested || s.Lengths.Limit == 0 || s.retests == maxRetests {
 		return false
 	}
 	ifCleared := *c
@@ -48,14 +48,14 @@ func (s *search) mayAppeal(c *candidate, seeds []Seed) bool {
 	return c.rejection(seeds) != "" && ifCleared.rejection(seeds) == ""
 }
 
-// hear decides the appeal of c. It reports whether the budget allowed that.
-func (s *search) hear(c *candidate, limit int) bool {
-	s.lengths[appealSeed] = s.Lengths.Limit / 2
-	if !s.measure([]*candidate{c}, []Seed{appealSeed}, limit) {
+// retest gives c a long trial. It reports whether the budget allowed that.
+func (s *search) retest(c *candidate, limit int) bool {
+	s.lengths[retestSeed] = s.Lengths.Limit / 2
+	if !s.measure([]*candidate{c}, []Seed{retestSeed}, limit) {
 		return false
 	}
-	s.appeals++
-	c.cleared = c.rejection([]Seed{appealSeed}) == ""
+	s.retests++
+	c.cleared = c.rejection([]Seed{retestSeed}) == ""
 	return true
 }
 

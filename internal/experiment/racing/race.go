@@ -107,7 +107,7 @@ func (s *search) race(g goal, elites, anchors []*candidate, first bool, target, 
 			break
 		}
 		rankedOn = seeds[:round.seeds]
-		s.appeal(g, field, rankedOn, limit)
+		s.retestLeader(g, field, rankedOn, limit)
 		ranked = s.rank(field, g, rankedOn, 0)
 		entrants = top(slices.DeleteFunc(slices.Clone(ranked), func(c *candidate) bool {
 			return slices.Contains(elites, c) || s.rejected(c)

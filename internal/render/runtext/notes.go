@@ -95,20 +95,20 @@ func (w *Writer) Caveats() []string {
 // OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones. A summary shows the
 // state of a set of seeds, so they do not include the doubts about one run of a set that is steady.
 func (w *Writer) OptionalNotes() []result.Note {
-	outvoted := map[*result.Result]bool{}
+	inSteadySet := map[*result.Result]bool{}
 	for _, g := range w.SeedGroups() {
 		if runs := g.Results(); steady.Of(runs...).Kind == steady.Steady {
 			for _, r := range runs {
-				outvoted[r] = true
+				inSteadySet[r] = true
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Concat(w.runNotes(outvoted)), func(n result.Note) bool { return n.Category == note.Caveat })
+	return slices.DeleteFunc(slices.Concat(w.runNotes(inSteadySet)), func(n result.Note) bool { return n.Category == note.Caveat })
 }
 
 // runNotes returns the notes for which isDecisive is false, each once. serious holds those that invalidate the
-// measurements. A note about a single run begins with the run's name. Those on the state of the outvoted runs are left out.
-func (w *Writer) runNotes(outvoted map[*result.Result]bool) (serious, others []result.Note) {
+// measurements. A note about a single run begins with the run's name. Those on the state of the runs in steady sets are left out.
+func (w *Writer) runNotes(inSteadySet map[*result.Result]bool) (serious, others []result.Note) {
 	seen := map[string]bool{}
 	add := func(list *[]result.Note, n result.Note) {
 		if !seen[n.Text] {
@@ -137,7 +137,7 @@ func (w *Writer) runNotes(outvoted map[*result.Result]bool) (serious, others []r
 			serious = append(serious, remark(w.Wording.Sprintf("%s: %v", w.Name(r), n)))
 		}
 		for _, n := range slices.DeleteFunc(w.notesOf(r), isDecisive) {
-			if outvoted[r] && slices.Contains(steady.NoteKinds, n.Kind) {
+			if inSteadySet[r] && slices.Contains(steady.NoteKinds, n.Kind) {
 				continue
 			}
 			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
