@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
 	"interleave/txnproto"
 )
@@ -38,6 +39,7 @@ type Cluster struct {
 type member struct {
 	id      int
 	name    string
+	cpus    machine.Allotment
 	conn    *transport.Conn
 	answers chan *transport.Message
 }
@@ -84,6 +86,15 @@ func (c *Cluster) Await() error {
 	return context.Cause(c.ctx)
 }
 
+// CPUPools returns the CPUs of the nodes and of this process, grouped by who shares them. REQUIRES: Await has succeeded.
+func (c *Cluster) CPUPools() []machine.Pool {
+	var nodes []machine.Allotment
+	for _, node := range c.members {
+		nodes = append(nodes, node.cpus)
+	}
+	return machine.Pools(machine.OwnAllotment(), nodes)
+}
+
 // serve admits a node, and then handles its messages.
 func (c *Cluster) serve(raw net.Conn) {
 	conn := transport.NewConn(context.Background(), raw) // It outlasts a failure, so that Close can give the reason.
@@ -91,7 +102,7 @@ func (c *Cluster) serve(raw net.Conn) {
 	if err != nil {
 		return
 	}
-	node, err := c.admit(conn, hostOf(raw.RemoteAddr()), hello.Text)
+	node, err := c.admit(conn, hostOf(raw.RemoteAddr()), hello)
 	if err != nil {
 		conn.CloseWith(&transport.Message{Kind: transport.Exit, Text: "the measurement has refused this node: " + err.Error()})
 		return
@@ -112,19 +123,19 @@ func (c *Cluster) serve(raw net.Conn) {
 	}
 }
 
-func (c *Cluster) admit(conn *transport.Conn, host, build string) (*member, error) {
+func (c *Cluster) admit(conn *transport.Conn, host string, hello *transport.Message) (*member, error) {
 	c.joining.Lock()
 	defer c.joining.Unlock()
 	id := len(c.members)
 	switch {
-	case build != c.options.Build:
-		err := fmt.Errorf("its build is %.100q: want %q, a copy of the same executable", build, c.options.Build)
+	case hello.Text != c.options.Build:
+		err := fmt.Errorf("its build is %.100q: want %q, a copy of the same executable", hello.Text, c.options.Build)
 		c.note("refused a node on %s: %v", host, err)
 		return nil, err
 	case id == c.options.Nodes || c.ctx.Err() != nil:
 		return nil, errors.New("it needs no more nodes")
 	}
-	node := &member{id, fmt.Sprintf("node %v on %s", txnproto.NodeID(id), host), conn, make(chan *transport.Message, 1)}
+	node := &member{id, fmt.Sprintf("node %v on %s", txnproto.NodeID(id), host), *hello.Allotment, conn, make(chan *transport.Message, 1)}
 	c.note("%s has joined (%d of %d)", node.name, id+1, c.options.Nodes)
 	c.members = append(c.members, node)
 	if len(c.members) == c.options.Nodes {

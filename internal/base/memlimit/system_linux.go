@@ -4,11 +4,11 @@ import (
 	"io/fs"
 	"math"
 	"os"
-	"path"
-	"slices"
 	"strconv"
 	"strings"
 	"syscall"
+
+	"interleave/internal/base/cgroup"
 )
 
 // PerProcess returns the resource limit, of which each child process gets its own. It excludes
@@ -41,20 +41,13 @@ func systemAt(root fs.FS) Limit {
 	if free, ok := readSize(root, "proc/meminfo", "MemAvailable:"); ok {
 		limit = Limit{"system memory", held, free + swap}
 	}
-	groups, _ := fs.ReadFile(root, "proc/self/cgroup") // absent without cgroups
-	for line := range strings.Lines(string(groups)) {
-		_, rest, _ := strings.Cut(strings.TrimSpace(line), ":")
-		controllers, group, _ := strings.Cut(rest, ":")
-		mount, freeIn := "sys/fs/cgroup", freeInCgroup2
-		if slices.Contains(strings.Split(controllers, ","), "memory") {
-			mount, freeIn = "sys/fs/cgroup/memory", freeInCgroup1
-		} else if controllers != "" {
-			continue
+	for _, group := range cgroup.Of(root, "memory") {
+		freeIn := freeInCgroup2
+		if group.V1 {
+			freeIn = freeInCgroup1
 		}
-		for dir := path.Join(mount, group); strings.HasPrefix(dir, mount); dir = path.Dir(dir) {
-			if free, ok := freeIn(root, dir, swap); ok {
-				limit = tighter(limit, Limit{"cgroup limit", held, free})
-			}
+		if free, ok := freeIn(root, group.Dir, swap); ok {
+			limit = tighter(limit, Limit{"cgroup limit", held, free})
 		}
 	}
 	return limit

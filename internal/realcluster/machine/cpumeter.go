@@ -2,36 +2,70 @@ package machine
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
-	"strconv"
 	"strings"
+	"time"
+
+	"interleave/internal/base/cgroup"
 )
 
-// CPUMeter measures how busy the whole machine, or one of its CPUs, is. The processes of a measurement share the
-// machine's CPUs, whereas each simulated node has its own.
+// CPUMeter measures how busy some CPUs are, with the work of any process. It reads 0 on systems other than Linux.
 type CPUMeter struct {
-	label       string // of its line in /proc/stat
-	busy, total uint64
+	root  fs.FS
+	cpus  []int
+	quota float64      // in CPUs, or 0
+	group cgroup.Group // has the quota
+	start cpuReading
 }
 
-// StartCPUMeter measures the whole machine.
-func StartCPUMeter() CPUMeter { return readCPUMeter("cpu") }
+// cpuReading has the kernel's counters at one time.
+type cpuReading struct {
+	at          time.Time
+	busy, total uint64        // in ticks of the CPUs
+	used        time.Duration // by the group
+}
+
+// StartCPUMeter measures the CPUs that this process may use.
+func StartCPUMeter() CPUMeter { return startMeter(os.DirFS("/"), UsableCPUs(), time.Now()) }
 
 // StartMeterOf measures one CPU.
-func StartMeterOf(cpu int) CPUMeter { return readCPUMeter("cpu" + strconv.Itoa(cpu)) }
-
-// readCPUMeter reads the kernel's counters. They are 0 if it does not provide them.
-func readCPUMeter(label string) CPUMeter {
-	var user, nice, system, idle, ioWait, irq, softIRQ, steal uint64
-	text, _ := os.ReadFile("/proc/stat")
-	_, counters, _ := strings.Cut(string(text), label+" ")
-	_, _ = fmt.Sscan(counters, &user, &nice, &system, &idle, &ioWait, &irq, &softIRQ, &steal)
-	busy := user + nice + system + irq + softIRQ + steal
-	return CPUMeter{label, busy, busy + idle + ioWait}
+func StartMeterOf(cpu int) CPUMeter {
+	m := CPUMeter{root: os.DirFS("/"), cpus: []int{cpu}}
+	m.start = m.read(time.Now())
+	return m
 }
 
-// Utilization returns the busy fraction since the start.
-func (start CPUMeter) Utilization() float64 {
-	now := readCPUMeter(start.label)
-	return float64(now.busy-start.busy) / float64(max(now.total-start.total, 1))
+func startMeter(root fs.FS, cpus []int, now time.Time) CPUMeter {
+	m := CPUMeter{root: root, cpus: cpus}
+	m.quota, m.group = tightestQuota(root)
+	m.start = m.read(now)
+	return m
+}
+
+func (m CPUMeter) read(now time.Time) cpuReading {
+	r := cpuReading{at: now}
+	text := readText(m.root, "proc/stat")
+	for _, cpu := range m.cpus {
+		var user, nice, system, idle, ioWait, irq, softIRQ, steal uint64
+		_, counters, _ := strings.Cut(text, fmt.Sprintf("cpu%d ", cpu))
+		_, _ = fmt.Sscan(counters, &user, &nice, &system, &idle, &ioWait, &irq, &softIRQ, &steal)
+		busy := user + nice + system + irq + softIRQ + steal
+		r.busy += busy
+		r.total += busy + idle + ioWait
+	}
+	if m.quota > 0 {
+		r.used = cpuTimeOf(m.root, m.group)
+	}
+	return r
+}
+
+// Utilization returns the busy fraction of the CPUs since the start, or the used fraction of the quota if that is larger.
+func (m CPUMeter) Utilization() float64 { return m.utilizationAt(time.Now()) }
+
+func (m CPUMeter) utilizationAt(now time.Time) float64 {
+	end := m.read(now)
+	ofCPUs := float64(end.busy-m.start.busy) / float64(max(end.total-m.start.total, 1))
+	ofQuota := float64(end.used-m.start.used) / max(m.quota*float64(now.Sub(m.start.at)), 1)
+	return min(1, max(ofCPUs, ofQuota)) // A group can exceed its quota for a part of a period.
 }

@@ -1,5 +1,5 @@
 // Package machine has what a measurement needs from its process and its operating system: precise timers, queues
-// between goroutines, meters and temporary directories.
+// between goroutines, meters, temporary directories, and the CPUs that processes share.
 package machine
 
 import (

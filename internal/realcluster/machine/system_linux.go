@@ -47,3 +47,22 @@ func InMemory(dir string) bool {
 	var fs unix.Statfs_t
 	return unix.Statfs(dir, &fs) == nil && fs.Type == unix.TMPFS_MAGIC
 }
+
+// affinity returns the CPUs in the mask of this process, or nil if that is unknown.
+func affinity() (cpus []int) {
+	var set unix.CPUSet
+	_ = unix.SchedGetaffinity(os.Getpid(), &set) // The set then remains empty.
+	for cpu := 0; len(cpus) < set.Count(); cpu++ {
+		if set.IsSet(cpu) {
+			cpus = append(cpus, cpu)
+		}
+	}
+	return cpus
+}
+
+// inode returns the number of a file, or 0 if that is unknown.
+func inode(file string) uint64 {
+	var stat unix.Stat_t
+	_ = unix.Stat(file, &stat)
+	return stat.Ino
+}

@@ -28,3 +28,6 @@ func (a *alarm) wait() bool {
 
 // InMemory reports whether dir is known to be on a file system without a disk, where a sync does nothing.
 func InMemory(string) bool { return false }
+
+func affinity() []int     { return nil }
+func inode(string) uint64 { return 0 }

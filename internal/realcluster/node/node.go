@@ -60,7 +60,7 @@ func Join(ctx context.Context, o Options) error {
 	// The node listens only on the interface that reaches the commanding process.
 	host, _, _ := net.SplitHostPort(raw.LocalAddr().String())
 	n := &node{o.Key, transport.NewConn(ctx, raw), net.JoinHostPort(host, strconv.Itoa(o.Port)), filepath.Join(dir, "run")}
-	n.command.Send(&transport.Message{Kind: transport.Hello, Text: o.Build})
+	n.command.Send(&transport.Message{Kind: transport.Hello, Text: o.Build, Allotment: new(machine.OwnAllotment())})
 	served := make(chan error, 1)
 	go func() {
 		served <- n.serve()

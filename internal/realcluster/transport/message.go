@@ -1,6 +1,9 @@
 package transport
 
-import "interleave/txnproto"
+import (
+	"interleave/internal/realcluster/machine"
+	"interleave/txnproto"
+)
 
 // Kind is the type of a message.
 type Kind string
@@ -35,7 +38,7 @@ const (
 // The messages between the commanding process and a node. The node answers those from Open to Close with Done.
 const (
 	Keepalive Kind = "keepalive"
-	Hello     Kind = "hello"  // Text is the sender's build
+	Hello     Kind = "hello"  // Text is the sender's build, and Allotment its CPUs
 	Open      Kind = "open"   // start the replicas of Plan as Node; Text of the answer is the node's address
 	Elect     Kind = "elect"  // connect to Addresses, and win the node's elections
 	Report    Kind = "report" // answer with Usage, and reset it
@@ -87,6 +90,7 @@ type Message struct {
 
 	Text      string
 	Node      int
+	Allotment *machine.Allotment
 	Plan      *Plan
 	Addresses []string // by node
 	Usage     *Usage
