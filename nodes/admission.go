@@ -16,13 +16,11 @@ type admissionQueue struct {
 	n       *Node
 	waiting []heldRequest // in order of arrival; a wake-up is pending unless it is empty
 	hWake   event.HandlerID
+	wakeAt  event.Time // of the latest wake-up
 
 	used         bool // a transaction has arrived
 	usedAsLeader bool // a transaction has arrived while the node led a shard
 	delayed      bool // a transaction has waited
-
-	// startingUntil is when the last admitted transaction will have had the chance to occupy a CPU.
-	startingUntil event.Time
 }
 
 type heldRequest struct {
@@ -32,7 +30,7 @@ type heldRequest struct {
 
 // newAdmissionQueue returns nil if n admits transactions on arrival.
 func newAdmissionQueue(n *Node) *admissionQueue {
-	if !n.c.cfg.AdmitWhenIdle || n.c.cfg.CPUs == 0 {
+	if !n.c.cfg.AdmitWhenIdle || n.hw.CPU.Servers() == 0 {
 		return nil
 	}
 	q := &admissionQueue{n: n}
@@ -66,9 +64,10 @@ func (q *admissionQueue) wake(epoch uint64) {
 func (q *admissionQueue) admit() {
 	n, now := q.n, q.n.c.loop.Now()
 	for len(q.waiting) > 0 {
-		if free := max(n.hw.CPU.NextFree(), q.startingUntil); free >= now {
+		if free := max(n.hw.CPU.NextFree(), n.cpus.startingUntil, q.neighboursTurn()); free >= now {
 			q.delayed = true
-			n.c.loop.At(free+1, q.hWake, uint64(n.hw.Epoch))
+			q.wakeAt = free + 1
+			n.c.loop.At(q.wakeAt, q.hWake, uint64(n.hw.Epoch))
 			return
 		}
 		next := q.waiting[0]
@@ -77,10 +76,22 @@ func (q *admissionQueue) admit() {
 		// A request whose reception is free leaves the CPU idle until its first operation arrives. That must not admit
 		// the whole queue, so each CPU starts only one transaction in that time.
 		if !next.m.Unreceived {
-			q.startingUntil = now.Add(n.c.cfg.Net.Config().Loopback.Mean() / time.Duration(n.c.cfg.CPUs))
+			n.cpus.startingUntil = now.Add(n.c.cfg.Net.Config().Loopback.Mean() / time.Duration(n.hw.CPU.Servers()))
 		}
 		n.enqueue(next.m)
 	}
+}
+
+// neighboursTurn returns when the nodes that share the CPUs next try to admit an older transaction, or 0 if they have
+// none. Without waiting for that, the node that wakes first would take every idle CPU. The time of a paused node is in
+// the past, so it delays nobody.
+func (q *admissionQueue) neighboursTurn() (at event.Time) {
+	for _, n := range q.n.cpus.Nodes {
+		if other := q.n.c.nodes[n].admission; len(other.waiting) > 0 && other.waiting[0].arrival < q.waiting[0].arrival {
+			at = max(at, other.wakeAt)
+		}
+	}
+	return at
 }
 
 // drop discards the waiting transactions after a crash.

@@ -31,6 +31,7 @@ type Cluster struct {
 	shared *host.Shared
 
 	nodes    []*Node
+	cpuPools []*CPUPool
 	oracle   *serviceEnv // the last of services that has an address, or nil
 	services serviceSet
 	clients  Clients
@@ -76,8 +77,10 @@ func NewCluster(cfg Config) *Cluster {
 	c.exec = cfg.execution()
 	c.shared = host.NewShared(cfg.forHosts(c.exec, &c.costs), c.loop, &c.pool)
 	c.registerHandlers()
+	var poolOf []*CPUPool
+	c.cpuPools, poolOf = newCPUPools(c)
 	for id := range txnproto.NodeID(cfg.Machines) {
-		c.nodes = append(c.nodes, newNode(c, id))
+		c.nodes = append(c.nodes, newNode(c, id, poolOf[id]))
 		c.net.servers[id] = &c.nodes[id].hw
 	}
 	cfg.Faults.OnKill(func(n int) { c.nodes[n].resetConnections() })
@@ -125,6 +128,9 @@ func (c *Cluster) SetClients(cl Clients) {
 		c.net.sites[i] = c.cfg.ClientSite(txnproto.ClientID(i))
 	}
 	c.net.homes = slices.Clone(c.net.sites)
+	if first := c.cpuPools[0]; first.Clients {
+		first.hostClients()
+	}
 }
 
 // Config is what the cluster was made of. It is not to be changed.
@@ -165,6 +171,9 @@ func (c *Cluster) ResetStats() {
 		n.hw.ResetStats()
 		n.pendingFrom = n.pendingCPU()
 	}
+	for _, p := range c.cpuPools {
+		p.resetStats()
+	}
 	for _, s := range c.services {
 		s.env.hw.ResetStats()
 		s.env.stats = txnproto.ControlStats{}
@@ -204,6 +213,9 @@ func (c *Cluster) Delayed(d time.Duration) bool {
 			return true
 		}
 	}
+	if slices.ContainsFunc(c.cpuPools, func(p *CPUPool) bool { return p.Clients && p.CPU.Backlog() >= d }) {
+		return true
+	}
 	if slices.ContainsFunc(c.services, func(s *serviceMachine) bool { return s.env.hw.Backlog() >= d }) {
 		return true
 	}
@@ -218,7 +230,7 @@ func (c *Cluster) Delayed(d time.Duration) bool {
 // DataDisks are a node's, none where all rows are in memory.
 func (c *Cluster) DataDisks(n txnproto.NodeID) []*station.CPU { return c.nodes[n].hw.Data }
 
-// CPU is a node's processors.
+// CPU is a node's processors, which it may share; see Config.SharedCPUs.
 func (c *Cluster) CPU(n txnproto.NodeID) *station.CPU { return c.nodes[n].hw.CPU }
 
 // ShardOf implements client.Cluster.

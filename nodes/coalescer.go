@@ -107,7 +107,7 @@ func (l *leadership) canSendAt(s txnproto.ShardID) event.Time {
 }
 
 func (n *Node) cpuFreeAt() event.Time {
-	if n.c.cfg.CPUs == 0 { // unlimited
+	if n.hw.CPU.Servers() == 0 { // unlimited
 		return 0
 	}
 	return n.hw.CPU.NextFree()

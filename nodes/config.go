@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/base/cpushare"
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
 	"interleave/nodes/internal/hardware"
@@ -82,6 +83,8 @@ type Config struct {
 	// CPUMessage is what a machine spends to send or to receive a message; see CostsCPU. CPUApply is what a follower
 	// spends on each row of a log entry.
 	CPUMessage, CPUApply time.Duration
+	// SharedCPUs says which nodes share their CPUs, and whether the clients use any. Only the simulator can set it.
+	SharedCPUs cpushare.Sharing
 	// StageTimes has the CPU time per transaction of each of Protocol.Stages.
 	StageTimes map[txnproto.Stage]time.Duration
 	// Latch is how long concurrency control holds the latch of a row; 0: rows have none. It must be 0 under InOrder,

@@ -163,7 +163,7 @@ func (c *Cluster) deliver(i uint64) {
 	if t := c.net.tracer; t != nil {
 		t.onArrive(m)
 	}
-	if m.Unreceived && c.receiveForProcedure(m) {
+	if m.Unreceived && c.receiveForClient(m) {
 		return
 	}
 	m.WriteDeprecated()

@@ -13,8 +13,9 @@ import (
 
 // Node is a machine: CPUs, a log disk, and the replicas placed on it.
 type Node struct {
-	c  *Cluster
-	hw hardware.Server
+	c    *Cluster
+	hw   hardware.Server
+	cpus *CPUPool
 
 	leaderships []*leadership     // by shard; nil: it does not lead
 	hints       []topology.Leader // by shard: where it redirects clients
@@ -26,12 +27,14 @@ type Node struct {
 	pendingFrom time.Duration // pendingCPU when the counters were started
 }
 
-func newNode(c *Cluster, id txnproto.NodeID) *Node {
+func newNode(c *Cluster, id txnproto.NodeID, cpus *CPUPool) *Node {
 	cfg := &c.cfg
 	n := &Node{
-		c: c, hw: hardware.NewServer(c.loop, cfg.Seed, id, cfg.CPUs, cfg.Disk, cfg.Pages, cfg.messageCosts()),
+		c: c, cpus: cpus,
 		leaderships: make([]*leadership, cfg.Shards), hints: make([]topology.Leader, cfg.Shards),
 	}
+	n.hw.Init(c.loop, cfg.Seed, id, cpus.CPU, cfg.Disk, cfg.Pages, cfg.messageCosts())
+	n.hw.SharesCPU = !cpus.IsOneNode()
 	n.admission = newAdmissionQueue(n)
 	return n
 }

@@ -14,7 +14,8 @@ import (
 // its own.
 //
 // The sender pays at once. If the receiver is a machine, the message is marked as Unreceived until that machine pays,
-// which is usually in the same CPU job as the message's service. Clients have no CPU, and a message within a machine is free.
+// which is usually in the same CPU job as the message's service. Clients count as a machine only if Config.SharedCPUs
+// names them. A message within a node is free, but not one between nodes that share their CPUs.
 
 // CostsCPU reports whether a kind of message costs Config.CPUMessage in a run without Cluster.DetectFailures. The
 // messages of failure detection and recovery are free, so that a busy machine is not mistaken for a failed one. So are
@@ -82,19 +83,19 @@ func (t *transport) skipReception(m *wire.Message) {
 	}
 }
 
-// receiveForProcedure queues a message for the CPU of the node that runs its client's stored procedure, and then delivers
-// it again. It reports false if no node runs the procedure any more.
-func (c *Cluster) receiveForProcedure(m *wire.Message) bool {
-	n := c.net.nodeAt(c.net.siteOf(m.Tx.Client, m))
-	if n < 0 || c.nodes[n].hw.Down {
+// receiveForClient queues a message for the CPU of its client, or of the node that runs the client's stored procedure,
+// and then delivers it again. It reports false if there is no such CPU any more.
+func (c *Cluster) receiveForClient(m *wire.Message) bool {
+	hw := c.net.servers[c.net.siteOf(m.Tx.Client, m)]
+	if hw == nil || hw.Down {
 		c.net.skipReception(m)
 		return false
 	}
 	m.Unreceived = false
-	done := c.nodes[n].hw.Receive(hardware.Transactions)
+	done := hw.Receive(hardware.Transactions)
 	m.Parts[wire.PartCPUService] += c.cfg.CPUMessage
 	m.Parts[wire.PartCPUQueue] += done.Sub(c.loop.Now()) - c.cfg.CPUMessage
-	c.net.queued.add(&c.nodes[n].hw, m, done)
+	c.net.queued.add(hw, m, done)
 	m.Departed = done // the second delivery involves no network
 	c.loop.At(done, c.net.atClient, m.Index())
 	return true
@@ -116,5 +117,5 @@ func UnreceivedMessages(c *Cluster) uint64 {
 func DetectsFailures(c *Cluster) bool { return c.shared.Detecting }
 
 // ServiceWork returns what the CPU time of a service's machine was spent on since the last ResetStats. The index is
-// that of Cluster.Services. Only the time for messages and for concurrency control is set.
+// that of Cluster.Services. Only the time for messages, log writes and concurrency control is set.
 func ServiceWork(c *Cluster, i int) Work { return c.services[i].env.hw.Work }

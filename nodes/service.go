@@ -117,10 +117,10 @@ var _ interface {
 func newService(c *Cluster, cfg servicenode.Config) *serviceMachine {
 	id := txnproto.NodeID(cfg.Site)
 	s := &serviceMachine{serviceEnv{
-		c: c, cfg: cfg, hw: hardware.NewServer(c.loop, c.cfg.Seed, id, 1, c.cfg.Disk, PageConfig{}, c.cfg.messageCosts()),
-		leaders: map[txnproto.ShardID]txnproto.NodeID{}, timers: map[uint64]uint64{},
+		c: c, cfg: cfg, leaders: map[txnproto.ShardID]txnproto.NodeID{}, timers: map[uint64]uint64{},
 	}}
 	e, at := &s.env, func(uint64) txnproto.NodeID { return id }
+	e.hw.Init(c.loop, c.cfg.Seed, id, station.NewCPU(c.loop, 1), c.cfg.Disk, PageConfig{}, c.cfg.messageCosts())
 	c.net.servers[id] = &e.hw
 	e.hServed = c.net.handleAt("service.served", event.KindCPU, at, e.onServed)
 	e.hTimer = c.net.handleAt("service.timer", event.KindTimer, at, e.onTimer)

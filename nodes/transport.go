@@ -20,7 +20,7 @@ type transport struct {
 	pool       *wire.Pool
 	costs      *costModel
 	nodes      int
-	servers    []*hardware.Server // by site; nil at the sites of clients
+	servers    []*hardware.Server // by site; nil at the sites of clients that use no CPU
 	superseded uint64             // see skipReception
 	resends    []repeatFilter     // by sending site; nil without failure detection
 	tracer     *tracer            // nil unless something listens

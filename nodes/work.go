@@ -15,8 +15,10 @@ func (c *Cluster) Work(n txnproto.NodeID) Work {
 
 // pendingCPU returns the CPU time that has been spent but not yet recorded in Work: that of open branches and of messages
 // in service. It subtracts what the CPUs have yet to do, so it can be negative. It visits every message and branch.
-func (n *Node) pendingCPU() time.Duration {
-	sum := -n.hw.CPU.Remaining()
+func (n *Node) pendingCPU() (sum time.Duration) {
+	if !n.hw.SharesCPU { // otherwise CPUPool.Work subtracts it
+		sum = -n.hw.CPU.Remaining()
+	}
 	for _, m := range n.c.pool.All() {
 		if m.Node == n.hw.ID {
 			sum += m.Service

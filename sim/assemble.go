@@ -21,7 +21,6 @@ import (
 	"interleave/sim/netsim"
 	"interleave/sim/recording"
 	"interleave/sim/spec"
-	"interleave/sim/station"
 	"interleave/sim/vtime"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -201,7 +200,7 @@ func (r *run) assemble() error {
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
 		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),
-		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
+		Disk: s.LogDisk(), SharedCPUs: s.CPUSharing(),
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
 		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages), Home: homeOf(r.workload),

@@ -29,34 +29,39 @@ type costMeter struct {
 	logs          nodes.Replication
 	charges       audit.Charges
 	messageEnds   uint64 // see netsim.KindStats.MachineEnds
+	syncedWrites  uint64 // see audit.Hardware.SyncedWrites
 	leaderChanges uint64
 }
 
 // collect adds the devices' current statistics to the totals. It must be called before each reset of those
 // statistics, and once at the end of the run.
 func (m *costMeter) collect() {
-	add := func(cpu *station.CPU, disk *station.Disk) {
-		d := disk.Stats()
+	addWork := func(cpu *station.CPU, work nodes.Work) {
 		m.charges.CPU += cpu.Stats().Busy
-		m.charges.Syncs += d.Syncs
-		m.charges.LogBytes += uint64(d.Bytes)
-	}
-	for n := range txnproto.NodeID(m.cluster.Config().Machines) {
-		add(m.cluster.CPU(n), m.cluster.Disk(n))
-		work := m.cluster.Work(n)
 		m.charges.PageReads += work.PageReads
 		m.charges.PageWrites += work.PageWrites
 		m.charges.Messages += allMessageCPU(&work)
 		m.charges.Scans += work.ScanCPU
 		m.charges.Apply += work.ApplyCPU
+		m.charges.Log += work.LogCPU
+	}
+	addDisk := func(d station.DiskStats) {
+		m.charges.Syncs += d.Syncs
+		m.charges.LogBytes += uint64(d.Bytes)
+		m.syncedWrites += d.Writes
+	}
+	for _, p := range nodes.CPUPools(m.cluster) {
+		addWork(p.CPU, p.Work())
+	}
+	for n := range txnproto.NodeID(m.cluster.Config().Machines) {
+		addDisk(m.cluster.Disk(n).Stats())
 		for _, t := range nodes.ServerOf(m.cluster, n).Threads {
 			m.charges.Stages += t.Charged
 		}
 	}
 	for i, s := range m.cluster.Services() {
-		add(s.CPU(), s.Disk())
-		work := nodes.ServiceWork(m.cluster, i)
-		m.charges.Messages += allMessageCPU(&work)
+		addWork(s.CPU(), nodes.ServiceWork(m.cluster, i))
+		addDisk(s.Disk().Stats())
 	}
 	for kind, k := range m.cluster.Config().Net.Stats().Kinds {
 		if k.MachineEnds > 0 && nodes.CostsCPU(m.cluster, wire.MsgKind(kind)) {
@@ -77,6 +82,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	meter.collect()
 	h := audit.Hardware{
 		CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, PageIO: s.PageIO, BufferHits: s.BufferHits, ForcePages: s.PageWrites == "commit",
+		CPULog: s.CPULog, LogSyncs: uint64(s.LogSyncs), SyncedWrites: meter.syncedWrites,
 		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}

@@ -13,7 +13,7 @@ import (
 // The time of a job is recorded when it is submitted, so with a growing queue the recorded activities can exceed the
 // busy time. The shares are then those of their sum.
 func cpuUse(w *nodes.Work, cpu station.CPUStats) *result.CPUUse {
-	replication := w.ReplicationCPU + w.ApplyCPU
+	replication := w.ReplicationCPU + w.ApplyCPU + w.LogCPU
 	recorded := w.ControlCPU + w.MessageCPU + replication
 	total := max(cpu.Busy, recorded)
 	if total == 0 {
@@ -37,5 +37,5 @@ func messageCPUFor(w *nodes.Work, attempts time.Duration) time.Duration {
 // usefulCPU returns the CPU time that a node spent on attempts that committed, including all replication.
 func usefulCPU(w *nodes.Work) time.Duration {
 	messages := w.MessageCPU - messageCPUFor(w, w.WastedCPU+w.RolledBackCPU)
-	return w.UsefulCPU + messages + w.ReplicationCPU + w.ApplyCPU
+	return w.UsefulCPU + messages + w.ReplicationCPU + w.ApplyCPU + w.LogCPU
 }

@@ -97,7 +97,7 @@ func (r *run) drainBound() time.Duration {
 	// Behind a limited pipeline, it can have fallen behind throughout the run. It then gets at least one batch for each
 	// no-op that the leader commits while it waits.
 	batches := time.Duration(r.repl.Stats().Waits.MostUnsent) / time.Duration(cmp.Or(r.spec.LogBatch, 1))
-	backlog := batches * timeoutFactor * (roundTrip + r.spec.Fsync.Mean() + 10*time.Millisecond)
+	backlog := batches * timeoutFactor * (roundTrip + r.spec.LogDisk().WriteTime() + 10*time.Millisecond)
 	return max(drainTimeout, timeoutFactor*slowest, catchUpRoundTrips*roundTrip) + backlog + r.faults.healingTime()
 }
 

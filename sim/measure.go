@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/runset"
+	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -16,9 +17,9 @@ import (
 // measure creates the result from the statistics of the window, which ends at now.
 func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, control *txnproto.ControlStats) {
 	var busy, work time.Duration
-	for n := range r.spec.Machines {
-		w := r.cluster.Work(txnproto.NodeID(n))
-		busy += r.cluster.CPU(txnproto.NodeID(n)).Stats().Busy
+	for _, p := range nodes.CPUPools(r.cluster) {
+		w := p.Work()
+		busy += p.CPU.Stats().Busy
 		work += w.CPU()
 		wastedMessages := messageCPUFor(&w, w.WastedCPU)
 		r.collector.Work(true, w.MessageCPU-wastedMessages+w.UsefulCPU+w.UsefulDisk+w.UsefulPages+w.RolledBackCPU+w.RolledBackDisk+w.RolledBackPages)
@@ -80,31 +81,17 @@ func openRecords(open []client.OpenRequest, waiting int, isDead func(txnproto.Cl
 // resources returns the use of CPUs, disks, network and logs during the window.
 func (r *run) resources() reports.Resources {
 	res := reports.Resources{Stations: []reports.Station{}, Messages: []reports.Traffic{}}
-	for n := range r.spec.Machines {
-		id := txnproto.NodeID(n)
-		work := r.cluster.Work(id)
-		cpu, disk := r.cluster.CPU(id).Stats(), r.cluster.Disk(id).Stats()
-		res.Stations = append(res.Stations,
-			reports.Station{
-				Name: id.String() + " cpu", Kind: result.StationCPU, Utilisation: cpu.Utilization(),
-				Useful:    usefulPart(usefulCPU(&work), cpu.Window*time.Duration(cpu.Servers), cpu.Utilization()),
-				QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue, Use: cpuUse(&work, cpu),
-			},
-			reports.Station{
-				Name: id.String() + " disk", Kind: result.StationLogDisk, Utilisation: disk.Utilization(),
-				Useful:    usefulPart(work.UsefulDisk, disk.Window, disk.Utilization()),
-				QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
-			})
-		res.Fsyncs += disk.Syncs
-		for i, d := range r.cluster.DataDisks(id) {
-			s := d.Stats()
-			res.Stations = append(res.Stations, reports.Station{
-				Name: id.String() + " data disk " + strconv.Itoa(i+1), Kind: result.StationDataDisk, Utilisation: s.Utilization(),
-				Useful:    usefulPart(work.UsefulPages, s.Window*time.Duration(r.spec.DataDisks), s.Utilization()),
-				QueueMean: s.MeanQueue(), QueueMax: s.MaxQueue,
-			})
+	for _, p := range nodes.CPUPools(r.cluster) {
+		work, cpu := p.Work(), p.CPU.Stats()
+		res.Stations = append(res.Stations, reports.Station{
+			Name: r.poolName(p) + " cpu", Kind: result.StationCPU, Utilisation: cpu.Utilization(),
+			Useful:    usefulPart(usefulCPU(&work), cpu.Window*time.Duration(cpu.Servers), cpu.Utilization()),
+			QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue, Use: cpuUse(&work, cpu),
+		})
+		for _, n := range p.Nodes {
+			r.addDisks(&res, txnproto.NodeID(n))
+			res.Stations = append(res.Stations, r.stageStations(txnproto.NodeID(n))...)
 		}
-		res.Stations = append(res.Stations, r.stageStations(id)...)
 	}
 	addServices(&res, r.cluster)
 	for _, k := range r.net.Stats().Kinds {
@@ -119,6 +106,33 @@ func (r *run) resources() reports.Resources {
 	res.LogEntries, res.LogBatches, res.Elections = repl.Entries, repl.Batches, repl.Elections
 	res.LeaderlessNS, res.Snapshots = int64(repl.Leaderless), repl.Snapshots
 	return res
+}
+
+// poolName names the members of a pool, unless they are everyone.
+func (r *run) poolName(p *nodes.CPUPool) string {
+	if p.Clients && len(p.Nodes) == r.spec.Machines {
+		return "shared"
+	}
+	return p.Name()
+}
+
+// addDisks adds the statistics of a node's log disk and data disks to res.
+func (r *run) addDisks(res *reports.Resources, id txnproto.NodeID) {
+	work, disk := &nodes.ServerOf(r.cluster, id).Work, r.cluster.Disk(id).Stats()
+	res.Stations = append(res.Stations, reports.Station{
+		Name: id.String() + " disk", Kind: result.StationLogDisk, Utilisation: disk.Utilization(),
+		Useful:    usefulPart(work.UsefulDisk, disk.Window, disk.Utilization()),
+		QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
+	})
+	res.Fsyncs += disk.Syncs
+	for i, d := range r.cluster.DataDisks(id) {
+		s := d.Stats()
+		res.Stations = append(res.Stations, reports.Station{
+			Name: id.String() + " data disk " + strconv.Itoa(i+1), Kind: result.StationDataDisk, Utilisation: s.Utilization(),
+			Useful:    usefulPart(work.UsefulPages, s.Window*time.Duration(r.spec.DataDisks), s.Utilization()),
+			QueueMean: s.MeanQueue(), QueueMax: s.MaxQueue,
+		})
+	}
 }
 
 // usefulPart returns useful/whole, but at most the station's utilization. The limit is needed because all the work

@@ -12,6 +12,7 @@ import (
 // entries before it reads the next, and the leader fills the next with what has accumulated.
 type followerDisk struct {
 	disk     *station.Disk
+	log      int // on that disk, which is the shard's number
 	maxBatch int
 	// hResume(arg) must call resume.
 	hResume event.HandlerID
@@ -55,7 +56,7 @@ func (d *followerDisk) submit(w *followerWrite) bool {
 		room := d.maxBatch - d.used
 		if w.entries <= room {
 			d.used += w.entries
-			d.disk.Write(w.bytes, w.h, w.arg)
+			d.disk.WriteLog(d.log, w.bytes, w.h, w.arg)
 			return true
 		}
 		if room == 0 {
@@ -63,7 +64,7 @@ func (d *followerDisk) submit(w *followerWrite) bool {
 		}
 		part := w.bytes / w.entries * room
 		w.entries, w.bytes, d.used = w.entries-room, w.bytes-part, d.maxBatch
-		d.disk.Write(part, d.hResume, d.arg)
+		d.disk.WriteLog(d.log, part, d.hResume, d.arg)
 	}
 }
 

@@ -38,7 +38,7 @@ func newLogWaits(shard txnproto.ShardID, replicas int) logWaits {
 // unsentAt returns the sum to which the waits for a follower's window belong. If the other requests in flight keep a
 // blocking follower busy for a whole round trip, a larger window would only move the wait to that follower.
 func (w *logWaits) unsentAt(cfg *Config, follower int, roundTrip time.Duration) *float64 {
-	sync := cfg.Disk(cfg.replicaNode(int(w.shard), follower)).Config().Sync.Mean()
+	sync := cfg.Disk(cfg.replicaNode(int(w.shard), follower)).Config().WriteTime()
 	if cfg.blockingWrites && roundTrip <= time.Duration(cfg.maxInFlight-1)*sync {
 		return &w.followers[follower].disk
 	}

@@ -119,7 +119,7 @@ func (q *Quorum) Start() error {
 		for i := range g.replicas {
 			r := &g.replicas[i]
 			r.node, r.hasTerm, r.untilSnapshot = q.cfg.replicaNode(s, i), q.election == nil, q.snapshotEvery
-			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), maxBatch: q.cfg.maxBatch(), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
+			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), log: s, maxBatch: q.cfg.maxBatch(), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
 			r.window = newSendWindow(&q.cfg, &g.waits, 0, i, 0)
 			if i == 0 || q.cfg.followerReads {
 				r.machine = q.cfg.Host.Machine(g.shard, r.node)
@@ -197,7 +197,7 @@ func (q *Quorum) maybeStartBatch(g *quorumGroup) {
 		q.stats.Batches++
 	}
 	if !q.cfg.sendsBeforeSync() {
-		leader.disk.Write(bytes, q.hBatchSynced, uint64(g.shard))
+		leader.disk.WriteLog(leader.log, bytes, q.hBatchSynced, uint64(g.shard))
 		return
 	}
 	leader.write(followerWrite{entries, bytes, q.hBatchSynced, uint64(g.shard)})

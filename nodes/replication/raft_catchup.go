@@ -77,6 +77,6 @@ func (rep *replica) copyTime() time.Duration {
 	batch := int64(r.cfg.maxBatch())
 	messages := time.Duration(int64(entries) / batch)
 	syncs := messages + time.Duration(snapshot/(batch*snapshotEntryBytes))
-	return messages*roundTrip + syncs*disk.Sync.Mean() +
+	return messages*roundTrip + syncs*disk.WriteTime() +
 		event.TransferTime(bytes, r.cfg.Net.Config().BytesPerSecond) + event.TransferTime(bytes, disk.BytesPerSecond)
 }

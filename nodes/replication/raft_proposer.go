@@ -84,7 +84,7 @@ func (p *proposer) maybeStartBatch() {
 	for _, b := range p.batch {
 		bytes += commandBytes(b, rep.cfg.ValueBytes)
 	}
-	rep.cfg.Disk(rep.node).Write(bytes, rep.logs.hBatchWritten, rep.eventArg())
+	rep.cfg.Disk(rep.node).WriteLog(int(rep.shard.id), bytes, rep.logs.hBatchWritten, rep.eventArg())
 }
 
 // onBatchSynced allows the batch that is now on disk to be committed, and starts the next one.

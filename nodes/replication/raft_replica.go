@@ -104,7 +104,7 @@ func (rep *replica) open(bootstrap bool) error {
 		return fmt.Errorf("replica %v: %w", rep, err)
 	}
 	rep.inst = inst
-	rep.writer.attach(rep.cfg.Disk(rep.node), rep.cfg.maxBatch(), rep.logs.hResume, rep.eventArg())
+	rep.writer.attach(rep.cfg.Disk(rep.node), int(rep.shard.id), rep.cfg.maxBatch(), rep.logs.hResume, rep.eventArg())
 	rep.applier.untilSnapshot = rep.cfg.SnapshotEvery
 	return nil
 }

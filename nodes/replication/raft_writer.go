@@ -28,9 +28,9 @@ type heldPacket struct {
 	write uint64
 }
 
-// attach connects the writer to a disk. Every handler is called with arg, and hResume must call resume.
-func (w *logWriter) attach(disk *station.Disk, maxBatch int, hResume event.HandlerID, arg uint64) {
-	w.disk.maxBatch = maxBatch
+// attach connects the writer to a log on a disk. Every handler is called with arg, and hResume must call resume.
+func (w *logWriter) attach(disk *station.Disk, log, maxBatch int, hResume event.HandlerID, arg uint64) {
+	w.disk.log, w.disk.maxBatch = log, maxBatch
 	w.disk.disk, w.disk.hResume, w.disk.arg = disk, hResume, arg
 }
 

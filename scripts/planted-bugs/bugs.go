@@ -257,7 +257,7 @@ var bugs = []bug{
 	},
 	{ // a stored procedure's node does not pay for the replies that it receives
 		"procedure-receives-free", "nodes/network.go",
-		"if m.Unreceived && c.receiveForProcedure(m) {", "if m.Unreceived = false; false && c.receiveForProcedure(m) {",
+		"if m.Unreceived && c.receiveForClient(m) {", "if m.Unreceived = false; false && c.receiveForClient(m) {",
 	},
 	{ // a message without a service time of its own, such as a vote, is received at no cost
 		"votes-are-free", "nodes/node.go",

@@ -2,8 +2,10 @@ package spec
 
 import (
 	"strconv"
+	"time"
 
 	"interleave/internal/base/message"
+	"interleave/sim/station"
 )
 
 // This file has the settings of how a shard's log is written and sent.
@@ -68,6 +70,50 @@ func logBatchField() Field {
 	}, func(r *Run) *int { return &r.LogBatch })
 	f.get = unsetIfZero(f.get, "0")
 	return f
+}
+
+func cpuLogField() Field {
+	return durationField(Field{
+		Name: "cpu-log", Group: groupCluster, alternatives: otherLogCosts,
+		Help: "CPU time of one log write (one batch), at every replica and at services that log",
+	}, func(r *Run) *time.Duration { return &r.CPULog })
+}
+
+// otherLogCosts replaces free log writes by the costs that were measured for hashicorp/raft with BoltDB on a virtual
+// machine: first the CPU time alone, and then together with the other costs.
+func otherLogCosts(f *Field, r *Run) []Alternative {
+	if r.CPULog > 0 {
+		return usualValues(f, r)
+	}
+	const measured = "500µs"
+	return []Alternative{
+		f.alternative(r, measured),
+		f.alternative(r, measured, Change{Setting: "log-syncs", Value: "2"}, Change{Setting: "cpu-message", Value: "20µs"}),
+	}
+}
+
+func logSyncsField() Field {
+	f := intField(Field{
+		Name: "log-syncs", Group: groupCluster, alternatives: listed("2"), Min: 1, Max: 16,
+		help: message.Sprintf("consecutive syncs per log write, each of which takes %v; BoltDB needs 2", message.Setting("fsync")),
+	}, func(r *Run) *int { return &r.LogSyncs })
+	f.get = unsetIfZero(f.get, "0")
+	return f
+}
+
+func diskSyncField() Field {
+	return choiceField(Field{
+		Name: "disk-sync", Group: groupCluster, alternatives: usualValues,
+		Choices: oneOf(syncSerial, syncParallel),
+		Help:    "when a log disk starts a write's sync: serial (after the one in progress, together with all waiting writes) or parallel (at once)",
+	}, func(r *Run) *string { return &r.DiskSync })
+}
+
+// LogDisk returns the configuration of each log disk. It is part of the simulator's implementation.
+func (r *Run) LogDisk() station.DiskConfig {
+	return station.DiskConfig{
+		Sync: r.Fsync, BytesPerSecond: r.DiskBandwidth, Parallel: r.DiskSync == syncParallel, Syncs: r.LogSyncs, CPU: r.CPULog,
+	}
 }
 
 // BlocksInLogWrites reports whether a replica does nothing else for its log while it syncs. A single copy without

@@ -89,7 +89,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.FullyReplicated: (*Run).FullyReplicated,
 	settingtable.Lossy:           func(r *Run) bool { return r.Loss > 0 },
 
-	settingtable.LimitedCPUs: func(r *Run) bool { return r.CPUs > 0 },
+	settingtable.LimitedCPUs: (*Run).limitsCPUs,
 
 	settingtable.DiskResident: (*Run).isDiskResident,
 

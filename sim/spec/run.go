@@ -66,6 +66,7 @@ type Run struct {
 	Loss           float64
 	Bandwidth      int64  // bytes per second per link direction; 0 means unlimited, and Unset the network's default
 	CPUs           int    // per node; 0 means unlimited
+	SharedCPUs     string // none, all or groups such as clients+n1/n2:4; "" means none
 	Serve          string // when an operation is served: arrived or granted
 	Admission      string // when a node starts a new stored procedure: immediate or idle-cpu
 	CPUOp          rng.Dist
@@ -75,12 +76,15 @@ type Run struct {
 	CPUStep        time.Duration
 	CPUMessage     time.Duration // to send or to receive a message
 	CPUApply       time.Duration // for a follower to apply one row
+	CPULog         time.Duration // for a replica to write one batch to its log
 	CPUSequence    time.Duration // per transaction in a sequencer
 	CPUSchedule    time.Duration // per transaction in a scheduler
 	Latch          time.Duration // how long a row's latch is held; 0 means no latches
 	GCInterval     time.Duration // 0 means the default
 	BatchChecks    string        // serial or background; see ChecksInBackground
 	Fsync          rng.Dist
+	LogSyncs       int      // per log write; 0 means 1
+	DiskSync       string   // serial or parallel; "" means serial
 	LogBatch       int      // entries; 0 means the default
 	DiskBandwidth  int64    // bytes per second; 0 means unlimited
 	PageIO         rng.Dist // data disk latency; zero means an in-memory database

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
@@ -383,7 +384,8 @@ func clusterFields() []Field {
 		lossRecoveryField(),
 		retransmitTimeoutField(),
 		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, alternatives: otherLinkBandwidths, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
-		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
+		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Max: cpushare.MaxCPUs, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
+		sharedCPUsField(),
 		choiceField(Field{
 			Name: "serve", Group: groupCluster, alternatives: usualValues,
 			Choices: oneOf("arrived", "granted"),
@@ -401,6 +403,7 @@ func clusterFields() []Field {
 		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
 		durationField(Field{Name: "cpu-message", Group: groupCluster, alternatives: usualValues, Help: "CPU time to send or to receive a message, at every node and service"}, func(r *Run) *time.Duration { return &r.CPUMessage }),
 		durationField(Field{Name: "cpu-apply", Group: groupCluster, alternatives: usualValues, Help: "CPU time for a follower, or etcd's leader, to apply one row of a log entry"}, func(r *Run) *time.Duration { return &r.CPUApply }),
+		cpuLogField(),
 		cpuSequenceField(),
 		cpuScheduleField(),
 		latchField(),
@@ -414,6 +417,8 @@ func clusterFields() []Field {
 			help:    message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
 		}, func(r *Run) *string { return &r.BatchChecks }),
 		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
+		logSyncsField(),
+		diskSyncField(),
 		logBatchField(),
 		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, alternatives: otherDiskBandwidths, Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
 		distField(Field{Name: "page-io", Group: groupCluster, alternatives: usualOr("100µs"), Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),

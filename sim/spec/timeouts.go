@@ -28,7 +28,7 @@ const (
 	defaultElectionTimeout = time.Second
 	defaultRPCTimeout      = 200 * time.Millisecond
 
-	// These defaults and minimums are numbers of round trips. A vote also waits for an fsync.
+	// These defaults and minimums are numbers of round trips. A vote also waits for a log write.
 	defaultElectionTrips, minElectionTrips = 10, 4
 	defaultRPCTrips, minRPCTrips           = 4, 2
 	minLeaseTrips                          = 2
@@ -78,11 +78,11 @@ func newTimeouts(election, lease, rpc time.Duration) Timeouts {
 type delays struct {
 	roundTrip  time.Duration // the longest mean round trip between a node and any other site
 	retransmit time.Duration // the minimum retransmission timeout, or 0 without packet loss
-	fsync      time.Duration // the mean fsync latency, capped so that its multiples cannot overflow for a heavy tail
+	logWrite   time.Duration // the mean time of a log write, with all its syncs and its CPU time
 }
 
 func delaysOf(r *Run) delays {
-	d := delays{fsync: min(r.Fsync.Mean(), rng.LongestParam)}
+	d := delays{logWrite: r.LogDisk().WriteTime()}
 	net, err := r.Topology()
 	if err != nil {
 		return d // the run fails with this error when it builds the network
@@ -99,7 +99,7 @@ func (d delays) timeouts(election, lease, rpc time.Duration) Timeouts {
 	const step = 100 * time.Millisecond
 	roundUp := func(t time.Duration) time.Duration { return min((t + step - 1).Truncate(step), rng.LongestParam) }
 	return newTimeouts(
-		cmp.Or(election, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(d.roundTrip+d.fsync)), roundUp(minElectionRetransmissions*d.retransmit))),
+		cmp.Or(election, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(d.roundTrip+d.logWrite)), roundUp(minElectionRetransmissions*d.retransmit))),
 		lease,
 		cmp.Or(rpc, max(defaultRPCTimeout, roundUp(defaultRPCTrips*(d.roundTrip+d.retransmit)))))
 }
@@ -107,7 +107,7 @@ func (d delays) timeouts(election, lease, rpc time.Duration) Timeouts {
 // check rejects timeouts that are too short for the delays, and a lease that can outlast an election.
 func (d delays) check(t Timeouts) error {
 	trip := d.roundTrip
-	vote := trip + d.fsync.Round(time.Microsecond)
+	vote := trip + d.logWrite.Round(time.Microsecond)
 	const network = "the network's round trip"
 	for _, c := range []struct {
 		setting        string
@@ -115,12 +115,12 @@ func (d delays) check(t Timeouts) error {
 		cause          string
 		delay          time.Duration
 	}{
-		{"election-timeout", t.Election, max(minElectionTimeout, minElectionTrips*vote), "a round trip and an fsync", vote},
+		{"election-timeout", t.Election, max(minElectionTimeout, minElectionTrips*vote), "a round trip and a log write", vote},
 		{"lease", t.Lease, max(minLease, minLeaseTrips*trip), network, trip},
 		{"rpc-timeout", t.RPC, max(minRPCTimeout, minRPCTrips*trip), network, trip},
 	} {
 		if c.value < c.minimum {
-			return conflictf([]string{c.setting, "network", "region-delay", "fsync"}, "%s is too short for %s (%s): want at least %s",
+			return conflictf([]string{c.setting, "network", "region-delay", "fsync", "log-syncs", "cpu-log"}, "%s is too short for %s (%s): want at least %s",
 				units.Duration(c.value), c.cause, units.Duration(c.delay), units.Duration(c.minimum))
 		}
 	}

@@ -18,6 +18,21 @@ type DiskConfig struct {
 	// Key seeds the sync times: the disk's sync number n takes Sync.At(rng.Hash(Key, n)), whichever writes
 	// it covers.
 	Key uint64
+	// Parallel says that each write's sync starts at once, instead of after the one in progress.
+	Parallel bool
+	// Syncs is the number of consecutive syncs that a write needs, each with an equal part of its bytes; 0 means 1.
+	Syncs int
+	// CPU is the CPU time of a write. It is spent in equal parts before, between and after the syncs; see Disk.UseCPU.
+	CPU time.Duration
+}
+
+func (c *DiskConfig) syncs() int { return max(c.Syncs, 1) }
+
+// WriteTime returns the mean time of an empty write on an idle machine. The time of the syncs is capped at
+// rng.LongestParam, so that multiples of the result cannot overflow for a heavy tail.
+func (c DiskConfig) WriteTime() time.Duration {
+	syncs := time.Duration(c.syncs())
+	return syncs*min(c.Sync.Mean(), rng.LongestParam/syncs) + c.CPU
 }
 
 // Validate returns an error if a field of c is invalid.
@@ -25,17 +40,26 @@ func (c DiskConfig) Validate() error {
 	if c.BytesPerSecond < 0 {
 		return fmt.Errorf("bytes-per-second: %d: want 0 (no limit) or more", c.BytesPerSecond)
 	}
+	if c.Syncs < 0 {
+		return fmt.Errorf("syncs: %d: want 0 or more", c.Syncs)
+	}
+	if c.CPU < 0 {
+		return fmt.Errorf("cpu: %v: want 0s or more", c.CPU)
+	}
 	return nil
 }
 
 // Disk is a log disk with group commit. A write completes at the end of the first sync that begins at or
 // after it. Writes that arrive during a sync wait, and the next sync, which begins immediately afterwards,
-// covers all of them.
+// covers all of them. DiskConfig can instead give each write its own sync, or several.
 type Disk struct {
 	loop *event.Loop
 	cfg  DiskConfig
 	slow float64
 	sync event.HandlerID
+
+	steps    *writeSteps    // nil if a write is one sync and nothing else
+	parallel *parallelSyncs // nil unless syncs overlap; began and length then span all since the disk was idle
 
 	// waiting holds the writes for the next sync, syncing those of the sync in progress, and completed those
 	// whose handlers are being called.
@@ -95,17 +119,48 @@ func NewDisk(loop *event.Loop, cfg DiskConfig) *Disk {
 	now := loop.Now()
 	d := &Disk{loop: loop, cfg: cfg, slow: 1, from: now, queuedTil: now}
 	d.sync = loop.HandleKind("station.disk-sync", event.KindLogSync, d.synced)
+	if cfg.Syncs > 1 || cfg.CPU > 0 {
+		d.steps = newWriteSteps(d)
+	}
+	if cfg.Parallel {
+		d.parallel = newParallelSyncs(d)
+	}
 	return d
+}
+
+// UseCPU makes writes queue for their CPU time, which is otherwise only a delay. The function submit must serve jobs
+// in order of arrival, and return when the job is done.
+func (d *Disk) UseCPU(submit func(work time.Duration) (done event.Time)) {
+	if d.steps != nil {
+		d.steps.submit = submit
+	}
 }
 
 // Write appends n bytes to the log now and calls h(arg) when they are synced.
 // Handlers run in order of Write. It panics if n is negative.
-func (d *Disk) Write(n int, h event.HandlerID, arg uint64) {
+func (d *Disk) Write(n int, h event.HandlerID, arg uint64) { d.WriteLog(0, n, h, arg) }
+
+// WriteLog is Write for one of several logs on the disk, which are numbered from 0. On a parallel disk, only the
+// handlers of the same log run in order.
+func (d *Disk) WriteLog(log, n int, h event.HandlerID, arg uint64) {
 	if n < 0 {
 		panic(fmt.Sprintf("station: write of %d bytes at %v, want at least 0", n, d.loop.Now()))
 	}
+	if d.steps != nil {
+		d.steps.begin(log, write{int64(n), h, arg})
+		return
+	}
+	d.requestSync(log, write{int64(n), h, arg})
+}
+
+// requestSync calls the handler of w after one sync.
+func (d *Disk) requestSync(log int, w write) {
+	if d.parallel != nil {
+		d.parallel.begin(log, w)
+		return
+	}
 	d.accrue()
-	d.waiting = append(d.waiting, write{int64(n), h, arg})
+	d.waiting = append(d.waiting, w)
 	if !d.busy {
 		d.begin()
 		return
@@ -123,10 +178,7 @@ func (d *Disk) begin() {
 	for i := range d.syncing {
 		n += d.syncing[i].bytes
 	}
-	length := d.cfg.Sync.At(rng.Hash(d.cfg.Key, d.number)) + event.TransferTime(n, d.cfg.BytesPerSecond)
-	if d.slow != 1 {
-		length = time.Duration(float64(length) * d.slow)
-	}
+	length := d.slowed(d.cfg.Sync.At(rng.Hash(d.cfg.Key, d.number)) + event.TransferTime(n, d.cfg.BytesPerSecond))
 	if length < 0 {
 		panic(fmt.Sprintf("station: sync %d takes %v at %v", d.number, length, d.loop.Now()))
 	}
@@ -138,9 +190,17 @@ func (d *Disk) begin() {
 	d.timer = d.loop.Schedule(d.began.Add(length), d.sync, 0)
 }
 
+// slowed applies the factor of SlowBy.
+func (d *Disk) slowed(t time.Duration) time.Duration {
+	if d.slow == 1 {
+		return t
+	}
+	return time.Duration(float64(t) * d.slow)
+}
+
 // synced ends the sync in progress, begins the next one, and calls the handlers of the completed writes.
 func (d *Disk) synced(uint64) {
-	d.count()
+	d.count(d.syncing)
 	d.busy = false
 	d.completed, d.syncing = d.syncing, d.completed[:0]
 	length := d.length
@@ -163,12 +223,12 @@ func (d *Disk) synced(uint64) {
 }
 
 // count adds the sync that has just ended to the statistics.
-func (d *Disk) count() {
-	s, n := &d.stats, len(d.syncing)
+func (d *Disk) count(covered []write) {
+	s, n := &d.stats, len(covered)
 	s.Syncs++
 	s.Writes += uint64(n)
-	for i := range d.syncing {
-		s.Bytes += d.syncing[i].bytes
+	for i := range covered {
+		s.Bytes += covered[i].bytes
 	}
 	s.Busy += d.loop.Now().Sub(d.busyFrom)
 	s.MaxBatch = max(s.MaxBatch, n)
@@ -184,7 +244,7 @@ func (d *Disk) accrue() {
 
 // LastShare returns the disk time that is charged to the write whose handler is running. That is the
 // duration of its sync, divided evenly among the sync's writes. The shares add up exactly to that
-// duration.
+// duration. A write with several syncs has a share of each, and syncs that overlap divide the busy time.
 func (d *Disk) LastShare() time.Duration { return d.lastShare }
 
 // SlowBy makes the syncs that begin from now on take factor times as long; 1 is
@@ -225,6 +285,12 @@ func (d *Disk) Crash() {
 	}
 	d.waiting, d.syncing = d.waiting[:0], d.syncing[:0]
 	d.epoch++
+	if d.steps != nil {
+		d.steps.writes.drop()
+	}
+	if d.parallel != nil {
+		d.parallel.crash()
+	}
 }
 
 // ResetStats starts a new window now.

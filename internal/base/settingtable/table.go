@@ -191,6 +191,7 @@ var Rows = []Row{
 	},
 
 	{Name: "cpus", Default: "4", Label: "CPUs per node", AxisTitle: "CPUs per node", Values: labels{"0": "Unlimited"}},
+	{Name: "shared-cpus", Default: "none", OmitDefault: true, Label: "Shared CPUs", AxisTitle: "Shared CPUs"},
 	{
 		Name: "serve", Default: "arrived", Label: "When an operation is served",
 		Values: labels{"arrived": "On arrival", "granted": "Once granted"},
@@ -207,6 +208,7 @@ var Rows = []Row{
 	{Name: "cpu-step", Default: "100ns", Label: "CPU time per list entry", AxisTitle: "CPU time per list entry"},
 	{Name: "cpu-message", Default: "5µs", IfAbsent: "0s", Label: "CPU time per message", AxisTitle: "CPU time per message"},
 	{Name: "cpu-apply", Default: "3µs", IfAbsent: "0s", Label: "CPU time per applied row", AxisTitle: "CPU time per applied row"},
+	{Name: "cpu-log", Default: "0s", OmitDefault: true, Label: "CPU time per log write", AxisTitle: "CPU time per log write"},
 	// The next two defaults are the times of the work that these threads do for every transaction in the authors'
 	// implementations: a sequencer decodes, encodes and frees it, and a scheduler decodes and frees it.
 	// For Detock's message with ten writes of 100 bytes, Protocol Buffers 3.21 for C++ took 3.4µs to decode, 1.2µs to
@@ -227,6 +229,11 @@ var Rows = []Row{
 	},
 
 	{Name: "fsync", Default: "lognormal:500µs,0.3", Label: "Log disk latency", AxisTitle: "fsync latency"},
+	{Name: "log-syncs", Default: "1", OmitDefault: true, Label: "Syncs per log write", AxisTitle: "Syncs per log write"},
+	{
+		Name: "disk-sync", Default: "serial", OmitDefault: true, Label: "Syncs of a log disk",
+		Values: labels{"serial": "One at a time", "parallel": "In parallel"},
+	},
 	{Name: "log-batch", Choosable: true, Default: "64", OmitDefault: true, Label: "Log entries per batch"},
 	{
 		Name: "disk-bandwidth", Default: "500MB",

@@ -17,6 +17,7 @@ type Hardware struct {
 	CPUCheck   time.Duration
 	CPUMessage time.Duration // at each end of a message that is a machine
 	CPUApply   time.Duration // for each row, at each follower
+	CPULog     time.Duration // for each log write
 	Latch      time.Duration // held for each row that is written
 	// Stages is the sum of the times per transaction of the protocol's single-threaded stages.
 	Stages time.Duration
@@ -29,6 +30,7 @@ type Hardware struct {
 	ForcePages bool // pages are written before the commit
 
 	Fsync      rng.Dist
+	LogSyncs   uint64 // per log write; 0 means 1
 	ValueBytes int
 	Replicas   int // of each shard
 	// QuorumLink has the latencies to and from the follower that completes a majority, for the leader to
@@ -37,6 +39,8 @@ type Hardware struct {
 
 	// MessageEnds is how often the network has seen a machine send or receive a message that costs CPU time.
 	MessageEnds uint64
+	// SyncedWrites is how many writes the log disks have seen. A log write counts once for each of its syncs.
+	SyncedWrites uint64
 	// Followers is the least number of followers that receive each row that is written.
 	Followers int
 
@@ -51,6 +55,7 @@ type Charges struct {
 	CPU, PageReads, PageWrites time.Duration
 	Messages, Apply            time.Duration // the parts of CPU for messages, and for the rows that followers apply
 	Scans                      time.Duration // the part of CPU for the rows of scans
+	Log                        time.Duration // the part of CPU for log writes
 	Latches                    time.Duration // for which they were held
 	Stages                     time.Duration // the work of the stages' threads
 	Checks                     uint64        // the controllers' own count, for which the CPUs are charged
@@ -82,19 +87,21 @@ func CheckCosts(d *Demand, h *Hardware, c Charges) []CostBound {
 		forced.add(h.unless(txnproto.CostPageWrites, h.unless(txnproto.CostForcedPageWrites, d.WriteCommits)), term{dist: h.PageIO})
 	}
 	copies := h.unless(txnproto.CostLogSync, 1+h.unless(txnproto.CostReplication, uint64(h.Replicas/2)))
+	logWrites := d.Samples * copies
 	all := []CostBound{
-		timed("CPU time", h.cpuTime(d), c.CPU),
+		timed("CPU time", h.cpuTime(d)+time.Duration(logWrites)*h.CPULog, c.CPU),
 		timed("CPU time for scans", h.scanTime(d), c.Scans),
 		{"row checks", txnproto.UnitCount, h.unless(txnproto.CostCheckCPU, checked), c.Checks},
 		timed("CPU time for messages", time.Duration(h.MessageEnds)*h.CPUMessage, c.Messages),
 		timed("CPU time at followers", time.Duration(h.unless(txnproto.CostReplication, d.RowsStored)*uint64(h.Followers))*h.CPUApply, c.Apply),
+		timed("CPU time for log writes", time.Duration(max(logWrites, h.SyncedWrites/h.syncs()))*h.CPULog, c.Log),
 		timed("stage time", h.stageTime(d), c.Stages),
 		timed("latch time", time.Duration(written)*h.Latch, c.Latches),
 		timed("retry delay", time.Duration(d.Retries)*h.RetryDelay, d.RetryDelay),
 		timed("page reads", reads.lowerBound(), c.PageReads),
 		timed("page writes", writes.lowerBound(), c.PageWrites),
 		timed("wait for forced page writes", forced.lowerBound(), d.WriteTime),
-		{"log syncs", txnproto.UnitCount, d.Samples * copies, c.Syncs},
+		{"log syncs", txnproto.UnitCount, logWrites * h.syncs(), c.Syncs},
 		{"log bytes", txnproto.UnitBytes, d.RowsStored * uint64(h.ValueBytes) * copies, c.LogBytes},
 		timed("commit latency", h.commitLatency(d.Samples), d.SampledLatency),
 	}
@@ -108,6 +115,8 @@ func (h *Hardware) unless(avoided txnproto.Cost, n uint64) uint64 {
 	}
 	return n
 }
+
+func (h *Hardware) syncs() uint64 { return max(h.LogSyncs, 1) }
 
 func (h *Hardware) cpuTime(d *Demand) time.Duration {
 	var sum, retried randomSum
@@ -137,13 +146,14 @@ func (h *Hardware) stageTime(d *Demand) time.Duration {
 }
 
 // commitLatency bounds the total latency of n durable writes. Each waits for a round trip to a follower
-// and its sync; any follower may be the fastest in each part.
+// and its log write; any follower may be the fastest in each part.
 func (h *Hardware) commitLatency(n uint64) time.Duration {
 	var log randomSum
 	followers := h.Replicas - 1
-	log.add(h.unless(txnproto.CostLogSync, n), term{dist: h.Fsync, minOf: followers})
+	writes := h.unless(txnproto.CostLogSync, n)
+	log.add(writes*h.syncs(), term{dist: h.Fsync, minOf: followers})
 	for _, latency := range h.QuorumLink {
 		log.add(h.unless(txnproto.CostReplication, n), term{dist: latency, minOf: followers})
 	}
-	return log.lowerBound()
+	return log.lowerBound() + time.Duration(writes)*h.CPULog
 }

@@ -19,8 +19,10 @@
 //   - CPU time for scans: cpu-row for one shard's share of the initial rows in each transaction's longest scan.
 //   - Row checks: one for each row written, unless cpu-check is 0.
 //   - CPU time for messages, without faults: cpu-message at each end of a message that is a machine, from the
-//     network's own count, less the messages in flight or superseded.
+//     network's own count, less the messages in flight or superseded. Clients are a machine if shared-cpus names them.
 //   - CPU time at followers: cpu-apply for each row written, at the followers that a majority needs.
+//   - CPU time for log writes: cpu-log at a majority of replicas for each sampled commit, which the bound on CPU time
+//     includes, or for each write that the disks have counted, if those are more.
 //   - Stage time: the time per transaction of each stage, for each commit with writes that no leader change may
 //     have interrupted. The bound on CPU time includes it.
 //   - Latch time and page writes: latch and page-io for each row written, except by transactions in progress at a
@@ -29,9 +31,9 @@
 //     the slack unless there is a buffer.
 //   - Page reads: page-io for each row read that misses the buffer pool.
 //   - Wait for forced page writes: one page-io within each transaction that writes.
-//   - Log syncs: one at a majority of replicas for each sampled commit.
+//   - Log syncs: log-syncs at a majority of replicas for each sampled commit.
 //   - Log bytes: each written row at a majority of replicas.
-//   - Commit latency: for each sampled commit, a sync and the round trip to the follower that completes a majority.
+//   - Commit latency: for each sampled commit, a log write and the round trip to the follower that completes a majority.
 //
 // # Outages
 //

@@ -12,7 +12,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Server is the hardware of one node.
+// Server is the hardware of one node or service, or of the clients.
 type Server struct {
 	ID   txnproto.NodeID
 	CPU  *station.CPU
@@ -23,6 +23,8 @@ type Server struct {
 	Down    bool
 	Epoch   uint32 // counts crashes, which void the work in progress
 	Work    Work
+	// SharesCPU says that other servers also submit to CPU.
+	SharesCPU bool
 
 	loop     *event.Loop
 	costs    MessageCosts
@@ -31,21 +33,37 @@ type Server struct {
 	pageKey  uint64
 }
 
-// NewServer returns an idle server.
-func NewServer(loop *event.Loop, seed rng.Seed, id txnproto.NodeID, cpus int, disk station.DiskConfig, pages PageConfig, costs MessageCosts) Server {
+// Init makes s an idle server. It must not be copied afterwards.
+func (s *Server) Init(loop *event.Loop, seed rng.Seed, id txnproto.NodeID, cpu *station.CPU, disk station.DiskConfig, pages PageConfig, costs MessageCosts) {
 	disk.Key = seed.Key(fmt.Sprintf("disk/n%d", id+1))
-	return Server{
-		ID: id, CPU: station.NewCPU(loop, cpus), Disk: station.NewDisk(loop, disk), Data: newDataDisks(loop, &pages),
+	*s = Server{
+		ID: id, CPU: cpu, Disk: station.NewDisk(loop, disk), Data: newDataDisks(loop, &pages),
 		loop: loop, costs: costs, pages: pages, pageKey: seed.Key("pages"),
 	}
+	s.Disk.UseCPU(s.submitLogCPU)
+}
+
+// NewClients returns the server of clients that pay for their messages. It has no disks, and can only send and receive.
+func NewClients(loop *event.Loop, id txnproto.NodeID, cpu *station.CPU, costs MessageCosts) Server {
+	return Server{ID: id, CPU: cpu, loop: loop, costs: costs}
+}
+
+func (s *Server) submitLogCPU(work time.Duration) (done event.Time) {
+	s.Work.LogCPU += work
+	_, done = s.CPU.Submit(work)
+	return done
 }
 
 // Crash stops the server, and drops what its CPUs and data disks have yet to do.
 func (s *Server) Crash() {
 	s.Down = true
 	s.Epoch++
-	s.Work.LostCPU -= s.CPU.Remaining() // already charged, and never to be done
-	s.CPU.Clear()
+	// Shared CPUs have already told the other servers when their jobs end. This server's jobs therefore keep their
+	// places in that queue, and only their results are lost.
+	if !s.SharesCPU {
+		s.Work.LostCPU -= s.CPU.Remaining() // already charged, and never to be done
+		s.CPU.Clear()
+	}
 	for _, d := range s.Data {
 		d.Clear()
 	}

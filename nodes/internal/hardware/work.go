@@ -19,6 +19,8 @@ type Work struct {
 	// MessageCPU was spent on the messages of transactions, ReplicationCPU on those of replication, and ApplyCPU by
 	// followers on applying log entries. None of them is attributed to attempts.
 	MessageCPU, ReplicationCPU, ApplyCPU time.Duration
+	// LogCPU was spent on log writes, as a leader or a follower. It is not attributed to attempts either.
+	LogCPU time.Duration
 	// ControlCPU is the time of concurrency control. It is also part of the totals by attempt, or of SharedCPU.
 	ControlCPU time.Duration
 	// ScanCPU is the time for the rows of scans. It is also part of the totals by attempt.
@@ -30,9 +32,33 @@ type Work struct {
 
 // CPU is all the processor time.
 //
-// Invariant: it is how long the processors were busy.
+// Invariant: it is how long the processors were busy, unless the node shares them.
 func (w *Work) CPU() time.Duration {
-	return w.UsefulCPU + w.WastedCPU + w.RolledBackCPU + w.LostCPU + w.SharedCPU + w.PendingCPU + w.MessageCPU + w.ReplicationCPU + w.ApplyCPU
+	return w.UsefulCPU + w.WastedCPU + w.RolledBackCPU + w.LostCPU + w.SharedCPU + w.PendingCPU + w.MessageCPU + w.ReplicationCPU + w.ApplyCPU + w.LogCPU
+}
+
+// Add adds the work of another node.
+func (w *Work) Add(other Work) {
+	w.UsefulCPU += other.UsefulCPU
+	w.WastedCPU += other.WastedCPU
+	w.RolledBackCPU += other.RolledBackCPU
+	w.LostCPU += other.LostCPU
+	w.SharedCPU += other.SharedCPU
+	w.MessageCPU += other.MessageCPU
+	w.ReplicationCPU += other.ReplicationCPU
+	w.ApplyCPU += other.ApplyCPU
+	w.LogCPU += other.LogCPU
+	w.ControlCPU += other.ControlCPU
+	w.ScanCPU += other.ScanCPU
+	w.PendingCPU += other.PendingCPU
+	w.UsefulDisk += other.UsefulDisk
+	w.WastedDisk += other.WastedDisk
+	w.RolledBackDisk += other.RolledBackDisk
+	w.UsefulPages += other.UsefulPages
+	w.WastedPages += other.WastedPages
+	w.RolledBackPages += other.RolledBackPages
+	w.PageReads += other.PageReads
+	w.PageWrites += other.PageWrites
 }
 
 func (w *Work) addMessage(t Traffic, d time.Duration) {
