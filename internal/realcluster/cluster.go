@@ -1,24 +1,33 @@
 package realcluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
+	"net/netip"
+	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
+	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
-	"interleave/txnproto"
 )
 
 // Options describe the nodes that a cluster waits for.
 type Options struct {
 	Nodes int
 	Build string            // identifies the executable, which every node must have
-	Note  func(text string) // is told of each node that joins or is refused, by one goroutine at a time
+	Note  func(text string) // is told of each node that joins, leaves or is refused, by one goroutine at a time
+	// Reminder is how long Await waits before it first notes who has joined; 0 means defaultReminder. The interval then
+	// doubles, so that a long wait in a batch queue does not fill the log.
+	Reminder time.Duration
 }
+
+const defaultReminder = 10 * time.Second
 
 // Cluster is a set of node processes, on which runs execute one after another.
 type Cluster struct {
@@ -31,17 +40,8 @@ type Cluster struct {
 
 	joining  sync.Mutex    // guards members until complete is closed
 	complete chan struct{} // closed when all nodes have joined
-	members  []*member
+	members  roster
 	current  atomic.Pointer[run]
-}
-
-// member is a node that has joined.
-type member struct {
-	id      int
-	name    string
-	cpus    machine.Allotment
-	conn    *transport.Conn
-	answers chan *transport.Message
 }
 
 // Listen returns a cluster that nodes can join at the address. The caller must close it.
@@ -62,7 +62,7 @@ func Listen(ctx context.Context, address string, key *transport.Key, o Options) 
 	return c, nil
 }
 
-func hostOf(a net.Addr) string { return a.(*net.TCPAddr).IP.String() }
+func hostOf(a net.Addr) netip.Addr { return a.(*net.TCPAddr).AddrPort().Addr().Unmap() }
 
 // note reports on joining, while that lasts. REQUIRES: c.joining is held.
 func (c *Cluster) note(format string, args ...any) {
@@ -79,18 +79,34 @@ func (c *Cluster) Context() context.Context { return c.ctx }
 
 // Await returns when all nodes have joined.
 func (c *Cluster) Await() error {
-	select {
-	case <-c.complete:
-	case <-c.ctx.Done():
+	for interval := cmp.Or(c.options.Reminder, defaultReminder); ; interval *= 2 {
+		select {
+		case <-time.After(interval):
+			c.remind()
+			continue
+		case <-c.complete:
+		case <-c.ctx.Done():
+		}
+		return context.Cause(c.ctx)
 	}
-	return context.Cause(c.ctx)
+}
+
+func (c *Cluster) remind() {
+	c.joining.Lock()
+	defer c.joining.Unlock()
+	where := ""
+	// The user may have given the machine's name, without knowing that it resolves to loopback.
+	if c.Address().IP.IsLoopback() {
+		where = fmt.Sprintf(" at %v, which other machines cannot reach", c.Address())
+	}
+	c.note("still waiting for %d of %s%s; joined: %v", c.options.Nodes-len(c.members), units.Plural(c.options.Nodes, "node"), where, c.members)
 }
 
 // CPUPools returns the CPUs of the nodes and of this process, grouped by who shares them. REQUIRES: Await has succeeded.
 func (c *Cluster) CPUPools() []machine.Pool {
 	var nodes []machine.Allotment
 	for _, node := range c.members {
-		nodes = append(nodes, node.cpus)
+		nodes = append(nodes, node.Allotment)
 	}
 	return machine.Pools(machine.OwnAllotment(), nodes)
 }
@@ -102,8 +118,8 @@ func (c *Cluster) serve(raw net.Conn) {
 	if err != nil {
 		return
 	}
-	node, err := c.admit(conn, hostOf(raw.RemoteAddr()), hello)
-	if err != nil {
+	node := &member{from: hostOf(raw.RemoteAddr()), to: hostOf(raw.LocalAddr()), conn: conn, answers: make(chan *transport.Message, 1)}
+	if err := c.admit(node, hello); err != nil {
 		conn.CloseWith(&transport.Message{Kind: transport.Exit, Text: "the measurement has refused this node: " + err.Error()})
 		return
 	}
@@ -111,7 +127,7 @@ func (c *Cluster) serve(raw net.Conn) {
 		m, err := conn.Receive()
 		switch {
 		case err != nil:
-			c.fail(fmt.Errorf("%s is gone: %w", node.name, err))
+			c.lose(node, err)
 			return
 		case m.Kind == transport.Failed:
 			c.fail(fmt.Errorf("%s: %s", node.name, m.Text))
@@ -123,25 +139,50 @@ func (c *Cluster) serve(raw net.Conn) {
 	}
 }
 
-func (c *Cluster) admit(conn *transport.Conn, host string, hello *transport.Message) (*member, error) {
+func (c *Cluster) admit(node *member, hello *transport.Message) error {
 	c.joining.Lock()
 	defer c.joining.Unlock()
-	id := len(c.members)
 	switch {
 	case hello.Text != c.options.Build:
 		err := fmt.Errorf("its build is %.100q: want %q, a copy of the same executable", hello.Text, c.options.Build)
-		c.note("refused a node on %s: %v", host, err)
-		return nil, err
-	case id == c.options.Nodes || c.ctx.Err() != nil:
-		return nil, errors.New("it needs no more nodes")
+		c.note("refused a node on %s: %v", node.from, err)
+		return err
+	case len(c.members) == c.options.Nodes || c.ctx.Err() != nil:
+		return errors.New("it needs no more nodes")
 	}
-	node := &member{id, fmt.Sprintf("node %v on %s", txnproto.NodeID(id), host), *hello.Allotment, conn, make(chan *transport.Message, 1)}
-	c.note("%s has joined (%d of %d)", node.name, id+1, c.options.Nodes)
-	c.members = append(c.members, node)
+	node.Allotment, node.loopback = *hello.Allotment, hello.Loopback
+	c.note("%s has joined with %s (%d of %d)", node.place(), units.Plural(node.Count(), "CPU"), len(c.members)+1, c.options.Nodes)
+	c.members = c.members.with(node)
 	if len(c.members) == c.options.Nodes {
-		close(c.complete)
+		c.finishJoining()
 	}
-	return node, nil
+	return nil
+}
+
+// finishJoining fixes the numbers and the addresses of the nodes. REQUIRES: c.joining is held.
+func (c *Cluster) finishJoining() {
+	c.members.number()
+	kernel := machine.OwnAllotment().Kernel
+	for _, node := range c.members {
+		if host, err := c.members.relocation(node, kernel); err != nil {
+			c.fail(err)
+		} else if host != "" {
+			node.conn.Send(&transport.Message{Kind: transport.Relocate, Text: host})
+		}
+	}
+	close(c.complete)
+}
+
+// lose handles the end of a node's connection. While others are awaited, that only frees the node's place.
+func (c *Cluster) lose(node *member, cause error) {
+	c.joining.Lock()
+	defer c.joining.Unlock()
+	if len(c.members) == c.options.Nodes {
+		c.fail(fmt.Errorf("%s is gone: %w", node.name, cause))
+		return
+	}
+	c.members = slices.DeleteFunc(c.members, func(m *member) bool { return m == node })
+	c.note("%s has left (%d of %d) and may join again: %v", node.place(), len(c.members), c.options.Nodes, cause)
 }
 
 // Close makes the nodes exit, with an error if the measurement has failed. It waits for those that this process has

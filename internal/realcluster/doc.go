@@ -1,5 +1,6 @@
 // Package realcluster runs the registered controllers and workloads on real processes, connections and disks. This
-// package is the commanding process: it gathers the nodes (cluster.go, local.go) and takes them through a run (run.go).
+// package is the commanding process: it gathers the nodes (cluster.go, roster.go, local.go) and takes them through a
+// run (run.go).
 //
 //	commanding process                      each node process
 //	┌───────────────────────────┐           ┌──────────────────────────────────────┐
@@ -20,8 +21,9 @@
 //
 // # Failures
 //
-// Nothing recovers. The first error of any process cancels the cluster's context, on which everything waits, and a node
-// exits when its connection to the commanding process ends.
+// A node may leave and be replaced until all have joined. After that, nothing recovers. The first error of any process
+// cancels the cluster's context, on which everything waits, and a node exits when its connection to the commanding
+// process ends.
 //
 // # Trust
 //

@@ -4,7 +4,9 @@ import (
 	"errors"
 	"io/fs"
 	"net"
+	"net/netip"
 	"os"
+	"regexp"
 	"runtime"
 	"strconv"
 	"time"
@@ -21,6 +23,7 @@ const (
 	stopGrace   = node.StopLimit + reportGrace
 	maxKeyBytes = 4096
 	keyValues   = "a file with a random secret, or - for standard input"
+	hostValues  = "a host name or an IP address that the other nodes can reach, without a port"
 )
 
 // joinCommand implements simulate join.
@@ -39,9 +42,10 @@ func newJoinCommand(env *environment) *cobra.Command {
 		Long: `Join the measurement that waits at HOST:PORT, and host its shards until it
 ends. Run the same command on every machine, with a copy of the same executable
 and of the key file. The nodes also connect to each other, at the addresses
-from which they reach HOST. The exit code is 1 if the measurement fails.`,
+from which they reach HOST, unless --advertise gives another. The exit code is 1
+if the measurement fails.`,
 		Example: `  simulate join head:7000 --key cluster.key --data-dir /mnt/ssd
-  ssh node1 simulate join head:7000 --key - < cluster.key`,
+  ssh node1 ./simulate join head:7000 --key - < cluster.key`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return badf("address: found %s: want one, the HOST:PORT of simulate measure --listen", plural(len(args), "argument"))
@@ -52,6 +56,7 @@ from which they reach HOST. The exit code is 1 if the measurement fails.`,
 	}
 	inputVar(c, &cmd.keyFile, "key", keyValues, "the key `file` of the measurement, or - for standard input")
 	dataDirVar(c, &cmd.options.Dir)
+	textVar(c, &cmd.options.Advertise, "advertise", hostValues, "tell the other nodes to connect to this `host`; for a name or a forwarded address, the node listens on all interfaces")
 	countVar(c, &cmd.options.Port, "port", 0, 65535, "listen for the other nodes on this `port`; 0 = any free one")
 	countVar(c, &cmd.seconds, "wait", 0, 86400, "keep trying for this many `seconds` if the measurement has not started yet")
 	return c
@@ -60,6 +65,9 @@ from which they reach HOST. The exit code is 1 if the measurement fails.`,
 func (cmd *joinCommand) run(c *cobra.Command, args []string) (err error) {
 	o := cmd.options
 	o.Address, o.Wait = args[0], time.Duration(cmd.seconds)*time.Second
+	if o.Advertise != "" && !isHost(o.Advertise) {
+		return badf("advertise: %q is not allowed: want %s", o.Advertise, hostValues)
+	}
 	if o.Key, err = readKey(cmd.env, cmd.keyFile); err != nil {
 		return err
 	}
@@ -94,6 +102,14 @@ func checkAddress(field, address string) error {
 		return badf("%s: %q is not allowed: want HOST:PORT, with a port up to 65535", field, address)
 	}
 	return nil
+}
+
+// isHost reports whether text has the form of one machine's name or IP address.
+func isHost(text string) bool {
+	if ip, err := netip.ParseAddr(text); err == nil {
+		return !ip.IsUnspecified() && !ip.IsMulticast()
+	}
+	return regexp.MustCompile(`^\w[\w.-]*$`).MatchString(text)
 }
 
 // readKey reads the secret that the processes of a measurement share.

@@ -120,7 +120,7 @@ func TestMeasureEndsCleanly(t *testing.T) {
 			dir, data := t.TempDir(), t.TempDir()
 			// The second run would take five minutes.
 			cmd := launch(t, dir, shortMeasurement+"--requests 10 --clients 2 --think 0s,1m --out real --data-dir "+data, nil)
-			within2Minutes(t, "the second run", func() bool { return countFiles(dir+"/real/*.yaml") == 1 && countFiles(data+"/*/run/*/raft.db") == 9 })
+			within2Minutes(t, "the second run", func() bool { return countFiles(dir+"/real/*.yaml") == 1 && countFiles(data+"/*/run*/*/raft.db") == 9 })
 			pid := cmd.Process.Pid
 			if c.node {
 				pid = nodesIn(data)[0]
@@ -141,7 +141,7 @@ func TestMeasureEndsWhenALeaderChanges(t *testing.T) {
 	cmd := launch(t, data, "measure --protocol 2pl --distribution uniform --clients 1 --nodes 2 --replicas 2 --duration 2m "+
 		"--failure-detection --election-timeout 4s --data-dir "+data, nil)
 	within2Minutes(t, "the first commits", func() bool {
-		logs, _ := filepath.Glob(data + "/*/run/s3/raft.db")
+		logs, _ := filepath.Glob(data + "/*/run*/s3/raft.db")
 		if len(logs) == 0 {
 			return false
 		}
@@ -223,12 +223,17 @@ func TestMeasureAcrossNetworkNamespaces(t *testing.T) {
 			c.Path, c.Err = exec.LookPath("ip")
 		}
 	}
+	// The second node cannot reach the address from which the third joins.
+	ip(3, "address add 192.0.2.33/24 dev net")
+	ip(2, "route add unreachable 192.0.2.3 table 7")
+	ip(2, "rule add dport 7001 table 7")
 	var nodes []*exec.Cmd
-	for i := 1; i <= 3; i++ {
-		nodes = append(nodes, launch(t, dir, "join 192.0.2.1:7000 --key right --port 7001", in(i)))
+	// The first joins at the address that Debian gives to a machine's own name.
+	for i, args := range []string{"127.0.1.1:7000", "192.0.2.1:7000", "192.0.2.1:7000 --advertise 192.0.2.33"} {
+		nodes = append(nodes, launch(t, dir, "join --key right --port 7001 "+args, in(i+1)))
 	}
 	wantExit(t, launch(t, dir, shortMeasurement+"--requests 200 --listen :7000 --key right", in(1)), 0,
-		"192.0.2.1 has joined", "192.0.2.2 has joined", "192.0.2.3 has joined", "checks passed")
+		"127.0.0.1 has joined", "192.0.2.2 has joined", "192.0.2.3 has joined", "checks passed")
 	for _, node := range nodes {
 		wantExit(t, node, 0)
 	}

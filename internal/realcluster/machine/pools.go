@@ -30,6 +30,9 @@ func OwnAllotment() Allotment {
 	return a
 }
 
+// Count returns the number of CPUs that the process could keep busy if it were alone.
+func (a Allotment) Count() int { return allotments{a}.capacity() }
+
 // UsableCPUs returns the numbers of the CPUs on which this process may run, in ascending order.
 func UsableCPUs() []int {
 	cpus := affinity()

@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"path/filepath"
-	"strconv"
 	"time"
 
 	"interleave/internal/realcluster/machine"
@@ -26,6 +24,8 @@ type Options struct {
 	Dir     string        // the node writes only in a temporary directory within it; "" means that of the system
 	Port    int           // for other nodes; 0 means any
 	Wait    time.Duration // for the commanding process to listen
+	// Advertise is the host at which other nodes reach this one; "" means the address from which it reaches Address.
+	Advertise string
 }
 
 const (
@@ -36,10 +36,11 @@ const (
 
 // node is the state that outlasts a run.
 type node struct {
-	key     *transport.Key
-	command *transport.Conn
-	address string // to listen on
-	dir     string // of the current run
+	key      *transport.Key
+	command  *transport.Conn
+	endpoint endpoint
+	tempDir  string
+	runs     int // the number that have started
 }
 
 // Join serves a measurement until that ends, fails or disappears, or until ctx is done.
@@ -57,10 +58,18 @@ func Join(ctx context.Context, o Options) error {
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	// The node listens only on the interface that reaches the commanding process.
-	host, _, _ := net.SplitHostPort(raw.LocalAddr().String())
-	n := &node{o.Key, transport.NewConn(ctx, raw), net.JoinHostPort(host, strconv.Itoa(o.Port)), filepath.Join(dir, "run")}
-	n.command.Send(&transport.Message{Kind: transport.Hello, Text: o.Build, Allotment: new(machine.OwnAllotment())})
+	n := &node{key: o.Key, command: transport.NewConn(ctx, raw), tempDir: dir}
+	hello := &transport.Message{Kind: transport.Hello, Text: o.Build, Allotment: new(machine.OwnAllotment())}
+	if o.Advertise != "" {
+		own, _ := net.InterfaceAddrs() // Without them, the node listens on all.
+		n.endpoint = advertisedEndpoint(o.Advertise, o.Port, own)
+	} else {
+		// The node listens only on the interface that reaches the commanding process.
+		local := raw.LocalAddr().(*net.TCPAddr).AddrPort().Addr().Unmap()
+		n.endpoint = endpointAt(local.String(), o.Port)
+		hello.Loopback = local.IsLoopback()
+	}
+	n.command.Send(hello)
 	served := make(chan error, 1)
 	go func() {
 		served <- n.serve()
@@ -100,6 +109,9 @@ func (n *node) serve() error {
 				return errors.New(m.Text)
 			}
 			return nil
+		case transport.Relocate:
+			n.endpoint = endpointAt(m.Text, n.endpoint.port)
+			continue
 		case transport.Open:
 			s = newServer(n, m.Node, m.Plan)
 			done.Text, err = s.open()

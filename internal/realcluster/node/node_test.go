@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 
 	"interleave/internal/realcluster/transport"
 	"interleave/sim/rng"
+	_ "interleave/txnproto/locking"
 )
 
 // testServer returns a server without replicas, and the other end of its connection to the commanding process.
@@ -21,7 +23,8 @@ func testServer(t *testing.T, fsync time.Duration) (s *server, address string, c
 		t.Fatal(err)
 	}
 	a, b := net.Pipe()
-	s = newServer(&node{key, transport.NewConn(t.Context(), a), "127.0.0.1:0", t.TempDir()}, 0, &transport.Plan{Fsync: transport.Delay{Dist: rng.Constant(fsync)}})
+	n := &node{key: key, command: transport.NewConn(t.Context(), a), endpoint: endpointAt("127.0.0.1", 0), tempDir: t.TempDir()}
+	s = newServer(n, 0, &transport.Plan{Fsync: transport.Delay{Dist: rng.Constant(fsync)}})
 	t.Cleanup(s.close)
 	if address, err = s.open(); err != nil {
 		t.Fatal(err)
@@ -33,6 +36,39 @@ func wantFailure(t *testing.T, commander *transport.Conn, text string) {
 	t.Helper()
 	if m, err := commander.Receive(); err != nil || m.Kind != transport.Failed || !strings.Contains(m.Text, text) {
 		t.Errorf("got %+v, %v; want a failure with %q", m, err, text)
+	}
+}
+
+func TestAdvertisedEndpoint(t *testing.T) {
+	own := []net.Addr{&net.IPNet{IP: net.ParseIP("192.0.2.1"), Mask: net.CIDRMask(24, 32)}}
+	for host, bound := range map[string]string{
+		"192.0.2.1": "192.0.2.1", "127.0.1.1": "127.0.1.1", "::1": "::1", "localhost": "localhost", "192.0.2.2": "", "node1": "",
+	} {
+		if got, want := advertisedEndpoint(host, 7001, own), (endpoint{bound, host, 7001}); got != want {
+			t.Errorf("got %+v, want %+v", got, want)
+		}
+	}
+}
+
+func TestFilesOfAnEarlierRunDoNoHarm(t *testing.T) {
+	idle, _, _ := testServer(t, 0)
+	plan := &transport.Plan{
+		Protocol: "2pl", Workload: "bank", Clients: 1, Nodes: 1, Replicas: [][]int{{0}}, Placement: "hash",
+		LogBatch: 1, ElectionTimeout: time.Minute, Lease: time.Minute,
+	}
+	for range 2 {
+		s := newServer(idle.node, 0, plan)
+		address, err := s.open()
+		if err == nil {
+			err = s.elect([]string{address})
+		}
+		// Putting the files back imitates a removal that has failed.
+		kept := t.TempDir()
+		err = errors.Join(err, os.CopyFS(kept, os.DirFS(s.dir)))
+		s.close()
+		if err = errors.Join(err, os.CopyFS(s.dir, os.DirFS(kept))); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

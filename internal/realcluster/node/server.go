@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -27,6 +29,7 @@ type server struct {
 	cancel context.CancelFunc
 	id     int
 	plan   *transport.Plan
+	dir    string // no other run uses it, so files that cannot be removed do no harm
 
 	listener net.Listener
 	network  *transport.Network
@@ -44,6 +47,8 @@ type server struct {
 
 func newServer(n *node, id int, plan *transport.Plan) *server {
 	s := &server{node: n, id: id, plan: plan, connected: make(chan struct{}), peers: make([]*transport.Conn, plan.Nodes)}
+	n.runs++
+	s.dir = filepath.Join(n.tempDir, "run"+strconv.Itoa(n.runs))
 	s.ctx, s.cancel = context.WithCancel(n.command.Context())
 	s.local = machine.NewQueue(s.ctx, func(batch []*transport.Message) {
 		<-s.connected
@@ -58,7 +63,7 @@ func nodeName(id int) string { return txnproto.NodeID(id).String() }
 
 // open starts the node's replicas, and returns the address at which other nodes reach them.
 func (s *server) open() (address string, err error) {
-	if s.listener, err = net.Listen("tcp", s.address); err != nil {
+	if s.listener, address, err = s.endpoint.listen(); err != nil {
 		return "", err
 	}
 	if s.network, err = transport.NewNetwork(s.ctx, s.plan, nodeName(s.id)); err != nil {
@@ -76,7 +81,7 @@ func (s *server) open() (address string, err error) {
 		}
 	}
 	go func() { s.fail(s.key.Serve(s.listener, s.accept, func(net.Addr) {})) }()
-	return s.listener.Addr().String(), nil
+	return address, nil
 }
 
 // elect connects to the other nodes, and makes this one the leader of its shards.
@@ -88,7 +93,7 @@ func (s *server) elect(addresses []string) error {
 		}
 		raw, err := s.dial(peer, betweenLeaders)
 		if err != nil {
-			return fmt.Errorf("cannot reach node %s: %w", nodeName(peer), err)
+			return fmt.Errorf("cannot reach node %s: %w: check --advertise and --port of its simulate join", nodeName(peer), err)
 		}
 		s.peers[peer] = transport.NewConn(s.ctx, raw)
 		go func() { s.fail(fmt.Errorf("node %s is gone: %w", nodeName(peer), s.receive(s.peers[peer]))) }()
@@ -227,5 +232,5 @@ func (s *server) close() {
 	for _, r := range s.replicas {
 		r.close()
 	}
-	os.RemoveAll(s.dir)
+	_ = os.RemoveAll(s.dir) // The node tries again when it exits.
 }

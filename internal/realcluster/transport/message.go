@@ -38,13 +38,14 @@ const (
 // The messages between the commanding process and a node. The node answers those from Open to Close with Done.
 const (
 	Keepalive Kind = "keepalive"
-	Hello     Kind = "hello"  // Text is the sender's build, and Allotment its CPUs
-	Open      Kind = "open"   // start the replicas of Plan as Node; Text of the answer is the node's address
-	Elect     Kind = "elect"  // connect to Addresses, and win the node's elections
-	Report    Kind = "report" // answer with Usage, and reset it
-	Poll      Kind = "poll"   // answer with Replicas
-	Dump      Kind = "dump"   // send the written rows of each replica in Rows messages
-	Close     Kind = "close"  // stop the replicas, and remove their files
+	Hello     Kind = "hello"    // Text is the sender's build, and Allotment its CPUs
+	Relocate  Kind = "relocate" // listen for the other nodes on the host Text instead of loopback
+	Open      Kind = "open"     // start the replicas of Plan as Node; Text of the answer is the node's address
+	Elect     Kind = "elect"    // connect to Addresses, and win the node's elections
+	Report    Kind = "report"   // answer with Usage, and reset it
+	Poll      Kind = "poll"     // answer with Replicas
+	Dump      Kind = "dump"     // send the written rows of each replica in Rows messages
+	Close     Kind = "close"    // stop the replicas, and remove their files
 	Done      Kind = "done"
 	Rows      Kind = "rows"
 	Failed    Kind = "failed" // Text says why the node cannot continue
@@ -91,6 +92,7 @@ type Message struct {
 	Text      string
 	Node      int
 	Allotment *machine.Allotment
+	Loopback  bool // the sender of a Hello has only found a loopback address for itself
 	Plan      *Plan
 	Addresses []string // by node
 	Usage     *Usage
