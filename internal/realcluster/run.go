@@ -27,8 +27,8 @@ type run struct {
 	final   load.FinalState
 }
 
-// Run measures a plan on new Raft groups, and checks it. A failed check is the result's verdict. After an error, the
-// cluster can only be closed. REQUIRES: Await has succeeded.
+// Run measures one slice of a plan on new Raft groups, and checks it. The result covers the earlier slices too, and a failed
+// check is its verdict. After an error, the cluster can only be closed. REQUIRES: Await has succeeded.
 func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result, error) {
 	ctx, cancel := context.WithCancel(c.ctx)
 	defer cancel()
@@ -57,7 +57,7 @@ func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result,
 	decided := r.load.Run()
 	finished := r.settle(decided)
 	r.network.Close() // An abandoned attempt may still have an operation and its abort in flight.
-	usage := r.takeUsage()
+	r.load.Usage.Add(r.takeUsage())
 	r.ask(transport.Message{Kind: transport.Dump})
 	r.ask(transport.Message{Kind: transport.Close})
 	if c.ctx.Err() != nil {
@@ -72,7 +72,7 @@ func (c *Cluster) Run(plan *transport.Plan, config load.Config) (*result.Result,
 		measured.Verdict = result.VerdictStalled
 		measured.Why = "a commit was still unfinished " + units.Time(int64(config.StallTimeout)) + " after the end of the run"
 	}
-	addUsage(measured, plan, usage)
+	addUsage(measured, plan, &r.load.Usage)
 	return measured, nil
 }
 
@@ -156,9 +156,12 @@ func addUsage(r *result.Result, plan *transport.Plan, u *transport.Usage) {
 	r.Measured = &result.Measurement{
 		System: "hashicorp/raft with BoltDB", DelayNS: int64(plan.Network.Mean()), FsyncDelayNS: int64(plan.Fsync.Mean()),
 		CPUUtilization: u.CPU, TimerLatenessNS: int64(u.Lateness.Mean()), LogWriteNS: int64(u.LogWrites.Mean()),
+		Procedure: r.Measured.Procedure,
 	}
 	if u.InMemory {
 		r.Measured.System += " in memory (tmpfs)"
+	} else if plan.NoSync {
+		r.Measured.System += " without syncs"
 	}
 	r.SetControl(&u.Control)
 	r.Resources = result.Resources{Stations: []result.Station{}, Messages: []result.Traffic{}, LogEntries: u.LogEntries, Fsyncs: uint64(u.LogWrites.Count)}

@@ -374,19 +374,6 @@ type AccessPath struct {
 	Index     string `json:"index,omitempty"` // the index of an index scan
 }
 
-// Measurement marks a result that comes from real servers. The result's Spec is that of the simulated run that
-// predicts it. The result has only the metrics that clients can observe; see docs/reference/output.md.
-type Measurement struct {
-	System  string `json:"system"`   // the name and version of the servers
-	DelayNS int64  `json:"delay_ns"` // the network delay injected on every link, in each direction
-	// CPUUtilization is the CPU utilization of the busiest machine, or 0 if the operating system does not report it.
-	CPUUtilization float64 `json:"cpu_utilization"`
-
-	FsyncDelayNS    int64 `json:"fsync_delay_ns,omitempty"`    // the mean delay added to each log write; since version 0.8
-	LogWriteNS      int64 `json:"log_write_ns,omitempty"`      // the mean time of a log write without that delay; since version 0.8
-	TimerLatenessNS int64 `json:"timer_lateness_ns,omitempty"` // the mean time by which an added delay ended late; since version 0.8
-}
-
 // Execution records the choices of a run's protocol that are not in its Spec or its FixedSettings.
 type Execution struct {
 	// Commit is the atomic commit protocol that ran, or "none" under deterministic execution. It is not set if the

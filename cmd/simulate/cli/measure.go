@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -30,7 +31,7 @@ type measureCommand struct {
 	output   output
 	out      measurementDir
 
-	jobs                     int
+	jobs, slices             int
 	dataDir, listen, keyFile string
 }
 
@@ -61,6 +62,8 @@ is not a failure.`,
 	cmd.output.define(c)
 	jobsVar(c, &cmd.jobs, "predictions")
 	outputVar(c, &cmd.out.path, "out", directoryOutput, "save the results, a table for simulate calibrate, the fitted spec, figures and an HTML report in this `directory`")
+	cmd.slices = measure.DefaultSlices
+	countVar(c, &cmd.slices, "slices", 1, measure.MaxSlices, "measure each run in this `number` of parts, each with its own warm-up, which alternate between the runs of a table")
 	dataDirVar(c, &cmd.dataDir)
 	textVar(c, &cmd.listen, "listen", "HOST:PORT, or :PORT for all interfaces", "start no nodes, but wait at this `address` until --nodes of them have joined")
 	inputVar(c, &cmd.keyFile, "key", keyValues, "with --listen: the `file` with the secret that authenticates all connections; it is created if it does not exist")
@@ -117,7 +120,7 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 		return nil, err
 	}
 	cmd.output.noteUnused(cmd.out.path != "")
-	return &measure.Study{Spec: s, Runs: runs, Dir: cmd.dataDir}, cmp.Or(cmd.out.prepare(), cmd.output.files.prepare())
+	return &measure.Study{Spec: s, Runs: runs, Slices: cmd.slices, Dir: cmd.dataDir}, cmp.Or(cmd.out.prepare(), cmd.output.files.prepare())
 }
 
 func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcluster.Cluster, error) {
@@ -181,18 +184,23 @@ func (cmd *measureCommand) measure(cluster *realcluster.Cluster, study *measure.
 		results, err := simulations.Run(cluster.Context(), jobs)
 		return results, cmp.Or(context.Cause(cluster.Context()), err)
 	}
-	if err := study.Predict(); err != nil {
+	fit, err := study.Probe()
+	if err != nil {
 		return err
 	}
-	for i := range study.Runs {
-		if err := study.Measure(i); err != nil {
-			return err
-		}
-		if err := cmd.out.saveData(study); err != nil {
-			return err
-		}
+	if err := study.Predict(fit); err != nil {
+		return err
 	}
-	return nil
+	missing := make([]int, len(study.Runs))
+	for i := range missing {
+		missing[i] = i
+	}
+	pairs := make([][]*reports.Result, len(study.Runs))
+	return study.Measure(missing, func(i int, measured *reports.Result) error {
+		pairs[i] = []*reports.Result{study.Predictions[i], measured}
+		study.Results = slices.Concat(pairs...)
+		return cmd.out.saveData(study)
+	})
 }
 
 // publish writes the files of the runs that have finished, and prints them.

@@ -166,10 +166,13 @@ func (s *batches) intervals(full []batch) result.Confidence {
 	latency, _ := stats.Ratio95(full, (*batch).latencyRatio)
 	c.LatencyNS = result.Interval(latency)
 	if aborted == 0 && finished > 0 {
-		c.AbortRatio.Half = 3 / float64(finished) // the rule of three bounds the rate of an event that was not observed
+		c.AbortRatio.Half = ruleOfThree(float64(finished))
 	}
 	return c
 }
+
+// ruleOfThree bounds the rate of an event that was not observed in any trial.
+func ruleOfThree(trials float64) float64 { return 3 / trials }
 
 // overTime returns the time series of the complete batches of the window that ends at now.
 func (s batches) overTime(now event.Time) result.OverTime {

@@ -21,6 +21,19 @@ import (
 // SetControl, the controllers' counters.
 func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 	all := c.total()
+	r, backlog := c.summarize(all, now, open)
+	r.Confidence, r.OverTime = c.batches.confidence(now), c.batches.overTime(now)
+	if c.cfg.Sequential {
+		c.batches.widen(&r.Confidence, now)
+	}
+	c.batches.tailIntervals(r, now, &all.latency)
+	steady.Mark(r, backlog, c.batches.transient(now))
+	r.Laws = c.laws(r, all)
+	return r
+}
+
+// summarize returns the metrics that do not depend on the batches. all is the total of the classes.
+func (c *Collector) summarize(all *classStats, now event.Time, open []Open) (*result.Result, steady.Backlog) {
 	r := &result.Result{
 		Digest: c.digest.sum(), Verdict: result.VerdictOK,
 		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
@@ -30,8 +43,7 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		Breakdown: result.Breakdown(all.parts), Attempts: all.attempts.attemptsSummary(),
 		// Lock waits include those that ended in an abort, and those reported by WaitedForPlace.
 		LockWaits: c.lockWaits, LockWaitNS: int64(c.lockWait),
-		HottestKeys: c.keys.hottest(hotKeysShown), Confidence: c.batches.confidence(now), OverTime: c.batches.overTime(now),
-		CycleLengths: []result.CycleLength{},
+		HottestKeys: c.keys.hottest(hotKeysShown), CycleLengths: []result.CycleLength{},
 	}
 	old := c.unfinished(r, now, c.withQueuedClasses(open))
 	r.AbortedAttempts = all.aborts.Total()
@@ -60,15 +72,10 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 	}
 	r.Zones = c.zoneResults()
 	c.starvation(r)
-	if c.cfg.Sequential {
-		c.batches.widen(&r.Confidence, now)
-	}
-	c.batches.tailIntervals(r, now, &all.latency)
-	backlog := steady.Backlog{Clients: c.cfg.Clients, OpenLoop: c.cfg.OpenLoop, Old: old, Growth: stats.Ratio(c.open-c.response, c.open)}
-	steady.Mark(r, backlog, c.batches.transient(now))
-	r.Laws = c.laws(r, all)
-	return r
+	return r, steady.Backlog{Clients: c.cfg.Clients, OpenLoop: c.cfg.OpenLoop, Old: old, Growth: c.backlogGrowth()}
 }
+
+func (c *Collector) backlogGrowth() float64 { return stats.Ratio(c.open-c.response, c.open) }
 
 // total returns the statistics of all classes together. The caller must not change them.
 func (c *Collector) total() *classStats {

@@ -116,7 +116,7 @@ func (c *idealCluster) Run(plan *transport.Plan, _ load.Config) (*result.Result,
 		latency = 3*latency + 2*(plan.Fsync.Mean()+2*time.Millisecond)
 	}
 	r := fake.Run("real", 1e6, 1)
-	r.Latency.P50NS, r.Measured = int64(latency), &result.Measurement{}
+	r.Latency.P50NS, r.Measured = int64(latency), &result.Measurement{Procedure: &result.Procedure{}}
 	return r, nil
 }
 
@@ -130,7 +130,11 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 		},
 	}
 	s.Runs, _ = Expand(s.Spec, true)
-	if err := s.Predict(); err != nil || !slices.Equal(cluster.loads, []int{1, 1, 1}) {
+	fit, err := s.Probe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Predict(fit); err != nil || !slices.Equal(cluster.loads, []int{1, 1, 1}) {
 		t.Fatalf("%v after runs with %v clients, want three probes", err, cluster.loads)
 	}
 	fitted, _ := s.Spec.Expand()
@@ -141,7 +145,10 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 		if network.Shape() != want.Shape() || !near(network.Mean(), want.Mean()) || !near(fitted[i].Fsync.Mean(), 10*time.Millisecond) {
 			t.Errorf("fitted %v and %v, want %v and 10ms", network, fitted[i].Fsync, want)
 		}
-		if err := s.Measure(i); err != nil || s.Results[2*i].Command != fitted[i].Command() {
+		if err := s.Measure([]int{i}, func(i int, r *result.Result) error {
+			s.Results = append(s.Results, s.Predictions[i], r)
+			return nil
+		}); err != nil || s.Results[2*i].Command != fitted[i].Command() {
 			t.Fatalf("%v: the spec does not give the prediction %s", err, s.Results[2*i].Command)
 		}
 	}
@@ -157,7 +164,7 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 func TestInterference(t *testing.T) {
 	probe := &result.Measurement{TimerLatenessNS: 50e3, LogWriteNS: 1e6}
 	network, fsync := fittedCost{rng.Constant(2 * time.Millisecond), probe}, fittedCost{rng.Constant(8 * time.Millisecond), probe}
-	for m, want := range map[result.Measurement]note.Kind{
+	for m, want := range map[*result.Measurement]note.Kind{
 		{DelayNS: 1, CPUUtilization: 0.69, TimerLatenessNS: 149e3, LogWriteNS: 1.49e6}: "",
 		{CPUUtilization: 0.71}:                    note.MachineBusy,
 		{DelayNS: 1, TimerLatenessNS: 151e3}:      note.TimersLate,
@@ -168,7 +175,7 @@ func TestInterference(t *testing.T) {
 		{LogWriteNS: 1.51e6}:                      note.DiskSlowed,
 	} {
 		var got note.Kind
-		for _, n := range interference(&m, network, fsync) {
+		for _, n := range interference(m, network, fsync) {
 			got += n.Kind
 		}
 		if got != want {

@@ -32,42 +32,45 @@ const (
 
 // fittedCost is the whole time of a message or of a log write, under one added delay.
 type fittedCost struct {
-	time  rng.Dist
-	probe *result.Measurement
+	Time  rng.Dist
+	Probe *result.Measurement
 }
 
 // probeTimes are the settings in which a probe and its simulation differ.
 type probeTimes struct{ network, fsync time.Duration }
 
-// fitCosts probes each distinct delay, and puts the fitted times into the spec.
+// Probe measures the machines.
+func (s *Study) Probe() (*Fit, error) {
+	s.fit = &Fit{}
+	return s.fit, s.fitCosts()
+}
+
+// fitCosts probes each distinct delay.
 func (s *Study) fitCosts() error {
-	s.network, s.fsync = map[string]fittedCost{}, map[string]fittedCost{}
-	var networks, fsyncs []string
+	s.fit.Network, s.fit.Fsync = map[string]fittedCost{}, map[string]fittedCost{}
 	for i := range s.Runs {
 		run := &s.Runs[i]
 		delay, err := networkDelay(run)
 		if err != nil {
 			return err
 		}
-		if _, known := s.network[run.Network]; !known {
-			cost, err := s.fit(run, "network", delay, probeTimes{network: delay.Mean()}, probeTimes{})
+		if _, known := s.fit.Network[run.Network]; !known {
+			cost, err := s.fitDelay(run, "network", delay, probeTimes{network: delay.Mean()}, probeTimes{})
 			if err != nil {
 				return err
 			}
-			s.network[run.Network] = cost
-			networks = append(networks, cost.time.String())
+			s.fit.Network[run.Network] = cost
 		}
-		if _, known := s.fsync[run.Fsync.String()]; !known {
+		if _, known := s.fit.Fsync[run.Fsync.String()]; !known {
 			added := probeTimes{delay.Mean(), run.Fsync.Mean()}
-			cost, err := s.fit(run, "fsync", run.Fsync, added, probeTimes{network: s.network[run.Network].time.Mean()})
+			cost, err := s.fitDelay(run, "fsync", run.Fsync, added, probeTimes{network: s.fit.Network[run.Network].Time.Mean()})
 			if err != nil {
 				return err
 			}
-			s.fsync[run.Fsync.String()] = cost
-			fsyncs = append(fsyncs, cost.time.String())
+			s.fit.Fsync[run.Fsync.String()] = cost
 		}
 	}
-	return errors.Join(setList(s.Spec, "network", networks), setList(s.Spec, "fsync", fsyncs))
+	return nil
 }
 
 func setList(s *spec.Spec, name string, values []string) error {
@@ -83,7 +86,7 @@ func setList(s *spec.Spec, name string, values []string) error {
 
 // fit measures the probe of a setting under the added delays. It then scales the setting's delay until the simulated
 // probe, with the times that are already known, has the same median latency.
-func (s *Study) fit(like *spec.Run, setting string, delay rng.Dist, added, known probeTimes) (fittedCost, error) {
+func (s *Study) fitDelay(like *spec.Run, setting string, delay rng.Dist, added, known probeTimes) (fittedCost, error) {
 	s.Progress("probing", setting+" "+delay.String()+" with one client")
 	measured, err := s.measureProbe(like, setting, added)
 	if err != nil {

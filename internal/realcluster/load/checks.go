@@ -82,13 +82,13 @@ func (c *checks) onWrites(m *transport.Message) {
 	}
 }
 
-// Result checks the run against its final state, and returns the statistics of the window with the verdict.
+// Result checks the run against its final state, and returns the statistics of its slices so far, with the verdict.
 // REQUIRES: Run has returned without a failure.
 func (l *Load) Result(final FinalState) (*result.Result, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	c, r := l.checks, l.result
-	if err := c.checkIsolation(r); err != nil {
+	if err := c.checkIsolation(r, l.Progress); err != nil {
 		return nil, err
 	}
 	rows := final.view(l.db)
@@ -116,7 +116,7 @@ func (l *Load) Result(final FinalState) (*result.Result, error) {
 	return r, err
 }
 
-func (c *checks) checkIsolation(r *result.Result) error {
+func (c *checks) checkIsolation(r *result.Result, p *Progress) error {
 	h, err := c.history.check(history.Options{
 		Promised: c.level,
 		ShardOf:  func(k history.Key) history.ShardID { return history.ShardID(c.db.ShardOf(txnproto.Key(k))) },
@@ -126,10 +126,10 @@ func (c *checks) checkIsolation(r *result.Result) error {
 	if err != nil {
 		return err
 	}
-	r.Isolation = result.Isolation{
+	r.Isolation = p.addIsolation(result.Isolation{
 		Promised: c.db.Protocol.Promised(c.db.Params), Found: h.Found.String(), Exact: h.Exact, Transactions: uint64(h.Transactions),
 		Note: h.Note, Anomalies: append([]result.Anomaly{}, checklist.Anomalies(h)...),
-	}
+	}, h.Found)
 	violation := ""
 	h.OK = h.OK && !checklist.Inconsistent(h)
 	if !h.OK {

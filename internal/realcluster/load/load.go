@@ -45,6 +45,9 @@ type Config struct {
 	Dir     string    // for a temporary file; "" means the system's directory
 	History io.Writer // if it is not nil, it receives the history, with Spec in its header
 	Spec    string
+
+	// Progress is shared by the slices of one run. It may be nil if there is only one.
+	*Progress
 }
 
 // Cluster is what the clients need from the commanding process.
@@ -57,7 +60,7 @@ type Cluster interface {
 	ResetUsage()
 }
 
-// Load is the clients of one run.
+// Load is the clients of one slice of a run.
 type Load struct {
 	Config
 	ctx     context.Context
@@ -67,22 +70,18 @@ type Load struct {
 	stopped chan struct{} // closed when the clients must stop, except to await the outcome of a commit
 	gaveUp  chan struct{} // closed when they must stop that too
 
-	mu       sync.Mutex // guards the remaining fields, and the sessions
+	mu       sync.Mutex // guards the remaining fields, Progress and the sessions
 	began    time.Time
 	sessions []*session
 	checks   *checks
 
-	requests txnproto.RequestID
-	counter  txnproto.Timestamp // of attempts and commits
 	oldest   txnproto.Timestamp // a lower bound for the timestamps in use
 	oldestAt event.Time         // when it is computed again
 
-	collector *collect.Collector
 	measuring bool
-	result    *result.Result    // nil until the window has closed
-	latency   machine.Durations // of all committed requests, for adaptive backoff
-	lastEnd   event.Time        // of any request
-	aborts    int               // since then
+	result    *result.Result // nil until the window has closed
+	lastEnd   event.Time     // of any request
+	aborts    int            // since then
 	stopping  bool
 }
 
@@ -92,10 +91,16 @@ func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluste
 	if w, ok := db.Workload.(txnproto.Pipeliner); ok && cfg.Pipeline {
 		w.Pipeline()
 	}
-	l.collector = collect.New(collect.Config{
-		Classes: db.Workload.Classes(), Clients: db.Plan.Clients, Thresholds: cfg.Thresholds, StarvationAttempts: cfg.StarvationAttempts,
-		Overtaking: cfg.Overtaking,
-	})
+	if l.Progress == nil {
+		l.Progress = &Progress{}
+	}
+	if l.collector == nil {
+		l.clients = make([]position, db.Plan.Clients)
+		l.collector = collect.New(collect.Config{
+			Classes: db.Workload.Classes(), Clients: db.Plan.Clients, Thresholds: cfg.Thresholds, StarvationAttempts: cfg.StarvationAttempts,
+			Overtaking: cfg.Overtaking,
+		})
+	}
 	for id := range txnproto.ClientID(db.Plan.Clients) {
 		l.sessions = append(l.sessions, newSession(l, id))
 	}
@@ -103,13 +108,17 @@ func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluste
 	return l, err
 }
 
-func (l *Load) now() event.Time { return event.Time(time.Since(l.began)) }
+func (l *Load) now() event.Time { return l.clock.Add(time.Since(l.began)) }
 
 // Run runs the clients until the window has closed and their commits have ended, or until the run fails. It reports
 // false if some commits were still undecided after StallTimeout.
 func (l *Load) Run() (decided bool) {
 	l.cluster.ResetUsage()
-	l.locked(func() { l.began, l.measuring = time.Now(), l.Warmup == 0 })
+	l.locked(func() {
+		l.began, l.lastEnd = time.Now(), l.clock
+		l.collector.ResetWindow(l.clock)
+		l.measuring = l.Warmup == 0
+	})
 	var running sync.WaitGroup
 	for _, s := range l.sessions {
 		running.Go(func() { l.locked(s.run) })
@@ -119,6 +128,7 @@ func (l *Load) Run() (decided bool) {
 	timeout := time.AfterFunc(l.StallTimeout, func() { close(l.gaveUp) })
 	running.Wait()
 	decided = timeout.Stop()
+	l.locked(func() { l.clock, l.began = l.now(), time.Now() })
 	if w, ok := l.db.Workload.(interface{ Close() }); ok {
 		l.locked(w.Close)
 	}

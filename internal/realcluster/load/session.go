@@ -36,15 +36,31 @@ type session struct {
 	id        txnproto.ClientID
 	generator txnproto.Generator
 	program   txnproto.Program
-	serial    uint64                // identifies the current request among those of all clients
-	request   *client.RequestRecord // nil between requests
-	attempt   *attempt              // nil between attempts
+	attempt   *attempt // nil between attempts
+	*position
 }
 
 func newSession(l *Load, id txnproto.ClientID) *session {
 	generator := l.db.Workload.Generator(l.db.Plan.Seed, "client/"+strconv.Itoa(int(id)), id)
-	return &session{Load: l, id: id, generator: generator, serial: uint64(id) << 40}
+	s := &session{Load: l, id: id, generator: generator, position: &l.clients[id]}
+	// The workload is new, like the database, so it skips the requests of earlier slices.
+	for range s.issued {
+		s.program = generator.Next(s.program)
+	}
+	if s.request != nil {
+		s.program.Start(1, false) // A retry repeats the keys of the first attempt.
+	}
+	if l.clock == 0 {
+		spread := s.random("clients/start", uint64(id)) % uint64(max(s.StartSpread, 1))
+		s.wakeAt = l.clock.Add(time.Duration(spread) + s.thinkTime())
+	}
+	return s
 }
+
+// serial identifies the current request among those of all clients.
+func (s *session) serial() uint64 { return uint64(s.id)<<40 + s.issued }
+
+func (s *session) thinkTime() time.Duration { return s.Think.At(s.random("clients/think", s.serial())) }
 
 func (s *session) random(stream string, n uint64) uint64 {
 	return rng.Hash(s.db.Plan.Seed.Key(stream), n)
@@ -57,28 +73,33 @@ func (s *session) run() {
 			s.cluster.Fail(fmt.Errorf("client %d: panic: %v\n\n%s", s.id, p, debug.Stack()))
 		}
 	}()
-	pause := time.Duration(s.random("clients/start", uint64(s.id)) % uint64(max(s.StartSpread, 1)))
-	for s.sleep(pause+s.Think.At(s.random("clients/think", s.serial))) == nil {
-		if err := s.serve(); err != nil && err != errOver {
+	for s.sleep() == nil {
+		if s.request == nil {
+			s.issue()
+		}
+		if err := s.serve(s.request); err != nil && err != errOver {
 			s.cluster.Fail(err)
 			return
-		}
-		pause = 0
-		if p, ok := s.program.(txnproto.Pauser); ok {
-			pause = p.PauseAfter()
 		}
 	}
 }
 
-// serve runs the next request, with all its attempts.
-func (s *session) serve() (err error) {
+// issue opens the next request.
+func (s *session) issue() {
 	s.requests++
-	s.serial++
+	s.issued++
 	s.program = s.generator.Next(s.program)
-	now := s.now()
-	r := &client.RequestRecord{Request: s.requests, Client: s.id, Class: s.program.Class(), Arrival: now, Begin: now}
-	s.request = r
+	now, class := s.now(), s.program.Class()
+	s.request = &client.RequestRecord{Request: s.requests, Client: s.id, Class: class, Arrival: now, Begin: now}
+	s.tx = txnproto.Info{Request: s.requests, Client: s.id, Class: class}
+	if s.Priorities != nil {
+		s.tx.Priority = s.Priorities.Priority(class)
+	}
 	s.collector.RequestArrived(now)
+}
+
+// serve runs a request to its end, and starts the think time.
+func (s *session) serve(r *client.RequestRecord) (err error) {
 	if r.Ending, err = s.retry(r); err != nil {
 		return err
 	}
@@ -86,21 +107,23 @@ func (s *session) serve() (err error) {
 	if p, ok := s.program.(clienthook.EndObserver); ok {
 		p.RequestEnded(r.Ending == client.EndCommitted)
 	}
+	s.wakeAt = s.now().Add(s.thinkTime())
+	if p, ok := s.program.(txnproto.Pauser); ok {
+		s.wakeAt = s.wakeAt.Add(p.PauseAfter())
+	}
 	s.requestEnded(r)
 	return nil
 }
 
 // retry makes attempts until the request ends.
 func (s *session) retry(r *client.RequestRecord) (client.Ending, error) {
-	tx := txnproto.Info{Request: r.Request, Client: s.id, Class: r.Class}
-	if s.Priorities != nil {
-		tx.Priority = s.Priorities.Priority(r.Class)
-	}
 	var violation abortError
 	for {
+		tx := s.tx
 		tx.Attempt++
 		tx.TS = s.newTimestamp()
 		tx.ID, tx.FirstTS = txnproto.TxnID(tx.TS), cmp.Or(tx.FirstTS, tx.TS)
+		s.tx.FirstTS = tx.FirstTS // If the slice ends during this attempt, the next one repeats it with the same seniority.
 		err := s.try(tx)
 		abort, aborted := errors.AsType[*abortError](err)
 		switch {
@@ -117,9 +140,10 @@ func (s *session) retry(r *client.RequestRecord) (client.Ending, error) {
 			tx.Hits++
 		}
 		mean := cmp.Or(s.latency.Mean(), max(s.Retry.Base, s.now().Sub(r.Begin)))
-		backoff := s.Retry.Delay(tx.Attempt+1, mean, s.random("clients/backoff", rng.Hash(s.serial, uint64(tx.Attempt))))
+		backoff := s.Retry.Delay(tx.Attempt+1, mean, s.random("clients/backoff", rng.Hash(s.serial(), uint64(tx.Attempt))))
 		r.Restarting += backoff // A client cannot tell how much of an attempt was blocked.
-		if err := s.sleep(backoff + s.Retry.TimerSlack); err != nil {
+		s.tx, s.wakeAt = tx, s.now().Add(backoff+s.Retry.TimerSlack)
+		if err := s.sleep(); err != nil {
 			return 0, err
 		}
 	}
@@ -147,15 +171,15 @@ func (s *session) try(tx txnproto.Info) error {
 		s.aborts++
 	}
 	s.checks.attemptEnded(a, record)
-	if s.result == nil {
+	if err != errOver {
 		s.collector.AttemptEnded(record)
 	}
 	return err
 }
 
 // sleep pauses between attempts.
-func (s *session) sleep(d time.Duration) error {
-	_, _ = s.wait(nil, s.timers.After(d), s.stopped)
+func (s *session) sleep() error {
+	_, _ = s.wait(nil, s.timers.After(s.wakeAt.Sub(s.now())), s.stopped)
 	if s.stopping || s.ctx.Err() != nil {
 		return errOver
 	}

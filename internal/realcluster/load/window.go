@@ -9,7 +9,6 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/reports/result"
-	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
@@ -55,13 +54,11 @@ func (l *Load) onTimeUp() {
 
 func (l *Load) requestEnded(r *client.RequestRecord) {
 	l.lastEnd, l.aborts = r.End, 0
-	if l.result == nil {
-		if r.Ending == client.EndCommitted {
-			l.latency.Add(machine.Durations{Count: 1, Sum: r.End.Sub(r.Arrival)})
-		}
-		l.collector.RequestEnded(r)
-		l.closeIfComplete()
+	if r.Ending == client.EndCommitted {
+		l.latency.Add(machine.Durations{Count: 1, Sum: r.End.Sub(r.Arrival)})
 	}
+	l.collector.RequestEnded(r)
+	l.closeIfComplete()
 	if l.result != nil {
 		l.stop()
 	}
@@ -93,7 +90,7 @@ func (l *Load) stop() {
 }
 
 func (l *Load) closeIfComplete() {
-	if l.result == nil && l.measuring && l.now() >= event.Time(l.Duration) && l.collector.Ended() >= uint64(l.Requests) {
+	if l.result == nil && l.measuring && time.Since(l.began) >= l.Duration && l.collector.Ended() >= uint64(l.Requests) {
 		l.closeWindow()
 	}
 }
@@ -106,7 +103,8 @@ func (l *Load) closeWindow() {
 			open = append(open, collect.Open{Request: r.Request, Client: r.Client, Class: r.Class, Attempts: r.Attempts, Arrival: r.Arrival, Reason: r.Reason})
 		}
 	}
-	r := l.collector.Finish(l.now(), open)
+	r := l.windows.Finish(l.collector, l.now(), open)
+	r.Measured = &result.Measurement{Procedure: &result.Procedure{Slices: l.windows.Each()}}
 	r.WarmupNS = r.VirtualNS - r.WindowNS
 	r.Laws = []result.Law{} // They relate the components of latency, which a client cannot observe.
 	runset.MarkCensored(r)

@@ -59,7 +59,7 @@ func (r *replica) open() (err error) {
 	if err != nil {
 		return err
 	}
-	if r.bolt, err = raftboltdb.NewBoltStore(filepath.Join(dir, "raft.db")); err != nil {
+	if r.bolt, err = raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, "raft.db"), NoSync: s.plan.NoSync}); err != nil {
 		return err
 	}
 	log, err := raft.NewLogCache(cachedEntries, logOnDisk{r.bolt, s.disk})

@@ -120,8 +120,11 @@ type Usage struct {
 	InMemory   bool              // some log is not on a disk
 }
 
-// Add adds the usage of another process.
+// Add adds the usage of another process or period.
 func (u *Usage) Add(other *Usage) {
+	if u.Sent == nil {
+		u.Sent = map[Kind]uint64{}
+	}
 	for kind, n := range other.Sent { // order: sums by kind
 		u.Sent[kind] += n
 	}

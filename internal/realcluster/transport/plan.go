@@ -24,6 +24,7 @@ type Plan struct {
 	Placement string
 	// Network and Fsync are the delays that are added to each message and to each log write.
 	Network, Fsync Delay
+	NoSync         bool // the logs are written, but not synced
 
 	LogBatch, RPCsInFlight int
 	ElectionTimeout, Lease time.Duration

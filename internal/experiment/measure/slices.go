@@ -1,0 +1,184 @@
+package measure
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/realcluster/load"
+	"interleave/internal/realcluster/transport"
+	"interleave/reports/result"
+)
+
+// A machine's speed drifts over seconds, by more than many protocols differ. The rows that are ranked against each other
+// therefore form a randomized block design: each row's window is divided into slices, and each round measures one slice of
+// every row, in random order.
+
+const (
+	DefaultSlices = 4
+	MaxSlices     = 32 // slices of a measured run
+	// attemptsPerSlice is how many attempts of the slowest class must fit into a slice, whose end interrupts them.
+	attemptsPerSlice = 2
+)
+
+// slicedRun is a row or a probe while it is measured.
+type slicedRun struct {
+	name   string
+	plan   *transport.Plan
+	config load.Config // of the whole run
+	slices int
+	done   func(*result.Result) error
+}
+
+// slice returns the configuration of one slice: a full warm-up, and a share of the window.
+func (r *slicedRun) slice(number int) load.Config {
+	config := r.config
+	if config.Duration > 0 {
+		config.Duration = config.Warmup + max((config.Duration-config.Warmup)/time.Duration(r.slices), 1)
+	}
+	config.Requests = (config.Requests + number) / r.slices // These shares add up to the whole.
+	return config
+}
+
+// interleave measures runs in rounds. A run that fails a check ends with that slice.
+func (s *Study) interleave(stage string, runs []*slicedRun) error {
+	for _, r := range runs {
+		r.config.Dir, r.config.Progress = s.Dir, &load.Progress{}
+	}
+	for round := 0; len(runs) > 0; round++ {
+		var unfinished []*slicedRun
+		for _, i := range rand.Perm(len(runs)) {
+			r := runs[i]
+			s.Progress(stage, fmt.Sprintf("%s, slice %d of %d", r.name, round+1, r.slices))
+			measured, err := s.Cluster.Run(r.plan, r.slice(round))
+			if err != nil {
+				return err
+			}
+			if round+1 < r.slices && !measured.Verdict.Failed() {
+				unfinished = append(unfinished, r)
+			} else if err := r.done(measured); err != nil {
+				return err
+			}
+		}
+		runs = unfinished
+	}
+	return nil
+}
+
+// Measure measures the runs with the given indexes, and calls done as each finishes. REQUIRES: Predict has succeeded.
+func (s *Study) Measure(missing []int, done func(i int, measured *result.Result) error) error {
+	finished := len(s.Runs) - len(missing)
+	for _, group := range s.groups(missing) {
+		numbers := fmt.Sprint(finished + 1)
+		finished += len(group)
+		if len(group) > 1 {
+			numbers += fmt.Sprint(" to ", finished)
+		}
+		if err := s.measureGroup(fmt.Sprintf("measuring %s of %d", numbers, len(s.Runs)), group, done); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// groups divides runs into those of one table and seed. An interruption thus loses the slices of one group at most.
+func (s *Study) groups(runs []int) (groups [][]int) {
+	tableOf := map[string]int{}
+	for table, conf := range rank.Compare(rank.By{}, s.Predictions).Configurations {
+		for _, v := range conf.Variants {
+			for _, r := range v.Runs {
+				tableOf[r.Command] = table
+			}
+		}
+	}
+	for _, i := range runs {
+		at := slices.IndexFunc(groups, func(g []int) bool {
+			return s.Runs[g[0]].Seed == s.Runs[i].Seed && tableOf[s.Predictions[g[0]].Command] == tableOf[s.Predictions[i].Command]
+		})
+		if at < 0 {
+			groups = append(groups, []int{i})
+		} else {
+			groups[at] = append(groups[at], i)
+		}
+	}
+	return groups
+}
+
+func (s *Study) measureGroup(stage string, group []int, done func(int, *result.Result) error) error {
+	began := time.Now().UTC()
+	var runs []*slicedRun
+	for _, i := range group {
+		run, err := s.newRow(i)
+		if err != nil {
+			return err
+		}
+		keepHistory := func() error { return nil }
+		if path := s.Runs[i].History; path != "" {
+			history, err := atomicfile.Create(path, atomicfile.OwnPart)
+			if err != nil {
+				return fmt.Errorf("history: %w", err)
+			}
+			defer history.Discard()
+			run.config.History, keepHistory = history.Writer(), history.Commit
+		}
+		run.done = func(r *result.Result) error {
+			r.Measured.Procedure.Began = began.Format(time.RFC3339Nano)
+			s.describe(r, i)
+			return cmp.Or(done(i, r), keepHistory())
+		}
+		runs = append(runs, run)
+	}
+	return s.interleave(stage, runs)
+}
+
+func (s *Study) newRow(i int) (*slicedRun, error) {
+	run, predicted := &s.Runs[i], s.Predictions[i]
+	plan, config, err := Plan(run)
+	if err != nil {
+		return nil, err
+	}
+	plan.NoSync = s.fit.NoSync
+	config.Spec = string(predicted.Spec)
+	// Both sides have the same rule and thresholds, so that their starved shares can be compared.
+	config.Overtaking = predicted.StarvationRule() == result.RuleOvertaken
+	slowest := predicted.Latency.MaxNS
+	for _, class := range predicted.Classes {
+		slowest = max(slowest, class.Starvation.Threshold.UncontendedNS)
+		config.Thresholds = append(config.Thresholds, *class.Starvation.Threshold)
+	}
+	config.StallTimeout += 3 * time.Duration(slowest)
+	row := &slicedRun{name: s.nameOf(i), plan: plan, config: config, slices: cmp.Or(s.Slices, DefaultSlices)}
+	if s.whyUnsliced(i) != "" {
+		row.slices = 1
+	}
+	return row, nil
+}
+
+// whyUnsliced returns the reason why a run cannot have the slices that were asked for, or "".
+func (s *Study) whyUnsliced(i int) string {
+	run, predicted, n := &s.Runs[i], s.Predictions[i], cmp.Or(s.Slices, DefaultSlices)
+	tooSlow := func(k result.Class) bool {
+		return attemptsPerSlice*max(k.AttemptMean, k.Starvation.Threshold.UncontendedNS) > int64(run.Warmup)+predicted.WindowNS/int64(n)
+	}
+	switch {
+	case n == 1:
+		return ""
+	case run.History != "":
+		return "a history describes one database"
+	case slices.ContainsFunc(predicted.Classes, tooSlow), run.Duration == 0 && run.Requests < n:
+		return "slices would be too short for its transactions"
+	default:
+		return ""
+	}
+}
+
+func (s *Study) nameOf(i int) string {
+	if row := s.Predictions[i].Row; row != nil {
+		return row.Name
+	}
+	return s.Runs[i].Protocol
+}
