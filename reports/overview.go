@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"bytes"
 	"slices"
 
 	"interleave/internal/analysis/dimension"
@@ -120,9 +121,34 @@ func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
 			scene.Entries = append(scene.Entries, entryOf(&v))
 		}
+		scene.Entries = besidePredictions(scene.Entries)
 		o.Scenes = append(o.Scenes, scene)
 	}
 	return o
+}
+
+// besidePredictions takes each prediction out of the order of ranks, puts it after its measurement, and labels it.
+func besidePredictions(entries []Entry) (arranged []Entry) {
+	predicts := func(e, measured Entry) bool {
+		return e.Runs[0].Measured == nil && measured.Runs[0].Measured != nil &&
+			slices.ContainsFunc(e.Runs, func(r *Result) bool { return bytes.Equal(r.Spec, measured.Runs[0].Spec) })
+	}
+	if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Runs[0].Measured != nil }) {
+		return entries
+	}
+	for _, e := range entries {
+		if slices.ContainsFunc(entries, func(measured Entry) bool { return predicts(e, measured) }) {
+			continue
+		}
+		arranged = append(arranged, e)
+		for _, other := range entries {
+			if predicts(other, e) {
+				other.Label += " predicted"
+				arranged = append(arranged, other)
+			}
+		}
+	}
+	return arranged
 }
 
 func entryOf(v *rank.Variant) Entry {

@@ -37,7 +37,7 @@ func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 	}
 	switch {
 	case p.hasLines():
-		c.Legend, values = lineLegend(s, p.scenes), yAxis(lines)
+		c.Legend, values = s.legend(p.scenes), yAxis(lines)
 		c.Canvas, c.Height = p.lines(s, m, values, width)
 	case p.xs != nil:
 		c.Legend, values = s.barLegend(p.scenes), yAxis(bars)
@@ -145,11 +145,7 @@ func (s *Set) bars(scene *reports.Scene, m *measure, extent *plot.Extent, width 
 			c.End()
 			continue
 		}
-		class := "bar"
-		if !e.Serializable {
-			class += " pale"
-		}
-		c.Box(class, x.Start, y-barHeight/2, max(x.At(v.Mean)-x.Start, 0.5), barHeight)
+		c.Box(s.barClass(protocolOf(e)), x.Start, y-barHeight/2, max(x.At(v.Mean)-x.Start, 0.5), barHeight)
 		if v.Known() && v.Half > 0 {
 			from, to := x.At(v.Mean-v.Half), x.At(v.Mean+v.Half)
 			var p draw.Path

@@ -130,7 +130,7 @@ func (p *cdfPlot) line(d *distribution) {
 	p.canvas.Begin(p.set.class(d.entry), displayName(d.entry))
 	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.entry.Name]), path)
 	for _, percent := range p.ticks {
-		if ns, defined := d.at(percent); defined {
+		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.entry.Name) {
 			p.marker(d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
 		}
 	}

@@ -80,8 +80,6 @@ type Sample struct {
 	Text   string
 	Canvas draw.Canvas
 	Width  float64 // the width of the canvas, whose height is SampleHeight
-
-	side string // the name under which caveats know the series, unless that is Text
 }
 
 // SampleHeight is the height of a legend's samples.

@@ -168,7 +168,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	if at.excluded != "" {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
-	} else {
+	} else if !p.set.predictions.isPredicted(c.entry.Name) {
 		p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.ScaledMarker(p.set.styles[c.entry.Name], x, y, pointScale))
 	}
 	if at.unsteady() {
@@ -204,7 +204,9 @@ func (p *curvePlot) drawPeak(c *loadCurve) {
 	if v := c.peak.latency[p.latency]; v.Half > 0 {
 		bar(position{centre.x, p.y.At(v.Mean - v.Half)}, position{centre.x, p.y.At(v.Mean + v.Half)})
 	}
-	p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.Marker(p.set.styles[c.entry.Name], centre.x, centre.y))
+	if !p.set.predictions.isPredicted(c.entry.Name) {
+		p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.Marker(p.set.styles[c.entry.Name], centre.x, centre.y))
+	}
 	p.canvas.End()
 }
 

@@ -33,7 +33,9 @@ func (c *Chart) Description() caption.Caption {
 	if settings = slices.DeleteFunc(settings, func(text string) bool { return text == "" }); len(settings) > 0 {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
 	}
-	d.Sentences = slices.Concat(d.Sentences, c.subject.starvation(), c.Explanations(), c.remarks)
+	measured := c.subject.measurements()
+	d.Caveats = slices.Concat(d.Caveats, measured.Disturbances(), measured.Caveats())
+	d.Sentences = slices.Concat(d.Sentences, measured.Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
 }
 

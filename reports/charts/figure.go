@@ -1,7 +1,6 @@
 package charts
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -22,12 +21,13 @@ func (c *Chart) Figure() (*draw.Canvas, float64) {
 	legend, unfair := slices.Clone(c.Legend), unfairSides(caveats)
 	for i := range legend {
 		s := &legend[i]
-		s.Text = marked(s.Text, unfair[cmp.Or(s.side, s.Text)])
+		s.Text = marked(s.Text, unfair[s.Text])
 	}
 	out := &draw.Canvas{}
 	y := max(drawLegend(out, legend, 0, c.Width())-legendGap, 0) - headingRoom
 	out.Place(c.picture, 0, y)
-	return out, y + c.pictureHeight
+	// A disturbed measurement must not pass for a clean one, even without its caption.
+	return out, drawNotes(out, c.subject.disturbances(), y+c.pictureHeight, c.Width())
 }
 
 // legendGap is the space below a legend.
@@ -43,14 +43,18 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 	}
 	y = drawLegend(out, c.Legend, y, c.Width())
 	out.Place(c.Canvas, 0, y)
-	y += c.Height
-	for _, note := range append(c.Footnotes(), c.remarks...) {
-		for _, line := range layout.Fill("", "", strings.Split(note, " "), int(footnoteColumns*c.Width()/draw.Width)) {
-			out.Text("mark", 0, y+11, draw.Start, line)
+	return out, drawNotes(out, append(c.Footnotes(), c.remarks...), y+c.Height, c.Width())
+}
+
+// drawNotes draws footnotes from y downwards, and returns the y at which they end.
+func drawNotes(c *draw.Canvas, notes []string, y, width float64) float64 {
+	for _, text := range notes {
+		for _, line := range layout.Fill("", "", strings.Split(text, " "), int(footnoteColumns*width/draw.Width)) {
+			c.Text("mark", 0, y+11, draw.Start, line)
 			y += 15
 		}
 	}
-	return out, y
+	return y
 }
 
 // nameWidth is like draw.TextWidth, which underestimates a name in capitals, such as MVTO.

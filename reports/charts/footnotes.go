@@ -54,7 +54,7 @@ func (s *subject) caveats() (all caveat.List, configurations int) {
 	}
 	for _, scene := range scenes {
 		for _, by := range s.metrics {
-			found := standingOf(scene, by).Caveats(len(s.set.Overview.Scenes)).In(scene.Label)
+			found := s.set.caveatsIn(scene, by)
 			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[scene], c.Side) })...)
 		}
 	}
@@ -93,14 +93,22 @@ func marked(name string, unfair bool) string {
 	return name
 }
 
-// standingOf compares the entries of a configuration, under the names that a legend has for them.
-func standingOf(scene *reports.Scene, by rank.By) rank.Standing {
-	var conf rank.Configuration
+// caveatsIn compares the entries of a configuration, under the names that a legend has for them. Predictions are
+// compared only with each other.
+func (s *Set) caveatsIn(scene *reports.Scene, by rank.By) caveat.List {
+	var judged, predicted rank.Configuration
 	for i := range scene.Entries {
-		e := &scene.Entries[i]
+		e, conf := &scene.Entries[i], &judged
+		if s.predictions.isPredicted(e.Name) {
+			conf = &predicted
+		}
 		conf.Variants = append(conf.Variants, *rank.NewVariant(displayName(e), by, e.Runs))
 	}
-	return conf.Standing()
+	all := judged.Standing().Caveats(len(s.Overview.Scenes))
+	if predicted.Variants != nil {
+		all = append(all, predicted.Standing().Caveats(len(s.Overview.Scenes))...)
+	}
+	return all.In(scene.Label)
 }
 
 // Footnotes returns the lines to print below the chart: the caveats of the runs that it shows, and its Explanations.
@@ -110,7 +118,7 @@ func (c *Chart) Footnotes() []string {
 	for _, same := range caveats.ByKind() {
 		lines = append(lines, caveattext.Footnotes(same)[0]+where(same, configurations))
 	}
-	return append(lines, c.Explanations()...)
+	return slices.Concat(lines, c.subject.disturbances(), c.Explanations())
 }
 
 // where restricts a footnote to the configurations in which its caveats hold, unless they hold in all.

@@ -67,11 +67,10 @@ func drawWhisker(c *draw.Canvas, x float64, y axis, v reports.Interval, unsteady
 
 // drawBar fills a box in the colour of the current group. Neighbouring protocols differ in texture, for greyscale.
 func (s *Set) drawBar(c *draw.Canvas, place int, b box) {
-	class := "bar"
-	if !s.Protocols[place].Serializable {
-		class += " pale"
+	c.Box(s.barClass(s.Protocols[place]), b.x-b.halfWidth, b.y-b.halfHeight, 2*b.halfWidth, 2*b.halfHeight)
+	if s.predictions.isPredicted(s.Protocols[place].Name) {
+		return
 	}
-	c.Box(class, b.x-b.halfWidth, b.y-b.halfHeight, 2*b.halfWidth, 2*b.halfHeight)
 	texture(slices.Index(s.order, place)%int(dotted+1)).draw(c, b)
 }
 

@@ -24,7 +24,6 @@ type line struct {
 	entry     *reports.Entry
 	points    []point
 	noMarkers bool // it is drawn without markers, because it has many points or is a prediction
-	noLine    bool // it is drawn as points alone, because it is a measurement
 }
 
 type point struct {
@@ -87,9 +86,7 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 	}
 	c.Begin(s.class(l.entry), displayName(l.entry))
-	if !l.noLine {
-		c.Path("line "+seriesstyle.Line(style), path)
-	}
+	c.Path("line "+seriesstyle.Line(style), path)
 	for _, at := range l.points {
 		x, y := p.at(at.x), p.y.At(at.y)
 		if at.half > 0 && !l.noMarkers {
@@ -124,7 +121,7 @@ func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, 
 	x, scale := p.xAxis(width)
 	out := linePlot{x: x, y: y, width: width, swept: &scale}
 	for _, protocol := range s.Protocols {
-		l := line{noMarkers: s.predictions.isPredicted(protocol.Name), noLine: s.predictions.isMeasured(protocol.Name)}
+		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
 		for i, scene := range p.scenes {
 			entry := entryNamed(scene, protocol.Name)
@@ -205,6 +202,9 @@ func (s *Set) placesIn(scenes []*reports.Scene) (places []int) {
 // Sample returns the legend entry of the protocol with the given index in Protocols.
 func (s *Set) Sample(place int) Sample {
 	p := &s.Protocols[place]
+	if s.predictions.isPredicted(p.Name) {
+		return lineSample(p.Shown(), s.styles[p.Name], "")
+	}
 	return lineSample(p.Shown(), s.styles[p.Name], pointClass(p.Serializable))
 }
 

@@ -188,10 +188,14 @@ func (m *measure) tooltip(e *reports.Entry, under string) string {
 
 // intervals returns the footnote that explains the error bars, or "" if the chart has none.
 func (m *measure) intervals(scenes []*reports.Scene) string {
-	least, most := math.MaxInt, 0 // seeds
+	least, most := math.MaxInt, 0
+	samples := " seeds"
 	for _, s := range scenes {
 		for i := range s.Entries {
 			e := &s.Entries[i]
+			if runset.IsRepeated(e.Runs) {
+				samples = " measurements"
+			}
 			if v, ok := m.of(e); ok && v.Half > 0 {
 				least, most = min(least, len(e.Runs)), max(most, len(e.Runs))
 			}
@@ -207,9 +211,9 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	case most == 1: // with one seed, the confidence intervals come from batch means
 		return lines + " within one run"
 	case least < most:
-		return lines + " over " + itoa(least) + " to " + itoa(most) + " seeds"
+		return lines + " over " + itoa(least) + " to " + itoa(most) + samples
 	default:
-		return lines + " over " + itoa(most) + " seeds"
+		return lines + " over " + itoa(most) + samples
 	}
 }
 

@@ -1,13 +1,18 @@
 package charts
 
 import (
+	"maps"
+	"slices"
+
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/runtext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 )
 
-// predictions maps the name of each measured series to that of its prediction. A line chart draws such a pair as points
-// over a curve. It is nil unless all series are in such pairs.
+// predictions maps the name of each measured series to that of its prediction. It is nil unless all series are in such
+// pairs. A pair has one colour. In every chart, a measurement is a solid line with markers or a filled bar, and a
+// prediction is a dashed line without markers or a hollow bar.
 type predictions map[string]string
 
 func predictionsOf(o *reports.Overview) predictions {
@@ -32,39 +37,60 @@ func predictionsOf(o *reports.Overview) predictions {
 	return pairs
 }
 
-func (p predictions) isMeasured(name string) bool  { return p[name] != "" }
 func (p predictions) isPredicted(name string) bool { return p != nil && p[name] == "" }
 
-// styles is seriesstyle.Assign, but gives a measured series the colour and the marker of its prediction.
+// styles is seriesstyle.Assign, but gives both series of a pair one colour, and each the line of its kind.
 func (p predictions) styles(protocolOf map[string]string) map[string]int {
-	simulated := map[string]string{}
-	for name, protocol := range protocolOf { // order: each sets its own key
-		if !p.isMeasured(name) {
-			simulated[name] = protocol
+	if p == nil {
+		return seriesstyle.Assign(protocolOf)
+	}
+	simulated, taken := map[string]string{}, map[string]bool{}
+	for _, name := range slices.Sorted(maps.Values(p)) {
+		protocol := protocolOf[name]
+		if taken[protocol] { // Dashes cannot tell the variants of a protocol apart here, so each needs its own colour.
+			protocol = name
 		}
+		simulated[name], taken[protocol] = protocol, true
 	}
 	styles := seriesstyle.Assign(simulated)
-	for measured, predicted := range p { // order: likewise
-		styles[measured] = seriesstyle.WithOtherLine(styles[predicted])
+	for measured, predicted := range p { // order: each sets its own keys
+		styles[measured] = seriesstyle.Solid(styles[predicted])
+		styles[predicted] = seriesstyle.Dashed(styles[predicted])
 	}
 	return styles
 }
 
-// lineLegend is Set.legend for a line chart.
-func lineLegend(s *Set, scenes []*reports.Scene) (out []Sample) {
-	if s.predictions == nil {
-		return s.legend(scenes)
+// barClass returns the class of a protocol's bars.
+func (s *Set) barClass(p Protocol) string {
+	switch {
+	case s.predictions.isPredicted(p.Name):
+		return "bar hollow " + seriesstyle.Line(s.styles[p.Name])
+	case !p.Serializable:
+		return "bar pale"
+	default:
+		return "bar"
 	}
-	for _, place := range s.placesIn(scenes) {
-		p := &s.Protocols[place]
-		style := s.styles[p.Name]
-		if s.predictions.isMeasured(p.Name) {
-			out = append(out, markerSample(p.Shown(), style, pointClass(p.Serializable)))
-		} else {
-			sample := lineSample(p.Shown()+" predicted", style, "")
-			sample.side = p.Shown()
-			out = append(out, sample)
+}
+
+// measurements returns a writer for the measured runs that a chart shows, of which there may be none.
+func (s *subject) measurements() *runtext.Writer {
+	var measured []*reports.Result
+	for _, scene := range s.scenes {
+		for i := range scene.Entries {
+			if runs := scene.Entries[i].Runs; runset.IsMeasured(runs[0]) {
+				measured = append(measured, runs...)
+			}
 		}
 	}
-	return out
+	return &runtext.Writer{Set: runset.New(measured)}
+}
+
+// disturbances returns the first few notes on what has affected the measurements shown. The caption has all.
+func (s *subject) disturbances() []string {
+	const few = 3
+	all := s.measurements().Disturbances()
+	if len(all) > few+1 {
+		return append(all[:few], itoa(len(all)-few)+" more notes are in the caption")
+	}
+	return all
 }

@@ -1,26 +1,66 @@
 package charts
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
-	"interleave/internal/render/seriesstyle"
+	"interleave/internal/analysis/percentile"
+	"interleave/internal/base/note"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 )
 
-func TestMeasuredPointsOverAPredictedCurve(t *testing.T) {
+// measuredCharts returns a line chart, a load curve and a CDF of one protocol, whose measurements have the given notes.
+func measuredCharts(t *testing.T, notes ...note.Note) map[string]Chart {
+	histogram := percentile.Of(slices.Repeat([]int64{10, 90}, 250)...).Encode() // enough for p50, p90 and p99
 	var results []*reports.Result
-	for _, ops := range []string{"1", "2", "4"} {
-		results = append(results, fake.Measured("2pl", `"ops":`+ops, 100, 90)...)
+	for _, clients := range []int{1, 2, 4} {
+		pair := fake.Measured("2pl", `"clients":`+itoa(clients), float64(100*clients), float64(90*clients))
+		pair[1].AddNotes(notes...)
+		for _, r := range pair {
+			r.Latency.MeanNS = 50
+			r.Classes = []reports.Class{{Name: "a", Committed: 500, LatencyHistogram: histogram}}
+		}
+		results = append(results, pair...)
 	}
-	s := New(reports.Ranking{}.ChartOverview(results))
-	svg := s.Measures()[0].Charts[0].SVG()
-	if lines, points := strings.Count(svg, `class="line`), strings.Count(svg, `class="point`); lines != 1 || points != 3 {
-		t.Errorf("%d lines and %d points, want 1 and 3:\n%s", lines, points, svg)
+	byKind := map[string]Chart{}
+	for _, c := range New(reports.Ranking{}.ChartOverview(results)).Selected([]string{"throughput", "load-curve", "latency-cdf"}) {
+		byKind[c.Kind] = c
 	}
-	predicted, measured := s.styles["2pl"], s.styles["2pl measured"]
-	if seriesstyle.Colour(predicted) != seriesstyle.Colour(measured) || seriesstyle.Line(predicted) == seriesstyle.Line(measured) {
-		t.Error("want one colour, and different dashes for the charts that draw both as lines")
+	if len(byKind) != 3 {
+		t.Fatalf("%d kinds of chart, want 3", len(byKind))
+	}
+	return byKind
+}
+
+func TestOneStyleForEachKind(t *testing.T) {
+	for kind, c := range measuredCharts(t) {
+		svg := c.SVG()
+		solid, dashed, points := strings.Count(svg, `"line d0"`), strings.Count(svg, `"line d1"`), strings.Count(svg, `class="point`)
+		if solid != 1 || dashed != 1 || points != 3 {
+			t.Errorf("%s: %d solid lines, %d dashed ones and %d markers, want 1, 1 and 3", kind, solid, dashed, points)
+		}
+		if c.Legend[0].Text != "2pl measured" || c.Legend[1].Text != "2pl predicted" {
+			t.Errorf("%s: the legend has %s and %s", kind, c.Legend[0].Text, c.Legend[1].Text)
+		}
+	}
+	bars := New(reports.Ranking{}.ChartOverview(fake.Measured("2pl", `"ops":1`, 100, 90))).Throughput(nil).SVG()
+	if filled := strings.Index(bars, `"bar"`); filled < 0 || strings.Index(bars, `"bar hollow d1"`) < filled {
+		t.Errorf("want a filled bar, and then a hollow one:\n%s", bars)
+	}
+}
+
+func TestNotesOfAMeasurementReachItsFigures(t *testing.T) {
+	for _, notes := range [][]note.Note{nil, {note.MachineBusy.Note()}} {
+		for kind, c := range measuredCharts(t, notes...) {
+			figure, height := c.Figure()
+			for _, text := range []string{figure.SVG(c.Width(), height, ""), fmt.Sprint(c.Description().Caveats), fmt.Sprint(c.Footnotes())} {
+				if strings.Contains(text, "busy CPUs") != (notes != nil) {
+					t.Errorf("%s with the notes %v:\n%s", kind, notes, text)
+				}
+			}
+		}
 	}
 }

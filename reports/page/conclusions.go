@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -39,26 +40,28 @@ func (c content) conclusion(chart *charts.Chart) template.HTML {
 	for _, row := range chart.Data.Rows {
 		runs = append(runs, row.Runs...)
 	}
-	return sentences(ranktext.Headline(rank.Arrange(by, runs).Conclusion()))
+	return sentences(ranktext.Headline(rank.Arrange(by, runset.WithoutPredictions(runs)).Conclusion()))
 }
 
 // conclude sets the sentences that open the page. focus is the configuration of the first chart, or nil.
 func (c *content) conclude(results []*reports.Result, focus *reports.Scene) {
-	var remarks []string
-	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with its own prediction.
-		results, focus = measured, nil
-		remarks = []string{predictionsNote}
-	}
 	by := rank.ByMetric(c.Overview.Ranking.Metric())
+	if measured, predicted := runset.Paired(results); measured != nil {
+		c.Errors = summary.PredictionErrors(by, measured, predicted)
+		focus = nil // It is where the predictions are worst, and not where the protocols differ most.
+	}
+	results = runset.WithoutPredictions(results)
 	all := rank.Compare(by, results)
-	c.Headline = sentences(append(summary.Findings(all, nil), remarks...))
+	writer := runtext.Writer{Set: all.Set}
+	c.Machines = sentences(writer.Machines())
+	c.Headline = sentences(summary.Findings(all, nil))
 	if focus != nil && len(c.Overview.Scenes) > 1 && by.Default() {
 		var runs []*reports.Result
 		for i := range focus.Entries {
 			runs = append(runs, focus.Entries[i].Runs...)
 		}
 		c.Focus, c.Summary = focus.Label, c.Headline
-		c.Headline = sentences(summary.Findings(rank.Compare(by, runs), nil))
+		c.Headline = sentences(summary.Findings(rank.Compare(by, runset.WithoutPredictions(runs)), nil))
 	}
 
 	conclusions := []*rank.Conclusion{all.Applicable().Conclusion()}
@@ -72,6 +75,9 @@ func (c *content) conclude(results []*reports.Result, focus *reports.Scene) {
 		if text != "" {
 			caveats = append(caveats, text+".")
 		}
+	}
+	for _, text := range writer.Disturbances() {
+		caveats = append(caveats, text+".")
 	}
 	c.Limits, c.Caveats = sentences(limits), sentences(caveats)
 }

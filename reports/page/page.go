@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/sequence"
@@ -45,11 +46,11 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 // page has a default title.
 type About struct{ Question, Source string }
 
-const predictionsNote = "A series that is not called measured is a prediction. Along a swept setting, points are measured and curves predicted."
-
 // content is the data of the page's template.
 type content struct {
-	Measured bool // some run is from real servers
+	Measured bool           // some run is from real servers
+	Errors   []layout.Table // those of the predictions, if all runs are measurements and their predictions
+	Machines template.HTML  // what was measured
 	*charts.Set
 	About
 	Style      template.CSS
@@ -109,7 +110,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		Comparison: set.Measures(), Runs: runs(results), NoHistograms: slices.ContainsFunc(results, (*reports.Result).LacksHistograms),
 		Weak: slices.ContainsFunc(set.Protocols, func(p charts.Protocol) bool { return !p.Serializable }),
 	}
-	c.NamedHeading, c.Named = by.NamedTables(results, rows)
+	c.NamedHeading, c.Named = by.NamedTables(runset.WithoutPredictions(results), rows)
 	focus := timeline.Focus(overview)
 	if by.Default() {
 		c.Opening = set.PeakCurve(focus)
@@ -124,7 +125,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		}
 	}
 	c.conclude(results, focus)
-	c.Measured = slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil })
+	c.Measured = slices.ContainsFunc(results, runset.IsMeasured)
 	c.Sequences = newSequences(examples)
 	if clients != nil {
 		c.Clients = &lines{Title: clients.Title, Picture: template.HTML(clients.SVG())}

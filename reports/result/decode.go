@@ -46,6 +46,7 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 	}
 	for _, run := range d.file.Runs {
 		run.commit = input.Printable(d.file.Commit)
+		run.SetUnmeasured(d.file.Unmeasured)
 	}
 	return d.file.Runs, nil
 }
@@ -89,6 +90,8 @@ func (d *resultDecoder) readFile() error {
 			return inField(name, err)
 		case "commit":
 			return inField(name, d.json.Decode(&d.file.Commit))
+		case "unmeasured":
+			return inField(name, d.json.Decode(&d.file.Unmeasured))
 		case "runs":
 			return d.each('[', "runs is not a list", d.readRun)
 		case "over_seeds", "crossovers": // recomputed from the runs

@@ -15,6 +15,7 @@ type File struct {
 	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
 	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
 	Limits     []LoadLimit `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
+	Unmeasured []string    `json:"unmeasured,omitempty"` // the commands of the runs that an unfinished measurement lacks; since version 0.9
 	Runs       []*Result   `json:"runs"`                 // one result for each run
 }
 
@@ -72,3 +73,13 @@ type LoadLimit struct {
 	Figures   []SeedFigure      `json:"figures,omitempty"`  // the metrics of the condition on those seeds
 	Commands  []string          `json:"commands,omitempty"` // the commands that repeat the runs at the load
 }
+
+// SetUnmeasured records the commands of the runs that the same measurement lacks, and calls MissOthers. It is part of the
+// simulator's implementation.
+func (r *Result) SetUnmeasured(commands []string) {
+	r.unmeasured = commands
+	r.MissOthers(len(commands))
+}
+
+// Unmeasured returns what SetUnmeasured or the result's file has recorded. It is part of the simulator's implementation.
+func (r *Result) Unmeasured() []string { return r.unmeasured }

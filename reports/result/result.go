@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/txnproto"
@@ -171,6 +172,9 @@ type Result struct {
 
 	missing  int             // see MissOthers
 	messages message.Catalog // see Messages
+
+	unmeasured []string           // see Unmeasured
+	alignment  settings.Alignment // see Aligned
 
 	fromFile bool             // see Printable
 	commit   string           // see Commit

@@ -17,7 +17,7 @@ type decodedSettings struct {
 // Settings returns the run's settings as typed values. It decodes them on first use, and again if the spec or the command
 // has been replaced. It is part of the simulator's implementation.
 func (r *Result) Settings() *settings.Values {
-	stored := settings.Stored{Spec: r.Spec, Command: r.Command, Fixed: r.FixedSettings, Measured: r.Measured != nil}
+	stored := settings.Stored{Spec: r.Spec, Command: r.Command, Fixed: r.FixedSettings, Measured: r.Measured != nil, Alignment: r.alignment}
 	if r.Execution != nil {
 		stored.Unused = r.Execution.Unused
 	}
@@ -31,6 +31,14 @@ func (r *Result) Settings() *settings.Values {
 		r.decoded = &decodedSettings{settings.Decode(stored), &r.Spec[0], stored.Command}
 	}
 	return r.decoded.values
+}
+
+// Aligned returns a copy of r whose Settings follow the alignment. Its stored fields are unchanged. It is part of the
+// simulator's implementation.
+func (r *Result) Aligned(a settings.Alignment) *Result {
+	aligned := *r
+	aligned.alignment, aligned.decoded = a, nil
+	return &aligned
 }
 
 // Setting returns the value of a setting, or of an explicitly given parameter, as text. It returns "" if the run

@@ -24,11 +24,11 @@ func Estimates(metrics []metric.Metric, runs []*result.Result) (means, halves Va
 	return means, halves
 }
 
-// RowOf returns the means of both sides. A run that has failed or committed nothing has no error.
+// RowOf returns the Estimates of both sides. A run that has failed or committed nothing has no error.
 func RowOf(metrics []metric.Metric, measured, predicted []*result.Result) (row Row) {
 	if !slices.ContainsFunc(slices.Concat(measured, predicted), func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
-		row.Measured, _ = Estimates(metrics, measured)
-		row.Predicted, _ = Estimates(metrics, predicted)
+		row.Measured, row.MeasuredHalf = Estimates(metrics, measured)
+		row.Predicted, row.PredictedHalf = Estimates(metrics, predicted)
 	}
 	return row
 }

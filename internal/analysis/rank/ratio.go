@@ -37,12 +37,12 @@ func (v *Variant) RatioTo(base *Variant) (ratio result.Interval, ok bool) {
 
 // paired returns the values of v and of o on their common seeds.
 func (v *Variant) paired(o *Variant) (own, other []float64) {
-	others := map[settings.Seed]float64{}
+	others := map[settings.Sample]float64{}
 	for i, x := range o.samples {
-		others[o.Runs[i].Settings().Seed] = x.Mean
+		others[o.Runs[i].Settings().Sample()] = x.Mean
 	}
 	for i, x := range v.samples {
-		if y, ok := others[v.Runs[i].Settings().Seed]; ok {
+		if y, ok := others[v.Runs[i].Settings().Sample()]; ok {
 			own, other = append(own, x.Mean), append(other, y)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/runset"
@@ -22,7 +23,7 @@ const familyAlpha = 0.01
 // be empty.
 func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
-	old, new = prepare(old), prepare(new)
+	old, new = prepare(old, new), prepare(new, old)
 	settings := result.SettingNames(slices.Concat(old, new))
 	apart := runset.Distinguishing(settings, old, new)
 	groups, added := pairRuns(apart, old, new)
@@ -69,9 +70,9 @@ func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 }
 
 // prepare returns results in the current form that are safe to print. A program that embeds the simulator passes them
-// as they were stored.
-func prepare(results []*result.Result) []*result.Result {
-	return result.Printable(upgrade.Results(results))
+// as they were stored. It leaves out predictions, which change with each fit. others is the other side.
+func prepare(results, others []*result.Result) []*result.Result {
+	return result.Printable(runset.Align(upgrade.Results(runset.WithoutPredictions(results)), others...))
 }
 
 // firstMismatch names a setting in which a baseline run differs from all new ones, or returns "".
@@ -133,9 +134,12 @@ type runGroup struct {
 
 // pairRuns pairs the old runs with their counterparts. It also returns the new runs that have none.
 func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, added []*result.Result) {
+	keyOf := func(r *result.Result) string {
+		return runset.Key(r, apart, "") + strconv.Itoa(r.Settings().Sample().Repetition)
+	}
 	news := map[string]*result.Result{}
 	for _, r := range new {
-		news[runset.Key(r, apart, "")] = r
+		news[keyOf(r)] = r
 	}
 	at := map[string]int{}
 	for _, r := range old {
@@ -146,18 +150,18 @@ func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, add
 			at[k] = i
 			groups = append(groups, runGroup{})
 		}
-		n := news[runset.Key(r, apart, "")]
+		n := news[keyOf(r)]
 		if n == nil {
 			n = withFailureDetection(r, apart, new)
 		}
 		if n != nil {
 			groups[i].pairs = append(groups[i].pairs, pair{r, n})
-			delete(news, runset.Key(n, apart, ""))
+			delete(news, keyOf(n))
 		} else {
 			groups[i].missing = append(groups[i].missing, r)
 		}
 	}
-	return groups, slices.DeleteFunc(slices.Clone(new), func(r *result.Result) bool { return news[runset.Key(r, apart, "")] != r })
+	return groups, slices.DeleteFunc(slices.Clone(new), func(r *result.Result) bool { return news[keyOf(r)] != r })
 }
 
 // withFailureDetection returns the successor of a fault plan's baseline from an earlier version, or nil. That baseline

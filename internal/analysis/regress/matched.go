@@ -79,7 +79,7 @@ func CompareMatched(matches []Match, tolerance Tolerance) *Report {
 }
 
 func zip(old, new []*result.Result) []pair {
-	old, new = prepare(old), prepare(new)
+	old, new = prepare(old, new), prepare(new, old)
 	pairs := make([]pair, len(new))
 	for i := range pairs {
 		pairs[i] = pair{old[i], new[i]}

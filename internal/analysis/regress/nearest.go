@@ -63,7 +63,7 @@ func pairSeeds(old, new []*result.Result) []pair {
 // run counts as missing. Neither old nor new may be empty.
 func CompareNearest(old, new []*result.Result, tolerance Tolerance) *Report {
 	files := sqlFilesOf(slices.Concat(old, new))
-	old, new = prepare(old), prepare(new)
+	old, new = prepare(old, new), prepare(new, old)
 	settings := result.SettingNames(slices.Concat(old, new))
 	candidates := configurations(settings, old)
 	var groups []runGroup

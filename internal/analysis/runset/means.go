@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/parts"
 	"interleave/reports/result"
@@ -27,7 +28,7 @@ func MeansWithRuns(results []*result.Result, metricsOf func([]*result.Result) []
 		if len(g.Seeds) < 2 {
 			continue
 		}
-		base, first := BaseGroup(groups, g), g.runs[g.Seeds[0]]
+		base, first := BaseGroup(groups, g), g.runs[0]
 		m := result.SeedMeans{Protocol: first.Settings().ProtocolLabel, Row: first.Row, Seeds: g.Seeds, Settings: map[string]string{}}
 		for _, n := range columns {
 			if v := first.Setting(n); v != "" && n != "protocol" && n != "seed" {
@@ -35,8 +36,8 @@ func MeansWithRuns(results []*result.Result, metricsOf func([]*result.Result) []
 			}
 		}
 		if g != base {
-			m.Base = base.runs[base.Seeds[0]].Settings().ProtocolLabel
-			m.BaseParts = s.partsOf(base.runs[base.Seeds[0]])
+			m.Base = base.runs[0].Settings().ProtocolLabel
+			m.BaseParts = s.partsOf(base.runs[0])
 		}
 		m.Figures = g.means(base, metrics)
 		out, firstRuns = append(out, m), append(firstRuns, first)
@@ -62,10 +63,11 @@ func (s *Set) partsOf(r *result.Result) map[string]string {
 func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result.SeedFigure {
 	own, other := g.values(metrics), base.values(metrics)
 	var out []result.SeedFigure
-	for _, m := range g.runs[g.Seeds[0]].Values(metrics) {
+	for _, m := range g.runs[0].Values(metrics) {
 		key := [2]string{m.Class, m.Metric}
 		var values, differences []float64
-		for _, s := range g.Seeds {
+		for _, r := range g.runs {
+			s := r.Settings().Sample()
 			v, ok := own[s][key]
 			if !ok {
 				continue
@@ -96,11 +98,12 @@ func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result
 }
 
 // values returns the values of the group's runs, by seed and then by class and metric.
-func (g *SeedGroup) values(metrics []result.Definition) map[string]map[[2]string]float64 {
-	all := map[string]map[[2]string]float64{}
-	for _, s := range g.Seeds {
+func (g *SeedGroup) values(metrics []result.Definition) map[settings.Sample]map[[2]string]float64 {
+	all := map[settings.Sample]map[[2]string]float64{}
+	for _, r := range g.runs {
+		s := r.Settings().Sample()
 		all[s] = map[[2]string]float64{}
-		for _, m := range g.runs[s].Values(metrics) {
+		for _, m := range r.Values(metrics) {
 			all[s][[2]string{m.Class, m.Metric}] = m.Value
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/parts"
@@ -17,14 +18,19 @@ import (
 type SeedGroup struct {
 	Label      []string
 	conditions string // see Set.conditions
-	runs       map[string]*result.Result
-	Seeds      []string // in order
+	runs       []*result.Result
+	Seeds      []string // of each run; a repeated measurement has the same seed again
 }
 
 // SeedGroups groups the runs that differ only in their seeds, in order of appearance.
 func (s *Set) SeedGroups() []SeedGroup {
 	var groups []SeedGroup
 	at := map[string]int{}
+	type member struct {
+		group  int
+		sample settings.Sample
+	}
+	places := map[member]int{}
 	heads, conditions := s.LabelHeads(), s.conditions()
 	for _, r := range s.Results {
 		label := Without(s.Label(r), heads, "seed")
@@ -33,13 +39,16 @@ func (s *Set) SeedGroups() []SeedGroup {
 		if !ok {
 			i = len(groups)
 			at[key] = i
-			groups = append(groups, SeedGroup{Label: label, conditions: Key(r, conditions, ""), runs: map[string]*result.Result{}})
+			groups = append(groups, SeedGroup{Label: label, conditions: Key(r, conditions, "")})
 		}
-		seed := r.Settings().Seed.String()
-		if groups[i].runs[seed] == nil {
-			groups[i].Seeds = append(groups[i].Seeds, seed)
+		g, m := &groups[i], member{i, r.Settings().Sample()}
+		if place, duplicate := places[m]; duplicate {
+			g.runs[place] = r
+			continue
 		}
-		groups[i].runs[seed] = r
+		places[m] = len(g.runs)
+		g.runs = append(g.runs, r)
+		g.Seeds = append(g.Seeds, m.sample.Seed.String())
 	}
 	return groups
 }
@@ -80,13 +89,7 @@ func BaseGroup(groups []SeedGroup, g *SeedGroup) *SeedGroup {
 }
 
 // Results returns the group's runs, in the order of Seeds.
-func (g *SeedGroup) Results() []*result.Result {
-	var all []*result.Result
-	for _, s := range g.Seeds {
-		all = append(all, g.runs[s])
-	}
-	return all
-}
+func (g *SeedGroup) Results() []*result.Result { return slices.Clone(g.runs) }
 
 // IntervalOver returns the mean of values from runs that differ in their seeds, with its 95% confidence
 // interval. There is no interval if the runs are not in steady state: they then share a bias, which the
@@ -175,6 +178,7 @@ func Seeds(runs []*result.Result, separator string) string {
 		seeds = append(seeds, uint64(r.Settings().Seed))
 	}
 	slices.Sort(seeds)
+	seeds = slices.Compact(seeds) // A measurement may have been repeated.
 	var ranges []string
 	for i := 0; i < len(seeds); {
 		end := i + 1

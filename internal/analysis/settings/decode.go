@@ -26,6 +26,14 @@ type Stored struct {
 	AtPeak      bool // a search chose PeakClients, under the condition SubjectTo
 	PeakClients int
 	SubjectTo   string
+
+	Alignment
+}
+
+// Alignment places a measurement, or its prediction, among others that have different fits. See runset.Align.
+type Alignment struct {
+	Labels     map[string]string // by setting, the text that replaces its fitted value
+	Repetition int               // the number of earlier results with the same settings and seed
 }
 
 // Decode returns the settings of a result of any release. An unknown setting or a malformed value has only its text.
@@ -35,6 +43,7 @@ func Decode(s Stored) *Values {
 	for _, f := range v.Command.Flags {
 		v.Given = append(v.Given, Assignment{names.Resolve(f.Name), f.Value})
 	}
+	v.alignment = s.Alignment
 	v.readSpec(s)
 	v.parse()
 	if s.AtPeak {

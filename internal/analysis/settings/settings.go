@@ -3,6 +3,7 @@
 package settings
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -68,7 +69,18 @@ type Values struct {
 	order  []string            // the names of the settings in the spec
 	params map[string][]string // the names of the parameters, by the setting that holds them
 	matrix string              // the full value of network, if text has only its label
+
+	alignment Alignment
 }
+
+// Sample tells apart the runs of one configuration. Only a measurement has several repetitions of a seed.
+type Sample struct {
+	Seed       Seed
+	Repetition int
+}
+
+// Sample returns the run's place among those of its configuration.
+func (v *Values) Sample() Sample { return Sample{v.Seed, v.alignment.Repetition} }
 
 // Seed is the random seed of a run.
 type Seed uint64
@@ -88,9 +100,9 @@ func (v *Values) WasGiven(setting string) bool {
 }
 
 // Text returns a setting or a parameter as described at result.Result.Setting.
-func (v *Values) Text(name string) string { return v.text[name] }
+func (v *Values) Text(name string) string { return cmp.Or(v.alignment.Labels[name], v.text[name]) }
 
-// ExactText is like Text, but returns a network's full latency matrix instead of its label.
+// ExactText is like Text, but returns a network's full latency matrix, or a fitted value, instead of its label.
 func (v *Values) ExactText(name string) string {
 	if (name == "network" || name == "regions") && v.text[name] != "" && v.matrix != "" {
 		return v.matrix

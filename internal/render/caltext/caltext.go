@@ -201,13 +201,22 @@ func (p *page) errors() {
 	if p.detail == Brief && len(metrics) > briefMetrics {
 		metrics, omitted = metrics[:briefMetrics], len(metrics)-briefMetrics
 	}
+	t := Errors(p.Report, metrics)
+	if omitted > 0 {
+		t.Add(p.style.Faint("--details shows " + units.Plural(omitted, "more metric")))
+	}
+	p.table(&t)
+}
+
+// Errors returns the table of the errors of some of the compared metrics.
+func Errors(r *calreport.Report, metrics []metric.Metric) layout.Table {
 	t := layout.Table{Heads: []string{"Error of", "rows", "median", "mean", "largest", "bias"}, Names: 1}
-	repeated := slices.ContainsFunc(metrics, func(m metric.Metric) bool { return p.Accuracy[calreport.Key(m)].Spread != nil })
+	repeated := slices.ContainsFunc(metrics, func(m metric.Metric) bool { return r.Accuracy[calreport.Key(m)].Spread != nil })
 	if repeated {
 		t.Heads = append(t.Heads, "measured spread")
 	}
 	for _, m := range metrics {
-		a := p.Accuracy[calreport.Key(m)]
+		a := r.Accuracy[calreport.Key(m)]
 		cells := []string{m.Title(), strconv.Itoa(a.Rows), magnitude(m, a.Median), magnitude(m, a.Mean), magnitude(m, a.Largest), ErrorText(m, a.Bias)}
 		if a.Spread != nil {
 			cells = append(cells, magnitude(m, *a.Spread))
@@ -216,10 +225,7 @@ func (p *page) errors() {
 		}
 		t.Add(cells...)
 	}
-	if omitted > 0 {
-		t.Add(p.style.Faint("--details shows " + units.Plural(omitted, "more metric")))
-	}
-	p.table(&t)
+	return t
 }
 
 func (p *page) leads() {

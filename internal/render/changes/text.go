@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -26,6 +27,8 @@ func ForCompare(rep *regress.Report, w io.Writer, width int) View {
 	context := suggest.Context{Command: suggest.Compare, Program: p.Suggest.Program}
 	if rep.Speed != nil {
 		context.Command = suggest.ComparePrograms
+	} else if slices.ContainsFunc(rep.Runs, runset.IsMeasured) {
+		context.Command = suggest.CompareMeasured
 	}
 	return View{Report: rep, Printer: prose.Printer{Width: width, Style: p.Style, Suggest: context}}
 }

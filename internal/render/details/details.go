@@ -29,12 +29,12 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	results = result.WithLosses(result.Printable(results))
 	t := runTables{&runtext.Writer{Set: runset.New(results), Printer: prose.For(w, width)}}
-	heading, verdicts := t.Heading(), t.verdicts()
+	heading, verdicts := t.Heading()+t.Sentences(t.Machines()), t.verdicts()
 	if t.Results, _ = result.Finished(results); len(t.Results) == 0 {
 		_, err := io.WriteString(w, heading+"\n"+verdicts)
 		return err
 	}
-	all := rank.Arrange(by, results)
+	all := rank.Arrange(by, runset.WithoutPredictions(results))
 	ranked := all.Applicable()
 	// The notes and the failures of each run say more than these kinds do.
 	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async)

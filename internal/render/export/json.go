@@ -20,7 +20,10 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 		results = []*result.Result{}
 	}
 	file.Version, file.Runs = result.FormatVersion, result.WithLosses(results)
-	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, results)
+	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, runset.WithoutPredictions(results))
+	if len(results) > 0 {
+		file.Unmeasured = results[0].Unmeasured()
+	}
 	b, err := json.MarshalIndent(file, "", "  ")
 	if err != nil {
 		return err

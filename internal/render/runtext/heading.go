@@ -60,7 +60,7 @@ func (w *Writer) Heading() string {
 	add("multiprogramming level ", unlessDefault("mpl"))
 	add(w.SharedLogic())
 	add(copies(get))
-	add("network ", get("network"))
+	add("network ", w.SharedNetwork())
 	if t := get("timestamps"); t != settingtable.Default("timestamps") {
 		add("timestamps ", t)
 		add("clock skew ", get("clock-skew"))
@@ -75,11 +75,20 @@ func (w *Writer) Heading() string {
 	return w.Wrap(prose.DotList(parts))
 }
 
-// NonDefaultSettings lists the settings that the runs' command lines give explicitly, except the varying ones
-// and those named in shown. It includes a protocol's parameters even if the runs of other protocols lack them.
+// SharedNetwork returns the network of all runs for a heading, or "" if it varies or if Machines states it.
+func (w *Writer) SharedNetwork() string {
+	if slices.Contains(w.Fitted(), "network") {
+		return ""
+	}
+	network, _ := w.Shared("network")
+	return network
+}
+
+// NonDefaultSettings lists the settings that the runs' command lines give explicitly, except the varying ones,
+// the fitted ones and those named in shown. It includes a protocol's parameters even if the runs of other protocols lack them.
 func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	shown = append(shown, "protocol", "distribution", "theta")
-	shown = slices.Concat(shown, w.Varying, w.Covarying, w.Conditional)
+	shown = slices.Concat(shown, w.Varying, w.Covarying, w.Conditional, w.Fitted())
 	var out []string
 	var following []string
 	for _, d := range dimension.Following(w.Set) {

@@ -11,8 +11,11 @@ func Colour(style int) string { return draw.Protocol(style % draw.Colours) }
 // Line returns the class that gives a line the style's dashes.
 func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.Shapes) }
 
-// WithOtherLine returns a style with the same colour and marker, and other dashes.
-func WithOtherLine(style int) int { return (style + pack(0, 0, 1)) % pack(0, 0, draw.Shapes) }
+// Solid returns a style with the same colour and marker, and a solid line.
+func Solid(style int) int { return style % pack(0, 0, 1) }
+
+// Dashed is like Solid, with a dashed line.
+func Dashed(style int) int { return Solid(style) + pack(0, 0, 1) }
 
 // WithColourOf returns a style with the same marker and dashes, in the usual colour of a protocol.
 func WithColourOf(style int, protocol string) int {

@@ -22,6 +22,7 @@ const (
 	Report                         // simulate report
 	Compare                        // simulate compare, for stored results
 	ComparePrograms                // simulate compare, for two executables
+	CompareMeasured                // simulate compare, for two measurements
 	Nightly                        // simulate nightly
 )
 
@@ -93,6 +94,8 @@ func (c Context) Setting(name, value string) string {
 		return flag
 	case Compare:
 		return flag + " in both simulate run commands"
+	case CompareMeasured:
+		return flag + " in both simulate measure commands"
 	case ComparePrograms:
 		return flag + " after the --"
 	case Nightly:

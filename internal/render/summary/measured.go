@@ -2,13 +2,11 @@ package summary
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/units"
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -23,12 +21,7 @@ const predictedName = "  predicted"
 func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.Printer) string {
 	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
 	by = s.By
-	accuracy := &calreport.Report{Metrics: []metric.Metric{by.Metric()}}
-	for _, d := range []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric, result.StarvedMetric.Metric} {
-		if d != by.Metric() {
-			accuracy.Metrics = append(accuracy.Metrics, d)
-		}
-	}
+	accuracy := newAccuracy(by)
 	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
 	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
 	var tables []string
@@ -61,7 +54,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
 	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
-		s.Wrap(conditions(measured))+s.remarks(failures == "", fullDetail))
+		s.Sentences(s.runs.Machines())+s.remarks(failures == "", fullDetail))
 }
 
 // pairedColumns returns columns that fit both sides, and end with the error of a prediction.
@@ -105,25 +98,43 @@ func predictionOf(v *rank.Variant, model *rank.Comparison) (conf *rank.Configura
 	return nil, rank.Variant{}
 }
 
-// conditions says what was measured, and under which delays.
-func conditions(measured []*result.Result) string {
-	values := func(of func(*result.Measurement) string) string {
-		var texts []string
-		for _, r := range measured {
-			if text := of(r.Measured); !slices.Contains(texts, text) {
-				texts = append(texts, text)
+// newAccuracy returns a report without rows, on the ranking's metric and the main ones.
+func newAccuracy(by rank.By) *calreport.Report {
+	accuracy := &calreport.Report{Metrics: []metric.Metric{by.Metric()}}
+	for _, d := range []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric, result.StarvedMetric.Metric} {
+		if d != by.Metric() {
+			accuracy.Metrics = append(accuracy.Metrics, d)
+		}
+	}
+	return accuracy
+}
+
+// PredictionErrors returns the errors of measuredSummary as tables for a page: those of each metric over all rows, and
+// those of the ranking's metric in each row.
+func PredictionErrors(by rank.By, measured, predicted []*result.Result) []layout.Table {
+	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
+	accuracy, m := newAccuracy(c.By), c.By.Metric()
+	rows := layout.Table{Heads: []string{m.Heading(), "measured", "predicted", "error"}, Names: 1}
+	if m.Unit == metric.Rate { // Other cells have their units.
+		rows.Heads[0] += " (per second)"
+	}
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		for _, v := range conf.InRankOrder() {
+			rivals, prediction := predictionOf(&v, model)
+			if rivals == nil {
+				continue
 			}
+			row := calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs)
+			accuracy.Rows = append(accuracy.Rows, row)
+			name := prediction.Name
+			if len(c.Configurations) > 1 {
+				name += ", " + ranktext.Title(conf)
+			}
+			measuredText, predictedText, errorText := caltext.WithIntervals(&row, m)
+			rows.Add(name, measuredText, predictedText, errorText)
 		}
-		return strings.Join(texts, " or ")
 	}
-	delay := func(ns int64) string {
-		if ns == 0 {
-			return "none"
-		}
-		return prose.Unbroken(units.Time(ns))
-	}
-	return "Measured on " + values(func(m *result.Measurement) string { return m.System }) +
-		". Mean added delay: " + values(func(m *result.Measurement) string { return delay(m.DelayNS) }) + " per message, " +
-		values(func(m *result.Measurement) string { return delay(m.FsyncDelayNS) }) + " per log write. " +
-		"The settings above have the total times, as fitted to one client."
+	accuracy.Summarize()
+	return []layout.Table{caltext.Errors(accuracy, accuracy.Compared()), rows}
 }

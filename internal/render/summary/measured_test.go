@@ -36,3 +36,24 @@ func TestMeasurementStandsAboveItsPrediction(t *testing.T) {
 		t.Errorf("a failed measurement has an error, is reproducible or has passed:\n%s", got)
 	}
 }
+
+func TestFittedSettingsAreStatedOnce(t *testing.T) {
+	for sharing, want := range map[string]string{
+		"all":                "(all nodes and clients share 2 CPUs)",
+		"none":               "(2 CPUs per node)",
+		"clients+n1:1":       "(1 CPU for clients+n1, 2 CPUs for each other node)",
+		"clients+n1+n2/n3:4": "(2 CPUs for clients+n1+n2, 4 CPUs for n3)",
+	} {
+		pair := fake.Measured("2pl", `"machines":3,"network":"1ms","cpus":2,"cpu-log":"3ms","shared-cpus":"`+sharing+`"`, 150, 100)
+		pair[1].Command = "simulate measure --network 0s"
+		pair[1].Measured.Procedure = &result.Procedure{Fitted: []string{"network", "cpus", "cpu-log", "shared-cpus"}}
+		var b strings.Builder
+		if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
+			t.Fatal(err)
+		}
+		want += ", with no added delays. Fitted mean times: network 1.00 ms, cpu-log 3.00 ms."
+		if got := strings.Join(strings.Fields(layout.Plain(b.String())), " "); !strings.Contains(got, want) || strings.Count(got, "network") != 1 {
+			t.Errorf("want the network only in %q:\n%s", want, got)
+		}
+	}
+}

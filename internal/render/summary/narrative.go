@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
@@ -70,8 +71,13 @@ func Stated(c *rank.Comparison) []caveat.Kind {
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
 	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth, Wording: wording})
+	failures := s.failures()
+	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with a prediction.
+		results, c = measured, rank.Compare(c.By, measured)
+		s = newScreen(c, s.Printer)
+	}
 	n := &Narrative{
-		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: s.failures(),
+		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: failures,
 		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(s.runs.Notes()), Placements: s.runs.Placements(),
 	}
 	n.Notes = append(n.Notes, s.undefinedStarvation()...)

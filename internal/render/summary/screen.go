@@ -55,7 +55,7 @@ func (s *screen) settingsLine(elsewhere ...string) string {
 	} else if n != "" {
 		parts = append(parts, prose.Counted(n, "client"))
 	}
-	network := get("network")
+	network := s.runs.SharedNetwork()
 	if strings.ContainsAny(network, "0123456789") { // a latency, not the name of a network
 		network = "network " + network
 	}
@@ -100,13 +100,17 @@ func (s *screen) seeds() string {
 	for _, g := range s.SeedGroups() {
 		least, most = min(least, len(g.Seeds)), max(most, len(g.Seeds))
 	}
+	unit := " seeds"
+	if runset.IsRepeated(s.Results) {
+		unit = " measurements"
+	}
 	switch {
 	case most < 2:
 		return ""
 	case least < most:
-		return "mean of " + strconv.Itoa(least) + " to " + strconv.Itoa(most) + " seeds"
+		return "mean of " + strconv.Itoa(least) + " to " + strconv.Itoa(most) + unit
 	default:
-		return "mean of " + strconv.Itoa(most) + " seeds"
+		return "mean of " + strconv.Itoa(most) + unit
 	}
 }
 

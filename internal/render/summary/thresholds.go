@@ -16,9 +16,10 @@ const maxMissesListed = 20
 
 // CheckThresholds tests comparisons that every run must meet, and describes the
 // outcome in lines of at most width columns. A run misses a threshold if its value is undefined or
-// if the run itself is missing. Availability metrics apply only to runs with a fault plan.
+// if the run itself is missing. Availability metrics apply only to runs with a fault plan. The prediction
+// of a measured run is not tested.
 func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, width int) (text string, met bool) {
-	results, cut := result.Finished(result.WithLosses(result.Printable(results)))
+	results, cut := result.Finished(result.WithLosses(result.Printable(runset.WithoutPredictions(results))))
 	if len(results) == 0 {
 		return "MISSED  " + thresholds.String() + ": no run finished\n", false
 	}

@@ -108,3 +108,16 @@ func Measured(protocol, settings string, predicted, measured float64) []*result.
 	pair[1].Measured = &result.Measurement{System: "servers"}
 	return pair
 }
+
+// Fitted is Measured for a command that added a delay to the network. The fit found a total time, and gave cpu-log the same.
+func Fitted(protocol, added, total string, predicted, measured float64) []*result.Result {
+	pair := Measured(protocol, fmt.Sprintf(`"network":%q,"cpu-log":%[1]q`, total), predicted, measured)
+	pair[0].Command = "simulate run --protocol " + protocol + " --network " + total + " --cpu-log " + total
+	pair[1].Command = "simulate measure --protocol " + protocol + " --network " + added
+	pair[1].Measured.Procedure = &result.Procedure{Fitted: []string{"network", "cpu-log"}}
+	for _, r := range pair {
+		r.Digest = fmt.Sprint(r.Throughput, r.Command)
+		r.Latency.P99NS, r.Confidence.P99NS = 0, nil
+	}
+	return pair
+}
