@@ -109,6 +109,7 @@ func (cmd *compareCommand) compareResults(before, after string) (*regress.Report
 	for _, r := range slices.Concat(old, new) {
 		r.Command = formerdefaults.PinnedCommand(r)
 	}
+	noteMixedSystems(cmd.env, slices.Concat(old, new))
 	return cmd.compare(before, after, old, new)
 }
 

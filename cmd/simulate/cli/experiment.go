@@ -10,19 +10,15 @@ import (
 	"slices"
 
 	"interleave/internal/base/input"
-	"interleave/internal/experiment/htmlreport"
-	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
-	"interleave/reports"
-	"interleave/sim/spec"
 )
 
-// writeExperiment writes the files of a complete sweep to its --out directory, and returns their sorted names. A
+// writeExperiment writes the derived files of a sweep to its --out directory, and returns their sorted names. A
 // read-only directory is not an error, so that a user without write access can still print the results.
-func writeExperiment(env *environment, dir string, s *spec.Spec, results []*reports.Result, pictures htmlreport.Pictures) ([]string, error) {
-	files, err := outfiles.Sweep(s, results, pictures)
+func writeExperiment(env *environment, dir string, derive func() (map[string]string, error)) ([]string, error) {
+	files, err := derive()
 	if err == nil {
 		err = store.ReplaceAll(dir, files)
 	}
@@ -50,7 +46,14 @@ func listExperiment(env *environment, dir string, written []string) {
 	}
 	dir = input.Printable(dir)
 	fmt.Fprintf(env.err, "\nReport   %s\nData     %s\n", filepath.Join(dir, store.ReportFile), filepath.Join(dir, store.DataFile))
+	measured := slices.Contains(written, store.CalibratedFile)
+	if measured {
+		fmt.Fprintf(env.err, "         %s %s\nSpec     %s\n", filepath.Join(dir, store.ResultsFile), filepath.Join(dir, store.TableFile), filepath.Join(dir, store.CalibratedFile))
+	}
 	listFigures(env, filepath.Join(dir, store.FiguresDir), charts)
+	if measured {
+		return
+	}
 	// The directory would refuse the runs of other settings.
 	printer := prose.Printer{Width: env.terminal.width, Suggest: suggest.Context{Rerun: env.program.commandLine("run", "--spec", filepath.Join(dir, store.SpecFile))}}
 	fmt.Fprint(env.err, printer.RerunLine())

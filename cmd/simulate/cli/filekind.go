@@ -53,6 +53,7 @@ var (
 	requestFile  = &fileKind{"the request of a search", "pass its directory to simulate report or simulate verify"}
 	scheduleJSON = &fileKind{"JSON output of simulate schedule", "no command reads it"}
 	sweepDir     = &fileKind{"an --out directory of simulate run", "read it with simulate report PATH, simulate verify PATH or simulate compare"}
+	measuredDir  = &fileKind{"an --out directory of simulate measure", sweepDir.use}
 	searchDir    = &fileKind{"an --out directory of a search, such as simulate tune --out writes", "read it with simulate report PATH or simulate verify PATH"}
 	nightlyDir   = &fileKind{"the directory of a nightly job", "use it with simulate nightly --dir PATH"}
 	labDir       = &fileKind{"a lab", "run it with simulate lab PATH"}
@@ -72,7 +73,7 @@ type fileInput struct {
 var (
 	specInput    = fileInput{"a spec file", []*fileKind{specFile, headerFile, xmlFile}}
 	sqlInput     = fileInput{"a SQL file", []*fileKind{sqlFile}}
-	resultsInput = fileInput{"JSON results of simulate run, or an --out directory", []*fileKind{resultsFile, sweepDir, searchDir}}
+	resultsInput = fileInput{"JSON results of simulate run, or an --out directory", []*fileKind{resultsFile, sweepDir, measuredDir, searchDir}}
 	noInput      = fileInput{want: "no argument"}
 )
 
@@ -178,6 +179,9 @@ func kindAt(path string) *fileKind {
 
 // kindOfDir returns the kind of a directory, or nil.
 func kindOfDir(dir string) *fileKind {
+	if store.IsMeasurement(dir) {
+		return measuredDir
+	}
 	if store.IsSweep(dir) {
 		return sweepDir
 	}

@@ -130,12 +130,16 @@ func TestStoredContendedRuns(t *testing.T) {
 // Each file of simulate measure --out opens with the command that reads it.
 func TestStoredMeasurements(t *testing.T) {
 	eachRelease(t, "measure", func(t *testing.T, dir string) {
-		results, table, fitted := dir+"/"+measuredResults, dir+"/"+measuredTable, dir+"/"+measuredSpec
+		results, table, fitted := dir+"/"+store.ResultsFile, dir+"/"+store.TableFile, dir+"/"+store.CalibratedFile
 		stored := fileText(t, results)
 		wantValues(t, stored, stdoutOf(t, "report", results, "--format", "json"), "")
 		wantOutput(t, "report "+results+" --html "+filepath.Join(t.TempDir(), "report.html"), exitOK, "2pl measured", "predicted")
 		wantOutput(t, "compare --exact "+results+" "+results, exitOK, "identical to the baseline")
-		wantOutput(t, "verify "+results, exitBadInput, "measured on real servers")
+		wantOutput(t, "report "+dir+" --require throughput>1", exitOK, "2pl measured", "predicted", "in 1 run")
+		wantOutput(t, "compare --exact "+dir+" "+results, exitOK, "identical to the baseline")
+		for _, path := range []string{dir, results} {
+			wantOutput(t, "verify "+path, exitOK, "1 prediction reproduced", "measurements cannot be repeated")
+		}
 		wantOutput(t, "calibrate "+table+" --spec "+fitted, exitOK, "Predicted 1 row")
 
 		// The fitted spec repeats the prediction.

@@ -9,7 +9,6 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -18,7 +17,9 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/measure"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/internal/realcluster"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -29,14 +30,24 @@ type measureCommand struct {
 	env      *environment
 	settings settingsFlags
 	output   output
-	out      measurementDir
 
 	jobs, slices             int
 	dataDir, listen, keyFile string
+
+	study   *measure.Study
+	store   store.Measurement
+	basis   measurementBasis
+	request string // the spec as YAML, before it gets the fitted settings
+}
+
+// measurementBasis is what all runs of an --out directory have in common, and a resumed command takes over.
+type measurementBasis struct {
+	Slices int          `json:"slices"`
+	Costs  *measure.Fit `json:"costs"`
 }
 
 func newMeasureCommand(env *environment) *cobra.Command {
-	cmd := &measureCommand{env: env, output: output{env: env}, out: measurementDir{env: env}}
+	cmd := &measureCommand{env: env, output: output{env: env}}
 	c := &cobra.Command{
 		Use:   "measure",
 		Short: "Measure protocols on a real Raft cluster, beside their prediction",
@@ -61,7 +72,7 @@ is not a failure.`,
 	cmd.settings.define(c, "data-dir")
 	cmd.output.define(c)
 	jobsVar(c, &cmd.jobs, "predictions")
-	outputVar(c, &cmd.out.path, "out", directoryOutput, "save the results, a table for simulate calibrate, the fitted spec, figures and an HTML report in this `directory`")
+	outputVar(c, &cmd.store.Dir, "out", directoryOutput, "save the results, a table for simulate calibrate, the fitted spec, figures and an HTML report in this `directory`; the same command resumes it")
 	cmd.slices = measure.DefaultSlices
 	countVar(c, &cmd.slices, "slices", 1, measure.MaxSlices, "measure each run in this `number` of parts, each with its own warm-up, which alternate between the runs of a table")
 	dataDirVar(c, &cmd.dataDir)
@@ -72,28 +83,46 @@ is not a failure.`,
 
 func (cmd *measureCommand) run(c *cobra.Command, _ []string) error {
 	defer cmd.env.claim.Release()
-	study, err := cmd.plan()
-	if err != nil {
+	var err error
+	if cmd.study, err = cmd.plan(); err != nil {
+		return err
+	}
+	if err := cmd.resume(); err != nil {
 		return err
 	}
 	ctx := c.Context()
-	cluster, err := cmd.startCluster(ctx, measure.Nodes(study.Runs))
-	if err != nil {
-		return err
+	if cmd.store.Missing() == nil {
+		cmd.env.note("nothing is left to measure: to repeat the measurement, use another directory")
+		err = cmd.measure(ctx)
+	} else {
+		err = cmd.measureOnCluster(ctx)
 	}
-	err = cmd.measure(cluster, study)
-	if ctx.Err() != nil {
-		err = errInterrupted
-	}
-	if crash := cluster.Close(err); err != nil {
-		err = errors.Join(err, crash)
-	}
-	published := cmd.publish(study)
+	published := cmd.publish()
 	// Ctrl-C also reaches the nodes, whose exit may have been noticed first.
 	if ctx.Err() != nil {
-		return exit.Interrupted(fmt.Sprintf("interrupted after %d of %s", len(study.Results)/2, plural(len(study.Runs), "run")))
+		runs := len(cmd.study.Runs)
+		return exit.Interrupted(fmt.Sprintf("interrupted after %d of %s", runs-len(cmd.store.Missing()), plural(runs, "run")))
 	}
 	return errors.Join(err, published)
+}
+
+// resume claims the --out directory, and loads the runs that it already has.
+func (cmd *measureCommand) resume() (err error) {
+	m, study := &cmd.store, cmd.study
+	if m.Build, err = buildID(); err != nil {
+		return err
+	}
+	m.Sweep = store.Sweep{Dir: m.Dir, Spec: study.Spec, Runs: study.Runs, Claim: &cmd.env.claim, Log: cmd.env.err}
+	m.Commands = study.Commands()
+	cmd.request = study.Spec.YAML()
+	cmd.basis.Slices = cmd.slices
+	if err := m.Resume(&cmd.basis); err != nil {
+		return err
+	}
+	if cmd.basis.Slices != cmd.slices {
+		return badf("slices: %d differs from the runs in %s: want %d, or another directory", cmd.slices, m.Dir, cmd.basis.Slices)
+	}
+	return nil
 }
 
 // plan finds every error of the input, before anything is started.
@@ -119,16 +148,12 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	if err := cmp.Or(cmd.output.metrics.check(scope), checkOutputSettings(s), bad(s.CheckFiles(runs))); err != nil {
 		return nil, err
 	}
-	cmd.output.noteUnused(cmd.out.path != "")
-	return &measure.Study{Spec: s, Runs: runs, Slices: cmd.slices, Dir: cmd.dataDir}, cmp.Or(cmd.out.prepare(), cmd.output.files.prepare())
+	cmd.output.noteUnused(cmd.store.Dir != "")
+	return &measure.Study{Spec: s, Runs: runs, Slices: cmd.slices, Dir: cmd.dataDir}, cmd.output.files.prepare()
 }
 
 func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcluster.Cluster, error) {
-	build, err := buildID()
-	if err != nil {
-		return nil, err
-	}
-	options := realcluster.Options{Nodes: nodes, Build: build}
+	options := realcluster.Options{Nodes: nodes, Build: cmd.store.Build}
 	if cmd.listen != "" {
 		return cmd.listenForNodes(ctx, options)
 	}
@@ -169,63 +194,101 @@ func (cmd *measureCommand) listenForNodes(ctx context.Context, options realclust
 	return cluster, nil
 }
 
-// measure predicts and measures the runs. It saves each as it finishes, so that even a killed command keeps them.
-func (cmd *measureCommand) measure(cluster *realcluster.Cluster, study *measure.Study) error {
-	if err := cluster.Await(); err != nil {
-		return err
-	}
-	status := pool.NewStatus(cmd.env.err)
-	defer status.Stop()
-	// The pool shows no progress, which would count the simulations as finished runs.
-	simulations := pool.Pool{Engine: cmd.env.engine, Parallel: cmd.jobs, Log: io.Discard}
-	study.Cluster, study.Progress = cluster, status.ShowStage
-	study.Note = func(text string) { fmt.Fprintf(status, "simulate: note: %s\n", text) }
-	study.Simulate = func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
-		results, err := simulations.Run(cluster.Context(), jobs)
-		return results, cmp.Or(context.Cause(cluster.Context()), err)
-	}
-	fit, err := study.Probe()
+// measureOnCluster calls measure while a cluster is running.
+func (cmd *measureCommand) measureOnCluster(ctx context.Context) error {
+	cluster, err := cmd.startCluster(ctx, measure.Nodes(cmd.study.Runs))
 	if err != nil {
 		return err
 	}
-	if err := study.Predict(fit); err != nil {
+	cmd.study.Cluster = cluster
+	if err = cluster.Await(); err == nil {
+		err = cmd.measure(cluster.Context())
+	}
+	if ctx.Err() != nil {
+		err = errInterrupted
+	}
+	if crash := cluster.Close(err); err != nil {
+		return errors.Join(err, crash)
+	}
+	return nil
+}
+
+// measure predicts all runs, and measures the missing ones. It saves each as it finishes, so that even a killed command
+// keeps them. It needs no cluster if none is missing.
+func (cmd *measureCommand) measure(ctx context.Context) error {
+	study, status := cmd.study, pool.NewStatus(cmd.env.err)
+	defer status.Stop()
+	// The pool shows no progress, which would count the simulations as finished runs.
+	simulations := pool.Pool{Engine: cmd.env.engine, Parallel: cmd.jobs, Log: io.Discard}
+	study.Progress = status.ShowStage
+	study.Note = func(text string) { fmt.Fprintf(status, "simulate: note: %s\n", text) }
+	study.Simulate = func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
+		results, err := simulations.Run(ctx, jobs)
+		return results, cmp.Or(context.Cause(ctx), err)
+	}
+	if err := cmd.fit(); err != nil {
 		return err
 	}
-	missing := make([]int, len(study.Runs))
-	for i := range missing {
-		missing[i] = i
+	if err := study.Predict(cmd.basis.Costs); err != nil {
+		return err
 	}
-	pairs := make([][]*reports.Result, len(study.Runs))
+	for i, pair := range cmd.store.Pairs {
+		study.Rename(i, pair...)
+	}
+	missing := cmd.store.Missing()
+	if missing == nil {
+		return nil
+	}
 	return study.Measure(missing, func(i int, measured *reports.Result) error {
-		pairs[i] = []*reports.Result{study.Predictions[i], measured}
-		study.Results = slices.Concat(pairs...)
-		return cmd.out.saveData(study)
+		if err := cmd.store.Add(i, cmd.basis, study.Predictions[i], measured); err != nil {
+			return fmt.Errorf("out: %w", err)
+		}
+		_, err := cmd.save(nil) // Figures take too long to draw between two slices.
+		return err
 	})
 }
 
-// publish writes the files of the runs that have finished, and prints them.
-func (cmd *measureCommand) publish(study *measure.Study) error {
-	o, results := &cmd.output, study.Results
-	if len(results) == 0 {
-		return nil
-	}
-	var measured []*reports.Result
-	for _, r := range results {
-		r.MissOthers(len(study.Runs) - len(results)/2)
-		if r.Measured != nil {
-			measured = append(measured, r)
+// fit probes the cluster, or checks that the stored fit suits the missing runs.
+func (cmd *measureCommand) fit() (err error) {
+	switch {
+	case cmd.basis.Costs == nil:
+		cmd.basis.Costs, err = cmd.study.Probe()
+	case cmd.store.Missing() != nil:
+		if why := cmd.study.CheckFit(cmd.basis.Costs); why != nil {
+			err = badf("out: %s cannot be resumed: %w: want another directory", cmd.store.Dir, why)
 		}
+	}
+	return err
+}
+
+// save writes the derived files of the --out directory, with figures of the given kinds, and returns their names.
+func (cmd *measureCommand) save(figures []string) ([]string, error) {
+	if cmd.store.Dir == "" || !cmd.store.Whole() {
+		return nil, nil
+	}
+	m := outfiles.Measurement{Request: cmd.request, Calibrated: cmd.study.Spec, Results: cmd.store.Results(), Commit: commit(), Figures: figures}
+	return writeExperiment(cmd.env, cmd.store.Dir, m.Files)
+}
+
+// publish writes the files of the runs that have finished, and prints them. A command that ended before its predictions
+// has measured nothing, and leaves the directory as it was.
+func (cmd *measureCommand) publish() error {
+	o, s, results := &cmd.output, cmd.study.Spec, cmd.store.Results()
+	if len(results) == 0 || cmd.study.Predictions == nil {
+		return nil
 	}
 	cmd.env.failOnVerdicts(results...)
 	// The files are written first, because printing to a closed pipe kills the process.
-	files := cmp.Or(cmd.out.saveReport(study, o), o.writeHTML(study.Spec, results, htmlreport.Pictures{}), o.writeFigures(study.Spec, results))
-	if err := o.print(study.Spec, results); err != nil {
+	written, filesErr := cmd.save(s.Figures())
+	filesErr = cmp.Or(filesErr, o.writeHTML(s, results, htmlreport.Pictures{}), o.writeFigures(s, results))
+	cmd.env.claim.Release()
+	if err := o.print(s, results); err != nil {
 		return resultsWriteError(err)
 	}
-	o.checkThresholds(measured)
+	o.checkThresholds(results)
 	o.files.list(cmd.env, o.format)
-	if files == nil && o.format.isText() {
-		cmd.out.list()
+	if o.format.isText() {
+		listExperiment(cmd.env, cmd.store.Dir, written)
 	}
-	return files
+	return filesErr
 }

@@ -94,15 +94,38 @@ func TestMeasureSavesItsResults(t *testing.T) {
 		"measure --require lock_waits<1":     "is not measured on a real cluster",
 		"calibrate real/measured.csv":        "Predicted 2 rows",
 		"run --spec real/calibrated.yaml":    "checks passed",
-		"verify real/results.json":           "was measured on real servers",
+		"verify real":                        "identical contents",
 		"check " + histories[1]:              "serializable",
-		"measure --out real":                 "already has results.json",
+		"measure --out real":                 "outside this sweep",
 		"measure --listen 127.0.0.1:0":       "key: missing",
 	} {
 		if out, errs, _ := command(sim.Run, "", strings.Fields(line)...); !strings.Contains(strings.Join(strings.Fields(out+errs), " "), want) {
 			t.Errorf("%s: want %q in\n%s%s", line, want, out, errs)
 		}
 	}
+}
+
+func TestMeasureResumes(t *testing.T) {
+	dir := t.TempDir()
+	line := shortMeasurement + "--duration 2s --slices 1 --clients 2,4 --out real"
+	cmd := launch(t, dir, line, nil)
+	within2Minutes(t, "the first run", func() bool { return countFiles(dir+"/real/*.run.json") == 1 })
+	cmd.Process.Signal(syscall.SIGINT)
+	wantExit(t, cmd, exitInterrupt, "interrupted after 1 of 2 runs")
+	report := "report " + dir + "/real/results.json --require throughput>0"
+	wantOutput(t, report, exitFailed, "missing: --protocol 2pl --distribution uniform --clients 4")
+
+	runs, _ := filepath.Glob(dir + "/real/*.run.json")
+	kept := func() string { return fileText(t, runs[0]) + fileText(t, dir+"/real/calibrated.yaml") }
+	before := kept()
+	wantExit(t, launch(t, dir, line, nil), 0, "1 of 2 runs stored")
+	wantExit(t, launch(t, dir, line, nil), 0, "nothing is left to measure", "2pl measured")
+	wantExit(t, launch(t, dir, strings.Replace(line, "--slices 1", "--slices 2", 1), nil), exitBadInput, "slices: 2 differs")
+	if kept() != before || countFiles(dir+"/real/previous") > 0 {
+		t.Error("the first run or the fit was replaced")
+	}
+	wantOutput(t, report, exitOK, "in 2 runs")
+	wantOutput(t, "verify "+dir+"/real", exitOK, "identical contents")
 }
 
 func TestMeasureEndsCleanly(t *testing.T) {
@@ -120,7 +143,9 @@ func TestMeasureEndsCleanly(t *testing.T) {
 			dir, data := t.TempDir(), t.TempDir()
 			// The second run would take five minutes.
 			cmd := launch(t, dir, shortMeasurement+"--requests 10 --clients 2 --think 0s,1m --out real --data-dir "+data, nil)
-			within2Minutes(t, "the second run", func() bool { return countFiles(dir+"/real/*.yaml") == 1 && countFiles(data+"/*/run*/*/raft.db") == 9 })
+			within2Minutes(t, "the second run", func() bool {
+				return countFiles(dir+"/real/SHA256SUMS") == 1 && countFiles(data+"/*/run*/*/raft.db") == 9
+			})
 			pid := cmd.Process.Pid
 			if c.node {
 				pid = nodesIn(data)[0]

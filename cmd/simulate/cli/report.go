@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"cmp"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,10 +13,12 @@ import (
 	"interleave/cmd/internal/sqlfix"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
+	"interleave/internal/base/input"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/namedrows"
+	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -24,6 +27,8 @@ import (
 type reportCommand struct {
 	env    *environment
 	output output
+
+	unmeasured []string // the commands of the runs that any of the measurements lacks
 }
 
 func newReportCommand(env *environment) *cobra.Command {
@@ -37,7 +42,7 @@ PATH is a directory written by simulate run --out, a file written by simulate
 run --format json, or - for standard input. Several paths are merged into one
 comparison; duplicate runs count once.
 
-PATH can also be the --out directory of --until, tune, sensitivity or
+PATH can also be the --out directory of measure, --until, tune, sensitivity or
 calibrate, or one file written by tune or sensitivity with --format json.`,
 		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
   simulate report sweep --metric p99 --require 'abort_ratio < 50%'
@@ -100,12 +105,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	if err != nil {
 		return err
 	}
-	if n := store.Missing(paths, all); n > 0 {
-		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(n, "run"))
-		for _, r := range slices.Concat(all, labelled) {
-			r.MissOthers(n)
-		}
-	}
+	cmd.markMissing(paths, all, labelled)
 	if err := o.writeHTML(experiment, labelled, htmlreport.Pictures{}); err != nil {
 		return err
 	}
@@ -127,6 +127,35 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	return nil
 }
 
+// markMissing reports the runs that the experiments at paths lack, and records them in both forms of the results.
+func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.Result) {
+	const maxNamed = 5
+	simulated := len(store.Missing(slices.DeleteFunc(slices.Clone(paths), store.IsMeasurement), all))
+	if simulated > 0 {
+		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(simulated, "run"))
+	}
+	var unmeasured []string
+	for _, command := range cmd.unmeasured {
+		foundElsewhere := slices.ContainsFunc(all, func(r *reports.Result) bool { return r.Command == command })
+		if !foundElsewhere && !slices.Contains(unmeasured, command) {
+			unmeasured = append(unmeasured, command)
+		}
+	}
+	if n := len(unmeasured); n > 0 {
+		cmd.env.notef("%s not measured; repeat the simulate measure command:", plural(n, "run"))
+		for _, command := range unmeasured[:min(n, maxNamed)] {
+			fmt.Fprintf(cmd.env.err, "  missing: %s\n", input.Printable(strings.TrimPrefix(runset.Arguments(command), "simulate measure ")))
+		}
+		if n > maxNamed {
+			fmt.Fprintf(cmd.env.err, "  and %d more\n", n-maxNamed)
+		}
+	}
+	for _, r := range slices.Concat(all, labelled) {
+		r.SetUnmeasured(unmeasured)
+		r.MissOthers(simulated + len(unmeasured))
+	}
+}
+
 // noteFormerDefaults warns that the stored commands of an earlier version now select other runs.
 func (cmd *reportCommand) noteFormerDefaults(version string) {
 	cmd.env.notef("defaults have changed since version %s: to reproduce its results, add --defaults %[1]s to their commands", version)
@@ -143,7 +172,9 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		if err != nil {
 			return nil, err
 		}
-		if s := store.SpecIn(path); s != nil && (s.Rows() != nil || s.Texts("conditional") != nil) {
+		if slices.ContainsFunc(results, runset.IsMeasured) { // They have their rows.
+			cmd.unmeasured = append(cmd.unmeasured, store.Unmeasured(path, results)...)
+		} else if s := store.SpecIn(path); s != nil && (s.Rows() != nil || s.Texts("conditional") != nil) {
 			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
 				results = store.NameRows(s, results)
 			}
@@ -163,6 +194,8 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		return nil, badf("%s: no runs found: want an --out directory or a JSON result file", strings.Join(paths, ", "))
 	}
 	cmd.noteMixedBuilds(slices.Compact(sources))
+	noteMixedSystems(cmd.env, all)
+	all = runset.Align(all)
 	if len(paths) > 1 {
 		store.Sort(all)
 	}
@@ -189,6 +222,13 @@ func (cmd *reportCommand) noteMixedBuilds(sources []provenance) {
 			cmd.env.notef("this report mixes builds: %s has runs from a different build", s.path)
 			return
 		}
+	}
+}
+
+// noteMixedSystems warns that measurements which count as repetitions were made on different machines.
+func noteMixedSystems(env *environment, results []*reports.Result) {
+	if systems := runtext.Systems(results); len(systems) > 1 {
+		env.note("these measurements are of different systems: " + strings.Join(systems, "; "))
 	}
 }
 

@@ -18,8 +18,8 @@ func readResults(env *environment, path string) ([]*reports.Result, error) {
 		return readRunDirectory(env, path)
 	}
 	if strings.HasSuffix(path, store.RunSuffix) {
-		r, _, err := readRunFile(path)
-		return []*reports.Result{r}, err
+		runs, _, err := readRunFile(path)
+		return runs, err
 	}
 	in, err := openInput(path, env.in)
 	if err != nil {
@@ -36,18 +36,25 @@ func readResults(env *environment, path string) ([]*reports.Result, error) {
 	return results, nil
 }
 
-// readRunFile is like store.ReadRun, but reports a damaged file as bad input.
-func readRunFile(file string) (*reports.Result, string, error) {
-	r, build, err := store.ReadRun(file)
+// readRunFile is like store.ReadWithPrediction, but reports a damaged file as bad input.
+func readRunFile(file string) ([]*reports.Result, string, error) {
+	runs, build, err := store.ReadWithPrediction(file)
 	if errors.Is(err, store.ErrDamaged) {
 		err = fmt.Errorf("%w: restore the file, or repeat the simulate run command that wrote it", err)
 	}
-	return r, build, bad(err)
+	return runs, build, bad(err)
 }
 
 // readRunDirectory reads the runs of an --out directory. They must come from one build, because a
 // difference between two runs could otherwise be caused by the program.
 func readRunDirectory(env *environment, dir string) ([]*reports.Result, error) {
+	if store.IsMeasurement(dir) {
+		results, err := store.ReadMeasurement(dir)
+		if err != nil {
+			return nil, badf("%w: restore the file, or give simulate report the directory's *%s files", err, store.RunSuffix)
+		}
+		return results, nil
+	}
 	files, planned, err := store.RunFiles(dir, env.err)
 	if err != nil {
 		return nil, err
@@ -58,7 +65,7 @@ func readRunDirectory(env *environment, dir string) ([]*reports.Result, error) {
 	var all []*reports.Result
 	build, first := "", ""
 	for _, f := range files {
-		r, b, err := readRunFile(filepath.Join(dir, f))
+		runs, b, err := readRunFile(filepath.Join(dir, f))
 		switch {
 		case err != nil:
 			return nil, err
@@ -68,7 +75,7 @@ func readRunDirectory(env *environment, dir string) ([]*reports.Result, error) {
 			return nil, badf("%s: contains runs from different builds, such as %s and %s: repeat the simulate run command with one build",
 				dir, first, f)
 		}
-		all = append(all, r)
+		all = append(all, runs...)
 	}
 	if !planned {
 		store.Sort(all)

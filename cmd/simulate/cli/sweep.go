@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/htmlreport"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -127,7 +128,7 @@ func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, exper
 	if err := s.output.writeFigures(s.spec, results); err != nil || !experiment {
 		return err
 	}
-	s.written, err = writeExperiment(s.env, s.executor.store.Dir, s.spec, results, pictures)
+	s.written, err = writeExperiment(s.env, s.executor.store.Dir, func() (map[string]string, error) { return outfiles.Sweep(s.spec, results, pictures) })
 	return err
 }
 

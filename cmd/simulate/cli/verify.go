@@ -42,7 +42,8 @@ release are not reproduced, say that they need that release, and exit 1.
 
 For a DIR of --until, tune, sensitivity or calibrate, also derive the report
 again from the repeated runs. If DIR only contains such directories, verify
-them all. With a FILE of JSON results, repeat its runs.`,
+them all. With a FILE of JSON results, repeat its runs. Of a measurement, only
+the files and the predictions can be verified.`,
 		Example: `  simulate verify --runs 20 --parallel 8
   simulate verify --protocol 2pl --distribution zipfian --requests 500
   simulate verify results   # after simulate run --out results`,
@@ -83,7 +84,7 @@ func (cmd *verifyCommand) verifier() *verify.Verifier {
 	shared := &executor{env: env, parallel: cmd.parallel}
 	isolated := &executor{env: env, parallel: cmd.parallel, isolate: true}
 	dirKinds := map[*fileKind]verify.DirKind{
-		sweepDir: verify.SweepDir, searchDir: verify.SearchDir, nightlyDir: verify.NightlyDir, labDir: verify.LabDir,
+		sweepDir: verify.SweepDir, measuredDir: verify.SweepDir, searchDir: verify.SearchDir, nightlyDir: verify.NightlyDir, labDir: verify.LabDir,
 	}
 	return &verify.Verifier{
 		Runner: verify.Runner{

@@ -104,7 +104,7 @@ func TestVerifyNamesALaterRelease(t *testing.T) {
 func TestVerifyResultFiles(t *testing.T) {
 	stored := fileText(t, "fixtures/0.4.0/results.json")
 	wantOutput(t, "verify fixtures/0.1.0/results.json", exitFailed, "NOT VERIFIED", "needs Interleave 0.1.0")
-	wantOutput(t, "verify fixtures/0.4.0/results-measured.json", exitBadInput, "measured on real servers")
+	wantOutput(t, "verify fixtures/0.4.0/results-measured.json", exitOK, "measured on real servers")
 	t.Chdir(t.TempDir())
 	write(t, "old.json", stored)
 	wantOutput(t, "verify old.json", exitOK, "2 runs reproduced")

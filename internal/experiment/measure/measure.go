@@ -36,9 +36,6 @@ type Study struct {
 	Progress func(stage, text string)
 	Note     func(text string)
 
-	// Results has each prediction that has been measured, followed by its measurement.
-	Results []*result.Result
-
 	// Predictions has the simulation of each of Runs.
 	Predictions []*result.Result
 
@@ -48,4 +45,25 @@ type Study struct {
 // Nodes returns the number of nodes that the largest of the runs needs.
 func Nodes(runs []spec.Run) int {
 	return slices.MaxFunc(runs, func(a, b spec.Run) int { return a.Machines - b.Machines }).Machines
+}
+
+// Commands returns the command that the measured result of each of Runs will have.
+func (s *Study) Commands() (commands []string) {
+	for i := range s.Runs {
+		commands = append(commands, commandOf(&s.Runs[i]))
+	}
+	return commands
+}
+
+// Rename gives results of a run the named row of its prediction. Stored ones need that if their sweep was extended.
+// REQUIRES: Predict has succeeded.
+func (s *Study) Rename(i int, results ...*result.Result) {
+	predicted := s.Predictions[i]
+	for _, r := range results {
+		r.Row, r.ConditionalSettings = predicted.Row, predicted.ConditionalSettings
+		if r.Row != nil && r.Measured != nil {
+			r.Row = new(*r.Row)
+			r.Row.Name += " measured"
+		}
+	}
 }

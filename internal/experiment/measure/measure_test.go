@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/realcluster/load"
 	"interleave/internal/realcluster/transport"
@@ -138,6 +139,7 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 		t.Fatalf("%v after runs with %v clients, want three probes", err, cluster.loads)
 	}
 	fitted, _ := s.Spec.Expand()
+	var results []*result.Result
 	for i, want := range []rng.Dist{rng.Constant(500 * time.Microsecond), rng.Exponential(2500 * time.Microsecond)} {
 		// The model's own CPU costs explain some microseconds of each time.
 		near := func(got, want time.Duration) bool { return math.Abs(float64(got)/float64(want)-1) < 0.03 }
@@ -146,13 +148,13 @@ func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
 			t.Errorf("fitted %v and %v, want %v and 10ms", network, fitted[i].Fsync, want)
 		}
 		if err := s.Measure([]int{i}, func(i int, r *result.Result) error {
-			s.Results = append(s.Results, s.Predictions[i], r)
+			results = append(results, s.Predictions[i], r)
 			return nil
-		}); err != nil || s.Results[2*i].Command != fitted[i].Command() {
-			t.Fatalf("%v: the spec does not give the prediction %s", err, s.Results[2*i].Command)
+		}); err != nil || results[2*i].Command != fitted[i].Command() {
+			t.Fatalf("%v: the spec does not give the prediction %s", err, results[2*i].Command)
 		}
 	}
-	plan, err := calibrate.New("table", s.Table(), calibrate.NewSource(""), calibrate.Options{})
+	plan, err := calibrate.New("table", outfiles.MeasuredTable(results), calibrate.NewSource(""), calibrate.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,11 +14,7 @@ func (s *Study) describe(r *result.Result, i int) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
 	r.Measured.Procedure.Fitted = []string{"network", "fsync"}
 	r.Spec, r.Execution = predicted.Spec, predicted.Execution
-	r.ConditionalSettings = predicted.ConditionalSettings
-	if predicted.Row != nil {
-		r.Row = new(*predicted.Row)
-		r.Row.Name += " measured"
-	}
+	s.Rename(i, r)
 	r.Version, r.Command = predicted.Version, commandOf(run)
 	r.AddNotes(interference(r.Measured, s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()])...)
 	r.AddNotes(note.NotReproducible.With(note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))

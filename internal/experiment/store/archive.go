@@ -96,6 +96,9 @@ func BuildOf(name string) string {
 // are in dir itself.
 func derivedFiles(dir string) []string {
 	names := []string{DataFile, ReportFile}
+	if IsMeasurement(dir) {
+		names = append(names, ResultsFile, TableFile, CalibratedFile, FitFile)
+	}
 	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
 	for line := range strings.Lines(string(sums)) {
 		if _, name, ok := ParseChecksum(line); ok && filepath.Dir(name) == "figures" {

@@ -42,8 +42,8 @@ func RequestedRun(r *result.Result) (spec.Run, error) {
 	return spec.AtPeak(&run, r.Peak.SubjectTo), nil
 }
 
-// Missing returns how many runs the comparisons in directories ask for that are not among results.
-func Missing(paths []string, results []*result.Result) int {
+// Missing returns the commands of the runs that the comparisons in directories ask for, and that are not among results.
+func Missing(paths []string, results []*result.Result) (commands []string) {
 	there := map[string]bool{}
 	for _, r := range results {
 		// An older version may have written the same run's command differently.
@@ -51,20 +51,20 @@ func Missing(paths []string, results []*result.Result) int {
 			there[run.Command()] = true
 		}
 	}
-	n := 0
 	for _, path := range paths {
-		runs, lacking := plannedIn(path), 0
+		runs := plannedIn(path)
+		var lacking []string
 		for i := range runs {
 			if command := runs[i].Command(); !there[command] {
 				there[command] = true // in several directories it is one
-				lacking++
+				lacking = append(lacking, command)
 			}
 		}
-		if lacking < len(runs) { // else another version of this program wrote the commands
-			n += lacking
+		if len(lacking) < len(runs) { // else another version of this program wrote the commands
+			commands = append(commands, lacking...)
 		}
 	}
-	return n
+	return commands
 }
 
 // SplitRuns returns the files of those runs that are in a directory, in order, and of all
@@ -170,9 +170,13 @@ func plannedIn(dir string) []spec.Run {
 
 // SpecIn returns the spec of the comparison in a directory, if there is one.
 func SpecIn(dir string) *spec.Spec {
-	text, err := ReadBytes(filepath.Join(dir, SpecFile))
+	name := SpecFile
+	if IsFormerMeasurement(dir) {
+		name = CalibratedFile
+	}
+	text, err := ReadBytes(filepath.Join(dir, name))
 	s := spec.New()
-	if err != nil || s.Load(SpecFile, text) != nil {
+	if err != nil || s.Load(name, text) != nil {
 		return nil
 	}
 	return s
@@ -197,6 +201,10 @@ func IsSweep(dir string) bool {
 	if !Exists(dir, SpecFile) {
 		return false
 	}
+	return hasRuns(dir) || Exists(dir, SumsFile) || Exists(dir, ProbesDir)
+}
+
+func hasRuns(dir string) bool {
 	_, runs, _ := SplitRuns(dir, nil)
-	return runs != nil || Exists(dir, SumsFile) || Exists(dir, ProbesDir)
+	return runs != nil
 }

@@ -16,7 +16,7 @@ func TestMissing(t *testing.T) {
 	unrelated := finished(t, "ops=8,9").Dir // none of its runs is recognized, so it cannot be counted
 	results := []*result.Result{resultOf(t, &a.Runs[0]), {}}
 	for want, dirs := range map[int][]string{0: {t.TempDir(), unrelated}, 2: {a.Dir}, 3: {a.Dir, b.Dir}} {
-		if got := Missing(dirs, results); got != want {
+		if got := len(Missing(dirs, results)); got != want {
 			t.Errorf("%d runs are missing, want %d", got, want)
 		}
 	}

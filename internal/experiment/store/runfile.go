@@ -24,7 +24,7 @@ type runFile struct {
 	Build   string           `json:"build"` // first: see BuildIn
 	Sum     string           `json:"sum"`   // see Seal
 	Version int              `json:"version"`
-	Runs    []*result.Result `json:"runs"` // one
+	Runs    []*result.Result `json:"runs"` // one, or a prediction and its measurement
 }
 
 // RunSuffix tells the files of runs from others in their directory.
@@ -38,8 +38,8 @@ func FileName(r *spec.Run) string {
 }
 
 // Save writes the run file path. part identifies the writer; see atomicfile.Create.
-func Save(path, build, part string, r *result.Result) error {
-	text, err := EncodeRun(build, r)
+func Save(path, build, part string, runs ...*result.Result) error {
+	text, err := EncodeRun(build, runs...)
 	if err != nil {
 		return err
 	}
@@ -47,8 +47,16 @@ func Save(path, build, part string, r *result.Result) error {
 }
 
 // EncodeRun returns the text of a run file.
-func EncodeRun(build string, r *result.Result) ([]byte, error) {
-	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), result.FormatVersion, []*result.Result{r}}, "", "  ")
+func EncodeRun(build string, runs ...*result.Result) ([]byte, error) {
+	return encodeSealed(runFile{build, blankSum, result.FormatVersion, runs})
+}
+
+// blankSum makes room for a checksum.
+var blankSum = strings.Repeat("0", sumDigits)
+
+// encodeSealed returns the text of a file whose field sum is blankSum, with its checksum.
+func encodeSealed(file any) ([]byte, error) {
+	text, err := json.MarshalIndent(file, "", "  ")
 	if err != nil {
 		return nil, err
 	}
@@ -76,6 +84,15 @@ var ErrDamaged = errors.New("was changed after it was written")
 
 // ReadRun returns the run in a file and the build that made it.
 func ReadRun(name string) (*result.Result, string, error) {
+	runs, build, err := ReadWithPrediction(name)
+	if err != nil {
+		return nil, "", err
+	}
+	return runs[len(runs)-1], build, nil
+}
+
+// ReadWithPrediction is like ReadRun, but a measured run follows its prediction.
+func ReadWithPrediction(name string) ([]*result.Result, string, error) {
 	text, err := ReadText(name)
 	var unreadable *fs.PathError
 	if errors.As(err, &unreadable) {
@@ -84,10 +101,10 @@ func ReadRun(name string) (*result.Result, string, error) {
 	runs, err := result.ReadJSON(bytes.NewReader(text))
 	if intact := sealed(text); err != nil && (intact || errors.Is(err, result.ErrNewerFormat)) {
 		return nil, "", fmt.Errorf("%s: %w", name, err)
-	} else if !intact || len(runs) != 1 {
+	} else if !intact || len(runs) != 1 && !isPair(runs) {
 		return nil, "", fmt.Errorf("%s %w", name, ErrDamaged)
 	}
-	return runs[0], BuildIn(text), nil
+	return runs, BuildIn(text), nil
 }
 
 // Size limits in an --out directory.

@@ -2,7 +2,8 @@
 // resumed, extended, split into parts and verified.
 //
 // A directory holds one experiment: a file per run, with a checksum and the build that produced
-// it, the spec, and the files derived from the results. A search has an Artifact in place of the spec.
+// it, the spec, and the files derived from the results. A search has an Artifact in place of the spec, and
+// a Measurement also has its fit.
 // Nothing is overwritten: runs of other
 // builds, damaged files and files that the user edited move to a subdirectory. Several processes
 // may use a directory at once, unless they would write different contents to the same files.
@@ -39,6 +40,8 @@ type Sweep struct {
 	// Claim, if set, is acquired before the directory is changed. The command releases it after its last write.
 	Claim *atomicfile.Claim
 	Log   io.Writer // receives notes
+
+	measured bool // the sweep is part of a Measurement
 }
 
 // Path returns the name of r's file.
@@ -53,12 +56,14 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 	results := make([]*result.Result, len(runs))
 	remaining := 0
 	for i := range runs {
-		r, err := s.load(&runs[i], build)
+		stored, err := s.load(&runs[i], runs[i].Command(), build)
 		if err != nil {
 			return nil, err
 		}
-		if results[i] = r; r == nil {
+		if stored == nil {
 			remaining++
+		} else {
+			results[i] = stored[0]
 		}
 	}
 	if remaining == 0 {
@@ -70,10 +75,36 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 	if err := s.plan(); err != nil {
 		return nil, err
 	}
-	if stored := len(runs) - remaining; stored > 0 && s.Runs != nil { // a search takes what it finds
-		fmt.Fprintf(s.Log, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", s.Dir, stored, units.Plural(len(runs), "run"), remaining)
+	if s.Runs != nil { // a search takes what it finds
+		s.noteResuming(len(runs), remaining)
 	}
 	return results, nil
+}
+
+func (s *Sweep) noteResuming(runs, remaining int) {
+	if stored := runs - remaining; stored > 0 {
+		fmt.Fprintf(s.Log, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", s.Dir, stored, units.Plural(runs, "run"), remaining)
+	}
+}
+
+// rejectOtherKind keeps measurements and simulations in separate directories, because their files have the same names.
+func (s *Sweep) rejectOtherKind() error {
+	dir := s.Dir
+	if s.Artifact != nil {
+		dir = s.Artifact.Dir
+	}
+	switch isMeasurement := IsMeasurement(dir); {
+	case isMeasurement && !s.measured:
+		return exit.Badf("out: %s contains a measurement: want another directory", dir)
+	case !s.measured, isMeasurement && !IsFormerMeasurement(dir):
+		return nil
+	case Exists(dir, ResultsFile):
+		return exit.Badf("out: %s already has %s, which cannot be resumed: want another directory", dir, ResultsFile)
+	case IsSweep(dir), hasRuns(dir), len(KindsIn(dir)) > 0:
+		return exit.Badf("out: %s contains simulated runs: want another directory", dir)
+	default:
+		return nil
+	}
 }
 
 // open creates the directory and archives what the command would replace.
@@ -82,6 +113,9 @@ func (s *Sweep) open(build string) error {
 		return exit.Badf("out: %w: want a writable directory", err)
 	}
 	if err := s.claim(build); err != nil {
+		return err
+	}
+	if err := s.rejectOtherKind(); err != nil {
 		return err
 	}
 	atomicfile.RemoveAbandoned(s.Dir)
@@ -106,23 +140,25 @@ func (s *Sweep) claim(build string) error {
 		return nil
 	case a != nil:
 		return s.Claim.Acquire(a.Dir, build+a.Request, a.Name)
+	case s.measured: // Even equal commands would write different contents.
+		return s.Claim.Acquire(s.Dir, atomicfile.OwnPart, Limits.Name, Tuning.Name, Sensitivity.Name, Calibration.Name)
 	default: // A sweep also excludes the searches that would store their runs among its own.
 		return s.Claim.Acquire(s.Dir, fmt.Sprint(build, s.Variants, s.Spec.YAML()), Limits.Name, Tuning.Name, Sensitivity.Name)
 	}
 }
 
-// load returns the stored result of r, or nil if it has to be executed and can then be saved.
-func (s *Sweep) load(r *spec.Run, build string) (*result.Result, error) {
+// load returns the contents of r's file, or nil if r has to be executed and can then be saved. command is that of its result.
+func (s *Sweep) load(r *spec.Run, command, build string) ([]*result.Result, error) {
 	path := s.Path(r)
-	stored, by, err := ReadRun(path)
+	stored, by, err := ReadWithPrediction(path)
 	var unreadable *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist), err == nil && by != build:
 	case errors.As(err, &unreadable):
 		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
-	case err != nil || runset.RequestedCommand(stored) != r.Command():
+	case err != nil || runset.RequestedCommand(stored[len(stored)-1]) != command:
 		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, PreviousDir))
-	case stored.RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
+	case !s.measured && stored[0].RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
 	default:
 		return stored, nil
 	}

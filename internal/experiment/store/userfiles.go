@@ -18,7 +18,11 @@ import (
 func (s *Sweep) archiveUserFiles() error {
 	held := atomicfile.Lock(s.Dir)
 	defer held.Close()
-	names := userFiles(s.Dir, s.Spec.Figures())
+	var own []string
+	if s.measured {
+		own = []string{ResultsFile, TableFile, CalibratedFile}
+	}
+	names := userFiles(s.Dir, s.Spec.Figures(), own...)
 	if len(names) == 0 {
 		return nil
 	}
@@ -35,8 +39,9 @@ func (s *Sweep) archiveUserFiles() error {
 }
 
 // userFiles judges by the checksums. An unfinished experiment has none, but has a printed spec.
-func userFiles(dir string, figureKinds []string) []string {
-	names := []string{SpecFile, DataFile, ReportFile, SumsFile}
+// own names the files that the command writes beside those of every sweep.
+func userFiles(dir string, figureKinds []string, own ...string) []string {
+	names := append([]string{SpecFile, DataFile, ReportFile, SumsFile}, own...)
 	for _, kind := range figureKinds {
 		drawn, _ := fs.Glob(os.DirFS(dir), "figures/"+kind+"*") // the pattern is valid
 		names = append(names, drawn...)
@@ -48,7 +53,7 @@ func userFiles(dir string, figureKinds []string) []string {
 		if s := SpecIn(dir); s != nil && s.YAML() == string(text) {
 			names = names[1:]
 		}
-		if _, runs, _ := SplitRuns(dir, nil); len(runs) > 0 { // the other files are of an earlier, smaller sweep
+		if hasRuns(dir) { // the other files are of an earlier, smaller sweep
 			names = slices.DeleteFunc(names, func(name string) bool { return name != SpecFile })
 		}
 	}

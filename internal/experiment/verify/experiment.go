@@ -39,6 +39,7 @@ type experiment struct {
 	builds   []string          // the distinct build IDs of the stored results; nil for a JSON file
 	// original has the same results as they were stored. The files of a sweep are regenerated from them.
 	original []*reports.Result
+	measured int // the number of measured results, which are only in original
 	// otherSource is set unless the results are known to come from the same source as this program.
 	otherSource bool
 	program     suggest.Program // starts the commands that reproduce a mismatch
@@ -101,6 +102,9 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 	}
 	if err := e.compareResults(v, results); err != nil {
 		return err
+	}
+	if e.measured > 0 {
+		return e.concludeMeasurement(v)
 	}
 	summary := fmt.Sprintf("%s reproduced: identical events and metrics\n", units.Plural(len(results), "run"))
 	if e.files == nil {

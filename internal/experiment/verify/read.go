@@ -36,6 +36,10 @@ func (v *Verifier) readExperiment(path string, searches []store.Kind) (*experime
 		for i, r := range results {
 			e.add(fmt.Sprintf("run %d", i+1), r)
 		}
+	case store.IsMeasurement(path):
+		if err := e.readMeasurement(); err != nil {
+			return nil, err
+		}
 	case len(searches) > 0:
 		return e, e.readSearches(searches)
 	case v.KindOf(path) == SearchDir && !store.Exists(path, store.SumsFile) && !store.Exists(path, store.DataFile):
@@ -49,22 +53,26 @@ func (v *Verifier) readExperiment(path string, searches []store.Kind) (*experime
 	return e, e.restoreRuns()
 }
 
-// add appends a result that was read.
+// add appends a result that was read. A measurement is not among those to repeat.
 func (e *experiment) add(name string, r *reports.Result) {
-	e.names = append(e.names, name)
 	e.original = append(e.original, r)
+	if r.Measured != nil {
+		e.measured++
+		return
+	}
+	e.names = append(e.names, name)
 	e.stored = append(e.stored, upgrade.Result(r))
 }
 
 // restoreRuns takes the runs from the settings of the stored results, which have no spec.
 func (e *experiment) restoreRuns() error {
+	if len(e.stored) == 0 && e.measured > 0 {
+		return exit.Badf("%s: all runs were measured on real servers, and cannot be repeated: want simulated runs", input.Printable(e.dir))
+	}
 	if len(e.stored) == 0 {
 		return exit.Badf("%s: no runs found: want the output of simulate run --format json", input.Printable(e.dir))
 	}
 	for i, stored := range e.stored {
-		if stored.Measured != nil {
-			return exit.Badf("%s: %s was measured on real servers: want only simulated runs", input.Printable(e.dir), e.names[i])
-		}
 		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)
 		}
