@@ -166,6 +166,9 @@ func (c *Cluster) deliver(i uint64) {
 	if m.Unreceived && c.receiveForClient(m) {
 		return
 	}
+	if m.Kind == wire.MsgKeepaliveReply && c.awaitsClientCPU(m) {
+		m.Busy = true
+	}
 	m.WriteDeprecated()
 	c.clients.Deliver(m)
 }

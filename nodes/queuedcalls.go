@@ -22,7 +22,7 @@ type queuedCall struct {
 	until event.Time
 }
 
-// add records that m, a call or the reply to a stored procedure's call, waits at hw until the given time.
+// add records that m, a call or its reply, waits at hw until the given time.
 func (q queuedCalls) add(hw *hardware.Server, m *wire.Message, until event.Time) {
 	if q != nil {
 		q.record(hw, m, until) // a separate function, so that add can be inlined

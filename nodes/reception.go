@@ -101,6 +101,13 @@ func (c *Cluster) receiveForClient(m *wire.Message) bool {
 	return true
 }
 
+// awaitsClientCPU reports whether the reply to the call of keepalive m has reached the clients' machine, and waits for
+// its CPU. The node is then done with the call, but the client must not take the reply for lost.
+func (c *Cluster) awaitsClientCPU(m *wire.Message) bool {
+	hw := c.net.servers[c.net.homes[m.Tx.Client]]
+	return hw != nil && c.net.queued.has(hw, m, c.loop.Now())
+}
+
 // UnreceivedMessages returns how many messages have cost their receiving machine no CPU time since the start of the run:
 // those that were superseded (see skipReception), and those that are still in flight or waiting, as for admission.
 func UnreceivedMessages(c *Cluster) uint64 {

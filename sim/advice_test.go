@@ -175,6 +175,15 @@ var allAdvice = []advice{{
 	quick: busyCluster + "cpus=1 cpu-op=1ms",
 	more:  []string{busyCluster + "cpus=1 cpu-op=300us protocol=occ clients=100 requests=3000", busyCluster + "cpus=1 cpu-commit=4ms", busyCluster + "cpus=1 cpu-check=500us"},
 }, {
+	kind: note.CPUSaturated, phrase: "nodes and clients", helped: raisesThroughput, relaxed: map[string]string{"cpus": "4", "cpu-log": "200us"},
+	quick: busyCluster + "shared-cpus=all cpus=1 cpu-log=2ms",
+}, {
+	kind: note.CPUSaturated, phrase: "of clients", helped: raisesThroughput, relaxed: map[string]string{"shared-cpus": "clients:4", "cpu-message": "20us"},
+	quick: busyCluster + "shared-cpus=clients:1 cpu-message=100us",
+}, {
+	kind: note.LogCPUBound, helped: raisesThroughput, relaxed: map[string]string{"cpu-log": "10ms"},
+	quick: busyCluster + "cpu-log=20ms",
+}, {
 	kind: note.LogDiskSaturated, helped: raisesThroughput, relaxed: map[string]string{"disk-bandwidth": "20MB"},
 	quick: busyCluster + "disk-bandwidth=2MB",
 	more:  []string{"replication=quorum protocol=si workload=tpcc disk-bandwidth=1MB requests=600"},
@@ -283,7 +292,7 @@ var allAdvice = []advice{{
 // statements lists the kinds of note that mention a flag but do not advise changing it.
 var statements = []note.Kind{
 	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
-	note.PlacedByOrder,
+	note.PlacedByOrder, note.ParallelApply,
 	note.MachineBusy, note.TimersLate, note.DiskSlowed, // no simulation has these kinds
 	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only results of earlier releases have these kinds
 }

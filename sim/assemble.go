@@ -171,6 +171,7 @@ func (r *run) assemble() error {
 	if err := r.planFaults(); err != nil {
 		return err
 	}
+	netCfg.CountClients = s.CPUSharing().HasClients()
 	services := r.placeServices(&netCfg)
 	oracle := r.placeOracle(&netCfg)
 	if r.net, err = netsim.New(r.loop, s.Seed, netCfg); err != nil {

@@ -110,7 +110,7 @@ func (r *run) resources() reports.Resources {
 
 // poolName names the members of a pool, unless they are everyone.
 func (r *run) poolName(p *nodes.CPUPool) string {
-	if p.Clients && len(p.Nodes) == r.spec.Machines {
+	if p.IsEveryone(r.spec.Machines) {
 		return "shared"
 	}
 	return p.Name()

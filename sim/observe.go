@@ -51,6 +51,7 @@ func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
 		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
+		CPUMessage: s.CPUMessage, CPULog: s.CPULog, CPUs: s.CPUs, CPUSharing: s.CPUSharing(), LogSyncs: s.LogSyncs, ParallelDisk: s.LogDisk().Parallel,
 		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
 		FormerLocalLatency: s.HasFormerDefault("local-latency"), SQL: registry.Is(registry.Workload, s.Workload, "sql"),
 	}
@@ -99,19 +100,31 @@ func (r *run) departures() (exercised []message.Message) {
 func (r *run) observeLoad() diagnosis.Load {
 	c := r.cluster
 	l := diagnosis.Load{Link: r.net.BusiestLink(), Latch: nodes.LatchStats(c).Busiest, LogWaits: r.repl.Stats().Waits}
+	for _, p := range nodes.CPUPools(c) {
+		l.Nodes = append(l.Nodes, r.observePool(p))
+	}
 	for n := range txnproto.NodeID(r.spec.Machines) {
-		cpu, log := c.CPU(n), c.Disk(n).Stats()
-		m := diagnosis.Machine{CPUStats: cpu.Stats(), Work: nodes.ServerOf(c, n).Work, Threads: r.stageLoads(n), CPUBacklog: cpu.Backlog()}
-		for _, d := range c.DataDisks(n) {
-			m.DiskBacklog = max(m.DiskBacklog, d.Backlog())
+		log := c.Disk(n).Stats()
+		for _, work := range nodes.ServerOf(c, n).ApplyByShard {
+			l.Apply = max(l.Apply, share(work, log.Window))
 		}
-		l.Nodes = append(l.Nodes, m)
 		l.LogTransfer = max(l.LogTransfer, share(event.TransferTime(log.Bytes, r.spec.DiskBandwidth), log.Window))
 	}
 	for i, s := range c.Services() {
 		l.Services = append(l.Services, diagnosis.Machine{CPUStats: s.CPU().Stats(), Service: s.Name(), Work: nodes.ServiceWork(c, i)})
 	}
 	return l
+}
+
+func (r *run) observePool(p *nodes.CPUPool) diagnosis.Machine {
+	m := diagnosis.Machine{CPUStats: p.CPU.Stats(), Group: p.Group, Work: p.Work(), CPUBacklog: p.CPU.Backlog()}
+	for _, n := range p.Nodes {
+		m.Threads = append(m.Threads, r.stageLoads(txnproto.NodeID(n))...)
+		for _, d := range r.cluster.DataDisks(txnproto.NodeID(n)) {
+			m.DiskBacklog = max(m.DiskBacklog, d.Backlog())
+		}
+	}
+	return m
 }
 
 func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Machine) diagnosis.Used {

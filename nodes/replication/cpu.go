@@ -36,13 +36,13 @@ func (c *replicaCPUs) send(n txnproto.NodeID) time.Duration {
 	return c.servers[n].Send(hardware.Replication, 0)
 }
 
-// queue charges node n for a message that has arrived with the given number of rows, and reports true if the message
+// queue charges node n for a shard's message that has arrived with the given number of rows, and reports true if the message
 // must wait for the CPU. It then schedules h(arg) again for the end of that wait, and sets *queued, which tells the second
 // call from the first.
 //
 // A follower pays for applying rows when it receives them. When it really applies them differs between the library
 // and the model, and changes nothing but the timing of that background work.
-func (c *replicaCPUs) queue(n txnproto.NodeID, rows int, queued *bool, h event.HandlerID, arg uint64) bool {
+func (c *replicaCPUs) queue(n txnproto.NodeID, shard txnproto.ShardID, rows int, queued *bool, h event.HandlerID, arg uint64) bool {
 	if c.servers == nil || *queued {
 		*queued = false
 		return false
@@ -51,6 +51,6 @@ func (c *replicaCPUs) queue(n txnproto.NodeID, rows int, queued *bool, h event.H
 	if *queued = hw.ChargesMessages(); *queued {
 		c.loop.At(hw.Receive(hardware.Replication), h, arg)
 	}
-	hw.Apply(rows)
+	hw.Apply(shard, rows)
 	return *queued
 }

@@ -5,6 +5,7 @@ import (
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
+	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
@@ -122,7 +123,7 @@ func (a *quorumAppends) arrive(i uint64) {
 	m := &a.inFlight[i]
 	g := &a.q.groups[m.group]
 	r := &g.replicas[m.replica]
-	if a.q.cfg.cpus.queue(r.node, int(m.rows), &m.queued, a.hArrive, i) {
+	if a.q.cfg.cpus.queue(r.node, g.shard, int(m.rows), &m.queued, a.hArrive, i) {
 		return
 	}
 	m.arrived = a.q.cfg.Loop.Now()
@@ -188,7 +189,7 @@ func (a *quorumAppends) respond(g *quorumGroup, r *quorumReplica) {
 
 func (a *quorumAppends) arriveAtLeader(i uint64) {
 	m := &a.inFlight[i]
-	if leader := a.q.groups[m.group].replicas[0].node; !a.q.cfg.cpus.queue(leader, 0, &m.queued, a.hAck, i) {
+	if leader := a.q.groups[m.group].replicas[0].node; !a.q.cfg.cpus.queue(leader, txnproto.ShardID(m.group), 0, &m.queued, a.hAck, i) {
 		a.acknowledge(i)
 	}
 }

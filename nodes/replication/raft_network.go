@@ -200,7 +200,7 @@ func (n *raftNetwork) retransmit(i uint64) {
 
 func (n *raftNetwork) arrive(i uint64) {
 	if p := &n.packets[i]; p.to.inst != nil {
-		if n.cfg.Faults.Defer(int(p.to.node), n.hArrive, i) || p.costsCPU() && n.cfg.cpus.queue(p.to.node, p.rows(), &p.queued, n.hArrive, i) {
+		if n.cfg.Faults.Defer(int(p.to.node), n.hArrive, i) || p.costsCPU() && n.cfg.cpus.queue(p.to.node, p.to.shard.id, p.rows(), &p.queued, n.hArrive, i) {
 			return
 		}
 	}

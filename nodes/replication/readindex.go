@@ -65,7 +65,7 @@ func newQuorumReads(q *Quorum) *quorumReads {
 	r.hArrive = q.handle("quorum.heartbeat", func(i uint64) {
 		b := &r.heartbeats[i]
 		follower := &q.groups[b.shard].replicas[b.replica]
-		if q.cfg.cpus.queue(follower.node, 0, &b.queued, r.hArrive, i) {
+		if q.cfg.cpus.queue(follower.node, b.shard, 0, &b.queued, r.hArrive, i) {
 			return
 		}
 		if !follower.hasTerm {
@@ -75,7 +75,7 @@ func newQuorumReads(q *Quorum) *quorumReads {
 	})
 	r.hAck = q.handle("quorum.heartbeat-ack", func(i uint64) {
 		b := &r.heartbeats[i]
-		if q.cfg.cpus.queue(q.groups[b.shard].replicas[0].node, 0, &b.queued, r.hAck, i) {
+		if q.cfg.cpus.queue(q.groups[b.shard].replicas[0].node, b.shard, 0, &b.queued, r.hAck, i) {
 			return
 		}
 		r.free = append(r.free, uint32(i))

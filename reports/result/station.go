@@ -4,7 +4,7 @@ import "strings"
 
 // Station has the utilization and queue lengths of one queueing station, such as a CPU or a disk.
 type Station struct {
-	Name        string      `json:"name"`           // a name such as "n1 cpu" or "n1 s1 scheduler"
+	Name        string      `json:"name"`           // a name such as "n1 cpu", "clients+n1 cpu", "shared cpu" or "n1 s1 scheduler"
 	Kind        StationKind `json:"kind,omitempty"` // the type of device; since version 0.5
 	Utilisation float64     `json:"utilisation"`    // the fraction of the time in which it was busy
 	// Useful is the part of the utilization that is due to attempts that committed. It is measured for CPUs and
@@ -26,7 +26,7 @@ type CPUUse struct {
 	Operations         float64 `json:"operations"`          // reads, writes and commits
 	ConcurrencyControl float64 `json:"concurrency_control"` // the protocol's checks, and the lists that it traverses
 	Messages           float64 `json:"messages"`            // sending and receiving, other than for replication
-	Replication        float64 `json:"replication"`         // the messages of replication, and applying the log at followers
+	Replication        float64 `json:"replication"`         // the messages of replication, log writes, and applying the log at followers
 }
 
 // StationKind is the type of device that a station models.

@@ -269,7 +269,15 @@ var bugs = []bug{
 	},
 	{ // a follower pays for one row of each append
 		"apply-charged-once", "nodes/replication/cpu.go",
-		"hw.Apply(rows)", "hw.Apply(min(rows, 1))",
+		"hw.Apply(shard, rows)", "hw.Apply(shard, min(rows, 1))",
+	},
+	{ // a log write does not spend the CPU time after its last sync
+		"log-cpu-cut-short", "sim/station/writesteps.go",
+		"if cfg.CPU == 0 {", "if cfg.CPU == 0 || s.writes.at(id).synced == cfg.syncs() {",
+	},
+	{ // clients in a group of shared-cpus send and receive at no cost
+		"clients-are-free", "nodes/cpupool.go",
+		"net.servers[site] = &p.clients", "net.servers[site] = nil",
 	},
 	{ // a write is installed without its row's latch
 		"install-without-latch", "nodes/internal/host/rowlatches.go",

@@ -51,6 +51,8 @@ type Config struct {
 	Sites []Zone
 	// Machines is how many of the sites are machines.
 	Machines int
+	// CountClients includes the sites of clients in KindStats.MachineEnds.
+	CountClients bool
 	// Latency is the one-way latency from a zone (row) to a zone (column),
 	// between different sites.
 	Latency [][]rng.Dist
@@ -85,7 +87,7 @@ func (c *Config) Client(z Zone) Site { return Site(c.Machines + int(z)) }
 // machineEnds returns how many ends of a link are not the sites of clients, or 0 for a loopback.
 func (c *Config) machineEnds(from, to Site) (n uint64) {
 	for _, s := range [...]Site{from, to} {
-		if isClient := s >= c.Client(0) && s < c.Client(Zone(len(c.Zones))); !isClient && from != to {
+		if isClient := s >= c.Client(0) && s < c.Client(Zone(len(c.Zones))); (!isClient || c.CountClients) && from != to {
 			n++
 		}
 	}
@@ -483,6 +485,7 @@ type KindStats struct {
 	Retransmissions uint64
 	// MachineEnds counts how often a machine was the sender or the receiver. It omits the sites of clients, messages
 	// from a site to itself, and those that were dropped when they were sent.
+	// Config.CountClients makes the clients count as machines.
 	MachineEnds uint64
 }
 

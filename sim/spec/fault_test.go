@@ -49,7 +49,7 @@ func TestFaultSettingsAreRefused(t *testing.T) {
 		"fault=none rpc-timeout=1s":                            "rpc-timeout: 1s has no effect with fault none",
 		pause + "lease=1s":                                     "lease: 1s is not below the election timeout",
 		pause + "election-timeout=0s":                          `election-timeout: "0s" is not allowed`,
-		pause + "network=50ms election-timeout=300ms fsync=0s": "election-timeout: 300ms is too short for a round trip and an fsync (100ms): want at least 400ms",
+		pause + "network=50ms election-timeout=300ms fsync=0s": "election-timeout: 300ms is too short for a round trip and a log write (100ms): want at least 400ms",
 		pause + "loss=0.05 election-timeout=50ms":              "election-timeout: 50ms is too short for --loss, which retransmits after 200ms: want at least 800ms",
 		pause + "network=50ms lease=199ms":                     "lease: 199ms is too short for the network's round trip (100ms): want at least 200ms",
 		"crash=n1@1s network=five-regions rpc-timeout=200ms":   "rpc-timeout: 200ms is too short",

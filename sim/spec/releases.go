@@ -158,8 +158,9 @@ var releases = []release{{
 	defaults:  []formerDefault{{logWritesName, writesAsync, nil}, {collapseGuardName, guardAlways, nil}},
 	constants: "log-writes rpcs-in-flight",
 }, {
-	version:  "0.8.0",
-	defaults: []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
+	version:   "0.8.0",
+	constants: "cpu-log log-syncs disk-sync",
+	defaults:  []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
 }, {
 	version: "0.9.0",
 }}

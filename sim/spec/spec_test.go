@@ -361,6 +361,8 @@ func TestSeveralValuesRoundTrip(t *testing.T) {
 			continue
 		case f.Name == "fault":
 			values = []string{"none", "loss:all@1s,pause:n1+n2@1s+2s"}
+		case f.Name == "shared-cpus":
+			values = []string{"all", "clients+n1/n2:4"}
 		case f.Name == "priority":
 			values = []string{"none", "long=2,short=1"}
 		case f.Name == rowsName:

@@ -12,7 +12,7 @@ const (
 	PartCPUQueue                 // waiting for a CPU
 	PartCPUService               // CPU service time
 	PartLockWait                 // any wait that concurrency control imposed
-	PartDisk                     // the leader's own log write of the commit record
+	PartDisk                     // the leader's own log write of the commit record, including its time at the CPUs
 	PartReplication              // the further wait until a majority has the commit record, and delays due to failover
 	PartCommit                   // any time in the commit protocol that no other component counts
 	PartBackoff                  // backoff between attempts

@@ -29,6 +29,9 @@ func (r *run) biases() (notes []note.Note) {
 	if s.Loss > 0 || slices.ContainsFunc(r.Faults.Plan, func(f fault.Fault) bool { return f.Kind.Name == "loss" }) {
 		notes = append(notes, note.NoCongestionControl.With(note.Args{}))
 	}
+	if r.Load.Apply > 1 {
+		notes = append(notes, note.ParallelApply.Note())
+	}
 	if r.Protocol.AwaitsRetries && retriesAreLate(r.result, s) {
 		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
 	}

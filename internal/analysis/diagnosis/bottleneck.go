@@ -28,11 +28,16 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	node, oracle, service := r.Load.busiestMachines()
 	thread := r.Load.busiestThread()
 	logBusy := r.saturated(result.StationLogDisk)
-	add(node.Utilization() >= note.Saturated, note.CPUSaturated.With(note.Args{Setting: cmp.Or(node.mainCost(), r.mainCPUCost())}))
+	add(node.Utilization() >= note.Saturated, r.saturatedCPUs(&node))
 	add(service.Utilization() >= note.Saturated,
 		note.ServiceSaturated.With(note.Args{Subject: service.Service, Setting: cmp.Or(service.mainCost(), service.mainServiceCost())}))
 	add(thread.Utilization() >= note.Saturated, thread.saturatedNote())
-	add(logBusy && r.Load.LogTransfer >= 0.5, note.LogDiskSaturated.Note())
+	// A serial disk transfers nothing for the rest of each sync, whereas a parallel one can transfer all the time.
+	transferLimit := 0.5
+	if r.Settings.ParallelDisk {
+		transferLimit = note.Saturated
+	}
+	add(logBusy && r.Load.LogTransfer >= transferLimit, note.LogDiskSaturated.Note())
 	// Background writes can saturate a data disk without delaying any request, so requests must also wait for the
 	// disk.
 	add(r.saturated(result.StationDataDisk) && r.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
@@ -45,8 +50,11 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	}
 	// With group commit, a log disk is busy even at moderate load, and handles more load with larger batches. The
 	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
-	add(logBusy && r.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && r.Settings.Fsync > r.Settings.RoundTrip && !r.result.Faulted(),
-		note.FsyncBound.Note())
+	logBound := r.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && !r.result.Faulted()
+	syncs := r.Settings.Fsync * time.Duration(max(r.Settings.LogSyncs, 1))
+	add(logBound && logBusy && syncs > max(r.Settings.RoundTrip, r.Settings.CPULog), note.FsyncBound.Note())
+	// A log write uses one CPU at a time, so it can dominate the latency while other CPUs are idle.
+	add(logBound && r.Settings.CPULog > r.Settings.RoundTrip && r.Settings.CPULog >= syncs, note.LogCPUBound.Note())
 	add(r.logShare(r.Load.LogWaits.Batch) >= 0.25, note.LogBatchesFull.Note())
 	add(r.logShare(r.Load.LogWaits.Pipeline) >= 0.15, note.LogPipelineFull.Note())
 	// Blocking adds a sync or two to most commits, and more clients make up for that with larger batches. It takes a larger
@@ -132,7 +140,7 @@ func (r *run) fallingBehind() message.Message {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for _, n := range r.Load.Nodes {
 		if n.CPUBacklog > limit {
-			return message.Sprintf("CPUs (%v)", message.Setting("cpus"))
+			return message.Sprintf("CPUs (%v)", message.Setting(cmp.Or(when(n.Group.CPUs > 0, "shared-cpus"), "cpus")))
 		}
 		if n.DiskBacklog > limit {
 			return message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io"))

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/cpushare"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/reports/result"
@@ -25,6 +26,11 @@ func TestSaturation(t *testing.T) {
 	threshold(t, "--bandwidth", 99, 100, func(r *run, n uint64) { link(r); r.result.Classes[0].AttemptsDone = n })
 	threshold(t, "--latch", 0.89, 0.9, func(r *run, u float64) { r.Load.Latch = u })
 	threshold(t, "--disk-bandwidth", 0.49, 0.5, func(r *run, u float64) { r.station(result.StationLogDisk, 1); r.Load.LogTransfer = u })
+	threshold(t, "--disk-bandwidth", 0.89, 0.9, func(r *run, u float64) {
+		r.station(result.StationLogDisk, 1)
+		r.Load.LogTransfer, r.Settings.ParallelDisk = u, true
+	})
+	threshold(t, "one thread", 1, 1.01, func(r *run, cpus float64) { r.Load.Apply = cpus })
 	threshold(t, "--data-disks", 4, 5, func(r *run, p int) { r.station(result.StationDataDisk, 1); r.spend(wire.PartDataDisk, p) })
 	oracle := threshold(t, "--oracle-service", 0.89, 0.9, func(r *run, u float64) { r.station(result.StationOracle, u) })
 	expect(t, "oracle is saturated (--cpu-message)", oracle, func(r *run) {
@@ -40,8 +46,16 @@ func TestMainCPUCost(t *testing.T) {
 	expect(t, "--cpu-check", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCheck = ms, 2*ms })
 	for want, work := range map[string]nodes.Work{
 		"(--cpus)": {MessageCPU: 45}, "--cpu-message": {MessageCPU: 45, ReplicationCPU: 1}, "--cpu-apply": {ApplyCPU: 46}, "--cpu-row": {ScanCPU: 46},
+		"--cpu-log": {LogCPU: 46},
 	} {
 		expect(t, want, node, func(r *run) { r.Load.Nodes[1].Work = work })
+	}
+	for want, g := range map[string]cpushare.Group{
+		"a node's CPUs are saturated (--cpus)": {Nodes: []int{1}},
+		"of n1+n2 are saturated (--cpus)":      {Nodes: []int{0, 1}},
+		"of n2 are saturated (--shared-cpus)":  {Nodes: []int{1}, CPUs: 1},
+	} {
+		expect(t, want, node, func(r *run) { r.Load.Nodes[1].Group = g })
 	}
 
 	service := threshold(t, "resolver", 89, 90, func(r *run, p int) { r.Load.Services = []Machine{{Service: "resolver", CPUStats: busy(p)}} })
@@ -66,6 +80,8 @@ func TestWaitsForTheLog(t *testing.T) {
 		r.Settings.Fsync = 2 * ms
 	})
 	expect(t, "", fsync, func(r *run) { r.Settings.RoundTrip = 2 * ms })
+	expect(t, "--cpu-log", fsync, func(r *run) { r.Settings.CPULog = 3 * ms })
+	expect(t, "--fsync", fsync, func(r *run) { r.Settings.CPULog, r.Settings.LogSyncs = 3*ms, 2 })
 	expect(t, "--latch", fsync, func(r *run) { r.Load.Latch = 1 }) // saturation explains the waits
 
 	// The log takes half of the time outside conflicts.

@@ -1,6 +1,8 @@
 package diagnosis
 
 import (
+	"cmp"
+	"strconv"
 	"time"
 
 	"interleave/internal/base/note"
@@ -53,19 +55,34 @@ func (m *Machine) checkTime() time.Duration {
 func (m *Machine) mainCost() (main string) {
 	w := &m.Work
 	messages := w.MessageCPU + w.ReplicationCPU
-	settings := []string{"cpu-message", "cpu-apply", "cpu-row"}
-	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU, "cpu-row": w.ScanCPU}
+	settings := []string{"cpu-message", "cpu-apply", "cpu-row", "cpu-log"}
+	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU, "cpu-row": w.ScanCPU, "cpu-log": w.LogCPU}
 	for _, t := range m.Threads {
 		settings = append(settings, string(t.Stage.Cost))
 		times[string(t.Stage.Cost)] += t.FixedTime
 	}
-	most := max(m.Busy-messages-w.ControlCPU-w.ApplyCPU-w.ScanCPU, m.checkTime(), 0)
+	most := max(m.Busy-messages-w.ControlCPU-w.ApplyCPU-w.ScanCPU-w.LogCPU, m.checkTime(), 0)
 	for _, setting := range settings {
 		if times[setting] > most {
 			main, most = setting, times[setting]
 		}
 	}
 	return main
+}
+
+// saturatedCPUs returns the note on the CPUs of a node or a group.
+func (r *run) saturatedCPUs(m *Machine) note.Note {
+	args := note.Args{Setting: cmp.Or(m.mainCost(), r.mainCPUCost())}
+	switch g := m.Group; {
+	case g.IsEveryone(r.Settings.Machines):
+		args.Subject = "the nodes and clients"
+	case !g.IsOneNode() || g.CPUs > 0:
+		args.Subject = g.Name()
+	}
+	if m.Group.CPUs > 0 {
+		args.Value = strconv.Itoa(m.Group.CPUs)
+	}
+	return note.CPUSaturated.With(args)
 }
 
 // mainCPUCost returns the name of the setting that accounts for the most CPU time. It considers only operations,

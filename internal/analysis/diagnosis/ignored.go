@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/engine/fault"
@@ -44,6 +45,16 @@ var ignoreRules = []struct {
 		}
 		return when(r.Settings.CPUApply > 0 && !r.Used.FollowerApply, "(no follower received a row)")
 	}},
+	{"shared-cpus", (*run).whyNothingIsShared},
+	{"cpus", func(r *run) string {
+		used := slices.ContainsFunc(r.Settings.CPUSharing.In(r.Settings.Machines), func(g cpushare.Group) bool { return g.CPUs == 0 })
+		if used {
+			return ""
+		}
+		return r.text(message.Sprintf("(%v gives every node its CPUs)", message.Setting("shared-cpus")))
+	}},
+	{"log-syncs", func(r *run) string { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
+	{"disk-sync", func(r *run) string { return when(r.Settings.Fsync == 0, freeSyncs) }},
 	{"latch", func(r *run) string { return when(!r.Used.LatchWaits, "(nothing waited for a latch)") }},
 	{"retry-discount", func(r *run) string { return when(!r.Used.RetryDiscount, "(no retry sent an operation again)") }},
 	{"cpu-commit", func(r *run) string {
@@ -78,7 +89,10 @@ var ignoreRules = []struct {
 	{"machines", (*run).whyNodesAreIdle},
 }
 
-const samePlacement = "(the default placement is the same)"
+const (
+	samePlacement = "(the default placement is the same)"
+	freeSyncs     = "beyond the order of transfers (a sync takes no time)"
+)
 
 func when(holds bool, reason string) string {
 	if holds {
@@ -131,6 +145,21 @@ func (r *run) ignoredSettings() (notes []note.Note) {
 // completes the sentence "--logic node ...".
 func (r *run) whyLogicNode(property string) string {
 	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
+}
+
+func (r *run) whyNothingIsShared() string {
+	s := &r.Settings
+	if missing := s.CPUSharing.Beyond(s.Machines); len(missing) > 0 {
+		return "on nodes that the run lacks (" + cpushare.Group{Nodes: missing}.Name() + ")"
+	}
+	matters := func(g cpushare.Group) bool {
+		cpus := cmp.Or(g.CPUs, s.CPUs)
+		clientsPay := g.Clients && s.CPUMessage > 0
+		nodesCompete := len(g.Nodes) > 1 && cpus > 0
+		resized := len(g.Nodes) > 0 && cpus != s.CPUs
+		return clientsPay || nodesCompete || resized
+	}
+	return when(!slices.ContainsFunc(s.CPUSharing.In(s.Machines), matters), "(every node has the same CPU time as without it)")
 }
 
 func (r *run) whyNotPipelined() string {

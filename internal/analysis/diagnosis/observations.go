@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/steady"
+	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/zones"
@@ -37,6 +38,8 @@ type Settings struct {
 	Protocol, Logic, Replication, WaitClause      string
 	Shards, Replicas, CopiesOfShard, Machines     int
 	Clients, PerClient, MPL, MaxOpen, MaxAttempts int
+	CPUs, LogSyncs                                int
+	CPUSharing                                    cpushare.Sharing
 	Rate, Loss                                    float64
 	FullyReplicated                               bool
 	LeaderReads                                   nodes.ReadPath
@@ -46,11 +49,12 @@ type Settings struct {
 	Backoff, BackoffMax, Think                   time.Duration
 	Warmup, StarvationAfter                      time.Duration
 	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply time.Duration
-	Fsync, LocalLatency                          time.Duration
+	CPUMessage, CPULog, Fsync, LocalLatency      time.Duration
 
 	RoundTrip          time.Duration // the longest in the network
 	Loopback           time.Duration // the mean latency within a node, which the network can hold below LocalLatency
 	FormerLocalLatency bool          // LocalLatency is the default of an earlier version
+	ParallelDisk       bool          // the syncs of a log disk overlap
 	SQL                bool          // the workload is the built-in one that runs SQL scripts
 }
 
@@ -82,13 +86,15 @@ type Load struct {
 	Nodes, Services []Machine
 	Link, Latch     float64 // the utilization of the busiest network link, and of the busiest row latch
 	LogTransfer     float64 // the largest fraction of the window that a log disk spent transferring bytes
+	Apply           float64 // the most CPUs that one follower kept busy with applying its log
 	LogWaits        nodes.LogWaits
 }
 
-// Machine is the load on a node or a service.
+// Machine is the load on a node, a service, or a group that shares its CPUs.
 type Machine struct {
 	station.CPUStats
-	Service string // "" for a node
+	Service string         // "" for a node
+	Group   cpushare.Group // who uses the CPUs; empty for a service
 	Work    nodes.Work
 	Threads []Thread // those that have had work
 	// The backlogs are the work that is still queued at a node's CPUs, and at its busiest data disk.

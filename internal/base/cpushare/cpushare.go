@@ -37,6 +37,9 @@ type Group struct {
 // IsOneNode reports whether a node has the group's CPUs to itself.
 func (g Group) IsOneNode() bool { return !g.Clients && len(g.Nodes) == 1 }
 
+// IsEveryone reports whether the group has the clients and all of a cluster's nodes.
+func (g Group) IsEveryone(nodes int) bool { return g.Clients && len(g.Nodes) == nodes }
+
 // Name returns the members, as in "clients+n1+n2".
 func (g Group) Name() string {
 	var members []string

@@ -132,6 +132,11 @@ var (
 	Unmodelled = define("unmodelled", Caveat, func(a fields) message.Message {
 		return message.Sprintf("caveat%v: %v", a.scope(" (", ")"), a.Detail)
 	})
+	// ParallelApply says that a follower had more rows to apply than one thread could.
+	ParallelApply = define("parallel-apply", Bias, func(fields) message.Message {
+		return message.Sprintf("bias: followers apply their logs in parallel (%v); hashicorp/raft uses one thread, which could not sustain this throughput",
+			message.Setting("cpu-apply"))
+	})
 	// LibraryRuns is a note of a comparison, never of a run.
 	LibraryRuns = define("library-runs", Replication, func(a fields) message.Message {
 		return message.Sprintf("replication: hashicorp/raft executed %d of %d runs, its exact model the others", a.Count, a.Total)
@@ -161,11 +166,18 @@ const Saturated = 0.9
 
 // Notes on saturated resources.
 var (
-	// CPUSaturated names the setting that accounts for the most CPU time.
+	// CPUSaturated names the setting that accounts for the most CPU time. For a group of shared-cpus, its subject is
+	// the members, and its value is the number of CPUs if the group gives one.
 	CPUSaturated = define("cpu-saturated", Bottleneck, func(a fields) message.Message {
 		settings := []string{"cpus"}
+		if a.Value != "" {
+			settings[0] = "shared-cpus"
+		}
 		if a.Setting != "" {
 			settings = append(settings, a.Setting)
+		}
+		if a.Subject != "" {
+			return bottleneck("the CPUs of "+a.Subject+" are saturated", settings...)(a)
 		}
 		return bottleneck("a node's CPUs are saturated", settings...)(a)
 	})
@@ -186,6 +198,7 @@ var (
 	LinkSaturated      = define("link-saturated", Bottleneck, bottleneck("a network link is saturated", "bandwidth"))
 	LatchSaturated     = define("latch-saturated", Bottleneck, bottleneck("the latch of a hot row is saturated", "latch"))
 	FsyncBound         = define("fsync-bound", Bottleneck, bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync"))
+	LogCPUBound        = define("log-cpu-bound", Bottleneck, bottleneck("log writes are nearly all of the latency, and mostly CPU time", "cpu-log"))
 	LogBatchesFull     = define("log-batches-full", Bottleneck, bottleneck("a shard's log has more entries than fit into a sync", "log-batch"))
 	LogPipelineFull    = define("log-pipeline-full", Bottleneck, bottleneck("a leader's pipeline to its followers is full", "rpcs-in-flight"))
 	LogWritesBlock     = define("log-writes-block", Bottleneck, bottleneck("requests queue at followers, which sync one at a time", "log-writes"))

@@ -40,6 +40,16 @@ func TestBoundsOfConstantCosts(t *testing.T) {
 	check("log bytes", 600_000)
 	check("commit latency", 900*ms)
 
+	plain := h
+	h.CPULog, h.LogSyncs = ms, 2
+	check("CPU time", 314*ms)
+	check("CPU time for log writes", 300*ms)
+	check("log syncs", 600)
+	check("commit latency", 1200*ms)
+	h.SyncedWrites = 1000 // all five replicas have written
+	check("CPU time for log writes", 500*ms)
+	h = plain
+
 	h.Interrupted, h.Avoids[txnproto.CostReplication], h.Avoids[txnproto.CostCheckCPU] = 10, true, true
 	check("CPU time", 13*ms)
 	check("page writes", 180*ms)

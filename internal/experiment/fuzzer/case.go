@@ -90,8 +90,8 @@ func (c Case) Run() (spec.Run, error) {
 	if len(c.plan) > 0 && r.Bandwidth > 0 && event.TransferTime(largestReply(&r), r.Bandwidth) > timeouts.RPC {
 		return r, fmt.Errorf("at %d bytes/s, the reply to a scan can outlast the RPC timeout", r.Bandwidth)
 	}
-	if sync := c.worstSlowdown() * float64(r.Fsync.Mean()); len(c.plan) > 0 && sync > float64(timeouts.Recovery()) {
-		return r, errors.New("overlapping slow disks make one sync outlast the time to recover")
+	if sync := c.worstSlowdown() * float64(r.LogDisk().WriteTime()); len(c.plan) > 0 && sync > float64(timeouts.Recovery()) {
+		return r, errors.New("overlapping slow disks make one log write outlast the time to recover")
 	}
 	if len(c.plan) > 0 && r.Workload == "tpcc" && r.Loss >= heavyLoss {
 		return r, fmt.Errorf("with loss %v, nearly every attempt of a long transaction can have a retransmission that outlasts the RPC timeout", r.Loss)

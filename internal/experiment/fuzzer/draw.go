@@ -147,6 +147,22 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	return nil
 }
 
+// drawHardware draws the costs of a log write and the sharing of CPUs. It uses a stream of its own, so the rest of a
+// case does not depend on it.
+func (d *drawer) drawHardware() {
+	before := *d
+	d.random = d.c.seed.Stream("fuzz hardware")
+	d.draw("cpu-log", "", sometimes("0.0002T 0.002T 0.01T").withChance(0.2))
+	d.draw("log-syncs", "", sometimes("2 2 3").withChance(0.15))
+	d.draw("disk-sync", "", sometimes("parallel").withChance(0.15))
+	d.draw("shared-cpus", "", sometimes("all all clients:1 n1+n2 clients+n1+n3:2/n2:1 n2+n3+n5:3").withChance(0.2))
+	d.random = before.random
+	// The faults were drawn for faster log writes, and may now slow them beyond the time to recover.
+	if _, err := d.c.Run(); err != nil {
+		*d = before
+	}
+}
+
 // drawLate makes the postponed draws.
 func (d *drawer) drawLate() {
 	for _, draw := range d.late {
@@ -158,6 +174,7 @@ func (d *drawer) drawLate() {
 	if d.run.Logic == "node" && d.run.Get("retry") == "immediate" && d.run.CPUCheck == 0 {
 		d.try(setting{"local-latency", "10µs", true})
 	}
+	d.drawHardware()
 }
 
 // timing lists the settings that the timeouts must fit, in the order of drawing.

@@ -76,7 +76,7 @@ func (t runTables) cpuUse() string {
 		return ""
 	}
 	return "\n" + t.Titled("Division of the busiest machine's CPU time", g,
-		"control: concurrency control", "replication: its messages, and applying the log as a follower")
+		"control: concurrency control", "replication: its messages, log writes, and applying the log as a follower")
 }
 
 // oracles shows the utilization of the timestamp oracle.

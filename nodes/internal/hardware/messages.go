@@ -3,7 +3,9 @@ package hardware
 import (
 	"time"
 
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
+	"interleave/txnproto"
 )
 
 // The CPU time of messages
@@ -61,9 +63,10 @@ func (s *Server) ChargesMessages() bool { return s.costs.Message > 0 }
 
 // Apply charges a follower for the rows of the log entries that it has received. Nothing waits for that work.
 // Under full replication the log holds inputs and no rows, and each region pays for executing them instead.
-func (s *Server) Apply(rows int) {
+func (s *Server) Apply(shard txnproto.ShardID, rows int) {
 	if d := time.Duration(rows) * s.costs.Apply; d > 0 {
 		s.Work.ApplyCPU += d
+		*freelist.At(&s.ApplyByShard, int(shard)) += d
 		s.CPU.Submit(d)
 	}
 }

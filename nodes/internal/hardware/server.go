@@ -23,6 +23,8 @@ type Server struct {
 	Down    bool
 	Epoch   uint32 // counts crashes, which void the work in progress
 	Work    Work
+	// ApplyByShard divides Work.ApplyCPU among the node's replicas.
+	ApplyByShard []time.Duration
 	// SharesCPU says that other servers also submit to CPU.
 	SharesCPU bool
 
@@ -80,6 +82,7 @@ func (s *Server) ResetStats() {
 		t.resetStats()
 	}
 	s.Work = Work{}
+	clear(s.ApplyByShard)
 }
 
 // Backlog returns the longest queue of any device.

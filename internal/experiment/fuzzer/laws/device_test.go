@@ -18,6 +18,7 @@ var devices = []struct {
 	parts   []wire.Part
 }{
 	{"fsync", []wire.Part{wire.PartDisk, wire.PartReplication, wire.PartCommit}},
+	{"cpu-log", []wire.Part{wire.PartDisk, wire.PartReplication, wire.PartCommit, wire.PartCPUQueue}},
 	{"page-io", []wire.Part{wire.PartDataDisk, wire.PartCommit}},
 	{"cpu-op", []wire.Part{wire.PartCPUService, wire.PartCPUQueue, wire.PartCommit}},
 	{"network", []wire.Part{wire.PartNetwork, wire.PartReplication, wire.PartCommit, wire.PartTimestamp}},
@@ -39,7 +40,11 @@ func slowerDevice(t *trial) {
 	if device.setting == "network" && r.Protocol == "calvin" && r.Shards > 1 {
 		parts = append(slices.Clone(parts), wire.PartLockWait)
 	}
-	t.raisesOnly(t.vary(r, device.setting+"=exp:50µs"), t.vary(r, device.setting+"=exp:3ms"), parts)
+	flag := device.setting + "=exp:"
+	if device.setting == "cpu-log" { // it is not a distribution
+		flag = "cpu-log="
+	}
+	t.raisesOnly(t.vary(r, flag+"50µs"), t.vary(r, flag+"3ms"), parts)
 }
 
 // raisesOnly requires that no component outside own is higher in slow than in fast.

@@ -1,0 +1,36 @@
+package hardware
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"interleave/sim/event"
+	"interleave/sim/station"
+)
+
+func TestCrashKeepsTheQueueOfSharedCPUs(t *testing.T) {
+	for shared, want := range map[bool]time.Duration{false: 0, true: time.Second} {
+		var s Server
+		loop := event.New()
+		s.Init(loop, 1, 0, station.NewCPU(loop, 1), station.DiskConfig{}, PageConfig{}, MessageCosts{})
+		s.SharesCPU = shared
+		s.CPU.Submit(time.Second)
+		s.Crash()
+		if got := s.CPU.Backlog(); got != want {
+			t.Errorf("shared %v: the backlog is %v, want %v", shared, got, want)
+		}
+	}
+}
+
+func TestAddCoversEveryField(t *testing.T) {
+	var w, sum Work
+	fields := reflect.ValueOf(&w).Elem()
+	for i := range fields.NumField() {
+		fields.Field(i).SetInt(int64(i + 1))
+	}
+	sum.Add(w)
+	if sum != w {
+		t.Errorf("got %+v, want %+v", sum, w)
+	}
+}
