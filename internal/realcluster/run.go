@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -142,31 +141,3 @@ func (r *run) receive(from *member, m *transport.Message) {
 func (r *run) Send(m *transport.Message) { r.network.Send(r.nodes[r.plan.Replicas[m.To][0]].conn, m) }
 func (r *run) Fail(err error)            { r.cluster.fail(err) }
 func (r *run) ResetUsage()               { r.takeUsage() }
-
-func (r *run) takeUsage() *transport.Usage {
-	total := r.network.TakeUsage()
-	for _, answer := range r.ask(transport.Message{Kind: transport.Report}) {
-		total.Add(answer.Usage)
-	}
-	return total
-}
-
-// addUsage completes a result with what the processes have counted, from the start of the window to the last commit.
-func addUsage(r *result.Result, plan *transport.Plan, u *transport.Usage) {
-	r.Measured = &result.Measurement{
-		System: "hashicorp/raft with BoltDB", DelayNS: int64(plan.Network.Mean()), FsyncDelayNS: int64(plan.Fsync.Mean()),
-		CPUUtilization: u.CPU, TimerLatenessNS: int64(u.Lateness.Mean()), LogWriteNS: int64(u.LogWrites.Mean()),
-		Procedure: r.Measured.Procedure,
-	}
-	if u.InMemory {
-		r.Measured.System += " in memory (tmpfs)"
-	} else if plan.NoSync {
-		r.Measured.System += " without syncs"
-	}
-	r.SetControl(&u.Control)
-	r.Resources = result.Resources{Stations: []result.Station{}, Messages: []result.Traffic{}, LogEntries: u.LogEntries, Fsyncs: uint64(u.LogWrites.Count)}
-	for _, kind := range slices.Sorted(maps.Keys(u.Sent)) {
-		r.Resources.Messages = append(r.Resources.Messages, result.Traffic{Kind: string(kind), Count: u.Sent[kind]})
-		r.Resources.MessageCount += u.Sent[kind]
-	}
-}

@@ -12,6 +12,7 @@ type Measurement struct {
 	LogWriteNS      int64 `json:"log_write_ns,omitempty"`      // the mean time of a log write without that delay; since version 0.8
 	TimerLatenessNS int64 `json:"timer_lateness_ns,omitempty"` // the mean time by which an added delay ended late; since version 0.8
 
+	CPUTimeNS int64 `json:"cpu_time_ns,omitempty"` // the CPU time of the nodes and the clients; since version 0.9
 	// OtherCPU is the largest share of a machine's CPUs that went to other programs; since version 0.9.
 	OtherCPU float64 `json:"other_cpu,omitempty"`
 	// Procedure is set by simulate measure since version 0.9.

@@ -20,6 +20,8 @@ type Network struct {
 	flows  map[flowID]*Flow
 	sent   map[Kind]uint64
 	cpu    machine.CPUMeter
+	since  time.Time     // the start of the period
+	spent  time.Duration // the process's CPU time until then
 	closed bool
 }
 
@@ -38,6 +40,7 @@ func NewNetwork(ctx context.Context, plan *Plan, process string) (*Network, erro
 	return &Network{
 		Timers: timers, delay: plan.Network, random: plan.Seed.Stream("measured/network/" + process),
 		flows: map[flowID]*Flow{}, sent: map[Kind]uint64{}, cpu: machine.StartCPUMeter(),
+		since: time.Now(), spent: machine.ProcessCPU(),
 	}, err
 }
 
@@ -104,6 +107,8 @@ func (n *Network) TakeUsage() *Usage {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	u := &Usage{Sent: n.sent, Lateness: n.Lateness.Take(), CPU: n.cpu.Utilization()}
+	u.Period, u.CPUTime = time.Since(n.since), machine.ProcessCPU()-n.spent
+	n.since, n.spent = n.since.Add(u.Period), n.spent+u.CPUTime
 	n.sent = map[Kind]uint64{}
 	n.cpu = machine.StartCPUMeter()
 	return u
@@ -117,6 +122,9 @@ type Usage struct {
 	Lateness   machine.Durations // of timers
 	LogWrites  machine.Durations // without their added delay
 	CPU        float64           // the utilization of the busiest machine
+	OtherCPU   float64           // the largest share of a machine that went to other programs
+	CPUTime    time.Duration     // of the processes themselves
+	Period     time.Duration     // the length of the period, for a single process
 	InMemory   bool              // some log is not on a disk
 }
 
@@ -133,5 +141,7 @@ func (u *Usage) Add(other *Usage) {
 	u.Lateness.Add(other.Lateness)
 	u.LogWrites.Add(other.LogWrites)
 	u.CPU = max(u.CPU, other.CPU)
+	u.OtherCPU = max(u.OtherCPU, other.OtherCPU)
+	u.CPUTime += other.CPUTime
 	u.InMemory = u.InMemory || other.InMemory
 }
