@@ -94,6 +94,9 @@ func widening(alpha float64, df int) float64 {
 // pairedDifference returns the mean of v minus o on their common seeds, and the number of those seeds.
 func (v *Variant) pairedDifference(o *Variant) (d result.Interval, pairs int) {
 	all, others := v.paired(o)
+	if x, y := v.pairedSlices(o); x != nil {
+		all, others = x, y
+	}
 	for i := range all {
 		all[i] -= others[i]
 	}

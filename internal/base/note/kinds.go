@@ -54,8 +54,17 @@ var (
 	NotReproducible = define("not-reproducible", Caveat, detail(""))
 	MachineBusy     = define("machine-busy", Bottleneck, bottleneck("busy CPUs slowed the real cluster", "clients", "network"))
 	TimersLate      = define("timers-late", Bottleneck, bottleneck("late timers lengthened the added delays", "network", "fsync"))
-	ProbeSlowed     = define("probe-slowed", Warning, fixed("warning: the machine was slower during a probe than later, so predictions are too low; measure again"))
+	ProbeSlowed     = define("probe-slowed", Warning, fixed("warning: the machine was slower during a probe than during some runs; measure again"))
 	DiskSlowed      = define("disk-slowed", Bottleneck, bottleneck("the real disk was slower than with one client", "fsync"))
+	OtherPrograms   = define("other-programs", Warning, fixed("warning: other programs took much of the CPU time; measure again on an idle machine"))
+	// SliceDisturbed names a slice of a measured run that was much slower than the others.
+	SliceDisturbed = define("slice-disturbed", Warning, func(a fields) message.Message {
+		return message.Sprintf("warning: slice %d of %d of %s had only %s of the others' throughput", a.Count, a.Total, a.Subject, units.Share(a.Share))
+	})
+	// Unsliced says why a run was measured in one slice.
+	Unsliced = define("unsliced", Warning, func(a fields) message.Message {
+		return message.Sprintf("warning: some runs have one slice, because %v; their confidence intervals omit the drift of the machine", a.Detail)
+	})
 )
 
 // Notes on settings.

@@ -3,7 +3,7 @@
 //	settings ─► runs ─► probes ─► fitted costs ─► all predictions ─► measurements, in shuffled slices
 //
 // In the user's settings, network and fsync are delays that the cluster adds. In a prediction they are the total times,
-// which include those of the real machines (probe.go). A measured result has the spec of its prediction.
+// which include those of the real machines (fit.go). A measured result has the spec of its prediction.
 //
 // Invariant: no prediction depends on the measurement of any run of the sweep.
 package measure
@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/experiment/search"
 	"interleave/internal/realcluster/load"
+	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -21,6 +22,7 @@ import (
 // Cluster measures a run. It is a *realcluster.Cluster outside tests.
 type Cluster interface {
 	Run(*transport.Plan, load.Config) (*result.Result, error)
+	CPUPools() []machine.Pool
 }
 
 // Study is the measurement of one sweep. Call Probe, Predict and Measure.

@@ -1,175 +1,119 @@
 package measure
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/base/units"
-	"interleave/internal/experiment/calibrate"
+	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
 
-// A probe is one client of 2pl on one shard, whose transactions have one operation. A read takes a round trip, and gives
-// the time of a message. A write adds a round of consensus, and gives the time of a log write. The CPU costs are not
-// fitted, because one client cannot tell them from latency.
-//
-// A probe's delays are constant, at the means of the run's distributions, so that a few requests give a precise median.
+// A probe is a short run of 2pl without contention, whose transactions only read or only update.
+type probe struct {
+	operation    string // read or update
+	ops, clients int
+	// delays are added on the real cluster.
+	network, fsync time.Duration
 
-const (
-	// A probe lasts for at least this time, and this number of requests.
-	probeTime     = time.Second
-	probeRequests = 15
-	modelRequests = 200
-	// overheadGuess is where the search for the machine's own time begins.
-	overheadGuess = 100 * time.Microsecond
-)
-
-// fittedCost is the whole time of a message or of a log write, under one added delay.
-type fittedCost struct {
-	Time  rng.Dist
-	Probe *result.Measurement
+	measured *result.Result
 }
 
-// probeTimes are the settings in which a probe and its simulation differ.
-type probeTimes struct{ network, fsync time.Duration }
+// values are settings by name, as a spec has them.
+type values map[string]string
 
-// Probe measures the machines.
-func (s *Study) Probe() (*Fit, error) {
-	s.fit = &Fit{}
-	return s.fit, s.fitCosts()
+// with returns a copy of v in which others take precedence.
+func (v values) with(others values) values {
+	all := maps.Clone(v)
+	maps.Copy(all, others)
+	return all
 }
 
-// fitCosts probes each distinct delay.
-func (s *Study) fitCosts() error {
-	s.fit.Network, s.fit.Fsync = map[string]fittedCost{}, map[string]fittedCost{}
-	for i := range s.Runs {
-		run := &s.Runs[i]
-		delay, err := networkDelay(run)
-		if err != nil {
-			return err
-		}
-		if _, known := s.fit.Network[run.Network]; !known {
-			cost, err := s.fitDelay(run, "network", delay, probeTimes{network: delay.Mean()}, probeTimes{})
-			if err != nil {
-				return err
-			}
-			s.fit.Network[run.Network] = cost
-		}
-		if _, known := s.fit.Fsync[run.Fsync.String()]; !known {
-			added := probeTimes{delay.Mean(), run.Fsync.Mean()}
-			cost, err := s.fitDelay(run, "fsync", run.Fsync, added, probeTimes{network: s.fit.Network[run.Network].Time.Mean()})
-			if err != nil {
-				return err
-			}
-			s.fit.Fsync[run.Fsync.String()] = cost
-		}
-	}
-	return nil
-}
+// names returns them in alphabetical order.
+func (v values) names() []string { return slices.Sorted(maps.Keys(v)) }
 
-func setList(s *spec.Spec, name string, values []string) error {
-	err := s.Set(name, values[0])
-	for i := 1; i < len(values) && err == nil; i++ {
-		if slices.Contains(values[:i], values[i]) {
-			return fmt.Errorf("%s: two delays both take %s on these machines: want delays that differ more", name, values[i])
-		}
-		err = s.Add(name, values[i])
+func (v values) setIn(target interface {
+	Set(name, value string) error
+}) (err error) {
+	for _, name := range v.names() {
+		err = errors.Join(err, target.Set(name, v[name]))
 	}
 	return err
 }
 
-// fit measures the probe of a setting under the added delays. It then scales the setting's delay until the simulated
-// probe, with the times that are already known, has the same median latency.
-func (s *Study) fitDelay(like *spec.Run, setting string, delay rng.Dist, added, known probeTimes) (fittedCost, error) {
-	s.Progress("probing", setting+" "+delay.String()+" with one client")
-	measured, err := s.measureProbe(like, setting, added)
-	if err != nil {
-		return fittedCost{}, err
-	}
-	model, err := probeSpec(like, setting, known)
-	if err != nil {
-		return fittedCost{}, err
-	}
-	start := delay.Mean() + overheadGuess
-	cost, err := calibrate.FitProbe(s.Simulate, model, setting, rng.Constant(start), result.KnownMetrics().MustParse("p50"), float64(measured.Latency.P50NS))
-	if err != nil {
-		return fittedCost{}, err
-	}
-	if cost.Status == calreport.AtBound || cost.Status == calreport.NotConverged {
-		s.Note(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(measured.Latency.P50NS)))
-	}
-	if measured.Measured.CPUUtilization >= busyCPUs && !delay.IsZero() {
-		s.Note("the CPUs were busy during the probe of --" + setting + ", which may distort all predictions")
-	}
-	if delay.Mean() == 0 {
-		delay = rng.Constant(start)
-	}
-	return fittedCost{delay.Scaled(cost.Factor * float64(start) / float64(delay.Mean())), measured.Measured}, nil
+// prober measures and simulates probes on the cluster of a study.
+type prober struct {
+	*Study
+	like   *spec.Run // the run with the most nodes, whose cluster the probes have
+	common values    // of all probes, on both sides
+	noSync bool
 }
 
-func (s *Study) measureProbe(like *spec.Run, setting string, added probeTimes) (*result.Result, error) {
-	probe, err := probeSpec(like, setting, added)
-	if err != nil {
-		return nil, err
+func newProber(s *Study) *prober {
+	like := new(slices.MaxFunc(s.Runs, func(a, b spec.Run) int { return a.Machines - b.Machines }))
+	var rowBytes []int64
+	for i := range s.Runs {
+		workload, _ := s.Runs[i].NewWorkload() // Expand has validated it.
+		rowBytes = append(rowBytes, int64(max(workload.ValueBytes(), 1)))
 	}
-	runs, err := probe.Expand()
-	if err != nil {
-		return nil, err
-	}
-	plan, config, err := Plan(&runs[0])
-	if err != nil {
-		return nil, err
-	}
-	plan.ElectionTimeout, plan.Lease = timeouts(like)
-	config.Dir = s.Dir
-	config.Duration, config.Requests = probeTime, probeRequests
-	r, err := s.Cluster.Run(plan, config)
-	if err == nil && r.Verdict != result.VerdictOK {
-		err = fmt.Errorf("the probe of --%s has failed: %s", setting, r.Why)
-	}
-	return r, err
+	return &prober{Study: s, like: like, common: values{
+		"protocol": "2pl", "distribution": "uniform", "keys": "1000000",
+		"workload-param": fmt.Sprint("value-bytes=", stats.Median(rowBytes)),
+		"nodes":          strconv.Itoa(like.Machines), "replicas": strconv.Itoa(like.Replicas),
+		"shards": strconv.Itoa(min(like.Shards, like.Machines)), // More would only take longer to start.
+	}}
 }
 
-// probeSpec returns the probe of a setting, with the replicas and the row size of a run.
-func probeSpec(like *spec.Run, setting string, times probeTimes) (*spec.Spec, error) {
-	workload, err := like.NewWorkload()
+// runOf returns a probe with further settings.
+func (p *prober) runOf(of *probe, settings values) (spec.Run, error) {
+	s, own := spec.New(), values{of.operation: "1", "ops": strconv.Itoa(of.ops), "clients": strconv.Itoa(of.clients)}
+	if err := p.common.with(own).with(settings).setIn(s); err != nil {
+		return spec.Run{}, err
+	}
+	runs, err := s.Expand()
 	if err != nil {
-		return nil, err
+		return spec.Run{}, err
 	}
-	operation := "update"
-	if setting == "network" {
-		operation = "read"
-	}
-	probe := spec.New()
-	for _, pair := range [][2]string{
-		{"protocol", "2pl"},
-		{"distribution", "uniform"},
-		{"ops", "1"},
-		{operation, "1"},
-		{"workload-param", "value-bytes=" + strconv.Itoa(max(workload.ValueBytes(), 1))},
-		{"clients", "1"},
-		{"shards", "1"},
-		{"replicas", like.Get("replicas")},
-		{"nodes", like.Get("replicas")},
-		{"network", times.network.String()},
-		{"fsync", times.fsync.String()},
-		{"replication", "quorum"},
-		{"warmup", "0s"},
-		{"requests", strconv.Itoa(modelRequests)},
-	} {
-		err = errors.Join(err, probe.Set(pair[0], pair[1]))
-	}
-	// The fitted time is what the user's own costs leave of the probe's latency.
-	for _, name := range modelCosts {
-		if value := like.Get(name); value != "" && like.Changes(name) {
-			err = errors.Join(err, probe.Set(name, value))
+	return runs[0], nil
+}
+
+// probeLength is the length of a probe. Each slice has the warm-up, and then lasts for at least the window and the
+// requests.
+type probeLength struct {
+	slices         int
+	warmup, window time.Duration
+	requests       int // of each client
+}
+
+// measure runs probes in alternating slices.
+func (p *prober) measure(length probeLength, probes ...*probe) error {
+	var runs []*slicedRun
+	for _, one := range probes {
+		run, err := p.runOf(one, values{"network": one.network.String(), "fsync": one.fsync.String()})
+		if err != nil {
+			return err
 		}
+		plan, config, err := Plan(&run)
+		if err != nil {
+			return err
+		}
+		plan.ElectionTimeout, plan.Lease = timeouts(p.like)
+		plan.NoSync = p.noSync
+		config.Warmup, config.Duration = length.warmup, length.warmup+length.window*time.Duration(length.slices)
+		config.Requests = length.slices * length.requests * one.clients
+		done := func(r *result.Result) error {
+			if r.Verdict.Failed() {
+				return fmt.Errorf("a probe has failed: %s", cmp.Or(r.Why, string(r.Verdict)))
+			}
+			one.measured = r
+			return nil
+		}
+		runs = append(runs, &slicedRun{name: one.operation + "s", plan: plan, config: config, slices: length.slices, done: done})
 	}
-	return probe, err
+	return p.interleave("probing", runs)
 }

@@ -45,7 +45,8 @@ var (
 		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
 		starvation-after starvation-rule starvation-attempts history`)
 	// modelCosts describe hardware, of which the cluster has its own.
-	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth`)
+	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth
+		shared-cpus cpu-log log-syncs disk-sync`)
 	// predictionOnly settings are reported as not applying to the measurement.
 	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders
 		rpc-timeout shorten run-length stopping-rule collapse-guard max-virtual-time check-window`))
@@ -66,8 +67,9 @@ var reasons = []struct{ settings, why string }{
 
 // Expand gives s the defaults of a measurement, and returns its runs. local says that all nodes share this machine.
 func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
+	isGiven := func(name string) bool { return s.Texts(name) != nil || slices.Contains(s.ConditionalSettings(), name) }
 	setDefault := func(name, value string) error {
-		if s.Texts(name) != nil || slices.Contains(s.ConditionalSettings(), name) {
+		if isGiven(name) {
 			return nil
 		}
 		return s.Set(name, value)
@@ -87,13 +89,18 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 	if !local {
 		network, fsync = "0s", "0s"
 	}
-	warmup := cmp.Or(runs[0].Duration, DefaultDuration) / warmupDivisor
-	if s.Texts("warmup") != nil {
-		warmup = runs[0].Warmup
+	err = errors.Join(setDefault("network", network), setDefault("fsync", fsync))
+	const defaultWindow = DefaultDuration - DefaultDuration/warmupDivisor
+	needsDuration := !isGiven("duration") && !s.GivenFor(&runs[0], "requests")
+	switch {
+	case needsDuration && isGiven("warmup"):
+		err = errors.Join(err, setDependent(s, runs, "duration", "warmup", func(r *spec.Run) string { return (r.Warmup + defaultWindow).String() }))
+	case needsDuration:
+		err = errors.Join(err, s.Set("duration", DefaultDuration.String()))
 	}
-	err = errors.Join(setDefault("network", network), setDefault("fsync", fsync), setDefault("warmup", warmup.String()))
-	if !s.GivenFor(&runs[0], "requests") {
-		err = errors.Join(err, setDefault("duration", (warmup+DefaultDuration-DefaultDuration/warmupDivisor).String()))
+	if !isGiven("warmup") {
+		warmup := func(r *spec.Run) string { return (cmp.Or(r.Duration, DefaultDuration) / warmupDivisor).String() }
+		err = errors.Join(err, setDependent(s, runs, "warmup", "duration", warmup))
 	}
 	if err != nil {
 		return nil, err
@@ -140,6 +147,15 @@ func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
 	}
 	if flags != nil {
 		notes = append(notes, "only the prediction, and not the real cluster, uses "+strings.Join(flags, ", "))
+	}
+	var replaced []string
+	for _, name := range describedSettings {
+		if s.Texts(name) != nil && !chooses(runs, name) {
+			replaced = append(replaced, "--"+name)
+		}
+	}
+	if replaced != nil {
+		notes = append(notes, "the machines' own values replace the defaults that are given for "+strings.Join(replaced, ", "))
 	}
 	return notes
 }

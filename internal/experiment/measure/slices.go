@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/names"
 	"interleave/internal/realcluster/load"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
@@ -170,15 +172,27 @@ func (s *Study) whyUnsliced(i int) string {
 	case run.History != "":
 		return "a history describes one database"
 	case slices.ContainsFunc(predicted.Classes, tooSlow), run.Duration == 0 && run.Requests < n:
-		return "slices would be too short for its transactions"
+		return "slices would be too short for the transactions"
 	default:
 		return ""
 	}
 }
 
+// nameOf tells a run from the others of the study.
 func (s *Study) nameOf(i int) string {
+	run := &s.Runs[i]
+	name := run.Protocol
 	if row := s.Predictions[i].Row; row != nil {
-		return row.Name
+		name = row.Name
 	}
-	return s.Runs[i].Protocol
+	var swept []string
+	for _, setting := range effective {
+		if value := run.Get(setting); value != "" && setting != "protocol" && setting != "history" && len(distinct(s.Runs, setting)) > 1 {
+			swept = append(swept, names.Shown(setting)+" "+value)
+		}
+	}
+	if swept == nil {
+		return name
+	}
+	return name + " (" + strings.Join(swept, ", ") + ")"
 }

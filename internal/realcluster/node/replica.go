@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+	"go.etcd.io/bbolt"
 
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/shard"
@@ -59,7 +60,9 @@ func (r *replica) open() (err error) {
 	if err != nil {
 		return err
 	}
-	if r.bolt, err = raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, "raft.db"), NoSync: s.plan.NoSync}); err != nil {
+	options := *bbolt.DefaultOptions
+	options.NoGrowSync = s.plan.NoSync
+	if r.bolt, err = raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, "raft.db"), BoltOptions: &options, NoSync: s.plan.NoSync}); err != nil {
 		return err
 	}
 	log, err := raft.NewLogCache(cachedEntries, logOnDisk{r.bolt, s.disk})

@@ -1,0 +1,154 @@
+package measure
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
+
+// Fit is what the probes have found. An --out directory stores it, so that a resumed measurement has the same predictions.
+type Fit struct {
+	// Machines has the settings that describe the cluster without added delays.
+	Machines values `json:"machines"`
+	// Network and Fsync have an entry for each added delay other than 0, by the value of its setting.
+	Network map[string]delayed `json:"network"`
+	Fsync   map[string]delayed `json:"fsync"`
+
+	Dir      string  `json:"data_dir"`
+	NoSync   bool    `json:"no_sync"`   // the disk is too slow for the default delay, so the logs are not synced
+	OtherCPU float64 `json:"other_cpu"` // the share of the CPUs that other programs took during the probes
+}
+
+// delayed is the whole time of a message or of a log write under one added delay, with the conditions of its probe.
+type delayed struct {
+	Time            rng.Dist `json:"time"`
+	TimerLatenessNS int64    `json:"timer_lateness_ns"`
+	LogWriteNS      int64    `json:"log_write_ns"`
+}
+
+// Probe measures the machines, and then each added delay.
+func (s *Study) Probe() (*Fit, error) {
+	p := newProber(s)
+	latency, err := p.tryDisk()
+	if err != nil {
+		return nil, err
+	}
+	f := &Fit{Network: map[string]delayed{}, Fsync: map[string]delayed{}, Dir: s.Dir, NoSync: p.noSync}
+	err = p.fitMachines(f, latency)
+	for i := 0; i < len(s.Runs) && err == nil; i++ {
+		err = p.fitDelays(f, &s.Runs[i])
+	}
+	return f, err
+}
+
+// slowDiskDivisor gives the part of the added delay above which a real log write is slow. The nodes of one machine then
+// queue for its disk, whereas each simulated node has its own.
+const slowDiskDivisor = 4
+
+// tryDisk returns the latency of one update. It turns the real syncs off if they would hide the default delay, unless the
+// user has chosen the disk.
+func (p *prober) tryDisk() (latency time.Duration, _ error) {
+	const requests = 10
+	update := &probe{operation: "update", ops: 1, clients: 1}
+	if err := p.measure(probeLength{slices: 1, requests: requests}, update); err != nil {
+		return 0, err
+	}
+	latency = time.Duration(update.measured.Latency.P50NS)
+	// The mean includes the first writes, which grow the file. An update waits for two writes in turn, unless it is not
+	// replicated.
+	write := min(time.Duration(update.measured.Measured.LogWriteNS), latency/time.Duration(min(p.like.Replicas, 2)))
+	otherDelay := slices.ContainsFunc(p.Runs, func(r spec.Run) bool { return r.Fsync.String() != DefaultFsync })
+	if p.noSync || otherDelay || write <= p.like.Fsync.Mean()/slowDiskDivisor {
+		return latency, nil
+	}
+	slow := "a log write takes " + units.Time(int64(write)) + " on this disk, which is too slow for the default --fsync"
+	if p.Dir != "" {
+		p.Note(slow + "; use a longer one, or no --data-dir")
+		return latency, nil
+	}
+	p.Note(slow + ", so the logs are not synced; --fsync 0 measures the disk itself")
+	p.noSync = true
+	return p.tryDisk()
+}
+
+// fitDelays probes those delays of a run that are new. A read takes a round trip, and gives the time of a message. An update
+// adds a round of consensus, and gives the time of a log write.
+func (p *prober) fitDelays(f *Fit, run *spec.Run) error {
+	network, err := networkDelay(run)
+	if err != nil {
+		return err
+	}
+	if _, known := f.Network[run.Network]; !known && network.Mean() > 0 {
+		read := &probe{operation: "read", ops: 1, clients: 1, network: network.Mean()}
+		if f.Network[run.Network], err = p.fitDelay(read, "network", network, f.Machines); err != nil {
+			return err
+		}
+	}
+	if _, known := f.Fsync[run.Fsync.String()]; !known && run.Fsync.Mean() > 0 {
+		update := &probe{operation: "update", ops: 1, clients: 1, network: network.Mean(), fsync: run.Fsync.Mean()}
+		settings := f.Machines.with(p.syncsUnderDelay())
+		if message, isDelayed := f.Network[run.Network]; isDelayed {
+			settings["network"] = message.Time.Mean().String()
+		}
+		f.Fsync[run.Fsync.String()], err = p.fitDelay(update, "fsync", run.Fsync, settings)
+	}
+	return err
+}
+
+// syncsUnderDelay returns the setting for a log write with an added delay, which imitates one long sync.
+func (s *Study) syncsUnderDelay() values {
+	if chooses(s.Runs, "log-syncs") {
+		return nil
+	}
+	return values{"log-syncs": "1"}
+}
+
+// fitDelay scales a delay until the simulated probe has the measured median latency. On both sides the delay is constant, at
+// the mean of its distribution, so that a few requests give a precise median.
+func (p *prober) fitDelay(of *probe, setting string, delay rng.Dist, known values) (delayed, error) {
+	const requests, overheadGuess, tolerance = 15, 100 * time.Microsecond, 1.1
+	if err := p.measure(probeLength{slices: 1, window: time.Second, requests: requests}, of); err != nil {
+		return delayed{}, err
+	}
+	times, misfit, err := p.solve(problem{
+		probes: []*probe{of}, metric: func(r *result.Result) float64 { return float64(r.Latency.P50NS) },
+		known: known, unknowns: []unknown{{setting, rng.Constant(delay.Mean() + overheadGuess)}},
+	})
+	if err != nil {
+		return delayed{}, err
+	}
+	if misfit > tolerance {
+		p.Note(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(of.measured.Latency.P50NS)))
+	}
+	m := of.measured.Measured
+	return delayed{delay.Scaled(float64(times[0].Mean()) / float64(delay.Mean())), m.TimerLatenessNS, m.LogWriteNS}, nil
+}
+
+// CheckFit returns an error if a stored fit does not suit the cluster or the runs.
+func (s *Study) CheckFit(f *Fit) error {
+	cpus := sharing(s.Cluster.CPUPools())
+	for _, name := range cpus.names() {
+		if f.Machines[name] != cpus[name] {
+			return fmt.Errorf("its machines had --%s %s, but these have %s", name, f.Machines[name], cpus[name])
+		}
+	}
+	if f.Dir != s.Dir {
+		return fmt.Errorf("it was measured with --data-dir %q, and not %q", f.Dir, s.Dir)
+	}
+	for i := range s.Runs {
+		run := &s.Runs[i]
+		network, _ := networkDelay(run) // Expand has validated it.
+		_, hasNetwork := f.Network[run.Network]
+		_, hasFsync := f.Fsync[run.Fsync.String()]
+		needsFsync := run.Fsync.Mean() > 0 || f.NoSync
+		if network.Mean() > 0 && !hasNetwork || needsFsync && !hasFsync {
+			return fmt.Errorf("its probes did not include --network %s --fsync %v", run.Network, run.Fsync)
+		}
+	}
+	return nil
+}
