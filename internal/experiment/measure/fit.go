@@ -18,10 +18,19 @@ type Fit struct {
 	// Network and Fsync have an entry for each added delay other than 0, by the value of its setting.
 	Network map[string]delayed `json:"network"`
 	Fsync   map[string]delayed `json:"fsync"`
+	// Probes has the measurements to which Machines was fitted.
+	Probes []probeRecord `json:"probes"`
 
 	Dir      string  `json:"data_dir"`
 	NoSync   bool    `json:"no_sync"`   // the disk is too slow for the default delay, so the logs are not synced
 	OtherCPU float64 `json:"other_cpu"` // the share of the CPUs that other programs took during the probes
+}
+
+type probeRecord struct {
+	Operation  string  `json:"operation"`
+	Ops        int     `json:"ops"`
+	Clients    int     `json:"clients"`
+	Throughput float64 `json:"throughput"`
 }
 
 // delayed is the whole time of a message or of a log write under one added delay, with the conditions of its probe.

@@ -33,11 +33,11 @@ const (
 	// The warm-up of a probe is this part of its window.
 	probeWarmupDivisor = 3
 	// probeLatencies is the least window, in latencies of one update. It lengthens the probes of distant or slow machines.
-	probeLatencies = 10
+	probeLatencies = 15
 
 	// A heavy probe has enough clients to show contention for CPUs. With more than the limits, a request would outlast the
 	// warm-up.
-	minHeavyClients, maxHeavyClients, maxLightClients = 8, 64, 32
+	minHeavyClients, maxHeavyClients, maxLightClients = 4, 64, 32
 
 	machineAnchor = 0.1
 	latencySigma  = 0.3 // of the lognormal latencies, as in the default of fsync
@@ -75,7 +75,9 @@ func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
 	length.window = max(min(window/probeSlices, probeWindow), probeLatencies*latency)
 	length.warmup = length.window / probeWarmupDivisor
 
-	const reads, updates = 10, 3
+	// A reader's commit is a burst of cheap messages, so its transactions are as long as the window allows.
+	const maxReads, latenciesPerRead, updates = 30, 3, 3
+	reads := min(int(length.window/latency)/latenciesPerRead, maxReads)
 	oneReader, oneWriter := &probe{operation: "read", ops: reads, clients: 1}, &probe{operation: "update", ops: 1, clients: 1}
 	readers, writers := &probe{operation: "read", ops: reads, clients: light}, &probe{operation: "update", ops: updates, clients: light}
 	probes := []*probe{
@@ -86,6 +88,7 @@ func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
 		return err
 	}
 	for _, one := range probes {
+		f.Probes = append(f.Probes, probeRecord{one.operation, one.ops, one.clients, one.measured.Throughput})
 		f.OtherCPU += one.measured.Measured.OtherCPU / float64(len(probes))
 	}
 
@@ -95,7 +98,7 @@ func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
 	}
 	q := problem{probes: probes, metric: func(r *result.Result) float64 { return r.Throughput }, anchor: machineAnchor}
 	q.unknowns = []unknown{
-		{"network", waiting(oneReader.measured.Latency.P50NS / reads)},
+		{"network", waiting(oneReader.measured.Latency.P50NS / int64(reads))},
 		{"fsync", waiting(oneWriter.measured.Measured.LogWriteNS)},
 		{"cpu-message", cpuTimePer(readers.measured, 2*readers.measured.Resources.MessageCount)}, // It is sent and received.
 		{"cpu-log", cpuTimePer(writers.measured, 2*writers.measured.Resources.Fsyncs)},           // Messages take the other half.

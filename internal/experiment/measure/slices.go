@@ -16,7 +16,7 @@ import (
 	"interleave/reports/result"
 )
 
-// A machine's speed drifts over seconds, by more than many protocols differ. The rows that are ranked against each other
+// A machine's speed drifts over seconds, by more than many protocols differ. The rows that are compared
 // therefore form a randomized block design: each row's window is divided into slices, and each round measures one slice of
 // every row, in random order.
 
@@ -25,6 +25,8 @@ const (
 	MaxSlices     = 32 // slices of a measured run
 	// attemptsPerSlice is how many attempts of the slowest class must fit into a slice, whose end interrupts them.
 	attemptsPerSlice = 2
+	// groupTime bounds the measured time that an interruption loses, unless a single table takes longer.
+	groupTime = time.Minute
 )
 
 // slicedRun is a row or a probe while it is measured.
@@ -87,8 +89,31 @@ func (s *Study) Measure(missing []int, done func(i int, measured *result.Result)
 	return nil
 }
 
-// groups divides runs into those of one table and seed. An interruption thus loses the slices of one group at most.
+// groups divides runs into those whose slices alternate. A group has whole tables, and as many as fit into groupTime.
 func (s *Study) groups(runs []int) (groups [][]int) {
+	if s.Slices == 1 {
+		return slices.Collect(slices.Chunk(runs, 1))
+	}
+	var length time.Duration // of the last group
+	for _, table := range s.tables(runs) {
+		var own time.Duration
+		for _, i := range table {
+			own += time.Duration(s.Predictions[i].WindowNS)
+		}
+		last := len(groups) - 1
+		// Seeds are repetitions, which should not share the machine's state.
+		if last >= 0 && length+own <= groupTime && s.Runs[groups[last][0]].Seed == s.Runs[table[0]].Seed {
+			groups[last] = append(groups[last], table...)
+			length += own
+		} else {
+			groups, length = append(groups, table), own
+		}
+	}
+	return groups
+}
+
+// tables divides runs into those of one table and seed, in the order of their seeds.
+func (s *Study) tables(runs []int) (tables [][]int) {
 	tableOf := map[string]int{}
 	for table, conf := range rank.Compare(rank.By{}, s.Predictions).Configurations {
 		for _, v := range conf.Variants {
@@ -98,16 +123,17 @@ func (s *Study) groups(runs []int) (groups [][]int) {
 		}
 	}
 	for _, i := range runs {
-		at := slices.IndexFunc(groups, func(g []int) bool {
+		at := slices.IndexFunc(tables, func(g []int) bool {
 			return s.Runs[g[0]].Seed == s.Runs[i].Seed && tableOf[s.Predictions[g[0]].Command] == tableOf[s.Predictions[i].Command]
 		})
 		if at < 0 {
-			groups = append(groups, []int{i})
+			tables = append(tables, []int{i})
 		} else {
-			groups[at] = append(groups[at], i)
+			tables[at] = append(tables[at], i)
 		}
 	}
-	return groups
+	slices.SortStableFunc(tables, func(a, b []int) int { return cmp.Compare(s.Runs[a[0]].Seed, s.Runs[b[0]].Seed) })
+	return tables
 }
 
 func (s *Study) measureGroup(stage string, group []int, done func(int, *result.Result) error) error {
