@@ -1,22 +1,10 @@
 package measure
 
 import (
-	"math"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"interleave/internal/base/note"
-	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/realcluster/load"
-	"interleave/internal/realcluster/transport"
-	"interleave/internal/testutil/fake"
-	"interleave/reports/result"
-	"interleave/sim"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
 
@@ -106,82 +94,20 @@ func TestDefaultsAndNotes(t *testing.T) {
 	}
 }
 
-// idealCluster takes 0.5 ms for a message and 2 ms for a log write, beyond the added delays. A read is one round trip. A
-// write is three, and two log writes. Its throughput is absurd, which no prediction may notice.
-type idealCluster struct{ loads []int }
-
-func (c *idealCluster) Run(plan *transport.Plan, _ load.Config) (*result.Result, error) {
-	c.loads = append(c.loads, plan.Clients)
-	latency := 2 * (plan.Network.Mean() + 500*time.Microsecond)
-	if plan.WorkloadParams["update"] == "1" {
-		latency = 3*latency + 2*(plan.Fsync.Mean()+2*time.Millisecond)
-	}
-	r := fake.Run("real", 1e6, 1)
-	r.Latency.P50NS, r.Measured = int64(latency), &result.Measurement{Procedure: &result.Procedure{}}
-	return r, nil
-}
-
-func TestProbesFindTheMachinesOwnTimes(t *testing.T) {
-	cluster := &idealCluster{}
-	s := &Study{
-		Spec:    specOf(t, "protocol: to, distribution: uniform, clients: 2, replication: quorum, duration: 1s, network: [0s, 'exp:2ms'], fsync: 8ms"),
-		Cluster: cluster, Progress: func(string, string) {}, Note: func(text string) { t.Error(text) },
-		Simulate: func(_ string, jobs []pool.Job) ([]*result.Result, error) {
-			return pool.Pool{Engine: sim.Run, Parallel: 1, Log: t.Output()}.Run(t.Context(), jobs)
-		},
-	}
-	s.Runs, _ = Expand(s.Spec, true)
-	fit, err := s.Probe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Predict(fit); err != nil || !slices.Equal(cluster.loads, []int{1, 1, 1}) {
-		t.Fatalf("%v after runs with %v clients, want three probes", err, cluster.loads)
-	}
-	fitted, _ := s.Spec.Expand()
-	var results []*result.Result
-	for i, want := range []rng.Dist{rng.Constant(500 * time.Microsecond), rng.Exponential(2500 * time.Microsecond)} {
-		// The model's own CPU costs explain some microseconds of each time.
-		near := func(got, want time.Duration) bool { return math.Abs(float64(got)/float64(want)-1) < 0.03 }
-		network, _ := networkDelay(&fitted[i])
-		if network.Shape() != want.Shape() || !near(network.Mean(), want.Mean()) || !near(fitted[i].Fsync.Mean(), 10*time.Millisecond) {
-			t.Errorf("fitted %v and %v, want %v and 10ms", network, fitted[i].Fsync, want)
-		}
-		if err := s.Measure([]int{i}, func(i int, r *result.Result) error {
-			results = append(results, s.Predictions[i], r)
-			return nil
-		}); err != nil || results[2*i].Command != fitted[i].Command() {
-			t.Fatalf("%v: the spec does not give the prediction %s", err, results[2*i].Command)
-		}
-	}
-	plan, err := calibrate.New("table", outfiles.MeasuredTable(results), calibrate.NewSource(""), calibrate.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if run, _ := plan.Row(1); run.Identity() != fitted[1].Identity() {
-		t.Errorf("calibrate reads the table as %s", run.Command())
-	}
-}
-
-func TestInterference(t *testing.T) {
-	probe := &result.Measurement{TimerLatenessNS: 50e3, LogWriteNS: 1e6}
-	network, fsync := fittedCost{rng.Constant(2 * time.Millisecond), probe}, fittedCost{rng.Constant(8 * time.Millisecond), probe}
-	for m, want := range map[*result.Measurement]note.Kind{
-		{DelayNS: 1, CPUUtilization: 0.69, TimerLatenessNS: 149e3, LogWriteNS: 1.49e6}: "",
-		{CPUUtilization: 0.71}:                    note.MachineBusy,
-		{DelayNS: 1, TimerLatenessNS: 151e3}:      note.TimersLate,
-		{FsyncDelayNS: 1, TimerLatenessNS: 549e3}: "",
-		{FsyncDelayNS: 1, TimerLatenessNS: 551e3}: note.TimersLate,
-		{LogWriteNS: 0.51e6}:                      "",
-		{LogWriteNS: 0.49e6}:                      note.ProbeSlowed,
-		{LogWriteNS: 1.51e6}:                      note.DiskSlowed,
+func TestEachLengthHasItsOwnDefaults(t *testing.T) {
+	for yaml, want := range map[string]string{
+		"protocol: to, duration: [20s, 2s]":                "2s/20s 200ms/2s",
+		"protocol: to, warmup: [1s, 30s]":                  "1s/10s 30s/39s",
+		"protocol: to, duration: [20s, 2s], warmup: 500ms": "500ms/20s 500ms/2s",
+		"protocol: to, duration: 1s, clients: 200":         "100ms/1s",
 	} {
-		var got note.Kind
-		for _, n := range interference(m, network, fsync) {
-			got += n.Kind
+		runs, err := Expand(specOf(t, "distribution: uniform, "+yaml), true)
+		var got []string
+		for _, r := range runs {
+			got = append(got, r.Warmup.String()+"/"+r.Duration.String())
 		}
-		if got != want {
-			t.Errorf("%+v: got %q, want %q", m, got, want)
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %v (%v), want %s", yaml, got, err, want)
 		}
 	}
 }

@@ -1,0 +1,202 @@
+package measure
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/outfiles"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/realcluster/load"
+	"interleave/internal/realcluster/machine"
+	"interleave/internal/realcluster/transport"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+	"interleave/sim"
+	"interleave/sim/rng"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// knownCluster answers probes with simulations of known costs. Its rows have an absurd throughput, which no prediction may
+// notice.
+type knownCluster struct {
+	t                 *testing.T
+	cpus              int
+	network, fsync    time.Duration
+	message, logWrite time.Duration // CPU times
+
+	plans   []*transport.Plan // of the rows' slices
+	configs []load.Config
+}
+
+func (c *knownCluster) CPUPools() []machine.Pool {
+	return []machine.Pool{{CPUs: c.cpus, Clients: true, Nodes: []int{0, 1, 2}}}
+}
+
+func (c *knownCluster) Run(plan *transport.Plan, config load.Config) (*result.Result, error) {
+	if plan.Protocol != "2pl" {
+		c.plans, c.configs = append(c.plans, plan), append(c.configs, config)
+		r := fake.Run("real", 1e6, 1)
+		r.Measured = &result.Measurement{Procedure: &result.Procedure{}}
+		if plan.Protocol == "si" {
+			r.Verdict = result.VerdictIsolation
+		}
+		return r, nil
+	}
+	sync := c.fsync
+	if plan.NoSync {
+		sync = 10 * time.Microsecond
+	}
+	settings := implementation.with(plan.WorkloadParams)
+	delete(settings, "value-bytes")
+	settings["network"], settings["fsync"] = rng.Lognormal(c.network, latencySigma).String(), rng.Lognormal(sync, latencySigma).String()
+	if plan.Network.Mean() > 0 {
+		settings["network"] = (c.network + plan.Network.Mean()).String()
+	}
+	if plan.Fsync.Mean() > 0 {
+		settings["fsync"], settings["log-syncs"] = (2*sync + plan.Fsync.Mean()).String(), "1"
+	}
+	s := specOf(c.t, fmt.Sprintf("protocol: 2pl, replication: quorum, seed: 9, requests: 300, warmup: 50ms, extend: none, starvation-after: 1h, "+
+		"shared-cpus: all, cpus: %d, clients: %d, cpu-message: %v, cpu-log: %v", c.cpus, plan.Clients, c.message, c.logWrite))
+	must(0, settings.setIn(s))
+	r := must(sim.Run(c.t.Context(), must(s.Expand())[0], sim.Options{}))
+	r.Resources.Fsyncs /= 2 // The real cluster counts writes.
+	cpu := 2*time.Duration(r.Resources.MessageCount)*c.message + time.Duration(r.Resources.Fsyncs)*c.logWrite
+	r.Measured = &result.Measurement{LogWriteNS: int64(2*sync + c.logWrite), CPUTimeNS: int64(cpu)}
+	return r, nil
+}
+
+func studyOf(t *testing.T, yaml string) (*Study, *knownCluster) {
+	const us = time.Microsecond
+	cluster := &knownCluster{t: t, cpus: 2, network: 50 * us, fsync: 300 * us, message: 25 * us, logWrite: 600 * us}
+	s := &Study{
+		Spec:    specOf(t, "distribution: uniform, replication: quorum, "+yaml),
+		Cluster: cluster, Progress: func(string, string) {}, Note: func(text string) { t.Error(text) },
+		Simulate: func(_ string, jobs []pool.Job) ([]*result.Result, error) {
+			return pool.Pool{Engine: sim.Run, Parallel: 1, Log: t.Output()}.Run(t.Context(), jobs)
+		},
+	}
+	s.Runs = must(Expand(s.Spec, true))
+	return s, cluster
+}
+
+// measureAll returns each prediction, followed by its measurement.
+func measureAll(s *Study, f *Fit) []*result.Result {
+	must(0, s.Predict(f))
+	results := make([]*result.Result, 2*len(s.Runs))
+	var all []int
+	for i := range s.Runs {
+		all = append(all, i)
+	}
+	must(0, s.Measure(all, func(i int, r *result.Result) error {
+		results[2*i], results[2*i+1] = s.Predictions[i], r
+		return nil
+	}))
+	return results
+}
+
+func near(got, want time.Duration, tolerance float64) bool {
+	return math.Abs(float64(got)/float64(want)-1) < tolerance
+}
+
+// With 32 CPUs no probe saturates them, so only the measured CPU time tells work from waiting.
+func TestProbesFindTheCosts(t *testing.T) {
+	for _, cpus := range []int{1, 32} {
+		s, cluster := studyOf(t, "protocol: to, clients: [2, 12], duration: 1s, network: 0s, fsync: 0s")
+		s.Slices, cluster.cpus = 1, cpus
+		must(0, s.Predict(must(s.Probe())))
+		run := must(s.Spec.Expand())[0]
+		const tolerance = 0.25
+		if run.CPUs != cpus || run.SharedCPUs != "all" || run.LogSyncs != 2 || cluster.plans != nil ||
+			!near(run.CPUMessage, cluster.message, tolerance) || !near(run.CPULog, cluster.logWrite, tolerance) ||
+			!near(must(networkDelay(&run)).Mean(), cluster.network, tolerance) || !near(run.Fsync.Mean(), cluster.fsync, tolerance) {
+			t.Errorf("%d CPUs: fitted %s", cpus, run.Command())
+		}
+	}
+}
+
+func TestProbesFindTheTimesUnderDelays(t *testing.T) {
+	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: [0s, 'exp:2ms'], fsync: [0s, 8ms], cpu-message: 25us, cpus: 3")
+	s.Slices = 1
+	fit := must(s.Probe())
+	results := measureAll(s, fit)
+	fitted := must(s.Spec.Expand())
+	for i, run := range fitted {
+		if results[2*i].Command != run.Command() {
+			t.Errorf("the spec gives %s, and not the prediction %s", run.Command(), results[2*i].Command)
+		}
+		if run.CPUs != 3 || run.CPUMessage != cluster.message || slices.Contains(results[2*i+1].Measured.Fitted(), "cpus") {
+			t.Errorf("a chosen cost was replaced in %s", run.Command())
+		}
+	}
+	both := &fitted[3]
+	network := must(networkDelay(both))
+	if network.Shape() != rng.ShapeExponential || !near(network.Mean(), 2050*time.Microsecond, 0.03) ||
+		!near(both.Fsync.Mean(), 8600*time.Microsecond, 0.03) || both.LogSyncs != 1 || fitted[0].LogSyncs != 2 {
+		t.Errorf("fitted %s", both.Command())
+	}
+	plan := must(calibrate.New("table", outfiles.MeasuredTable(results), calibrate.NewSource(""), calibrate.Options{}))
+	if run, _ := plan.Row(3); run.Identity() != both.Identity() {
+		t.Errorf("calibrate reads the table as %s", run.Command())
+	}
+
+	must(0, s.CheckFit(fit))
+	for want, change := range map[string]func(*Study, *knownCluster){
+		"--cpus 2, but these have 1": func(_ *Study, c *knownCluster) { c.cpus = 1 },
+		"--data-dir":                 func(s *Study, _ *knownCluster) { s.Dir = "other" },
+		"--network 3ms":              func(s *Study, _ *knownCluster) { s.Runs[0].Network = "3ms" },
+	} {
+		resumed, c := studyOf(t, "network: 0s, fsync: 8ms")
+		change(resumed, c)
+		if err := resumed.CheckFit(fit); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestSlowDiskUnderTheDefaultDelay(t *testing.T) {
+	for _, c := range []struct {
+		yaml, dir string
+		flush     time.Duration
+		noSync    bool
+		note      string
+	}{
+		{"seed: 1", "", 19 * time.Millisecond, true, "the logs are not synced"},
+		{"seed: 1", "chosen", 19 * time.Millisecond, false, "use a longer one"},
+		{"seed: 1", "", 500 * time.Microsecond, false, ""},
+		{"fsync: 0s", "", 19 * time.Millisecond, false, ""},
+	} {
+		s, cluster := studyOf(t, c.yaml)
+		var notes string
+		s.Dir, s.Note = c.dir, func(text string) { notes += text }
+		cluster.fsync = c.flush
+		p := newProber(s)
+		must(p.tryDisk())
+		if p.noSync != c.noSync || !strings.Contains(notes, c.note) || c.note == "" && notes != "" {
+			t.Errorf("%+v: noSync is %v, with the note %q", c, p.noSync, notes)
+		}
+	}
+}
+
+func TestSharing(t *testing.T) {
+	for want, pools := range map[string][]machine.Pool{
+		"2 all":             {{CPUs: 2, Clients: true, Nodes: []int{0, 1, 2}}},
+		"1 clients+n1+n2":   {{CPUs: 1, Clients: true, Nodes: []int{0, 1}}, {CPUs: 1, Nodes: []int{2}}},
+		"8 clients:8":       {{CPUs: 8, Clients: true}, {CPUs: 8, Nodes: []int{0}}, {CPUs: 8, Nodes: []int{1}}},
+		"8 clients:2/n2:16": {{CPUs: 2, Clients: true}, {CPUs: 8, Nodes: []int{0}}, {CPUs: 16, Nodes: []int{1}}},
+	} {
+		if got := sharing(pools); got["cpus"]+" "+got["shared-cpus"] != want {
+			t.Errorf("got %v, want %s", got, want)
+		}
+	}
+}
