@@ -44,7 +44,7 @@ func (a *audit) isolation(report *reports.Isolation) error {
 	for _, c := range a.commits {
 		record := history.Commit{
 			Txn: history.TxnID(c.Txn), Request: history.RequestID(c.Request), Client: uint32(c.Client),
-			Begin: history.Time(c.LastTry), End: history.Time(c.End), Writes: len(c.writes),
+			Begin: history.Time(c.Begin), End: history.Time(c.End), Writes: len(c.writes),
 		}
 		for _, row := range c.reads {
 			record.Reads = append(record.Reads, history.Read{Key: history.Key(row.Key), Version: history.Version(row.Version)})

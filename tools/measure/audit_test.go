@@ -19,7 +19,7 @@ func TestAudit(t *testing.T) {
 		return []txnproto.Row{{Key: 0, Value: payer, Version: v, Exists: true}, {Key: 1, Value: payee, Version: v, Exists: true}}
 	}
 	transfer := func(id txnproto.TxnID, read, written []txnproto.Row) commit {
-		c := commit{RequestRecord: client.RequestRecord{Txn: id, Request: txnproto.RequestID(id)}, reads: read}
+		c := commit{AttemptRecord: client.AttemptRecord{Txn: id, Request: txnproto.RequestID(id)}, reads: read}
 		for _, row := range written {
 			c.writes = append(c.writes, txnproto.Put{Key: row.Key, Value: row.Value, Version: row.Version})
 		}

@@ -17,7 +17,7 @@ var errLeaveSTM = errors.New("the retry policy ends this STM")
 
 // serve leaves immediate retries to the library, which reuses the rows that the failed commit returned.
 // After a backoff it starts a new STM.
-func (s *stmSession) serve(r *request) error {
+func (s *stmSession) serve(t *terminal) error {
 	client := clientv3.NewCtxClient(s.ctx)
 	defer client.Close()
 	client.KV = s.leader.kv
@@ -25,17 +25,14 @@ func (s *stmSession) serve(r *request) error {
 	if !s.linearizable {
 		isolation = concurrency.RepeatableReads
 	}
-	for r.nextAttempt() {
+	for t.nextAttempt() {
 		retry := false
 		done, err := concurrency.NewSTM(client, func(stm concurrency.STM) error {
-			if retry {
-				r.abort(txnproto.Validation)
-				if r.backoff > 0 || !r.nextAttempt() {
-					return errLeaveSTM
-				}
+			if retry && !t.retryAtOnce(txnproto.Validation) {
+				return errLeaveSTM
 			}
 			retry = true
-			return r.runProgram(stmTransaction{stm, s.cluster})
+			return t.runProgram(stmTransaction{stm, s.cluster})
 		}, concurrency.WithIsolation(isolation))
 		if err == errLeaveSTM {
 			continue
@@ -44,7 +41,7 @@ func (s *stmSession) serve(r *request) error {
 		if err == nil {
 			revision = done.Header.Revision
 		}
-		if err := r.endAttempt(err, atRevision(revision)); err != nil {
+		if err := t.endAttempt(err, atRevision(revision)); err != nil {
 			return err
 		}
 	}

@@ -51,15 +51,15 @@ type txnSession struct {
 	puts     []clientv3.Op
 }
 
-func (s *txnSession) serve(r *request) error {
-	for r.nextAttempt() {
+func (s *txnSession) serve(t *terminal) error {
+	for t.nextAttempt() {
 		s.revision, s.guards, s.puts = 0, nil, nil
-		err := r.runProgram(s)
+		err := t.runProgram(s)
 		var revision int64
 		if err == nil && len(s.puts) > 0 {
-			revision, err = s.commit(r.txn)
+			revision, err = s.commit(t.Tx.ID)
 		}
-		if err := r.endAttempt(err, atRevision(revision)); err != nil {
+		if err := t.endAttempt(err, atRevision(revision)); err != nil {
 			return err
 		}
 	}

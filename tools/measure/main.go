@@ -4,7 +4,7 @@
 //	calibrate          one client, two delays: message, CPU and fsync costs       calibrate.go
 //	count round trips  refuse a workload whose critical path is not the model's   roundtrips.go
 //	predict            simulate the spec with those costs                         study.go
-//	measure            the workload's generator and retry policy on a cluster     load.go, request.go
+//	measure            the workload's generator and retry policy on a cluster     trial.go, terminal.go
 //	check              isolation, values read, final rows                         audit.go
 //
 // A system (system.go) supplies the cluster and its clients. Every link passes a proxy (network.go).

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -128,7 +129,7 @@ func TestOtherClients(t *testing.T) {
 // trips with the model's, and checks the history. The test is not parallel, because it pins the whole process.
 func TestSaturate(t *testing.T) {
 	need(t, &postgresSystem)
-	if cpus, _ := usableCPUs(); len(cpus) < 2 {
+	if runtime.NumCPU() < 2 {
 		t.Skip("it needs two CPUs")
 	}
 	const flags = "postgres --saturate --pipeline --write-path buffered --keys 20 --ops 2 --read 0.3 --update 0.3 --rmw 0.4" +

@@ -12,18 +12,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// usableCPUs returns the numbers of the CPUs on which this program may run.
-func usableCPUs() (cpus []int, _ error) {
-	var set unix.CPUSet
-	err := unix.SchedGetaffinity(0, &set)
-	for cpu := 0; len(cpus) < set.Count(); cpu++ {
-		if set.IsSet(cpu) {
-			cpus = append(cpus, cpu)
-		}
-	}
-	return cpus, err
-}
-
 // threadsOf returns the threads of a process and of its descendants.
 func threadsOf(pid int) (threads []int) {
 	dirs, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*", pid)) // the pattern is valid

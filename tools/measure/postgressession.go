@@ -76,19 +76,19 @@ func (s *postgresSession) ping() error {
 	return err
 }
 
-func (s *postgresSession) serve(r *request) error {
-	for r.nextAttempt() {
+func (s *postgresSession) serve(t *terminal) error {
+	for t.nextAttempt() {
 		clear(s.locked)
 		clear(s.written)
 		s.buffered = s.buffered[:0]
-		err := r.runProgram(s)
+		err := t.runProgram(s)
 		if err == nil {
 			err = s.commit()
 		}
 		if err != nil {
 			err = cmp.Or(s.release("rollback", func(*branch) bool { return true }), err)
 		}
-		if err := r.endAttempt(err, func(k txnproto.Key) txnproto.Version { return s.written[k] }); err != nil {
+		if err := t.endAttempt(err, func(k txnproto.Key) txnproto.Version { return s.written[k] }); err != nil {
 			return err
 		}
 	}

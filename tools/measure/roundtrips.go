@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/reports"
+	"interleave/internal/realcluster/load"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"
@@ -70,13 +70,12 @@ func (p probe) withTerminal(delay time.Duration, use func(*terminal) error) erro
 	ctx, cancel := context.WithCancel(p.ctx)
 	defer cancel()
 	p.network.setDelay(0)
-	t, err := newTerminal(ctx, ctx, p.deployment, 0, newJournal(reports.Config{Classes: p.workload.Classes(), Clients: 1}))
+	t, err := newTrial(ctx, p.deployment, 1, load.Config{})
 	if err != nil {
 		return err
 	}
-	defer t.timer.Stop()
 	p.network.setDelay(delay)
-	return use(t)
+	return use(t.terminals[0])
 }
 
 // checkRoundTrips measures the first requests at two delays, and refuses if their critical paths have

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/csv"
 	"fmt"
@@ -46,9 +45,9 @@ type cpuShares struct {
 // saturate measures the runs with the server on one CPU, and the clients and followers on another. It writes a table
 // for simulate calibrate, once all runs have passed their checks.
 func (s *study) saturate(ctx context.Context, out io.Writer) error {
-	cpus, err := usableCPUs()
-	if err != nil || len(cpus) < 2 {
-		return cmp.Or(err, fmt.Errorf("saturate: only CPU %d is available: want two CPUs", cpus[0]))
+	cpus := machine.UsableCPUs()
+	if len(cpus) < 2 {
+		return fmt.Errorf("saturate: only CPU %d is available: want two CPUs", cpus[0])
 	}
 	if err := s.countShortRoundTrips(ctx); err != nil {
 		return err
@@ -64,6 +63,7 @@ func (s *study) saturate(ctx context.Context, out io.Writer) error {
 		fmt.Fprintf(s.progress, "measuring %d of %d, for %v\n", done+1, len(s.pairs), p.given.Duration)
 		var shares cpuShares
 		for try := 0; try == 0 || try < maxSaturationTries && shares.others > maxDisturbance; try++ {
+			var err error
 			if shares, err = s.measurePinned(ctx, p, cpus[0], cpus[1]); err != nil {
 				return fmt.Errorf("%s: %w", p.given.Command(), err)
 			}

@@ -47,8 +47,8 @@ type faultInjector interface {
 
 // session is one client's connections.
 type session interface {
-	// serve executes the attempts of r until request.nextAttempt reports false.
-	serve(r *request) error
+	// serve executes the attempts of a request until terminal.nextAttempt reports false.
+	serve(t *terminal) error
 	// ping makes a round trip that accesses no row.
 	ping() error
 }

@@ -46,12 +46,12 @@ func newAttempt(s *session, tx txnproto.Info) *attempt {
 
 // execute runs the program and commits.
 func (a *attempt) execute() (err error) {
-	if _, ok := a.s.program.(txnproto.Conductor); ok {
+	if _, ok := a.s.Program.(txnproto.Conductor); ok {
 		return errUnsupportedStep
 	}
 	protocol := a.s.db.Protocol
 	a.startProgram()
-	a.tx.ReadOnly = protocol.TellReadOnly && declaresReadOnly(a.s.program)
+	a.tx.ReadOnly = protocol.TellReadOnly && declaresReadOnly(a.s.Program)
 	a.s.checks.ledger.Started(&a.tx)
 	switch {
 	case execmode.Of(protocol).NeedsAccessSet():
@@ -68,7 +68,7 @@ func (a *attempt) execute() (err error) {
 }
 
 func (a *attempt) startProgram() {
-	a.s.program.Start(a.tx.Attempt, a.s.Retry.FreshKeys && a.tx.Attempt > 1)
+	a.s.Program.Start(a.tx.Attempt, a.s.Retry.FreshKeys && a.tx.Attempt > 1)
 }
 
 func declaresReadOnly(program txnproto.Program) bool {
@@ -85,13 +85,13 @@ func (a *attempt) runProgram(x executor) error {
 	var action txnproto.Action
 	ledger := a.s.checks.ledger
 	for {
-		step := a.s.program.Next(last, &action)
+		step := a.s.Program.Next(last, &action)
 		switch step {
 		case txnproto.StepCommit:
 			ledger.Stepped(&a.tx, step, &action)
 			return nil
 		case txnproto.StepRollback:
-			return errRolledBack
+			return ErrRolledBack
 		case txnproto.StepThink:
 			if _, err := a.receive(a.s.timers.After(action.Think)); err != nil {
 				return err
@@ -150,10 +150,10 @@ func (a *attempt) receive(timer <-chan struct{}) (*transport.Message, error) {
 	case m == nil || m.Reason == txnproto.NoReason || m.Refused:
 		return m, err
 	case m.Kind == transport.Killed:
-		return nil, &abortError{reason: m.Reason}
+		return nil, &AbortError{Reason: m.Reason}
 	default: // The shard has ended its branch.
 		a.branches = slices.DeleteFunc(a.branches, func(b *branch) bool { return b.shard == m.From })
-		return nil, &abortError{m.Reason, m.Ops[0].Key}
+		return nil, &AbortError{m.Reason, m.Ops[0].Key}
 	}
 }
 

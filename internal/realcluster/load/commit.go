@@ -55,7 +55,7 @@ func (a *attempt) awaitOutcomes(n int) error {
 			return err
 		case m.Kind == transport.Killed: // The outcome will say so too, if that branch votes.
 		case m.Reason != txnproto.NoReason:
-			return &abortError{reason: m.Reason}
+			return &AbortError{Reason: m.Reason}
 		default:
 			a.wrote = m.Wrote
 			n--

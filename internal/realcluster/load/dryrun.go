@@ -15,14 +15,14 @@ type dryRun struct {
 
 // accessSet returns the operations that the program of a is expected to run.
 func accessSet(a *attempt) ([]txnproto.Op, error) {
-	if p, ok := a.s.program.(txnproto.Declarer); ok {
+	if p, ok := a.s.Program.(txnproto.Declarer); ok {
 		return p.Declare(nil), nil
 	}
 	x := &dryRun{a: a}
 	var last *txnproto.Result
 	var action txnproto.Action
 	for {
-		switch step := a.s.program.Next(last, &action); step {
+		switch step := a.s.Program.Next(last, &action); step {
 		case txnproto.StepCommit, txnproto.StepRollback:
 			a.startProgram()
 			return x.ops, nil
@@ -87,7 +87,7 @@ func (x *dryRun) scan(op txnproto.Op) (txnproto.Result, error) {
 // real client would need too.
 func (x *dryRun) read(op *txnproto.Op, end txnproto.Key, limit uint32) (rows []txnproto.Row, _ error) {
 	kind := transport.Op
-	if p, ok := x.a.s.program.(txnproto.KeyDecider); ok && limit == 0 && !p.DecidesKeys(op) {
+	if p, ok := x.a.s.Program.(txnproto.KeyDecider); ok && limit == 0 && !p.DecidesKeys(op) {
 		kind = transport.Peek
 	}
 	for _, shard := range shardsOf(x.a.s.db, op) {

@@ -25,7 +25,7 @@ func (x *earlyRelease) runBatch(ops []txnproto.Op) (txnproto.Result, error) {
 // runBefore runs an operation that the rest of its batch will follow.
 func (x *earlyRelease) runBefore(op txnproto.Op, rest []txnproto.Op) (txnproto.Result, error) {
 	a := x.a
-	program, predicts := a.s.program.(txnproto.Foreteller)
+	program, predicts := a.s.Program.(txnproto.Foreteller)
 	if !predicts {
 		return interactive{a: a}.run(op)
 	}

@@ -1,18 +1,18 @@
 // Package load runs the closed-loop clients of a real cluster, measures them, and checks what they have observed.
 //
-// Each client is a goroutine (session.go) that takes one attempt after another through its operations (attempt.go) and
-// its commit (commit.go). All clients are in one process, which is therefore the timestamp counter and the one clock of
-// the history. They share one mutex, which a client holds except while it waits, because workloads, statistics and
-// checkers are written for a single thread.
+// A Loop (loop.go) times the window (window.go), and has a goroutine for each client (client.go). The client's session
+// (session.go) takes one attempt after another through its operations (attempt.go) and its commit (commit.go).
+//
+// All clients are in one process, which is therefore the timestamp counter and the one clock of the history. They share
+// one mutex, which a client holds except while it waits, because workloads, statistics and checkers are written for a
+// single thread.
 package load
 
 import (
 	"context"
 	"io"
-	"sync"
 	"time"
 
-	"interleave/internal/analysis/collect"
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
@@ -35,7 +35,8 @@ type Config struct {
 	// have completed in it. Either may be 0.
 	Warmup, Duration time.Duration
 	Requests         int
-	// StallTimeout is how long requests may be in progress without any completing.
+	// StallTimeout is how long requests may be in progress without any completing. If it is 0, a Loop detects no
+	// stalls, and stops as soon as its window closes.
 	StallTimeout time.Duration
 
 	Thresholds         []result.Threshold // of starvation, by class
@@ -62,83 +63,47 @@ type Cluster interface {
 
 // Load is the clients of one slice of a run.
 type Load struct {
-	Config
-	ctx     context.Context
+	*Loop
 	db      *transport.Database
 	cluster Cluster
-	timers  *machine.Timers
-	stopped chan struct{} // closed when the clients must stop, except to await the outcome of a commit
-	gaveUp  chan struct{} // closed when they must stop that too
+	gaveUp  chan struct{} // closed when the clients must stop awaiting the outcomes of commits
 
-	mu       sync.Mutex // guards the remaining fields, Progress and the sessions
-	began    time.Time
+	// The mutex of the loop guards these fields.
 	sessions []*session
 	checks   *checks
 
 	oldest   txnproto.Timestamp // a lower bound for the timestamps in use
 	oldestAt event.Time         // when it is computed again
-
-	measuring bool
-	result    *result.Result // nil until the window has closed
-	lastEnd   event.Time     // of any request
-	aborts    int            // since then
-	stopping  bool
 }
 
 // New returns clients that have not started. They stop, and release what they hold, when ctx is done.
 func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluster, timers *machine.Timers) (_ *Load, err error) {
-	l := &Load{Config: cfg, ctx: ctx, db: db, cluster: cluster, timers: timers, stopped: make(chan struct{}), gaveUp: make(chan struct{})}
 	if w, ok := db.Workload.(txnproto.Pipeliner); ok && cfg.Pipeline {
 		w.Pipeline()
 	}
-	if l.Progress == nil {
-		l.Progress = &Progress{}
-	}
-	if l.collector == nil {
-		l.clients = make([]position, db.Plan.Clients)
-		l.collector = collect.New(collect.Config{
-			Classes: db.Workload.Classes(), Clients: db.Plan.Clients, Thresholds: cfg.Thresholds, StarvationAttempts: cfg.StarvationAttempts,
-			Overtaking: cfg.Overtaking,
-		})
-	}
-	for id := range txnproto.ClientID(db.Plan.Clients) {
-		l.sessions = append(l.sessions, newSession(l, id))
+	loop := NewLoop(ctx, cfg, db.Workload, db.Plan.Seed, db.Plan.Clients, timers)
+	l := &Load{Loop: loop, db: db, cluster: cluster, gaveUp: make(chan struct{})}
+	for _, c := range l.Clients {
+		l.sessions = append(l.sessions, &session{Load: l, Client: c})
 	}
 	l.checks, err = newChecks(l)
 	return l, err
 }
 
-func (l *Load) now() event.Time { return l.clock.Add(time.Since(l.began)) }
-
 // Run runs the clients until the window has closed and their commits have ended, or until the run fails. It reports
 // false if some commits were still undecided after StallTimeout.
 func (l *Load) Run() (decided bool) {
 	l.cluster.ResetUsage()
-	l.locked(func() {
-		l.began, l.lastEnd = time.Now(), l.clock
-		l.collector.ResetWindow(l.clock)
-		l.measuring = l.Warmup == 0
-	})
-	var running sync.WaitGroup
-	for _, s := range l.sessions {
-		running.Go(func() { l.locked(s.run) })
-	}
-	l.timeWindow()
+	serve := func(c *Client) error { return l.sessions[c.ID].serve() }
+	l.Measure(Driver{Serve: serve, Fail: l.cluster.Fail, AfterWarmup: l.cluster.ResetUsage})
 	// Commits can deadlock in Controller.Prepare, where no client can abort them.
 	timeout := time.AfterFunc(l.StallTimeout, func() { close(l.gaveUp) })
-	running.Wait()
+	l.Wait()
 	decided = timeout.Stop()
-	l.locked(func() { l.clock, l.began = l.now(), time.Now() })
 	if w, ok := l.db.Workload.(interface{ Close() }); ok {
-		l.locked(w.Close)
+		l.Locked(w.Close)
 	}
 	return decided
-}
-
-func (l *Load) locked(f func()) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	f()
 }
 
 // Receive handles a message of a shard.
@@ -157,11 +122,6 @@ func (l *Load) Receive(m *transport.Message) {
 			a.inbox <- m
 		}
 	}
-}
-
-func (l *Load) newTimestamp() txnproto.Timestamp {
-	l.counter++
-	return l.counter
 }
 
 // send sends m to a shard, with the state of the counter.

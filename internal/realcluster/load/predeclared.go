@@ -97,7 +97,7 @@ func (x *predeclared) run(op txnproto.Op) (txnproto.Result, error) {
 	case op.Try:
 		result.Refused = txnproto.Constraint
 	default:
-		return result, &abortError{txnproto.Constraint, op.Key}
+		return result, &AbortError{txnproto.Constraint, op.Key}
 	}
 	return result, nil
 }
@@ -123,7 +123,7 @@ func (x *predeclared) scan(op txnproto.Op) (txnproto.Result, error) {
 	op.End = end
 	result, err := x.interactive.run(op)
 	if _, enough := firstRows(result.Rows, op.Limit); err == nil && !enough {
-		err = &abortError{reason: txnproto.CannotLock}
+		err = &AbortError{Reason: txnproto.CannotLock}
 	}
 	return result, err
 }

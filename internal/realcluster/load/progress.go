@@ -23,11 +23,11 @@ type Progress struct {
 	// Usage is the sum over the slices so far. The commanding process maintains it.
 	Usage transport.Usage
 
-	clock    event.Time // when the previous slice ended
-	clients  []position
-	requests txnproto.RequestID
-	counter  txnproto.Timestamp // of attempts and commits
-	latency  machine.Durations  // of all committed requests, for adaptive backoff
+	clock     event.Time // when the previous slice ended
+	positions []position
+	requests  txnproto.RequestID
+	counter   txnproto.Timestamp // of attempts and commits
+	latency   machine.Durations  // of all committed requests, for adaptive backoff
 
 	collector *collect.Collector
 	windows   collect.Slices
@@ -37,10 +37,10 @@ type Progress struct {
 
 // position is how far a client has come.
 type position struct {
-	issued  uint64                // the number of its requests
-	request *client.RequestRecord // nil between requests
-	tx      txnproto.Info         // the last attempt of that request that has ended
-	wakeAt  event.Time            // the end of its think time or backoff
+	issued   uint64                // the number of its requests
+	request  *client.RequestRecord // nil between requests
+	previous txnproto.Info         // the last attempt of that request that has ended
+	wakeAt   event.Time            // the end of its think time or backoff
 }
 
 // addIsolation adds the check of a slice, and returns that of all slices so far.

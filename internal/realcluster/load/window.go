@@ -14,7 +14,7 @@ import (
 )
 
 // timeWindow opens the window, and returns when the clients must stop.
-func (l *Load) timeWindow() {
+func (l *Loop) timeWindow(afterWarmup func()) {
 	var warm, over <-chan time.Time
 	if l.Warmup > 0 {
 		warm = time.After(l.Warmup)
@@ -25,16 +25,18 @@ func (l *Load) timeWindow() {
 	for watchdog := time.Tick(l.StallTimeout / 10); ; {
 		select {
 		case <-warm:
-			l.cluster.ResetUsage()
-			l.locked(func() {
+			if afterWarmup != nil {
+				afterWarmup()
+			}
+			l.Locked(func() {
 				l.collector.ResetWindow(l.now())
 				l.measuring = true
 				l.onTimeUp()
 			})
 		case <-over:
-			l.locked(l.onTimeUp)
+			l.Locked(l.onTimeUp)
 		case <-watchdog:
-			l.locked(l.stopIfStalled)
+			l.Locked(l.stopIfStalled)
 		case <-l.stopped:
 			return
 		case <-l.ctx.Done():
@@ -45,14 +47,15 @@ func (l *Load) timeWindow() {
 
 // onTimeUp closes the window if it is complete. Clients with requests in progress continue until one completes, which
 // tells a deadlock from a window that is merely short.
-func (l *Load) onTimeUp() {
+func (l *Loop) onTimeUp() {
 	l.closeIfComplete()
-	if l.result != nil && !slices.ContainsFunc(l.sessions, func(s *session) bool { return s.request != nil }) {
+	mayBeStalled := l.StallTimeout > 0 && slices.ContainsFunc(l.Clients, func(c *Client) bool { return c.request != nil })
+	if l.result != nil && !mayBeStalled {
 		l.stop()
 	}
 }
 
-func (l *Load) requestEnded(r *client.RequestRecord) {
+func (l *Loop) requestEnded(r *client.RequestRecord) {
 	l.lastEnd, l.aborts = r.End, 0
 	if r.Ending == client.EndCommitted {
 		l.latency.Add(machine.Durations{Count: 1, Sum: r.End.Sub(r.Arrival)})
@@ -65,41 +68,41 @@ func (l *Load) requestEnded(r *client.RequestRecord) {
 }
 
 // stopIfStalled fails a run in which requests are in progress, and none has completed for too long.
-func (l *Load) stopIfStalled() {
-	overdue := func(s *session) bool {
-		return s.request != nil && l.now().Sub(max(s.request.Arrival, l.lastEnd)) > l.StallTimeout
+func (l *Loop) stopIfStalled() {
+	overdue := func(c *Client) bool {
+		return c.request != nil && l.now().Sub(max(c.request.Arrival, l.lastEnd)) > l.StallTimeout
 	}
-	if l.stopping || !slices.ContainsFunc(l.sessions, overdue) {
+	if l.stopping || !slices.ContainsFunc(l.Clients, overdue) {
 		return
 	}
 	if l.result == nil {
 		l.closeWindow()
 	}
 	l.result.Verdict, l.result.Why = result.VerdictStalled, "no request completed for "+units.Time(int64(l.StallTimeout))
-	if l.aborts > len(l.sessions) {
+	if l.aborts > len(l.Clients) {
 		l.result.Verdict = result.VerdictLivelocked
 	}
 	l.stop()
 }
 
-func (l *Load) stop() {
+func (l *Loop) stop() {
 	if !l.stopping {
 		l.stopping = true
 		close(l.stopped)
 	}
 }
 
-func (l *Load) closeIfComplete() {
+func (l *Loop) closeIfComplete() {
 	if l.result == nil && l.measuring && time.Since(l.began) >= l.Duration && l.collector.Ended() >= uint64(l.Requests) {
 		l.closeWindow()
 	}
 }
 
 // closeWindow computes the statistics.
-func (l *Load) closeWindow() {
+func (l *Loop) closeWindow() {
 	var open []collect.Open
-	for _, s := range l.sessions {
-		if r := s.request; r != nil {
+	for _, c := range l.Clients {
+		if r := c.request; r != nil {
 			open = append(open, collect.Open{Request: r.Request, Client: r.Client, Class: r.Class, Attempts: r.Attempts, Arrival: r.Arrival, Reason: r.Reason})
 		}
 	}
@@ -108,7 +111,7 @@ func (l *Load) closeWindow() {
 	r.WarmupNS = r.VirtualNS - r.WindowNS
 	r.Laws = []result.Law{} // They relate the components of latency, which a client cannot observe.
 	runset.MarkCensored(r)
-	if w, ok := l.db.Workload.(txnproto.Standardized); ok {
+	if w, ok := l.workload.(txnproto.Standardized); ok {
 		r.SetStandard(w.Standard())
 	}
 	l.result = r
