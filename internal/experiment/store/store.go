@@ -82,7 +82,7 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 }
 
 func (s *Sweep) noteResuming(runs, remaining int) {
-	if stored := runs - remaining; stored > 0 {
+	if stored := runs - remaining; stored > 0 && remaining > 0 {
 		fmt.Fprintf(s.Log, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", s.Dir, stored, units.Plural(runs, "run"), remaining)
 	}
 }
