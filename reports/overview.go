@@ -103,7 +103,11 @@ func (by Ranking) ChartOverview(results []*Result) *Overview {
 		own := summary.Narrate(v.Comparison, results, nil)
 		text.OwnSettings, text.Bounds = own.OwnSettings, own.Bounds
 	}
-	return by.overview(v, text)
+	o := by.overview(v, text)
+	for i := range o.Scenes {
+		o.Scenes[i].Entries = besidePredictions(o.Scenes[i].Entries)
+	}
+	return o
 }
 
 func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
@@ -121,7 +125,6 @@ func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
 			scene.Entries = append(scene.Entries, entryOf(&v))
 		}
-		scene.Entries = besidePredictions(scene.Entries)
 		o.Scenes = append(o.Scenes, scene)
 	}
 	return o
