@@ -1,6 +1,7 @@
 package spanner
 
 import (
+	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -20,6 +21,9 @@ type role struct {
 const takeOverTimer = 0
 
 func newRole(env commit.Env) commit.Role {
+	if webcore.Enabled {
+		panic(webcore.Exit())
+	}
 	ctl := env.Controller().(*controller)
 	ctl.env = env
 	// The initial rows have version 0, which as a snapshot would mean the newest.
