@@ -29,6 +29,7 @@ var limitSections = []struct {
 		"cmd/simulate/cli/flagvalue.go maxProcesses",
 		"cmd/simulate/cli/verify.go maxRepetitions",
 		"internal/experiment/measure/settings.go maxClients maxNodes maxShards",
+		"internal/experiment/measure/slices.go MaxSlices",
 		"internal/realcluster/transport/transport.go MaxMessageBytes",
 	}},
 	{"Bounds on effort", []string{

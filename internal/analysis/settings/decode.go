@@ -83,6 +83,7 @@ func (v *Values) parse() {
 	v.FailureDetection = t["failure-detection"] == "true"
 
 	v.Requests, _ = strconv.Atoi(t["requests"])
+	v.Duration, _ = time.ParseDuration(t["duration"])
 	v.Warmup, _ = time.ParseDuration(t["warmup"])
 	v.ExtendsRequests = t["extend"] == "both" || t["extend"] == "requests"
 	v.PoolsSeeds = t["run-length"] == "pooled"

@@ -51,6 +51,7 @@ type Values struct {
 	FailureDetection bool // the run has failure detection although it has no faults
 
 	Requests           int
+	Duration           time.Duration
 	Warmup             time.Duration
 	ExtendsRequests    bool // the length of the measurement window is automatic
 	PoolsSeeds         bool // run-length is pooled

@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -40,17 +41,38 @@ type delayed struct {
 	LogWriteNS      int64    `json:"log_write_ns"`
 }
 
-// Probe measures the machines, and then each added delay.
+// Probe measures the first slice of the probes, and returns a provisional fit, which Measure completes.
 func (s *Study) Probe() (*Fit, error) {
 	p := newProber(s)
 	latency, err := p.tryDisk()
 	if err != nil {
 		return nil, err
 	}
-	f := &Fit{Network: map[string]delayed{}, Fsync: map[string]delayed{}, Dir: s.Dir, NoSync: p.noSync}
-	err = p.fitMachines(f, latency)
-	for i := 0; i < len(s.Runs) && err == nil; i++ {
-		err = p.fitDelays(f, &s.Runs[i])
+	length := p.lengthOfProbes(latency)
+	p.machines = newMachineProbes(s.Runs, int(length.window/latency))
+	ofMachines := length
+	if !slices.ContainsFunc(s.Runs, func(r spec.Run) bool { return r.Fsync.Mean() < latency }) {
+		ofMachines.slices = 1 // The delays dominate, so rough costs will do.
+	}
+	if err := errors.Join(p.add(ofMachines, p.machines.all()...), p.addDelays(length)); err != nil {
+		return nil, err
+	}
+	if err := s.round("probing", p.runs); err != nil {
+		return nil, err
+	}
+	s.prober = p
+	return p.fit(func(string) {}) // The final fit may have no such fault.
+}
+
+// fit fits the machines, and then each added delay, to the slices so far.
+func (p *prober) fit(warn func(string)) (*Fit, error) {
+	if err := failure(p.runs); err != nil {
+		return nil, err
+	}
+	f := &Fit{Network: map[string]delayed{}, Fsync: map[string]delayed{}, Dir: p.Dir, NoSync: p.noSync}
+	err := p.fitMachines(f, warn)
+	for i := 0; i < len(p.Runs) && err == nil; i++ {
+		err = p.fitDelays(f, &p.Runs[i], warn)
 	}
 	return f, err
 }
@@ -64,10 +86,17 @@ const slowDiskDivisor = 4
 func (p *prober) tryDisk() (latency time.Duration, _ error) {
 	const requests = 10
 	update := &probe{operation: "update", ops: 1, clients: 1}
-	if err := p.measure(probeLength{slices: 1, requests: requests}, update); err != nil {
+	if err := p.prepare(update, probeLength{slices: 1, requests: requests}); err != nil {
 		return 0, err
 	}
-	latency = time.Duration(update.measured.Latency.P50NS)
+	runs := []*slicedRun{&update.slicedRun}
+	if err := p.round("probing", runs); err != nil {
+		return 0, err
+	}
+	if err := failure(runs); err != nil {
+		return 0, err
+	}
+	latency = max(time.Duration(update.measured.Latency.P50NS), time.Microsecond) // The clock may be coarse.
 	// The mean includes the first writes, which grow the file. An update waits for two writes in turn, unless it is not
 	// replicated.
 	write := min(time.Duration(update.measured.Measured.LogWriteNS), latency/time.Duration(min(p.like.Replicas, 2)))
@@ -85,45 +114,54 @@ func (p *prober) tryDisk() (latency time.Duration, _ error) {
 	return p.tryDisk()
 }
 
-// fitDelays probes those delays of a run that are new. A read takes a round trip, and gives the time of a message. An update
-// adds a round of consensus, and gives the time of a log write.
-func (p *prober) fitDelays(f *Fit, run *spec.Run) error {
-	network, err := networkDelay(run)
-	if err != nil {
-		return err
-	}
-	if _, known := f.Network[run.Network]; !known && network.Mean() > 0 {
-		read := &probe{operation: "read", ops: 1, clients: 1, network: network.Mean()}
-		if f.Network[run.Network], err = p.fitDelay(read, "network", network, f.Machines); err != nil {
-			return err
+// addDelays adds a probe for each delay. A read takes a round trip, and gives the time of a message. An update adds a round
+// of consensus, and gives the time of a log write.
+func (p *prober) addDelays(length probeLength) (err error) {
+	const requests = 20
+	length.requests = requests / length.slices
+	for i := range p.Runs {
+		run := &p.Runs[i]
+		network, _ := networkDelay(run) // Expand has validated it.
+		if p.network[run.Network] == nil && network.Mean() > 0 {
+			p.network[run.Network] = &probe{operation: "read", ops: 1, clients: 1, network: network.Mean()}
+			err = errors.Join(err, p.add(length, p.network[run.Network]))
 		}
-	}
-	if _, known := f.Fsync[run.Fsync.String()]; !known && run.Fsync.Mean() > 0 {
-		update := &probe{operation: "update", ops: 1, clients: 1, network: network.Mean(), fsync: run.Fsync.Mean()}
-		settings := f.Machines.with(p.syncsUnderDelay())
-		if message, isDelayed := f.Network[run.Network]; isDelayed {
-			settings["network"] = message.Time.Mean().String()
+		if fsync := run.Fsync.String(); p.fsync[fsync] == nil && run.Fsync.Mean() > 0 {
+			p.fsync[fsync] = &probe{operation: "update", ops: 1, clients: 1, network: network.Mean(), fsync: run.Fsync.Mean()}
+			err = errors.Join(err, p.add(length, p.fsync[fsync]))
 		}
-		f.Fsync[run.Fsync.String()], err = p.fitDelay(update, "fsync", run.Fsync, settings)
 	}
 	return err
 }
 
-// syncsUnderDelay returns the setting for a log write with an added delay, which imitates one long sync.
-func (s *Study) syncsUnderDelay() values {
-	if chooses(s.Runs, "log-syncs") {
+// fitDelays fits those delays of a run that no earlier run has.
+func (p *prober) fitDelays(f *Fit, run *spec.Run, warn func(string)) (err error) {
+	network, _ := networkDelay(run)
+	if _, known := f.Network[run.Network]; !known && network.Mean() > 0 {
+		if f.Network[run.Network], err = p.fitDelay(p.network[run.Network], "network", network, f.Machines, warn); err != nil {
+			return err
+		}
+	}
+	fsync := run.Fsync.String()
+	if _, known := f.Fsync[fsync]; known || run.Fsync.Mean() == 0 {
 		return nil
 	}
-	return values{"log-syncs": "1"}
+	settings := f.Machines.with(p.unlessChosen(delayedWrite))
+	if message, isDelayed := f.Network[run.Network]; isDelayed {
+		settings = settings.with(values{"network": message.Time.Mean().String()})
+	}
+	f.Fsync[fsync], err = p.fitDelay(p.fsync[fsync], "fsync", run.Fsync, settings, warn)
+	return err
 }
+
+// delayedWrite describes a log write with an added delay. The node then imitates a disk with one long sync, which includes
+// the whole real write.
+var delayedWrite = values{"log-syncs": "1", "cpu-log": "0s"}
 
 // fitDelay scales a delay until the simulated probe has the measured median latency. On both sides the delay is constant, at
 // the mean of its distribution, so that a few requests give a precise median.
-func (p *prober) fitDelay(of *probe, setting string, delay rng.Dist, known values) (delayed, error) {
-	const requests, overheadGuess, tolerance = 15, 100 * time.Microsecond, 1.1
-	if err := p.measure(probeLength{slices: 1, window: time.Second, requests: requests}, of); err != nil {
-		return delayed{}, err
-	}
+func (p *prober) fitDelay(of *probe, setting string, delay rng.Dist, known values, warn func(string)) (delayed, error) {
+	const overheadGuess, tolerance = 100 * time.Microsecond, 1.1
 	times, misfit, err := p.solve(problem{
 		probes: []*probe{of}, metric: func(r *result.Result) float64 { return float64(r.Latency.P50NS) },
 		known: known, unknowns: []unknown{{setting, rng.Constant(delay.Mean() + overheadGuess)}},
@@ -132,7 +170,7 @@ func (p *prober) fitDelay(of *probe, setting string, delay rng.Dist, known value
 		return delayed{}, err
 	}
 	if misfit > tolerance {
-		p.Note(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(of.measured.Latency.P50NS)))
+		warn(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(of.measured.Latency.P50NS)))
 	}
 	m := of.measured.Measured
 	return delayed{delay.Scaled(float64(times[0].Mean()) / float64(delay.Mean())), m.TimerLatenessNS, m.LogWriteNS}, nil

@@ -142,7 +142,7 @@ func TestProbesFindTheTimesUnderDelays(t *testing.T) {
 	both := &fitted[3]
 	network := must(networkDelay(both))
 	if network.Shape() != rng.ShapeExponential || !near(network.Mean(), 2050*time.Microsecond, 0.03) ||
-		!near(both.Fsync.Mean(), 8600*time.Microsecond, 0.03) || both.LogSyncs != 1 || fitted[0].LogSyncs != 2 {
+		!near(both.Fsync.Mean(), 9200*time.Microsecond, 0.03) || both.CPULog != 0 || both.LogSyncs != 1 || fitted[0].LogSyncs != 2 {
 		t.Errorf("fitted %s", both.Command())
 	}
 	plan := must(calibrate.New("table", outfiles.MeasuredTable(results), calibrate.NewSource(""), calibrate.Options{}))
@@ -161,6 +161,18 @@ func TestProbesFindTheTimesUnderDelays(t *testing.T) {
 		if err := resumed.CheckFit(fit); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
+	}
+}
+
+func TestFitFollowsTheMachineDuringTheRows(t *testing.T) {
+	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: 0s, fsync: 0s")
+	s.Slices = 1
+	fit := must(s.Probe())
+	cluster.logWrite *= 2
+	results := measureAll(s, fit)
+	run := must(s.Spec.Expand())[0]
+	if !near(run.CPULog, cluster.logWrite, 0.25) || fit.Machines["cpu-log"] != run.Get("cpu-log") || results[0].Command != run.Command() {
+		t.Errorf("fitted %v, and predicted %s", fit.Machines, results[0].Command)
 	}
 }
 

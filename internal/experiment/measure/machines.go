@@ -1,7 +1,6 @@
 package measure
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 	"interleave/internal/realcluster/machine"
 	"interleave/reports/result"
 	"interleave/sim/rng"
+	"interleave/sim/spec"
 )
 
 // The costs of the machines are four times: the latency and the CPU time of a message, the latency of a sync, and the CPU
@@ -28,13 +28,6 @@ var implementation = values{"log-syncs": "2", "cpu-op": "2µs", "cpu-commit": "4
 var describedSettings = append([]string{"cpus", "shared-cpus", "cpu-message", "cpu-log"}, implementation.names()...)
 
 const (
-	probeSlices = 3
-	probeWindow = 300 * time.Millisecond // of each slice
-	// The warm-up of a probe is this part of its window.
-	probeWarmupDivisor = 3
-	// probeLatencies is the least window, in latencies of one update. It lengthens the probes of distant or slow machines.
-	probeLatencies = 15
-
 	// A heavy probe has enough clients to show contention for CPUs. With more than the limits, a request would outlast the
 	// warm-up.
 	minHeavyClients, maxHeavyClients, maxLightClients = 4, 64, 32
@@ -61,32 +54,34 @@ func sharing(pools []machine.Pool) values {
 	return values{"cpus": strconv.Itoa(cpus), "shared-cpus": shared.String()}
 }
 
-// fitMachines probes the cluster without delays. latency is that of one update.
-func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
-	light, heavy, window := maxLightClients, minHeavyClients, time.Duration(0)
-	for i := range p.Runs {
-		run := &p.Runs[i]
-		light = min(light, max(run.Clients, 2))
-		heavy = max(heavy, min(run.Clients, maxHeavyClients))
-		window = max(window, run.Duration, time.Duration(run.Requests)*latency)
-	}
-	// A quick trial does not need probes that are longer than its runs.
-	length := probeLength{slices: min(probeSlices, cmp.Or(p.Slices, DefaultSlices)), requests: 1}
-	length.window = max(min(window/probeSlices, probeWindow), probeLatencies*latency)
-	length.warmup = length.window / probeWarmupDivisor
+// machineProbes have one client, the lightest load of the study, and its heaviest.
+type machineProbes struct {
+	oneReader, oneWriter, readers, writers, manyReaders, manyWriters *probe
+}
 
+func (m machineProbes) all() []*probe {
+	return []*probe{m.oneReader, m.oneWriter, m.readers, m.writers, m.manyReaders, m.manyWriters}
+}
+
+// newMachineProbes returns probes for a window that is as long as the given number of updates by one client.
+func newMachineProbes(runs []spec.Run, updatesPerWindow int) machineProbes {
+	light, heavy := maxLightClients, minHeavyClients
+	for i := range runs {
+		light = min(light, max(runs[i].Clients, 2))
+		heavy = max(heavy, min(runs[i].Clients, maxHeavyClients))
+	}
 	// A reader's commit is a burst of cheap messages, so its transactions are as long as the window allows.
-	const maxReads, latenciesPerRead, updates = 30, 3, 3
-	reads := min(int(length.window/latency)/latenciesPerRead, maxReads)
-	oneReader, oneWriter := &probe{operation: "read", ops: reads, clients: 1}, &probe{operation: "update", ops: 1, clients: 1}
-	readers, writers := &probe{operation: "read", ops: reads, clients: light}, &probe{operation: "update", ops: updates, clients: light}
-	probes := []*probe{
-		oneReader, oneWriter, readers, writers,
-		{operation: "read", ops: reads, clients: heavy}, {operation: "update", ops: 1, clients: heavy},
-	}
-	if err := p.measure(length, probes...); err != nil {
-		return err
-	}
+	const maxReads, updatesPerRead = 30, 3
+	reads := min(updatesPerWindow/updatesPerRead, maxReads)
+	reading := func(clients int) *probe { return &probe{operation: "read", ops: reads, clients: clients} }
+	writing := func(clients, ops int) *probe { return &probe{operation: "update", ops: ops, clients: clients} }
+	const acrossShards = 3
+	return machineProbes{reading(1), writing(1, 1), reading(light), writing(light, acrossShards), reading(heavy), writing(heavy, 1)}
+}
+
+// fitMachines fits the costs to the probes without delays.
+func (p *prober) fitMachines(f *Fit, warn func(string)) error {
+	m, probes := p.machines, p.machines.all()
 	for _, one := range probes {
 		f.Probes = append(f.Probes, probeRecord{one.operation, one.ops, one.clients, one.measured.Throughput})
 		f.OtherCPU += one.measured.Measured.OtherCPU / float64(len(probes))
@@ -98,10 +93,10 @@ func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
 	}
 	q := problem{probes: probes, metric: func(r *result.Result) float64 { return r.Throughput }, anchor: machineAnchor}
 	q.unknowns = []unknown{
-		{"network", waiting(oneReader.measured.Latency.P50NS / int64(reads))},
-		{"fsync", waiting(oneWriter.measured.Measured.LogWriteNS)},
-		{"cpu-message", cpuTimePer(readers.measured, 2*readers.measured.Resources.MessageCount)}, // It is sent and received.
-		{"cpu-log", cpuTimePer(writers.measured, 2*writers.measured.Resources.Fsyncs)},           // Messages take the other half.
+		{"network", waiting(m.oneReader.measured.Latency.P50NS / int64(m.oneReader.ops))},
+		{"fsync", waiting(m.oneWriter.measured.Measured.LogWriteNS)},
+		{"cpu-message", cpuTimePer(m.readers.measured, 2*m.readers.measured.Resources.MessageCount)}, // It is sent and received.
+		{"cpu-log", cpuTimePer(m.writers.measured, 2*m.writers.measured.Resources.Fsyncs)},           // Messages take the other half.
 	}
 	q.unknowns = slices.DeleteFunc(q.unknowns, func(u unknown) bool { return slices.Contains(modelCosts, u.setting) && chooses(p.Runs, u.setting) })
 	f.Machines = implementation.with(p.chosenCosts()).with(sharing(p.Cluster.CPUPools()))
@@ -115,7 +110,7 @@ func (p *prober) fitMachines(f *Fit, latency time.Duration) error {
 		f.Machines[u.setting] = times[i].String()
 	}
 	if misfit > toleratedMisfit {
-		p.Note(fmt.Sprintf("the fitted costs miss a probe by a factor of %.1f, so expect large errors", misfit))
+		warn(fmt.Sprintf("the fitted costs miss a probe by a factor of %.1f, so expect large errors", misfit))
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 // Package measure sets the runs of a sweep on a real cluster beside their simulation.
 //
-//	settings ─► runs ─► probes ─► fitted costs ─► all predictions ─► measurements, in shuffled slices
+//	runs ─► first slice of the probes ─► provisional fit and predictions, which plan the slices
+//	     ─► first group of runs, among the other slices of the probes ─► fit ─► predictions ─► other groups
 //
 // In the user's settings, network and fsync are delays that the cluster adds. In a prediction they are the total times,
 // which include those of the real machines (fit.go). A measured result has the spec of its prediction.
@@ -21,7 +22,9 @@ import (
 
 // Cluster measures a run. It is a *realcluster.Cluster outside tests.
 type Cluster interface {
+	// Run measures one slice.
 	Run(*transport.Plan, load.Config) (*result.Result, error)
+	// CPUPools says which processes share which CPUs.
 	CPUPools() []machine.Pool
 }
 
@@ -41,7 +44,9 @@ type Study struct {
 	// Predictions has the simulation of each of Runs.
 	Predictions []*result.Result
 
-	fit *Fit
+	fit          *Fit
+	prober       *prober  // nil unless fit is provisional
+	conditionals []string // those of Spec before it was calibrated
 }
 
 // Nodes returns the number of nodes that the largest of the runs needs.

@@ -10,7 +10,7 @@ import (
 // describe gives a measured result its settings and its notes.
 func (s *Study) describe(r *result.Result, i int) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
-	r.Measured.Procedure.Fitted = s.fitted(run).names()
+	r.Measured.Procedure.Fitted = s.fitted(s.fit, run).names()
 	r.Spec, r.Execution = predicted.Spec, predicted.Execution
 	s.Rename(i, r)
 	r.Version, r.Command = predicted.Version, commandOf(run)
@@ -19,9 +19,6 @@ func (s *Study) describe(r *result.Result, i int) {
 	slices := r.Measured.Procedure.Slices
 	if at, share, found := disturbedSlice(slices); found {
 		r.AddNotes(note.SliceDisturbed.With(note.Args{Subject: s.nameOf(i), Count: uint64(at + 1), Total: uint64(len(slices)), Share: share}))
-	}
-	if why := s.whyUnsliced(i); why != "" {
-		r.AddNotes(note.Unsliced.With(note.Args{Detail: why}))
 	}
 	r.AddNotes(note.NotReproducible.With(note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))
 	if r.Committed == 0 && r.Verdict == result.VerdictOK {

@@ -1,7 +1,6 @@
 package measure
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,7 +9,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/stats"
-	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -21,7 +19,7 @@ type probe struct {
 	// delays are added on the real cluster.
 	network, fsync time.Duration
 
-	measured *result.Result
+	slicedRun
 }
 
 // values are settings by name, as a spec has them.
@@ -52,6 +50,11 @@ type prober struct {
 	like   *spec.Run // the run with the most nodes, whose cluster the probes have
 	common values    // of all probes, on both sides
 	noSync bool
+
+	machines machineProbes
+	// network and fsync have a probe for each added delay other than 0, by the value of its setting.
+	network, fsync map[string]*probe
+	runs           []*slicedRun // of all these probes
 }
 
 func newProber(s *Study) *prober {
@@ -61,7 +64,7 @@ func newProber(s *Study) *prober {
 		workload, _ := s.Runs[i].NewWorkload() // Expand has validated it.
 		rowBytes = append(rowBytes, int64(max(workload.ValueBytes(), 1)))
 	}
-	return &prober{Study: s, like: like, common: values{
+	return &prober{Study: s, like: like, network: map[string]*probe{}, fsync: map[string]*probe{}, common: values{
 		"protocol": "2pl", "distribution": "uniform", "keys": "1000000",
 		"workload-param": fmt.Sprint("value-bytes=", stats.Median(rowBytes)),
 		"nodes":          strconv.Itoa(like.Machines), "replicas": strconv.Itoa(like.Replicas),
@@ -90,30 +93,57 @@ type probeLength struct {
 	requests       int // of each client
 }
 
-// measure runs probes in alternating slices.
-func (p *prober) measure(length probeLength, probes ...*probe) error {
-	var runs []*slicedRun
-	for _, one := range probes {
-		run, err := p.runOf(one, values{"network": one.network.String(), "fsync": one.fsync.String()})
-		if err != nil {
-			return err
-		}
-		plan, config, err := Plan(&run)
-		if err != nil {
-			return err
-		}
-		plan.ElectionTimeout, plan.Lease = timeouts(p.like)
-		plan.NoSync = p.noSync
-		config.Warmup, config.Duration = length.warmup, length.warmup+length.window*time.Duration(length.slices)
-		config.Requests = length.slices * length.requests * one.clients
-		done := func(r *result.Result) error {
-			if r.Verdict.Failed() {
-				return fmt.Errorf("a probe has failed: %s", cmp.Or(r.Why, string(r.Verdict)))
-			}
-			one.measured = r
-			return nil
-		}
-		runs = append(runs, &slicedRun{name: one.operation + "s", plan: plan, config: config, slices: length.slices, done: done})
+// prepare makes a probe ready to be measured.
+func (p *prober) prepare(one *probe, length probeLength) error {
+	run, err := p.runOf(one, values{"network": one.network.String(), "fsync": one.fsync.String()})
+	if err != nil {
+		return err
 	}
-	return p.interleave("probing", runs)
+	plan, config, err := Plan(&run)
+	if err != nil {
+		return err
+	}
+	plan.ElectionTimeout, plan.Lease = timeouts(p.like)
+	plan.NoSync = p.noSync
+	config.Warmup, config.Duration = length.warmup, length.warmup+length.window*time.Duration(length.slices)
+	config.Requests = length.slices * length.requests * one.clients
+	one.slicedRun = slicedRun{name: "a probe", plan: plan, config: config, slices: length.slices}
+	return nil
+}
+
+// add prepares probes for the rounds.
+func (p *prober) add(length probeLength, probes ...*probe) (err error) {
+	for _, one := range probes {
+		err = errors.Join(err, p.prepare(one, length))
+		p.runs = append(p.runs, &one.slicedRun)
+	}
+	return err
+}
+
+// lengthOfProbes returns their length on a cluster where one update has the given latency. They have one slice before the
+// rows, and one in each of their first rounds.
+func (p *prober) lengthOfProbes(latency time.Duration) probeLength {
+	const (
+		usualWindow = 200 * time.Millisecond
+		// The least window is this many latencies, which lengthens the probes of distant or slow machines.
+		latencies     = 12
+		warmupDivisor = 3
+	)
+	var longest time.Duration
+	for i := range p.Runs {
+		longest = max(longest, p.Runs[i].Duration, time.Duration(p.Runs[i].Requests)*latency)
+	}
+	// A quick trial does not need probes that are longer than its runs.
+	window := max(min(longest/DefaultSlices, usualWindow), latencies*latency)
+	return probeLength{slices: 1 + min(p.slices(), DefaultSlices), warmup: window / warmupDivisor, window: window, requests: 1}
+}
+
+// failure returns an error if a probe has failed a check.
+func failure(probes []*slicedRun) error {
+	for _, r := range probes {
+		if r.measured.Verdict.Failed() {
+			return fmt.Errorf("a probe has failed (%s): %s", r.measured.Verdict, r.measured.Why)
+		}
+	}
+	return nil
 }

@@ -94,13 +94,13 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 	needsDuration := !isGiven("duration") && !s.GivenFor(&runs[0], "requests")
 	switch {
 	case needsDuration && isGiven("warmup"):
-		err = errors.Join(err, setDependent(s, runs, "duration", "warmup", func(r *spec.Run) string { return (r.Warmup + defaultWindow).String() }))
+		err = errors.Join(err, setDependent(s, s.Texts("conditional"), runs, "duration", "warmup", func(r *spec.Run) string { return (r.Warmup + defaultWindow).String() }))
 	case needsDuration:
 		err = errors.Join(err, s.Set("duration", DefaultDuration.String()))
 	}
 	if !isGiven("warmup") {
 		warmup := func(r *spec.Run) string { return (cmp.Or(r.Duration, DefaultDuration) / warmupDivisor).String() }
-		err = errors.Join(err, setDependent(s, runs, "warmup", "duration", warmup))
+		err = errors.Join(err, setDependent(s, s.Texts("conditional"), runs, "warmup", "duration", warmup))
 	}
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package measure
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/names"
+	"interleave/internal/base/note"
 	"interleave/internal/realcluster/load"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
@@ -18,11 +20,16 @@ import (
 
 // A machine's speed drifts over seconds, by more than many protocols differ. The rows that are compared
 // therefore form a randomized block design: each row's window is divided into slices, and each round measures one slice of
-// every row, in random order.
+// every row, in random order. The probes take part in the first such group, because costs from an earlier moment would bias
+// every prediction alike.
 
+// The default and the limit of Study.Slices.
 const (
 	DefaultSlices = 4
 	MaxSlices     = 32 // slices of a measured run
+)
+
+const (
 	// attemptsPerSlice is how many attempts of the slowest class must fit into a slice, whose end interrupts them.
 	attemptsPerSlice = 2
 	// groupTime bounds the measured time that an interruption loses, unless a single table takes longer.
@@ -31,11 +38,14 @@ const (
 
 // slicedRun is a row or a probe while it is measured.
 type slicedRun struct {
-	name   string
-	plan   *transport.Plan
-	config load.Config // of the whole run
-	slices int
-	done   func(*result.Result) error
+	name        string
+	plan        *transport.Plan
+	config      load.Config // of the whole run
+	slices      int
+	whyUnsliced string // why it has fewer than were asked for
+
+	taken    int            // the number of slices so far
+	measured *result.Result // of those
 }
 
 // slice returns the configuration of one slice: a full warm-up, and a share of the window.
@@ -48,32 +58,34 @@ func (r *slicedRun) slice(number int) load.Config {
 	return config
 }
 
-// interleave measures runs in rounds. A run that fails a check ends with that slice.
-func (s *Study) interleave(stage string, runs []*slicedRun) error {
-	for _, r := range runs {
-		r.config.Dir, r.config.Progress = s.Dir, &load.Progress{}
-	}
-	for round := 0; len(runs) > 0; round++ {
-		var unfinished []*slicedRun
-		for _, i := range rand.Perm(len(runs)) {
-			r := runs[i]
-			s.Progress(stage, fmt.Sprintf("%s, slice %d of %d", r.name, round+1, r.slices))
-			measured, err := s.Cluster.Run(r.plan, r.slice(round))
-			if err != nil {
-				return err
-			}
-			if round+1 < r.slices && !measured.Verdict.Failed() {
-				unfinished = append(unfinished, r)
-			} else if err := r.done(measured); err != nil {
-				return err
-			}
+// finished reports whether the run has all its slices, or has failed a check.
+func (r *slicedRun) finished() bool {
+	return r.taken == r.slices || r.taken > 0 && r.measured.Verdict.Failed()
+}
+
+// round measures the next slice of each unfinished run.
+func (s *Study) round(stage string, runs []*slicedRun) error {
+	for _, i := range rand.Perm(len(runs)) {
+		r := runs[i]
+		if r.finished() {
+			continue
 		}
-		runs = unfinished
+		if r.taken == 0 {
+			r.config.Dir, r.config.Progress = s.Dir, &load.Progress{}
+		}
+		s.Progress(stage, fmt.Sprintf("slice %d of %d: %s", r.taken+1, r.slices, r.name))
+		measured, err := s.Cluster.Run(r.plan, r.slice(r.taken))
+		if err != nil {
+			return err
+		}
+		r.measured = measured
+		r.taken++
 	}
 	return nil
 }
 
-// Measure measures the runs with the given indexes, and calls done as each finishes. REQUIRES: Predict has succeeded.
+// Measure measures the runs with the given indexes, and calls done for each when its group ends. Before the first call, it
+// completes a fit of Probe in place, and repeats the predictions. REQUIRES: Predict has succeeded.
 func (s *Study) Measure(missing []int, done func(i int, measured *result.Result) error) error {
 	finished := len(s.Runs) - len(missing)
 	for _, group := range s.groups(missing) {
@@ -136,32 +148,69 @@ func (s *Study) tables(runs []int) (tables [][]int) {
 	return tables
 }
 
-func (s *Study) measureGroup(stage string, group []int, done func(int, *result.Result) error) error {
-	began := time.Now().UTC()
-	var runs []*slicedRun
-	for _, i := range group {
-		run, err := s.newRow(i)
-		if err != nil {
+func (s *Study) measureGroup(stage string, group []int, done func(int, *result.Result) error) (err error) {
+	began := time.Now().UTC().Format(time.RFC3339Nano)
+	rows, histories := make([]*slicedRun, len(group)), make([]*atomicfile.File, len(group))
+	for at, i := range group {
+		if rows[at], err = s.newRow(i); err != nil {
 			return err
 		}
-		keepHistory := func() error { return nil }
 		if path := s.Runs[i].History; path != "" {
-			history, err := atomicfile.Create(path, atomicfile.OwnPart)
-			if err != nil {
+			if histories[at], err = atomicfile.Create(path, atomicfile.OwnPart); err != nil {
 				return fmt.Errorf("history: %w", err)
 			}
-			defer history.Discard()
-			run.config.History, keepHistory = history.Writer(), history.Commit
+			defer histories[at].Discard()
+			rows[at].config.History = histories[at].Writer()
 		}
-		run.done = func(r *result.Result) error {
-			r.Measured.Procedure.Began = began.Format(time.RFC3339Nano)
-			s.describe(r, i)
-			return cmp.Or(done(i, r), keepHistory())
-		}
-		runs = append(runs, run)
 	}
-	return s.interleave(stage, runs)
+	// The rows that have finished are kept after an error too.
+	err = s.interleave(stage, rows)
+	for at, i := range group {
+		if !rows[at].finished() {
+			continue
+		}
+		r := rows[at].measured
+		r.Measured.Procedure.Began = began
+		s.describe(r, i)
+		if why := rows[at].whyUnsliced; why != "" {
+			r.AddNotes(note.Unsliced.With(note.Args{Detail: why}))
+		}
+		err = errors.Join(err, done(i, r))
+		if histories[at] != nil {
+			err = errors.Join(err, histories[at].Commit())
+		}
+	}
+	return err
 }
+
+// interleave measures rows in rounds, together with the probes if those are unfinished.
+func (s *Study) interleave(stage string, runs []*slicedRun) error {
+	p := s.prober
+	if p != nil {
+		runs = slices.Concat(runs, p.runs)
+	}
+	for range s.slices() {
+		if err := s.round(stage, runs); err != nil {
+			return err
+		}
+	}
+	if p == nil {
+		return nil
+	}
+	s.prober = nil
+	final, err := p.fit(s.Note)
+	if err != nil {
+		return err
+	}
+	provisional := s.fit
+	if err := s.Predict(final); err != nil {
+		return err
+	}
+	*provisional = *final
+	return nil
+}
+
+func (s *Study) slices() int { return cmp.Or(s.Slices, DefaultSlices) }
 
 func (s *Study) newRow(i int) (*slicedRun, error) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
@@ -171,7 +220,8 @@ func (s *Study) newRow(i int) (*slicedRun, error) {
 	}
 	plan.NoSync = s.fit.NoSync
 	config.Spec = string(predicted.Spec)
-	// Both sides have the same rule and thresholds, so that their starved shares can be compared.
+	// Both sides have the same rule and thresholds, so that their starved shares can be compared. The first group
+	// has the thresholds of the provisional fit.
 	config.Overtaking = predicted.StarvationRule() == result.RuleOvertaken
 	slowest := predicted.Latency.MaxNS
 	for _, class := range predicted.Classes {
@@ -179,8 +229,9 @@ func (s *Study) newRow(i int) (*slicedRun, error) {
 		config.Thresholds = append(config.Thresholds, *class.Starvation.Threshold)
 	}
 	config.StallTimeout += 3 * time.Duration(slowest)
-	row := &slicedRun{name: s.nameOf(i), plan: plan, config: config, slices: cmp.Or(s.Slices, DefaultSlices)}
-	if s.whyUnsliced(i) != "" {
+	row := &slicedRun{name: s.nameOf(i), plan: plan, config: config, slices: s.slices()}
+	row.whyUnsliced = s.whyUnsliced(i)
+	if row.whyUnsliced != "" {
 		row.slices = 1
 	}
 	return row, nil
@@ -188,7 +239,7 @@ func (s *Study) newRow(i int) (*slicedRun, error) {
 
 // whyUnsliced returns the reason why a run cannot have the slices that were asked for, or "".
 func (s *Study) whyUnsliced(i int) string {
-	run, predicted, n := &s.Runs[i], s.Predictions[i], cmp.Or(s.Slices, DefaultSlices)
+	run, predicted, n := &s.Runs[i], s.Predictions[i], s.slices()
 	tooSlow := func(k result.Class) bool {
 		return attemptsPerSlice*max(k.AttemptMean, k.Starvation.Threshold.UncontendedNS) > int64(run.Warmup)+predicted.WindowNS/int64(n)
 	}

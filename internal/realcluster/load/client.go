@@ -26,6 +26,7 @@ type AbortError struct {
 	key    txnproto.Key // of a constraint violation
 }
 
+// Error implements error.
 func (e *AbortError) Error() string { return "aborted: " + e.Reason.String() }
 
 // Client issues one request after another, and retries each by the policy. Its random streams have the simulator's

@@ -18,8 +18,7 @@ func (l *Loop) timeWindow(afterWarmup func()) {
 	var warm, over <-chan time.Time
 	if l.Warmup > 0 {
 		warm = time.After(l.Warmup)
-	}
-	if l.Duration > 0 {
+	} else if l.Duration > 0 {
 		over = time.After(l.Duration)
 	}
 	for watchdog := time.Tick(l.StallTimeout / 10); ; {
@@ -31,6 +30,11 @@ func (l *Loop) timeWindow(afterWarmup func()) {
 			l.Locked(func() {
 				l.collector.ResetWindow(l.now())
 				l.measuring = true
+				if l.Duration > 0 { // A node that was slow to answer must not shorten the window.
+					window := l.Duration - l.Warmup
+					l.Duration = time.Since(l.began) + window
+					over = time.After(window)
+				}
 				l.onTimeUp()
 			})
 		case <-over:

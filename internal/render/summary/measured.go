@@ -2,11 +2,15 @@ package summary
 
 import (
 	"slices"
+	"time"
 
 	"interleave/internal/analysis/calreport"
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -50,11 +54,30 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 		tables = append(tables, text)
 	}
 	accuracy.Summarize()
+	adviseDuration(model.caveats, predicted)
 	s.caveats = append(s.caveats, model.caveats...).Without(markedInBars...)
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...) + s.Sentences(s.undefinedStarvation())
 	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
 		s.Sentences(s.runs.Machines())+s.remarks(failures == "", fullDetail))
+}
+
+// adviseDuration replaces the advice to let a prediction extend itself, because a measurement has a fixed length.
+func adviseDuration(caveats caveat.List, predicted []*result.Result) {
+	const factor = 4
+	var longest time.Duration
+	for _, r := range predicted {
+		longest = max(longest, time.Duration(r.WarmupNS+r.WindowNS))
+	}
+	longer := note.Changes{}.Set("duration", units.Duration(max(factor*longest, time.Second).Round(time.Second)))
+	if predicted[0].Settings().Duration == 0 {
+		longer = longer.Omit("requests")
+	}
+	for i, c := range caveats {
+		if slices.ContainsFunc(c.Advice.List(), func(change note.Change) bool { return change.Setting == "extend" }) {
+			caveats[i].Advice = longer
+		}
+	}
 }
 
 // pairedColumns returns columns that fit both sides, and end with the error of a prediction.
