@@ -53,7 +53,7 @@ func newMeasureCommand(env *environment) *cobra.Command {
 		Short: "Measure protocols on a real Raft cluster, beside their prediction",
 		Long: `Run the protocols on real processes, with hashicorp/raft over TCP and BoltDB
 logs, and check every run. Predict the same runs with costs that are fitted to
-one client, and report the errors. The nodes start on this machine, unless
+short probes, and report the errors. The nodes start on this machine, unless
 --listen waits for simulate join on others.
 
 The settings are those of simulate run, in real time. --network and --fsync are

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
@@ -55,5 +56,19 @@ func TestFittedSettingsAreStatedOnce(t *testing.T) {
 		if got := strings.Join(strings.Fields(layout.Plain(b.String())), " "); !strings.Contains(got, want) || strings.Count(got, "network") != 1 {
 			t.Errorf("want the network only in %q:\n%s", want, got)
 		}
+	}
+}
+
+// simulate measure refuses --extend.
+func TestAdviceSuitsAMeasurement(t *testing.T) {
+	pair := fake.Measured("2pl", `"duration":"2s"`, 150, 100)
+	pair[0].WarmupNS, pair[0].WindowNS = 2e8, 18e8
+	pair[0].AddNotes(note.WindowTooShort.With(note.Args{Changes: note.Changes{}.Set("extend", "both").Omit("duration")}))
+	var b strings.Builder
+	if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
+		t.Fatal(err)
+	}
+	if got := strings.Join(strings.Fields(layout.Plain(b.String())), " "); !strings.Contains(got, "use --duration 8s") || strings.Contains(got, "extend") {
+		t.Error(got)
 	}
 }
