@@ -37,7 +37,8 @@ func (v values) names() []string { return slices.Sorted(maps.Keys(v)) }
 
 func (v values) setIn(target interface {
 	Set(name, value string) error
-}) (err error) {
+},
+) (err error) {
 	for _, name := range v.names() {
 		err = errors.Join(err, target.Set(name, v[name]))
 	}
