@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/note"
 	"interleave/internal/experiment/measure"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
@@ -42,6 +43,8 @@ func storedMeasurement(t *testing.T, finished int, fsync string) string {
 		measured := *predicted
 		measured.Measured, measured.Throughput = &reports.Measurement{System: "servers"}, 50
 		measured.Command, measured.Digest = m.Commands[i], "m"+predicted.Digest
+		measured.Notes, measured.NoteDetails = nil, nil
+		measured.AddNotes(note.OtherPrograms.Note())
 		must(m.Add(i, "fit", predicted, &measured))
 	}
 	files, err := outfiles.Measurement{Request: request, Calibrated: s, Results: m.Results()}.Files()
@@ -54,7 +57,7 @@ func TestCommandsReadAMeasurement(t *testing.T) {
 	first, second := storedMeasurement(t, 2, "1ms"), storedMeasurement(t, 2, "990us")
 	wantOutput(t, "report "+first+" "+first+" --require throughput<60", exitOK, "occ measured", "< 60 in 2 runs")
 	wantOutput(t, "report "+first+" "+second, exitOK, "mean of 2 measurements", "fsync 990 µs to 1.00 ms")
-	wantOutput(t, "compare "+first+" "+second, exitOK, "2 runs", "both simulate measure commands")
+	wantOutput(t, "compare "+first+" "+second, exitOK, "2 runs", "both simulate measure commands", "other programs took")
 	wantOutput(t, "verify "+first, exitOK, "2 predictions reproduced", "identical contents", "measurements cannot be repeated")
 }
 

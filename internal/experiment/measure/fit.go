@@ -21,6 +21,8 @@ type Fit struct {
 	Fsync   map[string]delayed `json:"fsync"`
 	// Probes has the measurements to which Machines was fitted.
 	Probes []probeRecord `json:"probes"`
+	// Provisional says that the probes had only their first slice. Such a fit is kept if its group was interrupted.
+	Provisional bool `json:"provisional"`
 
 	Dir      string  `json:"data_dir"`
 	NoSync   bool    `json:"no_sync"`   // the disk is too slow for the default delay, so the logs are not synced
@@ -70,6 +72,7 @@ func (p *prober) fit(warn func(string)) (*Fit, error) {
 		return nil, err
 	}
 	f := &Fit{Network: map[string]delayed{}, Fsync: map[string]delayed{}, Dir: p.Dir, NoSync: p.noSync}
+	f.Provisional = slices.ContainsFunc(p.runs, func(r *slicedRun) bool { return !r.finished() })
 	err := p.fitMachines(f, warn)
 	for i := 0; i < len(p.Runs) && err == nil; i++ {
 		err = p.fitDelays(f, &p.Runs[i], warn)

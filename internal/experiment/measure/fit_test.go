@@ -168,11 +168,26 @@ func TestFitFollowsTheMachineDuringTheRows(t *testing.T) {
 	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: 0s, fsync: 0s")
 	s.Slices = 1
 	fit := must(s.Probe())
+	must(0, s.Predict(fit))
+	interrupted := &result.Result{Measured: &result.Measurement{Procedure: &result.Procedure{}}}
+	s.describe(interrupted, 0)
 	cluster.logWrite *= 2
 	results := measureAll(s, fit)
+	const warning = "the fit was interrupted"
+	if !strings.Contains(fmt.Sprint(interrupted.Notes), warning) || strings.Contains(fmt.Sprint(results[1].Notes), warning) {
+		t.Errorf("the provisional fit gives the notes %q, and the final one %q", interrupted.Notes, results[1].Notes)
+	}
 	run := must(s.Spec.Expand())[0]
 	if !near(run.CPULog, cluster.logWrite, 0.25) || fit.Machines["cpu-log"] != run.Get("cpu-log") || results[0].Command != run.Command() {
 		t.Errorf("fitted %v, and predicted %s", fit.Machines, results[0].Command)
+	}
+}
+
+func TestCostOfOneRowDoesNotEnterTheFit(t *testing.T) {
+	s, _ := studyOf(t, "rows: [A = to, B = occ cpu-message=1ms], cpu-op: 7us")
+	chosen, notes := newProber(s).chosenCosts(), Notes(s.Spec, s.Runs)
+	if fmt.Sprint(chosen) != "map[cpu-op:7µs]" || !strings.Contains(fmt.Sprint(notes), "--cpu-message, so it is not fitted") {
+		t.Errorf("the probes have %v, and the notes are %q", chosen, notes)
 	}
 }
 

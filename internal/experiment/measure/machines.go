@@ -98,7 +98,7 @@ func (p *prober) fitMachines(f *Fit, warn func(string)) error {
 		{"cpu-message", cpuTimePer(m.readers.measured, 2*m.readers.measured.Resources.MessageCount)}, // It is sent and received.
 		{"cpu-log", cpuTimePer(m.writers.measured, 2*m.writers.measured.Resources.Fsyncs)},           // Messages take the other half.
 	}
-	q.unknowns = slices.DeleteFunc(q.unknowns, func(u unknown) bool { return slices.Contains(modelCosts, u.setting) && chooses(p.Runs, u.setting) })
+	q.unknowns = slices.DeleteFunc(q.unknowns, func(u unknown) bool { return slices.Contains(modelCosts, u.setting) && p.fixes(u.setting) })
 	f.Machines = implementation.with(p.chosenCosts()).with(sharing(p.Cluster.CPUPools()))
 	q.known = f.Machines
 	p.Progress("fitting", "the costs of the machines")
@@ -119,11 +119,17 @@ func cpuTimePer(r *result.Result, steps uint64) rng.Dist {
 	return rng.Constant(max(time.Duration(r.Measured.CPUTimeNS)/time.Duration(max(steps, 1)), time.Microsecond))
 }
 
-// chosenCosts returns the costs that the user has chosen. The fitted ones explain what these leave of the probes.
+// fixes reports whether the user has chosen one value of a cost for all runs. Several values are alternatives to the machines,
+// and must not distort their other costs.
+func (p *prober) fixes(name string) bool {
+	return chooses(p.Runs, name) && len(distinct(p.Runs, name)) == 1
+}
+
+// chosenCosts returns the costs that the user has fixed. The fitted ones explain what these leave of the probes.
 func (p *prober) chosenCosts() values {
 	chosen := values{}
 	for _, name := range modelCosts {
-		if value := p.like.Get(name); value != "" && chooses(p.Runs, name) {
+		if value := p.like.Get(name); value != "" && p.fixes(name) {
 			chosen[name] = value
 		}
 	}

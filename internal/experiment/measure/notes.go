@@ -16,6 +16,9 @@ func (s *Study) describe(r *result.Result, i int) {
 	r.Version, r.Command = predicted.Version, commandOf(run)
 	probed := conditions{s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()], s.fit.OtherCPU}
 	r.AddNotes(interference(r, predicted.Throughput, probed)...)
+	if s.fit.Provisional {
+		r.AddNotes(note.Other.With(note.Args{Detail: "warning: the fit was interrupted, so the predictions rest on one slice of the probes"}))
+	}
 	slices := r.Measured.Procedure.Slices
 	if at, share, found := disturbedSlice(slices); found {
 		r.AddNotes(note.SliceDisturbed.With(note.Args{Subject: s.nameOf(i), Count: uint64(at + 1), Total: uint64(len(slices)), Share: share}))

@@ -153,6 +153,9 @@ func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
 		if s.Texts(name) != nil && !chooses(runs, name) {
 			replaced = append(replaced, "--"+name)
 		}
+		if chooses(runs, name) && slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.Changes(name) }) {
+			notes = append(notes, "some runs set --"+name+", so it is not fitted, and the others keep its default")
+		}
 	}
 	if replaced != nil {
 		notes = append(notes, "the machines' own values replace the defaults that are given for "+strings.Join(replaced, ", "))

@@ -128,7 +128,7 @@ func (r *replica) watchLeadership() {
 	select {
 	case <-r.raft.LeaderCh():
 		r.server.fail(fmt.Errorf("the leader of shard %v has changed, because a node or the network has stalled; "+
-			"to tolerate longer stalls, use --failure-detection --election-timeout %v", r.shard, r.server.patience()))
+			"repeat the command, or start a new measurement that tolerates stalls with --failure-detection --election-timeout %v", r.shard, r.server.patience()))
 	case <-r.server.ctx.Done():
 	}
 }
