@@ -159,7 +159,7 @@ func (p *prober) fitDelays(f *Fit, run *spec.Run, warn func(string)) (err error)
 
 // delayedWrite describes a log write with an added delay. The node then imitates a disk with one long sync, which includes
 // the whole real write.
-var delayedWrite = values{"log-syncs": "1", "cpu-log": "0s"}
+var delayedWrite = values{"log-syncs": "1", "cpu-log": "0s"} // value: the one sync is all of the write
 
 // fitDelay scales a delay until the simulated probe has the measured median latency. On both sides the delay is constant, at
 // the mean of its distribution, so that a few requests give a precise median.
