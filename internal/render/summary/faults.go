@@ -57,8 +57,8 @@ func (s *screen) faultSummary() string {
 	if n := len(s.runs.Notes()) - len(library) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "", fullDetail)+s.lastingLosses(shown),
-		s.Sentences(changingLead(faulted))+planned.starvation(true), remarks+planned.closingRemarks(failures == "", fullDetail))
+	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+s.lastingLosses(shown),
+		s.Sentences(changingLead(faulted))+planned.starvation(), remarks+planned.closingRemarks(failures == ""))
 }
 
 // splits reports whether a table is too wide to be printed in one piece.

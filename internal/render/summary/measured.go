@@ -66,7 +66,7 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 		table = prose.Sections(verdicts.Text(s.Width), table)
 	}
 	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
-		s.Sentences(s.runs.Machines())+s.remarks(failures == "", fullDetail))
+		s.Sentences(s.runs.Machines())+s.remarks(failures == ""))
 }
 
 // recoveries sets the measured verdict of each open loop with a surge beside the predicted one.

@@ -141,26 +141,27 @@ func (s *screen) failures() string {
 
 // remarks returns the lines below the body. The caller passes notes as false if the description of the failures
 // already includes the optional notes.
-func (s *screen) remarks(notes bool, level detail) string {
+func (s *screen) remarks(notes bool) string {
 	var b strings.Builder
-	b.WriteString(s.caveatLines(notes, level))
+	b.WriteString(s.Sentences(ranktext.SeedAdvice(s.Comparison, s.Wording)))
+	b.WriteString(s.caveatLines(notes))
 	if text := ranktext.Standard(s.Comparison); text != "" {
 		b.WriteString(s.Wrap(text))
 	}
-	b.WriteString(s.starvation(level >= briefStarvation))
+	b.WriteString(s.starvation())
 	b.WriteString(s.Sentences([]string{ranktext.LatencyBound(s.Comparison, s.Wording)}))
 	if text := s.manyAttempts(); text != "" {
 		b.WriteString(s.Wrap(text))
 	}
-	return b.String() + s.skippedChecks() + s.closingRemarks(notes, level)
+	return b.String() + s.skippedChecks() + s.closingRemarks(notes)
 }
 
 // caveatLines states the caveats that are not in the heading, the failures or the closing remarks.
-func (s *screen) caveatLines(notes bool, level detail) string {
+func (s *screen) caveatLines(notes bool) string {
 	rest := s.caveats.Without(caveat.ClientLimit, caveat.Failed, caveat.Async)
 	if all := s.runs.OptionalNotes(); notes && len(all) > 0 {
 		rest = rest.Without(caveat.Unsteady) // see firstNote
-		if level < briefAll && isShortWindow(all[0]) {
+		if isShortWindow(all[0]) {
 			rest = rest.Without(caveat.ShortWindow)
 		}
 	}
@@ -178,15 +179,13 @@ func (s *screen) skippedChecks() string {
 
 // closingRemarks returns the caveats, the notes that are needed to interpret the results, the first optional
 // note, and the flags that show more.
-func (s *screen) closingRemarks(notes bool, level detail) string {
+func (s *screen) closingRemarks(notes bool) string {
 	var b strings.Builder
 	shown := s.decisiveNotes()
 	b.WriteString(s.Sentences(slices.Concat(ranktext.WithoutDeadline(s.Comparison), s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(shown), followerReadsNote(s.Results))))
 	if all := s.runs.OptionalNotes(); len(all) > 0 && notes {
-		b.WriteString(s.Wrap(s.firstNote(all, level == briefAll)))
-		if level < briefAll {
-			shown = slices.Concat(all[:1], shown)
-		}
+		b.WriteString(s.Wrap(s.firstNote(all)))
+		shown = slices.Concat(all[:1], shown)
 	}
 	last := "JSON: --format json"
 	if worst, in := s.WorstStarvation(); in != nil && worst.Run.Measured == nil && s.Suggest.Accepts("follow") {
@@ -222,22 +221,19 @@ func (s *screen) decisiveNotes() (shown []result.Note) {
 
 // firstNote shows the most important note. If any value is marked as not in steady state, it also explains that
 // mark.
-func (s *screen) firstNote(all []result.Note, brief bool) string {
+func (s *screen) firstNote(all []result.Note) string {
 	const unsteady = prose.UnsteadyMark + " not in steady state"
 	lead, text := "note: ", all[0].Text
 	if isShortWindow(all[0]) {
 		lead = caveattext.Mark(caveat.ShortWindow) + ": "
 	}
-	switch {
-	case brief:
-		lead, text = "", units.Quantity(uint64(len(all)), "note", "notes")+" on these results: see --details"
-	case len(all) > 1:
+	if len(all) > 1 {
 		text += " " + prose.Unbroken("("+strconv.Itoa(len(all)-1)+" more in --details)")
 	}
 	switch {
 	case !slices.ContainsFunc(s.Configurations, rank.Configuration.Unsteady):
 		return lead + text
-	case !brief && all[0].Kind == note.Unsteady:
+	case all[0].Kind == note.Unsteady:
 		return unsteady + ": " + text
 	default:
 		return unsteady + "; " + lead + text

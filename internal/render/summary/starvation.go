@@ -15,8 +15,8 @@ import (
 	"interleave/reports/result"
 )
 
-// briefClassRows is the number of variants whose starved classes a summary shows even if it is short of space.
-const briefClassRows = 4
+// maxClassRows is the number of variants whose starved classes a summary shows.
+const maxClassRows = 4
 
 var starvedColumn = contextColumn{[2]string{"", "starved"}, 7, func(v *rank.Variant) string {
 	return runtext.StarvedCell(units.Share(v.Mean(func(r *result.Result) float64 { return r.Starved })), metric.All, v.Runs...)
@@ -43,21 +43,21 @@ var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.V
 }, true}
 
 // starvation says who starves and why, and which variants are overloaded.
-func (s *screen) starvation(brief bool) string {
-	return s.victims(brief) + s.overloaded()
+func (s *screen) starvation() string {
+	return s.victims() + s.overloaded()
 }
 
 func (s *screen) overloaded() string { return s.Sentences([]string{ranktext.Overloaded(s.Comparison)}) }
 
 // victims covers each variant if there are several classes, and otherwise the worst.
-func (s *screen) victims(brief bool) string {
+func (s *screen) victims() string {
 	title, rows := ranktext.StarvedClasses(s.Comparison)
 	if rows == nil {
 		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
 	}
-	if brief && len(rows) > briefClassRows {
-		title += " " + prose.Unbroken("("+strconv.Itoa(len(rows)-briefClassRows)+" more in --details)")
-		rows = rows[:briefClassRows]
+	if len(rows) > maxClassRows {
+		title += " " + prose.Unbroken("("+strconv.Itoa(len(rows)-maxClassRows)+" more in --details)")
+		rows = rows[:maxClassRows]
 	}
 	width := 0
 	for _, row := range rows {

@@ -49,14 +49,11 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	s.caveats = s.caveats.Without(markedInBars...)
 	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
-	findings := s.Sentences(ranktext.SeedAdvice(s.Comparison, s.Wording))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
-	remarks := func(s *screen, level detail) string {
-		return prose.Sections(findings, s.remarks(failures == "", level))
-	}
+	remarks := plain.remarks(failures == "")
 	best := s.Sentences(bestValues(s.Optima(), optimaOnScreen))
-	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks(plain, briefAll), "\n") - 2 // blank lines
+	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks, "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
 	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1 || len(conclusion.Having(rank.Unlike)) > 0) {
@@ -75,23 +72,11 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		body.text += s.Sentences(s.undefinedStarvation())
 	}
 	headline += best
-	var sentences []string
-	if !body.hasOverhead {
-		sentences = ranktext.Overheads(s.Comparison)
+	if overheads := s.Sentences(ranktext.Overheads(s.Comparison)); !body.hasOverhead &&
+		strings.Count(prose.Sections(heading, headline+overheads, body.text, remarks), "\n") <= prose.ScreenLines {
+		headline += overheads
 	}
-	// To fit the screen, shorten the remarks first, then the sentences. The conclusion stays whole.
-	level := fullDetail
-	for strings.Count(prose.Sections(heading, headline+s.Sentences(sentences), body.text, remarks(plain, level)), "\n") > prose.ScreenLines {
-		if level < briefAll {
-			level++
-			continue
-		}
-		if len(sentences) == 0 {
-			break
-		}
-		sentences, level = sentences[:len(sentences)-1], fullDetail
-	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, headline+s.Sentences(sentences), body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), remarks(s, level)))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks(failures == "")))
 	return err
 }
 
@@ -105,15 +90,6 @@ func bestValues(optima []rank.Optimum, most int) []string {
 	shown = shown[:min(len(shown), most)]
 	return append(ranktext.BestValues(shown), "The detailed tables have "+units.Plural(len(optima)-len(shown), "more best value")+".")
 }
-
-// detail is the level of detail of the remarks below the body.
-type detail int
-
-const (
-	fullDetail detail = iota
-	briefStarvation
-	briefAll
-)
 
 // summaryBody is the bar chart or table of a summary. If it does not show the main overheads, a sentence states them
 // instead.
