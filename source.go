@@ -14,6 +14,7 @@ import (
 //go:embed internal/analysis/*/*.go internal/base/*/*.go internal/base/input/*/*.go internal/check/*/*.go
 //go:embed internal/course/*.go internal/course/*/*.go internal/course/*/*/*.go internal/course/labs/*/*.sql internal/course/labs/*/lab.yaml
 //go:embed internal/engine/*/*.go internal/experiment/*/*.go internal/render/*/*.go internal/sql/*/*.go
+//go:embed internal/render/frame/frame.*
 //go:embed nodes/*.go nodes/*/*.go nodes/internal/*/*.go
 //go:embed reports/*.go reports/*/*.go reports/page/*.css reports/page/*.html reports/page/*.js
 //go:embed sim/*.go sim/*/*.go sim/spec/experiments/*.yaml

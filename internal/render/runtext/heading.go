@@ -14,7 +14,42 @@ import (
 )
 
 // Heading lists the settings that all the runs share.
-func (w *Writer) Heading() string {
+func (w *Writer) Heading() string { return w.Wrap(prose.DotList(w.sharedSettings(""))) }
+
+// Facts returns what is needed to cite the runs: whether they were simulated or measured, the version, and the settings
+// that they share.
+func (w *Writer) Facts() []string {
+	var origins, versions []string
+	for _, r := range w.Results {
+		origin := "simulated"
+		if r.Measured != nil {
+			origin = "measured"
+		}
+		origins, versions = append(origins, origin), append(versions, r.Version)
+	}
+	distinct := func(all []string) string { return prose.JoinAnd(slices.Compact(slices.Sorted(slices.Values(all)))) }
+	return append([]string{distinct(origins), strings.TrimSpace("Interleave " + distinct(versions))}, w.sharedSettings(w.impliedMix())...)
+}
+
+// coreMixes has the operations of YCSB's core workloads, and those of a custom mix without fractions.
+var coreMixes = map[string]string{
+	"a": "50% reads, 50% updates", "b": "95% reads, 5% updates", "c": "100% reads", "d": "95% reads, 5% inserts",
+	"e": "95% scans, 5% inserts", "f": "50% reads, 50% read-modify-writes", "custom": "50% reads, 50% read-modify-writes",
+}
+
+// impliedMix describes the operations of the runs, or returns "" if their settings do.
+func (w *Writer) impliedMix() string {
+	for _, name := range []string{"classes", "read", "read-for-update", "update", "rmw", "insert", "delete", "scan"} {
+		if slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Setting(name)+r.Setting(dimension.WorkloadParam+"."+name) != "" }) {
+			return ""
+		}
+	}
+	mix, _ := w.Shared("mix")
+	return coreMixes[mix]
+}
+
+// sharedSettings returns the items of Heading. operations follows the workload, unless it is "".
+func (w *Writer) sharedSettings(operations string) []string {
 	get := func(name string) string {
 		value, _ := w.Shared(name)
 		return value
@@ -36,6 +71,7 @@ func (w *Writer) Heading() string {
 	if m := get("mix"); m != "custom" {
 		add("mix ", m)
 	}
+	add(operations)
 	add("classes ", get("classes"))
 	if !w.VariesKeys {
 		keys := runset.DistributionOf(w.Results[0])
@@ -70,9 +106,8 @@ func (w *Writer) Heading() string {
 		}
 	}
 	add("seed ", get("seed"))
-	parts = append(parts, w.NonDefaultSettings("workload", "mix", "classes", "keys", "ops", "clients", "think", "rate", "mpl", "shards", "replicas",
+	return append(parts, w.NonDefaultSettings("workload", "mix", "classes", "keys", "ops", "clients", "think", "rate", "mpl", "shards", "replicas",
 		"replication", "machines", "regions", "network", "timestamps", "clock-skew", "clock-drift", "clock-catch-up", "seed")...)
-	return w.Wrap(prose.DotList(parts))
 }
 
 // SharedNetwork returns the network of all runs for a heading, or "" if it varies or if Machines states it.

@@ -1,0 +1,95 @@
+// Package answer defines what a reader sees first of any experiment, apart from its charts. The HTML reports and the web
+// UI draw the same value, so they cannot disagree.
+package answer
+
+import (
+	"strings"
+
+	"interleave/internal/base/layout"
+)
+
+// Answer is the text of a first screen. Names within its sentences are in backquotes.
+type Answer struct {
+	Sentence string
+	Facts    []string // what is needed to cite the result: its origin, version, workload, cluster and checks
+	Tables   []Table
+	Caveats  []string // only those that change this answer
+}
+
+// Table is a table with marks.
+type Table struct {
+	Title string
+	Heads []string
+	// Names and Prose are the numbers of the first and the last columns that have text rather than numbers.
+	Names, Prose int
+	Rows         []Row
+	Note         string // explains its symbols
+}
+
+// Row is either a subheading or a row of cells.
+type Row struct {
+	Heading string
+	Series  string // identifies the marker that the row has in the charts, if any
+	Cells   []Cell
+}
+
+// Cell is a name or a value.
+type Cell struct {
+	Text     string
+	Interval string // the confidence interval, as in "±20", or another qualification of Text
+	Mark     Mark
+}
+
+// Mark is the emphasis of a cell.
+type Mark string
+
+// The marks.
+const (
+	Best    Mark = "best"    // the value is significantly better than all that it is compared with
+	Tied    Mark = "tied"    // it shares the lead
+	Warning Mark = "warning" // it cannot be taken at face value
+)
+
+// Cells returns a cell without a mark for each text.
+func Cells(texts ...string) (cells []Cell) {
+	for _, text := range texts {
+		cells = append(cells, Cell{Text: text})
+	}
+	return cells
+}
+
+// TableOf converts a table for the terminal.
+func TableOf(t *layout.Table) Table {
+	out := Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
+	for _, row := range t.Rows {
+		if len(row) == 1 && len(t.Heads) > 1 {
+			out.Rows = append(out.Rows, Row{Heading: row[0]})
+		} else {
+			out.Rows = append(out.Rows, Row{Cells: Cells(row...)})
+		}
+	}
+	return out
+}
+
+// Plain returns the table for a terminal, without its title and note. The word "best" stands for that mark.
+func (t Table) Plain() *layout.Table {
+	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
+	for _, row := range t.Rows {
+		var texts []string
+		if row.Cells == nil {
+			texts = []string{row.Heading}
+		}
+		for _, c := range row.Cells {
+			text := strings.TrimSuffix(c.Text+layout.NoBreak+c.Interval, layout.NoBreak)
+			if c.Mark == Best {
+				text = "best " + text
+			}
+			texts = append(texts, text)
+		}
+		out.Add(texts...)
+	}
+	return out
+}
+
+// IsText reports whether a column has text rather than numbers.
+func (t Table) IsText(column int) bool { return column < t.Names || column >= len(t.Heads)-t.Prose }
