@@ -1,7 +1,10 @@
 package page
 
 import (
+	"html"
 	"html/template"
+	"slices"
+	"strings"
 
 	"interleave/internal/render/frame"
 	"interleave/reports/charts"
@@ -23,4 +26,27 @@ func legend(samples []charts.Sample) template.HTML {
 		entries = append(entries, sample(s))
 	}
 	return frame.Legend(entries...)
+}
+
+// sharedGrid is like grid for charts whose legend stands elsewhere. Each footnote follows them once.
+func sharedGrid(all ...charts.Chart) template.HTML {
+	var figures []frame.Figure
+	var notes []string
+	for i := range all {
+		figures = append(figures, frame.Figure{Caption: all[i].Caption(), SVG: template.HTML(all[i].SVG())})
+		for _, text := range all[i].Explanations() {
+			if text = strings.TrimSuffix(text, "."); !slices.Contains(notes, text) {
+				notes = append(notes, text)
+			}
+		}
+	}
+	return frame.Grid(figures...) + frame.Note(strings.Join(notes, " · "))
+}
+
+func marker(s charts.Sample) template.HTML {
+	return template.HTML(s.Canvas.SVG(s.Width, charts.SampleHeight, ""))
+}
+
+func sample(s charts.Sample) template.HTML {
+	return marker(s) + template.HTML(html.EscapeString(s.Text))
 }

@@ -13,7 +13,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
@@ -41,7 +40,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
-		titled("Summary", summary.Findings(ranked, webtext.Browser)),
+		titled("Summary", text.Headline),
 		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
 	)}
 	v := &view{Method: method(configurations), Checks: checks(ranked), Failures: blocks("failure", text.Failures)}
@@ -97,20 +96,6 @@ func configurationsOf(ranked *rank.View) (all []*configuration, names []seriesNa
 	return all, names
 }
 
-// wording names settings as the form does.
-var wording = ranktext.Wording{Setting: func(setting, values string) string {
-	switch setting {
-	case "theta":
-		return "skew " + values
-	case "mpl":
-		return "MPL " + values
-	case "clients", "keys", "shards":
-		return prose.Counted(values, strings.TrimSuffix(setting, "s"))
-	default:
-		return "“" + webtext.SettingLabel(setting) + "” " + webtext.SettingValue(setting, values)
-	}
-}}
-
 // page concludes from the runs of the panel alone, so that each sentence is about the chart beside it.
 func (c *comparison) page(panel *panel) page {
 	p, runs := c.plotter.page(panel), panel.runs()
@@ -118,19 +103,14 @@ func (c *comparison) page(panel *panel) page {
 	for i, m := range c.main {
 		conclusion := rank.Conclude(m.By, runs)
 		conclusions = append(conclusions, conclusion)
-		// Only the first chart says why there is no best value, which is usually the same for all.
-		optima := slices.DeleteFunc(conclusion.Optima(), func(o rank.Optimum) bool { return i > 0 && o.Outcome != rank.Decided })
-		sentences := append(ranktext.Strings(wording.Conclusion(conclusion)), wording.BestValues(optima)...)
+		sentences := ranktext.Headline(conclusion)
 		if m == starvation {
 			sentences = append(sentences, ranktext.WhoStarves(conclusion.Comparison)...)
 		}
 		p.Charts[i].Conclusion = strings.Join(sentences, " ")
 		p.Charts[i].Files = c.files(runs, m)
 	}
-	p.Heading = asHeading(wording.Overall(conclusions...).String())
-	if best := wording.BestValues(conclusions[0].Optima()); len(best) == 1 && len(conclusions[0].Rows()) == 1 {
-		p.Heading = asHeading(best[0])
-	}
+	p.Heading = asHeading(strings.ReplaceAll(p.Charts[0].Conclusion, "`", ""))
 	// As in the HTML report, runs with faults are judged by their availability, because they have no steady state.
 	if texts := append(ranktext.Recoveries(conclusions[0].OnlyFaulted()), ranktext.Unavailability(conclusions[0].Comparison)...); texts != nil {
 		p.Heading, p.Blocks = asHeading(strings.ReplaceAll(texts[0], "`", "")), table(c.availabilityTable(panel))

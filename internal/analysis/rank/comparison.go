@@ -24,6 +24,7 @@ type Comparison struct {
 
 	By     By
 	Bounds Bounds
+	chosen bool // it is that of a Choice, and so has no optima of its own
 }
 
 // designSettings lists the settings that belong to the design being compared, rather than to the conditions of
@@ -99,6 +100,20 @@ func settingsOf(dimensions []dimension.Dimension) (settings []string) {
 		settings = append(settings, d.Setting)
 	}
 	return settings
+}
+
+// Under returns the same arrangement, ranked by another metric.
+func (c *Comparison) Under(by By) *Comparison {
+	out := *c
+	out.By, out.Configurations = by.For(c.Results), slices.Clone(c.Configurations)
+	for i := range out.Configurations {
+		conf := &out.Configurations[i]
+		conf.Variants = slices.Clone(conf.Variants)
+		for j := range conf.Variants {
+			conf.Variants[j].evaluate(out.By)
+		}
+	}
+	return &out
 }
 
 // Points returns the values of each configuration.

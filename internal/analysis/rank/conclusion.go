@@ -68,42 +68,6 @@ func (c *Conclusion) SharedLeads() []Lead {
 	return slices.DeleteFunc(slices.Clone(c.Leads), func(l Lead) bool { return len(l.Leaders) == 1 })
 }
 
-// Excluded is a group of contenders, and the configurations in which none of them is ranked.
-type Excluded struct {
-	Variants  []Variant
-	Standings []Standing
-}
-
-// Excluded returns the contenders that are not ranked somewhere for the given reason. Those that are excluded from the
-// same configurations form one group.
-func (c *Conclusion) Excluded(reason Exclusion) (all []Excluded) {
-	var seen []Variant
-	for _, s := range c.Standings {
-		for _, v := range s.Others {
-			if v.Exclusion() != reason || v.among(seen) {
-				continue
-			}
-			seen = append(seen, v)
-			where := c.Excluding(reason, v)
-			at := slices.IndexFunc(all, func(x Excluded) bool {
-				return slices.EqualFunc(x.Standings, where, func(a, b Standing) bool { return a.Configuration == b.Configuration })
-			})
-			if at < 0 {
-				at, all = len(all), append(all, Excluded{Standings: where})
-			}
-			all[at].Variants = append(all[at].Variants, v)
-		}
-	}
-	return all
-}
-
-// Excluding returns the standings in which any of the variants is not ranked for the given reason.
-func (c *Conclusion) Excluding(reason Exclusion, variants ...Variant) []Standing {
-	return slices.DeleteFunc(slices.Clone(c.Standings), func(s Standing) bool {
-		return !slices.ContainsFunc(s.Others, func(v Variant) bool { return v.Exclusion() == reason && v.among(variants) })
-	})
-}
-
 // PassedOver returns the contenders that are not ranked, but whose value is at least as good as that of the leader of
 // their configuration. If there is one, a lead holds only among the ranked contenders.
 func (c *Conclusion) PassedOver() (all []Variant) {

@@ -16,7 +16,11 @@ type Sweep struct {
 
 // Sweeps compares each row with itself, across the swept dimensions for which across is true. It leaves out a row that
 // they do not affect.
-func (c *Comparison) Sweeps(across func(dimension.Dimension) bool) (all []Sweep) {
+func (c *Comparison) Sweeps(across func(dimension.Dimension) bool) []Sweep {
+	return slices.DeleteFunc(c.allSweeps(across), func(s Sweep) bool { return len(s.Variants) < 2 })
+}
+
+func (c *Comparison) allSweeps(across func(dimension.Dimension) bool) (all []Sweep) {
 	at := map[string]int{}
 	for _, i := range c.ascending() {
 		var rest Configuration
@@ -43,7 +47,7 @@ func (c *Comparison) Sweeps(across func(dimension.Dimension) bool) (all []Sweep)
 			}
 		}
 	}
-	return slices.DeleteFunc(all, func(s Sweep) bool { return len(s.Variants) < 2 })
+	return all
 }
 
 // Choosable reports whether the best value of a swept dimension means anything: one can choose it, and no condition
@@ -69,11 +73,23 @@ func (o *Optimum) IsTie() bool {
 	return !slices.ContainsFunc(o.Tied, func(v Variant) bool { return o.Top.Differs(&v) })
 }
 
+// MayLieBeyond reports whether the metric improves significantly towards an end of the range.
+func (o *Optimum) MayLieBeyond() bool { return o.AtEdge && o.Outcome == Decided }
+
+// withParamsSwept returns the comparison in which the values of the protocols' parameters are configurations.
+func (c *Comparison) withParamsSwept() *Comparison {
+	if params := dimension.ProtocolParams(c.Set); params != nil {
+		return arrange(c.By, c.With(c.Results), dimension.Layout{}, params)
+	}
+	return c
+}
+
 // Optima returns the optimum of each row under each set of conditions. It returns nil if only conditions are swept.
 func (c *Comparison) Optima() (all []Optimum) {
-	if params := dimension.ProtocolParams(c.Set); params != nil {
-		c = arrange(c.By, c.With(c.Results), dimension.Layout{}, params)
+	if c.chosen {
+		return nil
 	}
+	c = c.withParamsSwept()
 	for _, s := range c.Sweeps(c.Choosable) {
 		if s.Row.UpperBound() {
 			continue

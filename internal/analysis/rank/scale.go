@@ -31,64 +31,21 @@ func (c *Comparison) ascending() []int {
 	return order
 }
 
-// Range is a sequence of adjacent values of a swept setting.
-type Range struct {
-	Values []dimension.Value
-	Scale  []dimension.Value // all values of its scale; a value that is not numeric is alone on its scale
-}
-
-// Region is a set of configurations. It has an entry for each swept setting, with the ranges in which that setting's
-// value lies. Of several settings, it omits those that it does not need to restrict.
-type Region [][]Range
-
-// Region returns the region that has exactly the configurations of the standings. ok is false if there is none, which
-// takes two or more swept settings.
-func (c *Comparison) Region(standings []Standing) (region Region, ok bool) {
-	allowed := make([]map[dimension.Value]bool, len(c.Swept)) // nil allows every value
-	for axis := range allowed {
-		allowed[axis] = map[dimension.Value]bool{}
-		for _, s := range standings {
-			allowed[axis][s.Values[axis]] = true
+// Span returns adjacent values of one swept setting, if the standings are exactly the configurations that have them.
+// Otherwise it returns nil. REQUIRES: there is a standing.
+func (c *Comparison) Span(standings []Standing) []dimension.Value {
+	for axis := range c.Swept {
+		absent := func(v dimension.Value) bool {
+			return !slices.ContainsFunc(standings, func(s Standing) bool { return s.Values[axis] == v })
 		}
-	}
-	if c.countWithin(allowed) != len(standings) {
-		return nil, false
-	}
-	// A setting can follow from an earlier one, as the number of keys does from the workload. Keep the earlier one.
-	for axis, values := range slices.Backward(allowed) {
-		if allowed[axis] = nil; len(allowed) == 1 || c.countWithin(allowed) != len(standings) {
-			allowed[axis], region = values, slices.Insert(region, 0, c.ranges(axis, values))
-		}
-	}
-	return region, true
-}
-
-// countWithin counts the configurations whose values are all allowed.
-func (c *Comparison) countWithin(allowed []map[dimension.Value]bool) (n int) {
-	for i := range c.Configurations {
-		within := true
-		for axis, value := range c.Configurations[i].Values {
-			within = within && (allowed[axis] == nil || allowed[axis][value])
-		}
-		if within {
-			n++
-		}
-	}
-	return n
-}
-
-// ranges merges the adjacent ones among some values of a swept setting.
-func (c *Comparison) ranges(axis int, values map[dimension.Value]bool) (all []Range) {
-	for _, scale := range c.scales(axis) {
-		for i, value := range scale {
-			switch {
-			case !values[value]:
-			case i > 0 && values[scale[i-1]]:
-				all[len(all)-1].Values = append(all[len(all)-1].Values, value)
-			default:
-				all = append(all, Range{[]dimension.Value{value}, scale})
+		for _, scale := range c.scales(axis) {
+			span := slices.DeleteFunc(slices.Clone(scale), absent)
+			inside := slices.DeleteFunc(c.Points(), func(p dimension.Point) bool { return !slices.Contains(span, p[axis]) })
+			outside := slices.ContainsFunc(standings, func(s Standing) bool { return !slices.Contains(span, s.Values[axis]) })
+			if !outside && len(inside) == len(standings) && slices.Equal(span, scale[slices.Index(scale, span[0]):][:len(span)]) {
+				return span
 			}
 		}
 	}
-	return all
+	return nil
 }

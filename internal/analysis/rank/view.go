@@ -131,6 +131,40 @@ func (v *View) findBase() error {
 	return nil
 }
 
+// Focus returns the index of the configuration to show first: the one with the largest relative difference in
+// throughput. A collapse takes precedence, then a fault, then a place on the x-axis, and then a run in steady state.
+func (v *View) Focus() (focus int) {
+	var highest []float64
+	for _, p := range v.Axis.Panels(v.Points()) {
+		for _, i := range p.Members {
+			var interest [5]float64
+			conf := &v.Configurations[i]
+			for _, x := range conf.Variants {
+				for j, holds := range []bool{runset.Unrecovered(x.Runs) != nil, x.faulted(), p.Xs != nil, !x.Unsteady()} {
+					if holds {
+						interest[j] = 1
+					}
+				}
+			}
+			interest[4] = conf.spread()
+			// Of equals, the last usually has the most contention.
+			if slices.Compare(interest[:], highest) >= 0 {
+				focus, highest = i, interest[:]
+			}
+		}
+	}
+	return focus
+}
+
+// spread returns the range of the throughputs, as a share of the highest.
+func (conf *Configuration) spread() float64 {
+	var rates []float64
+	for _, v := range conf.Variants {
+		rates = append(rates, v.Throughput().Mean)
+	}
+	return (slices.Max(rates) - slices.Min(rates)) / cmp.Or(slices.Max(rates), 1)
+}
+
 // Rows returns one variant of each name. Named rows come first, in order, and the others in order of appearance.
 func (c *Comparison) Rows() (rows []Variant) {
 	for i := range c.Configurations {

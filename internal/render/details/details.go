@@ -40,7 +40,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async)
 	_, err := io.WriteString(w, prose.Sections(
 		heading, t.Sentences(caveattext.Sentences(caveats, t.Wording)), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
-		t.Sentences(ranktext.BestValues(ranked.Optima())), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
+		ranktext.OptimaText(ranked.Choice(), t.Width), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.deadlines(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
 		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(t.Notes()...)+sensitivityLine(ranked, t.Printer),

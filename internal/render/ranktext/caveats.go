@@ -24,9 +24,6 @@ func CaveatsOf(c *rank.Conclusion) (all caveat.List) {
 	return append(all, caveatsBetweenValues(c.Optima())...)
 }
 
-// Concluded lists the kinds of caveat that the sentences of a conclusion state themselves.
-var Concluded = []caveat.Kind{caveat.Failed, caveat.Unstable, caveat.Weaker}
-
 // CaveatSentences states the caveats of conclusions about the same results, except for the kinds that the caller draws
 // itself. A caveat that depends on the metric gets a sentence for each. The reader must see limits before any conclusion.
 func CaveatSentences(conclusions []*rank.Conclusion, wording message.Renderer, drawn ...caveat.Kind) (limits, others []string) {

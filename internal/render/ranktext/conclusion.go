@@ -7,38 +7,39 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
-	"interleave/internal/base/webcore"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
 
-// maxDetailed is the maximum number of leads of one kind, or of groups of excluded variants, that are stated in full. Beyond that,
-// sole leads lose their margins, and the others are merged into one statement.
-const maxDetailed = 2
+// maxLeaders is the maximum number of leaders that a sentence about a sweep names.
+const maxLeaders = 3
 
-// Conclusion puts a conclusion into words, as in "Timestamp ordering has the highest throughput from theta 0.6 on, by up
-// to 1.4×. Up to 0.3 the protocols tie." The first sentence states every lead that a table marks as best. It returns nil
-// if no run has finished.
-func (w Wording) Conclusion(c *rank.Conclusion) []Sentence {
+// Headline returns the one sentence that answers a comparison, or nil if no run has finished. The marks of a table have
+// the rest. If settings that one can choose are swept, it is about their best values.
+func Headline(c *rank.Conclusion) []string {
 	if len(c.Standings) == 0 {
 		return nil
 	}
+	w, ending := besideTable, "."
+	if choice := c.Choice(); choice != nil && choice.Fair() {
+		c = choice.Conclusion()
+		if w.ofValues = choice.OfValues; !w.ofValues {
+			w.Context = "with the best " + chosenNames(choice) + " for each"
+		}
+		atEdge := func(s rank.Standing) bool {
+			o := choice.OptimumOf(&s.Leaders[0])
+			return o != nil && o.MayLieBeyond()
+		}
+		if w.ofValues && slices.ContainsFunc(c.Having(rank.Decided), atEdge) {
+			ending = "; a better value may lie beyond the range."
+		}
+	}
 	t := w.text(c)
-	var all []Sentence
-	if c.Contested() {
-		all = slices.Concat(t.soleLeads(), t.sharedLeads(), t.ties(), t.unlike(), t.untested())
-	} else {
-		all = t.uncontested()
-	}
-	all = slices.Concat(all, t.exclusions(), t.weaker(), t.isolation())
-	all[0] = t.opened(all[0])
-	for i := range all {
-		all[i] = all[i].capitalized().add(".")
-	}
-	return all
+	return []string{t.opened(t.outcome()).capitalized().String() + ending}
 }
 
 // opening returns the conditions under which conclusions about the same results hold, or "".
@@ -47,7 +48,11 @@ func (w Wording) opening(conclusions []*rank.Conclusion) string {
 	if load, _ := conclusions[0].Shared("clients"); load == result.PeakLoad {
 		conditions = append(conditions, "at peak load"+prefixed(" with ", peakCondition(conclusions[0].Results)))
 	}
-	conditions = append(conditions, field(conclusions))
+	if !w.ofValues {
+		conditions = append(conditions, field(conclusions))
+	} else if conclusions[0].PassedOver() != nil {
+		conditions = append(conditions, "among the values that can be ranked")
+	}
 	return strings.Join(strings.Fields(strings.Join(conditions, " ")), " ")
 }
 
@@ -83,19 +88,16 @@ func field(conclusions []*rank.Conclusion) string {
 	}
 }
 
-// conclusionText makes the sentences of one conclusion, without their capital letters and full stops. They must be
-// made in the order in which they are shown, because only the first names the swept setting.
+// conclusionText makes the sentence of one conclusion, without its capital letter and full stop.
 type conclusionText struct {
 	*rank.Conclusion
 	wording Wording
-	places  places
-	opening string // precedes the first sentence
+	opening string // precedes the sentence
 }
 
 // text starts a text about the first of the conclusions, under the conditions of all of them.
 func (w Wording) text(conclusions ...*rank.Conclusion) *conclusionText {
-	first := conclusions[0]
-	return &conclusionText{first, w, places{Comparison: first.Comparison, wording: w}, w.opening(conclusions)}
+	return &conclusionText{conclusions[0], w, w.opening(conclusions)}
 }
 
 func (t *conclusionText) opened(first Sentence) Sentence {
@@ -105,32 +107,67 @@ func (t *conclusionText) opened(first Sentence) Sentence {
 	return append(plain(t.opening+", "), first...)
 }
 
-func (t *conclusionText) soleLeads() []Sentence {
+// outcome states the most decisive outcome that any configuration has.
+func (t *conclusionText) outcome() Sentence {
+	title := t.By.Metric().Title()
+	unlike, untested := t.Having(rank.Unlike), t.Having(rank.Untested)
+	switch {
+	case len(t.SoleLeads()) > 0:
+		return t.soleLeads()
+	case len(t.Leads) > 0:
+		return t.sharedLeads()
+	case len(unlike) > 0:
+		return plain("there is no winner in " + title + t.where(unlike) + ", because the " + t.rivals() + " did different work")
+	case len(untested) > 0:
+		return plain("differences in " + title + " are untested" + t.where(untested) + ": " + whyUntested(untested))
+	case t.Contested():
+		return t.ties()
+	default:
+		return t.uncontested()
+	}
+}
+
+// where says in which configurations a statement holds, as in " for theta 0.6 to 1.2". It counts them unless they are
+// adjacent values of one setting, and returns "" if nothing is swept.
+func (t *conclusionText) where(standings []rank.Standing) string {
+	switch span := t.Span(standings); {
+	case len(t.Standings) == 1:
+		return ""
+	case len(standings) == len(t.Standings):
+		return " in every configuration"
+	case len(span) == 1 && !t.onlyTheta(span[0]):
+		return " for " + cmp.Or(PointTitle(span), "no "+span[0].Dimension().Name())
+	case span != nil && (span[0].Dimension() != dimension.Keys || t.onlyTheta(span[0])):
+		ends := slices.Compact([]string{span[0].Tick(), span[len(span)-1].Tick()})
+		return " for " + dimension.Axis{Dimension: span[0].Dimension()}.Name() + " " + strings.Join(ends, " to ")
+	case len(standings) == 1:
+		return " for " + Title(standings[0].Configuration)
+	default:
+		return " in " + prose.OfAll(len(standings), len(t.Standings), "configurations")
+	}
+}
+
+// onlyTheta reports whether v is a key distribution that its theta identifies.
+func (t *conclusionText) onlyTheta(v dimension.Value) bool {
+	return v.Zipfian() && onlyZipfianSkew(t.Comparison)
+}
+
+func (t *conclusionText) soleLeads() Sentence {
 	leads := t.SoleLeads()
-	var clauses []Sentence
-	for i, l := range leads {
-		clause := t.wording.names(l.Leaders)
-		if i == 0 {
-			clause = clause.add(" has the " + Superlative(t.By))
-			if !webcore.Enabled && t.opening == "" && t.Swept != nil && t.Optima() != nil {
-				clause = clause.add(" of the " + t.rivals()) // or "highest at mpl 8" would read as its best value
-			}
-		}
-		clause = clause.add(t.places.where(l.Standings))
-		switch margin := largestMarginText(l); {
-		case len(t.Standings) == 1:
-			clause = clause.add(": " + formatInSentence(t.By, l.Leaders[0].Value.Mean) + prefixed(", a lead of ", margin))
-		case len(leads) == 1:
-			clause = clause.add(prefixed(", by ", margin))
-		case len(leads) <= maxDetailed && margin != "":
-			clause = clause.add(" (by " + margin + ")")
-		}
-		clauses = append(clauses, clause)
+	first := leads[0]
+	clauses := []Sentence{t.wording.names(first.Leaders).add(" has the " + Superlative(t.By) + t.where(first.Standings))}
+	switch margin := largestMarginText(first); {
+	case len(t.Standings) == 1:
+		return clauses[0].add(": " + formatInSentence(t.By, first.Leaders[0].Value.Mean) + prefixed(", a lead of ", margin))
+	case len(leads) == 1:
+		return clauses[0].add(prefixed(", by ", margin))
+	case len(leads) > maxLeaders:
+		return plain("the " + t.rival() + " with the " + Superlative(t.By) + " depends on the settings")
 	}
-	if clauses == nil {
-		return nil
+	for _, l := range leads[1:] {
+		clauses = append(clauses, t.wording.names(l.Leaders).add(t.where(l.Standings)))
 	}
-	return []Sentence{joinClauses(clauses)}
+	return joinClauses(clauses)
 }
 
 func prefixed(prefix, text string) string {
@@ -167,53 +204,23 @@ func marginText(l rank.Lead) string {
 	}
 }
 
-func (t *conclusionText) sharedLeads() (all []Sentence) {
-	leads, sole := t.SharedLeads(), t.SoleLeads()
-	state := func(who Sentence, standings []rank.Standing) {
-		if len(sole) == 0 && all == nil {
-			all = append(all, who.add(" share the lead in "+t.By.Metric().Title()+t.places.where(standings)))
-		} else {
-			all = append(all, t.at(standings, who.add(" share the lead")))
-		}
+// sharedLeads REQUIRES: there is a lead, and all are shared.
+func (t *conclusionText) sharedLeads() Sentence {
+	leaders := t.Leads[0].Leaders
+	who := t.wording.names(leaders)
+	if len(t.Leads) > 1 {
+		who = plain("several " + t.rivals())
+	} else if len(leaders) > prose.MaxListed {
+		who = plain("the top " + strconv.Itoa(len(leaders)) + " " + t.rivals())
 	}
-	if len(leads) > maxDetailed {
-		state(plain("several "+t.rivals()), standingsOf(leads))
-		return all
-	}
-	for _, l := range leads {
-		switch {
-		case len(leads) == 1 && len(sole) == 2 && l.IsOf(slices.Concat(sole[0].Leaders, sole[1].Leaders)):
-			state(plain("the two"), l.Standings)
-		case len(l.Leaders) > prose.MaxListed:
-			state(plain("the top "+strconv.Itoa(len(l.Leaders))+" "+t.rivals()), l.Standings)
-		default:
-			state(t.wording.names(l.Leaders), l.Standings)
-		}
-	}
-	return all
-}
-
-func standingsOf(leads []rank.Lead) (all []rank.Standing) {
-	for _, l := range leads {
-		all = append(all, l.Standings...)
-	}
-	return all
-}
-
-// at adds the place where a clause holds, unless it holds everywhere. The place comes first, unless the opening does.
-func (t *conclusionText) at(standings []rank.Standing, clause Sentence) Sentence {
-	switch {
-	case len(standings) == len(t.Standings):
-		return clause
-	case t.opening != "" && !t.places.used:
-		return clause.add(t.places.where(standings))
-	default:
-		return append(plain(strings.TrimSpace(t.places.where(standings))+", "), clause...)
-	}
+	return who.add(" share the lead in " + t.By.Metric().Title() + t.where(t.Having(rank.Decided)))
 }
 
 // rival returns the noun for what is compared.
 func (t *conclusionText) rival() string {
+	if t.wording.ofValues {
+		return "value"
+	}
 	if _, one := t.Shared("protocol"); one {
 		return "variant"
 	}
@@ -225,42 +232,21 @@ func (t *conclusionText) rivals() string { return t.rival() + "s" }
 // absences says what a value of 0 means, for the metrics in which it is common.
 var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves", rank.ByWorstClass: "no request starves"}
 
-func (t *conclusionText) ties() []Sentence {
-	level, about := t.Having(rank.Tie, rank.Undecided), ""
-	if len(t.Leads) == 0 {
-		about = " in " + t.By.Metric().Title()
-	}
+func (t *conclusionText) ties() Sentence {
+	level, about := t.Having(rank.Tie, rank.Undecided), " in "+t.By.Metric().Title()
 	occurs := func(s rank.Standing) bool {
 		return slices.ContainsFunc(s.Variants, func(v rank.Variant) bool { return v.Undefined || v.Value.Mean != 0 })
 	}
 	switch {
-	case len(level) == 0:
-		return nil
 	case len(t.Having(rank.Undecided)) > 0:
-		return []Sentence{t.at(level, plain("no lead"+about+" is significant"))}
+		return plain("no lead" + about + " is significant")
 	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
-		return []Sentence{t.at(level, plain(absences[t.By]))}
-	case len(t.Leads) == 0 && isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
-		return []Sentence{t.at(level, plain("differences"+about+" are negligible"))}
+		return plain(absences[t.By] + t.where(level))
+	case isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
+		return plain("differences" + about + " are negligible" + t.where(level))
 	default:
-		return []Sentence{t.at(level, plain("the "+t.rivals()+" tie"+about))}
+		return plain("the " + t.rivals() + " tie" + about + t.where(level))
 	}
-}
-
-func (t *conclusionText) unlike() []Sentence {
-	unlike := t.Having(rank.Unlike)
-	if len(unlike) == 0 {
-		return nil
-	}
-	return []Sentence{t.at(unlike, plain("there is no winner in "+t.By.Metric().Title())).add(", because the " + t.rivals() + " did different work")}
-}
-
-func (t *conclusionText) untested() []Sentence {
-	untested := t.Having(rank.Untested)
-	if len(untested) == 0 {
-		return nil
-	}
-	return []Sentence{t.at(untested, plain("differences in "+t.By.Metric().Title()+" are untested")).add(": " + whyUntested(untested))}
 }
 
 // whyUntested returns the most specific reason that holds for all the standings.
@@ -284,17 +270,20 @@ func whyUntested(standings []rank.Standing) string {
 	}
 }
 
-// uncontested gives the range of the values of the only contender. It returns nil if no value is valid.
-func (t *conclusionText) uncontested() []Sentence {
+// uncontested gives the range of the values of the only contender, unless it can be contrasted with a weaker variant.
+func (t *conclusionText) uncontested() Sentence {
 	var values []rank.Variant
 	for _, s := range t.Having(rank.Uncontested) {
 		values = append(values, s.Others[0])
 		if s.Others[0].Name != values[0].Name || len(s.Others) > 1 && s.Others[1].UpperBound() {
-			return []Sentence{plain("no two of these " + t.rivals() + " can be ranked against each other")}
+			return plain("no two of these " + t.rivals() + " can be ranked against each other")
 		}
 	}
 	if values == nil {
-		return nil
+		return t.unranked()
+	}
+	if contrast := t.contrast(); contrast != nil {
+		return contrast
 	}
 	byValue := func(x, y rank.Variant) int { return cmp.Compare(x.Value.Mean, y.Value.Mean) }
 	text := func(v rank.Variant) string {
@@ -302,61 +291,45 @@ func (t *conclusionText) uncontested() []Sentence {
 	}
 	subject := append(plain("the "+t.By.Metric().Title()+" under "), t.wording.name(&values[0])...)
 	least, most := text(slices.MinFunc(values, byValue)), text(slices.MaxFunc(values, byValue))
+	where := ""
+	if len(values) < len(t.Standings) {
+		where = t.where(t.Having(rank.Uncontested)) + "; elsewhere it " + exclusionVerb(t.Having(rank.Unranked))
+	}
 	if least == most {
-		return []Sentence{subject.add(" is " + least)}
+		return subject.add(" is " + least + where)
 	}
-	return []Sentence{subject.add(" ranges from " + least + " to " + most)}
+	return subject.add(" ranges from " + least + " to " + most + where)
 }
 
-// exclusionVerbs says why one variant is not ranked, and why several are not.
-var exclusionVerbs = []struct {
-	reason    rank.Exclusion
-	one, many string
-}{
-	{rank.Collapsed, "does not sustain the load", "do not sustain the load"},
-	{rank.NoPeak, "has no peak", "have no peak"},
-	{rank.Undefined, "has an undefined value", "have undefined values"},
-	{rank.Failed, "has a failed run", "have failed runs"},
+// unranked says why no contender has a valid value.
+func (t *conclusionText) unranked() Sentence {
+	who := plain("each " + t.rival())
+	if rows := t.Rows(); len(rows) == 1 {
+		who = t.wording.name(&rows[0])
+	} else if isolationOf(t.Conclusion).outsiders {
+		who = plain("each of the " + t.rivals() + " with the strongest isolation")
+	}
+	return who.add(" " + exclusionVerb(t.Standings))
 }
 
-// exclusions says which contenders are not ranked, where and why.
-func (t *conclusionText) exclusions() (all []Sentence) {
-	for _, e := range exclusionVerbs {
-		excluded := t.Excluded(e.reason)
-		if len(excluded) > maxDetailed {
-			var variants []rank.Variant
-			for _, x := range excluded {
-				variants = append(variants, x.Variants...)
-			}
-			all = append(all, t.at(t.Excluding(e.reason, variants...), plain("at least one "+t.rival()+" "+e.one)))
-			continue
-		}
-		var clauses []Sentence
-		for _, x := range excluded {
-			who, verb := t.wording.names(x.Variants), e.one
-			if len(x.Variants) > 1 {
-				verb = e.many
-			}
-			if len(x.Variants) > prose.MaxListed {
-				who = plain(strconv.Itoa(len(x.Variants)) + " " + t.rivals())
-			}
-			if clauses == nil {
-				who = who.add(" " + verb)
-			}
-			clauses = append(clauses, who.add(t.places.where(x.Standings)))
-		}
-		if clauses != nil {
-			all = append(all, joinClauses(clauses))
+// exclusionVerb returns what is true of every contender of the standings, none of which is ranked.
+func exclusionVerb(standings []rank.Standing) string {
+	verbs := map[rank.Exclusion]string{
+		rank.Collapsed: "fails to sustain the load", rank.NoPeak: "has no peak", rank.Undefined: "has an undefined value", rank.Failed: "has a failed run",
+	}
+	var all []string
+	for _, s := range standings {
+		for _, v := range s.Others {
+			all = append(all, cmp.Or(verbs[v.Exclusion()], "is not ranked"))
 		}
 	}
-	return all
+	return strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), " or ")
 }
 
 // isolationLevels says what the contenders of a conclusion guarantee.
 type isolationLevels struct {
 	serializable, weaker bool // those of some configuration are serializable, or weaker
 	outsiders            bool // some variant is no contender, because it guarantees less
-	several              bool // some configuration has several variants
 }
 
 func isolationOf(c *rank.Conclusion) (l isolationLevels) {
@@ -365,21 +338,6 @@ func isolationOf(c *rank.Conclusion) (l isolationLevels) {
 		l.serializable = l.serializable || contenders[0].Serializable()
 		l.weaker = l.weaker || !contenders[0].Serializable()
 		l.outsiders = l.outsiders || len(contenders) < len(s.Variants)
-		l.several = l.several || len(s.Variants) > 1
 	}
 	return l
-}
-
-// isolation says what the opening of the first sentence leaves unsaid about isolation levels.
-func (t *conclusionText) isolation() []Sentence {
-	switch l := isolationOf(t.Conclusion); {
-	case l.several && !l.serializable:
-		return []Sentence{plain("all of these " + t.rivals() + " are weaker than serializable")}
-	case l.outsiders && l.weaker:
-		return []Sentence{plain("weaker " + t.rivals() + " are ranked only where none is serializable")}
-	case l.outsiders && !t.Contested() && t.Weaker() == nil:
-		return []Sentence{plain("runs without isolation are not ranked")}
-	default:
-		return nil
-	}
 }

@@ -2,77 +2,92 @@ package ranktext
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 )
 
-// BestValues returns a sentence for each optimum, for the terminal and the HTML report.
-func BestValues(optima []rank.Optimum) []string { return besideTable.BestValues(optima) }
-
-// BestValues returns a sentence for each optimum, as in "`2pl`: mpl 8 is best (537/s), and ties with 16."
-func (w Wording) BestValues(optima []rank.Optimum) (sentences []string) {
-	for _, o := range optima {
-		if conditions := Title(o.Configuration); w.ShortNames {
-			sentences = append(sentences, prose.Quoted(o.Row.PlainName)+prefixed(", ", conditions)+": "+w.optimum(&o)+".")
-		} else {
-			sentences = append(sentences, "For "+w.name(&o.Row).String()+prefixed(" with ", conditions)+", "+w.optimum(&o)+".")
+// Optima returns a table of the best value of each row under each set of conditions. It has no rows if c is nil.
+func Optima(c *rank.Choice) (t answer.Table) {
+	if c == nil {
+		return t
+	}
+	t.Heads = slices.Concat([]string{"protocol"}, OptimumHeads(c), []string{c.By.Metric().Title()})
+	t.Names = len(t.Heads) - 1
+	for _, conf := range c.Configurations {
+		if title := Title(&conf); title != "" {
+			t.Rows = append(t.Rows, answer.Row{Heading: title})
+		}
+		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
+			if o := c.OptimumOf(&v); o != nil {
+				t.Rows = append(t.Rows, answer.Row{Cells: slices.Concat(answer.Cells(o.Row.Name), OptimumCells(c, &v), answer.Cells(ValueText(&v)))})
+			}
 		}
 	}
-	return sentences
+	return t
 }
 
-func (w Wording) optimum(o *rank.Optimum) string {
-	top, value, edge := w.choice(&o.Top), " ("+ValueText(&o.Top)+")", ""
-	if o.AtEdge {
-		edge = ", at the edge of the range"
+// OptimaText returns the table of Optima for a terminal, or "".
+func OptimaText(c *rank.Choice, width int) string {
+	if c == nil {
+		return ""
 	}
+	return Optima(c).Plain().Text(width)
+}
+
+// OptimumHeads returns the headings of OptimumCells.
+func OptimumHeads(c *rank.Choice) []string { return []string{"best " + chosenNames(c), "ties with"} }
+
+// OptimumCells returns the best value of a row, and the values that it does not beat. v is a variant of c.
+func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
+	o := c.OptimumOf(v)
+	if o == nil {
+		return answer.Cells(prose.OrNone(valueName(c, v)), "–")
+	}
+	best := answer.Cell{Text: valueName(c, v)}
 	switch {
 	case o.Outcome == rank.Unranked, o.Outcome == rank.Uncontested:
-		return "no two of the values can be ranked"
-	case o.Outcome == rank.Unlike && o.Top.Runs[0].Settings().DedicatedClients:
-		return "no value is best for all classes, so rank by the metric of one"
+		best.Interval = "(not ranked)"
 	case o.Outcome == rank.Unlike:
-		return "no value is best, because they lead to different work"
+		return []answer.Cell{{Text: "none", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
 	case o.Outcome == rank.Untested:
-		return top + " seems best" + value + edge + ", but " + whyUntested([]rank.Standing{o.Standing})
-	case len(o.Tied) == len(o.Variants)-1:
-		return "no value has a significant lead"
-	case o.Tied == nil:
-		return top + " is best" + value + edge
-	case !o.IsTie():
-		return top + " is best" + value + edge + ", but not significantly better than " + w.tied(o.Tied)
-	default:
-		return top + " is best" + value + edge + ", and ties with " + w.tied(o.Tied)
+		best.Interval = "(untested)"
+	case o.MayLieBeyond():
+		best.Interval = "(edge of the range)"
 	}
+	var tied []string
+	for i := range o.Tied {
+		tied = append(tied, valueName(c, &o.Tied[i]))
+	}
+	if len(tied)*len(c.Chosen) > prose.MaxListed {
+		tied = []string{units.Plural(len(tied), "other")}
+	}
+	ties := answer.Cell{Text: prose.OrNone(strings.Join(tied, ", "))}
+	if !o.IsTie() && o.Outcome != rank.Untested {
+		ties.Interval = "(within noise)"
+	}
+	return []answer.Cell{best, ties}
 }
 
-// choice names the values of the settings that a variant of a sweep stands for.
-func (w Wording) choice(v *rank.Variant) string {
-	var items []string
-	for _, value := range v.Point {
-		items = append(items, w.setting(value.Setting, value.Label()))
+func chosenNames(c *rank.Choice) string {
+	var names []string
+	for _, d := range c.Chosen {
+		names = append(names, d.Name())
 	}
-	return strings.Join(items, " with ")
+	return prose.JoinAnd(names)
 }
 
-func (w Wording) tied(variants []rank.Variant) string {
-	var items []string
-	for _, v := range variants {
-		switch {
-		case len(v.Point) == 1:
-			items = append(items, v.Point[0].Label())
-		case len(variants) > maxDetailed:
-			return strconv.Itoa(len(variants)) + " other combinations"
-		default:
-			items = append(items, w.choice(&v))
-		}
+// valueName names the chosen values of a variant. It includes their settings if there are several.
+func valueName(c *rank.Choice, v *rank.Variant) string {
+	if len(c.Chosen) == 1 && v.Point != nil {
+		return v.Point[0].Label()
 	}
-	return prose.JoinAnd(items)
+	return strings.ReplaceAll(PointTitle(v.Point), ", ", " with ")
 }
 
 // caveatsBetweenValues returns the caveats that one value of a setting has beside another. Those of a value by itself are

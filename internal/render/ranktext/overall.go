@@ -10,12 +10,9 @@ import (
 
 // Overall sums up conclusions about the same results, one for each metric, in a line without a full stop. For a single
 // configuration, it names the leader in each metric, and covers the first metric even if that has no leader. For a sweep, it
-// says what the best protocol depends on. It returns nil if no run has finished. REQUIRES: there is at least one conclusion.
+// says what the best protocol depends on. REQUIRES: one of the conclusions is contested.
 func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	first := conclusions[0]
-	if len(first.Standings) == 0 {
-		return nil
-	}
 	t := w.text(conclusions...)
 	leaders := leadersIn(conclusions, (*rank.Conclusion).SoleLeads)
 	if leaders == nil && len(first.Standings) == 1 {
@@ -23,10 +20,6 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	}
 	var line Sentence
 	switch {
-	case !slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested):
-		if line = w.firstContrast(conclusions); line == nil {
-			line = slices.Concat(t.uncontested(), t.exclusions())[0]
-		}
 	case leaders == nil:
 		line = t.withoutLeader(conclusions)
 	case len(first.Standings) == 1:
@@ -37,7 +30,7 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 	case len(leaders) == 1:
 		line = w.names(leaders[0].Leaders).add(" is the only clear leader, in " + titles(leaders[0].metrics))
 	default:
-		line = t.dependence(conclusions)
+		line = plain("the best " + t.rival() + " depends on the settings or the metric")
 	}
 	return t.opened(line).capitalized()
 }
@@ -45,11 +38,7 @@ func (w Wording) Overall(conclusions ...*rank.Conclusion) Sentence {
 // before puts the outcome in the text's own metric before a line about the other metrics.
 // REQUIRES: there is a single configuration, in which no variant leads alone.
 func (t *conclusionText) before(others Sentence) Sentence {
-	own := slices.Concat(t.sharedLeads(), t.ties(), t.unlike(), t.untested(), t.uncontested(), t.exclusions())
-	if own == nil {
-		return others
-	}
-	return slices.Concat(own[0], plain("; "), others)
+	return slices.Concat(t.outcome(), plain("; "), others)
 }
 
 // leader is a variant, or a group of variants, with the metrics in which it leads somewhere.
@@ -123,25 +112,4 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 	default:
 		return plain("none of the " + t.rivals() + " has a significant lead over all others")
 	}
-}
-
-// dependence says what the best variant depends on. REQUIRES: several variants are best somewhere.
-func (t *conclusionText) dependence(conclusions []*rank.Conclusion) Sentence {
-	var disputed []rank.Standing // the best variant differs between the metrics
-	for _, s := range t.Standings {
-		var best []string
-		for _, c := range conclusions {
-			at := slices.IndexFunc(c.Standings, func(o rank.Standing) bool { return slices.Equal(o.Values, s.Values) })
-			if at >= 0 && c.Standings[at].Best() != "" {
-				best = append(best, c.Standings[at].Best())
-			}
-		}
-		if len(slices.Compact(best)) > 1 {
-			disputed = append(disputed, s)
-		}
-	}
-	if disputed == nil {
-		return plain("the best " + t.rival() + " depends on the settings")
-	}
-	return t.at(disputed, plain("the best "+t.rival()+" depends on the metric"))
 }

@@ -39,11 +39,11 @@ func Recoveries(c *rank.Comparison) []string {
 	case failed == 0, len(items) > prose.MaxListed:
 		return []string{fmt.Sprintf("The runs show a recovery in %d of %d cases.", recovered, total)}
 	}
-	text := "There is no recovery under " + strings.Join(items, "; ") + "."
+	text := "There is no recovery under " + strings.Join(items, "; ")
 	if recovered > 0 && recovered+failed == total {
-		return []string{text, "The others recover."}
+		return []string{text + "; the others recover."}
 	}
-	return []string{text}
+	return []string{text + "."}
 }
 
 // someSeeds returns a text such as " (2 of 5 seeds)", or "" for all seeds.

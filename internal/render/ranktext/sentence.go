@@ -13,18 +13,14 @@ import (
 type Wording struct {
 	// ShortNames adds each protocol's registered name in backquotes, for text beside a table that uses those names.
 	ShortNames bool
-	// Setting names values of a swept setting, as in "skew 0.6" or "8 and 16 clients". The skew of Zipfian keys is the
-	// setting theta. If Setting is nil, the values follow the setting's name.
-	Setting func(setting, values string) string
 	// Context opens the first sentence, as in "at contention 0.9". It is for a setting that the results do not vary.
 	Context string
+
+	ofValues bool // the variants are values of settings; see rank.Choice
 }
 
 // besideTable is the wording of the terminal and the HTML report, whose tables use the registered names.
 var besideTable = Wording{ShortNames: true}
-
-// Headline returns the sentences of a conclusion for the terminal and the HTML report.
-func Headline(c *rank.Conclusion) []string { return Strings(besideTable.Conclusion(c)) }
 
 // Phrase is a piece of a sentence.
 type Phrase struct {
@@ -98,6 +94,9 @@ func joinClauses(clauses []Sentence) Sentence {
 
 // name returns the full name of a variant, as in "two-phase locking (victim=oldest)".
 func (w Wording) name(v *rank.Variant) Sentence {
+	if w.ofValues {
+		return plain(prose.Quoted(v.Name))
+	}
 	protocol := v.Runs[0].Settings().ProtocolLabel
 	full, details := label.ProtocolName(protocol), v.Details
 	switch {

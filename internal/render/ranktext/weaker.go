@@ -2,104 +2,34 @@ package ranktext
 
 import (
 	"slices"
-	"strconv"
 
 	"interleave/internal/analysis/rank"
-	"interleave/internal/render/prose"
 )
 
-// weaker names the variants that are not serializable, and says where they beat the best serializable one. If that has no
-// serializable rival, it also says where they lose.
-func (t *conclusionText) weaker() (all []Sentence) {
-	for _, group := range weakerGroups(t.Conclusion) {
-		c := t.Contrast(group)
-		switch differences := t.differences(c, true); {
-		case differences != nil:
-			all = append(all, append(t.weakerSubject(group), differences...))
-		case !c.Tested && len(group) == 1:
-			all = append(all, t.weakerNames(group).add(" is not serializable"))
-		case !c.Tested:
-			all = append(all, t.weakerNames(group).add(" are not serializable"))
-		case t.Contested():
-			all = append(all, t.weakerSubject(group).add(" has no significant lead"))
-		default:
-			all = append(all, t.weakerSubject(group).add(" does not differ significantly"))
-		}
+// contrast says where the only serializable variant differs significantly from the best weaker one, or returns nil.
+func (t *conclusionText) contrast() Sentence {
+	weaker := t.Weaker()
+	if weaker == nil {
+		return nil
 	}
-	return all
-}
-
-// firstContrast states the first significant difference between a weaker variant and a serializable one in any of the
-// conclusions, or returns nil.
-func (w Wording) firstContrast(conclusions []*rank.Conclusion) Sentence {
-	for _, c := range conclusions {
-		for _, group := range weakerGroups(c) {
-			t := w.text(c)
-			if differences := t.differences(c.Contrast(group), false); differences != nil {
-				return append(t.weakerSubject(group), differences...)
-			}
-		}
+	who := plain("the best of the weaker " + t.rivals())
+	if len(weaker) == 1 {
+		who = t.wording.name(&weaker[0]).add(", which is not serializable,")
 	}
-	return nil
-}
-
-// weakerGroups returns each weaker variant by itself or, if there are many, all in one group.
-func weakerGroups(c *rank.Conclusion) [][]rank.Variant {
-	weaker := c.Weaker()
-	if len(weaker) > maxDetailed {
-		return [][]rank.Variant{weaker}
-	}
-	return slices.Collect(slices.Chunk(weaker, 1))
-}
-
-func (t *conclusionText) weakerNames(group []rank.Variant) Sentence {
-	if len(group) > prose.MaxListed {
-		return plain(strconv.Itoa(len(group)) + " other " + t.rivals())
-	}
-	return t.wording.names(group)
-}
-
-func (t *conclusionText) weakerSubject(group []rank.Variant) Sentence {
-	if len(group) == 1 {
-		return t.weakerNames(group).add(", which is not serializable,")
-	}
-	return append(plain("the best of "), t.weakerNames(group)...).add(", which are not serializable,")
-}
-
-// differences returns a predicate such as " has a higher throughput than Silo from theta 0.6 on", or nil.
-func (t *conclusionText) differences(c rank.Contrast, withMargins bool) (predicate Sentence) {
-	if t.Contested() {
-		c.Worse = rank.Lead{}
-	}
-	comparatives := []string{"higher", "lower"}
+	c, comparatives := t.Contrast(weaker), []string{"higher ", "lower "}
 	if t.By.Sign() < 0 {
 		slices.Reverse(comparatives)
 	}
+	var clauses []Sentence
 	for i, l := range []rank.Lead{c.Better, c.Worse} {
-		switch {
-		case l.Standings == nil:
+		if l.Standings == nil {
 			continue
-		case predicate == nil:
-			predicate = append(plain(" has a "+comparatives[i]+" "+t.By.Metric().Title()+" than "), t.serializableRival(c)...)
-		default:
-			predicate = predicate.add(", and a " + comparatives[i] + " one")
 		}
-		predicate = predicate.add(t.places.where(l.Standings))
-		if margin := largestMarginText(l); withMargins && margin != "" {
-			predicate = predicate.add(" (by " + margin + ")")
+		clause := plain("a " + comparatives[i] + "one")
+		if clauses == nil {
+			clause = append(who.add(" has a "+comparatives[i]+t.By.Metric().Title()+" than "), t.wording.name(&l.Standings[0].Contenders()[0])...)
 		}
+		clauses = append(clauses, clause.add(t.where(l.Standings)+prefixed(", by ", largestMarginText(l))))
 	}
-	return predicate
-}
-
-// serializableRival names the serializable side of a contrast. REQUIRES: the contrast has a lead.
-func (t *conclusionText) serializableRival(c rank.Contrast) Sentence {
-	var rivals []rank.Variant
-	for _, s := range slices.Concat(c.Better.Standings, c.Worse.Standings) {
-		rivals = append(rivals, s.Contenders()[0])
-	}
-	if slices.ContainsFunc(rivals, func(v rank.Variant) bool { return v.Name != rivals[0].Name }) {
-		return plain("the best serializable " + t.rival())
-	}
-	return t.wording.name(&rivals[0])
+	return joinClauses(clauses)
 }

@@ -32,7 +32,7 @@ func (s *screen) faultSummary() string {
 	if first := planOf(confs[0]); first != "" && !slices.ContainsFunc(confs, func(conf rank.Configuration) bool { return planOf(conf) != first }) {
 		title, omitted = s.Wrap("Fault plan: "+breakable(first)), "fault"
 	}
-	compared := slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Faulted() && r.Availability.ThroughputLost != nil })
+	compared := slices.ContainsFunc(s.Results, hasBaseline)
 	columns := s.faultColumns(faulted.Results, compared)
 	g := s.faultTable(shown, omitted, columns, intervalsBeside)
 	if s.splits(g) {
@@ -60,6 +60,8 @@ func (s *screen) faultSummary() string {
 	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+s.lastingLosses(shown),
 		s.Sentences(changingLead(faulted))+planned.starvation(), remarks+planned.closingRemarks(failures == ""))
 }
+
+func hasBaseline(r *result.Result) bool { return r.Faulted() && r.Availability.ThroughputLost != nil }
 
 // splits reports whether a table is too wide to be printed in one piece.
 func (s *screen) splits(g *layout.Table) bool { return strings.Contains(g.Text(s.Width), "\n\n") }

@@ -30,7 +30,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 	}
 	s.caveats = s.caveats.Without(caveat.Weaker)
 	failures := s.failures()
-	texts := []string{s.heading(), failures, s.Sentences(ranktext.BestValues(s.Optima())), s.Wrap(heading)}
+	texts := []string{s.heading(), failures, ranktext.OptimaText(s.Choice(), s.Width), s.Wrap(heading)}
 	// The definitions of the rows move below the tables if they would make one too wide.
 	named := namedrows.Any(results)
 	separate := slices.ContainsFunc(tables, func(t namedrows.Table) bool {

@@ -2,147 +2,85 @@ package summary
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 )
 
-// These are the short and the long cell of a configuration in which no protocol beats all others.
-const tie, noLeader = "tie", "no single leader"
+// hasRivals reports whether any configuration has several contenders.
+func hasRivals(c *rank.Comparison) bool {
+	return slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool { return len(conf.Contenders()) > 1 })
+}
 
-// gridCell is the outcome of a configuration in two forms: short for a grid cell, and long for a table row.
-type gridCell struct{ short, long string }
-
-// gridCells returns the title of a grid of configurations, and a function that returns the cell of each
-// configuration. If ranking is true, a cell names the best protocol. Otherwise there is only one protocol to
-// rank, and a cell shows its value.
-func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) gridCell, ranking bool) {
-	several, weak := false, false
-	for i := range w.Configurations {
-		rivals := w.Configurations[i].Contenders()
-		several, weak = several || len(rivals) > 1, weak || !rivals[0].Serializable()
-	}
-	best := func(conf *rank.Configuration) gridCell {
-		switch s, top := conf.Standing(), conf.Contenders()[0]; {
-		case s.Best() != "":
-			return gridCell{s.Best(), s.Best()}
-		case top.Undefined:
-			return gridCell{"–", "undefined"}
-		case s.Outcome == rank.Unlike:
-			return gridCell{"no winner", "no winner"}
-		case top.Unsteady():
-			return gridCell{prose.UnsteadyMark, "not in steady state"}
-		case s.Outcome == rank.Untested:
-			return gridCell{"untested", "untested"}
-		case s.Outcome == rank.Uncontested || s.Outcome == rank.Unranked:
-			return gridCell{"–", "not compared"}
-		default:
-			return gridCell{tie, noLeader}
-		}
-	}
-	rate := func(conf *rank.Configuration) gridCell {
-		text := ranktext.ValueCell(&conf.Contenders()[0])
-		return gridCell{text, text}
-	}
-	one, of := w.Configurations[0].Contenders()[0].Name, " of "
-	if w.By.Metric().Class != metric.All { // the heading ends in "of CLASS"
+func gridTitle(c *rank.Comparison) string {
+	weak := slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool { return !conf.Contenders()[0].Serializable() })
+	one, of := c.Configurations[0].Contenders()[0].Name, " of "
+	if c.By.Metric().Class != metric.All { // the heading ends in "of CLASS"
 		of = " with "
 	}
-	switch {
+	switch several := hasRivals(c); {
 	case several && weak:
-		return prose.Capitalized(ranktext.Superlative(w.By)) + ", all weaker than serializable", best, true
+		return prose.Capitalized(ranktext.Superlative(c.By)) + ", all weaker than serializable"
 	case several:
-		return prose.Capitalized(ranktext.Superlative(w.By)) + " among serializable protocols", best, true
-	case len(w.Configurations[0].Variants) > 1 && weak:
-		return ranktext.MetricHeading(w.By) + of + one + " (see --details for the runs without isolation)", rate, false
-	case len(w.Configurations[0].Variants) > 1:
-		return ranktext.MetricHeading(w.By) + of + one + " (the others are weaker than serializable)", rate, false
+		return prose.Capitalized(ranktext.Superlative(c.By)) + " among serializable protocols"
+	case len(c.Configurations[0].Variants) > 1 && weak:
+		return ranktext.MetricHeading(c.By) + of + one + " (the others have no isolation)"
+	case len(c.Configurations[0].Variants) > 1:
+		return ranktext.MetricHeading(c.By) + of + one + " (the others are weaker than serializable)"
 	default:
-		return ranktext.MetricHeading(w.By) + of + one, rate, false
+		return ranktext.MetricHeading(c.By) + of + one
 	}
 }
 
-// grid returns a grid over the two swept dimensions, with the best value in each cell.
-func (w *bodyWriter) grid(room int) string {
-	title, cell, ranking := w.gridCells()
-	if ranking {
-		title += " (" + tie + ": " + noLeader + ")"
+// leaders returns a table of at most the given size, with the leader of a configuration in each cell. The last swept
+// dimension gives the columns, and the others the rows. REQUIRES: at least two are swept.
+func leaders(c *rank.Comparison, crossovers []rank.Crossover, maxRows, maxColumns int) answer.Table {
+	last := len(c.Swept) - 1
+	x := dimension.Axis{Dimension: c.Configurations[0].Values[last].Dimension(), Discrete: true}
+	allRows, allColumns := x.Panels(c.Points()), slices.Concat(dimension.Scales(dimension.Along(c.Points(), x.Dimension))...)
+	columns := sampledAround(allColumns, maxColumns, crossovers, last, func(v dimension.Value) dimension.Value { return v })
+	rows := layout.Sampled(allRows, maxRows)
+	if last == 1 {
+		rows = sampledAround(allRows, maxRows, crossovers, 0, func(p dimension.Panel) dimension.Value { return p.Rest[0] })
 	}
-	cells := map[[2]dimension.Value]string{}
-	var rows, cols []dimension.Value
-	for i := range w.Configurations {
-		conf := &w.Configurations[i]
-		row, col := conf.Values[0], conf.Values[1]
-		if !slices.Contains(rows, row) {
-			rows = append(rows, row)
+	t := answer.Table{Title: gridTitle(c), Names: last, Rows: make([]answer.Row, len(rows))}
+	for d := range last {
+		var values []dimension.Value
+		for _, p := range rows {
+			values = append(values, p.Rest[d])
 		}
-		if !slices.Contains(cols, col) {
-			cols = append(cols, col)
-		}
-		cells[[2]dimension.Value{row, col}] = cell(conf).short
-		if top := &conf.Contenders()[0]; ranking && !top.Undefined { // the value has the mark of an unsteady run
-			cells[[2]dimension.Value{row, col}] = strings.TrimSpace(strings.TrimPrefix(cell(conf).short, prose.UnsteadyMark) + " " + ranktext.ValueCell(top))
+		setting, labels := axis(values)
+		t.Heads = append(t.Heads, setting)
+		for i := range rows {
+			t.Rows[i].Cells = append(t.Rows[i].Cells, answer.Cell{Text: labels[i]})
 		}
 	}
-	all := len(rows)
-	same := func(v dimension.Value) dimension.Value { return v }
-	rows = sampledAround(rows, max(2, room-5), w.crossovers, 0, same)
-	down, labels := axis(rows)
-	for n := min(len(cols), w.Width/minColumnWidth); ; n-- {
-		shown := sampledAround(cols, n, w.crossovers, 1, same)
-		across, heads := axis(shown)
-		g := &layout.Table{Heads: append([]string{down + ` \ ` + across}, heads...), Names: 1}
-		for i, row := range rows {
-			line := []string{labels[i]}
-			for _, col := range shown {
-				line = append(line, cells[[2]dimension.Value{row, col}])
+	across, heads := axis(columns)
+	t.Heads[last-1] += ` \ ` + across
+	t.Heads = append(t.Heads, heads...)
+	for i, p := range rows {
+		for _, column := range columns {
+			var cell answer.Cell
+			if at := slices.Index(p.Xs, column); at >= 0 {
+				cell = ranktext.LeaderCell(c.Configurations[p.Members[at]].Standing(), hasRivals(c))
 			}
-			g.Add(line...)
-		}
-		if n <= 2 || g.OneLine(w.Width) {
-			return w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(cols), "columns"), prose.OfAll(len(rows), all, "rows"))
+			t.Rows[i].Cells = append(t.Rows[i].Cells, cell)
 		}
 	}
+	t.Note = omitted(prose.OfAll(len(columns), len(allColumns), "columns"), prose.OfAll(len(rows), len(allRows), "rows"))
+	return t
 }
 
-// leadCounts says in how many configurations each protocol is best or, for a single protocol, the range of
-// its values.
-func (w *bodyWriter) leadCounts() string {
-	title, cell, ranking := w.gridCells()
-	wins := map[string]int{}
-	var names []string
-	least, most := &w.Configurations[0], &w.Configurations[0]
-	for i := range w.Configurations {
-		conf := &w.Configurations[i]
-		if name := cell(conf).long; wins[name] == 0 {
-			names = append(names, name)
-		}
-		wins[cell(conf).long]++
-		if conf.Contenders()[0].Undefined {
-			continue
-		}
-		if least.Contenders()[0].Undefined {
-			least, most = conf, conf
-		}
-		if rate := conf.Contenders()[0].Value.Mean; rate < least.Contenders()[0].Value.Mean {
-			least = conf
-		} else if rate > most.Contenders()[0].Value.Mean {
-			most = conf
+// grid returns the table of leaders, with as many columns as fit.
+func (w *bodyWriter) grid(room int) string {
+	for n := min(len(w.Configurations), w.Width/minColumnWidth); ; n-- {
+		if t := leaders(w.Comparison, w.crossovers, max(2, room-5), n); n <= 2 || t.Plain().OneLine(w.Width) {
+			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + seeDetails(w.Printer, t.Note)
 		}
 	}
-	if !ranking {
-		return w.Wrap(title + ": from " + cell(least).long + " for " + ranktext.Title(least) + " to " + cell(most).long + " for " + ranktext.Title(most))
-	}
-	slices.SortStableFunc(names, func(x, y string) int { return wins[y] - wins[x] })
-	g := &layout.Table{Heads: []string{"protocol", "configurations (of " + strconv.Itoa(len(w.Configurations)) + ")"}, Names: 1}
-	for _, p := range names {
-		g.Add(p, strconv.Itoa(wins[p]))
-	}
-	return w.Wrap(title) + g.Text(w.Width)
 }

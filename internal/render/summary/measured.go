@@ -2,6 +2,7 @@ package summary
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"interleave/internal/analysis/calreport"
@@ -11,6 +12,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -26,7 +28,7 @@ const predictedName = "  predicted"
 func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.Printer) string {
 	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
 	by = s.By
-	accuracy := newAccuracy(s.Comparison)
+	accuracy := accuracyOf(s.Comparison, model.Comparison)
 	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
 	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
 	var tables []string
@@ -46,7 +48,6 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 				continue
 			}
 			row := calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs)
-			accuracy.Rows = append(accuracy.Rows, row)
 			if e, defined := row.Error(by.Metric()); defined {
 				errorOf[prediction.Runs[0]] = errorCell(by.Metric(), e)
 			}
@@ -54,7 +55,6 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 		}
 		tables = append(tables, text)
 	}
-	accuracy.Summarize()
 	adviseDuration(model.caveats, predicted)
 	s.caveats = append(s.caveats, model.caveats...).Without(markedInBars...)
 	failures := s.failures() + model.failures()
@@ -169,32 +169,51 @@ func newAccuracy(c *rank.Comparison) *calreport.Report {
 	return accuracy
 }
 
-// PredictionErrors returns the errors of measuredSummary as tables for a page: those of each metric over all rows, and
-// those of the ranking's metric in each row. After a surge, the verdicts precede them.
-func PredictionErrors(by rank.By, measured, predicted []*result.Result) []layout.Table {
-	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
-	accuracy, m := newAccuracy(c), c.By.Metric()
-	rows := layout.Table{Heads: []string{m.Heading(), "measured", "predicted", "error"}, Names: 1}
-	if m.Unit == metric.Rate { // Other cells have their units.
-		rows.Heads[0] += " (per second)"
-	}
-	for i := range c.Configurations {
-		conf := &c.Configurations[i]
-		for _, v := range conf.InRankOrder() {
-			rivals, prediction := predictionOf(&v, model)
-			if rivals == nil {
-				continue
+// accuracyOf compares each measured variant with its prediction.
+func accuracyOf(measured, model *rank.Comparison) *calreport.Report {
+	accuracy := newAccuracy(measured)
+	for _, conf := range measured.Configurations {
+		for _, v := range conf.Variants {
+			if rivals, prediction := predictionOf(&v, model); rivals != nil {
+				accuracy.Rows = append(accuracy.Rows, calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs))
 			}
-			row := calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs)
-			accuracy.Rows = append(accuracy.Rows, row)
-			measuredText, predictedText, errorText := caltext.WithIntervals(&row, m)
-			rows.Add(nameWithSettings(c, conf, &prediction), measuredText, predictedText, errorText)
 		}
 	}
 	accuracy.Summarize()
-	tables := []layout.Table{caltext.Errors(accuracy, accuracy.Compared()), rows}
-	if verdicts := recoveries(c, model); verdicts.Rows != nil {
-		return slices.Insert(tables, 0, verdicts)
+	return accuracy
+}
+
+// PredictionErrors returns the errors of each metric over all rows.
+func PredictionErrors(by rank.By, measured, predicted []*result.Result) answer.Table {
+	accuracy := accuracyOf(rank.Compare(by, measured), rank.Compare(by, predicted))
+	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared())))
+}
+
+// predictionColumn has the prediction of the time to recover if there are faults, and otherwise that of the ranked metric.
+func predictionColumn(model *rank.Comparison) pageColumn {
+	return pageColumn{"predicted", func(_ int, v *rank.Variant) answer.Cell {
+		rivals, prediction := predictionOf(v, model)
+		switch {
+		case rivals == nil:
+			return answer.Cell{Text: "–"}
+		case judgedByFaults(model):
+			return answer.Cell{Text: recoveryCell(&prediction)}
+		}
+		m, cell := model.By.Metric(), answer.Cell{Text: ranktext.ValueCell(&prediction)}
+		row := calreport.RowOf([]metric.Metric{m}, v.Runs, prediction.Runs)
+		if e, defined := row.Error(m); defined {
+			cell.Interval = "error " + caltext.ErrorText(m, e)
+		}
+		return cell
+	}}
+}
+
+// medianError returns a clause on the accuracy of the predictions of the ranked metric, or "".
+func medianError(measured, model *rank.Comparison) string {
+	m := measured.By.Metric()
+	a := calreport.AccuracyOf(accuracyOf(measured, model).Rows, m)
+	if a.Rows == 0 {
+		return ""
 	}
-	return tables
+	return "; the predicted " + m.Title() + " has a median error of " + strings.TrimPrefix(caltext.ErrorText(m, a.Median), "+")
 }

@@ -14,7 +14,6 @@ import (
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
-	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -25,49 +24,8 @@ type Narrative struct {
 	Headline, Notes, Starved, OwnSettings, Placements []string
 }
 
-// optimaShown is the maximum number of best values that a narrative states.
-const optimaShown = 12
-
 // starvedShown is the maximum number of runs whose starvation a narrative explains, the worst first.
 const starvedShown = 20
-
-// Findings returns the headline of a narrative without its caveats, for a page that states those of several metrics.
-func Findings(c *rank.Comparison, wording message.Renderer) (all []string) {
-	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
-	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
-	if c.Faulted() && c.By.Default() {
-		all = slices.Concat(ranktext.Recoveries(c.OnlyFaulted()), ranktext.Unavailability(c), changingLead(c.OnlyFaulted()))
-	} else {
-		ranked := c.Applicable()
-		if !c.By.Metric().Faults {
-			all = ranktext.Unavailability(c)
-		}
-		all = slices.Concat(all, ranktext.ClassStarvation(ranked), ranktext.Headline(ranked.Conclusion()), bestValues(ranked.Optima(), optimaShown),
-			ranktext.SeedAdvice(ranked, wording), ranktext.Overheads(ranked))
-	}
-	all = append(all, ranktext.WithoutDeadline(c)...)
-	runs := runtext.Writer{Set: c.Set, Printer: prose.Printer{Wording: wording}}
-	all = append(all, runs.UpperBoundAnomalies(ranktext.BoundsSentence(&c.Bounds))...)
-	for i := range all {
-		all[i] = prose.BindUnits(all[i])
-	}
-	return all
-}
-
-// Stated returns the kinds of caveat that Findings and the failures of a narrative state themselves.
-func Stated(c *rank.Comparison) []caveat.Kind {
-	weakerCollapses := func(conf rank.Configuration) bool {
-		return slices.ContainsFunc(conf.ByRank(false), func(v rank.Variant) bool { return v.Exclusion() == rank.Collapsed })
-	}
-	switch {
-	case c.Faulted() && c.By.Default():
-		return []caveat.Kind{caveat.Failed}
-	case slices.ContainsFunc(c.Configurations, weakerCollapses):
-		return []caveat.Kind{caveat.Failed, caveat.Weaker} // a conclusion names only the unstable contenders
-	default:
-		return ranktext.Concluded
-	}
-}
 
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
@@ -90,8 +48,8 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
-	s.caveats = s.caveats.Without(Stated(c)...)
-	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), Findings(c, wording),
+	s.caveats = s.caveats.Without(caveat.Failed)
+	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), findings(c), s.qualifications(), ranktext.Overheads(c),
 		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit), wording))
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))

@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -37,7 +36,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		_, err := io.WriteString(w, measuredSummary(by, measured, predicted, all.Printer))
 		return err
 	}
-	if all.Faulted() && by.Default() {
+	if judgedByFaults(all.Comparison) {
 		_, err := io.WriteString(w, all.faultSummary())
 		return err
 	}
@@ -52,43 +51,41 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := plain.remarks(failures == "")
-	best := s.Sentences(bestValues(s.Optima(), optimaOnScreen))
+	choice := s.Choice()
+	best := s.bestValues(choice)
 	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks, "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
-	if (conclusion.Contested() || conclusion.Weaker() != nil) && (!body.isBars || len(conclusion.SoleLeads()) > 1 || len(conclusion.Having(rank.Unlike)) > 0) {
+	evident := body.isBars && len(conclusion.SoleLeads()) <= 1 && len(conclusion.Having(rank.Unlike)) == 0
+	if choice != nil || (conclusion.Contested() || conclusion.Weaker() != nil) && !evident {
 		headline = s.Sentences(ranktext.Headline(conclusion))
 		if !body.isBars {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
 	}
-	if headline != "" {
-		unmarked = unmarked.Without(Stated(s.Comparison)...)
-	}
-	if !body.isBars {
+	if !body.isBars && !body.marksAll {
 		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
 	}
 	if body.isBars && !showsMissed(s.Comparison) || s.By.Metric().CountsStarved() { // other tables have no starved share
 		body.text += s.Sentences(s.undefinedStarvation())
 	}
-	headline += best
 	if overheads := s.Sentences(ranktext.Overheads(s.Comparison)); !body.hasOverhead &&
-		strings.Count(prose.Sections(heading, headline+overheads, body.text, remarks), "\n") <= prose.ScreenLines {
+		strings.Count(prose.Sections(heading, headline+overheads, best, body.text, remarks), "\n") <= prose.ScreenLines {
 		headline += overheads
 	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks(failures == "")))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, best, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks(failures == "")))
 	return err
 }
 
-// bestValues states the optima if there are at most so many. Otherwise it states those under the last conditions, which are
-// usually the hardest, and counts the others.
-func bestValues(optima []rank.Optimum, most int) []string {
-	if len(optima) <= most {
-		return ranktext.BestValues(optima)
+// bestValues returns the table of optima, unless the headline names them all. Of a long table, it shows the last
+// conditions, which are usually the hardest.
+func (s *screen) bestValues(c *rank.Choice) string {
+	if c == nil || c.OfValues && len(c.Configurations) <= 2 {
+		return ""
 	}
-	shown := slices.DeleteFunc(slices.Clone(optima), func(o rank.Optimum) bool { return !slices.Equal(o.Values, optima[len(optima)-1].Values) })
-	shown = shown[:min(len(shown), most)]
-	return append(ranktext.BestValues(shown), "The detailed tables have "+units.Plural(len(optima)-len(shown), "more best value")+".")
+	all := len(c.Configurations)
+	c.Configurations = c.Configurations[max(0, all-max(1, optimaOnScreen/len(c.Rows()))):]
+	return ranktext.OptimaText(c, s.Width) + omissionNote(s.Printer, prose.OfAll(len(c.Configurations), all, "configurations"))
 }
 
 // summaryBody is the bar chart or table of a summary. If it does not show the main overheads, a sentence states them
@@ -96,6 +93,7 @@ func bestValues(optima []rank.Optimum, most int) []string {
 type summaryBody struct {
 	text                string
 	isBars, hasOverhead bool
+	marksAll            bool // it is a table with a cell for every variant
 }
 
 // bodyWriter lays out the ranking itself, as bars or as a table.
@@ -111,7 +109,7 @@ func (w *bodyWriter) body(room int) summaryBody {
 	if rows, ok := w.valuesAsRows(); ok && strings.Count(rows.text, "\n") <= max(room, maxValueLines) {
 		return rows
 	}
-	bars := summaryBody{w.bars(math.MaxInt), true, w.columns().overhead > 0}
+	bars := summaryBody{text: w.bars(math.MaxInt), isBars: true, hasOverhead: w.columns().overhead > 0}
 	switch {
 	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0 || listsPeaks(w.Comparison):
 		return bars
@@ -128,12 +126,8 @@ func (w *bodyWriter) condensed(room int) summaryBody {
 	if len(w.Swept) == 1 {
 		return w.table(room)
 	}
-	switch text := w.stacked(room); {
-	case text != "":
+	if text := w.stacked(room); text != "" {
 		return summaryBody{text: text}
-	case len(w.Swept) == 2:
-		return summaryBody{text: w.grid(room)}
-	default:
-		return summaryBody{text: w.leadCounts()}
 	}
+	return summaryBody{text: w.grid(room)}
 }

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
@@ -17,7 +18,7 @@ import (
 // omits rows and columns that do not fit.
 func (w *bodyWriter) table(room int) summaryBody {
 	for rows := max(1, room); ; rows-- {
-		if body := w.sweep(w.chooseRows(rows)); rows == 1 || strings.Count(body.text, "\n") <= room {
+		if body := w.sweep(chooseRows(w.Comparison, rows)); rows == 1 || strings.Count(body.text, "\n") <= room {
 			return body
 		}
 	}
@@ -38,7 +39,7 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 		title += "; main overhead (% of latency) at " + last
 	}
 	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order)
-	return summaryBody{text: text, hasOverhead: overhead}
+	return summaryBody{text: text, hasOverhead: overhead, marksAll: n == len(w.Configurations) && len(order) == len(w.Rows())}
 }
 
 func (w *bodyWriter) tableTitle(setting string) string {
@@ -63,10 +64,10 @@ func (w *bodyWriter) fitting(order []rank.Variant) (*layout.Table, int) {
 // rank in the last configuration. If all variants fit, those weaker than serializable follow the serializable
 // ones. Otherwise it keeps only serializable variants, if there are any, and prefers those that are best in some
 // configuration.
-func (w *bodyWriter) chooseRows(most int) []rank.Variant {
-	last := &w.Configurations[len(w.Configurations)-1]
+func chooseRows(c *rank.Comparison, most int) []rank.Variant {
+	last := &c.Configurations[len(c.Configurations)-1]
 	strong, weak := last.ByRank(true), last.ByRank(false)
-	for _, v := range w.AbsentFrom(last) {
+	for _, v := range c.AbsentFrom(last) {
 		if v.Serializable() {
 			strong = append(strong, v)
 		} else {
@@ -80,8 +81,8 @@ func (w *bodyWriter) chooseRows(most int) []rank.Variant {
 		strong = weak
 	}
 	var best []string
-	for i := range w.Configurations {
-		best = append(best, w.Configurations[i].Standing().Best())
+	for i := range c.Configurations {
+		best = append(best, c.Configurations[i].Standing().Best())
 	}
 	for i := len(strong) - 1; i >= 0 && len(strong) > most; i-- {
 		if !slices.Contains(best, strong[i].Name) {
@@ -142,7 +143,7 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 func (w *bodyWriter) stacked(room int) string {
 	x, _ := dimension.Longest(w.Points(), dimension.Dimension{}, false)
 	x = columnAxis(w.Comparison, x)
-	panels, all := x.Panels(w.Points()), w.chooseRows(math.MaxInt)
+	panels, all := x.Panels(w.Points()), chooseRows(w.Comparison, math.MaxInt)
 	setting, values := axis(panels[0].Xs)
 	if slices.ContainsFunc(panels, func(p dimension.Panel) bool { return !slices.Equal(p.Xs, panels[0].Xs) }) {
 		return ""
@@ -176,9 +177,9 @@ func (w *bodyWriter) columnsOf(confs []rank.Configuration, values []string, orde
 	if overhead {
 		g.Heads, g.Prose = append(g.Heads, "main overhead"), 1
 	}
-	var best []string
+	var standings []rank.Standing
 	for i := range confs {
-		best = append(best, confs[i].Standing().Best())
+		standings = append(standings, confs[i].Standing())
 	}
 	for i, p := range order {
 		if !p.Serializable() && (i == 0 || order[i-1].Serializable()) {
@@ -186,17 +187,7 @@ func (w *bodyWriter) columnsOf(confs []rank.Configuration, values []string, orde
 		}
 		cells := []string{p.Name}
 		for j := range confs {
-			cell := "–"
-			if v := confs[j].Variant(p.Name); v != nil {
-				cell = ranktext.ValueCell(v)
-				if w.By == rank.ByGoodput && result.HasDeadlines(v.Runs...) {
-					cell += layout.NoBreak + "(" + missedColumn.cell(v) + ")"
-				}
-			}
-			if best[j] == p.Name {
-				cell = w.Style.Good("best " + cell)
-			}
-			cells = append(cells, cell)
+			cells = append(cells, w.cell(standings[j], confs[j].Variant(p.Name)))
 		}
 		if overhead && confs[len(confs)-1].Variant(p.Name) != nil {
 			cells = append(cells, ranktext.OverheadCell(&p, w.Style))
@@ -204,6 +195,25 @@ func (w *bodyWriter) columnsOf(confs []rank.Configuration, values []string, orde
 		g.Add(cells...)
 	}
 	return g
+}
+
+// cell returns the value of a variant, which may be nil, after its mark.
+func (w *bodyWriter) cell(s rank.Standing, v *rank.Variant) string {
+	if v == nil {
+		return "–"
+	}
+	cell := ranktext.MarkedCell(s, v)
+	if w.By == rank.ByGoodput && result.HasDeadlines(v.Runs...) {
+		cell.Text += layout.NoBreak + "(" + missedColumn.cell(v) + ")"
+	}
+	switch cell.Mark {
+	case answer.Best, answer.Tied:
+		return w.Style.Good(string(cell.Mark) + " " + cell.Text)
+	case answer.Warning:
+		return w.Style.Bad(cell.Interval + " " + cell.Text)
+	default:
+		return cell.Text
+	}
 }
 
 // minColumnWidth is the minimum width of a table column, including the gap before it.
@@ -249,12 +259,20 @@ func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int,
 	return sample
 }
 
-// omissionNote states how much of a comparison a table shows. It ignores empty arguments, and returns
-// "" if all are empty.
-func omissionNote(a prose.Printer, parts ...string) string {
+// omitted states how much of a comparison a table shows. It ignores empty arguments, and returns "" if all are empty.
+func omitted(parts ...string) string {
 	parts = slices.DeleteFunc(parts, func(p string) bool { return p == "" })
 	if len(parts) == 0 {
 		return ""
 	}
-	return a.Wrap("Showing " + strings.Join(parts, ", ") + "; see --details for all.")
+	return "showing " + strings.Join(parts, ", ")
+}
+
+func omissionNote(p prose.Printer, parts ...string) string { return seeDetails(p, omitted(parts...)) }
+
+func seeDetails(p prose.Printer, omission string) string {
+	if omission == "" {
+		return ""
+	}
+	return p.Wrap(prose.Capitalized(omission) + "; see --details for all.")
 }

@@ -43,5 +43,5 @@ func (w *bodyWriter) valuesAsRows() (body summaryBody, ok bool) {
 		}
 		groups = append(groups, text)
 	}
-	return summaryBody{cols.heads() + prose.Sections(groups...), true, cols.overhead > 0}, true
+	return summaryBody{text: cols.heads() + prose.Sections(groups...), isBars: true, hasOverhead: cols.overhead > 0}, true
 }

@@ -1,0 +1,76 @@
+package rank
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/dimension"
+)
+
+// Choice answers a sweep of settings that one can choose. Its comparison has a configuration for each set of conditions.
+// If the sweep has several rows, the variants are these rows, each at its best value. If it has one, they are the values.
+type Choice struct {
+	*Comparison
+	Chosen   []dimension.Dimension
+	OfValues bool // the variants are the values
+	optima   []Optimum
+}
+
+// Choice returns nil if only conditions are swept.
+func (c *Comparison) Choice() *Choice {
+	optima := c.Optima()
+	if optima == nil {
+		return nil
+	}
+	c = c.withParamsSwept()
+	out := &Choice{Comparison: &Comparison{Set: c.Set, By: c.By, chosen: true}, OfValues: len(c.Rows()) == 1, optima: optima}
+	for _, value := range c.Configurations[0].Values {
+		if d := value.Dimension(); c.Choosable(d) {
+			out.Chosen = append(out.Chosen, d)
+		} else {
+			out.Swept = append(out.Swept, d.Setting)
+		}
+	}
+	for i := range c.Configurations {
+		if conditions := c.Configurations[i].Values.Without(out.Chosen...); out.under(conditions) == nil {
+			out.Configurations = append(out.Configurations, Configuration{Values: conditions})
+		}
+	}
+	for _, s := range c.allSweeps(c.Choosable) {
+		conf := out.under(s.Values)
+		if out.OfValues {
+			conf.Variants = s.Variants
+			continue
+		}
+		best := s.Contenders()[0]
+		best.Name, best.PlainName = s.Row.Name, s.Row.PlainName
+		if len(s.Variants) == 1 { // the settings do not apply to this row
+			best.Point = nil
+		}
+		conf.Variants = append(conf.Variants, best)
+	}
+	return out
+}
+
+func (c *Choice) under(conditions dimension.Point) *Configuration {
+	for i := range c.Configurations {
+		if slices.Equal(c.Configurations[i].Values, conditions) {
+			return &c.Configurations[i]
+		}
+	}
+	return nil
+}
+
+// OptimumOf returns the optimum whose best value is v, or nil.
+func (c *Choice) OptimumOf(v *Variant) *Optimum {
+	for i := range c.optima {
+		if o := &c.optima[i]; o.Top.Runs[0].Command == v.Runs[0].Command && o.Top.ID == v.ID && slices.Equal(o.Top.Point, v.Point) {
+			return o
+		}
+	}
+	return nil
+}
+
+// Fair reports whether the variants can stand for the sweep. They cannot if a row's best mean comes from doing other work.
+func (c *Choice) Fair() bool {
+	return c.OfValues || !slices.ContainsFunc(c.optima, func(o Optimum) bool { return o.Outcome == Unlike })
+}

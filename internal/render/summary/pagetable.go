@@ -1,0 +1,265 @@
+package summary
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+// The largest table that leaves room for a row of charts on a laptop's screen.
+const pageRows, pageColumns = 12, 7
+
+// pageTable makes the table of a first screen, in the most detailed of three forms that fits:
+//
+//	byRow     a row for each variant of each configuration, and a column for each metric
+//	along     a column for each configuration, with the main value of each variant, and the leaders in the other metrics
+//	leaders   a cell for each configuration, with its leader
+type pageTable struct {
+	*rank.Comparison
+	view    *rank.View   // has the series of the charts
+	choice  *rank.Choice // nil unless the variants are those of a choice
+	others  []*rank.Conclusion
+	columns []pageColumn
+	main    pageColumn
+}
+
+// A pageColumn has a cell for each variant of the configuration with the given index.
+type pageColumn struct {
+	head string
+	cell func(conf int, v *rank.Variant) answer.Cell
+}
+
+func textColumn(head string, text func(*rank.Variant) string) pageColumn {
+	return pageColumn{head, func(_ int, v *rank.Variant) answer.Cell { return answer.Cell{Text: text(v)} }}
+}
+
+func metricColumn(c *rank.Conclusion) pageColumn {
+	return pageColumn{label.InSentence(ranktext.MetricHeading(c.By)), func(conf int, v *rank.Variant) answer.Cell {
+		return ranktext.MarkedCell(c.Standings[conf], c.Standings[conf].Variant(v.Name))
+	}}
+}
+
+func newPageTable(s *screen, view *rank.View) *pageTable {
+	t := &pageTable{Comparison: s.Applicable(), view: view}
+	if judgedByFaults(s.Comparison) {
+		t.Comparison = s.OnlyFaulted()
+		t.addFaults(s)
+		return t
+	}
+	if choice := t.Choice(); choice != nil && choice.Fair() {
+		t.choice, t.Comparison = choice, choice.Comparison
+	}
+	if t.choice != nil && !t.choice.OfValues {
+		for i, head := range ranktext.OptimumHeads(t.choice) {
+			t.columns = append(t.columns, pageColumn{head, func(_ int, v *rank.Variant) answer.Cell { return ranktext.OptimumCells(t.choice, v)[i] }})
+		}
+	}
+	t.addMetrics()
+	return t
+}
+
+func (t *pageTable) addMetrics() {
+	t.main = metricColumn(t.Conclusion())
+	t.columns = append(t.columns, t.main)
+	metrics := []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
+	if result.HasDeadlines(t.Results...) {
+		metrics = []rank.By{rank.ByGoodput, rank.ByMissed, rank.ByAbortRate, rank.ByP99}
+	}
+	for _, by := range metrics {
+		if other := t.Under(by); other.By.Metric() != t.By.Metric() {
+			t.others = append(t.others, other.Conclusion())
+			t.columns = append(t.columns, metricColumn(t.others[len(t.others)-1]))
+		}
+	}
+	remark := overheadColumn
+	if t.HasPeak() {
+		t.columns, remark = append(t.columns, textColumn("clients", clientsColumn.cell)), limitColumn
+	}
+	if t.choice == nil && !t.Faulted() {
+		t.columns = append(t.columns, textColumn(strings.TrimSpace(strings.Join(remark.heads[:], " ")), func(v *rank.Variant) string { return remark.cell(v, layout.Styler{}) }))
+	}
+}
+
+func (t *pageTable) addFaults(s *screen) {
+	for _, c := range s.faultColumns(t.Results, slices.ContainsFunc(t.Results, hasBaseline)) {
+		isMain := c.head == runtext.TimeToRecover.Title
+		t.columns = append(t.columns, pageColumn{c.head, func(_ int, v *rank.Variant) (cell answer.Cell) {
+			cell.Text, cell.Interval = c.cells(v)
+			if isMain && runset.Unrecovered(v.Runs) != nil {
+				cell.Mark = answer.Warning
+			}
+			return cell
+		}})
+		if isMain {
+			t.main = t.columns[len(t.columns)-1]
+		}
+	}
+}
+
+func (t *pageTable) addBesideMain(c pageColumn) {
+	t.columns = slices.Insert(t.columns, 1+slices.IndexFunc(t.columns, func(o pageColumn) bool { return o.head == t.main.head }), c)
+}
+
+// caveats returns those that only this table's marks need: of rows at different values, and of the leaders in other metrics.
+func (t *pageTable) caveats() (all caveat.List) {
+	if t.choice != nil && !t.choice.OfValues {
+		all = slices.DeleteFunc(ranktext.CaveatsOf(t.Conclusion()), func(c caveat.Caveat) bool { return c.Rival == "" })
+	}
+	for _, other := range t.others {
+		if other.Leads != nil {
+			all = append(all, ranktext.CaveatsOf(other).Only(caveat.HiddenGroup)...)
+		}
+	}
+	return all
+}
+
+func (t *pageTable) table() (out answer.Table) {
+	confs, rows := len(t.Configurations), len(t.Rows())
+	switch {
+	case confs == 1, confs <= 3 && rows > 1 && confs*(rows+1) <= pageRows:
+		out = t.byRow()
+	case len(t.Swept) == 1, confs <= pageColumns, judgedByFaults(t.Comparison):
+		out = t.along()
+	default:
+		out = leaders(t.Comparison, t.Crossovers(), pageRows, pageColumns)
+	}
+	out.Note = prose.DotList(append(symbols(out, t.Rows()), out.Note))
+	return out
+}
+
+// symbols explains those that occur in a table of the variants.
+func symbols(t answer.Table, variants []rank.Variant) (notes []string) {
+	explain := func(text string, occurs func(answer.Cell) bool) {
+		if slices.ContainsFunc(t.Rows, func(r answer.Row) bool { return slices.ContainsFunc(r.Cells, occurs) }) {
+			notes = append(notes, text)
+		}
+	}
+	explain("best, tied: a significant lead, alone or shared", func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied })
+	explain("intervals are 95% confidence intervals", func(c answer.Cell) bool { return c.Interval != "" })
+	if slices.ContainsFunc(variants, func(v rank.Variant) bool { return !v.Serializable() }) {
+		explain("* "+ranktext.WeakerHeading+", and ranked only if no row is serializable", func(answer.Cell) bool { return t.Rows[len(t.Rows)-1].Cells != nil })
+	}
+	return notes
+}
+
+func (t *pageTable) byRow() answer.Table {
+	out := answer.Table{Heads: []string{t.rowHead()}, Names: 1}
+	for _, c := range t.columns {
+		out.Heads = append(out.Heads, c.head)
+	}
+	for i := range t.Configurations {
+		conf := &t.Configurations[i]
+		if title := ranktext.Title(conf); title != "" {
+			out.Rows = append(out.Rows, answer.Row{Heading: title})
+		}
+		shown := conf.InRankOrder()[:min(len(conf.Variants), pageRows)]
+		out.Note = omitted(prose.OfAll(len(shown), len(conf.Variants), "rows"))
+		for _, v := range t.ordered(shown) {
+			row := t.row(&v)
+			for _, c := range t.columns {
+				row.Cells = append(row.Cells, c.cell(i, &v))
+			}
+			out.Rows = append(out.Rows, row)
+		}
+	}
+	return out
+}
+
+func (t *pageTable) along() answer.Table {
+	var all []int
+	for i := range t.Configurations {
+		all = append(all, i)
+	}
+	shown, out := layout.Sampled(all, pageColumns), answer.Table{Title: prose.Capitalized(t.main.head), Heads: []string{t.rowHead()}, Names: 1}
+	head := func(conf int) string { return ranktext.Title(&t.Configurations[conf]) }
+	if len(t.Swept) == 1 {
+		setting, labels := axisOf(t.Configurations)
+		out.Title += " by " + setting
+		head = func(conf int) string { return labels[conf] }
+		shown = sampledAround(all, pageColumns, t.Crossovers(), 0, func(conf int) dimension.Value { return t.Configurations[conf].Values[0] })
+	}
+	add := func(row answer.Row, cell func(conf int) answer.Cell) {
+		for _, conf := range shown {
+			row.Cells = append(row.Cells, cell(conf))
+		}
+		out.Rows = append(out.Rows, row)
+	}
+	for _, conf := range shown {
+		out.Heads = append(out.Heads, head(conf))
+	}
+	rows := t.ordered(chooseRows(t.Comparison, pageRows-len(t.others)))
+	for _, v := range rows {
+		add(t.row(&v), func(conf int) answer.Cell { return t.mainCell(conf, v.Name) })
+	}
+	for _, other := range t.others {
+		name := ranktext.Superlative(other.By)
+		if !hasRivals(t.Comparison) {
+			name = other.By.Metric().Title() + " of " + rows[0].Name
+		}
+		add(answer.Row{Cells: answer.Cells(name)}, func(conf int) answer.Cell { return ranktext.LeaderCell(other.Standings[conf], hasRivals(t.Comparison)) })
+	}
+	out.Note = omitted(prose.OfAll(len(shown), len(all), "columns"), prose.OfAll(len(rows), len(t.Rows()), "rows"))
+	return out
+}
+
+// mainCell returns the main value of the named variant. In a choice, the best value takes the place of the interval.
+func (t *pageTable) mainCell(conf int, name string) answer.Cell {
+	v := t.Configurations[conf].Variant(name)
+	if v == nil {
+		return answer.Cell{Text: "–"}
+	}
+	cell := t.main.cell(conf, v)
+	if v.Point != nil && !t.choice.OfValues && cell.Mark != answer.Warning {
+		cell.Interval = "at " + ranktext.PointTitle(v.Point)
+	}
+	return cell
+}
+
+func (t *pageTable) ofValues() bool { return t.choice != nil && t.choice.OfValues }
+
+func (t *pageTable) rowHead() string {
+	if t.ofValues() {
+		return t.Results[0].Settings().ProtocolLabel
+	}
+	return "protocol"
+}
+
+// ordered puts named rows and the values of a setting into their own order. Other variants keep that of their ranks.
+func (t *pageTable) ordered(variants []rank.Variant) []rank.Variant {
+	if t.ofValues() {
+		all := t.Rows()
+		place := func(v rank.Variant) int {
+			return slices.IndexFunc(all, func(o rank.Variant) bool { return o.Name == v.Name })
+		}
+		slices.SortFunc(variants, func(x, y rank.Variant) int { return place(x) - place(y) })
+	}
+	return rank.InRowOrder(variants)
+}
+
+// row starts the row of a variant. Its series is that of the same runs in the view, which may arrange them differently.
+func (t *pageTable) row(v *rank.Variant) answer.Row {
+	row := answer.Row{Cells: answer.Cells(v.Name)}
+	if !v.Serializable() {
+		row.Cells[0].Text += " *"
+	}
+	for _, conf := range t.view.Configurations {
+		for _, o := range conf.Variants {
+			if x, y := v.Runs[0], o.Runs[0]; x.Command == y.Command && x.Measured == y.Measured && x.Row == y.Row && bytes.Equal(x.Spec, y.Spec) {
+				row.Series = o.ID
+			}
+		}
+	}
+	return row
+}
