@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -24,7 +23,7 @@ const (
 // chart draws the measure m for the panel's protocols: as lines or groups of bars along its axis, or else as a bar for each.
 // With sharesY, the y-axis has no title, because the panel to the left has the same.
 func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
-	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(p.scenes), notes: p.axisNotes(s)}, m.By, p.scenes...)
+	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(variantsIn(p.confs...)), notes: p.axisNotes(s)}, m.By, p.confs...)
 	bars, lines := s.extentsOf(m)
 	c.width, c.shows = width, m.name+p.against()
 	var values axis
@@ -37,19 +36,19 @@ func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 	}
 	switch {
 	case p.hasLines():
-		c.Legend, values = s.legend(p.scenes), yAxis(lines)
+		c.Legend, values = s.legend(p.confs), yAxis(lines)
 		c.Canvas, c.Height = p.lines(s, m, values, width)
 	case p.xs != nil:
-		c.Legend, values = s.barLegend(p.scenes), yAxis(bars)
+		c.Legend, values = s.barLegend(p.confs), yAxis(bars)
 		c.Canvas, c.Height = p.groupedBars(s, m, values, width)
 	default:
-		c.Canvas, c.Height, values = s.bars(p.scenes[0], m, bars, width)
+		c.Canvas, c.Height, values = s.bars(p.confs[0], m, bars, width)
 	}
 	c.addHeading(m.name)
 	if s.view.Layout.YScale == dimension.Log && !values.Logarithmic {
 		c.notes = append(c.notes, "The axis of "+label.InSentence(m.name)+" is linear, because not all values are positive")
 	}
-	if slices.ContainsFunc(p.scenes, m.marksUnsteady) {
+	if slices.ContainsFunc(variantsIn(p.confs...), m.marksUnsteady) {
 		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
 	}
 	return c
@@ -98,12 +97,11 @@ func rowsOf(names []string, width float64) *rows {
 }
 
 // protocolRows returns a row for each protocol of a configuration, labelled with its short name.
-func (s *Set) protocolRows(scene *reports.Scene, by rank.By, width float64) *rows {
-	unfair := s.unfairIn(scene, by)
+func (s *Set) protocolRows(conf *configuration, by rank.By, width float64) *rows {
+	unfair := s.unfairIn(conf, by)
 	var names []string
-	for i := range scene.Entries {
-		e := &scene.Entries[i]
-		names = append(names, marked(s.shortName(e), unfair[displayName(e)]))
+	for _, v := range variantsIn(conf) {
+		names = append(names, marked(s.shortName(v), unfair[displayName(v)]))
 	}
 	return rowsOf(names, width)
 }
@@ -132,22 +130,22 @@ func (r *rows) write(c *draw.Canvas, row int, value string) {
 func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.height) }
 
 // bars draws a bar of the measure m for each protocol of a configuration, on an axis that covers the extent.
-func (s *Set) bars(scene *reports.Scene, m *measure, extent *plot.Extent, width float64) (*draw.Canvas, float64, axis) {
-	r := s.protocolRows(scene, m.By, width)
+func (s *Set) bars(conf *configuration, m *measure, extent *plot.Extent, width float64) (*draw.Canvas, float64, axis) {
+	r := s.protocolRows(conf, m.By, width)
 	c, x := &draw.Canvas{}, extent.Scale(m.kind(), false, 4, r.nameWidth, width-valueWidth)
 	height := r.axis(c, m.axis(x))
-	for i := range scene.Entries {
-		e, y := &scene.Entries[i], r.middle(i)
-		v, ok := m.of(e)
-		c.Begin(s.class(e), m.tooltip(e, s.Caption(scene.Title)))
-		r.write(c, i, m.value(e))
+	for i := range conf.Variants {
+		v, y := &conf.Variants[i], r.middle(i)
+		value, ok := m.of(v)
+		c.Begin(s.class(v), m.tooltip(v, s.Caption(conf.title)))
+		r.write(c, i, m.value(v))
 		if !ok {
 			c.End()
 			continue
 		}
-		c.Box(s.barClass(protocolOf(e)), x.Start, y-barHeight/2, max(x.At(v.Mean)-x.Start, 0.5), barHeight)
-		if v.Known() && v.Half > 0 {
-			from, to := x.At(v.Mean-v.Half), x.At(v.Mean+v.Half)
+		c.Box(s.barClass(protocolOf(v)), x.Start, y-barHeight/2, max(x.At(value.Mean)-x.Start, 0.5), barHeight)
+		if value.Known() && value.Half > 0 {
+			from, to := x.At(value.Mean-value.Half), x.At(value.Mean+value.Half)
 			var p draw.Path
 			p.Move(from, y)
 			p.Line(to, y)

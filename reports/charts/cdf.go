@@ -11,13 +11,12 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/reports"
 	"interleave/reports/result"
 )
 
 // distribution has the requests of one class under one protocol, from all seeds together.
 type distribution struct {
-	entry      *reports.Entry
+	variant    *rank.Variant
 	latencies  percentile.Histogram // of the committed requests
 	unfinished percentile.Histogram // the ages of the requests in progress at the end
 	maxLatency int64
@@ -26,9 +25,9 @@ type distribution struct {
 	ended      uint64 // the requests with any outcome
 }
 
-func distributionOf(e *reports.Entry, class string) distribution {
-	d := distribution{entry: e}
-	for _, r := range e.Runs {
+func distributionOf(v *rank.Variant, class string) distribution {
+	d := distribution{variant: v}
+	for _, r := range v.Runs {
 		k := r.Class(class)
 		if k == nil {
 			continue
@@ -64,26 +63,26 @@ func (d *distribution) hidesTail() bool {
 	return d.unfinished.At(100) > d.maxLatency || 100*late > d.latencies.Count()
 }
 
-func lacksHistograms(e reports.Entry) bool {
-	return slices.ContainsFunc(e.Runs, (*result.Result).LacksHistograms)
+func lacksHistograms(v rank.Variant) bool {
+	return slices.ContainsFunc(v.Runs, (*result.Result).LacksHistograms)
 }
 
 // LatencyCDFs draws the distribution of latency in up to four configurations. Each has a group, with a chart for each
 // class of transactions. Results before version 0.7 have none.
 func (s *Set) LatencyCDFs() []Group {
 	const most = 4
-	return s.latencyCDFs(layout.Sampled(sampleCharts(s, s.scenes()), most))
+	return s.latencyCDFs(layout.Sampled(sampleCharts(s, s.confs), most))
 }
 
-func (s *Set) latencyCDFs(scenes []*reports.Scene) (groups []Group) {
-	for _, scene := range scenes {
+func (s *Set) latencyCDFs(confs []*configuration) (groups []Group) {
+	for _, conf := range confs {
 		var g Group
-		if len(s.Overview.Scenes) > 1 {
-			g.Title = scene.Title
+		if len(s.confs) > 1 {
+			g.Title = conf.title
 		}
-		classes := scene.Entries[0].Runs[0].Classes
+		classes := conf.Variants[0].Runs[0].Classes
 		for i := range classes {
-			c, ok := s.latencyCDF(scene, classes[i].Name, len(classes) > 1)
+			c, ok := s.latencyCDF(conf, classes[i].Name, len(classes) > 1)
 			if !ok {
 				continue
 			}
@@ -99,20 +98,20 @@ func (s *Set) latencyCDFs(scenes []*reports.Scene) (groups []Group) {
 }
 
 // latencyCDF returns the chart of one class, unless it has nothing to show.
-func (s *Set) latencyCDF(scene *reports.Scene, class string, named bool) (Chart, bool) {
+func (s *Set) latencyCDF(conf *configuration, class string, named bool) (Chart, bool) {
 	var all []distribution
-	for i := range scene.Entries {
-		if e := &scene.Entries[i]; !lacksHistograms(*e) {
-			all = append(all, distributionOf(e, class))
+	for _, v := range variantsIn(conf) {
+		if !lacksHistograms(*v) {
+			all = append(all, distributionOf(v, class))
 		}
 	}
 	if !slices.ContainsFunc(all, func(d distribution) bool { return len(d.latencies)+len(d.unfinished) > 0 }) {
 		return Chart{}, false
 	}
-	scenes := []*reports.Scene{scene}
+	confs := []*configuration{conf}
 	c := Chart{
-		Kind: "latency-cdf", Title: "Latency CDF", Legend: s.legend(scenes), Data: s.cdfTable(scene, class, all),
-		Note: "Lines: share of committed requests that took at most this long", notes: cdfNotes(scene, all),
+		Kind: "latency-cdf", Title: "Latency CDF", Legend: s.legend(confs), Data: s.cdfTable(conf, class, all),
+		Note: "Lines: share of committed requests that took at most this long", notes: cdfNotes(conf, all),
 	}
 	by := rank.ByP99
 	if named {
@@ -121,21 +120,21 @@ func (s *Set) latencyCDF(scene *reports.Scene, class string, named bool) (Chart,
 	}
 	c.Canvas, c.Height = newCDFPlot(s, all).draw()
 	c.addHeading(c.Title)
-	return s.showing(c, by, scene), true
+	return s.showing(c, by, conf), true
 }
 
 // cdfNotes returns the footnotes on what the lines include and leave out.
-func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
+func cdfNotes(conf *configuration, all []distribution) (notes []string) {
 	var old, lost []string
-	for i := range scene.Entries {
-		if e := &scene.Entries[i]; lacksHistograms(*e) {
-			old = append(old, displayName(e))
+	for _, v := range variantsIn(conf) {
+		if lacksHistograms(*v) {
+			old = append(old, displayName(v))
 		}
 	}
 	for _, d := range all {
 		// A share that is too small for a caveat can still exceed the tail that the chart shows.
 		if d.lost > 0 {
-			lost = append(lost, units.Share(stats.Ratio(d.lost, d.ended))+" under "+displayName(d.entry))
+			lost = append(lost, units.Share(stats.Ratio(d.lost, d.ended))+" under "+displayName(d.variant))
 		}
 	}
 	list := func(heading string, items []string) {
@@ -145,7 +144,7 @@ func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
 	}
 	list("No histogram in results before version 0.7", old)
 	list("Given up, and not shown", lost)
-	if anyEntry(func(e reports.Entry) bool { return len(e.Runs) > 1 }, scene) {
+	if anyVariant(func(v rank.Variant) bool { return len(v.Runs) > 1 }, conf) {
 		notes = append(notes, "The requests of all seeds are pooled")
 	}
 	return notes
@@ -154,7 +153,7 @@ func cdfNotes(scene *reports.Scene, all []distribution) (notes []string) {
 // tabulated are the percentiles in the table of a chart.
 var tabulated = []float64{10, 25, 50, 75, 90, 95, 99, 99.9, 99.99}
 
-func (s *Set) cdfTable(scene *reports.Scene, class string, all []distribution) Table {
+func (s *Set) cdfTable(conf *configuration, class string, all []distribution) Table {
 	t := s.table(nil, nil)
 	t.Left++
 	t.Heads = append(t.Heads, plain("class"), plain("committed"))
@@ -172,7 +171,7 @@ func (s *Set) cdfTable(scene *reports.Scene, class string, all []distribution) T
 		return Cell{units.Time(ns), strconv.FormatInt(ns, 10)}
 	}
 	for _, d := range all {
-		r := s.row(scene, d.entry)
+		r := s.row(conf, d.variant)
 		r.Cells = append(r.Cells, plain(class), count(d.latencies.Count()))
 		for _, p := range tabulated {
 			r.Cells = append(r.Cells, duration(d.at(p)))

@@ -96,7 +96,7 @@ func (p *cdfPlot) thresholds() {
 		label += " to " + units.Time(most)
 		for _, d := range known {
 			own := p.x.At(float64(d.threshold))
-			c.Begin(p.set.class(d.entry), displayName(d.entry)+": late after "+units.Time(d.threshold))
+			c.Begin(p.set.class(d.variant), displayName(d.variant)+": late after "+units.Time(d.threshold))
 			c.Line("spread d1", own, cdfTop-4, own, plotBottom)
 			c.End()
 		}
@@ -127,10 +127,10 @@ func (p *cdfPlot) line(d *distribution) {
 		}
 		slower -= b.Count
 	}
-	p.canvas.Begin(p.set.class(d.entry), displayName(d.entry))
-	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.entry.Name]), path)
+	p.canvas.Begin(p.set.class(d.variant), displayName(d.variant))
+	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.variant.ID]), path)
 	for _, percent := range p.ticks {
-		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.entry.Name) {
+		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.ID) {
 			p.marker(d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
 		}
 	}
@@ -142,8 +142,8 @@ func (p *cdfPlot) line(d *distribution) {
 
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
 	const size = 0.8
-	p.canvas.Begin("", displayName(d.entry)+": "+tooltip)
-	p.canvas.Path(pointClass(d.entry.Serializable), seriesstyle.ScaledMarker(p.set.styles[d.entry.Name], p.x.At(float64(ns)), y, size))
+	p.canvas.Begin("", displayName(d.variant)+": "+tooltip)
+	p.canvas.Path(pointClass(d.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[d.variant.ID], p.x.At(float64(ns)), y, size))
 	p.canvas.End()
 }
 
@@ -155,7 +155,7 @@ func (p *cdfPlot) unfinished(y float64) float64 {
 	if !slices.ContainsFunc(rows, func(d distribution) bool { return d.hidesTail() }) {
 		return y
 	}
-	slices.SortStableFunc(rows, func(a, b distribution) int { return cmp.Compare(displayName(a.entry), displayName(b.entry)) }) // as in the legend
+	slices.SortStableFunc(rows, func(a, b distribution) int { return cmp.Compare(displayName(a.variant), displayName(b.variant)) }) // as in the legend
 	c := &p.canvas
 	y += 14
 	c.Text("", 0, y, draw.Start, "Unfinished requests: number and ages")
@@ -173,7 +173,7 @@ func (p *cdfPlot) unfinished(y float64) float64 {
 				last = x
 			}
 		}
-		c.Begin(p.set.class(d.entry), "")
+		c.Begin(p.set.class(d.variant), "")
 		c.Path("spread", strokes)
 		p.marker(&d, oldest, y, units.Count(count)+" unfinished, the oldest for "+units.Time(oldest))
 		c.End()

@@ -1,6 +1,6 @@
 // Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures. Each chart
-// comes with a table of its data. The package's input is a reports.Overview. A scene (reports.Scene) is one
-// configuration of the comparison: one combination of the values of the swept settings.
+// comes with a table of its data. The package's input is a reports.Overview, whose scenes it converts to the
+// configurations and variants of package rank.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // draw charts, use the command "simulate report"; to read results, use [interleave/reports].
@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
@@ -101,8 +100,8 @@ type Set struct {
 	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
 	order      []int          // the indexes of Protocols, in the order of a legend
 	view       *rank.View
-	points     []dimension.Point // the values of each scene
-	sceneOf    map[*reports.Entry]*reports.Scene
+	confs      []*configuration
+	confOf     map[*rank.Variant]*configuration
 	extents    map[string][2]*plot.Extent // see extentsOf
 	captions   captions
 	panels     []panel
@@ -122,7 +121,7 @@ type Protocol struct {
 	Label        string // Name for display; see reports.Entry
 }
 
-func protocolOf(e *reports.Entry) Protocol { return Protocol{e.Name, e.Serializable, e.Label} }
+func protocolOf(v *rank.Variant) Protocol { return Protocol{v.ID, v.Serializable(), v.Name} }
 
 func (p *Protocol) label() string { return cmp.Or(p.Label, p.Name) }
 
@@ -135,31 +134,30 @@ func (p *Protocol) Shown() string {
 }
 
 // New divides a comparison into charts.
-func New(o *reports.Overview) *Set {
+func New(o *reports.Overview) *Set { return newSet(o, false) }
+
+func newSet(o *reports.Overview, forPaper bool) *Set {
 	s := &Set{
 		Overview: o, view: cmp.Or(o.View, &rank.View{Comparison: &rank.Comparison{}}), captions: captions{}, positions: map[string]int{},
-		sceneOf: map[*reports.Entry]*reports.Scene{}, extents: map[string][2]*plot.Extent{}, width: draw.Width,
+		confOf: map[*rank.Variant]*configuration{}, extents: map[string][2]*plot.Extent{},
+		confs: configurationsOf(o, forPaper), forPaper: forPaper,
 	}
-	if s.points = s.view.Points(); len(s.points) != len(o.Scenes) { // The caller has chosen the scenes.
-		s.points = make([]dimension.Point, len(o.Scenes))
-	}
-	committed, bases := false, map[string]string{}
-	for i := range o.Scenes {
-		s.captions[o.Scenes[i].Title] = o.Scenes[i].Label
-		for j := range o.Scenes[i].Entries {
-			e := &o.Scenes[i].Entries[j]
-			committed = committed || e.Committed() > 0
-			if s.indexOf(e) < 0 {
-				s.Protocols = append(s.Protocols, protocolOf(e))
-				bases[e.Name], s.positions[e.Name] = e.Runs[0].Protocol(), runset.RowPosition(e.Runs[0])
+	s.width = s.widthOr(draw.Width)
+	bases := map[string]string{}
+	for _, conf := range s.confs {
+		s.captions[conf.title] = conf.label
+		for _, v := range variantsIn(conf) {
+			if s.indexOf(v) < 0 {
+				s.Protocols = append(s.Protocols, protocolOf(v))
+				bases[v.ID], s.positions[v.ID] = v.Runs[0].Protocol(), runset.RowPosition(v.Runs[0])
 			}
-			s.sceneOf[e] = &o.Scenes[i]
+			s.confOf[v] = conf
 		}
 	}
 	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int { return cmp.Compare(s.positions[a.Name], s.positions[b.Name]) })
-	s.predictions = predictionsOf(o)
-	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.scenes())
-	if committed {
+	s.predictions = predictionsOf(s.confs)
+	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.confs)
+	if runset.Committed(runsIn(s.confs...)) > 0 {
 		s.panels = s.panelsAlong(s.view.Axis)
 	}
 	s.loadPanels = s.loadPanelsOf()
@@ -169,7 +167,7 @@ func New(o *reports.Overview) *Set {
 	for _, p := range s.panels {
 		s.captions[p.title] = p.caption
 	}
-	for _, k := range o.Scenes[0].Entries[0].Classes {
+	for _, k := range s.confs[0].Variants[0].Classes() {
 		s.classes = append(s.classes, k.Name)
 	}
 	if s.positions[s.Protocols[0].Name] == math.MaxInt { // the names of rows stay whole
@@ -196,16 +194,16 @@ func sharedWords(all []Protocol) string {
 }
 
 // shortName returns the short name of a protocol, for the label of its bar.
-func (s *Set) shortName(e *reports.Entry) string { return strings.TrimPrefix(displayName(e), s.shared) }
+func (s *Set) shortName(v *rank.Variant) string { return strings.TrimPrefix(displayName(v), s.shared) }
 
-// indexOf returns the entry's index in Protocols.
-func (s *Set) indexOf(e *reports.Entry) int {
-	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == e.Name })
+// indexOf returns the variant's index in Protocols.
+func (s *Set) indexOf(v *rank.Variant) int {
+	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == v.ID })
 }
 
 // class returns the CSS classes of a protocol's shapes: its colour and its Tag.
-func (s *Set) class(e *reports.Entry) string {
-	return seriesstyle.Colour(s.styles[e.Name]) + " " + Tag(s.indexOf(e))
+func (s *Set) class(v *rank.Variant) string {
+	return seriesstyle.Colour(s.styles[v.ID]) + " " + Tag(s.indexOf(v))
 }
 
 // Class returns the CSS class of the i-th colour, followed by Tag(i). A Set does not use this function: it chooses
@@ -233,7 +231,7 @@ func (s *Set) samplePanels(all []panel) []panel {
 
 // Omitted reports whether some configurations have no chart.
 func (s *Set) Omitted() bool {
-	return len(s.samplePanels(s.panels)) < len(s.panels) || len(sampleCharts(s, s.Overview.Scenes)) < len(s.Overview.Scenes)
+	return len(s.samplePanels(s.panels)) < len(s.panels) || len(sampleCharts(s, s.confs)) < len(s.confs)
 }
 
 // Measures compares the protocols by throughput, abort rate and latency. It draws lines over the
@@ -244,11 +242,13 @@ func (s *Set) Measures() []Group {
 
 // Throughput returns the throughput chart that includes the configuration scene, or the first throughput chart if
 // scene is nil. It returns nil if nothing committed.
-func (s *Set) Throughput(scene *reports.Scene) *Chart { return s.chartOf(scene, measures[:1]) }
+func (s *Set) Throughput(scene *reports.Scene) *Chart {
+	return s.chartOf(s.converted(scene), measures[:1])
+}
 
-func (s *Set) chartOf(scene *reports.Scene, by []measure) *Chart {
+func (s *Set) chartOf(conf *configuration, by []measure) *Chart {
 	for _, p := range s.panels {
-		if scene == nil || slices.Contains(p.scenes, scene) {
+		if conf == nil || slices.Contains(p.confs, conf) {
 			return &s.compare([]panel{p}, by)[0].Charts[0]
 		}
 	}
@@ -265,12 +265,10 @@ func (s *Set) compared() []measure {
 
 // Starvation compares the protocols by their share of starved requests. It is empty if none starved.
 func (s *Set) Starvation() []Group {
-	for _, scene := range s.scenes() {
-		if slices.ContainsFunc(scene.Entries, func(e reports.Entry) bool { return e.Starved.Mean > 0 }) {
-			return s.compare(s.samplePanels(s.panels), s.starvation())
-		}
+	if !slices.ContainsFunc(runsIn(s.confs...), func(r *reports.Result) bool { return r.Starved > 0 }) {
+		return nil
 	}
-	return nil
+	return s.compare(s.samplePanels(s.panels), s.starvation())
 }
 
 func (s *Set) compare(panels []panel, by []measure) []Group {
@@ -278,12 +276,12 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	for _, p := range panels {
 		g := Group{Title: p.title}
 		for _, m := range by {
-			defined := func(e reports.Entry) bool { _, ok := m.of(&e); return ok }
-			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !anyEntry(defined, p.scenes...) {
+			defined := func(v rank.Variant) bool { _, ok := m.of(&v); return ok }
+			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !anyVariant(defined, p.confs...) {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
 			c := s.chart(&p, new(s.relative(m)), s.width, false)
-			c.Data = s.table(p.scenes, slices.Concat(p.swept(s), peakColumn(p.scenes), s.columns(m)))
+			c.Data = s.table(p.confs, slices.Concat(p.swept(s), peakColumn(p.confs), s.columns(m)))
 			g.Charts = append(g.Charts, c)
 		}
 		if p.xs != nil {
@@ -309,19 +307,11 @@ func (s *Set) Figures() Table {
 		all = append(append(all, s.latencies()...), s.starvation()...)
 	}
 	all = s.rankedFirst(all)
-	columns := peakColumn(s.scenes())
+	columns := peakColumn(s.confs)
 	for i := range all {
 		columns = append(columns, s.columns(all[i])...)
 	}
-	return s.table(s.scenes(), columns)
-}
-
-func (s *Set) scenes() []*reports.Scene {
-	var all []*reports.Scene
-	for i := range s.Overview.Scenes {
-		all = append(all, &s.Overview.Scenes[i])
-	}
-	return all
+	return s.table(s.confs, columns)
 }
 
 // All returns the charts to be written as files. The charts of Measures, Starvation and LoadCurves cover every
@@ -342,7 +332,7 @@ func (s *Set) Selected(kinds []string) []Chart {
 		all = s.panelled(slices.DeleteFunc(slices.Concat(s.compared(), s.starvation()), func(m measure) bool { return omitted(m.Kind) }))
 	}
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
-	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.scenes()))) {
+	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.confs))) {
 		all = append(all, g.Charts...)
 	}
 	remarks := s.Overview.OwnSettings

@@ -142,8 +142,8 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 		p.labels.avoidLine(from, to)
 		last = path
 	}
-	style := p.set.styles[c.entry.Name]
-	p.canvas.Begin(p.set.class(c.entry), "")
+	style := p.set.styles[c.variant.ID]
+	p.canvas.Begin(p.set.class(c.variant), "")
 	if !thick.Empty() {
 		p.canvas.Path("line "+seriesstyle.Line(style), thick)
 	}
@@ -168,8 +168,8 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	if at.excluded != "" {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
-	} else if !p.set.predictions.isPredicted(c.entry.Name) {
-		p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.ScaledMarker(p.set.styles[c.entry.Name], x, y, pointScale))
+	} else if !p.set.predictions.isPredicted(c.variant.ID) {
+		p.canvas.Path(pointClass(c.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[c.variant.ID], x, y, pointScale))
 	}
 	if at.unsteady() {
 		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
@@ -184,7 +184,7 @@ func (p *curvePlot) drawRing(c *loadCurve) {
 	if !c.rising {
 		var ring draw.Path
 		ring.Circle(centre.x, centre.y, ringRadius)
-		p.canvas.Begin(p.set.class(c.entry), "")
+		p.canvas.Begin(p.set.class(c.variant), "")
 		p.canvas.Path("range hollow", ring)
 		p.canvas.End()
 	}
@@ -197,15 +197,15 @@ func (p *curvePlot) drawPeak(c *loadCurve) {
 		p.canvas.Line("spread", from.x, from.y, to.x, to.y)
 		p.labels.avoidLine(from, to)
 	}
-	p.canvas.Begin(p.set.class(c.entry), p.tooltip(c, c.peak))
+	p.canvas.Begin(p.set.class(c.variant), p.tooltip(c, c.peak))
 	if v := c.peak.throughput; v.Half > 0 {
 		bar(position{p.x.At(v.Mean - v.Half), centre.y}, position{p.x.At(v.Mean + v.Half), centre.y})
 	}
 	if v := c.peak.latency[p.latency]; v.Half > 0 {
 		bar(position{centre.x, p.y.At(v.Mean - v.Half)}, position{centre.x, p.y.At(v.Mean + v.Half)})
 	}
-	if !p.set.predictions.isPredicted(c.entry.Name) {
-		p.canvas.Path(pointClass(c.entry.Serializable), seriesstyle.Marker(p.set.styles[c.entry.Name], centre.x, centre.y))
+	if !p.set.predictions.isPredicted(c.variant.ID) {
+		p.canvas.Path(pointClass(c.variant.Serializable()), seriesstyle.Marker(p.set.styles[c.variant.ID], centre.x, centre.y))
 	}
 	p.canvas.End()
 }
@@ -225,7 +225,7 @@ func (p *curvePlot) labelPeak(c *loadCurve) {
 	}
 	centre := p.position(c.peak)
 	at, leader := p.labels.placeAround(text, centre, ringRadius)
-	p.canvas.Begin(p.set.class(c.entry), "")
+	p.canvas.Begin(p.set.class(c.variant), "")
 	if leader != nil {
 		p.canvas.Line("axis", leader[0].x, leader[0].y, leader[1].x, leader[1].y)
 	}
@@ -242,12 +242,12 @@ func (p *loadPanel) loadText(load float64) string {
 
 func (p *curvePlot) tooltip(c *loadCurve, at *loadPoint) string {
 	l := curveLatencies[p.latency]
-	text := displayName(c.entry) + ", " + p.loadText(at.load) + ": " + units.Rate(at.throughput.Mean) + " txn/s, " +
+	text := displayName(c.variant) + ", " + p.loadText(at.load) + ": " + units.Rate(at.throughput.Mean) + " txn/s, " +
 		l.Title() + " " + l.FormatCell(at.latency[p.latency].Mean)
 	switch {
 	case at.excluded != "":
 		return text + " (" + p.exclusionText(at) + ")"
-	case at.entry == nil:
+	case at.variant == nil:
 		return text + " (short runs of the search)"
 	default:
 		return text
@@ -258,7 +258,7 @@ func (p *loadPanel) exclusionText(at *loadPoint) string {
 	switch {
 	case at.excluded == result.LoadCondition:
 		return "does not meet " + p.condition
-	case at.entry == nil: // a search stores no more than that
+	case at.variant == nil: // a search stores no more than that
 		return caveattext.Mark(caveat.Unstable)
 	case at.state.Failure == nil && !at.state.BacklogGrows():
 		return "saturated"

@@ -43,14 +43,12 @@ func (c *Chart) Description() caption.Caption {
 func (s *subject) starvation() []string {
 	var thresholds []int64
 	for _, by := range s.metrics {
-		for _, scene := range s.scenes {
-			for i := range scene.Entries {
-				for _, k := range scene.Entries[i].Runs[0].Classes {
-					m := by.Metric()
-					shown := m.CountsStarved() && (m.Class == metric.All || m.Class == k.Name)
-					if shown && k.Starvation != nil && k.Starvation.Threshold != nil {
-						thresholds = append(thresholds, k.Starvation.Threshold.AfterNS)
-					}
+		for _, v := range variantsIn(s.confs...) {
+			for _, k := range v.Runs[0].Classes {
+				m := by.Metric()
+				shown := m.CountsStarved() && (m.Class == metric.All || m.Class == k.Name)
+				if shown && k.Starvation != nil && k.Starvation.Threshold != nil {
+					thresholds = append(thresholds, k.Starvation.Threshold.AfterNS)
 				}
 			}
 		}
@@ -59,7 +57,7 @@ func (s *subject) starvation() []string {
 		return nil
 	}
 	ends := slices.Compact([]string{units.Time(slices.Min(thresholds)), units.Time(slices.Max(thresholds))})
-	return []string{"A request is starved if it " + runtext.StarvationRule(s.scenes[0].Entries[0].Runs[0], "the threshold of its class ("+strings.Join(ends, " to ")+")")}
+	return []string{"A request is starved if it " + runtext.StarvationRule(s.confs[0].Variants[0].Runs[0], "the threshold of its class ("+strings.Join(ends, " to ")+")")}
 }
 
 // against returns the words that follow the name of a metric to say what the panel's x-axis is.
@@ -74,17 +72,14 @@ func (p *panel) against() string {
 // commands returns the commands that repeat the runs shown. Those that differ only in their protocol become one.
 func (s *subject) commands() (all []string) {
 	protocols := map[string][]string{} // by the rest of the command
-	for _, scene := range s.scenes {
-		for i := range scene.Entries {
-			runs := scene.Entries[i].Runs
-			command := shell.ParseCommand(runset.CommandFor(runs))
-			rest := command.Without("protocol").String()
-			if !slices.Contains(all, rest) {
-				all = append(all, rest)
-			}
-			if command.Has("protocol") {
-				protocols[rest] = append(protocols[rest], runs[0].Protocol())
-			}
+	for _, v := range variantsIn(s.confs...) {
+		command := shell.ParseCommand(runset.CommandFor(v.Runs))
+		rest := command.Without("protocol").String()
+		if !slices.Contains(all, rest) {
+			all = append(all, rest)
+		}
+		if command.Has("protocol") {
+			protocols[rest] = append(protocols[rest], v.Runs[0].Protocol())
 		}
 	}
 	for i, rest := range all {

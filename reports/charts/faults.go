@@ -3,6 +3,7 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
@@ -12,10 +13,10 @@ import (
 
 // faultsOf returns the faults that were injected in a configuration's runs with the first seed. All these runs
 // have the same fault plan, but a run that stops early has fewer faults, so faultsOf returns the longest list.
-func faultsOf(scene *reports.Scene) []reports.Fault {
+func faultsOf(conf *configuration) []reports.Fault {
 	var faults []reports.Fault
-	for i := range scene.Entries {
-		if r := scene.Entries[i].Runs[0]; r.Faulted() && len(r.Availability.Faults) > len(faults) {
+	for i := range conf.Variants {
+		if r := conf.Variants[i].Runs[0]; r.Faulted() && len(r.Availability.Faults) > len(faults) {
 			faults = r.Availability.Faults
 		}
 	}
@@ -61,19 +62,19 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []repo
 	return c, height
 }
 
-// timeScenes selects the configurations that get a time series chart, those with faults first. The argument most
+// timeConfigurations selects the configurations that get a time series chart, those with faults first. The argument most
 // limits their number.
-func (s *Set) timeScenes(most int) []*reports.Scene {
-	scenes := layout.Sampled(sampleCharts(s, s.faultedScenes()), most)
-	if room := most - len(scenes); room >= 2 { // layout.Sampled needs room for the first and last element
-		others := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return faultsOf(scene) != nil })
-		scenes = append(scenes, layout.Sampled(sampleCharts(s, others), room)...)
+func (s *Set) timeConfigurations(most int) []*configuration {
+	confs := layout.Sampled(sampleCharts(s, s.faultedConfigurations()), most)
+	if room := most - len(confs); room >= 2 { // layout.Sampled needs room for the first and last element
+		others := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return faultsOf(conf) != nil })
+		confs = append(confs, layout.Sampled(sampleCharts(s, others), room)...)
 	}
-	return scenes
+	return confs
 }
 
-func (s *Set) faultedScenes() []*reports.Scene {
-	return slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return faultsOf(scene) == nil })
+func (s *Set) faultedConfigurations() []*configuration {
+	return slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return faultsOf(conf) == nil })
 }
 
 // Availability returns the table of each protocol's availability metrics. It has no rows without
@@ -81,10 +82,10 @@ func (s *Set) faultedScenes() []*reports.Scene {
 func (s *Set) Availability() Table {
 	var columns []column
 	for _, m := range reports.AvailabilityMetrics() {
-		columns = append(columns, column{Cell{m.Title, m.Name}, func(e *reports.Entry) Cell {
-			_, raw := m.Mean(e.Runs)
-			return Cell{prose.Breakable(runtext.AvailabilityIntervals(e.Runs, m)[0]), raw}
+		columns = append(columns, column{Cell{m.Title, m.Name}, func(v *rank.Variant) Cell {
+			_, raw := m.Mean(v.Runs)
+			return Cell{prose.Breakable(runtext.AvailabilityIntervals(v.Runs, m)[0]), raw}
 		}})
 	}
-	return s.table(s.faultedScenes(), columns)
+	return s.table(s.faultedConfigurations(), columns)
 }

@@ -18,47 +18,44 @@ const footnoteColumns = 66
 type subject struct {
 	set     *Set
 	metrics []rank.By
-	scenes  []*reports.Scene // each has some or all of the entries of one of the set's scenes
+	confs   []*configuration // each has some or all of the variants of one of the set's configurations
 	drawn   []caveat.Kind    // the kinds for which the picture has marks of its own
 	stored  caveat.List      // those of a search, whose report has no runs to derive them from
 }
 
-// showing returns c as a chart that compares the entries of scenes by a metric. Every chart of a Set passes through it.
-func (s *Set) showing(c Chart, by rank.By, scenes ...*reports.Scene) Chart {
-	c.subject = subject{set: s, metrics: []rank.By{by}, scenes: scenes, drawn: []caveat.Kind{caveat.Weaker}}
+// showing returns c as a chart that compares the variants of confs by a metric. Every chart of a Set passes through it.
+func (s *Set) showing(c Chart, by rank.By, confs ...*configuration) Chart {
+	c.subject = subject{set: s, metrics: []rank.By{by}, confs: confs, drawn: []caveat.Kind{caveat.Weaker}}
 	c.width = s.width
-	c.captions, c.weak = s.captions, anyEntry(isWeak, scenes...)
-	if anyEntry(isAtPeak, scenes...) && c.Kind != "load-curve" {
+	c.captions, c.weak = s.captions, anyVariant(isWeak, confs...)
+	if anyVariant(isAtPeak, confs...) && c.Kind != "load-curve" {
 		c.notes = slices.Insert(c.notes, 0, "Each value is measured at its own peak load")
 	}
 	return c
 }
 
-// caveats returns those of the entries shown, and the number of their configurations. The rivals of an entry are all
+// caveats returns those of the variants shown, and the number of their configurations. The rivals of a variant are all
 // others of its configuration, since the other charts of a group invite the same comparison.
 func (s *subject) caveats() (all caveat.List, configurations int) {
-	var scenes []*reports.Scene
-	shown := map[*reports.Scene][]string{}
-	for _, part := range s.scenes {
-		for i := range part.Entries {
-			e := &part.Entries[i]
-			if isSearching(e) {
-				continue
-			}
-			scene := s.set.sceneOf[e]
-			if shown[scene] == nil {
-				scenes = append(scenes, scene)
-			}
-			shown[scene] = append(shown[scene], displayName(e))
+	var confs []*configuration
+	shown := map[*configuration][]string{}
+	for _, v := range variantsIn(s.confs...) {
+		if isSearching(v) {
+			continue
 		}
+		conf := s.set.confOf[v]
+		if shown[conf] == nil {
+			confs = append(confs, conf)
+		}
+		shown[conf] = append(shown[conf], displayName(v))
 	}
-	for _, scene := range scenes {
+	for _, conf := range confs {
 		for _, by := range s.metrics {
-			found := s.set.caveatsIn(scene, by)
-			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[scene], c.Side) })...)
+			found := s.set.caveatsIn(conf, by)
+			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[conf], c.Side) })...)
 		}
 	}
-	return append(all, s.stored...).Without(s.drawn...), len(scenes)
+	return append(all, s.stored...).Without(s.drawn...), len(confs)
 }
 
 // unfairMark follows the name of a series whose values cannot be compared with the others. It stays in a figure even if
@@ -78,11 +75,11 @@ func unfairSides(caveats caveat.List) map[string]bool {
 }
 
 // unfairIn returns the unfairSides of a configuration. A page marks none, because its caveats are beside the charts.
-func (s *Set) unfairIn(scene *reports.Scene, by rank.By) map[string]bool {
+func (s *Set) unfairIn(conf *configuration, by rank.By) map[string]bool {
 	if !s.forPaper {
 		return nil
 	}
-	caveats, _ := (&subject{set: s, metrics: []rank.By{by}, scenes: []*reports.Scene{scene}}).caveats()
+	caveats, _ := (&subject{set: s, metrics: []rank.By{by}, confs: []*configuration{conf}}).caveats()
 	return unfairSides(caveats)
 }
 
@@ -93,22 +90,22 @@ func marked(name string, unfair bool) string {
 	return name
 }
 
-// caveatsIn compares the entries of a configuration, under the names that a legend has for them. Predictions are
+// caveatsIn compares the variants of a configuration, under the names that a legend has for them. Predictions are
 // compared only with each other.
-func (s *Set) caveatsIn(scene *reports.Scene, by rank.By) caveat.List {
+func (s *Set) caveatsIn(conf *configuration, by rank.By) caveat.List {
 	var judged, predicted rank.Configuration
-	for i := range scene.Entries {
-		e, conf := &scene.Entries[i], &judged
-		if s.predictions.isPredicted(e.Name) {
-			conf = &predicted
+	for _, v := range variantsIn(conf) {
+		rivals := &judged
+		if s.predictions.isPredicted(v.ID) {
+			rivals = &predicted
 		}
-		conf.Variants = append(conf.Variants, *rank.NewVariant(displayName(e), by, e.Runs))
+		rivals.Variants = append(rivals.Variants, *rank.NewVariant(displayName(v), by, v.Runs))
 	}
-	all := judged.Standing().Caveats(len(s.Overview.Scenes))
+	all := judged.Standing().Caveats(len(s.confs))
 	if predicted.Variants != nil {
-		all = append(all, predicted.Standing().Caveats(len(s.Overview.Scenes))...)
+		all = append(all, predicted.Standing().Caveats(len(s.confs))...)
 	}
-	return all.In(scene.Label)
+	return all.In(conf.label)
 }
 
 // Footnotes returns the lines to print below the chart: the caveats of the runs that it shows, and its Explanations.
@@ -150,15 +147,15 @@ func (c *Chart) Explanations() []string {
 	return lines
 }
 
-func isWeak(e reports.Entry) bool { return !e.Serializable }
+func isWeak(v rank.Variant) bool { return !v.Serializable() }
 
-func isDefined(e reports.Entry) bool { return !e.Undefined }
+func isDefined(v rank.Variant) bool { return !v.Undefined }
 
-func isAtPeak(e reports.Entry) bool { return e.Runs[0].Peak != nil }
+func isAtPeak(v rank.Variant) bool { return v.Runs[0].Peak != nil }
 
-// isSearching reports whether the search for the entry's peak is in progress, so that it has no measurements yet.
-func isSearching(e *reports.Entry) bool { return isAtPeak(*e) && e.Runs[0].Peak.Shape == "" }
+// isSearching reports whether the search for the variant's peak is in progress, so that it has no measurements yet.
+func isSearching(v *rank.Variant) bool { return isAtPeak(*v) && v.Runs[0].Peak.Shape == "" }
 
-func anyEntry(match func(reports.Entry) bool, scenes ...*reports.Scene) bool {
-	return slices.ContainsFunc(scenes, func(s *reports.Scene) bool { return slices.ContainsFunc(s.Entries, match) })
+func anyVariant(match func(rank.Variant) bool, confs ...*configuration) bool {
+	return slices.ContainsFunc(confs, func(s *configuration) bool { return slices.ContainsFunc(s.Variants, match) })
 }

@@ -11,7 +11,7 @@ import (
 
 // loadSweep fabricates runs of 2pl and occ that have a chart of every kind. change alters those of occ with 8 clients.
 func loadSweep(l dimension.Layout, change func(*reports.Result)) *Set {
-	runs := sweep([]string{"2pl", "occ"}, "clients", []string{"4", "8"}).runs()
+	runs := runsIn(sweep([]string{"2pl", "occ"}, "clients", []string{"4", "8"}).confs...)
 	for _, r := range runs {
 		r.Latency.MeanNS, r.Classes = 1e6, halfOfHundred("", 0).Classes[:1]
 		r.Classes[0].AttemptsDone = 100

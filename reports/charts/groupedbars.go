@@ -14,10 +14,10 @@ import (
 func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Canvas, float64) {
 	const filled, widest = 0.8, 28.0 // the share of a group that its bars take, and the width of the widest bar
 	c := (&linePlot{x: axis{Scale: &draw.Scale{}}, y: y, width: width}).frame()
-	places := s.placesIn(p.scenes)
+	places := s.placesIn(p.confs)
 	room := (width - plotLeft) / float64(len(p.xs))
 	barWidth, lines := min(filled*room/float64(len(places)), widest), 1
-	for i, scene := range p.scenes {
+	for i, conf := range p.confs {
 		middle := plotLeft + float64((float64(i)+0.5)*room)
 		name := svgtext.Wrap(label.Value(p.xs[i]), max(room-2, draw.TextWidth("xx")))
 		for j, line := range name {
@@ -25,16 +25,16 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 		}
 		lines = max(lines, len(name))
 		for j, place := range places {
-			e := entryNamed(scene, s.Protocols[place].Name)
-			if e == nil {
+			v := conf.withID(s.Protocols[place].Name)
+			if v == nil {
 				continue
 			}
 			x := middle + float64((float64(j)-float64(len(places)-1)/2)*barWidth)
-			c.Begin(s.class(e), m.tooltip(e, p.axis.Name()+" "+p.xs[i].Label()))
-			if v, ok := m.of(e); ok {
-				end := min(y.At(v.Mean), plotBottom-0.5)
+			c.Begin(s.class(v), m.tooltip(v, p.axis.Name()+" "+p.xs[i].Label()))
+			if value, ok := m.of(v); ok {
+				end := min(y.At(value.Mean), plotBottom-0.5)
 				s.drawBar(c, place, box{position{x, (end + plotBottom) / 2}, barWidth/2 - 0.5, (plotBottom - end) / 2})
-				drawWhisker(c, x, y, v, m.unsteady(e))
+				drawWhisker(c, x, y, value, m.unsteady(v))
 			} else {
 				c.Text("mark", x, plotBottom-4, draw.Middle, "–")
 			}
@@ -75,9 +75,9 @@ func (s *Set) drawBar(c *draw.Canvas, place int, b box) {
 }
 
 // barLegend is like legend, for groups of bars.
-func (s *Set) barLegend(scenes []*reports.Scene) (out []Sample) {
+func (s *Set) barLegend(confs []*configuration) (out []Sample) {
 	const width = 24.0
-	for _, place := range s.placesIn(scenes) {
+	for _, place := range s.placesIn(confs) {
 		p := &s.Protocols[place]
 		sample := Sample{Text: p.Shown(), Width: width}
 		sample.Canvas.Begin(seriesstyle.Colour(s.styles[p.Name]), "")

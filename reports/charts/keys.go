@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/render/prose"
 	"interleave/reports"
@@ -18,11 +19,11 @@ func (s *Set) Keys() Group {
 	const keysShown = 6
 	var out Group
 	worst, most := -1, -1.0
-	for i, scene := range s.scenes() {
+	for i, conf := range s.confs {
 		sum, contended := 0.0, false
-		for j := range scene.Entries {
-			for _, k := range hottest(&scene.Entries[j]) {
-				sum += perCommit(k.Waits+k.Aborts, &scene.Entries[j])
+		for _, v := range variantsIn(conf) {
+			for _, k := range hottest(v) {
+				sum += perCommit(k.Waits+k.Aborts, v)
 				contended = true
 			}
 		}
@@ -33,53 +34,52 @@ func (s *Set) Keys() Group {
 	if worst < 0 {
 		return out
 	}
-	scene := &s.Overview.Scenes[worst]
-	if len(s.Overview.Scenes) > 1 {
-		out.Title = scene.Title
+	conf := s.confs[worst]
+	if len(s.confs) > 1 {
+		out.Title = conf.title
 	}
 	out.Legend = []Sample{waitFill.sample("waits", "w"), abortFill.sample("aborts", "a")}
 	longest := 0.0
-	for i := range scene.Entries {
-		for _, k := range hottest(&scene.Entries[i]) {
-			longest = max(longest, perCommit(k.Waits+k.Aborts, &scene.Entries[i]))
+	for _, v := range variantsIn(conf) {
+		for _, k := range hottest(v) {
+			longest = max(longest, perCommit(k.Waits+k.Aborts, v))
 		}
 	}
-	for i := range scene.Entries {
-		e := &scene.Entries[i]
-		keys := hottest(e)
+	for i, v := range variantsIn(conf) {
+		keys := hottest(v)
 		if len(keys) == 0 {
 			continue
 		}
-		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, Title: keysTitle(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
-		own := &reports.Scene{Entries: scene.Entries[i : i+1]}
-		name := marked(displayName(e), s.unfairIn(own, rank.ByThroughput)[displayName(e)])
-		c.Canvas, c.Height = s.keys(e, name, keys[:min(keysShown, len(keys))], longest)
+		own := conf.only(conf.Variants[i : i+1])
+		c := Chart{Kind: "keys", Of: v.ID, Under: out.Title, Title: keysTitle(v), Legend: out.Legend, Data: s.keysTable(own)}
+		name := marked(displayName(v), s.unfairIn(own, rank.ByThroughput)[displayName(v)])
+		c.Canvas, c.Height = s.keys(v, name, keys[:min(keysShown, len(keys))], longest)
 		c.addHeading(c.Title)
-		c.Canvas = tagged(Tag(s.indexOf(e)), c.Canvas)
+		c.Canvas = tagged(Tag(s.indexOf(v)), c.Canvas)
 		out.Charts = append(out.Charts, s.showing(c, rank.ByThroughput, own))
 	}
 	out.Charts = sampleCharts(s, out.Charts)
-	out.Data = s.keysTable(s.scenes(), nil)
+	out.Data = s.keysTable(s.confs...)
 	return out
 }
 
-func keysTitle(e *reports.Entry) string { return "Conflicts per commit by key, " + displayName(e) }
+func keysTitle(v *rank.Variant) string { return "Conflicts per commit by key, " + displayName(v) }
 
-// perCommit makes a count comparable between entries, whose runs differ in length. It is 0 if nothing committed.
-func perCommit(n uint64, e *reports.Entry) float64 { return stats.Ratio(n, e.Committed()) }
+// perCommit makes a count comparable between variants, whose runs differ in length. It is 0 if nothing committed.
+func perCommit(n uint64, v *rank.Variant) float64 { return stats.Ratio(n, runset.Committed(v.Runs)) }
 
-func perCommitCell(n uint64, e *reports.Entry) Cell {
-	if e.Committed() == 0 {
+func perCommitCell(n uint64, v *rank.Variant) Cell {
+	if runset.Committed(v.Runs) == 0 {
 		return Cell{"–", ""}
 	}
-	return Cell{prose.Ratio(perCommit(n, e)), ftoa(perCommit(n, e))}
+	return Cell{prose.Ratio(perCommit(n, v)), ftoa(perCommit(n, v))}
 }
 
-// hottest returns the entry's most contended keys, with their waits and aborts summed over the seeds. The key with
+// hottest returns the variant's most contended keys, with their waits and aborts summed over the seeds. The key with
 // the most waits and aborts is first.
-func hottest(e *reports.Entry) []reports.HotKey {
+func hottest(v *rank.Variant) []reports.HotKey {
 	var all []reports.HotKey
-	for _, r := range e.Runs {
+	for _, r := range v.Runs {
 		for _, k := range r.HottestKeys {
 			at := slices.IndexFunc(all, func(o reports.HotKey) bool { return o.Key == k.Key })
 			if at < 0 {
@@ -93,7 +93,7 @@ func hottest(e *reports.Entry) []reports.HotKey {
 	return all
 }
 
-func (s *Set) keys(e *reports.Entry, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
+func (s *Set) keys(v *rank.Variant, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
 	var labels []string
 	for _, k := range keys {
 		labels = append(labels, "key "+strconv.FormatUint(k.Key, 10))
@@ -103,14 +103,14 @@ func (s *Set) keys(e *reports.Entry, protocol string, keys []reports.HotKey, mos
 	height := r.axis(c, axis{Scale: x, name: "Conflicts per commit under " + protocol})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
-		r.write(c, i, perCommitCell(k.Waits+k.Aborts, e).Shown)
+		r.write(c, i, perCommitCell(k.Waits+k.Aborts, v).Shown)
 		for j, n := range []uint64{k.Waits, k.Aborts} {
-			if perCommit(n, e) == 0 {
+			if perCommit(n, v) == 0 {
 				continue
 			}
 			name, f := []string{"waits", "aborts"}[j], []fill{waitFill, abortFill}[j]
-			to := from + x.At(perCommit(n, e)) - x.Start
-			f.draw(c, barBox(from, to, y), name[:1], displayName(e)+", "+labels[i]+": "+perCommitCell(n, e).Shown+" "+name+" per commit")
+			to := from + x.At(perCommit(n, v)) - x.Start
+			f.draw(c, barBox(from, to, y), name[:1], displayName(v)+", "+labels[i]+": "+perCommitCell(n, v).Shown+" "+name+" per commit")
 			from = to
 		}
 	}
@@ -126,8 +126,8 @@ func tagged(class string, picture *draw.Canvas) *draw.Canvas {
 	return c
 }
 
-// keysTable lists the most contended keys of one protocol or, if only is nil, of all.
-func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
+// keysTable lists the most contended keys of each variant.
+func (s *Set) keysTable(confs ...*configuration) Table {
 	t := s.table(nil, []column{
 		{head: plain("key")},
 		{head: Cell{"total waits", "waits"}},
@@ -136,18 +136,14 @@ func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 		{head: Cell{"waits per commit", "waits_per_commit"}},
 		{head: Cell{"aborts per commit", "aborts_per_commit"}},
 	})
-	for _, scene := range scenes {
-		for i := range scene.Entries {
-			e := &scene.Entries[i]
-			if only != nil && e != only {
-				continue
-			}
-			start := s.row(scene, e)
-			for _, k := range hottest(e) {
+	for _, conf := range confs {
+		for _, v := range variantsIn(conf) {
+			start := s.row(conf, v)
+			for _, k := range hottest(v) {
 				t.Rows = append(t.Rows, Row{start.Class, append(slices.Clone(start.Cells),
 					plain(strconv.FormatUint(k.Key, 10)), plain(strconv.FormatUint(k.Waits, 10)),
 					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10)),
-					perCommitCell(k.Waits, e), perCommitCell(k.Aborts, e)), start.Runs, start.named})
+					perCommitCell(k.Waits, v), perCommitCell(k.Aborts, v)), start.Runs, start.named})
 			}
 		}
 	}

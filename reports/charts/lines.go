@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -22,7 +23,7 @@ type linePlot struct {
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
 type line struct {
-	entry     *reports.Entry
+	variant   *rank.Variant
 	points    []point
 	noMarkers bool // it is drawn without markers, because it has many points or is a prediction
 }
@@ -82,8 +83,8 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 	if len(l.points) == 0 {
 		return
 	}
-	style := s.styles[l.entry.Name]
-	c.Begin(s.class(l.entry), displayName(l.entry))
+	style := s.styles[l.variant.ID]
+	c.Begin(s.class(l.variant), displayName(l.variant))
 	c.Path("line "+seriesstyle.Line(style), p.path(l.points))
 	for _, at := range l.points {
 		x, y := p.at(at.x), p.y.At(at.y)
@@ -100,7 +101,7 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 		if !l.noMarkers {
 			c.Begin("", at.tooltip)
-			c.Path(pointClass(l.entry.Serializable), seriesstyle.Marker(style, x, y))
+			c.Path(pointClass(l.variant.Serializable()), seriesstyle.Marker(style, x, y))
 			c.End()
 		}
 	}
@@ -132,18 +133,18 @@ func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, 
 	for _, protocol := range s.Protocols {
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
-		for i, scene := range p.scenes {
-			entry := entryNamed(scene, protocol.Name)
-			v, ok := reports.Interval{}, entry != nil
+		for i, conf := range p.confs {
+			variant := conf.withID(protocol.Name)
+			v, ok := reports.Interval{}, variant != nil
 			if ok {
-				v, ok = m.of(entry)
+				v, ok = m.of(variant)
 			}
 			if !ok {
 				begins = true
 				continue
 			}
-			l.entry = entry
-			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(entry, p.axis.Name()+" "+p.xs[i].Tick()), begins, m.unsteady(entry)})
+			l.variant = variant
+			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(variant, p.axis.Name()+" "+p.xs[i].Tick()), begins, m.unsteady(variant)})
 			begins = false
 		}
 		out.lines = append(out.lines, l)
@@ -186,8 +187,8 @@ func (p *linePlot) at(x float64) float64 {
 }
 
 // legend returns a legend entry for each protocol that ran in any of the given configurations.
-func (s *Set) legend(scenes []*reports.Scene) (out []Sample) {
-	for _, place := range s.placesIn(scenes) {
+func (s *Set) legend(confs []*configuration) (out []Sample) {
+	for _, place := range s.placesIn(confs) {
 		out = append(out, s.Sample(place))
 	}
 	return out
@@ -195,9 +196,9 @@ func (s *Set) legend(scenes []*reports.Scene) (out []Sample) {
 
 // placesIn returns the indexes in Protocols of those that ran in any of the configurations: named rows in their order,
 // and then the others by name.
-func (s *Set) placesIn(scenes []*reports.Scene) (places []int) {
+func (s *Set) placesIn(confs []*configuration) (places []int) {
 	for place, p := range s.Protocols {
-		if anyEntry(func(e reports.Entry) bool { return e.Name == p.Name }, scenes...) {
+		if anyVariant(func(v rank.Variant) bool { return v.ID == p.Name }, confs...) {
 			places = append(places, place)
 		}
 	}

@@ -28,8 +28,8 @@ type loadPanel struct {
 
 // loadCurve is the series of one protocol.
 type loadCurve struct {
-	entry  *reports.Entry
-	points []loadPoint // in ascending order of load
+	variant *rank.Variant
+	points  []loadPoint // in ascending order of load
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
 	peak   *loadPoint
@@ -38,13 +38,13 @@ type loadCurve struct {
 
 // loadPoint has the measurements at one load.
 type loadPoint struct {
-	state      steady.State // that of the entry, if there is one
+	state      steady.State // that of the variant, if there is one
 	load       float64
 	throughput reports.Interval
 	latency    [len(curveLatencies)]reports.Interval
 	excluded   result.LoadExclusion
-	scene      *reports.Scene
-	entry      *reports.Entry // nil for a point of a search, whose runs are not stored
+	conf       *configuration
+	variant    *rank.Variant // nil for a point of a search, whose runs are not stored
 }
 
 // curveLatencies are the latencies that are plotted against throughput, each in its own chart.
@@ -64,11 +64,11 @@ func (s *Set) loadPanelsOf() (all []loadPanel) {
 		for _, protocol := range s.Protocols {
 			var c loadCurve
 			if lp.searched {
-				c = searchedCurve(p.scenes[0], protocol.Name)
+				c = searchedCurve(p.confs[0], protocol.Name)
 			} else {
 				c = sweptCurve(&p, protocol.Name)
 			}
-			if c.entry != nil {
+			if c.variant != nil {
 				lp.curves = append(lp.curves, c)
 			}
 		}
@@ -76,7 +76,7 @@ func (s *Set) loadPanelsOf() (all []loadPanel) {
 			continue
 		}
 		if lp.searched {
-			runs := lp.curves[0].entry.Runs
+			runs := lp.curves[0].variant.Runs
 			lp.axis.Setting, lp.condition = "clients", runs[0].Peak.SubjectTo
 			// An empty condition, or one on a counter that this build lacks, has no bound to draw.
 			lp.bounds, _ = metric.Goal.Parse(result.KnownMetrics(runs...), lp.condition)
@@ -99,21 +99,21 @@ func loadAxis(o *reports.Overview) (a dimension.Axis) {
 }
 
 // searchedCurve returns the curve that the search for a protocol's peak measured. It is empty if there was no search.
-func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
-	e := entryNamed(scene, protocol)
-	if e == nil || e.Runs[0].Peak == nil {
+func searchedCurve(conf *configuration, protocol string) loadCurve {
+	v := conf.withID(protocol)
+	if v == nil || v.Runs[0].Peak == nil {
 		return loadCurve{}
 	}
-	peak := e.Runs[0].Peak
-	c := loadCurve{entry: e, rising: peak.Shape == result.PeakRising}
+	peak := v.Runs[0].Peak
+	c := loadCurve{variant: v, rising: peak.Shape == result.PeakRising}
 	for _, at := range peak.Curve {
-		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, scene: scene}
+		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, conf: conf}
 		for i, l := range curveLatencies {
 			p.latency[i] = reports.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval}
 		}
 		c.points = append(c.points, p)
 	}
-	if p := measuredPoint(float64(peak.Clients), scene, e); peak.Shape != result.PeakNone && p.plottable() {
+	if p := measuredPoint(float64(peak.Clients), conf, v); peak.Shape != result.PeakNone && p.plottable() {
 		c.peak = &p
 	}
 	return c
@@ -122,9 +122,9 @@ func searchedCurve(scene *reports.Scene, protocol string) loadCurve {
 // sweptCurve returns a protocol's curve over the loads of a panel. Its peak is the load with the highest
 // throughput among those that are sustained in a steady state.
 func sweptCurve(p *panel, protocol string) (c loadCurve) {
-	for i, scene := range p.scenes {
-		if e := entryNamed(scene, protocol); e != nil && !p.xs[i].ClosedLoop() {
-			c.entry, c.points = e, append(c.points, measuredPoint(p.xs[i].Position().Magnitude, scene, e))
+	for i, conf := range p.confs {
+		if v := conf.withID(protocol); v != nil && !p.xs[i].ClosedLoop() {
+			c.variant, c.points = v, append(c.points, measuredPoint(p.xs[i].Position().Magnitude, conf, v))
 		}
 	}
 	for i := range c.points {
@@ -135,18 +135,17 @@ func sweptCurve(p *panel, protocol string) (c loadCurve) {
 	return c
 }
 
-// measuredPoint returns the means of an entry's runs.
-func measuredPoint(load float64, scene *reports.Scene, e *reports.Entry) loadPoint {
-	p := loadPoint{load: load, throughput: e.Throughput, scene: scene, entry: e}
-	if result.HasDeadlines(e.Runs...) {
-		p.throughput, _ = plot.Goodput.Of(e.Runs)
+// measuredPoint returns the means of a variant's runs.
+func measuredPoint(load float64, conf *configuration, v *rank.Variant) loadPoint {
+	p := loadPoint{load: load, throughput: v.Throughput(), conf: conf, variant: v}
+	if result.HasDeadlines(v.Runs...) {
+		p.throughput, _ = plot.Goodput.Of(v.Runs)
 	}
-	v := rank.Variant{Runs: e.Runs}
 	for i, l := range curveLatencies {
 		p.latency[i] = v.OverSeeds(l.Definition, metric.All)
 	}
-	condition, _ := peakload.ParseCondition(e.Runs[0].Settings().SubjectTo) // nil if it names a metric that this build lacks
-	switch p.state = steady.Under(condition, e.Runs...); {
+	condition, _ := peakload.ParseCondition(v.Runs[0].Settings().SubjectTo) // nil if it names a metric that this build lacks
+	switch p.state = steady.Under(condition, v.Runs...); {
 	case p.state.Failure != nil:
 		p.excluded = result.LoadFailed
 	case !p.state.Sustained():
@@ -161,16 +160,18 @@ func (p loadPoint) plottable() bool {
 }
 
 // unsteady reports whether the point is drawn with a mark for runs that are not in steady state. A cross implies it.
-func (p *loadPoint) unsteady() bool { return p.entry != nil && p.entry.Unsteady && p.excluded == "" }
+func (p *loadPoint) unsteady() bool {
+	return p.variant != nil && p.variant.Unsteady() && p.excluded == ""
+}
 
-// peakScenes returns a configuration for each peak, with only the peak's entry.
-func (p *loadPanel) peakScenes() (scenes []*reports.Scene) {
+// peaks returns the variant of each peak.
+func (p *loadPanel) peaks() (all []*rank.Variant) {
 	for _, c := range p.curves {
 		if c.peak != nil {
-			scenes = append(scenes, &reports.Scene{Entries: []reports.Entry{*c.peak.entry}})
+			all = append(all, c.peak.variant)
 		}
 	}
-	return scenes
+	return all
 }
 
 // measurements returns the points of the curve and, after a search, its peak.
@@ -201,16 +202,16 @@ func (s *Set) loadCurves(panels []loadPanel) (groups []Group) {
 
 // loadGroup returns a chart for each latency. p99 is first, unless the condition bounds only the mean.
 func (s *Set) loadGroup(p *loadPanel) Group {
-	g := Group{Title: p.title, Legend: s.legend(p.scenes), Data: s.loadTable(p)}
+	g := Group{Title: p.title, Legend: s.legend(p.confs), Data: s.loadTable(p)}
 	notes, drawn := p.footnotes()
 	for i, l := range curveLatencies {
 		c := s.showing(Chart{
 			Kind: "load-curve", Of: l.file, Under: p.title, Title: l.Heading() + " against " + s.rate().By.Metric().Title(),
 			Legend: g.Legend, Data: g.Data, notes: notes,
-		}, rank.ByMetric(l.Metric), p.scenes...)
+		}, rank.ByMetric(l.Metric), p.confs...)
 		c.subject.metrics = append(c.subject.metrics, s.rate().By)
 		c.subject.drawn = append(c.subject.drawn, drawn...)
-		c.Note = s.rate().intervals(p.peakScenes())
+		c.Note = s.rate().intervals(p.peaks())
 		c.Canvas, c.Height = newCurvePlot(s, p, i).draw()
 		c.addHeading(c.Title)
 		g.Charts = append(g.Charts, c)
@@ -225,7 +226,7 @@ func (s *Set) loadGroup(p *loadPanel) Group {
 // at peak load if scene is nil. It returns nil if the configuration does not run at peak load.
 func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 	for i := range s.loadPanels {
-		if p := &s.loadPanels[i]; p.searched && (scene == nil || p.scenes[0] == scene) {
+		if p := &s.loadPanels[i]; p.searched && (scene == nil || p.confs[0] == s.converted(scene)) {
 			return &s.loadGroup(p).Charts[0]
 		}
 	}
@@ -234,14 +235,14 @@ func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 
 // Peaks returns a table of each peak's load, limit, throughput and latency. It has no rows unless a search chose a load.
 func (s *Set) Peaks() Table {
-	scenes := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return !isAtPeak(scene.Entries[0]) })
-	limit := column{plain("limit"), func(e *reports.Entry) Cell {
-		if !isAtPeak(*e) {
+	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !isAtPeak(conf.Variants[0]) })
+	limit := column{plain("limit"), func(v *rank.Variant) Cell {
+		if !isAtPeak(*v) {
 			return Cell{"–", ""}
 		}
-		return plain(cmp.Or(label.PeakLimit(e.Runs[0].Peak), "no load qualifies"))
+		return plain(cmp.Or(label.PeakLimit(v.Runs[0].Peak), "no load qualifies"))
 	}}
-	t := s.table(scenes, slices.Concat([]column{limit}, peakColumn(scenes), s.rate().columns(), measures[len(measures)-1].columns()))
+	t := s.table(confs, slices.Concat([]column{limit}, peakColumn(confs), s.rate().columns(), measures[len(measures)-1].columns()))
 	t.Left++
 	return t
 }
@@ -259,9 +260,9 @@ func (s *Set) loadTable(p *loadPanel) Table {
 	for i := range p.curves {
 		c := &p.curves[i]
 		for _, at := range p.measurements(c) {
-			row, source, peak := s.row(at.scene, c.entry), "search", ""
-			if row.Runs = []*reports.Result{}; at.entry != nil {
-				row.Runs, source = at.entry.Runs, "runs"
+			row, source, peak := s.row(at.conf, c.variant), "search", ""
+			if row.Runs = []*reports.Result{}; at.variant != nil {
+				row.Runs, source = at.variant.Runs, "runs"
 			}
 			if c.peak != nil && at == *c.peak {
 				peak = map[bool]string{false: "peak", true: "rising"}[c.rising]

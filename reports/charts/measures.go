@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
@@ -22,9 +23,9 @@ type measure struct {
 	text       func(float64) string
 	class      string // the transaction class; "" for all requests
 	ranked     bool   // it is the metric by which protocols are ranked
-	// base returns the entry by whose value that of an entry is divided, or nil if it is missing. It is nil unless the
+	// base returns the variant by whose value that of a variant is divided, or nil if it is missing. It is nil unless the
 	// measure is a ratio.
-	base func(*reports.Entry) *reports.Entry
+	base func(*rank.Variant) *rank.Variant
 }
 
 // measureOf returns the measure with the labels of its metric.
@@ -66,7 +67,7 @@ func (s *Set) relative(m measure) measure {
 	}
 	m.name += " relative to " + s.Protocols[base].label()
 	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
-	m.base = func(e *reports.Entry) *reports.Entry { return entryNamed(s.sceneOf[e], s.view.Base) }
+	m.base = func(v *rank.Variant) *rank.Variant { return s.confOf[v].withID(s.view.Base) }
 	return m
 }
 
@@ -106,30 +107,26 @@ func (s *Set) starvation() []measure {
 	return out
 }
 
-// of returns the entry's value. ok is false if it has none. For example, latency is undefined if nothing committed.
-func (m *measure) of(e *reports.Entry) (v reports.Interval, ok bool) {
+// of returns the variant's value. ok is false if it has none. For example, latency is undefined if nothing committed.
+func (m *measure) of(v *rank.Variant) (value reports.Interval, ok bool) {
 	if m.base == nil {
-		return m.Of(e.Runs)
+		return m.Of(v.Runs)
 	}
-	if base := m.base(e); base != nil {
-		return m.Ratio(e.Runs, base.Runs)
+	if base := m.base(v); base != nil {
+		return m.Ratio(v.Runs, base.Runs)
 	}
-	return v, false
+	return value, false
 }
 
-// unsteady reports whether the entry's value rests on runs that are not in steady state.
-func (m *measure) unsteady(e *reports.Entry) bool {
-	return e.Unsteady || m.base != nil && m.base(e) != nil && m.base(e).Unsteady
+// unsteady reports whether the variant's value rests on runs that are not in steady state.
+func (m *measure) unsteady(v *rank.Variant) bool {
+	return v.Unsteady() || m.base != nil && m.base(v) != nil && m.base(v).Unsteady()
 }
 
-// marksUnsteady reports whether any value that is drawn for a configuration is unsteady.
-func (m *measure) marksUnsteady(scene *reports.Scene) bool {
-	for i := range scene.Entries {
-		if _, ok := m.of(&scene.Entries[i]); ok && m.unsteady(&scene.Entries[i]) {
-			return true
-		}
-	}
-	return false
+// marksUnsteady reports whether the variant has a value to draw, and that value is unsteady.
+func (m *measure) marksUnsteady(v *rank.Variant) bool {
+	_, ok := m.of(v)
+	return ok && m.unsteady(v)
 }
 
 // halfText formats the half-width of a confidence interval.
@@ -141,13 +138,13 @@ func (m *measure) halfText(half float64) string {
 }
 
 // value formats the mean.
-func (m *measure) value(e *reports.Entry) string {
-	v, ok := m.of(e)
+func (m *measure) value(v *rank.Variant) string {
+	value, ok := m.of(v)
 	if !ok {
 		return "–"
 	}
-	text := m.text(v.Mean)
-	if m.unsteady(e) {
+	text := m.text(value.Mean)
+	if m.unsteady(v) {
 		text = reports.Doubt + text
 	}
 	return text
@@ -168,37 +165,34 @@ func (m *measure) axis(s *draw.Scale) axis {
 }
 
 // tooltip returns the tooltip of one point.
-func (m *measure) tooltip(e *reports.Entry, under string) string {
-	text := displayName(e)
+func (m *measure) tooltip(v *rank.Variant, under string) string {
+	text := displayName(v)
 	if under != "" {
 		text += ", " + under
 	}
-	if isAtPeak(*e) {
-		text += ", " + prose.Counted(runset.Clients(e.Runs[0]), "client")
+	if isAtPeak(*v) {
+		text += ", " + prose.Counted(runset.Clients(v.Runs[0]), "client")
 	}
-	text += ": " + m.name + " " + m.value(e)
-	if v, ok := m.of(e); ok && v.Known() {
-		text += " ± " + m.halfText(v.Half)
+	text += ": " + m.name + " " + m.value(v)
+	if value, ok := m.of(v); ok && value.Known() {
+		text += " ± " + m.halfText(value.Half)
 	}
-	if m.unsteady(e) {
+	if m.unsteady(v) {
 		text += " (" + caveattext.Mark(caveat.Unsteady) + ")"
 	}
 	return text
 }
 
 // intervals returns the footnote that explains the error bars, or "" if the chart has none.
-func (m *measure) intervals(scenes []*reports.Scene) string {
+func (m *measure) intervals(variants []*rank.Variant) string {
 	least, most := math.MaxInt, 0
 	samples := " seeds"
-	for _, s := range scenes {
-		for i := range s.Entries {
-			e := &s.Entries[i]
-			if runset.IsRepeated(e.Runs) {
-				samples = " measurements"
-			}
-			if v, ok := m.of(e); ok && v.Half > 0 {
-				least, most = min(least, len(e.Runs)), max(most, len(e.Runs))
-			}
+	for _, v := range variants {
+		if runset.IsRepeated(v.Runs) {
+			samples = " measurements"
+		}
+		if value, ok := m.of(v); ok && value.Half > 0 {
+			least, most = min(least, len(v.Runs)), max(most, len(v.Runs))
 		}
 	}
 	lines := "Error bars: 95% confidence intervals"
@@ -225,16 +219,13 @@ func (m *measure) extents(panels []panel) (bars, lines *plot.Extent) {
 		if p.hasLines() {
 			extent = lines
 		}
-		for _, s := range p.scenes {
-			for j := range s.Entries {
-				if v, ok := m.of(&s.Entries[j]); ok {
-					extent.Add(v)
-				}
+		for _, v := range variantsIn(p.confs...) {
+			if value, ok := m.of(v); ok {
+				extent.Add(value)
 			}
 		}
-		for j := range p.scenes[0].Entries {
-			first := &p.scenes[0].Entries[j]
-			if last := entryNamed(p.scenes[len(p.scenes)-1], first.Name); last != nil && p.hasLines() {
+		for _, first := range variantsIn(p.confs[0]) {
+			if last := p.confs[len(p.confs)-1].withID(first.ID); last != nil && p.hasLines() {
 				from, _ := m.of(first)
 				to, _ := m.of(last)
 				lines.AddGrowth(p.xs, from.Mean, to.Mean)

@@ -8,7 +8,6 @@ import (
 	"interleave/internal/render/label"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/svgtext"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -78,7 +77,7 @@ func (s *Set) panelGroups() (groups []panelGroup) {
 	across.Discrete = true
 	for _, members := range across.Panels(rests) {
 		first := &s.panels[members.Members[0]]
-		g := panelGroup{title: s.stableTitle(first.scenes[0], first.axis, members.Rest)}
+		g := panelGroup{title: s.stableTitle(first.confs[0], first.axis, members.Rest)}
 		s.captions[g.title] = ranktext.PointTitle(members.Rest)
 		for _, i := range members.Members {
 			own := slices.DeleteFunc(slices.Clone(rests[i]), func(v dimension.Value) bool { return slices.Contains(members.Rest, v) })
@@ -91,17 +90,16 @@ func (s *Set) panelGroups() (groups []panelGroup) {
 
 // byRow returns a copy of p for each of its protocols, with only that protocol.
 func (s *Set) byRow(p *panel) (parts []subfigure) {
-	for _, place := range s.placesIn(p.scenes) {
+	for _, place := range s.placesIn(p.confs) {
 		own := *p
-		own.scenes, own.xs = nil, nil
-		for i, scene := range p.scenes {
-			at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == s.Protocols[place].Name })
+		own.confs, own.xs = nil, nil
+		for i, conf := range p.confs {
+			at := slices.IndexFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == s.Protocols[place].Name })
 			if at < 0 {
 				continue
 			}
-			only := *scene
-			only.Entries = scene.Entries[at : at+1]
-			if own.scenes = append(own.scenes, &only); p.xs != nil {
+			own.confs = append(own.confs, conf.only(conf.Variants[at:at+1]))
+			if p.xs != nil {
 				own.xs = append(own.xs, p.xs[i])
 			}
 		}
@@ -116,7 +114,7 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 	out := Chart{Canvas: &draw.Canvas{}, width: s.widthOr(wideWidth), captions: s.captions}
 	perRow := panelsPerRow(parts, out.width)
 	width := (out.width+panelGap)/float64(perRow) - panelGap
-	var scenes []*reports.Scene
+	var confs []*configuration
 	var axisColumn []column
 	for i, y := 0, headingRoom; i < len(parts); i++ {
 		part := &parts[i]
@@ -142,15 +140,15 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 		out.subject.drawn = append(out.subject.drawn, c.subject.drawn...)
 		out.notes = appendNew(out.notes, append(c.notes, c.Note), func(a, b string) bool { return a == b })
 		out.Legend = appendNew(out.Legend, c.Legend, func(a, b Sample) bool { return a.Text == b.Text })
-		scenes = appendNew(scenes, part.panel.scenes, func(a, b *reports.Scene) bool { return a == b })
+		confs = appendNew(confs, part.panel.confs, func(a, b *configuration) bool { return a == b })
 		if axisColumn == nil {
 			axisColumn = part.panel.swept(s)
 		}
 	}
 	out.picture, out.pictureHeight = out.Canvas, out.Height
-	out.subject.set, out.subject.scenes = s, scenes
+	out.subject.set, out.subject.confs = s, confs
 	out.notes = slices.DeleteFunc(out.notes, func(note string) bool { return note == "" })
-	out.Data = s.table(scenes, slices.Concat(axisColumn, peakColumn(scenes), columns))
+	out.Data = s.table(confs, slices.Concat(axisColumn, peakColumn(confs), columns))
 	return out
 }
 

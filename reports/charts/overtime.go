@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -51,12 +52,10 @@ func (t *timeSeries) points(r *reports.Result) (all []point) {
 }
 
 // highest returns the largest value of the series in the runs with the first seed.
-func (t *timeSeries) highest(scenes []*reports.Scene) (most float64) {
-	for _, scene := range scenes {
-		for i := range scene.Entries {
-			for _, p := range t.points(scene.Entries[i].Runs[0]) {
-				most = max(most, p.y)
-			}
+func (t *timeSeries) highest(confs []*configuration) (most float64) {
+	for _, v := range variantsIn(confs...) {
+		for _, p := range t.points(v.Runs[0]) {
+			most = max(most, p.y)
 		}
 	}
 	return most
@@ -73,11 +72,11 @@ func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
 	return Cell{reports.FormatRate(float64(n) / (float64(o.StepNS) / 1e9)), strconv.FormatUint(n, 10)}
 }
 
-func hasBacklog(e reports.Entry) bool { return len(e.Runs[0].OverTime.Backlog) > 0 }
+func hasBacklog(v rank.Variant) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
 
 // ShowsRecovery reports whether the comparison has an open loop with faults. Its time series then have the arrivals and the
 // backlog, and are its main charts. It is part of the simulator's implementation.
-func (s *Set) ShowsRecovery() bool { return anyEntry(hasBacklog, s.faultedScenes()...) }
+func (s *Set) ShowsRecovery() bool { return anyVariant(hasBacklog, s.faultedConfigurations()...) }
 
 // OverTime draws time series of throughput and aborts over the measurement window. Both drop to zero while a shard
 // has no leader. It returns a group for each of up to four configurations. A group shows the runs of the eight
@@ -88,28 +87,28 @@ func (s *Set) OverTime() []Group {
 		most, protocols = 12, len(s.Protocols)
 	}
 	var groups []Group
-	scenes := s.timeScenes(most)
-	for i := range scenes {
-		scenes[i] = s.withWorstSeedFirst(scenes[i])
+	confs := s.timeConfigurations(most)
+	for i := range confs {
+		confs[i] = s.withWorstSeedFirst(confs[i])
 	}
-	for _, whole := range scenes {
-		scene := &reports.Scene{Title: whole.Title, Values: whole.Values, Entries: whole.Entries[:min(protocols, len(whole.Entries))]}
-		charted, scaled := []*timeSeries{commitSeries, abortSeries}, []*reports.Scene{scene}
+	for _, whole := range confs {
+		conf := whole.only(whole.Variants[:min(protocols, len(whole.Variants))])
+		charted, scaled := []*timeSeries{commitSeries, abortSeries}, []*configuration{conf}
 		tabulated := charted
-		if recovery && anyEntry(hasBacklog, scene) {
+		if recovery && anyVariant(hasBacklog, conf) {
 			// On a scale of its own, a backlog that drains would look as large as one that does not.
-			charted, scaled = []*timeSeries{commitSeries, backlogSeries, abortSeries}, scenes
+			charted, scaled = []*timeSeries{commitSeries, backlogSeries, abortSeries}, confs
 			tabulated = append(tabulated, arrivalSeries, backlogSeries)
 		}
-		g := Group{Data: s.timeTable([]*reports.Scene{scene}, tabulated)}
+		g := Group{Data: s.timeTable([]*configuration{conf}, tabulated)}
 		if len(g.Data.Rows) == 0 { // older results, and runs without a commit, have no time series
 			continue
 		}
-		if len(s.Overview.Scenes) > 1 {
-			g.Title = scene.Title
+		if len(s.confs) > 1 {
+			g.Title = conf.title
 		}
 		for _, series := range charted {
-			c := s.overTime(scene, series, scaled)
+			c := s.overTime(conf, series, scaled)
 			c.Under, c.Data = g.Title, g.Data
 			g.Charts = append(g.Charts, c)
 		}
@@ -119,12 +118,12 @@ func (s *Set) OverTime() []Group {
 }
 
 // withWorstSeedFirst returns a configuration whose runs begin with the seed on which most protocols collapse.
-func (s *Set) withWorstSeedFirst(scene *reports.Scene) *reports.Scene {
-	collapses := make([]int, len(scene.Entries[0].Runs))
-	for i := range scene.Entries {
-		runs := scene.Entries[i].Runs
+func (s *Set) withWorstSeedFirst(conf *configuration) *configuration {
+	collapses := make([]int, len(conf.Variants[0].Runs))
+	for i := range conf.Variants {
+		runs := conf.Variants[i].Runs
 		if len(runs) != len(collapses) { // some runs are missing
-			return scene
+			return conf
 		}
 		for seed, r := range runs {
 			if r.Recovery() == result.Collapsed {
@@ -132,41 +131,39 @@ func (s *Set) withWorstSeedFirst(scene *reports.Scene) *reports.Scene {
 			}
 		}
 	}
-	worst, reordered := slices.Index(collapses, slices.Max(collapses)), *scene
+	worst := slices.Index(collapses, slices.Max(collapses))
 	if worst == 0 {
-		return scene
+		return conf
 	}
-	reordered.Entries = slices.Clone(scene.Entries)
-	for i := range reordered.Entries {
-		e := &reordered.Entries[i]
-		e.Runs = slices.Concat(e.Runs[worst:], e.Runs[:worst])
-		s.sceneOf[e] = scene
+	reordered := conf.only(slices.Clone(conf.Variants))
+	for _, v := range variantsIn(reordered) {
+		v.Runs = slices.Concat(v.Runs[worst:], v.Runs[:worst])
+		s.confOf[v] = conf
 	}
-	return &reordered
+	return reordered
 }
 
 // overTime draws one series of a configuration, on a scale that fits all configurations in scaled.
-func (s *Set) overTime(scene *reports.Scene, series *timeSeries, scaled []*reports.Scene) Chart {
+func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*configuration) Chart {
 	p := linePlot{width: s.width}
-	c := Chart{Kind: "over-time", Of: series.name, Title: series.title, Legend: s.legend([]*reports.Scene{scene})}
+	c := Chart{Kind: "over-time", Of: series.name, Title: series.title, Legend: s.legend([]*configuration{conf})}
 	last, most := 0.0, series.highest(scaled)
-	for i := range scene.Entries {
-		e := &scene.Entries[i]
-		p.lines = append(p.lines, line{entry: e, noMarkers: true, points: series.points(e.Runs[0])})
-		if o := &e.Runs[0].OverTime; len(o.Commits) > 0 {
-			last = max(last, float64(timeOrigin(e.Runs[0])+int64(len(o.Commits))*o.StepNS))
+	for _, v := range variantsIn(conf) {
+		p.lines = append(p.lines, line{variant: v, noMarkers: true, points: series.points(v.Runs[0])})
+		if o := &v.Runs[0].OverTime; len(o.Commits) > 0 {
+			last = max(last, float64(timeOrigin(v.Runs[0])+int64(len(o.Commits))*o.StepNS))
 		}
 	}
 	switch {
 	case series == backlogSeries:
 		c.Note = "Backlog: requests that are queued or in progress"
-	case series == commitSeries && s.ShowsRecovery() && anyEntry(hasBacklog, scene):
-		p.arrivals, most = arrivalsOf(scene), max(most, arrivalSeries.highest(scaled))
+	case series == commitSeries && s.ShowsRecovery() && anyVariant(hasBacklog, conf):
+		p.arrivals, most = arrivalsOf(conf), max(most, arrivalSeries.highest(scaled))
 		c.Title, c.Note = "Arrivals and commits (txn/s)", "Thin line: arrivals; other lines: commits"
 		c.Legend = append(c.Legend, arrivalSample())
 	}
-	name, faults := "Time after warm-up", faultsOf(scene)
-	if scene.Entries[0].Runs[0].Availability != nil {
+	name, faults := "Time after warm-up", faultsOf(conf)
+	if conf.Variants[0].Runs[0].Availability != nil {
 		name = "Time since clients started"
 	}
 	for _, f := range faults {
@@ -175,12 +172,12 @@ func (s *Set) overTime(scene *reports.Scene, series *timeSeries, scaled []*repor
 	p.x = timeAxis(name, draw.UpTo(last, 6, plotLeft, s.width-rightMargin))
 	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: c.Title}
 	seed := ""
-	if e := &scene.Entries[0]; len(e.Runs) > 1 {
-		seed = ", seed " + e.Runs[0].Settings().Seed.String()
+	if v := &conf.Variants[0]; len(v.Runs) > 1 {
+		seed = ", seed " + v.Runs[0].Settings().Seed.String()
 	}
 	c.shows = c.Title + " over time" + seed
 	c.Title += seed
-	c = s.showing(c, series.by, scene)
+	c = s.showing(c, series.by, conf)
 	c.Canvas, c.Height = p.draw(s)
 	if faults != nil {
 		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults)
@@ -191,14 +188,14 @@ func (s *Set) overTime(scene *reports.Scene, series *timeSeries, scaled []*repor
 
 // arrivalsOf returns a segment for each load in a configuration. All protocols see the same arrivals, but a named row can have
 // a load of its own.
-func arrivalsOf(scene *reports.Scene) (all []point) {
-	for i := range scene.Entries {
-		r := scene.Entries[i].Runs[0]
-		sameLoad := func(e reports.Entry) bool {
-			other := e.Runs[0].Settings()
+func arrivalsOf(conf *configuration) (all []point) {
+	for i := range conf.Variants {
+		r := conf.Variants[i].Runs[0]
+		sameLoad := func(v rank.Variant) bool {
+			other := v.Runs[0].Settings()
 			return other.Rate == r.Settings().Rate && other.Fault == r.Settings().Fault
 		}
-		if !slices.ContainsFunc(scene.Entries[:i], sameLoad) {
+		if !slices.ContainsFunc(conf.Variants[:i], sameLoad) {
 			all = append(all, arrivalSeries.points(r)...)
 		}
 	}
@@ -216,7 +213,7 @@ func arrivalSample() Sample {
 
 // timeTable has a row for each step of the time series, and columns for each protocol. It shows rates. Its CSV form has
 // the counts, and the length of the step.
-func (s *Set) timeTable(scenes []*reports.Scene, all []*timeSeries) Table {
+func (s *Set) timeTable(confs []*configuration, all []*timeSeries) Table {
 	t := Table{Left: len(s.Overview.Heads)}
 	for _, h := range s.Overview.Heads {
 		t.Heads = append(t.Heads, plain(h))
@@ -224,8 +221,8 @@ func (s *Set) timeTable(scenes []*reports.Scene, all []*timeSeries) Table {
 	t.Heads = append(t.Heads, Cell{"interval start", "from_ns"})
 	var protocols []Protocol
 	for _, p := range s.Protocols {
-		if slices.ContainsFunc(scenes, func(scene *reports.Scene) bool {
-			return slices.ContainsFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == p.Name && (e.Committed() > 0 || hasBacklog(e)) })
+		if slices.ContainsFunc(confs, func(conf *configuration) bool {
+			return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name && (runset.Committed(v.Runs) > 0 || hasBacklog(v)) })
 		}) {
 			protocols = append(protocols, p)
 		}
@@ -239,36 +236,36 @@ func (s *Set) timeTable(scenes []*reports.Scene, all []*timeSeries) Table {
 		}
 	}
 	t.Heads = append(t.Heads, Cell{"interval length", "step_ns"})
-	for _, scene := range scenes {
+	for _, conf := range confs {
 		// Runs of different lengths have steps of different lengths.
 		var steps []int64
-		for i := range scene.Entries {
-			if o := &scene.Entries[i].Runs[0].OverTime; o.StepNS > 0 && !slices.Contains(steps, o.StepNS) {
+		for i := range conf.Variants {
+			if o := &conf.Variants[i].Runs[0].OverTime; o.StepNS > 0 && !slices.Contains(steps, o.StepNS) {
 				steps = append(steps, o.StepNS)
 			}
 		}
 		for _, step := range steps {
-			t.Rows = append(t.Rows, timeRows(scene, protocols, all, step)...)
+			t.Rows = append(t.Rows, timeRows(conf, protocols, all, step)...)
 		}
 	}
 	return t
 }
 
 // timeRows returns the rows for the protocols whose time series has the given step.
-func timeRows(scene *reports.Scene, protocols []Protocol, all []*timeSeries, step int64) []Row {
+func timeRows(conf *configuration, protocols []Protocol, all []*timeSeries, step int64) []Row {
 	var rows []Row
 	for j := 0; ; j++ {
 		r := Row{}
-		for _, v := range scene.Values {
-			r.Cells = append(r.Cells, plain(v))
+		for _, value := range conf.cells {
+			r.Cells = append(r.Cells, plain(value))
 		}
-		from := timeOrigin(scene.Entries[0].Runs[0]) + int64(j)*step
+		from := timeOrigin(conf.Variants[0].Runs[0]) + int64(j)*step
 		r.Cells = append(r.Cells, Cell{reports.FormatTime(float64(from)), strconv.FormatInt(from, 10)})
 		for _, p := range protocols {
-			at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == p.Name })
+			at := slices.IndexFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name })
 			shown := &reports.OverTime{}
 			if at >= 0 {
-				run := scene.Entries[at].Runs[0]
+				run := conf.Variants[at].Runs[0]
 				if o := &run.OverTime; o.StepNS == step && j < len(o.Commits) {
 					shown = o
 					r.Runs = append(r.Runs, run)

@@ -6,41 +6,44 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/names"
 	"interleave/internal/render/ranktext"
-	"interleave/reports"
 )
 
 // panel holds the configurations that one chart shows: either several along an axis, or a single one.
 type panel struct {
 	title, caption string // the stable name of its configurations, and its display form
 	axis           dimension.Axis
-	scenes         []*reports.Scene
-	xs             []dimension.Value // the value of each scene on the axis; nil for a single configuration
-	rest           dimension.Point   // the values that the scenes share
+	confs          []*configuration
+	xs             []dimension.Value // the value of each configuration on the axis; nil for a single configuration
+	rest           dimension.Point   // the values that the configurations share
 }
 
 func (p *panel) hasLines() bool { return p.xs != nil && !p.axis.Discrete }
 
 // panelsAlong divides the comparison into panels.
 func (s *Set) panelsAlong(a dimension.Axis) (panels []panel) {
-	scenes := s.scenes()
-	for _, from := range a.Panels(s.points) {
-		first := from.Members[0]
-		p := panel{title: scenes[first].Title, caption: scenes[first].Label, xs: from.Xs, rest: from.Rest}
+	var points []dimension.Point
+	for _, conf := range s.confs {
+		points = append(points, conf.Values)
+	}
+	for _, from := range a.Panels(points) {
+		first := s.confs[from.Members[0]]
+		p := panel{title: first.title, caption: first.label, xs: from.Xs, rest: from.Rest}
 		for _, i := range from.Members {
-			p.scenes = append(p.scenes, scenes[i])
+			p.confs = append(p.confs, s.confs[i])
 		}
 		if p.xs != nil {
-			p.axis, p.title, p.caption = a, s.stableTitle(scenes[first], a, p.rest), ranktext.PointTitle(p.rest)
+			p.axis, p.title, p.caption = a, s.stableTitle(first, a, p.rest), ranktext.PointTitle(p.rest)
 		}
 		panels = append(panels, p)
 	}
 	return panels
 }
 
-// stableTitle names the values in rest, which the configurations along an axis share with scene.
-func (s *Set) stableTitle(scene *reports.Scene, a dimension.Axis, rest dimension.Point) string {
+// stableTitle names the values in rest, which the configurations along an axis share with conf.
+func (s *Set) stableTitle(conf *configuration, a dimension.Axis, rest dimension.Point) string {
 	var items []string
 	for _, head := range s.Overview.Heads {
 		if at := slices.IndexFunc(rest, func(v dimension.Value) bool { return v.Setting == head }); at >= 0 {
@@ -52,7 +55,7 @@ func (s *Set) stableTitle(scene *reports.Scene, a dimension.Axis, rest dimension
 		// The names of released files also have the parameters that are not swept, and settings without a value.
 		withFixed := s.view.Layout.Former || a.Within == "" && s.view.Layout.X+s.view.Layout.Panels == ""
 		var params []string
-		run := scene.Entries[0].Runs[0]
+		run := conf.Variants[0].Runs[0]
 		for _, name := range run.Params(head) {
 			d := dimension.Dimension{Setting: name, Within: head}
 			if v := rest.Of(d); v.Text != "" {
@@ -85,7 +88,7 @@ func (s *Set) columnOf(a dimension.Axis) []column {
 	if a.Dimension == dimension.Keys {
 		key = name
 	}
-	return []column{{plain(name), func(e *reports.Entry) Cell { return plain(e.Runs[0].Setting(key)) }}}
+	return []column{{plain(name), func(v *rank.Variant) Cell { return plain(v.Runs[0].Setting(key)) }}}
 }
 
 // axisNotes returns the footnotes that say what else changes along the axis, and what does not.
@@ -95,14 +98,13 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 	}
 	var following, constant []string
 	for _, d := range slices.Concat(p.axis.Following, s.view.Following) {
-		if d.Text(p.scenes[0].Entries[0].Runs[0]) != d.Text(p.scenes[len(p.scenes)-1].Entries[0].Runs[0]) {
+		if d.Text(p.confs[0].Variants[0].Runs[0]) != d.Text(p.confs[len(p.confs)-1].Variants[0].Runs[0]) {
 			following = append(following, d.Name())
 		}
 	}
-	for i := range p.scenes[0].Entries {
-		e := &p.scenes[0].Entries[i]
-		if last := entryNamed(p.scenes[len(p.scenes)-1], e.Name); last != nil && len(p.scenes) > 1 && last.Runs[0] == e.Runs[0] {
-			constant = append(constant, displayName(e))
+	for _, v := range variantsIn(p.confs[0]) {
+		if last := p.confs[len(p.confs)-1].withID(v.ID); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
+			constant = append(constant, displayName(v))
 		}
 	}
 	if following != nil {
@@ -112,12 +114,4 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 		notes = append(notes, "Run once for all values of "+p.axis.Name()+": "+strings.Join(slices.Sorted(slices.Values(constant)), ", "))
 	}
 	return notes
-}
-
-// entryNamed returns a protocol's entry in a configuration, or nil if the protocol did not run in it.
-func entryNamed(scene *reports.Scene, protocol string) *reports.Entry {
-	if at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == protocol }); at >= 0 {
-		return &scene.Entries[at]
-	}
-	return nil
 }

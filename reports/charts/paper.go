@@ -1,10 +1,9 @@
 package charts
 
 import (
-	"cmp"
 	"slices"
 
-	"interleave/internal/render/label"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -14,20 +13,7 @@ import (
 // ForPaper is like New, for charts that are exported with Chart.Figure. They have the width that the layout asks for,
 // and the names that the literature has for the protocols. It is part of the simulator's implementation.
 func ForPaper(o *reports.Overview) *Set {
-	renamed := *o
-	renamed.Scenes = slices.Clone(o.Scenes)
-	for i := range renamed.Scenes {
-		entries := slices.Clone(o.Scenes[i].Entries)
-		for j := range entries {
-			if e := &entries[j]; e.Runs[0].Row == nil { // A named row keeps the user's name.
-				e.Label = label.Series(cmp.Or(e.Label, e.Name))
-			}
-		}
-		renamed.Scenes[i].Entries = entries
-	}
-	s := New(&renamed)
-	s.forPaper = true
-	s.width = s.widthOr(draw.Width)
+	s := newSet(o, true)
 	s.keepProtocolColour()
 	return s
 }
@@ -35,8 +21,8 @@ func ForPaper(o *reports.Overview) *Set {
 // keepProtocolColour gives the variants of a single protocol its colour, because the other colours stand for other
 // protocols elsewhere in a paper. It makes an exception for many variants along an x-axis, which only a legend names.
 func (s *Set) keepProtocolColour() {
-	protocol := s.Overview.Scenes[0].Entries[0].Runs[0].Protocol()
-	several := anyEntry(func(e reports.Entry) bool { return e.Runs[0].Protocol() != protocol }, s.scenes()...)
+	protocol := s.confs[0].Variants[0].Runs[0].Protocol()
+	several := anyVariant(func(v rank.Variant) bool { return v.Runs[0].Protocol() != protocol }, s.confs...)
 	crowded := len(s.Protocols) > seriesstyle.MaxVariants && slices.ContainsFunc(s.panels, func(p panel) bool { return p.xs != nil })
 	if several || crowded {
 		return

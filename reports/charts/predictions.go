@@ -15,18 +15,14 @@ import (
 // prediction is a dashed line without markers or a hollow bar.
 type predictions map[string]string
 
-func predictionsOf(o *reports.Overview) predictions {
-	var runs []*reports.Result
+func predictionsOf(confs []*configuration) predictions {
 	names := map[*reports.Result]string{}
-	for _, scene := range o.Scenes {
-		for _, e := range scene.Entries {
-			runs = append(runs, e.Runs...)
-			for _, r := range e.Runs {
-				names[r] = e.Name
-			}
+	for _, v := range variantsIn(confs...) {
+		for _, r := range v.Runs {
+			names[r] = v.ID
 		}
 	}
-	measured, predicted := runset.Paired(runs)
+	measured, predicted := runset.Paired(runsIn(confs...))
 	if measured == nil {
 		return nil
 	}
@@ -74,14 +70,7 @@ func (s *Set) barClass(p Protocol) string {
 
 // measurements returns a writer for the measured runs that a chart shows, of which there may be none.
 func (s *subject) measurements() *runtext.Writer {
-	var measured []*reports.Result
-	for _, scene := range s.scenes {
-		for i := range scene.Entries {
-			if runs := scene.Entries[i].Runs; runset.IsMeasured(runs[0]) {
-				measured = append(measured, runs...)
-			}
-		}
-	}
+	measured := slices.DeleteFunc(runsIn(s.confs...), func(r *reports.Result) bool { return !runset.IsMeasured(r) })
 	return &runtext.Writer{Set: runset.New(measured)}
 }
 

@@ -30,7 +30,7 @@ func (s *Set) ranked() []measure {
 
 // rate returns the measure that load curves have on their x-axis, and that a search for a peak maximizes.
 func (s *Set) rate() *measure {
-	if anyEntry(func(e reports.Entry) bool { return result.HasDeadlines(e.Runs...) }, s.scenes()...) {
+	if result.HasDeadlines(runsIn(s.confs...)...) {
 		return new(measureOf(plot.Goodput))
 	}
 	return &measures[0]
@@ -48,11 +48,11 @@ func (s *Set) rankedFirst(others []measure) []measure {
 // Ranked is like Throughput, but charts the metric by which protocols are ranked. If scene is nil or has no value
 // for that metric, Ranked uses the first configuration that has a value.
 func (s *Set) Ranked(scene *reports.Scene) *Chart {
-	if scene == nil || !anyEntry(isDefined, scene) {
-		all := s.scenes()
-		if at := slices.IndexFunc(all, func(x *reports.Scene) bool { return anyEntry(isDefined, x) }); at >= 0 {
-			scene = all[at]
+	conf := s.converted(scene)
+	if conf == nil || !anyVariant(isDefined, conf) {
+		if at := slices.IndexFunc(s.confs, func(x *configuration) bool { return anyVariant(isDefined, x) }); at >= 0 {
+			conf = s.confs[at]
 		}
 	}
-	return s.chartOf(scene, s.rankedFirst(measures)[:1])
+	return s.chartOf(conf, s.rankedFirst(measures)[:1])
 }

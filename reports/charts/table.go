@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/export"
 	"interleave/internal/render/safecsv"
@@ -65,11 +66,11 @@ func (t *Table) CSV() string {
 // column is a column of a table that has a row for each protocol.
 type column struct {
 	head Cell
-	of   func(*reports.Entry) Cell
+	of   func(*rank.Variant) Cell
 }
 
 // table makes a table with a row for each protocol in each configuration.
-func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
+func (s *Set) table(confs []*configuration, columns []column) Table {
 	t := Table{Left: len(s.Overview.Heads) + 1}
 	for _, h := range append(slices.Clone(s.Overview.Heads), "protocol") {
 		t.Heads = append(t.Heads, plain(h))
@@ -77,12 +78,11 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 	for _, c := range columns {
 		t.Heads = append(t.Heads, c.head)
 	}
-	for _, scene := range scenes {
-		for i := range scene.Entries {
-			e := &scene.Entries[i]
-			r := s.row(scene, e)
+	for _, conf := range confs {
+		for _, v := range variantsIn(conf) {
+			r := s.row(conf, v)
 			for _, c := range columns {
-				r.Cells = append(r.Cells, c.of(e))
+				r.Cells = append(r.Cells, c.of(v))
 			}
 			t.Rows = append(t.Rows, r)
 		}
@@ -91,28 +91,28 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 }
 
 // row returns the start of a row: the cells that name its configuration and its protocol.
-func (s *Set) row(scene *reports.Scene, e *reports.Entry) Row {
-	r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs, named: e.Runs[0].Row}
-	for i, v := range scene.Values {
+func (s *Set) row(conf *configuration, v *rank.Variant) Row {
+	r := Row{Class: Tag(s.indexOf(v)), Runs: v.Runs, named: v.Runs[0].Row}
+	for i, value := range conf.cells {
 		if head := s.Overview.Heads[i]; head == dimension.WorkloadParam { // named rows may differ in some
-			v = e.Runs[0].Setting(head)
+			value = v.Runs[0].Setting(head)
 		}
-		r.Cells = append(r.Cells, plain(v))
+		r.Cells = append(r.Cells, plain(value))
 	}
-	r.Cells = append(r.Cells, Cell{displayName(e), e.Name})
+	r.Cells = append(r.Cells, Cell{displayName(v), v.ID})
 	return r
 }
 
 // peakColumn returns a column for the number of clients, if a search chose it in any of the configurations.
-func peakColumn(scenes []*reports.Scene) []column {
-	if !anyEntry(isAtPeak, scenes...) {
+func peakColumn(confs []*configuration) []column {
+	if !anyVariant(isAtPeak, confs...) {
 		return nil
 	}
-	return []column{{plain("load"), func(e *reports.Entry) Cell { return plain(runset.Clients(e.Runs[0])) }}}
+	return []column{{plain("load"), func(v *rank.Variant) Cell { return plain(runset.Clients(v.Runs[0])) }}}
 }
 
-func displayName(e *reports.Entry) string {
-	p := protocolOf(e)
+func displayName(v *rank.Variant) string {
+	p := protocolOf(v)
 	return p.Shown()
 }
 
@@ -142,7 +142,7 @@ func (m *measure) cells(v reports.Interval, defined bool) []Cell {
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
 	return []column{
-		{m.heads()[0], func(e *reports.Entry) Cell { return Cell{m.value(e), m.cells(m.of(e))[0].Raw} }},
-		{m.heads()[1], func(e *reports.Entry) Cell { return m.cells(m.of(e))[1] }},
+		{m.heads()[0], func(v *rank.Variant) Cell { return Cell{m.value(v), m.cells(m.of(v))[0].Raw} }},
+		{m.heads()[1], func(v *rank.Variant) Cell { return m.cells(m.of(v))[1] }},
 	}
 }

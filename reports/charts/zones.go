@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/reports"
 )
 
@@ -12,16 +13,16 @@ import (
 // every network has one zone.
 func (s *Set) Zones() Table {
 	var zones, localities []string
-	scenes := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return scene.Entries[0].Runs[0].Zones == nil })
-	for _, scene := range scenes {
-		for _, e := range scene.Entries {
-			for _, k := range e.Runs[0].LocalityClasses() {
+	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return conf.Variants[0].Runs[0].Zones == nil })
+	for _, conf := range confs {
+		for _, v := range conf.Variants {
+			for _, k := range v.Runs[0].LocalityClasses() {
 				if k.Committed > 0 && !slices.Contains(localities, k.Name) {
 					localities = append(localities, k.Name)
 				}
 			}
 		}
-		for _, k := range scene.Entries[0].Runs[0].Zones.Clients {
+		for _, k := range conf.Variants[0].Runs[0].Zones.Clients {
 			if !slices.Contains(zones, k.Name) {
 				zones = append(zones, k.Name)
 			}
@@ -39,7 +40,7 @@ func (s *Set) Zones() Table {
 			columns = append(columns, meanColumn(zone+" "+statistic, m))
 		}
 	}
-	return s.table(scenes, columns)
+	return s.table(confs, columns)
 }
 
 // meanColumn shows a metric's mean over the seeds.
@@ -48,8 +49,8 @@ func meanColumn(title string, m metric.Metric) column {
 	if m.Class != metric.All {
 		name = m.Class + "." + name
 	}
-	return column{Cell{title, name}, func(e *reports.Entry) Cell {
-		if mean, ok := metric.Mean(m, e.Runs); ok {
+	return column{Cell{title, name}, func(v *rank.Variant) Cell {
+		if mean, ok := metric.Mean(m, v.Runs); ok {
 			return Cell{m.Format(mean), strconv.FormatFloat(mean, 'f', -1, 64)}
 		}
 		return Cell{"–", ""}
