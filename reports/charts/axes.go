@@ -97,6 +97,9 @@ func (a axis) drawBelow(c *draw.Canvas, y, width float64) float64 {
 		write("mark", a.At(v), a.label(v))
 	}
 	y += 4
+	if a.name == "" {
+		return y
+	}
 	for _, line := range svgtext.Wrap(a.title(), width) {
 		y += nameLine
 		write("", (a.Start+a.End)/2, line)
@@ -140,10 +143,10 @@ func tickLabel(x float64) string {
 	return strconv.FormatFloat(math.Round(x*1e9)/1e9, 'f', -1, 64)
 }
 
-// xAxis returns the axis of a line chart of the given width.
-func (p *panel) xAxis(width float64) (axis, plot.XScale) {
+// xAxis returns the axis of a line chart of the given width, whose plot begins at left.
+func (p *panel) xAxis(left, width float64) (axis, plot.XScale) {
 	title, unit := p.axis.Title()
-	scale := plot.NewXScale(p.xs, plotLeft+10, width-rightMargin)
+	scale := plot.NewXScale(p.xs, left+rightMargin, width-rightMargin)
 	if slices.ContainsFunc(p.xs, func(v dimension.Value) bool { return v.Position().Duration }) {
 		return timeAxis(title, scale.Scale), scale
 	}

@@ -1,7 +1,6 @@
 package charts
 
 import (
-	"slices"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -25,30 +24,41 @@ const (
 func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(variantsIn(p.confs...)), notes: p.axisNotes(s)}, m.By, p.confs...)
 	bars, lines := s.extentsOf(m)
+	if s.small { // On a common scale, one fast configuration would shrink the values of the others to nothing.
+		bars, lines = m.extents([]panel{*p}, s.view.Layout.YScale)
+	}
 	c.width, c.shows = width, m.name+p.against()
 	var values axis
+	_, bottom := s.area()
 	yAxis := func(extent *plot.Extent) axis {
-		y := m.axis(extent.Scale(m.kind(), p.hasLines(), 6, plotBottom, top))
-		if sharesY {
+		values = m.axis(extent.Scale(m.kind(), p.hasLines(), 6, bottom, top))
+		y := values
+		if sharesY || s.small {
 			y.name = ""
 		}
 		return y
 	}
 	switch {
 	case p.hasLines():
-		c.Legend, values = s.legend(p.confs), yAxis(lines)
-		c.Canvas, c.Height = p.lines(s, m, values, width)
+		p.drawLines(&c, s, m, yAxis(lines))
 	case p.xs != nil:
-		c.Legend, values = s.barLegend(p.confs), yAxis(bars)
-		c.Canvas, c.Height = p.groupedBars(s, m, values, width)
+		c.Legend = s.barLegend(p.confs)
+		c.Canvas, c.Height = p.groupedBars(s, m, yAxis(bars), width)
 	default:
 		c.Canvas, c.Height, values = s.bars(p.confs[0], m, bars, width)
 	}
-	c.addHeading(m.name)
+	if s.small { // The heading replaces the title of the axis.
+		c.addHeading(values.title())
+	} else {
+		c.addHeading(m.name)
+	}
+	if anyVariant(func(v *rank.Variant) bool { e, _ := m.estimate(v); return isOpen(e, values) }, p.confs...) {
+		c.notes = append(c.notes, arrowNote)
+	}
 	if s.view.Layout.YScale == dimension.Log && !values.Logarithmic {
 		c.notes = append(c.notes, "The axis of "+label.InSentence(m.name)+" is linear, because not all values are positive")
 	}
-	if slices.ContainsFunc(variantsIn(p.confs...), m.marksUnsteady) {
+	if anyVariant(m.marksUnsteady, p.confs...) {
 		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
 	}
 	return c
@@ -57,8 +67,7 @@ func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 // extentsOf returns measure.extents over all panels, which it computes only once.
 func (s *Set) extentsOf(m *measure) (bars, lines *plot.Extent) {
 	if _, known := s.extents[m.column]; !known {
-		bars, lines = m.extents(s.panels)
-		bars.Wanted, lines.Wanted = s.view.Layout.YScale, s.view.Layout.YScale
+		bars, lines = m.extents(s.panels, s.view.Layout.YScale)
 		s.extents[m.column] = [2]*plot.Extent{bars, lines}
 	}
 	return s.extents[m.column][0], s.extents[m.column][1]
@@ -133,10 +142,16 @@ func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.h
 func (s *Set) bars(conf *configuration, m *measure, extent *plot.Extent, width float64) (*draw.Canvas, float64, axis) {
 	r := s.protocolRows(conf, m.By, width)
 	c, x := &draw.Canvas{}, extent.Scale(m.kind(), false, 4, r.nameWidth, width-valueWidth)
-	height := r.axis(c, m.axis(x))
-	for i := range conf.Variants {
-		v, y := &conf.Variants[i], r.middle(i)
-		value, ok := m.of(v)
+	below := m.axis(x)
+	if s.small {
+		const spare = 5 // of the space between two bars
+		r.height -= spare
+		below.name = ""
+	}
+	height := r.axis(c, below)
+	for i, v := range variantsIn(conf) {
+		y := r.middle(i)
+		value, ok := m.estimate(v)
 		c.Begin(s.class(v), m.tooltip(v, s.Caption(conf.title)))
 		r.write(c, i, m.value(v))
 		if !ok {
@@ -144,17 +159,7 @@ func (s *Set) bars(conf *configuration, m *measure, extent *plot.Extent, width f
 			continue
 		}
 		c.Box(s.barClass(protocolOf(v)), x.Start, y-barHeight/2, max(x.At(value.Mean)-x.Start, 0.5), barHeight)
-		if value.Known() && value.Half > 0 {
-			from, to := x.At(value.Mean-value.Half), x.At(value.Mean+value.Half)
-			var p draw.Path
-			p.Move(from, y)
-			p.Line(to, y)
-			for _, end := range []float64{from, to} {
-				p.Move(end, y-3)
-				p.Line(end, y+3)
-			}
-			c.Path("range", p)
-		}
+		drawErrorBar(c, "range", value, x, y)
 		c.End()
 	}
 	return c, height, m.axis(x)

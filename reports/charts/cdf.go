@@ -63,7 +63,7 @@ func (d *distribution) hidesTail() bool {
 	return d.unfinished.At(100) > d.maxLatency || 100*late > d.latencies.Count()
 }
 
-func lacksHistograms(v rank.Variant) bool {
+func lacksHistograms(v *rank.Variant) bool {
 	return slices.ContainsFunc(v.Runs, (*result.Result).LacksHistograms)
 }
 
@@ -101,7 +101,7 @@ func (s *Set) latencyCDFs(confs []*configuration) (groups []Group) {
 func (s *Set) latencyCDF(conf *configuration, class string, named bool) (Chart, bool) {
 	var all []distribution
 	for _, v := range variantsIn(conf) {
-		if !lacksHistograms(*v) {
+		if !lacksHistograms(v) {
 			all = append(all, distributionOf(v, class))
 		}
 	}
@@ -127,7 +127,7 @@ func (s *Set) latencyCDF(conf *configuration, class string, named bool) (Chart, 
 func cdfNotes(conf *configuration, all []distribution) (notes []string) {
 	var old, lost []string
 	for _, v := range variantsIn(conf) {
-		if lacksHistograms(*v) {
+		if lacksHistograms(v) {
 			old = append(old, displayName(v))
 		}
 	}
@@ -144,7 +144,7 @@ func cdfNotes(conf *configuration, all []distribution) (notes []string) {
 	}
 	list("No histogram in results before version 0.7", old)
 	list("Given up, and not shown", lost)
-	if anyVariant(func(v rank.Variant) bool { return len(v.Runs) > 1 }, conf) {
+	if anyVariant(func(v *rank.Variant) bool { return len(v.Runs) > 1 }, conf) {
 		notes = append(notes, "The requests of all seeds are pooled")
 	}
 	return notes

@@ -7,7 +7,9 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
@@ -74,8 +76,12 @@ func (p *cdfPlot) draw() (*draw.Canvas, float64) {
 	axis{Scale: &draw.Scale{}, name: "Share of committed requests"}.drawTitleBeside(c)
 	height := p.x.drawBelow(c, plotBottom, p.set.width)
 	p.thresholds()
+	slices.SortFunc(p.all, func(a, b distribution) int { return p.set.byLayer(a.variant, b.variant) })
 	for i := range p.all {
 		p.line(&p.all[i])
+	}
+	for _, percent := range p.ticks {
+		p.markers(percent)
 	}
 	return c, p.unfinished(height)
 }
@@ -105,7 +111,7 @@ func (p *cdfPlot) thresholds() {
 	c.Text("mark", min(max(x, plotLeft+half), p.set.width-half), cdfTop-8, draw.Middle, label)
 }
 
-// line draws the steps of a distribution, with a marker at each tick for which it has enough commits.
+// line draws the steps of a distribution.
 func (p *cdfPlot) line(d *distribution) {
 	if len(d.latencies) == 0 {
 		return
@@ -129,21 +135,37 @@ func (p *cdfPlot) line(d *distribution) {
 	}
 	p.canvas.Begin(p.set.class(d.variant), displayName(d.variant))
 	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.variant.ID]), path)
-	for _, percent := range p.ticks {
-		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.ID) {
-			p.marker(d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
-		}
-	}
 	if total == 1 { // The line has no length.
 		p.marker(d, d.maxLatency, plotBottom, "one commit, after "+units.Time(d.maxLatency))
 	}
 	p.canvas.End()
 }
 
+// markers marks a percentile on each line that has enough commits for it. Markers that would cover each other move along
+// their lines.
+func (p *cdfPlot) markers(percent float64) {
+	var marked []distribution
+	var xs []float64
+	for _, d := range p.all {
+		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.ID) {
+			marked, xs = append(marked, d), append(xs, p.x.At(float64(ns)))
+		}
+	}
+	perDoubling := plotBottom - p.heightOf(50) // the height over which the share of slower requests halves
+	for i, offset := range plot.Dodge(xs, markerSize, 2*perDoubling) {
+		d := &marked[i]
+		slower := max((100-percent)*math.Exp2(offset/perDoubling), stats.Ratio(100, d.latencies.Count()))
+		exact, _ := d.at(percent)
+		moved, _ := d.at(100 - slower)
+		p.canvas.Begin(p.set.class(d.variant), "")
+		p.marker(d, moved, p.heightOf(100-slower), metric.Percentile(percent).Short+" "+units.Time(exact))
+		p.canvas.End()
+	}
+}
+
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
-	const size = 0.8
 	p.canvas.Begin("", displayName(d.variant)+": "+tooltip)
-	p.canvas.Path(pointClass(d.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[d.variant.ID], p.x.At(float64(ns)), y, size))
+	p.canvas.Path(pointClass(d.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[d.variant.ID], p.x.At(float64(ns)), y, markerScale))
 	p.canvas.End()
 }
 

@@ -110,8 +110,10 @@ type Set struct {
 	shared     string   // the leading words that all protocol names share
 
 	predictions predictions
-	forPaper    bool    // see ForPaper
-	width       float64 // the width of a chart without panels
+	optima      []*reports.Result // see optimaOf
+	small       bool              // see Main
+	forPaper    bool              // see ForPaper
+	width       float64           // the width of a chart without panels
 }
 
 // Protocol is one of the compared protocols.
@@ -158,7 +160,7 @@ func newSet(o *reports.Overview, forPaper bool) *Set {
 	s.predictions = predictionsOf(s.confs)
 	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.confs)
 	if runset.Committed(runsIn(s.confs...)) > 0 {
-		s.panels = s.panelsAlong(s.view.Axis)
+		s.panels, s.optima = s.panelsAlong(s.view.Axis), optimaOf(s.view)
 	}
 	s.loadPanels = s.loadPanelsOf()
 	for i := range s.loadPanels {
@@ -276,16 +278,17 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	for _, p := range panels {
 		g := Group{Title: p.title}
 		for _, m := range by {
-			defined := func(v rank.Variant) bool { _, ok := m.of(&v); return ok }
-			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !anyVariant(defined, p.confs...) {
+			defined := func(v *rank.Variant) bool { _, ok := m.of(v); return ok }
+			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !s.small && !anyVariant(defined, p.confs...) {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
 			c := s.chart(&p, new(s.relative(m)), s.width, false)
 			c.Data = s.table(p.confs, slices.Concat(p.swept(s), peakColumn(p.confs), s.columns(m)))
+			g.Legend = c.Legend
+			if s.small {
+				c.Legend = nil
+			}
 			g.Charts = append(g.Charts, c)
-		}
-		if p.xs != nil {
-			g.Legend = g.Charts[0].Legend
 		}
 		groups = append(groups, g)
 	}

@@ -7,8 +7,10 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -18,17 +20,17 @@ import (
 // curvePlot draws one latency of a loadPanel against throughput.
 type curvePlot struct {
 	*loadPanel
-	set     *Set
-	latency int // an index into curveLatencies
-	x, y    axis
-	canvas  *draw.Canvas
-	labels  labelPlacer
+	set       *Set
+	latency   int // an index into curveLatencies
+	x, y      axis
+	canvas    *draw.Canvas
+	labels    labelPlacer
+	markers   map[*rank.Variant][]position // those drawn so far
+	hasArrows bool                         // some error bar is open
 }
 
-const (
-	ringRadius = 8.0
-	pointScale = 0.65 // the size of a marker on a curve, relative to that of a peak
-)
+// pointScale is the size of a marker on a curve, relative to that of a peak.
+const pointScale = 0.65
 
 // newCurvePlot chooses the axes. Unlike other charts, each panel has its own, because peaks often differ by orders of
 // magnitude between panels.
@@ -43,8 +45,9 @@ func newCurvePlot(s *Set, p *loadPanel, latency int) *curvePlot {
 			}
 		}
 		if peak := p.curves[i].peak; peak != nil {
-			throughputs = append(throughputs, peak.throughput.Mean+max(peak.throughput.Half, 0))
-			latencies = append(latencies, peak.latency[latency].Mean+max(peak.latency[latency].Half, 0))
+			rate := plot.Symmetric(peak.throughput)
+			throughputs = append(throughputs, rate.Floor(), rate.High)
+			latencies = append(latencies, peak.latency[latency].Floor(), peak.latency[latency].High)
 		}
 		if highest > 0 {
 			maxima = append(maxima, highest)
@@ -92,19 +95,24 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	frame := linePlot{x: p.x, y: p.y, width: p.set.width}
 	p.labels.width = p.set.width
-	p.canvas = &draw.Canvas{}
+	p.canvas, p.markers = &draw.Canvas{}, map[*rank.Variant][]position{}
 	for _, v := range p.x.Marks {
 		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
 	}
 	p.canvas.Add(frame.frame())
 	height := p.x.drawBelow(p.canvas, plotBottom, p.set.width)
-	for i := range p.curves {
-		p.drawCurve(&p.curves[i])
+	curves := slices.SortedFunc(slices.Values(p.curves), func(a, b loadCurve) int { return p.set.byLayer(a.variant, b.variant) })
+	for i := range curves {
+		p.drawCurve(&curves[i])
 	}
-	peaks := slices.DeleteFunc(slices.Clone(p.curves), func(c loadCurve) bool { return c.peak == nil })
-	for i := range peaks { // no ring may hide the marker of a nearby peak
-		p.drawRing(&peaks[i])
+	for _, c := range curves { // No line may cover a marker.
+		for _, at := range c.points {
+			if at.plottable() && (c.peak == nil || at != *c.peak) {
+				p.drawPoint(&c, &at)
+			}
+		}
 	}
+	peaks := slices.DeleteFunc(curves, func(c loadCurve) bool { return c.peak == nil })
 	for i := range peaks {
 		p.drawPeak(&peaks[i])
 	}
@@ -150,12 +158,25 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 	if !thin.Empty() {
 		p.canvas.Path("spread "+seriesstyle.Line(style), thin)
 	}
-	for _, at := range points {
-		if c.peak == nil || at != *c.peak {
-			p.drawPoint(c, &at)
+	p.canvas.End()
+}
+
+// drawMarker draws the marker of a point. Both of its coordinates are measurements, so it cannot move aside. If it would
+// cover the markers of other curves, it becomes an outline around them.
+func (p *curvePlot) drawMarker(c *loadCurve, centre position, scale float64) {
+	const near, growth, largest = 3, 0.45, 2
+	if p.set.predictions.isPredicted(c.variant.ID) {
+		return
+	}
+	class := pointClass(c.variant.Serializable())
+	covers := func(at position) bool { return max(math.Abs(at.x-centre.x), math.Abs(at.y-centre.y)) < near }
+	for _, other := range p.curves {
+		if other.variant != c.variant && slices.ContainsFunc(p.markers[other.variant], covers) {
+			class, scale = "spread", min(scale+growth, largest)
 		}
 	}
-	p.canvas.End()
+	p.markers[c.variant] = append(p.markers[c.variant], centre)
+	p.canvas.Path(class, seriesstyle.ScaledMarker(p.set.styles[c.variant.ID], centre.x, centre.y, scale))
 }
 
 // drawPoint draws a small marker, or a cross for an excluded point.
@@ -164,12 +185,12 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	centre := p.position(at)
 	x, y := centre.x, centre.y
 	p.labels.avoidMarker(centre, arm+1)
-	p.canvas.Begin("", p.tooltip(c, at))
+	p.canvas.Begin(p.set.class(c.variant), p.tooltip(c, at))
 	if at.excluded != "" {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
-	} else if !p.set.predictions.isPredicted(c.variant.ID) {
-		p.canvas.Path(pointClass(c.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[c.variant.ID], x, y, pointScale))
+	} else {
+		p.drawMarker(c, centre, pointScale)
 	}
 	if at.unsteady() {
 		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
@@ -178,35 +199,19 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	p.canvas.End()
 }
 
-func (p *curvePlot) drawRing(c *loadCurve) {
-	centre := p.position(c.peak)
-	p.labels.avoidMarker(centre, ringRadius+1)
-	if !c.rising {
-		var ring draw.Path
-		ring.Circle(centre.x, centre.y, ringRadius)
-		p.canvas.Begin(p.set.class(c.variant), "")
-		p.canvas.Path("range hollow", ring)
-		p.canvas.End()
-	}
-}
-
-// drawPeak draws a full-size marker with its error bars. The other points have none, which would hide the curves.
+// drawPeak draws a full-size marker with its ring and error bars. The other points have none, which would hide the curves.
 func (p *curvePlot) drawPeak(c *loadCurve) {
 	centre := p.position(c.peak)
-	bar := func(from, to position) {
-		p.canvas.Line("spread", from.x, from.y, to.x, to.y)
-		p.labels.avoidLine(from, to)
-	}
+	rate, latency := plot.Symmetric(c.peak.throughput), c.peak.latency[p.latency]
+	p.hasArrows = p.hasArrows || isOpen(rate, p.x) || isOpen(latency, p.y)
+	p.labels.avoidMarker(centre, ringRadius+1)
 	p.canvas.Begin(p.set.class(c.variant), p.tooltip(c, c.peak))
-	if v := c.peak.throughput; v.Half > 0 {
-		bar(position{p.x.At(v.Mean - v.Half), centre.y}, position{p.x.At(v.Mean + v.Half), centre.y})
+	if !c.rising {
+		drawRing(p.canvas, centre.x, centre.y)
 	}
-	if v := c.peak.latency[p.latency]; v.Half > 0 {
-		bar(position{centre.x, p.y.At(v.Mean - v.Half)}, position{centre.x, p.y.At(v.Mean + v.Half)})
-	}
-	if !p.set.predictions.isPredicted(c.variant.ID) {
-		p.canvas.Path(pointClass(c.variant.Serializable()), seriesstyle.Marker(p.set.styles[c.variant.ID], centre.x, centre.y))
-	}
+	p.labels.avoidLine(drawErrorBar(p.canvas, "spread", rate, p.x.Scale, centre.y))
+	p.labels.avoidLine(drawErrorBar(p.canvas, "spread", latency, p.y.Scale, centre.x))
+	p.drawMarker(c, centre, 1)
 	p.canvas.End()
 }
 

@@ -30,8 +30,8 @@ func (c *Chart) Figure() (*draw.Canvas, float64) {
 	return out, drawNotes(out, c.subject.disturbances(), y+c.pictureHeight, c.Width())
 }
 
-// legendGap is the space below a legend.
-const legendGap = 6.0
+// The spaces below a legend, between its entries, and between a sample and its text.
+const legendGap, entryGap, sampleGap = 6.0, 8.0, 4.0
 
 // Alone draws the chart for a screen, with its caption and its legend above and its footnotes below. It
 // returns the figure and its height.
@@ -57,13 +57,13 @@ func drawNotes(c *draw.Canvas, notes []string, y, width float64) float64 {
 	return y
 }
 
-// nameWidth is like draw.TextWidth, which underestimates a name in capitals, such as MVTO.
+// nameWidth is like draw.TextWidth, which underestimates wide letters, as in MVTO or mv2pl.
 func nameWidth(name string) float64 {
-	const extraPerCapital = 2.5
+	const extraPerLetter = 2.5
 	width := draw.TextWidth(name)
 	for _, r := range name {
-		if unicode.IsUpper(r) {
-			width += extraPerCapital
+		if unicode.IsUpper(r) || r == 'm' {
+			width += extraPerLetter
 		}
 	}
 	return width
@@ -71,16 +71,16 @@ func nameWidth(name string) float64 {
 
 // drawLegend draws a legend from y downwards, and returns the y at which it ends.
 func drawLegend(c *draw.Canvas, legend []Sample, y, width float64) float64 {
-	const textGap, gap, lineHeight = 5.0, 12.0, 18.0
+	const lineHeight = 18.0
 	if len(legend) == 0 {
 		return y
 	}
-	widthOf := func(s *Sample) float64 { return s.Width + textGap + nameWidth(s.Text) + gap }
+	widthOf := func(s *Sample) float64 { return s.Width + sampleGap + nameWidth(s.Text) + entryGap }
 	column := 0.0 // a long entry spans columns, so that it does not put every other entry on a line of its own
 	for i := range legend {
-		column = max(column, min(widthOf(&legend[i]), (draw.Width+gap)/2))
+		column = max(column, min(widthOf(&legend[i]), (draw.Width+entryGap)/2))
 	}
-	total := -gap
+	total := -entryGap
 	for i := range legend {
 		total += widthOf(&legend[i])
 	}
@@ -93,15 +93,15 @@ func drawLegend(c *draw.Canvas, legend []Sample, y, width float64) float64 {
 		room := float64(column * math.Ceil(widthOf(sample)/column))
 		if oneLine {
 			room = widthOf(sample)
-		} else if i > 0 && x+room > width+gap {
+		} else if i > 0 && x+room > width+entryGap {
 			x, y = 0, y+lineHeight
 		}
 		c.Place(&sample.Canvas, x, y)
-		for j, line := range svgtext.Wrap(sample.Text, width-sample.Width-textGap) {
+		for j, line := range svgtext.Wrap(sample.Text, width-sample.Width-sampleGap) {
 			if j > 0 {
 				y += nameLine
 			}
-			c.Text("", x+sample.Width+textGap, y+12, draw.Start, line)
+			c.Text("", x+sample.Width+sampleGap, y+12, draw.Start, line)
 		}
 		x += room
 	}

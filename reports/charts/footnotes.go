@@ -147,15 +147,15 @@ func (c *Chart) Explanations() []string {
 	return lines
 }
 
-func isWeak(v rank.Variant) bool { return !v.Serializable() }
+func isWeak(v *rank.Variant) bool { return !v.Serializable() }
 
-func isDefined(v rank.Variant) bool { return !v.Undefined }
+func isDefined(v *rank.Variant) bool { return !v.Undefined }
 
-func isAtPeak(v rank.Variant) bool { return v.Runs[0].Peak != nil }
+func isAtPeak(v *rank.Variant) bool { return v.Runs[0].Peak != nil }
 
 // isSearching reports whether the search for the variant's peak is in progress, so that it has no measurements yet.
-func isSearching(v *rank.Variant) bool { return isAtPeak(*v) && v.Runs[0].Peak.Shape == "" }
+func isSearching(v *rank.Variant) bool { return isAtPeak(v) && v.Runs[0].Peak.Shape == "" }
 
-func anyVariant(match func(rank.Variant) bool, confs ...*configuration) bool {
-	return slices.ContainsFunc(confs, func(s *configuration) bool { return slices.ContainsFunc(s.Variants, match) })
+func anyVariant(match func(*rank.Variant) bool, confs ...*configuration) bool {
+	return slices.ContainsFunc(variantsIn(confs...), match)
 }

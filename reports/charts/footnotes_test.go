@@ -48,6 +48,8 @@ func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
 	}
 }
 
+func isRingNote(text string) bool { return strings.HasPrefix(text, "Rings") }
+
 func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
 	for x, want := range map[string]string{"": "Unstable: occ; for clients 8", "protocol": "Unstable: occ"} { // order: each is tried alone
 		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Unstable, r.Unsteady = true, "backlog" })
@@ -57,7 +59,7 @@ func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
 				t.Errorf("the row %v has the ratio %q", row.Cells, ratio)
 			}
 		}
-		if !slices.Equal(c.Footnotes(), []string{want}) || strings.Contains(c.SVG(), "NaN") {
+		if !slices.Equal(slices.DeleteFunc(c.Footnotes(), isRingNote), []string{want}) || strings.Contains(c.SVG(), "NaN") {
 			t.Errorf("got %q below %s", c.Footnotes(), c.SVG())
 		}
 	}
@@ -65,7 +67,7 @@ func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
 
 func TestRatiosToAnUnsteadyBaseAreMarked(t *testing.T) {
 	c := loadSweep(dimension.Layout{RelativeTo: "occ"}, func(r *reports.Result) { r.Unsteady = "drift" }).Throughput(nil)
-	if marks := strings.Count(c.SVG(), ">~<"); marks != 2 || !slices.Equal(c.Footnotes(), []string{"~ not in steady state"}) {
+	if marks := strings.Count(c.SVG(), ">~<"); marks != 2 || !slices.Equal(slices.DeleteFunc(c.Footnotes(), isRingNote), []string{"~ not in steady state"}) {
 		t.Errorf("got %d marks and %q, want a mark for both protocols and one footnote", marks, c.Footnotes())
 	}
 }

@@ -52,7 +52,7 @@ func TestGolden(t *testing.T) {
 				all := ForPaper(s.Overview).All()
 				switch d.Cmd {
 				case "axis":
-					a, _ := s.panels[0].xAxis(draw.Width)
+					a, _ := s.panels[0].xAxis(plotLeft, draw.Width)
 					out.WriteString(a.title() + ":")
 					for _, v := range a.labelled() {
 						out.WriteString(" " + a.label(v))

@@ -13,15 +13,16 @@ import (
 // groupedBars draws a group of upright bars for each value of the panel's axis, with a bar for each protocol.
 func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Canvas, float64) {
 	const filled, widest = 0.8, 28.0 // the share of a group that its bars take, and the width of the widest bar
-	c := (&linePlot{x: axis{Scale: &draw.Scale{}}, y: y, width: width}).frame()
+	left, bottom := s.area()
+	c := (&linePlot{x: axis{Scale: &draw.Scale{}}, y: y, left: left, width: width}).frame()
 	places := s.placesIn(p.confs)
-	room := (width - plotLeft) / float64(len(p.xs))
+	room := (width - left) / float64(len(p.xs))
 	barWidth, lines := min(filled*room/float64(len(places)), widest), 1
 	for i, conf := range p.confs {
-		middle := plotLeft + float64((float64(i)+0.5)*room)
+		middle := left + float64((float64(i)+0.5)*room)
 		name := svgtext.Wrap(label.Value(p.xs[i]), max(room-2, draw.TextWidth("xx")))
 		for j, line := range name {
-			c.Text("mark", middle, plotBottom+17+float64(float64(j)*nameLine), draw.Middle, line)
+			c.Text("mark", middle, bottom+17+float64(float64(j)*nameLine), draw.Middle, line)
 		}
 		lines = max(lines, len(name))
 		for j, place := range places {
@@ -31,38 +32,26 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 			}
 			x := middle + float64((float64(j)-float64(len(places)-1)/2)*barWidth)
 			c.Begin(s.class(v), m.tooltip(v, p.axis.Name()+" "+p.xs[i].Label()))
-			if value, ok := m.of(v); ok {
-				end := min(y.At(value.Mean), plotBottom-0.5)
-				s.drawBar(c, place, box{position{x, (end + plotBottom) / 2}, barWidth/2 - 0.5, (plotBottom - end) / 2})
-				drawWhisker(c, x, y, value, m.unsteady(v))
+			if value, ok := m.estimate(v); ok {
+				end := min(y.At(value.Mean), bottom-0.5)
+				s.drawBar(c, place, box{position{x, (end + bottom) / 2}, barWidth/2 - 0.5, (bottom - end) / 2})
+				_, high := drawErrorBar(c, "range", value, y.Scale, x)
+				if m.unsteady(v) {
+					c.Text("mark", x, high.y-3, draw.Middle, reports.Doubt)
+				}
+				if s.isOptimum(v) {
+					drawRing(c, x, end)
+				}
 			} else {
-				c.Text("mark", x, plotBottom-4, draw.Middle, "–")
+				c.Text("mark", x, bottom-4, draw.Middle, "–")
 			}
 			c.End()
 		}
 	}
 	extra := float64(float64(lines-1) * nameLine)
 	title, unit := p.axis.Title()
-	x := axis{Scale: &draw.Scale{Start: plotLeft, End: width}, name: title, unit: unit}
-	return c, x.drawBelow(c, plotBottom+extra, width)
-}
-
-// drawWhisker draws the error bar of an upright bar, and the mark of runs that are not in steady state.
-func drawWhisker(c *draw.Canvas, x float64, y axis, v reports.Interval, unsteady bool) {
-	if v.Half > 0 {
-		var p draw.Path
-		from, to := y.At(v.Mean-v.Half), y.At(v.Mean+v.Half)
-		p.Move(x, from)
-		p.Line(x, to)
-		for _, end := range []float64{from, to} {
-			p.Move(x-2, end)
-			p.Line(x+2, end)
-		}
-		c.Path("range", p)
-	}
-	if unsteady {
-		c.Text("mark", x, y.At(v.Mean+max(v.Half, 0))-3, draw.Middle, reports.Doubt)
-	}
+	x := axis{Scale: &draw.Scale{Start: left, End: width}, name: title, unit: unit}
+	return c, x.drawBelow(c, bottom+extra, width)
 }
 
 // drawBar fills a box in the colour of the current group. Neighbouring protocols differ in texture, for greyscale.

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
@@ -18,6 +19,7 @@ type linePlot struct {
 	lines    []line
 	arrivals []point      // the offered load, which is drawn behind the lines; may be nil
 	width    float64      // 0 means draw.Width
+	left     float64      // the position of the y-axis; 0 means plotLeft
 	swept    *plot.XScale // it places the values that x cannot; nil unless x is a swept dimension
 }
 
@@ -29,7 +31,10 @@ type line struct {
 }
 
 type point struct {
-	x, y, half    float64 // half is the half-width of y's confidence interval; 0 or less if there is none
+	x, y          float64
+	interval      plot.Estimate // that of y
+	aside         float64       // how far it is drawn to the right of x; see dodge
+	ringed        bool
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
 	unsteady      bool // its runs are not in steady state
@@ -45,18 +50,19 @@ const (
 // frame draws the axes and the grid, except for the labels below the x-axis.
 func (p *linePlot) frame() *draw.Canvas {
 	c, width := &draw.Canvas{}, cmp.Or(p.width, draw.Width)
+	left, bottom := cmp.Or(p.left, plotLeft), p.y.Start
 	p.y.drawTitleBeside(c)
 	for _, v := range p.y.Marks {
-		c.Line("grid", plotLeft, p.y.At(v), width, p.y.At(v))
-		c.Text("mark", plotLeft-5, p.y.At(v)+4, draw.End, p.y.label(v))
+		c.Line("grid", left, p.y.At(v), width, p.y.At(v))
+		c.Text("mark", left-5, p.y.At(v)+4, draw.End, p.y.label(v))
 	}
 	var frame draw.Path
-	frame.Move(plotLeft, top)
-	frame.Line(plotLeft, plotBottom)
-	frame.Line(width, plotBottom)
+	frame.Move(left, top)
+	frame.Line(left, bottom)
+	frame.Line(width, bottom)
 	for _, v := range p.x.Marks {
-		frame.Move(p.x.At(v), plotBottom)
-		frame.Line(p.x.At(v), plotBottom+4)
+		frame.Move(p.x.At(v), bottom)
+		frame.Line(p.x.At(v), bottom+4)
 	}
 	c.Path("axis", frame)
 	return c
@@ -64,44 +70,76 @@ func (p *linePlot) frame() *draw.Canvas {
 
 func (p *linePlot) draw(s *Set) (*draw.Canvas, float64) {
 	c := p.frame()
-	height := p.x.drawBelow(c, plotBottom, cmp.Or(p.width, draw.Width))
+	height := p.x.drawBelow(c, p.y.Start, cmp.Or(p.width, draw.Width))
 	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
+	p.lines = slices.DeleteFunc(p.lines, func(l line) bool { return len(l.points) == 0 })
+	slices.SortFunc(p.lines, func(a, b line) int { return s.byLayer(a.variant, b.variant) })
 	if p.arrivals != nil {
 		c.Begin("", "arrivals")
 		c.Path(arrivalClass, p.path(p.arrivals))
 		c.End()
 	}
-	for i := range p.lines {
-		p.line(c, s, &p.lines[i])
+	for _, l := range p.lines {
+		c.Begin(s.class(l.variant), displayName(l.variant))
+		c.Path("line "+seriesstyle.Line(s.styles[l.variant.ID]), p.path(l.points))
+		c.End()
+	}
+	for i := range p.lines { // No line may cover a marker.
+		p.drawPoints(c, s, &p.lines[i])
 	}
 	c.End()
 	return c, height
 }
 
-func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
-	if len(l.points) == 0 {
-		return
+// byLayer compares two protocols by the order in which their lines are drawn.
+func (s *Set) byLayer(a, b *rank.Variant) int {
+	return cmp.Or(seriesstyle.Layer(s.styles[a.ID])-seriesstyle.Layer(s.styles[b.ID]), cmp.Compare(a.ID, b.ID))
+}
+
+// markerSize is the distance from which one marker leaves another recognizable.
+const markerSize = 7.5
+
+// markerScale is the size of a marker on a line, relative to that in a legend.
+const markerScale = 0.8
+
+// dodge moves apart the markers that would cover each other at any of xs, and reports whether there are such.
+func (p *linePlot) dodge(xs []dimension.Value) (moved bool) {
+	room := 2 * rightMargin
+	for i := 1; i < len(xs); i++ {
+		const share = 0.8 // The rest separates the markers of neighbouring values.
+		room = min(room, max(share*(p.swept.Of(xs[i])-p.swept.Of(xs[i-1])), 2*markerSize))
 	}
-	style := s.styles[l.variant.ID]
-	c.Begin(s.class(l.variant), displayName(l.variant))
-	c.Path("line "+seriesstyle.Line(style), p.path(l.points))
-	for _, at := range l.points {
-		x, y := p.at(at.x), p.y.At(at.y)
-		if at.half > 0 && !l.noMarkers {
-			c.Line("spread", x, p.y.At(at.y-at.half), x, p.y.At(at.y+at.half))
-			for _, end := range []float64{at.y - at.half, at.y + at.half} {
-				if p.y.From < end && end < p.y.To { // a bar that the axis cuts off has no cap
-					c.Line("spread", x-3, p.y.At(end), x+3, p.y.At(end))
-				}
+	for _, x := range xs {
+		var points []*point
+		var heights []float64
+		for _, l := range p.lines {
+			if i := slices.IndexFunc(l.points, func(at point) bool { return at.x == x.Position().Magnitude }); i >= 0 && !l.noMarkers {
+				points, heights = append(points, &l.points[i]), append(heights, p.y.At(l.points[i].y))
 			}
 		}
+		for i, offset := range plot.Dodge(heights, markerSize, room) {
+			points[i].aside = offset
+			moved = moved || offset != 0
+		}
+	}
+	return moved
+}
+
+func (p *linePlot) drawPoints(c *draw.Canvas, s *Set, l *line) {
+	c.Begin(s.class(l.variant), "")
+	for _, at := range l.points {
+		x, y := p.at(at), p.y.At(at.y)
 		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
 		}
+		if at.ringed {
+			drawRing(c, x, y)
+		}
 		if !l.noMarkers {
+			drawErrorBar(c, "spread", at.interval, p.y.Scale, x)
 			c.Begin("", at.tooltip)
-			c.Path(pointClass(l.variant.Serializable()), seriesstyle.Marker(style, x, y))
+			c.Path(pointClass(l.variant.Serializable()), seriesstyle.ScaledMarker(s.styles[l.variant.ID], x, y, markerScale))
 			c.End()
 		}
 	}
@@ -110,7 +148,7 @@ func (p *linePlot) line(c *draw.Canvas, s *Set, l *line) {
 
 func (p *linePlot) path(points []point) (path draw.Path) {
 	for _, at := range points {
-		if x, y := p.at(at.x), p.y.At(at.y); at.startsSegment {
+		if x, y := p.at(at), p.y.At(at.y); at.startsSegment {
 			path.Move(x, y)
 		} else {
 			path.Line(x, y)
@@ -126,70 +164,88 @@ func pointClass(serializable bool) string {
 	return "point hollow"
 }
 
-// lines compares the protocols over the numeric values of a dimension.
-func (p *panel) lines(s *Set, m *measure, y axis, width float64) (*draw.Canvas, float64) {
-	x, scale := p.xAxis(width)
-	out := linePlot{x: x, y: y, width: width, swept: &scale}
-	for _, protocol := range s.Protocols {
+// drawLines compares the protocols over the numeric values of a dimension.
+func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
+	left, bottom := s.area()
+	x, scale := p.xAxis(left, c.width)
+	out := linePlot{x: x, y: y, left: left, width: c.width, swept: &scale}
+	for _, place := range s.order {
+		protocol := s.Protocols[place]
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
 		for i, conf := range p.confs {
 			variant := conf.withID(protocol.Name)
-			v, ok := reports.Interval{}, variant != nil
+			v, ok := plot.Estimate{}, variant != nil
 			if ok {
-				v, ok = m.of(variant)
+				v, ok = m.estimate(variant)
 			}
 			if !ok {
 				begins = true
 				continue
 			}
 			l.variant = variant
-			l.points = append(l.points, point{p.xs[i].Position().Magnitude, v.Mean, v.Half, m.tooltip(variant, p.axis.Name()+" "+p.xs[i].Tick()), begins, m.unsteady(variant)})
+			l.points = append(l.points, point{
+				x: p.xs[i].Position().Magnitude, y: v.Mean, interval: v, tooltip: m.tooltip(variant, p.axis.Name()+" "+p.xs[i].Tick()),
+				startsSegment: begins, unsteady: m.unsteady(variant), ringed: s.isOptimum(variant),
+			})
 			begins = false
 		}
 		out.lines = append(out.lines, l)
 	}
-	c, height := out.draw(s)
+	if out.dodge(p.xs) && s.forPaper {
+		c.notes = append(c.notes, "Markers that would overlap are drawn side by side")
+	}
+	c.Legend = s.legend(p.confs)
+	c.Canvas, c.Height = out.draw(s)
 	if last := p.xs[len(p.xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
 		text := last.Tick()
 		if draw.TextWidth(text+x.label(scale.To))/2 > scale.Beyond-scale.End {
 			text = "∞"
 		}
-		drawBeyond(c, scale.End, scale.Beyond, text)
+		drawBeyond(c.Canvas, bottom, scale.End, scale.Beyond, text)
 	}
 	if scale.Zero < scale.Start {
-		drawBeyond(c, scale.Start, scale.Zero, "0")
+		drawBeyond(c.Canvas, bottom, scale.Start, scale.Zero, "0")
 	}
-	return c, height
 }
 
 // drawBeyond labels the position of a value that lies beyond an end of the scale, and breaks the axis between them.
-func drawBeyond(c *draw.Canvas, end, at float64, label string) {
+func drawBeyond(c *draw.Canvas, bottom, end, at float64, label string) {
 	gap := (end + at) / 2
 	var marks draw.Path
-	marks.Move(at, plotBottom)
-	marks.Line(at, plotBottom+4)
+	marks.Move(at, bottom)
+	marks.Line(at, bottom+4)
 	for _, x := range []float64{gap - 2, gap + 2} {
-		marks.Move(x-2, plotBottom+4)
-		marks.Line(x+2, plotBottom-4)
+		marks.Move(x-2, bottom+4)
+		marks.Line(x+2, bottom-4)
 	}
-	c.Box("hollow", gap-2, plotBottom-1, 4, 2)
+	c.Box("hollow", gap-2, bottom-1, 4, 2)
 	c.Path("axis", marks)
-	c.Text("mark", at, plotBottom+17, draw.Middle, label)
+	c.Text("mark", at, bottom+17, draw.Middle, label)
 }
 
-// at returns the position of an x.
-func (p *linePlot) at(x float64) float64 {
+// at returns the horizontal position of a point.
+func (p *linePlot) at(at point) float64 {
 	if p.swept != nil {
-		return p.swept.Place(x)
+		return p.swept.Place(at.x) + at.aside
 	}
-	return p.x.At(x)
+	return p.x.At(at.x)
 }
 
 // legend returns a legend entry for each protocol that ran in any of the given configurations.
 func (s *Set) legend(confs []*configuration) (out []Sample) {
-	for _, place := range s.placesIn(confs) {
-		out = append(out, s.Sample(place))
+	const shortest = 20 // a marker, with a little of its line on each side
+	places, free := s.placesIn(confs), s.width+entryGap-draw.TextWidth(" "+unfairMark)
+	for _, place := range places {
+		free -= sampleGap + nameWidth(s.Protocols[place].Shown()) + entryGap
+	}
+	// The samples are shortened if all entries then fit one row.
+	width := math.Floor(free / float64(len(places)))
+	if width < shortest || width > seriesstyle.SampleWidth {
+		width = seriesstyle.SampleWidth
+	}
+	for _, place := range places {
+		out = append(out, s.sample(place, width))
 	}
 	return out
 }
@@ -198,7 +254,7 @@ func (s *Set) legend(confs []*configuration) (out []Sample) {
 // and then the others by name.
 func (s *Set) placesIn(confs []*configuration) (places []int) {
 	for place, p := range s.Protocols {
-		if anyVariant(func(v rank.Variant) bool { return v.ID == p.Name }, confs...) {
+		if anyVariant(func(v *rank.Variant) bool { return v.ID == p.Name }, confs...) {
 			places = append(places, place)
 		}
 	}
@@ -210,12 +266,15 @@ func (s *Set) placesIn(confs []*configuration) (places []int) {
 }
 
 // Sample returns the legend entry of the protocol with the given index in Protocols.
-func (s *Set) Sample(place int) Sample {
+func (s *Set) Sample(place int) Sample { return s.sample(place, seriesstyle.SampleWidth) }
+
+func (s *Set) sample(place int, width float64) Sample {
 	p := &s.Protocols[place]
+	marker := pointClass(p.Serializable)
 	if s.predictions.isPredicted(p.Name) {
-		return lineSample(p.Shown(), s.styles[p.Name], "")
+		marker = ""
 	}
-	return lineSample(p.Shown(), s.styles[p.Name], pointClass(p.Serializable))
+	return Sample{p.Shown(), seriesstyle.SampleWithin(s.styles[p.Name], marker, width), width}
 }
 
 // lineSample returns a legend entry that shows a line and its marker.

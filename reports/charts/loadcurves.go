@@ -41,7 +41,7 @@ type loadPoint struct {
 	state      steady.State // that of the variant, if there is one
 	load       float64
 	throughput reports.Interval
-	latency    [len(curveLatencies)]reports.Interval
+	latency    [len(curveLatencies)]plot.Estimate
 	excluded   result.LoadExclusion
 	conf       *configuration
 	variant    *rank.Variant // nil for a point of a search, whose runs are not stored
@@ -109,7 +109,7 @@ func searchedCurve(conf *configuration, protocol string) loadCurve {
 	for _, at := range peak.Curve {
 		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, conf: conf}
 		for i, l := range curveLatencies {
-			p.latency[i] = reports.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval}
+			p.latency[i] = plot.Symmetric(reports.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval})
 		}
 		c.points = append(c.points, p)
 	}
@@ -142,7 +142,7 @@ func measuredPoint(load float64, conf *configuration, v *rank.Variant) loadPoint
 		p.throughput, _ = plot.Goodput.Of(v.Runs)
 	}
 	for i, l := range curveLatencies {
-		p.latency[i] = v.OverSeeds(l.Definition, metric.All)
+		p.latency[i] = plot.Measure{By: rank.ByMetric(l.Metric)}.Ends(v.OverSeeds(l.Definition, metric.All), v.Runs)
 	}
 	condition, _ := peakload.ParseCondition(v.Runs[0].Settings().SubjectTo) // nil if it names a metric that this build lacks
 	switch p.state = steady.Under(condition, v.Runs...); {
@@ -212,7 +212,11 @@ func (s *Set) loadGroup(p *loadPanel) Group {
 		c.subject.metrics = append(c.subject.metrics, s.rate().By)
 		c.subject.drawn = append(c.subject.drawn, drawn...)
 		c.Note = s.rate().intervals(p.peaks())
-		c.Canvas, c.Height = newCurvePlot(s, p, i).draw()
+		curves := newCurvePlot(s, p, i)
+		c.Canvas, c.Height = curves.draw()
+		if curves.hasArrows {
+			c.notes = append(slices.Clone(c.notes), arrowNote)
+		}
 		c.addHeading(c.Title)
 		g.Charts = append(g.Charts, c)
 	}
@@ -235,9 +239,9 @@ func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 
 // Peaks returns a table of each peak's load, limit, throughput and latency. It has no rows unless a search chose a load.
 func (s *Set) Peaks() Table {
-	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !isAtPeak(conf.Variants[0]) })
+	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !isAtPeak(&conf.Variants[0]) })
 	limit := column{plain("limit"), func(v *rank.Variant) Cell {
-		if !isAtPeak(*v) {
+		if !isAtPeak(v) {
 			return Cell{"–", ""}
 		}
 		return plain(cmp.Or(label.PeakLimit(v.Runs[0].Peak), "no load qualifies"))
@@ -270,7 +274,7 @@ func (s *Set) loadTable(p *loadPanel) Table {
 			row.Cells = append(row.Cells, plain(source), plain(peak), plain(string(at.excluded)), plain(ftoa(at.load)))
 			row.Cells = append(row.Cells, s.rate().cells(at.throughput, true)...)
 			for j := range latencies {
-				row.Cells = append(row.Cells, latencies[j].cells(at.latency[j], at.throughput.Mean > 0)...)
+				row.Cells = append(row.Cells, latencies[j].cells(at.latency[j].Interval, at.throughput.Mean > 0)...)
 			}
 			t.Rows = append(t.Rows, row)
 		}

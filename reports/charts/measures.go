@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -94,8 +95,8 @@ func (s *Set) latencies() []measure {
 // rules, it returns the late share instead.
 func (s *Set) starvation() []measure {
 	share := starved
-	if runset.MixedRules(s.view.Results) {
-		share = measureOf(plot.Measure{By: starved.By.For(s.view.Results), Kind: starved.Kind})
+	if runs := runsIn(s.confs...); runset.MixedRules(runs) {
+		share = starvedAs(starved.By.For(runs))
 	}
 	var out []measure
 	for _, class := range s.classes {
@@ -105,6 +106,23 @@ func (s *Set) starvation() []measure {
 		return []measure{share}
 	}
 	return out
+}
+
+// starvedAs returns the measure of starvation by a metric that may stand in for the starved share.
+func starvedAs(by rank.By) measure {
+	if by == starved.By {
+		return starved
+	}
+	return measureOf(plot.Measure{By: by, Kind: starved.Kind})
+}
+
+// estimate is like of, with the ends of the interval.
+func (m *measure) estimate(v *rank.Variant) (plot.Estimate, bool) {
+	value, ok := m.of(v)
+	if m.base != nil {
+		return plot.Symmetric(value), ok
+	}
+	return m.Ends(value, v.Runs), ok
 }
 
 // of returns the variant's value. ok is false if it has none. For example, latency is undefined if nothing committed.
@@ -170,7 +188,7 @@ func (m *measure) tooltip(v *rank.Variant, under string) string {
 	if under != "" {
 		text += ", " + under
 	}
-	if isAtPeak(*v) {
+	if isAtPeak(v) {
 		text += ", " + prose.Counted(runset.Clients(v.Runs[0]), "client")
 	}
 	text += ": " + m.name + " " + m.value(v)
@@ -212,16 +230,16 @@ func (m *measure) intervals(variants []*rank.Variant) string {
 }
 
 // extents returns the range of m over all bar charts, and over all line charts. Charts of one kind use the same value axis.
-func (m *measure) extents(panels []panel) (bars, lines *plot.Extent) {
-	bars, lines = &plot.Extent{}, &plot.Extent{}
+func (m *measure) extents(panels []panel, wanted dimension.Scale) (bars, lines *plot.Extent) {
+	bars, lines = &plot.Extent{Wanted: wanted}, &plot.Extent{Wanted: wanted}
 	for i := range panels {
 		p, extent := &panels[i], bars
 		if p.hasLines() {
 			extent = lines
 		}
 		for _, v := range variantsIn(p.confs...) {
-			if value, ok := m.of(v); ok {
-				extent.Add(value)
+			if value, ok := m.estimate(v); ok {
+				extent.Cover(value)
 			}
 		}
 		for _, first := range variantsIn(p.confs[0]) {

@@ -72,7 +72,7 @@ func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
 	return Cell{reports.FormatRate(float64(n) / (float64(o.StepNS) / 1e9)), strconv.FormatUint(n, 10)}
 }
 
-func hasBacklog(v rank.Variant) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
+func hasBacklog(v *rank.Variant) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
 
 // ShowsRecovery reports whether the comparison has an open loop with faults. Its time series then have the arrivals and the
 // backlog, and are its main charts. It is part of the simulator's implementation.
@@ -222,7 +222,7 @@ func (s *Set) timeTable(confs []*configuration, all []*timeSeries) Table {
 	var protocols []Protocol
 	for _, p := range s.Protocols {
 		if slices.ContainsFunc(confs, func(conf *configuration) bool {
-			return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name && (runset.Committed(v.Runs) > 0 || hasBacklog(v)) })
+			return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name && (runset.Committed(v.Runs) > 0 || hasBacklog(&v)) })
 		}) {
 			protocols = append(protocols, p)
 		}

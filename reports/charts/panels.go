@@ -91,7 +91,7 @@ func (s *Set) columnOf(a dimension.Axis) []column {
 	return []column{{plain(name), func(v *rank.Variant) Cell { return plain(v.Runs[0].Setting(key)) }}}
 }
 
-// axisNotes returns the footnotes that say what else changes along the axis, and what does not.
+// axisNotes returns the footnotes that explain the rings, and say what else changes along the axis, and what does not.
 func (p *panel) axisNotes(s *Set) (notes []string) {
 	if p.xs == nil {
 		return nil
@@ -106,6 +106,9 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 		if last := p.confs[len(p.confs)-1].withID(v.ID); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
 			constant = append(constant, displayName(v))
 		}
+	}
+	if anyVariant(s.isOptimum, p.confs...) {
+		notes = append(notes, "Rings: where each series has its best "+s.view.By.Metric().Title())
 	}
 	if following != nil {
 		notes = append(notes, "Also varied: "+strings.Join(following, ", "))

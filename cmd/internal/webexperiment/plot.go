@@ -33,7 +33,7 @@ func (p *plotter) cover(panels []panel, measures []measure) {
 			for _, c := range panel.configurations {
 				for i := range c.variants {
 					if v, ok := m.of(&c.variants[i]); ok {
-						e.Add(result.Interval(v))
+						e.Cover(m.Ends(result.Interval(v), c.variants[i].runs))
 					}
 				}
 			}
@@ -108,7 +108,7 @@ func (p *plotter) value(c *configuration, id string, m measure, scale valueScale
 	}
 	out := value{Text: "–"}
 	if mean, ok := m.of(v); ok {
-		out = scale.value(mean)
+		out = scale.estimate(m.Ends(result.Interval(mean), v.runs))
 		if m.Kind == starvation.Kind && !v.missing {
 			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.values), " · ")
 			out.Worst = victimOf(v.runs, m.By.Metric().Class, label)

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // valueScale is the axis of a metric's values.
@@ -48,10 +49,13 @@ func (s valueScale) ticks() (all []tick) {
 func (s valueScale) position(v float64) float64 { return math.Round(1e4*s.At(v)) / 1e4 }
 
 func (s valueScale) value(v stats.Interval) value {
-	half := max(v.Half, 0)
-	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), s.position(v.Mean - half), s.position(v.Mean + half)}}
+	return s.estimate(plot.Symmetric(result.Interval(v)))
+}
+
+func (s valueScale) estimate(v plot.Estimate) value {
+	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), s.position(v.Low), s.position(v.High)}}
 	if v.Half != stats.NoInterval {
-		out.Half = "±" + halfWidth(v, s.unit)
+		out.Half = "±" + halfWidth(stats.Interval(v.Interval), s.unit)
 	}
 	return out
 }

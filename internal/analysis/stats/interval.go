@@ -98,6 +98,18 @@ func WilsonHalf(p, n, z float64) float64 {
 	return (math.Abs(float64(k*(0.5-p))) + math.Sqrt(k*(float64(p*(1-p))+float64(k/4)))) / (1 + k)
 }
 
+// WilsonEnds returns the ends of the Wilson score interval of p whose longer side is half. That side points towards 1/2,
+// and the odds of p are the geometric mean of the odds of the ends.
+func WilsonEnds(p, half float64) (low, high float64) {
+	if p > 0.5 {
+		low, high = WilsonEnds(1-p, half)
+		return 1 - high, 1 - low
+	}
+	high = min(p+half, 1)
+	weight := float64(p * p * (1 - high))
+	return Ratio(weight, weight+float64((1-p)*(1-p)*high)), high
+}
+
 // DifferenceError returns the standard error of the difference between the proportions p of m trials and q of n trials,
 // under the hypothesis that they estimate the same probability.
 func DifferenceError(p, m, q, n float64) float64 {

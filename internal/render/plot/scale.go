@@ -29,15 +29,17 @@ type Extent struct {
 	proportional bool
 }
 
-// Add extends the range to a value.
-func (e *Extent) Add(v result.Interval) {
-	half := max(v.Half, 0)
-	e.most, e.negative = max(e.most, v.Mean+half), min(e.negative, v.Mean)
+// Add extends the range to a value with a symmetric interval.
+func (e *Extent) Add(v result.Interval) { e.Cover(Symmetric(v)) }
+
+// Cover extends the range to an estimate.
+func (e *Extent) Cover(v Estimate) {
+	e.most, e.negative = max(e.most, v.High), min(e.negative, v.Mean)
 	if v.Mean <= 0 {
 		e.zero = true
 		return
 	}
-	low := max(v.Mean-half, v.Mean/10) // An interval can extend to 0, which a logarithmic axis cannot show.
+	low := v.Floor()
 	e.lowest, e.highest, e.least = min(cmp.Or(e.lowest, v.Mean), v.Mean), max(e.highest, v.Mean), min(cmp.Or(e.least, low), low)
 }
 

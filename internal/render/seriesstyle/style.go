@@ -1,6 +1,10 @@
 package seriesstyle
 
-import "interleave/reports/draw"
+import (
+	"slices"
+
+	"interleave/reports/draw"
+)
 
 // pack combines the numbers of a colour, a marker and a line style into a style.
 func pack(colour, marker, line int) int { return colour + draw.Colours*(marker+draw.Shapes*line) }
@@ -10,6 +14,13 @@ func Colour(style int) string { return draw.Protocol(style % draw.Colours) }
 
 // Line returns the class that gives a line the style's dashes.
 func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.Shapes) }
+
+// Layer orders lines for drawing. Those with more ink come first, so that each shows through the gaps of any line that
+// coincides with it.
+func Layer(style int) int {
+	byInk := [draw.Shapes]int{0, 4, 1, 6, 3, 8, 9, 7, 2, 5}
+	return slices.Index(byInk[:], style/draw.Colours/draw.Shapes)
+}
 
 // Solid returns a style with the same colour and marker, and a solid line.
 func Solid(style int) int { return style % pack(0, 0, 1) }
@@ -37,11 +48,16 @@ const (
 )
 
 // Sample draws the style's line and marker for a legend. markerClass is the class of the marker's path, or "" for none.
-func Sample(style int, markerClass string) (c draw.Canvas) {
+func Sample(style int, markerClass string) draw.Canvas {
+	return SampleWithin(style, markerClass, SampleWidth)
+}
+
+// SampleWithin is like Sample, for a legend that has less room.
+func SampleWithin(style int, markerClass string, width float64) (c draw.Canvas) {
 	c.Begin(Colour(style), "")
-	c.Line("line "+Line(style), 0, SampleHeight/2, SampleWidth, SampleHeight/2)
+	c.Line("line "+Line(style), 0, SampleHeight/2, width, SampleHeight/2)
 	if markerClass != "" {
-		c.Path(markerClass, Marker(style, SampleWidth/2, SampleHeight/2))
+		c.Path(markerClass, Marker(style, width/2, SampleHeight/2))
 	}
 	c.End()
 	return c

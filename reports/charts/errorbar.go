@@ -1,0 +1,55 @@
+package charts
+
+import (
+	"math"
+
+	"interleave/internal/render/plot"
+	"interleave/reports/draw"
+)
+
+// arrowNote explains an open error bar.
+const arrowNote = "Arrows: the interval extends below the logarithmic axis"
+
+// drawErrorBar draws the interval of an estimate, if it has one, along a horizontal or a vertical scale. across is its
+// other coordinate. It returns the ends of the bar.
+func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, across float64) (from, to position) {
+	const halfCap, arrowLength = 2.5, 5
+	at := func(along, aside float64) (x, y float64) {
+		if s.Start > s.End { // Only a vertical scale runs against its coordinate.
+			return across + aside, along
+		}
+		return along, across + aside
+	}
+	low, high, open := e.On(s)
+	from.x, from.y = at(low, 0)
+	to.x, to.y = at(high, 0)
+	if e.Half <= 0 {
+		return from, to
+	}
+	var p draw.Path
+	p.Move(from.x, from.y)
+	p.Line(to.x, to.y)
+	// The caps of a short bar would change the shape of its marker. An end that the axis cuts off has none either.
+	capped := math.Abs(high-low) > 1.5*markerSize
+	if capped && e.High <= s.To {
+		p.Move(at(high, -halfCap))
+		p.Line(at(high, halfCap))
+	}
+	if open {
+		barbs := low + math.Copysign(arrowLength, high-low)
+		p.Move(at(barbs, -halfCap))
+		p.Line(from.x, from.y)
+		p.Line(at(barbs, halfCap))
+	} else if capped && e.Low >= s.From {
+		p.Move(at(low, -halfCap))
+		p.Line(at(low, halfCap))
+	}
+	c.Path(class, p)
+	return from, to
+}
+
+// isOpen reports whether the error bar of an estimate ends in an arrow.
+func isOpen(e plot.Estimate, a axis) bool {
+	_, _, open := e.On(a.Scale)
+	return open
+}

@@ -1,0 +1,66 @@
+package charts
+
+import (
+	"slices"
+
+	"interleave/internal/render/plot"
+)
+
+// smallWidth is the width of a chart of which four fit side by side on a laptop's screen.
+const smallWidth = 300.0
+
+// Main returns the four small charts of a report's first screen, for each of a sample of the panels. The first group has
+// the configuration with the index focus, and the first chart of a group has the ranking's metric. The charts have no
+// legends, but a group has one if it needs it. There are no groups if nothing committed. It is part of the simulator's
+// implementation.
+func (s *Set) Main(focus int) []Group {
+	by := append(slices.Clone(measures), starvedAs(starved.By.For(runsIn(s.confs...))))
+	if s.rate().Measure == plot.Goodput {
+		by = append([]measure{*s.rate(), measureOf(plot.Missed)}, measures[1:]...)
+	}
+	ranked := s.rankedFirst(measures)[0]
+	// The ranking's metric replaces its like, such as the p99 latency of all classes, or else the last.
+	like := slices.IndexFunc(by, func(m measure) bool { return m.By.Metric().Name == ranked.By.Metric().Name })
+	if like < 0 {
+		like = len(by) - 1
+	}
+	return s.smallGroups(focus, slices.Concat([]measure{ranked}, by[:like], by[like+1:]))
+}
+
+// ByClass is like Main, with three charts for each transaction class: throughput, p99 latency and the starved share or,
+// with deadlines, goodput, p99 latency and the missed share. It returns nil unless there are several classes.
+func (s *Set) ByClass(focus int) []Group {
+	if s.classes == nil {
+		return nil
+	}
+	var by []measure
+	for i, class := range s.classes {
+		share := s.starvation()[i]
+		if s.rate().Measure == plot.Goodput {
+			share = measureOf(plot.Missed).in(class)
+		}
+		by = append(by, s.rate().in(class), s.latencies()[i], share)
+	}
+	return s.smallGroups(focus, by)
+}
+
+func (s *Set) smallGroups(focus int, by []measure) []Group {
+	hasFocus := func(p panel) bool {
+		return 0 <= focus && focus < len(s.confs) && slices.Contains(p.confs, s.confs[focus])
+	}
+	panels := slices.DeleteFunc(slices.Clone(s.samplePanels(s.panels)), hasFocus)
+	if at := slices.IndexFunc(s.panels, hasFocus); at >= 0 {
+		panels = slices.Insert(panels, 0, s.panels[at])
+	}
+	small := *s
+	small.small, small.width = true, smallWidth
+	return small.compare(panels, by)
+}
+
+// area returns the left and the lower edge of a plot. A small one has no title beside its y-axis.
+func (s *Set) area() (left, bottom float64) {
+	if s.small {
+		return 44, 164
+	}
+	return plotLeft, plotBottom
+}
