@@ -148,6 +148,27 @@ func TestClusterHidesOutcome(t *testing.T) {
 	p.Wait(shows(".answer", "and then aborts") + ` && !location.hash.includes('outcome')`)
 }
 
+func TestClusterOnAProjector(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "view=cluster")
+	p.Resize(1366, 768)
+	p.Wait(shows(".event", "crashes") + " && document.querySelector('.story').getBoundingClientRect().bottom <= innerHeight")
+	var small []string
+	p.Eval(`[...document.querySelectorAll('.cluster main *')].filter(e => parseFloat(getComputedStyle(e).fontSize) < 14).map(e => e.textContent)`, &small)
+	if len(small) > 0 {
+		t.Errorf("these texts are smaller than 14 px: %q", small)
+	}
+
+	t.Log("The arrow keys work without a click.")
+	stepTo(t, p, "ArrowRight", "wins the election")
+	stepTo(t, p, "ArrowLeft", "decides to commit")
+
+	t.Log("Menus and the slider keep their keys.")
+	p.Wait(`[...document.querySelectorAll('.cluster select, .plot input')].every(e =>
+		e.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowRight', bubbles: true, cancelable: true})))`)
+	p.Wait(shows(".event", "decides to commit"))
+}
+
 func TestClusterFromLab(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "view=labs&lab=partition")

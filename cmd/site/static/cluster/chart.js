@@ -93,7 +93,7 @@ function symbol(layout, {at, lane: index, shape}) {
  * @param {string} text
  * @param {string} className
  */
-const label = (centre, text, className) => centre && h('text', {class: `label ${className}`, x: centre.x, y: centre.y + 4}, text)
+const label = (centre, text, className) => centre && h('text', {class: `label ${className}`, x: centre.x, y: centre.y + 5}, text)
 
 /**
  * The time axis with the cursor, whose time displaces the captions near it.

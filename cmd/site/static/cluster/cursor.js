@@ -53,6 +53,20 @@ export class Cursor {
 		this.#onChange()
 	}
 
+	/**
+	 * Steps through the story, unless the key already means something where the focus is.
+	 * @param {KeyboardEvent} event
+	 */
+	handleKey(event) {
+		const isIn = (/** @type {string} */ selector) => event.target instanceof Element && event.target.closest(selector)
+		if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isIn('select, input:not([type=checkbox])')) return
+		const ends = isIn('.story') && {Home: 0, End: this.#steps.length - 1} // Elsewhere, these keys scroll the page.
+		const step = {ArrowLeft: this.previousStep, ArrowRight: this.step + 1, ...ends}[event.key]
+		if (step === undefined) return
+		event.preventDefault()
+		this.moveToStep(step)
+	}
+
 	/** The event before the cursor. It is the current one if the cursor has moved on since. */
 	get previousStep() { return this.#steps[this.step]?.at < this.time ? this.step : this.step - 1 }
 

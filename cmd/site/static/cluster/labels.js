@@ -3,10 +3,10 @@
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
 /** @typedef {{x: number, y: number}} Point */
 
-const lineHeight = 13
+const lineHeight = 14
 const costOfOmission = 100
 const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
-context.font = `600 12px ${getComputedStyle(document.body).fontFamily}`
+context.font = `600 14px ${getComputedStyle(document.body).fontFamily}`
 
 /**
  * Returns the width of a label. It assumes bold type, which a label has while its event is the current one.

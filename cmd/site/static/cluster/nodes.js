@@ -17,8 +17,8 @@ const faultKinds = [['crash', 'Crash'], ['partition', 'Partition'], ['pause', 'P
 export const nodeCards = (view, time, actions) => [
 	h('div', {class: 'nodes'}, view.nodes.map((_, index) => nodeCard(view, index, time, actions))),
 	h('ul', {class: 'legend muted'},
-		h('li', {}, 'Each row is a shard’s replica, with the end of its Raft log:'),
-		h('li', {}, h('i', {class: 'key'}), 'committed entry'),
+		h('li', {}, 'The end of each replica’s Raft log:'),
+		h('li', {}, h('i', {class: 'key'}), 'committed'),
 		h('li', {}, h('i', {class: 'key open'}), 'not yet known here to be committed'),
 		h('li', {class: 'push'}, explainButtons(view, time)),
 	),

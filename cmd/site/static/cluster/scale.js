@@ -8,8 +8,8 @@ const longPause = 5
 const longestInterval = 1.5
 /** Two marks of one lane are at least this far apart, in messages. */
 const markDistance = 0.5
-const pauseWidth = 62
-const captionWidth = 70
+const pauseWidth = 66
+const captionWidth = 90
 /** The chart grows beyond its frame, and scrolls, if a typical message would be narrower than this. */
 const leastMessageWidth = 26
 const greatestMessageWidth = 240

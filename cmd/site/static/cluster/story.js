@@ -18,13 +18,7 @@ export function storyCard({story, transactions}, layout, cursor, actions) {
 	const stepButton = (/** @type {string} */ id, /** @type {string} */ text, /** @type {number} */ target) =>
 		// A disabled button would lose the focus.
 		h('button', {id, type: 'button', class: `button ${id === 'next-event' ? 'primary' : ''}`, 'aria-disabled': !story.steps[target], onclick: () => cursor.moveToStep(target)}, text)
-	const onkeydown = (/** @type {KeyboardEvent} */ event) => {
-		const target = {ArrowLeft: cursor.previousStep, ArrowRight: cursor.step + 1, Home: 0, End: story.steps.length - 1}[event.key]
-		if (target === undefined || event.target instanceof HTMLSelectElement || event.altKey || event.metaKey) return
-		event.preventDefault()
-		cursor.moveToStep(target)
-	}
-	return h('section', {class: 'card story', onkeydown},
+	return h('section', {class: 'card story'},
 		h('header', {class: 'row'},
 			h('h2', {}, story.title),
 			selectorOf(transactions, story.txn, cursor.hidesFuture, actions.follow),

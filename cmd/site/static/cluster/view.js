@@ -222,5 +222,6 @@ export function createView(root, start, router) {
 		))
 	}
 
+	addEventListener('keydown', event => root.isConnected && cursor.handleKey(event))
 	return {open, setVisible: visible => visible || cursor.pause()}
 }
