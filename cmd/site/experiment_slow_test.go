@@ -89,7 +89,7 @@ func TestExperimentAssignment(t *testing.T) {
 	t.Parallel()
 	cli := newExperimentCLI(t)
 	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
-	p.Wait(experimentDone + " && " + shows(".method", "All 12 runs passed"))
+	p.Wait(experimentDone + " && " + shows(".facts", "All 12 runs passed"))
 	p.Wait("[...document.querySelectorAll('.conclusion')].filter(e => e.textContent.endsWith('.') && !e.matches('.pending')).length == 4")
 	audit(t, p)
 	const throughput = "figures/throughput-zipfian-keys"
@@ -111,9 +111,9 @@ func TestExperimentAssignment(t *testing.T) {
 	p.Click(".panel input[type=checkbox]:checked")
 	p.Wait(shows(".notice", "out of date") + " && document.querySelector('.results.stale') != null")
 	p.Click("#form-run")
-	p.Wait(experimentDone + " && " + shows(".method", "All 8 runs passed"))
+	p.Wait(experimentDone + " && " + shows(".facts", "All 8 runs passed"))
 	p.Eval("history.back()", nil)
-	p.Wait(experimentDone + " && " + shows(".method", "All 12 runs passed") + " && " + shows(".method", "match the link"))
+	p.Wait(experimentDone + " && " + shows(".facts", "All 12 runs passed") + " && " + shows(".facts", "match the link"))
 
 	const small = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	p.Resize(390, 664)
@@ -151,7 +151,7 @@ func TestExperimentOnBothKindsOfWorker(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			// Release 0.4.0 printed this link. It has no command, and opens as a chart because it sweeps a number.
 			p := kind.open(t, "protocol=2pl,occ&distribution=uniform&clients=2,4&replication=none&requests=50&version=0.4.0&digest=4dda05bdb147d73f")
-			p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+			p.Wait(experimentDone + " && " + shows(".facts", "match the link"))
 			var files []string
 			p.Eval("[...document.querySelectorAll('[data-file]')].map(e => e.dataset.file).filter(f => /^(throughput|data|spec|report)/.test(f))", &files)
 			if len(files) < 6 {

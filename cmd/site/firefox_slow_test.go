@@ -32,7 +32,7 @@ func TestViewsInFirefox(t *testing.T) {
 	fits("Schedule")
 
 	visit(p, "command=run&"+withDigest(t, "protocol=2pl,occ&clients=2,4&"+briefRuns))
-	p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+	p.Wait(experimentDone + " && " + shows(".facts", "match the link"))
 	fits("Experiment")
 
 	visit(p, "view=labs&lab=two-transfers")

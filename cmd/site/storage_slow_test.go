@@ -111,7 +111,7 @@ func TestStoredRunsBelongToOneBuild(t *testing.T) {
 	p.Wait(experimentDone)
 	expectCalls(t, p, "experiment.execute", 2)
 	reload(p)
-	p.Wait(experimentDone + " && " + shows(".method", "match the link"))
+	p.Wait(experimentDone + " && " + shows(".facts", "match the link"))
 	expectCalls(t, p, "experiment.execute", 0)
 
 	// The page takes itself for another build, but still gets this server's workers.

@@ -5,7 +5,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
 	"interleave/reports"
@@ -22,9 +21,9 @@ var (
 	throughput = measure{plot.Throughput, "Throughput", "commits per second"}
 	abortRate  = measure{plot.AbortRate, "Abort rate", "share of attempts that abort"}
 	latency    = measure{plot.Latency, "p99 latency", "99% of transactions are faster"}
-	starvation = measure{plot.Starvation, "Starvation", "share that is late and passed over"}
-	goodput    = measure{plot.Goodput, "Goodput", "commits per second within the deadline"}
-	missed     = measure{plot.Missed, "Missed deadlines", "share that does not complete in time"}
+	starvation = measure{plot.Starvation, "Starvation", "share late and passed over"}
+	goodput    = measure{plot.Goodput, "Goodput", "timely commits per second"}
+	missed     = measure{plot.Missed, "Missed deadlines", "share not completed in time"}
 
 	mainMeasures = []measure{throughput, abortRate, latency, starvation}
 )
@@ -56,16 +55,11 @@ func classMeasures(results []*reports.Result) (all []measure) {
 	return all
 }
 
-// of returns the mean over a variant's runs, as the exported figures have it. It has no confidence interval until all
-// have finished. ok is false if there is no value, such as a latency without commits.
-func (m measure) of(v *variant) (mean stats.Interval, ok bool) {
-	m.By = m.By.For(v.runs)
-	value, ok := m.Of(v.runs)
-	mean = stats.Interval(value)
-	if v.missing {
-		mean.Half = stats.NoInterval
-	}
-	return mean, ok
+// of returns the mean over a variant's runs, as the exported figures have it. ok is false if there is no value, such as
+// a latency without commits.
+func (m measure) of(runs []*reports.Result) (mean result.Interval, ok bool) {
+	m.By = m.By.For(runs)
+	return m.Of(runs)
 }
 
 // unitOver explains the metric. If all late requests count as starved, it gives their threshold, provided that the runs
@@ -76,7 +70,7 @@ func (m measure) unitOver(runs []*reports.Result) string {
 		return m.unit
 	}
 	if m.By.For(runs) == rank.ByWorstClass {
-		return "share of the class that starves most"
+		return "share in the worst class"
 	}
 	if runs[0].StarvationRule() == result.RuleOvertaken {
 		return m.unit

@@ -13,24 +13,12 @@ import (
 	"interleave/reports"
 )
 
-// configuration is one combination of the values of the swept settings, with the variants that run under it.
-type configuration struct {
-	values   dimension.Point
-	variants []variant
-}
-
-// variant is a series in one configuration.
-type variant struct {
-	id      string
-	runs    []*reports.Result // the finished ones, which differ only in their seeds
-	missing bool              // some have not finished
-}
-
-func (c *configuration) variant(id string) *variant {
-	if i := slices.IndexFunc(c.variants, func(v variant) bool { return v.id == id }); i >= 0 {
-		return &c.variants[i]
+// runsIn returns the finished runs of a series in a configuration. ok is false if the series does not run there.
+func runsIn(c *rank.Configuration, id string) (runs []*reports.Result, ok bool) {
+	if i := slices.IndexFunc(c.Variants, func(v rank.Variant) bool { return v.ID == id }); i >= 0 {
+		return c.Variants[i].Runs, true
 	}
-	return nil
+	return nil, false
 }
 
 // title names the values of some dimensions as the form does.
@@ -52,7 +40,7 @@ type panel struct {
 	title          string
 	axis           dimension.Axis
 	xs             []dimension.Value // the value of each configuration on the axis; nil for bars
-	configurations []*configuration
+	configurations []*rank.Configuration
 }
 
 // maxBars is the number of bars from which a page takes no further configuration.
@@ -60,28 +48,28 @@ const maxBars = 24
 
 // panelsOf draws lines along the view's axis. The configurations that lie on no line get bars. all corresponds to the
 // view's configurations.
-func panelsOf(view *rank.View, all []*configuration) (lines []panel) {
-	var others []*configuration
+func panelsOf(view *rank.View, all []rank.Configuration) (lines []panel) {
+	var others []*rank.Configuration
 	for _, p := range view.Axis.Panels(view.Points()) {
 		if p.Xs == nil {
-			others = append(others, all[p.Members[0]])
+			others = append(others, &all[p.Members[0]])
 			continue
 		}
 		line := panel{title: title(p.Rest), axis: view.Axis, xs: p.Xs}
 		for _, i := range p.Members {
-			line.configurations = append(line.configurations, all[i])
+			line.configurations = append(line.configurations, &all[i])
 		}
 		lines = append(lines, line)
 	}
 	return append(lines, barPanels(others)...)
 }
 
-func barPanels(all []*configuration) (panels []panel) {
+func barPanels(all []*rank.Configuration) (panels []panel) {
 	if len(all) == 0 {
 		return nil
 	}
-	for group := range slices.Chunk(all, max(maxBars/len(all[0].variants), 1)) {
-		p := panel{title: title(group[0].values), configurations: group}
+	for group := range slices.Chunk(all, max(maxBars/len(all[0].Variants), 1)) {
+		p := panel{title: title(group[0].Values), configurations: group}
 		if len(group) > 1 {
 			p.title += ", and " + units.Plural(len(group)-1, "other")
 		}
@@ -96,15 +84,20 @@ func (p *panel) sweepAxis() *sweepAxis {
 	if unit != "" {
 		name += " (" + unit + ")"
 	}
-	return &sweepAxis{Title: name, Cursor: -1, Points: placePoints(p.xs)}
+	return &sweepAxis{Title: name, Cursor: len(p.xs) - 1, Points: placePoints(p.xs)}
+}
+
+// has reports whether a condition holds for any variant.
+func (p *panel) has(condition func(rank.Variant) bool) bool {
+	return slices.ContainsFunc(p.configurations, func(c *rank.Configuration) bool { return slices.ContainsFunc(c.Variants, condition) })
 }
 
 // runs returns the finished runs, each once.
 func (p *panel) runs() (all []*reports.Result) {
 	seen := map[*reports.Result]bool{} // Configurations share a run that the swept setting does not affect.
 	for _, c := range p.configurations {
-		for _, v := range c.variants {
-			for _, r := range v.runs {
+		for _, v := range c.Variants {
+			for _, r := range v.Runs {
 				if !seen[r] {
 					all, seen[r] = append(all, r), true
 				}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
@@ -19,10 +21,26 @@ type plotter struct {
 	main      []measure
 	extents   map[measure]plot.Extent // shared by all panels, so that they can be compared
 	timelines *timelineLinks
+	// incomplete has the first finished run of each variant that waits for others.
+	incomplete map[*reports.Result]bool
+	optima     map[*reports.Result]bool // the first run of each variant that is ringed
 }
 
 func newPlotter(names []seriesName, main []measure, timelines *timelineLinks) plotter {
-	return plotter{newSeriesSet(names), main, map[measure]plot.Extent{}, timelines}
+	return plotter{series: newSeriesSet(names), main: main, extents: map[measure]plot.Extent{}, timelines: timelines}
+}
+
+func (p *plotter) isComplete(runs []*reports.Result) bool {
+	return len(runs) > 0 && !p.incomplete[runs[0]]
+}
+
+// mean has no confidence interval until all runs of the variant have finished.
+func (p *plotter) mean(m measure, runs []*reports.Result) (plot.Estimate, bool) {
+	mean, ok := m.of(runs)
+	if !p.isComplete(runs) {
+		return plot.Symmetric(result.Interval{Mean: mean.Mean, Half: stats.NoInterval}), ok
+	}
+	return m.Ends(mean, runs), ok
 }
 
 // cover extends the axes to the values of the panels.
@@ -31,16 +49,16 @@ func (p *plotter) cover(panels []panel, measures []measure) {
 		e := p.extents[m]
 		for _, panel := range panels {
 			for _, c := range panel.configurations {
-				for i := range c.variants {
-					if v, ok := m.of(&c.variants[i]); ok {
-						e.Cover(m.Ends(result.Interval(v), c.variants[i].runs))
+				for _, v := range c.Variants {
+					if mean, ok := p.mean(m, v.Runs); ok {
+						e.Cover(mean)
 					}
 				}
 			}
-			for _, first := range panel.configurations[0].variants {
-				if last := panel.configurations[len(panel.configurations)-1].variant(first.id); last != nil && panel.xs != nil {
-					from, _ := m.Of(first.runs)
-					to, _ := m.Of(last.runs)
+			for _, first := range panel.configurations[0].Variants {
+				if last, ok := runsIn(panel.configurations[len(panel.configurations)-1], first.ID); ok && panel.xs != nil {
+					from, _ := m.Of(first.Runs)
+					to, _ := m.Of(last)
 					e.AddGrowth(panel.xs, from.Mean, to.Mean)
 				}
 			}
@@ -49,12 +67,12 @@ func (p *plotter) cover(panels []panel, measures []measure) {
 	}
 }
 
-// page returns the charts of the main measures, without any conclusion.
+// page returns the charts of the main measures.
 func (p *plotter) page(panel *panel) page {
 	out := page{Title: panel.title}
 	if panel.xs != nil {
 		out.Sweep = panel.sweepAxis()
-		for _, id := range p.series.in(panel) {
+		for _, id := range p.series.in(panel.configurations...) {
 			out.Sweep.Series = append(out.Sweep.Series, p.series.byID[id])
 		}
 		for i, c := range panel.configurations {
@@ -78,7 +96,7 @@ func (p *plotter) chart(panel *panel, m measure) chart {
 		c.Unit += ", log scale"
 	}
 	if panel.xs != nil {
-		for _, id := range p.series.in(panel) {
+		for _, id := range p.series.in(panel.configurations...) {
 			var line []value
 			for _, conf := range panel.configurations {
 				line = append(line, p.value(conf, id, m, scale))
@@ -88,72 +106,69 @@ func (p *plotter) chart(panel *panel, m measure) chart {
 		return c
 	}
 	for _, conf := range panel.configurations {
-		group := barGroup{Label: title(conf.values), Timelines: p.timelines.ofConfiguration(conf)}
-		for _, v := range conf.variants {
-			s := p.series.byID[v.id]
-			group.Bars = append(group.Bars, bar{Series: s, Value: p.value(conf, v.id, m, scale), Pale: s.Weak})
+		group := barGroup{Label: title(conf.Values), Timelines: p.timelines.ofConfiguration(conf)}
+		for _, id := range p.series.in(conf) {
+			s := p.series.byID[id]
+			group.Bars = append(group.Bars, bar{Series: s, Value: p.value(conf, id, m, scale), Pale: s.Weak})
 		}
 		c.Groups = append(c.Groups, group)
 	}
 	return c
 }
 
-func (p *plotter) value(c *configuration, id string, m measure, scale valueScale) value {
-	v := c.variant(id)
+func (p *plotter) value(c *rank.Configuration, id string, m measure, scale valueScale) value {
+	runs, planned := runsIn(c, id)
 	switch {
-	case v == nil:
+	case !planned:
 		return value{Text: "–"}
-	case len(v.runs) == 0:
+	case len(runs) == 0:
 		return value{Text: "…"}
 	}
 	out := value{Text: "–"}
-	if mean, ok := m.of(v); ok {
-		out = scale.estimate(m.Ends(result.Interval(mean), v.runs))
-		if m.Kind == starvation.Kind && !v.missing {
-			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.values), " · ")
-			out.Worst = victimOf(v.runs, m.By.Metric().Class, label)
+	if mean, ok := p.mean(m, runs); ok {
+		out = scale.estimate(mean)
+		out.Optimum = p.optima[runs[0]]
+		if m.Kind == starvation.Kind && p.isComplete(runs) {
+			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.Values), " · ")
+			out.Worst = victimOf(runs, m.By.Metric().Class, label)
 		}
-		if out.Unsteady = isUnsteady(*v); out.Unsteady {
+		if out.Unsteady = p.isUnsteady(runs); out.Unsteady {
 			out.Text = reports.Doubt + out.Text
 		}
 	}
-	if out.Failed = hasFailed(*v); out.Failed {
+	if out.Failed = hasFailed(runs); out.Failed {
 		out.Half = caveattext.Mark(caveat.Failed)
 	}
 	if p.timelines.bySeries(c) {
-		out.Timelines = p.timelines.ofRun(v.runs[0])
+		out.Timelines = p.timelines.ofRun(runs[0])
 	}
 	return out
 }
 
-func isUnsteady(v variant) bool { return !v.missing && steady.Of(v.runs...).NotSteady() }
-
-func hasFailed(v variant) bool {
-	return slices.ContainsFunc(v.runs, func(r *reports.Result) bool { return r.Verdict.Failed() })
+func (p *plotter) isUnsteady(runs []*reports.Result) bool {
+	return p.isComplete(runs) && steady.Of(runs...).NotSteady()
 }
 
-// drawn lists the kinds of caveat for which the charts have symbols. They appear while the sweep is still in progress.
-var drawn = []caveat.Kind{caveat.Weaker, caveat.Unsteady, caveat.Failed}
+func hasFailed(runs []*reports.Result) bool {
+	return slices.ContainsFunc(runs, func(r *reports.Result) bool { return r.Verdict.Failed() })
+}
 
 // footnotes explains the symbols of a panel's charts.
 func (p *plotter) footnotes(panel *panel) (notes []string) {
-	note := func(text string, applies func(variant) bool) {
-		if slices.ContainsFunc(panel.configurations, func(c *configuration) bool { return slices.ContainsFunc(c.variants, applies) }) {
+	note := func(text string, applies func(rank.Variant) bool) {
+		if panel.has(applies) {
 			notes = append(notes, text)
 		}
 	}
-	note("* "+ranktext.WeakerHeading, func(v variant) bool { return p.series.byID[v.id].Weak })
-	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), isUnsteady)
-	note("× a run failed", func(v variant) bool { return panel.xs != nil && hasFailed(v) })
-	note("Each value is at its own peak load", func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
+	note("A ring marks the best setting of a series", func(v rank.Variant) bool { return len(v.Runs) > 0 && p.optima[v.Runs[0]] })
+	note("* "+ranktext.WeakerHeading, func(v rank.Variant) bool { return p.series.byID[v.ID].Weak })
+	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
+	note("× a run failed", func(v rank.Variant) bool { return panel.xs != nil && hasFailed(v.Runs) })
+	note("Each value is at its own peak load", isAtPeak)
 	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {
 		notes = append(notes, "A name links to its timelines")
 	}
 	return notes
 }
 
-// cell returns a value with its interval as text.
-func (p *plotter) cell(panel *panel, c *configuration, id string, m measure) string {
-	v := p.value(c, id, m, p.scale(panel, m))
-	return strings.TrimSpace(v.Text + " " + v.Half)
-}
+func isAtPeak(v rank.Variant) bool { return len(v.Runs) > 0 && v.Runs[0].Peak != nil }

@@ -14,9 +14,8 @@ import (
 // their horizontal axes from the plan, so they stay as they are. The vertical axes only grow.
 type previewer struct {
 	plotter
-	plan    *rank.View
-	planned []*configuration // their runs have no measurements
-	index   map[string]int   // in the sweep, of each planned run, by its command
+	plan    *rank.View     // its runs have no measurements
+	index   map[string]int // in the sweep, of each planned run, by its command
 	heading string
 	curves  growingCurves
 }
@@ -30,8 +29,7 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 	for i, r := range planned {
 		p.index[r.Command] = i
 	}
-	var names []seriesName
-	p.planned, names = configurationsOf(p.plan)
+	names := namesIn(p.plan)
 	for i := range names {
 		names[i].weak = false // Only a result says what its protocol guarantees.
 	}
@@ -48,18 +46,19 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 // view implements plan.preview.
 func (p *previewer) view(now progress) *view {
 	results := now.results
-	var configurations []*configuration
-	for _, c := range p.planned {
+	p.incomplete = map[*reports.Result]bool{}
+	var configurations []rank.Configuration
+	for _, c := range p.plan.Configurations {
 		configurations = append(configurations, p.soFar(c, results))
 	}
 	panels := panelsOf(p.plan, configurations)
 	p.timelines.record(results)
 	p.cover(panels, p.main)
 	v, curves := &view{}, p.curves.draw(now.searches)
-	planned := panelsOf(p.plan, p.planned)
+	v.Answer.Sentence = p.heading
+	planned := panelsOf(p.plan, p.plan.Configurations)
 	for i, panel := range panels {
 		page := p.page(&panel)
-		page.Heading = p.heading
 		if own := curvesOf(&planned[i], curves); own != nil {
 			if results == nil { // The other charts have nothing to show yet.
 				page.Charts = nil
@@ -71,18 +70,20 @@ func (p *previewer) view(now progress) *view {
 	return v
 }
 
-// soFar returns a planned configuration with the results that it has so far.
-func (p *previewer) soFar(planned *configuration, results []*reports.Result) *configuration {
-	c := &configuration{values: planned.values}
-	for _, whole := range planned.variants {
-		v := variant{id: whole.id}
-		for _, r := range whole.runs {
+// soFar returns a planned configuration with the results that it has so far, and notes which variants lack some.
+func (p *previewer) soFar(planned rank.Configuration, results []*reports.Result) rank.Configuration {
+	c := rank.Configuration{Values: planned.Values}
+	for _, whole := range planned.Variants {
+		v := rank.Variant{ID: whole.ID}
+		for _, r := range whole.Runs {
 			if at := p.index[r.Command]; at < len(results) && results[at] != nil {
-				v.runs = append(v.runs, results[at])
+				v.Runs = append(v.Runs, results[at])
 			}
 		}
-		v.missing = len(v.runs) < len(whole.runs)
-		c.variants = append(c.variants, v)
+		if len(v.Runs) > 0 {
+			p.incomplete[v.Runs[0]] = len(v.Runs) < len(whole.Runs)
+		}
+		c.Variants = append(c.Variants, v)
 	}
 	return c
 }

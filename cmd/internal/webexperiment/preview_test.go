@@ -55,8 +55,7 @@ func TestSearchesShowTheirRunsSoFar(t *testing.T) {
 
 func TestHeadingWithFaultsIsAboutAvailability(t *testing.T) {
 	_, _, last := run(t, "protocol=2pl&distribution=uniform&shards=1&clients=2&think=100ms&fault=crash:n1@200ms&duration=3s")
-	p := last.View.Pages[0]
-	if !strings.HasPrefix(p.Heading, "With faults, the unavailable time is ") || !strings.HasSuffix(p.Heading, strings.ReplaceAll(p.Blocks[0].Rows[1][1], "\u00a0", " ")) {
-		t.Errorf("the heading is %q, above %q", p.Heading, p.Blocks[0].Rows)
+	if a := last.View.Answer; !strings.Contains(a.Sentence, "unavailable") || !strings.Contains(strings.Join(a.Tables[0].Heads, " "), "unavailable") {
+		t.Errorf("the answer is %+v", a)
 	}
 }

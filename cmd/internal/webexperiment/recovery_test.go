@@ -12,8 +12,8 @@ func TestRecoveryAndGoodputComeFirst(t *testing.T) {
 	for _, c := range last.View.Pages[0].Charts {
 		titles = append(titles, c.Title)
 	}
-	if p := last.View.Pages[0]; !strings.Contains(p.Heading, "recover") || p.Blocks == nil {
-		t.Errorf("no verdict or table under %q", p.Heading)
+	if a := last.View.Answer; !strings.Contains(a.Sentence, "recover") || a.Tables == nil {
+		t.Errorf("no verdict or table under %q", a.Sentence)
 	}
 	if want := []string{"Commits over time", "Backlog over time", "Goodput", "Missed deadlines"}; !slices.Equal(titles[:4], want) {
 		t.Errorf("the charts are %q, want %q first", titles, want)

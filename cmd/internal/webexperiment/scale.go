@@ -107,7 +107,7 @@ func tickLabel(v float64, unit metric.Unit) string {
 
 // placePoints positions the ascending values of a line, and says which of their labels fit.
 func placePoints(xs []dimension.Value) (points []point) {
-	const characterWidth = 7.0 / 270                      // as a fraction of the narrowest axis
+	const characterWidth = 7.0 / 160                      // as a fraction of the narrowest axis
 	scale, free := plot.NewXScale(xs, 0, 1), math.Inf(-1) // free is where the last label ends
 	for _, x := range xs {
 		p := point{At: math.Round(1e4*scale.Of(x)) / 1e4, Label: webtext.SettingValue(x.Setting, x.Position().Number)}

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -60,11 +61,11 @@ func (p *searchPreview) observe(results []*reports.Result) (all []observation) {
 
 // view implements plan.preview.
 func (p *searchPreview) view(now progress) *view {
-	shown := page{Heading: p.heading, Blocks: blocks("text", p.steps...)}
+	shown := page{Blocks: blocks("text", p.steps...)}
 	if all := slices.Concat(p.earlier, p.observe(now.results)); all != nil {
 		shown.Charts = []chart{p.ranges(all)}
 	}
-	return &view{Pages: []page{shown}}
+	return &view{Answer: answer.Answer{Sentence: p.heading}, Pages: []page{shown}}
 }
 
 func (p *searchPreview) ranges(all []observation) chart {

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 )
@@ -22,6 +24,26 @@ type seriesName struct {
 func nameOf(id string) seriesName {
 	words := strings.Fields(id)
 	return seriesName{id: id, protocol: words[0], details: words[1:]}
+}
+
+// namesIn returns the series of a sweep, in the order in which its rows or protocols were given.
+func namesIn(ranked *rank.View) (names []seriesName) {
+	var all []rank.Variant
+	for _, c := range ranked.Configurations {
+		all = append(all, c.Variants...)
+	}
+	protocols := runset.Protocols(ranked.Results)
+	slices.SortStableFunc(all, func(a, b rank.Variant) int {
+		return slices.Index(protocols, a.Runs[0].Protocol()) - slices.Index(protocols, b.Runs[0].Protocol())
+	})
+	for _, v := range rank.InRowOrder(all) {
+		name := seriesName{id: v.ID, protocol: v.Runs[0].Protocol(), details: v.Details, weak: !v.Serializable()}
+		if v.Runs[0].Row != nil {
+			name.row = v.Name
+		}
+		names = append(names, name)
+	}
+	return names
 }
 
 // inSentence returns the full name, as in "two-phase locking (victim=oldest)".
@@ -79,9 +101,10 @@ func newSeriesSet(names []seriesName) seriesSet {
 	return set
 }
 
-// in returns the series that have a variant in the panel.
-func (s seriesSet) in(p *panel) []string {
+// in returns the series that have a variant in any of the configurations.
+func (s seriesSet) in(configurations ...*rank.Configuration) []string {
+	p := panel{configurations: configurations}
 	return slices.DeleteFunc(slices.Clone(s.ids), func(id string) bool {
-		return !slices.ContainsFunc(p.configurations, func(c *configuration) bool { return c.variant(id) != nil })
+		return !p.has(func(v rank.Variant) bool { return v.ID == id })
 	})
 }

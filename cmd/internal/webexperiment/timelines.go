@@ -8,6 +8,7 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/live"
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/reports"
 	"interleave/sim"
@@ -49,19 +50,19 @@ func (l *timelineLinks) record(results []*reports.Result) {
 
 // bySeries reports whether each variant of a configuration needs a link of its own. At peak load, their clients differ,
 // and a parameter on the x-axis belongs to only some of them.
-func (l *timelineLinks) bySeries(c *configuration) bool {
-	ownParam := slices.ContainsFunc(c.values, func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam })
-	return l.listed || ownParam || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) > 0 && v.runs[0].Peak != nil })
+func (l *timelineLinks) bySeries(c *rank.Configuration) bool {
+	ownParam := slices.ContainsFunc(c.Values, func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam })
+	return l.listed || ownParam || slices.ContainsFunc(c.Variants, isAtPeak)
 }
 
 // ofConfiguration returns "" unless the variants share a link, and each has a finished run.
-func (l *timelineLinks) ofConfiguration(c *configuration) string {
-	if l.bySeries(c) || slices.ContainsFunc(c.variants, func(v variant) bool { return len(v.runs) == 0 }) {
+func (l *timelineLinks) ofConfiguration(c *rank.Configuration) string {
+	if l.bySeries(c) || slices.ContainsFunc(c.Variants, func(v rank.Variant) bool { return len(v.Runs) == 0 }) {
 		return ""
 	}
 	var runs []*spec.Run
-	for _, v := range c.variants {
-		runs = append(runs, &l.runs[l.index[runset.RequestedCommand(v.runs[0])]])
+	for _, v := range c.Variants {
+		runs = append(runs, &l.runs[l.index[runset.RequestedCommand(v.Runs[0])]])
 	}
 	return weblink.Format(l.narrow(runs))
 }

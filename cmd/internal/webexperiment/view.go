@@ -7,6 +7,7 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
@@ -14,12 +15,21 @@ import (
 
 // view is what the page shows of an experiment of any kind.
 type view struct {
-	Pages    []page     `json:"pages"`  // at least one; the user sees one at a time
-	Method   string     `json:"method"` // how the values were measured
-	Checks   *remark    `json:"checks,omitzero"`
-	Failures []block    `json:"failures"`
-	Files    []download `json:"files"` // that cover the whole experiment
+	// Answer covers all pages. Until the runs have finished, it has only a sentence that says what they are for.
+	Answer   answer.Answer     `json:"answer"`
+	Series   map[string]series `json:"series,omitempty"` // by the key that a row of a table has
+	Pages    []page            `json:"pages"`            // at least one; the user sees one at a time
+	Focus    int               `json:"focus"`            // the page to show first
+	Method   string            `json:"method"`           // how the values were measured
+	Checks   *remark           `json:"checks,omitzero"`
+	Failures []block           `json:"failures"`
+	Files    []download        `json:"files"` // that cover the whole experiment
 	webtext.NoteList
+}
+
+// setAnswer sets the text of the first screen, and the series whose markers the rows of all tables have.
+func (v *view) setAnswer(a answer.Answer, series map[string]series) {
+	v.Answer, v.Series = a, series
 }
 
 // qualifyHeadings says to which page each conclusion applies, if there are several.
@@ -43,12 +53,21 @@ type page struct {
 	Sections []section  `json:"sections"`
 }
 
-// section is a part of a page that is folded away at first.
+// addFigures adds a section with the figures that are not among the page's first charts, if there are any.
+func (p *page) addFigures(title string, figures []chart) {
+	for _, shown := range p.Charts {
+		figures = slices.DeleteFunc(figures, func(f chart) bool { return f.SVG == shown.SVG })
+	}
+	if len(figures) > 0 {
+		p.Sections = append(p.Sections, section{Title: title, Charts: figures})
+	}
+}
+
+// section is a part of a page that follows the list of contents.
 type section struct {
 	Title  string  `json:"title"`
 	Charts []chart `json:"charts"`
 	Blocks []block `json:"blocks"`
-	Open   bool    `json:"open"` // it is unfolded instead
 }
 
 // remark is a sentence on whether the results can be trusted.
@@ -96,7 +115,7 @@ type chartFile struct {
 type sweepAxis struct {
 	Title  string   `json:"title"`
 	Points []point  `json:"points"`
-	Cursor int      `json:"cursor"` // the point to select first, or -1
+	Cursor int      `json:"cursor"` // the point to select first
 	Series []series `json:"series"`
 }
 
@@ -127,6 +146,7 @@ type value struct {
 	Half      string  `json:"half"`          // the half-width of the interval, or "" if there is none
 	Mark      *mark   `json:"mark,omitzero"` // nil if there is nothing to draw
 	Unsteady  bool    `json:"unsteady,omitempty"`
+	Optimum   bool    `json:"optimum,omitempty"` // its series is best here by the ranked metric
 	Failed    bool    `json:"failed,omitempty"`
 	Timelines string  `json:"timelines,omitempty"` // a link of Watch, if its point or group has none
 	Worst     *victim `json:"worst,omitzero"`      // of a starved share
@@ -153,12 +173,9 @@ type bar struct {
 
 // block is a heading, a paragraph, a failure, a command or a table. In its text, names are in backquotes.
 type block struct {
-	Kind string     `json:"kind"`
-	Text string     `json:"text"`
-	Rows [][]string `json:"rows"` // of a table, beginning with its headings; a row of one cell is a subheading
-	// Names and Prose are the numbers of a table's first and last columns that have text rather than numbers.
-	Names int `json:"names,omitempty"`
-	Prose int `json:"prose,omitempty"`
+	Kind  string        `json:"kind"`
+	Text  string        `json:"text"`
+	Table *answer.Table `json:"table,omitzero"`
 }
 
 // blocks returns a block of the given kind for each text that is not empty.
@@ -179,21 +196,22 @@ func titled(heading string, texts []string) []block {
 	return append(blocks("heading", heading), blocks("text", texts...)...)
 }
 
-// table returns a block for t, unless it is empty.
-func table(t *layout.Table) []block {
-	if t == nil || len(t.Rows) == 0 {
-		return nil
-	}
-	rows := append([][]string{slices.Clone(t.Heads)}, t.Rows...)
-	for i, head := range rows[0] {
-		rows[0][i] = sentenceCase(head)
-	}
-	for i, row := range rows {
-		if len(row) == 1 {
-			rows[i] = []string{sentenceCase(row[0])}
+// tables returns a block for each table that is not empty.
+func tables(given ...answer.Table) (all []block) {
+	for _, t := range given {
+		if len(t.Rows) > 0 {
+			all = append(all, block{Kind: "table", Table: &t})
 		}
 	}
-	return []block{{Kind: "table", Rows: rows, Names: t.Names, Prose: t.Prose}}
+	return all
+}
+
+// table is like tables, for a table of the terminal, which may be nil.
+func table(t *layout.Table) []block {
+	if t == nil {
+		return nil
+	}
+	return tables(answer.TableOf(t))
 }
 
 // figure returns a chart that shows an exported figure as it is.

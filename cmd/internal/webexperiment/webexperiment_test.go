@@ -97,8 +97,8 @@ func TestSweepInAnyOrder(t *testing.T) {
 			t.Fatal("the sweep is complete too early")
 		}
 		p := s.View.Pages[0]
-		if want := fmt.Sprintf("%d of 8 runs finished", 7-i); s.Count != want || p.Charts[0].Conclusion != "" || p.Heading != "Comparing 2 protocols" {
-			t.Errorf("got %q, %q and %q, want %q and no conclusion", s.Count, p.Heading, p.Charts[0].Conclusion, want)
+		if want := fmt.Sprintf("%d of 8 runs finished", 7-i); s.Count != want || s.View.Answer.Tables != nil || s.View.Answer.Sentence != "Comparing 2 protocols" {
+			t.Errorf("got %q and %+v, want %q and no conclusion", s.Count, s.View.Answer, want)
 		}
 		if want := float64(7-i) / 8; s.Fraction != want {
 			t.Errorf("the progress is %v at %q", s.Fraction, s.Count)
@@ -130,8 +130,8 @@ func TestSweepInAnyOrder(t *testing.T) {
 		}
 	}
 	for _, chart := range p.Charts {
-		if chart.Conclusion == "" || len(chart.Files) != 1 || !strings.Contains(c.mustDownload(t, chart.Files[0].Name+".csv"), results[0].Digest) {
-			t.Errorf("%s lacks its conclusion or its figure: %+v", chart.Title, chart)
+		if len(chart.Files) != 1 || !strings.Contains(c.mustDownload(t, chart.Files[0].Name+".csv"), results[0].Digest) {
+			t.Errorf("%s lacks its figure: %+v", chart.Title, chart)
 		}
 	}
 	if notes := strings.Join(s.View.Notes, "\n"); strings.Count(notes, "warm-up of 0s is too short") != 1 {
@@ -301,7 +301,7 @@ func TestFailedRun(t *testing.T) {
 	if want := webtext.Browser.Render(message.SettingValue("max-virtual-time", "1ms")); !strings.Contains(fmt.Sprint(last.View.Failures), want) {
 		t.Errorf("want %s in %v", want, last.View.Failures)
 	}
-	if got := *last.View.Checks; got != (remark{"1 of 1 run failed.", toneBad}) || !last.View.Pages[0].Charts[0].Groups[0].Bars[0].Value.Failed {
+	if got := last.View.Answer; !strings.Contains(got.Sentence, "failed") || strings.Contains(fmt.Sprint(got.Facts), "passed") || !last.View.Pages[0].Charts[0].Groups[0].Bars[0].Value.Failed {
 		t.Errorf("the failure is not marked: %v", got)
 	}
 	if report := c.mustDownload(t, "report.html"); !strings.Contains(report, "--max-virtual-time") || strings.Contains(report, "“") {
@@ -314,11 +314,11 @@ func TestSearches(t *testing.T) {
 	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
 		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control by ",
-		"command=sensitivity&protocol=2pl,occ&vary=clients": "Optimistic concurrency control overtakes two-phase locking",
+		"command=sensitivity&protocol=2pl,occ&vary=clients": "optimistic concurrency control overtakes two-phase locking",
 	} {
 		c, first, last := run(t, link+settings)
 		p := last.View.Pages[0]
-		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion, p.Blocks); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
+		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion, p.Blocks[0].Table); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
 			t.Errorf("%s: got %q, want %q", link, shown, want)
 		}
 		if csv := c.mustDownload(t, p.Charts[1].Files[0].Name+".csv"); strings.Count(csv, "\n") < 3 {
@@ -379,12 +379,12 @@ func TestScaleCoversIntervals(t *testing.T) {
 }
 
 func TestTheTotalHidesNoStarvedClass(t *testing.T) {
-	p := comparisonView(fake.RareClassStarves(`"clients":24`), nil, &timelineLinks{listed: true}).Pages[0]
-	if got := p.Charts[slices.Index(mainMeasures, starvation)].Conclusion; !strings.Contains(got, "under to, long\u00a010") {
-		t.Errorf("the conclusion on starvation is %q", got)
+	v := comparisonView(fake.RareClassStarves(`"clients":24`), nil, &timelineLinks{listed: true})
+	if !slices.ContainsFunc(v.Pages[0].Charts, func(c chart) bool { return c.Title == "Starvation of long" }) {
+		t.Error("the first charts omit the starved class")
 	}
-	if len(p.Caveats) != 1 || !strings.Contains(p.Caveats[0].Text, "of class long is 10") {
-		t.Errorf("the caveats are %+v", p.Caveats)
+	if got := fmt.Sprint(v.Answer.Caveats); strings.Count(got, "of class long is 10") != 1 {
+		t.Errorf("the answer is %+v", v.Answer)
 	}
 }
 

@@ -118,7 +118,7 @@ func (t *pageTable) caveats() (all caveat.List) {
 		all = slices.DeleteFunc(ranktext.CaveatsOf(t.Conclusion()), func(c caveat.Caveat) bool { return c.Rival == "" })
 	}
 	for _, other := range t.others {
-		if other.Leads != nil {
+		if other.Leads != nil || other.By == rank.ByStarved { // even a tie can hide that a rare class starves
 			all = append(all, ranktext.CaveatsOf(other).Only(caveat.HiddenGroup)...)
 		}
 	}
@@ -129,7 +129,7 @@ func (t *pageTable) table() (out answer.Table) {
 	confs, rows := len(t.Configurations), len(t.Rows())
 	switch {
 	case confs == 1, confs <= 3 && rows > 1 && confs*(rows+1) <= pageRows:
-		out = t.byRow()
+		out = t.byRow(pageRows)
 	case len(t.Swept) == 1, confs <= pageColumns, judgedByFaults(t.Comparison):
 		out = t.along()
 	default:
@@ -154,7 +154,7 @@ func symbols(t answer.Table, variants []rank.Variant) (notes []string) {
 	return notes
 }
 
-func (t *pageTable) byRow() answer.Table {
+func (t *pageTable) byRow(maxVariants int) answer.Table {
 	out := answer.Table{Heads: []string{t.rowHead()}, Names: 1}
 	for _, c := range t.columns {
 		out.Heads = append(out.Heads, c.head)
@@ -164,7 +164,7 @@ func (t *pageTable) byRow() answer.Table {
 		if title := ranktext.Title(conf); title != "" {
 			out.Rows = append(out.Rows, answer.Row{Heading: title})
 		}
-		shown := conf.InRankOrder()[:min(len(conf.Variants), pageRows)]
+		shown := conf.InRankOrder()[:min(len(conf.Variants), maxVariants)]
 		out.Note = omitted(prose.OfAll(len(shown), len(conf.Variants), "rows"))
 		for _, v := range t.ordered(shown) {
 			row := t.row(&v)

@@ -10,6 +10,13 @@ export type Methods = {
 	'experiment.request': {params: Victim, result: Request}
 }
 
+export interface Answer {
+	Sentence: string
+	Facts: Array<string>
+	Tables: Array<Table>
+	Caveats: Array<string>
+}
+
 export interface Attempt {
 	number: number
 	start: string
@@ -31,9 +38,13 @@ export interface BarGroup {
 export interface Block {
 	kind: string
 	text: string
-	rows: Array<Array<string>>
-	names?: number
-	prose?: number
+	table?: Table
+}
+
+export interface Cell {
+	Text: string
+	Interval: string
+	Mark: string
 }
 
 export interface Chart {
@@ -123,11 +134,16 @@ export interface Request {
 	blockers: Array<number>
 }
 
+export interface Row {
+	Heading: string
+	Series: string
+	Cells: Array<Cell>
+}
+
 export interface Section {
 	title: string
 	charts: Array<Chart>
 	blocks: Array<Block>
-	open: boolean
 }
 
 export interface Series {
@@ -171,6 +187,15 @@ export interface SweepAxis {
 	series: Array<Series>
 }
 
+export interface Table {
+	Title: string
+	Heads: Array<string>
+	Names: number
+	Prose: number
+	Rows: Array<Row>
+	Note: string
+}
+
 export interface Tick {
 	at: number
 	label: string
@@ -181,6 +206,7 @@ export interface Value {
 	half: string
 	mark?: Mark
 	unsteady?: boolean
+	optimum?: boolean
 	failed?: boolean
 	timelines?: string
 	worst?: Victim
@@ -197,7 +223,10 @@ export interface Victim {
 }
 
 export interface View {
+	answer: Answer
+	series?: Record<string, Series>
 	pages: Array<Page>
+	focus: number
 	method: string
 	checks?: Remark
 	failures: Array<Block>

@@ -1,7 +1,7 @@
 // A chart of horizontal bars, in groups.
 
 import {h} from '../lib/dom.js'
-import {maxNameLength, percent, seriesName, timelinesLink, valueText} from './series.js'
+import {percent, reading, timelinesLink} from './series.js'
 
 /** @import {Bar, Chart, Tick} from './api.js' */
 
@@ -27,16 +27,14 @@ export function barChart({groups, ticks}, onVictim) {
 function row({series, value, pale}, ticks, onVictim) {
 	const {mark} = value
 	return h('div', {class: 'bar'},
-		h('span', {class: 'name'}, seriesName(series, value, series.title.length > maxNameLength)),
+		reading(series, value, onVictim),
 		h('svg', {class: series.style.colour, 'aria-hidden': true},
 			ticks.map(({at}) => h('line', {class: 'grid', x1: percent(at), x2: percent(at), y2: '100%'})),
-			mark && h('rect', {class: pale ? 'pale' : undefined, y: 5, height: 14, width: percent(mark.at), rx: 2}),
+			mark && h('rect', {class: pale ? 'pale' : undefined, height: 8, width: percent(mark.at), rx: 2}),
 			mark && mark.high > mark.low && h('g', {class: 'interval'},
-				h('line', {x1: percent(mark.low), x2: percent(mark.high), y1: 12, y2: 12}),
-				[mark.low, mark.high].map(x => h('line', {x1: percent(x), x2: percent(x), y1: 8, y2: 16})),
+				h('line', {x1: percent(mark.low), x2: percent(mark.high), y1: 4, y2: 4}),
+				[mark.low, mark.high].map(x => h('line', {x1: percent(x), x2: percent(x), y1: 1, y2: 7})),
 			),
 		),
-		h('b', {}, valueText(value, onVictim)),
-		h('span', {class: value.failed ? 'bad' : 'muted'}, value.half),
 	)
 }

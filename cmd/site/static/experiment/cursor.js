@@ -18,7 +18,7 @@ export class Cursor {
 	constructor(onChange) { this.#onChange = onChange }
 
 	/**
-	 * Returns the index of the point under the cursor, or -1.
+	 * Returns the index of the point under the cursor.
 	 * @param {import('./api.js').SweepAxis} sweep
 	 */
 	index({points, cursor}) { return Math.min(this.#hovered ?? this.#selected ?? cursor, points.length - 1) }
@@ -40,7 +40,7 @@ export class Cursor {
 			this.#set(Math.min(Math.max(target, 0), last), undefined)
 		}
 		return {
-			role: 'slider', tabindex: 0, 'aria-valuemin': 0, 'aria-valuemax': last, 'aria-valuenow': Math.max(index, 0),
+			role: 'slider', tabindex: 0, 'aria-valuemin': 0, 'aria-valuemax': last, 'aria-valuenow': index,
 			onkeydown, onpointerdown: onpointer, onpointermove: onpointer, onpointerleave: () => this.#set(this.#selected, undefined),
 		}
 	}

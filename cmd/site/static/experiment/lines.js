@@ -1,12 +1,12 @@
 // A line chart with a cursor. It is drawn in percentages, so it takes any width while its text keeps its size.
 
 import {h} from '../lib/dom.js'
-import {percent, seriesName, timelinesLink, valueText} from './series.js'
+import {percent, reading, timelinesLink} from './series.js'
 
 /** @import {Chart, Mark, Point, Series, SweepAxis, Value} from './api.js' */
 /** @typedef {{x: number, mark: Mark}} Vertex */
 
-const maxMarkers = 25 // on one line
+const maxMarkers = 9 // A line with more points has markers only at the cursor, and where they carry a symbol.
 
 /**
  * @param {Chart} chart
@@ -16,26 +16,34 @@ const maxMarkers = 25 // on one line
  */
 export function lineChart(chart, sweep, sharedCursor, onVictim) {
 	const {points, series} = sweep, cursor = sharedCursor.index(sweep)
-	const spoken = cursor >= 0 && `${points[cursor].label}: ${chart.lines.map((line, i) => `${series[i].title} ${line[cursor].text}`).join(', ')}`
-	const description = {'aria-label': `${chart.title} by ${sweep.title}`, 'aria-valuetext': spoken || undefined}
-	const segments = chart.lines.map(line => segmentsOf(line, points))
+	const spoken = `${points[cursor].label}: ${chart.lines.map((line, i) => `${series[i].title} ${line[cursor].text}`).join(', ')}`
+	const description = {'aria-label': `${chart.title} by ${sweep.title}`, 'aria-valuetext': spoken}
+	// The solid line comes first, so that it shows through the gaps of the dashed ones.
+	const bottomUp = [...series.keys()].toSorted((a, b) => series[a].style.dash.localeCompare(series[b].style.dash))
+	const markers = (/** @type {Point} */ point, /** @type {number} */ j) => {
+		const values = chart.lines.map(line => line[j]), shifts = shiftsOf(values), showAll = points.length <= maxMarkers || j === cursor
+		return values.map((value, i) => (showAll || value.optimum || value.failed || value.unsteady) && pointMarker(value, point, series[i], shifts[i]))
+	}
 	return h('div', {class: 'plot'},
 		h('svg', {...sharedCursor.slider(sweep), ...description, class: 'picture'},
 			h('rect', {class: 'target', x: -12, y: -8, height: '120%'}),
 			h('svg', {viewBox: '0 0 100 100', preserveAspectRatio: 'none'},
 				h('path', {class: 'grid', d: chart.ticks.map(({at}) => `M0 ${100 - 100 * at}H100`).join('')}),
-				cursor >= 0 && h('path', {class: 'cursor', d: `M${100 * points[cursor].at} 0V100`}),
-				segments.map((line, i) => curves(line, series[i], series.length)),
+				h('path', {class: 'cursor', d: `M${100 * points[cursor].at} 0V100`}),
+				bottomUp.map(i => curves(segmentsOf(chart.lines[i], points), series[i], series.length)),
 			),
-			chart.lines.map((line, i) => h('g', {class: series[i].style.colour},
-				line.map((value, j) => (points.length <= maxMarkers || j === cursor) && pointMarker(value, points[j], series[i])))),
-			h('g', {'text-anchor': 'end'}, chart.ticks.map(({at, label}) => h('text', {x: -9, y: percent(1 - at), dy: 4}, label))),
+			points.map(markers),
+			h('g', {'text-anchor': 'end'}, chart.ticks.map(({at, label}) => h('text', {x: -14, y: percent(1 - at), dy: 4}, label))),
 			h('g', {'text-anchor': 'middle'},
 				points.map(({at, label, tick}, i) => tick && h('text', {class: i === cursor ? 'picked' : undefined, x: percent(at), y: '100%', dy: 18}, label)),
-				h('text', {x: '50%', y: '100%', dy: 34}, sweep.title),
 			),
 		),
-		cursor >= 0 && readout(chart, sweep, cursor, onVictim),
+		h('p', {class: 'axis-title note'}, sweep.title),
+		// The values at the cursor stand below the chart, where they cover no data.
+		h('div', {class: 'readout'},
+			h('p', {class: 'muted'}, `At ${points[cursor].label}`, points[cursor].timelines && ' · ', timelinesLink(points[cursor].timelines)),
+			chart.lines.map((line, i) => reading(series[i], line[cursor], onVictim)),
+		),
 	)
 }
 
@@ -61,45 +69,47 @@ function segmentsOf(line, points) {
  * @param {number} count of all series
  */
 function curves(segments, {style}, count) {
-	const maxSolid = 4, minBar = .04
+	const maxBands = 4, minBar = .04
 	const y = (/** @type {number} */ at) => (100 - 100 * at).toFixed(2)
 	const through = (/** @type {Vertex[]} */ vertices, /** @type {keyof Mark} */ level) => vertices.map(({x, mark}) => `${100 * x} ${y(mark[level])}`).join(' ')
 	const bars = segments.flat().filter(({mark}) => mark.high - mark.low > minBar)
 	return h('g', {class: style.colour},
-		count <= maxSolid && h('path', {class: 'band', d: segments.map(s => `M${through(s, 'high')} ${through(s.toReversed(), 'low')}z`).join('')}),
+		count <= maxBands && h('path', {class: 'band', d: segments.map(s => `M${through(s, 'high')} ${through(s.toReversed(), 'low')}z`).join('')}),
 		h('path', {class: 'spread', d: bars.map(({x, mark}) => `M${100 * x - 1} ${y(mark.high)}h2m-1 0V${y(mark.low)}m-1 0h2`).join('')}),
-		h('path', {class: `line ${count > maxSolid ? style.dash : ''}`, d: segments.map(s => `M${through(s, 'at')}`).join('')}),
+		h('path', {class: `line ${style.dash}`, d: segments.map(s => `M${through(s, 'at')}`).join('')}),
 	)
+}
+
+/**
+ * Returns the horizontal shift in pixels of each marker of one point, so that those that would overlap stand side by side.
+ * @param {Value[]} values
+ */
+function shiftsOf(values) {
+	const markerHeight = .05, markerWidth = 7, maxWidth = 28
+	const ascending = values.flatMap(({mark}, index) => mark ? [{at: mark.at, index}] : []).toSorted((a, b) => a.at - b.at)
+	/** @type {number[][]} */
+	const groups = []
+	for (const [i, {at, index}] of ascending.entries()) {
+		if (i === 0 || at - ascending[i - 1].at > markerHeight) groups.push([])
+		groups[groups.length - 1].push(index)
+	}
+	return values.map((_, index) => {
+		const group = groups.find(members => members.includes(index)) ?? [index]
+		const place = group.filter(other => other < index).length - (group.length - 1) / 2
+		return place * Math.min(markerWidth, maxWidth / group.length)
+	})
 }
 
 /**
  * @param {Value} value
  * @param {Point} point
  * @param {Series} series
+ * @param {number} shift
  */
-function pointMarker({mark, failed, unsteady}, point, {style, weak}) {
-	return mark && h('svg', {x: percent(point.at), y: percent(1 - mark.at)},
+function pointMarker({mark, failed, unsteady, optimum}, point, {style, weak}, shift) {
+	return mark && h('svg', {x: percent(point.at), y: percent(1 - mark.at)}, h('g', {class: style.colour, transform: `translate(${shift})`},
 		h('path', {class: weak ? 'point hollow' : 'dot', d: style.marker}),
+		optimum && h('circle', {class: 'optimum', r: 8}),
 		(failed || unsteady) && h('text', {class: failed ? 'failed' : undefined, y: -7, 'text-anchor': 'middle'}, failed ? '×' : '~'),
-	)
-}
-
-/**
- * Lists the values at the cursor. It stands below the chart, where it covers no data.
- * @param {Chart} chart
- * @param {SweepAxis} sweep
- * @param {number} cursor
- * @param {import('./series.js').OnVictim} onVictim
- */
-function readout({lines}, {points, series}, cursor, onVictim) {
-	const {label, timelines} = points[cursor]
-	const row = (/** @type {Value} */ value, /** @type {Series} */ s) => h('tr', {},
-		h('th', {scope: 'row'}, seriesName(s, value, false)),
-		h('td', {}, valueText(value, onVictim)),
-		h('td', {class: value.failed ? 'bad' : 'muted'}, value.half),
-	)
-	return h('div', {class: 'readout'},
-		h('p', {}, `At ${label}`, timelines && ' · ', timelinesLink(timelines)),
-		h('table', {}, h('tbody', {}, lines.map((line, i) => row(line[cursor], series[i])))),
-	)
+	))
 }

@@ -1,14 +1,14 @@
-// Shows a step of an experiment: its heading, its charts and its tables.
+// Shows a step of an experiment: its answer, its charts, and the sections that follow them.
 
-import {commandBar, icon, marker, shareButton} from '../lib/components.js'
+import {commandBar, icon, linkButton, shareButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {barChart} from './bars.js'
-import {renderBlocks} from './blocks.js'
+import {paragraph, renderBlocks, table, withNames} from './blocks.js'
 import {Cursor} from './cursor.js'
 import {lineChart} from './lines.js'
 import {menu} from './menu.js'
 
-/** @import {Chart, ChartFile, Page, Remark, Section, Step, View} from './api.js' */
+/** @import {Chart, ChartFile, Page, Step, View} from './api.js' */
 /** @import {Child} from '../lib/dom.js' */
 
 const formats = ['svg', 'pdf', 'csv']
@@ -18,7 +18,8 @@ export class Results {
 	#onChange
 	#onDownload
 	#onVictim
-	#pageIndex = 0
+	/** @type {number | undefined} */
+	#pageIndex
 	#cursor
 
 	/** @param {{onChange: () => void, onDownload: (file: string) => void, onVictim: import('./series.js').OnVictim}} handlers */
@@ -31,28 +32,25 @@ export class Results {
 
 	/** Prepares for another experiment. */
 	reset() {
-		this.#pageIndex = 0
+		this.#pageIndex = undefined
 		this.#cursor = new Cursor(this.#onChange)
 	}
-
-	/** @param {View} view */
-	#page(view) { return view.pages[this.#pageIndex] ?? view.pages[0] }
 
 	/**
 	 * @param {Step | undefined} step
 	 * @param {{stale: boolean, canExport: boolean, status: Child, history: Child}} state
 	 */
 	render(step, {stale, canExport, status, history}) {
-		if (!step) return [h('header', {class: 'head'}, h('div', {}, h('h1', {}, 'Experiment'), status)), h('div', {class: 'actions row'}, history)]
-		const {view} = step, page = this.#page(view)
+		if (!step) return [h('h1', {}, 'Experiment'), h('div', {class: 'head'}, status), h('div', {class: 'actions row'}, history)]
+		const {view} = step, page = view.pages[this.#pageIndex ?? view.focus] ?? view.pages[0]
+		const content = (/** @type {Pick<Page, 'charts' | 'blocks'>} */ {charts, blocks}) => [
+			this.#charts(charts, page),
+			blocks.length > 0 && h('div', {class: 'card blocks'}, renderBlocks(blocks, view)),
+		]
+		const sections = [...page.sections.map(section => ({title: section.title, body: content(section)})), ...notes(view)]
 		return [
-			h('header', {class: 'head'},
-				h('div', {},
-					h('h1', {class: stale ? 'muted' : undefined}, page.heading),
-					step.done && !stale && h('p', {class: 'method'}, method(step)),
-					status,
-				),
-			),
+			h('h1', {class: stale ? 'muted' : undefined}, withNames(view.answer.Sentence || page.heading)),
+			h('div', {class: 'head'}, step.done && !stale && facts(step), status),
 			h('div', {class: 'actions row'},
 				history,
 				menu({label: ['Export', icon('down')], class: 'button', disabled: !canExport},
@@ -60,38 +58,24 @@ export class Results {
 				shareButton(),
 			),
 			h('div', dimmable('results', stale),
-				renderBlocks([...view.failures, ...page.caveats]),
+				renderBlocks([...view.failures, ...page.caveats], view),
+				step.done ? answer(view) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
 				view.pages.length > 1 && this.#pageSelector(view),
-				page.sweep && h('ul', {class: 'legend narrow'}, page.sweep.series.map(series =>
-					h('li', {}, marker(series.style), series.title))),
-				this.#charts(page.charts, page, step.done),
-				page.blocks.length > 0 && h('div', {class: 'card blocks'}, renderBlocks(page.blocks)),
+				content(page),
 			),
-			h('div', dimmable('sections', stale), commandBar(step.command), page.sections.map(section => this.#section(section, page)), notes(view)),
+			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command)),
 		]
 	}
 
-	/**
-	 * @param {Section} section
-	 * @param {Page} page
-	 */
-	#section(section, page) {
-		return h('details', {key: section.title, open: section.open},
-			h('summary', {}, section.title),
-			this.#charts(section.charts, page, true),
-			section.blocks.length > 0 && h('div', {class: 'card blocks'}, renderBlocks(section.blocks)),
-		)
-	}
-
 	/** @param {View} view */
-	#pageSelector({pages}) {
+	#pageSelector({pages, focus}) {
 		const onchange = (/** @type {{target: HTMLSelectElement}} */ {target}) => {
 			this.#pageIndex = target.selectedIndex
 			this.#onChange()
 		}
 		return h('label', {class: 'row pages'},
-			h('span', {class: 'muted'}, 'Results for'),
-			h('select', {value: pages[this.#pageIndex] ? this.#pageIndex : 0, onchange}, pages.map((page, i) => h('option', {value: i}, page.title))),
+			h('span', {class: 'muted'}, 'Charts for'),
+			h('select', {value: this.#pageIndex ?? focus, onchange}, pages.map((page, i) => h('option', {value: i}, page.title))),
 			h('small', {}, `${pages.length} choices`),
 		)
 	}
@@ -99,14 +83,13 @@ export class Results {
 	/**
 	 * @param {Chart[]} charts
 	 * @param {Page} page
-	 * @param {boolean} done
 	 */
-	#charts(charts, page, done) {
-		return charts.length > 0 && h('div', {class: 'charts'}, charts.map(chart => h('section', {class: 'card chart'},
-			h('header', {class: 'row'}, h('h2', {}, chart.title), h('small', {}, chart.unit), this.#saveMenu(chart)),
-			h('p', {class: done ? 'conclusion' : 'conclusion pending'}, done ? chart.conclusion : 'The conclusion follows when all runs have finished.'),
-			h('div', {}, this.#picture(chart, page), footnotes(chart)),
-		)))
+	#charts(charts, page) {
+		const card = (/** @type {Chart} */ chart) => h('section', {class: 'card chart'},
+			h('header', {}, this.#saveMenu(chart), h('h2', {}, chart.title), h('p', {class: 'note'}, chart.unit)),
+			this.#picture(chart, page),
+		)
+		return charts.length > 0 && [h('div', {class: 'charts'}, charts.map(card)), footnotes(charts)]
 	}
 
 	/**
@@ -143,39 +126,53 @@ export class Results {
  */
 const dimmable = (name, stale) => ({class: stale ? `${name} stale` : name, inert: stale})
 
-/** @param {Chart} chart */
-function footnotes(chart) {
-	const values = [...chart.lines.flat(), ...chart.groups.flatMap(group => group.bars.map(bar => bar.value))]
-	const texts = values.some(value => value.worst) ? ['Click a share to see its worst request', ...chart.footnotes] : chart.footnotes
-	return texts.length > 0 && h('p', {class: 'note'}, texts.join(' · '))
+/**
+ * Explains the symbols of some charts, each once.
+ * @param {Chart[]} charts
+ */
+function footnotes(charts) {
+	const values = charts.flatMap(({lines, groups}) => [...lines.flat(), ...groups.flatMap(group => group.bars.map(bar => bar.value))])
+	const texts = new Set(charts.flatMap(chart => chart.footnotes))
+	if (values.some(value => value.worst)) texts.add('Click a starved share to see its worst request')
+	return texts.size > 0 && h('p', {class: 'note'}, [...texts].join(' · '))
+}
+
+/** @param {Step} step */
+const facts = ({view, reproduction}) => h('p', {class: 'facts note'},
+	view.answer.Facts.join(' · ') || [view.method, ' ', view.checks?.text],
+	reproduction && [' · ', h('span', {class: reproduction.tone}, reproduction.text)],
+)
+
+/** @param {View} view */
+function answer(view) {
+	const {Tables, Caveats} = view.answer
+	return h('div', {class: 'card answer'},
+		Tables.map(t => t.Rows.length > 0 && table(t, view)),
+		Caveats.length > 0 && h('div', {class: 'caveats'}, Caveats.map(paragraph)),
+	)
 }
 
 /**
- * Says how the values were measured and checked.
- * @param {Step} step
+ * Shows sections under a list of their titles. The list has buttons, because the address's fragment holds the settings.
+ * @param {{title: string, body: Child}[]} sections
  */
-function method({view, reproduction}) {
-	const count = view.notes?.length ?? 0
-	const showNotes = () => {
-		const summary = document.querySelector('#experiment-notes > summary')
-		summary?.parentElement?.setAttribute('open', '')
-		summary?.parentElement?.scrollIntoView({block: 'nearest'})
-		if (summary instanceof HTMLElement) summary.focus()
+function withContents(sections) {
+	const show = (/** @type {number} */ i) => {
+		const heading = document.getElementById(`section-${i}`)
+		heading?.scrollIntoView()
+		heading?.focus()
 	}
-	return [
-		view.method, ' ', remark(view.checks), remark(reproduction),
-		count > 0 && h('button', {type: 'button', class: 'link', onclick: showNotes}, count === 1 ? '1 note' : `${count} notes`),
+	return sections.length > 0 && [
+		h('nav', {'aria-label': 'Contents'}, h('b', {}, 'Contents'), sections.map(({title}, i) => linkButton(title, () => show(i)))),
+		sections.map(({title, body}, i) => [h('h2', {id: `section-${i}`, tabindex: -1}, title), body]),
 	]
 }
 
-/** @param {Remark} [r] */
-const remark = r => r && [r.tone === 'good' ? [h('span', {class: 'good', 'aria-hidden': true}, '✓\u00a0'), r.text] : h('span', {class: r.tone}, r.text), ' ']
-
-/** @param {View} view */
+/**
+ * Returns the section of the notes, if there are any.
+ * @param {View} view
+ */
 function notes({notes: main = [], more_notes: more = []}) {
-	const list = (/** @type {string[]} */ texts) => h('ul', {class: 'notes'}, texts.map(text => h('li', {}, text)))
-	return main.length > 0 && h('details', {id: 'experiment-notes'},
-		h('summary', {}, 'Notes'),
-		h('div', {class: 'card blocks'}, list(main), more.length > 0 && h('details', {}, h('summary', {}, 'Similar notes on other runs'), list(more))),
-	)
+	const similar = more.length > 0 && h('details', {}, h('summary', {}, 'Similar notes on other runs'), more.map(paragraph))
+	return main.length > 0 ? [{title: `Notes (${main.length})`, body: h('div', {class: 'card blocks'}, main.map(paragraph), similar)}] : []
 }

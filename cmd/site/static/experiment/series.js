@@ -6,26 +6,22 @@ import {h} from '../lib/dom.js'
 /** @import {Series, Value, Victim} from './api.js' */
 /** @typedef {(victim: Victim) => void} OnVictim */
 
-/** A longer name leaves too little room for the data. */
-export const maxNameLength = 20
-
 /**
- * The marker and the name of a series. The name links to the timelines of a value that has its own.
+ * The marker and the name of a series, with one of its values. The name links to the timelines of a value that has its
+ * own, and a starved share opens its worst request.
  * @param {Series} series
- * @param {Value} value
- * @param {boolean} abbreviate shows the short name even where there is room
- */
-export function seriesName({title, short, style}, {timelines}, abbreviate) {
-	const name = title === short ? title : [!abbreviate && h('span', {class: 'long'}, title), h('abbr', {class: abbreviate ? undefined : 'short', title}, short)]
-	return [marker(style), timelines ? h('a', {href: `#${timelines}`, title: 'Show its timelines'}, name) : name]
-}
-
-/**
- * The text of a value. A starved share opens its worst request.
  * @param {Value} value
  * @param {OnVictim} onVictim
  */
-export const valueText = ({text, worst}, onVictim) => worst ? linkButton(text, () => onVictim(worst), `${text} starved: show the worst request`) : text
+export function reading({title, short, style}, {text, half, timelines, worst, failed, optimum}, onVictim) {
+	const name = h('abbr', {title}, short)
+	return h('p', {class: 'reading'},
+		optimum ? h('span', {class: `ringed ${style.colour}`, role: 'img', 'aria-label': 'optimum'}, marker(style)) : marker(style),
+		timelines ? h('a', {href: `#${timelines}`}, name) : name,
+		h('b', {}, worst ? linkButton(text, () => onVictim(worst), `${text} starved: show the worst request`) : text),
+		h('span', {class: failed ? 'bad' : 'muted'}, half),
+	)
+}
 
 /** @param {string} [link] */
 export const timelinesLink = link => link && h('a', {href: `#${link}`}, 'timelines')

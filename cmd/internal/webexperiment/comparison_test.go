@@ -1,0 +1,64 @@
+package webexperiment
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/render/summary"
+	"interleave/internal/testutil/fake"
+	"interleave/reports"
+)
+
+// sweepOf returns runs with the given throughputs, at the values 2, 4, 6 and so on of the setting in the format.
+func sweepOf(protocol, format string, throughputs ...float64) (all []*reports.Result) {
+	for i, rate := range throughputs {
+		all = append(all, fake.WithMetrics(protocol, fmt.Sprintf(format, 2*(i+1)), 1, [4]float64{rate, 0.1, 1e6, 0}, 0.01))
+	}
+	return all
+}
+
+func TestOnlyDecidedOptimaAreRinged(t *testing.T) {
+	for format, want := range map[string][]string{`"mpl":%d`: {"2PL at 4", "TO at 6"}, `"ops":%d`: nil} { // order: each is tried alone
+		results := slices.Concat(sweepOf("2pl", format, 100, 500, 300), sweepOf("to", format, 100, 400, 700), sweepOf("occ", format, 200, 201, 200))
+		p := comparisonView(results, nil, &timelineLinks{listed: true}).Pages[0]
+		for _, c := range p.Charts {
+			var got []string
+			for i, line := range c.Lines {
+				for j, v := range line {
+					if v.Optimum {
+						got = append(got, p.Sweep.Series[i].Short+" at "+p.Sweep.Points[j].Label)
+					}
+				}
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("%s by %s: got rings around %q, want %q", c.Title, p.Sweep.Title, got, want)
+			}
+		}
+	}
+}
+
+func TestOneAnswerCoversAllPages(t *testing.T) {
+	const level, apart = `"ops":2,"mpl":%d`, `"ops":8,"mpl":%d`
+	results := slices.Concat(sweepOf("2pl", level, 100, 200, 300), sweepOf("to", level, 100, 200, 300),
+		sweepOf("2pl", apart, 50, 20, 40), sweepOf("to", apart, 50, 90, 60))
+	v := comparisonView(results, nil, &timelineLinks{listed: true})
+	if diff := cmp.Diff(summary.Answer(arrange(results), webtext.Browser), v.Answer); diff != "" {
+		t.Error(diff)
+	}
+	for _, row := range v.Answer.Tables[0].Rows {
+		if row.Heading == "" && v.Series[row.Series].Style.Marker == "" {
+			t.Errorf("%+v has no marker", row)
+		}
+	}
+	p := v.Pages[1]
+	if v.Focus != 1 || p.Sweep.Cursor != 1 {
+		t.Errorf("the view opens point %d of page %d, which is not where the protocols differ most", p.Sweep.Cursor, v.Focus)
+	}
+	if rows := p.Sections[0].Blocks[0].Table.Rows; len(rows) != 9 {
+		t.Errorf("want the values of two protocols under each of three subheadings, got %+v", rows)
+	}
+}
