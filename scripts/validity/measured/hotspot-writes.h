@@ -4,7 +4,7 @@
 // predicted, and after the model was final (commit 0163e58e). The server has 20 cores with two hardware threads each,
 // whereas each simulated thread has its own CPU. There are no runs on one thread, so fit with --on clients=2.
 //
-// docs/images/multicore-held-out.svg is this set's predicted-throughput.svg, on a white background.
+// docs/images/multicore-held-out.svg is this set's predicted-throughput.svg.
 #define THREAD_CNT           40
 #define CC_ALG               SILO
 #define WORKLOAD             YCSB
