@@ -100,7 +100,7 @@ func (s *Set) latencyCDFs(confs []*configuration) (groups []Group) {
 // latencyCDF returns the chart of one class, unless it has nothing to show.
 func (s *Set) latencyCDF(conf *configuration, class string, named bool) (Chart, bool) {
 	var all []distribution
-	for _, v := range variantsIn(conf) {
+	for _, v := range conf.inTableOrder() {
 		if !lacksHistograms(v) {
 			all = append(all, distributionOf(v, class))
 		}

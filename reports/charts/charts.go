@@ -111,6 +111,7 @@ type Set struct {
 
 	predictions predictions
 	optima      []*reports.Result // see optimaOf
+	facts       []string          // see sharedFacts
 	small       bool              // see Main
 	forPaper    bool              // see ForPaper
 	width       float64           // the width of a chart without panels
@@ -140,9 +141,12 @@ func New(o *reports.Overview) *Set { return newSet(o, false) }
 
 func newSet(o *reports.Overview, forPaper bool) *Set {
 	s := &Set{
-		Overview: o, view: cmp.Or(o.View, &rank.View{Comparison: &rank.Comparison{}}), captions: captions{}, positions: map[string]int{},
+		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
 		confOf: map[*rank.Variant]*configuration{}, extents: map[string][2]*plot.Extent{},
 		confs: configurationsOf(o, forPaper), forPaper: forPaper,
+	}
+	if s.view == nil { // The caller has built the overview.
+		s.view = &rank.View{Comparison: rank.Compare(rank.By{}, runsIn(s.confs...))}
 	}
 	s.width = s.widthOr(draw.Width)
 	bases := map[string]string{}

@@ -56,9 +56,10 @@ func (conf *configuration) withID(id string) *rank.Variant {
 }
 
 // only returns a copy of the configuration with other variants.
-func (conf configuration) only(variants []rank.Variant) *configuration {
-	conf.Variants = variants
-	return &conf
+func (conf *configuration) only(variants []rank.Variant) *configuration {
+	part := *conf
+	part.Variants = variants
+	return &part
 }
 
 // variantsIn returns the variants of all the configurations.

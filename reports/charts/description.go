@@ -7,12 +7,15 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caption"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
+	"interleave/internal/render/summary"
 )
 
 // Description returns the caption that goes with Figure. It is part of the simulator's implementation.
@@ -24,7 +27,7 @@ func (c *Chart) Description() caption.Caption {
 	}
 	settings := []string{c.Caption()}
 	if s := c.subject.set; s != nil {
-		settings = append(settings, strings.ReplaceAll(s.Overview.Settings, " · ", "; "))
+		settings = append(settings, s.sharedFacts()...)
 		d.Commands, d.Redraw = c.subject.commands(), s.redrawCommand(c.Kind)
 		if len(unfairSides(caveats)) > 0 {
 			d.Caveats = slices.Insert(d.Caveats, 0, unfairNote)
@@ -34,9 +37,29 @@ func (c *Chart) Description() caption.Caption {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
 	}
 	measured := c.subject.measurements()
-	d.Caveats = slices.Concat(d.Caveats, measured.Disturbances(), measured.Caveats())
+	d.Caveats = slices.Concat(d.Caveats, measured.Disturbances(), measured.Caveats(), c.subject.departures())
 	d.Sentences = slices.Concat(d.Sentences, measured.Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
+}
+
+// sharedFacts returns what is needed to cite the comparison, which it computes only once.
+func (s *Set) sharedFacts() []string {
+	if s.facts == nil {
+		s.facts = summary.Facts(s.view.Results)
+	}
+	return s.facts
+}
+
+// departures says where the runs shown depart from the published designs of their protocols.
+func (s *subject) departures() (all []string) {
+	for _, r := range runsIn(s.confs...) {
+		for _, n := range r.TypedNotes() {
+			if n.Category == note.Departure {
+				all = append(all, prose.Capitalized(n.Text))
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
 // starvation defines the starved share if the chart shows it, with the range of the thresholds.

@@ -39,7 +39,7 @@ func TestOpenLoopWithFaultsShowsItsBacklog(t *testing.T) {
 	if !strings.Contains(g.Charts[0].SVG(), ">arrivals<") || !strings.Contains(g.Charts[1].SVG(), ">600<") {
 		t.Errorf("no arrivals, or no common scale:\n%s\n%s", g.Charts[0].SVG(), g.Charts[1].SVG())
 	}
-	if csv := g.Data.CSV(); !strings.Contains(csv, "2pl arrivals,2pl backlog") || !strings.Contains(csv, ",3,2,10,7,") {
+	if csv := g.Data.CSV(); !strings.Contains(csv, "step_ns,digests,commands,2pl arrivals,2pl backlog") || !strings.Contains(csv, ",3,2,500000000,d00,simulate run,10,7\n") {
 		t.Error(csv)
 	}
 }

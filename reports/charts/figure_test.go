@@ -9,7 +9,9 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/base/note"
 	"interleave/internal/render/seriesstyle"
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -109,5 +111,30 @@ func TestAnAblationHasTheColourOfItsProtocol(t *testing.T) {
 	c := ForPaper(sweep([]string{"occ"}, "commit", []string{"two-phase", "parallel"}).Overview).Throughput(nil)
 	if got := strings.Count(c.SVG(), `<g class="`+seriesstyle.Colour(seriesstyle.Of("occ"))); got != 2 {
 		t.Errorf("%d of 2 bars have the colour of occ in %s", got, c.SVG())
+	}
+}
+
+func TestCaptionsCanBeCited(t *testing.T) {
+	runs := []*reports.Result{fake.Point("occ", `"workload":"ycsb","mix":"b"`, 1, 100, 1), fake.Point("2pl", `"workload":"ycsb","mix":"b"`, 1, 9000, 1)}
+	runs[0].Version, runs[1].Version = "0.9.0", "0.9.0"
+	runs[0].AddNotes(note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "validates per shard"}))
+	got := fmt.Sprint(ForPaper(reports.NewOverview(runs)).Throughput(nil).Description())
+	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "occ validates per shard"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("no %q in %s", want, got)
+		}
+	}
+}
+
+func TestScenesOfTheCaller(t *testing.T) {
+	filtered := sweep([]string{"2pl", "occ"}, "ops", []string{"2", "4"}).Overview
+	filtered.Scenes = filtered.Scenes[1:]
+	scene := &filtered.Scenes[0]
+	scene.Title, scene.Entries = "mine", []reports.Entry{{Name: "own", Runs: scene.Entries[0].Runs}}
+	for _, o := range []*reports.Overview{filtered, {Heads: filtered.Heads, Scenes: filtered.Scenes}} {
+		c := New(o).All()[0]
+		if c.Description().File != "throughput-mine.pdf" || len(c.Data.Rows) != 1 || !strings.Contains(c.Data.CSV(), "4,own,1700,150") {
+			t.Errorf("%s has\n%s", c.FileName(), c.Data.CSV())
+		}
 	}
 }

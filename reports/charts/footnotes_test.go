@@ -87,7 +87,7 @@ func TestChartsDoNotDependOnTheLengthOfARun(t *testing.T) {
 	if csv := long.Keys().Data; !strings.Contains(csv.CSV(), "8,occ,7,120,0,200,0.2,0.333") {
 		t.Errorf("want the counts and the rates in:\n%s", csv.CSV())
 	}
-	if row := long.OverTime()[1].Data.Rows[0].Cells; !slices.Contains(row, Cell{"3,000", "240"}) {
+	if row := long.OverTime()[1].Data.Rows[2].Cells; !slices.Contains(row, Cell{"3,000", "240"}) {
 		t.Errorf("want 240 commits in 80 ms as 3,000/s in %v", row)
 	}
 }

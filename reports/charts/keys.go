@@ -137,13 +137,14 @@ func (s *Set) keysTable(confs ...*configuration) Table {
 		{head: Cell{"aborts per commit", "aborts_per_commit"}},
 	})
 	for _, conf := range confs {
-		for _, v := range variantsIn(conf) {
-			start := s.row(conf, v)
+		for _, v := range conf.inTableOrder() {
 			for _, k := range hottest(v) {
-				t.Rows = append(t.Rows, Row{start.Class, append(slices.Clone(start.Cells),
+				r := s.row(conf, v)
+				r.Cells = append(r.Cells,
 					plain(strconv.FormatUint(k.Key, 10)), plain(strconv.FormatUint(k.Waits, 10)),
-					Cell{reports.FormatTime(float64(k.WaitNS)), strconv.FormatInt(k.WaitNS, 10)}, plain(strconv.FormatUint(k.Aborts, 10)),
-					perCommitCell(k.Waits, v), perCommitCell(k.Aborts, v)), start.Runs, start.named})
+					timeCell(k.WaitNS), plain(strconv.FormatUint(k.Aborts, 10)),
+					perCommitCell(k.Waits, v), perCommitCell(k.Aborts, v))
+				t.Rows = append(t.Rows, r)
 			}
 		}
 	}

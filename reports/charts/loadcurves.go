@@ -75,6 +75,7 @@ func (s *Set) loadPanelsOf() (all []loadPanel) {
 		if !slices.ContainsFunc(lp.curves, func(c loadCurve) bool { return slices.ContainsFunc(c.points, loadPoint.plottable) }) {
 			continue
 		}
+		slices.SortFunc(lp.curves, func(a, b loadCurve) int { return tableOrder(a.variant, b.variant) })
 		if lp.searched {
 			runs := lp.curves[0].variant.Runs
 			lp.axis.Setting, lp.condition = "clients", runs[0].Peak.SubjectTo

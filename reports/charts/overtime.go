@@ -1,6 +1,7 @@
 package charts
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -94,15 +95,15 @@ func (s *Set) OverTime() []Group {
 	for _, whole := range confs {
 		conf := whole.only(whole.Variants[:min(protocols, len(whole.Variants))])
 		charted, scaled := []*timeSeries{commitSeries, abortSeries}, []*configuration{conf}
-		tabulated := charted
+		var appended []*timeSeries
 		if recovery && anyVariant(hasBacklog, conf) {
 			// On a scale of its own, a backlog that drains would look as large as one that does not.
 			charted, scaled = []*timeSeries{commitSeries, backlogSeries, abortSeries}, confs
-			tabulated = append(tabulated, arrivalSeries, backlogSeries)
+			appended = []*timeSeries{arrivalSeries, backlogSeries}
 		}
-		g := Group{Data: s.timeTable([]*configuration{conf}, tabulated)}
-		if len(g.Data.Rows) == 0 { // older results, and runs without a commit, have no time series
-			continue
+		g := Group{Data: s.timeTable(whole, appended)}
+		if len(g.Data.Rows) == 0 || runset.Committed(runsIn(conf)) == 0 && !anyVariant(hasBacklog, conf) {
+			continue // Older results, and runs without a commit, have no time series.
 		}
 		if len(s.confs) > 1 {
 			g.Title = conf.title
@@ -212,73 +213,46 @@ func arrivalSample() Sample {
 }
 
 // timeTable has a row for each step of the time series, and columns for each protocol. It shows rates. Its CSV form has
-// the counts, and the length of the step.
-func (s *Set) timeTable(confs []*configuration, all []*timeSeries) Table {
-	t := Table{Left: len(s.Overview.Heads)}
-	for _, h := range s.Overview.Heads {
-		t.Heads = append(t.Heads, plain(h))
-	}
-	t.Heads = append(t.Heads, Cell{"interval start", "from_ns"})
-	var protocols []Protocol
-	for _, p := range s.Protocols {
-		if slices.ContainsFunc(confs, func(conf *configuration) bool {
-			return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name && (runset.Committed(v.Runs) > 0 || hasBacklog(&v)) })
-		}) {
-			protocols = append(protocols, p)
-		}
-	}
-	for i := range protocols {
-		p := &protocols[i]
-		shown := p.Shown() + " "
-		for _, series := range all {
-			t.Heads = append(t.Heads, Cell{shown + series.head.Shown, p.Name + " " + series.head.Raw})
-			shown = ""
-		}
-	}
-	t.Heads = append(t.Heads, Cell{"interval length", "step_ns"})
-	for _, conf := range confs {
-		// Runs of different lengths have steps of different lengths.
-		var steps []int64
-		for i := range conf.Variants {
-			if o := &conf.Variants[i].Runs[0].OverTime; o.StepNS > 0 && !slices.Contains(steps, o.StepNS) {
-				steps = append(steps, o.StepNS)
-			}
-		}
-		for _, step := range steps {
-			t.Rows = append(t.Rows, timeRows(conf, protocols, all, step)...)
-		}
-	}
-	return t
-}
-
-// timeRows returns the rows for the protocols whose time series has the given step.
-func timeRows(conf *configuration, protocols []Protocol, all []*timeSeries, step int64) []Row {
-	var rows []Row
-	for j := 0; ; j++ {
-		r := Row{}
-		for _, value := range conf.cells {
-			r.Cells = append(r.Cells, plain(value))
-		}
-		from := timeOrigin(conf.Variants[0].Runs[0]) + int64(j)*step
-		r.Cells = append(r.Cells, Cell{reports.FormatTime(float64(from)), strconv.FormatInt(from, 10)})
-		for _, p := range protocols {
-			at := slices.IndexFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == p.Name })
-			shown := &reports.OverTime{}
-			if at >= 0 {
-				run := conf.Variants[at].Runs[0]
-				if o := &run.OverTime; o.StepNS == step && j < len(o.Commits) {
-					shown = o
-					r.Runs = append(r.Runs, run)
+// the counts, and the length of the step. The series in appended come last.
+func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
+	variants, released := conf.inTableOrder(), []*timeSeries{commitSeries, abortSeries}
+	// cells arranges the headings or a row, given the cell for each series of each variant.
+	cells := func(settings []string, from, length Cell, of func(*rank.Variant, *timeSeries) Cell) []Cell {
+		block := func(all []*timeSeries) (cells []Cell) {
+			for _, v := range variants {
+				for _, series := range all {
+					cells = append(cells, of(v, series))
 				}
 			}
-			for _, series := range all {
-				r.Cells = append(r.Cells, series.cell(shown, j))
-			}
+			return cells
 		}
-		if r.Runs == nil {
-			return rows
-		}
-		r.Cells = append(r.Cells, Cell{reports.FormatTime(float64(step)), strconv.FormatInt(step, 10)})
-		rows = append(rows, r)
+		return slices.Concat(plainRow(settings...).Cells, []Cell{from}, block(released), []Cell{length}, block(appended))
 	}
+	t := Table{Left: len(s.Overview.Heads)}
+	t.Heads = cells(s.Overview.Heads, Cell{"interval start", "from_ns"}, Cell{"interval length", "step_ns"}, func(v *rank.Variant, series *timeSeries) Cell {
+		return Cell{displayName(v) + " " + series.head.Shown, v.ID + " " + series.head.Raw}
+	})
+	// Runs of different lengths have steps of different lengths, and each length has its own rows.
+	byStep := map[int64][]*reports.Result{}
+	for _, v := range variants {
+		r := v.Runs[0]
+		byStep[r.OverTime.StepNS] = append(byStep[r.OverTime.StepNS], r)
+	}
+	for _, step := range slices.Sorted(maps.Keys(byStep)) {
+		for j := 0; ; j++ {
+			runs := slices.DeleteFunc(slices.Clone(byStep[step]), func(r *reports.Result) bool { return j >= len(r.OverTime.Commits) })
+			if len(runs) == 0 {
+				break
+			}
+			from := timeOrigin(runs[0]) + int64(j)*step
+			t.Rows = append(t.Rows, Row{Runs: runs, Cells: cells(conf.cells, timeCell(from), timeCell(step), func(v *rank.Variant, series *timeSeries) Cell {
+				if !slices.Contains(runs, v.Runs[0]) {
+					return Cell{}
+				}
+				return series.cell(&v.Runs[0].OverTime, j)
+			})})
+		}
+	}
+	t.markAppended(len(variants) * len(appended))
+	return t
 }

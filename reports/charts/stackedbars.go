@@ -10,6 +10,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
+	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
@@ -28,6 +29,18 @@ type stackedBars struct {
 	whole       column
 	parts       []segment
 	note        string
+	appended    int // the number of parts, at the end, that are listed only because they occurred
+}
+
+// columns returns a column for the whole, and one for each part.
+func (k *stackedBars) columns() []column {
+	all := []column{k.whole}
+	for _, p := range k.parts {
+		all = append(all, column{Cell{p.name, p.column}, func(v *rank.Variant) Cell {
+			return Cell{reports.FormatShare(p.of(v)), ftoa(p.of(v))}
+		}})
+	}
+	return all
 }
 
 // Time shows the latency breakdown of committed requests.
@@ -49,13 +62,18 @@ func (s *Set) Time() Group {
 		}
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
+	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them", 0})
 }
 
 // Reasons shows why attempts were aborted.
 func (s *Set) Reasons() Group {
 	var parts []segment
-	for _, r := range reports.ReasonsIn(runsIn(s.confs...)) {
+	var predefined []string
+	for r := txnproto.NoReason + 1; r < txnproto.NumReasons; r++ {
+		predefined = append(predefined, r.String())
+	}
+	reasons := appendNew(predefined, reports.ReasonsIn(runsIn(s.confs...)), func(a, b string) bool { return a == b })
+	for _, r := range reasons {
 		parts = append(parts, segment{
 			label.ReasonNamed(r), "aborts_" + r,
 			fill{},
@@ -66,7 +84,7 @@ func (s *Set) Reasons() Group {
 		mean := v.OverSeeds(&result.AbortRateMetric, metric.All).Mean
 		return Cell{reports.FormatShare(mean), ftoa(mean)}
 	}}
-	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, ""})
+	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, "", len(reasons) - len(predefined)})
 }
 
 // stack draws a stacked bar for each protocol in each configuration. It omits segments that are zero everywhere.
@@ -83,11 +101,11 @@ func (s *Set) stack(k *stackedBars) Group {
 		}
 		most = max(most, sum)
 	}
+	columns := k.columns() // A file has all, so that their positions do not depend on the results.
 	k.parts = slices.DeleteFunc(k.parts, func(p segment) bool { return !seen[p.name] })
 	if len(k.parts) == 0 {
 		return Group{}
 	}
-	columns := []column{k.whole}
 	var out Group
 	for i := range k.parts {
 		p := &k.parts[i]
@@ -95,13 +113,11 @@ func (s *Set) stack(k *stackedBars) Group {
 			p.fill = reasonFill(i)
 		}
 		out.Legend = append(out.Legend, p.fill.sample(p.name, letter(i)))
-		columns = append(columns, column{Cell{p.name, p.column}, func(v *rank.Variant) Cell {
-			return Cell{reports.FormatShare(p.of(v)), ftoa(p.of(v))}
-		}})
 	}
-	out.Data = s.table(s.confs, columns)
+	out.Data = s.table(s.confs, k.columns())
 	for _, conf := range sampleCharts(s, s.confs) {
 		c := Chart{Kind: k.name, Title: k.title, Note: k.note, Legend: out.Legend, Data: s.table([]*configuration{conf}, columns)}
+		c.Data.markAppended(k.appended)
 		if len(s.confs) > 1 {
 			c.Under = conf.title
 		}

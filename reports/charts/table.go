@@ -1,6 +1,7 @@
 package charts
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,23 +28,30 @@ type Row struct {
 	Cells []Cell
 	Runs  []*reports.Result // the runs from which it was computed
 	named *result.Row       // its named row, if it has one
+	// appended is the number of its last cells that follow the runs' columns in CSV, which thus keep their positions. It is
+	// the same in all rows.
+	appended int
 }
 
 // Cell is a value as display text, and in machine-readable form.
 type Cell struct{ Shown, Raw string }
 
 // CSV returns the machine-readable table, with the digests and commands of each row's runs. If the spec names
-// its rows, their names and positions come last.
+// its rows, their names and positions follow. Columns that version 0.8 lacked come last.
 func (t *Table) CSV() string {
 	var b strings.Builder
 	w := safecsv.NewWriter(&b)
+	appended := 0
+	if len(t.Rows) > 0 {
+		appended = t.Rows[0].appended
+	}
 	write := func(cells []Cell, more ...string) {
 		var raw []string
 		for _, c := range cells {
 			raw = append(raw, c.Raw)
 		}
 		if len(t.Rows) == 0 || t.Rows[0].Runs != nil { // tables of tuning results have no runs
-			raw = append(raw, more...)
+			raw = slices.Insert(raw, len(raw)-appended, more...)
 		}
 		w.Write(raw)
 	}
@@ -63,6 +71,23 @@ func (t *Table) CSV() string {
 	return b.String()
 }
 
+// markAppended marks the last n columns of the table; see Row.appended.
+func (t *Table) markAppended(n int) {
+	for i := range t.Rows {
+		t.Rows[i].appended = n
+	}
+}
+
+// tableOrder puts named rows in their order, and the other variants in that of their IDs. A script may read a table by
+// position, so the order must not depend on the results.
+func tableOrder(a, b *rank.Variant) int {
+	return cmp.Or(cmp.Compare(runset.RowPosition(a.Runs[0]), runset.RowPosition(b.Runs[0])), cmp.Compare(a.ID, b.ID))
+}
+
+func (conf *configuration) inTableOrder() []*rank.Variant {
+	return slices.SortedFunc(slices.Values(variantsIn(conf)), tableOrder)
+}
+
 // column is a column of a table that has a row for each protocol.
 type column struct {
 	head Cell
@@ -79,7 +104,7 @@ func (s *Set) table(confs []*configuration, columns []column) Table {
 		t.Heads = append(t.Heads, c.head)
 	}
 	for _, conf := range confs {
-		for _, v := range variantsIn(conf) {
+		for _, v := range conf.inTableOrder() {
 			r := s.row(conf, v)
 			for _, c := range columns {
 				r.Cells = append(r.Cells, c.of(v))
@@ -117,6 +142,8 @@ func displayName(v *rank.Variant) string {
 }
 
 func plain(text string) Cell { return Cell{text, text} }
+
+func timeCell(ns int64) Cell { return Cell{reports.FormatTime(float64(ns)), strconv.FormatInt(ns, 10)} }
 
 func itoa(n int) string { return strconv.Itoa(n) }
 

@@ -74,11 +74,11 @@ func p99Ends(i result.Interval, r *result.Result) Estimate {
 		}
 	}
 	// The side that spans fewer percentiles is the stored one.
-	down, up := 99-stats.Ratio(100*below, all.Count()), 1-stats.Ratio(100*above, all.Count())
+	down, up := 99-stats.Ratio(100*(below+1), all.Count()), 1-stats.Ratio(100*above, all.Count())
 	if up <= down {
 		e.Low = max(e.Low, float64(all.At(99-up)))
 	} else {
-		e.High = min(e.High, float64(all.At(99+down)))
+		e.High = min(e.High, float64(all.At(99+max(down, 0))))
 	}
 	return e
 }

@@ -49,6 +49,11 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	return a
 }
 
+// Facts returns those of Answer alone, for a caption.
+func Facts(results []*result.Result) []string {
+	return newScreen(rank.Compare(rank.By{}, runset.WithoutPredictions(results)), prose.Printer{}).facts()
+}
+
 func (s *screen) facts() []string {
 	all := append(s.runs.Facts(), s.seeds(), s.missing())
 	if s.Passed() {
