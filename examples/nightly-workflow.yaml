@@ -29,4 +29,4 @@ jobs:
         with: {path: nightly, key: 'nightly-${{ github.run_id }}-${{ github.run_attempt }}'}
       - if: always()
         uses: actions/upload-artifact@v7
-        with: {name: 'trend-${{ github.run_attempt }}', path: nightly/trend.html}
+        with: {name: 'trend-${{ github.run_attempt }}', path: "nightly/trend.html\nnightly/nights/*/report.txt"}

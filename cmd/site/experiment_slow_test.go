@@ -123,7 +123,7 @@ func TestExperimentAssignment(t *testing.T) {
 	cli.expectDownloads(p, "--figures . --html report.html", "tuned-throughput.csv", "tuned-throughput.pdf", "report.html")
 
 	openExperiment(p, "command=sensitivity&protocol=2pl,occ&vary=clients"+small, "simulate sensitivity")
-	p.Wait(shows("h1", "The ranking") + " && document.documentElement.scrollWidth <= innerWidth")
+	p.Wait(shows("h1", "overtakes") + " && document.documentElement.scrollWidth <= innerWidth")
 	audit(t, p)
 	cli.expectDownloads(p, "--figures . --html report.html", "sensitivity-throughput.svg", "report.html")
 

@@ -24,7 +24,9 @@ func Calibration(r *calreport.Report) (all []Chart) {
 			}
 		}
 		if rows != nil && len(all) < maxCalibrationCharts {
-			all = append(all, predictedAgainstMeasured(m, rows))
+			c := predictedAgainstMeasured(m, rows)
+			c.facts = r.Facts
+			all = append(all, c)
 		}
 	}
 	countDuplicates(all)
@@ -39,7 +41,7 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 		x: calibrationAxis("Measured", m, rows, plotLeft, plotRight),
 		y: calibrationAxis("Predicted", m, rows, plotBottom, top),
 	}
-	c.Canvas, c.Height = p.draw(nil)
+	c.Canvas, c.Height = p.draw()
 	c.Canvas.Line("axis", plotLeft, plotBottom, plotRight, top)
 	protocols := map[string]string{}
 	for _, r := range rows {

@@ -76,7 +76,7 @@ func (p *cdfPlot) draw() (*draw.Canvas, float64) {
 	axis{Scale: &draw.Scale{}, name: "Share of committed requests"}.drawTitleBeside(c)
 	height := p.x.drawBelow(c, plotBottom, p.set.width)
 	p.thresholds()
-	slices.SortFunc(p.all, func(a, b distribution) int { return p.set.byLayer(a.variant, b.variant) })
+	slices.SortFunc(p.all, func(a, b distribution) int { return byLayer(p.set.lookOf(a.variant), p.set.lookOf(b.variant)) })
 	for i := range p.all {
 		p.line(&p.all[i])
 	}

@@ -44,6 +44,7 @@ type Chart struct {
 	pictureHeight float64
 	shows         string   // the first sentence of its caption, unless that is Title
 	commands      []string // those that repeat the runs of a search
+	facts         []string // those of a search
 	captions      captions
 	subject       subject
 	weak          bool     // the chart marks weak isolation with *

@@ -101,7 +101,7 @@ func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	}
 	p.canvas.Add(frame.frame())
 	height := p.x.drawBelow(p.canvas, plotBottom, p.set.width)
-	curves := slices.SortedFunc(slices.Values(p.curves), func(a, b loadCurve) int { return p.set.byLayer(a.variant, b.variant) })
+	curves := slices.SortedFunc(slices.Values(p.curves), func(a, b loadCurve) int { return byLayer(p.set.lookOf(a.variant), p.set.lookOf(b.variant)) })
 	for i := range curves {
 		p.drawCurve(&curves[i])
 	}

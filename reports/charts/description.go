@@ -25,7 +25,7 @@ func (c *Chart) Description() caption.Caption {
 		File: c.FileName() + ".pdf", Sentences: []string{cmp.Or(c.shows, c.Title)},
 		Caveats: caveattext.Sentences(caveats, nil), Commands: c.commands,
 	}
-	settings := []string{c.Caption()}
+	settings := append([]string{c.Caption()}, c.facts...)
 	if s := c.subject.set; s != nil {
 		settings = append(settings, s.sharedFacts()...)
 		d.Commands, d.Redraw = c.subject.commands(), s.redrawCommand(c.Kind)

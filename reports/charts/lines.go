@@ -25,7 +25,7 @@ type linePlot struct {
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
 type line struct {
-	variant   *rank.Variant
+	lineLook
 	points    []point
 	noMarkers bool // it is drawn without markers, because it has many points or is a prediction
 }
@@ -68,33 +68,44 @@ func (p *linePlot) frame() *draw.Canvas {
 	return c
 }
 
-func (p *linePlot) draw(s *Set) (*draw.Canvas, float64) {
+func (p *linePlot) draw() (*draw.Canvas, float64) {
 	c := p.frame()
 	height := p.x.drawBelow(c, p.y.Start, cmp.Or(p.width, draw.Width))
 	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	p.lines = slices.DeleteFunc(p.lines, func(l line) bool { return len(l.points) == 0 })
-	slices.SortFunc(p.lines, func(a, b line) int { return s.byLayer(a.variant, b.variant) })
+	slices.SortFunc(p.lines, func(a, b line) int { return byLayer(a.lineLook, b.lineLook) })
 	if p.arrivals != nil {
 		c.Begin("", "arrivals")
 		c.Path(arrivalClass, p.path(p.arrivals))
 		c.End()
 	}
 	for _, l := range p.lines {
-		c.Begin(s.class(l.variant), displayName(l.variant))
-		c.Path("line "+seriesstyle.Line(s.styles[l.variant.ID]), p.path(l.points))
+		c.Begin(l.class, l.Shown())
+		c.Path("line "+seriesstyle.Line(l.style), p.path(l.points))
 		c.End()
 	}
 	for i := range p.lines { // No line may cover a marker.
-		p.drawPoints(c, s, &p.lines[i])
+		p.drawPoints(c, &p.lines[i])
 	}
 	c.End()
 	return c, height
 }
 
+// lineLook has what tells the line of a protocol from the others.
+type lineLook struct {
+	Protocol
+	style int
+	class string
+}
+
+func (s *Set) lookOf(v *rank.Variant) lineLook {
+	return lineLook{protocolOf(v), s.styles[v.ID], s.class(v)}
+}
+
 // byLayer compares two protocols by the order in which their lines are drawn.
-func (s *Set) byLayer(a, b *rank.Variant) int {
-	return cmp.Or(seriesstyle.Layer(s.styles[a.ID])-seriesstyle.Layer(s.styles[b.ID]), cmp.Compare(a.ID, b.ID))
+func byLayer(a, b lineLook) int {
+	return cmp.Or(seriesstyle.Layer(a.style)-seriesstyle.Layer(b.style), cmp.Compare(a.Name, b.Name))
 }
 
 // markerSize is the distance from which one marker leaves another recognizable.
@@ -126,8 +137,8 @@ func (p *linePlot) dodge(xs []dimension.Value) (moved bool) {
 	return moved
 }
 
-func (p *linePlot) drawPoints(c *draw.Canvas, s *Set, l *line) {
-	c.Begin(s.class(l.variant), "")
+func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
+	c.Begin(l.class, "")
 	for _, at := range l.points {
 		x, y := p.at(at), p.y.At(at.y)
 		if at.unsteady {
@@ -139,7 +150,7 @@ func (p *linePlot) drawPoints(c *draw.Canvas, s *Set, l *line) {
 		if !l.noMarkers {
 			drawErrorBar(c, "spread", at.interval, p.y.Scale, x)
 			c.Begin("", at.tooltip)
-			c.Path(pointClass(l.variant.Serializable()), seriesstyle.ScaledMarker(s.styles[l.variant.ID], x, y, markerScale))
+			c.Path(pointClass(l.Serializable), seriesstyle.ScaledMarker(l.style, x, y, markerScale))
 			c.End()
 		}
 	}
@@ -166,7 +177,7 @@ func pointClass(serializable bool) string {
 
 // drawLines compares the protocols over the numeric values of a dimension.
 func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
-	left, bottom := s.area()
+	left, _ := s.area()
 	x, scale := p.xAxis(left, c.width)
 	out := linePlot{x: x, y: y, left: left, width: c.width, swept: &scale}
 	for _, place := range s.order {
@@ -183,7 +194,7 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 				begins = true
 				continue
 			}
-			l.variant = variant
+			l.lineLook = s.lookOf(variant)
 			l.points = append(l.points, point{
 				x: p.xs[i].Position().Magnitude, y: v.Mean, interval: v, tooltip: m.tooltip(variant, p.axis.Name()+" "+p.xs[i].Tick()),
 				startsSegment: begins, unsteady: m.unsteady(variant), ringed: s.isOptimum(variant),
@@ -196,10 +207,16 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		c.notes = append(c.notes, "Markers that would overlap are drawn side by side")
 	}
 	c.Legend = s.legend(p.confs)
-	c.Canvas, c.Height = out.draw(s)
-	if last := p.xs[len(p.xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
+	out.drawAlong(c, p.xs)
+}
+
+// drawAlong draws a plot whose x-axis has the swept values xs.
+func (p *linePlot) drawAlong(c *Chart, xs []dimension.Value) {
+	scale, bottom := p.swept, p.y.Start
+	c.Canvas, c.Height = p.draw()
+	if last := xs[len(xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
 		text := last.Tick()
-		if draw.TextWidth(text+x.label(scale.To))/2 > scale.Beyond-scale.End {
+		if draw.TextWidth(text+p.x.label(scale.To))/2 > scale.Beyond-scale.End {
 			text = "∞"
 		}
 		drawBeyond(c.Canvas, bottom, scale.End, scale.Beyond, text)

@@ -19,7 +19,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Pale markers and fronts: search estimates. Error bars: 95% CI"}
 	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
 	p := linePlot{x: metricAxis(mx.Title, mx, t.scale(mx, my, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, mx, plotBottom, top))}
-	c.Canvas, c.Height = p.draw(nil)
+	c.Canvas, c.Height = p.draw()
 	for _, b := range t.searches {
 		style := t.styles[b.Label()]
 		front := tunereport.Front(b.Explored, mx, my)

@@ -20,12 +20,17 @@ import (
 // maxTornadoRows is the number of settings that a tornado chart shows. Its table has all alternatives.
 const maxTornadoRows = 14
 
-// Tornadoes draws the result of simulate sensitivity, with one chart for each question.
+// Tornadoes draws the result of simulate sensitivity. Each question has a chart of its two leading protocols. If its
+// answer names another pair, the chart of that pair comes first.
 func Tornadoes(r *sensreport.Report) (all []Chart) {
 	for i := range r.Questions {
-		all = append(all, tornado(r, &r.Questions[i]))
-		countDuplicates(all)
+		q := &r.Questions[i]
+		if pair := r.ReversedPair(q); pair != nil {
+			all = append(all, tornado("reversal", r, pair))
+		}
+		all = append(all, tornado("sensitivity", r, q))
 	}
+	countDuplicates(all)
 	return all
 }
 
@@ -78,17 +83,17 @@ func swingsOf(q *sensreport.Question) (all []swing) {
 const valueRoom = 66
 
 // tornado draws a bar from the given margin to that under each setting's most extreme alternatives.
-func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
+func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 	c := Chart{
-		Kind: "sensitivity", Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q), commands: []string{q.Command},
-		Title: "Margin " + q.First + "/" + q.Second + " in " + r.Title,
-		Note:  "Below 1, " + label.Series(q.Second) + " leads. Solid: confirmed reversal. Error bars: 95% CI",
+		Kind: kind, Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q), commands: []string{q.Command}, facts: r.Facts,
+		Title: "Margin " + label.Series(q.First) + "/" + label.Series(q.Second) + " in " + r.Title,
+		Note:  "Below 1, " + label.Series(q.Second) + " leads. Solid: confirmed change of the lead. Error bars: 95% CI",
 	}
 	if q.Label(q.First) != q.First || q.Label(q.Second) != q.Second {
 		c.Note = q.Label(q.First) + " against " + q.Label(q.Second) + ". " + c.Note
 	}
 	if q.Second == "" {
-		c.Title, c.Note = "Relative "+r.Title+" of "+q.First, "Above 1 is better. Error bars: 95% CI"
+		c.Title, c.Note = "Relative "+r.Title+" of "+label.Series(q.First), "Above 1 is better. Error bars: 95% CI"
 	}
 	if !q.HasMargin() {
 		c.notes = []string{"A protocol is not ranked under the given settings, so margins are not ratios"}
@@ -125,11 +130,9 @@ func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
 				continue
 			}
 			class, m := "bar", a.Margin.Extent()
-			if q.Second != "" && (a.Status != sensreport.Reverses || !m.BelowOne()) {
+			confirms := func(x sensreport.Reversal) bool { return x.Flags == a.Flags && x.Between(q.First, q.Second) }
+			if q.Second != "" && !slices.ContainsFunc(r.Upsets(q), confirms) {
 				class += " pale"
-			}
-			if m.Value < x.From || m.Value > x.To {
-				c.remarks = append(c.remarks, "The bar of "+a.Setting+" extends to "+senstext.Factor(m)+".")
 			}
 			c.Canvas.Begin(colours[side], a.Flags+": "+senstext.Factor(m))
 			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
@@ -178,37 +181,29 @@ func sideColours(q *sensreport.Question) [2]string {
 	return [2]string{seriesstyle.Colour(styles[cmp.Or(q.Second, q.First)]), seriesstyle.Colour(styles[q.First])}
 }
 
-// marginScale returns a logarithmic scale that covers the given margin, 1 and the swings. A protocol that collapses
-// would leave no room for the other bars, so a bar that is far longer than all others ends at the edge.
+// marginScale returns a logarithmic scale with a tick at each end, which covers the given margin, 1 and the swings.
 func marginScale(swings []swing, given, start, end float64) *draw.Scale {
-	const outlier = 4
-	lows, highs := []float64{min(given, 1), min(given, 1)}, []float64{max(given, 1), max(given, 1)}
+	const maxTicks = 5
+	least, most := min(given, 1), max(given, 1)
 	for _, s := range swings {
 		low, high := s.ends(given)
-		lows, highs = append(lows, low), append(highs, high)
+		least, most = min(least, low), max(most, high)
 	}
-	slices.Sort(lows)
-	slices.Sort(highs)
-	least, most := lows[0], highs[len(highs)-1]
-	if least < lows[1]/outlier {
-		least = lows[1] / 2
+	var marks []float64
+	for _, ticks := range [][]float64{
+		{0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3, 1.4},
+		{0.3, 0.5, 0.7, 1, 1.5, 2, 3, 5},
+		{0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20},
+		{1.0 / sensreport.MaxRatio, 0.1, 1, 10, sensreport.MaxRatio},
+	} {
+		from := slices.IndexFunc(ticks, func(v float64) bool { return v > least }) - 1
+		to := slices.IndexFunc(ticks, func(v float64) bool { return v >= most })
+		if from >= 0 && to >= 0 && to-from < maxTicks {
+			marks = ticks[from : max(to, from+1)+1] // A scale needs a range.
+			break
+		}
 	}
-	if second := highs[len(highs)-2]; most > second*outlier {
-		most = second * 2
-	}
-	const padding = 1.05
-	s := &draw.Scale{Start: start, End: end, Logarithmic: true, From: least / padding, To: most * padding}
-	marks := []float64{0.01, 0.1, 1, 10, 100}
-	switch span := s.To / s.From; {
-	case span < 2:
-		marks = []float64{0.6, 0.8, 1, 1.25, 1.6}
-	case span < 10:
-		marks = []float64{0.125, 0.25, 0.5, 1, 2, 4, 8}
-	case span < 100:
-		marks = []float64{0.03, 0.1, 0.3, 1, 3, 10, 30}
-	}
-	s.Marks = slices.DeleteFunc(marks, func(v float64) bool { return v < s.From || v > s.To })
-	return s
+	return &draw.Scale{Start: start, End: end, Logarithmic: true, From: marks[0], To: marks[len(marks)-1], Marks: marks}
 }
 
 func tornadoTable(q *sensreport.Question) Table {

@@ -19,3 +19,16 @@ func TestValueLabelsFit(t *testing.T) {
 		}
 	}
 }
+
+func TestNoBarPassesTheLastTick(t *testing.T) {
+	ratios := []float64{0.01, 0.04, 0.3, 0.69, 0.97, 1, 1.02, 1.4, 1.47, 1.9, 7, 21, 100}
+	for _, given := range ratios {
+		for _, end := range ratios {
+			a := &sensreport.Alternative{Margin: &sensreport.Ratio{Value: end}}
+			s := marginScale([]swing{{least: a, greatest: a}}, given, 0, 100)
+			if s.From >= s.To || s.Marks[0] > min(given, end, 1) || s.Marks[len(s.Marks)-1] < max(given, end, 1) {
+				t.Errorf("a bar from %v to %v has the ticks %v", given, end, s.Marks)
+			}
+		}
+	}
+}

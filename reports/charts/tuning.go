@@ -13,8 +13,8 @@ import (
 	"interleave/reports/draw"
 )
 
-// Tuning draws the result of simulate tune, with a group for each scenario: default against tuned,
-// the Pareto front, and the effect of each setting.
+// Tuning draws the result of simulate tune, with a group for each scenario: the curves of a single setting, default
+// against tuned, the Pareto front, and the effect of each setting.
 func Tuning(r *tunereport.Report) []Group {
 	protocolOf := map[string]string{}
 	for i := range r.Best {
@@ -26,7 +26,7 @@ func Tuning(r *tunereport.Report) []Group {
 		t := tuning{r, searches, seriesstyle.Assign(protocolOf), unfairSides(tunetext.Unmarked(r, searches))}
 		objective, other := &r.Metrics[0], &r.Metrics[1]
 		g := Group{Title: searches[0].Scenario}
-		for _, c := range []*Chart{t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)} {
+		for _, c := range append(t.curves(), t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)) {
 			if len(c.Data.Rows) == 0 {
 				continue
 			}
@@ -42,7 +42,7 @@ func Tuning(r *tunereport.Report) []Group {
 				c.notes = append(c.notes, unfairNote)
 			}
 			c.subject.stored = tunetext.Unmarked(r, searches)
-			c.Under = g.Title
+			c.Under, c.facts = g.Title, r.Facts
 			all = append(all, *c)
 			countDuplicates(all)
 			g.Charts = append(g.Charts, all[len(all)-1])

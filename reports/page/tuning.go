@@ -1,50 +1,52 @@
 package page
 
 import (
-	_ "embed" // for the template
 	"html/template"
 	"io"
+	"slices"
+	"strings"
 
 	"interleave/internal/analysis/tunereport"
-	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/frame"
+	"interleave/internal/render/label"
+	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
 	"interleave/reports/charts"
-	"interleave/reports/draw"
 )
-
-//go:embed tuning.html
-var tuningSource string
-
-var tuningPage = template.Must(template.New("tuning").Funcs(template.FuncMap{
-	"svg":         func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
-	"sample":      sample,
-	"title":       tunetext.Title,
-	"lead":        tunetext.Lead,
-	"name":        tunetext.Name,
-	"search":      tunetext.Search,
-	"findings":    tunetext.Findings,
-	"details":     tunetext.Details,
-	"failureText": tunetext.FailureText,
-	"notes":       tunetext.Notes,
-}).Parse(tuningSource))
 
 // WriteTuning writes the page of a result of simulate tune.
 func WriteTuning(w io.Writer, r *tunereport.Report) error {
-	type scenario struct {
-		charts.Group
-		Summary       *layout.Table
-		Searches      []*tunereport.Best
-		Before, After template.HTML // the caveats around Summary
+	p := frame.Page{Title: tunetext.Title(r), Answer: tunetext.Answer(r, nil)}
+	var names []string
+	var searches template.HTML
+	for _, b := range slices.Concat(r.Scenarios()...) {
+		names = append(names, b.Label())
+		title := strings.TrimSuffix(label.Series(tunetext.Name(b))+", "+b.Scenario, ", ")
+		searches += frame.Heading(title) + frame.Note(tunetext.Search(b)) + frame.Paragraphs(tunetext.Constraints(b)...) +
+			frame.Table(answer.TableOf(tunetext.Details(r, b))) + frame.Command(b.Command)
+		if len(b.Failures) > 0 {
+			p.Failures += title + ": " + tunetext.FailureText(b) + "\n" + b.Failures[0].Command + "\n"
+		}
 	}
-	var scenarios []scenario
-	groups := charts.Tuning(r)
-	for i, searches := range r.Scenarios() {
-		before, after := tunetext.Caveats(r, searches, nil)
-		scenarios = append(scenarios, scenario{groups[i], tunetext.Summary(r, searches, layout.Styler{}), searches, sentences(before), sentences(after)})
+	first, rest := firstRow(charts.Tuning(r))
+	p.Markers, p.Charts = frame.Markers(seriesstyle.AssignByName(names)), grid(first...)
+	p.Sections = []frame.Section{
+		{Title: "Effects and commands", Body: searches},
+		{Title: "More charts", Body: grid(rest...)},
+		{Title: "Method", Body: frame.Paragraphs(tunetext.Notes(r)...)},
 	}
-	return tuningPage.Execute(w, struct {
-		Report    *tunereport.Report
-		Scenarios []scenario
-		Style     template.CSS
-	}{r, scenarios, template.CSS(draw.CSS() + style)})
+	return p.Write(w)
+}
+
+// chartsInRow is the number of charts that fit side by side on the first screen.
+const chartsInRow = 4
+
+// firstRow divides the first row of charts evenly among the scenarios, and returns the other charts separately.
+func firstRow(scenarios []charts.Group) (first, rest []charts.Chart) {
+	for _, g := range scenarios {
+		n := min(max(chartsInRow/len(scenarios), 1), chartsInRow-len(first), len(g.Charts))
+		first, rest = append(first, g.Charts[:n]...), append(rest, g.Charts[n:]...)
+	}
+	return first, rest
 }

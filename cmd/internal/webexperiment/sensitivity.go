@@ -3,22 +3,18 @@ package webexperiment
 import (
 	"io"
 	"slices"
-	"strings"
 
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
-	"interleave/internal/render/plot"
 	"interleave/internal/render/senstext"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 	htmlpage "interleave/reports/page"
-	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -55,86 +51,26 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 	}
 	detail := senstext.Full
 	detail.Wording = webtext.Browser
-	named, tornadoes := senstext.Renamed(r, func(id string) string { return nameOf(id).inSentence() }), charts.Tornadoes(r)
+	var names []seriesName
+	tornadoes := charts.Tornadoes(r)
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		p := page{Title: q.Scenario, Charts: []chart{ranking(r, q), tornado(&tornadoes[i], &named.Questions[i])}}
-		for j, s := range senstext.Sections(named, &named.Questions[i], detail) {
-			text := sentenceCase(s.Text)
-			if j == 0 && q.Second == "" { // The text introduces a table.
-				p.Heading = "What moves the " + r.Title + " of " + named.Questions[i].First
-			} else if j == 0 {
-				p.Heading, text = asHeading(text), ""
-			}
-			p.Blocks = slices.Concat(p.Blocks, blocks("text", text), table(s.Table))
+		for _, row := range q.Ranking {
+			names = append(names, nameOf(row.Protocol))
 		}
-		caveats := senstext.CaveatsOf(&named.Questions[i], detail)
-		p.Caveats = blocks("text", append(caveats.First, caveats.Rest...)...)
-		p.Sections = []section{{Title: "Details and commands", Blocks: slices.Concat(blocks("text", senstext.Findings(&named.Questions[i], detail)...),
-			blocks("text", senstext.ReproductionAdvice), blocks("command", q.Command))}}
+		p, details := page{Title: q.Scenario}, section{Title: "Alternatives and commands"}
+		for _, c := range tornadoes {
+			if c.Under == q.Scenario {
+				p.Charts = append(p.Charts, figure(&c, c.Title))
+			}
+		}
+		for _, s := range senstext.Sections(r, q, detail) {
+			details.Blocks = slices.Concat(details.Blocks, blocks("text", s.Text), table(s.Table))
+		}
+		details.Blocks = slices.Concat(details.Blocks, table(senstext.Findings(q, detail)), blocks("text", senstext.ReproductionAdvice), blocks("command", q.Command))
+		p.Sections = []section{details}
 		o.Pages = append(o.Pages, p)
 	}
+	o.setAnswer(senstext.Answer(r, webtext.Browser), newSeriesSet(names).byID)
 	return o
-}
-
-// tornado shows the exported figure of a question, and says how to read it.
-func tornado(exported *charts.Chart, q *sensreport.Question) chart {
-	c := figure(exported, "Effect of each assumption")
-	if q.Second != "" {
-		c.Conclusion = "Each bar shows how far other values move the margin of " + q.First + " over " + q.Second + "."
-	}
-	return c
-}
-
-// ranking shows the protocols under the given settings, the best first.
-func ranking(r *sensreport.Report, q *sensreport.Question) chart {
-	var e plot.Extent
-	var names []seriesName
-	for _, row := range q.Ranking {
-		e.Add(result.Interval(row.Value))
-		name := nameOf(row.Protocol)
-		if name.weak = row.Weaker; row.Qualifier != "" {
-			name.details = append(name.details, strings.Trim(row.Qualifier, " ()"))
-		}
-		names = append(names, name)
-	}
-	m, err := result.KnownMetrics().Parse(r.Metric)
-	if err != nil { // A counter of a protocol
-		m = metric.Metric{Unit: metric.Number}
-	}
-	series, scale := newSeriesSet(names), newValueScale(e, m.Unit, r.Format, false)
-	c := chart{Title: sentenceCase(r.Title), Unit: "under your settings, best first", Ticks: scale.ticks(), Groups: []barGroup{{}}}
-	for _, row := range q.Ranking {
-		shown := bar{Series: series.byID[row.Protocol], Value: value{Text: row.Unranked}, Pale: row.Weaker}
-		if row.Unranked == "" {
-			shown.Value = scale.value(row.Value)
-		}
-		c.Groups[0].Bars = append(c.Groups[0].Bars, shown)
-	}
-	if slices.ContainsFunc(names, func(n seriesName) bool { return n.weak }) {
-		c.Footnotes = []string{"* weaker isolation than the others"}
-	}
-	c.Conclusion = order(q, names)
-	return c
-}
-
-// order states the order of the ranked protocols, as in "Silo is ahead of TicToc, which is level with Calvin."
-func order(q *sensreport.Question, names []seriesName) string {
-	var steps []string
-	for i, name := range names[1:] {
-		if !q.Ranking[i+1].Ranked() {
-			break
-		}
-		relation := "is level with "
-		if q.Ranking[i].LeadsNext {
-			relation = "is ahead of "
-		} else if q.Ranking[i].Untested {
-			relation = "could not be tested against "
-		}
-		steps = append(steps, relation+name.inSentence())
-	}
-	if steps == nil {
-		return ""
-	}
-	return sentenceCase(names[0].inSentence() + " " + strings.Join(steps, ", which ") + ".")
 }

@@ -309,19 +309,19 @@ func TestFailedRun(t *testing.T) {
 	}
 }
 
-// The charts of a search offer files that exist, and its text uses full names.
+// The charts of a search offer files that exist, and its answer has the wording of the forms.
 func TestSearches(t *testing.T) {
 	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
-		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput of optimistic concurrency control by ",
-		"command=sensitivity&protocol=2pl,occ&vary=clients": "optimistic concurrency control overtakes two-phase locking",
+		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput by ",
+		"command=sensitivity&protocol=2pl,occ&vary=clients": "`OCC` overtakes `2PL` with “",
 	} {
 		c, first, last := run(t, link+settings)
 		p := last.View.Pages[0]
-		if shown := fmt.Sprint(p.Heading, " ", p.Charts[0].Conclusion, p.Blocks[0].Table); first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
+		if shown := last.View.Answer.Sentence; first.View.Pages[0].Charts != nil || !strings.Contains(shown, want) {
 			t.Errorf("%s: got %q, want %q", link, shown, want)
 		}
-		if csv := c.mustDownload(t, p.Charts[1].Files[0].Name+".csv"); strings.Count(csv, "\n") < 3 {
+		if csv := c.mustDownload(t, p.Charts[0].Files[0].Name+".csv"); strings.Count(csv, "\n") < 3 {
 			t.Errorf("%s: the chart's data is %q", link, csv)
 		}
 	}

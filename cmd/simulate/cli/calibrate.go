@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -14,6 +15,7 @@ import (
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/caption"
 	"interleave/reports/figures"
+	"interleave/reports/page"
 	"interleave/sim/spec"
 )
 
@@ -66,6 +68,7 @@ is 1 if a run fails a check; a large error is not a failure.`,
 	c.Flags().StringArrayVar(&cmd.options.Ignore, "ignore", nil, "`columns` to ignore, comma-separated, by heading or number; HEADING=VALUE ignores the rows with that value; may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Column, "column", nil, "`HEADING=NAME` reads a column, given by heading or number, as that setting, metric or protocol, such as 'lat=p99 (ms)'; may be repeated")
 	cmd.define(c)
+	outputVar(c, &cmd.files.html, "html", htmlOutput, "write a self-contained HTML report to this `file`")
 	c.Flags().BoolVar(&cmd.details, "details", false, "show every metric of every row")
 	return c
 }
@@ -145,6 +148,7 @@ func calibrationResult(plan *calibrate.Plan, r *calreport.Report) *searchResult 
 			return caltext.Text(r, styler, env.terminal.width, caltext.Detail(details))
 		},
 		json:  r.WriteJSON,
+		page:  func(w io.Writer) error { return page.WriteCalibration(w, r) },
 		extra: func(note func(string)) ([]figures.File, error) { return calibrationFiles(plan, r, note) },
 	}
 }

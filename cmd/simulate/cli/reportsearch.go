@@ -61,11 +61,14 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 
 // reportCalibration presents the directory of simulate calibrate, whose runs are in a subdirectory.
 func (cmd *reportCommand) reportCalibration(c *cobra.Command, dir string) error {
-	if flags := givenFlags(c, append([]string{"metric", "require", "charts", "html", "figures"}, layoutNames...)...); len(flags) > 0 {
-		return badf("%s: does not apply to %s, which has a calibration: want only --details or --format json", flags[0], dir)
+	if flags := givenFlags(c, append([]string{"metric", "require", "charts", "figures"}, layoutNames...)...); len(flags) > 0 {
+		return badf("%s: does not apply to %s, which has a calibration: want only --details, --html or --format json", flags[0], dir)
 	}
 	if cmd.output.format.isDataOnly() {
 		return badf("format: %s does not apply to %s, which has a calibration: want answer or json", cmd.output.format, dir)
+	}
+	if err := cmd.output.files.prepare(); err != nil {
+		return err
 	}
 	return cmd.reportReplayed(dir, store.Calibration)
 }

@@ -33,6 +33,8 @@ type Report struct {
 	Specs    []string            `json:"specs,omitempty"`   // the files of the calibrated spec in --out
 	Figures  []string            `json:"figures,omitempty"` // the files of the figures in --out
 
+	// Facts are the settings that the predictions share, and the outcome of their checks.
+	Facts []string `json:"-"`
 	// Metrics are the measured metrics, the most important first.
 	Metrics []metric.Metric `json:"-"`
 	// Unused are the latencies that were measured in rows of the fit, but that the fit did not use.

@@ -62,12 +62,16 @@ func (d Dimension) ValueIn(r *result.Result) Value {
 		keys := runset.DistributionOf(r)
 		return Value{Setting: d.Setting, Text: keys.String(), Keys: keys}
 	case d.Within == ProtocolParam:
-		text := r.Setting(d.Within + "." + r.Protocol() + "." + d.Setting)
-		isZero := text == "0" || text == "0s"
-		return Value{Setting: d.Setting, Within: d.Within, Text: text, noLimit: isZero && d.unlimitedAtZero(r.Protocol())}
+		return d.ValueFor(r.Protocol(), r.Setting(d.Within+"."+r.Protocol()+"."+d.Setting))
 	default:
 		return Value{Setting: d.Setting, Within: d.Within, Text: r.Setting(d.Key())}
 	}
+}
+
+// ValueFor returns the value that a text has under a protocol. REQUIRES: d is not Keys.
+func (d Dimension) ValueFor(protocol, text string) Value {
+	isZero := text == "0" || text == "0s"
+	return Value{Setting: d.Setting, Within: d.Within, Text: text, noLimit: isZero && d.unlimitedAtZero(protocol)}
 }
 
 // unlimitedAtZero reports whether d is a parameter of the protocol for which 0 means unlimited.

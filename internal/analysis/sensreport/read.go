@@ -1,6 +1,7 @@
 package sensreport
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -74,10 +75,7 @@ func (q *Question) validate() error {
 		if err := a.Status.validate(); err != nil {
 			return fmt.Errorf("alternative %d: %w", i+1, err)
 		}
-		if a.Margin == nil {
-			continue
-		}
-		if err := a.Margin.validate(); err != nil {
+		if err := cmp.Or(a.Margin.validate(), a.ReversedMargin.validate()); err != nil {
 			return fmt.Errorf("alternative %d: margin: %w", i+1, err)
 		}
 	}
@@ -92,7 +90,7 @@ func (s Status) validate() error {
 }
 
 func (x *Ratio) validate() error {
-	if !slices.IsSorted([]float64{1.0 / MaxRatio, x.Low, x.Value, x.High, MaxRatio}) {
+	if x != nil && !slices.IsSorted([]float64{1.0 / MaxRatio, x.Low, x.Value, x.High, MaxRatio}) {
 		return fmt.Errorf("low %g, value %g and high %g are not allowed: want them in this order, from %g to %d", x.Low, x.Value, x.High, 1.0/MaxRatio, MaxRatio)
 	}
 	return nil

@@ -26,6 +26,8 @@ type Report struct {
 	Failures  []Failure  `json:"failures,omitempty"` // the runs that failed a check
 	RunCount  int        `json:"run_count"`          // the number of runs
 	ModelRuns int        `json:"model_runs"`         // how many of them the model of Raft executed without a replay
+	// Facts are the workload, the cluster and the outcome of the checks, in words. They are set since version 0.9.
+	Facts []string `json:"facts,omitempty"`
 
 	Title  string               `json:"-"` // of the metric
 	Format func(float64) string `json:"-"` // formats a value of the metric
@@ -114,6 +116,9 @@ type Alternative struct {
 	Result   float64  `json:"result,omitempty"`   // with a single protocol, its metric
 	// Unranked is the leading protocol that has no valid value, with the reason. The margin is then only a score.
 	Unranked string `json:"unranked,omitempty"`
+	// ReversedMargin is the margin between the two protocols of the question's most important reversal or broken tie,
+	// unless these are the two leading protocols. It is set since version 0.9.
+	ReversedMargin *Ratio `json:"reversed_margin,omitempty"`
 }
 
 // Reversal is a significant change in the order of two protocols.

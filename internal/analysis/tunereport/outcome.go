@@ -62,6 +62,14 @@ func (e *Effect) Significant(m *Metric) bool {
 	return !e.OtherWork && ExcludesZero(e.Corrected[m.Name])
 }
 
+// Winner returns the label of the protocol that leads, or "" if neither does.
+func (l Lead) Winner() string {
+	if l.Significant && l.Reason == "" {
+		return l.First
+	}
+	return ""
+}
+
 // Harmful reports whether a setting makes the objective significantly worse, with no constraint to justify that.
 func (r *Report) Harmful(e *Effect) bool {
 	m := &r.Metrics[0]

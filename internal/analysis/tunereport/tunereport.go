@@ -34,6 +34,8 @@ type Report struct {
 	// Caveats are the reasons why the values on fresh seeds cannot be taken at face value. A side is a tuned protocol, or
 	// its default if the name begins with "untuned". Reports before version 0.8 lack them.
 	Caveats caveat.List `json:"caveats"`
+	// Facts are the workload, the cluster and the outcome of the checks, in words. They are set since version 0.9.
+	Facts []string `json:"facts,omitempty"`
 }
 
 // Units of a metric. Plain numbers have none.
@@ -125,6 +127,8 @@ type Best struct {
 	Failures []Failure           `json:"failures,omitempty"` // the runs that failed a check
 	Varied   map[string][]string `json:"varied"`             // the candidate values of each setting
 	Explored []Point             `json:"explored"`           // every configuration that was tried
+	// Defaults has the value of each varied setting before tuning. It is set since version 0.9.
+	Defaults map[string]string `json:"defaults,omitempty"`
 }
 
 // Configuration is a choice of settings, measured on fresh seeds: seeds that the search did not use.
@@ -226,6 +230,14 @@ func (r *Report) Search(scenario, label string) Best {
 		return r.Best[at]
 	}
 	return Best{}
+}
+
+// LeadIn returns the Lead of a scenario, which is empty if no protocols were compared.
+func (r *Report) LeadIn(scenario string) Lead {
+	if at := slices.IndexFunc(r.Leads, func(l Lead) bool { return l.Scenario == scenario }); at >= 0 {
+		return r.Leads[at]
+	}
+	return Lead{}
 }
 
 // AddCaveats adds those caveats of a scenario that the report does not have yet.

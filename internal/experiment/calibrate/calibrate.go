@@ -226,6 +226,9 @@ func (p *Plan) Run(execute search.Executor) (*calreport.Report, error) {
 	for i := range samples {
 		report.Rows = append(report.Rows, samples[i].compare(results[i], p.metrics, varying))
 	}
+	all := slices.Concat(results...)
+	failed := slices.DeleteFunc(slices.Clone(all), func(r *reports.Result) bool { return !r.Verdict.Failed() })
+	report.Facts = search.Facts(all, len(failed))
 	report.Summarize()
 	return report, nil
 }

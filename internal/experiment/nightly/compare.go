@@ -13,7 +13,9 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
+	"interleave/internal/experiment/search"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
 )
@@ -86,6 +88,10 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	r.forecast = r.view(regress.Forecast(n.reference, n.job.Tolerance))
 	r.shortfall = n.sizer.shortfall(n.reference, r.forecast.Report)
+	n.entry.Facts, n.entry.Power = search.Facts(n.sizer.asSpecified(n.results), len(r.failed)), prose.Breakable(r.power())
+	for _, p := range r.forecast.Power {
+		n.entry.DetectableLoss = max(n.entry.DetectableLoss, p.DetectableLoss(n.job.Tolerance.Of(regress.Throughput)))
+	}
 	r.finish(&n.entry, last)
 	return nil
 }

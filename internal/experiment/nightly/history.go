@@ -44,6 +44,11 @@ type entry struct {
 
 	Tolerances map[string]float64 `json:"tolerances,omitempty"` // of the metrics that have their own
 	Caveats    []string           `json:"caveats,omitempty"`    // of the runs and of their comparison with the baseline, a line for each kind
+
+	Facts []string `json:"facts,omitempty"` // see search.Facts
+	// DetectableLoss is the smallest loss of throughput that is detected in every configuration, or 1 if there is none.
+	DetectableLoss float64 `json:"detectable_loss,omitempty"`
+	Power          string  `json:"power,omitempty"` // the report's paragraph on that
 }
 
 // These are the values of entry.Verdict.

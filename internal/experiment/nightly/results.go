@@ -1,6 +1,8 @@
 package nightly
 
 import (
+	"slices"
+
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
@@ -31,12 +33,14 @@ func (r *report) caveatMarks() (lines []string) {
 	return lines
 }
 
-// throughputs returns a table of the first limit configurations of tonight, and counts the others.
+// throughputs returns a table of the first limit configurations of tonight, and counts the others. With deadlines, it
+// shows goodput.
 func (r *report) throughputs(limit int) string {
 	all := r.tonight.Unchanged
-	t := &layout.Table{Heads: []string{"configuration", "throughput", prose.CIHead}, Names: 1}
+	by := rank.By{}.For(slices.Concat(all...))
+	t := &layout.Table{Heads: []string{"configuration", by.Metric().Title(), prose.CIHead}, Names: 1}
 	for _, runs := range all[:min(limit, len(all))] {
-		v := rank.NewVariant("", rank.ByThroughput, runs)
+		v := rank.NewVariant("", by, runs)
 		half := "–"
 		switch {
 		case !v.Valid():

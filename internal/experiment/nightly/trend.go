@@ -2,7 +2,7 @@ package nightly
 
 import (
 	"bytes"
-	_ "embed" // for the template
+	"fmt"
 	"html/template"
 	"maps"
 	"math"
@@ -13,16 +13,12 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/frame"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/svgtext"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
-
-//go:embed trend.html
-var trendSource string
-
-var trendTemplate = template.Must(template.New("trend").Parse(trendSource))
 
 const (
 	trendFile = "trend.html"
@@ -57,16 +53,6 @@ type line struct {
 	hints  []string
 }
 
-// page is what the template shows.
-type page struct {
-	Style  template.CSS
-	Legend template.HTML
-	Charts []template.HTML
-	Rows   []row
-	Older  int
-	Peaks  bool // some configuration runs at peak load
-}
-
 // writeTrend writes the trend page.
 func (d *directory) writeTrend() error {
 	var nights []entry
@@ -81,23 +67,43 @@ func (d *directory) writeTrend() error {
 	if len(nights) == 0 {
 		return nil
 	}
-	p := page{Style: template.CSS(draw.CSS()), Older: max(0, len(nights)-maxNights)}
-	nights = nights[p.Older:]
-	p.Peaks = slices.ContainsFunc(nights, func(e entry) bool {
-		return slices.ContainsFunc(e.Runs, func(s summary) bool { return s.PeakClients > 0 })
-	})
-	names, scenarios := protocols(nights)
-	styles := seriesstyle.AssignByName(names)
-	for _, name := range names {
-		c := seriesstyle.Sample(styles[name], "point")
-		p.Legend += template.HTML("<li>" + c.SVG(seriesstyle.SampleWidth, seriesstyle.SampleHeight, "") + template.HTMLEscapeString(name) + "</li>")
+	note := "Throughput and latency are relative to the first value shown (100%). A marker indicates a change: hover over it for the value and the build. " +
+		"A vertical line marks a new baseline."
+	if older := len(nights) - maxNights; older > 0 {
+		nights = nights[older:]
+		note += fmt.Sprintf(" Older nights (%d) are in %s.", older, historyFile)
 	}
-	metrics := charted(nights)
-	for _, scenario := range scenarios {
-		for i, m := range metrics {
+	atPeak := func(s summary) bool { return s.PeakClients > 0 }
+	if slices.ContainsFunc(nights, func(e entry) bool { return slices.ContainsFunc(e.Runs, atPeak) }) {
+		note += " Each night searches for the peak load again. Latency rises and falls with that load, " +
+			"so the verdict compares it at the baseline's load, whereas the charts show it at each night's own."
+	}
+	names, scenarios := protocols(nights)
+	styles, rows := seriesstyle.AssignByName(names), rowsOf(d.entries)
+	p := frame.Page{Title: "Interleave nightly trends, " + rows[0].period(), Answer: d.answer(rows[0]), Markers: frame.Markers(styles)}
+	var legend []template.HTML
+	for _, name := range names {
+		legend = append(legend, p.Markers[name]+template.HTML(template.HTMLEscapeString(name)))
+	}
+	const chartsInRow = 4
+	figures := trendCharts(nights, scenarios, styles, marks)
+	first := min(len(figures), chartsInRow)
+	p.Charts = reportLink(d.latest()) + frame.Grid(figures[:first]...) + frame.Legend(legend...) + frame.Note(note)
+	p.Sections = []frame.Section{{Title: "More charts", Body: frame.Grid(figures[first:]...)}, {Title: "History", Body: historyOf(rows[:min(maxNights, len(rows))])}}
+	var text bytes.Buffer
+	if err := p.Write(&text); err != nil {
+		return err
+	}
+	return d.write(trendFile, text.Bytes())
+}
+
+// trendCharts returns the charts of throughput first.
+func trendCharts(nights []entry, scenarios []string, styles map[string]int, marks map[string][]string) (figures []frame.Figure) {
+	for i, m := range charted(nights) {
+		for _, scenario := range scenarios {
 			all := lines(m, scenario, styles, nights)
 			if i < 2 || slices.ContainsFunc(all, func(l line) bool { return slices.Max(l.values) > 0 }) {
-				p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.Heading()+", "+scenario, ", "), nights, marks, all))
+				figures = append(figures, frame.Figure{SVG: chart(strings.TrimSuffix(m.Heading()+", "+scenario, ", "), nights, marks, all)})
 			}
 		}
 	}
@@ -108,15 +114,9 @@ func (d *directory) writeTrend() error {
 		}
 	}
 	if slices.Max(speed.values) > 0 {
-		p.Charts = append(p.Charts, chart("CPU time, baseline = 100%", nights, marks, []line{speed}))
+		figures = append(figures, frame.Figure{SVG: chart("CPU time, baseline = 100%", nights, marks, []line{speed})})
 	}
-	rows := rowsOf(d.entries)
-	p.Rows = rows[:min(maxNights, len(rows))]
-	var text bytes.Buffer
-	if err := trendTemplate.Execute(&text, p); err != nil {
-		return err
-	}
-	return d.write(trendFile, text.Bytes())
+	return figures
 }
 
 // protocols returns the protocols and scenarios of all nights, the latest scenarios first.

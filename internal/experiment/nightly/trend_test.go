@@ -39,7 +39,7 @@ func TestTrendChartsAreWellFormed(t *testing.T) {
 			t.Fatal(err)
 		}
 		charts := regexp.MustCompile(`(?s)<svg.*?</svg>`).FindAllString(string(page), -1)
-		if len(charts) != 9 { // four in the legend
+		if len(charts) != 17 { // four in the legend, and eight in the table
 			t.Errorf("%d nights: %d charts", count, len(charts))
 		}
 		for _, p := range charts {
@@ -81,14 +81,25 @@ func TestTrendOpensWithItsVerdictAndShowsAnEditOnce(t *testing.T) {
 	for range 3 {
 		f.nightAt(500, ErrRegression)
 	}
-	top, rest, _ := strings.Cut(f.file(trendFile), "<svg")
-	wantText(t, top, `<h2 class="bad">Regression or failure</h2>`, "2027-01-07 02:00 UTC; the same for 3 nights, since 2027-01-05 02:00",
-		"<div>1 configuration regressed since the baseline; the spec has replaced 1 run of the baseline</div><div>Edit: ops 10 → 3</div>")
-	wantEqual(t, "rows and edits", []int{strings.Count(rest, `<td class="day">`), strings.Count(rest, "Edit: ")}, []int{3, 1})
+	top, rest, _ := strings.Cut(f.file(trendFile), "<nav")
+	wantText(t, top, "2027-01-07 02:00 UTC; the same for 3 nights, since 2027-01-05 02:00", "Edit: ops 10 → 3", ">−50.0%<",
+		"<h1>Regression or failure: 1 configuration regressed since the baseline; the spec has replaced 1 run of the baseline.</h1>")
+	wantEqual(t, "rows and edits", []int{strings.Count(rest, "<tr><td"), strings.Count(rest, "Edit: ")}, []int{3, 1})
 	f.accept("shorter")
-	wantText(t, f.file(trendFile), "<h2>Accepted as the baseline</h2>", "<div>shorter</div>", "new baseline: shorter")
+	wantText(t, f.file(trendFile), "<h1>Accepted as the baseline: shorter", "new baseline: shorter")
 	f.nightAt(500, nil)
-	wantText(t, f.file(trendFile), "<h2>No regressions</h2>")
+	wantText(t, f.file(trendFile), "<h1>No regressions")
+}
+
+func TestTrendQualifiesAPass(t *testing.T) {
+	f := oneSeed(t)
+	wantText(t, f.file(trendFile), "<h1>The first night is the baseline")
+	f.nightAt(1001, nil)
+	top, _, _ := strings.Cut(f.file(trendFile), "<nav")
+	report := f.file(regexp.MustCompile(`href="(.*?)"`).FindStringSubmatch(top)[1])
+	wantEqual(t, "the linked report", report, f.file("report.txt"))
+	loss := regexp.MustCompile(`power\): ([\d.]+%)`).FindStringSubmatch(report)[1]
+	wantText(t, top, "<h1>No regressions; a throughput loss below "+loss+" may go undetected.", "simulated · Interleave", "workload ycsb")
 }
 
 func TestLinesAreRelativeToTheirFirstValue(t *testing.T) {

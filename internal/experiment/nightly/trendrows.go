@@ -1,11 +1,18 @@
 package nightly
 
 import (
+	"cmp"
+	"fmt"
+	"html/template"
+	"path"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/frame"
 )
 
 // row is an entry of the trend page's table: an accepted baseline, or a night together with the following nights
@@ -45,17 +52,19 @@ func minute(timestamp string) string {
 	return strings.Replace(timestamp[:len("2026-12-01T02:00")], "T", " ", 1)
 }
 
-// From returns the time of the first night.
-func (r row) From() string { return minute(r.Time) }
+// period says when the last of the nights ran, and for how long the results have been the same.
+func (r row) period() string {
+	if r.Nights == 1 {
+		return r.Until + " UTC"
+	}
+	return fmt.Sprintf("%s UTC; the same for %d nights, since %s", r.Until, r.Nights, minute(r.Time))
+}
 
-// Build names the executable of the first night.
-func (r row) Build() string { return strings.TrimSpace(r.Simulator + " " + shortCommit(r.Commit)) }
+// failed reports whether the nights did not pass.
+func (r row) failed() bool { return r.Verdict == worse || r.Verdict == inconclusive }
 
-// Failed reports whether the nights did not pass.
-func (r row) Failed() bool { return r.Verdict == worse || r.Verdict == inconclusive }
-
-// Heading returns the verdict in words.
-func (r row) Heading() string {
+// heading returns the verdict in words.
+func (r row) heading() string {
 	switch {
 	case r.Accepted != "":
 		return "Accepted as the baseline"
@@ -68,8 +77,8 @@ func (r row) Heading() string {
 	}
 }
 
-// Reason returns the line that follows the heading, or "".
-func (r row) Reason() string {
+// reason returns the line that follows the heading, or "".
+func (r row) reason() string {
 	switch {
 	case len(r.Improved) > 0:
 		return units.Plural(len(r.Improved), "configuration") + " improved"
@@ -80,4 +89,33 @@ func (r row) Reason() string {
 	default:
 		return r.Accepted
 	}
+}
+
+// remarks returns the edit and the caveats of a night.
+func (e *entry) remarks() (lines []string) {
+	if e.Edit != "" {
+		lines = append(lines, "Edit: "+e.Edit)
+	}
+	return append(lines, e.Caveats...)
+}
+
+// historyOf returns the table of the rows, followed by the findings of those that have any.
+func historyOf(rows []row) template.HTML {
+	t := answer.Table{Heads: []string{"date (UTC)", "nights", "verdict", "reasons", "build or new commits"}, Names: 1, Prose: 3}
+	var findings template.HTML
+	for _, r := range rows {
+		build := cmp.Or(strings.Join(r.Commits, " · "), r.Simulator+" "+shortCommit(r.Commit))
+		reasons := strings.TrimPrefix(strings.Join(append([]string{r.reason()}, r.remarks()...), " · "), " · ")
+		cells := answer.Cells(minute(r.Time), strconv.Itoa(r.Nights), r.heading(), reasons, build)
+		if r.failed() {
+			cells[2].Mark = answer.Warning
+			findings += frame.Folded("Findings of "+minute(r.Time), frame.Paragraphs(r.Findings...)+reportLink(&r.entry))
+		}
+		t.Rows = append(t.Rows, answer.Row{Cells: cells})
+	}
+	return frame.Table(t) + findings
+}
+
+func reportLink(night *entry) template.HTML {
+	return frame.Link("Full report of "+night.day(), path.Join(nightsDir, night.ID, "report.txt"))
 }

@@ -102,7 +102,7 @@ func TestUnsteadyRunsLeaveAnAlternativeUntested(t *testing.T) {
 			t.Errorf("factor %v: got %+v, want the outcome %v and no interval", factor, q, want)
 		}
 		if want == sensreport.Untested {
-			wantText(t, r, senstext.Brief, "could not be tested", "Not in steady state: the values of occ (--pipeline)", "Untested: --pipeline")
+			wantText(t, r, senstext.Brief, "could not be tested", "Not in steady state: the values of occ (--pipeline)", "Untested --pipeline")
 		}
 	}
 	r := analyze(t, "--protocol occ --distribution zipfian", varying("pipeline"), noisy(pipelined(1, unsteady)))
@@ -111,7 +111,7 @@ func TestUnsteadyRunsLeaveAnAlternativeUntested(t *testing.T) {
 
 func TestAnUntestedRankingIsNoTie(t *testing.T) {
 	r := analyze(t, twoProtocols+" --pipeline", varying("fsync"), noisy(pipelined(1.5, unsteady)))
-	wantText(t, r, senstext.Brief, "untested against 2pl", "These runs cannot rank occ and 2pl", "the values of occ depend")
+	wantText(t, r, senstext.Brief, "untested 2pl", "These runs cannot rank occ and 2pl", "the values of occ depend")
 }
 
 func TestALeadDoesNotHoldByGivingUp(t *testing.T) {
@@ -122,5 +122,5 @@ func TestALeadDoesNotHoldByGivingUp(t *testing.T) {
 			out.GivenUp, out.Classes[0].GivenUp = 1000, 1000
 		}
 	}))
-	wantText(t, r, senstext.Brief, "Untested: --pipeline", "Gave up: 2pl (--pipeline) abandoned 50")
+	wantText(t, r, senstext.Brief, "Untested --pipeline", "Gave up: 2pl (--pipeline) abandoned 50")
 }

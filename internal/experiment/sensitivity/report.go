@@ -158,10 +158,7 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	if !t.isScreened(q.focus) {
 		return a
 	}
-	c := q.screening(t, q.focus)
-	if t.isConfirmed(q.focus) {
-		c = q.confirmation(t, q.focus)
-	}
+	c := q.bestEstimate(t, q.focus)
 	if !c.undefined() {
 		a.Margin = new(c.ratio())
 	}
@@ -177,6 +174,25 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 		}
 	}
 	return a
+}
+
+// bestEstimate compares a pair on the fresh seeds if it has any, and otherwise on those of the screening.
+func (q *question) bestEstimate(t *trial, p pair) *comparison {
+	if t.isConfirmed(p) {
+		return q.confirmation(t, p)
+	}
+	return q.screening(t, p)
+}
+
+// addReversedMargins gives the alternatives of a report the margins of two rows, as far as the existing runs have them.
+func (q *question) addReversedMargins(alternatives []sensreport.Alternative, first, second string) {
+	named := func(name string) int { return slices.IndexFunc(q.rows, func(r row) bool { return r.name == name }) }
+	p := pair{named(first), named(second)}
+	for i, t := range q.trials {
+		if t.isScreened(p) && !q.bestEstimate(t, p).undefined() {
+			alternatives[i].ReversedMargin = new(q.bestEstimate(t, p).ratio())
+		}
+	}
 }
 
 // reversalReports returns the reversals of the best rows first, and likewise the leads that break a tie. Among those of

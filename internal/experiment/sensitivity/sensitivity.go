@@ -164,6 +164,7 @@ func questionsOf(l *sampler, runs []spec.Run) (all []*question, err error) {
 func (p *Plan) Run(execute search.Executor) (*sensreport.Report, error) {
 	report := &sensreport.Report{FormatVersion: sensreport.FormatVersion, Version: sim.Version, Reversals: []sensreport.Reversal{}}
 	report.SetMetric(p.sampler.by.Metric())
+	var given []*result.Result
 	for _, q := range p.questions {
 		p.sampler.reset(execute)
 		if err := q.analyze(); err != nil {
@@ -171,7 +172,14 @@ func (p *Plan) Run(execute search.Executor) (*sensreport.Report, error) {
 		}
 		answer, reversals := q.report()
 		report.Questions, report.Reversals = append(report.Questions, answer), append(report.Reversals, reversals...)
+		if reversed := report.ReversedPair(&answer); reversed != nil {
+			q.addReversedMargins(answer.Alternatives, reversed.First, reversed.Second)
+		}
+		for row := range q.rows {
+			given = append(given, q.variant(q.given, row, fresh, freshSeeds).Runs...)
+		}
 	}
+	report.Facts = search.Facts(given, len(p.sampler.failures))
 	report.RunCount, report.ModelRuns, report.Failures = p.sampler.executed, p.sampler.onModel, p.sampler.failures
 	return report, nil
 }

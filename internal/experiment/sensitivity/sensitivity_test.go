@@ -131,7 +131,8 @@ func TestFindsAReversalAndItsThreshold(t *testing.T) {
 		if x.Setting != "clients" || x.Value != "96" || !x.FirstPlace || x.Lead.Low > math.Sqrt2 || x.Lead.High < math.Sqrt2 || estimate < 43 || estimate > 53 {
 			t.Errorf("metric %q: got %+v, %+v", metric, x, x.Threshold)
 		}
-		wantText(t, r, senstext.Brief, "occ overtakes 2pl", "first place under 1", "moves most with: --clients 1")
+		wantText(t, r, senstext.Brief, "occ overtakes 2pl", "first place under 1")
+		wantText(t, r, senstext.Full, "×) moves", "--clients 1 (")
 	}
 	// The values of --vary replace the search over load.
 	if r := analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute); reversalsOf(r) != "2pl --clients 12" || r.Questions[0].Load != nil {
@@ -143,7 +144,7 @@ func TestGivenSettingsAreFixedAndListed(t *testing.T) {
 	execute := occGets(func(r *spec.Run) float64 { return map[bool]float64{true: 0.5, false: 2}[r.Get("ops") == "8"] })
 	const given = twoProtocols + " --ops 8 --nodes 4 --clients 10 --param victim=oldest --workload-param order=by-key --retry fixed,exponential"
 	wantText(t, analyze(t, given, varying("fsync"), execute), senstext.Brief,
-		"Kept fixed because you gave them: distribution, ops, nodes, order, 2pl.victim To reproduce")
+		"Fixed as given distribution, ops, nodes, order, 2pl.victim To reproduce")
 	r := analyze(t, twoProtocols+" --ops 8 --nodes 4", varying("ops"), execute)
 	if got := r.Questions[0].Fixed; !slices.Equal(got, []string{"distribution", "nodes"}) || len(r.Reversals) != 2 {
 		t.Errorf("got %q, and %s", got, reversalsOf(r))
@@ -167,13 +168,13 @@ func TestDesignChoicesAreSeparate(t *testing.T) {
 		}
 	})
 	r := analyze(t, twoProtocols, Options{}, execute)
-	wantText(t, r, senstext.Brief, "The ranking holds under all", "design choices, such as a protocol's parameters (add --design-choices)")
+	wantText(t, r, senstext.Brief, "The ranking holds under all", "design choices (add --design-choices)")
 	for _, o := range []Options{varying("granularity"), {Vary: []string{"fsync"}, DesignChoices: true}} {
 		r = analyze(t, twoProtocols, o, execute)
 		if reversalsOf(r) != "occ --param 2pl.granularity=table" || !r.Reversals[0].DesignChoice {
 			t.Errorf("%+v: got %+v", o, r.Reversals)
 		}
-		wantText(t, r, senstext.Brief, "/s The ranking holds under all", "Design choices, counted separately. The ranking changes under 1 of")
+		wantText(t, r, senstext.Brief, "– The ranking holds under all", "Design choices, counted separately. The ranking changes under 1 of")
 	}
 }
 
@@ -189,7 +190,7 @@ func TestAnAlternativeCanBeADesignChoiceForOneRow(t *testing.T) {
 	if want := []string{"occ over aria true", "occ over 2pl false"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	wantText(t, r, senstext.Brief, "first place under none", "Not possible: --commit parallel with aria")
+	wantText(t, r, senstext.Brief, "first place under none", "Not possible --commit parallel with aria")
 }
 
 func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {
@@ -227,7 +228,7 @@ func TestWhatCannotWin(t *testing.T) {
 		if len(r.Reversals) > 0 || (r.Failures != nil) != strings.Contains(reason, "failed") {
 			t.Errorf("%s: got %+v", reason, r)
 		}
-		wantText(t, r, senstext.Full, "No reversal", reason+": --pipeline")
+		wantText(t, r, senstext.Full, "No reversal", reason+" --pipeline")
 	}
 }
 
@@ -309,7 +310,7 @@ func TestACollapseInShortRunsIsNotReported(t *testing.T) {
 // An alternative that decides a tie reverses nothing.
 func TestATieIsNoRanking(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
-	wantText(t, r, senstext.Brief, "level with", "tie for first place. The tie is broken under 2 of 2 alternatives.",
+	wantText(t, r, senstext.Brief, "/s level", "tie for first place. The tie is broken under 2 of 2 alternatives.",
 		"2pl leads --clients 6 ", "occ leads --clients 96 ")
 	if len(r.Reversals) > 0 || r.Questions[0].Leads > 0 {
 		t.Errorf("got %+v", r)
@@ -344,9 +345,9 @@ func TestSingleProtocol(t *testing.T) {
 	if got := movers[0].Result / r.Questions[0].Ranking[0].Value.Mean; math.Abs(got-movers[0].Margin.Value) > 1e-9 {
 		t.Errorf("the values differ by a factor of %v, but the change is %v", got, movers[0].Margin.Value)
 	}
-	wantText(t, r, senstext.Brief, "these move it most", "× better", "× worse")
+	wantText(t, r, senstext.Brief, "these move the throughput most", "× better", "× worse")
 	r = analyze(t, "--protocol occ --distribution zipfian", varying("fsync"), occGets(func(*spec.Run) float64 { return 1 }))
-	wantText(t, r, senstext.Brief, "None of 2 alternatives moves it significantly")
+	wantText(t, r, senstext.Brief, "None of 2 alternatives moves the throughput significantly")
 }
 
 func TestListsMakeQuestionsAndRows(t *testing.T) {

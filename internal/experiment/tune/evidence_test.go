@@ -66,7 +66,7 @@ func TestEffectsStateTheirSeeds(t *testing.T) {
 	if err := page.WriteTuning(&html, report); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{fmt.Sprintf("effects use only %d of the 5 fresh seeds", n), fmt.Sprintf("at its default, over %d seeds", n)} {
+	for _, want := range []string{"means over 5 fresh seeds", fmt.Sprintf("at its default, over %d seeds", n)} {
 		if !strings.Contains(textOf(report), want) || !strings.Contains(html.String(), want) {
 			t.Errorf("want %q in the page and in: %s", want, textOf(report))
 		}
@@ -89,7 +89,7 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 		for _, searches := range report.Scenarios() {
 			summary := tunetext.Summary(report, searches, layout.Styler{})
 			for i, b := range searches {
-				change, effect := summary.Rows[i][3], tunetext.Details(report, b).Rows[0][3]
+				change, effect := summary.Rows[i][3], tunetext.EffectText(&report.Metrics[0], &b.Effects[0])
 				if statuses[b.Status]++; b.Status != tunereport.Improved {
 					change = "(" + change + ")"
 				}

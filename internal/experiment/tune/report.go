@@ -13,6 +13,8 @@ import (
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
+	"interleave/internal/experiment/search"
+	"interleave/reports/result"
 	"interleave/sim"
 )
 
@@ -28,7 +30,11 @@ func (p *Plan) report() *tunereport.Report {
 		r.Metrics = append(r.Metrics, tunereport.Metric{Name: m.String(), Title: m.Title(), Unit: unitNames[m.Unit], Maximize: m.Better == metric.Higher, Format: m.Format})
 	}
 	alpha := rank.Alpha / float64(len(p.searches)) // the Bonferroni correction
+	var untuned []*result.Result
+	failed := 0
 	for _, s := range p.searches {
+		untuned = append(untuned, s.freshRuns(s.outcome.Default.Point, s.outcome.Seeds)...)
+		failed += len(s.failures)
 		b := s.report(g, alpha)
 		r.AddCaveats(s.scenario, s.assess(&b, g.metrics[0], alpha))
 		b.Worsened = s.worsened(g)
@@ -39,6 +45,7 @@ func (p *Plan) report() *tunereport.Report {
 		b.Advice = s.remedy(&b, unproven)
 		r.Best = append(r.Best, b)
 	}
+	r.Facts = search.Facts(untuned, failed)
 	p.addOwnSettings(r)
 	for _, searches := range r.Scenarios() {
 		p.addLead(r, searches[0].Scenario)
@@ -51,15 +58,15 @@ func (s *tuning) report(g *goal, alpha float64) tunereport.Best {
 	b := tunereport.Best{
 		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario,
 		Isolation: s.base.Guarantees()[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
-		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Effects: []tunereport.Effect{},
+		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Defaults: map[string]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
 	b.Lost = o.Winner.Means[len(g.metrics)]
 	if s.onModel {
 		b.SearchReplication = "quorum"
 	}
-	for _, one := range s.settings {
-		b.Varied[one.name] = one.values
+	for i, one := range s.settings {
+		b.Varied[one.name], b.Defaults[one.name] = one.values, one.values[o.Default.Point[i]]
 	}
 	if o.Discarded != nil {
 		discarded := s.configuration(g, o.Discarded)

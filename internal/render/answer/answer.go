@@ -16,6 +16,14 @@ type Answer struct {
 	Caveats  []string // only those that change this answer
 }
 
+// StoredFacts returns the facts that a report has stored. One from before version 0.9 has only its version.
+func StoredFacts(facts []string, version string) []string {
+	if facts == nil {
+		return []string{"simulated", "Interleave " + version}
+	}
+	return facts
+}
+
 // Table is a table with marks.
 type Table struct {
 	Title string

@@ -1,4 +1,4 @@
-// Package caltext words a calreport.Report for the terminal.
+// Package caltext words a calreport.Report for the terminal and the HTML report.
 package caltext
 
 import (
@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
 	"interleave/reports/result"
 )
 
@@ -45,30 +46,75 @@ type page struct {
 // Text returns the report for a terminal of the given width.
 func Text(r *calreport.Report, style layout.Styler, width int, detail Detail) string {
 	p := &page{Report: r, style: style, width: width, detail: detail}
-	p.heading()
+	p.Line(Heading(r))
 	p.costs()
 	p.Line("")
-	switch {
-	case len(r.Accuracy) > 0:
+	if len(r.Accuracy) > 0 {
 		p.errors()
-		p.leads()
-	case p.count(func(row *calreport.Row) bool { return !row.UsedForFit }) == 0:
-		p.Wrap("", "There is no accuracy to report, because every row was used for the fit. Use --on to fit on some rows and predict the others.")
-	default:
-		p.Wrap("", "There is no accuracy to report, because no row has a prediction that can be compared with its measurement.")
-	}
-	if detail == Full {
-		p.allRows()
 	} else {
-		p.worstRows()
+		p.Wrap("", noAccuracy(r))
 	}
-	p.caveats()
+	if text := leads(r); text != "" {
+		p.Line("")
+		p.Line(text)
+	}
+	tables := []*layout.Table{WorstRows(r)}
+	if detail == Full {
+		tables = AllRows(r)
+	}
+	for _, t := range tables {
+		if t.Rows != nil {
+			p.Line("")
+			p.table(t)
+		}
+	}
+	warnings, failures := caveats(r), Failures(r, style)
+	if more := len(failures) - briefFailures; more > 0 && detail == Brief {
+		failures = append(failures[:briefFailures], "--details shows "+units.Plural(more, "more failure"))
+	}
+	if warnings != nil || failures != nil {
+		p.Line("")
+	}
+	for _, text := range warnings {
+		p.Wrap("", text)
+	}
+	for _, text := range failures { // A command must stay on one line.
+		p.Line(text)
+	}
 	return p.String()
 }
 
-func (p *page) count(selected func(*calreport.Row) bool) (n int) {
-	for i := range p.Rows {
-		if selected(&p.Rows[i]) {
+// Answer returns the first screen of a report.
+func Answer(r *calreport.Report) answer.Answer {
+	a := answer.Answer{Sentence: noAccuracy(r), Facts: r.Facts}
+	if metrics := r.Compared(); len(metrics) > 0 {
+		m := metrics[0]
+		e := r.Accuracy[calreport.Key(m)]
+		a.Sentence = fmt.Sprintf("The predicted %s has a median error of %s, and at most %s, on %s.",
+			m.Title(), magnitude(m, e.Median), magnitude(m, e.Largest), units.Plural(e.Rows, "held-out row"))
+		a.Tables = []answer.Table{answer.TableOf(new(Errors(r, metrics[:min(len(metrics), briefMetrics)])))}
+		a.Tables[0].Note = leads(r)
+	}
+	for _, status := range uncertainties {
+		if texts := CostTexts(r, status, false); texts != nil {
+			a.Caveats = append(a.Caveats, "Uncertain: "+strings.Join(texts, ", ")+": "+reasons[status]+".")
+		}
+	}
+	a.Caveats = append(a.Caveats, caveats(r)...)
+	return a
+}
+
+// noAccuracy says why a report has no errors.
+func noAccuracy(r *calreport.Report) string {
+	if count(r, func(row *calreport.Row) bool { return !row.UsedForFit }) == 0 {
+		return "There is no accuracy to report, because every row was used for the fit. Use --on to fit on some rows and predict the others."
+	}
+	return "There is no accuracy to report, because no row has a prediction that can be compared with its measurement."
+}
+
+func count(r *calreport.Report, selected func(*calreport.Row) bool) (n int) {
+	for i := range r.Rows {
+		if selected(&r.Rows[i]) {
 			n++
 		}
 	}
@@ -85,41 +131,35 @@ func (p *page) table(t *layout.Table) {
 	}
 }
 
-func (p *page) heading() {
-	measurements, fitted := 0, p.count(func(r *calreport.Row) bool { return r.UsedForFit })
-	for i := range p.Rows {
-		measurements += len(p.Rows[i].FileRows)
+// Heading counts the rows that were fitted and predicted.
+func Heading(r *calreport.Report) string {
+	measurements, fitted := 0, count(r, func(row *calreport.Row) bool { return row.UsedForFit })
+	for i := range r.Rows {
+		measurements += len(r.Rows[i].FileRows)
 	}
-	text := fmt.Sprintf("Fitted on %s, predicted %d", units.Plural(fitted, "row"), len(p.Rows)-fitted)
-	if len(p.Costs) == 0 {
-		text = fmt.Sprintf("Predicted %s without fitting", units.Plural(len(p.Rows), "row"))
+	text := fmt.Sprintf("Fitted on %s, predicted %d", units.Plural(fitted, "row"), len(r.Rows)-fitted)
+	if len(r.Costs) == 0 {
+		text = fmt.Sprintf("Predicted %s without fitting", units.Plural(len(r.Rows), "row"))
 	}
-	if measurements > len(p.Rows) {
+	if measurements > len(r.Rows) {
 		text += fmt.Sprintf(" (means of %d measurements)", measurements)
 	}
-	p.Line(text)
+	return text
 }
 
 // costs lists the determined costs first. It never shows an undetermined cost without its reason.
 func (p *page) costs() {
 	separately := len(p.Costs) <= listedCosts || p.detail == Full
-	for _, status := range []calreport.Status{calreport.Determined, calreport.NoInterval, calreport.Imprecise, calreport.Collinear, calreport.TooFewRows, calreport.NotConverged, calreport.AtBound, calreport.NoEffect} {
-		var texts []string
-		for _, c := range p.Costs {
-			if c.Status == status {
-				texts = append(texts, costText(&c, separately))
-			}
-		}
-		switch {
-		case texts == nil:
-		case status != calreport.Determined:
+	fitted := CostTexts(p.Report, calreport.Determined, separately)
+	if !separately && fitted != nil {
+		fitted = []string{strings.Join(fitted, ", ")}
+	}
+	for _, text := range fitted {
+		p.Wrap(p.style.Good("Fitted")+"  ", text)
+	}
+	for _, status := range uncertainties {
+		if texts := CostTexts(p.Report, status, false); texts != nil {
 			p.Wrap(p.style.Wait("Uncertain")+"  ", strings.Join(texts, ", ")+": "+reasons[status])
-		case separately:
-			for _, text := range texts {
-				p.Wrap(p.style.Good("Fitted")+"  ", text)
-			}
-		default:
-			p.Wrap(p.style.Good("Fitted")+"  ", strings.Join(texts, ", "))
 		}
 	}
 	if p.MoreMetricsMayHelp() {
@@ -130,6 +170,19 @@ func (p *page) costs() {
 		p.Wrap("", "The fit did not use "+units.Values(names)+". --metric selects the metrics to fit on.")
 	}
 }
+
+// CostTexts describes the costs that have a status.
+func CostTexts(r *calreport.Report, status calreport.Status, withSettings bool) (texts []string) {
+	for _, c := range r.Costs {
+		if c.Status == status {
+			texts = append(texts, costText(&c, withSettings))
+		}
+	}
+	return texts
+}
+
+// uncertainties has the keys of reasons, in the order in which they are shown.
+var uncertainties = []calreport.Status{calreport.NoInterval, calreport.Imprecise, calreport.Collinear, calreport.TooFewRows, calreport.NotConverged, calreport.AtBound, calreport.NoEffect}
 
 // reasons explains each status, and says what the predictions use.
 var reasons = map[calreport.Status]string{
@@ -153,7 +206,7 @@ func costText(c *calreport.Cost, withSettings bool) string {
 	if c.High > 0 {
 		text += strings.ReplaceAll(" ("+factorText(c.Low)+" to "+factorText(c.High)+")", " ", layout.NoBreak)
 	}
-	if c.Status != calreport.Determined || !withSettings || len(c.Settings) == 0 {
+	if !withSettings || len(c.Settings) == 0 {
 		return text
 	}
 	var values []string
@@ -228,53 +281,50 @@ func Errors(r *calreport.Report, metrics []metric.Metric) layout.Table {
 	return t
 }
 
-func (p *page) leads() {
-	if _, compared := p.Accuracy[result.ThroughputMetric.Name]; !compared {
-		return
+// leads says whether the predictions rank the protocols correctly. It is "" if throughput was not compared.
+func leads(r *calreport.Report) string {
+	if _, compared := r.Accuracy[result.ThroughputMetric.Name]; !compared {
+		return ""
 	}
-	p.Line("")
-	switch p.Leads {
+	switch r.Leads {
 	case calreport.Leads{}:
-		p.Line("No two predicted rows compare protocols under the same conditions.")
-	case calreport.Leads{Tied: p.Leads.Tied}:
-		p.Line("No throughput lead over 20% was measured or predicted.")
+		return "No two predicted rows compare protocols under the same conditions."
+	case calreport.Leads{Tied: r.Leads.Tied}:
+		return "No throughput lead over 20% was measured or predicted."
 	default:
-		p.Line("Throughput leads over 20%: " + LeadsText(p.Leads))
+		return "Throughput leads over 20%: " + LeadsText(r.Leads)
 	}
 }
 
-// worstRows shows the three largest errors in the first metric, and the two largest in the second.
-func (p *page) worstRows() {
+// WorstRows lists the three largest errors in the first metric, and the two largest in the second.
+func WorstRows(r *calreport.Report) *layout.Table {
 	t := rowTable("Worst rows")
-	for i, m := range p.Compared()[:min(2, len(p.Accuracy))] {
-		rows := p.WorstRows(m)
-		for _, r := range rows[:min(3-i, len(rows))] {
-			t.Add(rowCells(&r, m)...)
+	for i, m := range r.Compared()[:min(2, len(r.Accuracy))] {
+		rows := r.WorstRows(m)
+		for _, row := range rows[:min(3-i, len(rows))] {
+			t.Add(rowCells(&row, m)...)
 		}
 	}
-	if t.Rows != nil {
-		p.Line("")
-		p.table(t)
-	}
+	return t
 }
 
-func (p *page) allRows() {
-	for _, m := range p.Metrics {
+// AllRows returns a table for each metric.
+func AllRows(r *calreport.Report) (tables []*layout.Table) {
+	for _, m := range r.Metrics {
 		t := rowTable(m.Heading())
-		for i := range p.Rows {
-			r := &p.Rows[i]
-			if _, isMeasured := r.Measured[calreport.Key(m)]; !isMeasured {
+		for _, row := range r.Rows {
+			if _, isMeasured := row.Measured[calreport.Key(m)]; !isMeasured {
 				continue
 			}
-			cells := rowCells(r, m)
-			if r.UsedForFit {
+			cells := rowCells(&row, m)
+			if row.UsedForFit {
 				cells[len(cells)-1] = "(fit) " + cells[len(cells)-1]
 			}
 			t.Add(cells...)
 		}
-		p.Line("")
-		p.table(t)
+		tables = append(tables, t)
 	}
+	return tables
 }
 
 func rowTable(title string) *layout.Table {
@@ -314,38 +364,30 @@ func unitWarnings(r *calreport.Report) (texts []string) {
 	return append(texts[:min(len(texts), briefMetrics)], advice)
 }
 
-func (p *page) caveats() {
-	if texts := unitWarnings(p.Report); texts != nil {
-		p.Line("")
-		p.Wrap("", strings.Join(texts, " "))
+func caveats(report *calreport.Report) (lines []string) {
+	if texts := unitWarnings(report); texts != nil {
+		lines = append(lines, strings.Join(texts, " "))
 	}
-	var lines []string
 	add := func(selected func(*calreport.Row) bool, text string) {
-		if n := p.count(selected); n > 0 {
+		if n := count(report, selected); n > 0 {
 			lines = append(lines, text+": "+units.Plural(n, "row"))
 		}
 	}
 	add(func(r *calreport.Row) bool { return r.Verdict != "" && !r.Failed }, "Simulation stopped making progress (counted as predicted)")
 	add(func(r *calreport.Row) bool { return r.Unsteady && r.Verdict == "" }, "Simulation not in steady state")
-	add(p.OmitsError, "An error is left out (no prediction, or relative to 0)")
-	add(p.IsNoisyFit, "Fitted with over 5% simulation noise (raise --requests)")
-	failures := 0
-	for i := range p.Rows {
-		if r := &p.Rows[i]; r.Failed {
-			if failures++; failures <= briefFailures || p.detail == Full {
-				lines = append(lines, fmt.Sprintf("%s  row %d is left out (%s): %s", p.style.Bad("FAILED"), r.FileRows[0], r.Verdict, r.Command))
-			}
+	add(report.OmitsError, "An error is left out (no prediction, or relative to 0)")
+	add(report.IsNoisyFit, "Fitted with over 5% simulation noise (raise --requests)")
+	return lines
+}
+
+// Failures returns a line for each row whose simulation failed a check.
+func Failures(r *calreport.Report, style layout.Styler) (lines []string) {
+	for _, row := range r.Rows {
+		if row.Failed {
+			lines = append(lines, fmt.Sprintf("%s  row %d is left out (%s): %s", style.Bad("FAILED"), row.FileRows[0], row.Verdict, row.Command))
 		}
 	}
-	if p.detail == Brief && failures > briefFailures {
-		lines = append(lines, "--details shows "+units.Plural(failures-briefFailures, "more failure"))
-	}
-	if lines != nil {
-		p.Line("")
-	}
-	for _, line := range lines {
-		p.Line(line)
-	}
+	return lines
 }
 
 // WithIntervals formats the measured value, the predicted value and the error of a metric. A value has its

@@ -125,3 +125,14 @@ func TestTextOfLeads(t *testing.T) {
 		}
 	}
 }
+
+func TestAnswer(t *testing.T) {
+	r := example() // The held-out errors are 10%, 50% and 20%.
+	r.Costs = []calreport.Cost{{Name: "cpu", Status: calreport.Determined, Factor: 2}, {Name: "fsync", Status: calreport.Imprecise, Factor: 3}}
+	r.Summarize()
+	a := Answer(r)
+	if a.Sentence != "The predicted throughput has a median error of 20.0%, and at most 50.0%, on 3 held-out rows." ||
+		len(a.Caveats) != 1 || !strings.HasPrefix(a.Caveats[0], "Uncertain: fsync") {
+		t.Errorf("got %+v", a)
+	}
+}

@@ -2,28 +2,23 @@ package senstext
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/label"
 )
 
-// Caveats has the sentences on the caveats of a question.
-type Caveats struct {
-	First []string // these precede the answer
-	Rest  []string
-}
-
-// CaveatsOf words the caveats of a question, except for those that its heading, tables and findings state.
-func CaveatsOf(q *sensreport.Question, detail Detail) Caveats {
+// caveatsOf words the caveats of a question, except for those that its tables state. They go before and after its ranking.
+func caveatsOf(q *sensreport.Question, detail Detail) (before, after []string) {
+	var async []string
 	all := q.Caveats.Without(caveat.Unstable, caveat.NoPeak)
 	for _, row := range q.Ranking {
 		if row.Weaker {
 			all = all.Without(caveat.Weaker)
 		}
 		if row.Asynchronous {
-			all = all.Without(caveat.Async)
+			all, async = all.Without(caveat.Async), []string{label.AsyncNote}
 		}
 	}
 	// A sentence describes the first of equally serious cases, and a reversal is what a reader will quote.
@@ -38,11 +33,6 @@ func CaveatsOf(q *sensreport.Question, detail Detail) Caveats {
 		}
 	}
 	all = slices.Concat(ofReversals, others)
-	sentences := func(caveats caveat.List) (texts []string) {
-		for _, text := range caveattext.Sentences(caveats, detail.Wording) {
-			texts = append(texts, strings.ReplaceAll(text, "`", ""))
-		}
-		return texts
-	}
-	return Caveats{sentences(all.Only(caveat.ClientLimit)), sentences(all.Without(caveat.ClientLimit))}
+	return caveattext.Sentences(all.Only(caveat.ClientLimit), detail.Wording),
+		append(caveattext.Sentences(all.Without(caveat.ClientLimit), detail.Wording), async...)
 }

@@ -33,9 +33,8 @@ func Sections(r *sensreport.Report, q *sensreport.Question, detail Detail) (all 
 
 // verdicts returns the sections on a question's design choices, or on its assumptions. It returns nil if there are none.
 func verdicts(r *sensreport.Report, q *sensreport.Question, designChoices bool, detail Detail) []Section {
-	part := new(*r)
-	part.Reversals = selectReversals(r.Reversals, designChoices)
-	if q = only(q, designChoices); len(q.Alternatives) == 0 {
+	part, q := partOf(r, q, designChoices)
+	if len(q.Alternatives) == 0 {
 		return nil
 	}
 	ranking := Section{Text: conclusion(part, q)}
@@ -52,6 +51,13 @@ func verdicts(r *sensreport.Report, q *sensreport.Question, designChoices bool, 
 	default:
 		return []Section{ranking, tieSection(q, detail)}
 	}
+}
+
+// partOf is like only, and restricts the reversals of the report too.
+func partOf(r *sensreport.Report, q *sensreport.Question, designChoices bool) (*sensreport.Report, *sensreport.Question) {
+	part := new(*r)
+	part.Reversals = selectReversals(r.Reversals, designChoices)
+	return part, only(q, designChoices)
 }
 
 // only returns a copy of the question that has only its design choices, or only its assumptions.
@@ -95,12 +101,7 @@ func loadText(q *sensreport.Question, detail Detail) string {
 	case l.Status == sensreport.NotTried:
 		return "Load: these runs allow no other load."
 	case l.Winner != "":
-		verb := "leads"
-		if l.Status == sensreport.Reverses {
-			verb = "overtakes"
-		}
-		answer = fmt.Sprintf("%s, %s %s %s (%s)", at(l.At), l.Winner, verb, l.Losers[0], Factor(*l.Lead))
-		answer = prose.JoinAnd(append([]string{answer}, l.Losers[1:]...))
+		answer = "the ranking changes in favour of " + l.Winner + " " + at(l.At)
 	case untested != nil:
 		answer = "the ranking could not be tested " + at(untested...)
 	case l.Status == sensreport.Undecided:

@@ -13,7 +13,6 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 )
@@ -27,7 +26,7 @@ type Detail struct {
 	full                     bool
 }
 
-// Brief fits a question on one screen. Full shows every reversal and every alternative without a verdict.
+// Brief shows the most important reversals. Full shows every reversal and every alternative without a verdict.
 var (
 	Brief = Detail{reversals: 8, pairs: 3, listed: 3}
 	Full  = Detail{reversals: math.MaxInt, pairs: math.MaxInt, listed: math.MaxInt, full: true}
@@ -36,25 +35,26 @@ var (
 // Text returns the report in lines of at most width columns.
 func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) string {
 	var b strings.Builder
-	wrap := func(text string) {
-		if text != "" {
-			b.WriteString(prose.Wrap(text, width, "  ") + "\n")
+	wrap := func(texts ...string) {
+		for _, text := range texts {
+			b.WriteString(prose.Wrap(strings.ReplaceAll(text, "`", ""), width, "  ") + "\n")
 		}
 	}
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		caveats := CaveatsOf(q, detail)
-		for _, line := range append(caveats.First, Heading(r, q)) {
-			wrap(line)
-		}
+		before, after := caveatsOf(q, detail)
+		wrap(before...)
+		b.WriteString(rankingTable(r, q).Text(width))
+		wrap(after...)
+		b.WriteString("\n")
 		for _, s := range Sections(r, q, detail) {
 			wrap(s.Text)
-			if b.WriteString("\n"); s.Table != nil {
-				b.WriteString(indented(s.Table).Text(width) + "\n")
+			if s.Table != nil {
+				b.WriteString(indented(s.Table).Text(width))
 			}
 		}
-		for _, line := range append(caveats.Rest, Findings(q, detail)...) {
-			wrap(line)
+		if t := Findings(q, detail); t.Rows != nil {
+			b.WriteString("\n" + t.Text(width))
 		}
 		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(detail.Program.Command(q.Command), width))
 		if i < len(r.Questions)-1 {
@@ -65,9 +65,7 @@ func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) s
 		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(detail.Program.Command(f.Command), width))
 	}
 	if detail.full {
-		for _, note := range Notes(r) {
-			wrap(note)
-		}
+		wrap(Notes(r)...)
 	} else {
 		b.WriteString(style.Faint(Effort(r)+"    More: --details") + "\n")
 	}
@@ -77,35 +75,28 @@ func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) s
 // ReproductionAdvice introduces the command of a question.
 const ReproductionAdvice = "To reproduce an alternative, add its flags to:"
 
-// Heading states the ranking of a question.
-func Heading(r *sensreport.Report, q *sensreport.Question) string {
-	text := prose.Capitalized(r.Title)
-	if r.Title[0] == 'p' && r.Title[1] <= '9' { // p99
-		text = r.Title
-	}
+// rankingTable lists the protocols under the given settings, the best first.
+func rankingTable(r *sensreport.Report, q *sensreport.Question) *layout.Table {
+	t := &layout.Table{Heads: []string{"protocol", r.Title, "against the next"}, Names: 1, Prose: 1}
 	if q.Scenario != "" {
-		text += " with " + q.Scenario
+		t.Add(q.Scenario)
 	}
-	text += ":"
 	for i, row := range q.Ranking {
-		value := cmp.Or(row.Unranked, r.Format(row.Value.Mean))
+		name, relation := row.Protocol+row.Qualifier, "level"
 		if row.Weaker {
-			value += " (" + row.Isolation + ")"
+			name += " (" + row.Isolation + ")"
 		}
-		text += " " + prose.Unbroken(row.Protocol+row.Qualifier+" "+value)
 		switch {
-		case i == len(q.Ranking)-1:
 		case row.LeadsNext:
-			text += ", ahead of"
-		case !q.Ranking[i+1].Ranked():
-			text += ";"
+			relation = "ahead"
+		case i == len(q.Ranking)-1 || !q.Ranking[i+1].Ranked():
+			relation = "–"
 		case row.Untested:
-			text += ", untested against"
-		default:
-			text += ", level with"
+			relation = "untested"
 		}
+		t.Add(name, cmp.Or(row.Unranked, r.Format(row.Value.Mean)), relation)
 	}
-	return text
+	return t
 }
 
 // render returns the Flags or the Refusal of an alternative in the wording of detail.
@@ -120,9 +111,9 @@ func conclusion(r *sensreport.Report, q *sensreport.Question) string {
 	case sensreport.NothingTried:
 		return "No alternative could be tried."
 	case sensreport.Unmoved:
-		return "None of " + all + " moves it significantly."
+		return "None of " + all + " moves the " + r.Title + " significantly."
 	case sensreport.Moved:
-		return "Of " + all + ", these move it most:"
+		return "Of " + all + ", these move the " + r.Title + " most:"
 	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
 	case sensreport.Untested:
@@ -285,33 +276,27 @@ func asChange(x sensreport.Ratio) string {
 	return Factor(sensreport.Ratio{Value: 1 / x.Value}) + " worse"
 }
 
-// Findings returns sentences on the margin, on the alternatives without a verdict, and on what did not vary.
-func Findings(q *sensreport.Question, detail Detail) []string {
-	lines := alternativeFindings(only(q, false), detail)
-	for _, line := range alternativeFindings(only(q, true), detail) {
-		lines = append(lines, "Design choices. "+line)
-	}
+// Findings tabulates what moves the margin, the alternatives without a verdict, and what did not vary.
+func Findings(q *sensreport.Question, detail Detail) *layout.Table {
+	t := &layout.Table{Heads: []string{"outcome", "alternatives"}, Prose: 2, Rows: alternativeFindings(only(q, false), detail)}
 	if q.Fixed != nil {
-		lines = append(lines, "Kept fixed because you gave them: "+strings.Join(q.Fixed, ", "))
+		t.Add("Fixed as given", strings.Join(q.Fixed, ", "))
 	}
 	if q.OmittedDesignChoices > 0 {
-		lines = append(lines, "Not tried: "+units.Plural(q.OmittedDesignChoices, "design choice")+", such as a protocol's parameters"+
-			detail.Wording.Render(message.CommandLineOnly(" (add --design-choices)")))
+		t.Add("Not tried", units.Plural(q.OmittedDesignChoices, "design choice")+detail.Wording.Render(message.CommandLineOnly(" (add --design-choices)")))
 	}
-	if slices.ContainsFunc(q.Ranking, func(r sensreport.Row) bool { return r.Asynchronous }) {
-		lines = append(lines, label.AsyncNote)
+	if rows := alternativeFindings(only(q, true), detail); rows != nil {
+		t.Add("Design choices")
+		t.Rows = append(t.Rows, rows...)
 	}
-	return lines
+	return t
 }
 
-// alternativeFindings returns sentences on the margin, and on the alternatives without a verdict.
-func alternativeFindings(q *sensreport.Question, detail Detail) (lines []string) {
+// alternativeFindings returns the rows on the margin, and on the alternatives without a verdict.
+func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string) {
 	add := func(title string, items []string) {
-		if more := len(items) - detail.listed; more > 0 {
-			items = append(items[:detail.listed], "and "+strconv.Itoa(more)+" more")
-		}
 		if len(items) > 0 {
-			lines = append(lines, title+": "+strings.Join(items, "; "))
+			rows = append(rows, []string{title, firstOf(items, detail.listed)})
 		}
 	}
 	var largest []string
@@ -320,9 +305,11 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (lines []string)
 			largest = append(largest, prose.Unbroken(render(q, a.Flags, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
 		}
 	}
-	add(fmt.Sprintf("The margin %s/%s (%s) moves most with", q.First, q.Second, Factor(q.Margin)), largest)
+	if detail.full || q.Count(sensreport.Reverses) == 0 { // Otherwise the reversals are what matters.
+		add(fmt.Sprintf("Margin %s/%s (%s) moves", q.First, q.Second, Factor(q.Margin)), largest)
+	}
 
-	// In full, each reason has a line.
+	// In full, each reason has a row.
 	var titles []string
 	items := map[string][]string{}
 	list := func(title, reason, item string) {
@@ -355,7 +342,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (lines []string)
 	for _, title := range titles {
 		add(title, items[title])
 	}
-	return lines
+	return rows
 }
 
 // Effort says how many runs were executed, and by what.

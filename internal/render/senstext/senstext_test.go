@@ -14,9 +14,9 @@ import (
 func TestNoMarginOverAnUnstableRow(t *testing.T) {
 	ratio := func(x float64) *sensreport.Ratio { return &sensreport.Ratio{Value: x, Low: x, High: x} }
 	for _, c := range []struct{ given, changed, want string }{
-		{"", "", "The margin a/b (2.00×) moves most with: --rate 9 (9.00×)"},
-		{"", "b: unstable", "moves most with: --rate 9 (b: unstable)"},
-		{"unstable", "", "Throughput: a 200, ahead of b unstable"},
+		{"", "", "Margin a/b (2.00×) moves --rate 9 (9.00×)"},
+		{"", "b: unstable", "moves --rate 9 (b: unstable)"},
+		{"unstable", "", "a 200 ahead b unstable"},
 	} {
 		r := &sensreport.Report{Title: "throughput", Format: units.Rate, Questions: []sensreport.Question{{
 			First: "a", Second: "b", Margin: *ratio(2), Leads: 1,

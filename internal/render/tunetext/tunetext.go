@@ -43,21 +43,22 @@ func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.
 		}
 		return text
 	}
-	out := wrap("", Title(r))
+	notes := Notes(r)
+	out := wrap("", Title(r)) + wrap("", notes[0])
 	for _, group := range r.Scenarios() {
 		if out += "\n"; group[0].Scenario != "" {
 			out += wrap("", group[0].Scenario)
 		}
-		before, after := Caveats(r, group, nil)
+		before, after := caveats(r, group, nil)
 		out += sentences(before) + Summary(r, group, style).Text(width)
-		if lead := Lead(r, group[0].Scenario); lead != "" {
-			out += wrap("", lead)
+		if clause := lead(r, group[0].Scenario, label.FullName); clause != "" {
+			out += wrap("", "After tuning, "+clause+".")
 		}
 		out += sentences(after)
 		for _, b := range group {
 			out += "\n" + wrap("", Name(b)+": "+Search(b))
-			for _, line := range Findings(r, b) {
-				out += wrap("  ", line.String())
+			for _, line := range append(findings(r, b, nil), Constraints(b)...) {
+				out += wrap("  ", line)
 			}
 			if t := Details(r, b); len(t.Rows) > 0 {
 				out += indent(t.Text(width - 2))
@@ -68,11 +69,7 @@ func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.
 			}
 		}
 	}
-	out += "\n"
-	for _, text := range Notes(r) {
-		out += wrap("", text)
-	}
-	return out
+	return prose.Sections(out, sentences(notes[1:]))
 }
 
 // Unmarked returns the caveats of a scenario's searches, except those that Name marks. Its asterisk does not tell two
@@ -85,9 +82,9 @@ func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	return all
 }
 
-// Caveats returns the sentences that go before and after the Summary of a scenario. They leave out the reasons for a
-// rejection, which Findings gives, and asynchronous replication, which is in Notes.
-func Caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Renderer) (before, after []string) {
+// caveats returns the sentences that go before and after the Summary of a scenario. They leave out the reasons for a
+// rejection, which findings gives, and asynchronous replication, which is in Notes.
+func caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Renderer) (before, after []string) {
 	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
 		all = all.Without(caveat.TooShort)
@@ -192,25 +189,23 @@ func MeanDifference(m *tunereport.Metric, i stats.Interval) string {
 	return units.Signed(i.Mean, prose.Unbroken(mean(m, math.Abs(i.Mean))))
 }
 
-// Lead says which tuned protocol is best in a scenario, or is empty.
-func Lead(r *tunereport.Report, scenario string) string {
-	at := slices.IndexFunc(r.Leads, func(l tunereport.Lead) bool { return l.Scenario == scenario })
-	if at < 0 {
+// lead says which tuned protocol is best in a scenario, as a clause. It is empty if none were compared.
+func lead(r *tunereport.Report, scenario string, name func(protocol, variant string) string) string {
+	l := r.LeadIn(scenario)
+	if l.First == "" {
 		return ""
 	}
-	l, m := r.Leads[at], &r.Metrics[0]
-	first, second := r.Search(scenario, l.First), r.Search(scenario, l.Second)
-	x, y := label.FullName(first.Protocol, l.First), label.FullName(second.Protocol, l.Second)
+	x, y := name(r.Search(scenario, l.First).Protocol, l.First), name(r.Search(scenario, l.Second).Protocol, l.Second)
 	switch {
 	case l.Reason == tunereport.Tie:
-		return fmt.Sprintf("After tuning, %s and %s tie.", x, y)
+		return fmt.Sprintf("%s and %s tie", x, y)
 	case l.Reason == tunereport.Untested:
-		return fmt.Sprintf("After tuning, the difference between %s and %s has no confidence interval.", x, y)
+		return fmt.Sprintf("the difference between %s and %s has no confidence interval", x, y)
 	case !l.Significant:
-		return fmt.Sprintf("After tuning, %s and %s do not differ significantly.", x, y)
+		return fmt.Sprintf("%s and %s do not differ significantly", x, y)
 	default:
-		lead := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
-		return fmt.Sprintf("After tuning, %s leads %s by %s.", x, y, interval(m, lead, ""))
+		size := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
+		return fmt.Sprintf("%s leads %s by %s", x, y, interval(&r.Metrics[0], size, ""))
 	}
 }
 
@@ -239,9 +234,9 @@ func FailureText(b *tunereport.Best) string {
 	return units.Plural(len(b.Failures), "run") + " failed a correctness check, the first with the verdict " + b.Failures[0].Verdict + ":"
 }
 
-// Findings explains the status, and gives the outcome of each constraint.
-func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message) {
-	add := func(format string, args ...any) { lines = append(lines, message.Sprintf(format, args...)) }
+// findings explains the status of a search, and says what its choice costs.
+func findings(r *tunereport.Report, b *tunereport.Best, wording message.Renderer) (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, wording.Sprintf(format, args...)) }
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	lengthen := message.Sprintf("raise %v", message.Setting("requests"))
 	if b.Advice != (note.Changes{}) {
@@ -253,7 +248,7 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 	case b.Status == tunereport.Unstable:
 		add("No configuration was confirmed on fresh seeds. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == tunereport.Infeasible:
-		add("No configuration was found that meets the constraints. The closest follows.")
+		add("No configuration was found that meets the constraints. The closest is shown.")
 	case b.Status == tunereport.Inconclusive:
 		add("The constraints were not confirmed on fresh seeds; %v.", repeat)
 	case b.Discarded != nil && b.Discarded.TooShort:
@@ -280,15 +275,17 @@ func Findings(r *tunereport.Report, b *tunereport.Best) (lines []message.Message
 			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
 		}
 	}
+	return lines
+}
+
+// Constraints gives the outcome of each constraint.
+func Constraints(b *tunereport.Best) (lines []string) {
 	for i, c := range b.Tuned.Checks {
 		line := c.Constraint + ": " + checkText(c)
 		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
 			line += ". Default: " + checkText(b.Default.Checks[i])
 		}
-		add("%s", line)
-	}
-	if seeds := effectSeeds(b); seeds != nil && seeds[0] < b.Seeds {
-		add("The effects use only %d of the %d fresh seeds.", seeds[0], b.Seeds)
+		lines = append(lines, line)
 	}
 	return lines
 }
@@ -316,9 +313,10 @@ func whyDiscarded(r *tunereport.Report, b *tunereport.Best) string {
 	return "showed no gain over the default on fresh seeds (" + Value(&r.Metrics[0], b.Discarded) + ")"
 }
 
-// effectSeeds returns the number of seeds used for each measured effect. That is less than Best.Seeds if the
-// budget ran short.
-func effectSeeds(searches ...*tunereport.Best) (seeds []int) {
+// EffectSeeds says how many seeds the effects of the searches use, as in "2 to 5 seeds". That is less than
+// Best.Seeds if the budget ran short. It is empty if none was measured.
+func EffectSeeds(searches []*tunereport.Best) string {
+	var seeds []int
 	for _, b := range searches {
 		for _, e := range b.Effects {
 			if e.Seeds > 0 {
@@ -326,13 +324,7 @@ func effectSeeds(searches ...*tunereport.Best) (seeds []int) {
 			}
 		}
 	}
-	return seeds
-}
-
-// EffectSeeds says how many seeds the effects of the searches use, as in "2 to 5 seeds". It is
-// empty if none was measured.
-func EffectSeeds(searches []*tunereport.Best) string {
-	switch seeds := effectSeeds(searches...); {
+	switch {
 	case seeds == nil:
 		return ""
 	case slices.Min(seeds) == slices.Max(seeds):
@@ -345,7 +337,13 @@ func EffectSeeds(searches []*tunereport.Best) string {
 // Details tabulates the effect of each tuned setting on the first two metrics.
 func Details(r *tunereport.Report, b *tunereport.Best) *layout.Table {
 	metrics := r.Metrics[:2]
-	t := &layout.Table{Heads: []string{"setting", "default", "tuned", metrics[0].Name + " effect", metrics[1].Name + " effect"}, Names: 1}
+	if len(b.Effects) == 1 && b.Change != nil { // Its effect on the objective is the change in the Summary.
+		metrics = metrics[1:]
+	}
+	t := &layout.Table{Heads: []string{"setting", "default", "tuned"}, Names: 1}
+	for _, m := range metrics {
+		t.Heads = append(t.Heads, m.Name+" effect")
+	}
 	for _, e := range b.Effects {
 		row := []string{e.Setting, e.Default, e.Tuned}
 		for _, m := range metrics {
@@ -373,7 +371,7 @@ func EffectText(m *tunereport.Metric, e *tunereport.Effect) string {
 	}
 }
 
-// Notes says how the values were measured.
+// Notes says how the values were measured. The first note explains the Summary.
 func Notes(r *tunereport.Report) []string {
 	notes := []string{fmt.Sprintf("Default and tuned: means over %d fresh seeds with 95%% confidence intervals; each command reproduces the tuned values. Changes and effects are paired by seed", r.Best[0].Seeds)}
 	if len(r.Best) > 1 {
@@ -400,10 +398,12 @@ func Notes(r *tunereport.Report) []string {
 		add(b.Replication != b.SearchReplication && b.LibraryRuns == 0, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
 		add(b.OwnSettings != nil, b.Label()+" runs with "+strings.Join(b.OwnSettings, ", ")+".")
 		add(b.Asynchronous, label.AsyncNote)
-		add(!b.Serializable(), "* weaker than serializable")
+		add(!b.Serializable(), weakerNote)
 	}
 	return notes
 }
+
+const weakerNote = "* weaker than serializable"
 
 // Name returns Label followed by Qualifier, with an asterisk if the protocol is weaker than serializable.
 func Name(b *tunereport.Best) string {

@@ -1,0 +1,62 @@
+package nightly
+
+import (
+	"math"
+	"strings"
+
+	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/prose"
+)
+
+// answer returns the first screen of the trend page, whose first row is top. REQUIRES: the history has a night.
+func (h *history) answer(top row) answer.Answer {
+	night := h.latest()
+	a := answer.Answer{
+		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: answer.StoredFacts(night.Facts, night.Simulator),
+		Tables: []answer.Table{resultsOf(night, h.night(night.Baseline))}, Caveats: night.remarks(),
+	}
+	if len(h.entries) == 1 && !top.failed() { // Nothing has been compared yet.
+		a.Sentence = "The first night is the baseline"
+	}
+	switch {
+	case top.failed() || night.DetectableLoss == 0: // Releases before 0.9 did not record it.
+		a.Sentence += "."
+	case night.DetectableLoss >= 1:
+		a.Sentence += "; a throughput loss of any size may go undetected."
+	default:
+		a.Sentence += "; a throughput loss below " + units.Share(night.DetectableLoss) + " may go undetected."
+	}
+	if night.Power != "" && !top.failed() {
+		a.Caveats = append(a.Caveats, night.Power)
+	}
+	return a
+}
+
+// resultsOf tabulates the means of a night, and their changes since the night base, which may be nil.
+func resultsOf(night, base *entry) answer.Table {
+	t := answer.Table{Heads: []string{"protocol", "throughput", "change", "p99", "change"}, Names: 1}
+	earlier := map[[2]string]summary{}
+	if base != nil {
+		t.Note = "Changes are since " + base.label("the baseline") + "."
+		for _, s := range base.Runs {
+			earlier[[2]string{s.Scenario, s.Protocol}] = s
+		}
+	}
+	change := func(now, was float64) string {
+		if was == 0 {
+			return "–"
+		}
+		return units.Signed(now-was, units.Percent(math.Abs(now/was-1)))
+	}
+	scenario := ""
+	for _, s := range night.Runs {
+		if s.Scenario != scenario {
+			t.Rows, scenario = append(t.Rows, answer.Row{Heading: s.Scenario}), s.Scenario
+		}
+		was := earlier[[2]string{s.Scenario, s.Protocol}]
+		cells := answer.Cells(s.Protocol, units.Rate(s.Throughput)+"/s", change(s.Throughput, was.Throughput), prose.Time(s.P99NS), change(s.P99NS, was.P99NS))
+		t.Rows = append(t.Rows, answer.Row{Series: s.Protocol, Cells: cells})
+	}
+	return t
+}

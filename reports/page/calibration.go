@@ -1,0 +1,36 @@
+package page
+
+import (
+	"fmt"
+	"html/template"
+	"io"
+	"strings"
+
+	"interleave/internal/analysis/calreport"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/caltext"
+	"interleave/internal/render/frame"
+	"interleave/reports/charts"
+)
+
+// WriteCalibration writes the page of a result of simulate calibrate.
+func WriteCalibration(w io.Writer, r *calreport.Report) error {
+	var rows, commands template.HTML
+	for _, t := range caltext.AllRows(r) {
+		rows += frame.Table(answer.TableOf(t))
+	}
+	for _, row := range r.Rows {
+		commands += frame.Command(fmt.Sprintf("%s  # row %d", row.Command, row.FileRows[0]))
+	}
+	return frame.Page{
+		Title: "Calibration: " + caltext.Heading(r), Answer: caltext.Answer(r), Charts: grid(charts.Calibration(r)...),
+		Failures: strings.Join(caltext.Failures(r, layout.Styler{}), "\n"),
+		Sections: []frame.Section{
+			{Title: "Fitted costs", Body: frame.Paragraphs(caltext.CostTexts(r, calreport.Determined, true)...)},
+			{Title: "Largest errors", Body: frame.Table(answer.TableOf(caltext.WorstRows(r)))},
+			{Title: "All rows", Body: rows},
+			{Title: "Commands", Body: commands},
+		},
+	}.Write(w)
+}
