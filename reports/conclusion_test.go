@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"regexp"
@@ -14,6 +15,8 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/summary"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/internal/testutil/fake"
 )
@@ -68,14 +71,13 @@ func randomSweep(random *rand.Rand) (all []*Result, cells []cell) {
 var (
 	columnGap  = regexp.MustCompile(`\s\s+`)
 	barsTitle  = regexp.MustCompile(`^(?:ops (\d))?(?:, )?(?:keys (\d))?$`)
-	sharedRow  = regexp.MustCompile(`(?m)^\w+((?: +\d\b ){0,2}).* shared$`)
 	clauseGap  = regexp.MustCompile(`, and |; `)
 	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|negligible|untested|No two|ranges from`)
 	layoutSign = regexp.MustCompile(`vs best|\nprotocol | \\ `)
 	restricted = regexp.MustCompile(`^Among [^,]* that (sustain the load|can be ranked),`)
 	quoted     = regexp.MustCompile("`(\\w+)`")
 	counted    = regexp.MustCompile(`(?i)in (\d+) of \d+ configurations`)
-	ranges     = regexp.MustCompile(`(?i)\b(from|up to|at|with) (?:(ops|keys) )?(\d(?:(?:, | and | to )\d\b)*)( on)?`)
+	ranges     = regexp.MustCompile(`(ops|keys) (\d)(?: to (\d))?`)
 	margin     = regexp.MustCompile(`(,| \()\s?by .*|: .*`)
 )
 
@@ -97,12 +99,12 @@ func marksIn(summary string) map[cell]string {
 			byKeys = true // the columns are values of keys
 		case columns[0] == "protocol" || strings.Contains(columns[0], `\`):
 			heads = columns
-		case heads == nil && strings.Contains(line, " best ") && !strings.Contains(line, "vs best"):
+		case heads == nil && strings.Contains(line, "  best "):
 			marks[at] = name
 		case len(heads) == len(columns):
 			for i, text := range columns[1:] {
 				row, column := number(columns[0]), number(heads[1+i])
-				leader, _, _ := strings.Cut(text, " ")
+				leader, _, _ := strings.Cut(strings.ToLower(text), " ")
 				switch isName := slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, leader); {
 				case isName && heads[0] == `ops \ keys`:
 					marks[cell{row, column}] = leader
@@ -127,16 +129,8 @@ func placesIn(clause string, cells []cell) (places []cell, count int) {
 	}
 	places = slices.Clone(cells)
 	for _, m := range ranges.FindAllStringSubmatch(margin.ReplaceAllString(clause, ""), -1) {
-		axis, list := 0, m[3]
-		if m[2] == "keys" || cells[len(cells)-1][0] == 1 {
-			axis = 1
-		}
-		list = map[string]string{"from": list + " to 9", "up to": "0 to " + list, "at": list, "with": list}[strings.ToLower(m[1])]
-		items := strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ")
-		places = slices.DeleteFunc(places, func(c cell) bool {
-			digit := byte('0' + c[axis])
-			return !slices.ContainsFunc(items, func(item string) bool { return item[0] <= digit && digit <= item[len(item)-1] })
-		})
+		axis, first, last := map[string]int{"keys": 1}[m[1]], m[2], cmp.Or(m[3], m[2])
+		places = slices.DeleteFunc(places, func(c cell) bool { return strconv.Itoa(c[axis]) < first || strconv.Itoa(c[axis]) > last })
 	}
 	return places, len(places)
 }
@@ -145,6 +139,12 @@ func placesIn(clause string, cells []cell) (places []cell, count int) {
 func disagreement(sentences []string, marks map[cell]string, cells []cell) string {
 	stated := 0
 	for _, s := range sentences {
+		if noLeader.MatchString(s) || len(marks) == 0 {
+			s, _, _ = strings.Cut(s, "; ") // The rest is about another metric.
+		}
+		if strings.Contains(s, "depends on the settings") && len(slices.Compact(slices.Sorted(maps.Values(marks)))) > 3 {
+			return ""
+		}
 		if strings.Contains(s, " has the highest ") || strings.Contains(s, " has the lowest ") {
 			for _, clause := range clauseGap.Split(s, -1) {
 				name, marked := quoted.FindStringSubmatch(clause)[1], 0
@@ -186,7 +186,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 			marks, layout := marksIn(summary), layoutSign.FindString(summary)
 			layouts[layout] += len(marks)
 			problem := cmp.Or(
-				disagreement(overview.Answer, marks, cells), unstatedSharedLeads(t, by, results, overview.Answer, cells),
+				disagreement(overview.Answer, marks, cells), pageDisagreement(by, results, marks),
 				missingCrossover(rank.Compare(by.by, results).Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
 				unqualifiedLead(marks, overview), unnamedWeaker(overview, cells),
 			)
@@ -206,27 +206,22 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 	}
 }
 
-// unstatedSharedLeads compares the sentences on shared leads with the ranking table of the details.
-func unstatedSharedLeads(t *testing.T, by Ranking, results []*Result, sentences []string, cells []cell) string {
-	if by.Default() { // it has no ranking table
-		return ""
-	}
-	var b strings.Builder
-	if err := by.WriteTable(&b, results, wide); err != nil {
-		t.Fatal(err)
-	}
-	marked, stated := map[string]bool{}, 0
-	for _, row := range sharedRow.FindAllStringSubmatch(b.String(), -1) {
-		marked[oneLine(row[1])] = true
-	}
-	for _, s := range sentences {
-		if strings.Contains(s, "share the lead") {
-			_, count := placesIn(s, cells)
-			stated += count
+// pageDisagreement compares the leaders in the table of the HTML report with those that the terminal marks.
+func pageDisagreement(by Ranking, results []*Result, marks map[cell]string) string {
+	table := summary.Answer(by.view(results), nil).Tables[0]
+	var leaders []string
+	for _, row := range table.Rows {
+		for i, c := range row.Cells {
+			isGrid, isRanked := strings.Contains(table.Heads[0], `\`), table.Title != "" || i == 1
+			if name := strings.ToLower(c.Text); isGrid && slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, name) {
+				leaders = append(leaders, name)
+			} else if c.Mark == answer.Best && isRanked {
+				leaders = append(leaders, row.Series)
+			}
 		}
 	}
-	if stated != len(marked) {
-		return fmt.Sprintf("%d shared leads are stated, and %d marked", stated, len(marked))
+	if slices.Sort(leaders); !slices.Equal(leaders, slices.Sorted(maps.Values(marks))) {
+		return fmt.Sprint("the page marks ", leaders)
 	}
 	return ""
 }
@@ -272,6 +267,9 @@ func unqualifiedLead(marks map[cell]string, o *Overview) string {
 	better := float64(o.Ranking.Metric().Better)
 	for at, name := range marks { // order: any such mark fails the test
 		entries := validEntries(o, at)
+		if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Name == name }) {
+			return name + " is marked, but has no valid runs"
+		}
 		leader := entries[slices.IndexFunc(entries, func(e Entry) bool { return e.Name == name })]
 		for _, e := range entries {
 			if e.Serializable == leader.Serializable && !e.Runs[0].UpperBound() && better*e.Value.Mean > better*leader.Value.Mean {

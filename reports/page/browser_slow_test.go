@@ -32,7 +32,7 @@ func open(t *testing.T, p *browser.Page, others ...string) {
 
 const (
 	chart = "section:nth-of-type(1) .charts figure:first-child .picture"
-	lit   = `[...document.querySelectorAll('` + chart + ` .of')].filter(g => getComputedStyle(g).opacity == 1).length`
+	lit   = `[...document.querySelectorAll('` + chart + ` .of:has(.point)')].filter(g => getComputedStyle(g).opacity == 1).length`
 )
 
 // TestPickAndRead clicks through the page: by pointer and by keyboard, protocols are picked
@@ -113,6 +113,18 @@ func TestPhone(t *testing.T) {
 		})()`, &saved)
 		if lines := strings.Split(saved, "\n"); len(lines) != 11 || !strings.HasPrefix(lines[0], "distribution,protocol,throughput,") || !strings.Contains(lines[9], ",800,10,0.25,") {
 			t.Errorf("the table is saved as %q", saved)
+		}
+	})
+}
+
+func TestAnswerFitsTheFirstScreen(t *testing.T) {
+	browser.Each(t, browser.Look{Width: 1366, Height: 768}, func(t *testing.T, p *browser.Page) {
+		open(t, p, "mvto", "silo", "tictoc", "ssi", "mv2pl", "calvin", "aria")
+		var bottom, rows int
+		p.Eval(`Math.ceil(document.querySelector('#answer').getBoundingClientRect().bottom)`, &bottom)
+		p.Eval(`new Set([...document.querySelectorAll('#answer figure')].map(f => f.offsetTop)).size`, &rows)
+		if bottom > 768 || rows != 1 {
+			t.Errorf("the answer ends at %d px, and has %d rows of charts", bottom, rows)
 		}
 	})
 }

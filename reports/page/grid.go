@@ -28,7 +28,7 @@ func legend(samples []charts.Sample) template.HTML {
 	return frame.Legend(entries...)
 }
 
-// sharedGrid is like grid for charts whose legend stands elsewhere. Each footnote follows them once.
+// sharedGrid is like grid for charts whose legend stands elsewhere. It has a common caption, and each footnote, only once.
 func sharedGrid(all ...charts.Chart) template.HTML {
 	var figures []frame.Figure
 	var notes []string
@@ -40,7 +40,14 @@ func sharedGrid(all ...charts.Chart) template.HTML {
 			}
 		}
 	}
-	return frame.Grid(figures...) + frame.Note(strings.Join(notes, " · "))
+	heading := ""
+	if len(all) > 0 && !slices.ContainsFunc(figures, func(f frame.Figure) bool { return f.Caption != figures[0].Caption }) {
+		heading = figures[0].Caption
+		for i := range figures {
+			figures[i].Caption = ""
+		}
+	}
+	return frame.Heading(heading) + frame.Grid(figures...) + frame.Note(strings.Join(notes, " · "))
 }
 
 func marker(s charts.Sample) template.HTML {

@@ -16,19 +16,16 @@ func TestErrorsComeFirstAndPredictionsDoNotCompete(t *testing.T) {
 	if err := Write(&b, results, nil, About{}); err != nil {
 		t.Fatal(err)
 	}
-	header, rest, _ := strings.Cut(b.String(), "<main>")
-	first, rest, _ := strings.Cut(rest, "</section>")
-	opening, _, _ := strings.Cut(rest, "</section>")
-	if strings.Contains(header, "cpu-log") || !strings.Contains(first, "cpu-log") {
+	first, rest, _ := strings.Cut(b.String(), "<nav")
+	if strings.Contains(first, "cpu-log") || !strings.Contains(rest, "cpu-log") {
 		t.Error("want the fitted costs beside the errors, and not in the heading")
 	}
-	if !strings.Contains(first, "385.0%") || !strings.Contains(first, "50.0%") {
-		t.Errorf("the first section lacks the errors:\n%s", first)
+	for _, want := range []string{"<b>occ measured</b> has the highest", "median error of 217.5%", "385.0%", "50.0%", "busy CPUs", ">measured ·"} {
+		if !strings.Contains(first, want) {
+			t.Errorf("the first screen lacks %q", want)
+		}
 	}
-	if !strings.Contains(opening, "<b>occ measured</b> has the highest") || !strings.Contains(opening, "busy CPUs") {
-		t.Errorf("the results lack the measured leader or the caveat:\n%s", opening)
-	}
-	for _, name := range regexp.MustCompile(`<b>.*?</b>`).FindAllString(rest, -1) {
+	for _, name := range regexp.MustCompile(`<b>.*?</b>`).FindAllString(first, -1) {
 		if !strings.Contains(name, "measured") {
 			t.Errorf("a conclusion names the prediction %s", name)
 		}

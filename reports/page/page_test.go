@@ -84,7 +84,7 @@ func TestBars(t *testing.T) {
 		t.Error("the same results make two pages")
 	}
 	all := slices.DeleteFunc(pictures(t, page), func(p string) bool { return strings.Contains(p, `aria-hidden`) }) // of legends
-	if want := 1 + 2*3 + 2 + 2; len(all) != want {                                                                 // the opening chart, three measures, the time and the reasons
+	if want := 2*4 + 2 + 2; len(all) != want {                                                                     // four measures, the time and the reasons
 		t.Errorf("%d pictures, want %d", len(all), want)
 	}
 	for _, p := range all {
@@ -104,7 +104,7 @@ func TestBars(t *testing.T) {
 	}
 }
 
-func TestEachChartHasItsOwnConclusion(t *testing.T) {
+func TestFirstScreenHasTheFourMetrics(t *testing.T) {
 	var results []*reports.Result
 	for _, theta := range []float64{0, 0.9} {
 		for _, protocol := range []string{"2pl", "occ"} {
@@ -118,23 +118,15 @@ func TestEachChartHasItsOwnConclusion(t *testing.T) {
 			results = append(results, r)
 		}
 	}
-	page := write(t, results)
-	figures := strings.Split(page, "<figure>")
-	for chart, want := range map[string]string{ // order: independent cases
-		"Abort rate":       "The protocols tie in abort rate.",
-		"p99 latency":      "Two-phase locking (<b>2pl</b>) has the lowest p99 latency at theta 0.9, by 3.0×.",
-		"Starved requests": "Two-phase locking (<b>2pl</b>) has the lowest starved share at theta 0.9",
+	rest, _, _ := strings.Cut(write(t, results), `<nav aria-label="Contents">`)
+	for _, want := range []string{
+		"has the highest throughput for theta 0.9, by 2.0×.</h1>", "simulated", "<small>best</small> 2,000", "<small>best</small> 30.0", "<small>best</small> 0%",
+		`aria-label="Throughput`, `aria-label="Abort rate`, `aria-label="p99 latency`, `aria-label="Starved requests`,
 	} {
-		at := slices.IndexFunc(figures, func(f string) bool { return strings.Contains(f, `aria-label="`+chart) })
-		if at < 0 {
-			t.Fatalf("no chart of %s", chart)
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%q is missing or out of order", want)
 		}
-		if figure, _, _ := strings.Cut(svg.ReplaceAllString(figures[at], ""), "</figure>"); !strings.Contains(figure, want) {
-			t.Errorf("%s: want %s in %s", chart, want, figure)
-		}
-	}
-	if opening, _, _ := strings.Cut(page, "</section>"); !strings.Contains(opening, "has the highest throughput at theta 0.9, by 2.0×.") {
-		t.Error("the opening chart lacks the conclusion on throughput")
 	}
 }
 
@@ -190,7 +182,7 @@ func TestNothingCommitted(t *testing.T) {
 	}
 }
 
-// TestOpening: the first chart is throughput, and it and the headline show the timeline's setting.
+// TestOpening: the first charts show the timeline's setting.
 func TestOpening(t *testing.T) {
 	uniform := map[string]any{"distribution": "uniform"}
 	results := []*reports.Result{
@@ -203,14 +195,9 @@ func TestOpening(t *testing.T) {
 	if plan := timeline.NewPlan(reports.NewOverview(results)); plan.Runs[0] != results[3] {
 		t.Errorf("the timeline starts with %s", plan.Runs[0].Spec)
 	}
-	_, body, _ := strings.Cut(write(t, results), "<main>")
-	chart, rest, _ := strings.Cut(body, `<div class="answer">`)
-	if !strings.Contains(chart, "Results for zipfian keys (theta 0.8)") {
-		t.Error("the heading does not name the setting")
-	}
-	headline, _, _ := strings.Cut(rest, "</div>")
-	if !strings.Contains(chart, "Throughput 777") || !strings.Contains(headline, "777") || strings.Contains(headline, "990") {
-		t.Errorf("headline %s follows %s", headline, chart)
+	first, _, _ := strings.Cut(write(t, results), "<nav")
+	if !strings.Contains(first, "<h3>zipfian keys (theta 0.8)") || !strings.Contains(first, "Throughput 777") || strings.Contains(first, "Throughput 990") {
+		t.Error("the first charts are not those of the zipfian keys")
 	}
 }
 
@@ -221,7 +208,7 @@ func TestPeaksOpenWithTheirCurves(t *testing.T) {
 	if !strings.Contains(page, `<td class="text">log disk<td>8<td`) {
 		t.Error("no table has the limit and the load of the peak")
 	}
-	all := pictures(t, page)
+	all := pictures(t, page)[1:] // after the marker in the table
 	if !strings.Contains(all[0], "p99 latency against throughput") || !strings.Contains(all[0], ">8 clients<") {
 		t.Errorf("the first picture is %s", all[0])
 	}
@@ -241,8 +228,8 @@ func TestCaveatsAreStatedOnce(t *testing.T) {
 			t.Errorf("%q occurs %d times", want, n)
 		}
 	}
-	if strings.Index(page, "Client limit:") > strings.Index(page, "<main>") {
-		t.Error("the client limit follows the results")
+	if strings.Index(page, "Client limit:") > strings.Index(page, "Hidden by the total:") {
+		t.Error("the client limit is not the first caveat")
 	}
 }
 
@@ -251,7 +238,7 @@ func TestNamedTablesMarkWeakerRows(t *testing.T) {
 	for i, r := range runs {
 		r.Row = &runresult.Row{Name: "row " + r.Protocol(), Position: i + 1, Definition: r.Protocol()}
 	}
-	if table, _, _ := strings.Cut(write(t, runs), `<section class="opening">`); !strings.Contains(table, ">si *<td>") || !strings.Contains(table, ">2pl<td>") {
+	if page := write(t, runs); !strings.Contains(page, ">si *</td>") || !strings.Contains(page, ">2pl</td>") {
 		t.Error("want a mark on si alone")
 	}
 }

@@ -30,7 +30,7 @@ type report struct {
 
 func newReport(s *charts.Set, results []*reports.Result) *report {
 	focus := s.Overview.View.Focus()
-	return &report{s, results, focus, s.Measures()}
+	return &report{s, results, focus, s.Main(focus)}
 }
 
 // takeOpening returns the charts of the first screen, and removes them from main.
@@ -51,6 +51,10 @@ func (r *report) takeOpening() template.HTML {
 	}
 	first := r.main[0].Charts
 	r.main = r.main[1:]
+	if curve := r.PeakCurve(scene); curve != nil && ranking.Default() {
+		// The curves that lead to the peaks take the place of the abort rate, which the table has.
+		first = []charts.Chart{*curve, first[0], first[2], first[3]}
+	}
 	return sharedGrid(first...)
 }
 
@@ -114,7 +118,12 @@ func (r *report) predictions() frame.Section {
 }
 
 func (r *report) classes() frame.Section {
-	return section("Transaction classes", sharedGrid(chartsOf(r.Starvation()...)...))
+	const perClass = 3
+	var body template.HTML
+	for row := range slices.Chunk(chartsOf(r.ByClass(r.focus)...), perClass) {
+		body += sharedGrid(row...)
+	}
+	return section("Transaction classes", body)
 }
 
 func (r *report) metrics() frame.Section {
@@ -169,7 +178,7 @@ func (r *report) distributions() frame.Section {
 
 func (r *report) breakdown() frame.Section {
 	return section("Latency breakdown", r.withLegend("time", r.Time()),
-		"The bars divide the mean latency of committed requests. Aborted attempts include the lock waits within them.")
+		"The bars divide the mean latency of committed requests.")
 }
 
 func (r *report) reasons() frame.Section {

@@ -102,28 +102,13 @@ func TestWorstStarvation(t *testing.T) {
 	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
 	uneven[1].Starvation.Unfinished, uneven[1].Committed = 1, 1e6
 	want(t, "a long 0.15", worst(slices.Concat(uneven, steady)...))
-	s := compare(slices.Concat(uneven, steady)...).StarvationRange()
-	want(t, "b a", s.Best.Variant.Name, s.Worst.Variant.Name)
 
 	// It stays the worst if that class is too slow for the run to be called unstable.
 	uneven[1].Classes[1].Latency.MeanNS = 1
 	want(t, "true a long 0.15", variant(ByThroughput, uneven...).TooShort(), worst(slices.Concat(uneven, steady)...))
 }
 
-func TestStarvationRange(t *testing.T) {
-	of := func(settings string, p99 float64, n uint64) []*result.Result {
-		return seeds(settings, 1, []float64{p99, p99}, starving(n))
-	}
-	describe := func(rows ...[]*result.Result) string {
-		s := compare(slices.Concat(rows...)...).StarvationRange()
-		if s == nil {
-			return "none"
-		}
-		return fmt.Sprintf("%s to %s, %v of %d %s, %d tied", s.Best.Variant.Name, s.Worst.Variant.Name, s.Worst.Starved.Mean, s.Worst.Committed, s.Worst.Name, s.Tied)
-	}
-	want(t, "b to a, 0.5 of 2000 long, 1 tied", describe(of("a ops=1", 1, 500), of("b ops=1", 9, 0), of("a ops=2", 1, 0), of("b ops=2", 9, 400)))
-	want(t, "c to a, 0.5 of 2000 long, 3 tied", describe(of("a", 1, 500), of("b", 9, 10), of("c", 8, 11), of("d", 8, 12)))
-	want(t, "none none none", describe(of("a", 1, 500)), describe(of("a", 1, 10), of("b", 1, 11)), describe(of("a", 1, 0), of("b", 1, 0)))
+func TestClasses(t *testing.T) {
 	single := run("a", 7, starving(1))
 	want(t, "{7 -1}", variant(ByThroughput, single).Classes()[1].P99NS)
 	single.Classes = single.Classes[:1]

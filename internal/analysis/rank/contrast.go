@@ -7,6 +7,7 @@ import "slices"
 type Contrast struct {
 	Better Lead // the configurations in which the weaker variant beats the serializable one
 	Worse  Lead // those in which it is beaten
+	Tested bool // in every configuration, both are ranked and have enough data
 }
 
 // Weaker returns the variants that guarantee some isolation, but do not compete because another is serializable.
@@ -23,13 +24,20 @@ func (c *Conclusion) Weaker() (all []Variant) {
 
 // Contrast tests the best of the weaker variants against the best serializable one, wherever both are ranked.
 func (c *Conclusion) Contrast(weaker []Variant) Contrast {
-	var out Contrast
+	out := Contrast{Tested: true}
 	for _, s := range c.Standings {
 		strong := s.ByRank(true)
 		weak := slices.DeleteFunc(s.ByRank(false), func(v Variant) bool { return !v.among(weaker) })
 		if len(strong) == 0 || len(weak) == 0 || !strong[0].Ranked() || !weak[0].Ranked() {
+			out.Tested = false
 			continue
 		}
+		out.Tested = out.Tested && strong[0].Value.Known() && weak[0].Value.Known()
+		ahead, behind := &strong[0], &weak[0]
+		if behind.Value.Mean > ahead.Value.Mean {
+			ahead, behind = behind, ahead
+		}
+		out.Tested = out.Tested && !behind.MayCatchUp(ahead)
 		out.Better.addIfBeats(s.Configuration, weak[0], strong[0])
 		out.Worse.addIfBeats(s.Configuration, strong[0], weak[0])
 	}

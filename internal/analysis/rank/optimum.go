@@ -73,8 +73,11 @@ func (o *Optimum) IsTie() bool {
 	return !slices.ContainsFunc(o.Tied, func(v Variant) bool { return o.Top.Differs(&v) })
 }
 
-// MayLieBeyond reports whether the metric improves significantly towards an end of the range.
-func (o *Optimum) MayLieBeyond() bool { return o.AtEdge && o.Outcome == Decided }
+// MayLieBeyond reports whether the metric may still improve at an end of the range: its best value is there,
+// and is not part of a plateau.
+func (o *Optimum) MayLieBeyond() bool {
+	return o.AtEdge && o.Outcome == Decided && (o.Tied == nil || !o.IsTie())
+}
 
 // withParamsSwept returns the comparison in which the values of the protocols' parameters are configurations.
 func (c *Comparison) withParamsSwept() *Comparison {

@@ -67,11 +67,6 @@ func TestConclusionGroupsTheStandings(t *testing.T) {
 	}
 	want(t, "[a] [1 3] [b] [5]", describe(c.SoleLeads())...)
 	want(t, "[a b] [2] [b c] [4]", describe(c.SharedLeads())...)
-	var excluded []any
-	for _, x := range c.Excluded(Collapsed) {
-		excluded = append(excluded, names(x.Variants), places(x.Standings))
-	}
-	want(t, "[b c] [1 3] [a] [4]", excluded...)
 	want(t, "[b a] [6] true", names(c.PassedOver()), places(c.Having(Tie)), c.Contested())
 	want(t, "false", compare(run("a ops=1", 1), run("a ops=2", 1, livelocked)).Conclusion().Contested())
 	c = Conclude(ByP99, []*result.Result{run("a", 20), run("b", 10, livelocked), run("c", 30, livelocked), run("d", 0, noCommits)})

@@ -1,13 +1,18 @@
 package ranktext
 
 import (
+	"math"
 	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 )
 
 // MarkedCell returns a variant's value with its place in a standing. If it has no rank, the reason takes the place of
@@ -21,9 +26,30 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	case v.TooShort():
 		cell.Interval, cell.Mark = caveattext.Mark(caveat.TooShort), answer.Warning
 	case v.Value.Known() && v.Value.Half > 0:
-		cell.Interval = "±" + FormatCell(v.By, v.Value.Half)
+		cell.Interval = intervalText(v)
 	}
 	return cell
+}
+
+// intervalText returns the half-width of a variant's confidence interval or, if that is wide, its ends.
+func intervalText(v *rank.Variant) string {
+	switch m, i := v.By.Metric(), v.Value; {
+	case i.Mean >= 0 && i.Half > i.Mean/2:
+		e := plot.Measure{By: v.By}.Ends(i, v.Runs)
+		return "(" + FormatCell(v.By, max(e.Low, 0)) + " to " + FormatCell(v.By, e.High) + ")"
+	case m.Unit == metric.Rate && i.Mean >= 100: // the mean has no decimals
+		return "±" + units.Count(uint64(max(1, math.Round(i.Half))))
+	default:
+		return "±" + m.FormatDifference(i.Half)
+	}
+}
+
+// RowName returns the name of a variant in a table with marks. It has the capitals that papers use, since "to" reads as a word.
+func RowName(v *rank.Variant) string {
+	if name := label.Series(v.Name); strings.EqualFold(name, v.Name) && v.Runs[0].Row == nil {
+		return name
+	}
+	return v.Name
 }
 
 // LeaderCell names the leaders of a standing, or says why it has none, and gives the best value. Unless the table has
@@ -42,7 +68,7 @@ func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
 	case s.Outcome == rank.Decided:
 		var names []string
 		for _, v := range s.Leaders {
-			names = append(names, v.Name)
+			names = append(names, RowName(&v))
 		}
 		cell.Text = strings.Join(names, ", ")
 	default:
@@ -52,5 +78,5 @@ func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
 }
 
 var leaderless = map[rank.Outcome]string{
-	rank.Tie: "tie", rank.Undecided: "no lead", rank.Untested: "untested", rank.Unlike: "no winner", rank.Uncontested: "no rival",
+	rank.Tie: "tie", rank.Undecided: "unclear", rank.Untested: "untested", rank.Unlike: "no winner", rank.Uncontested: "no rival",
 }

@@ -19,8 +19,9 @@ import (
 const maxLeaders = 3
 
 // Headline returns the one sentence that answers a comparison, or nil if no run has finished. The marks of a table have
-// the rest. If settings that one can choose are swept, it is about their best values.
-func Headline(c *rank.Conclusion) []string {
+// the rest. If settings that one can choose are swept, it is about their best values. If there is no
+// leader, it adds the first of the other metrics that has one.
+func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	if len(c.Standings) == 0 {
 		return nil
 	}
@@ -39,7 +40,14 @@ func Headline(c *rank.Conclusion) []string {
 		}
 	}
 	t := w.text(c)
-	return []string{t.opened(t.outcome()).capitalized().String() + ending}
+	line := t.opened(t.outcome()).capitalized()
+	for _, by := range others {
+		if other := c.Under(by).Conclusion(); c.Leads == nil && other.Leads != nil && other.PassedOver() == nil {
+			line = append(line.add("; "), w.text(other).outcome()...)
+			break
+		}
+	}
+	return []string{line.String() + ending}
 }
 
 // opening returns the conditions under which conclusions about the same results hold, or "".
@@ -130,14 +138,15 @@ func (t *conclusionText) outcome() Sentence {
 // where says in which configurations a statement holds, as in " for theta 0.6 to 1.2". It counts them unless they are
 // adjacent values of one setting, and returns "" if nothing is swept.
 func (t *conclusionText) where(standings []rank.Standing) string {
+	_, oneDistribution := t.Shared("distribution")
 	switch span := t.Span(standings); {
 	case len(t.Standings) == 1:
 		return ""
 	case len(standings) == len(t.Standings):
 		return " in every configuration"
-	case len(span) == 1 && !t.onlyTheta(span[0]):
+	case len(span) == 1 && (!span[0].Zipfian() || !oneDistribution):
 		return " for " + cmp.Or(PointTitle(span), "no "+span[0].Dimension().Name())
-	case span != nil && (span[0].Dimension() != dimension.Keys || t.onlyTheta(span[0])):
+	case span != nil && (span[0].Dimension() != dimension.Keys || span[0].Zipfian() && onlyZipfianSkew(t.Comparison)):
 		ends := slices.Compact([]string{span[0].Tick(), span[len(span)-1].Tick()})
 		return " for " + dimension.Axis{Dimension: span[0].Dimension()}.Name() + " " + strings.Join(ends, " to ")
 	case len(standings) == 1:
@@ -145,11 +154,6 @@ func (t *conclusionText) where(standings []rank.Standing) string {
 	default:
 		return " in " + prose.OfAll(len(standings), len(t.Standings), "configurations")
 	}
-}
-
-// onlyTheta reports whether v is a key distribution that its theta identifies.
-func (t *conclusionText) onlyTheta(v dimension.Value) bool {
-	return v.Zipfian() && onlyZipfianSkew(t.Comparison)
 }
 
 func (t *conclusionText) soleLeads() Sentence {
@@ -204,16 +208,23 @@ func marginText(l rank.Lead) string {
 	}
 }
 
-// sharedLeads REQUIRES: there is a lead, and all are shared.
+// sharedLeads names the variants that take part in every lead. REQUIRES: there is a lead, and all are shared.
 func (t *conclusionText) sharedLeads() Sentence {
-	leaders := t.Leads[0].Leaders
-	who := t.wording.names(leaders)
-	if len(t.Leads) > 1 {
-		who = plain("several " + t.rivals())
-	} else if len(leaders) > prose.MaxListed {
-		who = plain("the top " + strconv.Itoa(len(leaders)) + " " + t.rivals())
+	decided := t.Having(rank.Decided)
+	always := slices.DeleteFunc(slices.Clone(t.Leads[0].Leaders), func(v rank.Variant) bool {
+		return slices.ContainsFunc(decided, func(s rank.Standing) bool { return s.Mark(&v) != rank.MarkShared })
+	})
+	predicate := " share the lead in " + t.By.Metric().Title() + t.where(decided)
+	switch {
+	case len(t.Leads) == 1 && len(always) > prose.MaxListed:
+		return plain("the top " + strconv.Itoa(len(always)) + " " + t.rivals() + predicate)
+	case len(t.Leads) == 1:
+		return t.wording.names(always).add(predicate)
+	case len(always) < 2 || len(always) > prose.MaxListed:
+		return plain("several " + t.rivals() + predicate)
+	default:
+		return t.wording.names(always).add(predicate + ", at times with others")
 	}
-	return who.add(" share the lead in " + t.By.Metric().Title() + t.where(t.Having(rank.Decided)))
 }
 
 // rival returns the noun for what is compared.
@@ -282,7 +293,7 @@ func (t *conclusionText) uncontested() Sentence {
 	if values == nil {
 		return t.unranked()
 	}
-	if contrast := t.contrast(); contrast != nil {
+	if contrast := t.contrast(&values[0]); contrast != nil {
 		return contrast
 	}
 	byValue := func(x, y rank.Variant) int { return cmp.Compare(x.Value.Mean, y.Value.Mean) }

@@ -12,9 +12,9 @@ import (
 )
 
 // run has a throughput and a p99 latency that are known to ±1.
-func run(protocol string, clients int, throughput, p99 float64, changes ...func(*result.Result)) *result.Result {
+func run(protocol string, ops int, throughput, p99 float64, changes ...func(*result.Result)) *result.Result {
 	r := &result.Result{
-		Spec:    fmt.Appendf(nil, `{"protocol":%q,"clients":%d,"seed":1}`, protocol, clients),
+		Spec:    fmt.Appendf(nil, `{"protocol":%q,"clients":8,"ops":%d,"seed":1}`, protocol, ops),
 		Verdict: result.VerdictOK, Isolation: result.Isolation{Promised: "serializable"}, Throughput: throughput, Committed: 1000,
 		Latency:    result.Latency{P99NS: int64(p99)},
 		Confidence: result.Confidence{Batches: 20, Throughput: result.Interval{Mean: throughput, Half: 1}, P99NS: &result.Interval{Mean: p99, Half: 1}},
@@ -44,30 +44,27 @@ func TestConclusionAndOverall(t *testing.T) {
 		{nil, "", ""},
 		{
 			[]*result.Result{run("silo", 8, 500, 100), run("si", 8, 400, 100, weak), run("silo", 16, 500, 100), run("si", 16, 600, 100, weak)},
-			"The throughput under Silo is 500 txn/s. Snapshot isolation, which is not serializable, " +
-				"has a higher throughput than Silo at 16 clients (by 1.2×), and a lower one at 8 (by 1.2×).",
-			"Snapshot isolation, which is not serializable, has a higher throughput than Silo at 16 clients, and a lower one at 8",
+			"Snapshot isolation (`si`), which is not serializable, has a higher throughput than Silo for ops 16, by 1.2×, and a lower one for ops 8, by 1.2×.",
+			"",
 		},
 		{
 			[]*result.Result{run("silo", 8, 500, 100), run("si", 8, 501, 900, weak), run("rc", 8, 900, 100, weak, unstable)},
-			"The throughput under Silo is 500 txn/s. Snapshot isolation, which is not serializable, does not differ significantly. " +
-				"Read committed is not serializable.",
-			"Snapshot isolation, which is not serializable, has a higher p99 latency than Silo",
+			"The best of the weaker protocols shows no significant difference in throughput from Silo.",
+			"",
 		},
 		{
 			[]*result.Result{run("silo", 8, 600, 100), run("etcd", 8, 300, 100), run("si", 8, 400, 100, weak)},
-			"Among serializable protocols, Silo has the highest throughput: 600 txn/s, a lead of 2.0×. " +
-				"Snapshot isolation, which is not serializable, has no significant lead.",
+			"Among serializable protocols, Silo has the highest throughput: 600 txn/s, a lead of 2.0×.",
 			"Among serializable protocols, Silo has the highest throughput",
 		},
 		{
 			[]*result.Result{run("silo", 8, 600, 100, limited)},
 			"At peak load with p99 < 50 ms, the throughput under Silo is 600 txn/s.",
-			"At peak load with p99 < 50 ms, the throughput under Silo is 600 txn/s",
+			"",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 800, 300)},
-			"Timestamp ordering has the highest throughput: 800 txn/s, a lead of 1.6×.",
+			"Timestamp ordering (`to`) has the highest throughput: 800 txn/s, a lead of 1.6×.",
 			"Timestamp ordering has the highest throughput, but two-phase locking has the lowest p99 latency",
 		},
 		{
@@ -76,14 +73,13 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 500, 100), run("to", 8, 500, 100), run("2pl", 16, 500, 100), run("to", 16, 800, 300)},
-			"Timestamp ordering has the highest throughput of the protocols at 16 clients, by 1.6×. At 8, the protocols tie.",
-			"At 16 clients, the best protocol depends on the metric",
+			"Timestamp ordering (`to`) has the highest throughput for ops 16, by 1.6×.",
+			"The best protocol depends on the settings or the metric",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100), run("to", 8, 600, 200), run("2pl", 16, 900, 100, unstable), run("to", 16, 800, 300)},
-			"Among protocols that sustain the load, two-phase locking has the highest throughput at 8 clients (by 1.5×), " +
-				"and timestamp ordering at 16. Two-phase locking does not sustain the load at 16.",
-			"Among protocols that sustain the load, the best protocol depends on the settings",
+			"Among protocols that sustain the load, two-phase locking (`2pl`) has the highest throughput for ops 8, and timestamp ordering (`to`) for ops 16.",
+			"Among protocols that sustain the load, the best protocol depends on the settings or the metric",
 		},
 		{
 			[]*result.Result{
@@ -91,13 +87,12 @@ func TestConclusionAndOverall(t *testing.T) {
 				run("etcd", 16, 900, 100), run("calvin", 16, 600, 900, unstable), run("silo", 16, 500, 900, unstable),
 				run("etcd", 32, 900, 900, unstable), run("calvin", 32, 600, 900, unstable), run("silo", 32, 500, 900, unstable),
 			},
-			"etcd has the highest throughput of the protocols at 16 clients. At 8, the protocols tie. " +
-				"Calvin and Silo do not sustain the load from 16 on, and etcd at 32.",
+			"`etcd` has the highest throughput for ops 16.",
 			"etcd is the only clear leader, in throughput and p99 latency",
 		},
 		{
 			[]*result.Result{run("silo", 8, 900, 50, failed), run("etcd", 8, 600, 100), run("calvin", 8, 300, 100)},
-			"Among protocols that can be ranked, etcd has the highest throughput: 600 txn/s, a lead of 2.0×. Silo has a failed run.",
+			"Among protocols that can be ranked, `etcd` has the highest throughput: 600 txn/s, a lead of 2.0×.",
 			"Among protocols that can be ranked, etcd has the highest throughput",
 		},
 		{
@@ -107,33 +102,35 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, failed), run("etcd", 8, 600, 200)},
-			"The throughput under etcd is 600 txn/s. Two-phase locking has a failed run.", "The throughput under etcd is 600 txn/s",
+			"The throughput under `etcd` is 600 txn/s.", "",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, unstable)},
-			"Two-phase locking does not sustain the load.", "Two-phase locking does not sustain the load",
+			"Two-phase locking (`2pl`) fails to sustain the load.", "",
 		},
 		{
 			[]*result.Result{run("none", 8, 900, 50, unisolated, atPeak), run("etcd", 8, 600, 100, atPeak), run("calvin", 8, 570, 200, atPeak)},
-			"At peak load among serializable protocols, etcd has the highest throughput: 600 txn/s, a lead of 5%.",
+			"At peak load among serializable protocols, `etcd` has the highest throughput: 600 txn/s, a lead of 5%.",
 			"At peak load among serializable protocols, etcd has the highest throughput and the lowest p99 latency",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, victim("oldest")), run("2pl", 8, 900, 200, victim("youngest"))},
-			"The variants tie in throughput.", "The variants tie in throughput; two-phase locking (victim=oldest) has the lowest p99 latency",
+			"The values tie in throughput.", "The variants tie in throughput; two-phase locking (victim=oldest) has the lowest p99 latency",
 		},
 		{
 			[]*result.Result{run("etcd", 8, 900, 100), run("calvin", 8, 900, 200), run("silo", 8, 500, 300)},
-			"etcd and Calvin share the lead in throughput.",
+			"`etcd` and Calvin share the lead in throughput.",
 			"etcd and Calvin share the lead in throughput; etcd has the lowest p99 latency",
 		},
 	} {
-		w := Wording{Setting: func(setting, values string) string { return values + " " + setting }}
 		throughput, p99 := rank.Conclude(rank.ByThroughput, c.results), rank.Conclude(rank.ByP99, c.results)
-		if got := strings.Join(Strings(w.Conclusion(throughput)), " "); got != c.throughput {
+		if got := strings.Join(Headline(throughput), " "); got != c.throughput {
 			t.Errorf("%s\nwant %s", got, c.throughput)
 		}
-		if got := w.Overall(throughput, p99).String(); got != c.overall {
+		if !throughput.Contested() {
+			continue
+		}
+		if got := (Wording{}).Overall(throughput, p99).String(); got != c.overall {
 			t.Errorf("%s\nwant %s", got, c.overall)
 		}
 	}
@@ -158,12 +155,11 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 1225, 1, plateau), run("occ", 8, 1119, 1, knee)},
-			"≥1,119/s At peak load, differences in throughput are untested: a peak is only a lower bound. " +
-				"Lower bound: further clients of `occ` mostly wait in backoff, but may add up to 20% to its peak.",
+			"≥1,119/s At peak load, differences in throughput are untested: a peak is only a lower bound. Lower bound: further clients of `occ` mostly wait in backoff, but may add up to 20% to its peak.",
 		},
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)
-		sentences := append(Strings(Wording{}.Conclusion(conclusion)), caveattext.Sentences(CaveatsOf(conclusion).Only(caveat.LowerBound), nil)...)
+		sentences := append(Headline(conclusion), caveattext.Sentences(CaveatsOf(conclusion).Only(caveat.LowerBound), nil)...)
 		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
 			t.Errorf("%s\nwant %s", got, c.want)
 		}

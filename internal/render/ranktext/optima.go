@@ -1,6 +1,7 @@
 package ranktext
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -77,7 +78,7 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 func chosenNames(c *rank.Choice) string {
 	var names []string
 	for _, d := range c.Chosen {
-		names = append(names, d.Name())
+		names = append(names, cmp.Or(map[string]string{"mpl": "MPL", "clients": "number of clients"}[d.Name()], d.Name()))
 	}
 	return prose.JoinAnd(names)
 }

@@ -19,14 +19,19 @@ func Recoveries(c *rank.Comparison) []string {
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
 		var names []string
+		always := 0 // the variants that recover on no seed
 		for _, v := range conf.Variants {
 			if runs := runset.Unrecovered(v.Runs); runs != nil {
 				names = append(names, prose.Quoted(v.PlainName)+someSeeds(len(runs), len(v.Runs)))
+				always += len(runs) / len(v.Runs)
 			} else if !slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Recovery() != result.Recovered }) {
 				recovered++
 			}
 		}
 		failed, total = failed+len(names), total+len(conf.Variants)
+		if len(names) > 1 && always == len(conf.Variants) {
+			names = []string{"any protocol"}
+		}
 		if names != nil {
 			items = append(items, prose.JoinAnd(names)+scope(c, conf))
 		}

@@ -14,26 +14,6 @@ import (
 	"interleave/reports/result"
 )
 
-// ClassStarvation names the best and the worst protocol for the class that starves most, if they
-// differ significantly.
-func ClassStarvation(c *rank.Comparison) []string {
-	s := c.StarvationRange()
-	if s == nil || !c.By.Default() {
-		return nil
-	}
-	describe := func(o rank.VariantOutcome) string {
-		if !o.Variant.Ranked() { // its share and its p99 latency understate the delays
-			return besideTable.name(o.Variant).String() + ", which is not ranked (" + ExclusionText(o.Variant) + ")"
-		}
-		return besideTable.name(o.Variant).String() + " at " + units.Share(o.Starved.Mean) + " and a p99 of " + prose.Time(o.P99NS.Mean)
-	}
-	text := "Starvation in class " + prose.Quoted(s.Best.Name) + scope(c, s.Configuration) + ": best with " + describe(s.Best) + "; worst with " + describe(s.Worst) + "."
-	if s.Tied > 1 {
-		text += " The lowest " + strconv.Itoa(s.Tied) + " rates do not differ significantly; p99 latency breaks the tie."
-	}
-	return []string{text}
-}
-
 // WithoutDeadline says what goodput means in the runs that have no deadline, or returns nil if there are none.
 func WithoutDeadline(c *rank.Comparison) []string {
 	if c.By.Metric().Name != metric.Goodput || !slices.ContainsFunc(c.Results, func(r *result.Result) bool { return !result.HasDeadlines(r) }) {

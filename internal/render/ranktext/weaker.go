@@ -6,8 +6,9 @@ import (
 	"interleave/internal/analysis/rank"
 )
 
-// contrast says where the only serializable variant differs significantly from the best weaker one, or returns nil.
-func (t *conclusionText) contrast() Sentence {
+// contrast says where the only serializable variant differs significantly from the best weaker one. It returns nil
+// if there is no weaker one, or too little data.
+func (t *conclusionText) contrast(strong *rank.Variant) Sentence {
 	weaker := t.Weaker()
 	if weaker == nil {
 		return nil
@@ -27,9 +28,12 @@ func (t *conclusionText) contrast() Sentence {
 		}
 		clause := plain("a " + comparatives[i] + "one")
 		if clauses == nil {
-			clause = append(who.add(" has a "+comparatives[i]+t.By.Metric().Title()+" than "), t.wording.name(&l.Standings[0].Contenders()[0])...)
+			clause = append(who.add(" has a "+comparatives[i]+t.By.Metric().Title()+" than "), t.wording.name(strong)...)
 		}
 		clauses = append(clauses, clause.add(t.where(l.Standings)+prefixed(", by ", largestMarginText(l))))
+	}
+	if clauses == nil && c.Tested {
+		return append(who.add(" shows no significant difference in "+t.By.Metric().Title()+" from "), t.wording.name(strong)...)
 	}
 	return joinClauses(clauses)
 }

@@ -38,10 +38,11 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	}
 	a.Tables = []answer.Table{t.table()}
 
-	// The limits of the harness come first.
 	caveats := append(s.caveats, t.caveats()...).Without(caveat.Failed, caveat.Weaker, caveat.Async)
+	// A bottleneck explains an answer, but does not change it.
+	notes := slices.DeleteFunc(s.decisiveNotes(), func(n result.Note) bool { return n.Category == note.Bottleneck })
 	a.Caveats = slices.Concat(caveattext.Sentences(caveats, wording), sentences[1:], s.qualifications(), s.runs.Caveats(), s.runs.Disturbances(),
-		[]string{ranktext.Overloaded(c), ranktext.LatencyBound(c, wording), s.runs.Checks(result.CheckSkipped)}, note.Texts(s.decisiveNotes()))
+		[]string{ranktext.Overloaded(c), ranktext.LatencyBound(c, wording), s.runs.Checks(result.CheckSkipped)}, note.Texts(notes))
 	a.Caveats = slices.DeleteFunc(a.Caveats, func(text string) bool { return text == "" })
 	for i, text := range a.Caveats {
 		a.Caveats[i] = prose.BindUnits(prose.Capitalized(strings.TrimSuffix(text, "."))) + "."
@@ -77,7 +78,11 @@ func findings(c *rank.Comparison) []string {
 	if c.By.Metric().Faults {
 		outages = nil
 	}
-	return append(ranktext.Headline(c.Applicable().Conclusion()), outages...)
+	tieBreakers := []rank.By{rank.ByStarved, rank.ByP99}
+	if len(c.Results[0].Classes) > 1 { // The totals favour a protocol that starves a rare class.
+		tieBreakers = []rank.By{rank.ByWorstClass}
+	}
+	return append(ranktext.Headline(c.Applicable().Conclusion(), tieBreakers...), outages...)
 }
 
 // qualifications says what the ranked values mean, if that is not obvious.

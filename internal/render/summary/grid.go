@@ -63,11 +63,12 @@ func leaders(c *rank.Comparison, crossovers []rank.Crossover, maxRows, maxColumn
 	across, heads := axis(columns)
 	t.Heads[last-1] += ` \ ` + across
 	t.Heads = append(t.Heads, heads...)
+	rivals := hasRivals(c)
 	for i, p := range rows {
 		for _, column := range columns {
 			var cell answer.Cell
 			if at := slices.Index(p.Xs, column); at >= 0 {
-				cell = ranktext.LeaderCell(c.Configurations[p.Members[at]].Standing(), hasRivals(c))
+				cell = ranktext.LeaderCell(c.Configurations[p.Members[at]].Standing(), rivals)
 			}
 			t.Rows[i].Cells = append(t.Rows[i].Cells, cell)
 		}

@@ -48,12 +48,10 @@ func TestVerdictsStandSideBySide(t *testing.T) {
 	if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
-	page := PredictionErrors(rank.By{}, pair[1:], pair[:1])[0]
-	for _, got := range []string{b.String(), page.Text(layout.ScreenWidth)} {
-		if !regexp.MustCompile(`measured +predicted\n.*\n2pl +collapsed +3.00 s\n`).MatchString(layout.Plain(got)) {
-			t.Error(got)
-		}
+	if !regexp.MustCompile(`measured +predicted\n.*\n2pl +collapsed +3.00 s\n`).MatchString(layout.Plain(b.String())) {
+		t.Error(&b)
 	}
+	wantAnswer(t, pair, "time to recover | predicted", "collapsed [warning] | 3.00 s")
 }
 
 func TestFittedSettingsAreStatedOnce(t *testing.T) {

@@ -51,6 +51,17 @@ func metricColumn(c *rank.Conclusion) pageColumn {
 	}}
 }
 
+// secondary reduces a column to its values and its sole leaders.
+func (c pageColumn) secondary() pageColumn {
+	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
+		cell := c.cell(conf, v)
+		if cell.Mark == answer.Best {
+			return answer.Cell{Text: cell.Text, Mark: answer.Best}
+		}
+		return answer.Cell{Text: cell.Text}
+	}}
+}
+
 func newPageTable(s *screen, view *rank.View) *pageTable {
 	t := &pageTable{Comparison: s.Applicable(), view: view}
 	if judgedByFaults(s.Comparison) {
@@ -80,7 +91,7 @@ func (t *pageTable) addMetrics() {
 	for _, by := range metrics {
 		if other := t.Under(by); other.By.Metric() != t.By.Metric() {
 			t.others = append(t.others, other.Conclusion())
-			t.columns = append(t.columns, metricColumn(t.others[len(t.others)-1]))
+			t.columns = append(t.columns, metricColumn(t.others[len(t.others)-1]).secondary())
 		}
 	}
 	remark := overheadColumn
@@ -133,25 +144,29 @@ func (t *pageTable) table() (out answer.Table) {
 	case len(t.Swept) == 1, confs <= pageColumns, judgedByFaults(t.Comparison):
 		out = t.along()
 	default:
-		out = leaders(t.Comparison, t.Crossovers(), pageRows, pageColumns)
+		return leaders(t.Comparison, t.Crossovers(), pageRows, pageColumns)
 	}
-	out.Note = prose.DotList(append(symbols(out, t.Rows()), out.Note))
+	out.Note = prose.Breakable(prose.DotList([]string{out.Note, t.symbols(out)}))
 	return out
 }
 
-// symbols explains those that occur in a table of the variants.
-func symbols(t answer.Table, variants []rank.Variant) (notes []string) {
-	explain := func(text string, occurs func(answer.Cell) bool) {
-		if slices.ContainsFunc(t.Rows, func(r answer.Row) bool { return slices.ContainsFunc(r.Cells, occurs) }) {
-			notes = append(notes, text)
+// symbols explains the marks of a table that has a row for each variant.
+func (t *pageTable) symbols(table answer.Table) string {
+	var marks, intervals, weaker string
+	for _, row := range table.Rows {
+		if slices.ContainsFunc(row.Cells, func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied }) {
+			marks = "shaded: a significant lead"
 		}
 	}
-	explain("best, tied: a significant lead, alone or shared", func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied })
-	explain("intervals are 95% confidence intervals", func(c answer.Cell) bool { return c.Interval != "" })
-	if slices.ContainsFunc(variants, func(v rank.Variant) bool { return !v.Serializable() }) {
-		explain("* "+ranktext.WeakerHeading+", and ranked only if no row is serializable", func(answer.Cell) bool { return t.Rows[len(t.Rows)-1].Cells != nil })
+	for _, v := range t.Rows() {
+		if v.Value.Known() {
+			intervals = "± 95% confidence interval"
+		}
+		if !v.Serializable() {
+			weaker = "* " + ranktext.WeakerHeading
+		}
 	}
-	return notes
+	return prose.DotList([]string{marks, intervals, weaker})
 }
 
 func (t *pageTable) byRow(maxVariants int) answer.Table {
@@ -199,14 +214,17 @@ func (t *pageTable) along() answer.Table {
 	for _, conf := range shown {
 		out.Heads = append(out.Heads, head(conf))
 	}
-	rows := t.ordered(chooseRows(t.Comparison, pageRows-len(t.others)))
+	rows := t.ordered(chooseRows(t.Comparison, pageRows-len(t.others)-1))
 	for _, v := range rows {
 		add(t.row(&v), func(conf int) answer.Cell { return t.mainCell(conf, v.Name) })
+	}
+	if t.others != nil {
+		out.Rows = append(out.Rows, answer.Row{Heading: "Other metrics"})
 	}
 	for _, other := range t.others {
 		name := ranktext.Superlative(other.By)
 		if !hasRivals(t.Comparison) {
-			name = other.By.Metric().Title() + " of " + rows[0].Name
+			name = other.By.Metric().Title() + " of " + ranktext.RowName(&rows[0])
 		}
 		add(answer.Row{Cells: answer.Cells(name)}, func(conf int) answer.Cell { return ranktext.LeaderCell(other.Standings[conf], hasRivals(t.Comparison)) })
 	}
@@ -250,7 +268,7 @@ func (t *pageTable) ordered(variants []rank.Variant) []rank.Variant {
 
 // row starts the row of a variant. Its series is that of the same runs in the view, which may arrange them differently.
 func (t *pageTable) row(v *rank.Variant) answer.Row {
-	row := answer.Row{Cells: answer.Cells(v.Name)}
+	row := answer.Row{Cells: answer.Cells(ranktext.RowName(v))}
 	if !v.Serializable() {
 		row.Cells[0].Text += " *"
 	}

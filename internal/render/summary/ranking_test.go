@@ -34,7 +34,7 @@ func TestCrossoverOfTwoSettings(t *testing.T) {
 	if got := fmt.Sprint(rank.ConfirmedCrossovers(rank.ByThroughput, all)); got != want {
 		t.Errorf("got %s", got)
 	}
-	if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(oneLine(got), "and b at theta 0.9 with fsync 2ms (by 1.5×).") {
+	if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(oneLine(got), "and b for zipfian keys (theta 0.9), fsync 2ms.") {
 		t.Error(got)
 	}
 }
@@ -53,7 +53,7 @@ func TestUnconfirmedCrossover(t *testing.T) {
 				all = append(all, fake.Point("a", at, seed, 100, stats.NoInterval), fake.Point("b", at, seed, b, stats.NoInterval))
 			}
 		}
-		if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(got, "a has the highest throughput at ops 1 (by 1.1×), and b ") || (len(rank.ConfirmedCrossovers(rank.ByThroughput, all)) == 1) != (points == 2) {
+		if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(got, "a has the highest throughput for ops 1, and b ") || (len(rank.ConfirmedCrossovers(rank.ByThroughput, all)) == 1) != (points == 2) {
 			t.Errorf("crossovers %v in\n%s", rank.ConfirmedCrossovers(rank.ByThroughput, all), got)
 		}
 	}
@@ -67,7 +67,7 @@ func TestCrossoverKeepsItsColumns(t *testing.T) {
 		}
 	}
 	got := strings.Join(strings.Fields(rankedSummary(t, rank.ByThroughput, fake.TwoProtocols("ops", leads...))), " ")
-	for _, want := range []string{"protocol 1 ", " 17 18 ", " 40 ─", "of 40 columns", "up to ops 17 (by up to 1.2×), and b from 18 on"} {
+	for _, want := range []string{"protocol 1 ", " 17 18 ", " 40 ─", "of 40 columns", "for ops 1 to 17, and b for ops 18 to 40"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)
 		}
@@ -82,7 +82,7 @@ func TestManyCrossoversFitOneScreen(t *testing.T) {
 		all = append(all, fake.Point(name, `"ops":1`, 1, 300-10*float64(p), 1), fake.Point(name, `"ops":2`, 1, 100+10*float64(p), 1))
 	}
 	got := rankedSummary(t, rank.ByThroughput, all)
-	if len(rank.ConfirmedCrossovers(rank.ByThroughput, all)) != 66 || strings.Count(got, "\n") > 24 || !strings.Contains(got, "p0 has the highest throughput at ops 1 (by 3%), and p11 at 2 (by 5%).") {
+	if len(rank.ConfirmedCrossovers(rank.ByThroughput, all)) != 66 || strings.Count(got, "\n") > 24 || !strings.Contains(got, "p0 has the highest throughput for ops 1, and p11 for ops 2.") {
 		t.Error(got)
 	}
 }

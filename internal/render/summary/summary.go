@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -20,8 +21,8 @@ import (
 // rows.
 const minBodyLines = 12
 
-// optimaOnScreen is the maximum number of best values that a summary states.
-const optimaOnScreen = 6
+// optimaOnScreen is the maximum number of rows in a table of best values that precedes the body.
+const optimaOnScreen = 10
 
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
 // runs were measured, peaks or values of a setting are compared, runs fail, protocols have settings of their own, many
@@ -46,22 +47,27 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	unmarked := s.caveats.Only(caveat.Unstable, caveat.TooShort) // in a table
 	s.caveats = s.caveats.Without(markedInBars...)
-	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers()}, s.Conclusion()
+	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers(), choice: s.Choice()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := plain.remarks(failures == "")
-	choice := s.Choice()
-	best := s.bestValues(choice)
+	best := ""
+	if c := form.choice; c != nil && (!c.OfValues || len(c.Configurations) > 2) { // Otherwise the headline names them all.
+		best = form.bestValues(optimaOnScreen)
+	}
 	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks, "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
 	evident := body.isBars && len(conclusion.SoleLeads()) <= 1 && len(conclusion.Having(rank.Unlike)) == 0
-	if choice != nil || (conclusion.Contested() || conclusion.Weaker() != nil) && !evident {
+	if form.choice != nil || (conclusion.Contested() || conclusion.Weaker() != nil) && !evident {
 		headline = s.Sentences(ranktext.Headline(conclusion))
 		if !body.isBars {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
+	}
+	if body.isGrid && best != "" && !form.choice.OfValues { // The leader at a poor value says nothing more.
+		best, body.text = "", form.bestValues(minBodyLines, "the best of "+units.Plural(len(s.Optima()[0].Variants), "value"))
 	}
 	if !body.isBars && !body.marksAll {
 		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
@@ -77,23 +83,21 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	return err
 }
 
-// bestValues returns the table of optima, unless the headline names them all. Of a long table, it shows the last
-// conditions, which are usually the hardest.
-func (s *screen) bestValues(c *rank.Choice) string {
-	if c == nil || c.OfValues && len(c.Configurations) <= 2 {
-		return ""
-	}
-	all := len(c.Configurations)
-	c.Configurations = c.Configurations[max(0, all-max(1, optimaOnScreen/len(c.Rows()))):]
-	return ranktext.OptimaText(c, s.Width) + omissionNote(s.Printer, prose.OfAll(len(c.Configurations), all, "configurations"))
+// bestValues returns the table of optima. Of a long table, it shows the last conditions, which are usually the hardest.
+func (w *bodyWriter) bestValues(rows int, omissions ...string) string {
+	shown, all := *w.choice, w.choice.Configurations
+	each := len(ranktext.Optima(w.choice).Rows) / len(all)
+	shown.Comparison = &rank.Comparison{By: w.By, Configurations: all[max(0, len(all)-max(1, rows/max(each, 1))):]}
+	omissions = append(omissions, prose.OfAll(len(shown.Configurations), len(all), "configurations"))
+	return ranktext.OptimaText(&shown, w.Width) + omissionNote(w.Printer, omissions...)
 }
 
 // summaryBody is the bar chart or table of a summary. If it does not show the main overheads, a sentence states them
 // instead.
 type summaryBody struct {
-	text                string
-	isBars, hasOverhead bool
-	marksAll            bool // it is a table with a cell for every variant
+	text                        string
+	isBars, isGrid, hasOverhead bool
+	marksAll                    bool // it is a table with a cell for every variant
 }
 
 // bodyWriter lays out the ranking itself, as bars or as a table.
@@ -101,6 +105,7 @@ type bodyWriter struct {
 	*rank.Comparison
 	prose.Printer
 	crossovers []rank.Crossover // a table that must omit columns keeps those next to a crossover
+	choice     *rank.Choice     // nil if only conditions are swept
 	vsFirst    bool             // the variants are conditions, so bars compare them with the first instead of ranking them
 }
 
@@ -129,5 +134,5 @@ func (w *bodyWriter) condensed(room int) summaryBody {
 	if text := w.stacked(room); text != "" {
 		return summaryBody{text: text}
 	}
-	return summaryBody{text: w.grid(room)}
+	return summaryBody{text: w.grid(room), isGrid: true}
 }

@@ -25,13 +25,8 @@ func TestLeaderTablesUseWords(t *testing.T) {
 		Configurations: []rank.Configuration{configuration("1", "5", 100, 100), configuration("1", "50", 100, 100), configuration("4", "5", 100, 50)},
 	}}
 	w.Configurations[1].Variants[0].Runs[0].Unsteady = "too short"
-	for text, want := range map[string]string{
-		w.leadCounts(): "no single leader 1 not in steady state 1 to 1",
-		w.grid(20):     "1 tie 100 ~100 4 to 100",
-	} {
-		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
-			t.Errorf("want %q in:\n%s", want, text)
-		}
+	if text, want := w.grid(20), "1 tie 100 tie ~100 4 TO 100"; !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
+		t.Errorf("want %q in:\n%s", want, text)
 	}
 }
 

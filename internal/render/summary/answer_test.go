@@ -1,0 +1,96 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+)
+
+// curve returns a run for each throughput, which is known to ±1%. The verb in settings takes the values 2, 4, 8 and so on.
+func curve(protocol, settings string, throughputs ...float64) (all []*result.Result) {
+	for i, throughput := range throughputs {
+		all = append(all, fake.WithMetrics(protocol, fmt.Sprintf(settings, 2<<i), 1, [4]float64{throughput, 0.1, 1e7, 0}, 0.01))
+	}
+	return all
+}
+
+// wantAnswer checks that the answer has each text exactly once, and that its table fits the first screen.
+func wantAnswer(t *testing.T, results []*result.Result, texts ...string) {
+	t.Helper()
+	view, _ := rank.NewView(rank.By{}, results, dimension.Layout{})
+	a := Answer(view, nil)
+	table := a.Tables[0]
+	lines := []string{a.Sentence, strings.Join(a.Facts, " · "), table.Title, strings.Join(table.Heads, " | ")}
+	for _, row := range table.Rows {
+		var cells []string
+		for _, c := range row.Cells {
+			cells = append(cells, strings.TrimSuffix(strings.TrimSpace(c.Text+" "+c.Interval)+" ["+string(c.Mark)+"]", " []"))
+		}
+		lines = append(lines, row.Heading+strings.Join(cells, " | "))
+	}
+	got := prose.Breakable(strings.Join(slices.Concat(lines, []string{table.Note}, a.Caveats), "\n"))
+	for _, text := range texts {
+		if strings.Count(got, text) != 1 {
+			t.Errorf("want %q once in:\n%s", text, got)
+		}
+	}
+	if strings.Contains(a.Sentence, ". ") || len(table.Rows) > pageRows {
+		t.Errorf("want one sentence and a short table:\n%s", got)
+	}
+}
+
+func TestAnswerHasEachProtocolsBestValue(t *testing.T) {
+	const mpl = `"clients":64,"mpl":%d`
+	wantAnswer(t, slices.Concat(curve("2pl", mpl, 400, 500, 300), curve("to", mpl, 300, 699, 700)),
+		"With the best MPL for each, timestamp ordering (`to`) has the highest throughput: 700 txn/s, a lead of 1.4×.",
+		"protocol | best MPL | ties with | throughput (txn/s) | abort rate | p99 latency | starved share\n",
+		"TO | 8 | 4 | 700 ±7 [best] |", "2PL | 4 | – | 500 ±5 |")
+}
+
+func TestAnswerShowsWhoLeadsWhere(t *testing.T) {
+	runs := slices.Concat(curve("2pl", `"ops":%d`, 900, 800, 300, 100), curve("to", `"ops":%d`, 900, 700, 600, 400))
+	runs[3].Unstable = true
+	wantAnswer(t, runs, "(`2pl`) has the highest throughput for ops 4, and timestamp ordering (`to`) for ops 8 to 16.",
+		"2PL | 900 ±9 | 800 ±8 [best] | 300 ±3 | ~100 unstable [warning]", "lowest p99 latency | tie 10.0 ms", "Unstable:")
+}
+
+func TestLargeAnswersSayWhatTheyOmit(t *testing.T) {
+	var grid, rows []*result.Result
+	for i := range 20 {
+		settings := fmt.Sprintf(`"keys":%d,"ops":%%d`, 100+i)
+		grid = slices.Concat(grid, curve("2pl", settings, 900, 100), curve("to", settings, 800, 200))
+		rows = append(rows, curve(fmt.Sprint("p", i), `"ops":%d`, float64(100*(i+1)))...)
+	}
+	wantAnswer(t, grid, "119 | 2PL 900 | TO 200", "showing 12 of 20 rows")
+	wantAnswer(t, rows, "p19 | 2,000 ±20 [best]", "showing 12 of 20 rows")
+}
+
+func TestAnswerCanBeCited(t *testing.T) {
+	runs := curve("2pl", `"workload":"ycsb","mix":"b","shards":%d`, 100)
+	runs[0].Version = "0.8.0"
+	wantAnswer(t, runs, "simulated · Interleave 0.8.0 · workload ycsb · mix b · 95% reads", "2 shards", "passed")
+}
+
+func TestTerminalStatesABestValueOnce(t *testing.T) {
+	for want, runs := range map[string][]*result.Result{ // order: independent cases
+		"timeout 4ms has the highest throughput: 500 txn/s": curve("2pl", `"param":{"2pl.timeout":"%dms"}`, 400, 500, 300),
+		"to 4 (edge of the range) – 600/s 2pl 4 (edge of the range) – 500/s": slices.Concat(
+			curve("2pl", `"clients":%d`, 400, 500), curve("to", `"clients":%d`, 400, 600)),
+	} {
+		var b strings.Builder
+		if err := Write(&b, rank.By{}, runs, layout.ScreenWidth); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(strings.Fields(b.String()), " "); !strings.Contains(got, want) || strings.Count(got, "highest")+strings.Count(got, "is best") != 1 {
+			t.Errorf("want one conclusion, and %q, in:\n%s", want, &b)
+		}
+	}
+}
