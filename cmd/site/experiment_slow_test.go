@@ -4,6 +4,7 @@ package site
 
 import (
 	"archive/zip"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -21,6 +22,11 @@ const experimentDone = "document.querySelector('.experiment main[data-state=done
 func openExperiment(p *browser.Page, link, inCommand string) {
 	visit(p, link)
 	p.Wait(experimentDone + " && " + shows(".sections > .command", inCommand))
+}
+
+// tableHasSeries returns a JavaScript condition: the answer's table has the markers of n series.
+func tableHasSeries(n int) string {
+	return fmt.Sprint("new Set([...document.querySelectorAll('.answer td .marker')].map(e => e.outerHTML)).size == ", n)
 }
 
 // experimentCLI executes the commands that the Experiment view shows.
@@ -89,8 +95,8 @@ func TestExperimentAssignment(t *testing.T) {
 	t.Parallel()
 	cli := newExperimentCLI(t)
 	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
-	p.Wait(experimentDone + " && " + shows(".facts", "All 12 runs passed"))
-	p.Wait("[...document.querySelectorAll('.conclusion')].filter(e => e.textContent.endsWith('.') && !e.matches('.pending')).length == 4")
+	p.Wait(experimentDone + " && " + shows(".facts", "checks passed"))
+	p.Wait(tableHasSeries(3))
 	audit(t, p)
 	const throughput = "figures/throughput-zipfian-keys"
 	cli.expectDownloads(p, "--out .", throughput+".svg", throughput+".pdf", "figures/latency-zipfian-keys.csv", "data.csv", "spec.yaml", "report.html")
@@ -111,9 +117,9 @@ func TestExperimentAssignment(t *testing.T) {
 	p.Click(".panel input[type=checkbox]:checked")
 	p.Wait(shows(".notice", "out of date") + " && document.querySelector('.results.stale') != null")
 	p.Click("#form-run")
-	p.Wait(experimentDone + " && " + shows(".facts", "All 8 runs passed"))
+	p.Wait(experimentDone + " && " + tableHasSeries(2))
 	p.Eval("history.back()", nil)
-	p.Wait(experimentDone + " && " + shows(".facts", "All 12 runs passed") + " && " + shows(".facts", "match the link"))
+	p.Wait(experimentDone + " && " + tableHasSeries(3) + " && " + shows(".facts", "match the link"))
 
 	const small = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	p.Resize(390, 664)
@@ -129,17 +135,45 @@ func TestExperimentAssignment(t *testing.T) {
 
 	const peak = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
 	openExperiment(p, "command=run&"+peak, "--clients peak")
-	p.Wait("document.querySelector('.chart h2').textContent == 'Load curve'")
+	p.Wait("document.querySelector('.chart h2').textContent.includes('latency against throughput')")
 	audit(t, p)
 	cli.expectDownloads(p, "--out .", "figures/load-curve-p99.svg", "data.csv")
 	cli.expectLink(p)
+}
+
+func TestExperimentFirstScreen(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=uniform&mpl=1,2,8&seed=1..3&replication=none&requests=500")
+	p.Resize(1366, 768)
+	p.Wait(experimentDone + " && " + tableHasSeries(3) + " && " + shows(".answer th", "best") + " && " + shows(".facts", "simulated"))
+	type box struct{ Left, Top, Bottom float64 }
+	boxes := func(selector string) (all []box) {
+		p.Eval("[...document.querySelectorAll("+quote(selector)+")].map(e => e.getBoundingClientRect().toJSON())", &all)
+		return all
+	}
+	if charts := boxes(".results .chart"); len(charts) != 4 || charts[0].Top != charts[3].Top || charts[3].Bottom > 768 {
+		t.Errorf("want four charts in one row of the first screen, got %+v", charts)
+	}
+	if rings := boxes(".results .chart:first-child .optimum"); len(rings) != 3 {
+		t.Errorf("want a ring for each protocol, got %+v", rings)
+	}
+	// With one transaction at a time, the protocols have the same throughput.
+	if dots := boxes(".results .chart:first-child .dot"); dots[1].Left-dots[0].Left < 5 || dots[2].Left-dots[1].Left < 5 {
+		t.Errorf("these markers hide each other: %+v", dots[:3])
+	}
+	audit(t, p)
+
+	press(p, "[aria-label=Contents]", "Values")
+	p.Wait("document.activeElement.textContent == 'Values' && scrollY > 0")
+	p.Resize(390, 664)
+	p.Wait("document.documentElement.scrollWidth <= innerWidth")
 }
 
 func TestPeakSearchDrawsItsCurve(t *testing.T) {
 	t.Parallel()
 	// The run at the peak does not end, so the page stays in progress.
 	p := native.open(t, "command=run&protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100000000&clients=peak&subject-to=p99<2ms")
-	p.Wait(shows(".chart:has(.conclusion.pending) h2", "Load curve") + " && document.querySelector('.figure path')")
+	p.Wait(shows(".results:has(.pending) .chart h2", "latency against throughput") + " && document.querySelector('.figure path')")
 	p.Click(".head .status button")
 	p.Wait(shows(".head .status", "Stopped") + " && document.querySelector('.figure path')")
 }
@@ -176,7 +210,7 @@ func failAndStopExperiment(t *testing.T, p *browser.Page) {
 	p.Wait(shows(".head .status.failed", `"many" is not allowed`) + " && document.querySelector('.results') == null")
 
 	// The last run does not end. The others stay on the charts, but nothing is concluded from them.
-	const twoPoints = "document.querySelectorAll('.chart:first-child .dot').length == 2 && document.querySelectorAll('.conclusion.pending').length == 4"
+	const twoPoints = "document.querySelectorAll('.chart:first-child .dot').length == 2 && document.querySelector('.pending') != null"
 	visit(p, "command=run&protocol=occ&distribution=uniform&replication=none&requests=50,100,100000000")
 	p.Wait(shows(".head .status", "2 of 3 runs finished") + " && " + twoPoints)
 	p.Wait("Math.abs(document.querySelector('.head progress').value - 2/3) < 1e-3")
@@ -225,7 +259,7 @@ func TestFindWhoStarvesAndReturn(t *testing.T) {
 	t.Log("A starved share opens its worst request, in Experiment and in Watch.")
 	p.Click("#form-run")
 	p.Wait(experimentDone + " && " + shows(".sections > .command", "long:1:ops=40"))
-	p.Click(".results .readout tr:last-child .link")
+	p.Click(".results .readout .reading:last-child .link")
 	p.Wait(shows("dialog h3", "class long") + " && " + shows("dialog .attempts", "validation failure"))
 	audit(t, p)
 	p.Press("Escape")

@@ -146,7 +146,7 @@ func TestVisitorBehindASilentProxy(t *testing.T) {
 		onclick: () => { window.tab = open('/#view=experiment') }}))`, nil)
 	p.Click("#go")
 	// The static site has the default experiment without simulating it.
-	p.Wait("window.tab?.location.search == '?static' && tab.document.querySelector('.facts')?.textContent.includes('All 45 runs passed')")
+	p.Wait("window.tab?.location.search == '?static' && tab.document.querySelector('.facts')?.textContent.includes('checks passed')")
 }
 
 // If another site's script opens the local page, the user has to confirm, and the link keeps its settings.

@@ -97,15 +97,14 @@ func (c *comparison) page(whole *panel) page {
 	return p
 }
 
-// recoveryCharts returns the arrivals, the commits and the backlog over time, if the runs are open loops with faults.
+// recoveryCharts returns the commits over time if the runs have faults, and also the backlog if they are open loops.
 func (c *comparison) recoveryCharts(runs []*reports.Result) (all []chart) {
-	series := c.figuresOf(runs, "over-time")
-	if !slices.ContainsFunc(series, func(e *charts.Chart) bool { return e.Of == "backlog" }) {
+	if !slices.ContainsFunc(runs, (*result.Result).Faulted) {
 		return nil
 	}
-	for _, e := range series {
+	for _, e := range c.figuresOf(runs, "over-time") {
 		if e.Of != "aborts" {
-			all = append(all, figure(e, sentenceCase(e.Of)+" over time"))
+			all = append(all, figure(e))
 		}
 	}
 	return all
@@ -113,7 +112,7 @@ func (c *comparison) recoveryCharts(runs []*reports.Result) (all []chart) {
 
 func (c *comparison) loadCurves(runs []*reports.Result) (all []chart) {
 	for _, e := range c.figuresOf(runs, "load-curve") {
-		curve := loadCurve(e)
+		curve := figure(e)
 		if runs[0].Peak != nil {
 			curve.Footnotes = []string{"The peak is the fewest clients that come within 2% of the highest acceptable throughput, or within its noise"}
 		}
@@ -124,7 +123,7 @@ func (c *comparison) loadCurves(runs []*reports.Result) (all []chart) {
 
 func (c *comparison) distributions(runs []*reports.Result) (all []chart) {
 	for _, e := range c.figuresOf(runs, "latency-cdf") {
-		all = append(all, figure(e, "Percentiles"))
+		all = append(all, figure(e))
 	}
 	return all
 }

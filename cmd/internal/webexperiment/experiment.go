@@ -158,7 +158,6 @@ func (e *experiment) advance() (*step, error) {
 		e.link = e.link.Ran(e.digests)
 		e.archive.offerIn(e.outcome, e.link.Digest)
 		e.outcome.Add(e.notes...)
-		e.outcome.qualifyHeadings()
 		s := e.step(&e.outcome.view)
 		s.Done, s.Reproduction = true, e.reproduction()
 		return s, nil

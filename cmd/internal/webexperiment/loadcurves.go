@@ -7,13 +7,6 @@ import (
 	"interleave/reports/result"
 )
 
-// loadCurve shows latency against throughput.
-func loadCurve(e *charts.Chart) chart {
-	curve := figure(e, "Load curve")
-	curve.Unit = "latency against throughput"
-	return curve
-}
-
 // maxGrowingCurves limits the charts of a page that are redrawn during a search.
 const maxGrowingCurves = 4
 
@@ -57,7 +50,7 @@ func (g growingCurves) draw(searches []*loadsearch.Peak) func(planned *reports.R
 func curvesOf(planned *panel, curveOf func(*reports.Result) *charts.Chart) (all []chart) {
 	for _, conf := range planned.configurations {
 		if e := curveOf(conf.Variants[0].Runs[0]); e != nil && len(all) < maxGrowingCurves {
-			curve := loadCurve(e)
+			curve := figure(e)
 			curve.Files = nil
 			all = append(all, curve)
 		}

@@ -20,7 +20,7 @@ type measure struct {
 var (
 	throughput = measure{plot.Throughput, "Throughput", "commits per second"}
 	abortRate  = measure{plot.AbortRate, "Abort rate", "share of attempts that abort"}
-	latency    = measure{plot.Latency, "p99 latency", "99% of transactions are faster"}
+	latency    = measure{plot.Latency, "p99 latency", "99% are faster"}
 	starvation = measure{plot.Starvation, "Starvation", "share late and passed over"}
 	goodput    = measure{plot.Goodput, "Goodput", "timely commits per second"}
 	missed     = measure{plot.Missed, "Missed deadlines", "share not completed in time"}

@@ -30,7 +30,7 @@ func TestLoadCurveGrows(t *testing.T) {
 	var points []int
 	for _, p := range previews(t, "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms") {
 		c := p.Charts[0]
-		if c.Title != "Load curve" || c.Files != nil || strings.Contains(c.SVG, "No load qualifies") || strings.Contains(c.SVG, "weaker") {
+		if !strings.Contains(c.Title, "latency against throughput") || c.Files != nil || strings.Contains(c.SVG, "No load qualifies") || strings.Contains(c.SVG, "weaker") {
 			t.Fatalf("the first chart is %+v", c)
 		}
 		points = append(points, strings.Count(c.SVG, " txn/s, p99"))

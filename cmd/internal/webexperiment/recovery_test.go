@@ -15,7 +15,7 @@ func TestRecoveryAndGoodputComeFirst(t *testing.T) {
 	if a := last.View.Answer; !strings.Contains(a.Sentence, "recover") || a.Tables == nil {
 		t.Errorf("no verdict or table under %q", a.Sentence)
 	}
-	if want := []string{"Commits over time", "Backlog over time", "Goodput", "Missed deadlines"}; !slices.Equal(titles[:4], want) {
+	if want := []string{"Arrivals and commits (txn/s)", "Backlog (requests)", "Goodput", "Missed deadlines"}; !slices.Equal(titles[:4], want) {
 		t.Errorf("the charts are %q, want %q first", titles, want)
 	}
 }

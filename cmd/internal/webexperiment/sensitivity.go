@@ -44,7 +44,6 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 
 func sensitivityOutcome(r *sensreport.Report) *outcome {
 	o := &outcome{}
-	o.Method = senstext.Effort(r) + ". A reversal counts only if it is significant on fresh seeds."
 	o.AddText(senstext.Notes(r)...)
 	for _, f := range r.Failures {
 		o.Failures = slices.Concat(o.Failures, blocks("failure", "A run failed a check, with the verdict "+f.Verdict+":"), blocks("command", f.Command))
@@ -61,7 +60,7 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 		p, details := page{Title: q.Scenario}, section{Title: "Alternatives and commands"}
 		for _, c := range tornadoes {
 			if c.Under == q.Scenario {
-				p.Charts = append(p.Charts, figure(&c, c.Title))
+				p.Charts = append(p.Charts, figure(&c))
 			}
 		}
 		for _, s := range senstext.Sections(r, q, detail) {

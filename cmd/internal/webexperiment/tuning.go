@@ -2,7 +2,6 @@ package webexperiment
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 
@@ -50,7 +49,6 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 
 func tuningOutcome(r *tunereport.Report) *outcome {
 	o := &outcome{}
-	o.Method = fmt.Sprintf("%s. Mean of %d runs on fresh seeds with 95%% confidence intervals.", tunetext.Title(r), r.Best[0].Seeds)
 	o.AddText(tunetext.Notes(r)...)
 	var names []seriesName
 	for i := range r.Best {
@@ -64,13 +62,13 @@ func tuningOutcome(r *tunereport.Report) *outcome {
 	series, exported := newSeriesSet(names), charts.Tuning(r)
 	o.setAnswer(tunetext.Answer(r, webtext.Browser), series.byID)
 	for i, searches := range r.Scenarios() {
-		const chartsInRow = 4
+		const chartsInRow = 3
 		p, details := page{Title: searches[0].Scenario}, section{Title: "Effects and commands"}
 		for j, c := range exported[i].Charts {
 			if j < chartsInRow {
-				p.Charts = append(p.Charts, figure(&c, c.Title))
+				p.Charts = append(p.Charts, figure(&c))
 			} else {
-				details.Charts = append(details.Charts, figure(&c, c.Title))
+				details.Charts = append(details.Charts, figure(&c))
 			}
 		}
 		for _, b := range searches {

@@ -20,8 +20,6 @@ type view struct {
 	Series   map[string]series `json:"series,omitempty"` // by the key that a row of a table has
 	Pages    []page            `json:"pages"`            // at least one; the user sees one at a time
 	Focus    int               `json:"focus"`            // the page to show first
-	Method   string            `json:"method"`           // how the values were measured
-	Checks   *remark           `json:"checks,omitzero"`
 	Failures []block           `json:"failures"`
 	Files    []download        `json:"files"` // that cover the whole experiment
 	webtext.NoteList
@@ -32,21 +30,9 @@ func (v *view) setAnswer(a answer.Answer, series map[string]series) {
 	v.Answer, v.Series = a, series
 }
 
-// qualifyHeadings says to which page each conclusion applies, if there are several.
-func (v *view) qualifyHeadings() {
-	if len(v.Pages) == 1 {
-		return
-	}
-	for i := range v.Pages {
-		v.Pages[i].Heading += " — " + v.Pages[i].Title
-	}
-}
-
 // page has the charts of the configurations that can be shown together.
 type page struct {
-	Title    string     `json:"title"`   // the settings that distinguish it from the other pages
-	Heading  string     `json:"heading"` // the conclusion, once all runs have finished
-	Caveats  []block    `json:"caveats"` // on the heading
+	Title    string     `json:"title"` // the settings that distinguish it from the other pages
 	Sweep    *sweepAxis `json:"sweep,omitzero"`
 	Charts   []chart    `json:"charts"`
 	Blocks   []block    `json:"blocks"`
@@ -80,9 +66,8 @@ type remark struct {
 type tone string
 
 const (
-	toneGood    tone = "good"
-	toneNeutral tone = "muted"
-	toneBad     tone = "bad"
+	toneGood tone = "good"
+	toneBad  tone = "bad"
 )
 
 // download is a file, with the name and the bytes that the command line writes.
@@ -93,11 +78,10 @@ type download struct {
 
 // chart has either Lines, Groups or an SVG. A position is a fraction of an axis, from 0 to 1.
 type chart struct {
-	Title      string      `json:"title"`
-	Unit       string      `json:"unit"`
-	Conclusion string      `json:"conclusion"`
-	Footnotes  []string    `json:"footnotes"`
-	Files      []chartFile `json:"files"`
+	Title     string      `json:"title"`
+	Unit      string      `json:"unit"`
+	Footnotes []string    `json:"footnotes"`
+	Files     []chartFile `json:"files"`
 
 	Ticks  []tick     `json:"ticks"` // of the values
 	Lines  [][]value  `json:"lines"` // by the series and the point of the page's sweepAxis
@@ -215,13 +199,10 @@ func table(t *layout.Table) []block {
 }
 
 // figure returns a chart that shows an exported figure as it is.
-func figure(c *charts.Chart, title string) chart {
+func figure(c *charts.Chart) chart {
 	canvas, height := c.Alone()
-	return chart{Title: title, SVG: canvas.SVG(draw.Width, height, c.Label()), Files: []chartFile{{Name: c.FileName()}}}
+	return chart{Title: c.Title, SVG: canvas.SVG(draw.Width, height, c.Label()), Files: []chartFile{{Name: c.FileName()}}}
 }
-
-// asHeading removes the full stop of a sentence.
-func asHeading(sentence string) string { return strings.TrimSuffix(sentence, ".") }
 
 // sentenceCase capitalizes a text, unless it begins with a word that is always in lower case, such as p99.
 func sentenceCase(text string) string {

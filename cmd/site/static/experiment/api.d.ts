@@ -50,7 +50,6 @@ export interface Cell {
 export interface Chart {
 	title: string
 	unit: string
-	conclusion: string
 	footnotes: Array<string>
 	files: Array<ChartFile>
 	ticks: Array<Tick>
@@ -103,8 +102,6 @@ export interface Mark {
 
 export interface Page {
 	title: string
-	heading: string
-	caveats: Array<Block>
 	sweep?: SweepAxis
 	charts: Array<Chart>
 	blocks: Array<Block>
@@ -227,8 +224,6 @@ export interface View {
 	series?: Record<string, Series>
 	pages: Array<Page>
 	focus: number
-	method: string
-	checks?: Remark
 	failures: Array<Block>
 	files: Array<Download>
 	notes?: Array<string>

@@ -26,7 +26,7 @@ export class History {
 	 */
 	add(link, {view, command}) {
 		const entries = this.#saved.get() ?? this.#entries // Another tab may have added some.
-		const entry = {link: String(link), heading: view.answer.Sentence.replaceAll('`', '') || view.pages[0].heading, command}
+		const entry = {link: String(link), heading: view.answer.Sentence.replaceAll('`', ''), command}
 		const index = entries.findIndex(other => other.command === command)
 		this.#set(index < 0 ? [entry, ...entries].slice(0, maxEntries) : entries.with(index, entry))
 	}

@@ -49,7 +49,7 @@ export class Results {
 		]
 		const sections = [...page.sections.map(section => ({title: section.title, body: content(section)})), ...notes(view)]
 		return [
-			h('h1', {class: stale ? 'muted' : undefined}, withNames(view.answer.Sentence || page.heading)),
+			h('h1', {class: stale ? 'muted' : undefined}, withNames(view.answer.Sentence)),
 			h('div', {class: 'head'}, step.done && !stale && facts(step), status),
 			h('div', {class: 'actions row'},
 				history,
@@ -58,7 +58,7 @@ export class Results {
 				shareButton(),
 			),
 			h('div', dimmable('results', stale),
-				renderBlocks([...view.failures, ...page.caveats], view),
+				renderBlocks(view.failures, view),
 				step.done ? answer(view) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
 				view.pages.length > 1 && this.#pageSelector(view),
 				content(page),
@@ -86,7 +86,7 @@ export class Results {
 	 */
 	#charts(charts, page) {
 		const card = (/** @type {Chart} */ chart) => h('section', {class: 'card chart'},
-			h('header', {}, this.#saveMenu(chart), h('h2', {}, chart.title), h('p', {class: 'note'}, chart.unit)),
+			h('header', {}, this.#saveMenu(chart), h('h2', {class: chart.svg && 'visually-hidden'}, chart.title), h('p', {class: 'note'}, chart.unit)),
 			this.#picture(chart, page),
 		)
 		return charts.length > 0 && [h('div', {class: 'charts'}, charts.map(card)), footnotes(charts)]
@@ -139,7 +139,7 @@ function footnotes(charts) {
 
 /** @param {Step} step */
 const facts = ({view, reproduction}) => h('p', {class: 'facts note'},
-	view.answer.Facts.join(' · ') || [view.method, ' ', view.checks?.text],
+	view.answer.Facts.join(' · '),
 	reproduction && [' · ', h('span', {class: reproduction.tone}, reproduction.text)],
 )
 
@@ -148,7 +148,8 @@ function answer(view) {
 	const {Tables, Caveats} = view.answer
 	return h('div', {class: 'card answer'},
 		Tables.map(t => t.Rows.length > 0 && table(t, view)),
-		Caveats.length > 0 && h('div', {class: 'caveats'}, Caveats.map(paragraph)),
+		// With a pixel of width for each character, the caveats are about as high as a table.
+		Caveats.length > 0 && h('div', {class: 'caveats', style: `flex-basis: ${Caveats.join('').length}px`}, Caveats.map(paragraph)),
 	)
 }
 
