@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
@@ -53,7 +54,7 @@ func predictedAgainstMeasured(m metric.Metric, rows []*calreport.Row) Chart {
 		x, y := p.x.At(measured), p.y.At(predicted)
 		c.Canvas.Begin(seriesstyle.Colour(style), r.Protocol+" "+r.Label+": measured "+m.Format(measured)+", predicted "+m.Format(predicted))
 		if half := r.MeasuredHalf[key]; half > 0 {
-			c.Canvas.Line("range", p.x.At(measured-half), y, p.x.At(measured+half), y)
+			c.drawCross(&p, stats.Interval{Mean: measured, Half: half}, stats.Interval{Mean: predicted})
 			anyInterval = true
 		}
 		c.Canvas.Path(pointClass(!r.UsedForFit), seriesstyle.Marker(style, x, y))

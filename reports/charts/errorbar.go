@@ -2,8 +2,11 @@ package charts
 
 import (
 	"math"
+	"slices"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/render/plot"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -29,8 +32,8 @@ func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, 
 	var p draw.Path
 	p.Move(from.x, from.y)
 	p.Line(to.x, to.y)
-	// The caps of a short bar would change the shape of its marker. An end that the axis cuts off has none either.
-	capped := math.Abs(high-low) > 1.5*markerSize
+	// In a marker's own colour, the caps of a short bar would change its shape. An end that the axis cuts off has no cap.
+	capped := class == "range" || math.Abs(high-low) > 1.5*markerSize
 	if capped && e.High <= s.To {
 		p.Move(at(high, -halfCap))
 		p.Line(at(high, halfCap))
@@ -46,6 +49,16 @@ func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, 
 	}
 	c.Path(class, p)
 	return from, to
+}
+
+// drawCross draws the symmetric intervals of a point of a scatter plot, and explains any arrow.
+func (c *Chart) drawCross(p *linePlot, x, y stats.Interval) {
+	across, up := plot.Symmetric(reports.Interval(x)), plot.Symmetric(reports.Interval(y))
+	drawErrorBar(c.Canvas, "spread", across, p.x.Scale, p.y.At(y.Mean))
+	drawErrorBar(c.Canvas, "spread", up, p.y.Scale, p.x.At(x.Mean))
+	if (isOpen(across, p.x) || isOpen(up, p.y)) && !slices.Contains(c.notes, arrowNote) {
+		c.notes = append(c.notes, arrowNote)
+	}
 }
 
 // isOpen reports whether the error bar of an estimate ends in an arrow.

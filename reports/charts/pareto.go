@@ -7,8 +7,10 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -70,11 +72,9 @@ func (t *tuning) markers(c *Chart, p *linePlot, b *tunereport.Best, mx, my *tune
 			kind, class, sample = tunedLabel(b), pointClass(true), lineSample
 		}
 		vx, vy := config.Metrics[mx.Name], config.Metrics[my.Name]
-		vx.Half, vy.Half = max(vx.Half, 0), max(vy.Half, 0) // A transient has no confidence interval.
 		x, y := p.x.At(vx.Mean), p.y.At(vy.Mean)
 		c.Canvas.Begin(seriesstyle.Colour(style), b.Label()+" "+kind+": "+tunetext.Value(mx, config)+", "+tunetext.Value(my, config))
-		c.Canvas.Line("range", p.x.At(vx.Mean-vx.Half), y, p.x.At(vx.Mean+vx.Half), y)
-		c.Canvas.Line("range", x, p.y.At(vy.Mean-vy.Half), x, p.y.At(vy.Mean+vy.Half))
+		c.drawCross(p, vx, vy)
 		c.Canvas.Path(class, seriesstyle.Marker(style, x, y))
 		c.Canvas.End()
 		c.Data.Rows = append(c.Data.Rows, plainRow(b.Label(), kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
@@ -92,7 +92,8 @@ func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Sc
 		}
 		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			if v, ok := config.Metrics[m.Name]; ok {
-				least, most = min(least, v.Mean), max(most, v.Mean+max(v.Half, 0))
+				ends := plot.Symmetric(reports.Interval(v))
+				least, most = min(least, ends.Floor()), max(most, ends.High)
 			}
 		}
 	}

@@ -8,8 +8,10 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -143,11 +145,8 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 			}
 			c.Box(class, min(x.At(0), x.At(v.Mean)), y-barHeight/2, max(math.Abs(x.At(v.Mean)-x.At(0)), 0.5), barHeight)
 		}
-		if v := b.value; v != nil && v.Half >= 0 {
-			c.Line("range", x.At(v.Mean-v.Half), y, x.At(v.Mean+v.Half), y)
-			for _, end := range []float64{v.Mean - v.Half, v.Mean + v.Half} {
-				c.Line("range", x.At(end), y-3, x.At(end), y+3)
-			}
+		if v := b.value; v != nil {
+			drawErrorBar(c, "range", plot.Symmetric(reports.Interval(*v)), x.Scale, y)
 		}
 		c.End()
 	}

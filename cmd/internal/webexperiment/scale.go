@@ -45,15 +45,18 @@ func (s valueScale) ticks() (all []tick) {
 	return all
 }
 
-// position is precise to a fraction of a pixel.
-func (s valueScale) position(v float64) float64 { return math.Round(1e4*s.At(v)) / 1e4 }
+func (s valueScale) position(v float64) float64 { return rounded(s.At(v)) }
+
+// rounded shortens a position, which stays precise to a fraction of a pixel.
+func rounded(at float64) float64 { return math.Round(1e4*at) / 1e4 }
 
 func (s valueScale) value(v stats.Interval) value {
 	return s.estimate(plot.Symmetric(result.Interval(v)))
 }
 
 func (s valueScale) estimate(v plot.Estimate) value {
-	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), s.position(v.Low), s.position(v.High)}}
+	low, high, open := v.On(s.Scale)
+	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), rounded(low), rounded(high), open}}
 	if v.Half != stats.NoInterval {
 		out.Half = "±" + halfWidth(stats.Interval(v.Interval), s.unit)
 	}
@@ -110,7 +113,7 @@ func placePoints(xs []dimension.Value) (points []point) {
 	const characterWidth = 7.0 / 160                      // as a fraction of the narrowest axis
 	scale, free := plot.NewXScale(xs, 0, 1), math.Inf(-1) // free is where the last label ends
 	for _, x := range xs {
-		p := point{At: math.Round(1e4*scale.Of(x)) / 1e4, Label: webtext.SettingValue(x.Setting, x.Position().Number)}
+		p := point{At: rounded(scale.Of(x)), Label: webtext.SettingValue(x.Setting, x.Position().Number)}
 		half := characterWidth * float64(utf8.RuneCountInString(p.Label)+1) / 2
 		if p.Tick = p.At-half >= free; p.Tick {
 			free = p.At + half

@@ -136,11 +136,12 @@ type value struct {
 	Worst     *victim `json:"worst,omitzero"`      // of a starved share
 }
 
-// mark has the positions of a mean and of the ends of its interval.
+// mark has the positions of a mean and of the ends of its interval. If it is open, the interval continues below Low.
 type mark struct {
 	At   float64 `json:"at"`
 	Low  float64 `json:"low"`
 	High float64 `json:"high"`
+	Open bool    `json:"open,omitempty"`
 }
 
 type barGroup struct {

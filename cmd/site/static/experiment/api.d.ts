@@ -98,6 +98,7 @@ export interface Mark {
 	at: number
 	low: number
 	high: number
+	open?: boolean
 }
 
 export interface Page {

@@ -69,13 +69,13 @@ function segmentsOf(line, points) {
  * @param {number} count of all series
  */
 function curves(segments, {style}, count) {
-	const maxBands = 4, minBar = .04
+	const maxBands = 4, minBar = .04, cap = 'm-1 0h2', arrow = 'm-1-4 1 4 1-4'
 	const y = (/** @type {number} */ at) => (100 - 100 * at).toFixed(2)
-	const through = (/** @type {Vertex[]} */ vertices, /** @type {keyof Mark} */ level) => vertices.map(({x, mark}) => `${100 * x} ${y(mark[level])}`).join(' ')
+	const through = (/** @type {Vertex[]} */ vertices, /** @type {'at' | 'low' | 'high'} */ level) => vertices.map(({x, mark}) => `${100 * x} ${y(mark[level])}`).join(' ')
 	const bars = segments.flat().filter(({mark}) => mark.high - mark.low > minBar)
 	return h('g', {class: style.colour},
 		count <= maxBands && h('path', {class: 'band', d: segments.map(s => `M${through(s, 'high')} ${through(s.toReversed(), 'low')}z`).join('')}),
-		h('path', {class: 'spread', d: bars.map(({x, mark}) => `M${100 * x - 1} ${y(mark.high)}h2m-1 0V${y(mark.low)}m-1 0h2`).join('')}),
+		h('path', {class: 'spread', d: bars.map(({x, mark}) => `M${100 * x - 1} ${y(mark.high)}h2m-1 0V${y(mark.low)}${mark.open ? arrow : cap}`).join('')}),
 		h('path', {class: `line ${style.dash}`, d: segments.map(s => `M${through(s, 'at')}`).join('')}),
 	)
 }
