@@ -250,19 +250,28 @@ func (p *linePlot) at(at point) float64 {
 }
 
 // legend returns a legend entry for each protocol that ran in any of the given configurations.
-func (s *Set) legend(confs []*configuration) (out []Sample) {
+func (s *Set) legend(confs []*configuration) []Sample {
+	var lines []line
+	for _, place := range s.placesIn(confs) {
+		lines = append(lines, s.emptyLine(place))
+	}
+	return lineLegend(lines, s.width)
+}
+
+// lineLegend returns a legend entry for each line, in a chart of the given width.
+func lineLegend(lines []line, chartWidth float64) (out []Sample) {
 	const shortest = 20 // a marker, with a little of its line on each side
-	places, free := s.placesIn(confs), s.width+entryGap-draw.TextWidth(" "+unfairMark)
-	for _, place := range places {
-		free -= sampleGap + nameWidth(s.Protocols[place].Shown()) + entryGap
+	free := chartWidth + entryGap - draw.TextWidth(" "+unfairMark)
+	for _, l := range lines {
+		free -= sampleGap + nameWidth(l.Shown()) + entryGap
 	}
 	// The samples are shortened if all entries then fit one row.
-	width := math.Floor(free / float64(len(places)))
+	width := math.Floor(free / float64(len(lines)))
 	if width < shortest || width > seriesstyle.SampleWidth {
 		width = seriesstyle.SampleWidth
 	}
-	for _, place := range places {
-		out = append(out, s.sample(place, width))
+	for _, l := range lines {
+		out = append(out, l.sample(width))
 	}
 	return out
 }
@@ -283,15 +292,22 @@ func (s *Set) placesIn(confs []*configuration) (places []int) {
 }
 
 // Sample returns the legend entry of the protocol with the given index in Protocols.
-func (s *Set) Sample(place int) Sample { return s.sample(place, seriesstyle.SampleWidth) }
+func (s *Set) Sample(place int) Sample {
+	return new(s.emptyLine(place)).sample(seriesstyle.SampleWidth)
+}
 
-func (s *Set) sample(place int, width float64) Sample {
-	p := &s.Protocols[place]
-	marker := pointClass(p.Serializable)
-	if s.predictions.isPredicted(p.Name) {
+// emptyLine returns the line of a protocol as a legend needs it, without points.
+func (s *Set) emptyLine(place int) line {
+	p := s.Protocols[place]
+	return line{lineLook: lineLook{Protocol: p, style: s.styles[p.Name]}, noMarkers: s.predictions.isPredicted(p.Name)}
+}
+
+func (l *line) sample(width float64) Sample {
+	marker := pointClass(l.Serializable)
+	if l.noMarkers {
 		marker = ""
 	}
-	return Sample{p.Shown(), seriesstyle.SampleWithin(s.styles[p.Name], marker, width), width}
+	return Sample{l.Shown(), seriesstyle.SampleWithin(l.style, marker, width), width}
 }
 
 // lineSample returns a legend entry that shows a line and its marker.

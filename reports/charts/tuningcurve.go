@@ -60,9 +60,7 @@ func (t *tuning) curve(d dimension.Dimension, m *tunereport.Metric) *Chart {
 		p := linePlot{x: x, y: metricAxis(m.Title, m, extent.Scale(m.Kind(), true, 6, plotBottom, top)), swept: &scale, lines: lines}
 		p.dodge(along.xs)
 		p.drawAlong(c, along.xs)
-		for _, l := range p.lines {
-			c.Legend = append(c.Legend, lineSample(l.Shown(), l.style, pointClass(l.Serializable)))
-		}
+		c.Legend = lineLegend(p.lines, draw.Width)
 		c.Note = "Short runs of the search, without rejected values. Ringed: the chosen value"
 	} else {
 		c.Canvas, c.Height = t.bars(m.Title, m, bars, false)
