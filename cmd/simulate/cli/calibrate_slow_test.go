@@ -36,8 +36,12 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	if math.Abs(r.Fitted["cpu"]-2) > 0.05 || !r.Rows[0].UsedForFit || r.Rows[3].UsedForFit || r.Accuracy["throughput"].Rows != 1 {
 		t.Errorf("got %+v", r)
 	}
-	if files, _ := filepath.Glob("fitted/*.*"); len(files) != 8 {
-		t.Errorf("want one spec, the request, the JSON, the checksums, the captions and a figure in three formats, got %v", files)
+	if files, _ := filepath.Glob("fitted/*.*"); len(files) != 9 {
+		t.Errorf("want one spec, the request, the JSON, the page, the checksums, the captions and a figure in three formats, got %v", files)
+	}
+	wantOutput(t, "report fitted --html again.html", exitOK)
+	if page := fileText(t, "fitted/calibration.html"); page != fileText(t, "again.html") || !strings.Contains(page, "<h1>The predicted throughput") {
+		t.Error("the page lacks its answer, or simulate report writes another")
 	}
 	var n atomic.Int64
 	if _, errs, code := command(counted(&n), "", words(t, line+" --fit cpu")...); code != exitOK || n.Load() != 0 {

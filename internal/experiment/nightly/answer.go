@@ -1,7 +1,10 @@
 package nightly
 
 import (
+	"cmp"
+	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/units"
@@ -33,6 +36,9 @@ func (h *history) answer(top row) answer.Answer {
 	return a
 }
 
+// maxResults is the number of configurations that leave room for the charts on the first screen.
+const maxResults = 8
+
 // resultsOf tabulates the means of a night, and their changes since the night base, which may be nil.
 func resultsOf(night, base *entry) answer.Table {
 	t := answer.Table{Heads: []string{"protocol", "throughput", "change", "p99", "change"}, Names: 1}
@@ -49,8 +55,14 @@ func resultsOf(night, base *entry) answer.Table {
 		}
 		return units.Signed(now-was, units.Percent(math.Abs(now/was-1)))
 	}
+	shown := night.Runs
+	if len(shown) > maxResults {
+		loss := func(s summary) float64 { return 1 - s.Throughput/earlier[[2]string{s.Scenario, s.Protocol}].Throughput }
+		shown = slices.SortedStableFunc(slices.Values(shown), func(a, b summary) int { return cmp.Compare(loss(b), loss(a)) })[:maxResults]
+		t.Title = fmt.Sprintf("%d of %d configurations, the largest loss first", maxResults, len(night.Runs))
+	}
 	scenario := ""
-	for _, s := range night.Runs {
+	for _, s := range shown {
 		if s.Scenario != scenario {
 			t.Rows, scenario = append(t.Rows, answer.Row{Heading: s.Scenario}), s.Scenario
 		}

@@ -74,13 +74,13 @@ func (r *report) summary(limit int) string {
 	for _, line := range r.listRuns("  ", r.dropped, limit) {
 		write(droppedTitle, printer.Wrap(line))
 	}
-	if r.passes() && limit > 1 {
-		write(resultsTitle, r.throughputs(limit))
-	}
 	if r.findings == nil {
 		write(powerTitle, printer.Wrap(r.power()))
 	} else {
 		write(powerTitle, printer.Wrap(r.forecast.DetectableRange()))
+	}
+	if r.passes() && limit > 1 {
+		write(resultsTitle, r.throughputs(limit))
 	}
 	if r.acceptable() {
 		write(acceptTitle, "  "+acceptCommand(r.job)+"\n")

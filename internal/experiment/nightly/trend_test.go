@@ -111,3 +111,20 @@ func TestLinesAreRelativeToTheirFirstValue(t *testing.T) {
 	wantEqual(t, "values", all[0].values, []float64{0, 1, 0, 1.25, 1.25, 0.75})
 	wantEqual(t, "markers", strings.Count(string(chart("", nights, nil, all)), `class="point"`), 3)
 }
+
+func TestALargeNightShowsItsLargestLoss(t *testing.T) {
+	base, night := entry{Time: "2026-01-01T02:00:00Z"}, entry{}
+	for i := range 21 {
+		base.Runs = append(base.Runs, summary{Protocol: fmt.Sprint(i), Throughput: 100})
+		night.Runs = append(night.Runs, summary{Protocol: fmt.Sprint(i), Throughput: float64(110 - i)})
+	}
+	rows := resultsOf(&night, &base).Rows
+	wantEqual(t, "the rows", fmt.Sprint(len(rows), " ", rows[0].Series, " ", rows[0].Cells[2].Text), "8 20 −10.0%")
+}
+
+func TestResultsWithDeadlinesShowGoodput(t *testing.T) {
+	f := newFixture(t)
+	f.spec = smallSpec + "protocol: 2pl\ndeadline: 1s\n"
+	f.expect(nil)
+	wantText(t, f.file("report.txt"), "goodput  95% CI")
+}

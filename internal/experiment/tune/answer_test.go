@@ -27,7 +27,7 @@ func TestAnswer(t *testing.T) {
 		report, _ := tuned(t, "--protocol 2pl,occ"+flags, Options{Budget: 40, Vary: []string{"mpl=4,8"}}, bestAtEight)
 		a := tunetext.Answer(report, nil)
 		last := a.Tables[0].Rows[len(a.Tables[0].Rows)-1].Cells
-		if !strings.Contains(a.Sentence, want) || last[2].Mark != answer.Best || last[5].Text != "mpl=8" || a.Facts[0] != "simulated" {
+		if !strings.Contains(a.Sentence, want) || last[3].Mark != answer.Best || last[1].Text != "mpl=8" || a.Facts[0] != "simulated" {
 			t.Errorf("%q: got %+v", flags, a)
 		}
 	}

@@ -20,12 +20,10 @@ func Answer(r *sensreport.Report, wording message.Renderer) answer.Answer {
 	detail := Brief
 	detail.Wording = wording
 	a := answer.Answer{Sentence: sentence(r, detail), Facts: answer.StoredFacts(r.Facts, r.Version)}
-	t := answer.Table{Heads: []string{"protocol", r.Title, "against the next", "under other assumptions"}, Names: 1, Prose: 2}
+	t := answer.Table{Heads: []string{"protocol", r.Title, "against the next", "under the alternatives"}, Names: 1, Prose: 2}
+	undecided := 0
 	for i := range r.Questions {
-		q, scope := &r.Questions[i], ""
-		if q.Scenario != "" {
-			scope = "With " + q.Scenario + ": "
-		}
+		q := &r.Questions[i]
 		rows := answer.TableOf(rankingTable(r, q)).Rows
 		for j, ranked := range q.Ranking {
 			row := &rows[len(rows)-len(q.Ranking)+j] // A subheading may come first.
@@ -33,9 +31,13 @@ func Answer(r *sensreport.Report, wording message.Renderer) answer.Answer {
 			row.Cells[0].Text = label.Series(row.Cells[0].Text)
 		}
 		t.Rows = append(t.Rows, rows...)
-		for _, text := range slices.Concat(caveatsOf(q, detail)) {
-			a.Caveats = append(a.Caveats, scope+text)
+		if q.Count(sensreport.Reverses) > 0 { // The sentence then counts only the reversals.
+			undecided += q.Count(sensreport.Undecided)
 		}
+	}
+	a.Caveats = slices.Concat(caveatsOf(r.Questions, detail))
+	if undecided > 0 {
+		a.Caveats = append(a.Caveats, "The ranking is undecided under "+units.Plural(undecided, "other alternative")+".")
 	}
 	a.Tables = []answer.Table{t}
 	return a
@@ -91,14 +93,17 @@ func sentenceOf(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 
 // prospects says which rivals a protocol passes under the alternatives or, if it is alone, what moves it most.
 func prospects(r *sensreport.Report, q *sensreport.Question, protocol string, detail Detail) string {
-	r, q = counted(r, q)
 	var items []string
 	for _, row := range effectTable(r, q, detail).Rows {
 		items = append(items, row[1]+" with "+row[0])
 	}
 	for _, x := range r.Upsets(q) {
+		with := " with "
+		if x.DesignChoice {
+			with = " with the design choice "
+		}
 		if x.Winner == protocol {
-			items = append(items, "passes "+label.Series(x.Loser)+" with "+render(q, x.Flags, detail))
+			items = append(items, "passes "+label.Series(x.Loser)+with+render(q, x.Flags, detail))
 		}
 	}
 	const shown = 2

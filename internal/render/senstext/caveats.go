@@ -2,6 +2,7 @@ package senstext
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
@@ -9,30 +10,35 @@ import (
 	"interleave/internal/render/label"
 )
 
-// caveatsOf words the caveats of a question, except for those that its tables state. They go before and after its ranking.
-func caveatsOf(q *sensreport.Question, detail Detail) (before, after []string) {
-	var async []string
-	all := q.Caveats.Without(caveat.Unstable, caveat.NoPeak)
-	for _, row := range q.Ranking {
-		if row.Weaker {
-			all = all.Without(caveat.Weaker)
-		}
-		if row.Asynchronous {
-			all, async = all.Without(caveat.Async), []string{label.AsyncNote}
-		}
-	}
+// caveatsOf words the caveats of questions, except for those that their tables state. The sentences go before and after
+// the ranking.
+func caveatsOf(questions []sensreport.Question, detail Detail) (before, after []string) {
 	// A sentence describes the first of equally serious cases, and a reversal is what a reader will quote.
 	var ofReversals, others caveat.List
-	for _, c := range all {
-		reverses := slices.ContainsFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Flags == c.Scope && a.Status == sensreport.Reverses })
-		c.Scope = render(q, c.Scope, detail)
-		if reverses {
-			ofReversals = append(ofReversals, c)
-		} else {
-			others = append(others, c)
+	for _, q := range questions {
+		all := q.Caveats.Without(caveat.Unstable, caveat.NoPeak)
+		for _, row := range q.Ranking {
+			if row.Weaker {
+				all = all.Without(caveat.Weaker)
+			}
+			if row.Asynchronous {
+				all, after = all.Without(caveat.Async), []string{label.AsyncNote}
+			}
+		}
+		for _, c := range all {
+			reverses := slices.ContainsFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Flags == c.Scope && a.Status == sensreport.Reverses })
+			c.Scope = render(&q, c.Scope, detail)
+			if len(questions) > 1 {
+				c.Scope = strings.TrimSuffix(q.Scenario+", "+c.Scope, ", ")
+			}
+			if reverses {
+				ofReversals = append(ofReversals, c)
+			} else {
+				others = append(others, c)
+			}
 		}
 	}
-	all = slices.Concat(ofReversals, others)
+	all := slices.Concat(ofReversals, others)
 	return caveattext.Sentences(all.Only(caveat.ClientLimit), detail.Wording),
-		append(caveattext.Sentences(all.Without(caveat.ClientLimit), detail.Wording), async...)
+		append(caveattext.Sentences(all.Without(caveat.ClientLimit), detail.Wording), after...)
 }

@@ -42,7 +42,7 @@ func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) s
 	}
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		before, after := caveatsOf(q, detail)
+		before, after := caveatsOf(r.Questions[i:i+1], detail)
 		wrap(before...)
 		b.WriteString(rankingTable(r, q).Text(width))
 		wrap(after...)

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 )
@@ -18,18 +20,19 @@ import (
 // Answer returns the first screen of a report, for all its scenarios. The series of a row is the Label of its search.
 func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
 	a := answer.Answer{Sentence: verdict(r) + leader(r) + ".", Facts: answer.StoredFacts(r.Facts, r.Version)}
-	t := answer.Table{Heads: []string{"protocol", "default", "tuned", "change", "result", "chosen settings"}, Names: 1, Prose: 2}
+	t := answer.Table{Heads: []string{"protocol", "chosen settings", "default", "tuned", "change", "result"}, Names: 2, Prose: 1}
+	var all caveat.List
 	for _, group := range r.Scenarios() {
 		scenario, scope := group[0].Scenario, ""
 		if scenario != "" {
-			t.Rows, scope = append(t.Rows, answer.Row{Heading: scenario}), "With "+scenario+": "
+			t.Rows, scope = append(t.Rows, answer.Row{Heading: scenario}), " ("+scenario+")"
 		}
-		texts := slices.Concat(caveats(r, group, wording))
+		all = append(all, caveats(r, group).In(scenario)...)
 		for i, cells := range Summary(r, group, layout.Styler{}).Rows {
 			b := group[i]
-			t.Rows = append(t.Rows, row(r, b, append(cells, choice(b, wording))))
+			t.Rows = append(t.Rows, row(r, b, slices.Insert(cells, 1, choice(b, wording))))
 			if lines := findings(r, b, wording); lines != nil {
-				texts = append(texts, shortName(b.Protocol, b.Label())+": "+strings.Join(lines, " "))
+				a.Caveats = append(a.Caveats, shortName(b.Protocol, b.Label())+scope+": "+strings.Join(lines, " "))
 			}
 			if b.Asynchronous && !slices.Contains(a.Caveats, label.AsyncNote) {
 				a.Caveats = append(a.Caveats, label.AsyncNote)
@@ -38,19 +41,17 @@ func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
 				t.Note = weakerNote
 			}
 		}
-		for _, text := range texts {
-			a.Caveats = append(a.Caveats, scope+text)
-		}
 	}
+	a.Caveats = append(caveattext.SentencesAdvising(repeatWith, all, wording), a.Caveats...)
 	a.Tables = []answer.Table{t}
 	return a
 }
 
 func shortName(_, variant string) string { return prose.Quoted(label.Series(variant)) }
 
-// row marks the cells that a search has in the Summary.
+// row marks the cells of a search.
 func row(r *tunereport.Report, b *tunereport.Best, texts []string) answer.Row {
-	const name, tuned, result = 0, 2, 4
+	const name, tuned, result = 0, 3, 5
 	cells := answer.Cells(texts...)
 	cells[name].Text = label.Series(texts[name])
 	if r.LeadIn(b.Scenario).Winner() == b.Label() {

@@ -49,7 +49,8 @@ func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.
 		if out += "\n"; group[0].Scenario != "" {
 			out += wrap("", group[0].Scenario)
 		}
-		before, after := caveats(r, group, nil)
+		before := caveattext.SentencesAdvising(repeatWith, caveats(r, group).Only(caveat.ClientLimit), nil)
+		after := caveattext.SentencesAdvising(repeatWith, caveats(r, group).Without(caveat.ClientLimit), nil)
 		out += sentences(before) + Summary(r, group, style).Text(width)
 		if clause := lead(r, group[0].Scenario, label.FullName); clause != "" {
 			out += wrap("", "After tuning, "+clause+".")
@@ -82,15 +83,14 @@ func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	return all
 }
 
-// caveats returns the sentences that go before and after the Summary of a scenario. They leave out the reasons for a
+// caveats returns those that go with the Summary of a scenario. They leave out the reasons for a
 // rejection, which findings gives, and asynchronous replication, which is in Notes.
-func caveats(r *tunereport.Report, group []*tunereport.Best, wording message.Renderer) (before, after []string) {
+func caveats(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
 		all = all.Without(caveat.TooShort)
 	}
-	sentences := func(caveats caveat.List) []string { return caveattext.SentencesAdvising(repeatWith, caveats, wording) }
-	return sentences(all.Only(caveat.ClientLimit)), sentences(all.Without(caveat.ClientLimit))
+	return all
 }
 
 // repeatWith introduces advice. It names the command, because simulate report prints the advice too.
