@@ -148,9 +148,12 @@ func (cmd *compareCommand) compare(before, after string, old, new []*reports.Res
 // comparePrograms runs two executables, and compares their results and their CPU time.
 func (cmd *compareCommand) comparePrograms(ctx context.Context, before, after string) (*regress.Report, error) {
 	cmd.env.setGracePeriod(pool.Grace) // The child processes must be stopped.
-	meter := pool.NewMeter(cmd.env.err, cmd.pairs)
+	meter := pool.NewMeter(cmd.env.err, 2*cmd.pairs)
 	defer meter.Stop()
-	speed, results, err := programs.Time(ctx, before, after, cmd.settings, cmd.pairs, func(pair int) { meter.Progress(pair, 1, 1) })
+	speed, results, err := programs.Time(ctx, before, after, cmd.settings, cmd.pairs, func(pair int) {
+		meter.Done(2 * pair)
+		meter.Done(2*pair + 1)
+	})
 	switch {
 	case ctx.Err() != nil:
 		return nil, errInterrupted

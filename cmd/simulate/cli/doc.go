@@ -33,7 +33,7 @@
 //
 //   - environment: the standard streams, the terminal and the exit code.
 //   - settingsFlags: the flags of the settings table, with --spec and --link.
-//   - executor: executes runs with a progress bar, and stores them under --out.
+//   - executor: executes runs, shows their progress, and stores them under --out.
 //   - output: prints results in the selected format, and applies --metric and --require.
 //   - searchCommand: executes a searchPlan, whole or in parts, and saves and prints its result.
 //   - reportFiles: writes the files of --html and --figures.

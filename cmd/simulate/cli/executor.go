@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
@@ -24,7 +23,7 @@ type executor struct {
 	wall     bool         // Results include wall-clock measurements.
 	trace    string       // Events are written to this file, if it is set.
 	isolate  bool         // Each job gets a process of its own.
-	status   *pool.Status // If it is set, it shows the progress in place of a bar.
+	status   *pool.Status // If it is set, it counts the runs of all batches.
 }
 
 // pool returns the worker pool. It also sets the grace period, so that an interrupted command has time to print
@@ -81,8 +80,8 @@ func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Kee
 	return result, nil
 }
 
-// searchExecutor executes the batches of a command that chooses its runs as it goes. One status line replaces the
-// progress bars of the batches.
+// searchExecutor executes the batches of a command that chooses its runs as it goes. One status line shows the
+// progress of all batches.
 type searchExecutor struct {
 	executor
 	done int // runs of the completed batches
@@ -99,7 +98,7 @@ func newSearchExecutor(env *environment, stored store.Sweep, parallel int) *sear
 // batches returns a function that is like runJobs, except that an interrupt is an error.
 func (e *searchExecutor) batches(ctx context.Context) search.Executor {
 	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
-		e.status.ShowStage(stage, fmt.Sprintf("runs %d to %d", e.done+1, e.done+len(jobs)))
+		e.status.ShowStage(stage, "")
 		results, err := e.runJobs(ctx, jobs)
 		if ctx.Err() != nil {
 			advice := "use --out to make it resumable"

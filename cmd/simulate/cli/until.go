@@ -91,11 +91,14 @@ func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []sp
 	if err != nil {
 		return err
 	}
-	sw.executor.store = stored
+	status := pool.NewStatus(cmd.env.err)
+	stored.Log = status
+	sw.executor.store, sw.executor.status = stored, status
 	found, err := searchLimits(sw.spec, runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 		results, err := sw.executor.run(ctx, round)
 		return results, cmp.Or(err, ctx.Err())
 	})
+	status.Stop()
 	if found == nil {
 		return err
 	}

@@ -73,7 +73,7 @@ func (s Search) Run(ctx context.Context) (*Report, error) {
 		s.Progress = func(string) {}
 	}
 	s.Timeout = cmp.Or(s.Timeout, defaultTimeout)
-	q := &queue{Search: s, report: newReport(s.Seed), next: s.First, counted: s.First, pending: map[int]outcome{}}
+	q := &queue{Search: s, began: time.Now(), report: newReport(s.Seed), next: s.First, counted: s.First, pending: map[int]outcome{}}
 	pool.ForEach(ctx, s.Parallel, s.NewExecutor, func(e pool.Executor) bool {
 		n, ok := q.take()
 		if !ok {
@@ -112,6 +112,7 @@ func (s Search) shrink(ctx context.Context, r *Report) {
 // queue hands out case numbers and counts their outcomes in order.
 type queue struct {
 	Search
+	began         time.Time
 	mu            sync.Mutex
 	report        *Report
 	next, counted int             // the next case to start, and to count
@@ -149,9 +150,14 @@ func (q *queue) finish(n int, o outcome, err error) {
 }
 
 func (q *queue) status() string {
-	runs := units.Plural(q.report.Runs, "run")
+	var total int
+	var left time.Duration
 	if q.Last > 0 {
-		runs = fmt.Sprintf("%d of %s", q.report.Runs, units.Plural((q.Last-q.First)/q.Step+1, "run"))
+		total = (q.Last-q.First)/q.Step + 1
+		left = pool.TimeLeft(time.Since(q.began), float64(q.report.Runs)/float64(total))
 	}
-	return runs + ", " + units.Plural(len(q.report.Failures), "failure")
+	if limit := time.Until(q.Deadline); !q.Deadline.IsZero() && (total == 0 || limit < left) {
+		left = limit
+	}
+	return pool.Progress(q.report.Runs, total, left) + ", " + units.Plural(len(q.report.Failures), "failure")
 }

@@ -59,7 +59,7 @@ func (s *Study) Probe() (*Fit, error) {
 	if err := errors.Join(p.add(ofMachines, p.machines.all()...), p.addDelays(length)); err != nil {
 		return nil, err
 	}
-	if err := s.round("probing", p.runs); err != nil {
+	if err := s.probeRound(p.runs); err != nil {
 		return nil, err
 	}
 	s.prober = p
@@ -93,7 +93,7 @@ func (p *prober) tryDisk() (latency time.Duration, _ error) {
 		return 0, err
 	}
 	runs := []*slicedRun{&update.slicedRun}
-	if err := p.round("probing", runs); err != nil {
+	if err := p.probeRound(runs); err != nil {
 		return 0, err
 	}
 	if err := failure(runs); err != nil {

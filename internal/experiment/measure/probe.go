@@ -109,7 +109,7 @@ func (p *prober) prepare(one *probe, length probeLength) error {
 	plan.NoSync = p.noSync
 	config.Warmup, config.Duration = length.warmup, length.warmup+length.window*time.Duration(length.slices)
 	config.Requests = length.slices * length.requests * one.clients
-	one.slicedRun = slicedRun{name: "a probe", plan: plan, config: config, slices: length.slices}
+	one.slicedRun = slicedRun{plan: plan, config: config, slices: length.slices}
 	return nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/realcluster/load"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
@@ -38,7 +39,6 @@ const (
 
 // slicedRun is a row or a probe while it is measured.
 type slicedRun struct {
-	name        string
 	plan        *transport.Plan
 	config      load.Config // of the whole run
 	slices      int
@@ -63,9 +63,9 @@ func (r *slicedRun) finished() bool {
 	return r.taken == r.slices || r.taken > 0 && r.measured.Verdict.Failed()
 }
 
-// round measures the next slice of each unfinished run.
-func (s *Study) round(stage string, runs []*slicedRun) error {
-	for _, i := range rand.Perm(len(runs)) {
+// round measures the next slice of each unfinished run. Before each, show receives the number that are done.
+func (s *Study) round(runs []*slicedRun, show func(done int)) error {
+	for done, i := range rand.Perm(len(runs)) {
 		r := runs[i]
 		if r.finished() {
 			continue
@@ -73,7 +73,7 @@ func (s *Study) round(stage string, runs []*slicedRun) error {
 		if r.taken == 0 {
 			r.config.Dir, r.config.Progress = s.Dir, &load.Progress{}
 		}
-		s.Progress(stage, fmt.Sprintf("slice %d of %d: %s", r.taken+1, r.slices, r.name))
+		show(done)
 		measured, err := s.Cluster.Run(r.plan, r.slice(r.taken))
 		if err != nil {
 			return err
@@ -84,19 +84,25 @@ func (s *Study) round(stage string, runs []*slicedRun) error {
 	return nil
 }
 
+// probeRound is a round of probes.
+func (s *Study) probeRound(runs []*slicedRun) error {
+	return s.round(runs, func(done int) { s.Progress("probing", pool.Progress(done, len(runs), 0)) })
+}
+
 // Measure measures the runs with the given indexes, and calls done for each when its group ends. Before the first call, it
 // completes a fit of Probe in place, and repeats the predictions. REQUIRES: Predict has succeeded.
 func (s *Study) Measure(missing []int, done func(i int, measured *result.Result) error) error {
-	finished := len(s.Runs) - len(missing)
+	began, finished := time.Now(), 0
 	for _, group := range s.groups(missing) {
-		numbers := fmt.Sprint(finished + 1)
-		finished += len(group)
-		if len(group) > 1 {
-			numbers += fmt.Sprint(" to ", finished)
+		// The runs of a group end together, so only the time left shows the progress within it.
+		show := func(share float64) {
+			left := pool.TimeLeft(time.Since(began), (float64(finished)+float64(share*float64(len(group))))/float64(len(missing)))
+			s.Progress("measuring", pool.Progress(len(s.Runs)-len(missing)+finished, len(s.Runs), left))
 		}
-		if err := s.measureGroup(fmt.Sprintf("measuring %s of %d", numbers, len(s.Runs)), group, done); err != nil {
+		if err := s.measureGroup(show, group, done); err != nil {
 			return err
 		}
+		finished += len(group)
 	}
 	return nil
 }
@@ -148,7 +154,7 @@ func (s *Study) tables(runs []int) (tables [][]int) {
 	return tables
 }
 
-func (s *Study) measureGroup(stage string, group []int, done func(int, *result.Result) error) (err error) {
+func (s *Study) measureGroup(show func(share float64), group []int, done func(int, *result.Result) error) (err error) {
 	began := time.Now().UTC().Format(time.RFC3339Nano)
 	rows, histories := make([]*slicedRun, len(group)), make([]*atomicfile.File, len(group))
 	for at, i := range group {
@@ -164,7 +170,7 @@ func (s *Study) measureGroup(stage string, group []int, done func(int, *result.R
 		}
 	}
 	// The rows that have finished are kept after an error too.
-	err = s.interleave(stage, rows)
+	err = s.interleave(show, rows)
 	for at, i := range group {
 		if !rows[at].finished() {
 			continue
@@ -185,13 +191,14 @@ func (s *Study) measureGroup(stage string, group []int, done func(int, *result.R
 }
 
 // interleave measures rows in rounds, together with the probes if those are unfinished.
-func (s *Study) interleave(stage string, runs []*slicedRun) error {
+func (s *Study) interleave(show func(share float64), runs []*slicedRun) error {
 	p := s.prober
 	if p != nil {
 		runs = slices.Concat(runs, p.runs)
 	}
-	for range s.slices() {
-		if err := s.round(stage, runs); err != nil {
+	for slice := range s.slices() {
+		showShare := func(done int) { show(float64(slice*len(runs)+done) / float64(s.slices()*len(runs))) }
+		if err := s.round(runs, showShare); err != nil {
 			return err
 		}
 	}
@@ -230,7 +237,7 @@ func (s *Study) newRow(i int) (*slicedRun, error) {
 		config.Thresholds = append(config.Thresholds, *class.Starvation.Threshold)
 	}
 	config.StallTimeout += 3 * time.Duration(slowest)
-	row := &slicedRun{name: s.nameOf(i), plan: plan, config: config, slices: s.slices()}
+	row := &slicedRun{plan: plan, config: config, slices: s.slices()}
 	row.whyUnsliced = s.whyUnsliced(i)
 	if row.whyUnsliced != "" {
 		row.slices = 1

@@ -129,7 +129,7 @@ func (p Pool) resolvePeaks(ctx context.Context, jobs []Job, execute executeFunc)
 	}
 	p.Log, p.Isolate = status, false
 	return ResolvePeaks(jobs, func(progress string, probes []Job) ([]*reports.Result, error) {
-		if !shared {
+		if !shared { // The rounds are many and short, so the rows say more than the runs of one.
 			status.ShowStage(PeakStage, progress)
 		}
 		results, err := execute(p, probes)

@@ -126,7 +126,7 @@ func (p Pool) run(ctx context.Context, jobs []Job) ([]*reports.Result, error) {
 		}
 		began := time.Now()
 		r, err := e.Execute(ctx, jobs[i], func(done, total int64) { meter.Progress(i, done, total) })
-		meter.Progress(i, 1, 1)
+		meter.Done(i)
 		mu.Lock()
 		defer mu.Unlock()
 		waiting.ended(i, time.Since(began))

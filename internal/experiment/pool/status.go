@@ -8,11 +8,9 @@ import (
 	"time"
 
 	"golang.org/x/term"
-
-	"interleave/internal/base/units"
 )
 
-// Status shows the progress of work that has no known end: as one changing line on a terminal, and otherwise as a
+// Status shows the progress of a command: as one changing line on a terminal, and otherwise as a
 // line for each stage and occasional lines after that. It is safe for concurrent use.
 type Status struct {
 	w        io.Writer
@@ -24,12 +22,14 @@ type Status struct {
 	next    time.Time // nothing is shown before this time
 	stage   string
 	text    string // follows the stage
+	meter   *Meter // of the current runs; it is shown if there is no text
 	runs    int    // that have ended, in all stages
 	visible bool   // the terminal's current line is the status
 	stopped bool
 }
 
 const (
+	statusDelay    = time.Second // shorter work shows no progress
 	statusEvery    = 200 * time.Millisecond
 	statusLogEvery = 30 * time.Second
 	eraseLine      = "\r\x1b[K"
@@ -41,7 +41,7 @@ func NewStatus(w io.Writer) *Status { return newStatus(w, isTerminal(w), time.No
 func newStatus(w io.Writer, terminal bool, now func() time.Time) *Status {
 	s := &Status{w: w, terminal: terminal, now: now, start: now()}
 	if s.next = s.start.Add(statusLogEvery); terminal {
-		s.next = s.start.Add(meterDelay)
+		s.next = s.start.Add(statusDelay)
 	}
 	return s
 }
@@ -50,44 +50,36 @@ func newStatus(w io.Writer, terminal bool, now func() time.Time) *Status {
 func (s *Status) Show(text string) { s.ShowStage("", text) }
 
 // ShowStage replaces the status. A stage that differs from the last one is shown as soon as the work has lasted a
-// second.
+// second. If text is "", the next Meter provides it.
 func (s *Status) ShowStage(stage, text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if stage != s.stage {
-		s.next = s.start.Add(meterDelay)
+		s.next = s.start.Add(statusDelay)
 	}
 	s.stage, s.text = stage, text
-	s.refresh()
-}
-
-// addRuns counts runs that have ended, and shows the status if it is due. The status has a count and no percentage,
-// because the total is unknown, and the share of one batch would go back with the next.
-func (s *Status) addRuns(ended int) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.runs += ended
+	s.meter = nil
 	s.refresh()
 }
 
 // refresh shows the status, if it is due. REQUIRES: s.mu is held.
 func (s *Status) refresh() {
 	now := s.now()
-	if s.stopped || now.Before(s.next) {
+	if s.stopped || now.Before(s.next) || s.text == "" && s.meter == nil {
 		return
 	}
-	elapsed, line := now.Sub(s.start).Round(time.Second), s.text
-	if s.runs > 0 {
-		line += " (" + units.Plural(s.runs, "run") + " done)"
+	line := s.text
+	if line == "" {
+		line = s.meter.text(now)
 	}
 	if s.stage != "" {
 		line = s.stage + ": " + line
 	}
 	if s.terminal {
-		fmt.Fprintf(s.w, "%s%v  %s", eraseLine, elapsed, line)
+		fmt.Fprint(s.w, eraseLine, line)
 		s.next, s.visible = now.Add(statusEvery), true
 	} else {
-		fmt.Fprintf(s.w, "simulate: %v: %s\n", elapsed, line)
+		fmt.Fprintf(s.w, "simulate: %s\n", line)
 		s.next = now.Add(statusLogEvery)
 	}
 }

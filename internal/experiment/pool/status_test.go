@@ -7,53 +7,51 @@ import (
 	"time"
 )
 
+func TestProgress(t *testing.T) {
+	for want, got := range map[string]string{
+		"46 of 68 runs, about 7 min left": Progress(46, 68, TimeLeft(15*time.Minute, 46.0/68)),
+		"0 of 1 run, about 5 s left":      Progress(0, 1, time.Millisecond),
+		"1 of 9 runs, about 8 h left":     Progress(1, 9, TimeLeft(time.Hour, 1.0/9)),
+		"0 of 9 runs":                     Progress(0, 9, TimeLeft(time.Hour, 0)),
+		"3 runs, about 40 s left":         Progress(3, 0, 41*time.Second),
+	} {
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestStatus(t *testing.T) {
+	const first, last = "ranking: 0 of 2 runs, about 30 s left in this step", "screening: 3 of 4 runs, about 2 min left in this step"
 	for terminal, want := range map[bool]string{
-		false: "simulate: 2s: ranking: runs 1 to 2\nnote\nsimulate: 4s: screening: runs 3 to 4 (1 run done)\n" +
-			"simulate: 35s: screening: runs 5 to 6 (1 run done)\n",
-		true: "|2s  ranking: runs 1 to 2|3s  ranking: runs 1 to 2 (1 run done)|note\n" +
-			"|4s  screening: runs 3 to 4 (1 run done)|5s  screening: runs 5 to 6 (1 run done)|35s  screening: runs 5 to 6 (1 run done)|",
+		false: "simulate: " + first + "\nnote\nsimulate: screening: 2 of 4 runs\nsimulate: " + last + "\n",
+		true:  "|" + first + "|ranking: 0 of 2 runs, about 20 s left in this step|note\n|screening: 2 of 4 runs|" + last + "|",
 	} {
 		var out strings.Builder
 		var now time.Time
 		at := func(second time.Duration) { now = time.Time{}.Add(second * time.Second) }
 		s := newStatus(&out, terminal, func() time.Time { return now })
-		s.ShowStage("ranking", "runs 1 to 2")
+		s.ShowStage("ranking", "")
 		meter := NewMeter(s, 2)
 		meter.Progress(0, 1, 10) // Short work shows nothing.
-		at(2)
+		at(10)
 		meter.Progress(0, 5, 10)
-		at(3)
-		meter.Progress(1, 1, 1)
+		at(20)
+		meter.Progress(0, 10, 10) // The run may still extend itself.
+		meter.Done(0)
+		meter.Done(1)
+		meter.Stop()
 		fmt.Fprintln(s, "note")
-		at(4)
-		s.ShowStage("screening", "runs 3 to 4")
-		at(5)
-		s.ShowStage("screening", "runs 5 to 6")
-		at(35)
+		s.ShowStage("screening", "")
 		meter = NewMeter(s, 2)
 		meter.Progress(0, 0, 10) // during the warm-up
+		at(140)
+		meter.Done(0)
 		s.Stop()
-		at(99)
-		meter.Progress(0, 5, 10)
+		at(999)
+		meter.Done(1)
 		if got := strings.ReplaceAll(out.String(), eraseLine, "|"); got != want {
 			t.Errorf("terminal %t:\ngot  %q\nwant %q", terminal, got, want)
 		}
-	}
-}
-
-func TestProgressOfASearchNeverGoesBack(t *testing.T) {
-	var out strings.Builder
-	var now time.Time
-	s := newStatus(&out, true, func() time.Time { now = now.Add(time.Second); return now })
-	for range 2 {
-		round := NewMeter(s, 1)
-		round.Progress(0, 32, 100)
-		round.Progress(0, 100, 100)
-		round.Progress(0, 1, 1) // The pool reports the end again.
-	}
-	const want = "|1s  |2s   (1 run done)|3s   (1 run done)|4s   (1 run done)|5s   (2 runs done)|6s   (2 runs done)"
-	if got := strings.ReplaceAll(out.String(), eraseLine, "|"); got != want {
-		t.Errorf("got  %q\nwant %q", got, want)
 	}
 }
