@@ -172,6 +172,9 @@ func TestClosedLoopWithThinkTimeCollapses(t *testing.T) {
 	if r, a := availabilityOf(t, load); !r.Degraded() || a.LastingLoss == nil || !strings.Contains(a.LastingLoss.Cause, "collapsed") {
 		t.Errorf("recovery %v and loss %+v, want a collapse", a.RecoveryNS, a.LastingLoss)
 	}
+	if _, a := availabilityOf(t, strings.Replace(load, "+1s", "+60s", 1)); a.LastingLoss == nil || !strings.Contains(a.LastingLoss.Cause, "while the fault lasts") {
+		t.Errorf("with a lasting fault: loss %+v, want one that is no collapse", a.LastingLoss)
+	}
 	if r, a := availabilityOf(t, load+" mpl=16"); r.Degraded() || a.LastingLoss != nil {
 		t.Errorf("with an admission limit: loss %+v, want none", a.LastingLoss)
 	}

@@ -29,9 +29,13 @@ func (r *Recorder) ClosedLoopCollapse(a *result.Availability) *result.LastingLos
 	if !conclusive || !drawnIn || !thrashes(before, final) || !significant(expected-final.served, final) {
 		return nil
 	}
+	state := "the system collapsed"
+	if faultLasts(a, r.now.elapsed) { // only a loss that outlasts its cause shows a collapse
+		state = "the system thrashes while the fault lasts"
+	}
 	return &result.LastingLoss{
 		Before: before.perSecond(before.served), After: final.perSecond(final.served),
-		Cause: fmt.Sprintf("the system collapsed: %s requests are in progress instead of %s, and conflicts take %s of their time",
-			units.Digits(is), units.Digits(was), units.Share(1-final.timeShare(final.working))),
+		Cause: fmt.Sprintf("%s: %s requests are in progress instead of %s, and conflicts take %s of their time",
+			state, units.Digits(is), units.Digits(was), units.Share(1-final.timeShare(final.working))),
 	}
 }
