@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
@@ -20,6 +21,7 @@ import (
 	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/history"
+	"interleave/txnproto/wire"
 )
 
 // observe collects what package diagnosis needs to know about a run whose window has just been measured. It does not
@@ -78,21 +80,36 @@ func (r *run) observeProtocol() diagnosis.Protocol {
 }
 
 // departures returns the differences between the protocol and its published design that affected this run.
-func (r *run) departures() (exercised []message.Message) {
+func (r *run) departures() (exercised []diagnosis.Departure) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{
 		Params: r.params, Setting: s.Get, Shards: s.Shards, Replicas: s.CopiesOfShard(), Zones: len(r.zones.Names), FullyReplicated: s.FullyReplicated(),
 		Faults: s.HasFailures(), LeaderChanges: res.Resources.Elections,
 		Commits: res.Committed, LockWaits: res.LockWaits, Aborts: res.Aborts, Counters: res.ProtocolExtra,
 	}
+	if b := &res.Breakdown; b.Share(wire.PartAdmission) < 1 {
+		admitted := 1 - b.Share(wire.PartAdmission)
+		summary.LockWaitShare = b.Share(wire.PartLockWait) / admitted
+		summary.RestartShare = (b.Share(wire.PartLostAttempts) + b.Share(wire.PartBackoff)) / admitted
+	}
 	if r.ledger != nil {
 		demand := r.ledger.Demand()
 		summary.ReadOnlyCommits, summary.WriteCommits, summary.BlindWrites = demand.ReadOnlyCommits, demand.WriteCommits, demand.BlindWrites
 	}
 	for _, d := range r.protocol.Departures {
-		if d.Applies == nil || d.Applies(&summary) {
-			exercised = append(exercised, d.Message())
+		if d.Applies != nil && !d.Applies(&summary) {
+			continue
 		}
+		observed := diagnosis.Departure{Text: d.Message()}
+		if d.Cost != nil {
+			observed.Effect, observed.Cost = note.Handicap, 1
+			if cost := d.Cost(&summary); cost >= 0 && cost < 1 { // another module's may be any number, or NaN
+				observed.Cost = cost
+			}
+		} else if d.Favours {
+			observed.Effect = note.Advantage
+		}
+		exercised = append(exercised, observed)
 	}
 	return exercised
 }

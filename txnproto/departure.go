@@ -3,16 +3,28 @@ package txnproto
 import "interleave/internal/base/message"
 
 // Departure is a difference between a model and the design that it follows, which can change a
-// comparison. A run that exercises it says so in its output.
+// comparison. A run that exercises it has a note, which a summary shows unless Cost or Favours rules out that it changes
+// the ranking.
 type Departure struct {
 	// Text follows the protocol's name in a short sentence without a full stop, and says what the design
 	// does instead: "holds locks until the log write; the paper releases them first".
 	Text string
 	// Applies reports whether a run exercised the departure. If nil, every run does.
 	Applies func(run *RunSummary) bool
+	// Cost is set if the departure can only slow the model down. It returns a high estimate of the share of the latency
+	// that is due to the departure, from 0 to 1. [ConflictCost] and [AnyCost] suit most departures.
+	Cost func(run *RunSummary) float64
+	// Favours is set instead if the departure can only make the model faster than the design.
+	Favours bool
 
 	messages message.Catalog // has the reference in Text, if WithSetting made one
 }
+
+// ConflictCost is the Cost of a departure that only adds or prolongs conflicts.
+func ConflictCost(run *RunSummary) float64 { return run.LockWaitShare + run.RestartShare }
+
+// AnyCost is the Cost of a departure that has no known limit.
+func AnyCost(*RunSummary) float64 { return 1 }
 
 // WithSetting returns d with the %v in its Text replaced by a reference to a setting, and to its value unless that is
 // "". The command line shows the reference as a flag, and the web UI by the label of the setting.
@@ -49,4 +61,16 @@ type RunSummary struct {
 	Aborts map[string]uint64
 	// Counters has the protocol's counters by Counter.Name.
 	Counters map[string]uint64
+
+	// These are the shares of the latency after admission that went to lock waits, and to aborted attempts and their backoff.
+	LockWaitShare, RestartShare float64
+}
+
+// CostOfAborts returns the share of the latency that n of the run's aborts account for.
+func (run *RunSummary) CostOfAborts(n uint64) float64 {
+	var all uint64
+	for _, count := range run.Aborts { // order: a sum of integers
+		all += count
+	}
+	return run.RestartShare * float64(n) / float64(max(all, n, 1))
 }

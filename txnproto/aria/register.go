@@ -59,6 +59,7 @@ var (
 var departures = []txnproto.Departure{
 	{
 		Text:    "logs its writes before it replies; the paper replicates only the input",
+		Cost:    txnproto.AnyCost,
 		Applies: func(run *txnproto.RunSummary) bool { return run.WriteCommits > 0 },
 	},
 	txnproto.Departure{
@@ -70,6 +71,7 @@ var departures = []txnproto.Departure{
 	}.WithSetting("retry", "immediate"),
 	txnproto.Departure{
 		Text:    "waits for client round trips within a batch; the paper has only stored procedures (%v)",
+		Cost:    txnproto.AnyCost,
 		Applies: func(run *txnproto.RunSummary) bool { return run.Setting("logic") != "node" },
 	}.WithSetting("logic", "node"),
 }

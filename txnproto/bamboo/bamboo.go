@@ -40,6 +40,7 @@ func init() {
 var departures = []txnproto.Departure{
 	{
 		Text: "assigns timestamps at the start; the authors' code waits for the first conflict, and so wounds less",
+		Cost: txnproto.ConflictCost,
 		Applies: func(run *txnproto.RunSummary) bool {
 			return run.Aborts[txnproto.Wounded.String()] > 0 && assignmentOf(run.Params, run.Shards) == perRequest
 		},

@@ -8,6 +8,7 @@ import (
 var departures = append([]txnproto.Departure{
 	txnproto.Departure{
 		Text:    "holds locks across client round trips; the paper has only stored procedures (%v)",
+		Cost:    txnproto.AnyCost,
 		Applies: func(run *txnproto.RunSummary) bool { return !storedProcedures(run) },
 	}.WithSetting("logic", "node"),
 	txnproto.Departure{
@@ -18,6 +19,7 @@ var departures = append([]txnproto.Departure{
 	}.WithSetting("full-replication", ""),
 	{
 		Text:    "also reads the rows that a transaction only writes",
+		Cost:    txnproto.AnyCost,
 		Applies: func(run *txnproto.RunSummary) bool { return storedProcedures(run) && run.BlindWrites > 0 },
 	},
 }, replica.Departures...)

@@ -18,6 +18,7 @@ func init() {
 		}},
 		Departures: []txnproto.Departure{{
 			Text:    "also aborts if an older transaction waits, unlike DBx1000",
+			Cost:    func(run *txnproto.RunSummary) float64 { return run.CostOfAborts(run.Counters[deathsBehindWaiter.Name]) },
 			Applies: func(run *txnproto.RunSummary) bool { return run.Counters[deathsBehindWaiter.Name] > 0 },
 		}},
 	}, func(locks *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {

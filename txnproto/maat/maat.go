@@ -12,6 +12,7 @@ func init() {
 		Source: "Mahmoud, Arora, Nawab, Agrawal, El Abbadi 2014; the files maat.cpp and row_maat.cpp of mitdbg/deneva",
 		Departures: []txnproto.Departure{{
 			Text:    "aborts a write of a row that has a validated writer; Deneva orders the two by timestamp",
+			Cost:    func(run *txnproto.RunSummary) float64 { return run.CostOfAborts(run.Aborts[txnproto.Pending.String()]) },
 			Applies: func(run *txnproto.RunSummary) bool { return run.Aborts[txnproto.Pending.String()] > 0 },
 		}},
 		Writes: txnproto.WritesDeferrable,

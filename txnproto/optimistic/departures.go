@@ -5,6 +5,11 @@ import "interleave/txnproto"
 // sharding is the departure that "Sharding" in doc.go describes.
 var sharding = txnproto.Departure{
 	Text: "locks what it read while it commits; the paper does not",
+	// If a reader and a writer meet while they commit, the paper has a conflict too, unless the reader came first. A
+	// reader is prepared for no longer than a writer, so that is the case in up to half of these conflicts.
+	Cost: func(run *txnproto.RunSummary) float64 {
+		return (run.LockWaitShare + run.CostOfAborts(run.Aborts[txnproto.Pending.String()])) / 2
+	},
 	Applies: func(run *txnproto.RunSummary) bool {
 		return run.Shards > 1 && run.LockWaits+run.Aborts[txnproto.Pending.String()] > 0
 	},
@@ -13,5 +18,6 @@ var sharding = txnproto.Departure{
 // durableLocks limits a hot row to one commit per log write.
 var durableLocks = txnproto.Departure{
 	Text:    "holds write locks until its log entry is durable; the paper releases them first",
+	Cost:    txnproto.ConflictCost,
 	Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 },
 }

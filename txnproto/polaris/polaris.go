@@ -14,6 +14,7 @@ func init() {
 		Source: "Ye, Hwang, Chen, Yu 2023",
 		Departures: []txnproto.Departure{{
 			Text:    "locks rows until its commit is logged; the paper does not",
+			Cost:    txnproto.ConflictCost,
 			Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 },
 		}},
 		Params: []txnproto.Param{

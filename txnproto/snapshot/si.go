@@ -175,5 +175,6 @@ func init() {
 // firstCommitterAborts is a departure of conflict=first-committer, which alone aborts for this reason.
 var firstCommitterAborts = txnproto.Departure{
 	Text:    "also aborts on a conflict with a commit that may still fail",
+	Cost:    func(run *txnproto.RunSummary) float64 { return run.CostOfAborts(run.Aborts[txnproto.Pending.String()]) },
 	Applies: func(run *txnproto.RunSummary) bool { return run.Aborts[txnproto.Pending.String()] > 0 },
 }

@@ -147,6 +147,7 @@ func init() {
 		Source:  "Cahill, Röhm, Fekete 2008; Ports, Grittner 2012 (sec. 3.2, 5.4)",
 		Departures: []txnproto.Departure{{
 			Text:    "waits for conflicting commits to finish; the paper does not",
+			Cost:    txnproto.ConflictCost,
 			Applies: func(run *txnproto.RunSummary) bool { return run.Shards > 1 && run.LockWaits > 0 },
 		}, firstCommitterAborts},
 		Params:       append(deadlockParams(), conflictParam),

@@ -42,7 +42,7 @@ func Diagnose(res *result.Result, o *Observations) {
 // published evaluations often omit, and the built-ins that another module has replaced.
 func (r *run) noteDepartures() {
 	for _, d := range r.Protocol.Departures {
-		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, Detail: r.text(d)})
+		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, Detail: r.text(d.Text), Effect: d.Effect, Share: d.Cost})
 	}
 	if r.Used.Reconnaissance {
 		r.note(note.Reconnaissance, note.Args{})

@@ -77,7 +77,7 @@ func TestOrderOfNotes(t *testing.T) {
 	r := healthy()
 	r.Extensions = []registry.Extension{{Name: "new"}, {Name: "p", Replaces: true}}
 	r.Used = Used{Reconnaissance: true, Priorities: true}
-	r.Protocol = Protocol{Server: message.Text("MySQL"), Departures: []message.Message{message.Text("differs")}}
+	r.Protocol = Protocol{Server: message.Text("MySQL"), Departures: []Departure{{Text: message.Text("differs")}}}
 	r.inZones(3, 3)
 	r.Placement.HasOracle = true
 	r.Settings.Loss = 0.01

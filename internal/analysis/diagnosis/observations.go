@@ -6,6 +6,7 @@ import (
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/zones"
 	"interleave/internal/engine/fault"
@@ -66,13 +67,13 @@ type Protocol struct {
 	Stages                                 []txnproto.Stage
 	WaitClauses, Priorities, AwaitsRetries bool
 
-	InOrder           bool              // nodes execute whole transactions in a sequenced order
-	OrderMatters      bool              // a transaction's operations cannot be reordered
-	BuiltInCommit     bool              // the commit protocol has the name of a built-in one
-	AvoidsReplication string            // why commits do not wait for replicas; "" if they do
-	Epoch             time.Duration     // of the sequencer; 0 if there is none
-	Server            message.Message   // the modelled database server, if the protocol can model several
-	Departures        []message.Message // the differences from the published design that affected this run
+	InOrder           bool            // nodes execute whole transactions in a sequenced order
+	OrderMatters      bool            // a transaction's operations cannot be reordered
+	BuiltInCommit     bool            // the commit protocol has the name of a built-in one
+	AvoidsReplication string          // why commits do not wait for replicas; "" if they do
+	Epoch             time.Duration   // of the sequencer; 0 if there is none
+	Server            message.Message // the modelled database server, if the protocol can model several
+	Departures        []Departure     // the differences from the published design that affected this run
 }
 
 // Window describes the measurement window.
@@ -145,4 +146,11 @@ type Clock struct {
 	Protocol, Owner string
 	Offset, Bound   time.Duration
 	OnlyFreshness   bool // the protocol needs the bound for fresh reads, but not for its isolation level
+}
+
+// Departure is a txnproto.Departure that a run exercised.
+type Departure struct {
+	Text   message.Message
+	Effect note.Effect
+	Cost   float64 // of a handicap
 }

@@ -163,7 +163,7 @@ var (
 	Reconnaissance = define("reconnaissance", Remark, func(fields) message.Message {
 		return message.Sprintf("some keys depend on the data, so transactions first find them with extra reads (reconnaissance)")
 	})
-	// DesignDeparture names a difference between the protocol and its published design.
+	// DesignDeparture names a difference between the protocol and its published design. It may have an effect and a share.
 	DesignDeparture = define("design-departure", Departure, func(a fields) message.Message {
 		return message.Sprintf("departure: %s %v", a.Protocol, a.Detail)
 	})

@@ -42,16 +42,26 @@ type Args struct {
 	Detail   string        `json:"detail,omitempty"`      // free text, such as a reason or an error
 	Advice   string        `json:"advice,omitempty"`      // the flags to change, as text; set only if a change is expected to help
 	Changes  Changes       `json:"changes,omitzero"`      // the same advice as data; since version 0.6
+	Effect   Effect        `json:"effect,omitempty"`      // the direction in which a departure moves the result, if it is known; since version 0.9
 
 	// Scope names the rows of a comparison that the note applies to. See Note.For.
 	Scope string `json:"-"`
 }
 
+// Effect is the direction in which a departure from a published design moves a result.
+type Effect string
+
+// The effects.
+const (
+	Handicap  Effect = "handicap"  // the model is slower than the design, by up to the note's share of its latency
+	Advantage Effect = "advantage" // the model is faster than the design
+)
+
 // Category groups kinds by how reports treat them.
 type Category string
 
 // The categories. Of the first two, a summary shows only the first note, and --details shows all. Of the
-// others it shows every note, and merges equal notes of several runs. Their arguments must therefore depend on
+// others it shows every note, and merges equal notes of several runs. Their texts must therefore depend on
 // settings, and not on measurements.
 const (
 	Remark         Category = "remark"      // about one run

@@ -31,6 +31,7 @@ func Declare(p txnproto.Protocol) *txnproto.Protocol {
 		Applies: func(run *txnproto.RunSummary) bool { return run.Zones > 1 },
 	}, {
 		Text:    "also reads the rows that a transaction only writes",
+		Cost:    txnproto.AnyCost,
 		Applies: func(run *txnproto.RunSummary) bool { return run.BlindWrites > 0 },
 	}})
 	return &p

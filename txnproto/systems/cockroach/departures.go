@@ -6,10 +6,12 @@ import "interleave/txnproto"
 var departures = []txnproto.Departure{
 	{
 		Text:    "releases an intent's lock before its resolution is replicated; CockroachDB waits for that",
+		Favours: true,
 		Applies: func(run *txnproto.RunSummary) bool { return isFrequent(run, run.Counters[earlyReleases.Name]) },
 	},
 	{
 		Text:    "saves a round trip after a pushed commit; CockroachDB sends the buffered writes again",
+		Favours: true,
 		Applies: func(run *txnproto.RunSummary) bool { return isFrequent(run, run.Counters[pushedBatches.Name]) },
 	},
 	{

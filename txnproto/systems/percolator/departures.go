@@ -20,6 +20,7 @@ var pessimisticDepartures = []txnproto.Departure{
 	},
 	{
 		Text: "aborts if it deletes a scanned row that is already gone; in TiDB only the search is repeated",
+		Cost: txnproto.ConflictCost,
 		Applies: func(r *txnproto.RunSummary) bool {
 			return retriesStatements(r.Params) && r.Aborts[txnproto.WriteConflict.String()] > 0
 		},
@@ -41,6 +42,7 @@ var percolatorDepartures = append([]txnproto.Departure{
 	{Text: "prewrites all shards in parallel, as TiDB does; the paper prewrites the primary first", Applies: counted(multiShardPrewrites)},
 	{
 		Text: "sends every write to its shard if statement-retry=false; TiDB buffers the write of a locked row",
+		Cost: txnproto.AnyCost,
 		Applies: func(r *txnproto.RunSummary) bool {
 			return isPessimistic(r.Params) && !retriesStatements(r.Params) && r.WriteCommits > 0
 		},

@@ -73,6 +73,7 @@ var departures = []txnproto.Departure{
 	}.WithSetting("election-timeout", ""),
 	{
 		Text:    "locks whole rows; Cloud Spanner locks columns, so New-Order and Payment conflict less",
+		Cost:    txnproto.ConflictCost,
 		Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 && run.Setting("workload") == "tpcc" },
 	},
 }
