@@ -44,7 +44,7 @@ type Availability struct {
 	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
 
 	// ThroughputLost is 1 - (throughput / throughput of the same run without faults), which can be negative. It is set
-	// only in the output of a comparison that has both runs.
+	// only in the output of a comparison that has both runs, and not for a plan that has only surges.
 	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
 	faultFree      float64  // the throughput of the same run without faults
 }
@@ -140,15 +140,17 @@ func WithLosses(results []*Result) []*Result {
 		a.ThroughputLost, a.faultFree = nil, 0
 		base := cmp.Or(withDetection[r.baselineKey()], without[r.baselineKey(settingtable.Timeouts...)])
 		if base != nil && !r.Verdict.Failed() {
-			a.ThroughputLost, a.faultFree = new(1-r.Throughput/base.Throughput), base.Throughput
+			a.faultFree = base.Throughput
+			if !a.SurgesOnly { // the further arrivals would count as a negative loss
+				a.ThroughputLost = new(1 - r.Throughput/base.Throughput)
+			}
 		}
 		run.Availability, results[i] = &a, &run
 	}
 	return results
 }
 
-// FaultFreeThroughput returns the throughput of the run without faults from which ThroughputLost was computed, or
-// 0 if ThroughputLost was not computed.
+// FaultFreeThroughput returns the throughput of the same run without faults, or 0 if WithLosses has found none.
 func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
 
 // longestFailover returns the duration of the longest failover, or nil if there was none.

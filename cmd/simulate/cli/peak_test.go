@@ -173,7 +173,7 @@ func TestLightLoadIsPointedOut(t *testing.T) {
 
 func TestReportOfPeaksSuggestsTheSearch(t *testing.T) {
 	stored, _, _ := peakCommand(saturating(new(int), new([]spec.Run)), "--format json --subject-to p99<1s")
-	out, errs, code := command(nil, stored, "report", "-")
+	out, errs, code := command(nil, stored, "report", "-", "--details")
 	_, rerun, _ := strings.Cut(out, "simulate run ")
 	if code != 0 || strings.Count(rerun, "--clients") != 1 || !strings.Contains(rerun, "--clients peak") || !strings.Contains(rerun, "p99 < 1s") ||
 		strings.Contains(rerun, "--requests") {

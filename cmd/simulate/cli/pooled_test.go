@@ -15,10 +15,10 @@ const shortWindows = "run --protocol 2pl --distribution uniform --keys 300 --cli
 func TestPartsOfASweepOnTheModel(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1"
-	wantOutput(t, sweep+" --out whole", exitOK, "1 of 10 runs")
+	wantOutput(t, sweep+" --out whole", exitOK, "exact model in 9 of 10 runs")
 	wantOutput(t, sweep+" --out parts --part 2/2", exitOK)
 	wantOutput(t, sweep+" --out parts --part 1/2", exitOK)
-	wantOutput(t, sweep+" --out parts", exitOK, "1 of 10 runs")
+	wantOutput(t, sweep+" --out parts", exitOK, "exact model in 9 of 10 runs")
 	if d := cmp.Diff(contents(t, "whole"), contents(t, "parts")); d != "" {
 		t.Error(d)
 	}
@@ -29,14 +29,14 @@ func TestPartsOfASweepOnTheModel(t *testing.T) {
 func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --out kept"
-	wantOutput(t, sweep, exitOK, "1 of 10 runs")
+	wantOutput(t, sweep, exitOK, "exact model in 9 of 10 runs")
 	wantOutput(t, sweep+" --replication raft --details", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
 }
 
 func TestSummariesCountTheRunsOfTheLibrary(t *testing.T) {
 	const run = "run --protocol 2pl --distribution uniform --clients 2 --warmup 0s --jobs 1"
-	wantOutput(t, run+" --requests 50 --until p99>1us --seed 1..2", exitOK, "hashicorp/raft executed", "of 4 runs, its exact model the others")
-	wantOutput(t, run+" --duration 50ms --fault none --fault pause:n1@10ms+10ms --failure-detection=false --seed 1..5", exitOK, "executed 6 of 10 runs")
+	wantOutput(t, run+" --requests 50 --until p99>1us --seed 1..2", exitOK, "raft (exact model in", "of 4 runs)")
+	wantOutput(t, run+" --duration 50ms --fault none --fault pause:n1@10ms+10ms --failure-detection=false --seed 1..5", exitOK, "exact model in 4 of 10 runs")
 	wantOutput(t, "verify --protocol 2pl --distribution uniform --requests 50 --warmup 0s --runs 2", exitOK, "its model agree on 1 run")
 }
 

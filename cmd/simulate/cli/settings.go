@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -81,8 +82,30 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 			env.notef("the spec's metric has no effect on %s, only on run and report", name)
 		}
 		noteOtherReadings(env, s.command, merged.Ambiguities())
+		noteUniformKeys(env, s.command, merged, runs)
 	}
 	return merged, runs, nil
+}
+
+// noteUniformKeys says how to skip the uniform keys that run beside a given skew, unless they take only seconds.
+func noteUniformKeys(env *environment, c *cobra.Command, s *spec.Spec, runs []spec.Run) {
+	const manyRequests, longDuration = 20_000, 30 * time.Second
+	if s.Texts("theta") == nil || s.SetByRows("distribution") || c.Flags().Changed("print-spec") {
+		return
+	}
+	long := c.Name() != "run" || firstEnabled(c, "until") != "" || hasPeaks(runs)
+	var requests int
+	var duration time.Duration
+	for i := range runs {
+		if r := &runs[i]; r.Get("distribution") == "uniform" && !s.GivenFor(r, "distribution") {
+			requests += r.Requests
+			duration += r.Duration
+			if long || requests >= manyRequests || duration >= longDuration {
+				env.note("uniform keys also run; skip them with --distribution zipfian")
+				return
+			}
+		}
+	}
 }
 
 // load merges the spec file or the link with the flags, which take precedence.

@@ -68,6 +68,8 @@ type Caveat struct {
 	RivalValue float64 `json:"rival_value,omitempty"` // the same value for the rival
 	Clients    int     `json:"clients,omitempty"`     // the number of clients, if that matters
 	Seeds      int     `json:"seeds,omitempty"`       // the number of seeds, if that matters
+	// Rejected is the share of rejected arrivals among the requests that a side gave up.
+	Rejected float64 `json:"rejected,omitempty"`
 	// Backlog is the verdict on an open loop with faults, with the means over the seeds that it is about.
 	Backlog *result.Backlog `json:"backlog,omitempty"`
 	// Detail is the verdict of a run, the condition of a peak, an isolation level, the main reason for aborts, or the
@@ -92,6 +94,17 @@ func (l List) Only(kinds ...Kind) List {
 // Without returns the caveats of all other kinds.
 func (l List) Without(kinds ...Kind) List {
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return slices.Contains(kinds, c.Kind) })
+}
+
+// Distinct returns the caveats without those that restate another: a class of which a side commits less than its share
+// also has a lower throughput there.
+func (l List) Distinct() List {
+	shortfalls := l.Only(MissingClass, GivenUp, OtherMix)
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool {
+		ofRate := c.Metric == result.ThroughputMetric.Name || c.Metric == result.GoodputMetric.Name
+		return c.Kind == HiddenGroup && ofRate &&
+			slices.ContainsFunc(shortfalls, func(o Caveat) bool { return o.Side == c.Side && o.Group == c.Group && o.Scope == c.Scope })
+	})
 }
 
 // Has reports whether any caveat has one of the kinds.

@@ -57,6 +57,12 @@ func lost(r *result.Result, k *result.Class) (part, whole uint64) {
 	return k.GivenUp + rejected, ended(k) + rejected
 }
 
+// rejected counts the rejected arrivals among the lost requests.
+func rejected(r *result.Result, k *result.Class) (part, whole uint64) {
+	all, _ := lost(r, k)
+	return all - k.GivenUp, all
+}
+
 // rolledBack leaves out the requests that were given up, since these never got to decide.
 func rolledBack(_ *result.Result, k *result.Class) (part, whole uint64) {
 	return k.RolledBack, k.Committed + k.RolledBack
@@ -108,7 +114,7 @@ func (s Side) losses() (all List) {
 		case s.share(class, ofCommits).part == 0 && (keepsAborting || x.whole >= fewestRequests):
 			all = append(all, Caveat{Kind: MissingClass, Group: class, Detail: s.mainReason(class)})
 		case x.value() > runset.MaxExtraLoss:
-			all = append(all, Caveat{Kind: GivenUp, Group: class, Value: x.value(), Detail: s.mainReason(class)})
+			all = append(all, Caveat{Kind: GivenUp, Group: class, Value: x.value(), Rejected: s.share(class, rejected).value(), Detail: s.mainReason(class)})
 		}
 	}
 	return all
@@ -217,6 +223,9 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 		return fewer
 	}
 	worst := all.ByKind()[0][0]
+	if worst.Kind == GivenUp && !countsMisses { // with deadlines, a rejected arrival is a miss
+		worst.Rejected = s.share(worst.Group, rejected).value()
+	}
 	// A workload that drifts rolls back more in a longer run.
 	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
 	if _, drifts := note.Find(s.Runs[0].TypedNotes(), note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {

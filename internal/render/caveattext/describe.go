@@ -33,7 +33,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.NoPeak:
 		return side + " " + whyNoPeak(c) + "; it is shown with " + clients
 	case caveat.MissingClass, caveat.GivenUp, caveat.RolledBack, caveat.OtherMix:
-		return side + " " + work(c) + enclosed("; main abort reason: ", c.Detail, "")
+		return side + " " + work(c, wording) + enclosed("; main abort reason: ", c.Detail, "")
 	case caveat.NeverRan:
 		text := side + " had no request of " + group(c)
 		if c.Value < 1 {
@@ -83,7 +83,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 }
 
 // work says what a side left undone.
-func work(c caveat.Caveat) string {
+func work(c caveat.Caveat, wording message.Renderer) string {
 	share, requests := units.Share(c.Value), cmp.Or(group(c), "its requests")
 	text := map[caveat.Kind]string{
 		caveat.MissingClass: "committed no request" + enclosed(" of ", group(c), ""),
@@ -91,6 +91,11 @@ func work(c caveat.Caveat) string {
 		caveat.RolledBack:   "rolled back or failed " + share + " of " + requests,
 		caveat.OtherMix:     "has " + share + " of its commits in " + requests,
 	}[c.Kind]
+	if c.Rejected == 1 {
+		text = wording.Sprintf("rejected %s of %s at %v", share, requests, message.Setting("max-open"))
+	} else if c.Rejected > 0 {
+		text = wording.Sprintf("rejected (%v) or %s", message.Setting("max-open"), text)
+	}
 	switch {
 	case c.Rival == "" && c.Kind == caveat.GivenUp:
 		return text + ", which latencies leave out"

@@ -32,7 +32,7 @@ func latencyBoundScope(c *rank.Comparison) (where string, found bool) {
 		case !conf.LatencyBound():
 			all = false
 		case conf.Standing().Outcome == rank.Decided:
-			titles = append(titles, Title(conf))
+			titles = append(titles, shortTitle(c, conf))
 		}
 	}
 	switch {

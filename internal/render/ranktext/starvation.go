@@ -1,6 +1,7 @@
 package ranktext
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -89,8 +90,8 @@ func unbounded(v rank.Victim) string {
 
 // StarvedClasses says which classes starve under each variant, and why, in the configuration with the worst starvation.
 // A row has the name of a variant and its victims, and the worst row is first. There are no rows unless the workload has
-// several classes.
-func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
+// several classes. The victims for which omit is true are left out.
+func StarvedClasses(c *rank.Comparison, omit func(rank.Victim) bool) (title string, rows [][2]string) {
 	worst, conf := c.WorstStarvation()
 	if c.Faulted() {
 		worst, conf = c.WorstStarvationWithFaults()
@@ -100,7 +101,7 @@ func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
 	}
 	var variants []*rank.Variant
 	victims := map[*rank.Variant][]rank.Victim{}
-	for _, v := range conf.Victims() {
+	for _, v := range slices.DeleteFunc(conf.Victims(), omit) {
 		if victims[v.Variant] == nil {
 			variants = append(variants, v.Variant)
 		}
@@ -114,7 +115,7 @@ func StarvedClasses(c *rank.Comparison) (title string, rows [][2]string) {
 
 // WhoStarves is StarvedClasses as running text. It returns nil if that has no rows.
 func WhoStarves(c *rank.Comparison) []string {
-	title, rows := StarvedClasses(c)
+	title, rows := StarvedClasses(c, func(rank.Victim) bool { return false })
 	if rows == nil {
 		return nil
 	}

@@ -93,22 +93,23 @@ func (w *Writer) Caveats() []string {
 }
 
 // OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones. A summary shows the
-// state of a set of seeds, so they do not include the doubts about one run of a set that is steady.
-func (w *Writer) OptionalNotes() []result.Note {
-	inSteadySet := map[*result.Result]bool{}
+// state of a set of seeds, so they do not include the doubts about one run of a set that is steady. Nor do they
+// describe the state of a set with a kind of caveat that the caller has stated.
+func (w *Writer) OptionalNotes(stated ...caveat.Kind) []result.Note {
+	stateKnown := map[*result.Result]bool{}
 	for _, g := range w.SeedGroups() {
-		if runs := g.Results(); steady.Of(runs...).Kind == steady.Steady {
+		if runs := g.Results(); steady.Of(runs...).Kind == steady.Steady || caveat.Of(caveat.Side{Runs: runs}).Has(stated...) {
 			for _, r := range runs {
-				inSteadySet[r] = true
+				stateKnown[r] = true
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Concat(w.runNotes(inSteadySet)), func(n result.Note) bool { return n.Category == note.Caveat })
+	return slices.DeleteFunc(slices.Concat(w.runNotes(stateKnown)), func(n result.Note) bool { return n.Category == note.Caveat })
 }
 
 // runNotes returns the notes for which isDecisive is false, each once. serious holds those that invalidate the
-// measurements. A note about a single run begins with the run's name. Those on the state of the runs in steady sets are left out.
-func (w *Writer) runNotes(inSteadySet map[*result.Result]bool) (serious, others []result.Note) {
+// measurements. A note about a single run begins with the run's name. Those on the state of the runs in stateKnown are left out.
+func (w *Writer) runNotes(stateKnown map[*result.Result]bool) (serious, others []result.Note) {
 	seen := map[string]bool{}
 	add := func(list *[]result.Note, n result.Note) {
 		if !seen[n.Text] {
@@ -137,7 +138,7 @@ func (w *Writer) runNotes(inSteadySet map[*result.Result]bool) (serious, others 
 			serious = append(serious, remark(w.Wording.Sprintf("%s: %v", w.Name(r), n)))
 		}
 		for _, n := range slices.DeleteFunc(w.notesOf(r), isDecisive) {
-			if inSteadySet[r] && slices.Contains(steady.NoteKinds, n.Kind) {
+			if stateKnown[r] && slices.Contains(steady.NoteKinds, n.Kind) {
 				continue
 			}
 			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {

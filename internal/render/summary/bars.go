@@ -25,17 +25,17 @@ var markedInBars = []caveat.Kind{caveat.Weaker, caveat.Unstable, caveat.TooShort
 func (w *bodyWriter) bars(room int) string {
 	rows := w.columns()
 	var b strings.Builder
-	for i := range w.Configurations {
-		conf := &w.Configurations[i]
+	for i, conf := range skewFirst(w.Configurations, firstRun) {
 		if i > 0 {
 			b.WriteString("\n")
 		} else {
 			b.WriteString(rows.heads())
 		}
 		if len(w.Configurations) > 1 {
-			b.WriteString(ranktext.Title(conf) + "\n")
+			b.WriteString(ranktext.Title(&conf) + "\n")
 		}
 		strong, weak, standing := conf.ByRank(true), conf.ByRank(false), conf.Standing()
+		rows.scaleTo(conf.Variants)
 		shown, also := strong, ""
 		if len(strong)+len(weak)+4 > room {
 			shown = strong[:min(len(strong), max(1, room-9))] // the headings and the lists take up to nine lines
@@ -183,7 +183,6 @@ func (w *bodyWriter) columns() *columns {
 		for i := range conf.Variants {
 			v := &conf.Variants[i]
 			cols.name, cols.value = max(cols.name, layout.Width(v.Name)), max(cols.value, layout.Width(ranktext.ValueText(v)))
-			cols.maxValue = max(cols.maxValue, v.Value.Mean)
 			cols.half = max(cols.half, layout.Width(halfCell(v)))
 			cols.ratio = max(cols.ratio, layout.Width(cols.relativeCell(v, standing)))
 			if cell := cols.remark.cell(v, w.Style); cell != "" && !w.Faulted() {
@@ -194,6 +193,14 @@ func (w *bodyWriter) columns() *columns {
 	cols.value = max(cols.value, layout.Width(w.By.Metric().String())-cols.name)
 	cols.fit(w.Width)
 	return cols
+}
+
+// scaleTo sets the scale of the next bars. Each configuration has its own, or an easy one would shrink the others to nothing.
+func (w *columns) scaleTo(variants []rank.Variant) {
+	w.maxValue = 0
+	for _, v := range variants {
+		w.maxValue = max(w.maxValue, v.Value.Mean)
+	}
 }
 
 // fit shrinks the columns to the width of the screen, and gives the bar what is left.

@@ -43,7 +43,7 @@ func (s *screen) faultColumns(runs []*result.Result, compared bool) []faultColum
 	}
 	add(compared, baselineHead, availabilityCells(runtext.FaultFreeThroughput))
 	add(true, rateHead, s.rateCells)
-	add(compared, "lost", availabilityCells(runtext.ThroughputLost))
+	add(some(func(r *result.Result) bool { return r.Availability.ThroughputLost != nil }), "lost", availabilityCells(runtext.ThroughputLost))
 	add(deadlines, metric.Missed, availabilityCells(runtext.MissedShare))
 	add(failures, runtext.UnavailableTime.Title, availabilityCells(runtext.UnavailableTime))
 	// In an open loop, the degraded time is usually the rest of the time to recover.

@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
@@ -24,13 +23,16 @@ const maxFaultRows = 40
 // only as baselines.
 func (s *screen) faultSummary() string {
 	faulted := s.OnlyFaulted()
-	confs := faulted.Configurations
+	confs := skewFirst(faulted.Configurations, firstRun)
 	shown := layout.Sampled(confs, max(2, maxFaultRows/(1+len(confs[0].Variants))))
 	// A plan that all configurations share is named once, above the table.
 	planOf := func(conf rank.Configuration) string { return conf.Variants[0].Runs[0].Settings().Fault }
 	title, omitted := "", ""
 	if first := planOf(confs[0]); first != "" && !slices.ContainsFunc(confs, func(conf rank.Configuration) bool { return planOf(conf) != first }) {
 		title, omitted = s.Wrap("Fault plan: "+breakable(first)), "fault"
+	}
+	if timeout := electionTimeout(s.Results); timeout != "" {
+		title += s.Wrap("Election timeout: " + timeout)
 	}
 	compared := slices.ContainsFunc(s.Results, hasBaseline)
 	columns := s.faultColumns(faulted.Results, compared)
@@ -49,19 +51,23 @@ func (s *screen) faultSummary() string {
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
 	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
 	planned.caveats = planned.caveats.Without(caveat.Weaker)
-	if !showsMissed(faulted) {
+	if showsMissed(faulted) { // That column includes the abandoned requests, and the table has no latencies to qualify.
+		planned.caveats = slices.DeleteFunc(planned.caveats, func(c caveat.Caveat) bool {
+			return c.Kind == caveat.GivenUp && c.Rival == "" && c.Group == ""
+		})
+	} else {
 		remarks += s.Sentences(planned.undefinedStarvation())
 	}
-	library := runset.LibraryShare(s.Results)
-	remarks += s.Sentences(note.Texts(library))
-	if n := len(s.runs.Notes()) - len(library) - len(planned.runs.Notes()); n > 0 && failures == "" {
+	if n := len(s.runs.Notes()) - len(runset.LibraryShare(s.Results)) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+s.lastingLosses(shown),
-		s.Sentences(changingLead(faulted))+planned.starvation(), remarks+planned.closingRemarks(failures == ""))
+	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+s.lastingLosses(shown)+
+		s.Sentences(changingLead(faulted))+planned.starvation()+remarks+planned.closingRemarks(failures == ""))
 }
 
-func hasBaseline(r *result.Result) bool { return r.Faulted() && r.Availability.ThroughputLost != nil }
+func hasBaseline(r *result.Result) bool {
+	return r.Faulted() && r.Availability.FaultFreeThroughput() > 0
+}
 
 // splits reports whether a table is too wide to be printed in one piece.
 func (s *screen) splits(g *layout.Table) bool { return strings.Contains(g.Text(s.Width), "\n\n") }
@@ -142,9 +148,6 @@ func breakable(text string) string {
 
 // faultRemarks returns the lines below the fault table.
 func (s *screen) faultRemarks(compared bool) (text string) {
-	if timeout := electionTimeout(s.Results); timeout != "" {
-		text = s.Wrap("Election timeout: " + timeout)
-	}
 	needsNoBaseline := func(r *result.Result) bool {
 		return r.Availability == nil || r.Availability.SurgesOnly || r.Settings().Crash != ""
 	}

@@ -100,7 +100,7 @@ func Tables(v *rank.View) (heading string, tables []namedrows.Table) {
 		name, _ := axis(dimension.Along(v.Points(), x.Dimension))
 		heading += " by " + name
 	}
-	for _, p := range x.Panels(v.Points()) {
+	for _, p := range panelsOf(v.Comparison, x) {
 		t := namedrows.Table{Title: ranktext.PointTitle(p.Rest), Heads: []string{"name", "protocol", v.By.Metric().Title()}}
 		if p.Xs != nil {
 			_, labels := axis(p.Xs)

@@ -46,10 +46,14 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	notes := (&runtext.Writer{Set: sc.With(s.atLimits()), Printer: p}).DecisiveNotes()
-	notes = slices.DeleteFunc(notes, func(n result.Note) bool { return n.Category == note.Replication })
+	var notes []result.Note
+	if runs := s.atLimits(); runs != nil {
+		ranked := sc.of(rank.AtOwnLoads(s.Limits[0].Load, runs), p)
+		ranked.runs.Set = sc.With(runs) // the name of a run includes its load
+		notes = ranked.decisiveNotes()
+	}
 	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
-		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(append(notes, runset.LibraryShare(sc.Results)...))...)),
+		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(notes)...)),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
@@ -76,8 +80,10 @@ func (s *LoadSearch) Table(width int) string {
 	if len(limits) == 0 {
 		return title + "No run of the search finished.\n"
 	}
+	limits = skewFirst(limits, func(l Limit) *result.Result { return l.nearest()[0] })
+	by := rank.By{}.For(s.Runs)
 	all := runtext.Writer{Set: runset.New(s.Runs, "seed", limits[0].Load)}
-	heads, method := []string{"highest load", "throughput", "next load", "result at next load"}, []string(nil)
+	heads, method := []string{"highest load", by.Metric().Title(), "next load", "result at next load"}, []string(nil)
 	var confirmed metric.Conjunction // the comparisons that have a column
 	if at := slices.IndexFunc(limits, func(l Limit) bool { return l.Confirmed != nil }); at >= 0 {
 		confirmed, heads = s.Until, heads[:2]
@@ -92,7 +98,7 @@ func (s *LoadSearch) Table(width int) string {
 	g.Prose = 1
 	for i := range limits {
 		l := &limits[i]
-		g.Add(slices.Concat(all.QualifiedLabel(l.nearest()[0]), l.carriedCells(), l.confirmedCells(confirmed), l.passedCells(s.Until))...)
+		g.Add(slices.Concat(all.QualifiedLabel(l.nearest()[0]), l.carriedCells(by), l.confirmedCells(confirmed), l.passedCells(s.Until))...)
 	}
 	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, s.atLimits()).Conclusion())
 	return p.Sentences(caveattext.Sentences(caveats.Only(caveat.ClientLimit), nil)) + title + g.Text(width) +
@@ -129,17 +135,15 @@ func (s *LoadSearch) Records() (records []result.LoadLimit) {
 	return records
 }
 
-func (l *Limit) carriedCells() []string {
+func (l *Limit) carriedCells(by rank.By) []string {
 	if l.Carried == 0 {
 		return []string{"none", "–"}
 	}
-	load, rate := units.Quantity(uint64(l.Carried), "client", "clients"), 0.0
+	load := units.Quantity(uint64(l.Carried), "client", "clients")
 	if l.Load == "rate" {
 		load = units.Count(uint64(l.Carried)) + " arrivals/s"
 	}
-	for _, r := range l.At {
-		rate += r.Throughput / float64(len(l.At))
-	}
+	rate, _ := metric.Mean(by.Metric(), l.At) // every run has a throughput and a goodput
 	return []string{load, units.Rate(rate) + "/s"}
 }
 

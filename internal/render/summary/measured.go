@@ -32,10 +32,14 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
 	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
 	var tables []string
-	for i := range s.Configurations {
-		conf, text := &s.Configurations[i], ""
+	for _, conf := range skewFirst(s.Configurations, firstRun) {
+		both, text := conf.Variants, ""
+		if predictions, _ := predictionOf(&conf.Variants[0], model.Comparison); predictions != nil {
+			both = slices.Concat(both, predictions.Variants)
+		}
+		cols.scaleTo(both)
 		if len(s.Configurations) > 1 {
-			text = ranktext.Title(conf) + "\n"
+			text = ranktext.Title(&conf) + "\n"
 		}
 		strong := conf.ByRank(true)
 		for j, v := range slices.Concat(strong, conf.ByRank(false)) {

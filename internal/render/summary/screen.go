@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,7 +30,7 @@ type screen struct {
 }
 
 func newScreen(c *rank.Comparison, p prose.Printer) *screen {
-	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}, ranktext.CaveatsOf(c.Applicable().Conclusion())}
+	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}, ranktext.CaveatsOf(c.Applicable().Conclusion()).Distinct()}
 }
 
 // of returns a screen with the same caveats, for some of the runs or another printer.
@@ -62,6 +63,9 @@ func (s *screen) settingsLine(elsewhere ...string) string {
 	replication := get("replication")
 	if replication == "none" {
 		replication = "unreplicated"
+	}
+	for _, n := range runset.LibraryShare(s.Results) {
+		replication = fmt.Sprintf("raft (exact model in %d of %d runs)", n.Args.Total-n.Args.Count, n.Args.Total)
 	}
 	parts = append(parts, s.runs.SharedLogic(), replication, network)
 	parts = append(parts, s.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "subject-to", "replication", "regions", "network")...)...)
@@ -159,13 +163,19 @@ func (s *screen) remarks(notes bool) string {
 // caveatLines states the caveats that are not in the heading, the failures or the closing remarks.
 func (s *screen) caveatLines(notes bool) string {
 	rest := s.caveats.Without(caveat.ClientLimit, caveat.Failed, caveat.Async)
-	if all := s.runs.OptionalNotes(); notes && len(all) > 0 {
+	if all := s.optionalNotes(); notes && len(all) > 0 {
 		rest = rest.Without(caveat.Unsteady) // see firstNote
 		if isShortWindow(all[0]) {
 			rest = rest.Without(caveat.ShortWindow)
 		}
 	}
 	return s.Sentences(caveattext.Sentences(rest, s.Wording))
+}
+
+// optionalNotes leaves out what a caveat says: the state of runs in which a class never commits, and rejected arrivals.
+func (s *screen) optionalNotes() []result.Note {
+	rejected := slices.ContainsFunc(s.caveats, func(c caveat.Caveat) bool { return c.Rejected > 0 })
+	return slices.DeleteFunc(s.runs.OptionalNotes(caveat.MissingClass), func(n result.Note) bool { return rejected && n.Kind == note.ArrivalsRejected })
 }
 
 func isShortWindow(n result.Note) bool {
@@ -183,7 +193,7 @@ func (s *screen) closingRemarks(notes bool) string {
 	var b strings.Builder
 	shown := s.decisiveNotes()
 	b.WriteString(s.Sentences(slices.Concat(ranktext.WithoutDeadline(s.Comparison), s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(shown), followerReadsNote(s.Results))))
-	if all := s.runs.OptionalNotes(); len(all) > 0 && notes {
+	if all := s.optionalNotes(); len(all) > 0 && notes {
 		b.WriteString(s.Wrap(s.firstNote(all)))
 		shown = slices.Concat(all[:1], shown)
 	}
@@ -192,11 +202,23 @@ func (s *screen) closingRemarks(notes bool) string {
 		last = "Trace: --follow worst"
 	}
 	b.WriteString(s.Style.Faint("All tables: --details    HTML report: --html FILE    "+last) + "\n")
-	return b.String() + s.RerunLine(shown...)
+	if s.mayAdvise(shown) {
+		b.WriteString(s.RerunLine(shown...))
+	}
+	return b.String()
+}
+
+// mayAdvise reports whether a summary with these notes may suggest a setting. The reader of stored results then needs the
+// command that takes it.
+func (s *screen) mayAdvise(shown []result.Note) bool {
+	plain := s.Passed() && s.By.Default() && !s.Faulted() && s.undefinedStarvation() == nil
+	return !plain || ranktext.LatencyBound(s.Comparison, nil) != "" ||
+		slices.ContainsFunc(s.caveats, func(c caveat.Caveat) bool { return c.Advice != note.Changes{} }) ||
+		slices.ContainsFunc(shown, func(n result.Note) bool { return n.Category != note.Departure })
 }
 
 // decisiveNotes returns the notes that are needed to interpret the results, without what the table already says.
-// Several departures become one note, which names their protocols.
+// It keeps only the departures that can change the ranking. Several become one note, which names their protocols.
 func (s *screen) decisiveNotes() (shown []result.Note) {
 	withoutPeak := func(r *result.Result) bool { return r.Peak == nil }
 	hasLimitColumn := listsPeaks(s.Comparison) && !slices.ContainsFunc(s.Results, withoutPeak)
@@ -204,10 +226,13 @@ func (s *screen) decisiveNotes() (shown []result.Note) {
 	var protocols []string
 	for _, n := range s.runs.DecisiveNotes() {
 		switch {
+		case n.Kind == note.DesignDeparture && !s.DependsOn(n):
 		case n.Kind == note.DesignDeparture:
 			departures = append(departures, n)
 			protocols = append(protocols, n.Args.Protocol)
 		case n.Category == note.Bottleneck && hasLimitColumn:
+		case n.Kind == note.AdmissionSaturated && slices.Contains(s.Swept, "mpl"): // the table shows what the limit costs
+		case n.Kind == note.LibraryRuns: // the model gives the same results
 		default:
 			shown = append(shown, n)
 		}
@@ -216,7 +241,7 @@ func (s *screen) decisiveNotes() (shown []result.Note) {
 		return append(shown, departures...)
 	}
 	text := strconv.Itoa(len(departures)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): " + prose.Unbroken("see --details")
-	return append(shown, note.Other.With(note.Args{Detail: text}))
+	return append(shown, result.Note{Kind: note.Other, Category: note.Departure, Text: text})
 }
 
 // firstNote shows the most important note. If any value is marked as not in steady state, it also explains that

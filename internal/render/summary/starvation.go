@@ -1,8 +1,10 @@
 package summary
 
 import (
+	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -47,12 +49,33 @@ func (s *screen) starvation() string {
 	return s.victims() + s.overloaded()
 }
 
-func (s *screen) overloaded() string { return s.Sentences([]string{ranktext.Overloaded(s.Comparison)}) }
+// overloaded is silent if the overloaded variants are all unstable, which says more.
+func (s *screen) overloaded() string {
+	stable := func(o rank.Overload) bool { return o.Variant.Exclusion() != rank.Collapsed }
+	if !slices.ContainsFunc(s.Overloads(), stable) {
+		return ""
+	}
+	return s.Sentences([]string{ranktext.Overloaded(s.Comparison)})
+}
+
+// needsNoLine reports whether a caveat already states a victim, or its share is negligible and not what is ranked.
+func (s *screen) needsNoLine(v rank.Victim) bool {
+	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
+		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && rank.Negligible(metric.Share, c.Value, v.Share)
+		if statesAll && (c.Group == "" || c.Group == v.Class) {
+			return true
+		}
+	}
+	return v.Share <= rank.NegligibleShare && !v.Unbounded && !s.By.Metric().CountsStarved()
+}
 
 // victims covers each variant if there are several classes, and otherwise the worst.
 func (s *screen) victims() string {
-	title, rows := ranktext.StarvedClasses(s.Comparison)
+	title, rows := ranktext.StarvedClasses(s.Comparison, s.needsNoLine)
 	if rows == nil {
+		if worst, in := s.WorstStarvation(); in == nil || s.needsNoLine(worst) {
+			return ""
+		}
 		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
 	}
 	if len(rows) > maxClassRows {

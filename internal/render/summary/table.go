@@ -143,7 +143,7 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 func (w *bodyWriter) stacked(room int) string {
 	x, _ := dimension.Longest(w.Points(), dimension.Dimension{}, false)
 	x = columnAxis(w.Comparison, x)
-	panels, all := x.Panels(w.Points()), chooseRows(w.Comparison, math.MaxInt)
+	panels, all := panelsOf(w.Comparison, x), chooseRows(w.Comparison, math.MaxInt)
 	setting, values := axis(panels[0].Xs)
 	if slices.ContainsFunc(panels, func(p dimension.Panel) bool { return !slices.Equal(p.Xs, panels[0].Xs) }) {
 		return ""

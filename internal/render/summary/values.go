@@ -2,8 +2,10 @@ package summary
 
 import (
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
+	"interleave/reports/result"
 )
 
 // maxValueLines is the space that valuesAsRows may take whatever the remarks need. A table would show only one metric.
@@ -32,12 +34,13 @@ func (w *bodyWriter) valuesAsRows() (body summaryBody, ok bool) {
 	}
 	cols := (&bodyWriter{Comparison: &arranged, Printer: w.Printer, vsFirst: !ranked}).columns()
 	var groups []string
-	for _, s := range sweeps {
+	for _, s := range skewFirst(sweeps, func(s rank.Sweep) *result.Result { return firstRun(s.Configuration) }) {
 		title := []string{s.Row.Name, ranktext.Title(&s.Configuration)}
 		if len(s.ByRank(false)) > 0 {
 			title = append(title, w.Style.Faint(ranktext.WeakerHeading))
 		}
 		text, standing := w.Wrap(prose.DotList(title)), s.Standing()
+		cols.scaleTo(s.Variants)
 		for _, v := range s.Variants {
 			text += cols.line(v.Name, &v, standing)
 		}
