@@ -16,7 +16,7 @@ import (
 //go:embed internal/engine/*/*.go internal/experiment/*/*.go internal/render/*/*.go internal/sql/*/*.go
 //go:embed internal/render/frame/frame.*
 //go:embed nodes/*.go nodes/*/*.go nodes/internal/*/*.go
-//go:embed reports/*.go reports/*/*.go reports/page/*.css reports/page/*.html
+//go:embed reports/*.go reports/*/*.go reports/page/*.html
 //go:embed sim/*.go sim/*/*.go sim/spec/experiments/*.yaml
 //go:embed txnproto/*.go txnproto/*/*.go txnproto/*/*/*.go txnproto/*/internal/*/*.go
 //go:embed workloads/*.go workloads/*/*.go
