@@ -245,7 +245,7 @@ func TestFindWhoStarvesAndReturn(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=uniform&keys=300&mpl=8,16&replication=none&requests=400&warmup=0s&starvation-after=40ms")
 	p.Wait(experimentDone)
-	p.Wait("[...document.querySelectorAll('.readout')].every(e => e.getBoundingClientRect().top > e.previousElementSibling.getBoundingClientRect().bottom)")
+	p.Wait("[...document.querySelectorAll('.readout')].every(e => e.getBoundingClientRect().top > e.parentElement.querySelector('svg').getBoundingClientRect().bottom)")
 	p.Wait("document.querySelector('#form-varied').length <= 12")
 	p.Click("h2:has([for=form-varied]) .link")
 	p.Wait("document.querySelector('#form-varied').length > 50")

@@ -61,4 +61,8 @@ func TestOneAnswerCoversAllPages(t *testing.T) {
 	if rows := p.Sections[0].Blocks[0].Table.Rows; len(rows) != 9 {
 		t.Errorf("want the values of two protocols under each of three subheadings, got %+v", rows)
 	}
+	got, want := p.Charts[0].Lines[0][0], p.Sections[0].Blocks[0].Table.Rows[1].Cells[1]
+	if got.Text != want.Text || got.Interval != want.Interval || got.Interval == "" {
+		t.Errorf("the throughput is %+v in its chart, but %+v in the table", got, want)
+	}
 }

@@ -127,6 +127,9 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 	out := value{Text: "–"}
 	if mean, ok := p.mean(m, runs); ok {
 		out = scale.estimate(mean)
+		if mean.Half > 0 {
+			out.Interval = ranktext.IntervalText(rank.NewVariant(id, m.By.For(runs), runs))
+		}
 		out.Optimum = p.optima[runs[0]]
 		if m.Kind == starvation.Kind && p.isComplete(runs) {
 			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.Values), " · ")
@@ -137,7 +140,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 		}
 	}
 	if out.Failed = hasFailed(runs); out.Failed {
-		out.Half = caveattext.Mark(caveat.Failed)
+		out.Interval = caveattext.Mark(caveat.Failed)
 	}
 	if p.timelines.bySeries(c) {
 		out.Timelines = p.timelines.ofRun(runs[0])

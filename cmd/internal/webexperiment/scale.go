@@ -9,11 +9,9 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
 	"interleave/reports/draw"
-	"interleave/reports/result"
 )
 
 // valueScale is the axis of a metric's values.
@@ -50,39 +48,9 @@ func (s valueScale) position(v float64) float64 { return rounded(s.At(v)) }
 // rounded shortens a position, which stays precise to a fraction of a pixel.
 func rounded(at float64) float64 { return math.Round(1e4*at) / 1e4 }
 
-func (s valueScale) value(v stats.Interval) value {
-	return s.estimate(plot.Symmetric(result.Interval(v)))
-}
-
 func (s valueScale) estimate(v plot.Estimate) value {
 	low, high, open := v.On(s.Scale)
-	out := value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), rounded(low), rounded(high), open}}
-	if v.Half != stats.NoInterval {
-		out.Half = "±" + halfWidth(stats.Interval(v.Interval), s.unit)
-	}
-	return out
-}
-
-// halfWidth formats the half-width of an interval to follow its mean: in the same unit, which it omits, and with as
-// many decimals. That of a share is in percentage points.
-func halfWidth(v stats.Interval, unit metric.Unit) string {
-	if unit == metric.Share {
-		return units.Points(v.Half)
-	}
-	perUnit := 1.0
-	for unit == metric.Time && v.Mean >= 1000*perUnit && perUnit < 1e9 {
-		perUnit *= 1000
-	}
-	switch mean, half := v.Mean/perUnit, v.Half/perUnit; {
-	case mean >= 100 && half >= 1:
-		return units.Count(uint64(math.Round(half)))
-	case mean >= 10 && half >= 0.1:
-		return strconv.FormatFloat(half, 'f', 1, 64)
-	case half >= 0.01 || half == 0:
-		return strconv.FormatFloat(half, 'f', 2, 64)
-	default:
-		return strconv.FormatFloat(half, 'g', 1, 64)
-	}
+	return value{Text: s.format(v.Mean), Mark: &mark{s.position(v.Mean), rounded(low), rounded(high), open}}
 }
 
 // tickLabel formats a round value without trailing zeros.

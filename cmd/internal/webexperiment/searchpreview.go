@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
@@ -86,7 +85,7 @@ func (p *searchPreview) ranges(all []observation) chart {
 		group := barGroup{Label: s.Title + ", " + units.Plural(len(values[id]), "run")}
 		add := func(name string, value float64, pale bool) {
 			s.Title, s.Short = name, name
-			group.Bars = append(group.Bars, bar{Series: s, Value: scale.value(stats.Interval{Mean: value, Half: stats.NoInterval}), Pale: pale})
+			group.Bars = append(group.Bars, bar{Series: s, Value: scale.estimate(plot.Symmetric(result.Interval{Mean: value})), Pale: pale})
 		}
 		add("Lowest", slices.Min(values[id]), true)
 		add("Highest", slices.Max(values[id]), false)

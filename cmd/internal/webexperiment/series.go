@@ -59,21 +59,8 @@ func (n seriesName) withDetails(name string) string {
 	return name + " (" + strings.Join(n.details, ", ") + ")"
 }
 
-// acronyms are the protocols whose registered names are read in capitals.
-var acronyms = []string{"2pl", "to", "occ", "mvto", "mv2pl", "si", "ssi", "rc"}
-
 // short returns a name that fits in the readout of a narrow chart.
-func (n seriesName) short() string {
-	title := label.ProtocolTitle(n.protocol)
-	switch {
-	case slices.Contains(acronyms, n.protocol):
-		return n.withDetails(strings.ToUpper(n.protocol))
-	case strings.Contains(title, " "):
-		return n.withDetails(n.protocol)
-	default:
-		return n.withDetails(title)
-	}
-}
+func (n seriesName) short() string { return n.withDetails(label.Series(n.protocol)) }
 
 // seriesSet has the series of an experiment.
 type seriesSet struct {

@@ -127,7 +127,7 @@ type tick struct {
 // value is a mean with its confidence interval.
 type value struct {
 	Text      string  `json:"text"`
-	Half      string  `json:"half"`          // the half-width of the interval, or "" if there is none
+	Interval  string  `json:"interval"`      // as the tables have it, or "" if there is none
 	Mark      *mark   `json:"mark,omitzero"` // nil if there is nothing to draw
 	Unsteady  bool    `json:"unsteady,omitempty"`
 	Optimum   bool    `json:"optimum,omitempty"` // its series is best here by the ranked metric

@@ -344,26 +344,6 @@ func TestRefusedExperiments(t *testing.T) {
 	}
 }
 
-func TestHalfWidth(t *testing.T) {
-	for _, c := range []struct {
-		mean, half float64
-		unit       metric.Unit
-		want       string
-	}{
-		{459, 19.04, metric.Rate, "19"},
-		{22286, 2051, metric.Rate, "2,051"},
-		{0.336, 0.036, metric.Share, "3.6 pp"},
-		{0, 0.0003, metric.Share, "<0.1 pp"},
-		{206e6, 70.6e6, metric.Time, "71"},
-		{1.5e9, 120e6, metric.Time, "0.12"},
-		{9.13e6, 4e3, metric.Time, "0.004"},
-	} {
-		if got := halfWidth(stats.Interval{Mean: c.mean, Half: c.half}, c.unit); got != c.want {
-			t.Errorf("%v ± %v: got %s, want %s", c.mean, c.half, got, c.want)
-		}
-	}
-}
-
 // No interval is cut off at the top of its axis, not even one around 0.
 func TestScaleCoversIntervals(t *testing.T) {
 	for _, values := range [][]stats.Interval{{{Mean: 0, Half: 0.15}}, {{Mean: 0.001}, {Mean: 0, Half: 0.015}}, {{Mean: 0.5, Half: 0.3}}} {

@@ -26,13 +26,13 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	case v.TooShort():
 		cell.Interval, cell.Mark = caveattext.Mark(caveat.TooShort), answer.Warning
 	case v.Value.Known() && v.Value.Half > 0:
-		cell.Interval = intervalText(v)
+		cell.Interval = IntervalText(v)
 	}
 	return cell
 }
 
-// intervalText returns the half-width of a variant's confidence interval or, if that is wide, its ends.
-func intervalText(v *rank.Variant) string {
+// IntervalText returns the half-width of a variant's confidence interval or, if that is wide, its ends.
+func IntervalText(v *rank.Variant) string {
 	switch m, i := v.By.Metric(), v.Value; {
 	case i.Mean >= 0 && i.Half > i.Mean/2:
 		e := plot.Measure{By: v.By}.Ends(i, v.Runs)

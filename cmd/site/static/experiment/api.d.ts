@@ -201,7 +201,7 @@ export interface Tick {
 
 export interface Value {
 	text: string
-	half: string
+	interval: string
 	mark?: Mark
 	unsteady?: boolean
 	optimum?: boolean

@@ -13,13 +13,13 @@ import {h} from '../lib/dom.js'
  * @param {Value} value
  * @param {OnVictim} onVictim
  */
-export function reading({title, short, style}, {text, half, timelines, worst, failed, optimum}, onVictim) {
+export function reading({title, short, style}, {text, interval, timelines, worst, failed, optimum}, onVictim) {
 	const name = h('abbr', {title}, short)
 	return h('p', {class: 'reading'},
 		optimum ? h('span', {class: `ringed ${style.colour}`, role: 'img', 'aria-label': 'optimum'}, marker(style)) : marker(style),
 		timelines ? h('a', {href: `#${timelines}`}, name) : name,
 		h('b', {}, worst ? linkButton(text, () => onVictim(worst), `${text} starved: show the worst request`) : text),
-		h('span', {class: failed ? 'bad' : 'muted'}, half),
+		h('span', {class: failed ? 'bad' : 'muted'}, interval),
 	)
 }
 
