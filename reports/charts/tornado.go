@@ -87,7 +87,7 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 	c := Chart{
 		Kind: kind, Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q), commands: []string{q.Command}, facts: r.Facts,
 		Title: "Margin " + label.Series(q.First) + "/" + label.Series(q.Second) + " in " + r.Title,
-		Note:  "Below 1, " + label.Series(q.Second) + " leads. Solid: confirmed change of the lead. Error bars: 95% CI",
+		Note:  "Below 1, " + label.Series(q.Second) + " leads. Solid: confirmed new lead. Error bars: 95% CI",
 	}
 	if q.Label(q.First) != q.First || q.Label(q.Second) != q.Second {
 		c.Note = q.Label(q.First) + " against " + q.Label(q.Second) + ". " + c.Note

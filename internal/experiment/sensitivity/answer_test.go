@@ -58,7 +58,7 @@ func TestTheAnswerCoversEveryScenario(t *testing.T) {
 	a := senstext.Answer(reversalOfSecondPlace(t, " --ops 2,4"), nil)
 	rows := a.Tables[0].Rows
 	if a.Sentence != "The alternatives change the ranking in 1 of 2 scenarios." || len(rows) != 8 ||
-		rows[3].Cells[3].Text != "–" || rows[7].Cells[3].Text != "passes OCC with --pipeline" {
+		rows[3].Cells[3].Text != "–" || rows[7].Cells[3].Text != "leads OCC with --pipeline" {
 		t.Errorf("got %+v", a)
 	}
 }

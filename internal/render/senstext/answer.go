@@ -81,7 +81,7 @@ func sentenceOf(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 	case len(upsets) > 0:
 		x, verb, count := upsets[0], " overtakes ", label.InSentence(conclusion(r, q))
 		if q.Tie != nil && slices.Contains(q.Tie.Protocols, x.Winner) && slices.Contains(q.Tie.Protocols, x.Loser) {
-			verb, count = " leads ", fmt.Sprintf("first place is undecided as given, and %d of %s decide it.", q.Tie.CountBreaking(), units.Plural(q.CountTried(), "alternative"))
+			verb, count = " leads ", fmt.Sprintf("first place is undecided as given, and a lead appears under %d of %s.", q.Tie.CountBreaking(), units.Plural(q.CountTried(), "alternative"))
 		}
 		return name(x.Winner) + verb + name(x.Loser) + " with " + render(q, x.Flags, detail) + "; " + count
 	case q.Outcome() == sensreport.Moved:
@@ -91,7 +91,7 @@ func sentenceOf(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 	}
 }
 
-// prospects says which rivals a protocol passes under the alternatives or, if it is alone, what moves it most.
+// prospects says which rivals a protocol comes to lead under the alternatives or, if it is alone, what moves it most.
 func prospects(r *sensreport.Report, q *sensreport.Question, protocol string, detail Detail) string {
 	var items []string
 	for _, row := range effectTable(r, q, detail).Rows {
@@ -103,7 +103,7 @@ func prospects(r *sensreport.Report, q *sensreport.Question, protocol string, de
 			with = " with the design choice "
 		}
 		if x.Winner == protocol {
-			items = append(items, "passes "+label.Series(x.Loser)+with+render(q, x.Flags, detail))
+			items = append(items, "leads "+label.Series(x.Loser)+with+render(q, x.Flags, detail))
 		}
 	}
 	const shown = 2

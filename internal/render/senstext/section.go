@@ -101,7 +101,7 @@ func loadText(q *sensreport.Question, detail Detail) string {
 	case l.Status == sensreport.NotTried:
 		return "Load: these runs allow no other load."
 	case l.Winner != "":
-		answer = "the ranking changes in favour of " + l.Winner + " " + at(l.At)
+		answer = "the ranking changes in favour of " + detail.name(l.Winner) + " " + at(l.At)
 	case untested != nil:
 		answer = "the ranking could not be tested " + at(untested...)
 	case l.Status == sensreport.Undecided:
@@ -124,7 +124,7 @@ func loadText(q *sensreport.Question, detail Detail) string {
 // tieSection says under which alternatives each of the tied protocols leads. REQUIRES: there is a tie.
 func tieSection(q *sensreport.Question, detail Detail) Section {
 	breaking := q.Tie.CountBreaking()
-	names, tried := prose.JoinAnd(q.Tie.Protocols), units.Plural(q.CountTried(), "alternative")
+	names, tried := detail.names(q.Tie.Protocols), units.Plural(q.CountTried(), "alternative")
 	var s Section
 	switch untested := len(q.Untested()); {
 	case q.Tie.Untested:
@@ -151,7 +151,7 @@ func tieTable(q *sensreport.Question, detail Detail) *layout.Table {
 		sizes[i] = len(wins[i])
 	}
 	for i, shown := range shareRows(sizes, detail.reversals) {
-		title := q.Tie.Protocols[i] + " leads"
+		title := detail.name(q.Tie.Protocols[i]) + " leads"
 		switch {
 		case sizes[i] == 0:
 			title += " under no alternative"
@@ -162,7 +162,7 @@ func tieTable(q *sensreport.Question, detail Detail) *layout.Table {
 		for _, leads := range wins[i][:shown] {
 			var losers []string
 			for _, x := range leads {
-				losers = append(losers, x.Loser)
+				losers = append(losers, detail.name(x.Loser))
 			}
 			t.Add(render(q, leads[0].Flags, detail), leadText(leads[0]), strings.Join(losers, ", "), cause(leads[0]))
 		}

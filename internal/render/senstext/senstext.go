@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 )
@@ -31,6 +32,23 @@ var (
 	Brief = Detail{reversals: 8, pairs: 3, listed: 3}
 	Full  = Detail{reversals: math.MaxInt, pairs: math.MaxInt, listed: math.MaxInt, full: true}
 )
+
+// name returns a protocol as a flag has it or, where there are no flags, as the charts have it.
+func (d Detail) name(protocol string) string {
+	if d.Wording == nil {
+		return protocol
+	}
+	return label.Series(protocol)
+}
+
+// names is like name, for a list in a sentence.
+func (d Detail) names(protocols []string) string {
+	var all []string
+	for _, p := range protocols {
+		all = append(all, d.name(p))
+	}
+	return prose.JoinAnd(all)
+}
 
 // Text returns the report in lines of at most width columns.
 func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) string {
@@ -166,7 +184,7 @@ func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) 
 	}
 	for i, shown := range shareRows(sizes, detail.reversals) {
 		g := groups[i]
-		title := g[0].Winner + " overtakes " + g[0].Loser
+		title := detail.name(g[0].Winner) + " overtakes " + detail.name(g[0].Loser)
 		if shown < len(g) {
 			title += fmt.Sprintf(" (%d of %d alternatives)", shown, len(g))
 		}
@@ -306,7 +324,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 		}
 	}
 	if detail.full || q.Count(sensreport.Reverses) == 0 { // Otherwise the reversals are what matters.
-		add(fmt.Sprintf("Margin %s/%s (%s) moves", q.First, q.Second, Factor(q.Margin)), largest)
+		add(fmt.Sprintf("Margin %s/%s (%s) moves", detail.name(q.First), detail.name(q.Second), Factor(q.Margin)), largest)
 	}
 
 	// In full, each reason has a row.
@@ -336,7 +354,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 		case len(a.Skipped) == len(q.Ranking):
 			list("Not possible", render(q, a.Refusal, detail), unbroken(a))
 		default:
-			list("Not possible", render(q, a.Refusal, detail), unbroken(a)+" with "+prose.JoinAnd(a.Skipped))
+			list("Not possible", render(q, a.Refusal, detail), unbroken(a)+" with "+detail.names(a.Skipped))
 		}
 	}
 	for _, title := range titles {
