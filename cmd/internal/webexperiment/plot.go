@@ -163,7 +163,7 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
-	note("A ring marks the best setting of a series", func(v rank.Variant) bool { return len(v.Runs) > 0 && p.optima[v.Runs[0]] })
+	note("A ring marks the setting with the "+ranktext.Superlative(p.main[0].By), func(v rank.Variant) bool { return len(v.Runs) > 0 && p.optima[v.Runs[0]] })
 	note("* "+ranktext.WeakerHeading, func(v rank.Variant) bool { return p.series.byID[v.ID].Weak })
 	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
 	note("× a run failed", func(v rank.Variant) bool { return panel.xs != nil && hasFailed(v.Runs) })
