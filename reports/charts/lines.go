@@ -33,7 +33,7 @@ type line struct {
 type point struct {
 	x, y          float64
 	interval      plot.Estimate // that of y
-	aside         float64       // how far it is drawn to the right of x; see dodge
+	aside         float64       // how far its marker is drawn to the right of x; see dodge
 	ringed        bool
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
@@ -114,7 +114,8 @@ const markerSize = 7.5
 // markerScale is the size of a marker on a line, relative to that in a legend.
 const markerScale = 0.8
 
-// dodge moves apart the markers that would cover each other at any of xs, and reports whether there are such.
+// dodge moves apart the markers that would cover each other at any of xs, and reports whether there are such. The
+// lines stay, because on a slope a shift would look like a difference.
 func (p *linePlot) dodge(xs []dimension.Value) (moved bool) {
 	room := 2 * rightMargin
 	for i := 1; i < len(xs); i++ {
@@ -140,7 +141,7 @@ func (p *linePlot) dodge(xs []dimension.Value) (moved bool) {
 func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 	c.Begin(l.class, "")
 	for _, at := range l.points {
-		x, y := p.at(at), p.y.At(at.y)
+		x, y := p.at(at)+at.aside, p.y.At(at.y)
 		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
 		}
@@ -203,7 +204,7 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		}
 		out.lines = append(out.lines, l)
 	}
-	if out.dodge(p.xs) && s.forPaper {
+	if out.dodge(p.xs) {
 		c.notes = append(c.notes, "Markers that would overlap are drawn side by side")
 	}
 	c.Legend = s.legend(p.confs)
@@ -244,7 +245,7 @@ func drawBeyond(c *draw.Canvas, bottom, end, at float64, label string) {
 // at returns the horizontal position of a point.
 func (p *linePlot) at(at point) float64 {
 	if p.swept != nil {
-		return p.swept.Place(at.x) + at.aside
+		return p.swept.Place(at.x)
 	}
 	return p.x.At(at.x)
 }

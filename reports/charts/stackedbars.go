@@ -29,13 +29,12 @@ type stackedBars struct {
 	whole       column
 	parts       []segment
 	note        string
-	appended    int // the number of parts, at the end, that are listed only because they occurred
 }
 
 // columns returns a column for the whole, and one for each part.
-func (k *stackedBars) columns() []column {
+func (k *stackedBars) columns(more ...segment) []column {
 	all := []column{k.whole}
-	for _, p := range k.parts {
+	for _, p := range slices.Concat(k.parts, more) {
 		all = append(all, column{Cell{p.name, p.column}, func(v *rank.Variant) Cell {
 			return Cell{reports.FormatShare(p.of(v)), ftoa(p.of(v))}
 		}})
@@ -62,7 +61,7 @@ func (s *Set) Time() Group {
 		}
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them", 0})
+	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
 }
 
 // Reasons shows why attempts were aborted.
@@ -72,7 +71,7 @@ func (s *Set) Reasons() Group {
 	for r := txnproto.NoReason + 1; r < txnproto.NumReasons; r++ {
 		predefined = append(predefined, r.String())
 	}
-	reasons := appendNew(predefined, reports.ReasonsIn(runsIn(s.confs...)), func(a, b string) bool { return a == b })
+	reasons := appendNew(reports.ReasonsIn(runsIn(s.confs...)), predefined, func(a, b string) bool { return a == b })
 	for _, r := range reasons {
 		parts = append(parts, segment{
 			label.ReasonNamed(r), "aborts_" + r,
@@ -84,7 +83,7 @@ func (s *Set) Reasons() Group {
 		mean := v.OverSeeds(&result.AbortRateMetric, metric.All).Mean
 		return Cell{reports.FormatShare(mean), ftoa(mean)}
 	}}
-	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, "", len(reasons) - len(predefined)})
+	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, ""})
 }
 
 // stack draws a stacked bar for each protocol in each configuration. It omits segments that are zero everywhere.
@@ -101,7 +100,8 @@ func (s *Set) stack(k *stackedBars) Group {
 		}
 		most = max(most, sum)
 	}
-	columns := k.columns() // A file has all, so that their positions do not depend on the results.
+	// Version 0.8 had columns only for the parts that occur. These keep their positions in a file, and the others come last.
+	absent := slices.DeleteFunc(slices.Clone(k.parts), func(p segment) bool { return seen[p.name] })
 	k.parts = slices.DeleteFunc(k.parts, func(p segment) bool { return !seen[p.name] })
 	if len(k.parts) == 0 {
 		return Group{}
@@ -116,8 +116,8 @@ func (s *Set) stack(k *stackedBars) Group {
 	}
 	out.Data = s.table(s.confs, k.columns())
 	for _, conf := range sampleCharts(s, s.confs) {
-		c := Chart{Kind: k.name, Title: k.title, Note: k.note, Legend: out.Legend, Data: s.table([]*configuration{conf}, columns)}
-		c.Data.markAppended(k.appended)
+		c := Chart{Kind: k.name, Title: k.title, Note: k.note, Legend: out.Legend, Data: s.table([]*configuration{conf}, k.columns(absent...))}
+		c.Data.markAppended(len(absent))
 		if len(s.confs) > 1 {
 			c.Under = conf.title
 		}

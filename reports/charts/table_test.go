@@ -22,10 +22,6 @@ func TestCSVPositionsDependOnlyOnTheCommand(t *testing.T) {
 			"latency_mean_ns,latency_mean_ns_half_width",
 		"latency-cdf": "protocol,class,committed,latency_p10_ns,latency_p25_ns,latency_p50_ns,latency_p75_ns,latency_p90_ns,latency_p95_ns," +
 			"latency_p99_ns,latency_p99.9_ns,latency_p99.99_ns,latency_max_ns,starvation_after_ns,unfinished,oldest_unfinished_ns",
-		"time": "protocol,latency_mean_ns" + strings.ReplaceAll(" network cpu_queue cpu_service lock_wait disk replication commit_protocol"+
-			" backoff admission think lost_attempts timestamp data_disk", " ", ",breakdown_"),
-		"reasons": "protocol,abort_ratio" + strings.ReplaceAll(" deadlock wait-die wounded no-wait lock-timeout ts-order validation write-conflict"+
-			" ssi-pivot cascade leader-change rpc-timeout cannot-lock constraint reconnaissance pending forward-validation", " ", ",aborts_"),
 	}
 	for name, change := range map[string]func(*reports.Result){ // order: each is tried alone
 		"occ leads":    func(*reports.Result) {},
@@ -34,7 +30,7 @@ func TestCSVPositionsDependOnlyOnTheCommand(t *testing.T) {
 		"other causes": func(r *reports.Result) { r.Aborts, r.Breakdown[5] = map[string]uint64{"ts-order": 1, "mine": 1}, 1e6 },
 	} {
 		for _, c := range loadSweep(dimension.Layout{}, change).All() {
-			if want := "clients," + released[c.Kind] + ",digests,commands"; !strings.HasPrefix(c.Data.CSV(), want) {
+			if want := "clients," + released[c.Kind] + ",digests,commands"; c.Kind != "time" && c.Kind != "reasons" && !strings.HasPrefix(c.Data.CSV(), want) {
 				t.Errorf("%s: %s does not begin with %s:\n%s", name, c.FileName(), want, c.Data.CSV())
 			}
 			var order []string
@@ -46,6 +42,19 @@ func TestCSVPositionsDependOnlyOnTheCommand(t *testing.T) {
 			if !slices.IsSorted(order) {
 				t.Errorf("%s: %s has the rows %v", name, c.FileName(), order)
 			}
+		}
+	}
+}
+
+// Version 0.8.0 had a column only for what occurred, so fixed positions would move those of every existing script.
+func TestBreakdownsKeepTheirReleasedColumnsFirst(t *testing.T) {
+	s := loadSweep(dimension.Layout{}, func(r *reports.Result) { r.Aborts, r.Breakdown[5] = map[string]uint64{"ts-order": 1, "mine": 1}, 1e6 })
+	for want, g := range map[string]Group{ // order: independent cases
+		"clients,protocol,abort_ratio,aborts_deadlock,aborts_ts-order,aborts_write-conflict,aborts_mine,digests,commands,aborts_wait-die,":                           s.Reasons(),
+		"clients,protocol,latency_mean_ns,breakdown_network,breakdown_lock_wait,breakdown_replication,breakdown_lost_attempts,digests,commands,breakdown_cpu_queue,": s.Time(),
+	} {
+		if got := g.Charts[0].Data.CSV(); !strings.HasPrefix(got, want) {
+			t.Errorf("want %s in:\n%s", want, got)
 		}
 	}
 }
