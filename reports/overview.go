@@ -17,7 +17,7 @@ import (
 // Overview is a comparison prepared for charts and pages: the values by configuration, and the text of
 // the summary.
 type Overview struct {
-	Answer   []string // the summary's sentences on the ranking and main overheads; protocols are in `backquotes`
+	Answer   []string // the summary's sentences on the ranking and its caveats; protocols are in `backquotes`
 	Settings string   // the settings that all runs share
 	Kept     bool     // every run was checked, and passed
 	Passed   string   // a heading that names the checks that passed, if Kept is true

@@ -48,13 +48,17 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		Title: cmp.Or(about.Question, "Interleave: protocol comparison"), Answer: summary.Answer(overview.View, nil),
 		Failures: overview.Failures, Markers: map[string]template.HTML{},
 	}
+	var unexplained []charts.Sample // The table is the legend of the series that it has.
 	for i, protocol := range r.Protocols {
 		p.Markers[protocol.Name] = marker(r.Sample(i))
+		if !p.Answer.Shows(protocol.Name) {
+			unexplained = append(unexplained, r.Sample(i))
+		}
 		if len(r.Protocols) > 1 {
 			p.Picks = append(p.Picks, frame.Pick{Class: strings.Fields(charts.Tag(i))[1], Label: sample(r.Sample(i))})
 		}
 	}
-	p.Charts = r.takeOpening()
+	p.Charts = r.takeOpening() + legend(unexplained)
 	p.Sections = []frame.Section{
 		r.namedTables(), r.predictions(), r.classes(), r.metrics(), r.availability(), r.peaks(), r.loadCurves(), r.starvation(),
 		r.distributions(), r.breakdown(), r.reasons(), r.keys(), r.overTime(), r.zones(),

@@ -112,8 +112,9 @@ func (r *report) predictions() frame.Section {
 	if measured == nil {
 		return frame.Section{}
 	}
+	byMetric, byRow := summary.PredictionErrors(r.Overview.View.By, measured, predicted)
 	machines := (&runtext.Writer{Set: runset.New(measured)}).Machines()
-	return section("Errors of the predictions", frame.Table(summary.PredictionErrors(r.Overview.View.By, measured, predicted))+frame.Paragraphs(machines...),
+	return section("Errors of the predictions", frame.Table(byMetric)+frame.Folded("All rows", frame.Table(byRow))+frame.Paragraphs(machines...),
 		"A positive error means that the prediction is too high.")
 }
 

@@ -10,7 +10,6 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
-	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
 	"interleave/reports"
@@ -40,7 +39,6 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
-		titled("Overheads", ranktext.Overheads(ranked)),
 		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
 	)}
 	v := &view{Failures: blocks("failure", text.Failures)}
@@ -82,6 +80,11 @@ func (c *comparison) page(whole *panel) page {
 	}
 	if p.Sweep != nil {
 		p.Sweep.Cursor = at
+		for i, conf := range whole.configurations { // The cursor starts at a leader's best value, which the table has too.
+			if c.optima[conf.Contenders()[0].Runs[0]] {
+				p.Sweep.Cursor = i
+			}
+		}
 	}
 
 	// Recovery and peaks have figures for each configuration. The first screen has room for those of one.

@@ -11,7 +11,6 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/render/ranktext"
 	"interleave/txnproto"
 )
 
@@ -35,7 +34,13 @@ func mustPlan(t *testing.T, link string) *Plan {
 	return p
 }
 
-func answerText(c *Comparison) string { return strings.Join(ranktext.Strings(c.Summary.Answer), " ") }
+func answerText(c *Comparison) string {
+	var texts []string
+	for _, s := range c.Summary.Answer {
+		texts = append(texts, s.String())
+	}
+	return strings.Join(texts, " ")
+}
 
 func TestLinkRepeatsItsRuns(t *testing.T) {
 	first := mustCompare(t, small).Summary

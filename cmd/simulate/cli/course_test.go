@@ -33,7 +33,7 @@ func TestCourseTables(t *testing.T) {
 		t.Fatalf("want two tables of six rows:\n%s", out)
 	}
 	report, _ := os.ReadFile("r.html")
-	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)<td class="text">[^<]*<td>~?([\d,.]+)<td>~?([\d,.]+)\n`).FindAllStringSubmatch(string(report), -1)
+	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)</td><td class="text">[^<]*</td><td>~?([\d,.]+)</td><td>~?([\d,.]+)</td></tr>`).FindAllStringSubmatch(string(report), -1)
 	if !slices.EqualFunc(cells, rows, func(x, y []string) bool { return slices.Equal(x[1:], y[1:]) }) {
 		t.Errorf("the HTML report has the rows %q, want %q", cells, rows)
 	}

@@ -36,8 +36,9 @@ func TestReport(t *testing.T) {
 	first, _ := os.ReadFile("first.html")
 	second, _ := os.ReadFile("second.html")
 	want := string(first)
-	for _, simulated := range []string{`<section class="clients">`, `<section class="uncontended">`} { // these take a run
-		before, rest, found := strings.Cut(want, simulated)
+	for _, simulated := range []string{"timelines", "one-transaction-without-contention"} { // these take a run
+		want = regexp.MustCompile(`<a href="#`+simulated+`">.*\n`).ReplaceAllString(want, "")
+		before, rest, found := strings.Cut(want, `<section id="`+simulated+`">`)
 		_, after, _ := strings.Cut(rest, "</section>\n")
 		if want = before + after; !found {
 			t.Errorf("the page of the run has no %s", simulated)

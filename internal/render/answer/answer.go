@@ -3,6 +3,7 @@
 package answer
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -22,6 +23,13 @@ func StoredFacts(facts []string, version string) []string {
 		return []string{"simulated", "Interleave " + version}
 	}
 	return facts
+}
+
+// Shows reports whether a table has a row of the series.
+func (a Answer) Shows(series string) bool {
+	return slices.ContainsFunc(a.Tables, func(t Table) bool {
+		return slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Series == series })
+	})
 }
 
 // Table is a table with marks.
@@ -79,7 +87,7 @@ func TableOf(t *layout.Table) Table {
 	return out
 }
 
-// Plain returns the table for a terminal, without its title and note. The word "best" stands for that mark.
+// Plain returns the table for a terminal, without its title and note. Words stand for the marks of a lead.
 func (t Table) Plain() *layout.Table {
 	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
 	for _, row := range t.Rows {
@@ -89,8 +97,8 @@ func (t Table) Plain() *layout.Table {
 		}
 		for _, c := range row.Cells {
 			text := strings.TrimSuffix(c.Text+layout.NoBreak+c.Interval, layout.NoBreak)
-			if c.Mark == Best {
-				text = "best " + text
+			if c.Mark == Best || c.Mark == Tied {
+				text = string(c.Mark) + " " + text
 			}
 			texts = append(texts, text)
 		}

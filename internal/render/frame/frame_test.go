@@ -28,7 +28,7 @@ func TestAnswerPrecedesContents(t *testing.T) {
 	rest := b.String()
 	for _, want := range []string{
 		"#pick-p0:checked) .p0", "<h1><b>&lt;to&gt;</b> leads.", "simulated · ycsb", "&lt;keys&gt;", "■to", "<small>best</small> 674 <small>±35",
-		"<svg>", "One seed.", `href="#hot-keys"`, `id="hot-keys"`, `href="a%20b/report.html"`,
+		"One seed.", "<svg>", `href="#hot-keys"`, `id="hot-keys"`, `href="a%20b/report.html"`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

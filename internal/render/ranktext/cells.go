@@ -39,6 +39,8 @@ func IntervalText(v *rank.Variant) string {
 		return "(" + FormatCell(v.By, max(e.Low, 0)) + " to " + FormatCell(v.By, e.High) + ")"
 	case m.Unit == metric.Rate && i.Mean >= 100: // the mean has no decimals
 		return "±" + units.Count(uint64(max(1, math.Round(i.Half))))
+	case m.Unit == metric.Time && i.Mean > 0: // a time could have another unit than the mean
+		return "±" + units.Share(max(i.Half/i.Mean, 0.001))
 	default:
 		return "±" + m.FormatDifference(i.Half)
 	}
@@ -78,5 +80,5 @@ func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
 }
 
 var leaderless = map[rank.Outcome]string{
-	rank.Tie: "tie", rank.Undecided: "unclear", rank.Untested: "untested", rank.Unlike: "no winner", rank.Uncontested: "no rival",
+	rank.Tie: "tie", rank.Undecided: "no leader", rank.Untested: "untested", rank.Unlike: "no winner", rank.Uncontested: "no rival",
 }

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
+	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
@@ -27,9 +28,9 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	}
 	w, ending := besideTable, "."
 	if choice := c.Choice(); choice != nil && choice.Fair() {
-		c = choice.Conclusion()
-		if w.ofValues = choice.OfValues; !w.ofValues {
-			w.Context = "with the best " + chosenNames(choice) + " for each"
+		c, w.Context = choice.Conclusion(), "with the best "+chosenNames(choice)+" for each"
+		if choice.OfValues {
+			w.Context, w.ofValues = "under "+label.ProtocolName(c.Results[0].Settings().ProtocolLabel), true
 		}
 		atEdge := func(s rank.Standing) bool {
 			o := choice.OptimumOf(&s.Leaders[0])

@@ -115,7 +115,7 @@ func TestConclusionAndOverall(t *testing.T) {
 		},
 		{
 			[]*result.Result{run("2pl", 8, 900, 100, victim("oldest")), run("2pl", 8, 900, 200, victim("youngest"))},
-			"The values tie in throughput.", "The variants tie in throughput; two-phase locking (victim=oldest) has the lowest p99 latency",
+			"Under two-phase locking, the values tie in throughput.", "The variants tie in throughput; two-phase locking (victim=oldest) has the lowest p99 latency",
 		},
 		{
 			[]*result.Result{run("etcd", 8, 900, 100), run("calvin", 8, 900, 200), run("silo", 8, 500, 300)},

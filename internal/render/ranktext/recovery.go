@@ -46,7 +46,7 @@ func Recoveries(c *rank.Comparison) []string {
 	}
 	text := "There is no recovery under " + strings.Join(items, "; ")
 	if recovered > 0 && recovered+failed == total {
-		return []string{text + "; the others recover."}
+		return []string{text + "; the other cases recover."}
 	}
 	return []string{text + "."}
 }

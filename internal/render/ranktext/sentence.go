@@ -39,14 +39,6 @@ func (s Sentence) String() (text string) {
 	return text
 }
 
-// Strings returns the plain text of each sentence.
-func Strings(sentences []Sentence) (texts []string) {
-	for _, s := range sentences {
-		texts = append(texts, s.String())
-	}
-	return texts
-}
-
 // plain returns a sentence without names.
 func plain(text string) Sentence { return Sentence(nil).add(text) }
 

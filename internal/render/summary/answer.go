@@ -40,9 +40,15 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 
 	caveats := append(s.caveats, t.caveats()...).Without(caveat.Failed, caveat.Weaker, caveat.Async)
 	// A bottleneck explains an answer, but does not change it.
-	notes := slices.DeleteFunc(s.decisiveNotes(), func(n result.Note) bool { return n.Category == note.Bottleneck })
+	notes := slices.DeleteFunc(s.decisiveNotes("the notes"), func(n result.Note) bool { return n.Category == note.Bottleneck })
+	for i, n := range notes {
+		notes[i].Text += departureEffects[n.Args.Effect]
+	}
 	a.Caveats = slices.Concat(caveattext.Sentences(caveats, wording), sentences[1:], s.qualifications(), s.runs.Caveats(), s.runs.Disturbances(),
-		[]string{ranktext.Overloaded(c), ranktext.LatencyBound(c, wording), s.runs.Checks(result.CheckSkipped)}, note.Texts(notes))
+		s.overloaded(), []string{ranktext.LatencyBound(c, wording), s.runs.Checks(result.CheckSkipped)}, note.Texts(notes))
+	if missing := s.missing(); missing != "" {
+		a.Caveats = slices.Insert(a.Caveats, 0, "Incomplete: "+missing)
+	}
 	a.Caveats = slices.DeleteFunc(a.Caveats, func(text string) bool { return text == "" })
 	for i, text := range a.Caveats {
 		a.Caveats[i] = prose.BindUnits(prose.Capitalized(strings.TrimSuffix(text, "."))) + "."
@@ -55,8 +61,12 @@ func Facts(results []*result.Result) []string {
 	return newScreen(rank.Compare(rank.By{}, runset.WithoutPredictions(results)), prose.Printer{}).facts()
 }
 
+var departureEffects = map[note.Effect]string{
+	note.Handicap: ". The published design may rank higher", note.Advantage: ". The published design may rank lower",
+}
+
 func (s *screen) facts() []string {
-	all := append(s.runs.Facts(), s.seeds(), s.missing())
+	all := append(s.runs.Facts(), s.seeds())
 	if s.Passed() {
 		all = append(all, ranktext.Passed(s.Comparison))
 	}

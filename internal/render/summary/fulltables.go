@@ -53,7 +53,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 		}
 		texts = append(texts, definitions)
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.caveatLines(failures == "")+s.overloaded()+s.skippedChecks()+s.closingRemarks(failures == ""))...))
+	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.caveatLines(failures == "")+s.Sentences(s.overloaded())+s.skippedChecks()+s.closingRemarks(failures == ""))...))
 	return err
 }
 

@@ -50,7 +50,7 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 	if runs := s.atLimits(); runs != nil {
 		ranked := sc.of(rank.AtOwnLoads(s.Limits[0].Load, runs), p)
 		ranked.runs.Set = sc.With(runs) // the name of a run includes its load
-		notes = ranked.decisiveNotes()
+		notes = ranked.decisiveNotes("--details")
 	}
 	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
 		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(notes)...)),

@@ -187,10 +187,15 @@ func accuracyOf(measured, model *rank.Comparison) *calreport.Report {
 	return accuracy
 }
 
-// PredictionErrors returns the errors of each metric over all rows.
-func PredictionErrors(by rank.By, measured, predicted []*result.Result) answer.Table {
-	accuracy := accuracyOf(rank.Compare(by, measured), rank.Compare(by, predicted))
-	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared())))
+// PredictionErrors returns the errors of each metric over all rows, and the prediction of each row.
+func PredictionErrors(by rank.By, measured, predicted []*result.Result) (byMetric, byRow answer.Table) {
+	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
+	accuracy := accuracyOf(c, model)
+	rows := &pageTable{Comparison: c, view: &rank.View{Comparison: c}, columns: []pageColumn{metricColumn(c.Conclusion()), predictionColumn(model)}}
+	if judgedByFaults(model) {
+		rows.columns[0] = textColumn(runtext.TimeToRecover.Title, recoveryCell)
+	}
+	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared()))), rows.byRow(len(measured))
 }
 
 // predictionColumn has the prediction of the time to recover if there are faults, and otherwise that of the ranked metric.

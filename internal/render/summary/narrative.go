@@ -49,7 +49,7 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
 	s.caveats = s.caveats.Without(caveat.Failed)
-	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), findings(c), s.qualifications(), ranktext.Overheads(c),
+	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), findings(c), s.qualifications(),
 		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit), wording))
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))

@@ -51,8 +51,9 @@ func metricColumn(c *rank.Conclusion) pageColumn {
 	}}
 }
 
-// secondary reduces a column to its values and its sole leaders.
-func (c pageColumn) secondary() pageColumn {
+// secondaryColumn has only the values of a metric, and its sole leaders.
+func secondaryColumn(conclusion *rank.Conclusion) pageColumn {
+	c := metricColumn(conclusion)
 	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
 		cell := c.cell(conf, v)
 		if cell.Mark == answer.Best {
@@ -77,11 +78,12 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 			t.columns = append(t.columns, pageColumn{head, func(_ int, v *rank.Variant) answer.Cell { return ranktext.OptimumCells(t.choice, v)[i] }})
 		}
 	}
-	t.addMetrics()
+	t.addMetrics(secondaryColumn)
 	return t
 }
 
-func (t *pageTable) addMetrics() {
+// addMetrics adds the ranked metric, and the given kind of column for each of the other main metrics.
+func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 	t.main = metricColumn(t.Conclusion())
 	t.columns = append(t.columns, t.main)
 	metrics := []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
@@ -91,7 +93,7 @@ func (t *pageTable) addMetrics() {
 	for _, by := range metrics {
 		if other := t.Under(by); other.By.Metric() != t.By.Metric() {
 			t.others = append(t.others, other.Conclusion())
-			t.columns = append(t.columns, metricColumn(t.others[len(t.others)-1]).secondary())
+			t.columns = append(t.columns, column(t.others[len(t.others)-1]))
 		}
 	}
 	remark := overheadColumn
@@ -137,17 +139,36 @@ func (t *pageTable) caveats() (all caveat.List) {
 }
 
 func (t *pageTable) table() (out answer.Table) {
+	const maxGroups = 3 // More configurations are easier to compare side by side.
 	confs, rows := len(t.Configurations), len(t.Rows())
-	switch {
-	case confs == 1, confs <= 3 && rows > 1 && confs*(rows+1) <= pageRows:
+	if confs == 1 || confs <= maxGroups && rows > 1 && confs*(rows+1) <= pageRows {
 		out = t.byRow(pageRows)
-	case len(t.Swept) == 1, confs <= pageColumns, judgedByFaults(t.Comparison):
-		out = t.along()
-	default:
+	} else {
+		out = t.condensed()
+	}
+	if !t.isGrid() {
+		out.Note = prose.Breakable(prose.DotList([]string{out.Note, t.symbols(out)}))
+	}
+	return out
+}
+
+func (t *pageTable) isGrid() bool {
+	return len(t.Swept) > 1 && len(t.Configurations) > pageColumns && !judgedByFaults(t.Comparison)
+}
+
+func (t *pageTable) condensed() answer.Table {
+	if t.isGrid() {
 		return leaders(t.Comparison, t.Crossovers(), pageRows, pageColumns)
 	}
-	out.Note = prose.Breakable(prose.DotList([]string{out.Note, t.symbols(out)}))
-	return out
+	return t.along()
+}
+
+// indexes returns those of the configurations.
+func (t *pageTable) indexes() (all []int) {
+	for i := range t.Configurations {
+		all = append(all, i)
+	}
+	return all
 }
 
 // symbols explains the marks of a table that has a row for each variant.
@@ -174,7 +195,7 @@ func (t *pageTable) byRow(maxVariants int) answer.Table {
 	for _, c := range t.columns {
 		out.Heads = append(out.Heads, c.head)
 	}
-	for i := range t.Configurations {
+	for _, i := range skewFirst(t.indexes(), func(i int) *result.Result { return firstRun(t.Configurations[i]) }) {
 		conf := &t.Configurations[i]
 		if title := ranktext.Title(conf); title != "" {
 			out.Rows = append(out.Rows, answer.Row{Heading: title})
@@ -193,10 +214,7 @@ func (t *pageTable) byRow(maxVariants int) answer.Table {
 }
 
 func (t *pageTable) along() answer.Table {
-	var all []int
-	for i := range t.Configurations {
-		all = append(all, i)
-	}
+	all := t.indexes()
 	shown, out := layout.Sampled(all, pageColumns), answer.Table{Title: prose.Capitalized(t.main.head), Heads: []string{t.rowHead()}, Names: 1}
 	head := func(conf int) string { return ranktext.Title(&t.Configurations[conf]) }
 	if len(t.Swept) == 1 {

@@ -12,7 +12,7 @@ import (
 func Values(v *rank.View, runs []*result.Result) []answer.Table {
 	c := rank.Arrange(v.By, runs)
 	metrics := &pageTable{Comparison: c, view: v}
-	metrics.addMetrics()
+	metrics.addMetrics(metricColumn)
 	if !c.Faulted() {
 		return []answer.Table{metrics.byRow(len(runs))}
 	}

@@ -191,7 +191,7 @@ func (s *screen) skippedChecks() string {
 // note, and the flags that show more.
 func (s *screen) closingRemarks(notes bool) string {
 	var b strings.Builder
-	shown := s.decisiveNotes()
+	shown := s.decisiveNotes("--details")
 	b.WriteString(s.Sentences(slices.Concat(ranktext.WithoutDeadline(s.Comparison), s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(shown), followerReadsNote(s.Results))))
 	if all := s.optionalNotes(); len(all) > 0 && notes {
 		b.WriteString(s.Wrap(s.firstNote(all)))
@@ -218,8 +218,9 @@ func (s *screen) mayAdvise(shown []result.Note) bool {
 }
 
 // decisiveNotes returns the notes that are needed to interpret the results, without what the table already says.
-// It keeps only the departures that can change the ranking. Several become one note, which names their protocols.
-func (s *screen) decisiveNotes() (shown []result.Note) {
+// It keeps only the departures that can change the ranking. Several become one note, which names their protocols and
+// says where the details are.
+func (s *screen) decisiveNotes(details string) (shown []result.Note) {
 	withoutPeak := func(r *result.Result) bool { return r.Peak == nil }
 	hasLimitColumn := listsPeaks(s.Comparison) && !slices.ContainsFunc(s.Results, withoutPeak)
 	var departures []result.Note
@@ -240,7 +241,7 @@ func (s *screen) decisiveNotes() (shown []result.Note) {
 	if len(departures) < 2 {
 		return append(shown, departures...)
 	}
-	text := strconv.Itoa(len(departures)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): " + prose.Unbroken("see --details")
+	text := strconv.Itoa(len(departures)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): " + prose.Unbroken("see "+details)
 	return append(shown, result.Note{Kind: note.Other, Category: note.Departure, Text: text})
 }
 

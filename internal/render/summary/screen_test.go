@@ -64,7 +64,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 				t.Errorf("%s: %d columns: %s", name, n, l)
 			}
 		}
-		if cut := name == "many distributions" || strings.HasSuffix(name, "vary"); cut != strings.Contains(b.String(), "of 26 ") {
+		if cut := name == "many distributions" || name == "two settings vary"; cut != strings.Contains(b.String(), "of 26 ") {
 			t.Errorf("%s: it does not say rightly whether all is shown:\n%s", name, &b)
 		}
 		if strings.HasSuffix(name, "vary") {

@@ -46,16 +46,16 @@ var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.V
 
 // starvation says who starves and why, and which variants are overloaded.
 func (s *screen) starvation() string {
-	return s.victims() + s.overloaded()
+	return s.victims() + s.Sentences(s.overloaded())
 }
 
 // overloaded is silent if the overloaded variants are all unstable, which says more.
-func (s *screen) overloaded() string {
+func (s *screen) overloaded() []string {
 	stable := func(o rank.Overload) bool { return o.Variant.Exclusion() != rank.Collapsed }
 	if !slices.ContainsFunc(s.Overloads(), stable) {
-		return ""
+		return nil
 	}
-	return s.Sentences([]string{ranktext.Overloaded(s.Comparison)})
+	return []string{ranktext.Overloaded(s.Comparison)}
 }
 
 // needsNoLine reports whether a caveat already states a victim, or its share is negligible and not what is ranked.

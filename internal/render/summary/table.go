@@ -29,8 +29,8 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 	setting, values := axisOf(w.Configurations)
 	title := w.tableTitle(setting)
 	g, n := w.fitting(order)
-	overhead := n == len(w.Configurations) && ranktext.Overheads(w.Comparison) != nil && w.tableOf(w.Configurations, order, true).OneLine(w.Width)
-	if overhead {
+	conflicts := !w.Faulted() && slices.ContainsFunc(order, func(v rank.Variant) bool { return v.MainOverhead().Share > 0 })
+	if n == len(w.Configurations) && conflicts && w.tableOf(w.Configurations, order, true).OneLine(w.Width) {
 		g = w.tableOf(w.Configurations, order, true)
 		last := values[n-1]
 		if setting != "distribution" { // the name of a distribution explains itself
@@ -39,7 +39,7 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 		title += "; main overhead (% of latency) at " + last
 	}
 	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order)
-	return summaryBody{text: text, hasOverhead: overhead, marksAll: n == len(w.Configurations) && len(order) == len(w.Rows())}
+	return summaryBody{text: text, marksAll: n == len(w.Configurations) && len(order) == len(w.Rows())}
 }
 
 func (w *bodyWriter) tableTitle(setting string) string {

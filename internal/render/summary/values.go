@@ -46,5 +46,5 @@ func (w *bodyWriter) valuesAsRows() (body summaryBody, ok bool) {
 		}
 		groups = append(groups, text)
 	}
-	return summaryBody{text: cols.heads() + prose.Sections(groups...), isBars: true, hasOverhead: cols.overhead > 0}, true
+	return summaryBody{text: cols.heads() + prose.Sections(groups...), isBars: true}, true
 }
