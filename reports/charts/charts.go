@@ -49,6 +49,7 @@ type Chart struct {
 	subject       subject
 	weak          bool     // the chart marks weak isolation with *
 	notes         []string // further footnotes, which precede Note
+	captionOnly   []string // caveats that a screen states beside the chart
 	remarks       []string // remarks on the protocols, for a stand-alone figure
 	duplicates    int      // the number of earlier charts with the same base name
 }

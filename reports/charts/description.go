@@ -37,7 +37,7 @@ func (c *Chart) Description() caption.Caption {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
 	}
 	measured := c.subject.measurements()
-	d.Caveats = slices.Concat(d.Caveats, measured.Disturbances(), measured.Caveats(), c.subject.departures())
+	d.Caveats = slices.Concat(d.Caveats, c.captionOnly, measured.Disturbances(), measured.Caveats(), c.subject.departures())
 	d.Sentences = slices.Concat(d.Sentences, measured.Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
 }

@@ -108,7 +108,7 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 		c.notes = append(c.notes, unfairNote)
 	}
 	c.shows = axisTitle + " as each setting varies"
-	c.notes = append(c.notes, tornadoCaveats(q)...)
+	c.captionOnly = tornadoCaveats(q)
 	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
 	var names []string
 	for _, s := range swings {
@@ -151,7 +151,7 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 	return c
 }
 
-// tornadoCaveats returns the footnotes on the two protocols of the margin.
+// tornadoCaveats returns the caveats of the two protocols of the margin.
 func tornadoCaveats(q *sensreport.Question) []string {
 	var given, others caveat.List
 	for _, c := range q.Caveats { // Those of the ranking come first.

@@ -8,7 +8,6 @@ import (
 
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/answer"
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/frame"
 	"interleave/reports/charts"
@@ -16,20 +15,17 @@ import (
 
 // WriteCalibration writes the page of a result of simulate calibrate.
 func WriteCalibration(w io.Writer, r *calreport.Report) error {
-	var rows, commands template.HTML
-	for _, t := range caltext.AllRows(r) {
-		rows += frame.Table(answer.TableOf(t))
-	}
+	var commands template.HTML
 	for _, row := range r.Rows {
 		commands += frame.Command(fmt.Sprintf("%s  # row %d", row.Command, row.FileRows[0]))
 	}
 	return frame.Page{
-		Title: "Calibration: " + caltext.Heading(r), Answer: caltext.Answer(r), Charts: grid(charts.Calibration(r)...),
+		Title: "Calibration: " + caltext.Heading(r), Answer: caltext.Answer(r, caltext.Brief), Charts: grid(charts.Calibration(r)...),
 		Failures: strings.Join(caltext.Failures(r, layout.Styler{}), "\n"),
 		Sections: []frame.Section{
-			{Title: "Fitted costs", Body: frame.Paragraphs(caltext.CostTexts(r, calreport.Determined, true)...)},
-			{Title: "Largest errors", Body: frame.Table(answer.TableOf(caltext.WorstRows(r)))},
-			{Title: "All rows", Body: rows},
+			{Title: "Fitted costs", Body: frame.Paragraphs(caltext.FittedCosts(r, caltext.Full)...)},
+			{Title: "Largest errors", Body: frame.Parts(caltext.WorstRows(r))},
+			{Title: "All rows", Body: frame.Parts(caltext.AllRows(r))},
 			{Title: "Commands", Body: commands},
 		},
 	}.Write(w)

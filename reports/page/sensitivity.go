@@ -2,12 +2,11 @@ package page
 
 import (
 	"cmp"
-	"html/template"
 	"io"
 	"slices"
 
 	"interleave/internal/analysis/sensreport"
-	"interleave/internal/render/answer"
+	"interleave/internal/base/layout"
 	"interleave/internal/render/frame"
 	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
@@ -26,18 +25,10 @@ func WriteSensitivity(w io.Writer, r *sensreport.Report) error {
 			names = append(names, row.Protocol)
 		}
 		groups = append(groups, charts.Group{Charts: slices.DeleteFunc(slices.Clone(tornadoes), func(c charts.Chart) bool { return c.Under != q.Scenario })})
-		var body template.HTML
-		for _, s := range senstext.Sections(r, q, senstext.Full) {
-			body += frame.Paragraphs(s.Text)
-			if s.Table != nil {
-				body += frame.Table(answer.TableOf(s.Table))
-			}
-		}
-		body += frame.Table(answer.TableOf(senstext.Findings(q, senstext.Full))) + frame.Paragraphs(senstext.ReproductionAdvice) + frame.Command(q.Command)
-		p.Sections = append(p.Sections, frame.Section{Title: cmp.Or(q.Scenario, "Alternatives"), Body: body})
+		p.Sections = append(p.Sections, frame.Section{Title: cmp.Or(q.Scenario, "Alternatives"), Body: frame.Parts(senstext.Parts(r, q, senstext.Full))})
 	}
-	for _, f := range r.Failures {
-		p.Failures += f.Verdict + ": " + f.Command + "\n"
+	for _, f := range senstext.Failures(r, layout.Styler{}) {
+		p.Failures += f.Heading + "\n" + f.Command + "\n"
 	}
 	first, rest := firstRow(groups)
 	p.Markers, p.Charts = frame.Markers(seriesstyle.AssignByName(names)), grid(first...)

@@ -3,13 +3,10 @@ package page
 import (
 	"html/template"
 	"io"
-	"slices"
-	"strings"
 
 	"interleave/internal/analysis/tunereport"
-	"interleave/internal/render/answer"
+	"interleave/internal/base/layout"
 	"interleave/internal/render/frame"
-	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
 	"interleave/reports/charts"
@@ -20,14 +17,14 @@ func WriteTuning(w io.Writer, r *tunereport.Report) error {
 	p := frame.Page{Title: tunetext.Title(r), Answer: tunetext.Answer(r, nil)}
 	var names []string
 	var searches template.HTML
-	for _, b := range slices.Concat(r.Scenarios()...) {
-		names = append(names, b.Label())
-		title := strings.TrimSuffix(label.Series(tunetext.Name(b))+", "+b.Scenario, ", ")
-		searches += frame.Heading(title) + frame.Note(tunetext.Search(b)) + frame.Paragraphs(tunetext.Constraints(b)...) +
-			frame.Table(answer.TableOf(tunetext.Details(r, b))) + frame.Command(b.Command)
-		if len(b.Failures) > 0 {
-			p.Failures += title + ": " + tunetext.FailureText(b) + "\n" + b.Failures[0].Command + "\n"
+	for _, group := range r.Scenarios() {
+		searches += frame.Parts(tunetext.Parts(r, group))
+		for _, b := range group {
+			names = append(names, b.Label())
 		}
+	}
+	for _, f := range tunetext.Failures(r, layout.Styler{}) {
+		p.Failures += f.Heading + "\n" + f.Command + "\n"
 	}
 	first, rest := firstRow(charts.Tuning(r))
 	p.Markers, p.Charts = frame.Markers(seriesstyle.AssignByName(names)), grid(first...)

@@ -2,12 +2,12 @@ package webexperiment
 
 import (
 	"io"
-	"slices"
 
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/sensreport"
+	"interleave/internal/base/layout"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
@@ -45,9 +45,7 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 func sensitivityOutcome(r *sensreport.Report) *outcome {
 	o := &outcome{}
 	o.AddText(senstext.Notes(r)...)
-	for _, f := range r.Failures {
-		o.Failures = slices.Concat(o.Failures, blocks("failure", "A run failed a check, with the verdict "+f.Verdict+":"), blocks("command", f.Command))
-	}
+	o.Failures = partBlocks("failure", senstext.Failures(r, layout.Styler{}))
 	detail := senstext.Full
 	detail.Wording = webtext.Browser
 	var names []seriesName
@@ -57,16 +55,12 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 		for _, row := range q.Ranking {
 			names = append(names, nameOf(row.Protocol))
 		}
-		p, details := page{Title: q.Scenario}, section{Title: "Alternatives and commands"}
+		p, details := page{Title: q.Scenario}, section{Title: "Alternatives and commands", Blocks: partBlocks("heading", senstext.Parts(r, q, detail))}
 		for _, c := range tornadoes {
 			if c.Under == q.Scenario {
 				p.Charts = append(p.Charts, figure(&c))
 			}
 		}
-		for _, s := range senstext.Sections(r, q, detail) {
-			details.Blocks = slices.Concat(details.Blocks, blocks("text", s.Text), table(s.Table))
-		}
-		details.Blocks = slices.Concat(details.Blocks, table(senstext.Findings(q, detail)), blocks("text", senstext.ReproductionAdvice), blocks("command", q.Command))
 		p.Sections = []section{details}
 		o.Pages = append(o.Pages, p)
 	}

@@ -3,17 +3,16 @@ package webexperiment
 import (
 	"cmp"
 	"io"
-	"slices"
 
 	"interleave/cmd/internal/webform"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/tunereport"
+	"interleave/internal/base/layout"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
-	"interleave/internal/render/prose"
 	"interleave/internal/render/tunetext"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -55,25 +54,20 @@ func tuningOutcome(r *tunereport.Report) *outcome {
 		b := &r.Best[i]
 		name := nameOf(b.Label())
 		name.weak = !b.Serializable()
-		if names = append(names, name); len(b.Failures) > 0 {
-			o.Failures = slices.Concat(o.Failures, blocks("failure", name.inSentence()+": "+tunetext.FailureText(b)), blocks("command", b.Failures[0].Command))
-		}
+		names = append(names, name)
 	}
+	o.Failures = partBlocks("failure", tunetext.Failures(r, layout.Styler{}))
 	series, exported := newSeriesSet(names), charts.Tuning(r)
 	o.setAnswer(tunetext.Answer(r, webtext.Browser), series.byID)
 	for i, searches := range r.Scenarios() {
 		const chartsInRow = 3
-		p, details := page{Title: searches[0].Scenario}, section{Title: "Effects and commands"}
+		p, details := page{Title: searches[0].Scenario}, section{Title: "Effects and commands", Blocks: partBlocks("heading", tunetext.Parts(r, searches))}
 		for j, c := range exported[i].Charts {
 			if j < chartsInRow {
 				p.Charts = append(p.Charts, figure(&c))
 			} else {
 				details.Charts = append(details.Charts, figure(&c))
 			}
-		}
-		for _, b := range searches {
-			details.Blocks = slices.Concat(details.Blocks, blocks("heading", series.byID[b.Label()].Title), blocks("text", prose.Capitalized(tunetext.Search(b))+"."),
-				blocks("text", tunetext.Constraints(b)...), table(tunetext.Details(r, b)), blocks("command", b.Command))
 		}
 		p.Sections = []section{details}
 		o.Pages = append(o.Pages, p)

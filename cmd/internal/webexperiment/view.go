@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/reports/charts"
@@ -191,12 +190,12 @@ func tables(given ...answer.Table) (all []block) {
 	return all
 }
 
-// table is like tables, for a table of the terminal, which may be nil.
-func table(t *layout.Table) []block {
-	if t == nil {
-		return nil
+// partBlocks returns the blocks of a search's parts, whose headings are of the given kind.
+func partBlocks(kind string, parts []answer.Part) (all []block) {
+	for _, p := range parts {
+		all = slices.Concat(all, blocks(kind, p.Heading), blocks("text", p.Texts...), tables(answer.TableOf(&p.Table)), blocks("command", p.Command))
 	}
-	return tables(answer.TableOf(t))
+	return all
 }
 
 // figure returns a chart that shows an exported figure as it is.

@@ -31,7 +31,7 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	}
 	calibrationOf(t, "abort_ratio\n0.5\n", "calibrate - --out fitted"+settings) // its figure must not remain
 	line := "calibrate measured.csv --on clients=1 --out fitted" + settings
-	wantOutput(t, line+" --fit cpu=per-protocol", exitOK, "Uncertain  silo.cpu")
+	wantOutput(t, line+" --fit cpu=per-protocol", exitOK, "Uncertain: silo.cpu")
 	r := calibrationOf(t, "", line+" --fit cpu")
 	if math.Abs(r.Fitted["cpu"]-2) > 0.05 || !r.Rows[0].UsedForFit || r.Rows[3].UsedForFit || r.Accuracy["throughput"].Rows != 1 {
 		t.Errorf("got %+v", r)

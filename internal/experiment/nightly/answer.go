@@ -14,10 +14,13 @@ import (
 
 // answer returns the first screen of the trend page, whose first row is top. REQUIRES: the history has a night.
 func (h *history) answer(top row) answer.Answer {
-	night := h.latest()
+	night := *h.latest()
+	if night.CaveatSentences != nil { // Releases before 0.9 recorded only the short form.
+		night.Caveats = night.CaveatSentences
+	}
 	a := answer.Answer{
 		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: answer.StoredFacts(night.Facts, night.Simulator),
-		Tables: []answer.Table{resultsOf(night, h.night(night.Baseline))}, Caveats: night.remarks(),
+		Tables: []answer.Table{resultsOf(&night, h.night(night.Baseline))}, Caveats: night.remarks(),
 	}
 	if len(h.entries) == 1 && !top.failed() { // Nothing has been compared yet.
 		a.Sentence = "The first night is the baseline"

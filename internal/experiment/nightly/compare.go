@@ -75,6 +75,7 @@ func (n *night) compare(ctx context.Context) error {
 	n.entry.Verdict = r.verdict().stored
 	n.entry.Edit = r.edit()
 	n.entry.Caveats = append(r.caveatMarks(), caveattext.Footnotes(r.caveats())...)
+	n.entry.CaveatSentences = append(r.caveatSentences(), r.tonight.CaveatSentences(r.caveats())...)
 	if !r.passes() {
 		n.entry.Findings = r.reasons()
 		unlike := r.unlike()

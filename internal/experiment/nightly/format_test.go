@@ -162,7 +162,7 @@ func TestEveryNightStatesItsCaveatsAndThroughputs(t *testing.T) {
 	}
 	wantText(t, f.file("report.txt"), unstable)
 	wantText(t, f.file("report.md"), unstable)
-	wantText(t, f.file(trendFile), "Unstable: 2pl under uniform keys")
+	wantText(t, f.file(trendFile), unstable)
 	f.format = JUnit
 	text, err := f.run(t.Context())
 	must(t, err)

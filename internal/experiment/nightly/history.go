@@ -49,6 +49,8 @@ type entry struct {
 	// DetectableLoss is the smallest loss of throughput that is detected in every configuration, or 1 if there is none.
 	DetectableLoss float64 `json:"detectable_loss,omitempty"`
 	Power          string  `json:"power,omitempty"` // the report's paragraph on that
+	// CaveatSentences explains each of Caveats.
+	CaveatSentences []string `json:"caveat_sentences,omitempty"`
 }
 
 // These are the values of entry.Verdict.

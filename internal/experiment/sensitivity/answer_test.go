@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/sensreport"
+	"interleave/internal/base/layout"
 	"interleave/internal/render/senstext"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -60,5 +61,19 @@ func TestTheAnswerCoversEveryScenario(t *testing.T) {
 	if a.Sentence != "The alternatives change the ranking in 1 of 2 scenarios." || len(rows) != 8 ||
 		rows[3].Cells[3].Text != "–" || rows[7].Cells[3].Text != "leads OCC with --pipeline" {
 		t.Errorf("got %+v", a)
+	}
+}
+
+func TestTheVerdictStandsOnce(t *testing.T) {
+	text := senstext.Text(reversalOfSecondPlace(t, ""), layout.Styler{}, layout.ScreenWidth, senstext.Full)
+	if strings.Count(text, "ranking changes") != 1 {
+		t.Errorf("got\n%s", text)
+	}
+}
+
+func TestASingleProtocolHasNoNext(t *testing.T) {
+	r := analyze(t, "--protocol 2pl --distribution zipfian", varying("pipeline"), noisy(func(*spec.Run, *reports.Result) {}))
+	if table := senstext.Answer(r, nil).Tables[0]; slices.Contains(table.Heads, "against the next") || len(table.Rows[0].Cells) != len(table.Heads) {
+		t.Errorf("got %+v", table)
 	}
 }

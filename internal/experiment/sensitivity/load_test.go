@@ -25,9 +25,10 @@ func TestLoadIsSearchedEvenIfGiven(t *testing.T) {
 	if l := r.Questions[0].Load; reversalsOf(r) != "occ --clients 400" || l.Status != sensreport.Reverses || l.Winner != "occ" || l.At != "400" {
 		t.Errorf("got %s, and %+v", reversalsOf(r), l)
 	}
-	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): the ranking changes in favour of occ at 400 clients", "occ overtakes 2pl --clients 400", "--clients peak")
+	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): see the table", "occ overtakes 2pl --clients 400", "--clients peak")
+	wantText(t, r, senstext.Detail{}, "in favour of occ at 400 clients") // The table has no room for the row.
 	r = analyze(t, twoProtocols+" --clients 2000", varying("fsync"), execute)
-	wantText(t, r, senstext.Brief, "Load (125 to 8000 clients): the ranking changes in favour of 2pl at 125 clients")
+	wantText(t, r, senstext.Brief, "Load (125 to 8000 clients): see the table", "2pl overtakes occ --clients 125")
 }
 
 func TestTheSearchOverLoadEnds(t *testing.T) {
@@ -52,7 +53,7 @@ func TestLoadOfAnOpenLoop(t *testing.T) {
 		capacity := map[string]float64{"2pl": 1000, "occ": 3000}[r.Protocol]
 		out.Throughput, out.Unstable = min(r.Rate, capacity), r.Rate > capacity
 	}))
-	wantText(t, r, senstext.Brief, "in favour of occ at 1600 requests/s", "--clients peak in place of --rate", "occ leads --rate 1600 – 2pl unstable")
+	wantText(t, r, senstext.Brief, "requests/s): see the table", "--clients peak in place of --rate", "occ leads --rate 1600 – 2pl unstable")
 }
 
 func TestEachPeakIsSearchedOnce(t *testing.T) {
@@ -81,5 +82,5 @@ func TestATakeoverEndsTheSearchOverLoad(t *testing.T) {
 	if got := reversalsOf(r); got != "occ --clients 400; occ --clients 400" {
 		t.Errorf("got %s", got)
 	}
-	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): the ranking changes in favour of occ at 400 clients.", "occ overtakes 2pl --clients 400 2.", "occ overtakes to --clients 400")
+	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): see the table.", "occ overtakes 2pl --clients 400 2.", "occ overtakes to --clients 400")
 }

@@ -174,7 +174,7 @@ func TestDesignChoicesAreSeparate(t *testing.T) {
 		if reversalsOf(r) != "occ --param 2pl.granularity=table" || !r.Reversals[0].DesignChoice {
 			t.Errorf("%+v: got %+v", o, r.Reversals)
 		}
-		wantText(t, r, senstext.Brief, "– The ranking holds under all", "Design choices, counted separately. The ranking changes under 1 of")
+		wantText(t, r, senstext.Brief, "The ranking holds under all", "Design choices, counted separately The ranking changes under 1 of")
 	}
 }
 
@@ -310,7 +310,7 @@ func TestACollapseInShortRunsIsNotReported(t *testing.T) {
 // An alternative that decides a tie reverses nothing.
 func TestATieIsNoRanking(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
-	wantText(t, r, senstext.Brief, "/s level", "tie for first place. The tie is broken under 2 of 2 alternatives.",
+	wantText(t, r, senstext.Brief, "/s level", "for first place is broken under 2 of 2 alternatives.",
 		"2pl leads --clients 6 ", "occ leads --clients 96 ")
 	if len(r.Reversals) > 0 || r.Questions[0].Leads > 0 {
 		t.Errorf("got %+v", r)
@@ -333,7 +333,7 @@ func TestATieForFirstPlaceAboveOtherRows(t *testing.T) {
 	if tie := r.Questions[0].Tie; tie == nil || len(tie.Protocols) != 3 || len(tie.Leads) != 2 || len(r.Reversals) > 0 {
 		t.Errorf("got %+v", tie)
 	}
-	wantText(t, r, senstext.Brief, "The ranking holds", "The tie is broken under 1 of", "occ leads --pipeline", "2pl leads under no alternative")
+	wantText(t, r, senstext.Brief, "The ranking holds", "for first place is broken under 1 of", "occ leads --pipeline", "2pl leads under no alternative")
 }
 
 func TestSingleProtocol(t *testing.T) {
@@ -345,7 +345,7 @@ func TestSingleProtocol(t *testing.T) {
 	if got := movers[0].Result / r.Questions[0].Ranking[0].Value.Mean; math.Abs(got-movers[0].Margin.Value) > 1e-9 {
 		t.Errorf("the values differ by a factor of %v, but the change is %v", got, movers[0].Margin.Value)
 	}
-	wantText(t, r, senstext.Brief, "these move the throughput most", "× better", "× worse")
+	wantText(t, r, senstext.Brief, "moves the throughput of occ most", "× better", "× worse")
 	r = analyze(t, "--protocol occ --distribution zipfian", varying("fsync"), occGets(func(*spec.Run) float64 { return 1 }))
 	wantText(t, r, senstext.Brief, "None of 2 alternatives moves the throughput significantly")
 }

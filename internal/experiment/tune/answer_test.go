@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/tunetext"
 	"interleave/reports"
@@ -56,5 +57,14 @@ func TestOneSettingHasACurve(t *testing.T) {
 	}
 	if c := first("mpl=4,8", "retry"); c.Kind == "curve" {
 		t.Error("two settings have a curve")
+	}
+}
+
+func TestEachScenarioStatesItsLead(t *testing.T) {
+	for protocols, want := range map[string]int{"occ": 0, "2pl,occ": 2} {
+		report, _ := tuned(t, "--ops 2,4 --protocol "+protocols, Options{Budget: 40, Vary: []string{"mpl=4,8"}}, bestAtEight)
+		if text := tunetext.Text(report, layout.Styler{}, layout.ScreenWidth, ""); strings.Count(text, "After tuning, occ leads 2pl by") != want {
+			t.Errorf("want %d leads in:\n%s", want, text)
+		}
 	}
 }

@@ -87,9 +87,9 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 			}
 		})
 		for _, searches := range report.Scenarios() {
-			summary := tunetext.Summary(report, searches, layout.Styler{})
+			summary := tunetext.Answer(report, nil).Tables[0]
 			for i, b := range searches {
-				change, effect := summary.Rows[i][3], tunetext.EffectText(&report.Metrics[0], &b.Effects[0])
+				change, effect := summary.Rows[i].Cells[4].Text, tunetext.EffectText(&report.Metrics[0], &b.Effects[0])
 				if statuses[b.Status]++; b.Status != tunereport.Improved {
 					change = "(" + change + ")"
 				}
@@ -105,7 +105,7 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 }
 
 func TestNegligibleLeadIsATie(t *testing.T) {
-	for percent, want := range map[uint64]string{1: "and two-phase locking (2pl) tie.", 10: "timestamp ordering (to) leads two-phase locking (2pl) by"} { // order: independent cases
+	for percent, want := range map[uint64]string{1: "and 2pl tie.", 10: "to leads 2pl by"} { // order: independent cases
 		report, _ := tuned(t, "--protocol 2pl,to", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
 			if r.Protocol == "to" {
 				result.Committed += result.Committed * percent / 100

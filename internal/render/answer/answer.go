@@ -1,5 +1,5 @@
-// Package answer defines what a reader sees first of any experiment, apart from its charts. The HTML reports and the web
-// UI draw the same value, so they cannot disagree.
+// Package answer defines what a reader sees first of any experiment, apart from its charts. The HTML reports, the web
+// UI and, for a search, the terminal show the same value, so they cannot disagree.
 package answer
 
 import (
@@ -105,6 +105,22 @@ func (t Table) Plain() *layout.Table {
 		out.Add(texts...)
 	}
 	return out
+}
+
+// Remove removes a column. REQUIRES: it exists, and has text.
+func (t *Table) Remove(head string) {
+	at := slices.Index(t.Heads, head)
+	if at < t.Names {
+		t.Names--
+	} else {
+		t.Prose--
+	}
+	t.Heads = slices.Delete(t.Heads, at, at+1)
+	for i, row := range t.Rows {
+		if row.Cells != nil {
+			t.Rows[i].Cells = slices.Delete(row.Cells, at, at+1)
+		}
+	}
 }
 
 // IsText reports whether a column has text rather than numbers.

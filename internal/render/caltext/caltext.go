@@ -30,75 +30,53 @@ const (
 const (
 	briefMetrics  = 4
 	briefFailures = 3
-	// listedCosts is the most costs that get a line each. More share a paragraph for each status.
+	// listedCosts is the most costs that get a line each. More share a paragraph.
 	listedCosts = 3
 )
 
-// page is a report that is being written as text.
-type page struct {
-	*calreport.Report
-	layout.Text
-	style  layout.Styler
-	width  int
-	detail Detail
-}
-
 // Text returns the report for a terminal of the given width.
 func Text(r *calreport.Report, style layout.Styler, width int, detail Detail) string {
-	p := &page{Report: r, style: style, width: width, detail: detail}
-	p.Line(Heading(r))
-	p.costs()
-	p.Line("")
-	if len(r.Accuracy) > 0 {
-		p.errors()
-	} else {
-		p.Wrap("", noAccuracy(r))
-	}
-	if text := leads(r); text != "" {
-		p.Line("")
-		p.Line(text)
-	}
-	tables := []*layout.Table{WorstRows(r)}
+	a, rows, failures := Answer(r, detail), WorstRows(r), Failures(r, style)
 	if detail == Full {
-		tables = AllRows(r)
+		rows = AllRows(r)
+	} else if more := len(r.Compared()) - briefMetrics; more > 0 {
+		a.Tables[0].Rows = append(a.Tables[0].Rows, answer.Row{Heading: style.Faint("--details shows " + units.Plural(more, "more metric"))})
 	}
-	for _, t := range tables {
-		if t.Rows != nil {
-			p.Line("")
-			p.table(t)
-		}
-	}
-	warnings, failures := caveats(r), Failures(r, style)
 	if more := len(failures) - briefFailures; more > 0 && detail == Brief {
 		failures = append(failures[:briefFailures], "--details shows "+units.Plural(more, "more failure"))
 	}
-	if warnings != nil || failures != nil {
-		p.Line("")
+	text := a.Text(append([]answer.Part{{Heading: Heading(r), Texts: FittedCosts(r, detail)}}, rows...), style, width, "")
+	for _, line := range failures { // A command must stay on one line.
+		text += line + "\n"
 	}
-	for _, text := range warnings {
-		p.Wrap("", text)
-	}
-	for _, text := range failures { // A command must stay on one line.
-		p.Line(text)
-	}
-	return p.String()
+	return text
 }
 
 // Answer returns the first screen of a report.
-func Answer(r *calreport.Report) answer.Answer {
+func Answer(r *calreport.Report, detail Detail) answer.Answer {
 	a := answer.Answer{Sentence: noAccuracy(r), Facts: r.Facts}
 	if metrics := r.Compared(); len(metrics) > 0 {
 		m := metrics[0]
 		e := r.Accuracy[calreport.Key(m)]
 		a.Sentence = fmt.Sprintf("The predicted %s has a median error of %s, and at most %s, on %s.",
 			m.Title(), magnitude(m, e.Median), magnitude(m, e.Largest), units.Plural(e.Rows, "held-out row"))
-		a.Tables = []answer.Table{answer.TableOf(new(Errors(r, metrics[:min(len(metrics), briefMetrics)])))}
+		if detail == Brief {
+			metrics = metrics[:min(len(metrics), briefMetrics)]
+		}
+		a.Tables = []answer.Table{answer.TableOf(new(Errors(r, metrics)))}
 		a.Tables[0].Note = leads(r)
 	}
 	for _, status := range uncertainties {
-		if texts := CostTexts(r, status, false); texts != nil {
+		if texts := costTexts(r, status, false); texts != nil {
 			a.Caveats = append(a.Caveats, "Uncertain: "+strings.Join(texts, ", ")+": "+reasons[status]+".")
 		}
+	}
+	if r.MoreMetricsMayHelp() {
+		var names []string
+		for _, m := range r.Unused {
+			names = append(names, m.String())
+		}
+		a.Caveats = append(a.Caveats, "The fit did not use "+units.Values(names)+". --metric selects the metrics to fit on.")
 	}
 	a.Caveats = append(a.Caveats, caveats(r)...)
 	return a
@@ -121,16 +99,6 @@ func count(r *calreport.Report, selected func(*calreport.Row) bool) (n int) {
 	return n
 }
 
-func (p *page) table(t *layout.Table) {
-	text := t.Text(p.width)
-	if title := t.Heads[0]; !strings.Contains(text, title) { // a table that is too wide omits the heading of its names
-		p.Line(title)
-	}
-	for line := range strings.Lines(text) {
-		p.Line(strings.TrimSuffix(line, "\n"))
-	}
-}
-
 // Heading counts the rows that were fitted and predicted.
 func Heading(r *calreport.Report) string {
 	measurements, fitted := 0, count(r, func(row *calreport.Row) bool { return row.UsedForFit })
@@ -147,32 +115,16 @@ func Heading(r *calreport.Report) string {
 	return text
 }
 
-// costs lists the determined costs first. It never shows an undetermined cost without its reason.
-func (p *page) costs() {
-	separately := len(p.Costs) <= listedCosts || p.detail == Full
-	fitted := CostTexts(p.Report, calreport.Determined, separately)
-	if !separately && fitted != nil {
-		fitted = []string{strings.Join(fitted, ", ")}
+// FittedCosts describes the determined costs. The others are caveats of the Answer, so none appears without its reason.
+func FittedCosts(r *calreport.Report, detail Detail) []string {
+	if len(r.Costs) > listedCosts && detail == Brief {
+		return []string{strings.Join(costTexts(r, calreport.Determined, false), ", ")}
 	}
-	for _, text := range fitted {
-		p.Wrap(p.style.Good("Fitted")+"  ", text)
-	}
-	for _, status := range uncertainties {
-		if texts := CostTexts(p.Report, status, false); texts != nil {
-			p.Wrap(p.style.Wait("Uncertain")+"  ", strings.Join(texts, ", ")+": "+reasons[status])
-		}
-	}
-	if p.MoreMetricsMayHelp() {
-		var names []string
-		for _, m := range p.Unused {
-			names = append(names, m.String())
-		}
-		p.Wrap("", "The fit did not use "+units.Values(names)+". --metric selects the metrics to fit on.")
-	}
+	return costTexts(r, calreport.Determined, true)
 }
 
-// CostTexts describes the costs that have a status.
-func CostTexts(r *calreport.Report, status calreport.Status, withSettings bool) (texts []string) {
+// costTexts describes the costs that have a status.
+func costTexts(r *calreport.Report, status calreport.Status, withSettings bool) (texts []string) {
 	for _, c := range r.Costs {
 		if c.Status == status {
 			texts = append(texts, costText(&c, withSettings))
@@ -241,24 +193,10 @@ func magnitude(m metric.Metric, e float64) string {
 
 // ErrorTable returns the table of each metric's errors, or "" if there are none.
 func ErrorTable(r *calreport.Report, width int) string {
-	p := &page{Report: r, width: width, detail: Full}
-	if len(r.Accuracy) > 0 {
-		p.errors()
+	if len(r.Accuracy) == 0 {
+		return ""
 	}
-	return p.String()
-}
-
-func (p *page) errors() {
-	metrics := p.Compared()
-	omitted := 0
-	if p.detail == Brief && len(metrics) > briefMetrics {
-		metrics, omitted = metrics[:briefMetrics], len(metrics)-briefMetrics
-	}
-	t := Errors(p.Report, metrics)
-	if omitted > 0 {
-		t.Add(p.style.Faint("--details shows " + units.Plural(omitted, "more metric")))
-	}
-	p.table(&t)
+	return new(Errors(r, r.Compared())).Text(width)
 }
 
 // Errors returns the table of the errors of some of the compared metrics.
@@ -297,7 +235,7 @@ func leads(r *calreport.Report) string {
 }
 
 // WorstRows lists the three largest errors in the first metric, and the two largest in the second.
-func WorstRows(r *calreport.Report) *layout.Table {
+func WorstRows(r *calreport.Report) []answer.Part {
 	t := rowTable("Worst rows")
 	for i, m := range r.Compared()[:min(2, len(r.Accuracy))] {
 		rows := r.WorstRows(m)
@@ -305,11 +243,11 @@ func WorstRows(r *calreport.Report) *layout.Table {
 			t.Add(rowCells(&row, m)...)
 		}
 	}
-	return t
+	return []answer.Part{{Table: t}}
 }
 
 // AllRows returns a table for each metric.
-func AllRows(r *calreport.Report) (tables []*layout.Table) {
+func AllRows(r *calreport.Report) (tables []answer.Part) {
 	for _, m := range r.Metrics {
 		t := rowTable(m.Heading())
 		for _, row := range r.Rows {
@@ -322,13 +260,13 @@ func AllRows(r *calreport.Report) (tables []*layout.Table) {
 			}
 			t.Add(cells...)
 		}
-		tables = append(tables, t)
+		tables = append(tables, answer.Part{Table: t})
 	}
 	return tables
 }
 
-func rowTable(title string) *layout.Table {
-	return &layout.Table{Heads: []string{title, "measured", "predicted", "error"}, Names: 1}
+func rowTable(title string) layout.Table {
+	return layout.Table{Heads: []string{title, "measured", "predicted", "error"}, Names: 1}
 }
 
 func rowCells(r *calreport.Row, m metric.Metric) []string {

@@ -47,7 +47,7 @@ func TestTextFitsOneScreen(t *testing.T) {
 			t.Fatalf("does not fit:\n%s", text)
 		}
 	}
-	if r.Uncertain["protocol5.cpu"] != calreport.Imprecise || len(r.Uncertain) != 1 || !strings.Contains(text, "Uncertain  protocol5.cpu") {
+	if r.Uncertain["protocol5.cpu"] != calreport.Imprecise || len(r.Uncertain) != 1 || !strings.Contains(text, "Uncertain: protocol5.cpu") {
 		t.Errorf("an imprecise cost is shown as determined: %v\n%s", r.Uncertain, text)
 	}
 }
@@ -59,8 +59,8 @@ func TestEveryFactorInUseIsShown(t *testing.T) {
 		r.Summarize()
 		text := Text(r, layout.Styler{}, layout.ScreenWidth, Brief)
 		uncertain := status != calreport.Determined
-		if r.Fitted["cpu"] != 0.375 || !strings.Contains(text, "×0.375") || strings.Contains(text, "Fitted  ") == uncertain ||
-			strings.Contains(text, "Uncertain  ") != uncertain || r.Costs[0].Uncertain != uncertain {
+		if r.Fitted["cpu"] != 0.375 || !strings.Contains(text, "×0.375") || strings.Contains(text, "\ncpu ×") == uncertain ||
+			strings.Contains(text, "Uncertain: ") != uncertain || r.Costs[0].Uncertain != uncertain {
 			t.Errorf("%s: fitted is %v, and the text is\n%s", status, r.Fitted, text)
 		}
 	}
@@ -99,7 +99,7 @@ func TestWrongUnitsAreSuggested(t *testing.T) {
 		r := example()
 		r.Rows, r.Costs = []calreport.Row{throughputRow("2pl", "", 10, c.predicted)}, []calreport.Cost{{Name: "cpu", Status: calreport.Determined, Factor: c.factor}}
 		r.Summarize()
-		text := strings.ReplaceAll(Text(r, layout.Styler{}, layout.ScreenWidth, Brief), "\n", " ")
+		text := strings.ReplaceAll(Text(r, layout.Styler{}, layout.ScreenWidth, Brief), "\n  ", " ")
 		if !strings.Contains(text, c.want) || strings.Contains(text, "Check the units") != (c.want != "") {
 			t.Errorf("%+v: got\n%s", c, text)
 		}
@@ -130,7 +130,7 @@ func TestAnswer(t *testing.T) {
 	r := example() // The held-out errors are 10%, 50% and 20%.
 	r.Costs = []calreport.Cost{{Name: "cpu", Status: calreport.Determined, Factor: 2}, {Name: "fsync", Status: calreport.Imprecise, Factor: 3}}
 	r.Summarize()
-	a := Answer(r)
+	a := Answer(r, Brief)
 	if a.Sentence != "The predicted throughput has a median error of 20.0%, and at most 50.0%, on 3 held-out rows." ||
 		len(a.Caveats) != 1 || !strings.HasPrefix(a.Caveats[0], "Uncertain: fsync") {
 		t.Errorf("got %+v", a)

@@ -75,6 +75,14 @@ func (p Page) Write(w io.Writer) error {
 // Table returns a table, or nothing if it has no rows.
 func Table(t answer.Table) template.HTML { return render("table", markedTable{Table: t}) }
 
+// Parts returns the evidence of a search.
+func Parts(parts []answer.Part) (body template.HTML) {
+	for _, p := range parts {
+		body += Heading(p.Heading) + Paragraphs(p.Texts...) + Table(answer.TableOf(&p.Table)) + Command(p.Command)
+	}
+	return body
+}
+
 // Grid returns charts side by side, in as many rows as they need.
 func Grid(figures ...Figure) template.HTML { return render("grid", figures) }
 

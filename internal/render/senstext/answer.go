@@ -12,35 +12,60 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
 )
 
 // Answer returns the first screen of a report, for all its questions. The series of a row is its protocol.
 func Answer(r *sensreport.Report, wording message.Renderer) answer.Answer {
 	detail := Brief
 	detail.Wording = wording
-	a := answer.Answer{Sentence: sentence(r, detail), Facts: answer.StoredFacts(r.Facts, r.Version)}
+	return answerIn(r, detail)
+}
+
+func answerIn(r *sensreport.Report, detail Detail) answer.Answer {
+	a := answer.Answer{Sentence: sentence(r, detail), Facts: answer.StoredFacts(r.Facts, r.Version), Caveats: caveatsOf(r.Questions, detail)}
 	t := answer.Table{Heads: []string{"protocol", r.Title, "against the next", "under the alternatives"}, Names: 1, Prose: 2}
 	undecided := 0
 	for i := range r.Questions {
 		q := &r.Questions[i]
-		rows := answer.TableOf(rankingTable(r, q)).Rows
-		for j, ranked := range q.Ranking {
-			row := &rows[len(rows)-len(q.Ranking)+j] // A subheading may come first.
-			row.Series, row.Cells = ranked.Protocol, append(row.Cells, answer.Cell{Text: prospects(r, q, ranked.Protocol, detail)})
-			row.Cells[0].Text = label.Series(row.Cells[0].Text)
-		}
-		t.Rows = append(t.Rows, rows...)
+		t.Rows = append(t.Rows, ranking(r, q, detail)...)
 		if q.Count(sensreport.Reverses) > 0 { // The sentence then counts only the reversals.
 			undecided += q.Count(sensreport.Undecided)
 		}
 	}
-	a.Caveats = slices.Concat(caveatsOf(r.Questions, detail))
-	if undecided > 0 {
+	if detail.terminal { // The tables of the alternatives follow directly.
+		t.Remove("under the alternatives")
+	} else if undecided > 0 {
 		a.Caveats = append(a.Caveats, "The ranking is undecided under "+units.Plural(undecided, "other alternative")+".")
+	}
+	if !slices.ContainsFunc(r.Questions, func(q sensreport.Question) bool { return len(q.Ranking) > 1 }) {
+		t.Remove("against the next")
 	}
 	a.Tables = []answer.Table{t}
 	return a
+}
+
+// ranking lists the protocols under the given settings, the best first.
+func ranking(r *sensreport.Report, q *sensreport.Question, detail Detail) (rows []answer.Row) {
+	if q.Scenario != "" {
+		rows = []answer.Row{{Heading: q.Scenario}}
+	}
+	for i, row := range q.Ranking {
+		name, relation := detail.name(row.Protocol)+row.Qualifier, "level"
+		if row.Weaker {
+			name += " (" + row.Isolation + ")"
+		}
+		switch {
+		case row.LeadsNext:
+			relation = "ahead"
+		case i == len(q.Ranking)-1 || !q.Ranking[i+1].Ranked():
+			relation = "–"
+		case row.Untested:
+			relation = "untested"
+		}
+		cells := answer.Cells(name, cmp.Or(row.Unranked, r.Format(row.Value.Mean)), relation, prospects(r, q, row.Protocol, detail))
+		rows = append(rows, answer.Row{Series: row.Protocol, Cells: cells})
+	}
+	return rows
 }
 
 // sentence answers a single question. Of several, it counts those whose result depends on the assumptions.
@@ -53,7 +78,7 @@ func sentence(r *sensreport.Report, detail Detail) string {
 		subject = r.Title
 	}
 	for i := range r.Questions {
-		part, q := counted(r, &r.Questions[i])
+		part, q := partOf(r, &r.Questions[i], lacksAssumptions(&r.Questions[i]))
 		switch outcome := q.Outcome(); {
 		case len(part.Upsets(q)) > 0 || outcome == sensreport.Moved:
 			changed++
@@ -68,27 +93,28 @@ func sentence(r *sensreport.Report, detail Detail) string {
 	return text + "."
 }
 
-// counted returns the part of a question that its answer rests on: the assumptions, or else the design choices.
-func counted(r *sensreport.Report, q *sensreport.Question) (*sensreport.Report, *sensreport.Question) {
-	return partOf(r, q, len(only(q, false).Alternatives) == 0)
-}
+// lacksAssumptions reports whether the answer to a question must rest on its design choices.
+func lacksAssumptions(q *sensreport.Question) bool { return len(only(q, false).Alternatives) == 0 }
 
 // sentenceOf answers a question. It names the pair of protocols that the first chart shows.
 func sentenceOf(r *sensreport.Report, q *sensreport.Question, detail Detail) string {
-	name := func(protocol string) string { return prose.Quoted(label.Series(protocol)) }
-	r, q = counted(r, q)
-	switch upsets := r.Upsets(q); {
-	case len(upsets) > 0:
-		x, verb, count := upsets[0], " overtakes ", label.InSentence(conclusion(r, q))
-		if q.Tie != nil && slices.Contains(q.Tie.Protocols, x.Winner) && slices.Contains(q.Tie.Protocols, x.Loser) {
-			verb, count = " leads ", fmt.Sprintf("first place is undecided as given, and a lead appears under %d of %s.", q.Tie.CountBreaking(), units.Plural(q.CountTried(), "alternative"))
-		}
-		return name(x.Winner) + verb + name(x.Loser) + " with " + render(q, x.Flags, detail) + "; " + count
-	case q.Outcome() == sensreport.Moved:
-		return "The " + r.Title + " of " + name(q.First) + " moves most with " + render(q, q.MainEffects()[0].Flags, detail) + "."
-	default:
-		return conclusion(r, q)
+	r, q = partOf(r, q, lacksAssumptions(q))
+	upsets, verdict := r.Upsets(q), mainVerdict(r, q, detail)
+	if len(upsets) == 0 {
+		return verdict
 	}
+	x := upsets[0]
+	return fmt.Sprintf("`%s` overtakes `%s` with %s; %s", detail.name(x.Winner), detail.name(x.Loser), render(q, x.Flags, detail), label.InSentence(verdict))
+}
+
+// mainVerdict is that on the tie if there is no ranking or the most important upset breaks it, and else that on the ranking.
+func mainVerdict(r *sensreport.Report, q *sensreport.Question, detail Detail) string {
+	upsets := r.Upsets(q)
+	tied := func(protocol string) bool { return slices.Contains(q.Tie.Protocols, protocol) }
+	if hasTie(q) && (q.Leads == 0 || len(upsets) > 0 && tied(upsets[0].Winner) && tied(upsets[0].Loser)) {
+		return tieText(q, detail)
+	}
+	return conclusion(r, q, detail)
 }
 
 // prospects says which rivals a protocol comes to lead under the alternatives or, if it is alone, what moves it most.

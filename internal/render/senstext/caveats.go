@@ -10,9 +10,9 @@ import (
 	"interleave/internal/render/label"
 )
 
-// caveatsOf words the caveats of questions, except for those that their tables state. The sentences go before and after
-// the ranking.
-func caveatsOf(questions []sensreport.Question, detail Detail) (before, after []string) {
+// caveatsOf words the caveats of questions, except for those that their tables state.
+func caveatsOf(questions []sensreport.Question, detail Detail) []string {
+	var async []string
 	// A sentence describes the first of equally serious cases, and a reversal is what a reader will quote.
 	var ofReversals, others caveat.List
 	for _, q := range questions {
@@ -22,7 +22,7 @@ func caveatsOf(questions []sensreport.Question, detail Detail) (before, after []
 				all = all.Without(caveat.Weaker)
 			}
 			if row.Asynchronous {
-				all, after = all.Without(caveat.Async), []string{label.AsyncNote}
+				all, async = all.Without(caveat.Async), []string{label.AsyncNote}
 			}
 		}
 		for _, c := range all {
@@ -38,7 +38,5 @@ func caveatsOf(questions []sensreport.Question, detail Detail) (before, after []
 			}
 		}
 	}
-	all := slices.Concat(ofReversals, others)
-	return caveattext.Sentences(all.Only(caveat.ClientLimit), detail.Wording),
-		append(caveattext.Sentences(all.Without(caveat.ClientLimit), detail.Wording), after...)
+	return append(caveattext.Sentences(slices.Concat(ofReversals, others), detail.Wording), async...)
 }

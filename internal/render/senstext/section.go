@@ -10,48 +10,51 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 )
 
-// Section is one answer about a question. The text, the HTML report and the web UI show the same sections.
-type Section struct {
-	Text  string
-	Table *layout.Table // nil if there is none
-}
-
-// Sections returns the answers about a question: under other assumptions, at other loads, and with other design choices.
-func Sections(r *sensreport.Report, q *sensreport.Question, detail Detail) (all []Section) {
+// Parts returns the evidence on a question: under other assumptions, at other loads, and with other design choices.
+func Parts(r *sensreport.Report, q *sensreport.Question, detail Detail) []answer.Part {
 	assumptions, designs := verdicts(r, q, false, detail), verdicts(r, q, true, detail)
 	if designs != nil {
-		designs[0].Text = "Design choices, counted separately. " + designs[0].Text
-	} else if assumptions == nil {
-		assumptions = []Section{{Text: conclusion(r, q)}}
+		designs[0].Heading = "Design choices, counted separately"
+	} else if assumptions == nil && len(r.Questions) > 1 {
+		assumptions = []answer.Part{{Texts: []string{conclusion(r, q, detail)}}}
 	}
-	all = slices.Concat(assumptions, []Section{{Text: loadText(q, detail)}}, designs)
-	return slices.DeleteFunc(all, func(s Section) bool { return s.Text == "" })
+	all := slices.Concat(assumptions, []answer.Part{{Texts: []string{loadText(q, assumptions, detail)}}}, designs)
+	if detail.terminal && len(r.Questions) > 1 { // Elsewhere, each question has a section of its own.
+		all = slices.Insert(all, 0, answer.Part{Heading: q.Scenario})
+	}
+	return append(all, answer.Part{Table: findings(q, detail)},
+		answer.Part{Texts: []string{"To reproduce an alternative, add its flags to:"}, Command: q.Command})
 }
 
-// verdicts returns the sections on a question's design choices, or on its assumptions. It returns nil if there are none.
-func verdicts(r *sensreport.Report, q *sensreport.Question, designChoices bool, detail Detail) []Section {
-	part, q := partOf(r, q, designChoices)
-	if len(q.Alternatives) == 0 {
-		return nil
-	}
-	ranking := Section{Text: conclusion(part, q)}
-	for _, t := range []*layout.Table{reversalTable(part, q, detail), effectTable(part, q, detail)} {
-		if len(t.Rows) > 0 {
-			ranking.Table = t
+// verdicts returns the parts on a question's design choices, or on its assumptions. It returns nil if there are none.
+func verdicts(r *sensreport.Report, q *sensreport.Question, designChoices bool, detail Detail) (all []answer.Part) {
+	answered := len(r.Questions) == 1 && designChoices == lacksAssumptions(q)
+	r, q = partOf(r, q, designChoices)
+	add := func(text string, t layout.Table) {
+		if answered && text == mainVerdict(r, q, detail) { // The first sentence has it.
+			text = ""
 		}
+		all = append(all, answer.Part{Texts: []string{text}, Table: t})
 	}
 	switch {
-	case q.Tie == nil || q.CountTried() == 0:
-		return []Section{ranking}
-	case q.Leads == 0:
-		return []Section{tieSection(q, detail)}
-	default:
-		return []Section{ranking, tieSection(q, detail)}
+	case len(q.Alternatives) == 0:
+	case q.Second == "":
+		add(conclusion(r, q, detail), effectTable(r, q, detail))
+	case q.Leads > 0 || !hasTie(q):
+		add(conclusion(r, q, detail), reversalTable(r, q, detail))
 	}
+	if hasTie(q) {
+		add(tieText(q, detail), tieTable(q, detail))
+	}
+	return all
 }
+
+// hasTie reports whether any alternative was tried on a tie for first place.
+func hasTie(q *sensreport.Question) bool { return q.Tie != nil && q.CountTried() > 0 }
 
 // partOf is like only, and restricts the reversals of the report too.
 func partOf(r *sensreport.Report, q *sensreport.Question, designChoices bool) (*sensreport.Report, *sensreport.Question) {
@@ -75,7 +78,7 @@ func selectReversals(all []sensreport.Reversal, designChoices bool) []sensreport
 }
 
 // loadText returns the answer about load in a sentence, followed by advice. It returns "" if there is none.
-func loadText(q *sensreport.Question, detail Detail) string {
+func loadText(q *sensreport.Question, above []answer.Part, detail Detail) string {
 	l := q.Load
 	if l == nil {
 		return ""
@@ -96,24 +99,26 @@ func loadText(q *sensreport.Question, detail Detail) string {
 			untested = append(untested, a.Value)
 		}
 	}
-	var answer string
+	var outcome string
 	switch {
 	case l.Status == sensreport.NotTried:
 		return "Load: these runs allow no other load."
+	case l.Winner != "" && hasLoadRow(q, above, detail):
+		outcome = "see the table"
 	case l.Winner != "":
-		answer = "the ranking changes in favour of " + detail.name(l.Winner) + " " + at(l.At)
+		outcome = "the ranking changes in favour of " + detail.name(l.Winner) + " " + at(l.At)
 	case untested != nil:
-		answer = "the ranking could not be tested " + at(untested...)
+		outcome = "the ranking could not be tested " + at(untested...)
 	case l.Status == sensreport.Undecided:
-		answer = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
+		outcome = "no reversal, but the ranking is undecided " + at(l.UndecidedAt...)
 	case l.Status == sensreport.NoLead && q.Tie != nil && !q.Tie.Untested:
-		answer = "none of the loads tried shows a significant lead, but one between them may"
+		outcome = "none of the loads tried shows a significant lead, but one between them may"
 	case l.Status == sensreport.NoLead:
-		answer = "there is no ranking to reverse"
+		outcome = "there is no ranking to reverse"
 	default:
-		answer = "the ranking holds"
+		outcome = "the ranking holds"
 	}
-	text := fmt.Sprintf("Load (%s to %s %s): %s.", l.From, l.To, unit, answer)
+	text := fmt.Sprintf("Load (%s to %s %s): %s.", l.From, l.To, unit, outcome)
 	if shell.ParseCommand(q.Command).Has("dedicated-clients") {
 		return text // There is no search for the peak of dedicated clients.
 	}
@@ -121,30 +126,36 @@ func loadText(q *sensreport.Question, detail Detail) string {
 	return detail.Wording.Sprintf("%s To compare the protocols at their peaks, %v with %v.", text, comparison, advice)
 }
 
-// tieSection says under which alternatives each of the tied protocols leads. REQUIRES: there is a tie.
-func tieSection(q *sensreport.Question, detail Detail) Section {
-	breaking := q.Tie.CountBreaking()
+// hasLoadRow reports whether a table shows the load at which the ranking changes. A brief one may lack the room.
+func hasLoadRow(q *sensreport.Question, parts []answer.Part, detail Detail) bool {
+	at := slices.IndexFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Setting == q.Load.Setting && a.Value == q.Load.At })
+	isLoad := func(row []string) bool {
+		return len(row) > 1 && strings.TrimPrefix(prose.Breakable(row[0]), "  ") == render(q, q.Alternatives[at].Flags, detail)
+	}
+	return at >= 0 && slices.ContainsFunc(parts, func(p answer.Part) bool { return slices.ContainsFunc(p.Table.Rows, isLoad) })
+}
+
+// tieText says how many alternatives break the tie. REQUIRES: there is a tie.
+func tieText(q *sensreport.Question, detail Detail) string {
 	names, tried := detail.names(q.Tie.Protocols), units.Plural(q.CountTried(), "alternative")
-	var s Section
-	switch untested := len(q.Untested()); {
+	switch breaking, untested := q.Tie.CountBreaking(), len(q.Untested()); {
 	case q.Tie.Untested:
-		s.Text = fmt.Sprintf("These runs cannot rank %s. One of them is shown to lead under %d of %s.", names, breaking, tried)
+		return fmt.Sprintf("These runs cannot rank %s as given, and show a lead under %d of %s.", names, breaking, tried)
 	case breaking > 0:
-		s.Text = fmt.Sprintf("%s tie for first place. The tie is broken under %d of %s.", names, breaking, tried)
+		return fmt.Sprintf("The tie of %s for first place is broken under %d of %s.", names, breaking, tried)
 	case untested > 0:
-		s.Text = fmt.Sprintf("%s tie for first place, but %d of %s could not be tested.", names, untested, tried)
+		return fmt.Sprintf("%s tie for first place, but %d of %s could not be tested.", names, untested, tried)
 	default:
-		s.Text = fmt.Sprintf("%s tie for first place, and none of %s shows a significant lead.", names, tried)
+		return fmt.Sprintf("%s tie for first place, and none of %s shows a significant lead.", names, tried)
 	}
-	if breaking > 0 {
-		s.Table = tieTable(q, detail)
-	}
-	return s
 }
 
 // tieTable lists the alternatives by the protocol that leads. A row shows its smallest lead over the others.
-func tieTable(q *sensreport.Question, detail Detail) *layout.Table {
-	t := &layout.Table{Heads: []string{"alternative", "lead", "over", "loser's main overhead"}, Names: 1, Prose: 2}
+func tieTable(q *sensreport.Question, detail Detail) layout.Table {
+	t := layout.Table{Heads: []string{"alternative", "lead", "over", "loser's main overhead"}, Names: 1, Prose: 2}
+	if q.Tie.CountBreaking() == 0 {
+		return t
+	}
 	wins, sizes := make([][][]sensreport.Reversal, len(q.Tie.Protocols)), make([]int, len(q.Tie.Protocols))
 	for i, winner := range q.Tie.Protocols {
 		wins[i] = q.Tie.WinsOf(winner)
@@ -164,7 +175,7 @@ func tieTable(q *sensreport.Question, detail Detail) *layout.Table {
 			for _, x := range leads {
 				losers = append(losers, detail.name(x.Loser))
 			}
-			t.Add(render(q, leads[0].Flags, detail), leadText(leads[0]), strings.Join(losers, ", "), cause(leads[0]))
+			detail.addAlternative(&t, render(q, leads[0].Flags, detail), leadText(leads[0]), strings.Join(losers, ", "), cause(leads[0]))
 		}
 	}
 	return t

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -24,7 +25,7 @@ type Detail struct {
 	Program suggest.Program
 
 	reversals, pairs, listed int
-	full                     bool
+	full, terminal           bool
 }
 
 // Brief shows the most important reversals. Full shows every reversal and every alternative without a verdict.
@@ -33,9 +34,9 @@ var (
 	Full  = Detail{reversals: math.MaxInt, pairs: math.MaxInt, listed: math.MaxInt, full: true}
 )
 
-// name returns a protocol as a flag has it or, where there are no flags, as the charts have it.
+// name returns a protocol as a flag has it or, beside charts, as they have it.
 func (d Detail) name(protocol string) string {
-	if d.Wording == nil {
+	if d.terminal {
 		return protocol
 	}
 	return label.Series(protocol)
@@ -52,69 +53,25 @@ func (d Detail) names(protocols []string) string {
 
 // Text returns the report in lines of at most width columns.
 func Text(r *sensreport.Report, style layout.Styler, width int, detail Detail) string {
-	var b strings.Builder
-	wrap := func(texts ...string) {
-		for _, text := range texts {
-			b.WriteString(prose.Wrap(strings.ReplaceAll(text, "`", ""), width, "  ") + "\n")
-		}
-	}
+	detail.terminal = true
+	var parts []answer.Part
 	for i := range r.Questions {
-		q := &r.Questions[i]
-		before, after := caveatsOf(r.Questions[i:i+1], detail)
-		wrap(before...)
-		b.WriteString(rankingTable(r, q).Text(width))
-		wrap(after...)
-		b.WriteString("\n")
-		for _, s := range Sections(r, q, detail) {
-			wrap(s.Text)
-			if s.Table != nil {
-				b.WriteString(indented(s.Table).Text(width))
-			}
-		}
-		if t := Findings(q, detail); t.Rows != nil {
-			b.WriteString("\n" + t.Text(width))
-		}
-		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(detail.Program.Command(q.Command), width))
-		if i < len(r.Questions)-1 {
-			b.WriteString("\n")
-		}
+		parts = append(parts, Parts(r, &r.Questions[i], detail)...)
 	}
-	for _, f := range r.Failures[:min(len(r.Failures), detail.listed)] {
-		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(detail.Program.Command(f.Command), width))
-	}
+	parts = append(parts, Failures(r, style)[:min(len(r.Failures), detail.listed)]...)
+	footer := style.Faint(effort(r)+"    More: --details") + "\n"
 	if detail.full {
-		wrap(Notes(r)...)
-	} else {
-		b.WriteString(style.Faint(Effort(r)+"    More: --details") + "\n")
+		parts, footer = append(parts, answer.Part{Texts: Notes(r)}), ""
 	}
-	return b.String()
+	return answerIn(r, detail).Text(parts, style, width, detail.Program) + footer
 }
 
-// ReproductionAdvice introduces the command of a question.
-const ReproductionAdvice = "To reproduce an alternative, add its flags to:"
-
-// rankingTable lists the protocols under the given settings, the best first.
-func rankingTable(r *sensreport.Report, q *sensreport.Question) *layout.Table {
-	t := &layout.Table{Heads: []string{"protocol", r.Title, "against the next"}, Names: 1, Prose: 1}
-	if q.Scenario != "" {
-		t.Add(q.Scenario)
+// Failures has a heading and a command for each run that failed a check.
+func Failures(r *sensreport.Report, style layout.Styler) (all []answer.Part) {
+	for _, f := range r.Failures {
+		all = append(all, answer.Part{Heading: style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":", Command: f.Command})
 	}
-	for i, row := range q.Ranking {
-		name, relation := row.Protocol+row.Qualifier, "level"
-		if row.Weaker {
-			name += " (" + row.Isolation + ")"
-		}
-		switch {
-		case row.LeadsNext:
-			relation = "ahead"
-		case i == len(q.Ranking)-1 || !q.Ranking[i+1].Ranked():
-			relation = "–"
-		case row.Untested:
-			relation = "untested"
-		}
-		t.Add(name, cmp.Or(row.Unranked, r.Format(row.Value.Mean)), relation)
-	}
-	return t
+	return all
 }
 
 // render returns the Flags or the Refusal of an alternative in the wording of detail.
@@ -123,7 +80,7 @@ func render(q *sensreport.Question, text string, detail Detail) string {
 }
 
 // conclusion says whether the ranking of a question holds.
-func conclusion(r *sensreport.Report, q *sensreport.Question) string {
+func conclusion(r *sensreport.Report, q *sensreport.Question, detail Detail) string {
 	all := units.Plural(q.CountTried(), "alternative")
 	switch q.Outcome() {
 	case sensreport.NothingTried:
@@ -131,7 +88,7 @@ func conclusion(r *sensreport.Report, q *sensreport.Question) string {
 	case sensreport.Unmoved:
 		return "None of " + all + " moves the " + r.Title + " significantly."
 	case sensreport.Moved:
-		return "Of " + all + ", these move the " + r.Title + " most:"
+		return fmt.Sprintf("Of %s, %s moves the %s of `%s` most.", all, render(q, q.MainEffects()[0].Flags, detail), r.Title, detail.name(q.First))
 	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
 	case sensreport.Untested:
@@ -174,8 +131,8 @@ func shareRows(sizes []int, rows int) []int {
 }
 
 // reversalTable lists the reversals of a question by pair of protocols.
-func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) *layout.Table {
-	t := &layout.Table{Heads: []string{"alternative", "lead", "reverses at", "loser's main overhead"}, Names: 1, Prose: 1}
+func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) layout.Table {
+	t := layout.Table{Heads: []string{"alternative", "lead", "reverses at", "loser's main overhead"}, Names: 1, Prose: 1}
 	all := r.ReversalsByPair(q)
 	groups := all[:min(len(all), detail.pairs)]
 	var sizes []int
@@ -190,7 +147,7 @@ func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) 
 		}
 		t.Add(title)
 		for _, x := range g[:shown] {
-			t.Add(render(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
+			detail.addAlternative(&t, render(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -199,25 +156,17 @@ func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) 
 	return t
 }
 
-// indented indents the rows of a table under their titles, and wraps the flags in its first column. It does not change
-// a table without titles.
-func indented(t *layout.Table) *layout.Table {
+// addAlternative adds a row below a title. In the terminal, it indents the row and wraps the flags.
+func (d Detail) addAlternative(t *layout.Table, flags string, cells ...string) {
 	const flagsWidth = 34 // leaves room for the other columns
-	if len(t.Rows[0]) > 1 {
-		return t
-	}
-	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
-	for _, row := range t.Rows {
-		if len(row) > 1 {
-			lines := layout.Fill("  ", "    ", strings.Split(unbrokenFlags(row[0]), " "), flagsWidth)
-			for _, line := range lines[:len(lines)-1] {
-				out.Add(line)
-			}
-			row = append(lines[len(lines)-1:], row[1:]...)
+	if d.terminal {
+		lines := layout.Fill("  ", "    ", strings.Split(unbrokenFlags(flags), " "), flagsWidth)
+		for _, line := range lines[:len(lines)-1] {
+			t.Add(line)
 		}
-		out.Add(row...)
+		flags = lines[len(lines)-1]
 	}
-	return out
+	t.Add(append([]string{flags}, cells...)...)
 }
 
 // unbrokenFlags keeps each flag on one line with its value.
@@ -268,8 +217,8 @@ func Factor(x sensreport.Ratio) string {
 }
 
 // effectTable lists the alternatives that move the metric of a single protocol most. It is empty for several.
-func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) *layout.Table {
-	t := &layout.Table{Heads: []string{"alternative", r.Title, "change"}, Names: 1}
+func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) layout.Table {
+	t := layout.Table{Heads: []string{"alternative", r.Title, "change"}, Names: 1}
 	if q.Second != "" {
 		return t
 	}
@@ -294,9 +243,9 @@ func asChange(x sensreport.Ratio) string {
 	return Factor(sensreport.Ratio{Value: 1 / x.Value}) + " worse"
 }
 
-// Findings tabulates what moves the margin, the alternatives without a verdict, and what did not vary.
-func Findings(q *sensreport.Question, detail Detail) *layout.Table {
-	t := &layout.Table{Heads: []string{"outcome", "alternatives"}, Prose: 2, Rows: alternativeFindings(only(q, false), detail)}
+// findings tabulates what moves the margin, the alternatives without a verdict, and what did not vary.
+func findings(q *sensreport.Question, detail Detail) layout.Table {
+	t := layout.Table{Heads: []string{"outcome", "alternatives"}, Prose: 2, Rows: alternativeFindings(only(q, false), detail)}
 	if q.Fixed != nil {
 		t.Add("Fixed as given", strings.Join(q.Fixed, ", "))
 	}
@@ -363,8 +312,8 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 	return rows
 }
 
-// Effort says how many runs were executed, and by what.
-func Effort(r *sensreport.Report) string {
+// effort says how many runs were executed, and by what.
+func effort(r *sensreport.Report) string {
 	text := units.Quantity(uint64(r.RunCount), "run", "runs")
 	if r.ModelRuns > 0 {
 		text += " (" + units.Count(uint64(r.RunCount-r.ModelRuns)) + " on hashicorp/raft, the rest on its model)"
@@ -382,5 +331,5 @@ func Notes(r *sensreport.Report) (notes []string) {
 	return append(notes,
 		"A reversal, or a lead that breaks a tie, is significant on fresh seeds, at 5% with a Bonferroni correction for the number of alternatives. "+
 			"Other margins and the values at which an order reverses are estimates from short runs.",
-		Effort(r)+".")
+		effort(r)+".")
 }

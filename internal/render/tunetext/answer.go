@@ -8,7 +8,6 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/tunereport"
-	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
@@ -17,44 +16,66 @@ import (
 	"interleave/internal/render/prose"
 )
 
+// writer words a report for one kind of output.
+type writer struct {
+	*tunereport.Report
+	wording  message.Renderer
+	terminal bool
+}
+
+// name returns a protocol as a flag has it or, beside charts, as they have it.
+func (w writer) name(variant string) string {
+	if w.terminal {
+		return variant
+	}
+	return label.Series(variant)
+}
+
+func (w writer) quoted(variant string) string { return prose.Quoted(w.name(variant)) }
+
 // Answer returns the first screen of a report, for all its scenarios. The series of a row is the Label of its search.
 func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
-	a := answer.Answer{Sentence: verdict(r) + leader(r) + ".", Facts: answer.StoredFacts(r.Facts, r.Version)}
+	return writer{Report: r, wording: wording}.answer()
+}
+
+func (w writer) answer() answer.Answer {
+	a := answer.Answer{Sentence: strings.TrimSuffix(w.verdict()+"; "+w.leader(), "; ") + ".", Facts: answer.StoredFacts(w.Facts, w.Version)}
 	t := answer.Table{Heads: []string{"protocol", "chosen settings", "default", "tuned", "change", "result"}, Names: 2, Prose: 1}
 	var all caveat.List
-	for _, group := range r.Scenarios() {
+	for _, group := range w.Scenarios() {
 		scenario, scope := group[0].Scenario, ""
 		if scenario != "" {
 			t.Rows, scope = append(t.Rows, answer.Row{Heading: scenario}), " ("+scenario+")"
 		}
-		all = append(all, caveats(r, group).In(scenario)...)
-		for i, cells := range Summary(r, group, layout.Styler{}).Rows {
-			b := group[i]
-			t.Rows = append(t.Rows, row(r, b, slices.Insert(cells, 1, choice(b, wording))))
-			if lines := findings(r, b, wording); lines != nil {
-				a.Caveats = append(a.Caveats, shortName(b.Protocol, b.Label())+scope+": "+strings.Join(lines, " "))
+		all = append(all, caveats(w.Report, group).In(scenario)...)
+		for _, b := range group {
+			t.Rows = append(t.Rows, w.row(b))
+			if lines := findings(w.Report, b, w.wording); lines != nil {
+				a.Caveats = append(a.Caveats, w.quoted(b.Label())+scope+": "+strings.Join(lines, " "))
 			}
 			if b.Asynchronous && !slices.Contains(a.Caveats, label.AsyncNote) {
 				a.Caveats = append(a.Caveats, label.AsyncNote)
 			}
 			if !b.Serializable() {
-				t.Note = weakerNote
+				t.Note = "* weaker than serializable"
 			}
 		}
 	}
-	a.Caveats = append(caveattext.SentencesAdvising(repeatWith, all, wording), a.Caveats...)
+	a.Caveats = append(caveattext.SentencesAdvising(repeatWith, all, w.wording), a.Caveats...)
 	a.Tables = []answer.Table{t}
 	return a
 }
 
-func shortName(_, variant string) string { return prose.Quoted(label.Series(variant)) }
-
-// row marks the cells of a search.
-func row(r *tunereport.Report, b *tunereport.Best, texts []string) answer.Row {
-	const name, tuned, result = 0, 3, 5
-	cells := answer.Cells(texts...)
-	cells[name].Text = label.Series(texts[name])
-	if r.LeadIn(b.Scenario).Winner() == b.Label() {
+// row compares the objective of the default and the tuned configuration.
+func (w writer) row(b *tunereport.Best) answer.Row {
+	const tuned, change, result = 3, 4, 5
+	m := &w.Metrics[0]
+	cells := answer.Cells(w.name(Name(b)), choice(b, w.wording), Value(m, &b.Default), Value(m, &b.Tuned), "–",
+		cmp.Or(detailTexts[b.Detail()], reasonTexts[b.Reason], statusTexts[b.Status]))
+	if b.Change != nil && b.Tuned.Settings != "" {
+		cells[change].Text = Difference(m, *b.Change)
+	}
+	if w.LeadIn(b.Scenario).Winner() == b.Label() {
 		cells[tuned].Mark = answer.Best
 	}
 	if !b.Status.Acceptable() {
@@ -73,28 +94,28 @@ func choice(b *tunereport.Best, wording message.Renderer) string {
 }
 
 // verdict says for which searches tuning helps.
-func verdict(r *tunereport.Report) string {
+func (w writer) verdict() string {
 	having := func(statuses ...tunereport.Status) string {
 		const named = 3
 		var names []string
-		for _, b := range r.Best {
+		for _, b := range w.Best {
 			if slices.Contains(statuses, b.Status) {
-				names = append(names, shortName(b.Protocol, b.Label()))
+				names = append(names, w.quoted(b.Label()))
 			}
 		}
 		switch {
 		case names == nil:
 			return ""
-		case len(names) > named || len(r.Scenarios()) > 1:
-			return fmt.Sprintf(" in %d of %d searches", len(names), len(r.Best))
+		case len(names) > named || len(w.Scenarios()) > 1:
+			return fmt.Sprintf(" in %d of %d searches", len(names), len(w.Best))
 		default:
 			return " for " + prose.JoinAnd(names)
 		}
 	}
 	improved, feasible := having(tunereport.Improved), having(tunereport.Feasible)
-	switch objective := r.Metrics[0].Title; {
+	switch objective := w.Metrics[0].Title; {
 	case improved != "":
-		return "Tuning improves the " + objective + largestGain(r) + improved
+		return "Tuning improves the " + objective + w.largestGain() + improved
 	case feasible != "":
 		return "Tuning finds acceptable settings" + feasible
 	case having(tunereport.NotSignificant, tunereport.Unchanged) == "":
@@ -105,9 +126,9 @@ func verdict(r *tunereport.Report) string {
 }
 
 // largestGain returns the size of the significant gains, as in " by up to 3.3%". It is "" if a default has the value 0.
-func largestGain(r *tunereport.Report) string {
-	m, format := &r.Metrics[0], units.Percent
-	gains := tunereport.Gains(slices.Concat(r.Scenarios()...), m)
+func (w writer) largestGain() string {
+	m, format := &w.Metrics[0], units.Percent
+	gains := tunereport.Gains(slices.Concat(w.Scenarios()...), m)
 	if gains == nil {
 		return ""
 	}
@@ -121,18 +142,18 @@ func largestGain(r *tunereport.Report) string {
 }
 
 // leader returns the clause that compares the tuned protocols, or "" if none were compared.
-func leader(r *tunereport.Report) string {
-	if len(r.Leads) == 0 {
+func (w writer) leader() string {
+	if len(w.Leads) == 0 {
 		return ""
 	}
-	winner, scenarios := r.Leads[0].Winner(), r.Scenarios()
-	hasOtherWinner := func(group []*tunereport.Best) bool { return r.LeadIn(group[0].Scenario).Winner() != winner }
+	winner, scenarios := w.Leads[0].Winner(), w.Scenarios()
+	hasOtherWinner := func(group []*tunereport.Best) bool { return w.LeadIn(group[0].Scenario).Winner() != winner }
 	switch {
 	case len(scenarios) == 1:
-		return "; after tuning, " + lead(r, r.Leads[0].Scenario, shortName)
+		return w.lead(w.Leads[0].Scenario)
 	case winner == "" || slices.ContainsFunc(scenarios, hasOtherWinner):
-		return "; after tuning, no protocol leads in every scenario"
+		return afterTuning + "no protocol leads in every scenario"
 	default:
-		return "; after tuning, " + shortName("", winner) + " leads in every scenario"
+		return afterTuning + w.quoted(winner) + " leads in every scenario"
 	}
 }

@@ -16,8 +16,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
-	"interleave/internal/render/label"
+	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 )
@@ -36,41 +35,33 @@ func Title(r *tunereport.Report) string {
 
 // Text returns the report in lines of at most width columns.
 func Text(r *tunereport.Report, style layout.Styler, width int, program suggest.Program) string {
-	wrap := func(lead, text string) string { return strings.Join(layout.Hang(lead, text, width), "\n") + "\n" }
-	sentences := func(all []string) (text string) {
-		for _, s := range all {
-			text += wrap("", strings.ReplaceAll(s, "`", ""))
-		}
-		return text
-	}
-	notes := Notes(r)
-	out := wrap("", Title(r)) + wrap("", notes[0])
+	w := writer{Report: r, terminal: true}
+	a := w.answer()
+	a.Tables[0].Remove("chosen settings") // Their tables follow directly.
+	var parts []answer.Part
 	for _, group := range r.Scenarios() {
-		if out += "\n"; group[0].Scenario != "" {
-			out += wrap("", group[0].Scenario)
-		}
-		before := caveattext.SentencesAdvising(repeatWith, caveats(r, group).Only(caveat.ClientLimit), nil)
-		after := caveattext.SentencesAdvising(repeatWith, caveats(r, group).Without(caveat.ClientLimit), nil)
-		out += sentences(before) + Summary(r, group, style).Text(width)
-		if clause := lead(r, group[0].Scenario, label.FullName); clause != "" {
-			out += wrap("", "After tuning, "+clause+".")
-		}
-		out += sentences(after)
-		for _, b := range group {
-			out += "\n" + wrap("", Name(b)+": "+Search(b))
-			for _, line := range append(findings(r, b, nil), Constraints(b)...) {
-				out += wrap("  ", line)
-			}
-			if t := Details(r, b); len(t.Rows) > 0 {
-				out += indent(t.Text(width - 2))
-			}
-			out += prose.WrapCommand(program.Command(b.Command), width)
-			for _, f := range b.Failures[:min(1, len(b.Failures))] {
-				out += wrap("  ", style.Bad("FAILED")+" "+FailureText(b)) + prose.WrapCommand(program.Command(f.Command), width)
-			}
+		parts = append(parts, w.parts(group)...)
+	}
+	parts = slices.Concat(parts, Failures(r, style), []answer.Part{{Texts: Notes(r)}})
+	return prose.Wrap(Title(r), width, "") + "\n" + a.Text(parts, style, width, program)
+}
+
+// Parts returns the constraints, the effects and the command of each search of a scenario.
+func Parts(r *tunereport.Report, group []*tunereport.Best) []answer.Part {
+	return writer{Report: r}.parts(group)
+}
+
+func (w writer) parts(group []*tunereport.Best) (all []answer.Part) {
+	if scenario := group[0].Scenario; len(group) < len(w.Best) { // The answer has the lead of a single scenario.
+		all = []answer.Part{{Heading: scenario}}
+		if lead := w.lead(scenario); lead != "" {
+			all[0].Texts = []string{prose.Capitalized(lead) + "."}
 		}
 	}
-	return prose.Sections(out, sentences(notes[1:]))
+	for _, b := range group {
+		all = append(all, answer.Part{Heading: w.name(Name(b)) + ": " + effort(b), Texts: constraints(b), Table: effects(w.Report, b), Command: b.Command})
+	}
+	return all
 }
 
 // Unmarked returns the caveats of a scenario's searches, except those that Name marks. Its asterisk does not tell two
@@ -83,8 +74,8 @@ func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	return all
 }
 
-// caveats returns those that go with the Summary of a scenario. They leave out the reasons for a
-// rejection, which findings gives, and asynchronous replication, which is in Notes.
+// caveats returns those that go with the rows of a scenario. They leave out the reasons for a
+// rejection, which findings gives, and asynchronous replication, which has a note of its own.
 func caveats(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
@@ -95,10 +86,6 @@ func caveats(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 
 // repeatWith introduces advice. It names the command, because simulate report prints the advice too.
 const repeatWith = "repeat simulate tune with"
-
-func indent(text string) string {
-	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
-}
 
 var statusTexts = map[tunereport.Status]string{
 	tunereport.Improved:       "improved",
@@ -120,25 +107,6 @@ var reasonTexts = map[tunereport.Reason]string{
 	tunereport.Tie:       "negligible",
 	tunereport.OtherWork: "not comparable",
 	tunereport.Untested:  "not tested",
-}
-
-// Summary tabulates the objective of the default and the tuned configurations.
-func Summary(r *tunereport.Report, group []*tunereport.Best, style layout.Styler) *layout.Table {
-	t := &layout.Table{Heads: []string{"protocol", "default", "tuned", "change", "result"}, Names: 1, Prose: 1}
-	m := &r.Metrics[0]
-	for _, b := range group {
-		change, result := "–", cmp.Or(detailTexts[b.Detail()], reasonTexts[b.Reason], statusTexts[b.Status])
-		if b.Change != nil && b.Tuned.Settings != "" {
-			change = Difference(m, *b.Change)
-		}
-		if b.Status.Gained() {
-			result = style.Good(result)
-		} else if b.Status.Failed() {
-			result = style.Bad(result)
-		}
-		t.Add(Name(b), Value(m, &b.Default), Value(m, &b.Tuned), change, result)
-	}
-	return t
 }
 
 // Value formats the metric's value in a configuration, or says why it has none.
@@ -189,29 +157,31 @@ func MeanDifference(m *tunereport.Metric, i stats.Interval) string {
 	return units.Signed(i.Mean, prose.Unbroken(mean(m, math.Abs(i.Mean))))
 }
 
+const afterTuning = "after tuning, "
+
 // lead says which tuned protocol is best in a scenario, as a clause. It is empty if none were compared.
-func lead(r *tunereport.Report, scenario string, name func(protocol, variant string) string) string {
-	l := r.LeadIn(scenario)
+func (w writer) lead(scenario string) string {
+	l := w.LeadIn(scenario)
 	if l.First == "" {
 		return ""
 	}
-	x, y := name(r.Search(scenario, l.First).Protocol, l.First), name(r.Search(scenario, l.Second).Protocol, l.Second)
+	x, y := w.quoted(l.First), w.quoted(l.Second)
 	switch {
 	case l.Reason == tunereport.Tie:
-		return fmt.Sprintf("%s and %s tie", x, y)
+		return afterTuning + fmt.Sprintf("%s and %s tie", x, y)
 	case l.Reason == tunereport.Untested:
-		return fmt.Sprintf("the difference between %s and %s has no confidence interval", x, y)
+		return afterTuning + fmt.Sprintf("the difference between %s and %s has no confidence interval", x, y)
 	case !l.Significant:
-		return fmt.Sprintf("%s and %s do not differ significantly", x, y)
+		return afterTuning + fmt.Sprintf("%s and %s do not differ significantly", x, y)
 	default:
 		size := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
-		return fmt.Sprintf("%s leads %s by %s", x, y, interval(&r.Metrics[0], size, ""))
+		return afterTuning + fmt.Sprintf("%s leads %s by %s", x, y, interval(&w.Metrics[0], size, ""))
 	}
 }
 
-// Search says how many configurations and runs the search tried, and how many configurations it rejected and
+// effort says how many configurations and runs the search tried, and how many configurations it rejected and
 // why.
-func Search(b *tunereport.Best) string {
+func effort(b *tunereport.Best) string {
 	if len(b.Varied) == 0 {
 		return "no setting is left to vary"
 	}
@@ -229,9 +199,16 @@ func Search(b *tunereport.Best) string {
 	return text
 }
 
-// FailureText describes the runs that failed a check. REQUIRES: b.Failures is not empty.
-func FailureText(b *tunereport.Best) string {
-	return units.Plural(len(b.Failures), "run") + " failed a correctness check, the first with the verdict " + b.Failures[0].Verdict + ":"
+// Failures has a heading and a command for each search in which a run failed a check.
+func Failures(r *tunereport.Report, style layout.Styler) (all []answer.Part) {
+	for _, b := range r.Best {
+		if len(b.Failures) > 0 {
+			text := fmt.Sprintf("%s %s: %s failed a correctness check, the first with the verdict %s:",
+				style.Bad("FAILED"), b.Label(), units.Plural(len(b.Failures), "run"), b.Failures[0].Verdict)
+			all = append(all, answer.Part{Heading: text, Command: b.Failures[0].Command})
+		}
+	}
+	return all
 }
 
 // findings explains the status of a search, and says what its choice costs.
@@ -278,8 +255,8 @@ func findings(r *tunereport.Report, b *tunereport.Best, wording message.Renderer
 	return lines
 }
 
-// Constraints gives the outcome of each constraint.
-func Constraints(b *tunereport.Best) (lines []string) {
+// constraints gives the outcome of each constraint.
+func constraints(b *tunereport.Best) (lines []string) {
 	for i, c := range b.Tuned.Checks {
 		line := c.Constraint + ": " + checkText(c)
 		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
@@ -334,13 +311,13 @@ func EffectSeeds(searches []*tunereport.Best) string {
 	}
 }
 
-// Details tabulates the effect of each tuned setting on the first two metrics.
-func Details(r *tunereport.Report, b *tunereport.Best) *layout.Table {
+// effects tabulates the effect of each tuned setting on the first two metrics.
+func effects(r *tunereport.Report, b *tunereport.Best) layout.Table {
 	metrics := r.Metrics[:2]
-	if len(b.Effects) == 1 && b.Change != nil { // Its effect on the objective is the change in the Summary.
+	if len(b.Effects) == 1 && b.Change != nil { // Its effect on the objective is the change in the Answer.
 		metrics = metrics[1:]
 	}
-	t := &layout.Table{Heads: []string{"setting", "default", "tuned"}, Names: 1}
+	t := layout.Table{Heads: []string{"setting", "default", "tuned"}, Names: 1}
 	for _, m := range metrics {
 		t.Heads = append(t.Heads, m.Name+" effect")
 	}
@@ -371,7 +348,7 @@ func EffectText(m *tunereport.Metric, e *tunereport.Effect) string {
 	}
 }
 
-// Notes says how the values were measured. The first note explains the Summary.
+// Notes says how the values were measured.
 func Notes(r *tunereport.Report) []string {
 	notes := []string{fmt.Sprintf("Default and tuned: means over %d fresh seeds with 95%% confidence intervals; each command reproduces the tuned values. Changes and effects are paired by seed", r.Best[0].Seeds)}
 	if len(r.Best) > 1 {
@@ -397,13 +374,9 @@ func Notes(r *tunereport.Report) []string {
 		add(b.Replication == "quorum", "Replication: the quorum model, without a replay on hashicorp/raft.")
 		add(b.Replication != b.SearchReplication && b.LibraryRuns == 0, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
 		add(b.OwnSettings != nil, b.Label()+" runs with "+strings.Join(b.OwnSettings, ", ")+".")
-		add(b.Asynchronous, label.AsyncNote)
-		add(!b.Serializable(), weakerNote)
 	}
 	return notes
 }
-
-const weakerNote = "* weaker than serializable"
 
 // Name returns Label followed by Qualifier, with an asterisk if the protocol is weaker than serializable.
 func Name(b *tunereport.Best) string {
