@@ -139,7 +139,12 @@ func placesIn(clause string, cells []cell) (places []cell, count int) {
 func disagreement(sentences []string, marks map[cell]string, cells []cell) string {
 	stated := 0
 	for _, s := range sentences {
-		if noLeader.MatchString(s) || len(marks) == 0 {
+		s, shared, found := strings.Cut(s, "; others share the lead")
+		if places, _ := placesIn(shared, cells); found && slices.ContainsFunc(places, func(at cell) bool { return marks[at] != "" }) {
+			return "a mark contradicts a shared lead"
+		}
+		s, _, _ = strings.Cut(s, "; each ")
+		if len(marks) == 0 {
 			s, _, _ = strings.Cut(s, "; ") // The rest is about another metric.
 		}
 		if strings.Contains(s, "depends on the settings") && len(slices.Compact(slices.Sorted(maps.Values(marks)))) > 3 {

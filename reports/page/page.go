@@ -48,10 +48,11 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		Title: cmp.Or(about.Question, "Interleave: protocol comparison"), Answer: summary.Answer(overview.View, nil),
 		Failures: overview.Failures, Markers: map[string]template.HTML{},
 	}
-	var unexplained []charts.Sample // The table is the legend of the series that it has.
+	needsLegend := overview.View.Axis.Setting != "" || overview.View.Faulted() || overview.View.HasPeak() // Bars have labels.
+	var unexplained []charts.Sample                                                                       // The table is the legend of the series that it has.
 	for i, protocol := range r.Protocols {
 		p.Markers[protocol.Name] = marker(r.Sample(i))
-		if !p.Answer.Shows(protocol.Name) {
+		if needsLegend && !p.Answer.Shows(protocol.Name) {
 			unexplained = append(unexplained, r.Sample(i))
 		}
 		if len(r.Protocols) > 1 {

@@ -80,11 +80,6 @@ func (c *comparison) page(whole *panel) page {
 	}
 	if p.Sweep != nil {
 		p.Sweep.Cursor = at
-		for i, conf := range whole.configurations { // The cursor starts at a leader's best value, which the table has too.
-			if c.optima[conf.Contenders()[0].Runs[0]] {
-				p.Sweep.Cursor = i
-			}
-		}
 	}
 
 	// Recovery and peaks have figures for each configuration. The first screen has room for those of one.

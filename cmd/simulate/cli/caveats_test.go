@@ -67,7 +67,7 @@ func caveatOutputs() []caveatOutput {
 		{"tune", printed("tune " + tune), rejected, slices.Concat(ofPeaks, ofOneSeed)},
 		{"tune --html", written("tune "+tune+" --html", ""), rejected, slices.Concat(ofPeaks, ofOneSeed)},
 		{"tune --figures", written("tune "+tune+" --figures", "captions*.txt"), nil, slices.Concat(ofPeaks, ofOneSeed)},
-		{"sensitivity", printed("sensitivity " + sensitivity), ownMarks{caveat.Weaker: "(snapshot)"}, ofOneSeed},
+		{"sensitivity", printed("sensitivity " + sensitivity), nil, ofOneSeed},
 		{"sensitivity --html", written("sensitivity "+sensitivity+" --html", ""), nil, ofOneSeed},
 		{"sensitivity --figures", written("sensitivity "+sensitivity+" --figures", "captions*.txt"), nil, ofOneSeed},
 		{"nightly", secondNight, findings, slices.Concat(ofMetrics, ofRankings, ofDeadlines)},

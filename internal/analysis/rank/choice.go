@@ -43,9 +43,6 @@ func (c *Comparison) Choice() *Choice {
 		}
 		best := s.Contenders()[0]
 		best.Name, best.PlainName = s.Row.Name, s.Row.PlainName
-		if len(s.Variants) == 1 { // the settings do not apply to this row
-			best.Point = nil
-		}
 		conf.Variants = append(conf.Variants, best)
 	}
 	return out
@@ -70,7 +67,11 @@ func (c *Choice) OptimumOf(v *Variant) *Optimum {
 	return nil
 }
 
-// Fair reports whether the variants can stand for the sweep. They cannot if a row's best mean comes from doing other work.
-func (c *Choice) Fair() bool {
-	return c.OfValues || !slices.ContainsFunc(c.optima, func(o Optimum) bool { return o.Outcome == Unlike })
+// Summarizes reports whether the variants can stand for the sweep. They cannot if a row's best mean comes from doing other
+// work, or if the choice is among policies, each of which is a design that deserves its row.
+func (c *Choice) Summarizes() bool {
+	isPolicy := func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam && !v.Numeric() }
+	return c.OfValues || !slices.ContainsFunc(c.optima, func(o Optimum) bool {
+		return o.Outcome == Unlike || len(c.Chosen) == 1 && slices.ContainsFunc(o.Top.Point, isPolicy)
+	})
 }

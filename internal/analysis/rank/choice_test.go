@@ -12,7 +12,7 @@ func TestChoiceComparesRowsAtTheirOwnBestValues(t *testing.T) {
 	c := compare(run("a mpl=2", 50), run("a mpl=4", 10), run("a mpl=8", 99, livelocked), run("b mpl=2", 20), run("b mpl=4", 40), run("b mpl=8", 30)).Choice()
 	s := c.Conclusion().Standings[0]
 	margin, _ := s.Margin()
-	want(t, "1 false true a 1.25", len(c.Configurations), c.OfValues, c.Fair(), s.Best(), margin.Factor)
+	want(t, "1 false true a 1.25", len(c.Configurations), c.OfValues, c.Summarizes(), s.Best(), margin.Factor)
 	a, b := c.OptimumOf(s.Variant("a")), c.OptimumOf(s.Variant("b"))
 	want(t, "mpl 2 true mpl 4 false", a.Top.Name, a.MayLieBeyond(), b.Top.Name, b.MayLieBeyond())
 	want(t, "b a", c.Under(ByP99).Conclusion().Standings[0].Best(), c.Conclusion().Standings[0].Best())
@@ -31,9 +31,9 @@ func TestChoiceKeepsARowWithoutTheParameter(t *testing.T) {
 	want(t, "b [] true", s.Best(), s.Leaders[0].Point, c.OptimumOf(&s.Leaders[0]) == nil)
 }
 
-func TestGivingUpIsNoFairChoice(t *testing.T) {
+func TestAValueThatGivesUpDoesNotStandForItsRow(t *testing.T) {
 	c := compare(run("a max-attempts=1", 90, givesUp), run("a max-attempts=9", 10), run("b max-attempts=1", 20), run("b max-attempts=9", 20))
-	want(t, "false", c.Choice().Fair())
+	want(t, "false", c.Choice().Summarizes())
 }
 
 func TestFocus(t *testing.T) {

@@ -1,6 +1,7 @@
 package rank
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -25,13 +26,11 @@ func (c *Comparison) allSweeps(across func(dimension.Dimension) bool) (all []Swe
 	for _, i := range c.ascending() {
 		var rest Configuration
 		var point dimension.Point
-		var words []string
 		for _, value := range c.Configurations[i].Values {
 			if !across(value.Dimension()) {
 				rest.Values = append(rest.Values, value)
 			} else if value.Text != "" {
 				point = append(point, value)
-				words = append(words, strings.TrimPrefix(value.Dimension().Name()+" "+value.Label(), dimension.Keys.Name()+" "))
 			}
 		}
 		for _, v := range c.Configurations[i].Variants {
@@ -41,13 +40,35 @@ func (c *Comparison) allSweeps(across func(dimension.Dimension) bool) (all []Swe
 			}
 			s := &all[at[key]]
 			if !slices.ContainsFunc(s.Variants, func(o Variant) bool { return o.Runs[0] == v.Runs[0] }) { // a baseline is shared
-				v.Point, v.Name = point, strings.Join(words, ", ")
-				v.PlainName = v.Name
+				v.Point = point
 				s.Variants = append(s.Variants, v)
 			}
 		}
 	}
+	for i := range all {
+		all[i].nameValues()
+	}
 	return all
+}
+
+// nameValues reduces the point of each variant to the settings that affect the row, and names the variant after it.
+func (s *Sweep) nameValues() {
+	var constant []dimension.Dimension
+	for _, value := range s.Variants[0].Point {
+		if !slices.ContainsFunc(s.Variants, func(o Variant) bool { return !slices.Contains(o.Point, value) }) {
+			constant = append(constant, value.Dimension())
+		}
+	}
+	for i := range s.Variants {
+		v := &s.Variants[i]
+		v.Point = v.Point.Without(constant...)
+		var words []string
+		for _, value := range v.Point {
+			words = append(words, strings.TrimPrefix(value.Dimension().Name()+" "+value.Label(), dimension.Keys.Name()+" "))
+		}
+		v.Name = cmp.Or(strings.Join(words, ", "), v.Name)
+		v.PlainName = v.Name
+	}
 }
 
 // Choosable reports whether the best value of a swept dimension means anything: one can choose it, and no condition
@@ -76,7 +97,8 @@ func (o *Optimum) IsTie() bool {
 // MayLieBeyond reports whether the metric may still improve at an end of the range: its best value is there,
 // and is not part of a plateau.
 func (o *Optimum) MayLieBeyond() bool {
-	return o.AtEdge && o.Outcome == Decided && (o.Tied == nil || !o.IsTie())
+	plateau := o.Tied != nil && o.IsTie() && len(o.Top.Point) == 1 // A tie in one setting says nothing about another.
+	return o.AtEdge && (o.Outcome == Decided || o.Outcome == Untested) && !plateau
 }
 
 // withParamsSwept returns the comparison in which the values of the protocols' parameters are configurations.

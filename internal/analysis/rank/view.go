@@ -131,25 +131,25 @@ func (v *View) findBase() error {
 	return nil
 }
 
-// Focus returns the index of the configuration to show first: the one with the largest relative difference in
-// throughput. A collapse takes precedence, then a fault, then a place on the x-axis, and then a run in steady state.
+// Focus returns the index of the configuration to show first: the one with the largest relative difference in throughput.
+// These take precedence, in order: a collapse, a fault, a place on the x-axis, the leader's optimum and a steady state.
 func (v *View) Focus() (focus int) {
+	optima := v.Optima()
 	var highest []float64
 	for _, p := range v.Axis.Panels(v.Points()) {
 		for _, i := range p.Members {
-			var interest [5]float64
 			conf := &v.Configurations[i]
-			for _, x := range conf.Variants {
-				for j, holds := range []bool{runset.Unrecovered(x.Runs) != nil, x.faulted(), p.Xs != nil, !x.Unsteady()} {
-					if holds {
-						interest[j] = 1
-					}
-				}
+			leader := conf.Contenders()[0].Runs[0]
+			collapse := slices.ContainsFunc(conf.Variants, func(x Variant) bool { return runset.Unrecovered(x.Runs) != nil })
+			optimal := slices.ContainsFunc(optima, func(o Optimum) bool { return o.Top.Runs[0] == leader })
+			steady := slices.ContainsFunc(conf.Variants, func(x Variant) bool { return !x.Unsteady() })
+			var interest []float64
+			for _, holds := range []bool{collapse, conf.faulted(), p.Xs != nil, optimal, steady} {
+				interest = append(interest, map[bool]float64{true: 1}[holds])
 			}
-			interest[4] = conf.spread()
-			// Of equals, the last usually has the most contention.
-			if slices.Compare(interest[:], highest) >= 0 {
-				focus, highest = i, interest[:]
+			interest = append(interest, conf.spread())
+			if slices.Compare(interest, highest) >= 0 { // Of equals, the last usually has the most contention.
+				focus, highest = i, interest
 			}
 		}
 	}

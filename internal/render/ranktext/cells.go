@@ -21,6 +21,7 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	cell := answer.Cell{Text: ValueCell(v), Mark: map[rank.Mark]answer.Mark{rank.MarkBest: answer.Best, rank.MarkShared: answer.Tied}[s.Mark(v)]}
 	switch reason := Disqualification(s, v); {
 	case v.Exclusion() == rank.Undefined:
+		cell.Text = reason
 	case reason != "":
 		cell.Interval, cell.Mark = reason, answer.Warning
 	case v.TooShort():
@@ -68,11 +69,15 @@ func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
 	case len(s.Leaders) > maxNamed:
 		cell.Text = "top " + strconv.Itoa(len(s.Leaders))
 	case s.Outcome == rank.Decided:
-		var names []string
+		var names, values []string
 		for _, v := range s.Leaders {
 			names = append(names, RowName(&v))
+			values = append(values, ValueCell(&v))
 		}
 		cell.Text = strings.Join(names, ", ")
+		if top.Differs(&s.Leaders[len(s.Leaders)-1]) {
+			cell.Interval = strings.Join(values, " / ")
+		}
 	default:
 		cell.Text = leaderless[s.Outcome]
 	}

@@ -21,16 +21,16 @@ const maxLeaders = 3
 
 // Headline returns the one sentence that answers a comparison, or nil if no run has finished. The marks of a table have
 // the rest. If settings that one can choose are swept, it is about their best values. If there is no
-// leader, it adds the first of the other metrics that has one.
+// leader, it adds the first of the other metrics that has one. The starvation of a class matters even beside a leader.
 func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	if len(c.Standings) == 0 {
 		return nil
 	}
-	w, ending := besideTable, "."
-	if choice := c.Choice(); choice != nil && choice.Fair() {
-		c, w.Context = choice.Conclusion(), "with the best "+chosenNames(choice)+" for each"
+	w, condition, ending := besideTable, "", "."
+	if choice := c.Choice(); choice != nil && choice.Summarizes() {
+		c, condition = choice.Conclusion(), "with the best "+prose.JoinAnd(chosenNames(choice))+" for each"
 		if choice.OfValues {
-			w.Context, w.ofValues = "under "+label.ProtocolName(c.Results[0].Settings().ProtocolLabel), true
+			condition, w.ofValues = "under "+label.ProtocolName(c.Results[0].Settings().ProtocolLabel), true
 		}
 		atEdge := func(s rank.Standing) bool {
 			o := choice.OptimumOf(&s.Leaders[0])
@@ -41,9 +41,11 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 		}
 	}
 	t := w.text(c)
-	line := t.opened(t.outcome()).capitalized()
+	t.opening = strings.Trim(t.opening+", "+condition, ", ")
+	line := t.opened(t.outcome()).add(t.exception()).capitalized()
 	for _, by := range others {
-		if other := c.Under(by).Conclusion(); c.Leads == nil && other.Leads != nil && other.PassedOver() == nil {
+		needed := c.Leads == nil && t.exception() == "" || by == rank.ByWorstClass && len(c.Standings) == 1
+		if other := c.Under(by).Conclusion(); needed && len(other.Leads) == 1 && len(other.Leads[0].Leaders) < maxLeaders && other.PassedOver() == nil {
 			line = append(line.add("; "), w.text(other).outcome()...)
 			break
 		}
@@ -134,6 +136,30 @@ func (t *conclusionText) outcome() Sentence {
 	default:
 		return t.uncontested()
 	}
+}
+
+// exception returns a clause on the configurations in which the outcome would mislead, or "": those in which the sole
+// leaders lose, or else those in which nothing is ranked.
+func (t *conclusionText) exception() string {
+	sole, unranked := t.SoleLeads(), t.Having(rank.Unranked)
+	lost := slices.DeleteFunc(t.Having(rank.Decided), func(s rank.Standing) bool {
+		return slices.ContainsFunc(sole, func(l rank.Lead) bool { return s.Best() != "" || s.Mark(&l.Leaders[0]) == rank.MarkShared })
+	})
+	switch {
+	case len(sole) > 0 && len(lost) > 0:
+		return "; others share the lead" + t.where(lost)
+	case len(unranked) > 0 && t.Contested():
+		return "; each " + exclusionVerb(unranked) + t.where(unranked)
+	default:
+		return ""
+	}
+}
+
+func (t *conclusionText) unlessEverywhere(standings []rank.Standing) string {
+	if len(standings) == len(t.Standings) {
+		return ""
+	}
+	return t.where(standings)
 }
 
 // where says in which configurations a statement holds, as in " for theta 0.6 to 1.2". It counts them unless they are
@@ -251,7 +277,7 @@ func (t *conclusionText) ties() Sentence {
 	}
 	switch {
 	case len(t.Having(rank.Undecided)) > 0:
-		return plain("no lead" + about + " is significant")
+		return plain("no lead" + about + " is significant" + t.unlessEverywhere(level))
 	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
 		return plain(absences[t.By] + t.where(level))
 	case isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
@@ -303,10 +329,7 @@ func (t *conclusionText) uncontested() Sentence {
 	}
 	subject := append(plain("the "+t.By.Metric().Title()+" under "), t.wording.name(&values[0])...)
 	least, most := text(slices.MinFunc(values, byValue)), text(slices.MaxFunc(values, byValue))
-	where := ""
-	if len(values) < len(t.Standings) {
-		where = t.where(t.Having(rank.Uncontested)) + "; elsewhere it " + exclusionVerb(t.Having(rank.Unranked))
-	}
+	where := t.unlessEverywhere(t.Having(rank.Uncontested)) + prefixed("; elsewhere it ", exclusionVerb(t.Having(rank.Unranked)))
 	if least == most {
 		return subject.add(" is " + least + where)
 	}

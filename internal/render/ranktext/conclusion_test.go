@@ -87,7 +87,7 @@ func TestConclusionAndOverall(t *testing.T) {
 				run("etcd", 16, 900, 100), run("calvin", 16, 600, 900, unstable), run("silo", 16, 500, 900, unstable),
 				run("etcd", 32, 900, 900, unstable), run("calvin", 32, 600, 900, unstable), run("silo", 32, 500, 900, unstable),
 			},
-			"`etcd` has the highest throughput for ops 16.",
+			"`etcd` has the highest throughput for ops 16; each fails to sustain the load for ops 32.",
 			"etcd is the only clear leader, in throughput and p99 latency",
 		},
 		{

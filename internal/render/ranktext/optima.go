@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 )
 
@@ -18,15 +19,19 @@ func Optima(c *rank.Choice) (t answer.Table) {
 	if c == nil {
 		return t
 	}
-	t.Heads = slices.Concat([]string{"protocol"}, OptimumHeads(c), []string{c.By.Metric().Title()})
-	t.Names = len(t.Heads) - 1
+	t.Heads = slices.Concat([]string{"protocol", c.By.Metric().Title()}, OptimumHeads(c))
+	t.Names, t.Prose = 1, 2
 	for _, conf := range c.Configurations {
 		if title := Title(&conf); title != "" {
 			t.Rows = append(t.Rows, answer.Row{Heading: title})
 		}
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
 			if o := c.OptimumOf(&v); o != nil {
-				t.Rows = append(t.Rows, answer.Row{Cells: slices.Concat(answer.Cells(o.Row.Name), OptimumCells(c, &v), answer.Cells(ValueText(&v)))})
+				cells := append(answer.Cells(o.Row.Name, ValueText(&v)), OptimumCells(c, &v)...)
+				if !v.Serializable() {
+					cells[0].Interval = "(" + caveattext.Mark(caveat.Weaker) + ")"
+				}
+				t.Rows = append(t.Rows, answer.Row{Cells: cells})
 			}
 		}
 	}
@@ -42,24 +47,27 @@ func OptimaText(c *rank.Choice, width int) string {
 }
 
 // OptimumHeads returns the headings of OptimumCells.
-func OptimumHeads(c *rank.Choice) []string { return []string{"best " + chosenNames(c), "ties with"} }
+func OptimumHeads(c *rank.Choice) []string {
+	return []string{"best " + strings.Join(chosenNames(c), " / "), "ties with"}
+}
 
 // OptimumCells returns the best value of a row, and the values that it does not beat. v is a variant of c.
 func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 	o := c.OptimumOf(v)
 	if o == nil {
-		return answer.Cells(prose.OrNone(valueName(c, v)), "–")
+		return answer.Cells(valueName(c, v), "–")
 	}
 	best := answer.Cell{Text: valueName(c, v)}
 	switch {
 	case o.Outcome == rank.Unranked, o.Outcome == rank.Uncontested:
 		best.Interval = "(not ranked)"
 	case o.Outcome == rank.Unlike:
-		return []answer.Cell{{Text: "none", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
-	case o.Outcome == rank.Untested:
-		best.Interval = "(untested)"
+		return []answer.Cell{{Text: "no winner", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
 	case o.MayLieBeyond():
 		best.Interval = "(edge of the range)"
+	}
+	if o.Outcome == rank.Untested { // A value that could not be tested is no tie.
+		return []answer.Cell{best, {Text: "untested"}}
 	}
 	var tied []string
 	for i := range o.Tied {
@@ -69,26 +77,26 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 		tied = []string{units.Plural(len(tied), "other")}
 	}
 	ties := answer.Cell{Text: prose.OrNone(strings.Join(tied, ", "))}
-	if !o.IsTie() && o.Outcome != rank.Untested {
+	if !o.IsTie() {
 		ties.Interval = "(within noise)"
 	}
 	return []answer.Cell{best, ties}
 }
 
-func chosenNames(c *rank.Choice) string {
-	var names []string
+func chosenNames(c *rank.Choice) (names []string) {
 	for _, d := range c.Chosen {
 		names = append(names, cmp.Or(map[string]string{"mpl": "MPL", "clients": "number of clients"}[d.Name()], d.Name()))
 	}
-	return prose.JoinAnd(names)
+	return names
 }
 
-// valueName names the chosen values of a variant. It includes their settings if there are several.
+// valueName lists a variant's values in the order of chosenNames, with a dash for a setting that does not affect it.
 func valueName(c *rank.Choice, v *rank.Variant) string {
-	if len(c.Chosen) == 1 && v.Point != nil {
-		return v.Point[0].Label()
+	var values []string
+	for _, d := range c.Chosen {
+		values = append(values, prose.OrNone(v.Point.Of(d).Label()))
 	}
-	return strings.ReplaceAll(PointTitle(v.Point), ", ", " with ")
+	return prose.Unbroken(strings.Join(values, " / "))
 }
 
 // caveatsBetweenValues returns the caveats that one value of a setting has beside another. Those of a value by itself are

@@ -28,7 +28,11 @@ func (w *Writer) Facts() []string {
 		origins, versions = append(origins, origin), append(versions, r.Version)
 	}
 	distinct := func(all []string) string { return prose.JoinAnd(slices.Compact(slices.Sorted(slices.Values(all)))) }
-	return append([]string{distinct(origins), strings.TrimSpace("Interleave " + distinct(versions))}, w.sharedSettings(w.impliedMix())...)
+	origin := distinct(origins)
+	if measured := runset.WithoutPredictions(w.Results); w.Fitted() != nil {
+		origin += " on " + strings.Join(Systems(measured), " or ") + ", with " + addedDelays(measured)
+	}
+	return append([]string{origin, strings.TrimSpace("Interleave " + distinct(versions))}, w.sharedSettings(w.impliedMix())...)
 }
 
 // coreMixes has the operations of YCSB's core workloads, and those of a custom mix without fractions.

@@ -52,7 +52,7 @@ func ranking(r *sensreport.Report, q *sensreport.Question, detail Detail) (rows 
 	for i, row := range q.Ranking {
 		name, relation := detail.name(row.Protocol)+row.Qualifier, "level"
 		if row.Weaker {
-			name += " (" + row.Isolation + ")"
+			name += " (weaker: " + row.Isolation + ")"
 		}
 		switch {
 		case row.LeadsNext:

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
@@ -19,41 +20,58 @@ import (
 
 // Answer returns the first screen of a comparison, for the HTML report and the web UI. The caller shows the failures.
 func Answer(v *rank.View, wording message.Renderer) answer.Answer {
+	// The caveats name rows and configurations as the terminal does, whatever the view has on its axis.
+	judged := runset.WithoutPredictions(v.Results)
+	s := newScreen(rank.Compare(v.By, append(slices.Clip(judged), v.Interrupted...)), prose.Printer{Width: layout.ScreenWidth, Wording: wording})
 	c := v.Comparison
-	measured, predicted := runset.Paired(v.Results)
-	if judged := runset.WithoutPredictions(v.Results); len(judged) < len(v.Results) {
-		c = rank.Compare(v.By, judged)
+	if len(judged) < len(v.Results) {
+		c = s.Comparison
 	}
-	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth, Wording: wording})
 	a := answer.Answer{Sentence: "No run has finished.", Facts: s.facts()}
 	if len(c.Configurations) == 0 {
 		return a
 	}
-	sentences, t := findings(c), newPageTable(s, v)
+	sentences, t := findings(c), newPageTable(s.of(c, s.Printer), v)
 	a.Sentence = sentences[0]
-	if measured != nil {
-		model := rank.Compare(v.By, predicted)
-		a.Sentence = strings.TrimSuffix(a.Sentence, ".") + medianError(c, model) + "."
-		t.addBesideMain(predictionColumn(model))
+	s.caveats = append(s.caveats, t.caveats()...)
+	if measured, predicted := runset.Paired(v.Results); measured != nil {
+		model := newScreen(rank.Compare(v.By, predicted), s.Printer)
+		adviseDuration(model.caveats, predicted)
+		s.caveats = append(s.caveats, model.caveats...)
+		a.Sentence = strings.TrimSuffix(a.Sentence, ".") + medianError(c, model.Comparison) + "."
+		t.addBesideMain(predictionColumn(model.Comparison))
 	}
 	a.Tables = []answer.Table{t.table()}
-
-	caveats := append(s.caveats, t.caveats()...).Without(caveat.Failed, caveat.Weaker, caveat.Async)
-	// A bottleneck explains an answer, but does not change it.
-	notes := slices.DeleteFunc(s.decisiveNotes("the notes"), func(n result.Note) bool { return n.Category == note.Bottleneck })
-	for i, n := range notes {
-		notes[i].Text += departureEffects[n.Args.Effect]
-	}
-	a.Caveats = slices.Concat(caveattext.Sentences(caveats, wording), sentences[1:], s.qualifications(), s.runs.Caveats(), s.runs.Disturbances(),
-		s.overloaded(), []string{ranktext.LatencyBound(c, wording), s.runs.Checks(result.CheckSkipped)}, note.Texts(notes))
-	if missing := s.missing(); missing != "" {
-		a.Caveats = slices.Insert(a.Caveats, 0, "Incomplete: "+missing)
-	}
-	a.Caveats = slices.DeleteFunc(a.Caveats, func(text string) bool { return text == "" })
-	for i, text := range a.Caveats {
-		a.Caveats[i] = prose.BindUnits(prose.Capitalized(strings.TrimSuffix(text, "."))) + "."
+	for _, text := range append(s.pageCaveats(), sentences[1:]...) {
+		if text != "" {
+			a.Caveats = append(a.Caveats, prose.BindUnits(prose.Capitalized(strings.TrimSuffix(text, ".")))+".")
+		}
 	}
 	return a
+}
+
+// pageCaveats returns what qualifies an answer, and what its table does not mark. Some texts may be empty.
+func (s *screen) pageCaveats() (all []string) {
+	if missing := s.missing(); missing != "" {
+		all = append(all, "Incomplete: "+missing)
+	}
+	all = append(all, caveattext.Sentences(s.caveats.Without(caveat.Failed, caveat.Weaker, caveat.Async), s.Wording)...)
+	if worst, in := s.WorstStarvation(); in != nil && len(worst.Run.Classes) > 1 && !s.needsNoLine(worst) {
+		all = append(all, ranktext.WorstStarvation(s.Comparison)) // The table does not name the class.
+	}
+	all = slices.Concat(all, s.qualifications(), s.runs.Caveats(), s.runs.Disturbances())
+	all = append(all, ranktext.Overloaded(s.Comparison), ranktext.LatencyBound(s.Comparison, s.Wording), s.runs.Checks(result.CheckSkipped))
+	for _, n := range s.decisiveNotes("the notes") {
+		if n.Category == note.Server { // It begins with a name, which must not be capitalized.
+			n.Text = "protocol " + n.Text
+		}
+		all = append(all, n.Text+departureEffects[n.Args.Effect])
+	}
+	return all
+}
+
+var departureEffects = map[note.Effect]string{
+	note.Handicap: ". The published design may rank higher", note.Advantage: ". The published design may rank lower",
 }
 
 // Facts returns those of Answer alone, for a caption.
@@ -61,12 +79,11 @@ func Facts(results []*result.Result) []string {
 	return newScreen(rank.Compare(rank.By{}, runset.WithoutPredictions(results)), prose.Printer{}).facts()
 }
 
-var departureEffects = map[note.Effect]string{
-	note.Handicap: ". The published design may rank higher", note.Advantage: ". The published design may rank lower",
-}
-
 func (s *screen) facts() []string {
 	all := append(s.runs.Facts(), s.seeds())
+	if own := ranktext.OwnSettingRows(s.Comparison); own != nil {
+		all = append(all, units.Quantity(uint64(len(own)), "protocol with its own settings", "protocols with their own settings"))
+	}
 	if s.Passed() {
 		all = append(all, ranktext.Passed(s.Comparison))
 	}

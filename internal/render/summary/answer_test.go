@@ -8,8 +8,10 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
@@ -82,7 +84,7 @@ func TestAnswerCanBeCited(t *testing.T) {
 func TestTerminalStatesABestValueOnce(t *testing.T) {
 	for want, runs := range map[string][]*result.Result{ // order: independent cases
 		"timeout 4ms has the highest throughput: 500 txn/s": curve("2pl", `"param":{"2pl.timeout":"%dms"}`, 400, 500, 300),
-		"to 4 (edge of the range) – 600/s 2pl 4 (edge of the range) – 500/s": slices.Concat(
+		"to 600/s 4 (edge of the range) – 2pl 500/s 4 (edge of the range) –": slices.Concat(
 			curve("2pl", `"clients":%d`, 400, 500), curve("to", `"clients":%d`, 400, 600)),
 	} {
 		var b strings.Builder
@@ -92,5 +94,41 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 		if got := strings.Join(strings.Fields(b.String()), " "); !strings.Contains(got, want) || strings.Count(got, "highest")+strings.Count(got, "is best") != 1 {
 			t.Errorf("want one conclusion, and %q, in:\n%s", want, &b)
 		}
+	}
+}
+
+func TestAnUntestedValueIsNoTie(t *testing.T) {
+	runs := slices.Concat(curve("2pl", `"clients":%d`, 900, 100), curve("to", `"clients":%d`, 500, 600))
+	runs[0].Confidence.Throughput.Half = stats.NoInterval
+	wantAnswer(t, runs, "2PL | 2 (edge of the range) | untested |")
+}
+
+func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {
+	const ops = `"ops":%d`
+	runs := slices.Concat(curve("2pl", ops, 900, 100), curve("to", ops, 900, 100), curve("calvin", ops, 400, 400))
+	wantAnswer(t, runs, "Calvin has the highest throughput for ops 4, by 4.0×; others share the lead for ops 2.")
+	runs[1].Unstable, runs[3].Unstable = true, true
+	wantAnswer(t, runs[:4], "tie in throughput for ops 2; each fails to sustain the load for ops 4.")
+}
+
+func TestBestValueHasOnlyTheRowsOwnSettings(t *testing.T) {
+	wantAnswer(t, slices.Concat(curve("a", `"param":{"a.timeout":"%dms"}`, 1, 500, 1), curve("b", `"param":{"b.epoch":"%dms"}`, 1, 400, 1)),
+		"best epoch / timeout", "a | – / 4ms |", "b | 4ms / – |")
+}
+
+func TestPoliciesKeepTheirRows(t *testing.T) {
+	victim := func(name string, throughput float64) []*result.Result {
+		return curve("2pl", `"ops":%d,"param":{"2pl.victim":"`+name+`"}`, throughput)
+	}
+	wantAnswer(t, slices.Concat(victim("oldest", 500), victim("youngest", 400), curve("to", `"ops":%d`, 300)), "oldest | 500", "youngest | 400")
+}
+
+func TestSharedLeadersHaveTheirOwnValues(t *testing.T) {
+	var runs []*result.Result
+	for protocol, throughput := range []float64{500, 450, 10} {
+		runs = append(runs, fake.Point(fmt.Sprint("p", protocol), `"ops":1`, 1, throughput, 100))
+	}
+	if got := ranktext.LeaderCell(rank.Conclude(rank.By{}, runs).Standings[0], true); got.Text+" "+got.Interval != "p0, p1 500 / 450" {
+		t.Error(got)
 	}
 }

@@ -70,7 +70,7 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 		t.addFaults(s)
 		return t
 	}
-	if choice := t.Choice(); choice != nil && choice.Fair() {
+	if choice := t.Choice(); choice != nil && choice.Summarizes() {
 		t.choice, t.Comparison = choice, choice.Comparison
 	}
 	if t.choice != nil && !t.choice.OfValues {
@@ -79,6 +79,11 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 		}
 	}
 	t.addMetrics(secondaryColumn)
+	if view.Base != "" && t.Comparison == view.Comparison {
+		t.addBesideMain(pageColumn{"vs " + view.Layout.RelativeTo, func(conf int, v *rank.Variant) answer.Cell {
+			return answer.Cell{Text: fullCell(&t.Configurations[conf], v.Name, view.Base)}
+		}})
+	}
 	return t
 }
 
@@ -100,7 +105,10 @@ func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 	if t.HasPeak() {
 		t.columns, remark = append(t.columns, textColumn("clients", clientsColumn.cell)), limitColumn
 	}
-	if t.choice == nil && !t.Faulted() {
+	hasRemark := func(conf rank.Configuration) bool {
+		return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return remark.cell(&v, layout.Styler{}) != "" })
+	}
+	if t.choice == nil && !t.Faulted() && slices.ContainsFunc(t.Configurations, hasRemark) {
 		t.columns = append(t.columns, textColumn(strings.TrimSpace(strings.Join(remark.heads[:], " ")), func(v *rank.Variant) string { return remark.cell(v, layout.Styler{}) }))
 	}
 }
@@ -176,7 +184,7 @@ func (t *pageTable) symbols(table answer.Table) string {
 	var marks, intervals, weaker string
 	for _, row := range table.Rows {
 		if slices.ContainsFunc(row.Cells, func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied }) {
-			marks = "shaded: a significant lead"
+			marks = "best: beats all others · tied: not significantly behind the top"
 		}
 	}
 	for _, v := range t.Rows() {
@@ -257,8 +265,11 @@ func (t *pageTable) mainCell(conf int, name string) answer.Cell {
 		return answer.Cell{Text: "–"}
 	}
 	cell := t.main.cell(conf, v)
-	if v.Point != nil && !t.choice.OfValues && cell.Mark != answer.Warning {
+	if len(v.Point) > 0 && !t.choice.OfValues && cell.Mark != answer.Warning {
 		cell.Interval = "at " + ranktext.PointTitle(v.Point)
+		if o := t.choice.OptimumOf(v); o != nil && o.MayLieBeyond() {
+			cell.Interval += " (edge)"
+		}
 	}
 	return cell
 }

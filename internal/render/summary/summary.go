@@ -52,7 +52,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	// The headline names the best values of a single protocol under up to two sets of conditions.
 	tabulated := choice != nil && (!choice.OfValues || len(choice.Configurations) > 2)
 	best := ""
-	if tabulated && (len(ranktext.Optima(choice).Rows) <= minBodyLines || len(choice.Configurations) == 1 || !choice.Fair()) {
+	if tabulated && (len(ranktext.Optima(choice).Rows) <= minBodyLines || len(choice.Configurations) == 1 || !choice.Summarizes()) {
 		best = ranktext.OptimaText(choice, s.Width)
 	}
 	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks, "\n") - 2 // blank lines
@@ -65,7 +65,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
 	}
-	if tabulated && (best == "" || body.isGrid && choice.Swept != nil && choice.Fair()) {
+	if tabulated && (best == "" || body.isGrid && choice.Swept != nil && choice.Summarizes()) {
 		best = s.atBestValues()
 		// The body would repeat the values of a single protocol, and could show few of three dimensions.
 		if choice.OfValues || len(choice.Swept) > 1 {

@@ -163,7 +163,7 @@ func (w *bodyWriter) stacked(room int) string {
 			}
 			g.Rows = append(g.Rows, w.columnsOf(confs, values, order, false).Rows...)
 		}
-		text := w.Wrap(w.tableTitle(setting)) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(len(order), len(all), "protocols"))
+		text := w.Wrap(w.tableTitle(setting)) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(len(order), len(all), "protocols (the others are weaker)"))
 		if g.OneLine(w.Width) && strings.Count(text, "\n") <= room {
 			return text
 		}
