@@ -15,9 +15,11 @@
 // There is one test, [Variant.Beats], and everything else derives from it:
 //
 //	Variant.Beats ─┬─► Standing of a configuration ─┬─► the marks of a table
-//	               │                                └─► Conclusion ─► sentences
+//	               │                                └─► Conclusion ─► the one sentence
 //	               ├─► Pair that a search has chosen
 //	               └─► Crossover of two variants
+//
+// If a limit or a timeout is swept, a [Choice] compares the rows at their own best values.
 //
 // A standing and a pair have an outcome and caveats. A variant that did other work than a rival cannot beat it.
 //

@@ -60,7 +60,7 @@ func TestAReversalHasTheRatioAndTheCaveatsOfItsRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := page.WriteSensitivity(&html, r); err != nil || !strings.Contains(html.String(), "use --requests 9000") {
+	if err := page.WriteSensitivity(&html, r); err != nil || !strings.Contains(html.String(), "use <code>--requests</code> 9000") {
 		t.Errorf("the page lacks the caveat; error: %v", err)
 	}
 	if notes := charts.Tornadoes(r)[0].Description().Caveats; !slices.Contains(notes, "Short window: occ (under some alternatives)") {

@@ -190,7 +190,7 @@ func TestAnAlternativeCanBeADesignChoiceForOneRow(t *testing.T) {
 	if want := []string{"occ over aria true", "occ over 2pl false"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	wantText(t, r, senstext.Brief, "first place under none", "Not possible --commit parallel with aria")
+	wantText(t, r, senstext.Brief, "is never overtaken", "Not possible --commit parallel with aria")
 }
 
 func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {

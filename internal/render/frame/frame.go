@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/render/answer"
 	"interleave/reports/draw"
 )
@@ -122,9 +123,11 @@ func render[T any](name string, data T) template.HTML {
 	return template.HTML(b.String())
 }
 
-// text escapes a sentence, and makes the names in backquotes bold.
+var flag = lazyregexp.New(`\B--[a-z][a-z-]*`)
+
+// text escapes a sentence, makes the names in backquotes bold, and keeps each flag on one line.
 func text(sentence string) template.HTML {
-	parts := strings.Split(html.EscapeString(sentence), "`")
+	parts := strings.Split(flag().ReplaceAllString(html.EscapeString(sentence), "<code>$0</code>"), "`")
 	for i := 1; i < len(parts); i += 2 {
 		parts[i] = "<b>" + parts[i] + "</b>"
 	}

@@ -16,7 +16,7 @@ func TestAnswerPrecedesContents(t *testing.T) {
 	var b strings.Builder
 	err := Page{
 		Title:    "Which?",
-		Answer:   answer.Answer{Sentence: "`<to>` leads.", Facts: []string{"simulated", "ycsb"}, Tables: []answer.Table{table}, Caveats: []string{"One seed."}},
+		Answer:   answer.Answer{Sentence: "`<to>` leads.", Facts: []string{"simulated", "ycsb"}, Tables: []answer.Table{table}, Caveats: []string{"One seed; use --seed 1..5."}},
 		Markers:  map[string]template.HTML{"to": "■"},
 		Charts:   Grid(Figure{SVG: "<svg></svg>"}),
 		Picks:    []Pick{{"p0", "to"}},
@@ -28,7 +28,7 @@ func TestAnswerPrecedesContents(t *testing.T) {
 	rest := b.String()
 	for _, want := range []string{
 		"#pick-p0:checked) .p0", "<h1><b>&lt;to&gt;</b> leads.", "simulated · ycsb", "&lt;keys&gt;", "■to", "<small>best</small> 674 <small>±35",
-		"One seed.", "<svg>", `href="#hot-keys"`, `id="hot-keys"`, `href="a%20b/report.html"`,
+		"use <code>--seed</code> 1..5", "<svg>", `href="#hot-keys"`, `id="hot-keys"`, `href="a%20b/report.html"`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

@@ -109,6 +109,8 @@ func conclusion(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 		count := "none"
 		if n := r.CountNewLeaders(q); n > 0 {
 			count = strconv.Itoa(n)
+		} else if q.Ranking[0].LeadsNext {
+			return fmt.Sprintf("The ranking changes under %d of %s, but `%s` is never overtaken.", q.Count(sensreport.Reverses), all, detail.name(q.First))
 		}
 		return fmt.Sprintf("The ranking changes under %d of %s, and first place under %s.", q.Count(sensreport.Reverses), all, count)
 	default:

@@ -42,7 +42,7 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 		t.addBesideMain(predictionColumn(model.Comparison))
 	}
 	a.Tables = []answer.Table{t.table()}
-	for _, text := range append(s.pageCaveats(), sentences[1:]...) {
+	for _, text := range slices.Concat(s.pageCaveats(), []string{t.edge()}, sentences[1:], s.pageNotes()) {
 		if text != "" {
 			a.Caveats = append(a.Caveats, prose.BindUnits(prose.Capitalized(strings.TrimSuffix(text, ".")))+".")
 		}
@@ -50,7 +50,7 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	return a
 }
 
-// pageCaveats returns what qualifies an answer, and what its table does not mark. Some texts may be empty.
+// pageCaveats returns what is wrong with the runs themselves, and what the table does not mark.
 func (s *screen) pageCaveats() (all []string) {
 	if missing := s.missing(); missing != "" {
 		all = append(all, "Incomplete: "+missing)
@@ -59,9 +59,17 @@ func (s *screen) pageCaveats() (all []string) {
 	if worst, in := s.WorstStarvation(); in != nil && len(worst.Run.Classes) > 1 && !s.needsNoLine(worst) {
 		all = append(all, ranktext.WorstStarvation(s.Comparison)) // The table does not name the class.
 	}
-	all = slices.Concat(all, s.qualifications(), s.runs.Caveats(), s.runs.Disturbances())
+	return all
+}
+
+// pageNotes returns the lesser qualifications of an answer. Some texts may be empty.
+func (s *screen) pageNotes() []string {
+	all := slices.Concat(s.qualifications(), s.runs.Caveats(), s.runs.Disturbances())
 	all = append(all, ranktext.Overloaded(s.Comparison), ranktext.LatencyBound(s.Comparison, s.Wording), s.runs.Checks(result.CheckSkipped))
 	for _, n := range s.decisiveNotes("the notes") {
+		if n.Category == note.Bottleneck && judgedByFaults(s.Comparison) { // A backlog always saturates something.
+			continue
+		}
 		if n.Category == note.Server { // It begins with a name, which must not be capitalized.
 			n.Text = "protocol " + n.Text
 		}

@@ -100,7 +100,7 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 func TestAnUntestedValueIsNoTie(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"clients":%d`, 900, 100), curve("to", `"clients":%d`, 500, 600))
 	runs[0].Confidence.Throughput.Half = stats.NoInterval
-	wantAnswer(t, runs, "2PL | 2 (edge of the range) | untested |")
+	wantAnswer(t, runs, "2PL | 2 (edge of the range) | untested |", "`2pl` may do better beyond clients 2")
 }
 
 func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {

@@ -3,18 +3,14 @@ package summary
 import (
 	"bytes"
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
-	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
-	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -33,34 +29,6 @@ type pageTable struct {
 	others  []*rank.Conclusion
 	columns []pageColumn
 	main    pageColumn
-}
-
-// A pageColumn has a cell for each variant of the configuration with the given index.
-type pageColumn struct {
-	head string
-	cell func(conf int, v *rank.Variant) answer.Cell
-}
-
-func textColumn(head string, text func(*rank.Variant) string) pageColumn {
-	return pageColumn{head, func(_ int, v *rank.Variant) answer.Cell { return answer.Cell{Text: text(v)} }}
-}
-
-func metricColumn(c *rank.Conclusion) pageColumn {
-	return pageColumn{label.InSentence(ranktext.MetricHeading(c.By)), func(conf int, v *rank.Variant) answer.Cell {
-		return ranktext.MarkedCell(c.Standings[conf], c.Standings[conf].Variant(v.Name))
-	}}
-}
-
-// secondaryColumn has only the values of a metric, and its sole leaders.
-func secondaryColumn(conclusion *rank.Conclusion) pageColumn {
-	c := metricColumn(conclusion)
-	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
-		cell := c.cell(conf, v)
-		if cell.Mark == answer.Best {
-			return answer.Cell{Text: cell.Text, Mark: answer.Best}
-		}
-		return answer.Cell{Text: cell.Text}
-	}}
 }
 
 func newPageTable(s *screen, view *rank.View) *pageTable {
@@ -87,52 +55,6 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 	return t
 }
 
-// addMetrics adds the ranked metric, and the given kind of column for each of the other main metrics.
-func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
-	t.main = metricColumn(t.Conclusion())
-	t.columns = append(t.columns, t.main)
-	metrics := []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
-	if result.HasDeadlines(t.Results...) {
-		metrics = []rank.By{rank.ByGoodput, rank.ByMissed, rank.ByAbortRate, rank.ByP99}
-	}
-	for _, by := range metrics {
-		if other := t.Under(by); other.By.Metric() != t.By.Metric() {
-			t.others = append(t.others, other.Conclusion())
-			t.columns = append(t.columns, column(t.others[len(t.others)-1]))
-		}
-	}
-	remark := overheadColumn
-	if t.HasPeak() {
-		t.columns, remark = append(t.columns, textColumn("clients", clientsColumn.cell)), limitColumn
-	}
-	hasRemark := func(conf rank.Configuration) bool {
-		return slices.ContainsFunc(conf.Variants, func(v rank.Variant) bool { return remark.cell(&v, layout.Styler{}) != "" })
-	}
-	if t.choice == nil && !t.Faulted() && slices.ContainsFunc(t.Configurations, hasRemark) {
-		t.columns = append(t.columns, textColumn(strings.TrimSpace(strings.Join(remark.heads[:], " ")), func(v *rank.Variant) string { return remark.cell(v, layout.Styler{}) }))
-	}
-}
-
-func (t *pageTable) addFaults(s *screen) {
-	for _, c := range s.faultColumns(t.Results, slices.ContainsFunc(t.Results, hasBaseline)) {
-		isMain := c.head == runtext.TimeToRecover.Title
-		t.columns = append(t.columns, pageColumn{c.head, func(_ int, v *rank.Variant) (cell answer.Cell) {
-			cell.Text, cell.Interval = c.cells(v)
-			if isMain && runset.Unrecovered(v.Runs) != nil {
-				cell.Mark = answer.Warning
-			}
-			return cell
-		}})
-		if isMain {
-			t.main = t.columns[len(t.columns)-1]
-		}
-	}
-}
-
-func (t *pageTable) addBesideMain(c pageColumn) {
-	t.columns = slices.Insert(t.columns, 1+slices.IndexFunc(t.columns, func(o pageColumn) bool { return o.head == t.main.head }), c)
-}
-
 // caveats returns those that only this table's marks need: of rows at different values, and of the leaders in other metrics.
 func (t *pageTable) caveats() (all caveat.List) {
 	if t.choice != nil && !t.choice.OfValues {
@@ -144,6 +66,20 @@ func (t *pageTable) caveats() (all caveat.List) {
 		}
 	}
 	return all
+}
+
+// edge warns if the best value of a row in first place may lie beyond the range, or returns "".
+func (t *pageTable) edge() string {
+	if t.choice == nil || t.choice.OfValues { // The sentence on a single row says so itself.
+		return ""
+	}
+	for _, conf := range slices.Backward(t.Configurations) {
+		top := &conf.Contenders()[0]
+		if o := t.choice.OptimumOf(top); o != nil && o.MayLieBeyond() {
+			return "Edge of the range: " + prose.Quoted(top.PlainName) + " may do better beyond " + ranktext.PointTitle(top.Point) + "; widen the sweep"
+		}
+	}
+	return ""
 }
 
 func (t *pageTable) table() (out answer.Table) {
@@ -184,7 +120,7 @@ func (t *pageTable) symbols(table answer.Table) string {
 	var marks, intervals, weaker string
 	for _, row := range table.Rows {
 		if slices.ContainsFunc(row.Cells, func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied }) {
-			marks = "best: beats all others · tied: not significantly behind the top"
+			marks = "best: beats all its rivals · tied: not significantly behind the top"
 		}
 	}
 	for _, v := range t.Rows() {
