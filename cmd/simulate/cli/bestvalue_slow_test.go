@@ -16,15 +16,15 @@ func TestASweepNamesTheBestValue(t *testing.T) {
 	const sweep = "run --replication quorum --distribution zipfian --requests 1500 --seed 1..3 "
 	page := filepath.Join(t.TempDir(), "report.html")
 	for flags, want := range map[string]string{
-		"--theta 0.9 --protocol 2pl --mpl 2,8,24":                `2pl: mpl 8 is best \(\d+/s\)\. .* 2pl mpl 2 .* 0\.\d\d× .* mpl 8 \S+ \S+ best .* mpl 24 `,
-		"--theta 0.9 --protocol 2pl,to --mpl 2,4 --html " + page: `2pl: mpl 4 is best \S+ at the edge of the range\. to: mpl 4 is best `,
+		"--theta 0.9 --protocol 2pl --mpl 2,8,24":                `mpl 8 has the highest throughput: \d+ txn/s, .* 2pl mpl 2 .* 0\.\d\d× .* mpl 8 \S+ \S+ best .* mpl 24 `,
+		"--theta 0.9 --protocol 2pl,to --mpl 2,4 --html " + page: `to \S+ 4 \(edge of the range\) – 2pl \S+ 4 \(edge of the range\) – `,
 		"--theta 0,0.5 --protocol 2pl":                           `^[^:]* vs first .* zipfian 0 \S+ \S+ 1\.00× .* zipfian 0\.5 `,
 	} {
 		if out, stderr, _ := command(sim.Run, "", strings.Fields(sweep+flags)...); !regexp.MustCompile(want).MatchString(oneLine(out)) {
 			t.Errorf("%s: want %q:\n%s%s", flags, want, out, stderr)
 		}
 	}
-	if strings.Count(textOfFiles(t, page), "mpl 4 is best") != 2 {
+	if first, _, _ := strings.Cut(fileText(t, page), "<nav"); strings.Count(first, ">4 <small>(edge of the range)") != 2 {
 		t.Error("the report does not name the best value of each protocol once")
 	}
 }

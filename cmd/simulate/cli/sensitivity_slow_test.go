@@ -41,7 +41,8 @@ func TestSensitivityIsStoredAndReported(t *testing.T) {
 	_, printed, _ := strings.Cut(want, "simulate run --")
 	printed, _, _ = strings.Cut(printed, "1001..1008")
 	out, errs, _ := command(sim.Run, "", words(t, "run --"+strings.ReplaceAll(printed, "\\\n", "")+"1001..1008 --details")...)
-	if best := strings.Fields(strings.Split(want, "\n")[2])[1]; !strings.Contains(out, strings.TrimSuffix(best, "/s")+" ±") || !strings.HasSuffix(out, "simulate sensitivity [the same settings]\n") {
+	_, rows, _ := strings.Cut(want, "─\n")
+	if best := strings.Fields(rows)[1]; !strings.Contains(out, strings.TrimSuffix(best, "/s")+" ±") || !strings.HasSuffix(out, "simulate sensitivity [the same settings]\n") {
 		t.Errorf("want %s and an offer of sensitivity in:\n%s%s", best, out, errs)
 	}
 }
