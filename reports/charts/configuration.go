@@ -2,7 +2,6 @@ package charts
 
 import (
 	"cmp"
-	"slices"
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
@@ -43,14 +42,6 @@ func (s *Set) converted(scene *reports.Scene) *configuration {
 		if scene == &s.Overview.Scenes[i] {
 			return s.confs[i]
 		}
-	}
-	return nil
-}
-
-// withID returns a protocol's variant, or nil if the protocol did not run in the configuration.
-func (conf *configuration) withID(id string) *rank.Variant {
-	if at := slices.IndexFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == id }); at >= 0 {
-		return &conf.Variants[at]
 	}
 	return nil
 }

@@ -186,7 +186,7 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
 		for i, conf := range p.confs {
-			variant := conf.withID(protocol.Name)
+			variant := conf.WithID(protocol.Name)
 			v, ok := plot.Estimate{}, variant != nil
 			if ok {
 				v, ok = m.estimate(variant)

@@ -101,7 +101,7 @@ func loadAxis(o *reports.Overview) (a dimension.Axis) {
 
 // searchedCurve returns the curve that the search for a protocol's peak measured. It is empty if there was no search.
 func searchedCurve(conf *configuration, protocol string) loadCurve {
-	v := conf.withID(protocol)
+	v := conf.WithID(protocol)
 	if v == nil || v.Runs[0].Peak == nil {
 		return loadCurve{}
 	}
@@ -124,7 +124,7 @@ func searchedCurve(conf *configuration, protocol string) loadCurve {
 // throughput among those that are sustained in a steady state.
 func sweptCurve(p *panel, protocol string) (c loadCurve) {
 	for i, conf := range p.confs {
-		if v := conf.withID(protocol); v != nil && !p.xs[i].ClosedLoop() {
+		if v := conf.WithID(protocol); v != nil && !p.xs[i].ClosedLoop() {
 			c.variant, c.points = v, append(c.points, measuredPoint(p.xs[i].Position().Magnitude, conf, v))
 		}
 	}

@@ -68,7 +68,7 @@ func (s *Set) relative(m measure) measure {
 	}
 	m.name += " relative to " + s.Protocols[base].label()
 	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
-	m.base = func(v *rank.Variant) *rank.Variant { return s.confOf[v].withID(s.view.Base) }
+	m.base = func(v *rank.Variant) *rank.Variant { return s.confOf[v].WithID(s.view.Base) }
 	return m
 }
 
@@ -243,7 +243,7 @@ func (m *measure) extents(panels []panel, wanted dimension.Scale) (bars, lines *
 			}
 		}
 		for _, first := range variantsIn(p.confs[0]) {
-			if last := p.confs[len(p.confs)-1].withID(first.ID); last != nil && p.hasLines() {
+			if last := p.confs[len(p.confs)-1].WithID(first.ID); last != nil && p.hasLines() {
 				from, _ := m.of(first)
 				to, _ := m.of(last)
 				lines.AddGrowth(p.xs, from.Mean, to.Mean)

@@ -103,7 +103,7 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 		}
 	}
 	for _, v := range variantsIn(p.confs[0]) {
-		if last := p.confs[len(p.confs)-1].withID(v.ID); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
+		if last := p.confs[len(p.confs)-1].WithID(v.ID); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
 			constant = append(constant, displayName(v))
 		}
 	}

@@ -35,7 +35,6 @@ func newReport(s *charts.Set, results []*reports.Result) *report {
 
 // takeOpening returns the charts of the first screen, and removes them from main.
 func (r *report) takeOpening() template.HTML {
-	const columns = 4
 	if len(r.main) == 0 { // nothing committed
 		return ""
 	}
@@ -47,7 +46,7 @@ func (r *report) takeOpening() template.HTML {
 			all = slices.DeleteFunc(all, func(c charts.Chart) bool { return c.Of == "aborts" })
 		}
 		at := max(0, slices.IndexFunc(all, func(c charts.Chart) bool { return c.Under == scene.Title }))
-		return sharedGrid(slices.Concat(all[at:], all[:at])[:min(columns, len(all))]...)
+		return sharedGrid(slices.Concat(all[at:], all[:at])[:min(chartsInRow, len(all))]...)
 	}
 	first := r.main[0].Charts
 	r.main = r.main[1:]

@@ -15,8 +15,8 @@ import (
 
 // runsIn returns the finished runs of a series in a configuration. ok is false if the series does not run there.
 func runsIn(c *rank.Configuration, id string) (runs []*reports.Result, ok bool) {
-	if i := slices.IndexFunc(c.Variants, func(v rank.Variant) bool { return v.ID == id }); i >= 0 {
-		return c.Variants[i].Runs, true
+	if v := c.WithID(id); v != nil {
+		return v.Runs, true
 	}
 	return nil, false
 }

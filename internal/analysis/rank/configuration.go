@@ -33,6 +33,14 @@ func (conf *Configuration) Variant(name string) *Variant {
 	return nil
 }
 
+// WithID returns the variant with this ID, or nil.
+func (conf *Configuration) WithID(id string) *Variant {
+	if at := slices.IndexFunc(conf.Variants, func(v Variant) bool { return v.ID == id }); at >= 0 {
+		return &conf.Variants[at]
+	}
+	return nil
+}
+
 // Unsteady reports whether any variant is not in steady state.
 func (conf Configuration) Unsteady() bool {
 	return slices.ContainsFunc(conf.Variants, func(v Variant) bool { return v.Unsteady() })

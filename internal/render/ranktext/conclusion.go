@@ -42,10 +42,14 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	}
 	t := w.text(c)
 	t.opening = strings.Trim(t.opening+", "+condition, ", ")
-	line := t.opened(t.outcome()).add(t.exception()).capitalized()
+	exception := t.exception()
+	line := t.opened(t.outcome()).add(exception).capitalized()
 	for _, by := range others {
-		needed := c.Leads == nil && t.exception() == "" || by == rank.ByWorstClass && len(c.Standings) == 1
-		if other := c.Under(by).Conclusion(); needed && len(other.Leads) == 1 && len(other.Leads[0].Leaders) < maxLeaders && other.PassedOver() == nil {
+		needed := c.Leads == nil && exception == "" || by == rank.ByWorstClass && len(c.Standings) == 1
+		if !needed {
+			continue
+		}
+		if other := c.Under(by).Conclusion(); len(other.Leads) == 1 && len(other.Leads[0].Leaders) < maxLeaders && other.PassedOver() == nil {
 			line = append(line.add("; "), w.text(other).outcome()...)
 			break
 		}

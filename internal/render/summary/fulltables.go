@@ -142,13 +142,13 @@ func rowName(c *rank.Comparison, v *rank.Variant) []string {
 
 // fullCell returns the value of the named variant, or its ratio to that of the variant with the ID base.
 func fullCell(conf *rank.Configuration, name, base string) string {
-	v, at := conf.Variant(name), slices.IndexFunc(conf.Variants, func(o rank.Variant) bool { return o.ID == base })
+	v, divisor := conf.Variant(name), conf.WithID(base)
 	switch {
-	case v == nil, base != "" && at < 0:
+	case v == nil, base != "" && divisor == nil:
 		return "–"
 	case base == "":
 		return ranktext.ValueCell(v)
 	default:
-		return ranktext.RatioCell(v, &conf.Variants[at])
+		return ranktext.RatioCell(v, divisor)
 	}
 }
