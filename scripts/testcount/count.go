@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -42,6 +43,7 @@ type counter struct {
 	packages map[string]*tally
 	builds   map[string][]string // compiler output by import path
 	sampled  []string            // "PACKAGE TEST" for each top-level test that has run only a sample of its cases
+	skips    []string            // "PACKAGE TEST: REASON" for each skipped test
 }
 
 // count reads records from r to the end and writes the report, without the
@@ -139,12 +141,26 @@ func (c *counter) endTest(rec record, p *tally) {
 		c.print(p.output[rec.Test])
 	case "skip":
 		p.skipped++
+		c.skips = append(c.skips, fmt.Sprintf("%s %s: %s", rec.Package, rec.Test, skipReason(p.output[rec.Test])))
 	case "pass":
 		if !p.parents[rec.Test] {
 			p.passed++
 		}
 	}
 	delete(p.output, rec.Test)
+}
+
+// logLine matches the first line of a message that a test has logged.
+var logLine = regexp.MustCompile(`^\s+\S+\.go:\d+: (.+)`)
+
+// skipReason returns the last message in the output of a skipped test.
+func skipReason(output []string) string {
+	for _, line := range slices.Backward(output) {
+		if m := logLine.FindStringSubmatch(line); m != nil {
+			return m[1]
+		}
+	}
+	return "no reason given"
 }
 
 // end closes a package: its line, and what it said if no test is to blame.

@@ -130,3 +130,18 @@ func TestSampledTestsAreListedOnce(t *testing.T) {
 		t.Errorf("got %q (%v), want TestA of p and of q", got, err)
 	}
 }
+
+func TestSkipsHaveTheirReasons(t *testing.T) {
+	c, err := count(strings.NewReader(`{"Action":"output","Package":"p","Test":"TestA","Output":"    a_test.go:7: started\n"}
+{"Action":"output","Package":"p","Test":"TestA","Output":"    a_test.go:9: no signals\n"}
+{"Action":"output","Package":"p","Test":"TestA","Output":"--- SKIP: TestA (0.00s)\n"}
+{"Action":"skip","Package":"p","Test":"TestA"}
+{"Action":"skip","Package":"p","Test":"TestB"}
+{"Action":"pass","Package":"p"}
+{"Action":"skip","Package":"q"}
+`), io.Discard)
+	const want = "p TestA: no signals, p TestB: no reason given"
+	if got := strings.Join(c.skips, ", "); err != nil || got != want {
+		t.Errorf("got %q (%v), want %q", got, err, want)
+	}
+}

@@ -2,14 +2,15 @@
 // person wants of it: one line a package, the full output of what failed, and
 // at the end how many tests passed, failed and were skipped.
 //
-//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-sampled FILE]
+//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-sampled FILE] [-skips]
 //
 // A test with subtests is not counted itself, they are; it counts when it fails
 // although none of them did. A package that fails without a failed test (it
 // does not build, or its process died) counts as one failure. With -totals,
 // `passed failed skipped` is appended to FILE, for a caller that adds up several
 // runs. With -sampled, `PACKAGE TEST` is appended to FILE for each test that has
-// more cases in the slow suite (see internal/testutil/suite).
+// more cases in the slow suite (see internal/testutil/suite). With -skips, each
+// skipped test is listed with its reason.
 // Exit status: 0 all passed, 1 something failed, 2 no test ran or the
 // input cannot be read.
 package main
@@ -24,6 +25,7 @@ import (
 func main() {
 	totals := flag.String("totals", "", "append the three counts to this `file`")
 	sampled := flag.String("sampled", "", "append the tests that ran only a sample of their cases to this `file`")
+	skips := flag.Bool("skips", false, "list each skipped test with its reason")
 	flag.Parse()
 	c, err := count(os.Stdin, os.Stdout)
 	if err == nil && *totals != "" {
@@ -35,6 +37,11 @@ func main() {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "testcount:", err)
 		os.Exit(2)
+	}
+	if *skips {
+		for _, skip := range c.skips {
+			fmt.Println("skip", skip)
+		}
 	}
 	fmt.Println(c.counts)
 	switch {
