@@ -4,12 +4,32 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
 
+// stockTools returns a directory with only commands that both Linux and a stock macOS have.
+func stockTools(t *testing.T) string {
+	dir := t.TempDir()
+	for _, name := range []string{"bash", "cat", "cp", "dirname", "mkdir", "tail"} {
+		path, err := exec.LookPath(name)
+		if err == nil {
+			err = os.Symlink(path, filepath.Join(dir, name))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
 // TestCron: a mail calls Interleave worse when a night has found that, and at no other time.
 func TestCron(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no cron")
+	}
+	tools := stockTools(t)
 	script, err := os.ReadFile("cron")
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +69,7 @@ func TestCron(t *testing.T) {
 			mails := filepath.Join(dir, "mails")
 			cron := exec.Command(filepath.Join(dir, "clone/scripts/nightly/cron"), "me@example.org")
 			cron.Dir = dir
-			cron.Env = []string{"PATH=" + filepath.Join(dir, "bin") + ":" + os.Getenv("PATH"), "NIGHT=" + filepath.Join(dir, "night"), "MAILS=" + mails}
+			cron.Env = []string{"PATH=" + filepath.Join(dir, "bin") + ":" + tools, "NIGHT=" + filepath.Join(dir, "night"), "MAILS=" + mails}
 			out, _ := cron.CombinedOutput()
 			if got := cron.ProcessState.ExitCode(); got != c.status || len(out) > 0 {
 				t.Errorf("exit %d, want %d and no output: %s", got, c.status, out)

@@ -26,11 +26,15 @@ import (
 	"interleave/sim/programs"
 )
 
+// exitTimeout is the exit code of timeout(1), which macOS lacks.
+const exitTimeout = 124
+
 func main() {
 	dir := flag.String("dir", nightly.DefaultDir, "store results, history and reports in this `directory`")
 	matrix := flag.String("matrix", "scripts/nightly/matrix.yaml", "spec `file` of the runs to compare")
 	pairs := flag.Int("pairs", programs.Pairs, "`number` of paired timings of the baseline build and the new build")
 	accept := flag.String("accept", "", "make the latest results the baseline and record this `reason` in the history")
+	timeout := flag.Duration("timeout", 0, "interrupt the job after this `duration`, and exit with 124 (default: no limit)")
 	var forwarded []string // the flags that simulate nightly validates
 	forward := func(name string) func(string) error {
 		return func(value string) error {
@@ -46,6 +50,10 @@ func main() {
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	if *timeout != 0 {
+		ctx, stop = context.WithTimeout(ctx, *timeout)
+		defer stop()
+	}
 	var err error
 	accepting := false
 	flag.Visit(func(f *flag.Flag) { accepting = accepting || f.Name == "accept" })
@@ -62,6 +70,9 @@ func main() {
 	var status *exec.ExitError
 	switch {
 	case err == nil:
+	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+		fmt.Fprintf(os.Stderr, "nightly: timed out after %v: run again to resume\n", *timeout)
+		os.Exit(exitTimeout)
 	case errors.As(err, &status) && status.Exited(): // simulate has printed the reason
 		os.Exit(status.ExitCode())
 	case ctx.Err() != nil:
@@ -88,5 +99,6 @@ func buildAndRun(ctx context.Context, dir string, args ...string) error {
 	c := exec.CommandContext(ctx, simulate, append([]string{"nightly", "--git", "--dir", dir}, args...)...)
 	c.Stdout, c.Stderr = os.Stdout, os.Stderr
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it keeps its finished runs
+	c.WaitDelay = 10 * time.Second                                    // A job that has not stopped by then is killed.
 	return c.Run()
 }
