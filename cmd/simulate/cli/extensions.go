@@ -104,7 +104,7 @@ func checkExtensionsForStaticSite(env *environment) error {
 func noteExtensionsInLink(env *environment, runs []spec.Run) {
 	for i := range runs {
 		if used := registry.Selected(runs[i].Get); len(used) > 0 {
-			env.note(fmt.Sprintf("%s: open this link with serve or --link, in a program that has %s", webUILimit, used[0].Package))
+			env.note(fmt.Sprintf("%s: open this link with --link, or with serve except on Windows, in a program that has %s", webUILimit, used[0].Package))
 			return
 		}
 	}

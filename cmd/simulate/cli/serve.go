@@ -18,7 +18,9 @@ import (
 
 	"interleave/cmd/internal/nativeworker"
 	"interleave/cmd/site"
+	"interleave/internal/base/console"
 	"interleave/internal/base/process"
+	"interleave/internal/base/registry"
 	"interleave/internal/experiment/pool"
 )
 
@@ -39,8 +41,9 @@ func newServeCommand(env *environment) *cobra.Command {
 		Short: "Serve the web UI",
 		Long: "Serve the web UI and open it in a browser. On a loopback address, simulations\n" +
 			"run in worker processes of this program, which cannot open files. Visitors from\n" +
-			"other machines get the static site, which simulates in their browser. Use --out\n" +
-			"to write that site for another web server.",
+			"other machines get the static site, which simulates in their browser and has\n" +
+			"only the built-in protocols. On Windows, everyone gets that site. Use --out to\n" +
+			"write it for another web server.",
 		Args: noArgs,
 		RunE: cmd.run,
 	}
@@ -87,6 +90,15 @@ func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files 
 }
 
 const buildingNote = "building the static web UI; the first build takes a minute or two"
+
+// noWorkersNote explains why the web UI lacks the program's extensions on this system, or returns "" if it need not.
+func noWorkersNote(canConfine bool, extensions []registry.Extension) string {
+	if canConfine || len(extensions) == 0 {
+		return ""
+	}
+	return "on Windows, the web UI cannot run your own protocols or workloads, because this program cannot keep a link from " +
+		"opening your files there: use run --html FILE for a report with timelines, or build and serve under WSL"
+}
 
 // writeSite implements --out. It writes index.html last, because that file refers to the others.
 func (cmd *serveCommand) writeSite(ctx context.Context) error {
@@ -146,6 +158,9 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 			return fmt.Errorf("serve: %w", err)
 		}
 	} else {
+		if text := noWorkersNote(process.CanConfine, registry.Extensions()); text != "" {
+			cmd.env.note(text)
+		}
 		static.build = func() (map[string][]byte, error) {
 			return cmd.buildSite(ctx, func() {
 				cmd.env.note(buildingNote)
@@ -190,7 +205,7 @@ func (cmd *serveCommand) canStartWorkers() bool {
 
 // interactive reports whether standard error is a terminal.
 func (cmd *serveCommand) interactive() bool {
-	_, ok := terminalDescriptor(cmd.env.err)
+	_, ok := console.Descriptor(cmd.env.err)
 	return ok
 }
 

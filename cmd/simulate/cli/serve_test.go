@@ -6,6 +6,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"interleave/internal/base/registry"
 )
 
 func TestServeAnswersWhileBuilding(t *testing.T) {
@@ -30,4 +32,14 @@ func TestServeAnswersWhileBuilding(t *testing.T) {
 	s = &staticSite{build: func() (map[string][]byte, error) { return nil, errors.New("no Go") }}
 	<-s.start()
 	expect(s, http.StatusInternalServerError, "cannot be built")
+}
+
+func TestServeExplainsMissingExtensions(t *testing.T) {
+	own := []registry.Extension{{Name: "mine"}}
+	if got := noWorkersNote(false, own); !strings.Contains(got, "run --html") {
+		t.Errorf("without workers, the note is %q", got)
+	}
+	if got := noWorkersNote(true, own) + noWorkersNote(false, nil); got != "" {
+		t.Errorf("nothing is missing, but the note is %q", got)
+	}
 }

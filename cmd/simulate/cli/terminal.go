@@ -3,12 +3,12 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 	"strconv"
 	"strings"
 
 	"golang.org/x/term"
 
+	"interleave/internal/base/console"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
@@ -26,8 +26,8 @@ type terminal struct {
 // and only if NO_COLOR is not set (see no-color.org).
 func terminalOf(out io.Writer, getenv func(string) string) terminal {
 	t := terminal{width: reports.Width}
-	if fd, ok := terminalDescriptor(out); ok {
-		t.colours = getenv("NO_COLOR") == "" && getenv("TERM") != "dumb"
+	if fd, ok := console.Descriptor(out); ok {
+		t.colours = getenv("NO_COLOR") == "" && console.EnableEscapes(out, getenv)
 		if width, _, err := term.GetSize(fd); err == nil {
 			t.width = width
 		}
@@ -37,15 +37,6 @@ func terminalOf(out io.Writer, getenv func(string) string) terminal {
 	}
 	t.width = max(t.width, reports.Width)
 	return t
-}
-
-// terminalDescriptor returns the file descriptor of w, and reports whether w is a terminal.
-func terminalDescriptor(w io.Writer) (fd int, ok bool) {
-	f, ok := w.(*os.File)
-	if !ok {
-		return 0, false
-	}
-	return int(f.Fd()), term.IsTerminal(int(f.Fd()))
 }
 
 // styler marks the parts of a text that environment.show colours.

@@ -7,14 +7,14 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/term"
+	"interleave/internal/base/console"
 )
 
 // Status shows the progress of a command: as one changing line on a terminal, and otherwise as a
 // line for each stage and occasional lines after that. It is safe for concurrent use.
 type Status struct {
 	w        io.Writer
-	terminal bool
+	terminal bool // w interprets escape codes
 	now      func() time.Time
 	start    time.Time
 
@@ -36,7 +36,9 @@ const (
 )
 
 // NewStatus returns a status that shows nothing if the work is short.
-func NewStatus(w io.Writer) *Status { return newStatus(w, isTerminal(w), time.Now) }
+func NewStatus(w io.Writer) *Status {
+	return newStatus(w, console.EnableEscapes(w, os.Getenv), time.Now)
+}
 
 func newStatus(w io.Writer, terminal bool, now func() time.Time) *Status {
 	s := &Status{w: w, terminal: terminal, now: now, start: now()}
@@ -106,9 +108,4 @@ func (s *Status) erase() {
 		fmt.Fprint(s.w, eraseLine)
 	}
 	s.visible = false
-}
-
-func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd()))
 }
