@@ -1,9 +1,7 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"path"
 	"path/filepath"
@@ -15,16 +13,11 @@ import (
 	"interleave/internal/render/suggest"
 )
 
-// writeExperiment writes the derived files of a sweep to its --out directory, and returns their sorted names. A
-// read-only directory is not an error, so that a user without write access can still print the results.
-func writeExperiment(env *environment, dir string, derive func() (map[string]string, error)) ([]string, error) {
+// writeExperiment writes the derived files of a sweep to its --out directory, and returns their sorted names.
+func writeExperiment(dir string, derive func() (map[string]string, error)) ([]string, error) {
 	files, err := derive()
 	if err == nil {
 		err = store.ReplaceAll(dir, files)
-	}
-	if errors.Is(err, fs.ErrPermission) {
-		env.notef("the files in %s were not updated: %v", dir, err)
-		return nil, nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("out: %w", err)

@@ -243,8 +243,10 @@ func (cmd *measureCommand) measure(ctx context.Context) error {
 		if err := cmd.store.Add(i, cmd.basis, study.Predictions[i], measured); err != nil {
 			return fmt.Errorf("out: %w", err)
 		}
-		_, err := cmd.save(nil) // Figures take too long to draw between two slices.
-		return err
+		// Figures take too long to draw between two slices. An error would discard the slices of the unfinished runs, so
+		// it is left to publish, which writes the files again.
+		_, _ = cmd.save(nil)
+		return nil
 	})
 }
 
@@ -267,7 +269,7 @@ func (cmd *measureCommand) save(figures []string) ([]string, error) {
 		return nil, nil
 	}
 	m := outfiles.Measurement{Request: cmd.request, Calibrated: cmd.study.Spec, Results: cmd.store.Results(), Commit: commit(), Figures: figures}
-	return writeExperiment(cmd.env, cmd.store.Dir, m.Files)
+	return writeExperiment(cmd.store.Dir, m.Files)
 }
 
 // publish writes the files of the runs that have finished, and prints them. A command that ended before its predictions

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
 	"os"
 	"path"
@@ -75,16 +74,11 @@ func (p *searchPlan) files(r *searchResult, note func(string)) (map[string]strin
 	return files, errors.Join(extraErr, err)
 }
 
-// save writes the files of a finished search to its --out directory, and returns the names of the derived ones. As
-// for a sweep, a read-only directory is not an error.
+// save writes the files of a finished search to its --out directory, and returns the names of the derived ones.
 func (p *searchPlan) save(env *environment, a *store.Artifact, r *searchResult) ([]string, error) {
 	files, err := p.files(r, env.note)
 	if err == nil {
 		err = a.Finish(files)
-	}
-	if errors.Is(err, fs.ErrPermission) {
-		env.notef("the files in %s were not updated: %v", a.Dir, err)
-		return nil, nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("out: %w", err)

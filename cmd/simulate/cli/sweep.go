@@ -128,7 +128,7 @@ func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, exper
 	if err := s.output.writeFigures(s.spec, results); err != nil || !experiment {
 		return err
 	}
-	s.written, err = writeExperiment(s.env, s.executor.store.Dir, func() (map[string]string, error) { return outfiles.Sweep(s.spec, results, pictures) })
+	s.written, err = writeExperiment(s.executor.store.Dir, func() (map[string]string, error) { return outfiles.Sweep(s.spec, results, pictures) })
 	return err
 }
 

@@ -1,17 +1,18 @@
 // Package atomicfile writes files that appear complete or not at all, and removes the partial
-// files of a process that is interrupted or killed.
+// files of a process that is interrupted or killed. It also has the program's file locks, and the
+// operations that must allow for other programs having a file open.
 package atomicfile
 
 import (
 	"bufio"
 	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 	"sync"
@@ -50,9 +51,8 @@ func RemoveAbandoned(dir string) {
 			continue
 		}
 		name := filepath.Join(dir, f.Name())
-		if held := TryLock(name); held != nil {
-			_ = os.Remove(name)
-			_ = held.Close()
+		if held, err := TryLock(name); err == nil {
+			RemoveLocked(name, held)
 		}
 	}
 }
@@ -74,8 +74,9 @@ var Observe = func(path string, unfinished bool) {}
 var unfinished = struct {
 	sync.Mutex
 	names map[string]bool
+	open  map[string][]*os.File // by name: the file and its lock
 	ended bool
-}{names: map[string]bool{}}
+}{names: map[string]bool{}, open: map[string][]*os.File{}}
 
 // Create starts the file name, under the temporary name for part.
 func Create(name, part string) (*File, error) {
@@ -93,6 +94,8 @@ func Create(name, part string) (*File, error) {
 //
 // Invariant: a process removes another's file only while it holds that file's lock. A file that
 // exists after its writer has locked it therefore stays.
+//
+// REQUIRES: unfinished is locked.
 func (n *File) createLocked(path string) (err error) {
 	for {
 		if n.f, err = os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666); err != nil {
@@ -100,6 +103,7 @@ func (n *File) createLocked(path string) (err error) {
 		}
 		n.held = Lock(path)
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
+			unfinished.open[path] = []*os.File{n.f, n.held}
 			return nil
 		}
 		_, _ = n.f.Close(), n.held.Close()
@@ -126,6 +130,7 @@ func Finish(path string) {
 	unfinished.Lock()
 	defer unfinished.Unlock()
 	delete(unfinished.names, path)
+	delete(unfinished.open, path)
 	Observe(path, false)
 }
 
@@ -134,8 +139,15 @@ func DiscardUnfinished() {
 	unfinished.Lock()
 	defer unfinished.Unlock()
 	unfinished.ended = true
+	if runtime.GOOS == "windows" { // It cannot remove open files.
+		for _, files := range unfinished.open { // order: all are closed
+			for _, f := range files {
+				_ = f.Close()
+			}
+		}
+	}
 	for path := range unfinished.names { // order: all are removed
-		_ = os.RemoveAll(path)
+		_ = RemoveAll(path)
 	}
 }
 
@@ -164,12 +176,10 @@ func (n *File) Commit() error {
 	if err := cmp.Or(n.w.Flush(), n.named(n.f.Close())); err != nil {
 		return err
 	}
-	if err := os.Rename(n.f.Name(), behindLinks(n.name)); err != nil {
-		return fmt.Errorf("write %s: %w", n.name, err)
+	if err := Rename(n.f.Name(), behindLinks(n.name)); err != nil {
+		return WithAdvice(n.named(err), "move that file away, and repeat the command")
 	}
-	Finish(n.f.Name())
-	n.f = nil
-	_ = n.held.Close() // nil is none, which is no fault
+	n.release()
 	return nil
 }
 
@@ -179,15 +189,23 @@ func (n *File) Discard() {
 		return
 	}
 	_ = n.f.Close()
-	_ = os.Remove(n.f.Name())
+	_ = Remove(n.f.Name())
+	n.release()
+}
+
+// release unlocks the file before it calls Finish, which would wait for a Create that waits for this lock.
+func (n *File) release() {
+	_ = n.held.Close()
 	Finish(n.f.Name())
 	n.f = nil
-	_ = n.held.Close()
 }
 
 // Write writes a whole file, or leaves what is there as it is.
 func Write(name, part, text string) error {
 	f, err := Create(name, part)
+	if errors.Is(err, fs.ErrPermission) {
+		return blocked("write", name, err)
+	}
 	if err != nil {
 		return err
 	}
@@ -201,6 +219,9 @@ func CheckWritable(flag, file string) error {
 	if at, err := os.Stat(file); err == nil {
 		if !at.Mode().IsRegular() {
 			return exit.Badf("%s: %s is not a regular file: want a regular file or a new name", flag, file)
+		}
+		if err := CheckClosed("", file); err != nil {
+			return exit.Badf("%s: %w", flag, err)
 		}
 		w, err := os.OpenFile(file, os.O_WRONLY, 0)
 		if err != nil {

@@ -1,5 +1,3 @@
-//go:build linux || darwin
-
 package atomicfile
 
 import (
@@ -26,6 +24,7 @@ func TestClaimExcludesOtherContents(t *testing.T) {
 	try(false, "b", "z", "y")
 
 	for _, f := range first.files { // A killed process loses its locks, and leaves its files.
+		_ = f.f.Close()
 		_ = f.held.Close()
 	}
 	try(true, "b", "x")

@@ -1,53 +1,31 @@
-//go:build linux || darwin
-
 package atomicfile
 
 import (
 	"errors"
 	"os"
-	"syscall"
 )
 
-// Lock opens a file, or a directory, and keeps its lock until that is closed, or until the process ends.
-// Some shared file systems have no locks: then it is held by nobody, and TryLock fails.
-func Lock(path string) *os.File { return locked(path, syscall.LOCK_EX) }
+// ErrLocked is the error of TryLock for a path whose lock is held.
+var ErrLocked = errors.New("locked by another process")
 
-// TryLock is Lock for a file that nobody else holds, and nil otherwise. It also fails if path was
-// renamed or removed before the lock was granted: a new file of that name has its own lock.
-func TryLock(path string) *os.File {
-	f := locked(path, syscall.LOCK_EX|syscall.LOCK_NB)
-	if f == nil {
-		return nil
-	}
-	held, errHeld := f.Stat()
-	named, errNamed := os.Stat(path)
-	if errHeld != nil || errNamed != nil || !os.SameFile(held, named) {
-		_ = f.Close()
-		return nil
-	}
-	return f
+// Lock waits for the exclusive lock of an existing file or directory, and holds it until the result is closed or the
+// process ends. The lock is advisory on every system: it excludes only other locks. Some shared file systems have no
+// locks. Lock then returns nil, which may also be closed, and TryLock fails.
+func Lock(path string) *os.File {
+	held, _ := lock(path, true)
+	return held
 }
 
-// The system calls of locked. Tests interleave another process before each.
-var (
-	openFile = os.OpenFile
-	flock    = syscall.Flock
-)
+// TryLock is like Lock, but returns ErrLocked instead of waiting.
+func TryLock(path string) (*os.File, error) { return lock(path, false) }
 
-func locked(path string, how int) *os.File {
-	f, err := openFile(path, os.O_RDWR, 0)
-	if errors.Is(err, syscall.EISDIR) {
-		f, err = os.Open(path)
+// RemoveLocked removes a file, or a directory with its contents, as far as it can, and releases its lock.
+func RemoveLocked(path string, held *os.File) {
+	err := os.RemoveAll(path)
+	_ = held.Close()
+	// On Windows, the lock was a file in the directory. If another process has locked the directory since, it is not
+	// empty and stays.
+	if info, errStat := os.Lstat(path); err != nil && errStat == nil && info.IsDir() {
+		_ = os.Remove(path)
 	}
-	if err != nil {
-		return nil
-	}
-	for err = syscall.EINTR; errors.Is(err, syscall.EINTR); {
-		err = flock(int(f.Fd()), how)
-	}
-	if err != nil {
-		_ = f.Close()
-		return nil
-	}
-	return f
 }

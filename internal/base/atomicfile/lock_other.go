@@ -1,11 +1,10 @@
-//go:build !linux && !darwin
+//go:build !(linux || darwin || freebsd || netbsd || openbsd || dragonfly || windows)
 
 package atomicfile
 
-import "os"
+import (
+	"errors"
+	"os"
+)
 
-// Lock keeps no lock, and so TryLock takes no file for one that was abandoned.
-func Lock(string) *os.File { return nil }
-
-// TryLock always fails.
-func TryLock(string) *os.File { return nil }
+func lock(string, bool) (*os.File, error) { return nil, errors.ErrUnsupported }

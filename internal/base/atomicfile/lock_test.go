@@ -1,42 +1,23 @@
-//go:build linux || darwin
-
 package atomicfile
 
 import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
-	"syscall"
+	"strings"
+	"sync"
 	"testing"
 )
 
-// interleave runs other before the given system calls of locked, counted from 0. The calls of
-// other itself do not count. Locks belong to open files, so other behaves as a second process.
-func interleave(t *testing.T, before map[int]bool, other func()) {
+func must(t *testing.T, err error) {
 	t.Helper()
-	calls, nested, ran := 0, false, 0
-	step := func() {
-		if nested {
-			return
-		}
-		if calls++; before[calls-1] {
-			nested = true
-			other()
-			nested, ran = false, ran+1
-		}
+	if err != nil {
+		t.Fatal(err)
 	}
-	openFile = func(name string, flag int, perm os.FileMode) (*os.File, error) {
-		step()
-		return os.OpenFile(name, flag, perm)
-	}
-	flock = func(fd, how int) error {
-		step()
-		return syscall.Flock(fd, how)
-	}
-	t.Cleanup(func() {
-		if openFile, flock = os.OpenFile, syscall.Flock; ran != len(before) {
-			t.Errorf("the other process ran %d times, want %d", ran, len(before))
-		}
-	})
 }
 
 func wantOnly(t *testing.T, name, text string) {
@@ -47,45 +28,90 @@ func wantOnly(t *testing.T, name, text string) {
 	}
 }
 
-func TestCleanupBetweenCreateAndLock(t *testing.T) {
-	for name, before := range map[string]map[int]bool{
-		"before open": {0: true}, "before flock": {1: true}, "in three attempts": {0: true, 2: true, 3: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			dir := t.TempDir()
-			interleave(t, before, func() { RemoveAbandoned(dir) })
-			f, err := Create(filepath.Join(dir, "run"), OwnPart)
-			if err != nil {
-				t.Fatal(err)
-			}
-			RemoveAbandoned(dir)
-			_, _ = f.Writer().Write([]byte("result"))
-			if err := f.Commit(); err != nil {
-				t.Fatal(err)
-			}
-			wantOnly(t, filepath.Join(dir, "run"), "result")
-		})
+// written returns a file with the text "old", which is alone in its directory.
+func written(t *testing.T) string {
+	name := filepath.Join(t.TempDir(), "data.csv")
+	must(t, Write(name, OwnPart, "old"))
+	return name
+}
+
+func TestLockExcludesOnlyLocks(t *testing.T) {
+	name := written(t)
+	for _, path := range []string{name, filepath.Dir(name)} {
+		held, err := TryLock(path)
+		must(t, err)
+		if _, err := TryLock(path); !errors.Is(err, ErrLocked) {
+			t.Errorf("the second lock of %s has the error %v", path, err)
+		}
+		must(t, os.WriteFile(name, []byte("in place"), 0o666))
+		must(t, Write(name, OwnPart, "replaced"))
+		must(t, held.Close())
+		wantOnly(t, name, "replaced")
 	}
 }
 
-// A writer reuses its temporary name, as after CheckWritable. A cleanup that opened the first
-// file gets that file's lock, and must not remove the second.
-func TestCleanupSparesAReusedName(t *testing.T) {
-	name := filepath.Join(t.TempDir(), "run")
-	f, err := Create(name, OwnPart)
-	if err != nil {
-		t.Fatal(err)
+func TestLockPreventsLostUpdates(t *testing.T) {
+	const writers = 12
+	name := written(t)
+	var all sync.WaitGroup
+	for i := range writers {
+		all.Go(func() {
+			held := Lock(filepath.Dir(name))
+			defer held.Close()
+			text, err := os.ReadFile(name)
+			if err := errors.Join(err, Write(name, fmt.Sprint(i), string(text)+"+")); err != nil {
+				t.Error(err)
+			}
+		})
 	}
-	interleave(t, map[int]bool{1: true}, func() {
-		f.Discard()
-		if f, err = Create(name, OwnPart); err != nil {
-			t.Fatal(err)
-		}
-	})
-	RemoveAbandoned(filepath.Dir(name))
-	_, _ = f.Writer().Write([]byte("result"))
-	if err := f.Commit(); err != nil {
-		t.Fatal(err)
+	all.Wait()
+	wantOnly(t, name, "old"+strings.Repeat("+", writers))
+}
+
+func TestKilledProcessLeavesNothing(t *testing.T) {
+	const variable = "ATOMICFILE_TEST_DIR"
+	if dir := os.Getenv(variable); dir != "" {
+		var claim Claim
+		must(t, claim.Acquire(dir, "a", "x"))
+		defer claim.Release()
+		scratch, err := Scratch(dir)
+		must(t, err)
+		defer scratch.Close()
+		fmt.Println("ready")
+		_, _ = io.ReadAll(os.Stdin)
+		return
 	}
-	wantOnly(t, name, "result")
+	name := written(t)
+	dir := filepath.Dir(name)
+	t.Setenv(variable, dir)
+	child := exec.CommandContext(t.Context(), os.Args[0], "-test.run="+t.Name())
+	_, errIn := child.StdinPipe()
+	out, errOut := child.StdoutPipe()
+	must(t, errors.Join(errIn, errOut, child.Start()))
+	_, err := bufio.NewReader(out).ReadString('\n')
+	must(t, err)
+	var claim Claim
+	if claim.Acquire(dir, "b", "x") == nil {
+		t.Error("the claim of a running process was ignored")
+	}
+	must(t, child.Process.Kill())
+	_ = child.Wait() // It was killed.
+	must(t, claim.Acquire(dir, "b", "x"))
+	claim.Release()
+	wantOnly(t, name, "old")
+}
+
+func TestInterruptRemovesOpenFiles(t *testing.T) {
+	name := written(t)
+	dir := name + "-traces"
+	must(t, MakeUnfinished(dir, func(path string) error { return os.Mkdir(path, 0o700) }))
+	defer Finish(dir)
+	for _, path := range []string{name, filepath.Join(dir, "trace")} {
+		f, err := Create(path, OwnPart)
+		must(t, err)
+		defer f.Discard()
+	}
+	DiscardUnfinished()
+	unfinished.ended = false
+	wantOnly(t, name, "old")
 }

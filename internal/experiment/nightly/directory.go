@@ -11,11 +11,13 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
 
 	"interleave/internal/analysis/upgrade"
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -41,19 +43,26 @@ type directory struct {
 }
 
 const (
-	historyFile    = "history.jsonl"
-	resultsFile    = "results.json"
-	addedFile      = "added.json"
-	executableFile = "simulate" + executableSuffix
-	nightsDir      = "nights"
-	unfinishedDir  = "unfinished"
-	stagingDir     = ".staging/night"
-	stagingFile    = ".staging/file"
+	historyFile   = "history.jsonl"
+	resultsFile   = "results.json"
+	addedFile     = "added.json"
+	nightsDir     = "nights"
+	unfinishedDir = "unfinished"
+	stagingDir    = ".staging/night"
+	stagingFile   = ".staging/file"
 
 	maxHistoryBytes = 64 << 20 // bytes of the history.jsonl of a nightly job
 )
 
-var errLocked = errors.New("locked by another nightly job")
+var executableFile = ExecutableName()
+
+// ExecutableName returns the file name under which this system can start a build of simulate.
+func ExecutableName() string {
+	if runtime.GOOS == "windows" {
+		return "simulate.exe"
+	}
+	return "simulate"
+}
 
 var reportFiles = []string{"report.txt", "report.md"}
 
@@ -76,6 +85,23 @@ func open(root string, outdated ...string) (*directory, error) {
 		return nil, err
 	}
 	return d, nil
+}
+
+// lockFile creates a file if necessary, and locks it. NFS can lock a file across hosts, but not a directory.
+func lockFile(path string) (*os.File, error) {
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	_ = f.Close()
+	switch held, err := atomicfile.TryLock(path); {
+	case errors.Is(err, atomicfile.ErrLocked):
+		return nil, errors.New("locked by another nightly job")
+	case err != nil:
+		return nil, fmt.Errorf("cannot lock: %w: want a file system with file locks", err)
+	default:
+		return held, nil
+	}
 }
 
 func (d *directory) load() error {
@@ -110,14 +136,16 @@ func (d *directory) hadHistory() bool {
 }
 
 func (d *directory) historyText() ([]byte, error) {
-	text, err := input.ReadFile(d.path(historyFile), maxHistoryBytes)
+	text, err := atomicfile.Read(d.path(historyFile), func(name string) ([]byte, error) { return input.ReadFile(name, maxHistoryBytes) })
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	return text, err
 }
 
-func (d *directory) discardStaged() error { return os.RemoveAll(d.path(filepath.Dir(stagingDir))) }
+func (d *directory) discardStaged() error {
+	return atomicfile.RemoveAll(d.path(filepath.Dir(stagingDir)))
+}
 
 func (d *directory) close() {
 	_ = d.discardStaged() // the next job tries again
@@ -140,7 +168,7 @@ func (d *directory) results(id string) (own, added []*reports.Result, err error)
 }
 
 func readResults(path string) ([]*reports.Result, error) {
-	f, err := os.Open(path)
+	f, err := atomicfile.Read(path, os.Open)
 	if err != nil {
 		return nil, err
 	}
@@ -246,11 +274,11 @@ func (d *directory) clearUnfinished() error {
 		if left, _ := os.ReadDir(from); len(left) == 0 {
 			continue
 		}
-		if err := cmp.Or(os.MkdirAll(to, 0o777), os.Rename(from, filepath.Join(to, s.Name()))); err != nil {
+		if err := cmp.Or(os.MkdirAll(to, 0o777), atomicfile.Rename(from, filepath.Join(to, s.Name()))); err != nil {
 			return err
 		}
 	}
-	return os.RemoveAll(d.path(unfinishedDir))
+	return atomicfile.RemoveAll(d.path(unfinishedDir))
 }
 
 // pruneExecutables removes the executables that no benchmark will need. Results stay.
@@ -263,7 +291,7 @@ func (d *directory) pruneExecutables() error {
 	nights, err := os.ReadDir(d.path(nightsDir))
 	for _, n := range nights {
 		if n.IsDir() && n.Name() != base.ID && n.Name() != latest.ID {
-			err = errors.Join(err, os.RemoveAll(d.path(nightsDir, n.Name(), executableFile)))
+			err = errors.Join(err, atomicfile.RemoveAll(d.path(nightsDir, n.Name(), executableFile)))
 		}
 	}
 	return err
@@ -290,7 +318,7 @@ func (d *directory) writeFrom(name string, from io.Reader, mode fs.FileMode) err
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name())
+	defer atomicfile.Remove(f.Name())
 	_, err = io.Copy(f, from)
 	if err := cmp.Or(err, f.Sync(), f.Close()); err != nil {
 		return fmt.Errorf("%s: %w", d.path(name), err)
@@ -298,9 +326,9 @@ func (d *directory) writeFrom(name string, from io.Reader, mode fs.FileMode) err
 	return rename(f.Name(), d.path(name))
 }
 
-// rename is os.Rename, made durable where directories can be synced.
+// rename is atomicfile.Rename, made durable where directories can be synced.
 func rename(from, to string) error {
-	if err := os.Rename(from, to); err != nil {
+	if err := atomicfile.Rename(from, to); err != nil {
 		return err
 	}
 	if parent, err := os.Open(filepath.Dir(to)); err == nil {

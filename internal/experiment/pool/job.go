@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/experiment/store"
@@ -85,6 +84,9 @@ func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total in
 func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total int64)) (*reports.Result, error) {
 	j.Spec.DataDir, j.Spec.History = j.DataDir, j.History
 	opt := sim.Options{Progress: progress, Wall: j.Wall}
+	if err := atomicfile.CheckClosed("", j.History, j.Events); err != nil {
+		return nil, err
+	}
 	var files []*atomicfile.File
 	for _, wanted := range []struct {
 		name string
@@ -144,7 +146,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 func (j *Job) removeParts() {
 	for _, name := range []string{j.History, j.Trace, j.Events, j.Kept} {
 		if name != "" {
-			_ = os.Remove(atomicfile.PartName(name, j.Part)) // mostly, there is none
+			_ = atomicfile.Remove(atomicfile.PartName(name, j.Part)) // mostly, there is none
 		}
 	}
 }

@@ -44,7 +44,7 @@ func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
 		// Runs move last, so the next command completes an interrupted move.
 		to, err := archive(dir, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
 		if err != nil {
-			return false, exit.Badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
+			return false, exit.Badf("out: cannot preserve the runs of another build: %w", atomicfile.WithAdvice(err, "want another directory, or simulate report "+dir))
 		}
 		fmt.Fprintf(s.Log, "simulate: note: moved %s of another build to %s\n", units.Plural(len(runs[by]), "run"), to)
 	}
@@ -72,7 +72,7 @@ func (s *Sweep) archiveUnpooled(build string) error {
 	}
 	to, err := archive(s.Dir, ArchiveName(build), append(derivedFiles(s.Dir), others...))
 	if err != nil {
-		return exit.Badf("out: cannot preserve the stored runs: %w: want another directory, or --run-length single", err)
+		return exit.Badf("out: cannot preserve the stored runs: %w", atomicfile.WithAdvice(err, "want another directory, or --run-length single"))
 	}
 	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because three or more seeds have pooled windows\n", units.Plural(len(others), "run"), to)
 	return nil
@@ -83,7 +83,7 @@ func BuildOf(name string) string {
 	if statStored(name, maxStoredBytes) != nil {
 		return ""
 	}
-	f, err := os.Open(name)
+	f, err := atomicfile.Read(name, os.Open)
 	if err != nil {
 		return ""
 	}
@@ -146,6 +146,9 @@ func ArchiveName(build string) string {
 // archive moves files of dir into a directory where they replace nothing, and returns it. The spec
 // is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
 func archive(dir, label string, names []string) (string, error) {
+	if err := atomicfile.CheckClosed(dir, names...); err != nil {
+		return "", err
+	}
 	spec, err := ReadBytes(filepath.Join(dir, SpecFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
@@ -171,7 +174,7 @@ func archive(dir, label string, names []string) (string, error) {
 	}
 	for _, name := range names {
 		// On a file system without locks, another part may have moved the file.
-		if err := os.Rename(filepath.Join(dir, name), filepath.Join(to, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := atomicfile.Rename(filepath.Join(dir, name), filepath.Join(to, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return "", err
 		}
 	}

@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -77,7 +75,7 @@ func (a *Artifact) begin() error {
 		return nil
 	}
 	if err := a.markPending(); err != nil {
-		return exit.Badf("out: %w: want a writable directory", err)
+		return exit.Badf("out: %w", atomicfile.WithAdvice(err, "want a writable directory"))
 	}
 	return nil
 }
@@ -114,7 +112,7 @@ func (a *Artifact) Finish(derived map[string]string) error {
 	if !Exists(a.Dir, a.PendingFile()) {
 		return nil
 	}
-	return removeIfExists(filepath.Join(a.Dir, a.PendingFile()))
+	return atomicfile.Remove(filepath.Join(a.Dir, a.PendingFile()))
 }
 
 // checksumsOfRuns lists every run of the directory, including those that only an earlier search has used.
@@ -123,7 +121,11 @@ func (a *Artifact) checksumsOfRuns() (string, error) {
 	var sums strings.Builder
 	for _, name := range names {
 		name = path.Join(a.RunsDir, name)
-		if text, err := ReadBytes(filepath.Join(a.Dir, name)); err == nil && name == input.Printable(name) {
+		text, err := ReadBytes(filepath.Join(a.Dir, name))
+		if errors.Is(err, atomicfile.ErrBlocked) {
+			return "", err
+		}
+		if err == nil && name == input.Printable(name) {
 			sums.WriteString(Checksums(map[string]string{name: string(text)}))
 		}
 	}
@@ -139,7 +141,7 @@ func (a *Artifact) replace(files map[string]string, changed []string) error {
 	if Exists(a.Dir, a.SumsFile()) && !a.hasRequest(a.RequestFile()) {
 		to, err := archive(a.Dir, a.Name, a.derivedFiles(a.Dir))
 		if err != nil {
-			return exit.Badf("cannot preserve the earlier search: %w: want another directory", err)
+			return exit.Badf("cannot preserve the earlier search: %w", atomicfile.WithAdvice(err, "want another directory"))
 		}
 		fmt.Fprintf(a.Log, "simulate: note: moved the files of an earlier search to %s, and kept its runs\n", to)
 	}
@@ -151,7 +153,7 @@ func (a *Artifact) replace(files map[string]string, changed []string) error {
 	if len(edited) > 0 {
 		to, err := archive(a.Dir, "edited", edited)
 		if err != nil {
-			return exit.Badf("cannot preserve %s: %w: want another directory", strings.Join(edited, ", "), err)
+			return exit.Badf("cannot preserve %s: %w", strings.Join(edited, ", "), atomicfile.WithAdvice(err, "want another directory"))
 		}
 		fmt.Fprintf(a.Log, "simulate: note: backed up your %s to %s before overwriting\n", strings.Join(edited, ", "), to)
 	}
@@ -167,11 +169,4 @@ func (k Kind) derivedFiles(dir string) (names []string) {
 		}
 	}
 	return slices.DeleteFunc(append(names, k.SumsFile()), func(name string) bool { return !Exists(dir, name) })
-}
-
-func removeIfExists(name string) error {
-	if err := os.Remove(name); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -30,8 +31,8 @@ func ParseChecksum(line string) (sum, name string, ok bool) {
 	return sum, name, ok && filepath.IsLocal(name) && name == input.Printable(name)
 }
 
-// ReplaceAll makes files those of dir, unless they are. At any time the checksums there fit,
-// or there are none: they go first and come last, and one command does this at a time.
+// ReplaceAll makes files those of dir, unless they are. No file there ever contradicts the checksums:
+// they are removed before the first write and written last, and one command does this at a time.
 func ReplaceAll(dir string, files map[string]string) error {
 	held := atomicfile.Lock(dir)
 	defer held.Close() // nil is none, which is no fault
@@ -62,17 +63,25 @@ func replaceAll(dir, sumsFile string, files map[string]string) error {
 	if err := removeChecksums(dir, sumsFile, files); err != nil {
 		return err
 	}
-	for _, name := range append(slices.DeleteFunc(changed, func(name string) bool { return name == sumsFile }), sumsFile) {
-		path := filepath.Join(dir, filepath.FromSlash(name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-			return err
-		}
-		atomicfile.RemoveAbandoned(filepath.Dir(path))
-		if err := atomicfile.Write(path, atomicfile.OwnPart, files[name]); err != nil {
-			return err
+	// A file that cannot be replaced must not keep the others stale, because commands read some without the checksums.
+	for _, name := range changed {
+		if name != sumsFile {
+			err = cmp.Or(err, writeIn(dir, name, files[name]))
 		}
 	}
-	return nil
+	if err != nil {
+		return err
+	}
+	return writeIn(dir, sumsFile, files[sumsFile])
+}
+
+func writeIn(dir, name, text string) error {
+	path := filepath.Join(dir, filepath.FromSlash(name))
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	atomicfile.RemoveAbandoned(filepath.Dir(path))
+	return atomicfile.Write(path, atomicfile.OwnPart, text)
 }
 
 // removeChecksums removes the checksums of dir, and the unedited figures that they list and keep
@@ -80,18 +89,28 @@ func replaceAll(dir, sumsFile string, files map[string]string) error {
 // REQUIRES: the lock of dir.
 func removeChecksums(dir, sumsFile string, keep map[string]string) error {
 	sums, _ := ReadText(filepath.Join(dir, sumsFile)) // an unfinished directory has none
-	if err := removeIfExists(filepath.Join(dir, sumsFile)); err != nil {
-		return err
-	}
+	var stale []string
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := ParseChecksum(line)
 		if _, kept := keep[name]; !ok || kept || filepath.Dir(name) != "figures" {
 			continue
 		}
-		if text, err := ReadBytes(filepath.Join(dir, name)); err == nil && fmt.Sprintf("%x", sha256.Sum256(text)) == sum {
-			if err := os.Remove(filepath.Join(dir, name)); err != nil {
-				return err
-			}
+		text, err := ReadBytes(filepath.Join(dir, name))
+		if errors.Is(err, atomicfile.ErrBlocked) {
+			return err
+		}
+		if err == nil && fmt.Sprintf("%x", sha256.Sum256(text)) == sum {
+			stale = append(stale, name)
+		}
+	}
+	// The checksums go last, because the next command needs them to find a figure that this one cannot remove.
+	stale = append(stale, sumsFile)
+	if err := atomicfile.CheckClosed(dir, stale...); err != nil {
+		return err
+	}
+	for _, name := range stale {
+		if err := atomicfile.Remove(filepath.Join(dir, name)); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/reports/result"
 )
@@ -129,14 +128,6 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 	}
 	for name, text := range files("new") {
 		wantText(t, dir, name, text)
-	}
-	held := atomicfile.Lock(dir)
-	if held == nil {
-		t.Skip("this system has no locks")
-	}
-	defer held.Close()
-	if other := atomicfile.TryLock(dir); other != nil {
-		t.Error("two commands may write there at once")
 	}
 }
 

@@ -59,7 +59,7 @@ func (m *Measurement) Resume(fit any) (err error) {
 	}
 	remaining := len(m.Missing())
 	if remaining > 0 {
-		if err := m.rejectForeignRuns(); err != nil {
+		if err := cmp.Or(m.rejectForeignRuns(), m.checkClosed()); err != nil {
 			return err
 		}
 	}
@@ -102,7 +102,7 @@ func (m *Measurement) preserveOrphans() error {
 	defer held.Close()
 	to, err := archive(m.Dir, "replaced", []string{ResultsFile})
 	if err != nil {
-		return exit.Badf("out: cannot preserve %s: %w: want another directory", ResultsFile, err)
+		return exit.Badf("out: cannot preserve %s: %w", ResultsFile, atomicfile.WithAdvice(err, "want another directory"))
 	}
 	fmt.Fprintf(m.Log, "simulate: note: backed up %s to %s, because it has measurements without an intact run file\n", ResultsFile, to)
 	return atomicfile.Write(name, atomicfile.OwnPart, string(text)) // The directory stays readable if the command fails.

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -138,7 +139,7 @@ func ReadBytes(name string) ([]byte, error) {
 	if err := statStored(name, limit); err != nil {
 		return nil, err
 	}
-	return os.ReadFile(name)
+	return atomicfile.Read(name, os.ReadFile)
 }
 
 // ReadText returns a text file of an --out directory as this program writes it, whatever git or
@@ -147,7 +148,7 @@ func ReadText(name string) ([]byte, error) {
 	if err := statStored(name, maxStoredText); err != nil {
 		return nil, err
 	}
-	text, err := input.ReadFile(name, maxStoredText)
+	text, err := atomicfile.Read(name, func(name string) ([]byte, error) { return input.ReadFile(name, maxStoredText) })
 	if err != nil {
 		return nil, err
 	}

@@ -205,10 +205,22 @@ func (s *Sweep) plan() error {
 	if old, err := ReadText(name); err == nil && string(old) == text {
 		return nil
 	}
+	if err := s.checkClosed(); err != nil {
+		return err
+	}
 	if err := removeChecksums(s.Dir, SumsFile, nil); err != nil {
 		return exit.Badf("out: %w", err)
 	}
 	return atomicfile.Write(name, atomicfile.OwnPart, text)
+}
+
+// checkClosed fails if a file that new runs would outdate is open in another program. The directory then keeps its
+// checksums, by which the next command recognizes any changes that the user saves before closing the file.
+func (s *Sweep) checkClosed() error {
+	if err := atomicfile.CheckClosed(s.Dir, append(derivedFiles(s.Dir), SpecFile)...); err != nil {
+		return exit.Badf("out: %w", err)
+	}
+	return nil
 }
 
 // Whole reports whether the directory has no runs but those that the command asks for. Else the files

@@ -169,11 +169,7 @@ func TestNothingIsReplacedWithoutAnArchive(t *testing.T) {
 
 func TestRunningSweepExcludesOthers(t *testing.T) {
 	dir := t.TempDir()
-	refused := "" // without file locks, there are no claims
-	if held := atomicfile.Lock(dir); held != nil {
-		must(t, held.Close())
-		refused = "a running command"
-	}
+	const refused = "a running command"
 	for _, c := range []struct {
 		sweep *Sweep
 		want  string

@@ -14,7 +14,7 @@ func (k Kind) Command() string { return searchCommands[k] }
 
 // Unfinished returns the error for an --out directory whose command has not completed.
 func Unfinished(dir, command string) error {
-	return exit.Badf("%s is unfinished, because %s was interrupted or has run only in parts: repeat that command without --part", input.Printable(dir), command)
+	return exit.Badf("%s is unfinished, because %s failed, was interrupted or has run only in parts: repeat that command without --part", input.Printable(dir), command)
 }
 
 // CheckFinished returns an error if a search of one of the kinds has not finished in dir.

@@ -32,7 +32,7 @@ func (s *Sweep) archiveUserFiles() error {
 		return nil // the directory is read-only, so nothing is replaced
 	}
 	if err != nil {
-		return exit.Badf("out: cannot preserve %s: %w: want another directory", list, err)
+		return exit.Badf("out: cannot preserve %s: %w", list, atomicfile.WithAdvice(err, "want another directory"))
 	}
 	fmt.Fprintf(s.Log, "simulate: note: backed up your %s to %s before overwriting\n", list, to)
 	return nil

@@ -42,7 +42,7 @@ func (v *Verifier) Determinism(ctx context.Context, runs []spec.Run, repetitions
 	if err := atomicfile.MakeUnfinished(dir, func(path string) error { return os.Mkdir(path, 0o700) }); err != nil {
 		return fmt.Errorf("verify: create the trace directory: %w", err)
 	}
-	defer os.RemoveAll(dir)
+	defer atomicfile.RemoveAll(dir)
 	events, values := sha256.New(), sha256.New()
 	equal, compared := true, 0
 	for i := range runs {
@@ -120,7 +120,7 @@ func (v *Verifier) repeat(ctx context.Context, r *spec.Run, repetitions int, dir
 				fmt.Fprintf(v.Out, "%s: repetitions 1 and %d differ\n%s", r.Command(), from+n+1, difference)
 				return nil, nil
 			}
-			if err := os.Remove(round[n].Trace); err != nil {
+			if err := atomicfile.Remove(round[n].Trace); err != nil {
 				return nil, err
 			}
 		}

@@ -1,12 +1,14 @@
 package load
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"math"
 	"os"
 
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/realcluster/transport"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -58,18 +60,11 @@ type historyFile struct {
 }
 
 func newHistoryFile(l *Load, header history.Header) (*historyFile, error) {
-	file, err := os.CreateTemp(l.Dir, "simulate-history-")
+	file, err := atomicfile.Scratch(cmp.Or(l.Dir, os.TempDir()))
 	if err != nil {
 		return nil, err
 	}
-	// Without a name, the file disappears even if the process is killed. Windows cannot remove an open file.
-	named := os.Remove(file.Name()) != nil
-	context.AfterFunc(l.ctx, func() {
-		file.Close()
-		if named {
-			os.Remove(file.Name())
-		}
-	})
+	context.AfterFunc(l.ctx, func() { file.Close() })
 	h := &historyFile{file: file, fail: l.cluster.Fail}
 	h.Writer, err = history.NewWriter(h, header)
 	return h, err

@@ -3,7 +3,6 @@ package machine
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -41,9 +40,6 @@ func TestTimersKeepOrderAndAreNeverEarly(t *testing.T) {
 }
 
 func TestOnlyAbandonedDirectoriesAreRemoved(t *testing.T) {
-	if runtime.GOOS != "linux" && runtime.GOOS != "darwin" {
-		t.Skip("directories are locked only on Linux and macOS")
-	}
 	parent := t.TempDir()
 	live, remove, err := TempDir(parent)
 	if err != nil {

@@ -23,7 +23,7 @@ func TempDir(parent string) (dir string, remove func(), err error) {
 		}
 		lock := atomicfile.Lock(dir)
 		if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
-			return dir, func() { os.RemoveAll(dir); lock.Close() }, nil
+			return dir, func() { atomicfile.RemoveLocked(dir, lock) }, nil
 		}
 		lock.Close() // Another process has found the directory before it was locked.
 	}
@@ -37,9 +37,8 @@ func RemoveAbandoned(parent string) {
 			continue
 		}
 		dir := filepath.Join(parent, e.Name())
-		if lock := atomicfile.TryLock(dir); lock != nil {
-			os.RemoveAll(dir)
-			lock.Close()
+		if lock, err := atomicfile.TryLock(dir); err == nil {
+			atomicfile.RemoveLocked(dir, lock)
 		}
 	}
 }
