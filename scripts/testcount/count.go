@@ -163,10 +163,21 @@ func skipReason(output []string) string {
 	return "no reason given"
 }
 
-// end closes a package: its line, and what it said if no test is to blame.
+// cutShort reports whether a test has not ended, as after a timeout.
+func (p *tally) cutShort() bool {
+	// order: any test will do.
+	for name := range p.output {
+		if name != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// end closes a package: its line, and what it said that no failed test accounts for.
 func (c *counter) end(rec record, p *tally) {
 	delete(c.packages, rec.Package)
-	if rec.Action == "fail" && p.failed == 0 {
+	if rec.Action == "fail" && (p.failed == 0 || p.cutShort()) {
 		p.failed++
 		c.print(c.builds[rec.FailedBuild])
 		var cut []string

@@ -78,6 +78,16 @@ func TestCount(t *testing.T) {
 			"",
 		},
 		{
+			"an earlier failure does not hide a timeout",
+			`{"Action":"fail","Package":"p","Test":"TestA"}
+{"Action":"output","Package":"p","Test":"TestB","Output":"panic: test timed out\n"}
+{"Action":"fail","Package":"p"}
+`,
+			counts{0, 2, 0},
+			[]string{"test timed out"},
+			"",
+		},
+		{
 			"packages without tests, and lines of others",
 			`go: warning: something
 {"Action":"start","Package":"p"}
