@@ -17,6 +17,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"syscall"
 	"time"
@@ -93,11 +94,15 @@ func buildAndRun(ctx context.Context, dir string, args ...string) error {
 	if err != nil {
 		return err
 	}
+	if runtime.GOOS == "windows" {
+		simulate += ".exe"
+	}
 	if text, err := exec.CommandContext(ctx, "go", "build", "-buildvcs=auto", "-o", simulate, "./cmd/simulate").CombinedOutput(); err != nil {
 		return nightly.ReportFailure(dir, fmt.Errorf("build: %v: %s", err, bytes.TrimSpace(text)))
 	}
 	c := exec.CommandContext(ctx, simulate, append([]string{"nightly", "--git", "--dir", dir}, args...)...)
 	c.Stdout, c.Stderr = os.Stdout, os.Stderr
+	// Windows cannot send an interrupt, but there Ctrl-C reaches simulate through the console.
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it keeps its finished runs
 	c.WaitDelay = 10 * time.Second                                    // A job that has not stopped by then is killed.
 	return c.Run()

@@ -17,6 +17,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -34,7 +35,7 @@ const Pairs = 20
 // Is reports whether the file is a program, and not results of one.
 func Is(file string) bool {
 	at, err := os.Stat(file)
-	if err != nil || !at.Mode().IsRegular() || at.Mode()&0o111 == 0 {
+	if err != nil || !at.Mode().IsRegular() || !isExecutable(at) {
 		return false
 	}
 	f, err := os.Open(file)
@@ -45,6 +46,14 @@ func Is(file string) bool {
 	first := make([]byte, 1)
 	_, err = input.NewReader(f).Read(first)
 	return err != io.EOF && !strings.Contains("{ \t\r\n", string(first)) // some file systems call everything a program
+}
+
+// isExecutable goes by the name on Windows, whose files have no execute bits.
+func isExecutable(file os.FileInfo) bool {
+	if runtime.GOOS == "windows" {
+		return strings.EqualFold(filepath.Ext(file.Name()), ".exe")
+	}
+	return file.Mode()&0o111 != 0
 }
 
 // Compare has both programs carry out what simulate run does with args, so many times each,
@@ -114,7 +123,13 @@ func run(ctx context.Context, program string, args []string) ([]byte, time.Durat
 	case err != nil:
 		return nil, 0, fmt.Errorf("%s: %w: %s", program, err, strings.TrimPrefix(strings.TrimSpace(errs.String()), "simulate: "))
 	}
-	return out.Bytes(), c.ProcessState.UserTime() + c.ProcessState.SystemTime(), nil
+	took := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
+	if runtime.GOOS == "windows" {
+		// Windows counts whole ticks, and a ratio to a time of zero would mean nothing.
+		const tick = time.Second / 64
+		took = max(took, tick)
+	}
+	return out.Bytes(), took, nil
 }
 
 // hasFailed reports whether one of the results in text is of a run that failed. A program

@@ -3,6 +3,7 @@ package nightly
 import (
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -96,10 +97,12 @@ func bisection(good, bad, pkg string, s *suspectRange, tolerance regress.Toleran
 	if tolerance.Default != regress.DefaultTolerance || tolerance.Metrics != nil {
 		flags += shell.Join("--tolerance", tolerance.String()) + " "
 	}
-	return "git checkout -q " + good[:min(12, len(good))] + " && go build -o /tmp/good " + pkg + " && git checkout -q -\n" +
+	suffix := filepath.Ext(executableFile)
+	old, new := "/tmp/good"+suffix, "/tmp/new"+suffix
+	return "git checkout -q " + good[:min(12, len(good))] + " && go build -o " + old + " " + pkg + " && git checkout -q -\n" +
 		"git bisect start " + bad[:min(12, len(bad))] + " " + good[:min(12, len(good))] + "\n" +
-		"git bisect run sh -c 'go build -o /tmp/new " + pkg + " || exit 125\n" +
-		"  /tmp/good compare " + flags + "/tmp/good /tmp/new -- " + strings.ReplaceAll(s.settings, "'", `'\''`) + "\n" +
+		"git bisect run sh -c 'go build -o " + new + " " + pkg + " || exit 125\n" +
+		"  " + old + " compare " + flags + old + " " + new + " -- " + strings.ReplaceAll(s.settings, "'", `'\''`) + "\n" +
 		"  s=$?; [ $s = 2 ] && s=125; exit $s'\n" +
 		"git bisect reset"
 }
