@@ -1,5 +1,3 @@
-//go:build unix
-
 package site
 
 import (
@@ -21,6 +19,7 @@ import (
 
 	"interleave/cmd/internal/nativeworker"
 	"interleave/cmd/internal/webapi"
+	"interleave/internal/base/process"
 	"interleave/internal/testutil/webclient"
 	"interleave/sim"
 )
@@ -45,6 +44,13 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
+}
+
+func useCarelessWorkers(t *testing.T) {
+	if !process.CanConfine {
+		t.Skip("the web UI has no native workers on this system")
+	}
+	t.Setenv(carelessVariable, "1")
 }
 
 // carelessMethods do what no method should.
@@ -218,7 +224,7 @@ func TestOtherSitesStartNoWork(t *testing.T) {
 
 // Whatever a method tries, its process has no access to files or programs.
 func TestWorkersAreConfined(t *testing.T) {
-	t.Setenv(carelessVariable, "1")
+	useCarelessWorkers(t)
 	dir := t.TempDir()
 	old, fresh := filepath.Join(dir, "old"), filepath.Join(dir, "new")
 	if err := os.WriteFile(old, []byte("kept"), 0o600); err != nil {
@@ -241,7 +247,7 @@ func TestWorkersAreConfined(t *testing.T) {
 }
 
 func TestWorkerFailures(t *testing.T) {
-	t.Setenv(carelessVariable, "1")
+	useCarelessWorkers(t)
 	address := listen(t, nativeHandler(t))
 	expect := func(problem, want string) {
 		t.Helper()

@@ -147,7 +147,7 @@ func TestBadSettings(t *testing.T) {
 		{"replication=quorum data-dir=x", `data-dir: x cannot be used with replication quorum`},
 		{"check=false history=h", `history: h cannot be written with check=false`},
 		{"workload=two-transfers clients=3", `clients: 3 is not allowed with workload two-transfers: want 2`},
-		{"ycsb-file=/nonexistent/file", `ycsb-file: open /nonexistent/file: no such file or directory`},
+		{"ycsb-file=/nonexistent/file", `ycsb-file: open /nonexistent/file: `},
 		{"max-virtual-time=50ms", `max-virtual-time: 50ms is not longer than the warm-up`},
 	} {
 		_, err := expand(strings.Fields(c.set)...)

@@ -38,7 +38,7 @@ func TestCalibrateReproducesCSVWide(t *testing.T) {
 func TestCalibratedSpecKeepsTheTestbedsVariants(t *testing.T) {
 	header, _ := filepath.Abs(checkout + "/examples/dbx1000-config.h")
 	t.Chdir(t.TempDir())
-	settings := " --spec " + header + " --requests 100"
+	settings := " --spec '" + header + "' --requests 100"
 	out, errs, code := command(sim.Run, "protocol,clients,throughput\nsilo,1,20000\n", words(t, "calibrate - --fit cpu --out fitted --format json"+settings)...)
 	var r calreport.Report
 	if err := json.Unmarshal([]byte(out), &r); err != nil || code != exitOK {

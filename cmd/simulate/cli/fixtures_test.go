@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/store"
+	"interleave/internal/testutil/platform"
 )
 
 // wantValues checks that got has all values of the stored JSON whose paths begin with prefix.
@@ -33,7 +34,7 @@ func wantValues(t *testing.T, stored, got, prefix string) {
 func wantOutput(t *testing.T, line string, code int, texts ...string) {
 	t.Helper()
 	out, errs, got := command(shared, "", words(t, line)...)
-	if got != code || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(oneLine(out+errs), oneLine(text)) }) {
+	if got != code || slices.ContainsFunc(texts, func(text string) bool { return !platform.Contains(oneLine(out+errs), oneLine(text)) }) {
 		t.Errorf("%s: exit %d, want %d and %q:\n%s%s", line, got, code, texts, out, errs)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/names"
+	"interleave/internal/testutil/platform"
 	"interleave/sim"
 )
 
@@ -81,7 +82,7 @@ func TestFirstCommandsGetTheIntendedOne(t *testing.T) {
 			want = exitOK
 		}
 		_, errs, code := command(panics, "", words(t, c.typed)...)
-		if code != want || !strings.Contains(errs, "\n  simulate "+c.meant+"\n") {
+		if code != want || !platform.Contains(errs, "\n  simulate "+c.meant+"\n") {
 			t.Errorf("%s: exit %d, want %d and simulate %s:\n%s", c.typed, code, want, c.meant, errs)
 		}
 	}

@@ -23,6 +23,7 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -35,7 +36,7 @@ const engineVariable = "SIMULATE_TEST_ENGINE"
 // TestMain makes the test binary the command when it is started as such: by
 // tests, and by the command itself for its workers.
 func TestMain(m *testing.M) {
-	if os.Args[0] != "simulate" {
+	if platform.Program() != "simulate" {
 		defaultJobs = 1 // A worker takes longer to start than a short run. Tests of workers pass --jobs.
 		dir, err := os.MkdirTemp("", "shared-runs-")
 		if err := errors.Join(err, os.Setenv(sharedRunsVariable, dir)); err != nil {
@@ -44,7 +45,7 @@ func TestMain(m *testing.M) {
 		defer os.RemoveAll(dir)
 		// Copying and comparing the test binary would take most of a short night.
 		stub := filepath.Join(dir, "executable")
-		keptExecutable = func() (string, error) { return stub, os.WriteFile(stub, []byte("#!/bin/sh\nexit 1\n"), 0o700) }
+		keptExecutable = func() (string, error) { return stub, os.WriteFile(stub, []byte("not a program"), 0o700) }
 		m.Run()
 		return
 	}
@@ -186,11 +187,15 @@ func TestScenarios(t *testing.T) {
 			case "simulate":
 				var b strings.Builder
 				for line := range strings.SplitSeq(d.Input, "\n") {
+					line = strings.ReplaceAll(line, "/dev/null", os.DevNull)
 					out, errs, code := command(sim.Run, stdin, words(t, line)...)
 					b.WriteString(strings.ReplaceAll(out+errs, everyProtocol(), "(every protocol)"))
 					if code != 0 {
 						fmt.Fprintf(&b, "[exit %d]\n", code)
 					}
+				}
+				if platform.Neutral(b.String()) == platform.Neutral(d.Expected) {
+					return d.Expected
 				}
 				return b.String()
 			default:
@@ -535,13 +540,14 @@ func TestHistoryAndCheck(t *testing.T) {
 // TestHistoryBehindALink: the link stays, and the file is where it points.
 func TestHistoryBehindALink(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := errors.Join(os.Mkdir("disk", 0o700), os.WriteFile("disk/h", nil, 0o600), os.Symlink("disk/h", "h")); err != nil {
+	if err := errors.Join(os.Mkdir("disk", 0o700), os.WriteFile("disk/h", nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
+	platform.Symlink(t, "disk/h", "h")
 	_, errs, code := command(sim.Run, "", append([]string{"--protocol", "2pl", "--distribution", "uniform", "--history", "h"}, small...)...)
 	at, err := os.Lstat("disk/h")
 	link, linkErr := os.Readlink("h")
-	if code != 0 || err != nil || at.Size() == 0 || linkErr != nil || link != "disk/h" {
+	if code != 0 || err != nil || at.Size() == 0 || linkErr != nil || link != filepath.Join("disk", "h") {
 		t.Errorf("exit %d: %s: %v %v %v", code, errs, at, err, linkErr)
 	}
 }

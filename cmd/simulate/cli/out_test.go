@@ -48,7 +48,7 @@ func contents(t *testing.T, dir string) map[string]string {
 			return err
 		}
 		text, err := os.ReadFile(path)
-		files[strings.TrimPrefix(path, dir+"/")] = string(text)
+		files[strings.TrimPrefix(filepath.ToSlash(path), filepath.ToSlash(dir)+"/")] = string(text)
 		return err
 	})
 	if err != nil {
@@ -156,7 +156,7 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 		}
 		var n atomic.Int64
 		out, errs, code := command(counted(&n), "", sixRuns("--out", "kept")...)
-		if code != 0 || !strings.HasPrefix(errs, note) || !strings.HasSuffix(errs, "resuming kept: 5 of 6 runs stored, 1 remaining\n") || out != whole || n.Load() != 1 {
+		if code != 0 || !strings.HasPrefix(filepath.ToSlash(errs), note) || !strings.HasSuffix(errs, "resuming kept: 5 of 6 runs stored, 1 remaining\n") || out != whole || n.Load() != 1 {
 			t.Errorf("%.40q: exit %d after %d runs: %s%s", text, code, n.Load(), errs, cmp.Diff(whole, out))
 		}
 		if moved, _ := filepath.Glob("kept/previous/*/" + name); len(moved) != 1 || fileText(t, moved[0]) != text {

@@ -11,12 +11,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"interleave/internal/experiment/pool"
+	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -118,10 +120,14 @@ func TestWorkerErrorIsTheRunsOwn(t *testing.T) {
 // The runs that have finished are printed all the same.
 func TestSignalSentTwice(t *testing.T) {
 	dir := t.TempDir()
-	cmd, out, errs := start(t, "stuck2", dir, sixRuns("--jobs", "2", "--out", "kept", "--format", "csv")...)
+	cmd, out, errs := prepare(t, "stuck2", dir, sixRuns("--jobs", "2", "--out", "kept", "--format", "csv")...)
+	platform.Interruptible(cmd)
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
 	waitFor(t, filepath.Join(dir, "kept", "2pl-*"), 2)
 	for range 2 {
-		if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
+		if err := platform.Interrupt(cmd.Process, syscall.SIGTERM); err != nil && !errors.Is(err, os.ErrProcessDone) {
 			t.Fatal(err)
 		}
 		time.Sleep(10 * time.Millisecond) // two signals of a kind at once are one
@@ -143,6 +149,7 @@ func TestInterruptWhileWaitingForInput(t *testing.T) {
 		"compare - new":     "",
 	} {
 		cmd, _, errs := prepare(t, "", t.TempDir(), strings.Fields(command)...)
+		platform.Interruptible(cmd)
 		stdin, err := cmd.StdinPipe()
 		if err != nil {
 			t.Fatal(err)
@@ -157,7 +164,7 @@ func TestInterruptWhileWaitingForInput(t *testing.T) {
 		if _, err := io.WriteString(stdin, text+strings.Repeat(line+"\n", morePipesHold/(len(line)+1))); err != nil {
 			t.Errorf("%s: %v", command, err)
 		}
-		if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
+		if err := platform.Interrupt(cmd.Process, syscall.SIGTERM); err != nil {
 			t.Fatal(err)
 		}
 		late := time.AfterFunc(time.Minute, func() { _ = cmd.Process.Kill() })
@@ -203,8 +210,8 @@ func becomesEmpty(t *testing.T, dir string) bool {
 // TestWorkersOfAReplacedProgram are what their parent is, not what stands in its place.
 func TestWorkersOfAReplacedProgram(t *testing.T) {
 	cmd, _, errs := prepare(t, "", t.TempDir(), append([]string{"--spec", "-", "--jobs", "2"}, small...)...)
-	if _, err := os.Stat("/proc/self/exe"); err != nil {
-		t.Skip("this system does not know a program whose file is gone: ", err)
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux can start a program whose file has been removed")
 	}
 	program, err := os.ReadFile(cmd.Path)
 	if err != nil {
@@ -240,6 +247,9 @@ func TestKilledWorkerLeavesNothing(t *testing.T) {
 // TestFullDisk writes as much as a limit on the size of files allows: each file is whole
 // or not there, and the command says which one failed.
 func TestFullDisk(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no limit on the size of a process's files")
+	}
 	shell, err := exec.LookPath("sh")
 	if err != nil {
 		t.Skip("a shell sets the limit: ", err)
@@ -294,6 +304,7 @@ func TestWorkerOutlivesTwoSignals(t *testing.T) {
 	cmd.Args = []string{"simulate", pool.WorkerCommand}
 	cmd.Env = append(os.Environ(), engineVariable+"=slow")
 	cmd.Stdout = &out
+	platform.Interruptible(cmd)
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -307,10 +318,18 @@ func TestWorkerOutlivesTwoSignals(t *testing.T) {
 	waitForFiles(t, dir, 1)
 	for range 2 {
 		// The second may come after the end.
-		_ = cmd.Process.Signal(os.Interrupt)
+		_ = platform.Interrupt(cmd.Process, os.Interrupt)
 	}
 	if err := cmd.Wait(); err != nil || !strings.Contains(out.String(), `"verdict":"cut-short"`) {
 		t.Errorf("%v: %s", err, out.String())
+	}
+}
+
+func TestCompareRecognizesExecutables(t *testing.T) {
+	program := platform.StandIn(t, "simulate")
+	args := append([]string{"compare", "--pairs", "1", program, program, "--", "--protocol", "2pl", "--distribution", "uniform"}, small...)
+	if out, errs, code := command(nil, "", args...); code != exitOK || !strings.Contains(out, "1 run, identical") {
+		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 }
 

@@ -73,6 +73,7 @@ func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path stri
 	oldest, newest := releaseOf(paths[0]), releaseOf(paths[len(paths)-1])
 	for _, path := range paths {
 		if release := releaseOf(path); release == oldest || release == newest || suite.Choose(t, false, true) {
+			path := filepath.ToSlash(path) // as in the commands that wrote the fixtures
 			t.Run(path, func(t *testing.T) { test(t, path) })
 		}
 	}

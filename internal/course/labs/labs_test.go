@@ -220,7 +220,7 @@ func TestBadLabs(t *testing.T) {
 		"question: Why?":                                            "want a question and cases",
 		"question: Why?\ncases: [{name: a}]":                        "want a name and one of steps, schedule or run",
 		"question: Why?\ncases: [{name: a, step: x}]":               `unknown field "step"`,
-		"question: Why?\ncases: [{name: a, steps: x}]":              "no such file",
+		"question: Why?\ncases: [{name: a, steps: x}]":              "a: open x: ",
 		"question: Why?\ncases: [{name: a, schedule: 'q1(x)'}]":     `unknown operation "q1"`,
 		"question: Why?\ncases: [{name: a, run: {clients: -1}}]":    "clients",
 	} {

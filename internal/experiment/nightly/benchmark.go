@@ -19,6 +19,9 @@ const (
 	maxTimedRequests = 10_000 // many short timings tell a slowdown from background load better than a few long ones
 )
 
+// timePrograms is a variable so that tests need neither executables nor a clock.
+var timePrograms = programs.Time
+
 // workload is something that both executables can run.
 type workload struct {
 	arguments []string // of simulate run
@@ -48,7 +51,7 @@ func (n *night) benchmark(ctx context.Context, base *entry) error {
 		return err
 	}
 	w, speed, err := slowest(workloads, n.job.Pairs, func(w workload, pairs int) (reports.Speed, error) {
-		speed, _, err := programs.Time(ctx, old, new, w.arguments, pairs, func(int) {})
+		speed, _, err := timePrograms(ctx, old, new, w.arguments, pairs, func(int) {})
 		return speed, err
 	})
 	command := n.job.command("simulate run " + w.settings)

@@ -1,15 +1,19 @@
 package nightly
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/reports"
+	"interleave/sim/programs"
 	"interleave/sim/spec"
 )
 
@@ -28,20 +32,34 @@ func TestSlowestWorkloadIsTimedAfresh(t *testing.T) {
 	}
 }
 
-// The executables are scripts. The second is dozens of times as slow, but only under the job's protocol silo.
+// The second executable is ten times as slow as the first, but only under the job's protocol silo.
 func TestOwnWorkloadIsTimed(t *testing.T) {
+	var arguments string
+	t.Cleanup(func() { timePrograms = programs.Time })
+	timePrograms = func(_ context.Context, old, new string, args []string, pairs int, _ func(int)) (reports.Speed, [2][]*reports.Result, error) {
+		arguments = strings.Join(args, " ")
+		times := func(program string) []time.Duration {
+			took := time.Second
+			if readFile(t, program) == "slow" && strings.Contains(readFile(t, args[1]), "silo") {
+				took *= 10
+			}
+			return slices.Repeat([]time.Duration{took}, pairs)
+		}
+		return reports.NewSpeed(times(old), times(new), nil, nil), [2][]*reports.Result{}, nil
+	}
 	f := newFixture(t)
 	f.spec, f.engine = "distribution: uniform\nrequests: 10001\nprotocol: [2pl, silo]\n", withRate(1000)
-	f.executable = "#!/bin/sh\necho \"$@\" > '" + f.dir + "/arguments'\ncat '" + f.dir + "/nights/2027-01-02T020000-unknown/results.json'\n"
+	f.executable = "fast"
 	f.expect(nil)
-	f.executable += "grep -q silo \"$3\" || exit 0\ni=0; while [ $i -lt 30000 ]; do i=$((i+1)); done\n"
+	f.executable = "slow"
 	f.spec = strings.Replace(f.spec, "silo", "silo, to", 1)
 	f.expect(ErrRegression, "SLOWER", "Timed: simulate run --protocol silo --distribution uniform --requests 10000\n", "accepted: 1 new configuration.", "--accept")
-	wantText(t, f.file("arguments"), ".json --requests 10000 --format")
+	wantText(t, arguments, ".json --requests 10000")
 	wantText(t, f.file(trendFile), "× baseline")
 
-	f.benchmark, f.executable = []string{"--spec", "given.yaml"}, "#!/bin/sh\nexit 2\n"
-	f.expect(ErrRegression, "CPU time benchmark failed", "exit status 2", "execute: simulate run --spec given.yaml")
+	timePrograms = programs.Time // It fails, since the files are not programs.
+	f.benchmark = []string{"--spec", "given.yaml"}
+	f.expect(ErrRegression, "CPU time benchmark failed", "fork/exec", "execute: simulate run --spec given.yaml")
 	must(t, os.Remove(filepath.Join(f.dir, nightsDir, f.last().Baseline, executableFile)))
 	f.expect(ErrRegression, "Cannot read the baseline's binary")
 }

@@ -1,20 +1,33 @@
 package nightly
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/testutil/platform"
 )
 
-// fakeGit installs a git whose commits are consecutive numbers.
+// TestMain also acts as a git whose commits are consecutive numbers.
+func TestMain(m *testing.M) {
+	if platform.Program() != "git" {
+		m.Run()
+		return
+	}
+	var older, newer int
+	if _, err := fmt.Sscanf(os.Args[3], "%d..%d", &older, &newer); err != nil {
+		panic(err)
+	}
+	for i := newer; i > older; i-- {
+		fmt.Println("commit", i)
+	}
+}
+
 func fakeGit(t *testing.T) {
-	dir := t.TempDir()
-	const script = "#!/bin/sh\ni=${3#*..}; while [ $i -gt ${3%..*} ]; do echo commit $i; i=$((i-1)); done\n"
-	must(t, os.WriteFile(filepath.Join(dir, "git"), []byte(script), 0o700))
-	t.Setenv("PATH", dir)
+	t.Setenv("PATH", filepath.Dir(platform.StandIn(t, "git")))
 }
 
 func TestRangesOfCommits(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -171,7 +172,7 @@ func writeFile(t *testing.T, name, text string) {
 func wantText(t *testing.T, got string, texts ...string) {
 	t.Helper()
 	for _, want := range texts {
-		if !strings.Contains(got, want) {
+		if !platform.Contains(got, want) {
 			t.Errorf("want %q in:\n%s", want, got)
 		}
 	}

@@ -2,10 +2,10 @@ package store
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -113,11 +113,19 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 		t.Fatal(err)
 	}
 	figures := filepath.Join(dir, "figures")
-	if err := errors.Join(os.RemoveAll(figures), os.Symlink("nowhere", figures)); err != nil { // no file can be made there
+	if err := os.RemoveAll(figures); err != nil {
+		t.Fatal(err)
+	}
+	// The figure must seem to be missing, and yet be impossible to create.
+	block := func() error { return os.Symlink("nowhere", figures) }
+	if runtime.GOOS == "windows" {
+		block = func() error { return os.WriteFile(figures, nil, 0o600) }
+	}
+	if err := block(); err != nil {
 		t.Fatal(err)
 	}
 	if err := ReplaceAll(dir, files("new")); err == nil {
-		t.Fatal("written behind a link to nowhere")
+		t.Fatal("a figure was written without its directory")
 	}
 	if err := os.Remove(figures); err != nil {
 		t.Fatal(err)
