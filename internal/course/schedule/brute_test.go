@@ -270,7 +270,7 @@ func TestRecoveryBruteForce(t *testing.T) {
 			}
 			return 1 << 30
 		}
-		want := map[Class]bool{Recoverable: true, Cascadeless: true, Strict: true, Rigorous: true, CommitOrdered: true}
+		want := map[Class]bool{Recoverable: true, Cascadeless: true, Strict: true, Rigorous: true, CommitOrdered: len(c.Graph.Cycle) == 0}
 		for j, y := range ts {
 			for i, x := range ts[:j] {
 				if x.item != y.item || x.txn == y.txn {
@@ -286,7 +286,7 @@ func TestRecoveryBruteForce(t *testing.T) {
 				ex, ey := endStep(s, x.txn), endStep(s, y.txn)
 				_, ux := undone[x.step]
 				_, uy := undone[y.step]
-				if (x.write || y.write) && !ux && !uy && end[x.txn].Kind == Commit && end[y.txn].Kind == Commit && ex > ey {
+				if (x.write || y.write) && !ux && !uy && end[x.txn].Kind != Abort && end[y.txn].Kind == Commit && ex > ey {
 					want[CommitOrdered] = false
 				}
 				// y reads from x: no write between counts when y reads.

@@ -73,7 +73,7 @@ func Classify(s *Schedule, opt Options) *Classification {
 	}
 	c.Findings = make([]Finding, numClasses)
 	for _, v := range []Finding{
-		a.serial(), c.conflict(opt), c.view(a, opt), a.recoverable(), a.cascadeless(), a.strict(), a.rigorous(), a.commitOrdered(),
+		a.serial(), c.conflict(opt), c.view(a, opt), a.recoverable(), a.cascadeless(), a.strict(), a.rigorous(), a.commitOrdered(&c.Graph),
 		a.locking(TwoPhaseLocking, twoPhase), a.locking(StrictTwoPhaseLocking, strictTwoPhase), a.locking(RigorousTwoPhaseLocking, rigorousTwoPhase),
 		a.timestampOrder(false), a.timestampOrder(true),
 	} {

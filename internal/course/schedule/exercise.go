@@ -36,7 +36,7 @@ type parseResult struct {
 // ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
 // It is part of the simulator's implementation.
 func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
-	source, err := parseTitled(text)
+	source, err := parseSingle(text)
 	if s := source.schedule; s != nil {
 		s.Unused = source.unused
 		if v := s.versions(); v.certain {

@@ -92,7 +92,7 @@ func (f *fillers) stepNumbers(start int, line string) error {
 		f.steps++
 		if code := line[n.to:end]; beginsOp(code) && severalTxns(code) {
 			if f.interleaved {
-				return errorAt(f.text, start+n.from, start+n.to-1, "line number %d may begin a second schedule: want one schedule at a time, or no line numbers", f.steps)
+				return errorAt(f.text, start+n.from, start+n.to-1, "line number %d may begin a second schedule: "+oneAtATime+", or no line numbers", f.steps)
 			}
 			f.interleaved = true
 		}

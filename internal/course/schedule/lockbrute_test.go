@@ -170,45 +170,99 @@ func TestLocksBruteForce(t *testing.T) {
 	}
 }
 
-// TestInclusions holds the classes to what the theory says of one another.
+// inclusions has the known inclusions between the classes, from which the others follow by transitivity.
+var inclusions = []struct {
+	inner, outer Class
+	given        func(*Schedule) bool // nil if the inclusion always holds
+}{
+	{Serial, ConflictSerializable, nil},
+	{Serial, CommitOrdered, nil},
+	{Serial, Recoverable, nil},
+	{Serial, TwoPhaseLocking, nil},
+	// Without any commit or abort, a schedule does not say how long its transactions stay active.
+	{Serial, RigorousTwoPhaseLocking, func(s *Schedule) bool { return !lacks(Commit, Abort)(s) }},
+	{Serial, TimestampOrdering, lacks(Begin)}, // A begin draws the timestamp early.
+	{CommitOrdered, ConflictSerializable, nil},
+	{ConflictSerializable, ViewSerializable, nil},
+	{ViewSerializable, FinalStateSerializable, nil},
+	{Rigorous, Strict, nil},
+	{Strict, Cascadeless, nil},
+	{Cascadeless, Recoverable, nil},
+	{Rigorous, CommitOrdered, nil},
+	{RigorousTwoPhaseLocking, StrictTwoPhaseLocking, nil},
+	{StrictTwoPhaseLocking, TwoPhaseLocking, nil},
+	{TwoPhaseLocking, ConflictSerializable, nil},
+	{StrictTwoPhaseLocking, Strict, nil},
+	{RigorousTwoPhaseLocking, Rigorous, nil},
+	// Update locks, and the locks of rolled-back writes, block operations that do not conflict.
+	{Rigorous, RigorousTwoPhaseLocking, func(s *Schedule) bool {
+		return !slices.ContainsFunc(s.Ops, func(op Op) bool { return op.Kind == RollbackTo || op.Lock == ForUpdate })
+	}},
+	{TimestampOrdering, ConflictSerializable, nil},
+	{TimestampOrdering, ThomasWriteRule, nil},
+	// The other tests count a write that the Thomas write rule skips.
+	{ThomasWriteRule, TimestampOrdering, func(s *Schedule) bool {
+		return !slices.ContainsFunc(TraceTimestampOrder(s, true).Steps, func(step TimestampStep) bool { return step.Outcome == OpIgnored })
+	}},
+}
+
+func lacks(kinds ...Kind) func(*Schedule) bool {
+	return func(s *Schedule) bool {
+		return !slices.ContainsFunc(s.Ops, func(op Op) bool { return slices.Contains(kinds, op.Kind) })
+	}
+}
+
+// TestInclusions checks the inclusions on schedules with committed, aborted and unfinished transactions.
 func TestInclusions(t *testing.T) {
 	r := rand.New(rand.NewPCG(11, 12))
-	implied := []struct{ if_, then Class }{
-		{Serial, ConflictSerializable},
-		{ConflictSerializable, ViewSerializable},
-		{ViewSerializable, FinalStateSerializable},
-		{Rigorous, Strict},
-		{Strict, Cascadeless},
-		{Cascadeless, Recoverable},
-		{Rigorous, CommitOrdered},
-		{RigorousTwoPhaseLocking, StrictTwoPhaseLocking},
-		{StrictTwoPhaseLocking, TwoPhaseLocking},
-		{TwoPhaseLocking, ConflictSerializable},
-		{StrictTwoPhaseLocking, Strict},
-		{Rigorous, RigorousTwoPhaseLocking},
-		{RigorousTwoPhaseLocking, Rigorous},
-		{TimestampOrdering, ConflictSerializable},
-		{TimestampOrdering, ThomasWriteRule},
-		{CommitOrdered, ConflictSerializable},
-	}
-	seen := make([]int, len(implied))
-	for range 1500 * effort(t) {
-		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, aborts: true, allEnd: true})
-		c := Classify(s, Options{})
-		for i, im := range implied {
-			if c.Finding(im.if_).Holds != Yes {
+	seen := make([]int, len(inclusions))
+	check := func(c *Classification) {
+		for i, in := range inclusions {
+			if c.Finding(in.inner).Holds != Yes || in.given != nil && !in.given(c.Schedule) {
 				continue
 			}
 			seen[i]++
-			if c.Finding(im.then).Holds != Yes {
-				t.Fatalf("%v\n%v and not %v: %s", s, im.if_, im.then, c.Finding(im.then).Because)
+			if outer := c.Finding(in.outer); outer.Holds != Yes {
+				t.Fatalf("%v\n%v and not %v: %s", c.Schedule, in.inner, in.outer, outer.Because)
 			}
 		}
+	}
+	for range 1500 * effort(t) {
+		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, aborts: true, allEnd: true})
+		c := Classify(s, Options{})
+		check(c)
 		checkAnomalies(t, s, c)
+	}
+	for i := range 1500 * effort(t) {
+		extras := i%2 == 0
+		s := random(r, mix{txns: 3, items: 2, ops: 4, aborts: true, scans: extras, updates: extras, savepoints: extras, begins: extras})
+		check(Classify(s, Options{}))
+		s.Ops = s.Ops[:1+r.IntN(len(s.Ops))] // A prefix has more unfinished transactions.
+		check(Classify(s, []Options{{}, {Complete: CommitAfterLast}, {Complete: CommitAtEnd}}[i%3]))
 	}
 	for i, n := range seen {
 		if n == 0 {
-			t.Errorf("no schedule was %v", implied[i].if_)
+			t.Errorf("no schedule was %v", inclusions[i].inner)
+		}
+	}
+}
+
+func TestClassesWithUnfinishedTransactions(t *testing.T) {
+	for text, want := range map[string][2]Truth{ // serial and commit ordered
+		"r1(p) w2(p) c2 w3(q) c3 w1(p)": {No, No},
+		"r1(p) w2(p) w1(p)":             {No, No},
+		"r1(p) w2(p) c2":                {No, No},
+		"r1(p) w2(p) c2 a1":             {No, Yes},
+		"r1(p) c1 w2(p)":                {Yes, Yes},
+		"r1(p) w2(p)":                   {Yes, Yes},
+	} {
+		s, err := Parse(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c := Classify(s, Options{})
+		if got := [2]Truth{c.Finding(Serial).Holds, c.Finding(CommitOrdered).Holds}; got != want {
+			t.Errorf("%s: %v, want %v", text, got, want)
 		}
 	}
 }

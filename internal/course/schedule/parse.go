@@ -339,7 +339,7 @@ func (p *parser) statement() error {
 	}
 	h, isOp := p.head(start, word)
 	if len(p.out.Ops) > 0 && p.labelEnds(end) {
-		return p.fail(start, end, "%q names a second schedule: want one schedule at a time", word)
+		return p.fail(start, end, "%q names a second schedule: "+oneAtATime, word)
 	}
 	switch _, known := words[strings.ToLower(word)]; {
 	case mentionsStamps().MatchString(p.text[start:]) && !(p.assigned(end) && strings.Contains(p.source, "("+word)):

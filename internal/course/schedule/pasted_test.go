@@ -252,3 +252,26 @@ func TestHTML(t *testing.T) {
 	wantRefusals(t, "column 7", "r1(x) <del>w2(x)</del>")
 	wantRefusals(t, "in HTML", "T<sub>1</sub>: r(x)\nT<sub>2</sub>:       w(x)")
 }
+
+func TestSheetsOfSeveralSchedules(t *testing.T) {
+	const first, second = "r1(p) w2(p) c1 c2\n", "r1(q) w2(q) w1(q) c1 c2\n"
+	const table = "T1 | T2\nr(x) |\n | w(x)\ncommit |\n | commit\n"
+	wantRefusals(t, "line 4, column 1: the input seems to hold several schedules, with the second from line 4", "FIRST\n"+first+"\nSECOND\n"+second)
+	wantRefusals(t, oneAtATime,
+		first+second, first+"\n"+second+"\n"+first, first+"# next\n"+second, first+"-----\n"+second, first+"=====\n"+second,
+		"Exercise 1\n"+first+"Exercise 2\n"+second+"Exercise 3\n"+first,
+		"Schedule A\n"+first+"\nSchedule B\n\n"+second,
+		"(a) "+first+"(b) "+second, "a) "+first+"b) "+second, "1. "+first+"2. "+second,
+		"Lost update: "+first+"Write skew: "+second,
+		first+"Is it strict?\n\n"+second+"Is it serializable?\n",
+		"x=1\n"+first+"\nx=2\n"+second,
+		"FIRST\nr1(x)\nw2(x)\n\nSECOND\nr3(y)\nw4(y)\n",
+		"FIRST\n"+table+"\nSECOND\n"+table, table+"\n"+table,
+		"FIRST\nsl1(A) r1(A) u1(A)\n\nSECOND\nxl1(A) w1(A) u1(A)\n",
+	)
+	for _, slip := range []string{first + "w1(p)", first + "c1 c2", first + "SECOND", first + "q3(x) r3(x) w4(x)", first + "\nr3(x) w4(x)\nq3(x)"} {
+		if _, err := readExercise(slip); err == nil || strings.Contains(err.Error(), oneAtATime) {
+			t.Errorf("%q: want an error about one schedule: %v", slip, err)
+		}
+	}
+}

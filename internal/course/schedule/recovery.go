@@ -31,6 +31,16 @@ func (a *analysis) serial() Finding {
 	if len(a.members) < 2 {
 		return yes(Serial, "fewer than two transactions")
 	}
+	// A transaction that never ends overlaps all later ones. Textbooks also write serial schedules without any commits.
+	for t, m := range a.members {
+		switch {
+		case m.end != never || ended[t] == 0:
+		case len(a.active()) == len(a.members):
+			return yes(Serial, "transactions are not interleaved, if each commits before the next starts")
+		default:
+			return no(Serial, "%s runs while %v is still active", a.op(ended[t]), m.txn)
+		}
+	}
 	return yes(Serial, "transactions are not interleaved")
 }
 
@@ -191,7 +201,9 @@ func (a *analysis) conflictWithOpen(reads bool) (x, y int, ok bool) {
 
 // commitOrdered: committed transactions commit in the order of their conflicts
 // (Weikum and Vossen, Transactional Information Systems, 2002, section 3.8: COCSR).
-func (a *analysis) commitOrdered() Finding {
+// As in the precedence graph g, unfinished transactions count as committed. They can commit
+// only after the end of the schedule, but in any order.
+func (a *analysis) commitOrdered(g *Graph) Finding {
 	for j, kj := range a.kept {
 		for _, ki := range a.kept[:j] {
 			x, y := a.acc[ki], a.acc[kj]
@@ -199,19 +211,23 @@ func (a *analysis) commitOrdered() Finding {
 				continue
 			}
 			ex, ey := a.members[x.txn].end, a.members[y.txn].end
-			if ex != never && ey != never && ex > ey {
+			if ex == never && ey != never {
+				return no(CommitOrdered, "%s precedes %s, but %v commits at step %d, while %v is still active",
+					a.at(ki), a.at(kj), a.txn(y.txn), ey+1, a.txn(x.txn))
+			}
+			if ex > ey {
 				return no(CommitOrdered, "%s precedes %s, but %v commits at step %d, before %v at step %d",
 					a.at(ki), a.at(kj), a.txn(y.txn), ey+1, a.txn(x.txn), ex+1)
 			}
 		}
 	}
-	committed := 0
-	for _, m := range a.members {
-		if m.fate == Commit {
-			committed++
-		}
+	if len(g.Cycle) > 0 {
+		return no(CommitOrdered, "no commit order can match the cycle %s", JoinTxns(g.Cycle, " → "))
 	}
-	if committed < 2 {
+	if len(a.active()) > 1 {
+		return yes(CommitOrdered, "so far; the unfinished transactions can commit in the conflict order")
+	}
+	if len(a.alive) < 2 {
 		return yes(CommitOrdered, "fewer than two transactions commit")
 	}
 	return yes(CommitOrdered, "the commit order matches the conflict order")
