@@ -253,7 +253,7 @@ func TestFindWhoStarvesAndReturn(t *testing.T) {
 	t.Log("The results can be exported after a change of the form.")
 	p.Click("#form-short-and-long")
 	p.Wait(shows(".notice", "out of date"))
-	p.Wait("document.querySelector('#form-read').placeholder == 'By class'")
+	p.Wait("document.querySelector('#form-read').placeholder == '(by class)'")
 	first := download(p, "data.csv")
 
 	t.Log("A starved share opens its worst request, in Experiment and in Watch.")

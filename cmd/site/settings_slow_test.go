@@ -31,7 +31,7 @@ func TestSettings(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
 	p.Wait(shows("#form-run", "Run 4 simulations"))
-	p.Wait("document.querySelector('#form-keys').placeholder === '100,000'")
+	p.Wait("document.querySelector('#form-keys').placeholder === '100000'")
 	p.Wait(shows(".others li", "Nodes"))
 	audit(t, p)
 

@@ -218,7 +218,7 @@ func (p *curvePlot) drawPeak(c *loadCurve) {
 // labelPeak writes the load beside a peak. With many curves, there is no room for its unit.
 func (p *curvePlot) labelPeak(c *loadCurve) {
 	const few = 4
-	text := tickLabel(c.peak.load)
+	text := loadNumber(c.peak.load)
 	if len(p.curves) <= few {
 		text = p.loadText(c.peak.load)
 	}
@@ -238,11 +238,14 @@ func (p *curvePlot) labelPeak(c *loadCurve) {
 	p.canvas.End()
 }
 
+// loadNumber has no thousands separator, so that the load can be typed back.
+func loadNumber(load float64) string { return strings.ReplaceAll(tickLabel(load), ",", "") }
+
 func (p *loadPanel) loadText(load float64) string {
 	if p.axis.Setting == "rate" {
-		return tickLabel(load) + "/s"
+		return loadNumber(load) + "/s"
 	}
-	return units.Quantity(uint64(math.Round(load)), "client", "clients")
+	return units.Plural(int(math.Round(load)), "client")
 }
 
 func (p *curvePlot) tooltip(c *loadCurve, at *loadPoint) string {

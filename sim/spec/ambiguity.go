@@ -76,6 +76,9 @@ func (f *Field) otherReadings(text string) []string {
 	if f.Kind == KindText && !f.byClass || !strings.Contains(text, ",") {
 		return nil
 	}
+	if m := digitGroups.FindStringSubmatch(text); m != nil && quantity.LooksLikeList(strings.Split(m[1], ","), m[2]) {
+		return nil
+	}
 	var readings [2][]string
 	for part := range strings.SplitSeq(text, ", ") {
 		grouped, decimal := commaReadings(part)

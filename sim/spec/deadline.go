@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
@@ -46,7 +47,7 @@ func parseDeadlines(s string) ([]classValue[time.Duration], error) {
 }
 
 func parseDeadline(s string) (time.Duration, error) {
-	if s == noDeadline {
+	if strings.EqualFold(s, noDeadline) || input.IsUnlimited(s) {
 		return 0, nil
 	}
 	duration := (&Field{Kind: KindDuration}).declaration()

@@ -63,6 +63,7 @@ func paramAsField(owner, name string, def txnproto.Param) *Field {
 	if def.Dist {
 		kind, want = KindDist, ""
 	}
+	bounded := def          // only the bounds tell that a number may be a percentage
 	def.Min, def.Max = 0, 0 // bounds differ between protocols or workloads, and are checked for each run
 	var value string
 	return &Field{
@@ -70,7 +71,11 @@ func paramAsField(owner, name string, def txnproto.Param) *Field {
 		Choices: func() []string { return def.Choices },
 		get:     func(*Run) string { return value },
 		set: func(_ *Run, text string) error {
+			text = bounded.Canonical(text)
 			value = def.Canonical(text)
+			if input.IsUnlimited(text) {
+				return nil // Whether it is allowed depends on the protocols; see resolveUnlimited.
+			}
 			if def.Dist {
 				if _, err := rng.ParseDist(text); err != nil {
 					return fmt.Errorf("%s: %w", label, err)
@@ -109,6 +114,8 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 	}
 	def := defFitting(defs, texts)
 	for _, d := range defs {
+		// The word unlimited must not become a 0 that is a real limit under another protocol.
+		def.UnlimitedAtZero = def.UnlimitedAtZero && d.UnlimitedAtZero
 		for _, c := range d.Choices {
 			if d.Kind == def.Kind && !slices.Contains(def.Choices, c) {
 				def.Choices = append(slices.Clip(def.Choices), c)
@@ -116,6 +123,34 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 		}
 	}
 	return prefix + name, def
+}
+
+// resolveUnlimited replaces the word unlimited by 0 in each parameter for which all selected protocols agree on that
+// meaning. The parser cannot do so for lock-timeout, whose 0 makes 2pl-timeout abort at once. Where the word stays, a
+// run refuses it.
+func (a assignments) resolveUnlimited() {
+	for _, key := range sortedKeys(a) {
+		name, isParam := strings.CutPrefix(key, "param.")
+		if !isParam {
+			continue
+		}
+		entry := a[key]
+		at := slices.IndexFunc(entry.values, input.IsUnlimited)
+		if at < 0 {
+			continue
+		}
+		var meanings []string
+		for protocol := range strings.SplitSeq(a.get("protocol"), ",") {
+			if d := param.Find(txnproto.MustProtocol(protocol).Params, name); d != nil {
+				meanings = append(meanings, d.Canonical(entry.values[at]))
+			}
+		}
+		if meanings = slices.Compact(meanings); len(meanings) == 1 {
+			values := slices.Clone(entry.values)
+			values[at] = meanings[0]
+			a[key] = assignment{values: values, source: entry.source}
+		}
+	}
 }
 
 // defFitting chooses which of several declarations of a parameter to use for parsing texts. The declarations can

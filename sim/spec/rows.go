@@ -90,7 +90,7 @@ func (a assignments) parseRows() (rows []namedRow, err error) {
 	for _, text := range a[rowsName].values {
 		split, protocol, _ := splitRow(text) // the parser has validated it
 		row := namedRow{name: split.Name, text: text, protocol: protocol, given: assignments{}}
-		for _, word := range strings.Fields(split.Variant)[1:] {
+		for _, word := range joinValues(strings.Fields(split.Variant)[1:]) {
 			if err := row.assign(word); err != nil {
 				return nil, row.errorIn(err)
 			}
@@ -107,6 +107,18 @@ func (a assignments) parseRows() (rows []namedRow, err error) {
 	return rows, nil
 }
 
+// joinValues rejoins the values that contain spaces, such as 2 ms and closed loop.
+func joinValues(words []string) (pairs []string) {
+	for _, word := range words {
+		if pairs == nil || strings.Contains(word, "=") {
+			pairs = append(pairs, word)
+		} else {
+			pairs[len(pairs)-1] += " " + word
+		}
+	}
+	return pairs
+}
+
 // errorIn attributes an error to the row. The result is no conflict, so no setting of the spec is dropped to resolve it.
 func (row *namedRow) errorIn(err error) error {
 	return errors.New(rowsName + ": " + row.name + ": " + err.Error())
@@ -121,7 +133,7 @@ func isRowDesign(setting string) bool {
 func (row *namedRow) assign(word string) error {
 	name, value, ok := strings.Cut(word, "=")
 	if !ok {
-		return fmt.Errorf("%q has no value: want NAME=VALUE, without spaces", word)
+		return fmt.Errorf("%q has no value: want NAME=VALUE, without spaces around the =", word)
 	}
 	name = strings.TrimPrefix(name, row.protocol.Name+".")
 	key := names.Resolve(name)

@@ -37,6 +37,9 @@ type schema = map[string]any
 
 func (f *Field) schema() schema {
 	one := f.valueSchema()
+	if pattern := f.printedPattern(); pattern != "" {
+		one = schema{"anyOf": []any{one, schema{"type": "string", "pattern": pattern}}}
+	}
 	s := one
 	if f.Many {
 		s = schema{"anyOf": []any{one, schema{"type": "array", "items": one, "minItems": 1, "uniqueItems": true}}}
@@ -89,7 +92,7 @@ func (f *Field) valueSchema() schema {
 	case KindText:
 		return schema{"type": "string", "minLength": 1}
 	case KindDuration:
-		return schema{"type": "string", "pattern": `^([0-9]*\.?[0-9]+(ns|us|µs|ms|s|m|h))+$|^0$`}
+		return schema{"type": "string", "pattern": `^([0-9]*\.?[0-9]+\s?(ns|us|µs|μs|ms|s|m|h))+$|^0$`}
 	case KindDist:
 		return schema{"type": "string", "pattern": distPattern}
 	case KindBytes:

@@ -121,6 +121,7 @@ func (s *Spec) AtDefault(name string) bool {
 // Notes lists the dropped settings, and the runs that are skipped as incompatible. The error names
 // the setting, the value and what is allowed.
 func (s *Spec) Expand() ([]Run, error) {
+	s.given.resolveUnlimited()
 	resolveConvertedClasses(s.given, &s.notes)
 	resolveYCSBSkew(s.given, s.overrides, &s.notes)
 	s.notes.warnOfYCSBClient(s.given)

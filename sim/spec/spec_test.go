@@ -674,7 +674,7 @@ func TestSchema(t *testing.T) {
 	}
 	for _, bad := range []string{
 		`{"protcol": "2pl"}`, `{"clients": 0}`, `{"clients": 1.5}`, `{"theta": -1}`, `{"protocol": "2lp"}`, `{"protocol": []}`,
-		`{"jitter": 2}`, `{"check": "true"}`, `{"duration": "1 s"}`, `{"think": "exp"}`, `[]`,
+		`{"jitter": 2}`, `{"check": "true"}`, `{"duration": "1"}`, `{"clients": "unlimited"}`, `{"think": "exp"}`, `[]`,
 	} {
 		if err := validate(t, schema, bad); err == nil {
 			t.Errorf("%s is accepted", bad)

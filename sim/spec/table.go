@@ -575,17 +575,3 @@ func fieldNamed(name string) (*Field, error) {
 }
 
 func fieldNames() []string { return fieldTable.names(func(*Field) bool { return true }) }
-
-// UnknownField is the error for a setting that does not exist.
-type UnknownField struct{ Name, Nearest string }
-
-// Error implements error.
-func (e *UnknownField) Error() string { return e.Message().String() }
-
-// Message returns the error for either front end. It is part of the simulator's implementation.
-func (e *UnknownField) Message() message.Message {
-	if e.Nearest != "" {
-		return message.Sprintf(`unknown field "%s": did you mean "%s"?`, e.Name, e.Nearest)
-	}
-	return message.Sprintf(`unknown field "%s"%v`, e.Name, message.CommandLineOnly(": see simulate schema for the valid fields"))
-}

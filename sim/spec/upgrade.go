@@ -173,7 +173,9 @@ func (u upgrader) notes(runs []Run) []string {
 func (a assignments) mayPredateDimensions(rows []namedRow) bool {
 	isNew := func(key string) bool { return !isFormerRowKey(key) }
 	wasRefused := func(row namedRow) bool { return slices.ContainsFunc(sortedKeys(row.given), isNew) }
-	return !a.has(versionName) && !slices.ContainsFunc(rows, wasRefused)
+	// A caller that sets one row and its protocol, as calibrate does, wants no other runs.
+	isSelection := len(rows) == 1 && a[rowsName].source == fromCaller && a["protocol"].source == fromCaller
+	return !a.has(versionName) && !isSelection && !slices.ContainsFunc(rows, wasRefused)
 }
 
 // formerRowsNotes returns a note on the protocols that had other runs before rows were dimensions. Every protocol of the

@@ -170,11 +170,14 @@ func (u usage) checkParam(key, name string) error {
 	}
 	slices.Sort(known)
 	known = slices.Compact(known)
+	workload := u.given.get("workload")
 	switch {
 	case full && !ownerSelected:
 		return inapplicablef(key, "protocol", "%q belongs to a protocol that is not selected: want a parameter of %s", name, u.given.get("protocol"))
 	case len(otherOwners) > 0:
 		return inapplicablef(key, "protocol", "%q is unknown: %s has no parameter %s (available in: %s)", name, owner, short, strings.Join(otherOwners, ", "))
+	case hasParam(workloadParams(workload), name):
+		return inapplicablef(key, "protocol", "%q is a parameter of the workload %s: want it in workload-param", name, workload)
 	case len(known) == 0 && full:
 		return inapplicablef(key, "protocol", "%q is unknown: %s has no parameters", name, owner)
 	case len(known) == 0:

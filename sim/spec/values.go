@@ -12,11 +12,11 @@ import (
 	"interleave/internal/base/param"
 )
 
-// setInput is like set, but also accepts the other spellings that users type, such as 10k. An error
-// quotes the original text.
+// setInput is like set, but also accepts the other spellings that users type, such as 10k, and those that we
+// print, such as unlimited. An error quotes the original text.
 func (f *Field) setInput(r *Run, text string) error {
 	err := f.set(r, text)
-	if err != nil && f.set(r, f.normalize(text)) == nil {
+	if err != nil && (f.set(r, f.normalize(text)) == nil || f.set(r, f.fromPrinted(text)) == nil) {
 		return nil
 	}
 	return err

@@ -29,6 +29,13 @@ var typedValues = []struct{ name, typed, want string }{
 	{"workload-param", "op-think=uniform:1ms,2ms", "op-think=uniform:1ms,2ms"},
 	{"workload-param", "transactions=payment=1,delivery=1", "transactions=payment=1,delivery=1"},
 	{"crash", "n1@1s+2s,n2@3s", "n1@1s+2s,n2@3s"},
+	{"mpl", "4,8,unlimited", "4,8,0"},
+	{"workload-param", "hot-ops=50%,90%", "hot-ops=0.5\nhot-ops=0.9"},
+	// A word stands only for the value that it is printed for.
+	{"clients", "unlimited", ""},
+	{"retry-buffer", "unlimited", ""},
+	{"mpl", "unlimited..4", ""},
+	{"mpl", "0,unlimited", ""},
 	// These are ambiguous or invalid: two or two thousand, a fraction, milli or million, and bits.
 	{"requests", "2.000", ""},
 	{"requests", "1.2345k", ""},
@@ -45,6 +52,20 @@ func TestTypedValues(t *testing.T) {
 		s := New()
 		if err := s.Set(c.name, c.typed); (err != nil) != (c.want == "") || err == nil && s.Get(c.name) != c.want {
 			t.Errorf("%s %s: %q, %v, want %q", c.name, c.typed, s.Get(c.name), err, c.want)
+		}
+	}
+}
+
+// A lock timeout of 0 is no timeout under 2pl, but an immediate one under 2pl-timeout.
+func TestUnlimitedDependsOnTheProtocol(t *testing.T) {
+	for protocols, allowed := range map[string]bool{"2pl": true, "occ,2pl": true, "2pl-timeout": false, "2pl-timeout,2pl": false} {
+		s := New()
+		if err := s.Load("s.yaml", []byte("param: {lock-timeout: '1ms,unlimited'}\ndistribution: uniform\nprotocol: "+protocols)); err != nil {
+			t.Fatal(err)
+		}
+		runs, err := s.Expand()
+		if (err == nil) != allowed || allowed && runs[len(runs)-1].Param["2pl.lock-timeout"] != "0s" {
+			t.Errorf("%s: %q, %v", protocols, s.Get("param"), err)
 		}
 	}
 }
@@ -73,6 +94,20 @@ func TestAmbiguousCommas(t *testing.T) {
 		"keys: &a 50":                           "anchors, aliases and tags are not supported",
 		"requests: 2, 500":                      "",
 		"requests: [2, 500]":                    "",
+		"clients: 128,256":                      "",
+		"clients: [256,128]":                    "",
+		"clients: 1,128":                        "",
+		"clients: 1,100":                        "",
+		"clients: 24,192":                       "",
+		"clients: 8,100,200":                    "",
+		"rate: 100,200":                         "",
+		"rate: 0,500":                           "",
+		"rate: 2,4":                             "",
+		"read: 0,1":                             "",
+		"read: 0,50%":                           "",
+		"keys: 65,536":                          "not as 65536;",
+		"keys: 12,500":                          "not as 12500;",
+		"requests: 1,2k":                        "not as 1.2k;",
 		"clients: 8,16":                         "",
 		"rate: 100,200,400":                     "",
 		"rate: 500,1000":                        "",

@@ -29,7 +29,7 @@ func title(values dimension.Point) string {
 		case v.Dimension() == dimension.Keys:
 			items = append(items, prose.Capitalized(label.Keys(v.Keys)))
 		case v.Text != "":
-			items = append(items, webtext.SettingLabel(v.Setting)+": "+webtext.SettingValue(v.Setting, v.Text))
+			items = append(items, webtext.SettingLabel(v.Setting)+": "+webtext.SweptValue(v.Dimension(), v.Text))
 		}
 	}
 	return strings.Join(items, " · ")

@@ -81,7 +81,7 @@ func placePoints(xs []dimension.Value) (points []point) {
 	const characterWidth = 7.0 / 160                      // as a fraction of the narrowest axis
 	scale, free := plot.NewXScale(xs, 0, 1), math.Inf(-1) // free is where the last label ends
 	for _, x := range xs {
-		p := point{At: rounded(scale.Of(x)), Label: webtext.SettingValue(x.Setting, x.Position().Number)}
+		p := point{At: rounded(scale.Of(x)), Label: webtext.SweptValue(x.Dimension(), x.Position().Number)}
 		half := characterWidth * float64(utf8.RuneCountInString(p.Label)+1) / 2
 		if p.Tick = p.At-half >= free; p.Tick {
 			free = p.At + half

@@ -75,15 +75,16 @@ func statesOf(runs []spec.Run) map[string]State {
 	return states
 }
 
-// defaultIn returns the readable default of a setting, given runs that have it.
+// defaultIn returns the readable default of a setting, given runs that have it. A default that is not a value, and so
+// cannot be typed, is described in parentheses.
 func defaultIn(runs []spec.Run, f *spec.Field) string {
 	values := valuesIn(runs, f.Name)
 	extends := map[string]func(*spec.Run) bool{"warmup": (*spec.Run).ExtendsWarmup, "requests": (*spec.Run).ExtendsRequests}[f.Name]
 	switch {
 	case f.Kind == spec.KindMap:
-		return "None"
+		return "(not set)"
 	case extends != nil && len(runs) > 0 && extends(&runs[0]):
-		return "Automatic"
+		return "(automatic)"
 	case values != nil:
 		return readable(f.Name, values)
 	case f.Default != "" && f.Kind == spec.KindChoice:
@@ -91,11 +92,11 @@ func defaultIn(runs []spec.Run, f *spec.Field) string {
 	case f.Default != "" && len(runs) == 0:
 		return webtext.SettingValue(f.Name, f.Default)
 	case isShare(f.Name) && valuesIn(runs, "classes") != nil:
-		return "By class"
+		return "(by class)"
 	case slices.Contains(automatic, f.Name):
-		return "Automatic"
+		return "(automatic)"
 	default:
-		return "None"
+		return "(not set)"
 	}
 }
 

@@ -129,8 +129,8 @@ func TestStates(t *testing.T) {
 		link, setting string
 		want          State
 	}{
-		{"protocol=2pl", "keys", State{Default: "100,000"}},
-		{"protocol=2pl&keys=5000", "keys", State{Default: "100,000", Value: "5,000"}},
+		{"protocol=2pl", "keys", State{Default: "100000"}},
+		{"protocol=2pl&keys=5000", "keys", State{Default: "100000", Value: "5000"}},
 		{"protocol=2pl", "distribution", State{Default: "Uniform, Zipfian"}},
 		{"protocol=2pl", "read", State{Default: "50%"}},
 		{"protocol=2pl&mix=b", "read", State{Default: "95%"}},
@@ -141,7 +141,7 @@ func TestStates(t *testing.T) {
 		{"protocol=calvin&logic=client", "logic", State{Default: "Stored procedure", Value: "Interactive client"}},
 		{"protocol=2pl&regions=five-regions", "clients", State{Default: "25"}},
 		{"protocol=2pl&workload=two-transfers", "clients", State{Default: "2"}},
-		{"protocol=2pl&requests=500", "requests", State{Default: "Automatic", Value: "500"}},
+		{"protocol=2pl&requests=500", "requests", State{Default: "(automatic)", Value: "500"}},
 		{"protocol=2pl&nodes=7", "machines", State{Default: "3", Value: "7"}},
 		{"protocol=2pl&retry=immediate", "backoff", State{Default: "1ms", Unused: true}},
 		{"protocol=2pl&version=0.5.0", "loss-recovery", State{Default: "Fast retransmit", Unused: true}},

@@ -11,7 +11,6 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/units"
 	"interleave/internal/course/conflict"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
@@ -138,7 +137,7 @@ func describeRows(runs []spec.Run) string {
 	case clients == 1 || runs[0].Rate > 0 || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Clients != clients }):
 		return "Each row is a client"
 	case shown < clients:
-		return fmt.Sprintf("The rows are %d of %s clients", shown, units.Count(uint64(clients)))
+		return fmt.Sprintf("The rows are %d of %s clients", shown, strconv.Itoa(clients))
 	default:
 		return fmt.Sprintf("Each row is one of %d clients", clients)
 	}

@@ -355,11 +355,12 @@ func guessOwner(c *cobra.Command, line commandLine) (g guess) {
 }
 
 var (
+	numberList     = regexp.MustCompile(`^(.*?)([\d.]+(?:,[\d.]+)+)(.*)$`)
 	decimalComma   = regexp.MustCompile(`(\d+),(\d+)`)
 	thousandsComma = regexp.MustCompile(`,(\d{3})\b`)
 )
 
-// guessValues interprets the value of a flag: the topic of a metric, or a number whose commas do not separate values.
+// guessValues interprets the value of a flag: the topic of a metric, or numbers with commas.
 func guessValues(_ *cobra.Command, line commandLine) (g guess) {
 	for i, f := range line.flags {
 		if name := metricIn(f); name != "" && !isMetric(name) {
@@ -371,6 +372,16 @@ func guessValues(_ *cobra.Command, line commandLine) (g guess) {
 		}
 	}
 	for i, f := range line.flags {
+		if m := numberList.FindStringSubmatch(f.value); m != nil && !strings.HasPrefix(m[2], "0,") {
+			before, numbers, after := m[1], strings.Split(m[2], ","), m[3]
+			isList := quantity.LooksLikeList(numbers, after)
+			if isSettingName(f.name) && (isList || !thousandsComma.MatchString(m[2])) {
+				g.lines = append(g.lines, withEach(line, i, before, numbers, after))
+			}
+			if isList {
+				continue
+			}
+		}
 		if thousandsComma.MatchString(f.value) && !strings.HasPrefix(f.value, "0,") {
 			g.lines = append(g.lines, line.withValue(i, thousandsComma.ReplaceAllString(f.value, "$1")))
 		} else if decimalComma.MatchString(f.value) {
@@ -381,6 +392,20 @@ func guessValues(_ *cobra.Command, line commandLine) (g guess) {
 		return guess{}
 	}
 	return g
+}
+
+// withEach returns the line in which flag i has a whole value for each number, as in 10ms,20ms for 10,20ms.
+func withEach(line commandLine, i int, before string, numbers []string, after string) commandLine {
+	if before == "" {
+		return line.withValue(i, strings.Join(numbers, after+",")+after)
+	}
+	// A comma would not separate values such as fault plans, so the flag is repeated.
+	var flags []flagArg
+	for _, n := range numbers {
+		flags = append(flags, flagArg{name: line.flags[i].name, value: before + n + after})
+	}
+	line.flags = slices.Concat(line.flags[:i], flags, line.flags[i+1:])
+	return line
 }
 
 // noteOtherReadings prints the commands in which the commas of an accepted list of numbers are part of one number.

@@ -8,6 +8,9 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/testutil/platform"
 	"interleave/sim"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+	"interleave/workloads"
 )
 
 // firstCommands are refused, except for the last, and each is answered with the command that was meant. They run in
@@ -98,6 +101,48 @@ func TestNoGuessWithoutGrounds(t *testing.T) {
 		if _, errs, code := command(panics, "", words(t, typed)...); code != exitBadInput || strings.Contains(errs, "Did you mean") {
 			t.Errorf("%s: exit %d: %s", typed, code, errs)
 		}
+	}
+}
+
+func TestNoGuessJoinsAList(t *testing.T) {
+	for typed, want := range map[string]string{
+		"--clients 128,256":                        "",
+		"--shards 256,512 --jobs 2,4":              "",
+		"--keys 2,128":                             "",
+		"--backoff 10,20ms":                        "--backoff 10ms,20ms",
+		"--read 50,90%":                            "--read 50%,90%",
+		"--rate 9 --fault surge=2,3:clients@1s+1s": "--rate 9 --fault surge=2:clients@1s+1s --fault surge=3:clients@1s+1s",
+	} {
+		_, errs, _ := command(panics, "", strings.Fields("run --print-spec "+typed)...)
+		_, got, _ := strings.Cut(strings.TrimSpace(errs), "\n  simulate run --print-spec ")
+		if got != want || strings.Contains(errs, "comma") {
+			t.Errorf("%s: want only the suggestion %q:\n%s", typed, want, errs)
+		}
+	}
+}
+
+func TestEveryParameterAsAFlagOrKeyGetsAHint(t *testing.T) {
+	run := newRunCommand(&environment{})
+	check := func(setting, owner string, params []txnproto.Param) {
+		for _, p := range params {
+			for _, name := range []string{p.Name, owner + "." + p.Name} {
+				if run.Flags().Lookup(name) != nil || spec.New().AtDefault(name) {
+					continue // It is also a flag or a key.
+				}
+				if got := unknownFlagError(run, name).Error(); !strings.Contains(got, "--"+setting+" ") || !strings.Contains(got, p.Name+"=VALUE") {
+					t.Errorf("--%s: %s", name, got)
+				}
+				if err := spec.New().Load("s.yaml", []byte(name+": 1")); err == nil || !strings.Contains(err.Error(), p.Name+`" under "`+setting) {
+					t.Errorf("%s: %v", name, err)
+				}
+			}
+		}
+	}
+	for _, w := range workloads.Workloads() {
+		check("workload-param", w.Name, w.Params)
+	}
+	for _, p := range txnproto.AllProtocols() {
+		check("param", p.Name, p.Params)
 	}
 }
 

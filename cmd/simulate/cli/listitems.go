@@ -22,15 +22,15 @@ func writeParams(w io.Writer, params []txnproto.Param) {
 		fmt.Fprintln(w, "parameters:")
 	}
 	for _, p := range params {
-		def := p.Default
-		if def == "" {
-			def = "none"
+		def := "default " + p.Default
+		if p.Default == "" {
+			def = "optional"
 		}
 		help := p.Description()
 		if p.Kind != txnproto.ParamString { // The help of a string parameter gives its syntax.
 			help += "; " + p.Allowed()
 		}
-		describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s (default %s)", help, def))
+		describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s (%s)", help, def))
 	}
 }
 

@@ -17,7 +17,6 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
 	"interleave/sim/spec"
-	"interleave/txnproto"
 )
 
 // rejectUnknownCommand validates the arguments of the root command, which takes none.
@@ -128,18 +127,14 @@ func unknownShorthandError(c *cobra.Command, letters string) error {
 func unknownFlagError(c *cobra.Command, name string) error {
 	var known []string
 	c.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, f.Name) })
-	if c.Flags().Lookup("param") != nil {
-		for _, p := range txnproto.AllProtocols() {
-			for i := range p.Params {
-				if p.Params[i].Name == name {
-					return badf("flag --%s is unknown: it is a parameter of %s: want --param %s.%s=VALUE", name, p.Name, p.Name, name)
-				}
-			}
-		}
-	}
 	var advice []string
 	for _, h := range names.Hints(name, known) {
 		advice = append(advice, strings.TrimSpace("--"+h.Name+" "+h.Example)+" to "+h.Purpose)
+	}
+	for _, flag := range []string{"workload-param", "param"} {
+		if param, owners := (&spec.UnknownField{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
+			advice = append(advice, fmt.Sprintf("--%s %s=VALUE to set this parameter of %s", flag, param, owners))
+		}
 	}
 	if advice != nil {
 		return badf("flag --%s is unknown: use %s", name, strings.Join(advice, ", or "))

@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
+	"interleave/internal/base/settingtable"
 )
 
 // Value is the value that a dimension has in some runs.
@@ -34,9 +35,6 @@ type Position struct {
 	Magnitude      float64 // in nanoseconds for a duration; infinite if the value removes a limit
 	Duration       bool
 }
-
-// UnlimitedAtZero lists the settings for which 0 means unlimited, and therefore sorts above every other value.
-var UnlimitedAtZero = []string{"mpl", "max-attempts", "per-client", "bandwidth", "disk-bandwidth", "cpus", "data-disks", "rpcs-in-flight"}
 
 // Position returns the position of the value on its scale.
 func (v Value) Position() Position {
@@ -72,7 +70,7 @@ func (v Value) Numeric() bool { return v.Position().Number != "" }
 // Unlimited reports whether the value removes the limit that its setting imposes.
 func (v Value) Unlimited() bool {
 	noDeadline := v.Text == "none" && v.Dimension() == Dimension{Setting: "deadline"}
-	return v.noLimit || noDeadline || v.Text == "0" && v.Within == "" && slices.Contains(UnlimitedAtZero, v.Setting)
+	return v.noLimit || noDeadline || v.Text == "0" && v.Within == "" && settingtable.Named(v.Setting).UnlimitedAtZero()
 }
 
 // ClosedLoop reports whether the value is the arrival rate 0, which selects a closed loop.

@@ -29,7 +29,7 @@ func TestComparePeaks(t *testing.T) {
 	}{
 		"a lower peak at another load": {
 			usual.Peak(2000, ""), fake.LoadModel{Capacity: 8000, Tail: 3}.Peak(1600, ""), true,
-			[]string{"REGRESSION 2pl: throughput reproduce: simulate run --clients peak --seed 1..5", "PEAK CHANGED 2pl: 2,000 → 1,600 clients."},
+			[]string{"REGRESSION 2pl: throughput reproduce: simulate run --clients peak --seed 1..5", "PEAK CHANGED 2pl: 2000 → 1600 clients."},
 			[]string{"settings that differ", "Mean latency +"},
 		},
 		"latency at a higher load is not a regression": {
@@ -42,7 +42,7 @@ func TestComparePeaks(t *testing.T) {
 		},
 		"another limit": {
 			usual.Peak(2000, ""), edited(fake.LoadModel{Capacity: 10_001, Tail: 3}.Peak(2000, ""), func(r *result.Result) { r.Peak.Resource = "log disk" }), false,
-			[]string{"2,000 clients, limit: CPU → log disk."},
+			[]string{"2000 clients, limit: CPU → log disk."},
 			[]string{"not compared"},
 		},
 		"a lower load on the same curve": { // throughput falls by 15%, on every seed
@@ -66,7 +66,7 @@ func TestComparePeaks(t *testing.T) {
 		},
 		"a fixed load against a peak": {
 			edited(usual.Peak(24, ""), func(r *result.Result) { *r = *r.AtPeak(result.Peak{}); r.Peak = nil }), usual.Peak(2000, ""), false,
-			[]string{"settings that differ: clients 24 → peak 5 runs", "a fixed load of 24 clients → a peak at 2,000 clients", "loads differ"},
+			[]string{"settings that differ: clients 24 → peak 5 runs", "a fixed load of 24 clients → a peak at 2000 clients", "loads differ"},
 			nil,
 		},
 	} {

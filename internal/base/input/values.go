@@ -71,6 +71,12 @@ func Bool(s string) string {
 	}
 }
 
+// Unlimited has the words that tables, charts and help print for the absence of a limit.
+var Unlimited = []string{"unlimited", "∞", "no limit", "no timeout"}
+
+// IsUnlimited reports whether s spells one of Unlimited.
+func IsUnlimited(s string) bool { return slices.Contains(Unlimited, Choice(s, Unlimited)) }
+
 // Choice returns the choice that s names, ignoring case and the difference between hyphens,
 // underscores and spaces.
 func Choice(s string, choices []string) string {

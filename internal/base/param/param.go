@@ -40,7 +40,8 @@ type Param struct {
 	// Assumption says that a protocol's parameter describes the environment, such as the quality of its clocks, and not
 	// the design. Unless it is set, simulate sensitivity varies the parameter only on request.
 	Assumption bool
-	// UnlimitedAtZero says that 0 removes the limit that a protocol's parameter sets. Charts and tables then put it last.
+	// UnlimitedAtZero says that 0 removes the limit that a protocol's parameter sets. Charts and tables then put it last,
+	// and call it unlimited, which is accepted as a value too.
 	UnlimitedAtZero bool
 }
 

@@ -74,6 +74,9 @@ func Check(d Param, text string) error {
 // Normalize rewrites what a user typed, such as 10k or OLDEST, in the form that Parse accepts. It
 // does not validate the result. A Float whose upper bound is 1 may be given as a percentage.
 func Normalize(d Param, text string) string {
+	if d.UnlimitedAtZero && input.IsUnlimited(text) {
+		return "0"
+	}
 	switch d.Kind {
 	case Int, Unsigned, Float:
 		if d.Kind == Float && d.Max == 1 {

@@ -46,11 +46,15 @@ type Row struct {
 	Label, Unit string
 	// Share says that the web UI shows the values as percentages.
 	Share bool
-	// Values has the web UI's labels of choices, and of numbers with a special meaning.
+	// Values has the web UI's labels of choices, and of numbers with a special meaning. A label is accepted in place
+	// of its value, so it must have no comma.
 	Values map[string]string
 	// AxisTitle and AxisUnit label an axis of a chart. They are "" if the name is a good title.
 	AxisTitle, AxisUnit string
 }
+
+// UnlimitedAtZero reports whether 0 removes the limit that the setting imposes.
+func (r Row) UnlimitedAtZero() bool { return r.Values["0"] == unlimited }
 
 // RequiredSettings names the settings whose values decide whether this one has an effect.
 func (r Row) RequiredSettings() (settings []string) {

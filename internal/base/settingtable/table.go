@@ -4,6 +4,10 @@ const defaultClients = "24"
 
 type labels = map[string]string
 
+const unlimited = "Unlimited"
+
+var networkLabels = labels{"lan": "One zone", "three-zones": "Three zones", "five-regions": "Five regions", "eight-regions": "Eight regions"}
+
 func all(requirements ...*Requirement) []*Requirement { return requirements }
 
 // Rows lists the settings that define a run, in the order of a result's spec.
@@ -85,12 +89,12 @@ var Rows = []Row{
 	{Name: "max-open", Choosable: true, Default: "10000", Requires: all(OpenLoop), Label: "Outstanding requests"},
 	{
 		Name: "per-client", Default: "0", Requires: all(ClosedLoop), Label: "Requests per client", AxisTitle: "Requests per client",
-		Values: labels{"0": "Unlimited"},
+		Values: labels{"0": unlimited},
 	},
 	{Name: "dedicated-clients", Default: "false", OmitDefault: true, Requires: all(ClosedLoop), Label: "Dedicate clients to classes"},
 	{
 		Name: "mpl", Choosable: true, Default: "0", Label: "Multiprogramming level", AxisTitle: "Multiprogramming level", AxisUnit: "MPL",
-		Values: labels{"0": "Unlimited"},
+		Values: labels{"0": unlimited},
 	},
 	{Name: "mpl-keep", Choosable: true, Default: "false", Requires: all(LimitedMPL), Label: "Keep the slot during backoff"},
 
@@ -104,7 +108,7 @@ var Rows = []Row{
 	{Name: "backoff", Choosable: true, Default: "1ms", Requires: all(DelayedRetry), Label: "First backoff", AxisTitle: "Initial backoff"},
 	{Name: "backoff-max", Choosable: true, Default: "100ms", Requires: all(GrowingBackoff), Label: "Longest backoff", AxisTitle: "Maximum backoff"},
 	{Name: "jitter", Choosable: true, Default: "0.5", Requires: all(GivenBackoff), Label: "Backoff jitter", Share: true},
-	{Name: "max-attempts", Choosable: true, Default: "0", Label: "Maximum attempts", Values: labels{"0": "Unlimited"}},
+	{Name: "max-attempts", Choosable: true, Default: "0", Label: "Maximum attempts", Values: labels{"0": unlimited}},
 	{Name: "deadline", Default: "none", OmitDefault: true, Label: "Deadline"},
 	{Name: "fresh-keys", Default: "false", Label: "Retry with new keys"},
 	{Name: "timer-slack", Default: "0s", OmitDefault: true, Requires: all(DelayedRetry), Label: "Timer slack"},
@@ -134,11 +138,12 @@ var Rows = []Row{
 	{
 		Name: "log-writes", Default: "blocking", OmitDefault: true, Defaultable: true, Requires: all(Replicated),
 		Label:  "Log writes",
-		Values: labels{"blocking": "Blocking, as in hashicorp/raft", "async": "Asynchronous"},
+		Values: labels{"blocking": "Blocking (as in hashicorp/raft)", "async": "Asynchronous"},
 	},
 	{
 		Name: "rpcs-in-flight", Choosable: true, Requires: all(Replicated, SeveralReplicas),
 		Label: "Requests in flight to a follower", AxisTitle: "Requests in flight to a follower",
+		Values: labels{"0": unlimited},
 	},
 	{Name: "placement", Default: "hash", Label: "Partitioning", Values: labels{"hash": "By hash", "range": "By range"}},
 	{
@@ -154,13 +159,10 @@ var Rows = []Row{
 	},
 	{Name: "staleness", Default: "1s", Requires: all(FollowerReads), Label: "Staleness of follower reads"},
 
-	{Name: "regions", OmitDefault: true, Label: "Multi-region preset"},
+	{Name: "regions", OmitDefault: true, Label: "Multi-region preset", Values: networkLabels},
 	{
 		Name: "network", Default: "lan", Label: "Network", AxisTitle: "One-way network latency",
-		Values: labels{
-			"lan": "One zone", "three-zones": "Three zones", "five-regions": "Five regions",
-			"eight-regions": "Eight regions",
-		},
+		Values: networkLabels,
 	},
 	{
 		Name: "region-delay", Default: "0s", OmitDefault: true, Requires: all(SeveralZones),
@@ -188,10 +190,10 @@ var Rows = []Row{
 	{Name: "retransmit-timeout", Choosable: true, Default: "200ms", OmitDefault: true, Requires: all(Lossy), Label: "Retransmission timeout"},
 	{
 		Name: "bandwidth", Label: "Network bandwidth", Unit: "bytes/s", AxisTitle: "Link bandwidth", AxisUnit: "bytes/s",
-		Values: labels{"0": "Unlimited"},
+		Values: labels{"0": unlimited},
 	},
 
-	{Name: "cpus", Default: "4", Label: "CPUs per node", AxisTitle: "CPUs per node", Values: labels{"0": "Unlimited"}},
+	{Name: "cpus", Default: "4", Label: "CPUs per node", AxisTitle: "CPUs per node", Values: labels{"0": unlimited}},
 	{Name: "shared-cpus", Default: "none", OmitDefault: true, Label: "Shared CPUs", AxisTitle: "Shared CPUs"},
 	{
 		Name: "serve", Default: "arrived", Label: "When an operation is served",
@@ -239,13 +241,13 @@ var Rows = []Row{
 	{
 		Name: "disk-bandwidth", Default: "500MB",
 		Label: "Log disk bandwidth", Unit: "bytes/s", AxisTitle: "Log disk bandwidth", AxisUnit: "bytes/s",
-		Values: labels{"0": "Unlimited"},
+		Values: labels{"0": unlimited},
 	},
 	{Name: "page-io", Default: "0s", Label: "Data disk latency", AxisTitle: "Page I/O time"},
 	{
 		Name: "data-disks", Default: "1", Requires: all(DiskResident),
 		Label: "Data disks per node", AxisTitle: "Data disks per node",
-		Values: labels{"0": "Unlimited"},
+		Values: labels{"0": unlimited},
 	},
 	{
 		Name: "buffer-hits", Default: "0", Requires: all(DiskResident),

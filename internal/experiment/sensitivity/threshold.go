@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/quantity"
+	"interleave/internal/base/settingtable"
 	"interleave/sim/spec"
 )
 
@@ -72,7 +72,7 @@ func (q *question) pathTo(t *trial) []step {
 }
 
 func isUnlimited(c spec.Change, value string) bool {
-	return value == "0" && slices.Contains(dimension.UnlimitedAtZero, c.Setting)
+	return value == "0" && settingtable.Named(c.Setting).UnlimitedAtZero()
 }
 
 // thresholdAlong brackets the change of order with the significant leads, and interpolates the scores within.

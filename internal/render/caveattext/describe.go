@@ -15,7 +15,7 @@ import (
 // describe returns the clause that follows the mark of a caveat.
 func describe(c caveat.Caveat, wording message.Renderer) string {
 	side, rival, m := prose.Quoted(c.Side)+enclosed(" (", c.Scope, ")"), prose.Quoted(c.Rival), metricOf(c)
-	clients := units.Quantity(uint64(c.Clients), "client", "clients")
+	clients := units.Plural(c.Clients, "client")
 	switch c.Kind {
 	case caveat.ClientLimit:
 		text := "under " + side + ", arrivals" + enclosed(" in ", group(c), "") + " wait for a free client (" + units.Share(c.Value) +

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/regress"
@@ -20,7 +21,7 @@ func loadText(l *regress.LoadChange) string {
 	}
 	text := prose.Counted(runset.Clients(l.New), "client")
 	if l.Moved() {
-		text = units.Count(uint64(was.Clients)) + " → " + text
+		text = strconv.Itoa(was.Clients) + " → " + text
 	}
 	if before, after := label.PeakLimit(was), label.PeakLimit(is); before != after {
 		text += ", limit: " + prose.OrNone(before) + " → " + prose.OrNone(after)

@@ -2,6 +2,7 @@ package details
 
 import (
 	"slices"
+	"strconv"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
@@ -37,7 +38,7 @@ func (t runTables) loadCurves() string {
 				outcome = peakOutcomes[peak.Shape]
 			}
 			latency := func(ns int64) string { return prose.OrDash(uint64(max(ns, 0)), units.Time(ns)) }
-			g.Add(append(slices.Clone(group.Label), units.Count(uint64(p.Clients)), units.Rate(p.Throughput),
+			g.Add(append(slices.Clone(group.Label), strconv.Itoa(p.Clients), units.Rate(p.Throughput),
 				units.Percent(p.AbortRatio), latency(p.MeanNS), latency(p.P99NS), outcome)...)
 		}
 	}

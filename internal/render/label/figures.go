@@ -5,27 +5,10 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
 	"interleave/internal/render/prose"
 )
-
-// abbreviations has the names that papers use in place of the longer ones in protocolNames.
-var abbreviations = map[string]string{
-	"2pl":          "2PL",
-	"2pl-timeout":  "Timeout 2PL",
-	"mv2pl":        "MV2PL",
-	"mvto":         "MVTO",
-	"none":         "No CC",
-	"occ":          "OCC",
-	"occ-forward":  "Forward OCC",
-	"occ-parallel": "Parallel OCC",
-	"rc":           "RC",
-	"si":           "SI",
-	"ssi":          "SSI",
-	"to":           "TO",
-	"to-strict":    "Strict TO",
-	"to-thomas":    "TO-TWR",
-}
 
 // Series returns the label of a protocol's variant in a figure, such as "2PL parallel" for "2pl parallel".
 func Series(variant string) string {
@@ -33,7 +16,7 @@ func Series(variant string) string {
 	if registry.Replaced(registry.Protocol, protocol) {
 		return variant
 	}
-	return cmp.Or(abbreviations[protocol], ProtocolTitle(protocol)) + variant[len(protocol):]
+	return cmp.Or(names.ProtocolAbbreviations[protocol], ProtocolTitle(protocol)) + variant[len(protocol):]
 }
 
 var benchmarks = map[string]string{"ycsb": "YCSB", "tpcc": "TPC-C", "smallbank": "SmallBank"}

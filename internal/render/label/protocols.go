@@ -3,55 +3,15 @@ package label
 import (
 	"strings"
 
+	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
 	"interleave/internal/render/prose"
 )
 
-// protocolNames has the full names of the built-in protocols, as they stand inside a sentence.
-var protocolNames = map[string]string{
-	"2pl":           "two-phase locking",
-	"2pl-basic":     "basic 2PL",
-	"2pl-nowait":    "no-wait 2PL",
-	"2pl-ordered":   "conservative 2PL",
-	"2pl-timeout":   "2PL with lock timeouts",
-	"2pl-waitdie":   "wait-die 2PL",
-	"2pl-woundwait": "wound-wait 2PL",
-	"aria":          "Aria",
-	"bamboo":        "Bamboo",
-	"calvin":        "Calvin",
-	"cockroach":     "CockroachDB",
-	"detock":        "Detock",
-	"foundationdb":  "FoundationDB",
-	"innodb":        "InnoDB",
-	"maat":          "MaaT",
-	"mv2pl":         "multiversion 2PL",
-	"mvto":          "multiversion timestamp ordering",
-	"none":          "no concurrency control",
-	"occ":           "optimistic concurrency control",
-	"occ-forward":   "OCC with forward validation",
-	"occ-parallel":  "OCC with parallel validation",
-	"occ-version":   "optimistic locking",
-	"percolator":    "Percolator",
-	"polaris":       "Polaris",
-	"postgres":      "PostgreSQL",
-	"rc":            "read committed",
-	"si":            "snapshot isolation",
-	"silo":          "Silo",
-	"slog":          "SLOG",
-	"spanner":       "Spanner",
-	"sqlite":        "SQLite",
-	"ssi":           "serializable snapshot isolation",
-	"tictoc":        "TicToc",
-	"tidb":          "TiDB",
-	"to":            "timestamp ordering",
-	"to-strict":     "strict timestamp ordering",
-	"to-thomas":     "timestamp ordering with the Thomas write rule",
-}
-
 // ProtocolName returns the full name of a protocol for use inside a sentence, such as "two-phase locking" for 2pl. A
 // protocol of another module, and etcd, have only their registered names.
 func ProtocolName(protocol string) string {
-	if name, ok := protocolNames[protocol]; ok && !registry.Replaced(registry.Protocol, protocol) {
+	if name, ok := names.ProtocolTitles[protocol]; ok && !registry.Replaced(registry.Protocol, protocol) {
 		return name
 	}
 	return protocol

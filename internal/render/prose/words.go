@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
-
-	"interleave/internal/base/units"
 )
 
 // MaxListed is the maximum number of protocols that a sentence names.
@@ -46,7 +44,8 @@ func OfAll(shown, all int, what string) string {
 func OrNone(value string) string { return cmp.Or(value, "–") }
 
 // Counted formats the value of a numeric setting with a noun, as in "3 clients". one is the singular; the plural
-// is many[0] or, by default, the singular with an s. It returns "" for an empty value.
+// is many[0] or, by default, the singular with an s. It returns "" for an empty value. The number has no thousands
+// separators, because it would be a list if it were typed back.
 func Counted(number, one string, many ...string) string {
 	switch {
 	case number == "":
@@ -54,22 +53,8 @@ func Counted(number, one string, many ...string) string {
 	case number == "1":
 		return "1 " + one
 	case len(many) == 0:
-		return groupDigits(number) + " " + one + "s"
+		return number + " " + one + "s"
 	default:
-		return groupDigits(number) + " " + many[0]
+		return number + " " + many[0]
 	}
-}
-
-func groupDigits(s string) string {
-	var n uint64
-	for _, d := range s {
-		if d < '0' || d > '9' || n > 1e17 {
-			return s
-		}
-		n = n*10 + uint64(d-'0')
-	}
-	if s == "" {
-		return s
-	}
-	return units.Count(n)
 }

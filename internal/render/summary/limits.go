@@ -2,6 +2,7 @@ package summary
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -139,9 +140,9 @@ func (l *Limit) carriedCells(by rank.By) []string {
 	if l.Carried == 0 {
 		return []string{"none", "–"}
 	}
-	load := units.Quantity(uint64(l.Carried), "client", "clients")
+	load := units.Plural(l.Carried, "client")
 	if l.Load == "rate" {
-		load = units.Count(uint64(l.Carried)) + " arrivals/s"
+		load = strconv.Itoa(l.Carried) + " arrivals/s"
 	}
 	rate, _ := metric.Mean(by.Metric(), l.At) // every run has a throughput and a goodput
 	return []string{load, units.Rate(rate) + "/s"}
@@ -162,7 +163,7 @@ func (l *Limit) passedCells(until metric.Conjunction) []string {
 	if l.Passed == 0 {
 		return []string{"–", "not tried; at the highest load, " + describeLoad(until, l.At)}
 	}
-	return []string{units.Count(uint64(l.Passed)), describeLoad(until, l.Beyond)}
+	return []string{strconv.Itoa(l.Passed), describeLoad(until, l.Beyond)}
 }
 
 func nameOf(x metric.Comparison) string { return strings.ReplaceAll(x.Name, "_", " ") }

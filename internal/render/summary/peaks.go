@@ -2,11 +2,11 @@ package summary
 
 import (
 	"slices"
+	"strconv"
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/reports/result"
 )
@@ -16,7 +16,7 @@ const maxPeakRows = 40
 
 var clientsColumn = contextColumn{[2]string{"", "clients"}, 7, func(v *rank.Variant) string {
 	if p := v.Runs[0].Peak; p != nil {
-		return units.Count(uint64(p.Clients))
+		return strconv.Itoa(p.Clients)
 	}
 	return runset.Clients(v.Runs[0])
 }}

@@ -72,13 +72,12 @@ export function control(field) {
 }
 
 /**
- * A single integer has thousands separators, whereas a list has a space after each comma.
+ * A single integer may be typed with thousands separators, whereas a list has a space after each comma.
  * @param {Field} field
  */
 function integerInput({setting, state, values, onChange, props}) {
-	const text = /^[1-9]\d*$/.test(values.join()) && setting.name !== 'seed' ? BigInt(values[0]).toLocaleString('en') : listText(values)
 	const set = (/** @type {string} */ typed) => onChange([/^\d{1,3}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed])
-	return textInput(text, set, {placeholder: state.default, ...props}, setting.unit)
+	return textInput(listText(values), set, {placeholder: state.default, ...props}, setting.unit)
 }
 
 /**
