@@ -83,7 +83,7 @@ func newPlan(name, text string, source Source, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	t, err := readTable(name, text, source.Testbed.Macros(), o)
+	t, err := readTable(name, text, source, o)
 	if err == nil {
 		err = newGrouper(source, t).resolveMacros()
 	}
@@ -101,7 +101,7 @@ func newPlan(name, text string, source Source, o Options) (*Plan, error) {
 	}
 	p := &Plan{source: source}
 	p.rows, err = newGrouper(source, t).rowsOf(func(m *measurement, run *spec.Run) bool { return costs != nil && on.selects(m, run) })
-	if err == nil && !o.Stored {
+	if err == nil && !o.Stored && !p.rows[0].spec.AveragesIgnoredColumns() {
 		err = t.checkIgnored(p.rows)
 	}
 	if err == nil {

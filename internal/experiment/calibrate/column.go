@@ -37,7 +37,7 @@ type column struct {
 	setting spec.Change   // without a value
 	metric  metric.Metric // of a metricColumn or a halfWidthColumn
 	unit    string        // from the heading; it applies to cells without a unit
-	// protocol is set if the column has the metric of one protocol. A row then holds several measurements.
+	// protocol is set if the column has the metric of one protocol or named row. A row then holds several measurements.
 	protocol string
 
 	// incidental is set if repetitions of a measurement may differ in the column, should it be ignored.
@@ -63,6 +63,7 @@ type vocabulary struct {
 	protocols                                map[string]string // by the key of each spelling
 	params                                   []txnproto.Param  // of all workloads and protocols
 	macros                                   map[string]bool   // of the spec file, if it is a testbed's
+	rows                                     namedRows
 }
 
 func newVocabulary() *vocabulary {

@@ -79,6 +79,9 @@ func (r *row) describe(out *calreport.Row, varying Settings) {
 		out.Settings[c.Name()] = typed
 	}
 	var label, conditions []string
+	if name := r.own.rowName(); name != "" {
+		label = append(label, name)
+	}
 	var varied Settings
 	for _, v := range varying {
 		for _, c := range r.own {
@@ -116,11 +119,11 @@ func (r *row) scenario(settings Settings) (s calreport.Scenario) {
 	return s
 }
 
-// varyingSettings returns the settings other than the protocol and the seed that are not the same in all rows.
+// varyingSettings returns the settings other than the protocol, the named row and the seed that are not the same in all rows.
 func varyingSettings(rows []*row) (varying Settings) {
 	var seen Settings
 	for _, r := range rows {
-		for _, c := range r.own.without(protocolName, seedName).except(seen.assigns) {
+		for _, c := range r.own.without(protocolName, rowsName, seedName).except(seen.assigns) {
 			seen = append(seen, c)
 			if c.Param != algorithmMacro && slices.ContainsFunc(rows, func(o *row) bool { return !slices.Contains(o.own, c) }) {
 				varying = append(varying, spec.Change{Setting: c.Setting, Param: c.Param})

@@ -40,6 +40,11 @@ func (h *header) interpret(o Options) error {
 	}
 	for i, heading := range h.cells.Header.Cells {
 		c := h.meaningAs(heading, i)
+		// In csv-wide, the command already has the settings of the row.
+		isLabel := c.role == unknownColumn || c.role == ignoredColumn && !slices.Contains(h.cells.Header.Cells, "command")
+		if h.hasRowNames(i) && (isLabel || c.role == settingColumn && !h.suits(&c, i)) { // variant is also a parameter
+			c = rowColumn
+		}
 		c.incidental = h.isIncidental(&c, i)
 		if ignored[i] || c.role == unknownColumn && slices.Contains(h.filtered, i) {
 			c = column{role: ignoredColumn, leftOut: true, incidental: c.incidental}

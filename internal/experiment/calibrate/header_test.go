@@ -45,10 +45,11 @@ func TestSynonyms(t *testing.T) {
 		"occ-forward throughput (/s)": "FOCC",
 		"silo p99 (us)":               "Silo p99 (us)|p99_silo_us",
 		"to throughput (M/s)":         "T/O (Mtps)",
+		"aborts (/s)":                 "aborts/s|aborts_per_sec|Aborted txn/s|abort_tps|Abort rate (1/s)|avg aborts/second",
 		"a label":                     "run|trial_id",
 		"a spread, which is not used": "throughput_std|StdDev|±|± 95% CI|tps_ci95_lo|SILO sd|p99 std (ms)|Std. dev. (ms)",
 		"ambiguous":                   "aborts|ops/sec|Throughput(ops/sec)|overall_throughput_ops_sec|QPS|cores|write_ratio|tail_latency_ms",
-		"unknown":                     "min_latency_ms|max_tps|tps_per_thread|aborts/s|txns|50ms|90%|Silo+|mvcc|latency (cycles)|Throughput (MB/s)|target_tps|commit_latency_us",
+		"unknown":                     "min_latency_ms|max_tps|tps_per_thread|txns|50ms|90%|Silo+|mvcc|latency (cycles)|Throughput (MB/s)|target_tps|commit_latency_us",
 	} {
 		for heading := range strings.SplitSeq(headings, "|") {
 			c, known := v.translate(heading)
@@ -286,5 +287,59 @@ func TestAssumptionsWithoutSpec(t *testing.T) {
 			t.Fatal(err)
 		}
 		wantAll(t, strings.Join(p.Notes, " "), strings.Split(want, "|")...)
+	}
+}
+
+func TestAbortsPerSecond(t *testing.T) {
+	checkSaved(t, []savedTable{
+		{"commits/s,aborts/s\n600,150\n", "", "throughput[600] abort_ratio[0.2]|aborts / (aborts + throughput)"},
+		{"aborts/min,ktps\n324000,0.6\n", "", "abort_ratio[0.9]"},
+		{"OCC tps,OCC aborts/s,SILO tps,SILO aborts/s\n600,150,100,0\n", "", "occ throughput[600] abort_ratio[0.2]|silo throughput[100] abort_ratio[0]"},
+		{"tps,agg_abort_rate\n600,150\n", "--column agg_abort_rate=aborts/s", "abort_ratio[0.2]"},
+		{"tps,aborts/s,abort_rate\n600,150,0.3\n", "", "abort_ratio[0.3]|!computing"},
+		{"tps,aborts/s\n0,0\n", "", "throughput[0]|!abort_ratio"},
+		{"clients,aborts/s\n4,150\n", "", "row 2, column 2: aborts/s|want a throughput"},
+	})
+}
+
+func TestNamedRows(t *testing.T) {
+	source := NewSource("distribution: uniform\nrows: [Plain = 2pl, Oldest first = 2pl victim=oldest, MVCC = mv2pl retry=adaptive]")
+	for _, text := range []string{
+		"protocol,tps\nPlain,1\nOldest first,2\nMVCC,3\n",
+		"system,tps\nPLAIN,1\noldest_first,2\nmv2pl,3\n",
+		"variant,tps\nPlain,1\nOldest first,2\nMVCC,3\n",
+		"row,protocol,tps\nPlain,2pl,1\nOldest first,2pl,2\nMVCC,mv2pl,3\n",
+		"clients,Plain,Oldest first,MVCC\n4,1000,2000,3000\n",
+		"Plain p99 (ms),Oldest first p99 (ms),MVCC p99 (ms)\n1,2,3\n",
+	} {
+		p, err := New("m.csv", text, source, Options{})
+		if err != nil || len(p.rows) != 3 {
+			t.Fatalf("%q: want three rows: %v", text, err)
+		}
+		wantAll(t, p.rows[0].runs[0].Command(), "--protocol 2pl", "!oldest", "!adaptive")
+		wantAll(t, p.rows[1].runs[0].Command(), "victim=oldest", "!adaptive")
+		wantAll(t, p.rows[2].runs[0].Command(), "--protocol mv2pl", "--retry adaptive")
+	}
+	for text, want := range map[string]string{
+		"protocol,tps\nPlian,1\n":         `did you mean "Plain"?`,
+		"row,protocol,tps\nPlain,occ,1\n": "a named row and a protocol that agree",
+	} {
+		_, err := New("m.csv", text, source, Options{})
+		wantAll(t, fmt.Sprint(err), want)
+	}
+	p, err := New("m.csv", "protocol,tps\nPlain,1\nOldest first,2\n", source, optionsOf("--fit cpu --on protocol=Plain"))
+	if err != nil || !p.rows[0].usedForFit || p.rows[1].usedForFit {
+		t.Errorf("want a fit on the first row only: %v", err)
+	}
+}
+
+func TestFormerVersionsAverageIgnoredColumns(t *testing.T) {
+	for version, averages := range map[string]bool{"0.6.0": true, "0.7.0": true, "0.8.0": false} {
+		p, err := New("m.csv", "host,throughput\nalpha,100\nbeta,110\n", NewSource("protocol: occ\ndistribution: uniform\nversion: "+version), optionsOf("--ignore host"))
+		if (err == nil) != averages {
+			t.Errorf("version %s: %v", version, err)
+		} else if averages {
+			wantAll(t, fmt.Sprint(p.rows[0].values(p.metrics[0]), p.Notes), "[100 110]", `averaging rows that differ in these ignored columns: "host"`)
+		}
 	}
 }

@@ -66,13 +66,14 @@ func (t *table) settingError(m *measurement, setting spec.Change, err error) err
 	return atRow(m.Number, err)
 }
 
-// readTable reads the text of the file called name. macros are those of a testbed's header, or nil.
-func readTable(name, text string, macros map[string]bool, o Options) (*table, error) {
+// readTable reads the text of the file called name.
+func readTable(name, text string, source Source, o Options) (*table, error) {
 	if len(text) > MaxBytes {
 		return nil, &input.TooLargeError{Limit: MaxBytes}
 	}
 	t := &table{vocabulary: newVocabulary()}
-	t.vocabulary.macros = macros
+	t.vocabulary.macros = source.Testbed.Macros()
+	t.vocabulary.rows = source.namedRows()
 	h, err := findHeader(name, text, t.vocabulary, o)
 	if err != nil {
 		return nil, err
@@ -115,7 +116,7 @@ func readTable(name, text string, macros map[string]bool, o Options) (*table, er
 		t.notes.add("ignoring rows without a measurement: " + units.Values(empty))
 	}
 	t.keepStarvationRule()
-	return t, nil
+	return t, t.deriveAbortRates()
 }
 
 // keepStarvationRule predicts the starved share by the rule that measured it. The commands in our own tables name
@@ -152,6 +153,7 @@ func (h *header) measurementsOf(row sheet.Row) (all []*measurement, _ error) {
 	}
 	for _, protocol := range protocols {
 		m := newMeasurement(row, protocol)
+		m.settings = m.settings.overriddenBy(h.vocabulary.rows.selecting(protocol))
 		for i := range h.columns {
 			c := &h.columns[i]
 			if c.protocol != "" && c.protocol != protocol {
@@ -185,6 +187,9 @@ func (m *measurement) read(h *header, c *column, i int) error {
 		}
 		return nil
 	}
+	if settings := h.vocabulary.rowIn(cell, c); settings != nil {
+		return m.add(settings)
+	}
 	number, err := h.cells.Number(c.withoutSpread(cell), i, c.scale())
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.heading, err)
@@ -198,8 +203,7 @@ func (m *measurement) read(h *header, c *column, i int) error {
 		if err != nil && sheet.IsBlank(cell) { // tested last, because none is a value of some settings
 			return nil
 		}
-		m.settings = m.settings.overriddenBy(settings)
-		return err
+		return cmp.Or(err, m.add(settings))
 	case sheet.IsBlank(cell), cell == "-nan": // as C prints 0.0/0
 	case c.role == metricColumn:
 		m.values[c.metric], err = c.valueOf(number)

@@ -210,6 +210,7 @@ func (h *header) cellProblem(i int) (p problem) {
 	case p.err != nil && wordsOf(c.heading).key() == "aggabortrate" && c.unit == "":
 		// Some of Silo's descendants print a share under this name, but none prints a percentage.
 		p.err = fmt.Errorf("%w; Silo prints aborts per second under this heading", p.err)
+		p.flags = []string{h.columnFlag(i, "aborts/s")}
 		p.ignore = h.reference(i)
 	case p.err != nil && h.neededUnit(i) != c.unit:
 		p.flags = []string{h.columnFlag(i, withUnit(c.name(), h.neededUnit(i)))}
@@ -233,8 +234,15 @@ func (h *header) protocolProblem(i int) (p problem) {
 			unknown.add(input.Printable(excerpt(row.Cells[i])))
 		}
 	}
-	p.err = cellError(first, i, fmt.Errorf("%s has %s, such as %q%s: want those of simulate list protocols", h.title(i),
-		units.Plural(len(unknown), "unknown protocol"), unknown[0], names.Suggestion(unknown[0], slices.Sorted(maps.Values(h.vocabulary.protocols)))))
+	known, want := slices.Sorted(maps.Values(h.vocabulary.protocols)), "those of simulate list protocols"
+	for _, r := range h.vocabulary.rows {
+		known = append(known, r.Name)
+	}
+	if h.vocabulary.rows != nil {
+		want += ", or the names of the spec's rows"
+	}
+	p.err = cellError(first, i, fmt.Errorf("%s has %s, such as %q%s: want %s", h.title(i),
+		units.Plural(len(unknown), "unknown protocol"), unknown[0], names.Suggestion(unknown[0], known), want))
 	p.flags = []string{"--column " + shell.Quote(unknown[0]+"=PROTOCOL")}
 	if h.suits(c, i) {
 		p.flags = slices.Insert(p.flags, 0, "--ignore "+shell.Quote(shorten(h.reference(i)+"="+strings.Join(unknown, ","))))

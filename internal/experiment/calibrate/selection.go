@@ -68,6 +68,15 @@ func (t *table) parseCondition(text string) (condition, error) {
 		c.label = &t.columns[label]
 		c.values = strings.Split(strings.ReplaceAll(parts.Value, ", ", ","), ",")
 		c.valueOf = func(m *measurement, _ *spec.Run) string { return m.Cells[label] }
+	case t.vocabulary.rowIn(strings.Split(parts.Value, ",")[0], &named) != nil:
+		for name := range strings.SplitSeq(parts.Value, ",") {
+			row := t.vocabulary.rowIn(strings.TrimSpace(name), &named)
+			if row == nil {
+				return c, fmt.Errorf("%q is not a named row: want either named rows or protocols", name)
+			}
+			c.values = append(c.values, row.rowName())
+		}
+		c.valueOf = func(m *measurement, _ *spec.Run) string { return m.settings.rowName() }
 	case !known || named.role != settingColumn || isParam(named.setting) && named.setting.Param == "":
 		suggestion := names.Suggestion(parts.Name, t.vocabulary.settings)
 		if synonym, ok := t.vocabulary.translate(parts.Name); ok && synonym.role == settingColumn {

@@ -15,6 +15,7 @@ const (
 	protocolParam = "param"
 	workloadParam = "workload-param"
 	protocolName  = "protocol"
+	rowsName      = "rows"
 	seedName      = "seed"
 	requestsName  = "requests"
 )
@@ -95,7 +96,7 @@ func (s Settings) String() string {
 // valueIn returns the value that a run has for the setting or parameter of c, or "" if it was given none.
 func valueIn(r *spec.Run, c spec.Change) string {
 	switch {
-	case c.Setting == macroSetting:
+	case c.Setting == macroSetting, c.Setting == rowsName:
 		return ""
 	case c.Setting == workloadParam:
 		return r.WorkloadParam[c.Param]
@@ -156,7 +157,7 @@ func (s Source) expand(flags Settings) (e expansion, err error) {
 	}
 	isUsed := func(c spec.Change) bool {
 		value := valueIn(&run, c)
-		return c.Setting == "ycsb-file" || c.Setting == macroSetting || value != "" && (isParam(c) || strings.Contains(","+e.spec.Get(c.Setting)+",", ","+value+","))
+		return c.Setting == "ycsb-file" || c.Setting == macroSetting || c.Setting == rowsName || value != "" && (isParam(c) || strings.Contains(","+e.spec.Get(c.Setting)+",", ","+value+","))
 	}
 	if e.unused = flags.except(isUsed); len(e.unused) == 0 {
 		return e, e.refusal

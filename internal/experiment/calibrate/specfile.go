@@ -129,7 +129,7 @@ func candidateSpecs(source Source, samples []sample) (texts []string) {
 		}
 	}
 	shared := grid.except(func(c spec.Change) bool {
-		return c.Setting != protocolName && slices.ContainsFunc(samples, func(s sample) bool {
+		return c.Setting != protocolName && c.Setting != rowsName && slices.ContainsFunc(samples, func(s sample) bool {
 			return !slices.Contains(s.row.flags, c) && !slices.Contains(s.row.own, c)
 		})
 	})

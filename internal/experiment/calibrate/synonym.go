@@ -199,8 +199,11 @@ func (v *vocabulary) isSpread(w words) bool {
 	return false
 }
 
-// protocol returns the protocol that the words spell, or "".
+// protocol returns the protocol or the named row that the words spell, or "".
 func (v *vocabulary) protocol(w words) string {
+	if name := v.rows.spelled(w, v.protocols[w.key()]); name != "" {
+		return name
+	}
 	if w.key() == "mvcc" && w[0] != "MVCC" { // in lower case it is the general term, as in names.Protocol
 		return ""
 	}
@@ -209,7 +212,12 @@ func (v *vocabulary) protocol(w words) string {
 
 // protocolSpellings returns the protocols by the keys of their usual names.
 func protocolSpellings() map[string]string {
-	spellings := map[string]string{"postgresql": "postgres", "cockroachdb": "cockroach", "crdb": "cockroach", "fdb": "foundationdb"}
+	spellings := map[string]string{"crdb": "cockroach", "fdb": "foundationdb"}
+	for _, titles := range []map[string]string{names.ProtocolTitles, names.ProtocolAbbreviations} {
+		for name, title := range titles { // order: the titles are distinct
+			spellings[wordsOf(title).key()] = name
+		}
+	}
 	for _, p := range names.TextbookProtocols {
 		for _, alias := range p.Aliases {
 			spellings[wordsOf(alias).key()] = p.Name
@@ -252,6 +260,9 @@ func (v *vocabulary) inUnit(name words, unit string) (c column, known bool) {
 	key := name.key()
 	if strings.Trim(strings.TrimSuffix(key, "pct"), "0123456789.") == "" { // 50ms and 50% are values, not percentiles
 		return column{}, false
+	}
+	if strings.Contains(unit, "/") && abortsWord().MatchString(key) {
+		return column{role: metricColumn, metric: abortsPerSecond, unit: unit}, true
 	}
 	for _, s := range synonyms {
 		if !s.pattern().MatchString(key) {

@@ -204,7 +204,7 @@ func TestCPUHasEveryCPUCostThatIsNotNamed(t *testing.T) {
 
 // checkTable requires that a text is refused with its position, or gives finite values in range.
 func checkTable(t *testing.T, text string) {
-	table, err := readTable("m.csv", text, nil, Options{})
+	table, err := readTable("m.csv", text, NewSource(""), Options{})
 	if err != nil {
 		if message := err.Error(); !strings.HasPrefix(message, "row ") && !strings.Contains(message, "is empty") {
 			t.Errorf("%q: the error names no row: %v", text, err)
