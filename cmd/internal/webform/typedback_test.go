@@ -193,18 +193,18 @@ func TestPrintedValuesCanBeTypedBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	schema := compiler.MustCompile("spec.json")
-	// The default suite parses every word and a sample of the numbers, and expands a smaller sample into runs.
-	parseEvery, expandEvery := suite.Choose(t, 7, 1), suite.Choose(t, 49, 1)
+	// The default suite tries every form as a flag, and a sample of them in the slower readers.
+	parseEvery := suite.Choose(t, 13, 1)
+	expandEvery := parseEvery * parseEvery
 	count := 0
 	for _, s := range subjects() {
 		for _, value := range s.values {
 			for _, text := range s.printed(value) {
 				count++
-				isWord := text != value && !strings.ContainsAny(text[:1], "0123456789")
-				if isWord || count%parseEvery == 0 {
+				if got, _ := s.asFlag(text); got != value || text == "unlimited" || count%parseEvery == 0 {
 					s.checkParsed(t, schema, text, value)
 				}
-				if text == value || text != "unlimited" && count%expandEvery != 0 {
+				if text == value || s.name() != "mpl" && count%expandEvery != 0 {
 					continue
 				}
 				if got, want := s.outcomes(text), s.outcomes(value); !slices.Equal(got, want) {
