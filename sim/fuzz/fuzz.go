@@ -4,12 +4,10 @@ package fuzz
 
 import (
 	"cmp"
-	"context"
 	"testing"
 
 	"interleave/internal/experiment/fuzzer"
 	"interleave/internal/experiment/pool"
-	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"
 )
@@ -51,7 +49,7 @@ func Run(t testing.TB, protocol string, o Options) {
 	report, err := fuzzer.Search{
 		Space: space,
 		First: 1, Step: 1, Last: cmp.Or(o.Runs, 200),
-		Parallel: 1, NewExecutor: func() pool.Executor { return abandoning{sim.Run} },
+		Parallel: 1, NewExecutor: func() pool.Executor { return pool.Engine(sim.Run) },
 	}.Run(t.Context())
 	switch {
 	case err != nil:
@@ -60,24 +58,5 @@ func Run(t testing.TB, protocol string, o Options) {
 		t.Errorf("\n%v", report)
 	default:
 		t.Logf("\n%v", report)
-	}
-}
-
-// abandoning returns when its context ends, even if the protocol is in an endless loop.
-type abandoning struct{ pool.Engine }
-
-func (a abandoning) Execute(ctx context.Context, j pool.Job, progress func(done, total int64)) (*reports.Result, error) {
-	var result *reports.Result
-	ended := make(chan error, 1)
-	go func() {
-		var err error
-		result, err = a.Engine.Execute(ctx, j, progress)
-		ended <- err
-	}()
-	select {
-	case err := <-ended:
-		return result, err
-	case <-ctx.Done():
-		return nil, ctx.Err()
 	}
 }

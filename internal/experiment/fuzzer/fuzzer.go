@@ -61,7 +61,7 @@ type Search struct {
 
 	Parallel    int
 	NewExecutor func() pool.Executor
-	Timeout     time.Duration // after which a run counts as a hang; 0: a minute
+	Timeout     time.Duration // after which a run counts as a hang (see pool.Job.Limit); 0: a minute
 	// Progress, if not nil, receives a line of status after each run. Calls do not overlap.
 	Progress func(status string)
 }

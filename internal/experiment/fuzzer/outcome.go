@@ -65,7 +65,13 @@ const (
 // judge executes cases and classifies their results.
 type judge struct {
 	executor pool.Executor
-	timeout  time.Duration // of wall-clock time per run
+	timeout  time.Duration // the pool.Job.Limit of each run
+}
+
+func (j judge) newJob(r spec.Run) pool.Job {
+	job := pool.NewJob(r)
+	job.Limit = j.timeout
+	return job
 }
 
 // try returns an error if c is invalid or ctx has ended.
@@ -117,8 +123,6 @@ func livelocked(r *reports.Result) bool {
 // tries every client busy, as they all are after an outage, and r's own arrivals. Whether a
 // livelock sets in depends on the seed, so it tries several.
 func (j judge) withoutFaults(ctx context.Context, r *spec.Run) *reports.Result {
-	ctx, cancel := context.WithTimeout(ctx, j.timeout)
-	defer cancel()
 	for i := range controlRuns {
 		control := r.Clone()
 		control.Fault, control.Replication = "", "quorum"
@@ -127,7 +131,7 @@ func (j judge) withoutFaults(ctx context.Context, r *spec.Run) *reports.Result {
 		if control.Seed += rng.Seed(i); i%2 == 0 {
 			control.Think, control.Rate = rng.Dist{}, 0
 		}
-		if result, err := j.executor.Execute(ctx, pool.NewJob(control), nil); err == nil && result.Verdict.NoProgress() {
+		if result, err := j.executor.Execute(ctx, j.newJob(control), nil); err == nil && result.Verdict.NoProgress() {
 			return result
 		}
 	}
@@ -151,17 +155,15 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 	if err != nil {
 		return outcome{}, err
 	}
-	limited, cancel := context.WithTimeout(ctx, j.timeout)
-	defer cancel()
-	job := pool.NewJob(r)
+	job := j.newJob(r)
 	job.Mode = pool.OnBoth // if the case has no faults
-	result, err := j.executor.Execute(limited, job, nil)
+	result, err := j.executor.Execute(ctx, job, nil)
 	o, f := outcome{run: r}, &Failure{Command: r.Command(), Faults: len(c.plan), c: c}
 	switch {
 	case ctx.Err() != nil:
 		return o, ctx.Err()
-	case errors.Is(limited.Err(), context.DeadlineExceeded) && (err != nil || result.Verdict == reports.VerdictCutShort):
-		f.Kind, f.Message = kindHang, fmt.Sprintf("no result after %v of wall-clock time", j.timeout)
+	case errors.Is(err, pool.ErrHang):
+		f.Kind, f.Message = kindHang, fmt.Sprintf("no result after computing or being blocked for %v", j.timeout)
 	case err != nil:
 		f.Kind, f.Message = describeError(err)
 	case result.Verdict.Failed():

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/experiment/store"
@@ -27,6 +28,9 @@ type Job struct {
 	Wall    bool     `json:"wall,omitempty"`
 	Kept    string   `json:"kept,omitempty"`  // file that keeps the result, with the build that made it
 	Build   string   `json:"build,omitempty"` // the build that Kept names
+	// Limit, unless it is 0, is how long the run may compute or be blocked before it fails with ErrHang. Time in which it
+	// waits for a CPU does not count.
+	Limit time.Duration `json:"limit,omitempty"`
 	// Peak is attached to the result. The pool sets it once it has found the load of a run that asks for its peak.
 	Peak *result.Peak `json:"peak,omitempty"`
 }
@@ -70,7 +74,14 @@ func withCommand(err error, command string) *JobError {
 }
 
 // Execute implements Executor. A panic becomes an error.
-func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (r *reports.Result, err error) {
+func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (*reports.Result, error) {
+	if j.Limit > 0 {
+		return e.executeLimited(ctx, j, progress)
+	}
+	return e.executeCatching(ctx, j, progress)
+}
+
+func (e Engine) executeCatching(ctx context.Context, j Job, progress func(done, total int64)) (r *reports.Result, err error) {
 	broken := CatchPanic(func() error {
 		r, err = e.attempt(ctx, j, progress)
 		return nil

@@ -20,6 +20,7 @@ type report struct {
 	Total  int64           `json:"total,omitempty"`
 	Result *reports.Result `json:"result,omitempty"`
 	Cause  string          `json:"cause,omitempty"` // of a JobError
+	Hung   bool            `json:"hung,omitempty"`  // the error is ErrHang
 }
 
 // Serve is the body of a worker process: it reads jobs from in, executes one after another, and
@@ -66,6 +67,9 @@ func (e Engine) report(ctx context.Context, j Job, to *json.Encoder) error {
 	})
 	if e, ok := errors.AsType[*JobError](err); ok {
 		_ = to.Encode(report{Cause: e.Cause}) // The parent reads the whole error from standard error.
+	}
+	if errors.Is(err, ErrHang) {
+		_ = to.Encode(report{Hung: true})
 	}
 	if err != nil {
 		return err

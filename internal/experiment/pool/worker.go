@@ -39,6 +39,9 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 	if result != nil && result.Verdict != reports.VerdictCutShort && detach() {
 		return result, nil
 	}
+	if last.Hung {
+		p.Stop() // The abandoned run might keep the process from exiting.
+	}
 	err = w.end()
 	j.removeParts() // of a worker that was killed
 	stderr, code := p.stderr.String(), p.cmd.ProcessState.ExitCode()
@@ -47,6 +50,8 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 		return result, nil
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
+	case last.Hung:
+		return nil, ErrHang
 	case shortage != nil:
 		return nil, withCommand(exit.Bad(shortage), j.Spec.Command())
 	case code == exit.BadInput && strings.HasPrefix(stderr, "simulate: "): // a panic also exits with 2
@@ -64,7 +69,7 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 func (w *worker) lastReport(progress func(done, total int64)) report {
 	for {
 		r, ok := Receive[report](w.process)
-		if !ok || r.Result != nil || r.Cause != "" {
+		if !ok || r.Result != nil || r.Cause != "" || r.Hung {
 			return r
 		}
 		if progress != nil {

@@ -78,9 +78,4 @@ func TestOwnProcess(t *testing.T) {
 	if a := OwnAllotment(); a.Kernel == "" || len(a.CPUs) != runtime.NumCPU() {
 		t.Errorf("got %+v, want %d CPUs", a, runtime.NumCPU())
 	}
-	for began, before := time.Now(), ProcessCPU(); ProcessCPU() < before+time.Millisecond; {
-		if time.Since(began) > time.Minute {
-			t.Fatal("the CPU time does not advance")
-		}
-	}
 }

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"interleave/internal/base/process"
 	"interleave/internal/realcluster/machine"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -35,12 +36,12 @@ type flowID struct {
 }
 
 // NewNetwork returns the network of the named process. It drops the messages that are still delayed when ctx is done.
-func NewNetwork(ctx context.Context, plan *Plan, process string) (*Network, error) {
+func NewNetwork(ctx context.Context, plan *Plan, name string) (*Network, error) {
 	timers, err := machine.NewTimers(ctx)
 	return &Network{
-		Timers: timers, delay: plan.Network, random: plan.Seed.Stream("measured/network/" + process),
+		Timers: timers, delay: plan.Network, random: plan.Seed.Stream("measured/network/" + name),
 		flows: map[flowID]*Flow{}, sent: map[Kind]uint64{}, cpu: machine.StartCPUMeter(),
-		since: time.Now(), spent: machine.ProcessCPU(),
+		since: time.Now(), spent: process.CPUTime(),
 	}, err
 }
 
@@ -107,7 +108,7 @@ func (n *Network) TakeUsage() *Usage {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	u := &Usage{Sent: n.sent, Lateness: n.Lateness.Take(), CPU: n.cpu.Utilization()}
-	u.Period, u.CPUTime = time.Since(n.since), machine.ProcessCPU()-n.spent
+	u.Period, u.CPUTime = time.Since(n.since), process.CPUTime()-n.spent
 	n.since, n.spent = n.since.Add(u.Period), n.spent+u.CPUTime
 	n.sent = map[Kind]uint64{}
 	n.cpu = machine.StartCPUMeter()

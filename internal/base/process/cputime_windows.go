@@ -1,12 +1,12 @@
-package machine
+package process
 
 import (
 	"syscall"
 	"time"
 )
 
-// ProcessCPU returns the user and system CPU time that this process has used.
-func ProcessCPU() time.Duration {
+// CPUTime returns the user and system CPU time that this process has used.
+func CPUTime() time.Duration {
 	var created, exited, kernel, user syscall.Filetime
 	self, _ := syscall.GetCurrentProcess() // Neither call fails for the current process.
 	_ = syscall.GetProcessTimes(self, &created, &exited, &kernel, &user)
