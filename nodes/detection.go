@@ -10,6 +10,7 @@ import (
 // configuration and no timer runs. With it, nodes and clients know only what messages tell them:
 //
 //	client ── keepalive ──► leader    the host: duplicates, progress, expiry
+//	client ── keepalive ──► follower  followerReads: the progress of a read
 //	leader ──── probe ────► leader    peerTable: routing, timeouts, reliable channels
 //	leader ── heartbeat ──► follower  the replication: elections and leases
 //
@@ -29,6 +30,7 @@ func (c *Cluster) DetectFailures() {
 	}
 	c.shared.Detecting = true
 	c.net.queued = make(queuedCalls, len(c.net.servers))
+	c.net.sending = make(queuedCalls, len(c.net.servers))
 	c.net.resends = make([]repeatFilter, len(c.net.servers))
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.serving {
@@ -107,8 +109,9 @@ func (n *Node) onKeepalive(m *wire.Message) {
 	case wire.HopDirect, wire.HopDone:
 	}
 	m.Kind = wire.MsgKeepaliveReply
-	m.Busy = n.c.net.queued.has(&n.hw, m, n.c.loop.Now())
+	m.Busy = n.c.net.awaitsCPU(&n.hw, m)
 	if m.Shard >= 0 {
+		m.Busy = m.Busy || n.c.followerReads.inProgress(n, m)
 		if l := n.leaderships[m.Shard]; l != nil && l.host != nil {
 			m.Busy, m.Leader = l.host.OnKeepalive(m) || m.Busy, l.name()
 		} else {

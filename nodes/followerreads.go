@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/txnproto"
@@ -43,6 +44,9 @@ type followerReads struct {
 	c       *Cluster
 	clients snapshotClients
 	stats   followerReadStats
+	// serving has the reads that each replica has yet to answer, whatever they wait for. It is indexed by shard, because a
+	// client can read from several replicas on one node at once.
+	serving []queuedCalls
 }
 
 // A follower learns that an entry is committed from the next one, so without other writes its closed
@@ -91,6 +95,7 @@ func (f *followerReads) receive(n *Node, m *wire.Message) {
 		f.c.pool.Free(m)
 	default:
 		m.Op.Beside = false // no shard aborts the attempt, so it leaves no orphaned operations
+		f.answersAt(n, m, event.Never)
 		n.enqueue(m)
 	}
 }
@@ -98,6 +103,7 @@ func (f *followerReads) receive(n *Node, m *wire.Message) {
 // served answers a snapshot read that the CPU is done with.
 func (f *followerReads) served(n *Node, m *wire.Message) {
 	ops := operations(m)
+	f.answersAt(n, m, f.c.loop.Now()) // If a leader keeps the read, its host answers the keepalives.
 	switch leader := n.hostFor(m); {
 	case leader != nil:
 		if leader.ServeSnapshotRead(m) {
@@ -106,10 +112,30 @@ func (f *followerReads) served(n *Node, m *wire.Message) {
 	case f.covers(n, m):
 		f.stats.atFollowers += ops
 		departs := f.c.shared.ReadSnapshot(&n.hw, f.c.machines[m.Shard][n.hw.ID].Store, m)
+		f.answersAt(n, m, departs)
 		n.toClientAt(departs, m)
 	default:
 		f.redirect(n, m)
 	}
+}
+
+// answersAt records when the reply to the read m leaves n, unless the client has a newer read at that replica.
+func (f *followerReads) answersAt(n *Node, m *wire.Message, at event.Time) {
+	if !f.c.shared.Detecting {
+		return
+	}
+	calls := freelist.At(&f.serving, int(m.Shard))
+	if *calls == nil {
+		*calls = make(queuedCalls, len(f.c.nodes))
+	}
+	if !calls.hasNewer(&n.hw, m) {
+		calls.add(&n.hw, m, at)
+	}
+}
+
+// inProgress reports whether n has yet to answer the read that the keepalive m asks about. f may be nil.
+func (f *followerReads) inProgress(n *Node, m *wire.Message) bool {
+	return f != nil && int(m.Shard) < len(f.serving) && f.serving[m.Shard].has(&n.hw, m, f.c.loop.Now())
 }
 
 func (f *followerReads) redirect(n *Node, m *wire.Message) {

@@ -44,3 +44,9 @@ func (q queuedCalls) has(hw *hardware.Server, m *wire.Message, now event.Time) b
 	call := &q[hw.ID][m.Tx.Client]
 	return call.txn == m.Tx.ID && call.opSeq == m.OpSeq && call.epoch == hw.Epoch && now < call.until
 }
+
+// hasNewer reports whether a later operation of the client of m has been recorded at hw.
+func (q queuedCalls) hasNewer(hw *hardware.Server, m *wire.Message) bool {
+	call := freelist.At(&q[hw.ID], int(m.Tx.Client))
+	return call.txn > m.Tx.ID || call.txn == m.Tx.ID && call.opSeq > m.OpSeq
+}

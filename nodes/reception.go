@@ -48,7 +48,13 @@ func (t *transport) chargeSender(m *wire.Message, from, to netsim.Site, ready ti
 	delay, service := sender.Send(hardware.Transactions, ready), t.costs.cfg.CPUMessage
 	m.Parts[wire.PartCPUService] += service
 	m.Parts[wire.PartCPUQueue] += delay - ready - service
+	t.sending.add(sender, m, t.loop.Now().Add(delay))
 	return delay
+}
+
+// awaitsCPU reports whether the call of keepalive m, or its reply, waits for the CPU of hw.
+func (t *transport) awaitsCPU(hw *hardware.Server, m *wire.Message) bool {
+	return t.queued.has(hw, m, t.loop.Now()) || t.sending.has(hw, m, t.loop.Now())
 }
 
 // submitMessage queues m for the CPU of hw: for its reception, if that is still due, and then for the service time d. It
@@ -105,7 +111,7 @@ func (c *Cluster) receiveForClient(m *wire.Message) bool {
 // its CPU. The node is then done with the call, but the client must not take the reply for lost.
 func (c *Cluster) awaitsClientCPU(m *wire.Message) bool {
 	hw := c.net.servers[c.net.homes[m.Tx.Client]]
-	return hw != nil && c.net.queued.has(hw, m, c.loop.Now())
+	return hw != nil && c.net.awaitsCPU(hw, m)
 }
 
 // UnreceivedMessages returns how many messages have cost their receiving machine no CPU time since the start of the run:

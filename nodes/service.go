@@ -184,7 +184,7 @@ func (e *serviceEnv) receive(m *wire.Message) {
 
 // onKeepalive tells a client that its call or the reply waits for a CPU. Otherwise the client is left to time out.
 func (e *serviceEnv) onKeepalive(m *wire.Message) {
-	if !e.c.net.queued.has(&e.hw, m, e.Now()) && !e.c.awaitsClientCPU(m) {
+	if !e.c.net.awaitsCPU(&e.hw, m) && !e.c.awaitsClientCPU(m) {
 		e.c.pool.Free(m)
 		return
 	}

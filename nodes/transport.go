@@ -25,7 +25,8 @@ type transport struct {
 	resends    []repeatFilter     // by sending site; nil without failure detection
 	tracer     *tracer            // nil unless something listens
 	series     seriesFilter
-	queued     queuedCalls
+	queued     queuedCalls // until the CPU has received and served them
+	sending    queuedCalls // until the CPU has sent them, or their replies
 
 	atNode, atClient event.HandlerID // the events of a message's arrival
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -66,6 +67,44 @@ func TestFollowerReadsUnderFaults(t *testing.T) {
 		r := runSettings(t, base+fault)
 		if mustBeOK(t, r); !holds(r) || r.Isolation.Promised != "serializable" {
 			t.Errorf("%s: reads are %+v, aborts %v, and the guarantee is %s", fault, r.FollowerReads, r.Aborts, r.Isolation.Promised)
+		}
+	}
+}
+
+// Each wait is at least twice the RPC timeout. With one client, a read waits only for its own service.
+func TestHealthyReplicasDoNotTimeOut(t *testing.T) {
+	const base = "protocol=si distribution=uniform read=1 ops=3 per-client=2 failure-detection=true rpc-timeout=20ms max-virtual-time=30s "
+	for i, wait := range []string{
+		"cpu-op=60ms cpus=1", "page-io=60ms", "cpu-message=40ms", "cpu-step=40ms", "fsync=60ms",
+		"timestamps=oracle oracle-service=60ms cpu-message=40ms", "cpu-message=40ms shared-cpus=clients",
+	} {
+		for j, path := range []string{
+			"read-path=follower clients=1",
+			"read-path=follower clients=4 pipeline=true shards=6",
+			"read-path=follower clients=3 pipeline=true logic=node",
+			"read-path=follower clients=3 staleness=50ms keys=4 classes=reader:1;writer:1:rmw=1,ops=1",
+			"read-path=read-index clients=3",
+			"read-path=lease clients=3",
+		} {
+			if sampled := j == 0 && i < 3 || suite.Samples(t, 7, i, j); !sampled {
+				continue
+			}
+			r := runOne(t, specOf(t, strings.Fields(base+wait+" "+path)...)[0])
+			if r.Verdict != reports.VerdictOK || r.Aborts["rpc-timeout"] > 0 {
+				t.Errorf("%s %s: verdict %s, aborts %v", wait, path, r.Verdict, r.Aborts)
+			}
+		}
+	}
+}
+
+// Each client reads at its own replica, and the follower fails during the first read. Only that read must time out,
+// even if the follower is back in time to answer the next keepalive.
+func TestFailedFollowerTimesOutDuringASlowRead(t *testing.T) {
+	const base = followerPath + "protocol=si shards=1 clients=3 read=1 ops=1 cpu-op=100ms rpc-timeout=20ms duration=300ms fault="
+	for _, fault := range []string{"crash:follower0@50ms+200ms", "crash:follower0@50ms+1ms", "partition:follower0@50ms+200ms", "pause:follower0@50ms+200ms"} {
+		r := runSettings(t, base+fault)
+		if mustBeOK(t, r); r.Aborts["rpc-timeout"] != 1 {
+			t.Errorf("%s: the aborts are %v, want one timeout", fault, r.Aborts)
 		}
 	}
 }

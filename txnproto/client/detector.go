@@ -12,7 +12,7 @@ import (
 
 // detector is a session's failure detector. Every call has a deadline, one RPC timeout after it is sent. A call
 // may be blocked on a lock for much longer than that, so the session sends keepalives to the shards of its
-// attempt. The keepalives prevent the attempt's branches from expiring. If a leader replies to a keepalive that
+// attempt. The keepalives prevent the attempt's branches from expiring. If a node replies to a keepalive that
 // the call is still in progress, the call's deadline is extended.
 //
 // A lost operation or reply is not retransmitted: the attempt aborts, as it would on a broken connection. After a
@@ -268,12 +268,11 @@ func (d *detector) orphan(host txnproto.NodeID) {
 
 func (d *detector) sendKeepalives() {
 	s := d.s
-	young := func(since event.Time) bool { return s.now().Sub(since) < topology.Tick(s.c.cfg.RPCTimeout)/2 }
-	if s.remote.active() && !young(s.request.arrival) {
+	if s.remote.active() && !d.isRecent(s.request.arrival) {
 		s.router.send(d.newKeepalive(noShard, s.remote.node))
 	}
 	d.keepAliveOutsideShards()
-	if !s.state.inAttempt() || d.orphaned || young(s.attempt.begin) {
+	if !s.state.inAttempt() || d.orphaned || d.isRecent(s.attempt.begin) {
 		return
 	}
 	for i := range s.branches.list {
@@ -302,9 +301,22 @@ func (d *detector) keepAliveOutsideShards() {
 	}
 }
 
+// keepAlive sends a keepalive to the leader of shard. For a slow follower read, it asks the replica that has the read,
+// of which the leader knows nothing.
 func (d *detector) keepAlive(shard txnproto.ShardID) {
+	s := d.s
 	node, _ := d.leaders.lookup(shard)
-	d.s.router.send(d.newKeepalive(shard, node))
+	if s.readsStale() && !d.isRecent(s.router.sentAt) {
+		if i := slices.IndexFunc(d.calls, func(c pendingCall) bool { return c.shard == shard }); i >= 0 {
+			node = d.calls[i].node
+		}
+	}
+	s.router.send(d.newKeepalive(shard, node))
+}
+
+// isRecent reports whether something that began at the given time needs no keepalive yet.
+func (d *detector) isRecent(since event.Time) bool {
+	return d.s.now().Sub(since) < topology.Tick(d.s.c.cfg.RPCTimeout)/2
 }
 
 func (d *detector) newKeepalive(shard txnproto.ShardID, node txnproto.NodeID) *wire.Message {
