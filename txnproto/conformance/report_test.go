@@ -181,6 +181,11 @@ func TestTypicalBugsFitOneScreen(t *testing.T) {
 	}
 }
 
+// T3 retries the request of T1 after T2 has begun, so its TS is newer than that of T2, and its FirstTS older.
+func TestReportShowsAttemptsAndTimestamps(t *testing.T) {
+	mustFail(t, waitDieWith(newTimestamp), "oldest request", "T2 (Attempt=1 TS=2 FirstTS=2), T3 (Attempt=2 TS=3 FirstTS=1)")
+}
+
 func checkFits(t *testing.T, text string) {
 	t.Helper()
 	lines := strings.Split(text, "\n")

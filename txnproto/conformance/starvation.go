@@ -64,8 +64,7 @@ func (c ageConflict) run(p *txnproto.Protocol) error {
 			return nil
 		}
 		if round == 0 {
-			firstRound = fmt.Sprintf("%v (attempt %d) has FirstTS %d and TS %d; %v has FirstTS %d and TS %d.\n%s",
-				oldest.ID, oldest.Number, oldest.First, oldest.TS, younger.ID, younger.First, younger.TS, d.Calls(oldest.ID, younger.ID))
+			firstRound = d.Calls(oldest.ID, younger.ID)
 		}
 		d.GiveUp(younger)
 	}

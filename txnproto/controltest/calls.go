@@ -105,6 +105,7 @@ const maxCallLines = 60
 // Calls lists, in order, the calls between the controllers and their hosts that concern the given
 // transactions, with the controllers' answers. It also shows the leader changes in between, and when their
 // writes were installed, unless that was directly before Finish. Of more than 60 lines, it omits those in the middle.
+// The heading gives the attempt number and the timestamps of each transaction.
 func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	var lines []string
 	last := 0 // the number of lines up to the last call
@@ -122,7 +123,18 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	if omitted := len(lines) - maxCallLines; omitted > 0 {
 		lines = slices.Replace(lines, maxCallLines/2, maxCallLines/2+omitted, fmt.Sprintf("  (%d lines omitted)", omitted))
 	}
-	return fmt.Sprintf("controller calls of %v, in order:\n%s", slices.Compact(slices.Sorted(slices.Values(txns))), strings.Join(lines, "\n"))
+	return fmt.Sprintf("calls of %s:\n%s", d.describeAttempts(txns), strings.Join(lines, "\n"))
+}
+
+// describeAttempts names the given transactions, with the fields of txnproto.Info by which controllers order them.
+func (d *Driver) describeAttempts(txns []txnproto.TxnID) string {
+	var names []string
+	for _, a := range d.all {
+		if slices.Contains(txns, a.ID) {
+			names = append(names, fmt.Sprintf("%v (Attempt=%d TS=%d FirstTS=%d)", a.ID, a.Number, a.TS, a.First))
+		}
+	}
+	return strings.Join(names, ", ")
 }
 
 // finishFollows reports whether the entry after the i-th of the log is the Finish of the same branch.

@@ -54,6 +54,7 @@ type Driver struct {
 	Shards []*Shard
 
 	History []*Attempt // committed ones, in order of decision
+	all     []*Attempt // in order of ID, for Calls
 	begun   []*Attempt // those that may be undecided
 
 	params  txnproto.Params
@@ -196,6 +197,7 @@ func (d *Driver) Begin(r txnproto.RequestID, prev *Attempt) *Attempt {
 		a.Priority = d.Priorities[int(r)%n]
 	}
 	a.branches = make([]*branch, len(d.Shards))
+	d.all = append(d.all, a)
 	d.begun = append(d.begun, a)
 	if prev != nil {
 		a.First, a.Number, a.Hits = prev.First, prev.Number+1, prev.Hits

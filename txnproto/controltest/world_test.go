@@ -43,7 +43,7 @@ func TestCallsAreFilteredAndBounded(t *testing.T) {
 		}
 	}
 	d.Shards[1].ChangeLeader()
-	const want = `controller calls of [T2 T3], in order:
+	const want = `calls of T2 (Attempt=1 TS=2 FirstTS=2), T3 (Attempt=1 TS=3 FirstTS=3):
   s2 T2 Access(rmw 1) = granted
   s2 T2 Prepare = granted
   s2 T2 Finish(committed)
