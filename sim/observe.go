@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
+	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/internal/sql/innodbserver"
@@ -36,6 +37,7 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 		Window:     diagnosis.Window{Finite: r.driver.total > 0 || r.driver.allDone(), SlowestUncontended: r.slowestUncontended},
 		Load:       load,
 		Used:       r.observeUse(control, load.Nodes),
+		Pauses:     r.observePauses(),
 		Placement:  r.observePlacement(),
 		Faults:     r.observeFaults(),
 		Extensions: registry.Selected(r.spec.Get),
@@ -151,17 +153,26 @@ func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Ma
 		scans += m.Work.ScanCPU
 		apply += m.Work.ApplyCPU
 	}
-	c := r.cluster
+	c, w := r.cluster, &r.window
 	delayed, withoutShard := nodes.AdmissionEffect(c)
 	return diagnosis.Used{
-		Checks: control.Checks > 0, BatchedChecks: nodes.BatchesHadChecks(c), ListSteps: control.Steps > 0,
+		Checks: w.checksBefore+control.Checks > 0, BatchedChecks: nodes.BatchesHadChecks(c), ListSteps: w.stepsBefore+control.Steps > 0,
 		Scans: scans > 0, FollowerApply: apply > 0,
-		LatchWaits: nodes.LatchStats(c).Waits > 0, GarbageCollection: nodes.CollectedGarbage(c),
+		LatchWaits: w.latchWaitsBefore+nodes.LatchStats(c).Waits > 0, GarbageCollection: nodes.CollectedGarbage(c),
 		ClockCatchUp:  r.stamping.Clocks != nil && r.stamping.Clocks.Moves() > 0,
 		RetryDiscount: nodes.GaveRetryDiscount(c), Pipelining: r.clients.Pipelined(), Loopback: r.net.UsedLoopback(),
 		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(),
 		AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
 	}
+}
+
+func (r *run) observePauses() diagnosis.Pauses {
+	s := &r.spec
+	p := diagnosis.Pauses{Terminals: registry.Is(registry.Workload, s.Workload, "tpcc") && s.WorkloadParam["terminals"] == "standard"}
+	if w, ok := r.workload.(clienthook.Pausing); ok {
+		p.Ignored = w.IgnoredPauses()
+	}
+	return p
 }
 
 func (r *run) observePlacement() diagnosis.Placement {

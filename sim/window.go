@@ -26,6 +26,9 @@ type window struct {
 	pausedBefore   time.Duration // total think time before the window opened
 	bufferedBefore time.Duration // total time in retry buffers before the window opened
 	byClass        []uint64      // number of requests that ended in the window, indexed by class
+
+	// These counts cover the time before the window opened. A cost that applied only then has still changed the run.
+	checksBefore, stepsBefore, latchWaitsBefore uint64
 }
 
 // reset discards what has been measured so far.
@@ -38,6 +41,10 @@ func (w *window) reset() {
 		w.ledger.TakeStaleness()
 	}
 	w.costs.collect()
+	control := w.cluster.Control()
+	w.checksBefore += control.Checks
+	w.stepsBefore += control.Steps
+	w.latchWaitsBefore += nodes.LatchStats(w.cluster).Waits
 	w.cluster.ResetStats()
 	w.cluster.Config().Net.ResetStats()
 }

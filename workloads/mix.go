@@ -43,6 +43,7 @@ type class struct {
 	opsMin, opsMax int
 	shares         shares
 	think          rng.Dist  // between operations
+	ownThink       bool      // the class sets think itself
 	cpu            *rng.Dist // of an operation; nil: the run's
 	// upto[i] is the share of shareKinds[0..i] in the words of a stream; a word
 	// belongs to the first kind whose upto is above it.
@@ -243,6 +244,7 @@ func parseSettings(text string, c class) (class, error) {
 		case name == "ops":
 			c.opsMin, c.opsMax, err = parseOps(value)
 		case name == opThinkName:
+			c.ownThink = true
 			c.think, err = parseTime(name, value)
 		case name == cpuOpName:
 			c.cpu = new(rng.Dist)

@@ -50,6 +50,11 @@ var ycsbInfo = Info{
 				Help:     "think time between the reads and the writes, as a distribution such as exp:1s",
 			},
 			{
+				Name: rmwThinkName, Kind: txnproto.ParamString, Dist: true, Default: "0s",
+				Requires: txnproto.ParamCondition{Param: "writes", Value: writesInTurn},
+				Help:     "think time within each read-modify-write, between its read for update and its write",
+			},
+			{
 				Name: "order", Kind: txnproto.ParamChoice, Default: orderDrawn, Choices: []string{orderDrawn, orderByKey},
 				Help: "operation order: drawn = random; by-key = key order, which prevents lock-order deadlocks",
 			},
@@ -105,6 +110,8 @@ type ycsb struct {
 	atomic     bool     // a read-modify-write is one Modify, not a ReadForUpdate and a Write
 	last       bool     // all reads come before the writes
 	writeThink rng.Dist // and between them is this pause
+	opThink    rng.Dist // between the operations of a class that does not set its own
+	rmwThink   rng.Dist // between the ReadForUpdate and the Write of a read-modify-write
 	wait       txnproto.WaitMode
 	undo       float64
 	rollback   float64
@@ -120,7 +127,10 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	w := &ycsb{keys: uint64(p.Int("keys")), clients: uint64(clients), valueBytes: p.Int("value-bytes")}
 	w.wait, w.undo, w.rollback = waitMode(p), p.Float("undo"), p.Float("rollback")
 	var err error
-	if w.mix, err = ycsbMix(p); err != nil {
+	if w.opThink, err = opThink(p); err != nil {
+		return nil, err
+	}
+	if w.mix, err = ycsbMix(p, w.opThink); err != nil {
 		return nil, err
 	}
 	for i := range w.mix.classes {
@@ -165,7 +175,7 @@ func (w *ycsb) Share(kind string) (share float64, ok bool) {
 
 // ycsbMix makes the classes from the parameters mix, ops, the shares and classes. If only the share of reads is given,
 // the other operations are read-modify-writes, as they are by default.
-func ycsbMix(p txnproto.Params) (mix, error) {
+func ycsbMix(p txnproto.Params, think rng.Dist) (mix, error) {
 	given := map[string]string{}
 	for _, k := range shareKinds {
 		if text := p.String(k.String()); text != "" {
@@ -173,11 +183,8 @@ func ycsbMix(p txnproto.Params) (mix, error) {
 		}
 	}
 	letter := p.Choice("mix")
-	base := class{name: "all", opsMin: p.Int("ops"), opsMax: p.Int("ops")}
+	base := class{name: "all", opsMin: p.Int("ops"), opsMax: p.Int("ops"), think: think}
 	var err error
-	if base.think, err = opThink(p); err != nil {
-		return mix{}, err
-	}
 	switch {
 	case letter != customMix && len(given) > 0:
 		return mix{}, clashf(append(givenNames(given), "mix"), "mix is %s, which fixes the operation fractions: want mix %s to set them", letter, customMix)
@@ -316,7 +323,7 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	}
 	p.gen, p.origin, p.n, p.inserted, p.wait = g, g.origin, g.next, g.inserted, g.w.wait
 	g.inserted += p.draw()
-	p.together = g.w.together && g.w.mix.classes[p.class].think.IsZero()
+	p.together = g.w.together && !g.w.pausesEachOp(&g.w.mix.classes[p.class])
 	g.next++
 	return p
 }
@@ -539,10 +546,16 @@ func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 		}
 	}
 	if p.modifying {
+		// last is nil after the pause, which follows only a read that got its row.
+		skipped := last != nil && last.Row.Skipped
+		if think := &p.gen.w.rmwThink; last != nil && !skipped && !think.IsZero() {
+			a.Think = think.At(rng.Hash(p.pacer.key, ^uint64(p.at)))
+			return txnproto.StepThink
+		}
 		p.modifying = false
 		p.expand(&a.Op, p.steps[p.at])
 		p.at++
-		if !last.Row.Skipped {
+		if !skipped {
 			a.Op.Kind = txnproto.Write
 			return txnproto.StepOp
 		}

@@ -10,7 +10,10 @@ import (
 // A ycsb transaction may do all its reads before its writes, as in the model of Agrawal, Carey
 // and Livny (1987), whose transactions read what they write, and think in between.
 
-const writeThinkName = "write-think"
+const (
+	writeThinkName = "write-think"
+	rmwThinkName   = "rmw-think"
+)
 
 func (w *ycsb) setWrites(p txnproto.Params) error {
 	w.byKey, w.last = p.Choice("order") == orderByKey, p.Choice("writes") == writesLast
@@ -21,6 +24,13 @@ func (w *ycsb) setWrites(p txnproto.Params) error {
 	}
 	if !w.last && !w.writeThink.IsZero() {
 		return clashf([]string{writeThinkName, "writes"}, "%s is %s, but writes are interleaved with reads: want writes=%s", writeThinkName, w.writeThink, writesLast)
+	}
+	if w.rmwThink, err = parseTime(rmwThinkName, p.String(rmwThinkName)); err != nil {
+		return err
+	}
+	if (w.last || w.atomic) && !w.rmwThink.IsZero() {
+		const format = "%s is %s, but with writes=%s a read-modify-write has no read for update: want writes=%s"
+		return clashf([]string{rmwThinkName, "writes"}, format, rmwThinkName, w.rmwThink, p.Choice("writes"), writesInTurn)
 	}
 	return nil
 }

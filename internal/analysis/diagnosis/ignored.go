@@ -20,6 +20,9 @@ import (
 // ignoreRules lists the rules that explain why a setting had no effect. Each rule has a function that returns the text
 // that follows "has no effect" in the note, or "" if the setting did have an effect. A rule is evaluated only if the
 // run gives one of the rule's settings a value other than the default.
+//
+// A text that is only a reason in parentheses promises the same events as without the setting, which
+// TestIgnoredSettingsChangeNothing in package sim checks. Any other text first says which effect is missing or remains.
 var ignoreRules = []struct {
 	settings string // the names of the settings, separated by spaces
 	why      func(*run) string
@@ -38,6 +41,7 @@ var ignoreRules = []struct {
 	{"start-spread", func(r *run) string {
 		return cmp.Or(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient > 0, "(clients with a fixed number of requests start at once)"))
 	}},
+	{"think", (*run).whyClientsNeverPause},
 	{"local-latency", (*run).whyNoLocalLatency},
 	{"cpu-apply", func(r *run) string {
 		if slices.ContainsFunc(r.Protocol.Stages, func(s txnproto.Stage) bool { return s.Cost == txnproto.CPUApply }) {
@@ -64,7 +68,7 @@ var ignoreRules = []struct {
 		return when(r.Protocol.InOrder, r.whyLogicNode("executes a transaction only once it has all its locks"))
 	}},
 	{"serve", func(r *run) string {
-		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "(no operation waited or aborted)")
+		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "beyond the order of CPU work (no operation waited or aborted)")
 	}},
 	{"admission", (*run).whyAdmissionIsImmediate},
 	{"pipeline", (*run).whyNotPipelined},
@@ -123,6 +127,25 @@ func (r *run) noteUnused() {
 		r.note(note.PrioritiesIgnored, note.Args{})
 	}
 	r.result.AddNotes(r.ignoredSettings()...)
+	r.noteIgnoredPauses()
+}
+
+// noteIgnoredPauses adds a note for each think time of the workload that never took effect.
+func (r *run) noteIgnoredPauses() {
+	ignore := func(name, why string) {
+		r.note(note.ThinkTimeIgnored, note.Args{Subject: name, Detail: why})
+	}
+	for _, p := range r.Pauses.Ignored {
+		ignore(p.Name, r.text(message.Sprintf("(%v)", p.Why)))
+	}
+	if why := r.whyClientsNeverPause(); r.Pauses.Terminals && why != "" {
+		ignore("terminals=standard", why)
+	}
+}
+
+// whyClientsNeverPause explains why no request had to wait for a think time after its predecessor.
+func (r *run) whyClientsNeverPause() string {
+	return cmp.Or(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient == 1, "(each client makes one request)"))
 }
 
 // ignoredSettings returns a note for each setting that made no difference to the run.
@@ -171,11 +194,11 @@ func (r *run) whyNotPipelined() string {
 	case r.Protocol.InOrder:
 		return r.whyLogicNode("sends whole transactions")
 	case r.Protocol.OrderMatters:
-		return "(the order of operations matters)"
+		return "beyond reordering operations (the protocol cannot send them in parallel)"
 	case r.Settings.Timestamps == client.FromOracle && r.Protocol.Draws&txnproto.DrawsStatement != 0:
-		return "(each operation needs its own snapshot from the oracle)"
+		return "beyond reordering operations (each needs its own snapshot from the oracle)"
 	default:
-		return "(no transaction issued two independent row operations without op-think between them)"
+		return "(no transaction issued two independent row operations without a think time between them)"
 	}
 }
 
@@ -189,7 +212,7 @@ func (r *run) whyNoCommitProtocol() string {
 
 func (r *run) whyNoReadPath() string {
 	if f := r.result.FollowerReads; f != nil {
-		return when(f.AtFollowers+f.AtLeaders == 0, "(no transaction was declared read-only)")
+		return when(f.AtFollowers+f.AtLeaders == 0, "beyond the log writes that close timestamps (no transaction was declared read-only)")
 	}
 	return when(r.Settings.LeaderReads == nodes.ReadIndex && r.Settings.CopiesOfShard == 1, "(a single replica needs no confirmation)")
 }

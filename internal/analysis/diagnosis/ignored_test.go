@@ -47,7 +47,7 @@ func TestIgnoredSettings(t *testing.T) {
 		{"pipeline", "two independent", asIs, pipelined},
 		{"pipeline", "SQL", func(r *run) { r.Settings.SQL = true }, pipelined},
 		{"pipeline", "whole transactions", inOrder, pipelined},
-		{"pipeline", "order of operations", func(r *run) { r.Protocol.OrderMatters = true }, pipelined},
+		{"pipeline", "beyond reordering operations", func(r *run) { r.Protocol.OrderMatters = true }, pipelined},
 		{"pipeline", "own snapshot", draws, pipelined},
 		{"commit", "one shard", oneShard, twoShards},
 		{"commit", "one shard", oneShard, func(r *run) { r.Extensions = []registry.Extension{{}} }},

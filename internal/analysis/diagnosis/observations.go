@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/zones"
+	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/sim/station"
@@ -26,6 +27,7 @@ type Observations struct {
 	Window     Window
 	Load       Load
 	Used       Used
+	Pauses     Pauses
 	Placement  Placement
 	Faults     Faults
 	Extensions []registry.Extension // the parts of the run that other modules have registered
@@ -117,6 +119,12 @@ type Used struct {
 
 	AdmissionDelay        bool // a node delayed a new transaction
 	AdmissionWithoutShard bool // a node that leads no shard admitted a transaction
+}
+
+// Pauses describes the think times of the workload.
+type Pauses struct {
+	Ignored   []clienthook.IgnoredPause // those inside transactions that the mix never reaches
+	Terminals bool                      // the clients are to wait for TPC-C's keying and think times
 }
 
 // Placement describes where the parts of the run are.

@@ -85,6 +85,9 @@ var (
 	SettingIgnored = define("setting-ignored", Ignored, func(a fields) message.Message {
 		return message.Sprintf("ignored: %v has no effect %v", message.Setting(names.Shown(a.Setting)), a.Detail)
 	})
+	ThinkTimeIgnored = define("think-time-ignored", Ignored, func(a fields) message.Message {
+		return message.Sprintf("ignored: %s has no effect %v", a.Subject, a.Detail)
+	})
 )
 
 // Notes on faults and clocks.

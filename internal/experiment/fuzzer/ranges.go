@@ -188,6 +188,7 @@ var workloadRules = map[string]rule{
 	"delete":          fraction.withChance(0.2),
 	"scan-length-max": sometimes("2 5").withChance(0.5),
 	"op-think":        sometimes("exp:0.02T 0.1T"),
+	"rmw-think":       excluded("op-think already pauses while locks are held"),
 	"write-think":     sometimes("exp:0.05T"),
 	"audit":           often("0.1 0.3"),
 	"rollback":        sometimes("0.1 0.3"),

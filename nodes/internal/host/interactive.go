@@ -195,7 +195,8 @@ func (x *interactive) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
 // is a separate event, so that the controller's pending effects, which may abort b, are applied first.
 func (x *interactive) continueLater(b *branch, m *wire.Message) {
 	h, wait := x.h, time.Duration(0)
-	h.c.BatchesHadChecks = h.c.BatchesHadChecks || *h.cpu.counted != *h.cpu.charged
+	// Work that has already been charged in this event is part of the send delay.
+	h.c.BatchesHadChecks = h.c.BatchesHadChecks || *h.cpu.counted != *h.cpu.charged || h.node.SendDelay() > 0
 	if !h.c.cfg.BackgroundChecks {
 		h.cpu.chargeController(b)
 		wait = h.node.BookSendDelay(&m.Parts, h.Now()).Sub(h.Now())
