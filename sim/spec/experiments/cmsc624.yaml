@@ -15,7 +15,8 @@ answer: >
   Locking A loses this on contended read-only transactions, and is serial with 30 of 100 rows.
   With 10 writes on 100 rows and a fixed duration, OCC reaches 1.8 times the serial throughput and
   locking 1.4; with mixed durations, one run shows no significant difference between them. The MVCC
-  runs of that test are not in steady state. In the mixed read-only and read-write test MVCC is best.
+  runs of that test are not in steady state, and can be slower than serial execution, because younger
+  readers abort older writers. In the mixed read-only and read-write test MVCC is best.
 figures: [throughput, aborts]
 rows:
   - Serial = calvin locks=shard retry=immediate
