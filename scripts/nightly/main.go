@@ -17,7 +17,6 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"runtime"
 	"strconv"
 	"syscall"
 	"time"
@@ -90,12 +89,9 @@ func buildAndRun(ctx context.Context, dir string, args ...string) error {
 	if err := nightly.MarkStarted(dir); err != nil {
 		return err
 	}
-	simulate, err := filepath.Abs(filepath.Join(dir, ".build", "simulate"))
+	simulate, err := filepath.Abs(filepath.Join(dir, ".build", nightly.ExecutableName()))
 	if err != nil {
 		return err
-	}
-	if runtime.GOOS == "windows" {
-		simulate += ".exe"
 	}
 	if text, err := exec.CommandContext(ctx, "go", "build", "-buildvcs=auto", "-o", simulate, "./cmd/simulate").CombinedOutput(); err != nil {
 		return nightly.ReportFailure(dir, fmt.Errorf("build: %v: %s", err, bytes.TrimSpace(text)))

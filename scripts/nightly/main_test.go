@@ -79,6 +79,7 @@ func TestFlagsAndExitCodes(t *testing.T) {
 		{"", "killed", 2, "nightly: signal: killed", "did not complete"},
 		{"", "interrupted", 130, defaults, "did not complete"},
 		{"", "syntax error", 2, "nightly: build: ", "syntax error"},
+		{"-timeout 1ns", "0", 124, "timed out after 1ns", "did not complete"},
 		{"-pairs 0", "0", 2, "pairs: 0 is not allowed", ""},
 		{"-accept=", "0", 2, "want a reason", ""},
 		{"-accept why", "syntax error", 2, "has no results", ""},
