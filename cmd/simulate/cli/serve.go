@@ -76,7 +76,7 @@ func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files 
 	}()
 	select {
 	case <-done:
-	case <-time.After(embeddedSiteDelay):
+	case <-time.After(buildingNoteDelay):
 		building()
 		<-done
 	}
@@ -88,6 +88,9 @@ func (cmd *serveCommand) buildSite(ctx context.Context, building func()) (files 
 	}
 	return files, nil
 }
+
+// buildingNoteDelay lets even a slow machine read a site that the executable contains.
+const buildingNoteDelay = 2 * time.Second
 
 const buildingNote = "building the static web UI; the first build takes a minute or two"
 

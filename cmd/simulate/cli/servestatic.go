@@ -40,7 +40,7 @@ func (s *staticSite) wait() {
 	}
 }
 
-// embeddedSiteDelay is ample time to read a site that the executable contains.
+// embeddedSiteDelay is usually enough to read a site that the executable contains.
 const embeddedSiteDelay = 200 * time.Millisecond
 
 // buildingPage reloads itself with a script, because a refresh header may drop the settings after # in a link.
