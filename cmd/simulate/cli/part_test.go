@@ -174,8 +174,8 @@ func TestAbandonedFilesGo(t *testing.T) {
 	waitForFiles(t, dir, 1)
 	atomicfile.RemoveAbandoned(dir)
 	waitForFiles(t, dir, 1) // a file that was not locked yet is created again
-	if n := len(contents(t, dir)); n != 1 {
-		t.Errorf("%d files while one is being written", n)
+	if parts, _ := filepath.Glob(filepath.Join(dir, "*.simulate-part")); len(parts) != 1 {
+		t.Errorf("%d files while one is being written", len(parts))
 	}
 	if err := cmd.Process.Kill(); err != nil {
 		t.Fatal(err)

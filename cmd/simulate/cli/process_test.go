@@ -336,7 +336,7 @@ func TestCompareRecognizesExecutables(t *testing.T) {
 // waitForFiles returns when n runs have begun to write.
 func waitForFiles(t *testing.T, dir string, n int) {
 	t.Helper()
-	waitFor(t, filepath.Join(dir, ".h-*"), n)
+	waitFor(t, filepath.Join(dir, ".h-*.simulate-part"), n)
 }
 
 // waitFor returns when there are n files of a pattern.

@@ -56,7 +56,7 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 		return nil, withCommand(exit.Bad(shortage), j.Spec.Command())
 	case code == exit.BadInput && strings.HasPrefix(stderr, "simulate: "): // a panic also exits with 2
 		return nil, exit.Bad(errors.New(firstLines(stderr)))
-	case code == exit.Failed:
+	case code == exit.Failed && strings.Contains(stderr, "simulate: "): // on Windows, a killed process also exits with 1
 		// An error of the run's, with its command: no break-down.
 		text := firstLines(stderr)
 		return nil, &JobError{cmp.Or(last.Cause, text), errors.New(text)}
