@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/charts"
 )
@@ -47,7 +48,7 @@ func runs(results []*reports.Result) charts.Table {
 	}
 	for _, r := range results {
 		row := charts.Row{Runs: []*reports.Result{r}}
-		for _, text := range []string{r.Digest, string(r.Verdict), r.Command} {
+		for _, text := range []string{r.Digest, string(r.Verdict), shell.Requote(r.Command)} {
 			row.Cells = append(row.Cells, charts.Cell{Shown: text, Raw: text})
 		}
 		t.Rows = append(t.Rows, row)

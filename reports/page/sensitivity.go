@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/frame"
 	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
@@ -28,7 +29,7 @@ func WriteSensitivity(w io.Writer, r *sensreport.Report) error {
 		p.Sections = append(p.Sections, frame.Section{Title: cmp.Or(q.Scenario, "Alternatives"), Body: frame.Parts(senstext.Parts(r, q, senstext.Full))})
 	}
 	for _, f := range senstext.Failures(r, layout.Styler{}) {
-		p.Failures += f.Heading + "\n" + f.Command + "\n"
+		p.Failures += f.Heading + "\n" + shell.Requote(f.Command) + "\n"
 	}
 	first, rest := firstRow(groups)
 	p.Markers, p.Charts = frame.Markers(seriesstyle.AssignByName(names)), grid(first...)

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/frame"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
@@ -24,7 +25,7 @@ func WriteTuning(w io.Writer, r *tunereport.Report) error {
 		}
 	}
 	for _, f := range tunetext.Failures(r, layout.Styler{}) {
-		p.Failures += f.Heading + "\n" + f.Command + "\n"
+		p.Failures += f.Heading + "\n" + shell.Requote(f.Command) + "\n"
 	}
 	first, rest := firstRow(charts.Tuning(r))
 	p.Markers, p.Charts = frame.Markers(seriesstyle.AssignByName(names)), grid(first...)

@@ -142,6 +142,10 @@ func (d *resultDecoder) readRun() error {
 	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settings.NamesIn(run.Spec)) == 0 {
 		return fmt.Errorf("%s is missing its spec or digest", name)
 	}
+	// Specs are compared as text, so it must not matter which characters their writer has escaped.
+	if respelled := rewriteStrings(run.Spec, func(s string) string { return s }); respelled != nil {
+		run.Spec = respelled
+	}
 	if err := run.checkRanges(); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}

@@ -18,16 +18,16 @@ func Printable(results []*Result) []*Result {
 		}
 		text, _ := json.Marshal(r) // cannot fail: the value was decoded from JSON
 		escaped := &Result{commit: r.commit, missing: r.missing, alignment: r.alignment}
-		if text = escapeStrings(text); text != nil && json.Unmarshal(text, escaped) == nil {
+		if text = rewriteStrings(text, input.Printable); text != nil && json.Unmarshal(text, escaped) == nil {
 			results[i] = escaped
 		}
 	}
 	return results
 }
 
-// escapeStrings applies input.Printable to every key and string of valid JSON. It returns nil if
-// that changes nothing.
-func escapeStrings(text []byte) []byte {
+// rewriteStrings applies convert to the keys and strings of valid JSON that are not plain ASCII, and spells them as
+// package json does. It returns nil if that changes nothing.
+func rewriteStrings(text []byte, convert func(string) string) []byte {
 	var out []byte
 	copied := 0
 	for i := 0; i < len(text); i++ {
@@ -40,9 +40,8 @@ func escapeStrings(text []byte) []byte {
 		if !bytes.ContainsFunc(quoted, func(c rune) bool { return c == '\\' || c > '~' }) || json.Unmarshal(quoted, &s) != nil {
 			continue
 		}
-		if escaped := input.Printable(s); escaped != s {
-			quoted, _ = json.Marshal(escaped) // cannot fail for a string
-			out = append(append(out, text[copied:start]...), quoted...)
+		if rewritten, _ := json.Marshal(convert(s)); !bytes.Equal(rewritten, quoted) { // cannot fail for a string
+			out = append(append(out, text[copied:start]...), rewritten...)
 			copied = i + 1
 		}
 	}

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"interleave/internal/base/names"
+	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 
@@ -15,12 +18,21 @@ const printedHeader = `# The version pins the defaults. Lines that begin with # 
 
 // YAML returns the spec as a file that produces the same runs in this and every later release. The
 // file has the version, the given settings and, as comments, the defaults that the runs use.
-func (s *Spec) YAML() string {
+func (s *Spec) YAML() string { return s.printer().file() }
+
+// ASCIIYAML is like YAML, but uses only ASCII, which survives a shell's conversion to another encoding.
+func (s *Spec) ASCIIYAML() string {
+	p := s.printer()
+	p.ascii = true
+	return strings.NewReplacer("µ", "u", "±", "+/-").Replace(p.file()) // Only the help still has these.
+}
+
+func (s *Spec) printer() printer {
 	runs, _ := s.Expand() // an invalid spec is printed without defaults
 	all := assignments{}
 	maps.Copy(all, s.unselected)
 	maps.Copy(all, s.given)
-	return printer{all, runs, s.ConditionalSettings()}.file()
+	return printer{given: all, runs: runs, conditional: s.ConditionalSettings()}
 }
 
 // printer writes a spec file. It takes the defaults to show from the spec's runs.
@@ -29,6 +41,7 @@ type printer struct {
 	runs  []Run
 	// conditional names the settings whose values in the runs are not defaults.
 	conditional []string
+	ascii       bool
 }
 
 func (p printer) file() string {
@@ -69,14 +82,14 @@ func (p printer) field(f *Field) string {
 	if f.Name == conditionalName {
 		lines := []string{f.Name + ": # " + f.Help}
 		for _, entry := range values {
-			lines = append(lines, "  - "+yamlScalar(entry, f.Kind))
+			lines = append(lines, "  - "+p.scalar(entry, f.Kind))
 		}
 		return strings.Join(lines, "\n") + "\n"
 	}
 	if f.Name == togetherName {
 		values = names.AllShown(values)
 	}
-	line := mark + names.Shown(f.Name) + ": " + yamlList(values, f.Kind) + " # " + f.Help + "\n"
+	line := mark + names.Shown(f.Name) + ": " + p.list(f, "", values) + " # " + f.Help + "\n"
 	if f.Name == "distribution" && slices.Contains(values, "ycsb-zipfian") {
 		line += "# ycsb-zipfian has YCSB's fixed theta: " + coreTheta + "\n"
 	}
@@ -86,11 +99,12 @@ func (p printer) field(f *Field) string {
 func (p printer) params(f *Field) string {
 	var b strings.Builder
 	for _, k := range p.given.paramKeys(f) {
-		b.WriteString("  " + yamlScalar(strings.TrimPrefix(k, f.Name+"."), KindText) + ": " + yamlList(p.given[k].values, KindText) + "\n")
+		name := strings.TrimPrefix(k, f.Name+".")
+		b.WriteString("  " + p.scalar(name, KindText) + ": " + p.list(f, name+"=", p.given[k].values) + "\n")
 	}
 	defaults := p.paramDefaults(f)
 	for _, name := range sortedKeys(defaults) {
-		b.WriteString("#  " + name + ": " + yamlList(defaults[name], KindText) + "\n")
+		b.WriteString("#  " + name + ": " + p.list(f, name+"=", defaults[name]) + "\n")
 	}
 	if b.Len() == 0 {
 		return ""
@@ -142,16 +156,33 @@ func (f *Field) valuesOf(runs []Run) []string {
 	return values
 }
 
-// yamlList formats one value as a scalar, and several as a list.
-func yamlList(values []string, k FieldKind) string {
+// list formats one value as a scalar, and several as a list. prefix is NAME= for a parameter.
+func (p printer) list(f *Field, prefix string, values []string) string {
 	texts := make([]string, len(values))
-	for i := range values {
-		texts[i] = yamlScalar(values[i], k)
+	for i, v := range values {
+		// A name or a file's contents can resemble a duration.
+		if plain := units.ASCIIDurations(v); p.ascii && plain != v && readsAs(f, prefix+plain, prefix+v) {
+			v = plain
+		}
+		texts[i] = p.scalar(v, f.Kind)
 	}
 	if len(texts) == 1 {
 		return texts[0]
 	}
 	return "[" + strings.Join(texts, ", ") + "]"
+}
+
+// readsAs reports whether a setting has exactly the value want after it is set to text.
+func readsAs(f *Field, text, want string) bool {
+	s := New()
+	return s.Set(f.Name, text) == nil && slices.Equal(s.Texts(f.Name), []string{want})
+}
+
+func (p printer) scalar(s string, k FieldKind) string {
+	if p.ascii && strings.ContainsFunc(s, func(c rune) bool { return c > unicode.MaxASCII }) {
+		return strconv.QuoteToASCII(s) // YAML has all of Go's escapes.
+	}
+	return yamlScalar(s, k)
 }
 
 // yamlScalar formats a value, and quotes it if YAML could interpret it as something else.

@@ -73,7 +73,7 @@ func unknownName(field, name string, known []string) error {
 	if field == "protocol" && names.MeansCommitBitRules(name) {
 		return message.ErrorIn("protocol", "%[1]s is a textbook's set of rules for schedules of reads and writes, and is not simulated: "+
 			"want to-thomas or to-strict%[2]v", names.CommitBitRules,
-			message.CommandLineOnly(", or use simulate schedule 'w1(x) r2(x)' --protocol "+names.CommitBitRules))
+			message.CommandLineOnly(`, or use simulate schedule "w1(x) r2(x)" --protocol `+names.CommitBitRules))
 	}
 	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
 		return message.ErrorIn("protocol", "%q is unknown: want %v", name, known)

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/shell"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 )
@@ -84,7 +86,7 @@ func (f *failure) commands(p *txnproto.Protocol) []string {
 	registered, ok := txnproto.ProtocolNamed(p.Name)
 	if !ok || f.replay.steps == "" {
 		levels := strings.Split(regexp.QuoteMeta(f.test), "/")
-		pattern := "'" + strings.Join(levels, "$/") + "$'"
+		pattern := shell.Portable(strings.Join(levels, "$/") + "$")
 		return append([]string{"To run only this check, with all its output:"}, shellLines("go test ./... -v -run", pattern)...)
 	}
 	program := "./cmd/simulate"
@@ -95,18 +97,21 @@ func (f *failure) commands(p *txnproto.Protocol) []string {
 	for _, param := range p.Params {
 		// With changes a default.
 		if slices.ContainsFunc(registered.Params, func(r txnproto.Param) bool { return r.Name == param.Name && r.Default != param.Default }) {
-			words = append(words, fmt.Sprintf("--param '%s=%s'", param.Name, param.Default))
+			words = append(words, shell.Portable("--param", param.Name+"="+param.Default))
 		}
 	}
 	if f.replay.retry {
 		words = append(words, "--retry")
 	}
-	words = append(words, "'"+f.replay.steps+"'")
+	words = append(words, shell.Portable(f.replay.steps))
 	return append([]string{"To step through it, run this at the root of your module:"}, shellLines(words...)...)
 }
 
-// shellLines breaks a command between its words, with continuation marks.
+// shellLines breaks a command between its words, with continuation marks. The shells of Windows have none in common.
 func shellLines(words ...string) []string {
+	if runtime.GOOS == "windows" {
+		return []string{"  " + strings.Join(words, " ")}
+	}
 	const continued = ` \`
 	lines := layout.Fill("  ", "    ", words, reportWidth-len(continued))
 	for i := range len(lines) - 1 {

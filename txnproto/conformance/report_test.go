@@ -3,11 +3,13 @@ package conformance
 import (
 	"errors"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -151,7 +153,7 @@ func TestTypicalBugsFitOneScreen(t *testing.T) {
 	if text := reportOn(waitDieWith(noBug)); text != "" {
 		t.Fatalf("without a bug:\n%s", text)
 	}
-	command := regexp.MustCompile(`schedule --protocol (\S+)( --retry)? '(.*)'`)
+	command := regexp.MustCompile(`schedule --protocol (\S+)( --retry)? "(.*)"`)
 	for _, c := range typicalBugs {
 		t.Run(string(c.bug), func(t *testing.T) {
 			text := reportOn(waitDieWith(c.bug))
@@ -189,7 +191,11 @@ func TestReportShowsAttemptsAndTimestamps(t *testing.T) {
 func checkFits(t *testing.T, text string) {
 	t.Helper()
 	lines := strings.Split(text, "\n")
-	if len(lines) > reportLines || slices.ContainsFunc(lines, func(l string) bool { return layout.Width(l) > reportWidth }) {
+	tooWide := func(line string) bool {
+		unbreakable := runtime.GOOS == "windows" && strings.HasPrefix(line, "  go ")
+		return layout.Width(line) > reportWidth && !unbreakable
+	}
+	if len(lines) > reportLines || slices.ContainsFunc(lines, tooWide) {
 		t.Errorf("does not fit the screen:\n%s", text)
 	}
 }
@@ -272,7 +278,7 @@ func TestLongFailureIsShortened(t *testing.T) {
 	long := failure{check: "long", test: "TestIt/a_(b)", lines: lines, size: len(lines)}
 	text := report(waitDieWith(noBug), []failure{{size: 100}, long}, 9)
 	checkFits(t, text)
-	for _, want := range []string{"\nfirst\n", "(37 lines omitted", "\nlast\n", `-run 'TestIt$/a_\(b\)$'`, "1 more of the 9 checks"} {
+	for _, want := range []string{"\nfirst\n", "(37 lines omitted", "\nlast\n", shell.Portable("-run", `TestIt$/a_\(b\)$`), "1 more of the 9 checks"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in\n%s", want, text)
 		}

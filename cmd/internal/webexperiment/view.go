@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 	"interleave/reports/charts"
@@ -193,7 +194,7 @@ func tables(given ...answer.Table) (all []block) {
 // partBlocks returns the blocks of a search's parts, whose headings are of the given kind.
 func partBlocks(kind string, parts []answer.Part) (all []block) {
 	for _, p := range parts {
-		all = slices.Concat(all, blocks(kind, p.Heading), blocks("text", p.Texts...), tables(answer.TableOf(&p.Table)), blocks("command", p.Command))
+		all = slices.Concat(all, blocks(kind, p.Heading), blocks("text", p.Texts...), tables(answer.TableOf(&p.Table)), blocks("command", shell.Requote(p.Command)))
 	}
 	return all
 }

@@ -44,7 +44,7 @@ func OfRuns(fields []Field) ([]Field, error) {
 	case "schedule":
 		return nil, errors.New("link: it is for the Schedule view, and has no runs: pass its text to simulate schedule")
 	case "labs":
-		return nil, fmt.Errorf("link: it is for the Labs view, and has no runs: use simulate lab %s", input.Printable(shell.Quote(cmp.Or(Value(fields, "lab"), "NAME"))))
+		return nil, fmt.Errorf("link: it is for the Labs view, and has no runs: use simulate lab %s", input.Printable(shell.Portable(cmp.Or(Value(fields, "lab"), "NAME"))))
 	default:
 		return nil, fmt.Errorf("link: view %q is not allowed: want watch, cluster or experiment", view)
 	}

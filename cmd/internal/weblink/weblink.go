@@ -62,14 +62,14 @@ func Command(subcommand string, fields []Field) string {
 		at := slices.IndexFunc(settings, func(s spec.Field) bool { return s.Name == f.Name })
 		switch {
 		case at >= 0 && settings[at].Kind == spec.KindBool:
-			text += " --" + f.Name + "=" + shell.Quote(f.Value)
+			text += " --" + f.Name + "=" + shell.Portable(f.Value)
 		case at >= 0, f.Name == DefaultsField, isFlag(f.Name):
-			text += " --" + names.Shown(f.Name) + " " + shell.Quote(f.Value)
+			text += " --" + names.Shown(f.Name) + " " + shell.Portable(f.Value)
 		default: // Only spec files and links have this setting.
 			if subcommand != "run" {
 				fields = append(slices.Clone(fields), Field{commandField, subcommand})
 			}
-			return "simulate " + subcommand + " --link " + shell.Quote(Format(fields))
+			return "simulate " + subcommand + " --link " + shell.Portable(Format(fields))
 		}
 	}
 	return text

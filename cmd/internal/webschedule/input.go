@@ -105,7 +105,7 @@ func (d *document) command(s settings, hasRuns bool) string {
 	}
 	// A long text would hide the flags that follow it, and one that begins with a comment would be taken for a flag.
 	if strings.Contains(d.text, "\n") || strings.HasPrefix(d.text, "-") {
-		return "simulate schedule " + shell.Join(append(flags, "--", d.text)...)
+		return "simulate schedule " + shell.Portable(append(flags, "--", d.text)...)
 	}
-	return "simulate schedule " + shell.Join(slices.Insert(flags, 0, d.text)...)
+	return "simulate schedule " + shell.Portable(slices.Insert(flags, 0, d.text)...)
 }

@@ -212,7 +212,7 @@ func TestParameters(t *testing.T) {
 	if got := r.Runs[0].outcome; got.Headline != "T1 aborts, then both commit" || got.Values != "x=105" {
 		t.Errorf("outcome: %+v", got)
 	}
-	if want := "simulate schedule " + shell.Quote(lostUpdate) + " --protocol 2pl --param victim=oldest --retry --explain"; r.Command != want {
+	if want := "simulate schedule " + shell.Portable(lostUpdate) + " --protocol 2pl --param victim=oldest --retry --explain"; r.Command != want {
 		t.Errorf("got %s, want %s", r.Command, want)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/steady"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -72,7 +73,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 	}
 	s.Notes.FoldBackground()
 	if o.isPoint {
-		s.Command = results[0].Command
+		s.Command = shell.Requote(results[0].Command)
 	}
 	if slices.ContainsFunc(results, func(r *result.Result) bool { return steady.Of(r).NotSteady() }) {
 		s.Notes.AddText("The sign " + reports.Doubt + " marks a run that is too short, or not in steady state.")

@@ -48,7 +48,7 @@ is 1 if a run fails a check; a large error is not a failure.`,
 		Example: `  simulate calibrate measured.csv --spec config.h
   simulate calibrate measured.csv --spec config.h --fit cpu --on clients=1 \
     --out fitted
-  simulate calibrate cluster.csv --fit fsync,network --on 'clients <= 4'`,
+  simulate calibrate cluster.csv --fit fsync,network --on "clients <= 4"`,
 		Args: func(_ *cobra.Command, args []string) error {
 			switch len(args) {
 			case 0:

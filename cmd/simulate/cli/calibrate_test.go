@@ -67,7 +67,7 @@ func TestCalibrateSuggestsAndStoresColumns(t *testing.T) {
 		t.Fatal(err)
 	}
 	const line = "calibrate m.csv --distribution uniform --replication none --requests 20 --warmup 1ms"
-	wantOutput(t, line, exitBadInput, "add --column 'OCC latency=mean (UNIT)'\n")
+	wantOutput(t, line, exitBadInput, "add --column \"OCC latency=mean (UNIT)\"\n")
 	r := calibrationOf(t, "", line+" --column cores=clients --column 'OCC latency=mean (ms)' --out o")
 	if row := r.Rows[0]; row.Settings["protocol"] != "occ" || row.Measured["latency_mean_ns"] != 5e6 {
 		t.Errorf("got %+v", row)

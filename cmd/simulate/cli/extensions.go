@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -25,7 +25,7 @@ import (
 type program struct {
 	pkg        string          // import path of the main package
 	name       string          // file name of the executable
-	invocation suggest.Program // shell words that start it
+	invocation suggest.Program // how the user starts it
 }
 
 // isCustom reports whether the main package is in another module.
@@ -35,7 +35,9 @@ func isCustom(info *debug.BuildInfo) bool {
 
 func thisProgram() program {
 	info, _ := debug.ReadBuildInfo()
-	return programOf(info, os.Args[0])
+	p := programOf(info, os.Args[0])
+	p.invocation.OneLine = runtime.GOOS == "windows"
+	return p
 }
 
 // goRunPath matches the executables of go run, which are temporary or in the build cache.
@@ -45,20 +47,19 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 	if !isCustom(info) {
 		return program{}
 	}
-	p := program{pkg: info.Path, name: strings.TrimSuffix(filepath.Base(arg0), ".exe"), invocation: suggest.Program(shell.Quote(arg0))}
+	p := program{pkg: info.Path, name: strings.TrimSuffix(filepath.Base(arg0), ".exe")}
+	p.invocation.Invocation = shell.Executable(arg0)
 	if p.pkg == "command-line-arguments" { // It was built from a list of files.
 		p.pkg = "."
 	}
 	if goRunPath().MatchString(filepath.ToSlash(arg0)) {
-		p.invocation = suggest.Program("go run " + p.pkg)
+		p.invocation.Invocation = "go run " + p.pkg
 	}
 	return p
 }
 
 // commandLine returns the command that runs this program with the arguments.
-func (p program) commandLine(args ...string) string {
-	return strings.TrimSpace(cmp.Or(string(p.invocation), "simulate") + " " + shell.Join(args...))
-}
+func (p program) commandLine(args ...string) string { return p.invocation.With(args...) }
 
 // applyExtensions is called before the command c runs. It reports the built-ins that extensions
 // replace, and makes completion scripts apply to this executable.

@@ -22,7 +22,7 @@ func TestCommandsNameTheProgram(t *testing.T) {
 		{nil, "./x", "simulate"},
 		{stock, "./simulate-linux-amd64", "simulate"},
 		{custom, "./x", "./x"},
-		{custom, "my work/x", "'my work/x'"},
+		{custom, "my work/x", `"my work/x"`},
 		{custom, "/tmp/go-build123/b001/exe/cmd", "go run example.org/x/cmd"},
 		{custom, "/cache/0f/" + strings.Repeat("0f", 32) + "-d/cmd", "go run example.org/x/cmd"},
 	} {

@@ -116,7 +116,7 @@ func wrongKindError(c *cobra.Command, stdin []byte) error {
 		if name == c.Root().Name() {
 			subject = "" // Every error message already begins with the program's name.
 		}
-		return badf("%s%s is %s: want %s; %s", subject, shown, kind.what, in.want, strings.ReplaceAll(kind.use, "PATH", shell.Quote(path)))
+		return badf("%s%s is %s: want %s; %s", subject, shown, kind.what, in.want, strings.ReplaceAll(kind.use, "PATH", shell.Portable(path)))
 	}
 	var errs []error
 	args := c.Flags().Args()

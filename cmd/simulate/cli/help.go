@@ -31,7 +31,7 @@ flags are those of run; "simulate run -h" shows the most common ones.
 const exitCodesHelp = "0 success; 1 failure; 2 bad input; 3 inconclusive; 130 interrupted.\n"
 
 // configureHelp installs the help command, and the help of every command that has not set its own.
-func configureHelp(root *cobra.Command) {
+func configureHelp(root *cobra.Command, env *environment) {
 	root.SetHelpCommand(&cobra.Command{
 		Use: "help [COMMAND]", Short: "Print the help of a command",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -52,6 +52,9 @@ func configureHelp(root *cobra.Command) {
 		}
 		// The many settings of run would obscure the command's own flags.
 		c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Hidden || isSetting(f) })
+		if env.program.invocation.OneLine {
+			c.Example = strings.ReplaceAll(c.Example, "\\\n    ", "")
+		}
 		standard(c, args)
 	})
 }

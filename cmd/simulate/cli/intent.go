@@ -41,6 +41,9 @@ type guess struct {
 // withIntent adds the commands that the user probably meant to err, the error of the command c.
 func withIntent(env *environment, c *cobra.Command, err error) error {
 	line := splitCommandLine(c, env.args)
+	if advice := listCommands(env, line, []commandLine{splitCommandLine(c, withoutSingleQuotes(env.args))}); advice != "" {
+		return &intentError{err, "In cmd.exe, only double quotes enclose an argument. Did you mean:" + advice}
+	}
 	for _, interpret := range []func(*cobra.Command, commandLine) guess{guessList, guessCommand, guessTopic, guessWords, guessOwner, guessValues} {
 		g := interpret(c, line)
 		advice := listCommands(env, line, g.lines)
@@ -55,6 +58,19 @@ func withIntent(env *environment, c *cobra.Command, err error) error {
 		}
 	}
 	return err
+}
+
+// withoutSingleQuotes joins the arguments between single quotes, which cmd.exe passes on as ordinary characters.
+func withoutSingleQuotes(args []string) (joined []string) {
+	for i := 0; i < len(args); i++ {
+		arg := args[i]
+		last := i + slices.IndexFunc(args[i:], func(a string) bool { return strings.HasSuffix(a, "'") })
+		if strings.HasPrefix(arg, "'") && last >= i {
+			arg, i = strings.Trim(strings.Join(args[i:last+1], " "), "'"), last
+		}
+		joined = append(joined, arg)
+	}
+	return joined
 }
 
 // listCommands returns the valid candidates other than the line that was typed, each on a new line.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/names"
+	"interleave/internal/base/shell"
 	"interleave/internal/testutil/platform"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -85,7 +86,7 @@ func TestFirstCommandsGetTheIntendedOne(t *testing.T) {
 			want = exitOK
 		}
 		_, errs, code := command(panics, "", words(t, c.typed)...)
-		if code != want || !platform.Contains(errs, "\n  simulate "+c.meant+"\n") {
+		if code != want || !platform.Contains(errs, "\n  simulate "+shell.Requote(c.meant)+"\n") {
 			t.Errorf("%s: exit %d, want %d and simulate %s:\n%s", c.typed, code, want, c.meant, errs)
 		}
 	}

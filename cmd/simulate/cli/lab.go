@@ -55,7 +55,7 @@ func (cmd *labCommand) run(c *cobra.Command, args []string) error {
 		if err := l.Copy(cmd.copyTo); err != nil {
 			return bad(err)
 		}
-		cmd.env.show(fmt.Sprintf("Copied to %s. Run it with: simulate lab %s\n", cmd.copyTo, shell.Quote(cmd.copyTo)))
+		cmd.env.show(fmt.Sprintf("Copied to %s. Run it with: simulate lab %s\n", cmd.copyTo, shell.Portable(cmd.copyTo)))
 		return nil
 	}
 	cases, err := l.Play(c.Context())

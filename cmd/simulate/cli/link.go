@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -111,4 +112,20 @@ func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Resul
 	if unchanged {
 		fmt.Fprintln(l.env.err, "  all fixed settings are unchanged")
 	}
+}
+
+// resolveLink returns the link that a value of --link gives: the value itself, or the contents of the file that it names.
+func resolveLink(value string) (string, error) {
+	if strings.ContainsAny(value, "#=") || strings.Contains(value, "://") {
+		return value, nil
+	}
+	text, err := input.ReadFile(value, spec.MaxFileBytes)
+	link := strings.TrimSpace(string(text))
+	if err == nil && !strings.Contains(link, "=") {
+		err = fmt.Errorf("%s contains no link", value)
+	}
+	if err != nil {
+		return "", fmt.Errorf("link: %w: want a URL from the web UI or from --print-link, or a file that contains one", err)
+	}
+	return link, nil
 }

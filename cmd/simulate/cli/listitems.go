@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/base/shell"
 	"interleave/internal/engine/fault"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -121,7 +122,7 @@ func faultItems() []item {
 				describe(w, "%s: ", v.Name, fmt.Sprintf("%s (default %s)", v.Allowed(), v.Default()))
 			}
 			describe(w, "%s: ", "TARGET", k.Scope.Allowed())
-			example := "simulate run --fault " + k.Example
+			example := "simulate run --fault " + shell.Portable(k.Example)
 			if k == fault.Surge {
 				example += " --rate 400 --clients 600"
 			}

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -206,23 +207,23 @@ func TestScenarios(t *testing.T) {
 	})
 }
 
-// words splits a command line at blanks outside of single quotes.
+// words splits a command line at blanks outside of quotes.
 func words(t *testing.T, line string) []string {
 	t.Helper()
 	var out []string
-	quoted := strings.Split(line, "'")
-	if len(quoted)%2 == 0 {
-		t.Fatalf("unbalanced quotes: %s", line)
-	}
-	for i, s := range quoted {
-		if i%2 == 1 {
-			out = append(out, s)
-		} else {
-			out = append(out, strings.Fields(s)...)
+	for _, word := range shellWord.FindAllString(line, -1) {
+		switch {
+		case word == "'":
+			t.Fatalf("unbalanced quotes: %s", line)
+		case len(word) > 1 && (word[0] == '\'' || word[0] == '"') && word[0] == word[len(word)-1]:
+			word = word[1 : len(word)-1]
 		}
+		out = append(out, word)
 	}
 	return out
 }
+
+var shellWord = regexp.MustCompile(`'[^']*'|"[^"]*"|[^\s']+|'`)
 
 // endless is an input without an end.
 type endless struct {
@@ -672,7 +673,7 @@ func TestListHasEveryRegistry(t *testing.T) {
 
 func TestSchemaIsThatOfSim(t *testing.T) {
 	out, _, code := command(sim.Run, "", "schema")
-	if code != 0 || out != string(spec.Schema()) {
+	if code != 0 || out != escapeJSON(string(spec.Schema())) {
 		t.Errorf("exit %d", code)
 	}
 }

@@ -56,7 +56,7 @@ unusable baseline, 2 if the job could not be completed, and 3 if a metric is
 much worse but the results cannot confirm it.`,
 		Example: `  simulate nightly --spec workload.yaml
   simulate nightly --spec workload.yaml --tolerance 2%
-  simulate nightly --accept 'the new index slows down writes'`,
+  simulate nightly --accept "the new index slows down writes"`,
 		Args: noArgs,
 		RunE: cmd.run,
 	}
@@ -121,7 +121,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	}
 	job := nightly.Job{
 		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
-		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: string(cmd.env.program.invocation),
+		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: cmd.env.program.invocation,
 		Tolerance: cmd.tolerance.Tolerance, Exact: cmd.exact, Budget: cmd.budget,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,

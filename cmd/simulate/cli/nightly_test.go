@@ -31,7 +31,7 @@ func TestNightlyExitCodes(t *testing.T) {
 		{sim.Run, "--spec - --tolerance 2%", small + "2pl", exitOK, "2%."},
 		{sim.Run, "--spec - --tolerance 2.5 --exact --format junit", small + "2pl", exitOK, `<testcase classname="baseline"`},
 		{sim.Run, "--spec - --budget 3", small + "2pl", exitOK, "--budget has no effect"},
-		{sim.Run, "--spec -", small + "occ", exitFailed, "simulate nightly --accept 'REASON'"},
+		{sim.Run, "--spec -", small + "occ", exitFailed, "simulate nightly --accept \"REASON\""},
 		{sim.Run, "--accept intended", "", exitOK, "New baseline: "},
 	} {
 		out, errs, code := command(c.engine, c.spec, strings.Fields("nightly "+c.args)...)

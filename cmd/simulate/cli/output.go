@@ -153,15 +153,15 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	switch o.format {
 	case formatJSON:
 		if o.isPart() || o.limits != nil {
-			return o.printAnnotatedJSON(results)
+			return o.env.printJSON(func(w io.Writer) error { return o.writeAnnotatedJSON(w, results) })
 		}
-		return by.WriteJSON(out, results, commitFor(results))
+		return o.env.printJSON(func(w io.Writer) error { return by.WriteJSON(w, results, commitFor(results)) })
 	case formatBench:
 		return reports.WriteBenchmark(out, results)
 	case formatCSV:
-		return export.WriteCSV(out, results, o.metrics.named()...)
+		return o.env.printCSV(func(w io.Writer) error { return export.WriteCSV(w, results, o.metrics.named()...) })
 	case formatWideCSV:
-		return export.WriteWideCSV(out, results, o.metrics.named()...)
+		return o.env.printCSV(func(w io.Writer) error { return export.WriteWideCSV(w, results, o.metrics.named()...) })
 	case formatTable:
 		err = by.WriteTable(text, results, width)
 	case formatAnswer:
@@ -196,13 +196,13 @@ func (o *output) markPart() {
 	}
 }
 
-// printAnnotatedJSON prints a result file that also says which part it is, or which limits --until found.
-func (o *output) printAnnotatedJSON(results []*reports.Result) error {
+// writeAnnotatedJSON writes a result file that also says which part it is, or which limits --until found.
+func (o *output) writeAnnotatedJSON(w io.Writer, results []*reports.Result) error {
 	file := runresult.File{Commit: commitFor(results), Limits: o.limits}
 	if o.isPart() {
 		file.Part = new(runresult.Part(o.part))
 	}
-	return export.WriteFile(o.env.out, rank.ByMetric(o.metrics.rank.by.Metric()), results, file)
+	return export.WriteFile(w, rank.ByMetric(o.metrics.rank.by.Metric()), results, file)
 }
 
 // noteCaveats prints the caveats and warnings of the results on standard error.

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
@@ -45,7 +46,7 @@ comparison; duplicate runs count once.
 PATH can also be the --out directory of measure, --until, tune, sensitivity or
 calibrate, or one file written by tune or sensitivity with --format json.`,
 		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
-  simulate report sweep --metric p99 --require 'abort_ratio < 50%'
+  simulate report sweep --metric p99 --require "abort_ratio < 50%"
   simulate report sweep --html sweep.html
   simulate report sweep --figures figures --charts throughput,aborts`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -144,7 +145,7 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 	if n := len(unmeasured); n > 0 {
 		cmd.env.notef("%s not measured; repeat the simulate measure command:", plural(n, "run"))
 		for _, command := range unmeasured[:min(n, maxNamed)] {
-			fmt.Fprintf(cmd.env.err, "  missing: %s\n", input.Printable(strings.TrimPrefix(runset.Arguments(command), "simulate measure ")))
+			fmt.Fprintf(cmd.env.err, "  missing: %s\n", input.Printable(strings.TrimPrefix(runset.Arguments(shell.Requote(command)), "simulate measure ")))
 		}
 		if n > maxNamed {
 			fmt.Fprintf(cmd.env.err, "  and %d more\n", n-maxNamed)

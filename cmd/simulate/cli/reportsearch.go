@@ -106,7 +106,7 @@ func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *file
 	}
 	switch {
 	case c.Flags().NArg() > 1:
-		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, kind.what, shell.Quote(path))
+		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, kind.what, shell.Portable(path))
 	case !slices.Contains(formats, o.format):
 		return badf("format: %s does not apply to %s, which is %s: want answer or json", o.format, path, kind.what)
 	}

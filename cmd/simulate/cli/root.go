@@ -75,7 +75,7 @@ func newRootCommand(env *environment) *cobra.Command {
 		}
 	}
 	addCompletionCommand(root)
-	configureHelp(root)
+	configureHelp(root, env)
 	root.Flags().Bool("version", false, "print the version") // Cobra's own flag would also take -v.
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.SetFlagErrorFunc(flagError)

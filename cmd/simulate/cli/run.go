@@ -201,7 +201,7 @@ func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
 			cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
 		}
 	}
-	text := s.YAML()
+	text := s.ASCIIYAML()
 	if ignored := s.IgnoredTestbedSettings(); ignored != nil {
 		text += "\n# These settings of the configuration were ignored:\n" + strings.Join(layout.Fill("#   ", "#   ", ignored, 80), "\n") + "\n"
 	}

@@ -17,17 +17,17 @@ import (
 )
 
 const scheduleHelp = `Examples:
-  simulate schedule 'r1(x) r2(x) w1(x) w2(x) c1 c2'
+  simulate schedule "r1(x) r2(x) w1(x) w2(x) c1 c2"
           classify the schedule and compare all protocols
-  simulate schedule 'x=100; r1(x) w1(x=x+10) r2(x) c1 c2' --protocol 2pl
+  simulate schedule "x=100; r1(x) w1(x=x+10) r2(x) c1 c2" --protocol 2pl
           run it step by step under two-phase locking
-  simulate schedule 'r1(x) r2(y) w1(y) w2(x)' --protocol 2pl,to,occ --explain
+  simulate schedule "r1(x) r2(y) w1(y) w2(x)" --protocol 2pl,to,occ --explain
           also show the lock table, timestamps and validation state
-  simulate schedule 'w1(x) w2(y) w1(y) w2(x)' --protocol 2pl --svg diagrams
+  simulate schedule "w1(x) w2(y) w1(y) w2(x)" --protocol 2pl --svg diagrams
           draw the timeline, precedence graph and waits-for graph
-  simulate schedule 'r1(x) r2(x) w1(x) w2(x) c1 c2' --protocol spanner,tidb
+  simulate schedule "r1(x) r2(x) w1(x) w2(x) c1 c2" --protocol spanner,tidb
           run it under the models of production systems
-  simulate schedule 'st1 st2 w1(x) r2(x) c1' --protocol to-commit-bit
+  simulate schedule "st1 st2 w1(x) r2(x) c1" --protocol to-commit-bit
           apply a textbook's rules for timestamp ordering with commit bits
   simulate schedule --file exercise.txt --classify
           classify a schedule from a file without running it

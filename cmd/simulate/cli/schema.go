@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"io"
+
 	"github.com/spf13/cobra"
 
 	"interleave/sim/spec"
@@ -19,6 +21,6 @@ func newSchemaCommand(env *environment) *cobra.Command {
 }
 
 func (cmd *schemaCommand) run(*cobra.Command, []string) error {
-	_, err := cmd.env.out.Write(spec.Schema())
+	_, err := io.WriteString(cmd.env.out, escapeJSON(string(spec.Schema())))
 	return err
 }

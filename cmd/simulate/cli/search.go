@@ -54,7 +54,7 @@ func (r *searchResult) show(env *environment, format outputFormat, files *report
 	filesErr := files.write(r.page, r.charts)
 	if format != formatJSON {
 		env.show(r.text(env, format == formatTable))
-	} else if err := r.json(env.out); err != nil {
+	} else if err := env.printJSON(r.json); err != nil {
 		return resultsWriteError(err)
 	}
 	return filesErr

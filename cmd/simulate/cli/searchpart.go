@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
@@ -46,7 +47,7 @@ func (cmd *searchCommand) executePart(p *searchPlan, execute search.Executor, do
 		cmd.env.fail()
 	}
 	if cmd.format == formatJSON {
-		return resultsWriteError(reportjson.Write(cmd.env.out, r))
+		return resultsWriteError(cmd.env.printJSON(func(w io.Writer) error { return reportjson.Write(w, r) }))
 	}
 	what := plural(r.RunCount, "run") + " stored in " + input.Printable(cmd.out) + "."
 	if r.RunCount == 0 {

@@ -46,7 +46,7 @@ const specValues = "a file, - for standard input, or an experiment (see: simulat
 func (s *settingsFlags) define(c *cobra.Command, own ...string) {
 	s.command = c
 	inputVar(c, &s.file, "spec", specValues, "read settings from a `file` (YAML, the config.h of DBx1000 or Deneva, or BenchBase XML), standard input (-) or a built-in experiment (see: simulate list experiments); flags override the file, and a setting that then conflicts, such as theta with --distribution uniform, is ignored with a note")
-	textVar(c, &s.link, "link", "a URL copied from the web UI", "run the settings in this web UI `URL` and check that the results match; flags override its settings")
+	textVar(c, &s.link, "link", "a URL copied from the web UI", "run the settings in this web UI `URL`, or in a file that contains one, and check that the results match; flags override its settings")
 	textVar(c, &s.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version`, like the version key of a spec file")
 	for i := range settingFields {
 		f := &settingFields[i]
@@ -162,7 +162,10 @@ func (s *settingsFlags) applyFlags(merged *spec.Spec) error {
 }
 
 // loadLink loads the settings of --link into merged.
-func (s *settingsFlags) loadLink(merged *spec.Spec) error {
+func (s *settingsFlags) loadLink(merged *spec.Spec) (err error) {
+	if s.link, err = resolveLink(s.link); err != nil {
+		return err
+	}
 	link, err := live.ParseLink(s.link)
 	if err != nil {
 		return err

@@ -50,7 +50,7 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result) suggest.Context {
 	context := suggest.Context{Command: suggest.Report, CommandOf: formerdefaults.PinnedCommand}
 	if arguments := storedSweep(paths, results); arguments != "" {
-		context.Rerun = cmd.env.program.commandLine("run") + " " + arguments
+		context.Rerun = cmd.env.program.invocation.Command("simulate run " + arguments)
 	}
 	if store.Exists(paths[0], store.SpecFile) && len(paths) == 1 {
 		context.Overridden = spec.RunSettings()
@@ -71,7 +71,7 @@ func storedSweep(paths []string, results []*reports.Result) string {
 	case len(paths) > 1, kindAt(paths[0]) == searchDir:
 		return first
 	case store.SpecIn(paths[0]) != nil:
-		return shell.Join("--spec", filepath.Join(paths[0], store.SpecFile))
+		return shell.Join("--spec", filepath.ToSlash(filepath.Join(paths[0], store.SpecFile)))
 	}
 	s, runs := sweepOf(results)
 	if s == nil {

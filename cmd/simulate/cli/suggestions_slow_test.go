@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"html"
 	"io"
 	"os"
 	"regexp"
@@ -14,7 +15,7 @@ import (
 var (
 	// printedCommand matches a command that ends its line, after a colon, a label or an indent.
 	printedCommand = regexp.MustCompile(`(?m)(?:: |^ +)simulate ([a-z]+(?: .*)?)$`)
-	printedFlag    = regexp.MustCompile(`--([a-z][a-z-]*)(?: (FILE|json|none --fault \S+|none|worst|both|buffered|oracle|'[^']*'|\d[\w.%]*[\w%]|\d))?`)
+	printedFlag    = regexp.MustCompile(`--([a-z][a-z-]*)(?: (FILE|json|none --fault \S+|none|worst|both|buffered|oracle|"[^"]*"|\d[\w.%]*[\w%]|\d))?`)
 	htmlCommand    = regexp.MustCompile(`>(simulate [^<]*--[^<]*)<`)
 )
 
@@ -110,7 +111,7 @@ func TestSuggestionsWork(t *testing.T) {
 		}
 		if at := slices.Index(args, "--html"); at > 0 {
 			for _, m := range htmlCommand.FindAllStringSubmatch(fileText(t, args[at+1]), -1) {
-				out += "  " + m[1] + "\n"
+				out += "  " + html.UnescapeString(m[1]) + "\n"
 			}
 		}
 		printed += out
@@ -125,6 +126,9 @@ func TestSuggestionsWork(t *testing.T) {
 				}
 			}
 		}
+	}
+	for _, found := range onlyForSh.FindAllString(strings.ReplaceAll(printed, "\\\n", ""), -1) {
+		t.Errorf("cmd.exe cannot run %s", found)
 	}
 	t.Logf("tried %d suggestions", len(tried))
 	for _, want := range []string{"Trace: --follow worst", "  trace: simulate run", "simulate sensitivity", "add or replace its flag in", "sweep/spec.yaml --extend both", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {

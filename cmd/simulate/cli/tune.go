@@ -35,8 +35,8 @@ makes one search for each. The exit code is 1 if a search finds no stable
 configuration that meets the constraints.`,
 		Example: `  simulate tune --protocol 2pl,to,occ --distribution zipfian
   simulate tune --protocol 2pl,occ --distribution zipfian \
-    --classes 'short:9:ops=4;long:1:ops=40' \
-    --minimize long.starved --subject-to 'throughput >= 90%'`,
+    --classes "short:9:ops=4;long:1:ops=40" \
+    --minimize long.starved --subject-to "throughput >= 90%"`,
 		Args: noArgs,
 		RunE: cmd.run,
 	}

@@ -46,7 +46,7 @@ func noArgs(c *cobra.Command, args []string) error {
 	case isBool(args[0]):
 		return badf("argument: %q is not expected: a boolean value needs an equals sign, as in --%s=%s", args[0], boolFlagGiven(c), args[0])
 	case c.Flags().Lookup("spec") != nil && slices.Contains([]string{".yaml", ".yml", ".xml", ".h"}, strings.ToLower(filepath.Ext(args[0]))):
-		return badf("argument: %q is not expected: to read settings from a file, use --spec %s", args[0], shell.Join(args[0]))
+		return badf("argument: %q is not expected: to read settings from a file, use --spec %s", args[0], shell.Portable(args[0]))
 	default:
 		return badf("argument: %q is not expected: settings are flags, and lists have commas, as in --protocol 2pl,occ", args[0])
 	}

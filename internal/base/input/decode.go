@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
@@ -84,6 +85,10 @@ type normalizer struct {
 	afterCR bool
 }
 
+// damagedMicro is what Windows PowerShell's redirection makes of µs, under the code pages 437 and 850. Releases up to
+// 0.8 printed that unit in every spec and result.
+var damagedMicro = [...]string{"┬╡s", "┬Ás"}
+
 func (n *normalizer) Reset() { *n = normalizer{} }
 
 func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
@@ -101,6 +106,13 @@ func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, 
 				return written, read, transform.ErrShortSrc
 			}
 			c = fromWindows1252(src[read])
+		}
+		for _, damaged := range damagedMicro {
+			if rest := string(src[read:min(len(src), read+len(damaged))]); rest == damaged {
+				c, size = 'µ', len(damaged)-len("s")
+			} else if !atEOF && strings.HasPrefix(damaged, rest) {
+				return written, read, transform.ErrShortSrc
+			}
 		}
 		switch {
 		case c == 0:

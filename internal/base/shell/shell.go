@@ -1,4 +1,7 @@
-// Package shell writes commands that can be pasted into a POSIX shell, and reads them back.
+// Package shell writes commands, and reads them back.
+//
+// Results store their commands with the quoting of Join, which is that of a POSIX shell on every platform. It cannot
+// change, because stored keys are derived from it. A command for the user to paste goes through Portable or Requote.
 package shell
 
 import (
@@ -25,7 +28,7 @@ func Quote(s string) string {
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
-// Split is the inverse of Join. It knows only single quotes and backslashes, and expands nothing.
+// Split is the inverse of Join. It also knows the double quotes that Portable puts around a word, and expands nothing.
 func Split(command string) (all []string) {
 	for word := range words(command) {
 		all = append(all, word)
@@ -37,9 +40,13 @@ func Split(command string) (all []string) {
 func words(command string) iter.Seq2[string, int] {
 	return func(yield func(string, int) bool) {
 		var word strings.Builder
-		inWord, quoted, escaped := false, false, false
+		inWord, quoted, doubleQuoted, escaped := false, false, false, false
 		for i, c := range command + " " {
 			switch {
+			case c == '"' && (doubleQuoted || !inWord && !escaped):
+				inWord, doubleQuoted = true, !doubleQuoted
+			case doubleQuoted:
+				word.WriteRune(c)
 			case c == '\'' && !escaped:
 				inWord, quoted = true, !quoted
 			case c == '\\' && !quoted && !escaped:
@@ -56,4 +63,15 @@ func words(command string) iter.Seq2[string, int] {
 			}
 		}
 	}
+}
+
+// BeforeFlags divides a command at the spaces before its flags, where a line can be continued.
+func BeforeFlags(command string) (parts []string) {
+	start := 0
+	for _, end := range words(command) {
+		if strings.HasPrefix(command[end:], " --") {
+			parts, start = append(parts, command[start:end]), end+1
+		}
+	}
+	return append(parts, command[start:])
 }

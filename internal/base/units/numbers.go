@@ -4,6 +4,8 @@ import (
 	"math"
 	"strconv"
 	"time"
+
+	"interleave/internal/base/lazyregexp"
 )
 
 // Count writes 1234567 as 1,234,567.
@@ -97,3 +99,8 @@ func Signed(x float64, magnitude string) string {
 		return magnitude
 	}
 }
+
+var microseconds = lazyregexp.New(`(\d)[µμ]s\b`)
+
+// ASCIIDurations respells the microseconds in a text, such as exp:20µs, as us.
+func ASCIIDurations(text string) string { return microseconds().ReplaceAllString(text, "${1}us") }

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/leastsq"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -149,7 +150,7 @@ func (f *fit) residuals(points ...[]float64) ([][]float64, error) {
 	for i, runs := range results {
 		point, o := i/len(f.observations), f.observations[i%len(f.observations)]
 		if failed := slices.IndexFunc(runs, pool.FailedCheck); failed >= 0 {
-			return nil, fmt.Errorf("cannot fit on row %d, because a run failed a check (%s): %s", o.row.number(), runs[failed].Verdict, runs[failed].Command)
+			return nil, fmt.Errorf("cannot fit on row %d, because a run failed a check (%s): %s", o.row.number(), runs[failed].Verdict, shell.Requote(runs[failed].Command))
 		}
 		// A run without commits has a throughput of 0 and no latency. Either counts as a very large error.
 		const largestRatio = 1e6

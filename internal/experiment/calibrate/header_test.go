@@ -98,7 +98,7 @@ func TestHeadingsAsSaved(t *testing.T) {
 		{"95th Percentile Latency (ms),p9999_us,latency_p75_ns\n2,3,4\n", "", "latency_p95_ns[2e+06] latency_p99.99_ns[3000] latency_p75_ns[4]"},
 		{"network,tps\n0,5\n", "", "the settings of the same names: network"},
 		{"terminals,tps\n4,5\n", "", "clients 4"},
-		{"sys,n,y\nocc,4,5\n", "--column sys=protocol --column 2=clients --column 'y=throughput (k/s)'", "protocol occ clients 4 throughput[5000]"},
+		{"sys,n,y\nocc,4,5\n", "--column sys=protocol --column 2=clients --column \"y=throughput (k/s)\"", "protocol occ clients 4 throughput[5000]"},
 		{"speed (Mtps),wait_us\n2,3\n", "--column 1=throughput --column 2=p99", "throughput[2e+06] latency_p99_ns[3000]"},
 		{"speed (Kops/s)\n2\n", "--column 1=throughput", `the unit "Kops" is not allowed`},
 		// These tables need no synonym, so none may change them.
@@ -113,8 +113,8 @@ func TestColumnForEachProtocol(t *testing.T) {
 			`protocol 2pl-nowait clients 4 throughput[35000] protocol silo clients 4 throughput[34100] reading "NO_WAIT" as 2pl-nowait throughput (/s)`},
 		{"threads,TIMESTAMP,MVCC\n1,9100,-\n2,,7000\n", "", "protocol to clients 1 throughput[9100] protocol mvto clients 2 throughput[7000] reading"},
 		{"occ_tps,occ_p99_ms,to_tps\n5,2,6\n", "", "protocol occ throughput[5] latency_p99_ns[2e+06] protocol to throughput[6] latency_p99_ns[] reading"},
-		{"OCC,Ours\n2,3\n", "--column 'OCC=p99 (us)' --column 'Ours=silo p99 (us)'", "protocol occ latency_p99_ns[2000] protocol silo latency_p99_ns[3000]"},
-		{"clients,OCC,SILO\n1,0.4,999\n", "", "--column 'OCC=METRIC (UNIT)'|--column 'SILO=METRIC (UNIT)'"},
+		{"OCC,Ours\n2,3\n", "--column \"OCC=p99 (us)\" --column \"Ours=silo p99 (us)\"", "protocol occ latency_p99_ns[2000] protocol silo latency_p99_ns[3000]"},
+		{"clients,OCC,SILO\n1,0.4,999\n", "", "--column \"OCC=METRIC (UNIT)\"|--column \"SILO=METRIC (UNIT)\""},
 		{"Latency in us\nclients,OCC,SILO\n1,4000,5000\n", "", "not the metric and its unit"},
 		{"clients,OCC,SILO\n1,4000,0\n", "--fit cpu", "row 2, column 3: throughput is 0"},
 		{"protocol,SILO\nocc,5000\n", "", "another column gives the protocol"},
@@ -126,10 +126,10 @@ func TestColumnForEachProtocol(t *testing.T) {
 func TestAllAmbiguousColumnsAreListed(t *testing.T) {
 	const text = "host,cores,ops/sec,latency,abort_rate,throughput_low,mode\na,4,900,2,35,7,fast\n"
 	checkSaved(t, []savedTable{
-		{text, "", "7 columns|--column cores=clients or --column cores=cpus|--column ops/sec=throughput|--column 'latency=mean (UNIT)'|" +
-			"--column 'abort_rate=abort_ratio (%)'|or --ignore mode|--ignore host,throughput_low|!throughput_lost"},
+		{text, "", "7 columns|--column cores=clients or --column cores=cpus|--column ops/sec=throughput|--column \"latency=mean (UNIT)\"|" +
+			"--column \"abort_rate=abort_ratio (%)\"|or --ignore mode|--ignore host,throughput_low|!throughput_lost"},
 		{
-			text, "--column cores=clients --column ops/sec=throughput --column 'latency=mean (ms)' --column 'abort_rate=abort_ratio (%)' --ignore host,throughput_low,mode",
+			text, "--column cores=clients --column ops/sec=throughput --column \"latency=mean (ms)\" --column \"abort_rate=abort_ratio (%)\" --ignore host,throughput_low,mode",
 			"clients 4 throughput[900] abort_ratio[0.35] latency_mean_ns[2e+06]",
 		},
 		{"threads,clients,tps\n1,2,3\n", "", `"threads" repeats column 2`},
@@ -138,7 +138,7 @@ func TestAllAmbiguousColumnsAreListed(t *testing.T) {
 		{text, "--column hosts=nodes", `"hosts" is not a column (did you mean "host"?)`},
 		{text, "--column cores=clinets", `did you mean "clients"?`},
 		{text, "--column cores=clients --ignore 2", "named twice"},
-		{text, "--column 'latency=mean (UNIT)'", `the unit "UNIT" is not allowed`},
+		{text, "--column \"latency=mean (UNIT)\"", `the unit "UNIT" is not allowed`},
 		{"x,x,tps\n1,2,3\n", "--column x=clients", "columns 1 and 2"},
 	})
 }
@@ -155,7 +155,7 @@ func TestForeignValuesAndLayouts(t *testing.T) {
 		{"# threads  OCC  SILO\n  1  9100  -nan\n  2  9200  9300\n", "", "protocol occ clients 1 throughput[9100] protocol occ clients 2"},
 		{"clients,OCC\n1,\"9,100\"\n", "", `"9,100" is ambiguous`},
 		{"workload,tps\nA,5\n", "", "mix a throughput[5]"},
-		{"threads,peak_ktps\n1,5\n", "", "--column 'peak_ktps=throughput (k/s)'"},
+		{"threads,peak_ktps\n1,5\n", "", "--column \"peak_ktps=throughput (k/s)\""},
 		{"occ,1,500\nocc,2,900\n", "", "column 1: the column has no heading|--column 3=NAME"},
 		{"occ;1;5,5\nocc;1;5,5\nocc;2;9\n", "--column 1=protocol --column 2=clients --column 3=tps", "clients 1 throughput[5.5 5.5] protocol occ clients 2"},
 		{"1,5\n2,-9\n", "--column 1=clients --column 2=tps", "row 2, column 2"},

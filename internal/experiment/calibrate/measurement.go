@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/internal/base/sheet"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
@@ -183,7 +184,7 @@ func (m *measurement) read(h *header, c *column, i int) error {
 		return nil
 	case c.role == verdictColumn:
 		if pool.FailedCheck(&reports.Result{Verdict: result.Verdict(strings.ToLower(cell)), Committed: 1}) {
-			return fmt.Errorf("%s: %.50q says that the run failed a check: want ok, or --ignore %s", c.heading, cell, c.heading)
+			return fmt.Errorf("%s: %.50q says that the run failed a check: want ok, or --ignore %s", c.heading, cell, shell.Portable(c.heading))
 		}
 		return nil
 	}

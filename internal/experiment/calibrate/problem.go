@@ -65,7 +65,7 @@ func (e *ColumnsError) Error() string {
 			needsUnit = needsUnit || strings.Contains(flag, "(UNIT)")
 		}
 		if p.ignore != "" && p.flags != nil {
-			lines = append(lines, lead+"--ignore "+shell.Quote(p.ignore))
+			lines = append(lines, lead+"--ignore "+shell.Portable(p.ignore))
 		} else if p.ignore != "" {
 			ignore = append(ignore, p.ignore)
 		}
@@ -83,7 +83,7 @@ func (e *ColumnsError) Error() string {
 	}
 	if ignore != nil {
 		lines = append(lines, "If a column has a setting, a metric or a protocol's results, name it with",
-			"--column 'HEADING=NAME'. Leave out the others:", "    --ignore "+shell.Quote(strings.Join(ignore, ",")))
+			`--column "HEADING=NAME". Leave out the others:`, "    --ignore "+shell.Portable(strings.Join(ignore, ",")))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -243,9 +243,9 @@ func (h *header) protocolProblem(i int) (p problem) {
 	}
 	p.err = cellError(first, i, fmt.Errorf("%s has %s, such as %q%s: want %s", h.title(i),
 		units.Plural(len(unknown), "unknown protocol"), unknown[0], names.Suggestion(unknown[0], known), want))
-	p.flags = []string{"--column " + shell.Quote(unknown[0]+"=PROTOCOL")}
+	p.flags = []string{"--column " + shell.Portable(unknown[0]+"=PROTOCOL")}
 	if h.suits(c, i) {
-		p.flags = slices.Insert(p.flags, 0, "--ignore "+shell.Quote(shorten(h.reference(i)+"="+strings.Join(unknown, ","))))
+		p.flags = slices.Insert(p.flags, 0, "--ignore "+shell.Portable(shorten(h.reference(i)+"="+strings.Join(unknown, ","))))
 	} else {
 		p.ignore = h.reference(i)
 	}
@@ -304,7 +304,7 @@ func (h *header) reference(i int) string {
 }
 
 func (h *header) columnFlag(i int, name string) string {
-	return "--column " + shell.Quote(h.reference(i)+"="+name)
+	return "--column " + shell.Portable(h.reference(i)+"="+name)
 }
 
 func didYouMean(name string) string {

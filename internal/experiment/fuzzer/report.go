@@ -139,7 +139,7 @@ func isRecovery(t reports.Traffic) bool {
 
 // String returns the coverage summary and the failures. Only commands exceed 80 columns: they
 // stay on one line, for copying.
-func (r *Report) String() string { return r.Text("") }
+func (r *Report) String() string { return r.Text(suggest.Program{}) }
 
 // Text is String with commands that start the given program.
 func (r *Report) Text(program suggest.Program) string {

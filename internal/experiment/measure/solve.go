@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/leastsq"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/pool"
 	"interleave/reports/result"
 	"interleave/sim/rng"
@@ -71,7 +72,7 @@ func (p *prober) residuals(q problem, points [][]float64) ([][]float64, error) {
 	all := make([][]float64, len(points))
 	for i, r := range results {
 		if r.Verdict.Failed() {
-			return nil, fmt.Errorf("a simulated probe has failed (%s): %s", r.Verdict, r.Command)
+			return nil, fmt.Errorf("a simulated probe has failed (%s): %s", r.Verdict, shell.Requote(r.Command))
 		}
 		point, measured := i/len(q.probes), q.probes[i%len(q.probes)].measured
 		all[point] = append(all[point], math.Log(q.metric(r)/q.metric(measured)))

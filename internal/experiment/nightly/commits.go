@@ -80,7 +80,7 @@ func (r *report) commits(s *suspectRange, tonight, pkg string) {
 		r.announce(title, "A build had uncommitted changes ("+shortCommit(older)+" → "+shortCommit(newer)+"), which may affect the results.")
 	}
 	if s.settings != "" && len(all) > 1 {
-		r.paragraph(title, "To bisect, run this in a clean working tree:")
+		r.paragraph(title, "To bisect, run this in a clean working tree (on Windows, in Git Bash):")
 		r.codeBlock(title, bisection(older, newer, pkg, s, r.job.Tolerance))
 	}
 }

@@ -112,7 +112,7 @@ func TestManyRegressionsFitOneScreen(t *testing.T) {
 	f.summary(nil)
 	f.scaleThroughput(0.8)
 	text := f.summary(ErrRegression)
-	wantText(t, text, "20 configurations regressed since the baseline", "The changes above are new since then.", "--accept 'REASON'")
+	wantText(t, text, "20 configurations regressed since the baseline", "The changes above are new since then.", "--accept \"REASON\"")
 	omitted := regexp.MustCompile(`Not shown: (\d+) smaller regressions`).FindStringSubmatch(text)
 	if omitted == nil || omitted[1] != strconv.Itoa(20-strings.Count(text, "REGRESSION")) {
 		t.Errorf("the summary does not account for 20 regressions: %s", text)

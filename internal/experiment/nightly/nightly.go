@@ -40,11 +40,11 @@ type Job struct {
 	Runs []spec.Run // of Spec; at least one
 	Pool pool.Pool
 
-	Executable string // this program's file
-	Build      string // identifies it in the sweep store
-	Commit     string // its revision; "" if unknown
-	Package    string // import path of its main package, if that is in another module
-	Invocation string // the shell words that start such a program
+	Executable string          // this program's file
+	Build      string          // identifies it in the sweep store
+	Commit     string          // its revision; "" if unknown
+	Package    string          // import path of its main package, if that is in another module
+	Invocation suggest.Program // how the user starts the program
 
 	Tolerance regress.Tolerance
 	Exact     bool // a run that is not identical to the baseline's fails the night
@@ -136,7 +136,7 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 }
 
 // command returns a stored command as the user types it.
-func (j *Job) command(stored string) string { return suggest.Program(j.Invocation).Command(stored) }
+func (j *Job) command(stored string) string { return j.Invocation.Command(stored) }
 
 const stillRunning = "it is still running, or was killed"
 

@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/suggest"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/sim"
@@ -104,7 +105,7 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 		Dir: f.dir, Spec: s, Runs: runs, Executable: executable, Build: "build " + f.executable, Pairs: 3,
 		Pool:      pool.Pool{Engine: after(f.engine, func(spec.Run, *reports.Result) { f.executed++ }), Parallel: 1, Log: io.Discard},
 		Tolerance: regress.Uniform(f.tolerance), Exact: f.exact, Format: f.format,
-		Budget: f.budget, Benchmark: f.benchmark, Invocation: f.invocation, Commit: f.commit, Git: f.git,
+		Budget: f.budget, Benchmark: f.benchmark, Invocation: suggest.Program{Invocation: f.invocation}, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}
 	err = j.Run(ctx)

@@ -62,7 +62,7 @@ type announcement struct{ title, text string }
 // view presents a comparison as part of a report.
 func (r *report) view(rep *regress.Report) changes.View {
 	v := changes.View{Report: rep, Printer: printer}
-	v.Suggest.Program = suggest.Program(r.job.Invocation)
+	v.Suggest.Program = r.job.Invocation
 	return v
 }
 
@@ -306,12 +306,12 @@ func (r *report) acceptable() bool {
 }
 
 func acceptCommand(j *Job) string {
-	command, dash := cmp.Or(j.Invocation, "simulate")+" nightly ", "--"
+	command, dash := j.Invocation.With("nightly")+" ", "--"
 	if j.Git && j.Package == "" { // a clone may have no installed binary
 		command, dash = "go run ./scripts/nightly ", "-"
 	}
 	if j.Dir != DefaultDir {
-		command += shell.Join(dash+"dir", j.Dir) + " "
+		command += shell.Portable(dash+"dir", j.Dir) + " "
 	}
-	return command + dash + "accept 'REASON'"
+	return command + dash + `accept "REASON"`
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -70,7 +71,7 @@ func (e *JobError) Unwrap() error { return e.err }
 
 // withCommand returns the JobError for an error of the run that command repeats.
 func withCommand(err error, command string) *JobError {
-	return &JobError{err.Error(), fmt.Errorf("%w (%s)", err, command)}
+	return &JobError{err.Error(), fmt.Errorf("%w (%s)", err, shell.Requote(command))}
 }
 
 // Execute implements Executor. A panic becomes an error.
@@ -87,7 +88,7 @@ func (e Engine) executeCatching(ctx context.Context, j Job, progress func(done, 
 		return nil
 	})
 	if p, ok := errors.AsType[panicError](broken); ok {
-		return nil, &JobError{string(p), fmt.Errorf("%s: %w", j.Spec.Command(), p)}
+		return nil, &JobError{string(p), fmt.Errorf("%s: %w", shell.Requote(j.Spec.Command()), p)}
 	}
 	return r, err
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -110,7 +111,7 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 	if field != "" {
 		r.Verdict = result.VerdictModelDiffers
 		r.Why = r.Messages().Add(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
-			field, message.Use("replication", "raft"), s.CommandOf("verify")))
+			field, message.Use("replication", "raft"), shell.Requote(s.CommandOf("verify"))))
 	}
 	return r, err
 }

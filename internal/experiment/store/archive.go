@@ -17,6 +17,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 )
 
@@ -44,7 +45,7 @@ func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
 		// Runs move last, so the next command completes an interrupted move.
 		to, err := archive(dir, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
 		if err != nil {
-			return false, exit.Badf("out: cannot preserve the runs of another build: %w", atomicfile.WithAdvice(err, "want another directory, or simulate report "+dir))
+			return false, exit.Badf("out: cannot preserve the runs of another build: %w", atomicfile.WithAdvice(err, "want another directory, or simulate report "+shell.Portable(dir)))
 		}
 		fmt.Fprintf(s.Log, "simulate: note: moved %s of another build to %s\n", units.Plural(len(runs[by]), "run"), to)
 	}

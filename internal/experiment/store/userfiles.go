@@ -50,7 +50,7 @@ func userFiles(dir string, figureKinds []string, own ...string) []string {
 	finished := strings.Contains(string(sums), "  "+SpecFile+"\n")
 	if !finished {
 		text, _ := ReadText(filepath.Join(dir, SpecFile))
-		if s := SpecIn(dir); s != nil && s.YAML() == string(text) {
+		if s := SpecIn(dir); s != nil && (s.YAML() == string(text) || s.ASCIIYAML() == string(text)) {
 			names = names[1:]
 		}
 		if hasRuns(dir) { // the other files are of an earlier, smaller sweep

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/suggest"
 	"interleave/internal/render/tunetext"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -63,7 +64,7 @@ func TestOneSettingHasACurve(t *testing.T) {
 func TestEachScenarioStatesItsLead(t *testing.T) {
 	for protocols, want := range map[string]int{"occ": 0, "2pl,occ": 2} {
 		report, _ := tuned(t, "--ops 2,4 --protocol "+protocols, Options{Budget: 40, Vary: []string{"mpl=4,8"}}, bestAtEight)
-		if text := tunetext.Text(report, layout.Styler{}, layout.ScreenWidth, ""); strings.Count(text, "After tuning, occ leads 2pl by") != want {
+		if text := tunetext.Text(report, layout.Styler{}, layout.ScreenWidth, suggest.Program{}); strings.Count(text, "After tuning, occ leads 2pl by") != want {
 			t.Errorf("want %d leads in:\n%s", want, text)
 		}
 	}

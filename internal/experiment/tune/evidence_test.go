@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/suggest"
 	"interleave/internal/render/tunetext"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -17,7 +18,7 @@ import (
 )
 
 func textOf(r *tunereport.Report) string {
-	return strings.Join(strings.Fields(tunetext.Text(r, layout.Styler{}, 80, "")), " ")
+	return strings.Join(strings.Fields(tunetext.Text(r, layout.Styler{}, 80, suggest.Program{})), " ")
 }
 
 // The default's p99 is 101 ms on average, against a bound of 100 ms. Any mpl meets the bound.

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
@@ -90,7 +91,7 @@ func (e *experiment) checkRunFiles() error {
 		}
 	}
 	if len(unmatched) > 0 {
-		return mismatchf("the file of this run is missing:\n  %s", input.Printable(unmatched[0].Command))
+		return mismatchf("the file of this run is missing:\n  %s", input.Printable(shell.Requote(unmatched[0].Command)))
 	}
 	return nil
 }

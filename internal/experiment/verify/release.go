@@ -51,7 +51,7 @@ func (e *otherReleaseError) text(path string) string {
 	}
 	t.Wrap("", "Releases can change the model or a search; CHANGELOG.md says for which runs.")
 	if e.isSweep || e.isSearch { // Earlier releases verify only such directories.
-		t.Wrap("", "With Interleave "+input.Printable(e.release)+", run: simulate verify "+shell.Quote(input.Printable(path)))
+		t.Wrap("", "With Interleave "+input.Printable(e.release)+", run: simulate verify "+shell.Portable(input.Printable(path)))
 	} else {
 		t.Wrap("", "With Interleave "+input.Printable(e.release)+", repeat the command that wrote it.")
 	}

@@ -117,7 +117,7 @@ func (v *Verifier) repeat(ctx context.Context, r *spec.Run, repetitions int, dir
 				return nil, err
 			}
 			if difference != "" {
-				fmt.Fprintf(v.Out, "%s: repetitions 1 and %d differ\n%s", r.Command(), from+n+1, difference)
+				fmt.Fprintf(v.Out, "%s: repetitions 1 and %d differ\n%s", v.Program.Command(r.Command()), from+n+1, difference)
 				return nil, nil
 			}
 			if err := atomicfile.Remove(round[n].Trace); err != nil {

@@ -35,7 +35,7 @@ func (a Answer) Text(parts []Part, style layout.Styler, width int, program sugge
 	for _, p := range parts {
 		text := wrap(p.Heading) + wrap(p.Texts...) + tableText(&p.Table, width)
 		if p.Command != "" {
-			text += prose.WrapCommand(program.Command(p.Command), width)
+			text += program.Wrap(program.Command(p.Command), width)
 		}
 		blocks = append(blocks, text)
 	}

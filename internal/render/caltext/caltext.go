@@ -12,8 +12,10 @@ import (
 	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/suggest"
 	"interleave/reports/result"
 )
 
@@ -45,7 +47,7 @@ func Text(r *calreport.Report, style layout.Styler, width int, detail Detail) st
 	if more := len(failures) - briefFailures; more > 0 && detail == Brief {
 		failures = append(failures[:briefFailures], "--details shows "+units.Plural(more, "more failure"))
 	}
-	text := a.Text(append([]answer.Part{{Heading: Heading(r), Texts: FittedCosts(r, detail)}}, rows...), style, width, "")
+	text := a.Text(append([]answer.Part{{Heading: Heading(r), Texts: FittedCosts(r, detail)}}, rows...), style, width, suggest.Program{})
 	for _, line := range failures { // A command must stay on one line.
 		text += line + "\n"
 	}
@@ -322,7 +324,7 @@ func caveats(report *calreport.Report) (lines []string) {
 func Failures(r *calreport.Report, style layout.Styler) (lines []string) {
 	for _, row := range r.Rows {
 		if row.Failed {
-			lines = append(lines, fmt.Sprintf("%s  row %d is left out (%s): %s", style.Bad("FAILED"), row.FileRows[0], row.Verdict, row.Command))
+			lines = append(lines, fmt.Sprintf("%s  row %d is left out (%s): %s", style.Bad("FAILED"), row.FileRows[0], row.Verdict, shell.Requote(row.Command)))
 		}
 	}
 	return lines

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/prose"
 )
 
@@ -110,6 +111,6 @@ func writeParagraph(b *strings.Builder, sentences []string) {
 func writeCommands(b *strings.Builder, heading string, commands ...string) {
 	fmt.Fprintf(b, "\n%s\n", heading)
 	for _, command := range commands {
-		b.WriteString(prose.WrapCommand(input.PrintableLines(command), layout.ScreenWidth))
+		fmt.Fprintf(b, "  %s\n", input.PrintableLines(shell.Requote(command))) // on one line, which suits every shell
 	}
 }

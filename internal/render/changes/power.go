@@ -23,7 +23,7 @@ func toleranceBelow(x float64) float64 {
 
 // toleranceFlag returns the flag that gives a metric the tolerance x, and keeps the other values of the list.
 func (v View) toleranceFlag(m *regress.Metric, x float64) string {
-	return prose.Unbroken(shell.Join("--tolerance", v.Tolerance.With(m, x).String()))
+	return prose.Unbroken(shell.Portable("--tolerance", v.Tolerance.With(m, x).String()))
 }
 
 func (v View) throughputTolerance() float64 { return v.Tolerance.Of(regress.Throughput) }

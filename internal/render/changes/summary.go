@@ -60,7 +60,7 @@ func (v View) Brief(limit int) string {
 			b.WriteString(v.explanation(findingText{why: f.why}))
 		}
 		if i == 0 && limit > len(findings)+1 {
-			b.WriteString(prose.WrapCommand("reproduce: "+f.command, v.Width))
+			b.WriteString(v.Suggest.Program.Wrap("reproduce: "+f.command, v.Width))
 		}
 	}
 	lines := []string{countFindings(findings[min(limit, len(findings)):])}

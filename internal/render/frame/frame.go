@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/shell"
 	"interleave/internal/render/answer"
 	"interleave/reports/draw"
 )
@@ -102,7 +103,7 @@ func Note(sentences ...string) template.HTML {
 func Heading(title string) template.HTML { return render("heading", title) }
 
 // Command returns preformatted text.
-func Command(command string) template.HTML { return render("command", command) }
+func Command(command string) template.HTML { return render("command", shell.Requote(command)) }
 
 // Link returns a paragraph that links to another file.
 func Link(label, path string) template.HTML {

@@ -8,8 +8,6 @@ func TestFormats(t *testing.T) {
 		{Fraction(0.0001), "<0.001"},
 		{Fraction(1), "1.000"},
 		{Wrap("aa bb cc", 5, "  "), "aa bb\n  cc"},
-		{groupDigits("12345"), "12,345"},
-		{groupDigits("1e5"), "1e5"},
 	} {
 		if c.got != c.want {
 			t.Errorf("%q, want %q", c.got, c.want)

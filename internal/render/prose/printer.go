@@ -40,7 +40,7 @@ func (c Printer) Offer(lead, command string) string {
 	if line := lead + " " + command; layout.Width(line) <= c.Width {
 		return line + "\n"
 	}
-	return c.Wrap(lead) + WrapCommand(command, c.Width)
+	return c.Wrap(lead) + c.Suggest.Program.Wrap(command, c.Width)
 }
 
 // RerunLine returns the command to which the reader adds any setting that the text suggests, with the first of the
@@ -125,24 +125,4 @@ func DotList(parts []string) string {
 		}
 	}
 	return strings.Join(out, " · ")
-}
-
-// WrapCommand wraps a command with backslash continuations. It breaks only before a flag and never within
-// quotes, so that a shell still reads one command.
-func WrapCommand(command string, width int) string {
-	out, line, start, quoted := "", " ", 0, false
-	for i := range len(command) + 1 {
-		if i < len(command) && command[i] == '\'' && (quoted || i == 0 || command[i-1] != '\\') {
-			quoted = !quoted
-		}
-		if i < len(command) && (quoted || !strings.HasPrefix(command[i:], " --")) {
-			continue
-		}
-		flag := command[start:i]
-		if start > 0 && layout.Width(line+" "+flag+` \`) > width {
-			out, line = out+line+" \\\n", "   "
-		}
-		line, start = line+" "+flag, i+1
-	}
-	return out + line + "\n"
 }

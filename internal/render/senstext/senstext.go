@@ -12,6 +12,7 @@ import (
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/label"
@@ -79,6 +80,14 @@ func render(q *sensreport.Question, text string, detail Detail) string {
 	return detail.Wording.Render(q.Messages.Lookup(text))
 }
 
+// renderFlags is render for the flags of an alternative, which the user can paste into a command.
+func renderFlags(q *sensreport.Question, flags string, detail Detail) string {
+	if detail.Wording == nil {
+		return shell.Requote(flags)
+	}
+	return render(q, flags, detail)
+}
+
 // conclusion says whether the ranking of a question holds.
 func conclusion(r *sensreport.Report, q *sensreport.Question, detail Detail) string {
 	all := units.Plural(q.CountTried(), "alternative")
@@ -88,7 +97,7 @@ func conclusion(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 	case sensreport.Unmoved:
 		return "None of " + all + " moves the " + r.Title + " significantly."
 	case sensreport.Moved:
-		return fmt.Sprintf("Of %s, %s moves the %s of `%s` most.", all, render(q, q.MainEffects()[0].Flags, detail), r.Title, detail.name(q.First))
+		return fmt.Sprintf("Of %s, %s moves the %s of `%s` most.", all, renderFlags(q, q.MainEffects()[0].Flags, detail), r.Title, detail.name(q.First))
 	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
 	case sensreport.Untested:
@@ -149,7 +158,7 @@ func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) 
 		}
 		t.Add(title)
 		for _, x := range g[:shown] {
-			detail.addAlternative(&t, render(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
+			detail.addAlternative(&t, renderFlags(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -233,7 +242,7 @@ func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) la
 		if q.HasMargin() && a.Reason == "" {
 			change = asChange(*a.Margin)
 		}
-		t.Add(render(q, a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
+		t.Add(renderFlags(q, a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
 	}
 	return t
 }
@@ -271,7 +280,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 	var largest []string
 	for _, a := range q.LargestEffects() {
 		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil && q.HasMargin() {
-			largest = append(largest, prose.Unbroken(render(q, a.Flags, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
+			largest = append(largest, prose.Unbroken(renderFlags(q, a.Flags, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
 		}
 	}
 	if detail.full || q.Count(sensreport.Reverses) == 0 { // Otherwise the reversals are what matters.
@@ -290,7 +299,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 		}
 		items[title] = append(items[title], item)
 	}
-	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(render(q, a.Flags, detail)) }
+	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(renderFlags(q, a.Flags, detail)) }
 	margin := func(a sensreport.Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
 	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b sensreport.Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
 		if a.Untested {

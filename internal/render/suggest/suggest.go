@@ -5,7 +5,6 @@ package suggest
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/names"
@@ -25,19 +24,6 @@ const (
 	CompareMeasured                // simulate compare, for two measurements
 	Nightly                        // simulate nightly
 )
-
-// Program is how the reader starts a custom build of the command, such as "go run example.org/cmd". The zero value
-// stands for simulate.
-type Program string
-
-// Command returns a simulate run command as the reader types it. Results store it with the name simulate, so that they
-// do not depend on how the program was started. Any other command is returned unchanged.
-func (p Program) Command(stored string) string {
-	if arguments, ok := strings.CutPrefix(stored, "simulate run "); ok && p != "" {
-		return string(p) + " run " + arguments
-	}
-	return stored
-}
 
 // Context describes the command line whose output is being written. The zero value stands for simulate run.
 type Context struct {

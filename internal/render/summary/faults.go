@@ -165,7 +165,7 @@ func (s *screen) baselineAdvice() string {
 		return "To see the throughput lost, add " + flags[0] + ".\n"
 	}
 	for _, r := range s.Results {
-		if flag := shell.Join("--fault", r.Settings().Fault); !slices.Contains(flags, flag) {
+		if flag := shell.Portable("--fault", r.Settings().Fault); !slices.Contains(flags, flag) {
 			flags = append(flags, flag)
 		}
 	}

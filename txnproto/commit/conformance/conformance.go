@@ -26,6 +26,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
+	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -196,7 +197,7 @@ func (s *suite) simulate(ctx context.Context, settings string) (*reports.Result,
 		err = s.judge(result)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w\nreproduce it with your build of simulate:\n%s", err, run.Command())
+		return nil, fmt.Errorf("%w\nreproduce it with your build of simulate:\n%s", err, shell.Requote(run.Command()))
 	}
 	return result, nil
 }
@@ -216,7 +217,7 @@ func (s *suite) judge(r *reports.Result) error {
 	}
 	for _, c := range r.Checks {
 		if c.Status == result.CheckWarning && s.warning == "" {
-			s.warning = c.Detail + "\n" + r.Command
+			s.warning = c.Detail + "\n" + shell.Requote(r.Command)
 		}
 	}
 	if leak, found := note.Find(r.TypedNotes(), note.LeakedRecord); found {

@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/fuzzer"
+	"interleave/internal/render/suggest"
+	"interleave/internal/testutil/suite"
+	"interleave/sim/spec"
+)
+
+const pastedRun = "run --protocol 2pl --distribution uniform --replication quorum --clients 2 --requests 20 --warmup 0s "
+
+var beyondASCII = regexp.MustCompile(`.*[^\x00-\x7f].*`)
+
+// succeed returns the standard output of a command that must exit with 0.
+func succeed(t *testing.T, line string) string {
+	t.Helper()
+	out, errs, code := command(shared, "", words(t, line)...)
+	if code != exitOK {
+		t.Fatalf("%s: exit %d: %s%s", line, code, out, errs)
+	}
+	return out
+}
+
+// redirect saves text as the operator > of Windows PowerShell does.
+func redirect(t *testing.T, text, file string, page *charmap.Charmap) {
+	t.Helper()
+	decoded, _ := page.NewDecoder().String(strings.ReplaceAll(text, "\n", "\r\n"))
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(decoded)
+	write(t, file, wide)
+}
+
+func TestRedirectedOutputIsReadBack(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "names.yaml", "rows: [Größe 5µs 𝛂 = 2pl backoff=100µs]\nworkload-param: {op-think: 30µs}\nnetwork: exp:3.9us\nfsync: 3.9us\n")
+	line := strings.Replace(pastedRun, "--protocol 2pl", "--spec names.yaml", 1)
+	results, printed := succeed(t, line+"--format json"), succeed(t, line+"--print-spec")
+	if !strings.Contains(printed, `network: "exp:3.9us"`) || !strings.Contains(printed, "fsync: 3.9us") {
+		t.Errorf("durations are not spelled with us:\n%s", printed)
+	}
+	write(t, "intact.json", results)
+	for _, page := range []*charmap.Charmap{charmap.CodePage437, charmap.CodePage866} {
+		redirect(t, printed, "mine.yaml", page)
+		if succeed(t, "run --spec mine.yaml --format json") != results {
+			t.Errorf("%v: the saved spec gives other results", page)
+		}
+		redirect(t, results, "r.json", page)
+		succeed(t, "verify r.json")
+		succeed(t, "compare --exact intact.json r.json")
+		if succeed(t, "report r.json --format json") != results {
+			t.Errorf("%v: the saved results have changed", page)
+		}
+	}
+	for _, page := range []*charmap.Charmap{charmap.CodePage437, charmap.CodePage850} {
+		redirect(t, succeed(t, pastedRun+"--backoff 100us --format csv-wide"), "t.csv", page)
+		wantOutput(t, "calibrate t.csv", exitOK, " 0%")
+	}
+}
+
+func TestPrintedDataIsASCII(t *testing.T) {
+	for _, line := range []string{
+		"schema", "lab last-seat --format json", `schedule "r1(x) w2(x) w1(x)" --format json`,
+		pastedRun + "--fsync 5us --follow 1 --format json", pastedRun + "--fsync 5us --print-link",
+		"run --protocol all --print-spec", "run --workload tpcc --print-spec", "run --spec cmsc624 --print-spec",
+		strings.Replace(pastedRun, "run", "sensitivity", 1) + "--vary fsync=5us --format json",
+	} {
+		if found := beyondASCII.FindString(succeed(t, line)); found != "" {
+			t.Errorf("%s prints %s", line, found)
+		}
+	}
+	for _, f := range spec.Fields() {
+		if beyondASCII.MatchString(strings.NewReplacer("µ", "", "±", "").Replace(f.Help)) {
+			t.Errorf("the help of %s has a character that ASCIIYAML does not replace: %s", f.Name, f.Help)
+		}
+	}
+}
+
+// The fuzzer draws values for every setting. The printed command and spec of each of its runs describe that run.
+func TestPrintedCommandsRepeatTheirRuns(t *testing.T) {
+	space := fuzzer.Space{Seed: 1, Protocols: []string{"2pl", "occ", "calvin", "spanner", "innodb"}}
+	for i := range suite.Choose(t, 15, 100) {
+		drawn, err := space.Case(i + 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run, err := drawn.Run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		printed := suggest.Program{}.Command(run.Command())
+		text, errs, _ := command(nil, "", append(shell.Split(printed)[1:], "--print-spec")...)
+		s := spec.New()
+		if err := s.Load("spec", []byte(text)); err != nil || text == "" || beyondASCII.MatchString(text) {
+			t.Fatalf("%s: %v: %s%s", printed, err, errs, text)
+		}
+		if runs, err := s.Expand(); err != nil || len(runs) != 1 || runs[0].Identity() != run.Identity() {
+			t.Errorf("%s gives other runs: %v\n%s", printed, err, text)
+		}
+	}
+}
+
+// onlyForSh matches a single-quoted argument, a continued line or a substitution.
+var onlyForSh = regexp.MustCompile(`(?m)^.*(--[a-z-]+ '|simulate [a-z]+ '| \\$|\$\().*`)
+
+func TestCommandsSuitWindows(t *testing.T) {
+	t.Chdir(t.TempDir())
+	dir := filepath.Join("my results", strings.Repeat("long", 15))
+	line := words(t, pastedRun+`--classes "a:1:ops=2;b:1:ops=3" --fsync 50us --out "`+dir+`"`)
+	lines := [][]string{line, {"report", dir}, {"report", dir, "--details"}, {"report", dir, "--think", "5us"}, {"--help"}}
+	for _, name := range commandNames(newRootCommand(&environment{})) {
+		lines = append(lines, []string{name, "--help"})
+	}
+	var out bytes.Buffer
+	for _, args := range lines {
+		execute(t.Context(), &environment{engine: shared, out: &out, err: &out, program: program{invocation: suggest.Program{OneLine: true}}}, args)
+	}
+	if want := `simulate run --spec "` + filepath.ToSlash(dir) + `/spec.yaml" --think 5us`; !strings.Contains(out.String(), want) {
+		t.Errorf("no command has printed %s", want)
+	}
+	captions, _ := filepath.Glob(filepath.Join(dir, "figures", "*.txt"))
+	for _, file := range append(captions, filepath.Join(dir, "report.html")) {
+		out.WriteString(strings.ReplaceAll(fileText(t, file), "&#39;", "'"))
+	}
+	for _, found := range onlyForSh.FindAllString(out.String(), -1) {
+		t.Errorf("%.300s", found)
+	}
+}
+
+func TestFirstPagesSuitEveryShell(t *testing.T) {
+	for _, page := range []string{"README.md", "docs/guides/course.md"} {
+		text := fileText(t, filepath.Join("../../..", page))
+		for _, found := range onlyForSh.FindAllString(text, -1) {
+			t.Errorf("%s: %s", page, found)
+		}
+		for line := range strings.Lines(text) {
+			if strings.HasPrefix(line, "$ ") && !slices.Contains([]string{"simulate", "go"}, strings.Fields(line)[1]) {
+				t.Errorf("%s needs another program: %s", page, line)
+			}
+		}
+	}
+}
+
+// The course guide describes this edit.
+func TestEditedLabOfTheCourseGuide(t *testing.T) {
+	t.Chdir(t.TempDir())
+	succeed(t, "lab last-seat --copy my-lab")
+	write(t, "my-lab/read.sql", strings.ReplaceAll(fileText(t, "my-lab/read.sql"), "begin;", "begin isolation level repeatable read;"))
+	wantOutput(t, "lab my-lab", exitOK, "The second sale fails, so the seat is sold once.")
+}
+
+func TestSingleQuotesFromCmd(t *testing.T) {
+	for typed, want := range map[string]string{
+		"run --classes 'a:1;b:2'":             `simulate run --classes "a:1;b:2"`,
+		"schedule 'r1(x) w2(x) c1' --explain": `simulate schedule "r1(x) w2(x) c1" --explain`,
+	} {
+		if _, errs, code := command(nil, "", strings.Fields(typed)...); code != exitBadInput || !strings.Contains(errs, want) {
+			t.Errorf("%s: exit %d: %s", typed, code, errs)
+		}
+	}
+}
+
+func TestLinkInAFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	link := succeed(t, pastedRun+"--print-link")
+	redirect(t, link, "link.txt", charmap.CodePage437)
+	if got, want := succeed(t, "run --link link.txt"), succeed(t, "run --link "+link); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+	if err := os.Truncate("link.txt", 0); err != nil {
+		t.Fatal(err)
+	}
+	wantOutput(t, "run --link link.txt", exitBadInput, "link.txt contains no link")
+	wantOutput(t, "run --link missing.txt", exitBadInput, "missing.txt", "or a file")
+}
