@@ -31,7 +31,7 @@ func Symlink(t testing.TB, target, name string) {
 	errCreate := os.Symlink(target, name)
 	_, errRead := os.Readlink(name) // Wine reports success and creates nothing.
 	if err := cmp.Or(errCreate, errRead); err != nil {
-		t.Skip("symbolic links are not available, as on Windows without Developer Mode: ", err)
+		t.Skip("symbolic links are not available, as on Windows without Developer Mode:", err)
 	}
 }
 
