@@ -102,13 +102,13 @@ func TestShellsReadWhatIsWritten(t *testing.T) {
 		for _, word := range want {
 			line += " " + portableWord(word, sh.windows)
 		}
-		if args[0] == "cmd" { // Unlike the prompt, a batch file has a legacy encoding, and drops percent signs.
-			t.Setenv("TYPED", line)
-			line = "@%TYPED%"
-		}
 		script := filepath.Join(t.TempDir(), sh.file)
 		if err := os.WriteFile(script, []byte(line+"\n"), 0o600); err != nil {
 			t.Fatal(err)
+		}
+		if args[0] == "cmd" { // Unlike the prompt, a batch file has a legacy encoding, and drops percent signs.
+			t.Setenv("TYPED", line)
+			script = "%TYPED%"
 		}
 		out, err := exec.Command(args[0], append(args[1:], script)...).CombinedOutput()
 		decoded, _ := hex.DecodeString(strings.TrimSpace(string(out)))
