@@ -160,7 +160,7 @@ func (r *run) removeData() error {
 // wall returns the real time and memory that the run took.
 func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 	// A short run can end within one tick of a coarse clock, and JSON cannot hold an infinite rate.
-	elapsed = max(elapsed, time.Microsecond)
+	elapsed = max(elapsed, 1)
 	return &reports.Wall{
 		ElapsedNS:  elapsed.Nanoseconds(),
 		RequestsPS: float64(r.clients.Ended()) / elapsed.Seconds(),

@@ -17,7 +17,7 @@ import (
 func WriteCalibration(w io.Writer, r *calreport.Report) error {
 	var commands template.HTML
 	for _, row := range r.Rows {
-		commands += frame.Command(fmt.Sprintf("%s  # row %d", row.Command, row.FileRows[0]))
+		commands += frame.Note(fmt.Sprint("Row ", row.FileRows[0])) + frame.Command(row.Command)
 	}
 	return frame.Page{
 		Title: "Calibration: " + caltext.Heading(r), Answer: caltext.Answer(r, caltext.Brief), Charts: grid(charts.Calibration(r)...),

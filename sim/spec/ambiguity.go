@@ -18,6 +18,7 @@ import (
 var (
 	digitGroups   = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
 	thousands     = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+$`)
+	groupedRate   = regexp.MustCompile(`^([1-9]\d{0,2}(?:,\d{3})+) ?[a-z]*/s$`)
 	thousandsList = regexp.MustCompile(`^(\d{1,3},)*[1-9]\d?,\d{3}$`) // 500,1,500,2,000
 	shortThousand = regexp.MustCompile(`\b([1-9]\d?),(\d{3})\b`)
 	paddedGroup   = regexp.MustCompile(`,(0\d\d)\b`)
@@ -28,6 +29,11 @@ var (
 // warnOfCommas adds a note if the commas in text could be thousands separators or decimal marks. values and err
 // are the result of parsing text. If err is not nil, the hint is appended to the returned error instead.
 func (n *notes) warnOfCommas(f *Field, text string, values []string, err error) error {
+	// A rate that is copied from a table, such as 2,310/s, must not become a sweep.
+	if m := groupedRate.FindStringSubmatch(text); m != nil && f.Kind != KindBytes && f.printedUnits() != nil && err == nil {
+		return fmt.Errorf("%s: %q is not allowed, because a comma separates values: want %s, or a list without the unit",
+			f.Name, text, strings.ReplaceAll(m[1], ",", ""))
+	}
 	readings := f.otherReadings(text)
 	others := strings.Join(readings, " or ")
 	switch {

@@ -45,9 +45,9 @@ func clientsField() Field {
 
 func subjectToField() Field {
 	f := textField(Field{
-		Name: subjectToName, Group: groupClients, Want: "a condition such as 'p99 < 50ms'",
+		Name: subjectToName, Group: groupClients, Want: `a condition such as "p99 < 50ms"`,
 		single: true, load: true,
-		Help: "a condition that the load must meet, such as 'p99 < 50ms'; may be repeated",
+		Help: `a condition that the load must meet, such as "p99 < 50ms"; may be repeated`,
 	}, func(r *Run) *string { return &r.SubjectTo })
 	f.set = func(r *Run, s string) error {
 		all, err := parseCondition(s)

@@ -37,7 +37,7 @@ func systemNamed(protocol string) *commit.System {
 func ControllerNamed(name string) (*txnproto.Protocol, error) {
 	p, err := ProtocolNamed(name)
 	if err == nil && p.System != nil {
-		return nil, message.ErrorIn("protocol", "%s is a whole distributed system, and cannot execute SQL sessions or a lab's steps: want a protocol such as 2pl, or give simulate schedule operations such as 'r1(x) w2(x)'", p.Name)
+		return nil, message.ErrorIn("protocol", `%s is a whole distributed system, and cannot execute SQL sessions or a lab's steps: want a protocol such as 2pl, or give simulate schedule operations such as "r1(x) w2(x)"`, p.Name)
 	}
 	return p, err
 }

@@ -229,7 +229,7 @@ func workloadFields() []Field {
 		shorthandField(KindWhole, Field{Name: "scale", Group: groupWorkload, alternatives: usualValues, Min: 1, Max: 1e6, Help: "scale factor: sets :scale in SQL scripts; the pgbench tables have 100,000 accounts per unit"}),
 		shorthandField(KindText, Field{
 			Name: "holds", Group: groupWorkload, Want: "an SQL query",
-			help: message.Sprintf("with %v: invariant to check after the run, as a query that returns true, such as 'select sum(balance) = 3000 from accounts'", message.Setting("sql")),
+			help: message.Sprintf(`with %v: invariant to check after the run, as a query that returns true, such as "select sum(balance) = 3000 from accounts"`, message.Setting("sql")),
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.StartName, Group: groupWorkload, Want: "a date and time",

@@ -106,6 +106,8 @@ func TestAmbiguousCommas(t *testing.T) {
 		"read: 0,1":                             "",
 		"read: 0,50%":                           "",
 		"keys: 65,536":                          "not as 65536;",
+		"requests: 25,600":                      "not as 25600;",
+		"rate: 2,310/s":                         "want 2310",
 		"keys: 12,500":                          "not as 12500;",
 		"requests: 1,2k":                        "not as 1.2k;",
 		"clients: 8,16":                         "",

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -107,9 +106,9 @@ func (f *failure) commands(p *txnproto.Protocol) []string {
 	return append([]string{"To step through it, run this at the root of your module:"}, shellLines(words...)...)
 }
 
-// shellLines breaks a command between its words, with continuation marks. The shells of Windows have none in common.
+// shellLines breaks a command between its words, with continuation marks.
 func shellLines(words ...string) []string {
-	if runtime.GOOS == "windows" {
+	if shell.OnWindows {
 		return []string{"  " + strings.Join(words, " ")}
 	}
 	const continued = ` \`

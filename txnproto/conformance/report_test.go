@@ -3,7 +3,6 @@ package conformance
 import (
 	"errors"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -192,7 +191,7 @@ func checkFits(t *testing.T, text string) {
 	t.Helper()
 	lines := strings.Split(text, "\n")
 	tooWide := func(line string) bool {
-		unbreakable := runtime.GOOS == "windows" && strings.HasPrefix(line, "  go ")
+		unbreakable := shell.OnWindows && strings.HasPrefix(line, "  go ")
 		return layout.Width(line) > reportWidth && !unbreakable
 	}
 	if len(lines) > reportLines || slices.ContainsFunc(lines, tooWide) {

@@ -137,7 +137,7 @@ func describeRows(runs []spec.Run) string {
 	case clients == 1 || runs[0].Rate > 0 || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Clients != clients }):
 		return "Each row is a client"
 	case shown < clients:
-		return fmt.Sprintf("The rows are %d of %s clients", shown, strconv.Itoa(clients))
+		return fmt.Sprintf("The rows are %d of %d clients", shown, clients)
 	default:
 		return fmt.Sprintf("Each row is one of %d clients", clients)
 	}

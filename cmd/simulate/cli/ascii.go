@@ -3,11 +3,11 @@ package cli
 import (
 	"fmt"
 	"io"
-	"runtime"
 	"strings"
 	"unicode"
 	"unicode/utf16"
 
+	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 )
 
@@ -22,7 +22,7 @@ func (e *environment) printJSON(write func(io.Writer) error) error {
 // printCSV prints what write produces. CSV has no escapes, and scripts select rows by the text of their cells, so
 // microseconds are respelled only on Windows.
 func (e *environment) printCSV(write func(io.Writer) error) error {
-	if runtime.GOOS != "windows" {
+	if !shell.OnWindows {
 		return write(e.out)
 	}
 	return e.printConverted(write, units.ASCIIDurations)

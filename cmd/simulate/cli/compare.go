@@ -52,7 +52,7 @@ The exit code is 1 on a regression, different work (such as more rollbacks), or
 a run that is missing, newly failing or newly unstable. It is 3 if a metric is
 much worse but the results cannot confirm it, as with one seed and faults.`,
 		Example: `  simulate run --format json > old.json
-  simulate run --format json > new.json   # after changing the code or a flag
+  simulate run --fsync 1ms --format json > new.json
   simulate compare old.json new.json
   simulate compare ./simulate-old ./simulate-new -- --protocol 2pl,occ`,
 		Args: cmd.parseArgs,

@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -36,7 +35,7 @@ func isCustom(info *debug.BuildInfo) bool {
 func thisProgram() program {
 	info, _ := debug.ReadBuildInfo()
 	p := programOf(info, os.Args[0])
-	p.invocation.OneLine = runtime.GOOS == "windows"
+	p.invocation.OneLine = shell.OnWindows
 	return p
 }
 

@@ -114,18 +114,18 @@ func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Resul
 	}
 }
 
-// resolveLink returns the link that a value of --link gives: the value itself, or the contents of the file that it names.
+// resolveLink returns the link that a value of --link gives: the value itself, or the one in the file that it names.
 func resolveLink(value string) (string, error) {
 	if strings.ContainsAny(value, "#=") || strings.Contains(value, "://") {
 		return value, nil
 	}
 	text, err := input.ReadFile(value, spec.MaxFileBytes)
-	link := strings.TrimSpace(string(text))
-	if err == nil && !strings.Contains(link, "=") {
-		err = fmt.Errorf("%s contains no link", value)
+	links := slices.DeleteFunc(strings.Fields(string(text)), func(word string) bool { return !strings.Contains(word, "=") })
+	if err == nil && len(links) != 1 {
+		err = fmt.Errorf("%s contains %d links or parts of links", value, len(links))
 	}
 	if err != nil {
-		return "", fmt.Errorf("link: %w: want a URL from the web UI or from --print-link, or a file that contains one", err)
+		return "", fmt.Errorf("link: %w: want a URL from the web UI or from --print-link, or a file that has one on a single line", err)
 	}
-	return link, nil
+	return links[0], nil
 }

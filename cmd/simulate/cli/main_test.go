@@ -140,8 +140,19 @@ func drifts(_ context.Context, r spec.Run, o sim.Options) (*reports.Result, erro
 func command(e pool.Engine, stdin string, args ...string) (stdout, stderr string, code int) {
 	var out, errs bytes.Buffer
 	env := &environment{engine: e, in: strings.NewReader(stdin), out: &out, err: &errs}
-	code = execute(context.Background(), env, args)
+	code = execute(context.Background(), env, withWholeTempDir(args))
 	return out.String(), errs.String(), code
+}
+
+// withWholeTempDir rejoins the paths that a test has split at a space in the temporary directory. On Windows, that
+// directory contains the user's name.
+func withWholeTempDir(args []string) []string {
+	dir := os.TempDir()
+	if len(args) == 0 || !strings.Contains(dir, " ") {
+		return args
+	}
+	const separator = "\x00"
+	return strings.Split(strings.ReplaceAll(strings.Join(args, separator), strings.ReplaceAll(dir, " ", separator), dir), separator)
 }
 
 // everyProtocol is the list of all protocols in messages. Expected output has other words

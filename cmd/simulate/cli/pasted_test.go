@@ -110,8 +110,8 @@ func TestPrintedCommandsRepeatTheirRuns(t *testing.T) {
 	}
 }
 
-// onlyForSh matches a single-quoted argument, a continued line or a substitution.
-var onlyForSh = regexp.MustCompile(`(?m)^.*(--[a-z-]+ '|simulate [a-z]+ '| \\$|\$\().*`)
+// onlyForSh matches a single-quoted argument, a comment, a continued line or a substitution.
+var onlyForSh = regexp.MustCompile(`(?m)^.*(--[a-z-]+ '|simulate [a-z]+ '|such as\s+'|simulate [^<\n]*  # | \\$|\$\().*`)
 
 func TestCommandsSuitWindows(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -173,13 +173,15 @@ func TestSingleQuotesFromCmd(t *testing.T) {
 func TestLinkInAFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	link := succeed(t, pastedRun+"--print-link")
-	redirect(t, link, "link.txt", charmap.CodePage437)
+	write(t, "two.txt", link+link)
+	wantOutput(t, "run --link two.txt", exitBadInput, "two.txt contains 2 links")
+	redirect(t, "My solution:\n"+link+"Thanks!\n", "link.txt", charmap.CodePage437)
 	if got, want := succeed(t, "run --link link.txt"), succeed(t, "run --link "+link); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 	if err := os.Truncate("link.txt", 0); err != nil {
 		t.Fatal(err)
 	}
-	wantOutput(t, "run --link link.txt", exitBadInput, "link.txt contains no link")
+	wantOutput(t, "run --link link.txt", exitBadInput, "link.txt contains 0 links")
 	wantOutput(t, "run --link missing.txt", exitBadInput, "missing.txt", "or a file")
 }

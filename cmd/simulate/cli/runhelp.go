@@ -20,7 +20,7 @@ such as classes and fault plans, you must repeat the flag.
 Examples:
   simulate run --protocol all --distribution zipfian --theta 0.9
   simulate run --clients 8,16,32,64 --protocol 2pl --distribution zipfian
-  simulate run --param 2pl.victim=oldest --workload-param scan-length-max=10
+  simulate run --param 2pl.victim=oldest --workload-param op-think=1ms
   simulate run --fault none --fault partition:leader0@1s+3s
   simulate run --protocol 2pl,occ --metric p99 --seed 1..5
   simulate run --rate 500 --think 0s --duration 10s --warmup 1s
@@ -65,7 +65,7 @@ var commonFlags = []struct {
 		{"keys", "number of rows; fewer rows mean more conflicts"},
 		{"ops", "operations per transaction"},
 		{"read", "fraction of operations that are reads"},
-		{"classes", "transaction classes, as in 'short:9:ops=4;long:1:ops=40'"},
+		{"classes", `transaction classes, as in "short:9:ops=4;long:1:ops=40"`},
 		{"clients", "number of concurrent clients, or peak for the best of each row"},
 		{"mpl", "most requests admitted at once; 0 = unlimited"},
 		{"backoff", "delay before an aborted transaction is retried"},

@@ -176,7 +176,7 @@ func (cmd *scheduleCommand) readText(args []string) (file, text string, err erro
 		}
 		file, text = cmd.file, string(data)
 	case len(args) == 0:
-		return "", "", badf("schedule: missing argument: want a schedule such as 'r1(x) w2(x) c1 c2', in quotes, or --file FILE")
+		return "", "", badf(`schedule: missing argument: want a schedule such as "r1(x) w2(x) c1 c2", in quotes, or --file FILE`)
 	}
 	return file, text, nil
 }

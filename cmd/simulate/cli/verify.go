@@ -46,7 +46,8 @@ them all. With a FILE of JSON results, repeat its runs. Of a measurement, only
 the files and the predictions can be verified.`,
 		Example: `  simulate verify --runs 20 --parallel 8
   simulate verify --protocol 2pl --distribution zipfian --requests 500
-  simulate verify results   # after simulate run --out results`,
+  simulate run --out results
+  simulate verify results`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				return badf("argument: %q is not expected: verify takes one directory or file, or settings as flags", args[1])

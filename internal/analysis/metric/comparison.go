@@ -55,7 +55,7 @@ var (
 	operators = map[string]Operator{"<": "<", "<=": "<=", "≤": "<=", ">": ">", ">=": ">=", "≥": ">=", "=": "=", "==": "="}
 )
 
-const form = "METRIC OPERATOR VALUE with <, <=, >, >= or =, such as 'p99 < 50ms'"
+const form = `METRIC OPERATOR VALUE with <, <=, >, >= or =, such as "p99 < 50ms"`
 
 // Parse reads one or more comparisons of metrics in s.
 func (d Dialect) Parse(s Set, text string) (Conjunction, error) {
@@ -121,7 +121,7 @@ func (d Dialect) readBound(c *Comparison) (want string) {
 			return d.wanted(unit)
 		}
 		if unit == Number && !ofBest {
-			return fmt.Sprintf("%v for the absolute value, or '%s of best'", c.Bound, text)
+			return fmt.Sprintf(`%v for the absolute value, or "%s of best"`, c.Bound, text)
 		}
 		return c.checkRelative()
 	case percent:
@@ -151,9 +151,9 @@ func (c *Comparison) checkRelative() (want string) {
 	case better == Neither:
 		return "an absolute value, because this metric has no best value"
 	case better == Higher && (c.Op[0] != '>' || !c.Op.Holds(1, c.Bound)):
-		return fmt.Sprintf("at most 100%% as a lower bound, because higher is better: '%s >= 90%% of best'", c.Metric)
+		return fmt.Sprintf(`at most 100%% as a lower bound, because higher is better: "%s >= 90%% of best"`, c.Metric)
 	case better == Lower && (c.Op[0] != '<' || !c.Op.Holds(1, c.Bound)):
-		return fmt.Sprintf("at least 100%% as an upper bound, because lower is better: '%s <= 110%% of best'", c.Metric)
+		return fmt.Sprintf(`at least 100%% as an upper bound, because lower is better: "%s <= 110%% of best"`, c.Metric)
 	default:
 		return ""
 	}
@@ -173,7 +173,7 @@ func (d Dialect) wanted(unit Unit) string {
 		Count:  "a number, such as 10",
 	}[unit]
 	if d == Constraint {
-		want += ", or 'N% of best'"
+		want += `, or "N% of best"`
 	}
 	return want
 }

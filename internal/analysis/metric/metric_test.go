@@ -64,9 +64,9 @@ func TestErrors(t *testing.T) {
 		{metric.Until, "throughput > 90% of best", "want a rate"},
 		{metric.Constraint, "throughput > 110%", "higher is better"},
 		{metric.Constraint, "p99 < 90%", "lower is better"},
-		{metric.Constraint, "p99 < 50", "want a duration, such as 50ms, or 'N% of best'"},
+		{metric.Constraint, "p99 < 50", `want a duration, such as 50ms, or "N% of best"`},
 		{metric.Constraint, "window > 90%", "no best value"},
-		{metric.Constraint, "aborts_per_commit < 150%", "1.5 for the absolute value, or '150% of best'"},
+		{metric.Constraint, "aborts_per_commit < 150%", `1.5 for the absolute value, or "150% of best"`},
 	} {
 		if _, err := c.dialect.Parse(known, c.text); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: got %v, want %s", c.text, err, c.want)

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 )
 
@@ -37,8 +36,7 @@ func blocked(verb, path string, err error) error {
 	for errors.Unwrap(err) != nil { // The outer errors repeat the path, or name a temporary file.
 		err = errors.Unwrap(err)
 	}
-	cause := strings.TrimSuffix(err.Error(), ".") // The messages of Windows are sentences.
-	return &fs.PathError{Op: "cannot " + verb, Path: path, Err: fmt.Errorf("%s: %w", cause, ErrBlocked)}
+	return &fs.PathError{Op: "cannot " + verb, Path: path, Err: fmt.Errorf("%s: %w", err.Error(), ErrBlocked)}
 }
 
 // WithAdvice appends advice to an error, unless that already says what to do.

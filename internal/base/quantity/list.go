@@ -8,8 +8,8 @@ import (
 	"interleave/internal/base/input"
 )
 
-// maxListStep is the largest usual ratio of neighbours in a list. That of the digit groups in 12,500 is larger.
-const maxListStep = 32
+// maxListStep is the largest usual ratio of neighbours in a list. That of the digit groups in 25,600 is larger.
+const maxListStep = 20
 
 // LooksLikeList reports whether numbers with commas between them are far more likely a list, as 128,256 and 2,3 are, than
 // one number, as 1,500 and 0,8 may be. unit is the text that follows the last one. The result only selects advice, and

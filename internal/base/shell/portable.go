@@ -8,19 +8,21 @@ import (
 	"interleave/internal/base/lazyregexp"
 )
 
-const onWindows = runtime.GOOS == "windows"
+// OnWindows says that the user has cmd.exe or PowerShell, which have no common way to continue a line.
+const OnWindows = runtime.GOOS == "windows"
 
 // Portable returns words as a user types them in sh, cmd.exe or PowerShell. Double quotes are the only ones that all
 // three know. The few words that one of them would expand even so are quoted for this platform: for sh, or for PowerShell.
 func Portable(words ...string) string {
 	quoted := make([]string, len(words))
 	for i, w := range words {
-		quoted[i] = portableWord(w, onWindows)
+		quoted[i] = portableWord(w, OnWindows)
 	}
 	return strings.Join(quoted, " ")
 }
 
-// Requote converts a command, or a part of one, from the quoting of Join to that of Portable.
+// Requote converts a command, or a part of one, from the quoting of Join to that of Portable. It spells
+// durations in ASCII.
 func Requote(command string) string {
 	var b strings.Builder
 	start := 0
@@ -28,6 +30,9 @@ func Requote(command string) string {
 		text := command[start:end]
 		// Anything else is not from Join, but a placeholder or a redirection, for example.
 		if written := strings.TrimLeft(text, " "); written == Quote(word) {
+			if duration().MatchString(word) { // A batch file has a legacy encoding.
+				word = strings.ReplaceAll(word, "µs", "us")
+			}
 			text = strings.TrimSuffix(text, written) + Portable(word)
 		}
 		b.WriteString(text)
@@ -36,8 +41,11 @@ func Requote(command string) string {
 	return b.String() + command[start:]
 }
 
+// duration matches a duration or a distribution of durations, but no file name.
+var duration = lazyregexp.New(`^([a-z]+:)?([\d.]+([nµm]?s)?[,*]?)+$`)
+
 // Executable is Portable for the first word of a command.
-func Executable(path string) string { return executable(path, onWindows) }
+func Executable(path string) string { return executable(path, OnWindows) }
 
 func executable(path string, windows bool) string {
 	if windows && isBare(strings.ReplaceAll(path, `\`, "/")) {

@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 
 // ordinary words have one spelling for all shells.
 var ordinary = []string{
-	"--theta", "0..1.2:0.3", "2pl,occ", "0.50,1e3", "--check=false", "crash:n1@1s+3s;kill:n2@2s", "lognormal:500µs,0.3",
+	"--theta", "0..1.2:0.3", "2pl,occ", "0.50,1e3", "--check=false", "crash:n1@1s+3s;kill:n2@2s", "5µs.sql",
 	"throughput >= 90%", "x=100; r1(x) w1(x=x+10)", `skew\spec.yaml`, `C:\My Files\a.yaml`, "name != 'it''s'", "a|b", "a^b",
 	"http://127.0.0.1:2357/#protocol=2pl&seed=1", "empirical:1ms*200,2ms", "@a", "a,@b", "a,", "-1,-2", "-a.b", "{a,b}", "#1", "データ",
 }
@@ -54,11 +54,14 @@ func TestPortableSpelling(t *testing.T) {
 	}
 }
 
-func TestRequoteChangesOnlyTheQuotes(t *testing.T) {
+func TestRequoteKeepsTheMeaning(t *testing.T) {
 	const rest = "  [the same settings] > out  # it's row 1"
 	want := Portable(ordinary...)
 	if got := Requote(Join(ordinary...) + rest); got != want+rest {
 		t.Errorf("got  %s\nwant %s", got, want+rest)
+	}
+	if got := Requote("--fsync 'lognormal:3.9µs,0.3'"); got != "--fsync lognormal:3.9us,0.3" {
+		t.Errorf("got %s", got)
 	}
 	if got := Requote(want); got != want {
 		t.Errorf("a second conversion gives %s", got)
@@ -94,7 +97,7 @@ func TestShellsReadWhatIsWritten(t *testing.T) {
 		{"pwsh -NoProfile -ExecutionPolicy Bypass -File", "a.ps1", true, []string{"it's $HOME", "`a`", `\\wsl$\a`, "“a’"}},
 	} {
 		args := strings.Fields(sh.command)
-		if _, err := exec.LookPath(args[0]); err != nil || onWindows && !sh.windows || !onWindows && args[0] == "cmd" {
+		if _, err := exec.LookPath(args[0]); err != nil || OnWindows && !sh.windows || !OnWindows && args[0] == "cmd" {
 			continue
 		}
 		tried++

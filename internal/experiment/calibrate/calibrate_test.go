@@ -101,6 +101,15 @@ func TestMismatchWithoutIntervalIsNotFitted(t *testing.T) {
 	}
 }
 
+func TestUnlimitedExceedsEveryNumber(t *testing.T) {
+	for on, wantUnlimited := range map[string]bool{"mpl<=4": false, "mpl<unlimited": false, "mpl>4": true, "mpl=unlimited": true} {
+		_, r := calibrated(t, "mpl,throughput\nunlimited,600\n4,300\n", Options{Fit: []string{"cpu"}, On: []string{on}}, formula)
+		if r.Rows[0].UsedForFit != wantUnlimited || r.Rows[1].UsedForFit == wantUnlimited {
+			t.Errorf("%s selects the wrong rows: %+v", on, r.Rows)
+		}
+	}
+}
+
 func TestUnusedLatenciesAreReported(t *testing.T) {
 	const text = "clients,ops,throughput,abort_ratio,p50,p99\n1,10,1000,0,1ms,\n2,10,2000,0,1ms,2ms\n"
 	_, r := calibrated(t, text, Options{Fit: []string{"cpu,fsync"}, On: []string{"clients=1"}}, formula)

@@ -17,7 +17,7 @@ import (
 func (h *header) rename(arg string, taken map[int]bool) error {
 	at := strings.LastIndexByte(arg, '=')
 	if at < 0 {
-		return fmt.Errorf("%q is not allowed: want HEADING=NAME, such as 'lat=p99 (ms)'", arg)
+		return fmt.Errorf(`%q is not allowed: want HEADING=NAME, such as "lat=p99 (ms)"`, arg)
 	}
 	heading, name := arg[:at], strings.TrimSpace(arg[at+1:])
 	positions := positionsOf(h.cells.Header.Cells, heading)
@@ -38,7 +38,7 @@ func (h *header) rename(arg string, taken map[int]bool) error {
 	}
 	c := h.meaningAs(name, i)
 	if c.role == unknownColumn || c.role == ignoredColumn || c.doubt != "" {
-		return fmt.Errorf("%q is not allowed%s: want a setting, a parameter, a metric or a protocol after the =, such as clients, 'p99 (ms)' or 'silo throughput (k/s)'",
+		return fmt.Errorf(`%q is not allowed%s: want a setting, a parameter, a metric or a protocol after the =, such as clients, "p99 (ms)" or "silo throughput (k/s)"`,
 			arg, didYouMean(h.vocabulary.meant(name)))
 	}
 	before := h.columns[i]

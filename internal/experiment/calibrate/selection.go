@@ -3,6 +3,7 @@ package calibrate
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -85,6 +86,9 @@ func (t *table) parseCondition(text string) (condition, error) {
 		return c, fmt.Errorf("%q is not a setting%s: want a setting, a parameter or an ignored column", parts.Name, suggestion)
 	default:
 		c.valueOf = func(m *measurement, run *spec.Run) string {
+			if c.op != "=" && t.saysUnlimited(m, named.setting) {
+				return input.Unlimited[0]
+			}
 			// The run need not have the measurement's seed or length.
 			given := m.command.overriddenBy(m.settings)
 			if i := slices.IndexFunc(given, Settings{named.setting}.assigns); i >= 0 && isMethod(named.setting.Setting) {
@@ -95,8 +99,11 @@ func (t *table) parseCondition(text string) (condition, error) {
 		if c.values, err = canonicalValues(named.setting, parts.Value); err != nil {
 			return c, err
 		}
+		if c.op != "=" && input.IsUnlimited(parts.Value) {
+			c.values = []string{parts.Value}
+		}
 	}
-	if _, isNumber := quantity.Parse(c.values[0], false); c.op != "=" && (!isNumber || len(c.values) > 1) {
+	if _, isNumber := sizeOf(c.values[0]); c.op != "=" && (!isNumber || len(c.values) > 1) {
 		return c, fmt.Errorf("%q is not allowed: want one number or duration after %s", text, c.op)
 	}
 	return c, nil
@@ -142,10 +149,24 @@ func canonicalValues(c spec.Change, text string) (values []string, _ error) {
 	return values, nil
 }
 
+// saysUnlimited reports whether a measurement has that word for a setting. Its run has 0 instead.
+func (t *table) saysUnlimited(m *measurement, setting spec.Change) bool {
+	i := slices.IndexFunc(t.columns, func(c column) bool { return c.role == settingColumn && Settings{c.setting}.assigns(setting) })
+	return i >= 0 && input.IsUnlimited(m.Cells[i])
+}
+
+func sizeOf(text string) (size float64, ok bool) {
+	if input.IsUnlimited(text) {
+		return math.Inf(1), true
+	}
+	q, ok := quantity.Parse(text, false)
+	return q.Size, ok
+}
+
 func (c condition) holds(value string) bool {
-	x, isNumber := quantity.Parse(value, false)
+	x, isNumber := sizeOf(value)
 	return slices.ContainsFunc(c.values, func(text string) bool {
-		bound, boundIsNumber := quantity.Parse(text, false)
-		return c.op == "=" && value == text || isNumber && boundIsNumber && c.op.Holds(x.Size, bound.Size)
+		bound, boundIsNumber := sizeOf(text)
+		return c.op == "=" && value == text || isNumber && boundIsNumber && c.op.Holds(x, bound)
 	})
 }

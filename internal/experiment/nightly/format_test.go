@@ -32,7 +32,8 @@ func (f *fixture) summary(want error) string {
 	if !errors.Is(err, want) {
 		f.t.Fatalf("got %v, want %v:\n%s", err, want, text)
 	}
-	lines := strings.Split(strings.TrimSuffix(strings.ReplaceAll(text, f.dir, "d"), "\n"), "\n")
+	dir := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(f.dir), " ", `\s+`)) // It may be wrapped at a space.
+	lines := strings.Split(strings.TrimSuffix(dir.ReplaceAllString(text, "d"), "\n"), "\n")
 	for _, line := range lines {
 		if layout.Width(line) > 80 || len(lines) > 24 {
 			f.t.Fatalf("the summary does not fit 24 lines of 80 columns:\n%s", text)

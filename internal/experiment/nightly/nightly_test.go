@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/suggest"
 	"interleave/internal/testutil/platform"
@@ -193,7 +194,7 @@ func TestRegressionRecursUntilAccepted(t *testing.T) {
 	f.expect(nil, "these become the baseline")
 	f.expect(nil, "3 runs, identical to the baseline", "The binaries are identical.")
 	f.engine = withFsync("5ms")
-	f.expect(ErrRegression, "the baseline, 2027-01-02: REGRESSION  2pl", "Compared with the previous night, 2027-01-03", "simulate nightly --dir "+f.dir+" --accept")
+	f.expect(ErrRegression, "the baseline, 2027-01-02: REGRESSION  2pl", "Compared with the previous night, 2027-01-03", "simulate nightly --dir "+shell.Portable(f.dir)+" --accept")
 	if report := f.expect(ErrRegression); !strings.Contains(report, "2027-01-04\n3 runs, identical") {
 		t.Errorf("nothing changed since the previous night:\n%s", report)
 	}

@@ -90,8 +90,9 @@ func hasCheck(r *reports.Result, name string) bool {
 }
 
 func TestModelReportsOnlyItsOwnChecks(t *testing.T) {
+	t.Chdir(t.TempDir())
 	const short = "protocol=2pl distribution=uniform requests=50 warmup=0s "
-	for settings, model := range map[string]bool{short: true, short + "fault=pause:n1@1ms+1ms": false, short + "data-dir=" + t.TempDir() + "/d": false} {
+	for settings, model := range map[string]bool{short: true, short + "fault=pause:n1@1ms+1ms": false, short + "data-dir=d": false} {
 		r := execute(t, sim.Run, runsOf(t, settings)[0], OnModel)
 		if r.RaftModel != model || hasCheck(r, result.ReplicasCheck) == model {
 			t.Errorf("%s: on the model: %t, with checks %v", settings, r.RaftModel, r.Checks)
