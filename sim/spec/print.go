@@ -9,7 +9,6 @@ import (
 	"unicode"
 
 	"interleave/internal/base/names"
-	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 
@@ -161,7 +160,7 @@ func (p printer) list(f *Field, prefix string, values []string) string {
 	texts := make([]string, len(values))
 	for i, v := range values {
 		// A name or a file's contents can resemble a duration.
-		if plain := units.ASCIIDurations(v); p.ascii && plain != v && readsAs(f, prefix+plain, prefix+v) {
+		if plain := strings.ReplaceAll(v, "µs", "us"); p.ascii && plain != v && readsAs(f, prefix+plain, prefix+v) {
 			v = plain
 		}
 		texts[i] = p.scalar(v, f.Kind)

@@ -6,34 +6,19 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf16"
-
-	"interleave/internal/base/shell"
-	"interleave/internal/base/units"
 )
 
 // Windows PowerShell decodes a program's output with a legacy code page before it redirects it to a file, which damages
-// everything but ASCII. This file keeps the data on standard output to ASCII, so that it can be read back.
+// everything but ASCII. JSON on standard output is therefore escaped. CSV has no escapes, and scripts select rows by the
+// text of their cells, so package input repairs its microseconds instead.
 
-// printJSON prints what write produces, with escapes in place of other characters than ASCII.
+// printJSON prints what write produces, with escapes in place of characters other than ASCII.
 func (e *environment) printJSON(write func(io.Writer) error) error {
-	return e.printConverted(write, escapeJSON)
-}
-
-// printCSV prints what write produces. CSV has no escapes, and scripts select rows by the text of their cells, so
-// microseconds are respelled only on Windows.
-func (e *environment) printCSV(write func(io.Writer) error) error {
-	if !shell.OnWindows {
-		return write(e.out)
-	}
-	return e.printConverted(write, units.ASCIIDurations)
-}
-
-func (e *environment) printConverted(write func(io.Writer) error, convert func(string) string) error {
 	var text strings.Builder
 	if err := write(&text); err != nil {
 		return err
 	}
-	_, err := io.WriteString(e.out, convert(text.String()))
+	_, err := io.WriteString(e.out, escapeJSON(text.String()))
 	return err
 }
 

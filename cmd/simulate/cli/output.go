@@ -159,9 +159,9 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	case formatBench:
 		return reports.WriteBenchmark(out, results)
 	case formatCSV:
-		return o.env.printCSV(func(w io.Writer) error { return export.WriteCSV(w, results, o.metrics.named()...) })
+		return export.WriteCSV(out, results, o.metrics.named()...)
 	case formatWideCSV:
-		return o.env.printCSV(func(w io.Writer) error { return export.WriteWideCSV(w, results, o.metrics.named()...) })
+		return export.WriteWideCSV(out, results, o.metrics.named()...)
 	case formatTable:
 		err = by.WriteTable(text, results, width)
 	case formatAnswer:

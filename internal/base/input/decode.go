@@ -85,8 +85,8 @@ type normalizer struct {
 	afterCR bool
 }
 
-// damagedMicro is what Windows PowerShell's redirection makes of µs, under the code pages 437 and 850. Releases up to
-// 0.8 printed that unit in every spec and result.
+// damagedMicro is what Windows PowerShell's redirection makes of µs, under the code pages 437 and 850. CSV has that
+// unit, as have the specs and results of releases up to 0.8.
 var damagedMicro = [...]string{"┬╡s", "┬Ás"}
 
 func (n *normalizer) Reset() { *n = normalizer{} }

@@ -4,8 +4,6 @@ import (
 	"math"
 	"strconv"
 	"time"
-
-	"interleave/internal/base/lazyregexp"
 )
 
 // Count writes 1234567 as 1,234,567.
@@ -99,8 +97,3 @@ func Signed(x float64, magnitude string) string {
 		return magnitude
 	}
 }
-
-var microseconds = lazyregexp.New(`(\d)[µμ]s\b`)
-
-// ASCIIDurations respells the microseconds in a text, such as exp:20µs, as us.
-func ASCIIDurations(text string) string { return microseconds().ReplaceAllString(text, "${1}us") }
