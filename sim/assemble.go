@@ -5,7 +5,6 @@ import (
 	"context"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/base/zones"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/clienthook"
@@ -156,9 +155,6 @@ func (r *run) assemble() error {
 		return err
 	}
 	if geography != nil {
-		if webcore.Enabled {
-			return webcore.Exit()
-		}
 		r.placement = nodes.PlaceCopies(r.placement, geography.Regions)
 	}
 	netCfg, err := s.Topology()

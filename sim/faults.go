@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/backlog"
-	"interleave/internal/base/webcore"
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
@@ -69,10 +68,6 @@ func (r *run) raftConfig() replication.RaftConfig {
 func (f *faults) start(clients *client.Clients) (err error) {
 	if !f.spec.DetectsFailures() && len(f.plan) == 0 {
 		return nil
-	}
-	// Faults need hashicorp/raft, which the web UI's smaller WebAssembly build omits (see package webcore).
-	if webcore.Enabled {
-		return webcore.Exit()
 	}
 	if f.spec.DetectsFailures() {
 		f.cluster.DetectFailures()

@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/internal/base/webcore"
 	"interleave/reports"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
@@ -149,9 +148,7 @@ func (r *run) finish() error {
 	waiting := r.cluster.Waiting()
 	control := r.cluster.Control()
 	r.measure(now, open, waiting, &control)
-	// Availability is computed only for a run with faults. The web UI's smaller WebAssembly build (webcore.Enabled)
-	// cannot run faults; see faults.start.
-	if len(r.faults.plan) > 0 && !webcore.Enabled {
+	if len(r.faults.plan) > 0 {
 		r.result.SetAvailability(r.faults.availability(now, r.progress.lockTimer))
 	}
 	if err := r.describe(); err != nil {

@@ -12,7 +12,6 @@ import (
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
-	"interleave/internal/base/webcore"
 	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
@@ -112,9 +111,6 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 func (r *run) simulate() error {
 	if !r.library {
 		return r.execute()
-	}
-	if webcore.Enabled {
-		return webcore.Exit()
 	}
 	if r.opt.Progress != nil {
 		forward, stop := forwardProgress(r.opt.Progress)

@@ -7,7 +7,6 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/registry"
-	"interleave/internal/base/webcore"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
 	"interleave/txnproto"
@@ -16,10 +15,10 @@ import (
 
 // catalog is what all views know about this version of the simulator.
 type catalog struct {
-	Version        string               `json:"version"`
-	Protocols      []webtext.Protocol   `json:"protocols"`
-	Builds         map[string]buildFile `json:"builds"`
-	NeedsFullBuild int                  `json:"needsFullBuild"` // an exit code; see package webcore
+	Version   string             `json:"version"`
+	Protocols []webtext.Protocol `json:"protocols"`
+	// Module is the simulator that the static site downloads.
+	Module download `json:"module"`
 	// NativeHost is the host and port of the server that has native workers for this page. It is "" on the static site.
 	NativeHost string `json:"nativeHost"`
 	// Build identifies the simulator, and is part of the key of each result that a browser stores. If it is "", the browser
@@ -27,7 +26,7 @@ type catalog struct {
 	Build string `json:"build"`
 }
 
-type buildFile struct {
+type download struct {
 	Name  string `json:"name"`
 	Bytes int    `json:"bytes"`
 }
@@ -66,16 +65,10 @@ func hashOf(parts [][]byte) string {
 	return fmt.Sprintf("%x", sum.Sum(nil)[:8])
 }
 
-func staticCatalog(files map[string][]byte) *catalog {
-	c := &catalog{Version: sim.Version, Builds: map[string]buildFile{}, NeedsFullBuild: webcore.ExitCode}
-	var modules [][]byte
-	for _, b := range builds {
-		c.Builds[b.name] = buildFile{b.file, len(files[b.file])}
-		modules = append(modules, files[b.file])
-	}
-	c.Build = hashOf(modules)
+func staticCatalog(module []byte) *catalog {
+	c := &catalog{Version: sim.Version, Module: download{moduleFile, len(module)}, Build: hashOf([][]byte{module})}
 	for _, p := range txnproto.AllProtocols() {
-		// The WebAssembly modules are compiled from this module's source alone.
+		// The WebAssembly is compiled from this module's source alone.
 		if _, extension := registry.Extended(registry.Protocol, p.Name); !extension {
 			c.Protocols = append(c.Protocols, webtext.DescribeProtocol(p))
 		}

@@ -18,16 +18,10 @@ const command = "interleave/cmd/webworker"
 // supportScript is the Go toolchain's script that runs a WebAssembly module.
 const supportScript = "wasm_exec.js"
 
-// A build is a WebAssembly module of the simulator. The smaller ones keep downloads short; see package webcore.
-type build struct{ name, file, tags string }
+// moduleFile is the packed WebAssembly module of the simulator.
+const moduleFile = "simulator.bin"
 
-var builds = []build{
-	{"full", "simulator.bin", ""},
-	{"core", "core.bin", "webcore"},
-	{"schedule", "schedule.bin", "webcore,webschedule"},
-}
-
-// addSimulator adds the WebAssembly modules of the simulator, and the support script of their toolchain.
+// addSimulator adds the WebAssembly module of the simulator, and the support script of its toolchain.
 func addSimulator(ctx context.Context, files map[string][]byte) error {
 	if _, err := exec.LookPath("go"); err != nil {
 		return errors.New("go is not on the PATH: install Go, or use a release archive")
@@ -40,19 +34,11 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	if err := os.CopyFS(folder, interleave.Source()); err != nil {
 		return err
 	}
-	// The builds share most packages, so each starts only when the one before it has cached them.
-	packed := make([]chan []byte, len(builds))
-	for i, b := range builds {
-		module, err := compile(ctx, folder, b.tags)
-		if err != nil {
-			return err
-		}
-		packed[i] = make(chan []byte, 1)
-		go func() { packed[i] <- pack(module) }()
+	module, err := compile(ctx, folder)
+	if err != nil {
+		return err
 	}
-	for i, b := range builds {
-		files[b.file] = <-packed[i]
-	}
+	files[moduleFile] = pack(module)
 
 	root, err := goCommand(ctx, folder, "env", "GOROOT").Output()
 	if err != nil {
@@ -62,12 +48,12 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	return err
 }
 
-// compile builds the source in folder as a WebAssembly module, with optional build tags.
-func compile(ctx context.Context, folder, tags string) ([]byte, error) {
+// compile builds the source in folder as a WebAssembly module.
+func compile(ctx context.Context, folder string) ([]byte, error) {
 	module := filepath.Join(folder, "simulator.wasm")
 	// The tag hashicorpmetrics selects a dependency of raft that compiles for js.
 	// With -trimpath, the build cache is independent of the temporary directory.
-	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics,"+tags, "-o", module, command)
+	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
 	if said, err := c.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling the simulator to WebAssembly: %w\n%s", err, said)
 	}

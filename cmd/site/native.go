@@ -103,7 +103,7 @@ func (s *nativeSite) isForStatic(r *http.Request) bool {
 // do ask for, must not cause that site to be built.
 func isStaticOnly(name string) bool {
 	isData := path.Ext(name) == ".json" && slices.ContainsFunc(sections, func(s section) bool { return s.folder == path.Dir(name) })
-	return isData || name == supportScript || slices.ContainsFunc(builds, func(b build) bool { return b.file == name })
+	return isData || name == supportScript || name == moduleFile
 }
 
 func (s *nativeSite) serveIndex(w http.ResponseWriter, r *http.Request) {

@@ -140,7 +140,7 @@ func TestWhatTheStaticSiteServesLocally(t *testing.T) {
 	address := listen(t, nativeHandler(t))
 	for request, want := range map[string]bool{
 		"": false, "main.js": false, "favicon.ico": false, ".well-known/devtools.json": false,
-		" iframe": true, "?static": true, "core.bin": true, "wasm_exec.js": true, "watch/start.json": true,
+		" iframe": true, "?static": true, "simulator.bin": true, "wasm_exec.js": true, "watch/start.json": true,
 	} {
 		path, destination, _ := strings.Cut(request, " ")
 		r, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
@@ -204,7 +204,7 @@ func TestOtherSitesStartNoWork(t *testing.T) {
 		link   = "Sec-Fetch-Site=cross-site Sec-Fetch-User=?1"
 		frame  = link + " Sec-Fetch-Dest=iframe"
 	)
-	costly := []string{"?static", "core.bin", "wasm_exec.js", "watch/start.json", "worker", "worker?build=1"}
+	costly := []string{"?static", "simulator.bin", "wasm_exec.js", "watch/start.json", "worker", "worker?build=1"}
 	for _, headers := range []string{script, frame, "Sec-Fetch-Site=same-site", link + " Via=proxy", "Referer=http://site.example/ Via=proxy"} {
 		expect(http.StatusForbidden, headers, append(costly, "", "index.html", "main.js", "manual/", "unknown")...)
 	}
@@ -285,12 +285,8 @@ func TestPageOfAnotherBuildGetsNoWorker(t *testing.T) {
 	}
 }
 
-func TestStaticBuildDependsOnEachModule(t *testing.T) {
-	seen := map[string]bool{staticCatalog(nil).Build: true}
-	for _, b := range builds {
-		seen[staticCatalog(map[string][]byte{b.file: {1}}).Build] = true
-	}
-	if len(seen) != len(builds)+1 {
-		t.Errorf("the builds are %v", seen)
+func TestStaticBuildDependsOnModule(t *testing.T) {
+	if build := staticCatalog([]byte{1}).Build; build == staticCatalog([]byte{2}).Build {
+		t.Errorf("two modules have the build %q", build)
 	}
 }

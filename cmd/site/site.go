@@ -6,9 +6,7 @@
 //	                       one view each, with start.json, which it shows before the simulator has loaded
 //	settings/              the forms of the settings
 //	manual/                the manual as static pages, and its search
-//	core.bin               the simulator as compressed WebAssembly, with only what Watch needs first
-//	schedule.bin           the same with textbook schedules
-//	simulator.bin          the full simulator, with Raft, SQL, labs and experiments
+//	simulator.bin          the simulator as compressed WebAssembly
 //	worker.js              runs the simulator, through the Go toolchain's wasm_exec.js
 //
 // The JavaScript draws and handles events. Decisions and wording are in one Go package for each view, which it calls
@@ -65,7 +63,7 @@ func newSection[S any](folder string, start func(context.Context) (*S, error), m
 }
 
 var sections = []section{
-	newSection("watch", webwatch.Start, func() []webapi.Method { return append(webwatch.Methods(), webwatch.ScheduleMethods()...) }),
+	newSection("watch", webwatch.Start, webwatch.Methods),
 	newSection("cluster", webcluster.Start, webcluster.Methods),
 	newSection("experiment", webexperiment.Start, webexperiment.Methods),
 	newSection("schedule", webschedule.Start, webschedule.Methods),
@@ -91,7 +89,7 @@ func Files(ctx context.Context) (map[string][]byte, error) {
 	if err := addManual(files); err != nil {
 		return nil, err
 	}
-	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, staticCatalog(files)})
+	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, staticCatalog(files[moduleFile])})
 	return files, err
 }
 

@@ -24,7 +24,6 @@ import (
 	"errors"
 	"slices"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/course/run/exercise"
 	"interleave/internal/course/run/repcrec"
 	"interleave/internal/course/run/sessions"
@@ -67,9 +66,6 @@ func Read(file, text string, kind Kind) (*Input, error) {
 		}
 		return &Input{Tests: tests}, nil
 	case Sessions:
-		if webcore.Enabled { // The small builds of the web UI have no SQL engine.
-			return nil, webcore.Exit()
-		}
 		return readSessions(file, text)
 	default:
 		panic("course: unknown kind of input")
@@ -141,7 +137,7 @@ func (in *Input) Run(protocol string, opt Options) (x Execution, err error) {
 		err = x.Exercise.Run(protocol, exercise.Options{Param: opt.Params, Explain: opt.Explain, State: opt.State})
 	case in.Tests != nil:
 		x.Tests, err = in.Tests.Run([]string{protocol}, repcrec.Options{Explain: opt.Explain, State: opt.State})
-	case !webcore.Enabled:
+	default:
 		x.Interleavings, err = in.Script.RunOrders(protocol, opt.Params, in.Orders, max(opt.Protocols, 1))
 	}
 	return x, err

@@ -1,5 +1,3 @@
-//go:build !webcore
-
 package replication
 
 import (

@@ -1,4 +1,4 @@
-//go:build js && !webcore
+//go:build js
 
 package replication
 

@@ -1,5 +1,3 @@
-//go:build !webcore
-
 package replication
 
 // Settle implements Replication. Each leader proposes two no-ops. When the first is applied, all earlier

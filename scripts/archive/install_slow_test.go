@@ -122,13 +122,11 @@ func useStaticSite(t *testing.T, url string) {
 	}
 	expect(t, `"nativeHost":""`, string(get(t, url+"?static")))
 	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
-	for _, name := range []string{"core.bin", "schedule.bin", "simulator.bin"} {
-		module, err := gzip.NewReader(bytes.NewReader(get(t, url+name)))
-		check(t, err)
-		// A line of JSON precedes the module's header; see cmd/site/pack.go.
-		if packed, err := io.ReadAll(module); err != nil || !bytes.Contains(packed, []byte("]\n\x00asm")) {
-			t.Errorf("%s is not packed WebAssembly: %v", name, err)
-		}
+	module, err := gzip.NewReader(bytes.NewReader(get(t, url+"simulator.bin")))
+	check(t, err)
+	// A line of JSON precedes the module's header; see cmd/site/pack.go.
+	if packed, err := io.ReadAll(module); err != nil || !bytes.Contains(packed, []byte("]\n\x00asm")) {
+		t.Errorf("simulator.bin is not packed WebAssembly: %v", err)
 	}
 }
 

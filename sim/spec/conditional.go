@@ -8,7 +8,6 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
-	"interleave/internal/base/webcore"
 )
 
 const conditionalName, conditionalArrow = "conditional", "=>"
@@ -105,9 +104,6 @@ type conditionals []conditional
 func (a assignments) conditionals() (all conditionals, _ error) {
 	if !a.has(conditionalName) {
 		return nil, nil
-	}
-	if webcore.Enabled {
-		return nil, webcore.Exit()
 	}
 	for _, text := range a[conditionalName].values {
 		c, err := parseConditional(text, a[conditionalName].source)
@@ -280,7 +276,7 @@ func (s *Spec) ConditionalSettings() (all []string) {
 func (s *Spec) GivenFor(r *Run, setting string) bool { return s.givenFor(r).has(setting) }
 
 func (s *Spec) givenFor(r *Run) assignments {
-	if len(s.conditionals) == 0 || webcore.Enabled {
+	if len(s.conditionals) == 0 {
 		return s.given
 	}
 	given := s.conditionalFor(r)
@@ -290,7 +286,7 @@ func (s *Spec) givenFor(r *Run) assignments {
 
 // conditionalFor returns the conditional settings of a run of s.
 func (s *Spec) conditionalFor(r *Run) assignments {
-	if len(s.conditionals) == 0 || webcore.Enabled {
+	if len(s.conditionals) == 0 {
 		return assignments{}
 	}
 	ofRow, p := s.ofRow(r), point{}

@@ -15,7 +15,6 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/units"
-	"interleave/internal/base/webcore"
 	"interleave/internal/base/zones"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -122,13 +121,11 @@ func (p *parser) embedMatrices(f *Field, text string) (string, error) {
 	for i, part := range parts {
 		value := input.Unquote(strings.TrimSpace(part))
 		name, selection, ok := p.files.cutMatrixFile(value)
-		if !webcore.Enabled {
-			if !ok && selecting != "" && !zones.IsMatrix(value) && f.set(&Run{}, value) != nil {
-				return "", message.ErrorIn(f.Name, "%q is not a network, and a comma separates networks: want + between zones, as in %s+%s", value, selecting, value)
-			}
-			if selecting = ""; strings.Contains(selection, ":") {
-				selecting = value
-			}
+		if !ok && selecting != "" && !zones.IsMatrix(value) && f.set(&Run{}, value) != nil {
+			return "", message.ErrorIn(f.Name, "%q is not a network, and a comma separates networks: want + between zones, as in %s+%s", value, selecting, value)
+		}
+		if selecting = ""; strings.Contains(selection, ":") {
+			selecting = value
 		}
 		if !ok {
 			continue
@@ -182,9 +179,6 @@ func (in *inputFiles) readMatrix(name, selection string) (m zones.Matrix, notes 
 		return m, nil, err
 	}
 	defer file.Close()
-	if webcore.Enabled {
-		return m, nil, webcore.Exit()
-	}
 	text, err := input.Read(name, file, rtttable.MaxBytes)
 	if err != nil {
 		return m, nil, err

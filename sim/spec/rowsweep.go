@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"interleave/internal/base/webcore"
 )
 
 // rowSweep turns the sweep of a spec into the runs of its named rows.
@@ -27,9 +25,6 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	if !s.given.has(rowsName) {
 		return nil, nil
 	}
-	if webcore.Enabled {
-		return nil, webcore.Exit()
-	}
 	rows, err := s.given.parseRows()
 	if err != nil {
 		return nil, err
@@ -40,14 +35,6 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	}
 	s.rowOf = map[string]int{}
 	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}, mayBeFormer: mayBeFormer}, nil
-}
-
-// checkRows reports a row whose values are invalid.
-func (a assignments) checkRows() (err error) {
-	if !webcore.Enabled { // That build leaves rows to the full one.
-		_, err = a.parseRows()
-	}
-	return err
 }
 
 // expand returns the runs of the rows, given the expanded sweep of the spec. It rejects a setting of the spec that

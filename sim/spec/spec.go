@@ -33,7 +33,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/webcore"
 	"interleave/internal/experiment/testbed"
 )
 
@@ -161,7 +160,7 @@ func (s *Spec) tryExpand() ([]Run, error) {
 		return nil, err
 	}
 	s.setAsideUnselected(runs)
-	if named == nil || webcore.Enabled { // The constant lets the linker drop the code of the rows.
+	if named == nil {
 		err = usage{s.given, runs}.check()
 	} else {
 		runs, err = named.expand(sweep)
@@ -182,7 +181,7 @@ func (s *Spec) tryExpand() ([]Run, error) {
 		s.notes.addf("%v", m)
 	}
 	s.notes.add(skipped...)
-	if named != nil && !webcore.Enabled {
+	if named != nil {
 		s.notes.add(named.notesOn(runs)...)
 	}
 	return runs, nil

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/webcore"
 	"interleave/internal/sql/sqltext"
 	"interleave/workloads/pgbench"
 )
@@ -17,9 +16,6 @@ import (
 // setSQL assigns the names of SQL files, and embeds their contents in the spec, so that a run can be
 // repeated without the files. Files that a spec file has embedded are not read again.
 func (p *parser) setSQL(f *Field, value string, add bool) error {
-	if webcore.Enabled {
-		return webcore.Exit()
-	}
 	if err := p.packSQL(f.Name, value); err != nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
 	}

@@ -8,7 +8,6 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
-	"interleave/internal/base/webcore"
 )
 
 // sweep enumerates the runs of a spec: one for each combination of the values of its settings.
@@ -57,7 +56,7 @@ func (w *sweep) expand() ([]Run, error) {
 		return nil, w.tooMany()
 	}
 	w.runs = make([]Run, 0, atLeast)
-	if len(w.conditionals) > 0 && !webcore.Enabled { // That build leaves them to the full one.
+	if len(w.conditionals) > 0 {
 		return w.expandConditional(w.conditionals)
 	}
 	err := w.crossRoots()

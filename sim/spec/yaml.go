@@ -52,7 +52,7 @@ func (s *Spec) Load(name string, data []byte) error {
 	if err := l.loadBody(body, sql); err != nil {
 		return err
 	}
-	if err := s.given.checkRows(); err != nil {
+	if _, err := s.given.parseRows(); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return nil

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/webcore"
 	"interleave/workloads"
 )
 
@@ -28,9 +27,6 @@ func (in *inputFiles) readYCSB(path string) (*workloads.YCSBFile, error) {
 
 // loadYCSB reads a YCSB property file. Settings that are already given take precedence over it.
 func (p *parser) loadYCSB(path string) error {
-	if webcore.Enabled {
-		return webcore.Exit()
-	}
 	file, err := p.files.readYCSB(path)
 	if err != nil {
 		return fmt.Errorf("ycsb-file: %w", err)

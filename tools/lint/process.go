@@ -6,7 +6,6 @@ import "go/ast"
 var processOwners = zone{
 	"cmd/simulate", "cmd/webworker", "examples", "scripts", "tools",
 	"internal/base/process", "internal/base/memory", "internal/testutil",
-	"internal/base/webcore", // exits only in the web worker's core build
 }
 
 // shuffleFile has Bubble.Shuffle, which a test calls in order to change GOMAXPROCS.

@@ -22,48 +22,45 @@ func floating(f func(float64) float64) function {
 	return function{1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.FloatValue(f(double(a[0]))) }}
 }
 
-// functions returns pgbench's functions, which return null if an argument is null. A variable would keep them in the
-// builds of the web UI that omit SQL.
-func functions() map[string]function {
-	return map[string]function{
-		"random": {2, 2, func(v *evaluation, a []sql.Value) sql.Value {
-			least, n := between(a)
-			return sql.IntValue(least + int64(v.rand.Uint64n(n)))
-		}},
-		"random_exponential": {3, 3, randomExponential},
-		"random_gaussian":    {3, 3, randomGaussian},
-		"random_zipfian":     {3, 3, randomZipfian},
-		"abs": {1, 1, func(_ *evaluation, a []sql.Value) sql.Value {
-			switch {
-			case a[0].Kind() == sql.Int:
-				return sql.IntValue(max(a[0].Int(), -a[0].Int())) // pgbench does not check for overflow
-			case double(a[0]) < 0:
-				return sql.FloatValue(-double(a[0]))
-			default:
-				return a[0]
-			}
-		}},
-		"mod":          {2, 2, func(_ *evaluation, a []sql.Value) sql.Value { return arithmetic("%", a[0], a[1]) }},
-		"greatest":     {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, ">") }},
-		"least":        {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, "<") }},
-		"int":          {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.IntValue(whole(a[0])) }},
-		"double":       floating(func(x float64) float64 { return x }),
-		"debug":        {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return a[0] }},
-		"sqrt":         floating(math.Sqrt),
-		"ln":           floating(logarithm),
-		"exp":          floating(exponential),
-		"pi":           {0, 0, func(*evaluation, []sql.Value) sql.Value { return sql.FloatValue(math.Pi) }},
-		"pow":          {2, 2, power},
-		"power":        {2, 2, power},
-		"hash":         {1, 2, murmur},
-		"hash_murmur2": {1, 2, murmur},
-		"hash_fnv1a":   {1, 2, fnv},
-		"permute":      {2, 3, permute},
-	}
+// functions are pgbench's. They return null if an argument is null.
+var functions = map[string]function{
+	"random": {2, 2, func(v *evaluation, a []sql.Value) sql.Value {
+		least, n := between(a)
+		return sql.IntValue(least + int64(v.rand.Uint64n(n)))
+	}},
+	"random_exponential": {3, 3, randomExponential},
+	"random_gaussian":    {3, 3, randomGaussian},
+	"random_zipfian":     {3, 3, randomZipfian},
+	"abs": {1, 1, func(_ *evaluation, a []sql.Value) sql.Value {
+		switch {
+		case a[0].Kind() == sql.Int:
+			return sql.IntValue(max(a[0].Int(), -a[0].Int())) // pgbench does not check for overflow
+		case double(a[0]) < 0:
+			return sql.FloatValue(-double(a[0]))
+		default:
+			return a[0]
+		}
+	}},
+	"mod":          {2, 2, func(_ *evaluation, a []sql.Value) sql.Value { return arithmetic("%", a[0], a[1]) }},
+	"greatest":     {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, ">") }},
+	"least":        {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, "<") }},
+	"int":          {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.IntValue(whole(a[0])) }},
+	"double":       floating(func(x float64) float64 { return x }),
+	"debug":        {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return a[0] }},
+	"sqrt":         floating(math.Sqrt),
+	"ln":           floating(logarithm),
+	"exp":          floating(exponential),
+	"pi":           {0, 0, func(*evaluation, []sql.Value) sql.Value { return sql.FloatValue(math.Pi) }},
+	"pow":          {2, 2, power},
+	"power":        {2, 2, power},
+	"hash":         {1, 2, murmur},
+	"hash_murmur2": {1, 2, murmur},
+	"hash_fnv1a":   {1, 2, fnv},
+	"permute":      {2, 3, permute},
 }
 
 func (p *parser) call(name string) expression {
-	fn, ok := functions()[name]
+	fn, ok := functions[name]
 	if !ok {
 		mistakef("function %q is not supported", name)
 	}

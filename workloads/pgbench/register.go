@@ -34,7 +34,6 @@ package pgbench
 import (
 	"fmt"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/sql/sqlpack"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -69,9 +68,6 @@ func init() {
 }
 
 func create(p txnproto.Params, _ int) (txnproto.Workload, error) {
-	if webcore.Enabled {
-		return nil, webcore.Exit()
-	}
 	texts := Unpack(p.String(FilesName))
 	o := Options{Scale: p.Int("scale"), Bytes: p.Int("value-bytes"), Schema: File{Name: own, Text: Tables}}
 	if holds := p.String("holds"); holds != none {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -41,9 +40,6 @@ func Record(ctx context.Context, runs []spec.Run, i, transactions int, progress 
 	run := &runs[i]
 	report := func(done, total int64) { progress(float64(done) / float64(max(total, 1))) }
 	if horizon := FaultHorizon(runs); horizon > 0 {
-		if webcore.Enabled { // That build has no faults.
-			return nil, webcore.Exit()
-		}
 		return recordFaults(ctx, run, horizon, report)
 	}
 	r := newRecording(run, run.Warmup, run.MaxVirtualTime) // The span depends on the result, so it is shortened afterwards.
@@ -158,7 +154,7 @@ func (r *Recording) suitableSpan(transactions int) time.Duration {
 // Align returns the spans to show of several recordings. They all get the shortest one, unless that would show too
 // little of a slow run. No span extends beyond the measurement.
 func Align(spans []time.Duration, results []*result.Result) []time.Duration {
-	if !webcore.Enabled && slices.ContainsFunc(results, (*result.Result).Faulted) {
+	if slices.ContainsFunc(results, (*result.Result).Faulted) {
 		return alignFaults(spans, results)
 	}
 	shortest, window := slices.Min(spans), time.Duration(1)

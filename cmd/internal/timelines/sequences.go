@@ -3,7 +3,6 @@ package timelines
 import (
 	"context"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -19,9 +18,6 @@ type Sequences struct {
 
 // Follow simulates one transaction on an idle cluster, under each configuration of the runs.
 func Follow(ctx context.Context, runs []spec.Run) (*Sequences, error) {
-	if webcore.Enabled {
-		return nil, webcore.Exit()
-	}
 	charts, err := sim.ExplainAll(ctx, spec.Examples(runs))
 	if err != nil {
 		return nil, err

@@ -1,6 +1,5 @@
 // Package webexperiment runs the web UI's experiments: sweeps, searches for peak load, tuning and sensitivity analyses.
-// It uses the planning, analysis and chart code of the command line, so both give the same numbers and files. Only the
-// full build of the web UI's simulator includes it.
+// It uses the planning, analysis and chart code of the command line, so both give the same numbers and files.
 //
 // The page starts one worker as the coordinator, and several that execute runs. It passes jobs and results between
 // them without reading either:

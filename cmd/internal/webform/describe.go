@@ -36,11 +36,6 @@ type Problem struct {
 	Related []string `json:"related"`
 }
 
-// CoreMethods returns the methods that the core build has too.
-func CoreMethods() []webapi.Method {
-	return []webapi.Method{webapi.NewMethod("settings.describe", describe)}
-}
-
 type describeParams struct {
 	Link string `json:"link"`
 }

@@ -4,6 +4,4 @@
 // an edit needs as data: the controls, the suggested values, and the rules that keep related settings consistent. It is
 // derived from the table of settings in package spec. Once the simulator has loaded, a [Description] of the link adds
 // the defaults that depend on other settings, the number of runs, and any error.
-//
-// The core build, which Watch uses, has only the description of a comparison.
 package webform

@@ -1,5 +1,3 @@
-//go:build !webcore
-
 package webform
 
 import (
@@ -17,5 +15,5 @@ func StaticStart(context.Context) (*Catalog, error) { return newCatalog(builtInW
 
 // Methods returns the methods that the forms call.
 func Methods() []webapi.Method {
-	return append(CoreMethods(), webapi.NewMethod("settings.import", importFiles))
+	return []webapi.Method{webapi.NewMethod("settings.describe", describe), webapi.NewMethod("settings.import", importFiles)}
 }

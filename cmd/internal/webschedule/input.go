@@ -9,7 +9,6 @@ import (
 
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/shell"
-	"interleave/internal/base/webcore"
 	"interleave/internal/course"
 	"interleave/txnproto"
 )
@@ -70,7 +69,7 @@ func read(r Request) (*document, error) {
 		d.input = &exerciseInput{in, r.Text}
 	case in.Tests != nil:
 		d.input = &repCRecInput{in, r.Text}
-	case !webcore.Enabled: // The condition lets the linker drop SQL from the small builds.
+	default:
 		d.input = newSessionsInput(r.Text, in)
 	}
 	return d, nil

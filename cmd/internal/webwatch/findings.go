@@ -5,7 +5,6 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/webcore"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -27,7 +26,7 @@ func findingsOf(r *result.Result) (all []Finding) {
 	if len(r.Isolation.Anomalies) > 0 {
 		all = append(all, anomalies(r))
 	}
-	if !webcore.Enabled && r.Faulted() { // That build has no faults.
+	if r.Faulted() {
 		all = append(all, availability(r))
 	}
 	if len(r.Classes) > 1 {

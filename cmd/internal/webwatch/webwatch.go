@@ -15,7 +15,7 @@ import (
 	"interleave/cmd/internal/weblink"
 )
 
-// Methods returns the methods that the core build has.
+// Methods returns the methods that the view calls.
 func Methods() []webapi.Method {
 	return []webapi.Method{
 		webapi.NewMethod("watch.plan", plan),
@@ -24,13 +24,9 @@ func Methods() []webapi.Method {
 		webapi.NewMethod("watch.summarize", summarize),
 		webapi.NewMethod("watch.request", describeRequest),
 		webapi.NewMethod("watch.conflicts", findConflicts),
+		webapi.NewMethod("watch.inspect", inspect),
 		webapi.NewMethod("watch.follow", follow),
 	}
-}
-
-// ScheduleMethods returns the methods that execute schedules.
-func ScheduleMethods() []webapi.Method {
-	return []webapi.Method{webapi.NewMethod("watch.inspect", inspect)}
 }
 
 // StartData is what the view shows before the simulator has loaded.

@@ -6,7 +6,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/steady"
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -78,10 +77,10 @@ func (s Side) state() List {
 	return List{c}
 }
 
-// peak returns the caveats of a load that a search chose. The core build of the web UI has no searches.
+// peak returns the caveats of a load that a search chose.
 func (s Side) peak() (all List) {
 	p := s.Runs[0].Peak
-	if webcore.Enabled || p == nil || steady.Of(s.Runs...).Kind == steady.Unstable || s.Runs[0].Verdict.Failed() {
+	if p == nil || steady.Of(s.Runs...).Kind == steady.Unstable || s.Runs[0].Verdict.Failed() {
 		return nil
 	}
 	condition, _ := peakload.ParseCondition(p.SubjectTo) // nil if it names a metric that this build lacks

@@ -10,7 +10,6 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 )
 
@@ -26,9 +25,7 @@ type run struct {
 // REQUIRES: the result has the measurements of the window, and the verdict of a stall or a livelock if there was one.
 func Diagnose(res *result.Result, o *Observations) {
 	r := &run{o, res}
-	if !webcore.Enabled { // That build has no faults.
-		r.noteFaults()
-	}
+	r.noteFaults()
 	r.noteUnused()
 	if server := r.text(o.Protocol.Server); server != "" {
 		r.note(note.ModelledServer, note.Args{Detail: server})

@@ -7,7 +7,6 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/parts"
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 )
 
@@ -84,9 +83,7 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 		}
 		c.Configurations[at[key]].Variants = append(c.Configurations[at[key]].Variants, v)
 	}
-	if !webcore.Enabled { // That build has no named rows.
-		c.nameRows()
-	}
+	c.nameRows()
 	c.shareBaselines()
 	if !l.Former { // unlimited values come last
 		slices.SortStableFunc(c.Configurations, func(x, y Configuration) int { return x.unlimitedValues() - y.unlimitedValues() })

@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 )
 
@@ -22,9 +21,6 @@ type naming struct {
 
 func newNaming(set *runset.Set, promoted []dimension.Dimension) *naming {
 	n := &naming{Set: set, promoted: promoted, sweeps: map[dimension.Dimension][]string{}}
-	if webcore.Enabled { // That build has no charts, and so promotes nothing.
-		return n
-	}
 	if slices.ContainsFunc(promoted, func(d dimension.Dimension) bool { return d.Within == dimension.ProtocolParam }) {
 		n.params = dimension.ProtocolParams(set)
 	}
@@ -76,7 +72,7 @@ func (n *naming) design(setting string, r *result.Result) string {
 		return ""
 	case setting == "retry": // the others' values need no name
 		return setting + "=" + value
-	case !webcore.Enabled && setting == dimension.ProtocolParam && n.params != nil:
+	case setting == dimension.ProtocolParam && n.params != nil:
 		var pairs []string
 		for _, v := range n.point(n.params, r).Without(n.promoted...) {
 			if v.Text != "" {

@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/webcore"
 	"interleave/reports/result"
 )
 
 // findConditional sets Conditional. The results may come from several experiments, so a setting is left out if the other
 // settings do not determine it.
 func (s *Set) findConditional() {
-	if webcore.Enabled || len(s.Results) == 0 || s.Results[0].ConditionalSettings == nil { // That build has no such specs.
+	if len(s.Results) == 0 || s.Results[0].ConditionalSettings == nil {
 		return
 	}
 	declared, columns := slices.Clone(s.Results[0].ConditionalSettings), s.Columns()
@@ -35,7 +34,7 @@ func (s *Set) IsConditional(name string) bool { return slices.Contains(s.Conditi
 // onlyFollows reports whether a setting is conditional, or holds parameters of which only conditional ones vary.
 func (s *Set) onlyFollows(setting string) bool {
 	owners := map[string][]string{"param": {"protocol"}, "workload-param": {"workload", "distribution"}}[setting]
-	if webcore.Enabled || owners == nil || len(s.Conditional) == 0 {
+	if owners == nil || len(s.Conditional) == 0 {
 		return s.IsConditional(setting)
 	}
 	return !slices.ContainsFunc(paramsOf(s.Results, setting), func(name string) bool {

@@ -8,10 +8,6 @@ import (
 )
 
 // New returns a function that returns the compiled expression, and panics if it is invalid.
-//
-// Inlining would copy its closures for each of the many expressions, and so enlarge the web UI's download.
-//
-//go:noinline
 func New(expr string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }

@@ -12,8 +12,6 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
-
-	"interleave/internal/base/webcore"
 )
 
 // Values of the settings leaders and client-zones that name no zone.
@@ -48,15 +46,7 @@ type Matrix struct {
 // Name returns a zone's name as settings, fault targets and metrics spell it: "US East (Ohio)"
 // becomes us-east-ohio. It is "" for a text without letters and digits.
 func Name(text string) string {
-	text = strings.ToLower(text)
-	if strings.ContainsFunc(text, func(c rune) bool { return c > unicode.MaxASCII }) {
-		if webcore.Enabled { // That build omits the tables of normalization.
-			_ = webcore.Exit()
-			return ""
-		}
-		text = norm.NFC.String(text)
-	}
-	words := strings.FieldsFunc(text, func(c rune) bool {
+	words := strings.FieldsFunc(norm.NFC.String(strings.ToLower(text)), func(c rune) bool {
 		return !unicode.In(c, unicode.Letter, unicode.Digit, unicode.Mark)
 	})
 	return strings.Join(words, "-")

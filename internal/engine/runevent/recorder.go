@@ -15,7 +15,6 @@ import (
 	"context"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -81,9 +80,8 @@ func FromContext(ctx context.Context) *Recorder {
 	return r
 }
 
-// On reports whether r takes events. It is a constant in the web UI's core build, which therefore omits the code that
-// it guards.
-func (r *Recorder) On() bool { return !webcore.Enabled && r != nil && !r.recording.LimitReached }
+// On reports whether r takes events.
+func (r *Recorder) On() bool { return r != nil && !r.recording.LimitReached }
 
 // Detailed reports whether r also takes messages, waits, and the roles and logs of replicas.
 func (r *Recorder) Detailed() bool { return r.On() && r.request == 0 }

@@ -1,5 +1,5 @@
 // Package chartkind names the kinds of charts. It is separate from package charts so that the
-// settings, and with them the web UI's download, do not import the drawing code.
+// settings do not import the drawing code.
 package chartkind
 
 // All returns the kinds, in the order in which they are drawn.

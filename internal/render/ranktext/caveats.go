@@ -6,7 +6,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
-	"interleave/internal/base/webcore"
 	"interleave/internal/render/caveattext"
 )
 
@@ -17,9 +16,6 @@ func CaveatsOf(c *rank.Conclusion) (all caveat.List) {
 	}
 	if len(all.Only(caveat.OneSeed)) == 1 { // the other runs have no faults, and so no outages to compare
 		all = all.Without(caveat.OneSeed)
-	}
-	if webcore.Enabled { // That build has no sweeps.
-		return all
 	}
 	return append(all, caveatsBetweenValues(c.Optima())...)
 }

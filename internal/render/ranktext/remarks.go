@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/base/webcore"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
@@ -36,9 +35,6 @@ func SeedAdvice(c *rank.Comparison, wording message.Renderer) []string {
 
 // Unavailability states the range of the unavailable time in one sentence, or returns nil without faults other than surges.
 func Unavailability(c *rank.Comparison) []string {
-	if webcore.Enabled { // That build has no faults.
-		return nil
-	}
 	var times []int64
 	var resolution int64 // shorter outages are indistinguishable from normal gaps
 	unended := 0

@@ -12,7 +12,6 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/sql/ast"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/value"
@@ -62,9 +61,6 @@ func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, strin
 var functions map[string]function
 
 func init() {
-	if webcore.Enabled {
-		return // the table would link the whole engine into the web UI's core build
-	}
 	const many = 1000
 	text := func(v value.Value) string { return value.Convert(v, value.Text, "text").Text() }
 	length := scalar(1, params{textParam}, value.Int, true, func(_ *Frame, a []value.Value) value.Value {

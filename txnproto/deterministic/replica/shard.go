@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/deterministic/internal/locktable"
@@ -95,9 +94,6 @@ func (s *Shard) Transit(from txnproto.ShardID) wire.Parts {
 
 // Deliver implements commit.Replica.
 func (s *Shard) Deliver(from txnproto.ShardID, p commit.Payload) {
-	if webcore.Enabled { // that build omits full replication, and the linker can then drop most of this package
-		return
-	}
 	switch p := p.(type) {
 	case *lookup:
 		p.transit = s.Transit(from)

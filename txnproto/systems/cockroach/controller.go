@@ -3,7 +3,6 @@ package cockroach
 import (
 	"slices"
 
-	"interleave/internal/base/webcore"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -79,9 +78,6 @@ func (l *lock) current() version {
 func isLocking(op *txnproto.Op) bool { return op.Kind.Writes() || op.Kind == txnproto.ReadForUpdate }
 
 func newController(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	leaseStart := h.NewestTS()
 	return &controller{
 		host: h, txns: map[txnproto.TxnID]*txn{},

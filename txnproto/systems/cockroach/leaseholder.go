@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/binary"
 
-	"interleave/internal/base/webcore"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -37,9 +36,6 @@ const (
 )
 
 func newLeaseholder(env commit.Env) commit.Role {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	ctl := env.Controller().(*controller)
 	lh := &leaseholder{config: newConfig(env.Setting().Params), env: env, ctl: ctl, leaseStart: ctl.cache.lowWater}
 	lh.clock = hlc{physical: env.LocalClock(), last: lh.leaseStart}

@@ -3,7 +3,6 @@ package cockroach
 import (
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -52,7 +51,7 @@ func init() {
 		System: &commit.System{
 			Commit: &commit.Protocol{
 				Name: "cockroach", Messages: messageTypes, New: newLeaseholder, LoggedReads: true,
-				NewDriver: newGateway,
+				NewDriver: func() commit.Driver { return &gateway{} },
 				RecordNames: map[commit.Effect]string{
 					commit.Stage: "intent", commit.Keep: "staging record", commit.Commit: "commit", commit.Finish: "resolution",
 				},
@@ -108,11 +107,4 @@ var (
 
 func counter(name, help string) *txnproto.Counter {
 	return txnproto.RegisterCounter(txnproto.Counter{Name: name, Help: help, Diagnostic: true})
-}
-
-func newGateway() commit.Driver {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
-	return &gateway{}
 }

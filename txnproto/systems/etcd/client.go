@@ -3,8 +3,6 @@ package etcd
 import (
 	"slices"
 
-	"interleave/internal/base/firstview"
-	"interleave/internal/base/webcore"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -32,9 +30,6 @@ var (
 )
 
 func newClient() commit.Driver {
-	if firstview.Only {
-		panic(webcore.Exit())
-	}
 	return &client{readSet: map[txnproto.Key]txnproto.Row{}, prefetch: map[txnproto.Key]txnproto.Row{}}
 }
 

@@ -1,8 +1,6 @@
 package etcd
 
 import (
-	"interleave/internal/base/firstview"
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -29,9 +27,6 @@ var applyLoop = txnproto.Stage{Name: "apply loop", Cost: txnproto.CPUApply}
 var _ commit.OpHandler = (*server)(nil)
 
 func newServer(env commit.Env) commit.Role {
-	if firstview.Only {
-		panic(webcore.Exit())
-	}
 	return &server{env: env, store: env.Controller().(*store)}
 }
 

@@ -3,7 +3,6 @@ package foundationdb
 import (
 	"slices"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -52,9 +51,6 @@ type clusterController struct {
 }
 
 func newClusterController(env commit.ServiceEnv) commit.Service {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	return &clusterController{ServiceEnv: env}
 }
 

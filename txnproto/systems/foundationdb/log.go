@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sort"
 
-	"interleave/internal/base/webcore"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -74,9 +73,6 @@ type logServer struct {
 }
 
 func newLogServer(env commit.ServiceEnv) commit.Service {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	return &logServer{ServiceEnv: env}
 }
 

@@ -3,7 +3,6 @@ package foundationdb
 import (
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -55,7 +54,7 @@ func init() {
 		System: &commit.System{
 			Commit: &commit.Protocol{
 				Name: "foundationdb", Messages: messages, Services: services,
-				New: newPuller, NewDriver: newClient,
+				New: newPuller, NewDriver: func() commit.Driver { return &client{} },
 			},
 			Settings: func(txnproto.Params) map[string]string {
 				return map[string]string{"timestamps": "counter", "write-path": "buffered", "read-path": "lease"}
@@ -93,10 +92,3 @@ func lifetime(p txnproto.Params) version { return version(p.Duration("lifetime")
 
 // oldest returns the oldest read version that is still valid at v.
 func oldest(v, lifetime version) version { return v - min(v, lifetime) }
-
-func newClient() commit.Driver {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
-	return &client{}
-}

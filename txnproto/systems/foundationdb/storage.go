@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -25,9 +24,6 @@ type waitingRead struct {
 }
 
 func newStorageServer(h txnproto.Host, p txnproto.Params) txnproto.Controller {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	return &storageServer{host: h, lifetime: lifetime(p)}
 }
 
@@ -98,9 +94,6 @@ type puller struct {
 const flushesPerLifetime = 25
 
 func newPuller(env commit.Env) commit.Role {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	p := &puller{env: env, server: env.Controller().(*storageServer), gen: firstGeneration(env.Setting().Params)}
 	p.server.state = env
 	p.flushDelay = env.Setting().Params.Duration("lifetime") / flushesPerLifetime

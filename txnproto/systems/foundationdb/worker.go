@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/sim/event"
 	"interleave/txnproto/commit"
 )
@@ -30,9 +29,6 @@ type timer struct {
 }
 
 func newWorker(env commit.ServiceEnv) commit.Service {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	return &worker{ServiceEnv: env}
 }
 

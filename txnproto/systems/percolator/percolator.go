@@ -3,7 +3,6 @@ package percolator
 import (
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -90,9 +89,6 @@ func register(p txnproto.Protocol, buffers func(txnproto.Params) bool) {
 	}
 	p.Family, p.FreshReads = "production system", true
 	p.New = func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
-		if webcore.Enabled {
-			panic(webcore.Exit())
-		}
 		return newMVCC(h, params, writeRule(params))
 	}
 	p.Versioning, p.Draws, p.Reads = txnproto.VersionByCommit, txnproto.DrawsBegin|txnproto.DrawsCommit, txnproto.ReadsFinal
@@ -107,7 +103,7 @@ func register(p txnproto.Protocol, buffers func(txnproto.Params) bool) {
 	p.System = &commit.System{
 		Commit: &commit.Protocol{
 			Name: p.Name, Messages: messageTypes, KeepsRecords: true, LoggedReads: true,
-			New: newStore, NewDriver: newDriver,
+			New: newStore, NewDriver: func() commit.Driver { return &committer{} },
 			RecordNames: map[commit.Effect]string{commit.Stage: "lock", commit.Keep: "rollback"},
 		},
 		Settings: func(params txnproto.Params) map[string]string {
@@ -141,10 +137,3 @@ var (
 	// Only stored results have this counter.
 	_ = counter("lock-overtakes", "pessimistic locks granted while an older transaction waited for them")
 )
-
-func newDriver() commit.Driver {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
-	return &committer{}
-}

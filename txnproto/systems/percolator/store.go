@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -32,9 +31,6 @@ type store struct {
 }
 
 func newStore(env commit.Env) commit.Role {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	s := &store{
 		env: env, mvcc: env.Controller().(*mvcc), ttl: env.Setting().Params.Duration(paramLockTTL),
 		latches: map[txnproto.TxnID][]commit.Message{},

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/keymap"
@@ -64,9 +63,6 @@ type branch struct {
 type keyRange struct{ key, end txnproto.Key }
 
 func newController(h txnproto.Host, p txnproto.Params) txnproto.Controller {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	c := &controller{host: h, waits: waitlist.New(h), sharedReads: p.Choice("read-for-update") == "shared"}
 	c.sharedWrites = p.Choice("blind-writes") == "shared"
 	c.locks = locking.NewWoundWait(lockHost{h, c}, locking.WoundWait{FIFO: p.Choice("queue") == "fifo", WriterShared: c.sharedWrites}).(lockTable)

@@ -1,7 +1,6 @@
 package spanner
 
 import (
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -21,9 +20,6 @@ type role struct {
 const takeOverTimer = 0
 
 func newRole(env commit.Env) commit.Role {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
 	ctl := env.Controller().(*controller)
 	ctl.env = env
 	// The initial rows have version 0, which as a snapshot would mean the newest.

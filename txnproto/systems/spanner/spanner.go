@@ -3,7 +3,6 @@ package spanner
 import (
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -26,7 +25,7 @@ func init() {
 		WaitClauses: true, Priorities: true, FollowerReads: true,
 		System: &commit.System{
 			Commit: &commit.Protocol{
-				Name: "spanner", New: newRole, NewDriver: newDriver,
+				Name: "spanner", New: newRole, NewDriver: func() commit.Driver { return &client{} },
 				Messages:    []commit.MessageType{{Name: "query-vote"}, {Name: "request-abort"}},
 				RecordNames: map[commit.Effect]string{commit.Finish: "outcome"},
 				LoggedReads: true,
@@ -111,10 +110,3 @@ var (
 		Name: "prepared-wounds", Help: "requests to a coordinator to abort a prepared transaction", Better: txnproto.LowerIsBetter,
 	})
 )
-
-func newDriver() commit.Driver {
-	if webcore.Enabled {
-		panic(webcore.Exit())
-	}
-	return &client{}
-}

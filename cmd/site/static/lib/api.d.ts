@@ -5,18 +5,17 @@ export type Start = Catalog
 export type Methods = {
 }
 
-export interface BuildFile {
-	name: string
-	bytes: number
-}
-
 export interface Catalog {
 	version: string
 	protocols: Array<Protocol>
-	builds: Record<string, BuildFile>
-	needsFullBuild: number
+	module: Download
 	nativeHost: string
 	build: string
+}
+
+export interface Download {
+	name: string
+	bytes: number
 }
 
 export interface Protocol {

@@ -23,7 +23,7 @@ export function loadBuild(build, onProgress) {
 	if (!download) {
 		/** @type {Set<Listener>} */
 		const listeners = new Set()
-		download = {module: compile(catalog.builds[build], listeners), listeners}
+		download = {module: compile(catalog.module, listeners), listeners}
 		download.module.catch(() => downloads.delete(build)).finally(() => listeners.clear())
 		downloads.set(build, download)
 	}
@@ -32,7 +32,7 @@ export function loadBuild(build, onProgress) {
 }
 
 /**
- * @param {import('./api.js').BuildFile} file
+ * @param {import('./api.js').Download} file
  * @param {Set<Listener>} listeners
  */
 async function compile({name, bytes}, listeners) {

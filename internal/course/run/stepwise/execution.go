@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/course/schedule"
 	"interleave/internal/engine/execmode"
 	"interleave/sim/event"
@@ -130,7 +129,7 @@ func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Sche
 		return nil, err
 	}
 	r.epoch, _ = execmode.Epoch(p, params)
-	if p.System != nil && !webcore.Enabled {
+	if p.System != nil {
 		return r, r.assembleSystem(params)
 	}
 	r.assemble(params)

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/webcore"
 	"interleave/internal/course/schedule"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/innodbserver"
@@ -62,9 +61,6 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 		return nil, fmt.Errorf("protocol: %s needs a replica in each of several regions, and a schedule runs on one node: use simulate run, or calvin", p.Name)
 	}
 	if p.System != nil {
-		if webcore.Enabled {
-			return nil, webcore.Exit()
-		}
 		if param, params, err = systemParams(p, param, params, s); err != nil {
 			return nil, err
 		}

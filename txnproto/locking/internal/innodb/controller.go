@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/firstview"
-	"interleave/internal/base/webcore"
 	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/deadlock"
@@ -49,9 +47,6 @@ type Controller struct {
 
 // New returns the controller of h's shard.
 func New(h txnproto.Host, config Config) *Controller {
-	if firstview.Only {
-		panic(webcore.Exit())
-	}
 	config.PurgeDelay = cmp.Or(config.PurgeDelay, defaultPurgeDelay)
 	s := shard{config, h, &lockTable{mysql: config.MySQL, queues: []*lockQueue{{}}}}
 	// Lock waits are numbered from the current time, so that their numbers exceed the previous
