@@ -3,7 +3,6 @@ package history
 import (
 	"bytes"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"math"
@@ -15,6 +14,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/internal/testutil/golden"
 )
 
 // log is a Sink that stores a copy of each record.
@@ -127,8 +128,6 @@ func diff(want, got *log) string {
 	return cmp.Diff(want, got, cmp.AllowUnexported(log{}, install{}))
 }
 
-var update = flag.Bool("update", false, "write the golden file anew")
-
 // TestGoldenFile detects any change to the file format.
 func TestGoldenFile(t *testing.T) {
 	var buf bytes.Buffer
@@ -140,18 +139,7 @@ func TestGoldenFile(t *testing.T) {
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if *update {
-		if err := os.WriteFile("testdata/golden.jsonl", buf.Bytes(), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile("testdata/golden.jsonl")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(string(want), buf.String()); d != "" {
-		t.Errorf("testdata/golden.jsonl (-want +got):\n%s", d)
-	}
+	golden.Check(t, "golden.jsonl", buf.String())
 }
 
 // TestReader reads the hand-written files in testdata/reader. The only command is:

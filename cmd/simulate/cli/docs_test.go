@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"flag"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/manual"
+	"interleave/internal/testutil/golden"
 )
 
 const checkout = "../../.."
@@ -46,7 +46,7 @@ func expectPage(t *testing.T, page, generated string) {
 	if diff == "" {
 		return
 	}
-	if flag.Lookup("rewrite").Value.String() != "true" {
+	if !golden.Rewriting() {
 		t.Errorf("%s is out of date; rerun this test with -rewrite:\n%s", page, diff)
 	} else if err := os.WriteFile(filepath.Join(checkout, page), []byte(generated), 0o644); err != nil {
 		t.Fatal(err)

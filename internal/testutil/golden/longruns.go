@@ -20,7 +20,7 @@ type reference[T any] struct {
 //
 // The value is stored in the file at path, under key. probe describes the outcome of short runs of the same configuration,
 // such as their digests. While it stays the same, the model is taken to be unchanged, and the stored value is returned.
-// With -update, the value is always measured, and stored.
+// With -rewrite, the value is always measured, and stored.
 func LongRuns[T any](t *testing.T, path, key, probe string, measure func() T) T {
 	t.Helper()
 	stored := map[string]reference[T]{}
@@ -32,11 +32,11 @@ func LongRuns[T any](t *testing.T, path, key, probe string, measure func() T) T 
 		t.Fatal(err)
 	}
 	hash := fmt.Sprintf("%.8x", sha256.Sum256([]byte(probe)))
-	if !*update {
+	if !Rewriting() {
 		if stored[key].Probe == hash {
 			return stored[key].Value
 		}
-		t.Logf("%s is out of date, so the long runs are repeated; -update stores them", path)
+		t.Logf("%s is out of date, so the long runs are repeated; -rewrite stores them", path)
 		return measure()
 	}
 	stored[key] = reference[T]{hash, measure()}

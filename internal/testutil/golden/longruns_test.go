@@ -1,13 +1,22 @@
 package golden
 
-import "testing"
+import (
+	"flag"
+	"strconv"
+	"testing"
+)
 
 func TestLongRunsAreRepeatedWhenTheProbeChanges(t *testing.T) {
 	t.Chdir(t.TempDir())
-	defer func(was bool) { *update = was }(*update)
+	setRewrite := func(on bool) {
+		if err := flag.Set("rewrite", strconv.FormatBool(on)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	defer setRewrite(Rewriting())
 	for step, c := range []struct {
 		key, probe string
-		update     bool
+		rewrite    bool
 		want       int // the step that measured the value
 	}{
 		{"a", "old", false, 0},
@@ -17,7 +26,7 @@ func TestLongRunsAreRepeatedWhenTheProbeChanges(t *testing.T) {
 		{"a", "new", false, 4},
 		{"c", "old", false, 5},
 	} {
-		*update = c.update
+		setRewrite(c.rewrite)
 		if got := LongRuns(t, "runs.json", c.key, c.probe, func() int { return step }); got != c.want {
 			t.Errorf("step %d: the value is from step %d, want %d", step, got, c.want)
 		}
