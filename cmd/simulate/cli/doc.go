@@ -26,8 +26,9 @@
 // Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
 // constructor returns the cobra command, and its run method does the work. To add a subcommand,
 // write such a file and add one line to subcommands in root.go. The help, the manual page and shell
-// completion are derived from that list. Then regenerate docs/reference/commands.md and the golden files, as
-// CONTRIBUTING.md describes.
+// completion are derived from that list. Then run scripts/regenerate.
+//
+// simulate run has several modes, such as --until. runmode.go lists them, with the flags that each refuses.
 //
 // Subcommands share these components:
 //

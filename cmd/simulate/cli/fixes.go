@@ -3,17 +3,47 @@ package cli
 import (
 	"context"
 	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/sqlfix"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// compareFixes implements --fixes. It executes each run unchanged and with each applicable fix.
-func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
+// compareFixes implements --fixes.
+func (cmd *runCommand) compareFixes(c *cobra.Command) error {
+	s, all, err := cmd.settings.expand(cmd.env, expandUnpooled)
+	if err != nil {
+		return err
+	}
+	if hasPeaks(all) {
+		return peakConflict("fixes")
+	}
+	sw, err := cmd.newSweep(c, s, all, variantSweep)
+	if err != nil {
+		return err
+	}
+	defer sw.close()
+	return tryFixes(c.Context(), sw)
+}
+
+// expandUnpooled returns the runs of s without pooling their seeds, because --fixes shows each seed on its own.
+func expandUnpooled(s *spec.Spec) ([]spec.Run, error) {
+	if s.Texts("run-length") == nil && strings.Count(s.Get("seed"), ",")+1 >= spec.PooledSeeds {
+		if err := s.Set("run-length", "single"); err != nil {
+			return nil, err
+		}
+	}
+	return s.Expand()
+}
+
+// tryFixes executes each run unchanged and with each applicable fix.
+func tryFixes(ctx context.Context, sw *sweep) error {
 	var variants []spec.Run
 	var trials []*sqlfix.Trial
-	for _, r := range runs {
+	for _, r := range sw.runs {
 		t, err := sqlfix.NewTrial(r)
 		if err != nil {
 			return err

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
@@ -27,8 +29,6 @@ type requestFlag struct {
 	txn    txnproto.TxnID
 	worst  bool
 }
-
-func (r *requestFlag) isSet() bool { return r.worst || r.number > 0 || r.txn > 0 }
 
 func (r *requestFlag) String() string {
 	switch {
@@ -67,8 +67,46 @@ func (r *requestFlag) allowed() string {
 	return "a request number, a transaction such as T74, or worst"
 }
 
-// followRequest implements --follow. It replays a run to print the attempts of one request.
-func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requestFlag) error {
+// followRequest implements --follow.
+func (cmd *runCommand) followRequest(c *cobra.Command) error {
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
+		return err
+	}
+	if err := cmd.checkFollow(all); err != nil {
+		return err
+	}
+	sw, err := cmd.newSweep(c, s, all, plainSweep)
+	if err != nil {
+		return err
+	}
+	defer sw.close()
+	return showRequest(c.Context(), sw, cmd.follow)
+}
+
+// checkFollow rejects the formats and sweeps in which the request cannot be traced.
+func (cmd *runCommand) checkFollow(runs []spec.Run) error {
+	switch {
+	case cmd.output.format.isDataOnly():
+		return badf("follow: cannot be used with --format %s: want text or --format json", cmd.output.format)
+	case historyFileOf(runs) != "":
+		return badf("follow: cannot be used with --history: want only one of them")
+	case cmd.follow.worst:
+		return nil
+	case hasPeaks(runs):
+		return badf("follow: request %s cannot be traced with --clients peak: want the number of clients of its run, or --follow worst", &cmd.follow)
+	case cmd.out != "":
+		return badf("follow: tracing request %s stores no results: want --follow worst, or no --out", &cmd.follow)
+	case len(runs) > 1:
+		return badf("follow: request %s is ambiguous across %d runs: want a single run, such as --protocol 2pl --distribution zipfian, or --follow worst", &cmd.follow, len(runs))
+	default:
+		return nil
+	}
+}
+
+// showRequest replays a run to print the attempts of one request.
+func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
+	runs := sw.runs
 	if len(runs) == 0 { // --part selected no runs, and has already printed a note.
 		return nil
 	}

@@ -40,6 +40,24 @@ func applyLinkFlags(c *cobra.Command, address string) (notes []string, err error
 	return nil, nil
 }
 
+// printLink implements --print-link. It executes the runs, because a link records their digest.
+func (cmd *runCommand) printLink(c *cobra.Command) error {
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
+		return err
+	}
+	sw, err := cmd.newSweep(c, s, all, plainSweep)
+	if err != nil {
+		return err
+	}
+	defer sw.close()
+	sw.link.link = cmd.settings.parsedLink
+	if err := sw.link.preparePrinting(cmd.linkBase, s, all); err != nil {
+		return err
+	}
+	return sw.compare(c.Context())
+}
+
 // linkReporter relates the results of a sweep to a link of the web UI. It either prints a new link,
 // or checks the results against the link that --link gave.
 type linkReporter struct {
@@ -48,7 +66,7 @@ type linkReporter struct {
 	baseURL string // set by --print-link
 }
 
-// preparePrinting implements --print-link: it replaces l.link with a link to the runs of s, which the report
+// preparePrinting replaces l.link with a link to the runs of s, which the report
 // method will print. If the old link (from --link) defines an exercise, the new link keeps it.
 func (l *linkReporter) preparePrinting(baseURL string, s *spec.Spec, runs []spec.Run) error {
 	task := l.link.Task

@@ -45,7 +45,7 @@ func TestFixesDoNotPoolSeeds(t *testing.T) {
 	if err := s.Set("seed", "1..3"); err != nil {
 		t.Fatal(err)
 	}
-	if runs, err := (&runCommand{fixes: true}).expand(s); err != nil || runs[0].PoolsSeeds() {
+	if runs, err := expandUnpooled(s); err != nil || runs[0].PoolsSeeds() {
 		t.Errorf("pooled, or %v", err)
 	}
 }

@@ -23,7 +23,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	o, kind := &cmd.output, kinds[0]
 	unfinished := store.CheckFinished(dir, kinds...)
 	_, runs, _ := store.SplitRuns(dir, nil)
-	forRuns := len(givenFlags(c, append([]string{"metric", "require", "charts"}, layoutNames...)...)) > 0 || !o.format.isText()
+	forRuns := len(givenFlags(c, append([]string{"charts"}, rankingFlags...)...)) > 0 || !o.format.isText()
 	switch {
 	case kind == store.Calibration && runs != nil: // It shares the directory of a sweep, whose runs these are.
 	case unfinished != nil && runs == nil:
@@ -61,7 +61,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 
 // reportCalibration presents the directory of simulate calibrate, whose runs are in a subdirectory.
 func (cmd *reportCommand) reportCalibration(c *cobra.Command, dir string) error {
-	if flags := givenFlags(c, append([]string{"metric", "require", "charts", "figures"}, layoutNames...)...); len(flags) > 0 {
+	if flags := givenFlags(c, append([]string{"charts", "figures"}, rankingFlags...)...); len(flags) > 0 {
 		return badf("%s: does not apply to %s, which has a calibration: want only --details, --html or --format json", flags[0], dir)
 	}
 	if cmd.output.format.isDataOnly() {
@@ -93,7 +93,7 @@ func (cmd *reportCommand) reportReplayed(dir string, kind store.Kind) error {
 // reportSearch presents a stored result as simulate tune or simulate sensitivity does.
 func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *fileKind) error {
 	o, allowed := &cmd.output, "--format, --html or --figures"
-	refused, formats := append([]string{"metric", "require", "charts"}, layoutNames...), []outputFormat{formatAnswer, formatJSON}
+	refused, formats := append([]string{"charts"}, rankingFlags...), []outputFormat{formatAnswer, formatJSON}
 	if kind == tuningFile {
 		refused = append(refused, "details")
 	} else {

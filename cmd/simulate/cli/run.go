@@ -27,12 +27,11 @@ type runCommand struct {
 	wall       bool
 	svg, trace string
 
-	// Each of these flags replaces the usual comparison with something else.
-	until     conditionFlag
-	fixes     bool
-	follow    requestFlag
-	printSpec bool
-	printLink string // the base URL of the link
+	// These flags select a mode; see runmode.go.
+	until    conditionFlag
+	fixes    bool
+	follow   requestFlag
+	linkBase string // the URL of --print-link
 }
 
 func newRunCommand(env *environment) *cobra.Command {
@@ -56,146 +55,72 @@ func newRunCommand(env *environment) *cobra.Command {
 	c.Flags().Var(&cmd.until, "until", `find the highest load before a condition such as "p99 > 50ms" is met; varies the number of clients, or the arrival rate in an open loop`)
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")
 	cmd.part.define(c, "sweep or search")
-	c.Flags().BoolVar(&cmd.printSpec, "print-spec", false, "print the settings as a spec file instead of running")
-	c.Flags().StringVar(&cmd.printLink, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base `URL` given as --print-link=URL")
+	c.Flags().Bool("print-spec", false, "print the settings as a spec file instead of running")
+	c.Flags().StringVar(&cmd.linkBase, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base `URL` given as --print-link=URL")
 	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + defaultWebAddress + "/"
 	return c
 }
 
 func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
-	if err := cmd.resolveFlags(c); err != nil {
-		return err
-	}
-	s, all, err := cmd.settings.expand(cmd.env, cmd.expand)
-	if err != nil {
-		return err
-	}
-	if err := cmd.recordPresentation(c, s, all); err != nil {
-		return err
-	}
-	if cmd.printSpec {
-		return cmd.showSpec(c, s)
-	}
-	if err := checkOutputSettings(s); err != nil {
-		return err
-	}
-	if err := s.CheckFiles(all); err != nil {
-		return bad(err)
-	}
-	if err := cmd.checkMetrics(c, all); err != nil {
-		return err
-	}
-	if name := firstEnabled(c, "fixes", "wall"); name != "" && hasPeaks(all) {
-		return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", name)
-	}
-	cmd.output.noteUnused(cmd.out != "")
-	runs := cmd.part.selectRuns(cmd.env, all, cmd.until.isSet() || hasPeaks(all))
-	cmd.output.part = cmd.part.part()
-	if err := cmd.checkFollow(runs); err != nil {
-		return err
-	}
-	if err := cmd.prepareFiles(runs); err != nil {
-		return err
-	}
-
-	cmd.output.suggest = cmd.suggestions(c, s, all)
-	ctx, sw := c.Context(), cmd.newSweep(s, all)
-	defer cmd.env.claim.Release()
-	defer cmd.output.files.list(cmd.env, cmd.output.format)
-	if cmd.output.format.isText() { // the other formats are read by programs
-		defer func() { listExperiment(cmd.env, cmd.out, sw.written) }()
-	}
-	switch {
-	case cmd.until.isSet():
-		return cmd.findLimits(ctx, sw, all, runs)
-	case cmd.fixes:
-		return compareFixes(ctx, sw, runs)
-	case cmd.follow.isSet():
-		return followRequest(ctx, sw, runs, cmd.follow)
-	}
-	sw.link.link = cmd.settings.parsedLink
-	if cmd.printLink != "" {
-		if err := sw.link.preparePrinting(cmd.printLink, s, runs); err != nil {
-			return err
-		}
-	}
-	return sw.compare(ctx, runs)
-}
-
-// expand returns the runs of s. --fixes shows each seed on its own, so it does not pool them.
-func (cmd *runCommand) expand(s *spec.Spec) ([]spec.Run, error) {
-	if cmd.fixes && s.Texts("run-length") == nil && strings.Count(s.Get("seed"), ",")+1 >= spec.PooledSeeds {
-		if err := s.Set("run-length", "single"); err != nil {
-			return nil, err
-		}
-	}
-	return s.Expand()
-}
-
-// newSweep returns the sweep of s. all holds every run of s, including those that --part does not select.
-func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
-	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Claim: &cmd.env.claim, Log: cmd.env.err}
-	var modes pool.Chooser
-	switch {
-	case s.Texts("replication") != nil || cmd.trace != "" || cmd.fixes || cmd.wall: // --wall measures the library too.
-	case cmd.until.isSet():
-		modes = &pool.SearchModes{}
-		for i := range all { // Every part must begin with the same run.
-			modes.Of(&all[i])
-		}
-	default:
-		modes = pool.ChooseModes(all)
-	}
-	return &sweep{
-		env:        cmd.env,
-		spec:       s,
-		executor:   &executor{env: cmd.env, parallel: cmd.jobs, store: stored, modes: modes, wall: cmd.wall, trace: cmd.trace},
-		output:     &cmd.output,
-		link:       linkReporter{env: cmd.env},
-		svg:        cmd.svg,
-		experiment: cmd.out != "" && !cmd.part.isSet() && !cmd.until.isSet(),
-	}
-}
-
-// resolveFlags resolves --part auto and --details, and rejects conflicting flags.
-func (cmd *runCommand) resolveFlags(c *cobra.Command) error {
 	if err := cmd.part.check(cmd.env, cmd.out); err != nil {
 		return err
 	}
-	traced := cmd.follow.isSet() || cmd.svg != "" || cmd.trace != ""
-	switch {
-	case cmd.until.isSet() && traced:
-		return badf("until: cannot be used with --follow, --svg or --trace: run the search first, then use them with a fixed load")
-	case cmd.fixes && (cmd.until.isSet() || traced || cmd.part.isSet()):
-		return badf("fixes: cannot be used with --until, --follow, --svg, --trace or --part")
-	case cmd.wall && cmd.out != "":
+	mode := cmd.chooseMode(c)
+	if err := mode.checkFlags(c); err != nil {
+		return err
+	}
+	if cmd.wall && cmd.out != "" {
 		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
 	}
 	if err := cmd.output.resolve(); err != nil {
 		return err
 	}
-	if cmd.until.isSet() && cmd.out != "" {
-		cmd.settings.recordFiles()
-	}
-	if name := firstEnabled(c, "until", "fixes", "follow", "part", "print-spec"); name != "" && cmd.printLink != "" {
-		return badf("print-link: cannot be used with --%s, which a link cannot express: want only one of them", name)
-	}
-	return nil
+	return mode.run(c)
 }
 
-// recordPresentation calls output.record, unless the command prints no comparison.
-func (cmd *runCommand) recordPresentation(c *cobra.Command, s *spec.Spec, runs []spec.Run) error {
-	if mode := firstEnabled(c, "until", "fixes", "follow", "print-link"); mode != "" {
-		if given := givenFlags(c, layoutNames...); len(given) > 0 {
-			return badf("%s: cannot be used with --%s: want only one of them", given[0], mode)
-		}
-		return nil
+// compare is the default mode. It executes the runs and ranks their results.
+func (cmd *runCommand) compare(c *cobra.Command) error {
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
+		return err
 	}
-	return cmd.output.record(s, runs)
+	if err := cmd.output.record(s, all); err != nil {
+		return err
+	}
+	if err := cmd.checkMetrics(all); err != nil {
+		return err
+	}
+	sw, err := cmd.newSweep(c, s, all, plainSweep)
+	if err != nil {
+		return err
+	}
+	defer sw.close()
+	sw.link.link = cmd.settings.parsedLink
+	return sw.compare(c.Context())
 }
 
-// showSpec implements --print-spec.
-func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
+// checkMetrics rejects a metric in --metric or --require that the runs will not measure.
+func (cmd *runCommand) checkMetrics(runs []spec.Run) error {
+	metrics := &cmd.output.metrics
+	if cmd.part.isSet() && slices.ContainsFunc(metrics.require.all.Metrics(), metric.Metric.NeedsBaseline) {
+		return badf("require: throughput_lost cannot be used with --part, since the baseline may be in another part: want it in the final command without --part")
+	}
+	return metrics.check(scopeOfRuns(runs))
+}
+
+// printSpec implements --print-spec. It refuses no flag, so that it can be added to a command that works.
+func (cmd *runCommand) printSpec(c *cobra.Command) error {
+	expand := (*spec.Spec).Expand
+	if cmd.fixes {
+		expand = expandUnpooled
+	}
+	s, all, err := cmd.settings.expand(cmd.env, expand)
+	if err != nil {
+		return err
+	}
+	if err := cmd.output.record(s, all); err != nil {
+		return err
+	}
 	for _, name := range givenFlags(c, "metric", "require", "until", "fixes", "follow", "out", "html", "figures", "svg", "trace") {
 		if name != "metric" || s.Get(name) == "" {
 			cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
@@ -205,50 +130,64 @@ func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
 	if ignored := s.IgnoredTestbedSettings(); ignored != nil {
 		text += "\n# These settings of the configuration were ignored:\n" + strings.Join(layout.Fill("#   ", "#   ", ignored, 80), "\n") + "\n"
 	}
-	_, err := io.WriteString(cmd.env.out, text)
+	_, err = io.WriteString(cmd.env.out, text)
 	return err
 }
 
-// checkMetrics rejects a metric in --metric, --require or --until that the runs will not measure. It
-// also rejects --metric and --require in the modes that ignore them.
-func (cmd *runCommand) checkMetrics(c *cobra.Command, runs []spec.Run) error {
-	given, mode := givenFlags(c, "metric", "require"), firstEnabled(c, "until", "fixes", "follow", "print-link")
-	if len(given) > 0 && mode != "" {
-		return badf("%s: cannot be used with --%s: want only one of them", given[0], mode)
+// sweepKind says how the runs that a mode executes relate to those of the spec.
+type sweepKind int
+
+const (
+	plainSweep    sweepKind = iota // They are the same.
+	variantSweep                   // Each run of the spec has variants.
+	searchedSweep                  // A search chooses their load.
+)
+
+// newSweep checks the outputs, and returns the sweep of s, which the caller must close. all holds every run of s,
+// including those that --part does not select.
+func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, kind sweepKind) (*sweep, error) {
+	if err := checkOutputSettings(s); err != nil {
+		return nil, err
 	}
-	metrics := &cmd.output.metrics
-	if cmd.part.isSet() && slices.ContainsFunc(metrics.require.all.Metrics(), metric.Metric.NeedsBaseline) {
-		return badf("require: throughput_lost cannot be used with --part, since the baseline may be in another part: want it in the final command without --part")
+	if err := s.CheckFiles(all); err != nil {
+		return nil, bad(err)
 	}
-	scope, until := scopeOfRuns(runs), cmd.until.all.Metrics()
-	if slices.ContainsFunc(until, func(m metric.Metric) bool { return m.NeedsBaseline() || m.Faults && scope.baseline }) {
-		return badf("until: %q is not measured in every run: want a fault plan for all runs, and a metric other than throughput_lost", cmd.until.String())
+	if cmd.wall && hasPeaks(all) {
+		return nil, peakConflict("wall")
 	}
-	if err := scope.check("until", until...); err != nil {
-		return err
+	cmd.output.noteUnused(cmd.out != "")
+	runs := cmd.part.selectRuns(cmd.env, all, kind == searchedSweep || hasPeaks(all))
+	if err := cmd.prepareFiles(runs); err != nil {
+		return nil, err
 	}
-	return metrics.check(scope)
+	cmd.output.part = cmd.part.part()
+	cmd.output.suggest = cmd.suggestions(c, s, all)
+	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: kind == variantSweep, Claim: &cmd.env.claim, Log: cmd.env.err}
+	return &sweep{
+		env:        cmd.env,
+		spec:       s,
+		runs:       runs,
+		executor:   &executor{env: cmd.env, parallel: cmd.jobs, store: stored, modes: cmd.replicationChooser(s, all, kind), wall: cmd.wall, trace: cmd.trace},
+		output:     &cmd.output,
+		link:       linkReporter{env: cmd.env},
+		svg:        cmd.svg,
+		experiment: cmd.out != "" && !cmd.part.isSet() && kind != searchedSweep,
+	}, nil
 }
 
-// checkFollow rejects the flags and sweeps that cannot be combined with --follow.
-func (cmd *runCommand) checkFollow(runs []spec.Run) error {
-	switch files := &cmd.output.files; {
-	case !cmd.follow.isSet():
+// replicationChooser decides which runs may use the model of Raft instead of the library. It returns nil if none may.
+func (cmd *runCommand) replicationChooser(s *spec.Spec, all []spec.Run, kind sweepKind) pool.Chooser {
+	switch {
+	case s.Texts("replication") != nil || cmd.trace != "" || kind == variantSweep || cmd.wall: // --wall measures the library too.
 		return nil
-	case cmd.output.format.isDataOnly():
-		return badf("follow: cannot be used with --format %s: want text or --format json", cmd.output.format)
-	case files.html != "", files.figures != "", cmd.trace != "":
-		return badf("follow: cannot be used with --html, --figures or --trace: want --svg for a diagram")
-	case !cmd.follow.worst && hasPeaks(runs):
-		return badf("follow: request %s cannot be traced with --clients peak: want the number of clients of its run, or --follow worst", &cmd.follow)
-	case historyFileOf(runs) != "":
-		return badf("follow: cannot be used with --history: want only one of them")
-	case !cmd.follow.worst && cmd.out != "":
-		return badf("follow: tracing request %s stores no results: want --follow worst, or no --out", &cmd.follow)
-	case len(runs) > 1 && !cmd.follow.worst:
-		return badf("follow: request %s is ambiguous across %d runs: want a single run, such as --protocol 2pl --distribution zipfian, or --follow worst", &cmd.follow, len(runs))
+	case kind == searchedSweep:
+		modes := &pool.SearchModes{}
+		for i := range all { // Every part must begin with the same run.
+			modes.Of(&all[i])
+		}
+		return modes
 	default:
-		return nil
+		return pool.ChooseModes(all)
 	}
 }
 
@@ -287,6 +226,10 @@ func (cmd *runCommand) prepareFiles(runs []spec.Run) error {
 
 func hasPeaks(runs []spec.Run) bool {
 	return slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak })
+}
+
+func peakConflict(flag string) error {
+	return badf("%s: cannot be used with --clients peak: find the peak first, and give its number of clients", flag)
 }
 
 // historyFileOf returns the history file of the first run, or "" if there is none.

@@ -93,7 +93,7 @@ func noteUniformKeys(env *environment, c *cobra.Command, s *spec.Spec, runs []sp
 	if s.Texts("theta") == nil || s.SetByRows("distribution") || c.Flags().Changed("print-spec") {
 		return
 	}
-	long := c.Name() != "run" || firstEnabled(c, "until") != "" || hasPeaks(runs)
+	long := c.Name() != "run" || anyEnabled(c, "until") || hasPeaks(runs)
 	var requests int
 	var duration time.Duration
 	for i := range runs {

@@ -28,8 +28,8 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 	if !cmd.output.format.isText() {
 		return context
 	}
-	if len(givenFlags(c, append([]string{"metric", "require", "html", "figures", "trace"}, layoutNames...)...)) > 0 || historyFileOf(runs) != "" {
-		context.Refused = []string{"follow"} // See checkFollow and checkMetrics.
+	if cmd.followMode().checkFlags(c) != nil || historyFileOf(runs) != "" {
+		context.Refused = []string{"follow"}
 	}
 	if !c.Flags().Changed("fault") {
 		context.Overridden = []string{"fault"}

@@ -20,6 +20,7 @@ import (
 type sweep struct {
 	env      *environment
 	spec     *spec.Spec
+	runs     []spec.Run // those of the spec that --part selects
 	executor *executor
 	output   *output
 	link     linkReporter
@@ -30,8 +31,18 @@ type sweep struct {
 	written    []string // the names of those files, once they have been written
 }
 
+// close lists the files that were written, and releases the --out directory.
+func (s *sweep) close() {
+	if s.output.format.isText() { // the other formats are read by programs
+		listExperiment(s.env, s.executor.store.Dir, s.written)
+	}
+	s.output.files.list(s.env, s.output.format)
+	s.env.claim.Release()
+}
+
 // compare executes the runs and prints their results in order.
-func (s *sweep) compare(ctx context.Context, runs []spec.Run) error {
+func (s *sweep) compare(ctx context.Context) error {
+	runs := s.runs
 	for i, r := range runs {
 		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(runs[i-1].History)) {
 			atomicfile.RemoveAbandoned(filepath.Dir(r.History))

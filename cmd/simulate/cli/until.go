@@ -7,6 +7,8 @@ import (
 	"io"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
@@ -31,8 +33,6 @@ type conditionFlag struct {
 	err       error              // the reason that the last value was rejected
 }
 
-func (f *conditionFlag) isSet() bool { return f.condition != nil }
-
 func (f *conditionFlag) String() string {
 	if f.condition == nil {
 		return ""
@@ -50,6 +50,19 @@ func (f *conditionFlag) Set(text string) error {
 func (f *conditionFlag) Type() string { return "condition" }
 
 func (f *conditionFlag) allowed() string { return allowedExpression(f.err) }
+
+// check rejects a metric that the runs of s will not measure, and runs whose load cannot be searched.
+func (f *conditionFlag) check(s *spec.Spec, runs []spec.Run) error {
+	scope, metrics := scopeOfRuns(runs), f.all.Metrics()
+	if slices.ContainsFunc(metrics, func(m metric.Metric) bool { return m.NeedsBaseline() || m.Faults && scope.baseline }) {
+		return badf("until: %q is not measured in every run: want a fault plan for all runs, and a metric other than throughput_lost", f.String())
+	}
+	if err := scope.check("until", metrics...); err != nil {
+		return err
+	}
+	_, err := loadsearch.NewLimits(s, runs, f.condition)
+	return err
+}
 
 // limitOptions is what --until is asked beside its settings.
 type limitOptions struct {
@@ -81,11 +94,28 @@ func searchLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition, e
 	return found, err
 }
 
-// findLimits implements --until for the runs of the part. It prints the limits, and the runs that were tried.
-func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []spec.Run) error {
-	if _, err := loadsearch.NewLimits(sw.spec, all, cmd.until.condition); err != nil { // Every part refuses what the whole does.
+// findLimits implements --until.
+func (cmd *runCommand) findLimits(c *cobra.Command) error {
+	if cmd.out != "" {
+		cmd.settings.recordFiles()
+	}
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
 		return err
 	}
+	if err := cmd.until.check(s, all); err != nil { // Every part refuses what the whole does.
+		return err
+	}
+	sw, err := cmd.newSweep(c, s, all, searchedSweep)
+	if err != nil {
+		return err
+	}
+	defer sw.close()
+	return cmd.showLimits(c.Context(), sw)
+}
+
+// showLimits searches the limits of the sweep's rows. It prints them, and the runs that were tried.
+func (cmd *runCommand) showLimits(ctx context.Context, sw *sweep) error {
 	plan := &searchPlan{kind: store.Limits, spec: sw.spec, options: limitOptions{cmd.until.String()}}
 	stored, err := plan.storeIn(cmd.env, cmd.out, &cmd.settings)
 	if err != nil {
@@ -94,7 +124,7 @@ func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []sp
 	status := pool.NewStatus(cmd.env.err)
 	stored.Log = status
 	sw.executor.store, sw.executor.status = stored, status
-	found, err := searchLimits(sw.spec, runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+	found, err := searchLimits(sw.spec, sw.runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 		results, err := sw.executor.run(ctx, round)
 		return results, cmp.Or(err, ctx.Err())
 	})
@@ -111,7 +141,7 @@ func (cmd *runCommand) findLimits(ctx context.Context, sw *sweep, all, runs []sp
 	}
 	err = sw.publish(ctx, found.tried, err, "search interrupted after "+plural(len(found.tried), "run"), func() error {
 		switch format := sw.output.format; {
-		case format == formatAnswer && len(runs) > 0:
+		case format == formatAnswer && len(sw.runs) > 0:
 			cmd.env.show(result.text(cmd.env, false))
 			return nil
 		case format == formatTable && len(found.tried) > 0:

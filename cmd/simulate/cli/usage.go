@@ -196,14 +196,12 @@ func noteRepeatedFlags(env *environment, c *cobra.Command) {
 	})
 }
 
-// firstEnabled returns the first of the flags that was given with a value other than false, or "".
-func firstEnabled(c *cobra.Command, flags ...string) string {
-	for _, name := range flags {
-		if f := c.Flags().Lookup(name); f.Changed && f.Value.String() != "false" {
-			return name
-		}
-	}
-	return ""
+// anyEnabled reports whether one of the flags was given with a value other than its default.
+func anyEnabled(c *cobra.Command, flags ...string) bool {
+	return slices.ContainsFunc(flags, func(name string) bool {
+		f := c.Flags().Lookup(name)
+		return f.Changed && f.Value.String() != f.DefValue
+	})
 }
 
 // givenFlags returns those of the flags that are on the command line.
