@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
+	"path"
 	"strings"
 	"testing"
 )
@@ -18,17 +18,19 @@ func TestSource(t *testing.T) {
 	if err != nil || !strings.Contains(string(out), "interleave/sim/run.go") {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}
+	needed := map[string]bool{} // by directory
 	for name := range strings.FieldsSeq(string(out)) {
 		if name, own := strings.CutPrefix(name, "interleave/"); own {
-			_, _ = os.Stat(filepath.Dir(name)) // a new file invalidates the cached result
+			needed[path.Dir(name)] = true
+			_, _ = os.Stat(path.Dir(name)) // a new file invalidates the cached result
 			if _, err := fs.Stat(Source(), name); err != nil {
-				t.Errorf("%s is not embedded: add a pattern to source.go", name)
+				t.Errorf("%s is not embedded: run go generate in the root directory", name)
 			}
 		}
 	}
 	err = fs.WalkDir(Source(), ".", func(name string, _ fs.DirEntry, err error) error {
-		if strings.Contains(name, "/testdata/") {
-			t.Errorf("%s is embedded, but only tests need it", name)
+		if strings.Contains(name, "/testdata/") || strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".go" && !needed[path.Dir(name)] {
+			t.Errorf("%s is embedded, but the static site does not need it: run go generate in the root directory", name)
 		}
 		return err
 	})

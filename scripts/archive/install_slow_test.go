@@ -28,7 +28,7 @@ func TestInstallations(t *testing.T) {
 	for _, dir := range []string{"cmd", "docs", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
 		check(t, os.CopyFS(filepath.Join(checkout, dir), os.DirFS("../../"+dir)))
 	}
-	copyFiles(t, checkout, "go.mod", "go.sum", "source.go", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff")
+	copyFiles(t, checkout, "go.mod", "go.sum", "source.go", "source_gen.go", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff")
 	t.Setenv("GOBIN", home)
 	flags := strings.TrimSpace(run(t, checkout, "go", "env", "GOFLAGS")) + " -ldflags=-s"
 	if !strings.Contains(flags, "-trimpath") { // the copy misses the cache, and compiles faster without inlining
