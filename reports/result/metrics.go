@@ -17,6 +17,14 @@ import (
 // This file is the table of metrics. One row gives a metric its CSV rows, its mean over seeds, its
 // entry in simulate list metrics, and its use in --metric, --require, --until and tune. Rows are in the
 // order of CSV.
+//
+// To add a metric:
+//
+//  1. If it cannot be computed from the fields of Result, add a field in result.go, and fill it in
+//     internal/analysis/collect. Older results lack it, so make it a pointer, read it with ofOptional, and give it a row
+//     in internal/analysis/upgrade/changes.go.
+//  2. Add a row at the end of classMetrics or runMetrics.
+//  3. Test it against a value that is known by hand, and run scripts/regenerate.
 
 const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher
 

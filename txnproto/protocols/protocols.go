@@ -1,8 +1,7 @@
 // Package protocols registers the built-in protocols. docs/guides/extend.md shows how to write one.
 //
-// To add one, move its package under txnproto, import it here, and regenerate the reference pages as
-// CONTRIBUTING.md describes. Unless it is serializable, set Protocol.Anomalies. The results of the other protocols
-// must not change.
+// To add one, move its package under txnproto, import it here, and run scripts/regenerate. Unless it is serializable,
+// set Protocol.Anomalies. The results of the other protocols must not change.
 package protocols
 
 import (

@@ -11,7 +11,7 @@
 //  3. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
 //     add a rule to ignoreRules, which gives the run a note. A delay that can be as long as a round trip must also
 //     lengthen the default timeouts, in sim/spec/timeouts.go, or runs with faults may time out on it.
-//  4. Test it, and regenerate the reference (see CONTRIBUTING.md). TestNoSettingIsIgnoredSilently tries a new cost or
+//  4. Test it, and run scripts/regenerate. TestNoSettingIsIgnoredSilently tries a new cost or
 //     delay under several protocols; add a probe there to state its effect. If a default run does not meet its
 //     requirements, give the probe, and TestCSVTellsRunsApart, the settings that do.
 package settingtable
