@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"golang.org/x/exp/apidiff"
+	"golang.org/x/mod/semver"
 )
 
 // versionChange begins the one message that every release causes.
@@ -19,7 +20,7 @@ const versionChange = "./sim.Version: value changed "
 
 // check compares the module in dir with every snapshot in released.
 func check(w io.Writer, dir, released string) error {
-	snapshots, _ := filepath.Glob(filepath.Join(released, "*"+snapshotExt))
+	snapshots := snapshotsIn(released)
 	if len(snapshots) == 0 {
 		return fmt.Errorf("no snapshots in %s", released)
 	}
@@ -32,6 +33,14 @@ func check(w io.Writer, dir, released string) error {
 		failures = append(failures, checkRelease(w, dir, strings.TrimSuffix(name, snapshotExt), current))
 	}
 	return errors.Join(failures...)
+}
+
+// snapshotsIn returns the paths of the snapshots in a directory, oldest release first.
+func snapshotsIn(dir string) []string {
+	paths, _ := filepath.Glob(filepath.Join(dir, "*"+snapshotExt))
+	version := func(path string) string { return "v" + strings.TrimSuffix(filepath.Base(path), snapshotExt) }
+	slices.SortFunc(paths, func(a, b string) int { return semver.Compare(version(a), version(b)) })
+	return paths
 }
 
 // checkRelease also rejects unused exceptions: one would let a restored name vanish again.

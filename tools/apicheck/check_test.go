@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -168,5 +169,17 @@ func TestListAdded(t *testing.T) {
 	const want = "nodes.Entry.Reset\nnodes.Entry.Term\nuser\nuser.Host\nuser.Host.Now\n"
 	if err := listAdded(&got, dir, snapshot); err != nil || got.String() != want {
 		t.Errorf("got %q, %v; want %q", got.String(), err, want)
+	}
+}
+
+func TestSnapshotsAreInNumericOrder(t *testing.T) {
+	dir := t.TempDir()
+	var want []string
+	for _, version := range []string{"0.9.0", "0.10.0", "1.0.0"} {
+		write(t, dir, version+snapshotExt, "")
+		want = append(want, filepath.Join(dir, version+snapshotExt))
+	}
+	if got := snapshotsIn(dir); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

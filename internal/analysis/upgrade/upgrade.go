@@ -13,9 +13,9 @@ package upgrade
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 
+	"interleave/internal/base/semver"
 	"interleave/reports/result"
 )
 
@@ -78,15 +78,7 @@ func IntervalCorrected(metric string, ofDifference bool, version string) bool {
 // isAfter reports whether the change was made after the given version of a result. The first release recorded no
 // version. A malformed one counts as current.
 func (c change) isAfter(version string) bool {
-	old, ok := majorMinor(version)
-	release, _ := majorMinor(c.release)
-	return version == "" || ok && slices.Compare(old, release) < 0
-}
-
-func majorMinor(version string) (numbers []int, ok bool) {
-	numbers = make([]int, 2)
-	_, err := fmt.Sscanf(version, "%d.%d", &numbers[0], &numbers[1])
-	return numbers, err == nil
+	return version == "" || semver.IsValid(version) && semver.Compare(version, c.release) < 0
 }
 
 // deepCopy returns a copy of the fields of r that are stored in JSON.

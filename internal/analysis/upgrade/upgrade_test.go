@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/base/semver"
 	"interleave/reports/result"
 )
 
@@ -30,7 +31,7 @@ func encode(t *testing.T, r *result.Result) string {
 
 func TestChangesAreInOrderOfRelease(t *testing.T) {
 	for i, c := range changes {
-		if _, ok := majorMinor(c.release); !ok || i > 0 && changes[i-1].isAfter(c.release) {
+		if !semver.IsValid(c.release) || i > 0 && changes[i-1].isAfter(c.release) {
 			t.Errorf("row %d: release %q is malformed or out of order", i, c.release)
 		}
 	}
@@ -47,6 +48,7 @@ func TestResult(t *testing.T) {
 		{`{"version":"0.4.2",` + old, `{"version":"0.4.2",` + now},
 		{`{"version":"0.5.0",` + old, `{"version":"0.5.0",` + old},
 		{`{"version":"devel",` + old, `{"version":"devel",` + old},
+		{`{"version":"1.0.0",` + old, `{"version":"1.0.0",` + old},
 		{`{"version":"0.10.0",` + old, `{"version":"0.10.0",` + old},
 	} {
 		stored, want := decode(t, c.stored), encode(t, decode(t, c.want))

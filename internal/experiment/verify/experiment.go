@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
+	"interleave/internal/base/semver"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
@@ -172,7 +173,7 @@ func (e *experiment) compareResults(v *Verifier, results []*reports.Result) erro
 		return e.changedResults(changed, sameEvents, differences[0])
 	}
 	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int {
-		return cmp.Or(cmp.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
+		return cmp.Or(semver.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
 	})
 	for _, r := range slices.Compact(redefined) {
 		v.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/settings"
 	"interleave/internal/base/names"
+	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -27,12 +28,14 @@ func (w *Writer) Facts() []string {
 		}
 		origins, versions = append(origins, origin), append(versions, r.Version)
 	}
-	distinct := func(all []string) string { return prose.JoinAnd(slices.Compact(slices.Sorted(slices.Values(all)))) }
-	origin := distinct(origins)
+	distinct := func(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
+	versions = distinct(versions)
+	slices.SortStableFunc(versions, semver.Compare)
+	origin := prose.JoinAnd(distinct(origins))
 	if measured := runset.WithoutPredictions(w.Results); w.Fitted() != nil {
 		origin += " on " + strings.Join(Systems(measured), " or ") + ", with " + addedDelays(measured)
 	}
-	return append([]string{origin, strings.TrimSpace("Interleave " + distinct(versions))}, w.sharedSettings(w.impliedMix())...)
+	return append([]string{origin, strings.TrimSpace("Interleave " + prose.JoinAnd(versions))}, w.sharedSettings(w.impliedMix())...)
 }
 
 // coreMixes has the operations of YCSB's core workloads, and those of a custom mix without fractions.
