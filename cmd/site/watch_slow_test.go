@@ -5,8 +5,6 @@ package site
 import (
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -14,6 +12,7 @@ import (
 	"interleave/cmd/internal/webwatch"
 	"interleave/cmd/live"
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/released"
 	"interleave/reports"
 	"interleave/sim"
 )
@@ -195,22 +194,14 @@ func TestWatchLinks(t *testing.T) {
 
 // Each release has recorded the link of one run. The defaults have changed since, but not the meaning of a link.
 func followReleasedLinks(t *testing.T, p *browser.Page) {
-	releases, _ := filepath.Glob("../simulate/cli/fixtures/*/link.txt")
-	if len(releases) < 4 {
-		t.Errorf("only these releases have a link: %q", releases)
-	}
-	for _, file := range releases {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		_, link, _ := strings.Cut(strings.TrimSpace(string(text)), "#")
-		want := "the link is from Interleave " + filepath.Base(filepath.Dir(file))
+	for _, version := range released.Versions(t)[1:] { // The first release had no links.
+		_, link, _ := strings.Cut(strings.TrimSpace(released.Text(t, version, "link.txt")), "#")
+		want := "the link is from Interleave " + version
 		if strings.HasSuffix(withDigest(t, link), link[strings.Index(link, "digest="):]) {
 			want = reproduced
 		}
 		visit(p, link)
-		p.Wait("location.hash.includes('defaults=" + filepath.Base(filepath.Dir(file)) + "') && " + shows(".provenance", want))
+		p.Wait("location.hash.includes('defaults=" + version + "') && " + shows(".provenance", want))
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/released"
 )
 
 func printedByRelease(t testing.TB, release string) string {
@@ -162,5 +164,32 @@ func TestFormerDefaultsAreAccepted(t *testing.T) {
 	}
 	if _, runs := convert(t, "clients: 400\nthink: 1ms", "shorten=false"); runs[0].Think.IsZero() {
 		t.Error("a former default without effect has overridden the spec file")
+	}
+}
+
+func TestEveryReleaseHasAnArchive(t *testing.T) {
+	archived := released.Versions(t)
+	for _, r := range releases[:len(releases)-1] { // The last one may be unreleased.
+		if !slices.Contains(archived, r.version) {
+			t.Errorf("release %s has no archive: run scripts/record-release", r.version)
+		}
+	}
+}
+
+// In YAML, 0.10 is the number 0.1, and as text it begins with 0.1 and sorts before 0.9.
+func TestVersionsAreReadByTheirNumbers(t *testing.T) {
+	actual := releases
+	t.Cleanup(func() { releases = actual })
+	releases = append(slices.Clone(actual), release{version: "0.10.0"}, release{version: "1.0.0"}, release{version: "1.10.0"})
+	for text, want := range map[string]string{ // order: each is checked alone
+		"0.1": "0.1.0", "0.9": "0.9.0", "0.10": "0.10.0", "v0.10.1": "0.10.0", "1.0": "1.0.0", "1.10": "1.10.0",
+	} {
+		s := New()
+		if err := s.Load("s.yaml", []byte("version: "+text)); err != nil || s.given.version() != want {
+			t.Errorf("%s: got %s and error %v, want %s", text, s.given.version(), err, want)
+		}
+		if got := s.given.predates("0.10.0"); got != (text == "0.1" || text == "0.9") {
+			t.Errorf("%s predates 0.10.0: %v", text, got)
+		}
 	}
 }

@@ -16,7 +16,7 @@ func TestSecondExperimentInADirectoryIsRefused(t *testing.T) {
 		sweep     = "run"
 		limits    = "run --clients 2 --until p99>10ms"
 		tune      = "tune --clients 2 --requests 20 --vary victim=youngest,oldest --budget 40"
-		calibrate = "calibrate fixtures/inputs/measured.csv"
+		calibrate = "calibrate testdata/releases/inputs/measured.csv"
 	)
 	for _, c := range []struct{ first, second, report string }{
 		{sweep, sweep, "report.html"},
@@ -26,7 +26,7 @@ func TestSecondExperimentInADirectoryIsRefused(t *testing.T) {
 		{calibrate, calibrate, "calibration.json"},
 	} {
 		dir, started := t.TempDir(), false
-		common := " --spec fixtures/inputs/server.yaml --jobs 1 --out " + dir
+		common := " --spec testdata/releases/inputs/server.yaml --jobs 1 --out " + dir
 		engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 			if !started {
 				started = true

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/released"
 )
 
 func TestCompareWithAnEarlierRelease(t *testing.T) {
@@ -45,7 +47,7 @@ func TestCompareWithAnEarlierRelease(t *testing.T) {
 }
 
 func TestCompareSeesAnEditedMetric(t *testing.T) {
-	stored := fileText(t, "fixtures/0.5.0/results.json")
+	stored := released.Text(t, "0.5.0", "results.json")
 	t.Chdir(t.TempDir())
 	write(t, "old.json", stored)
 	write(t, "new.json", strings.Replace(stored, `"throughput": `, `"throughput": 9`, 1))
@@ -53,7 +55,22 @@ func TestCompareSeesAnEditedMetric(t *testing.T) {
 }
 
 func TestCompareRepeatsARunWithTheDefaultsOfItsRelease(t *testing.T) {
-	t.Chdir("fixtures/0.4.0")
+	enterReleases(t, "0.4.0")
+	t.Chdir("0.4.0")
 	runs, _ := filepath.Glob("both-logics/*.run.json")
 	wantOutput(t, "compare both-logics "+runs[0], exitFailed, "MISSING", "--defaults 0.4.0")
+}
+
+func TestReportListsVersionsInNumericOrder(t *testing.T) {
+	stored := released.Text(t, "0.8.0", "results.json")
+	t.Chdir(t.TempDir())
+	for i, version := range []string{"0.9.0", "0.10.0", "1.0.0"} {
+		clients := fmt.Sprint(i + 1) // A report merges equal runs.
+		edits := strings.NewReplacer(`"0.8.0"`, `"`+version+`"`, `"clients": 24`, `"clients": `+clients, "--protocol", "--clients "+clients+" --protocol")
+		write(t, version+".json", edits.Replace(stored))
+	}
+	wantOutput(t, "report 1.0.0.json 0.10.0.json 0.9.0.json --html report.html", exitOK)
+	if want := "Interleave 0.9.0, 0.10.0 and 1.0.0"; !strings.Contains(fileText(t, "report.html"), want) {
+		t.Errorf("the report lacks %q", want)
+	}
 }

@@ -135,9 +135,7 @@ func TestSourceNamesPages(t *testing.T) {
 			switch {
 			case err != nil:
 				return err
-			case entry.Name() == "fixtures": // written by releases
-				return fs.SkipDir
-			case entry.IsDir() || strings.HasSuffix(file, "_test.go") || file == "internal/manual/moves.go":
+			case entry.IsDir() || strings.HasSuffix(file, "_test.go") || strings.HasSuffix(file, ".gz") || file == "internal/manual/moves.go":
 				return nil
 			}
 			for _, page := range pageName.FindAllString(readPage(t, file), -1) {

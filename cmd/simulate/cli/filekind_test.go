@@ -10,7 +10,7 @@ import (
 
 // Every command that reads a file identifies each other kind of file, and names its reader.
 func TestWrongKindOfFile(t *testing.T) {
-	t.Chdir("fixtures")
+	enterReleases(t, "0.1.0", "0.2.0", "0.3.0", "0.7.0")
 	files := []struct{ path, what, reader, accepted string }{
 		{"0.1.0/results.json", "a JSON result of simulate run", "simulate report 0.1.0/results.json", "report compare verify"},
 		{"0.3.0/tune.json", "a JSON result of simulate tune", "simulate report 0.3.0/tune.json", "report"},

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/upgrade"
+	"interleave/internal/base/semver"
 	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/platform"
 )
@@ -69,7 +70,7 @@ func TestStoredSpecs(t *testing.T) {
 func wasCorrected(protocol, release string) bool {
 	switch protocol {
 	case "cockroach": // Reads waited behind queued writers.
-		return release <= "0.5.0"
+		return semver.Compare(release, "0.5.0") <= 0
 	case "calvin", "aria": // Stored procedures, their default since 0.5.0, paid cpu-op too often.
 		return release == "0.5.0" || release == "0.6.0"
 	default:
@@ -81,7 +82,7 @@ func wasCorrected(protocol, release string) bool {
 // too often, so verify must find them intact and name their release.
 func verifyProcedures(t *testing.T, dir string, runs int) {
 	t.Helper()
-	if release := filepath.Dir(dir); release <= "0.6.0" {
+	if release := filepath.Dir(dir); semver.Compare(release, "0.6.0") <= 0 {
 		wantOutput(t, "verify "+dir, exitFailed, "needs Interleave "+release, "data.csv matches the runs", "gives other results in", "of "+plural(runs, "run"))
 		return
 	}
@@ -116,7 +117,7 @@ func TestStoredDirectories(t *testing.T) {
 
 // In the samples since 0.8.0, some requests starve, so that verify has to reproduce the metrics of starvation too.
 func TestStoredContendedRuns(t *testing.T) {
-	eachRelease(t, "searches.tar.gz", func(t *testing.T, path string) {
+	eachRelease(t, "measure", func(t *testing.T, path string) { // Only those releases have this directory.
 		release := filepath.Dir(path)
 		nights, _ := filepath.Glob(release + "/nightly/nights/*/results.json")
 		for _, stored := range []string{release + "/out", release + "/results.json", slices.Max(nights)} {
@@ -205,8 +206,9 @@ func TestStoredSearches(t *testing.T) {
 		if err := os.CopyFS(dir, os.DirFS(path)); err != nil {
 			t.Fatal(err)
 		}
+		version := slices.MaxFunc([]string{"0.5.0", filepath.Dir(path)}, semver.Compare)
 		pinned := filepath.Join(t.TempDir(), "tune.yaml")
-		if err := os.WriteFile(pinned, []byte("version: "+max("0.5.0", filepath.Dir(path))+"\n"+fileText(t, "inputs/tune.yaml")), 0o600); err != nil {
+		if err := os.WriteFile(pinned, []byte("version: "+version+"\n"+fileText(t, "inputs/tune.yaml")), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		again := stdoutOf(t, words(t, "tune --spec "+pinned+" --vary victim=youngest,oldest --budget 40 --jobs 1 --format json --out "+dir)...)

@@ -165,15 +165,26 @@ func everyProtocol() string {
 	return strings.Join(names, ", ")
 }
 
+// eachScenario runs test with the absolute path of each testdata/*.txt. The rest of that directory is not scenarios.
+func eachScenario(t *testing.T, test func(t *testing.T, path string)) {
+	names, _ := filepath.Glob("testdata/*.txt")
+	if len(names) == 0 {
+		t.Fatal("testdata has no scenarios")
+	}
+	for _, name := range names {
+		path, err := filepath.Abs(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Run(strings.TrimSuffix(filepath.Base(name), ".txt"), func(t *testing.T) { test(t, path) })
+	}
+}
+
 // TestScenarios runs the command lines of testdata/*.txt, one a line, in an
 // empty directory of each file's. The directive stdin keeps its input for the
 // next command; write makes a file of it, cat shows files.
 func TestScenarios(t *testing.T) {
-	here, err := os.Getwd()
-	if err != nil {
-		t.Fatal(err)
-	}
-	datadriven.Walk(t, filepath.Join(here, "testdata"), func(t *testing.T, path string) {
+	eachScenario(t, func(t *testing.T, path string) {
 		t.Chdir(t.TempDir())
 		stdin := ""
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {

@@ -10,6 +10,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/base/semver"
+	"interleave/internal/testutil/released"
 )
 
 // needOwnRelease lists the stored results that this release cannot reproduce, with the reason. verify must say so.
@@ -22,11 +25,11 @@ var needOwnRelease = map[string]string{
 }
 
 // eachManual runs test for each release, in a new directory with the files that the commands of its README and
-// walkthroughs wrote: see fixtures/record-manual.
+// walkthroughs wrote.
 func eachManual(t *testing.T, test func(t *testing.T, release string, commands []string)) {
 	eachRelease(t, "manual.commands", func(t *testing.T, path string) {
 		release, dir, commands := filepath.Dir(path), t.TempDir(), splitLines(fileText(t, path))
-		if err := extract(filepath.Join(release, "manual.tar.gz"), dir); err != nil {
+		if err := os.CopyFS(dir, released.Manual(t, release)); err != nil {
 			t.Fatal(err)
 		}
 		t.Chdir(dir)
@@ -37,8 +40,8 @@ func eachManual(t *testing.T, test func(t *testing.T, release string, commands [
 // Releases up to 0.7.0 have the files of their manuals. Each later one has a small sample of every stored format instead.
 func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
 	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
-		release, want := filepath.Dir(path), []string{"manual.tar.gz"}
-		if !slices.Contains([]string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"}, release) {
+		release, want := filepath.Dir(path), []string{"manual.commands"}
+		if semver.Compare(release, "0.8.0") >= 0 {
 			want = strings.Fields(`spec.yaml results.json results.csv rc.jsonl link.txt lab nightly out measure
 				calibration limits peaks sensitivity tune`)
 		}

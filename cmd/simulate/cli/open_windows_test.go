@@ -21,7 +21,7 @@ func TestSpreadsheetOpensTheDataDuringASweep(t *testing.T) {
 	dir := t.TempDir()
 	data := filepath.Join(dir, "data.csv")
 	args := func(seeds string) []string {
-		return []string{"run", "--spec", "fixtures/inputs/server.yaml", "--out", dir, "--seed", seeds}
+		return []string{"run", "--spec", "testdata/releases/inputs/server.yaml", "--out", dir, "--seed", seeds}
 	}
 	stdoutOf(t, args("1")...)
 	open := sync.OnceValue(func() *os.File {

@@ -66,7 +66,7 @@ func TestPeakAgainstGrid(t *testing.T) {
 				return run("--clients", strconv.Itoa(load), "--seed", "101", "--requests", requests, "--check=false")[0]
 			}
 			probe := fmt.Sprint(c, gridRun(c.low, "1000").Digest, peak.Digest)
-			grid := golden.LongRuns(t, "fixtures/peak-grids.json", c.flags, probe, func() (best gridPoint) {
+			grid := golden.LongRuns(t, "testdata/peak-grids.json", c.flags, probe, func() (best gridPoint) {
 				for load := c.low; load <= c.high; load += max(1, load/steps) {
 					r := gridRun(load, "24000")
 					meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6

@@ -8,7 +8,8 @@ import (
 )
 
 func TestAnyPercentile(t *testing.T) {
-	const old = "report fixtures/0.6.0/results.json "
+	enterReleases(t, "0.6.0")
+	const old = "report 0.6.0/results.json "
 	wantOutput(t, old+"--metric p95", exitBadInput, "results before version 0.7 lack")
 	wantOutput(t, old+"--charts latency-cdf --figures "+t.TempDir(), exitOK, "have no latency histogram")
 

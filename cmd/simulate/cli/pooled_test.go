@@ -51,5 +51,6 @@ func TestFixesDoNotPoolSeeds(t *testing.T) {
 }
 
 func TestPageOfAnEarlierVersionNotesItsDefaults(t *testing.T) {
-	wantOutput(t, "report fixtures/0.4.0/out --html "+filepath.Join(t.TempDir(), "page.html"), exitOK, "add --defaults 0.4.0 to their commands")
+	enterReleases(t, "0.4.0")
+	wantOutput(t, "report 0.4.0/out --html "+filepath.Join(t.TempDir(), "page.html"), exitOK, "add --defaults 0.4.0 to their commands")
 }

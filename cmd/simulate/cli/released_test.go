@@ -1,81 +1,63 @@
 package cli
 
 import (
-	"archive/tar"
-	"compress/gzip"
 	"encoding/json"
 	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
+	"interleave/internal/testutil/released"
 	"interleave/internal/testutil/suite"
 	"interleave/sim"
 )
 
-// unpackedFixtures returns a copy of the fixtures directory in which the archives of searches are unpacked.
-var unpackedFixtures = sync.OnceValues(func() (string, error) {
-	dir := filepath.Join(os.Getenv(sharedRunsVariable), "fixtures")
-	err := os.CopyFS(dir, os.DirFS("fixtures"))
-	archives, _ := filepath.Glob("fixtures/*/searches.tar.gz")
-	for _, archive := range archives {
-		err = errors.Join(err, extract(archive, filepath.Join(dir, filepath.Base(filepath.Dir(archive)))))
-	}
-	return dir, err
-})
-
-func extract(archive, dir string) error {
-	file, err := os.Open(archive)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	unzipped, err := gzip.NewReader(file)
-	if err != nil {
-		return err
-	}
-	for entries := tar.NewReader(unzipped); ; {
-		h, err := entries.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
+// enterReleases changes to a directory like the one in which the releases were recorded: it has "inputs", and the files of
+// each given release under its version. The tests share this directory, and must not change its files.
+func enterReleases(t *testing.T, versions ...string) {
+	t.Helper()
+	dir := filepath.Join(os.Getenv(sharedRunsVariable), "releases")
+	unpack := func(name string, files fs.FS) {
+		// This needs no lock, because a test that changes its directory cannot be parallel.
+		_, err := os.Stat(filepath.Join(dir, name))
+		if errors.Is(err, fs.ErrNotExist) {
+			err = os.CopyFS(filepath.Join(dir, name), files)
 		}
-		if h.Typeflag != tar.TypeReg {
-			continue
-		}
-		path := filepath.Join(dir, h.Name)
-		text, err := io.ReadAll(entries)
-		if err := errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, text, 0o666)); err != nil {
-			return err
+		if err != nil {
+			t.Fatal(err)
 		}
 	}
-}
-
-// eachRelease runs test in the unpacked fixtures, for every release that has the named fixture. The default suite
-// takes only the oldest and the newest of those.
-// The releases themselves wrote these files: see fixtures/regenerate.
-func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path string)) {
-	dir, err := unpackedFixtures()
-	if err != nil {
-		t.Fatal(err)
+	unpack("inputs", released.Inputs(t))
+	for _, version := range versions {
+		unpack(version, released.Files(t, version))
 	}
 	t.Chdir(dir)
-	paths, _ := filepath.Glob("[0-9]*/" + pattern)
-	if len(paths) == 0 {
+}
+
+// eachRelease runs test in the directory of enterReleases, for every file of a release that matches the pattern. The
+// default suite takes only the oldest and the newest of the releases that have such a file.
+func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path string)) {
+	versions := released.Versions(t)
+	enterReleases(t, versions...)
+	var matches [][]string // by release
+	for _, version := range versions {
+		if paths, _ := filepath.Glob(version + "/" + pattern); len(paths) > 0 {
+			matches = append(matches, paths)
+		}
+	}
+	if len(matches) == 0 {
 		t.Fatalf("no release has %s", pattern)
 	}
-	releaseOf := func(path string) string { return strings.Split(filepath.ToSlash(path), "/")[0] }
-	oldest, newest := releaseOf(paths[0]), releaseOf(paths[len(paths)-1])
-	for _, path := range paths {
-		if release := releaseOf(path); release == oldest || release == newest || suite.Choose(t, false, true) {
-			path := filepath.ToSlash(path) // as in the commands that wrote the fixtures
-			t.Run(path, func(t *testing.T) { test(t, path) })
-		}
+	if len(matches) > 2 {
+		matches = suite.Choose(t, [][]string{matches[0], matches[len(matches)-1]}, matches)
+	}
+	for _, path := range slices.Concat(matches...) {
+		path := filepath.ToSlash(path) // as in the commands that wrote the files
+		t.Run(path, func(t *testing.T) { test(t, path) })
 	}
 }
 

@@ -11,15 +11,14 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"interleave/internal/experiment/store"
+	"interleave/internal/testutil/released"
 	"interleave/reports"
 	"interleave/reports/page"
 	"interleave/sim/spec"
 )
 
-const storedResults = "fixtures/0.2.0/results.json"
-
 func TestResultsRedirectedByPowerShell(t *testing.T) {
-	text := fileText(t, storedResults)
+	text := released.Text(t, "0.2.0", "results.json")
 	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.ReplaceAll(text+"\n", "\n", "\r\n"))
 	out, errs, _ := command(nil, wide, "report", "-", "--format", "json")
 	wantValues(t, text, out+errs, "")
@@ -48,7 +47,7 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 }
 
 func TestTextFromResultFilesStaysText(t *testing.T) {
-	stored := fileText(t, storedResults)
+	stored := released.Text(t, "0.2.0", "results.json")
 	text := regexp.MustCompile(`: "`).ReplaceAllString(stored, `: "=\u001b[2J\nforged `)
 	for _, format := range formats {
 		out, errs, _ := command(nil, text, "report", "-", "--format", string(format))
@@ -65,15 +64,16 @@ func TestTextFromResultFilesStaysText(t *testing.T) {
 			t.Errorf("%s: %s", format, out)
 		}
 	}
+	enterReleases(t, "0.2.0")
 	failed := strings.Replace(stored, `"verdict": "ok"`, `"verdict": "law", "why": "a\n\u001b"`, 1)
-	if out, errs, _ := command(nil, failed, "compare", storedResults, "-"); !strings.Contains(out, `a\n\x1b`) {
+	if out, errs, _ := command(nil, failed, "compare", "0.2.0/results.json", "-"); !strings.Contains(out, `a\n\x1b`) {
 		t.Errorf("compare: %q", out+errs)
 	}
 }
 
 // FuzzResultFile checks that whatever is read can be rendered and compared without a panic.
 func FuzzResultFile(f *testing.F) {
-	stored := fileText(f, storedResults)
+	stored := released.Text(f, "0.2.0", "results.json")
 	baseline, err := reports.ReadJSON(strings.NewReader(stored))
 	if err != nil {
 		f.Fatal(err)

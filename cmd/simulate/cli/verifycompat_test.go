@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/experiment/store"
+	"interleave/internal/testutil/released"
 )
 
 // olderDirectory copies a directory of 0.2.0 to "old" in a new working directory. It returns the
@@ -14,7 +15,7 @@ import (
 func olderDirectory(t *testing.T, name string) (files map[string]string, run string) {
 	t.Helper()
 	dir := t.TempDir()
-	if err := os.CopyFS(dir+"/old", os.DirFS("fixtures/0.2.0/"+name)); err != nil {
+	if err := os.CopyFS(dir+"/old", released.Sub(t, "0.2.0", name)); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/experiment/store"
+	"interleave/internal/testutil/released"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -18,7 +19,7 @@ import (
 func earlierSweep(t *testing.T) (files map[string]string, run string) {
 	t.Helper()
 	dir := t.TempDir()
-	if err := os.CopyFS(dir+"/old", os.DirFS("fixtures/0.4.0/two-seeds")); err != nil {
+	if err := os.CopyFS(dir+"/old", released.Sub(t, "0.4.0", "two-seeds")); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
@@ -102,9 +103,10 @@ func TestVerifyNamesALaterRelease(t *testing.T) {
 }
 
 func TestVerifyResultFiles(t *testing.T) {
-	stored := fileText(t, "fixtures/0.4.0/results.json")
-	wantOutput(t, "verify fixtures/0.1.0/results.json", exitFailed, "NOT VERIFIED", "needs Interleave 0.1.0")
-	wantOutput(t, "verify fixtures/0.4.0/results-measured.json", exitOK, "measured on real servers")
+	enterReleases(t, "0.1.0", "0.4.0")
+	stored := fileText(t, "0.4.0/results.json")
+	wantOutput(t, "verify 0.1.0/results.json", exitFailed, "NOT VERIFIED", "needs Interleave 0.1.0")
+	wantOutput(t, "verify 0.4.0/results-measured.json", exitOK, "measured on real servers")
 	t.Chdir(t.TempDir())
 	write(t, "old.json", stored)
 	wantOutput(t, "verify old.json", exitOK, "2 runs reproduced")
@@ -125,8 +127,9 @@ func TestVerifyNamesTheReleaseOfCorrectedResults(t *testing.T) {
 		}
 		return res, err
 	}
+	enterReleases(t, "0.6.0")
 	for _, name := range []string{"results.json", "results-peaks.json", "both-logics", "peaks", "limits", "tune", "calibration"} {
-		out, errs, code := command(corrected, "", "verify", "--parallel", "1", "fixtures/0.6.0/"+name)
+		out, errs, code := command(corrected, "", "verify", "--parallel", "1", "0.6.0/"+name)
 		if code != exitFailed || !strings.Contains(oneLine(out), "needs Interleave 0.6.0, the release that made it") {
 			t.Errorf("%s: exit %d: %s%s", name, code, out, errs)
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,25 +14,35 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"golang.org/x/text/encoding/unicode"
+
+	"interleave/internal/base/semver"
+	"interleave/internal/testutil/released"
 )
 
-// earlierDirectories were written by earlier commits; see the regenerate scripts. In each, the
-// second night is the baseline.
-var earlierDirectories = []string{
-	"testdata/2986fd4", "testdata/438edb8",
-	"../../../cmd/simulate/cli/fixtures/0.2.0/nightly", "../../../cmd/simulate/cli/fixtures/0.3.0/nightly", "../../../cmd/simulate/cli/fixtures/0.4.0/nightly",
-	"../../../cmd/simulate/cli/fixtures/0.5.0/nightly", "../../../cmd/simulate/cli/fixtures/0.6.0/nightly",
-	"../../../cmd/simulate/cli/fixtures/0.7.0/nightly", "../../../cmd/simulate/cli/fixtures/0.8.0/nightly",
+// An earlierDirectory was written by an earlier build. Its second night is the baseline.
+type earlierDirectory struct {
+	source string // a release, or a commit before 0.3.0; see testdata/regenerate
+	files  fs.FS
+}
+
+func earlierDirectories(t *testing.T) []earlierDirectory {
+	all := []earlierDirectory{{"2986fd4", os.DirFS("testdata/2986fd4")}, {"438edb8", os.DirFS("testdata/438edb8")}}
+	for _, version := range released.Versions(t)[1:] { // The archive of the first release has no nights.
+		all = append(all, earlierDirectory{version, released.Sub(t, version, "nightly")})
+	}
+	return all
 }
 
 func TestEarlierHistoriesOpenWhole(t *testing.T) {
-	for _, source := range earlierDirectories {
-		stored := readFile(t, filepath.Join(source, historyFile))
+	for _, earlier := range earlierDirectories(t) {
+		data, err := fs.ReadFile(earlier.files, historyFile)
+		must(t, err)
+		stored := string(data)
 		powerShell, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.ReplaceAll(stored, "\n", "\r\n"))
 		must(t, err)
 		for _, text := range []string{stored, powerShell} {
 			dir := t.TempDir()
-			must(t, os.CopyFS(dir, os.DirFS(source)))
+			must(t, os.CopyFS(dir, earlier.files))
 			writeFile(t, filepath.Join(dir, historyFile), text)
 			d := mustOpen(t, dir)
 			var encoded bytes.Buffer
@@ -39,27 +50,31 @@ func TestEarlierHistoriesOpenWhole(t *testing.T) {
 				must(t, json.NewEncoder(&encoded).Encode(e))
 			}
 			if encoded.String() != stored || d.baseline() != &d.entries[1] {
-				t.Fatalf("%s: baseline %v; want every field of every entry:\n%s", source, d.baseline(), &encoded)
+				t.Fatalf("%s: baseline %v; want every field of every entry:\n%s", earlier.source, d.baseline(), &encoded)
 			}
 			results, _, err := d.results(d.latest().ID)
 			if err != nil || !cmp.Equal(summarize(results), d.latest().Runs, cmpopts.EquateEmpty()) {
-				t.Errorf("%s: the results do not give %v: %v", source, d.latest().Runs, err)
+				t.Errorf("%s: the results do not give %v: %v", earlier.source, d.latest().Runs, err)
 			}
 		}
 	}
 }
 
 func TestEarlierHistoriesContinue(t *testing.T) {
-	for _, source := range earlierDirectories {
+	for _, earlier := range earlierDirectories(t) {
 		f := newFixture(t)
-		must(t, os.CopyFS(f.dir, os.DirFS(source)))
+		must(t, os.CopyFS(f.dir, earlier.files))
 		before := f.recorded()
 		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
-		switch release := filepath.Base(filepath.Dir(source)); {
-		case release == "0.8.0": // Its spec is fixtures/inputs/contended.yaml.
+		switch release := earlier.source; {
+		case semver.Compare(release, "0.8.0") >= 0: // Their spec is contended.yaml of released.Inputs.
 			f.spec = "protocol: occ\ndistribution: [uniform, zipfian]\nclients: 24\nreplication: quorum\nrequests: 300\nwarmup: 0s\n"
-			f.expect(nil, "1 run, identical to the baseline", "The runs keep the defaults of version 0.8.0: starvation-rule=late")
-		case release >= "0.3.0" && release != "testdata": // With their defaults, these runs have the same digests today.
+			want := []string{"1 run, identical to the baseline"}
+			if release == "0.8.0" {
+				want = append(want, "The runs keep the defaults of version 0.8.0: starvation-rule=late")
+			}
+			f.expect(nil, want...)
+		case semver.Compare(release, "0.3.0") >= 0: // With their defaults, these runs have the same digests today.
 			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
 		default:
 			f.expect(ErrRegression, "the baseline is from an incompatible version")
@@ -69,10 +84,10 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		after := f.recorded()
 		for name, text := range before {
 			if after[name] != text && (name != historyFile || !strings.HasPrefix(after[name], text)) {
-				t.Errorf("%s: %s was changed", source, name)
+				t.Errorf("%s: %s was changed", earlier.source, name)
 			}
 		}
-		wantEqual(t, source, strings.Count(f.file(trendFile), "Accepted as the baseline"), strings.Count(after[historyFile], `"accepted"`))
+		wantEqual(t, earlier.source, strings.Count(f.file(trendFile), "Accepted as the baseline"), strings.Count(after[historyFile], `"accepted"`))
 	}
 }
 
