@@ -12,6 +12,7 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -136,7 +137,7 @@ func linkWithout(s *spec.Spec, omit func(setting string) bool) Link {
 			l.Settings = append(l.Settings, Setting{f.Name, text})
 		}
 	}
-	for _, name := range []string{"together", "rows", "conditional"} { // they are not settings of a run, but affect the runs
+	for _, name := range settingtable.SweepRules {
 		for _, text := range s.Texts(name) {
 			l.Settings = append(l.Settings, Setting{name, text})
 		}

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/quantity"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/execmode"
@@ -161,8 +162,8 @@ func otherCommits(f *Field, r *Run) []Alternative {
 
 // otherReadShares varies the share of writes in the default mix, whose other operations are reads.
 func otherReadShares(f *Field, r *Run) []Alternative {
-	for _, other := range []string{"read", "update", "insert", "scan", "delete", "read-for-update", "classes"} {
-		if r.WorkloadParam[other] != "" {
+	for _, other := range append([]string{"classes"}, settingtable.OperationShares...) {
+		if other != f.Name && r.WorkloadParam[other] != "" {
 			return nil
 		}
 	}

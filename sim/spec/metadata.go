@@ -12,7 +12,7 @@ import (
 )
 
 // metadataFields returns the settings that describe the experiment as a whole, which a Run does not store. Of
-// these, only the settings "version", "together", "rows" and "conditional" affect the runs.
+// these, only "version" and settingtable.SweepRules affect the runs.
 func metadataFields() []Field {
 	metadata := func(f Field) Field {
 		f.Group, f.Outside, f.About = groupMetadata, true, true

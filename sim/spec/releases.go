@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
@@ -194,7 +195,7 @@ const formerStart = "2000-01-01 00:00:00"
 // hasDefaultFractions reports whether r is a YCSB run whose operation fractions are set neither
 // explicitly nor by a core mix.
 func (a assignments) hasDefaultFractions(r *Run) bool {
-	fractions := workloadParamKeys(operationKinds)
+	fractions := workloadParamKeys(settingtable.OperationShares)
 	return registry.Is(registry.Workload, r.Workload, "ycsb") && workloads.CoreDistribution(r.WorkloadParam["mix"]) == "" && !slices.ContainsFunc(fractions, a.has)
 }
 

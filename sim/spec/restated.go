@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/param"
+	"interleave/internal/base/settingtable"
 	"interleave/txnproto"
 )
 
@@ -84,7 +85,7 @@ func paramHasValue(declared []txnproto.Param, name, current, value string) (uses
 
 // operationShare returns the fraction of a kind of operation, such as read, even if the run only implies it.
 func (r *Run) operationShare(kind string) (share float64, ok bool) {
-	if !slices.Contains(operationKinds, kind) || r.WorkloadParam["classes"] != "" {
+	if !slices.Contains(settingtable.OperationShares, kind) || r.WorkloadParam["classes"] != "" {
 		return 0, false
 	}
 	w, _ := r.NewWorkload() // Expand has validated the run

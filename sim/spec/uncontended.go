@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
 	"interleave/workloads"
 )
@@ -144,8 +145,8 @@ func setExampleTransaction(r *Run, given func(param string) bool) {
 		return
 	}
 	params := r.WorkloadParam
-	if mix := []string{"mix", "classes", "read", "read-for-update", "update", "rmw", "insert", "delete", "scan"}; !slices.ContainsFunc(mix, given) {
-		for _, name := range mix {
+	if !slices.ContainsFunc(settingtable.MixParams, given) {
+		for _, name := range settingtable.MixParams {
 			delete(params, name) // The spec's version may have had default fractions.
 		}
 		params["rmw"] = "1"

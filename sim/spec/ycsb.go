@@ -7,13 +7,11 @@ import (
 	"strconv"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/settingtable"
 	"interleave/workloads"
 )
 
 var coreTheta = strconv.FormatFloat(workloads.CoreTheta, 'g', -1, 64)
-
-// operationKinds names the workload parameters that are fractions of the operations.
-var operationKinds = []string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"}
 
 // readYCSB reads a property file from Spec.Files if it is there, and otherwise from the operating system.
 func (in *inputFiles) readYCSB(path string) (*workloads.YCSBFile, error) {
@@ -85,7 +83,7 @@ func resolveConvertedClasses(given assignments, n *notes) {
 	if !ok || classes.source > fromYCSBFile {
 		return
 	}
-	for _, key := range workloadParamKeys(append([]string{"mix"}, operationKinds...)) {
+	for _, key := range workloadParamKeys(append([]string{"mix"}, settingtable.OperationShares...)) {
 		restated := key == "mix" && given.get(key) == "custom" // value: classes are a custom mix
 		if given[key].source > classes.source && !restated {
 			n.add(fmt.Sprintf("ignoring the operation mix of the %v: it conflicts with %s", classes.source, given.describe(key)))

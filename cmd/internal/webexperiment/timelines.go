@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -26,7 +27,8 @@ type timelineLinks struct {
 }
 
 func newTimelineLinks(s *spec.Spec, runs []spec.Run) *timelineLinks {
-	l := &timelineLinks{runs: runs, listed: s.Texts("together") != nil || s.Texts("rows") != nil, index: map[string]int{}}
+	listed := slices.ContainsFunc(settingtable.Selectors, func(name string) bool { return s.Texts(name) != nil })
+	l := &timelineLinks{runs: runs, listed: listed, index: map[string]int{}}
 	for _, setting := range live.LinkTo(s).Settings {
 		l.settings = append(l.settings, weblink.Field(setting))
 	}

@@ -83,7 +83,7 @@ func newCatalog(offered []workloads.Info) (*Catalog, error) {
 		Labels: map[string]string{}, States: map[string]map[string]State{},
 		Tasks: tasks(), Objectives: objectives, Common: commonlyVaried, ShortAndLong: shortAndLong, Experiments: experiments,
 	}
-	for _, name := range []string{"together", "rows", "conditional", weblink.DefaultsField, "vary", "budget", "maximize", "metric"} {
+	for _, name := range append([]string{weblink.DefaultsField, "vary", "budget", "maximize", "metric"}, settingtable.SweepRules...) {
 		c.Labels[name] = webtext.SettingLabel(name)
 	}
 	for _, w := range offered {

@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/settingtable"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -42,7 +43,7 @@ func fields() []spec.Field {
 var otherShares = []string{"update", "rmw", "insert", "scan"}
 
 // automatic lists the settings without a value for which the simulator chooses one during the run.
-var automatic = []string{"bandwidth", "election-timeout", "lease", "rpc-timeout", "starvation-after"}
+var automatic = append([]string{"bandwidth", "starvation-after"}, settingtable.Timeouts...)
 
 // statesOfLink returns the state of each setting in the runs of a link.
 func statesOfLink(link live.Link, runs []spec.Run) map[string]State {
@@ -120,7 +121,7 @@ func impliedShare(r *spec.Run, name string) string {
 	}
 	// The shares do not depend on the keys, and a skewed distribution takes long to set up.
 	params := map[string]string{}
-	for _, p := range append([]string{"mix", "classes", "read", "read-for-update", "delete"}, otherShares...) {
+	for _, p := range settingtable.MixParams {
 		if value := r.WorkloadParam[p]; value != "" {
 			params[p] = value
 		}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/cmd/internal/weblink"
 	"interleave/internal/experiment/tune"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -32,13 +33,13 @@ func tasks() []Task {
 		{Command: "run", Label: "Compare", Start: "seed=1..3", Fields: []string{"seed", "chart", "together"}},
 		{
 			Command: "tune", Label: "Tune", Start: "vary=backoff,backoff-max&budget=40",
-			Fields:            []string{"vary", "budget", "maximize", "minimize", "subject-to"},
+			Fields:            weblink.Flags["tune"],
 			Candidates:        strings.Fields("backoff backoff-max jitter retry mpl"),
 			WithoutCandidates: "With none checked, all that can be tuned are tried, including the protocols' parameters.",
 			DefaultBudget:     strconv.Itoa(tune.DefaultBudget),
 		},
 		{
-			Command: "sensitivity", Label: "Test the ranking", Start: "vary=clients,backoff", Fields: []string{"vary", "metric"},
+			Command: "sensitivity", Label: "Test the ranking", Start: "vary=clients,backoff", Fields: weblink.Flags["sensitivity"],
 			Candidates:        strings.Fields("clients ops backoff keys rmw shards network fsync"),
 			WithoutCandidates: "With none checked, every setting that has its default is tried. That takes several hundred runs.",
 		},

@@ -11,15 +11,15 @@ const (
 	chartField   = "chart" // links of earlier releases have it; the web UI ignores it
 )
 
-// flags lists, for each subcommand, the flags other than settings that a link may have.
-var flags = map[string][]string{
+// Flags lists, for each subcommand, the flags other than settings that a link may have.
+var Flags = map[string][]string{
 	"run":         nil,
 	"tune":        {"vary", "budget", "maximize", "minimize", "subject-to"},
 	"sensitivity": {"vary", "metric"},
 }
 
 func isFlag(name string) bool {
-	return slices.Contains(flags["tune"], name) || slices.Contains(flags["sensitivity"], name)
+	return slices.Contains(Flags["tune"], name) || slices.Contains(Flags["sensitivity"], name)
 }
 
 // Experiment says what to do with the settings of a link.
@@ -50,7 +50,7 @@ func ExperimentOf(fields []Field) (Experiment, error) {
 			e.Flags = append(e.Flags, f)
 		}
 	}
-	allowed, ok := flags[e.Command]
+	allowed, ok := Flags[e.Command]
 	if !ok {
 		return e, fmt.Errorf("link: command %q is not allowed: want run, tune or sensitivity", e.Command)
 	}

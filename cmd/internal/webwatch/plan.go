@@ -11,6 +11,7 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/course/conflict"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
@@ -67,8 +68,8 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 		return p, nil
 	}
 	p.Exercise, p.Rows = assignmentOf(o), describeRows(o.runs)
-	canSwitch := !o.isPoint && o.spec.Texts("rows") == nil && o.spec.Texts("together") == nil &&
-		o.spec.Texts("conditional") == nil && p.Exercise.allows("protocol")
+	hasRules := slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return o.spec.Texts(name) != nil })
+	canSwitch := !o.isPoint && !hasRules && p.Exercise.allows("protocol")
 	horizon := timelines.FaultHorizon(o.runs) // The faults of any run lengthen every timeline.
 	p.HasFaults = horizon > 0
 	for i, differences := range timelines.Differences(o.runs, nil) {

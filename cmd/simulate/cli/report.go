@@ -14,6 +14,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
@@ -175,7 +176,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		}
 		if slices.ContainsFunc(results, runset.IsMeasured) { // They have their rows.
 			cmd.unmeasured = append(cmd.unmeasured, store.Unmeasured(path, results)...)
-		} else if s := store.SpecIn(path); s != nil && (s.Rows() != nil || s.Texts("conditional") != nil) {
+		} else if s := store.SpecIn(path); s != nil && slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return s.Texts(name) != nil }) {
 			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
 				results = store.NameRows(s, results)
 			}

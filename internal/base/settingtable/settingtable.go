@@ -104,6 +104,18 @@ func Default(name string) string { return Named(name).Default }
 // Timeouts names the settings that only runs with failure detection have.
 var Timeouts = []string{"election-timeout", "lease", "rpc-timeout"}
 
+// Selectors names the keys of a spec that select among the combinations of its settings.
+var Selectors = []string{"together", "rows"}
+
+// SweepRules names the keys of a spec that say how its settings combine into runs. They are not settings of a run.
+var SweepRules = slices.Concat(Selectors, []string{"conditional"})
+
+// OperationShares names the workload parameters that are fractions of the operations.
+var OperationShares = []string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"}
+
+// MixParams names the workload parameters that decide the mix of operations.
+var MixParams = append([]string{"mix", "classes"}, OperationShares...)
+
 // ListedIfUnused names the settings that result.Execution.Unused can list, in its order. The list belongs to the result
 // format: a longer one would change the results of runs that do not give the added setting.
 var ListedIfUnused = []string{"leader-sync", "service-failover", "batch-checks"}

@@ -46,7 +46,7 @@ var coreMixes = map[string]string{
 
 // impliedMix describes the operations of the runs, or returns "" if their settings do.
 func (w *Writer) impliedMix() string {
-	for _, name := range []string{"classes", "read", "read-for-update", "update", "rmw", "insert", "delete", "scan"} {
+	for _, name := range append([]string{"classes"}, settingtable.OperationShares...) {
 		if slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Setting(name)+r.Setting(dimension.WorkloadParam+"."+name) != "" }) {
 			return ""
 		}
