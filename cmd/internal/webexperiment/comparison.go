@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
 	"interleave/reports"
@@ -29,8 +30,8 @@ type comparison struct {
 func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks) *view {
 	ranked, arranged := rank.Compare(rank.By{}, results), arrange(results)
 	panels := panelsOf(arranged, arranged.Configurations)
-	c := comparison{newPlotter(namesIn(arranged), mainMeasures, timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
-	c.cover(panels, slices.Concat(mainMeasures, []measure{goodput, missed}, c.classes))
+	c := comparison{newPlotter(namesIn(arranged), measuresFor(false), timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
+	c.cover(panels, slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes))
 	c.optima = map[*reports.Result]bool{}
 	for _, o := range arranged.Optima() {
 		c.optima[o.Top.Runs[0]] = o.Outcome == rank.Decided

@@ -17,37 +17,37 @@ type measure struct {
 	title, unit string
 }
 
-var (
-	throughput = measure{plot.Throughput, "Throughput", "commits per second"}
-	abortRate  = measure{plot.AbortRate, "Abort rate", "share of attempts that abort"}
-	latency    = measure{plot.Latency, "p99 latency", "99% are faster"}
-	starvation = measure{plot.Starvation, "Starvation", "share late and passed over"}
-	goodput    = measure{plot.Goodput, "Goodput", "timely commits per second"}
-	missed     = measure{plot.Missed, "Missed deadlines", "share not completed in time"}
+// measureWords has the words for each measure of plot.MainFor.
+var measureWords = map[plot.Measure]struct{ title, unit string }{
+	plot.Throughput: {"Throughput", "commits per second"},
+	plot.AbortRate:  {"Abort rate", "share of attempts that abort"},
+	plot.Latency:    {"p99 latency", "99% are faster"},
+	plot.Starvation: {"Starvation", "share late and passed over"},
+	plot.Goodput:    {"Goodput", "timely commits per second"},
+	plot.Missed:     {"Missed deadlines", "share not completed in time"},
+}
 
-	mainMeasures = []measure{throughput, abortRate, latency, starvation}
-)
+func worded(m plot.Measure) measure { return measure{m, measureWords[m].title, measureWords[m].unit} }
 
-// measuresFor returns the main measures, beginning with the ranked one. A deadline usually hides starvation.
-func measuresFor(deadlines bool) []measure {
-	if deadlines {
-		return []measure{goodput, missed, abortRate, latency}
+func measuresFor(deadlines bool) (all []measure) {
+	for _, m := range plot.MainFor(deadlines) {
+		all = append(all, worded(m))
 	}
-	return mainMeasures
+	return all
 }
 
 // classMeasures returns the latency and the starved or missed share of each class, if a run has several. The values
 // over all requests say little about a rare class.
 func classMeasures(results []*reports.Result) (all []measure) {
-	r, share := results[0], starvation
+	r, share := results[0], plot.Starvation
 	if result.HasDeadlines(results...) {
-		share = missed
+		share = plot.Missed
 	}
 	if len(r.Classes) < 2 {
 		return nil
 	}
 	for i := range r.Classes {
-		for _, m := range []measure{latency, share} {
+		for _, m := range []measure{worded(plot.Latency), worded(share)} {
 			m.Measure, m.title = m.In(r.Classes[i].Name), m.title+" of "+r.Classes[i].Name
 			all = append(all, m)
 		}
@@ -66,7 +66,7 @@ func (m measure) of(runs []*reports.Result) (mean result.Interval, ok bool) {
 // nearly agree on it.
 func (m measure) unitOver(runs []*reports.Result) string {
 	const tolerance = 1.15
-	if m.Kind != starvation.Kind || len(runs) == 0 {
+	if m.Kind != plot.Starvation.Kind || len(runs) == 0 {
 		return m.unit
 	}
 	if m.By.For(runs) == rank.ByWorstClass {

@@ -131,7 +131,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 			out.Interval = ranktext.IntervalText(rank.NewVariant(id, m.By.For(runs), runs))
 		}
 		out.Optimum = p.optima[runs[0]]
-		if m.Kind == starvation.Kind && p.isComplete(runs) {
+		if m.Kind == plot.Starvation.Kind && p.isComplete(runs) {
 			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.Values), " · ")
 			out.Worst = victimOf(runs, m.By.Metric().Class, label)
 		}

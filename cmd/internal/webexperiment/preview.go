@@ -39,7 +39,7 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 	}
 	var all plot.Extent
 	all.Add(result.Interval{Mean: 1})
-	p.extents[abortRate] = all // The runs with many aborts finish last.
+	p.extents[worded(plot.AbortRate)] = all // The runs with many aborts finish last.
 	return p, nil
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/render/plot"
 )
 
 func TestStarvedShareLeadsToItsWorstRequest(t *testing.T) {
@@ -12,7 +14,7 @@ func TestStarvedShareLeadsToItsWorstRequest(t *testing.T) {
 		"&requests=200&warmup=0s&starvation-after=60ms"
 	_, _, last := run(t, link)
 	p := last.View.Pages[0]
-	shares := p.Charts[slices.Index(mainMeasures, starvation)].Lines[0]
+	shares := p.Charts[slices.Index(plot.Main, plot.Starvation)].Lines[0]
 	if shares[0].Worst != nil || shares[1].Worst == nil || p.Charts[0].Lines[0][1].Worst != nil {
 		t.Fatalf("want a request only for the starved share of 12 clients, got %+v", shares)
 	}

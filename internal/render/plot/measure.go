@@ -30,6 +30,14 @@ var (
 	Missed  = Measure{rank.ByMissed, "metric missed"}
 )
 
+// MainFor returns the main measures, beginning with the one that is ranked by default. A deadline usually hides starvation.
+func MainFor(deadlines bool) []Measure {
+	if deadlines {
+		return []Measure{Goodput, Missed, AbortRate, Latency}
+	}
+	return Main
+}
+
 // In returns the measure for one class of transactions.
 func (m Measure) In(class string) Measure { return Measure{m.By.OfClass(class), m.Kind} }
 

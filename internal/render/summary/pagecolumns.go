@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
@@ -46,12 +47,8 @@ func secondaryColumn(conclusion *rank.Conclusion) pageColumn {
 func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 	t.main = metricColumn(t.Conclusion())
 	t.columns = append(t.columns, t.main)
-	metrics := []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
-	if result.HasDeadlines(t.Results...) {
-		metrics = []rank.By{rank.ByGoodput, rank.ByMissed, rank.ByAbortRate, rank.ByP99}
-	}
-	for _, by := range metrics {
-		if other := t.Under(by); other.By.Metric() != t.By.Metric() {
+	for _, m := range plot.MainFor(result.HasDeadlines(t.Results...)) {
+		if other := t.Under(m.By); other.By.Metric() != t.By.Metric() {
 			t.others = append(t.others, other.Conclusion())
 			t.columns = append(t.columns, column(t.others[len(t.others)-1]))
 		}
