@@ -1,7 +1,6 @@
 package fuzzer
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 
 	"interleave/internal/base/parts"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
@@ -266,7 +266,7 @@ func (d *drawer) try(settings ...setting) bool {
 	return true
 }
 
-// hasEffect relies on the JSON form of a run omitting settings without effect.
+// hasEffect reports whether s, which r already has, can affect the run.
 func hasEffect(r *spec.Run, s setting) bool {
 	if param, ok := strings.CutPrefix(s.key(), "workload-param."); ok {
 		var owners []string
@@ -279,8 +279,11 @@ func hasEffect(r *spec.Run, s setting) bool {
 		}
 		return owners == nil || r.Get("distribution") == "" || slices.Contains(owners, r.Get("distribution"))
 	}
-	text, err := r.MarshalJSON()
-	return err == nil && bytes.Contains(text, []byte(`"`+s.name+`":`))
+	// A default that results omit is the same as leaving the setting out, unless the run has another default.
+	if row := settingtable.Named(s.name); row.OmitDefault && r.Get(s.name) == row.Default {
+		return r.Changes(s.name)
+	}
+	return r.Uses(s.name)
 }
 
 var timeoutMultiple = regexp.MustCompile(`[0-9.]+T\b`)
