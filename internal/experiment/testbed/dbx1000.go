@@ -11,6 +11,13 @@ import (
 // and Polaris (chenhao-ye/polaris). They run on one server, where each thread executes one transaction at a time.
 type dbx1000 struct{ *header }
 
+// dbx1000Macros are those that this converter knows besides sharedMacros.
+const dbx1000Macros = `ABORT_BUFFER_ENABLE ABORT_BUFFER_SIZE ARIA_BATCH_SIZE ARIA_REORDER BB_DYNAMIC_TS BB_LAST_RETIRE
+	BB_OPT_RAW COMMUTATIVE_OPS DL_LOOP_DETECT FIRST_HS HIGH_PRIO_RATIO LONG_TXN_RATIO LONG_TXN_READ_RATIO LOW_PRIO_BOUND
+	MAX_RUNTIME MAX_TXNS_PER_THREAD NO_DL NUM_HS POS_HS SILO_PRIO_ABORT_THRESHOLD_BEFORE_INC_PRIO SILO_PRIO_FIXED_PRIO
+	SILO_PRIO_INC_PRIO_AFTER_NUM_ABORT SPECIFIED_RATIO SYNTHETIC_YCSB TERMINATE_BY_COUNT TICTOC_MV TIMEOUT TPCC_USER_ABORT
+	WRITE_PERMISSION_LOCK WW_STARV_FREE`
+
 func (d dbx1000) convert() {
 	protocols := d.selectProtocol(d.protocol())
 	batched := slices.Equal(protocols, []string{"aria"}) // each thread contributes several transactions to a batch

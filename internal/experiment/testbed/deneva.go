@@ -13,6 +13,11 @@ import (
 // execute them on a few worker threads and start a new one only when they are idle.
 type deneva struct{ *header }
 
+// denevaMacros are those that this converter knows besides sharedMacros.
+const denevaMacros = `ABORT_PENALTY_MAX ACCESS_PERC BACKOFF CLIENT_NODE_CNT DATA_PERC DONE_TIMER LOAD_METHOD
+	LOAD_PER_SERVER LOGGING LOG_BUF_MAX LOG_BUF_TIMEOUT MAX_TXN_IN_FLIGHT MPR NETWORK_DELAY NETWORK_DELAY_TEST NODE_CNT
+	PART_CNT REPLICA_CNT SEQ_BATCH_TIMER SKEW_METHOD STRICT_PPT TUP_WRITE_PERC TXN_WRITE_PERC WARMUP_TIMER YCSB_ABORT_MODE`
+
 func (d deneva) convert() partitioning {
 	protocols := d.selectProtocol(d.protocol())
 	if slices.Contains(protocols, "calvin") && d.has("SEQ_BATCH_TIMER") {

@@ -21,6 +21,11 @@ type forks struct {
 	partitioning
 }
 
+// forkMacros are those that only these notes know.
+const forkMacros = `CENTER_CNT CROSS_DC_TXN_PERC DETERMINISTIC_ABORT_MODE DETERMINISTIC_ABORT_RATIO DYNAMIC_FLAG
+	DYNAMIC_SKEW DYNAMIC_WRITE INTER_DC_CONTROL LESS_DIS LESS_DIS_NUM MPR_NEWORDER NO_REMOTE ONE_NODE_RECIEVE ONLY_ONE_HOME
+	PARAL_SUBTXN SINGLE_WRITE_NODE STORAGE_NODE_CNT SWITCH_INTERVAL TPCC_ALL USE_REPLICA`
+
 // partitioning describes how a converted header spreads its workloads. A count is 0 if its workload does not run.
 type partitioning struct {
 	nodes      int64 // including those of the replicas

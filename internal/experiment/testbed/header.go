@@ -13,6 +13,21 @@ type header struct {
 	missing []string // macros that every complete header of the testbed defines, and this one does not
 }
 
+// sharedMacros are known in the headers of both testbeds.
+const sharedMacros = `ABORT_PENALTY CC_ALG CUST_PER_DIST_NORM DIST_PER_WARE DIST_PER_WH FIRST_PART_LOCAL KEY_ORDER
+	MAX_ITEMS_NORM MAX_ITEMS_PER_TXN MAX_ROW_PER_TXN MAX_TXN_PER_PART NUM_WH PART_PER_TXN PER_ROW_VALID PERC_DELIVERY
+	PERC_MULTI_PART PERC_ORDERSTATUS PERC_PAYMENT PERC_STOCKLEVEL READ_PERC REQ_PER_QUERY SCAN_LEN SYNTH_TABLE_SIZE
+	THREAD_CNT TPCC_FULL TPCC_SMALL TS_BATCH_NUM TS_TWR VIRTUAL_PART_CNT WARMUP WH_UPDATE WORKLOAD WRITE_PERC ZIPF_THETA`
+
+// knownMacros returns the macros that the header's converter declares. It converts each, or gives it a note, if the
+// workload or protocol that the macro belongs to runs. One conversion therefore reads only some of them.
+func (p *preprocessor) knownMacros() []string {
+	if p.isDeneva() {
+		return strings.Fields(sharedMacros + " " + denevaMacros + " " + forkMacros)
+	}
+	return strings.Fields(sharedMacros + " " + dbx1000Macros)
+}
+
 // convertHeader converts a config.h.
 func convertHeader(c *conversion, source *preprocessor) {
 	h := &header{conversion: c, source: source}

@@ -12,33 +12,13 @@ import (
 )
 
 // This file decides which of the settings that a conversion has not read could change the result. Forks add settings
-// freely, so every name counts unless it is listed here. The lists follow the configurations and sources of DBx1000,
-// Polaris, Deneva and BenchBase.
+// freely, so every name counts unless its converter declares it, or it is listed here. The lists follow the
+// configurations and sources of DBx1000, Polaris, Deneva and BenchBase.
 
-// These macros are converted, or have a note of their own, if the workload or protocol that they belong to runs.
-const (
-	sharedMacros = `ABORT_PENALTY CC_ALG CUST_PER_DIST_NORM DIST_PER_WARE DIST_PER_WH FIRST_PART_LOCAL KEY_ORDER MAX_ITEMS_NORM
-		MAX_ITEMS_PER_TXN MAX_ROW_PER_TXN MAX_TXN_PER_PART NUM_WH PART_PER_TXN PER_ROW_VALID PERC_DELIVERY
-		PERC_MULTI_PART PERC_ORDERSTATUS PERC_PAYMENT PERC_STOCKLEVEL READ_PERC REQ_PER_QUERY SCAN_LEN SYNTH_TABLE_SIZE
-		THREAD_CNT TPCC_FULL TPCC_SMALL TS_BATCH_NUM TS_TWR VIRTUAL_PART_CNT WARMUP WH_UPDATE WORKLOAD WRITE_PERC
-		ZIPF_THETA`
-	dbx1000Macros = `ABORT_BUFFER_ENABLE ABORT_BUFFER_SIZE ARIA_BATCH_SIZE ARIA_REORDER BB_DYNAMIC_TS BB_LAST_RETIRE BB_OPT_RAW
-		COMMUTATIVE_OPS DL_LOOP_DETECT FIRST_HS HIGH_PRIO_RATIO LONG_TXN_RATIO LONG_TXN_READ_RATIO LOW_PRIO_BOUND
-		MAX_RUNTIME MAX_TXNS_PER_THREAD NO_DL NUM_HS POS_HS SILO_PRIO_ABORT_THRESHOLD_BEFORE_INC_PRIO
-		SILO_PRIO_FIXED_PRIO SILO_PRIO_INC_PRIO_AFTER_NUM_ABORT SPECIFIED_RATIO SYNTHETIC_YCSB TERMINATE_BY_COUNT
-		TICTOC_MV TIMEOUT TPCC_USER_ABORT WRITE_PERMISSION_LOCK WW_STARV_FREE`
-	denevaMacros = `ABORT_PENALTY_MAX ACCESS_PERC BACKOFF CENTER_CNT CLIENT_NODE_CNT CROSS_DC_TXN_PERC DATA_PERC
-		DETERMINISTIC_ABORT_MODE DETERMINISTIC_ABORT_RATIO DONE_TIMER DYNAMIC_FLAG DYNAMIC_SKEW DYNAMIC_WRITE
-		INTER_DC_CONTROL LESS_DIS LESS_DIS_NUM LOAD_METHOD LOAD_PER_SERVER LOGGING LOG_BUF_MAX LOG_BUF_TIMEOUT
-		MAX_TXN_IN_FLIGHT MPR MPR_NEWORDER NETWORK_DELAY NETWORK_DELAY_TEST NODE_CNT NO_REMOTE ONE_NODE_RECIEVE
-		ONLY_ONE_HOME PARAL_SUBTXN PART_CNT REPLICA_CNT SEQ_BATCH_TIMER SINGLE_WRITE_NODE SKEW_METHOD STORAGE_NODE_CNT STRICT_PPT
-		SWITCH_INTERVAL TPCC_ALL TUP_WRITE_PERC TXN_WRITE_PERC USE_REPLICA WARMUP_TIMER YCSB_ABORT_MODE`
-)
-
-// constantMacros are the values of other macros.
-const constantMacros = `AA AP ARIA BAMBOO BILLION BOT CALVIN DL_DETECT HDCC HEKATON HOT HSTORE IC3 IDX_BTREE IDX_HASH IPC LH_SPINLOCK
-	LOAD_MAX LOAD_RATE LOG_NO MAAT MID MILLION MVCC NO_WAIT NOCC_MODE NORMAL_MODE OCC PRIORITY_FCFS SERIALIZABLE SILO SILO_PRIO
-	SPECIFIED SSI TCP TEST TICTOC TIMESTAMP TOP TPCC TS_CAS TS_CLOCK TS_MUTEX VLL WAIT_DIE WOUND_WAIT YCSB ZIPF`
+// constantMacros are the values of other macros, apart from the algorithms that are converted.
+const constantMacros = `AA AP BILLION BOT HDCC HEKATON HOT HSTORE IC3 IDX_BTREE IDX_HASH IPC LH_SPINLOCK LOAD_MAX
+	LOAD_RATE LOG_NO MID MILLION NOCC_MODE NORMAL_MODE PRIORITY_FCFS SERIALIZABLE SPECIFIED TCP TEST TOP TPCC TS_CAS
+	TS_CLOCK TS_MUTEX VLL YCSB ZIPF`
 
 // harmlessMacro matches the macros whose value does not affect the result.
 var harmlessMacro = lazyregexp.New(`^(` +
@@ -81,14 +61,6 @@ var workloadWords = lazyregexp.New(`(^|_)(PERC|PERCENT|PERCENTAGE|RATIO|THETA|SK
 // includeGuard matches a name such as _CONFIG_H_.
 var includeGuard = lazyregexp.New(`_H(PP)?(_+|_INCLUDED)?$`)
 
-// knownMacros returns the macros that the conversion of the header's testbed knows.
-func (p *preprocessor) knownMacros() []string {
-	if p.isDeneva() {
-		return strings.Fields(sharedMacros + " " + denevaMacros)
-	}
-	return strings.Fields(sharedMacros + " " + dbx1000Macros)
-}
-
 // unreadMacros counts the macros that had no effect, and names those that are not understood.
 func (h *header) unreadMacros() {
 	known := h.source.knownMacros()
@@ -121,7 +93,7 @@ func (h *header) unreadMacros() {
 // enumeration on the next line.
 func (p *preprocessor) constants() map[string]bool {
 	constants := map[string]bool{}
-	for name := range strings.FieldsSeq(constantMacros) {
+	for _, name := range append(strings.Fields(constantMacros), slices.Sorted(maps.Keys(allAlgorithms()))...) {
 		constants[name] = true
 	}
 	names := slices.SortedFunc(maps.Keys(p.macros), func(a, b string) int {
