@@ -17,6 +17,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/rtttable"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
 	"interleave/internal/experiment/testbed"
 	"interleave/sim/spec"
@@ -105,7 +106,7 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 	if ignored := s.IgnoredTestbedSettings(); len(ignored) > 0 {
 		notes = append(notes, "ignored: "+strings.Join(ignored, ", "))
 	}
-	for _, name := range []string{"history", "data-dir", "question", "source", "figures", "metric", "x", "panels", "relative-to", "y-scale", "figure-width"} {
+	for _, name := range append([]string{"history", "data-dir", "question", "source", "figures", "metric"}, settingtable.LayoutKeys...) {
 		if s.Texts(name) != nil {
 			notes = append(notes, name+" has no effect in the web UI")
 		}

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -17,7 +18,7 @@ import (
 type layoutFlags struct{ x, panels, relativeTo, yScale, width string }
 
 // layoutNames are the names of the flags, and of their spec keys.
-var layoutNames = []string{"x", "panels", "relative-to", "y-scale", "figure-width"}
+var layoutNames = settingtable.LayoutKeys
 
 func (f *layoutFlags) define(c *cobra.Command) {
 	const swept = "a swept setting or parameter"

@@ -110,6 +110,9 @@ var Selectors = []string{"together", "rows"}
 // SweepRules names the keys of a spec that say how its settings combine into runs. They are not settings of a run.
 var SweepRules = slices.Concat(Selectors, []string{"conditional"})
 
+// LayoutKeys names the keys of a spec that lay out its charts.
+var LayoutKeys = []string{"x", "panels", "relative-to", "y-scale", "figure-width"}
+
 // OperationShares names the workload parameters that are fractions of the operations.
 var OperationShares = []string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"}
 
