@@ -52,7 +52,7 @@ func (s source) metricReference(w io.Writer) {
 		}
 		rows[group] = append(rows[group], []string{name, sentence(cmp.Or(components[m.Short], m.Help, m.Title())), unit, better})
 	}
-	paragraph(w, "[CSV output](output.md#csv) has all metrics except "+codeList(notInCSV)+".")
+	paragraph(w, "By default, [CSV output](output.md#csv) has all metrics except "+codeList(notInCSV)+".")
 	for _, group := range []string{perClass, parts, perRun, faults} {
 		fmt.Fprintf(w, "\n### %s\n", group)
 		table(w, "Metric, Definition, Kind, Better", rows[group])
