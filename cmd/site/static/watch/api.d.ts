@@ -9,8 +9,8 @@ export type Methods = {
 	'watch.summarize': {params: SummaryParams, result: Summary}
 	'watch.request': {params: RequestParams, result: Request}
 	'watch.conflicts': {params: ConflictParams, result: Candidates}
-	'watch.follow': {params: LinkParams, result: Sequences}
 	'watch.inspect': {params: Candidates, result: LinkParams}
+	'watch.follow': {params: LinkParams, result: Sequences}
 }
 
 export interface Anchor {
