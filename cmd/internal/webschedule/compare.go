@@ -33,12 +33,8 @@ func compare(ctx context.Context, r CompareRequest, progress webapi.Progress) (*
 	if err != nil {
 		return nil, err
 	}
-	// A production system needs the full build, so it runs only if the user selects it.
-	names := slices.DeleteFunc(in.protocols(), isSystem)
+	names := in.protocols()
 	c := &Comparison{Total: len(names), Note: "Each protocol has its default parameters."}
-	if len(names) < len(in.protocols()) {
-		c.Note += " The group “Production systems” is left out: choose one of those in the Protocol menu."
-	}
 	if !r.All {
 		names = cardProtocols(in, r.Shown)
 	}
