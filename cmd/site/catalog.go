@@ -18,7 +18,7 @@ type catalog struct {
 	Version   string             `json:"version"`
 	Protocols []webtext.Protocol `json:"protocols"`
 	// Module is the simulator that the static site downloads.
-	Module download `json:"module"`
+	Module fileInfo `json:"module"`
 	// NativeHost is the host and port of the server that has native workers for this page. It is "" on the static site.
 	NativeHost string `json:"nativeHost"`
 	// Build identifies the simulator, and is part of the key of each result that a browser stores. If it is "", the browser
@@ -26,7 +26,7 @@ type catalog struct {
 	Build string `json:"build"`
 }
 
-type download struct {
+type fileInfo struct {
 	Name  string `json:"name"`
 	Bytes int    `json:"bytes"`
 }
@@ -66,7 +66,7 @@ func hashOf(parts [][]byte) string {
 }
 
 func staticCatalog(module []byte) *catalog {
-	c := &catalog{Version: sim.Version, Module: download{moduleFile, len(module)}, Build: hashOf([][]byte{module})}
+	c := &catalog{Version: sim.Version, Module: fileInfo{moduleFile, len(module)}, Build: hashOf([][]byte{module})}
 	for _, p := range txnproto.AllProtocols() {
 		// The WebAssembly is compiled from this module's source alone.
 		if _, extension := registry.Extended(registry.Protocol, p.Name); !extension {

@@ -6,11 +6,11 @@ import (
 	"slices"
 )
 
-// The page decompresses the modules itself, because static hosts may not compress them. Gzip is the
+// The page decompresses the module itself, because static hosts may not compress it. Gzip is the
 // only format that all supported browsers decompress, and it does badly on Go's WebAssembly, where
 // ever-changing operands interrupt a few instruction sequences. So pack first moves these operands
-// to streams of their own, which saves a fifth. The transformation is lossless for any bytes: the
-// patterns below affect only the size.
+// to streams of their own, which saves over a fifth and keeps a first visit under 12 MB. The
+// transformation is lossless for any bytes: the patterns below affect only the size.
 //
 // A packed module is a gzip file with one line of JSON, which lists the streams of each part of the
 // module, followed by those streams. static/lib/unpack.js decodes it.

@@ -3,10 +3,8 @@
 package site
 
 import (
-	"net/http"
 	"net/url"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"interleave/internal/testutil/browser"
@@ -27,32 +25,17 @@ func typeSchedule(p *browser.Page, text string) {
 	p.Type(text)
 }
 
-// The first example can be stepped through without WebAssembly, and no textbook input needs the full build.
+// The first example can be stepped through without WebAssembly.
 func TestScheduleSteps(t *testing.T) {
 	t.Parallel()
-	var requestedFullBuild atomic.Bool
-	site, release := Handler(built(t)), make(chan struct{})
-	address := listen(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.HasSuffix(r.URL.Path, "simulator.bin") {
-			requestedFullBuild.Store(true)
-		}
-		if strings.HasSuffix(r.URL.Path, ".bin") {
-			select {
-			case <-release:
-			case <-r.Context().Done():
-			}
-		}
-		site.ServeHTTP(w, r)
-	}))
-	p := browser.Start(t, browser.Chromium, browser.Look{Width: 1280, Height: 800})
-	p.Open(address + "#view=schedule")
+	p, m := openMetered(t, "view=none")
+	arrive := m.holdModule(t, 0)
+	visit(p, "view=schedule")
 	stepThroughDeadlock(t, p)
-	close(release)
+	arrive()
 	stepThroughWriteSkew(t, p)
 	editSchedule(t, p)
-	if requestedFullBuild.Load() {
-		t.Error("textbook input has requested simulator.bin")
-	}
+	stepThroughSystems(t, p)
 }
 
 func stepThroughDeadlock(t *testing.T, p *browser.Page) {
@@ -151,12 +134,10 @@ func TestScheduleRevealsNothingLater(t *testing.T) {
 	waitForSchedule(p, ".verdict", "Serializable")
 }
 
-// SQL sessions and production systems need the full build, which the view loads by itself.
-func TestScheduleWithFullBuild(t *testing.T) {
-	t.Parallel()
+func stepThroughSystems(t *testing.T, p *browser.Page) {
 	const script = `create table t (id int primary key, n int); insert into t values (1, 41);
 A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n = 2; A: commit; B: commit;`
-	p := wasm.open(t, scheduleLink(script, "postgres")+"&step=3&param=default_transaction_isolation=serializable")
+	visit(p, scheduleLink(script, "postgres")+"&step=3&param=default_transaction_isolation=serializable")
 	waitForSchedule(p, ".debugger td", "41")
 	p.Press("ArrowRight", "ArrowRight")
 	waitForSchedule(p, ".explain", "B waits for A")

@@ -7,6 +7,7 @@
 //	settings/              the forms of the settings
 //	manual/                the manual as static pages, and its search
 //	simulator.bin          the simulator as compressed WebAssembly
+//	loader.js              downloads and compiles it, once for all workers
 //	worker.js              runs the simulator, through the Go toolchain's wasm_exec.js
 //
 // The JavaScript draws and handles events. Decisions and wording are in one Go package for each view, which it calls

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"testing"
 
-	"interleave/cmd/internal/webwatch"
 	"interleave/cmd/live"
 	"interleave/internal/testutil/browser"
 	"interleave/internal/testutil/released"
@@ -17,7 +16,7 @@ import (
 	"interleave/sim"
 )
 
-// briefRuns are settings that the core build simulates quickly.
+// briefRuns are settings that are simulated quickly.
 const briefRuns = "distribution=zipfian&theta=0.9&replication=quorum&requests=200&warmup=50ms"
 
 const (
@@ -65,6 +64,21 @@ func (m *meter) override(file string, h http.HandlerFunc) {
 	m.overrides["/"+file] = h
 }
 
+// holdModule stalls the download of the simulator after a fraction of it, until resume is called.
+func (m *meter) holdModule(t *testing.T, fraction float64) (resume func()) {
+	module, resumed := built(t)[moduleFile], make(chan struct{})
+	end := int(fraction * float64(len(module)))
+	m.override(moduleFile, func(w http.ResponseWriter, r *http.Request) {
+		_, _ = w.Write(module[:end])
+		select {
+		case <-resumed:
+			_, _ = w.Write(module[end:])
+		case <-r.Context().Done():
+		}
+	})
+	return func() { close(resumed) }
+}
+
 // bytes returns the bytes sent of one file, and of all.
 func (m *meter) bytes(file string) (one, all int) {
 	m.mu.Lock()
@@ -105,16 +119,10 @@ func TestWatchFirstView(t *testing.T) {
 	p, m := openMetered(t, "view=none")
 
 	// The page is complete while the simulator is still on its way.
-	arrive := make(chan struct{})
-	m.override("core.bin", func(w http.ResponseWriter, r *http.Request) {
-		select {
-		case <-arrive:
-			m.site.ServeHTTP(w, r)
-		case <-r.Context().Done():
-		}
-	})
+	arrive := m.holdModule(t, 0)
 	visit(p, "")
 	p.Wait(shows(".answer", "timestamp ordering has the highest throughput") + " && document.querySelectorAll('.rows svg').length == 3")
+	p.Wait(showsLoading("#loading", 0))
 	audit(t, p)
 	p.Click("#play")
 	p.Wait("+document.querySelector('.clock b').textContent < 90")
@@ -128,20 +136,12 @@ func TestWatchFirstView(t *testing.T) {
 	p.Press("Home")
 	p.Wait(shows(".answer", "At contention 0,"))
 
-	// Another protocol has to be simulated.
+	// Other protocols have to be simulated. Both choices count.
 	choose(p, ".run:nth-child(2) select", "mvto")
-	p.Wait(shows(".answer", "Loading the simulator") + " && document.querySelectorAll('.metrics.stale').length == 3")
-	close(arrive)
-	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=2pl,mvto,occ') && " + watchIsDone)
-	core, all := m.bytes("core.bin")
-	for _, position := range webwatch.AllPrecomputed() { // The first view does not include them.
-		size, _ := m.bytes(position.File)
-		all -= size
-	}
-	t.Logf("the first view takes %d bytes, of which the core build has %d", all, core)
-	if all >= 4e6 {
-		t.Errorf("the first view takes %d bytes: want under 4 MB", all)
-	}
+	choose(p, ".run:nth-child(1) select", "si")
+	p.Wait(showsLoading(".answer", 0) + " && " + shows(".run h2", "Multiversion") + " && document.querySelector('.metrics.stale')")
+	arrive()
+	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && location.hash.includes('protocol=si,mvto,occ') && " + watchIsDone)
 
 	p.Click("#start-tour")
 	p.Wait(shows(".question", "Question 1 of") + " && " + watchIsDone + " && !" + shows(".metrics", "txn/s"))
@@ -158,8 +158,11 @@ func TestWatchFirstView(t *testing.T) {
 	p.Wait(shows(".answer", "At contention 0.9,"))
 	p.Click(".run:nth-child(3) footer button")
 	p.Wait(shows(".schedule", "aborted after a conflict with T2") + " && location.hash.includes('protocol=occ')")
-	if full, _ := m.bytes("simulator.bin"); full > 0 {
-		t.Error("the page has downloaded the full build")
+
+	module, all := m.bytes(moduleFile)
+	t.Logf("the visit takes %d bytes, of which the simulator has %d", all, module)
+	if all > maxVisitBytes {
+		t.Errorf("the visit takes %d bytes, want at most %d", all, maxVisitBytes)
 	}
 }
 
@@ -228,16 +231,6 @@ func TestWatchExercise(t *testing.T) {
 	p.Wait(shows(".grade", "is fixed at 0.9, but was changed to 0.5"))
 }
 
-// The core build omits these systems, and asks for the full build when a run needs one.
-func TestWatchRunsOmittedSystems(t *testing.T) {
-	t.Parallel()
-	p, m := openMetered(t, withDigest(t, "protocol=cockroach,foundationdb&replication=quorum&requests=50&warmup=10ms"))
-	p.Wait(shows(".provenance", reproduced))
-	if full, _ := m.bytes("simulator.bin"); full == 0 {
-		t.Error("the page has not downloaded the full build")
-	}
-}
-
 func TestWatchSelectsARequest(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "protocol=occ,none&log-writes=async&classes=short:1:ops%3D2%3Blong:1:ops%3D12&"+briefRuns)
@@ -275,37 +268,27 @@ func TestWatchAcceptsAFault(t *testing.T) {
 	audit(t, p)
 }
 
-func TestWatchLoadsFullBuildOnDemand(t *testing.T) {
+func TestWatchInWebAssembly(t *testing.T) {
 	t.Parallel()
-	const full = "simulator.bin"
-	p, m := openMetered(t, "protocol=to&"+briefRuns)
-	p.Wait(shows(".provenance", "Simulated"))
+	p, m := openMetered(t, "view=none")
 
-	raft := withDigest(t, "protocol=2pl&distribution=uniform&think=200ms&fault=crash:leader0@200ms%2B1s,slow-disk=10:n2@1s")
-	m.override(full, http.NotFound)
-	visit(p, raft)
+	m.override(moduleFile, http.NotFound)
+	visit(p, withDigest(t, "protocol=2pl&distribution=uniform&think=200ms&fault=crash:leader0@200ms%2B1s,slow-disk=10:n2@1s"))
 	p.Wait(shows(".status.failed", "The simulator cannot be loaded (simulator.bin: 404"))
-	visit(p, "protocol=occ&"+briefRuns)
-	p.Wait(watchIsDone + " && " + shows(".run", "Optimistic"))
 
-	// The second attempt stalls halfway.
-	data, resume := built(t)[full], make(chan struct{})
-	m.override(full, func(w http.ResponseWriter, r *http.Request) {
-		_, _ = w.Write(data[:len(data)/2])
-		select {
-		case <-resume:
-			_, _ = w.Write(data[len(data)/2:])
-		case <-r.Context().Done():
-		}
-	})
-	visit(p, raft)
-	p.Wait(shows(".status", "Loading the simulator") + " && Math.abs(document.querySelector('.status progress').value - 0.5) < 0.01")
-	close(resume)
+	truncated := built(t)[moduleFile][:100_000]
+	m.override(moduleFile, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(truncated) })
+	p.Click(".status.failed button")
+	p.Wait(shows(".status.failed", "simulator.bin is incomplete or damaged"))
+
+	m.override(moduleFile, nil)
+	p.Click(".status.failed button")
 	p.Wait(shows(".provenance", reproduced))
 
 	followReleasedLinks(t, p)
 
-	// The page expects the core build to run this link. That build then asks for the full one.
+	visit(p, withDigest(t, "protocol=cockroach,foundationdb&replication=quorum&requests=50&warmup=10ms"))
+	p.Wait(shows(".run h2", "FoundationDB") + " && " + shows(".provenance", reproduced))
 	visit(p, withDigest(t, "protocol=postgres&replication=none&workload=sql&workload-param=sql=tpcb-like&requests=50"))
 	p.Wait(shows(".run", "PostgreSQL") + " && " + shows(".provenance", reproduced))
 

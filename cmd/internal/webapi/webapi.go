@@ -84,7 +84,7 @@ func dispatch(ctx context.Context, methods []Method, text string, progress Progr
 	}
 	i := slices.IndexFunc(methods, func(m Method) bool { return m.Name == r.Method })
 	if i < 0 {
-		return nil, fmt.Errorf("request: method %q is not part of this build of the simulator", r.Method)
+		return nil, fmt.Errorf("request: method %q does not exist", r.Method)
 	}
 	result, err := methods[i].call(ctx, r.Params, progress)
 	if err != nil {

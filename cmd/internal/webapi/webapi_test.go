@@ -23,7 +23,7 @@ func TestServe(t *testing.T) {
 	for _, c := range []struct{ request, want string }{
 		{`{"method":"table","params":{"rows":1}}`, `{"result":{"rows":[{"cells":[]}],"notes":[]}}`},
 		{`{"method":"table","params":{"rows":-1}}`, `{"error":"rows: want at least 0"}`},
-		{`{"method":"chair","params":{}}`, `{"error":"request: method \"chair\" is not part of this build of the simulator"}`},
+		{`{"method":"chair","params":{}}`, `{"error":"request: method \"chair\" does not exist"}`},
 	} {
 		if got := Serve(t.Context(), methods, c.request, nil); got != c.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", c.request, got, c.want)

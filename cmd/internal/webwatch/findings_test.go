@@ -110,7 +110,7 @@ func TestTimelineWithAFault(t *testing.T) {
 
 	abort := o.Timeline.Abort[0]
 	place := conflict.Place{X: (float64(abort[1]) + float64(abort[2])/2) / float64(o.Timeline.Ticks), Y: (float64(abort[0]) + 0.5) / 2}
-	if _, err := findConflicts(t.Context(), conflictParams{runParams{link, 1}, 0, o.Axis.Span, &place}, nil); err != nil {
+	if _, err := findConflicts(t.Context(), conflictParams{runParams{link, 1}, 0, o.Axis.Span, &place}); err != nil {
 		t.Errorf("the abort at %+v: %v", place, err)
 	}
 }

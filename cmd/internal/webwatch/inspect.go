@@ -27,7 +27,7 @@ func (p *conflictParams) zoom() {
 }
 
 // findConflicts repeats the start of a run, and returns the conflicts that inspect chooses from.
-func findConflicts(ctx context.Context, params conflictParams, _ webapi.Progress) (*conflict.Candidates, error) {
+func findConflicts(ctx context.Context, params conflictParams) (*conflict.Candidates, error) {
 	o, err := openRun(params.Link, params.Run)
 	if err != nil {
 		return nil, err
@@ -45,9 +45,13 @@ func findConflicts(ctx context.Context, params conflictParams, _ webapi.Progress
 	return conflict.Find(r.Run, &r.Stretch, params.Place)
 }
 
-// inspect returns the link of a schedule that shows one of the conflicts.
-func inspect(_ context.Context, found conflict.Candidates, _ webapi.Progress) (*linkParams, error) {
-	r, err := conflict.Reproduce(&found)
+// inspect returns the link of a schedule that shows a conflict of a run.
+func inspect(ctx context.Context, params conflictParams, _ webapi.Progress) (*linkParams, error) {
+	found, err := findConflicts(ctx, params)
+	if err != nil {
+		return nil, err
+	}
+	r, err := conflict.Reproduce(found)
 	if err != nil {
 		return nil, err
 	}

@@ -23,11 +23,7 @@ const contended = "&distribution=zipfian&theta=0.9&replication=quorum"
 // inspectAt returns the fields of the link that a click opens. A nil place stands for the button.
 func inspectAt(t *testing.T, link string, place *conflict.Place) ([]weblink.Field, error) {
 	t.Helper()
-	found, err := findConflicts(t.Context(), conflictParams{runParams{link, 0}, 30 * time.Millisecond, 50 * time.Millisecond, place}, nil)
-	if err != nil {
-		return nil, err
-	}
-	opened, err := inspect(t.Context(), *found, nil)
+	opened, err := inspect(t.Context(), conflictParams{runParams{link, 0}, 30 * time.Millisecond, 50 * time.Millisecond, place}, nil)
 	if err != nil {
 		return nil, err
 	}

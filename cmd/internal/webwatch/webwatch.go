@@ -4,7 +4,7 @@
 //
 //	watch.plan ─► watch.preview and watch.run, for each card in parallel ─► watch.summarize
 //	watch.request, for a selected bar
-//	watch.conflicts ─► watch.inspect, in the build that has schedules ─► a link of the Schedule view
+//	watch.inspect ─► a link of the Schedule view
 package webwatch
 
 import (
@@ -23,7 +23,6 @@ func Methods() []webapi.Method {
 		webapi.NewMethod("watch.run", run),
 		webapi.NewMethod("watch.summarize", summarize),
 		webapi.NewMethod("watch.request", describeRequest),
-		webapi.NewMethod("watch.conflicts", findConflicts),
 		webapi.NewMethod("watch.inspect", inspect),
 		webapi.NewMethod("watch.follow", follow),
 	}

@@ -72,7 +72,7 @@ func TestDefaultComparison(t *testing.T) {
 	}
 	// The first conflict that a visitor inspects under OCC is one that has to abort.
 	occ := c.Outcomes[2]
-	found, err := findConflicts(t.Context(), conflictParams{runParams{weblink.DefaultWatch, 2}, occ.Timeline.From, occ.Axis.Span, nil}, nil)
+	found, err := findConflicts(t.Context(), conflictParams{runParams{weblink.DefaultWatch, 2}, occ.Timeline.From, occ.Axis.Span, nil})
 	if err != nil {
 		t.Fatal(err)
 	}

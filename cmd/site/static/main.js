@@ -3,7 +3,9 @@
 import {loadStart} from './lib/catalog.js'
 import {h, messageOf, render} from './lib/dom.js'
 import {Link} from './lib/link.js'
+import {sharedModule} from './lib/module.js'
 import {setTarget, tabs} from './lib/tabs.js'
+import {loadingStatus} from './lib/task.js'
 
 /**
  * The view.js of each view's folder exports createView(root, start, router), which returns a View. The view draws into
@@ -133,5 +135,12 @@ function showMessage(title, text) {
 	show(root)
 }
 
+/** Shows the progress of the simulator's download, which begins before a view has to wait for it. */
+function showLoading() {
+	const {progress} = sharedModule
+	render(/** @type {HTMLElement} */ (document.getElementById('loading')), progress !== undefined && loadingStatus(progress))
+}
+
+sharedModule.addEventListener('change', showLoading)
 addEventListener('hashchange', route)
 route()

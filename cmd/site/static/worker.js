@@ -17,7 +17,7 @@ addEventListener('message', async (/** @type {MessageEvent<WebAssembly.Module | 
 		return
 	}
 	const go = new Go()
-	go.exit = code => send({kind: 'exit', code})
+	go.exit = () => send({kind: 'exit'})
 	try {
 		await go.run(await WebAssembly.instantiate(data, go.importObject))
 	} catch (error) {

@@ -1,7 +1,5 @@
 // Package conflict turns a wait or an abort of a run into a textbook schedule that shows it.
 //
-// There are two steps, because the web UI takes them in different builds of the simulator:
-//
 //	attempts of a timeline ─ Find ─► candidates ─ Reproduce ─► schedule
 //
 // A schedule runs on one node, where a commit takes no time, so the recorded order of operations need not lead to the
@@ -18,52 +16,52 @@ import (
 
 // Candidates are the conflicts of one timeline, the preferred one first.
 type Candidates struct {
-	Protocol  string      `json:"protocol"`
-	Conflicts []Candidate `json:"conflicts"`
+	Protocol  string
+	Conflicts []Candidate
 	// Selected reports that the user has selected a conflict.
-	Selected bool `json:"selected"`
+	Selected bool
 }
 
 // A Candidate is a wait or an abort, with a group of transactions that may explain it. A conflict can have several
 // candidates, with different groups.
 type Candidate struct {
 	// Txns[0] waited or aborted. If it waited, then it did so for Txns[1].
-	Txns []Txn `json:"txns"`
+	Txns []Txn
 	// Reason is the name of the reason for an abort, and "" for a wait.
-	Reason string        `json:"reason"`
-	Waited time.Duration `json:"waited"`
+	Reason string
+	Waited time.Duration
 	// Key is the key in conflict. It is 0 for an abort that did not record one.
-	Key Key `json:"key"`
+	Key Key
 	// KeyNames has the run's name of each Key.
-	KeyNames []string `json:"keyNames"`
+	KeyNames []string
 	// Assumed reports that the operations are not those of the run, which does not record them for stored procedures.
-	Assumed bool `json:"assumed"`
+	Assumed bool
 	// Substitute reports that the user has selected another conflict.
-	Substitute bool `json:"substitute"`
+	Substitute bool
 }
 
-// A Key numbers the keys of a candidate from 1. The keys of a run are too large for JavaScript.
+// A Key numbers the keys of a candidate from 1.
 type Key int
 
 // A Txn is an attempt, reduced to the keys on which it conflicts with others of its candidate.
 type Txn struct {
-	Client txnproto.ClientID `json:"client"`
+	Client txnproto.ClientID
 	// Seniority orders the transactions of a candidate by their timestamps, from 0 for the oldest.
-	Seniority int  `json:"seniority"`
-	Ops       []Op `json:"ops"`
-	Aborted   bool `json:"aborted"`
+	Seniority int
+	Ops       []Op
+	Aborted   bool
 
-	Begin event.Time `json:"begin"`
+	Begin event.Time
 	// CommitRequest is when the request to commit reached its shard, or End if there was none.
-	CommitRequest event.Time `json:"commitRequest"`
-	End           event.Time `json:"end"`
+	CommitRequest event.Time
+	End           event.Time
 }
 
 // An Op is an access to a row, with the time at which it reached its shard.
 type Op struct {
-	Access Access     `json:"access"`
-	Key    Key        `json:"key"`
-	At     event.Time `json:"at"`
+	Access Access
+	Key    Key
+	At     event.Time
 }
 
 // Access is the kind of an Op.

@@ -1,6 +1,6 @@
 // The Cluster view: the nodes of one run at a cursor, the commit of one transaction, and buttons that add faults.
 
-import {commandBar, linkButton} from '../lib/components.js'
+import {commandBar, linkButton, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
@@ -14,7 +14,7 @@ import {faultList, scenarioPicker, settings} from './setup.js'
 import {storyCard} from './story.js'
 import {second} from './time.js'
 
-/** @import {Edit, Methods, Start, View} from './api.js' */
+/** @import {Edit, Methods, Setup, Start, View} from './api.js' */
 
 /**
  * @typedef {object} Actions
@@ -26,10 +26,10 @@ import {second} from './time.js'
  * @property {(element: HTMLElement) => void} measure redraws the view whenever the element's width changes
  */
 
-// The page does not link the style sheet, so that its first view need not download it.
-await new Promise((onload, onerror) => {
-	document.head.append(Object.assign(document.createElement('link'), {rel: 'stylesheet', href: 'cluster/style.css', onload, onerror}))
-})
+/**
+ * A run to show: a link, an edit of its faults, and what the menus show until the simulator has answered.
+ * @typedef {{link: Link, edit?: Edit, setup: Setup}} Request
+ */
 
 /** Browsers limit how often the address can change, so it follows the cursor only once that rests. */
 const addressDelayMs = 150
@@ -42,7 +42,7 @@ const addressDelayMs = 150
  */
 export function createView(root, start, router) {
 	/** @type {Simulator<Methods>} */
-	const simulator = new Simulator('full')
+	const simulator = new Simulator()
 	/** @type {Task<View>} */
 	const task = new Task(onTaskChange)
 	const cursor = new Cursor(onCursorMove)
@@ -58,10 +58,21 @@ export function createView(root, start, router) {
 	let layout
 	/** @type {number | undefined} */
 	let addressTimer
+	/** @type {Request} the one that the task was last started for */
+	let requested
 
 	/** @param {View} view */
 	const linkOf = view => new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`)
 		.with('outcome', cursor.hidesOutcome ? 'hidden' : '')
+
+	/** @returns {Request} that of the run that is shown */
+	function displayed() {
+		const view = task.result ?? start.first
+		return {link: linkOf(view), setup: view.setup}
+	}
+
+	/** Returns the request that a menu changes. Choices add up while the simulator is loading or busy. */
+	const latest = () => task.state === 'running' ? requested : displayed()
 
 	/** @param {Link} link */
 	async function open(link) {
@@ -69,31 +80,27 @@ export function createView(root, start, router) {
 		if (String(link.without('view', 'outcome')) === '') {
 			task.set(start.first)
 			cursor.reset(start.first) // It may be shown already, at another time.
-		} else if (!await show(link) && task.state === 'failed') {
+		} else if (!await show({link, setup: {...displayed().setup, scenario: link.get('scenario')}}) && task.state === 'failed') {
 			task.result = undefined // It belongs to another link.
 			draw()
 		}
 		simulator.preload()
 	}
 
-	/**
-	 * @param {Link} link
-	 * @param {Edit} [edit]
-	 */
-	function show(link, edit) {
+	/** @param {Request} request */
+	function show(request) {
+		requested = request
 		cursor.pause()
-		return task.run(options => simulator.call('cluster.show', {link: String(link), edit}, options))
+		return task.run(options => simulator.call('cluster.show', {link: String(request.link), edit: request.edit}, options))
 	}
 
 	/**
 	 * Shows another run or transaction in a new entry of the history, so that the Back button undoes the change.
-	 * @param {(current: Link, view: View) => Link} change
-	 * @param {Edit} [edit]
+	 * @param {Request} request
 	 */
-	async function go(change, edit) {
-		const before = task.result ?? start.first, link = linkOf(before)
-		if (task.result && !task.stale) router.replace(link)
-		const view = await show(change(link, before), edit)
+	async function go(request) {
+		if (task.result && !task.stale) router.replace(linkOf(task.result))
+		const view = await show(request)
 		if (view) router.push(linkOf(view))
 		// The change can remove the button that has made it.
 		restoreFocus()
@@ -110,17 +117,36 @@ export function createView(root, start, router) {
 	 * @param {number} txn
 	 */
 	async function follow(txn) {
-		const {time} = cursor, view = await go(link => link.with('txn', String(txn)).without('at'))
+		const {time} = cursor, {link, setup} = displayed()
+		const view = await go({link: link.with('txn', String(txn)).without('at'), setup})
 		const steps = view?.story.steps ?? []
 		if (steps.some(step => step.at <= time) && steps.some(step => step.at >= time)) cursor.moveTo(time)
 	}
 
+	/** @param {Edit} edit */
+	function editFaults(edit) {
+		const {link, setup} = displayed()
+		return go({link, edit, setup: {...setup, scenario: ''}})
+	}
+
+	/** @param {string} scenario */
+	function chooseScenario(scenario) {
+		const {link, setup} = latest(), kept = ['view', 'protocol', 'commit', ...setup.nodes > 3 ? ['machines'] : []]
+		go({link: new Link(link.fields.filter(([field]) => kept.includes(field))).with('scenario', scenario), setup: {...setup, scenario}})
+	}
+
 	/** @param {Record<string, string>} values */
-	const change = values => go((link, {setup}) => {
+	function change(values) {
+		const {link, edit, setup} = latest()
 		// Parameters belong to one protocol. A scenario finds its fault again, because the events have other times.
 		const outdated = ['txn', 'at', ...values.protocol ? ['param'] : [], ...setup.scenario ? ['fault'] : []]
-		return Object.entries(values).reduce((changed, [name, value]) => changed.withSetting(name, value), link.without(...outdated))
-	})
+		const {protocol = setup.protocol, commit = setup.commit, machines = setup.nodes, replicas = setup.replicas} = values
+		go({
+			link: Object.entries(values).reduce((changed, [name, value]) => changed.withSetting(name, value), link.without(...outdated)),
+			edit,
+			setup: {...setup, protocol, commit, nodes: Number(machines), replicas: Number(replicas)},
+		})
+	}
 
 	/**
 	 * Changes the number of nodes. It first undoes the user's faults of the nodes that it removes.
@@ -131,19 +157,25 @@ export function createView(root, start, router) {
 		while (view && !view.setup.scenario) {
 			const fault = view.faults.findIndex(other => other.nodes.some(node => node >= nodes))
 			if (fault < 0) break
-			view = await go(link => link, {action: 'undo', fault, at: cursor.time})
+			view = await editFaults({action: 'undo', fault, at: cursor.time})
 		}
-		if (view) change({machines: String(nodes), replicas: String(Math.min(view.setup.replicas, nodes))})
+		if (view) change({machines: String(nodes), replicas: String(Math.min(latest().setup.replicas, nodes))})
+	}
+
+	/**
+	 * Refuses an action on the faults or transactions that are shown, while another run waits for the download.
+	 * @param {() => void} action
+	 */
+	function unlessLoading(action) {
+		if (task.progress?.phase === 'download') toast('The simulator is still loading for your previous change.')
+		else action()
 	}
 
 	/** @type {Actions} */
 	const actions = {
-		edit: edit => task.state !== 'running' && go(link => link, edit),
-		follow,
-		chooseScenario: name => go((link, {setup}) => {
-			const kept = ['view', 'protocol', 'commit', ...setup.nodes > 3 ? ['machines'] : []]
-			return new Link(link.fields.filter(([field]) => kept.includes(field))).with('scenario', name)
-		}),
+		edit: edit => unlessLoading(() => task.state !== 'running' && editFaults(edit)),
+		follow: txn => unlessLoading(() => follow(txn)),
+		chooseScenario,
 		change,
 		resize,
 		measure: element => resizes.observe(element),
@@ -182,7 +214,7 @@ export function createView(root, start, router) {
 			overview(view, cursor, widths.plot, actions.measure),
 			nodeCards(view, cursor.time, actions),
 			layout?.story === story && storyCard(view, layout, cursor, actions),
-			h('section', {class: 'card setup', 'aria-label': 'Settings'}, settings(start, view.setup, actions), faultList(view, cursor.time, actions)),
+			h('section', {class: 'card setup', 'aria-label': 'Settings'}, settings(start, latest().setup, actions), faultList(view, cursor.time, actions)),
 			commandBar(view.command),
 		)
 	}
@@ -204,15 +236,16 @@ export function createView(root, start, router) {
 
 	function draw() {
 		const view = task.result, whatIf = !cursor.hidesFuture && view?.whatIf
+		const stale = view && task.state === 'running' && 'stale'
 		render(root, h('main', {},
 			h('header', {},
-				h('h1', {}, view?.question ?? (task.state === 'failed' ? 'This link cannot be drawn' : 'Cluster')),
+				h('h1', {class: stale}, view?.question ?? (task.state === 'failed' ? 'This link cannot be drawn' : 'Cluster')),
 				h('label', {class: 'row'},
 					h('input', {id: 'hide-outcome', type: 'checkbox', checked: cursor.hidesOutcome, onchange: toggleOutcome}),
 					h('small', {}, 'Hide the outcome'),
 				),
-				scenarioPicker(start, view?.setup.scenario ?? '', actions),
-				h('div', {},
+				scenarioPicker(start, view || task.state === 'running' ? latest().setup.scenario : '', actions),
+				h('div', {class: stale},
 					h('p', {class: 'answer', 'aria-live': 'polite'}, view && answer(view)), ' ',
 					h('p', {class: 'what-if'}, whatIf && linkButton(`${whatIf.text} →`, () => actions.edit(whatIf.edit))),
 				),

@@ -23,7 +23,7 @@ export class Form {
 	 */
 	constructor({settings, onChange, onRun}) {
 		this.#onRun = onRun
-		this.#settings = new Settings(settings, 'full', onChange)
+		this.#settings = new Settings(settings, onChange)
 		this.#plan = new Plan(this.#settings)
 		this.#dialog = new SettingsDialog(this.#settings, link => this.#plan.update(link), link => this.#openAndRun(link))
 	}

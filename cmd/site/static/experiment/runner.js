@@ -27,7 +27,7 @@ function takeResults(results) {
 /** ExperimentRunner executes one experiment at a time, and keeps the files of the last one. */
 export class ExperimentRunner {
 	/** @type {Simulator<Methods>} Its calls take no signal, because cancelling one would discard its state. */
-	#coordinator = new Simulator('full')
+	#coordinator = new Simulator()
 	/** @type {SavedResults<string>} results by job, so that a stopped, repeated or extended experiment executes only the missing runs */
 	#cache = new SavedResults('experiment', maxCachedResults)
 	/** @type {string | undefined} the link of the experiment whose files the coordinator has */
@@ -41,7 +41,7 @@ export class ExperimentRunner {
 	 */
 	async run(link, onStep, {signal, onProgress}) {
 		/** @type {WorkerPool<Methods>} */
-		const pool = new WorkerPool('full')
+		const pool = new WorkerPool()
 		signal.addEventListener('abort', () => pool.close())
 		this.#finished = undefined
 		try {

@@ -10,12 +10,8 @@ const maxWorkers = Math.min(Math.max(navigator.hardwareConcurrency || 2, 2), 8)
  * @template {Record<string, {params: unknown, result: unknown}>} Methods the type Methods of an api.d.ts
  */
 export class WorkerPool {
-	#build
 	/** @type {Simulator<Methods>[]} */
 	#workers = []
-
-	/** @param {import('../lib/builds.js').Build} build */
-	constructor(build) { this.#build = build }
 
 	/**
 	 * Executes the jobs, beginning them in order. It is rejected with the first error.
@@ -24,7 +20,7 @@ export class WorkerPool {
 	 * @param {(job: Job, worker: Simulator<Methods>) => Promise<void>} execute
 	 */
 	async forEach(jobs, execute) {
-		while (this.#workers.length < Math.min(maxWorkers, jobs.length)) this.#workers.push(new Simulator(this.#build))
+		while (this.#workers.length < Math.min(maxWorkers, jobs.length)) this.#workers.push(new Simulator())
 		const queue = jobs.values()
 		await Promise.all(this.#workers.map(async worker => {
 			for (const job of queue) await execute(job, worker)

@@ -10,7 +10,7 @@ import {attemptsTable} from '../watch/attempts.js'
 
 export class WorstRequestDialog {
 	/** @type {Simulator<Methods>} */
-	#simulator = new Simulator('full')
+	#simulator = new Simulator()
 	/** @type {Victim | undefined} is set while the dialog is open */
 	#victim
 	/** @type {Task<Request>} */

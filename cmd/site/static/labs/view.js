@@ -20,7 +20,7 @@ import {explanationStage, predictStage, resultStage, runStage} from './stages.js
  */
 export function createView(root, {labs}, router) {
 	/** @type {Simulator<Methods>} */
-	const simulator = new Simulator('full')
+	const simulator = new Simulator()
 	const done = new DoneLabs()
 	const attempts = labs.map(lab => new Attempt(lab, draw))
 	/** @type {Attempt | undefined} undefined if the link names no lab that exists */

@@ -8,12 +8,12 @@ export type Methods = {
 export interface Catalog {
 	version: string
 	protocols: Array<Protocol>
-	module: Download
+	module: FileInfo
 	nativeHost: string
 	build: string
 }
 
-export interface Download {
+export interface FileInfo {
 	name: string
 	bytes: number
 }

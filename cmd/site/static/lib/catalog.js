@@ -22,7 +22,7 @@ export const protocolNamed = name => catalog.protocols.find(protocol => protocol
 export async function loadStart(folder) {
 	if (!catalog.nativeHost) return fetchJSON(`${folder}/start.json`)
 	const [{Simulator}, {SavedResults}] = await Promise.all([import('./simulator.js'), import('./results.js')]) // They import this module.
-	const saved = new SavedResults('start', 1), simulator = new Simulator('full'), known = await saved.get(folder)
+	const saved = new SavedResults('start', 1), simulator = new Simulator(), known = await saved.get(folder)
 	if (known) return known
 	const start = await simulator.call('site.start', {folder}).finally(() => simulator.close())
 	saved.set(folder, start)

@@ -1,50 +1,50 @@
-// Downloads and compiles the builds of the simulator. All workers share the compiled modules.
+// The simulator's WebAssembly module. It is downloaded and compiled once, and all workers share it.
 
 import {catalog} from './catalog.js'
-import {unpack} from './unpack.js'
 
-/**
- * The builds are described in package site.
- * @typedef {'core' | 'schedule' | 'full'} Build
- */
+/** @typedef {{kind: 'progress', fraction: number} | {kind: 'module', module: WebAssembly.Module} | {kind: 'failure', reason: string}} LoaderMessage */
 
-/** @typedef {(fraction: number) => void} Listener */
+/** SharedModule dispatches the event "change" whenever its progress changes. */
+class SharedModule extends EventTarget {
+	/** @type {number | undefined} the fraction that has arrived, from the start of the download to the end of compilation */
+	progress
+	/** @type {Promise<WebAssembly.Module> | undefined} */
+	#module
 
-/** @type {Map<Build, {module: Promise<WebAssembly.Module>, listeners: Set<Listener>}>} */
-const downloads = new Map()
-
-/**
- * Returns a compiled build. If the download fails, the next call repeats it.
- * @param {Build} build
- * @param {Listener} onProgress
- */
-export function loadBuild(build, onProgress) {
-	let download = downloads.get(build)
-	if (!download) {
-		/** @type {Set<Listener>} */
-		const listeners = new Set()
-		download = {module: compile(catalog.module, listeners), listeners}
-		download.module.catch(() => downloads.delete(build)).finally(() => listeners.clear())
-		downloads.set(build, download)
+	/** Returns the compiled module. If that fails, the next call tries again. */
+	load() {
+		this.#module ??= this.#runLoader().catch(error => {
+			this.#module = undefined
+			throw error
+		})
+		return this.#module
 	}
-	download.listeners.add(onProgress)
-	return download.module
+
+	/** @returns {Promise<WebAssembly.Module>} */
+	async #runLoader() {
+		const loader = new Worker('loader.js', {type: 'module'})
+		loader.postMessage({...catalog.module, build: catalog.build})
+		this.#setProgress(0)
+		try {
+			return await new Promise((resolve, reject) => {
+				loader.addEventListener('error', () => reject(new Error('loader.js does not start')))
+				loader.addEventListener('message', (/** @type {MessageEvent<LoaderMessage>} */ {data}) => {
+					if (data.kind === 'progress') this.#setProgress(data.fraction)
+					else if (data.kind === 'module') resolve(data.module)
+					else reject(new Error(data.reason))
+				})
+			})
+		} finally {
+			loader.terminate()
+			this.#setProgress(undefined)
+		}
+	}
+
+	/** @param {number | undefined} progress */
+	#setProgress(progress) {
+		this.progress = progress
+		this.dispatchEvent(new Event('change'))
+	}
 }
 
-/**
- * @param {import('./api.js').Download} file
- * @param {Set<Listener>} listeners
- */
-async function compile({name, bytes}, listeners) {
-	const response = await fetch(name)
-	if (!response.ok || !response.body) throw new Error(`${name}: ${response.status} ${response.statusText}`)
-	let received = 0
-	const counter = new TransformStream({
-		transform(chunk, out) {
-			received += chunk.length
-			for (const listener of listeners) listener(received / bytes)
-			out.enqueue(chunk)
-		},
-	})
-	return WebAssembly.compile(await unpack(response.body.pipeThrough(counter)))
-}
+export const sharedModule = new SharedModule()

@@ -1,13 +1,13 @@
 // The client of the simulator, which runs in a web worker or in a process of the server. Package webapi defines the protocol.
 
-import {loadBuild} from './builds.js'
 import {catalog} from './catalog.js'
 import {messageOf} from './dom.js'
+import {sharedModule} from './module.js'
 import {startNativeWorker} from './native.js'
 
 /**
  * @typedef {{kind: 'ready'} | {kind: 'progress', fraction: number} | {kind: 'response', json: string}
- *   | {kind: 'exit', code: number} | {kind: 'failure', reason: string}} WorkerMessage
+ *   | {kind: 'exit'} | {kind: 'failure', reason: string}} WorkerMessage
  * @typedef {{phase: 'download' | 'run', fraction: number}} Progress
  * @typedef {{signal?: AbortSignal, onProgress?: (progress: Progress) => void}} CallOptions
  * @typedef {CallOptions & {request: string, resolve: (result: any) => void, reject: (error: unknown) => void}} Call
@@ -19,13 +19,11 @@ const gracePeriodMs = 400
 const crashed = 'The simulator crashed, possibly for lack of memory. Try fewer clients or shorter runs.'
 
 /**
- * Simulator executes calls in order, on one worker. It replaces the worker to cancel a call, after a crash, and when a
- * call needs the full build. Any state that the Go methods keep between calls is then lost.
+ * Simulator executes calls in order, on one worker. It replaces the worker to cancel a call, and after a crash.
+ * Any state that the Go methods keep between calls is then lost.
  * @template {Record<string, {params: unknown, result: unknown}>} Methods the type Methods of an api.d.ts
  */
 export class Simulator {
-	#firstBuild
-	#build
 	/** @type {{postMessage: (request: string) => void, terminate: () => void} | undefined} */
 	#worker
 	#ready = false
@@ -33,11 +31,6 @@ export class Simulator {
 	#running
 	/** @type {Call[]} */
 	#queue = []
-
-	/** @param {import('./builds.js').Build} build the smallest build that has the methods */
-	constructor(build) {
-		this.#firstBuild = this.#build = build
-	}
 
 	/**
 	 * Calls a Go method. If the signal aborts, the promise is rejected with the signal's reason.
@@ -54,6 +47,7 @@ export class Simulator {
 			options.signal?.addEventListener('abort', () => this.#cancel(call), {once: true})
 			this.#queue.push(call)
 			this.#dispatch()
+			this.#reportLoading()
 		})
 	}
 
@@ -98,15 +92,22 @@ export class Simulator {
 			event.preventDefault()
 			if (worker === this.#worker) this.#fail(this.#ready ? crashed : cannotLoad(event.message ?? 'worker.js'))
 		})
+		const report = () => this.#reportLoading()
+		sharedModule.addEventListener('change', report)
 		try {
-			worker.postMessage(await loadBuild(this.#build, fraction => {
-				for (const call of this.#queue) call.onProgress?.({phase: 'download', fraction})
-			}))
+			worker.postMessage(await sharedModule.load())
 		} catch (error) {
-			if (worker !== this.#worker) return
-			this.#build = this.#firstBuild // Later calls may not need the full build.
-			this.#fail(cannotLoad(messageOf(error)))
+			if (worker === this.#worker) this.#fail(cannotLoad(messageOf(error)))
+		} finally {
+			sharedModule.removeEventListener('change', report)
 		}
+	}
+
+	/** Tells the waiting calls how much of the module has arrived, if it is loading. */
+	#reportLoading() {
+		const fraction = sharedModule.progress
+		if (fraction === undefined) return
+		for (const call of this.#queue) call.onProgress?.({phase: 'download', fraction})
 	}
 
 	#stopWorker() {
@@ -136,18 +137,9 @@ export class Simulator {
 			this.#fail(message.reason)
 			break
 		case 'exit':
-			if (message.code === catalog.needsFullBuild) this.#retryWithFullBuild()
-			else this.#fail(crashed)
+			this.#fail(crashed)
 		}
 		this.#dispatch()
-	}
-
-	#retryWithFullBuild() {
-		const call = this.#running
-		this.#stopWorker()
-		if (!call || call.signal?.aborted) return
-		this.#build = 'full'
-		this.#queue.unshift(call)
 	}
 
 	/**

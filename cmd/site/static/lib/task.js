@@ -1,5 +1,6 @@
 // The state of an asynchronous computation, and how it is shown.
 
+import {catalog} from './catalog.js'
 import {linkButton, sentence} from './components.js'
 import {h, messageOf} from './dom.js'
 
@@ -94,6 +95,27 @@ export class Task {
 	}
 }
 
+const loading = 'Loading the simulator…'
+
+/**
+ * Shows how much of the simulator has arrived, and then that it is starting.
+ * @param {number} fraction
+ * @param {import('./dom.js').Child} [button]
+ */
+export function loadingStatus(fraction, button) {
+	const hasArrived = fraction >= 1, text = hasArrived ? 'Starting the simulator…' : loading
+	const megabytes = catalog.module.bytes / 1e6, amount = `${(fraction * megabytes).toFixed(1)} of ${megabytes.toFixed(1)} MB`
+	return h('div', {class: 'status running loading', 'data-state': 'running'},
+		h('span', {role: 'status'}, text),
+		hasArrived
+			? h('progress', {'aria-label': text, key: 'indeterminate'})
+			: h('progress', {'aria-label': text, 'aria-valuetext': amount, max: 1, value: fraction}),
+		// The amount is outside the live region, so that screen readers do not announce each change.
+		!hasArrived && h('span', {}, amount),
+		button,
+	)
+}
+
 /**
  * Shows a task's progress with a Stop button, or its error or cancellation. It is empty once the task is done.
  * @param {Task<any>} task
@@ -101,16 +123,18 @@ export class Task {
  */
 export function taskStatus(task, activity) {
 	const {state, progress} = task
+	const stop = linkButton('Stop', () => task.cancel())
+	if (progress?.phase === 'download') return loadingStatus(progress.fraction, stop)
 	const text = {
 		done: '',
-		running: progress?.phase === 'run' ? `${activity}…` : 'Loading the simulator…',
+		running: progress ? `${activity}…` : loading,
 		failed: sentence(task.error),
 		cancelled: 'Stopped.',
 	}[state]
 	return h('div', {class: `status ${state}`, 'data-state': state},
 		h('span', {role: 'status'}, text),
 		state === 'running' && h('progress', {'aria-label': text, max: 1, value: progress?.fraction ?? 0}),
-		state === 'running' && linkButton('Stop', () => task.cancel()),
 		(state === 'failed' || state === 'cancelled') && linkButton('Try again', () => task.retry()),
+		state === 'running' && stop,
 	)
 }

@@ -1,4 +1,4 @@
-// The decoder of the format in which the WebAssembly modules are stored; see pack.go.
+// The decoder of the format in which the WebAssembly module is stored; see pack.go.
 
 const maxOperandBytes = 5
 

@@ -43,7 +43,7 @@ class ScheduleView {
 	#router
 	#link = new Link()
 	/** @type {Simulator<Methods>} */
-	#simulator = new Simulator('schedule')
+	#simulator = new Simulator()
 	#redraw = () => this.#draw()
 	/** @type {Task<Response>} */
 	#response = new Task(this.#redraw)

@@ -76,7 +76,7 @@ export class ImportDialog {
 		if (files.length === 0) throw new Error('Choose a file or paste a text.')
 		const params = {link: String(link), files, regions: String(data.get('regions')), table: Number(data.get('table'))}
 		/** @type {Simulator<Methods>} */
-		const simulator = new Simulator('full')
+		const simulator = new Simulator()
 		const result = await simulator.call('settings.import', params, options).finally(() => simulator.close())
 		this.#onImport(new Link(result.link), result.table)
 		if (result.notes.length === 0) {

@@ -27,20 +27,18 @@ export class Settings {
 	redraw
 
 	/** @type {Simulator<Methods>} */
-	#simulator
+	#simulator = new Simulator()
 	/** @type {Task<{link: Link, description: Description}>} */
 	#describing
 	#requested = ''
 
 	/**
 	 * @param {Start} catalog
-	 * @param {import('../lib/builds.js').Build} build the one that the view uses
 	 * @param {() => void} redraw
 	 */
-	constructor(catalog, build, redraw) {
+	constructor(catalog, redraw) {
 		this.catalog = catalog
 		this.redraw = redraw
-		this.#simulator = new Simulator(build)
 		this.#describing = new Task(redraw)
 	}
 

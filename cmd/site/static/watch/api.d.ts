@@ -8,8 +8,7 @@ export type Methods = {
 	'watch.run': {params: RunParams, result: Outcome}
 	'watch.summarize': {params: SummaryParams, result: Summary}
 	'watch.request': {params: RequestParams, result: Request}
-	'watch.conflicts': {params: ConflictParams, result: Candidates}
-	'watch.inspect': {params: Candidates, result: LinkParams}
+	'watch.inspect': {params: ConflictParams, result: LinkParams}
 	'watch.follow': {params: LinkParams, result: Sequences}
 }
 
@@ -35,22 +34,6 @@ export interface Axis {
 	length: number
 	unit: string
 	ticks: Array<Tick>
-}
-
-export interface Candidate {
-	txns: Array<Txn>
-	reason: string
-	waited: number
-	key: number
-	keyNames: Array<string>
-	assumed: boolean
-	substitute: boolean
-}
-
-export interface Candidates {
-	protocol: string
-	conflicts: Array<Candidate>
-	selected: boolean
 }
 
 export interface Card {
@@ -130,12 +113,6 @@ export interface NoteList {
 	notes?: Array<string>
 	more_notes?: Array<string>
 	names_settings?: boolean
-}
-
-export interface Op {
-	access: number
-	key: number
-	at: number
 }
 
 export interface Outcome {
@@ -280,14 +257,4 @@ export interface SummaryParams {
 export interface Tick {
 	at: number
 	text: string
-}
-
-export interface Txn {
-	client: number
-	seniority: number
-	ops: Array<Op>
-	aborted: boolean
-	begin: number
-	commitRequest: number
-	end: number
 }

@@ -2,18 +2,15 @@
 
 import {icon, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
-import {Simulator} from '../lib/simulator.js'
 import {Task, taskStatus} from '../lib/task.js'
 
 /**
  * @import {Link} from '../lib/link.js'
- * @import {Methods, Place} from './api.js'
+ * @import {Place} from './api.js'
  * @import {Run} from './runs.js'
  */
 
 export class Inspector {
-	/** @type {Simulator<Methods>} */
-	#schedules = new Simulator('schedule')
 	/** The index of the card whose conflict is being looked for. */
 	#index = -1
 	#runner
@@ -37,11 +34,9 @@ export class Inspector {
 	inspect(link, {index, recording, axis}, place) {
 		if (!recording || !axis) return
 		this.#index = index
-		const workers = this.#runner.workersFor(link)
 		const params = {link: String(link), run: index, from: recording.timeline.from, span: axis.span, place}
 		this.#task.run(async options => {
-			const found = await workers[index % workers.length].call('watch.conflicts', params, options)
-			location.hash = (await this.#schedules.call('watch.inspect', found, options)).link
+			location.hash = (await this.#runner.workerOf(index).call('watch.inspect', params, options)).link
 		})
 	}
 

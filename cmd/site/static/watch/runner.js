@@ -25,9 +25,6 @@ const workerCount = 3
 /** This is enough for every position of the slider under several protocols. */
 const cacheSize = 100
 
-/** @param {import('../lib/builds.js').Build} build */
-const createPool = build => Array.from({length: workerCount}, () => /** @type {Simulator<Methods>} */ (new Simulator(build)))
-
 /**
  * Returns a key that does not depend on the order of a link's settings.
  * @param {Link | string} link
@@ -35,8 +32,8 @@ const createPool = build => Array.from({length: workerCount}, () => /** @type {S
 const keyOf = link => JSON.stringify(new Link(String(link)).fields.toSorted(([a], [b]) => a.localeCompare(b)))
 
 export class Runner {
-	#core = createPool('core')
-	#full = createPool('full')
+	/** @type {Simulator<Methods>[]} */
+	#workers = Array.from({length: workerCount}, () => new Simulator())
 	/** @type {SavedResults<Comparison>} by link */
 	#comparisons = new SavedResults('comparison', cacheSize)
 	/** @type {SavedResults<Outcome>} those that were simulated on this computer, by the key of a card */
@@ -83,18 +80,14 @@ export class Runner {
 
 	/** Starts the workers, so that the first change of a protocol or a setting need not wait for them. */
 	preload() {
-		for (const worker of this.#core) worker.preload()
+		for (const worker of this.#workers) worker.preload()
 	}
 
 	/**
-	 * Returns the workers for a link. Raft, which is the default, and SQL need the full build. A wrong guess costs only a
-	 * download, because a worker with the core build replaces itself.
-	 * @param {Link} link
+	 * Returns the worker that executes a run.
+	 * @param {number} run its index
 	 */
-	workersFor(link) {
-		const needsFull = !/^(quorum|none)$/.test(link.get('replication')) || link.get('sql') !== ''
-		return needsFull ? this.#full : this.#core
-	}
+	workerOf(run) { return this.#workers[run % workerCount] }
 
 	/** @param {Link} link */
 	cached(link) { return this.#comparisons.peek(keyOf(link)) }
@@ -103,7 +96,7 @@ export class Runner {
 	 * @param {Link} link
 	 * @param {CallOptions} options
 	 */
-	plan(link, options) { return this.workersFor(link)[0].call('watch.plan', {link: String(link)}, options) }
+	plan(link, options) { return this.workerOf(0).call('watch.plan', {link: String(link)}, options) }
 
 	/**
 	 * Executes the runs of a plan.
@@ -114,7 +107,7 @@ export class Runner {
 	 * @returns {Promise<Comparison>}
 	 */
 	async run(link, plan, {signal, onProgress, previewAxis}, onChange) {
-		const workers = this.workersFor(link), text = String(link)
+		const text = String(link)
 		// A digest asks for the runs to be repeated on this computer.
 		const given = link.get('digest') ? undefined : this.#givenOutcomes
 		const known = await Promise.all(plan.cards.map(card => given?.get(card.key) ?? this.#outcomes.get(card.key)))
@@ -126,7 +119,7 @@ export class Runner {
 
 		/** @param {number} run */
 		const execute = async run => {
-			const worker = workers[run % workers.length], params = {link: text, run}
+			const worker = this.workerOf(run), params = {link: text, run}
 			/** @type {CallOptions} */
 			const options = {signal, onProgress: ({phase, fraction}) => {
 				if (phase === 'run') fractions[run] = fraction
@@ -144,7 +137,7 @@ export class Runner {
 			return outcome
 		}
 		const outcomes = await Promise.all(known.map((outcome, run) => outcome ?? execute(run)))
-		const summary = await workers[0].call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
+		const summary = await this.workerOf(0).call('watch.summarize', {link: text, runs: outcomes.map(outcome => outcome.finished)}, {signal})
 		const comparison = {plan, outcomes, summary}
 		this.#comparisons.hold(keyOf(link), comparison)
 		return comparison

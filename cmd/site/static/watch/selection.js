@@ -38,11 +38,10 @@ export class Selection {
 	 */
 	async select(link, {index, recording}, pick) {
 		this.#selected = {run: index, ...pick}
-		const workers = this.#runner.workersFor(link)
 		const params = {link: String(link), run: index, request: pick.request, from: recording?.timeline.from ?? 0}
 		const request = await this.#task.run(async options => {
 			await new Promise(resolve => { setTimeout(resolve, settleMs) })
-			return workers[index % workers.length].call('watch.request', params, options)
+			return this.#runner.workerOf(index).call('watch.request', params, options)
 		})
 		if (request) document.querySelector('.request')?.scrollIntoView({block: 'nearest'})
 	}

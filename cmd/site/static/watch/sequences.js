@@ -10,7 +10,7 @@ import {Task, taskStatus} from '../lib/task.js'
 export class SequencesDialog {
 	#isOpen = false
 	/** @type {Simulator<Methods>} */
-	#simulator = new Simulator('full')
+	#simulator = new Simulator()
 	/** @type {Task<Sequences>} */
 	#task
 

@@ -1,15 +1,33 @@
 // The link that the view shows, and how far its comparison has got.
 
+import {protocolNamed} from '../lib/catalog.js'
 import {Link} from '../lib/link.js'
 import {Task} from '../lib/task.js'
 
 /**
- * @import {Comparison, Contention} from './api.js'
+ * @import {Comparison, Contention, Plan} from './api.js'
  * @import {PartialComparison, Runner} from './runner.js'
  */
 
 /** While the slider moves, a position is simulated only if it lasts this long. */
 const settleMs = 150
+
+/**
+ * Returns a plan with cards for the protocols of a link. It stands in for the link's own plan, which has to wait for
+ * the simulator, so that a choice of a protocol is visible at once and the next choice adds to it.
+ * @param {Link} link
+ * @param {Plan} plan
+ * @returns {Plan}
+ */
+function withProtocolsOf(link, plan) {
+	const protocols = link.getAll('protocol').join().split(',')
+	if (plan.protocols.length === 0 || protocols.join() === plan.protocols.join() || !protocols.every(protocolNamed)) return plan
+	const cardsOf = (/** @type {string} */ protocol) => plan.cards.filter(card => card.protocol === protocol)
+	const cards = protocols.flatMap(protocol => plan.protocols.includes(protocol)
+		? cardsOf(protocol)
+		: cardsOf(plan.protocols[0]).map(card => ({...card, protocol, variant: ''})))
+	return {...plan, protocols, cards}
+}
 
 export class ComparisonState {
 	link
@@ -45,7 +63,10 @@ export class ComparisonState {
 	}
 
 	/** The plan of the cards that are shown. */
-	get plan() { return (this.current ?? this.previous).plan }
+	get plan() {
+		if (this.current) return this.current.plan
+		return this.#isUnrelated || this.task.state === 'failed' ? this.previous.plan : withProtocolsOf(this.link, this.previous.plan)
+	}
 
 	/** The results that are shown as stale, from a change of settings until the first new run finishes. */
 	get staleOutcomes() { return this.#isUnrelated || this.current?.outcomes.some(Boolean) ? [] : this.previous.outcomes }

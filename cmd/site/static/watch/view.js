@@ -140,7 +140,7 @@ class WatchView {
 		try {
 			const [{Settings}, {SettingsDialog}, start] =
 				await Promise.all([import('../settings/settings.js'), import('../settings/dialog.js'), loadStart('settings')])
-			this.#settings ??= new SettingsDialog(new Settings(start, 'core', () => this.#draw()), link => {
+			this.#settings ??= new SettingsDialog(new Settings(start, () => this.#draw()), link => {
 				this.#beforeChange()
 				this.#state.showOrChart(link)
 			})

@@ -1,0 +1,37 @@
+// The script of the web worker that downloads and compiles the simulator for lib/module.js. Unpacking would freeze the
+// page, and needs large buffers, which end with this worker.
+
+import {messageOf} from './lib/dom.js'
+import {unpack} from './lib/unpack.js'
+
+/** @param {import('./lib/module.js').LoaderMessage} message */
+const send = message => postMessage(message)
+
+/** @param {import('./lib/api.js').FileInfo & {build: string}} file */
+async function download({name, bytes, build}) {
+	// The query keeps a cache from answering with the module of an earlier version of the site.
+	const response = await fetch(`${name}?build=${build}`, {priority: 'low'})
+	if (!response.ok || !response.body) throw new Error(`${name}: ${response.status} ${response.statusText}`)
+	let received = 0
+	const percent = () => Math.floor(100 * received / bytes)
+	const counter = new TransformStream({
+		transform(chunk, out) {
+			const before = percent()
+			received += chunk.length
+			if (percent() > before) send({kind: 'progress', fraction: received / bytes}) // Each message redraws a view.
+			out.enqueue(chunk)
+		},
+	})
+	return unpack(response.body.pipeThrough(counter)).catch(error => {
+		// Browsers report both a broken connection and invalid gzip vaguely. A RangeError is a lack of memory.
+		throw error instanceof RangeError ? error : new Error(`${name} is incomplete or damaged`)
+	})
+}
+
+addEventListener('message', async ({data}) => {
+	try {
+		send({kind: 'module', module: await WebAssembly.compile(await download(data))})
+	} catch (error) {
+		send({kind: 'failure', reason: messageOf(error)})
+	}
+})
