@@ -33,8 +33,12 @@ func compare(ctx context.Context, r CompareRequest, progress webapi.Progress) (*
 	if err != nil {
 		return nil, err
 	}
-	names := in.protocols()
+	// As with simulate schedule --protocol all, a production system runs only if the user selects it.
+	names := slices.DeleteFunc(in.protocols(), isSystem)
 	c := &Comparison{Total: len(names), Note: "Each protocol has its default parameters."}
+	if len(names) < len(in.protocols()) {
+		c.Note += " The group “Production systems” is left out: choose one of those in the Protocol menu."
+	}
 	if !r.All {
 		names = cardProtocols(in, r.Shown)
 	}

@@ -315,7 +315,7 @@ func TestCompare(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	all, err := compare(t.Context(), CompareRequest{Request: Request{Text: lostUpdate}, All: true}, func(float64) {})
-	if err != nil || len(all.Outcomes) != start.Comparison.Total || !slices.ContainsFunc(all.Outcomes, func(o Outcome) bool { return isSystem(o.Protocol) }) {
+	if err != nil || len(all.Outcomes) != start.Comparison.Total || slices.ContainsFunc(all.Outcomes, func(o Outcome) bool { return isSystem(o.Protocol) }) {
 		t.Errorf("all protocols: %+v, %v", all, err)
 	}
 }
