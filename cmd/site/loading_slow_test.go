@@ -4,6 +4,7 @@ package site
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 )
 
@@ -76,4 +77,41 @@ func TestViewsWhileLoading(t *testing.T) {
 	if all > maxVisitBytes {
 		t.Errorf("all views take %d bytes, want at most %d", all, maxVisitBytes)
 	}
+}
+
+// A failed download says nothing about the settings, so the next change adds to them.
+func TestInputSurvivesAFailedDownload(t *testing.T) {
+	t.Parallel()
+	p, m := openMetered(t, "view=none")
+	m.override(moduleFile, http.NotFound)
+	failed := shows(".status.failed", "The simulator cannot be loaded")
+
+	visit(p, "view=watch")
+	p.Wait(watchIsDone)
+	choose(p, ".run:nth-child(2) select", "mvto")
+	p.Wait(failed)
+	choose(p, ".run:nth-child(1) select", "si")
+	p.Wait(failed + " && location.hash.includes('protocol=si,mvto,')")
+
+	visit(p, "view=cluster")
+	p.Wait(shows(".answer", "and then commits"))
+	choose(p, "[name=Scenario]", "minority")
+	p.Wait(failed)
+	choose(p, "[name='Concurrency control']", "occ")
+	p.Wait(failed + " && document.querySelector('.results.stale') && document.querySelector('[name=Scenario]').value == 'minority'")
+
+	start := built(t)[moduleFile][:100_000]
+	m.override(moduleFile, func(w http.ResponseWriter, r *http.Request) {
+		_, _ = w.Write(start)
+		<-r.Context().Done()
+	})
+	p.Click(".status.failed button")
+	p.Wait(shows(".status.failed", "the download has stalled"))
+
+	// After Stop, the run that was shown must not pass for that of the link.
+	m.holdModule(t, 0.5)
+	visit(p, "view=cluster&scenario=minority&network=20ms")
+	p.Wait(showsLoading("#view", 0.5))
+	p.Click("#view .status.loading button")
+	p.Wait(shows(".status", "Stopped.") + " && !document.querySelector('.results')")
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"interleave/cmd/live"
 	"interleave/internal/testutil/browser"
@@ -64,16 +65,24 @@ func (m *meter) override(file string, h http.HandlerFunc) {
 	m.overrides["/"+file] = h
 }
 
-// holdModule stalls the download of the simulator after a fraction of it, until resume is called.
+// holdModule slows the download of the simulator to a byte per second after a fraction of it, until resume is called.
+// The page would abandon a download that stopped altogether.
 func (m *meter) holdModule(t *testing.T, fraction float64) (resume func()) {
 	module, resumed := built(t)[moduleFile], make(chan struct{})
 	end := int(fraction * float64(len(module)))
 	m.override(moduleFile, func(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write(module[:end])
-		select {
-		case <-resumed:
-			_, _ = w.Write(module[end:])
-		case <-r.Context().Done():
+		for rest := module[end:]; ; rest = rest[1:] {
+			select {
+			case <-resumed:
+				_, _ = w.Write(rest)
+				return
+			case <-r.Context().Done():
+				return
+			case <-time.After(time.Second):
+				_, _ = w.Write(rest[:1])
+				w.(http.Flusher).Flush()
+			}
 		}
 	})
 	return func() { close(resumed) }

@@ -71,8 +71,11 @@ export function createView(root, start, router) {
 		return {link: linkOf(view), setup: view.setup}
 	}
 
+	/** Reports whether the simulator has yet to answer the last request. */
+	const isPending = () => task.state === 'running' || task.couldNotStart
+
 	/** Returns the request that a menu changes. Choices add up while the simulator is loading or busy. */
-	const latest = () => task.state === 'running' ? requested : displayed()
+	const latest = () => isPending() ? requested : displayed()
 
 	/** @param {Link} link */
 	async function open(link) {
@@ -80,7 +83,7 @@ export function createView(root, start, router) {
 		if (String(link.without('view', 'outcome')) === '') {
 			task.set(start.first)
 			cursor.reset(start.first) // It may be shown already, at another time.
-		} else if (!await show({link, setup: {...displayed().setup, scenario: link.get('scenario')}}) && task.state === 'failed') {
+		} else if (!await show({link, setup: {...displayed().setup, scenario: link.get('scenario')}}) && requested.link === link && task.stale) {
 			task.result = undefined // It belongs to another link.
 			draw()
 		}
@@ -209,7 +212,7 @@ export function createView(root, start, router) {
 	function results(view) {
 		const {story} = view, width = widths.scroll
 		if (story.steps.length > 0 && (layout?.story !== story || layout.frameWidth !== width)) layout = new Layout(story, width)
-		return h('div', {class: `results ${task.state === 'running' ? 'stale' : ''}`},
+		return h('div', {class: `results ${isPending() ? 'stale' : ''}`},
 			view.warnings.map(warning => h('p', {class: 'status failed', role: 'alert'}, warning)),
 			overview(view, cursor, widths.plot, actions.measure),
 			nodeCards(view, cursor.time, actions),
@@ -236,15 +239,15 @@ export function createView(root, start, router) {
 
 	function draw() {
 		const view = task.result, whatIf = !cursor.hidesFuture && view?.whatIf
-		const stale = view && task.state === 'running' && 'stale'
+		const stale = view && isPending() && 'stale'
 		render(root, h('main', {},
 			h('header', {},
-				h('h1', {class: stale}, view?.question ?? (task.state === 'failed' ? 'This link cannot be drawn' : 'Cluster')),
+				h('h1', {class: stale}, view?.question ?? (task.refused ? 'This link cannot be drawn' : 'Cluster')),
 				h('label', {class: 'row'},
 					h('input', {id: 'hide-outcome', type: 'checkbox', checked: cursor.hidesOutcome, onchange: toggleOutcome}),
 					h('small', {}, 'Hide the outcome'),
 				),
-				scenarioPicker(start, view || task.state === 'running' ? latest().setup.scenario : '', actions),
+				scenarioPicker(start, view || isPending() ? latest().setup.scenario : '', actions),
 				h('div', {class: stale},
 					h('p', {class: 'answer', 'aria-live': 'polite'}, view && answer(view)), ' ',
 					h('p', {class: 'what-if'}, whatIf && linkButton(`${whatIf.text} →`, () => actions.edit(whatIf.edit))),

@@ -4,6 +4,7 @@ import {catalog} from './catalog.js'
 import {messageOf} from './dom.js'
 import {sharedModule} from './module.js'
 import {startNativeWorker} from './native.js'
+import {StartError} from './task.js'
 
 /**
  * @typedef {{kind: 'ready'} | {kind: 'progress', fraction: number} | {kind: 'response', json: string}
@@ -148,8 +149,8 @@ export class Simulator {
 	 */
 	#fail(reason) {
 		const call = this.#running ?? this.#queue.shift()
+		call?.reject(this.#ready ? new Error(reason) : new StartError(reason))
 		this.#stopWorker()
-		call?.reject(new Error(reason))
 		this.#dispatch()
 	}
 

@@ -6,6 +6,9 @@ import {h, messageOf} from './dom.js'
 
 /** @import {CallOptions, Progress} from './simulator.js' */
 
+/** StartError says that the simulator did not start, and so nothing about the input of a call. */
+export class StartError extends Error {}
+
 /**
  * Task holds the latest result of a computation that is repeated whenever its input changes.
  * @template Result
@@ -18,6 +21,8 @@ export class Task {
 	/** @type {Progress | undefined} */
 	progress
 	error = ''
+	/** Whether the task failed with a StartError. Its input is then still a basis for further changes. */
+	couldNotStart = false
 
 	#onChange
 	#controller = new AbortController()
@@ -34,6 +39,9 @@ export class Task {
 	}
 
 	get stale() { return this.state !== 'done' }
+
+	/** Whether the task failed because of its input. */
+	get refused() { return this.state === 'failed' && !this.couldNotStart }
 
 	/**
 	 * Cancels any earlier computation and starts another.
@@ -58,6 +66,7 @@ export class Task {
 			if (signal.aborted) return undefined
 			this.#restart('failed')
 			this.error = messageOf(error)
+			this.couldNotStart = error instanceof StartError
 			this.#onChange()
 			return undefined
 		}
@@ -91,6 +100,7 @@ export class Task {
 		this.state = state
 		this.progress = undefined
 		this.error = ''
+		this.couldNotStart = false
 		return this.#controller.signal
 	}
 }

@@ -50,9 +50,9 @@ export class Inspector {
 	 * @param {Run} run
 	 */
 	render({index}) {
-		const {state, error} = this.#task
+		const {state, error, refused} = this.#task
 		if (index !== this.#index || state === 'done' || state === 'cancelled') return undefined
-		if (state === 'running') return h('div', {class: 'card inspection'}, taskStatus(this.#task, 'Finding the conflict'))
+		if (!refused) return h('div', {class: 'card inspection'}, taskStatus(this.#task, 'Finding the conflict'))
 		return h('div', {class: 'card inspection row'},
 			h('p', {role: 'alert'}, sentence(error)),
 			h('button', {type: 'button', class: 'button push', 'aria-label': 'Dismiss', onclick: () => this.dismiss()}, icon('close')),

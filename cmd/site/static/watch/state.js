@@ -65,7 +65,7 @@ export class ComparisonState {
 	/** The plan of the cards that are shown. */
 	get plan() {
 		if (this.current) return this.current.plan
-		return this.#isUnrelated || this.task.state === 'failed' ? this.previous.plan : withProtocolsOf(this.link, this.previous.plan)
+		return this.#isUnrelated || this.task.refused ? this.previous.plan : withProtocolsOf(this.link, this.previous.plan)
 	}
 
 	/** The results that are shown as stale, from a change of settings until the first new run finishes. */
@@ -75,7 +75,7 @@ export class ComparisonState {
 	get isBlank() { return this.#isUnrelated && !this.current }
 
 	/** The link to which a control applies its change. A link that was refused is no basis. */
-	get base() { return !this.current && this.task.state === 'failed' ? new Link(this.plan.link) : this.link }
+	get base() { return !this.current && this.task.refused ? new Link(this.plan.link) : this.link }
 
 	/** @returns {Contention} */
 	get contention() {
