@@ -44,6 +44,7 @@ type counter struct {
 	builds   map[string][]string // compiler output by import path
 	sampled  []string            // "PACKAGE TEST" for each top-level test that has run only a sample of its cases
 	skips    []string            // "PACKAGE TEST: REASON" for each skipped test
+	failures []string            // "PACKAGE TEST" for each failed test, or "PACKAGE" if no test accounts for its failure
 }
 
 // count reads records from r to the end and writes the report, without the
@@ -133,6 +134,7 @@ func (c *counter) endTest(rec record, p *tally) {
 		blamed := p.failures[rec.Test] // a subtest has been counted
 		if !blamed {
 			p.failed++
+			c.failures = append(c.failures, rec.Package+" "+rec.Test)
 		}
 		for name, ok := rec.Test, true; ok; name, ok = parent(name) {
 			p.failures[name] = true
@@ -179,6 +181,7 @@ func (c *counter) end(rec record, p *tally) {
 	delete(c.packages, rec.Package)
 	if rec.Action == "fail" && (p.failed == 0 || p.cutShort()) {
 		p.failed++
+		c.failures = append(c.failures, rec.Package)
 		c.print(c.builds[rec.FailedBuild])
 		var cut []string
 		// order: sorted below.

@@ -155,3 +155,16 @@ func TestSkipsHaveTheirReasons(t *testing.T) {
 		t.Errorf("got %q (%v), want %q", got, err, want)
 	}
 }
+
+func TestFailuresAreListed(t *testing.T) {
+	c, err := count(strings.NewReader(`{"Action":"fail","Package":"p","Test":"TestA/x"}
+{"Action":"fail","Package":"p","Test":"TestA"}
+{"Action":"pass","Package":"p","Test":"TestB"}
+{"Action":"fail","Package":"p"}
+{"Action":"fail","Package":"q","FailedBuild":"q"}
+`), io.Discard)
+	const want = "p TestA/x, q"
+	if got := strings.Join(c.failures, ", "); err != nil || got != want {
+		t.Errorf("got %q (%v), want %q", got, err, want)
+	}
+}

@@ -1,6 +1,6 @@
 // Command testcount reads the output of `go test -json` and prints what a
 // person wants of it: one line a package, the full output of what failed, and
-// at the end how many tests passed, failed and were skipped.
+// at the end which tests failed, and how many passed, failed and were skipped.
 //
 //	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-sampled FILE] [-skips]
 //
@@ -42,6 +42,9 @@ func main() {
 		for _, skip := range c.skips {
 			fmt.Println("skip", skip)
 		}
+	}
+	for _, failure := range c.failures {
+		fmt.Println("failed:", failure)
 	}
 	fmt.Println(c.counts)
 	switch {
