@@ -37,9 +37,9 @@ func TestContributingListsScriptsAndTools(t *testing.T) {
 	}
 }
 
-func TestPagesForMaintainersNameExistingFiles(t *testing.T) {
-	file := regexp.MustCompile("`((?:cmd|docs|internal|nodes|reports|scripts|sim|testdata|tools|txnproto|workloads)/[\\w./-]+)[` ]")
-	for _, page := range []string{"CONTRIBUTING.md", "ARCHITECTURE.md"} {
+func TestInstructionsForMaintainersNameExistingFiles(t *testing.T) {
+	file := regexp.MustCompile("[` ]((?:cmd|docs|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w./-]*\\w)")
+	for _, page := range []string{"CONTRIBUTING.md", "ARCHITECTURE.md", "internal/base/settingtable/settingtable.go", "reports/result/metrics.go"} {
 		matches := file.FindAllStringSubmatch(readPage(t, page), -1)
 		if matches == nil {
 			t.Errorf("%s names no files", page)

@@ -20,9 +20,10 @@ func TestMetricTable(t *testing.T) {
 	r.Classes = []Class{{Name: "a", Committed: 20, LatencyHistogram: "KA==", Starvation: r.Starvation}, {Name: "idle"}}
 	for _, m := range KnownMetrics() {
 		_, err := KnownMetrics().Parse("a." + m.Name)
-		_, all := m.Of(r)
-		if _, class := r.Measure("a", m.Name); !all || class != (err == nil) {
-			t.Errorf("%s: defined for all: %v, for a class: %v, %v", m.Name, all, class, err)
+		if _, defined := m.Of(r); !defined {
+			t.Errorf("%s is undefined: give the field that it reads a value in this test's result", m.Name)
+		} else if _, class := r.Measure("a", m.Name); class != (err == nil) {
+			t.Errorf("%s: defined for a class: %v, but parsed for one with the error %v", m.Name, class, err)
 		}
 	}
 	var names []string

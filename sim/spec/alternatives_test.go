@@ -77,7 +77,7 @@ func TestEverySettingHasAlternativesOrAReason(t *testing.T) {
 	}
 	for _, name := range fieldTable.names((*Field).variable) {
 		if varied[name] == exempt[name] {
-			t.Errorf("%s: has alternatives: %t, has a reason for having none: %t; want one of the two", name, varied[name], exempt[name])
+			t.Errorf("%s: has alternatives: %t, is listed in withoutAlternatives: %t; want one of the two (a default of 0 needs usualOr)", name, varied[name], exempt[name])
 		}
 		delete(exempt, name)
 	}

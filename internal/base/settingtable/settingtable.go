@@ -4,16 +4,25 @@
 //
 // To add a setting:
 //
-//  1. Add a row to Rows. Choose a default that keeps the current behaviour, and set OmitDefault, so that the results
-//     of existing commands do not change.
-//  2. Add a field to spec.Run, and bind it in sim/spec/table.go. Give it alternatives for simulate sensitivity, or a
-//     reason for having none in alternatives_test.go.
-//  3. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
-//     add a rule to ignoreRules, which gives the run a note. A delay that can be as long as a round trip must also
-//     lengthen the default timeouts, in sim/spec/timeouts.go, or runs with faults may time out on it.
-//  4. Test it, and run scripts/regenerate. TestNoSettingIsIgnoredSilently tries a new cost or
-//     delay under several protocols; add a probe there to state its effect. If a default run does not meet its
-//     requirements, give the probe, and TestCSVTellsRunsApart, the settings that do.
+//  1. Add a row to Rows in table.go. Choose a default that keeps the current behaviour, and set OmitDefault, so that
+//     the results of existing commands do not change.
+//  2. Add a field to Run in sim/spec/run.go, and bind it in sim/spec/table.go. Give it alternatives for simulate
+//     sensitivity: usualValues, or usualOr with a typical value if the default is 0.
+//  3. Pass the field to its component in sim/assemble.go.
+//  4. Add a rule with drawnLate to internal/experiment/fuzzer/ranges.go, so that the fuzzer's cases keep their other
+//     settings.
+//  5. State its effect in probes in sim/settingeffects_test.go. If the row has Requires, give the required settings in
+//     the probe, and in TestCSVTellsRunsApart in cmd/simulate/cli/main_test.go.
+//  6. Run go test ./sim/spec, then go test ./sim -run TestNoSettingIsIgnoredSilently/NAME, and scripts/regenerate.
+//
+// Some settings need more:
+//
+//   - A CPU cost goes through nodes/config.go to nodes/cost.go. Also add the time to a field of Work in
+//     nodes/internal/hardware/work.go, or runs fail the check "CPU busy time = CPU work charged".
+//   - A delay of messages or log writes must lengthen the default timeouts in sim/spec/timeouts.go, or runs with faults
+//     may time out on it.
+//   - If only the finished run can tell that the setting had no effect, add a rule to
+//     internal/analysis/diagnosis/ignored.go, which gives the run a note.
 package settingtable
 
 import (
