@@ -169,6 +169,8 @@ var releases = []release{{
 	defaults:  []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
 }, {
 	version: "0.9.0",
+}, {
+	version: "0.10.0",
 }}
 
 const figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"

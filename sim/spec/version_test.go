@@ -36,7 +36,11 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 			if err := s.Load("s.yaml", []byte(text)); err != nil || s.Get("version") != release {
 				t.Fatalf("%s is read as %s: %v", release, s.Get("version"), err)
 			}
-			text = s.YAML()
+			if s.given.predates("0.9.0") {
+				text = s.YAML()
+			} else { // Since that release, --print-spec writes 10us for 10µs.
+				text = s.ASCIIYAML()
+			}
 			got := listed.FindAllString(text, -1)
 			for _, line := range want {
 				if !slices.Contains(got, strings.Replace(line, "#machines:", "#nodes:", 1)) {
@@ -111,7 +115,7 @@ func TestOlderSQLKeepsItsClock(t *testing.T) {
 
 // The counts are those of each release's own --protocol all.
 func TestVersionPinsAll(t *testing.T) {
-	for release, want := range map[string]int{"0.1.0": 22, "0.2.0": 25, "0.3.0": 25, "0.4.0": 35, "0.5.0": 38, "0.6.0": 38, "0.7.0": 38, "0.8.0": 38, currentRelease(): len(protocolNames())} {
+	for release, want := range map[string]int{"0.1.0": 22, "0.2.0": 25, "0.3.0": 25, "0.4.0": 35, "0.5.0": 38, "0.6.0": 38, "0.7.0": 38, "0.8.0": 38, "0.9.0": 38, currentRelease(): len(protocolNames())} {
 		file, flags := New(), New()
 		if err := file.Load("s.yaml", []byte("protocol: all\nversion: "+release)); err != nil {
 			t.Fatal(err)
@@ -180,7 +184,7 @@ func TestEveryReleaseHasAnArchive(t *testing.T) {
 func TestVersionsAreReadByTheirNumbers(t *testing.T) {
 	actual := releases
 	t.Cleanup(func() { releases = actual })
-	releases = append(slices.Clone(actual), release{version: "0.10.0"}, release{version: "1.0.0"}, release{version: "1.10.0"})
+	releases = append(slices.Clone(actual), release{version: "1.0.0"}, release{version: "1.10.0"})
 	for text, want := range map[string]string{ // order: each is checked alone
 		"0.1": "0.1.0", "0.9": "0.9.0", "0.10": "0.10.0", "v0.10.1": "0.10.0", "1.0": "1.0.0", "1.10": "1.10.0",
 	} {

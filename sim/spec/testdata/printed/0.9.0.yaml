@@ -74,7 +74,7 @@ param:
 #  innodb.innodb_lock_wait_timeout: 50s
 #  innodb.innodb_rollback_on_timeout: "false"
 #  innodb.innodb_snapshot_isolation: "true"
-#  innodb.purge-delay: 500µs
+#  innodb.purge-delay: 500us
 #  innodb.server: mariadb
 #  innodb.transaction_isolation: repeatable-read
 #  mv2pl.detect: immediate
@@ -139,10 +139,10 @@ param:
 
 # Timestamps
 #timestamps: counter # timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)
-#clock-skew: 4ms # with --timestamps clock: maximum clock offset; each client's offset is uniform within ± this value
+#clock-skew: 4ms # with --timestamps clock: maximum clock offset; each client's offset is uniform within +/- this value
 #clock-drift: 0 # with --timestamps clock: maximum drift rate, in parts per million; drift reverses at the skew bound
 #clock-catch-up: false # with --timestamps clock: after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp
-#oracle-service: 10µs # with --timestamps oracle: CPU time per timestamp request (distribution)
+#oracle-service: 10us # with --timestamps oracle: CPU time per timestamp request (distribution)
 
 # Workload
 #workload: ycsb # workload to run (see: simulate list workloads)
@@ -150,6 +150,7 @@ workload-param:
 #  op-think: "0s"
 #  order: drawn
 #  remote: 1
+#  rmw-think: "0s"
 #  rollback: "0"
 #  scan-length-max: 100
 #  scan-length-min: 1
@@ -185,8 +186,9 @@ workload-param:
 #backoff-max: 100ms # maximum delay before a retry
 #jitter: 0.5 # each retry delay is shortened at random by up to this fraction
 #max-attempts: 0 # maximum attempts per request; 0 = unlimited
+#deadline: none # age at which a request is abandoned, such as 200ms, or long=1s,others=100ms by class; such runs are ranked by goodput
 #fresh-keys: false # retry with a new transaction of the same class, on newly drawn keys
-#timer-slack: "0s" # how late a client wakes up when it sleeps before a retry; Linux's default is 50µs
+#timer-slack: "0s" # how late a client wakes up when it sleeps before a retry; Linux's default is 50us
 #retry-buffer: 0 # a client starts other requests during a backoff, until this many await their retries, which go first; 0 or 1 = it sleeps
 #retry-discount: 0 # fraction of --cpu-op that a retry saves on the operations that it repeats, whose rows are in the CPU's caches
 
@@ -208,30 +210,34 @@ workload-param:
 #ordering-zone: first # with --full-replication: the zone of calvin's log, and of slog's order of multi-home transactions
 #loss: 0 # packet loss probability; lost messages are retransmitted
 #cpus: 4 # CPUs per node; 0 = unlimited
+#shared-cpus: none # who shares a pool of CPUs: none, all (the nodes and the clients), or groups such as clients+n1+n2/n3:4, where :4 replaces --cpus; clients in a group pay --cpu-message
 #serve: arrived # when an operation costs --cpu-op and --page-io: arrived (before concurrency control) or granted (only once it is allowed to proceed)
 #admission: immediate # with --logic node: when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)
-#cpu-op: "exp:10µs" # CPU time per operation, without its messages (distribution)
-#cpu-row: 1µs # CPU time per row that a scan covers
-#cpu-commit: "exp:20µs" # CPU time per commit, prepare or commit decision (distribution)
-#cpu-check: 3µs # CPU time per row lock, validation or timestamp check
+#cpu-op: "exp:10us" # CPU time per operation, without its messages (distribution)
+#cpu-row: 1us # CPU time per row that a scan covers
+#cpu-commit: "exp:20us" # CPU time per commit, prepare or commit decision (distribution)
+#cpu-check: 3us # CPU time per row lock, validation or timestamp check
 #cpu-step: 100ns # CPU time per entry traversed in a lock queue, version chain or conflict list
-#cpu-message: 5µs # CPU time to send or to receive a message, at every node and service
-#cpu-apply: 3µs # CPU time for a follower, or etcd's leader, to apply one row of a log entry
-#cpu-sequence: 6µs # CPU time per transaction on the single thread of a shard's sequencer
-#cpu-schedule: 5µs # CPU time per transaction on the single thread of a shard's scheduler, which also spends --cpu-check per lock
+#cpu-message: 5us # CPU time to send or to receive a message, at every node and service
+#cpu-apply: 3us # CPU time for a follower, or etcd's leader, to apply one row of a log entry
+#cpu-log: "0s" # CPU time of one log write (one batch), at every replica and at services that log
+#cpu-sequence: 6us # CPU time per transaction on the single thread of a shard's sequencer
+#cpu-schedule: 5us # CPU time per transaction on the single thread of a shard's scheduler, which also spends --cpu-check per lock
 #latch: "0s" # how long a lock request, a lock release or a write holds its row's latch, for which others wait; 0s = no latches
 #gc-interval: 1ms # how often shards learn the timestamp of the oldest running transaction, below which they discard versions and read sets
 #batch-checks: serial # when one message has several operations: serial (each waits for the --cpu-check time of those before it) or background (the CPU spends that time, but they do not wait)
-#fsync: "lognormal:500µs,0.3" # log disk fsync latency (distribution)
+#fsync: "lognormal:500us,0.3" # log disk fsync latency (distribution)
+#log-syncs: 1 # consecutive syncs per log write, each of which takes --fsync; BoltDB needs 2
+#disk-sync: serial # when a log disk starts a write's sync: serial (after the one in progress, together with all waiting writes) or parallel (at once)
 #log-batch: 64 # maximum number of a shard's log entries in one sync or message; the default and the limit are those of hashicorp/raft
 #disk-bandwidth: 500MB # log disk bandwidth, in bytes/s; 0 = unlimited
 #page-io: "0s" # data disk latency per page read or write (distribution); 0s = in-memory database
 
 # Faults
-#failure-detection: false # simulate heartbeats and timeouts in a run without faults, as every run with faults does; true by default for the baseline of a fault plan
+#failure-detection: false # simulate heartbeats and timeouts in a run without faults, as every run with faults other than surges does; true by default for the baseline of such a run
 
 # Measurement
-#precision: 0 # stop when the 95% confidence interval of throughput is this narrow: 0.05 or 5% means ±5%; 0 = never stop early
+#precision: 0 # stop when the 95% confidence interval of throughput is this narrow: 0.05 or 5% means +/-5%; 0 = never stop early
 #requests: 2000 # requests to measure after the warm-up; the default is raised to 40 per client, and then adapts to the run
 #warmup: 100ms # virtual time before measurement starts; the default is raised to 8ms times the clients if there are over 24, and then adapts to the run
 #start-spread: 1ms # the clients of a closed loop start at random times within this interval, so that they do not run in lockstep
