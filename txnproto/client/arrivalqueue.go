@@ -73,7 +73,7 @@ func (q *arrivalQueue) nextDraw() event.Time {
 	at := event.Never
 	if q.times.len() > 0 {
 		for class := range q.drawn {
-			at = min(at, q.c.deadlineOf(txnproto.ClassID(class), q.times.first()))
+			at = min(at, q.c.deadlines.of(txnproto.ClassID(class), q.times.first()))
 		}
 	}
 	return at
@@ -84,7 +84,7 @@ func (q *arrivalQueue) nextDeadline(class int) event.Time {
 	if q.drawn[class].len() == 0 {
 		return event.Never
 	}
-	return q.c.deadlineOf(txnproto.ClassID(class), q.drawn[class].first().arrival)
+	return q.c.deadlines.of(txnproto.ClassID(class), q.drawn[class].first().arrival)
 }
 
 func (q *arrivalQueue) setTimer() {
@@ -94,7 +94,7 @@ func (q *arrivalQueue) setTimer() {
 	}
 	q.c.loop.Cancel(q.timer)
 	if at != event.Never {
-		q.timer = q.c.loop.Schedule(at, q.c.hQueueDeadline, uint64(q.pool))
+		q.timer = q.c.loop.Schedule(at, q.c.deadlines.hQueue, uint64(q.pool))
 	}
 }
 

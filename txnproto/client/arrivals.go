@@ -27,7 +27,7 @@ func (c *Clients) poolOf(id txnproto.ClientID) *arrivalPool {
 		region = c.cfg.ArrivalRegions.OfClient(int(id))
 	}
 	for len(c.pools) <= region {
-		backlog := arrivalQueue{c: c, pool: len(c.pools), drawn: make([]fifo[drawnRequest], len(c.overload.Deadlines))}
+		backlog := arrivalQueue{c: c, pool: len(c.pools), drawn: make([]fifo[drawnRequest], len(c.deadlines.byClass))}
 		c.pools = append(c.pools, arrivalPool{backlog: backlog})
 	}
 	return &c.pools[region]
@@ -118,7 +118,7 @@ func (c *Clients) queued() (n int) {
 }
 
 func (c *Clients) scheduleArrival() {
-	gap := c.overload.Surges.Stretch(c.loop.Now().Sub(c.started), c.gap.Draw(c.arrivals))
+	gap := c.surges.Stretch(c.loop.Now().Sub(c.started), c.gap.Draw(c.arrivals))
 	c.loop.After(gap, c.hArrive, 0)
 }
 

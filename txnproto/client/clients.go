@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/base/surge"
 	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/topology"
 	"interleave/sim/event"
@@ -20,7 +21,6 @@ type Clients struct {
 	cluster    Cluster
 	pool       *wire.Pool // the cluster's message pool
 	cfg        Config
-	overload   clienthook.Overload
 	seed       rng.Seed
 	sessions   []*session
 	backoffKey uint64
@@ -37,6 +37,7 @@ type Clients struct {
 	startTS []txnproto.Timestamp
 
 	admission    admission
+	deadlines    deadlines
 	requests     uint64 // the number of requests drawn so far
 	ended        uint64 // the number of requests ended so far
 	open         int
@@ -54,15 +55,12 @@ type Clients struct {
 
 	// Open loop.
 	arrivals   *rng.Stream
-	gap        rng.Dist   // the interarrival time
+	gap        rng.Dist // the interarrival time
+	surges     surge.Schedule
 	started    event.Time // the origin of the times of surges
 	originKey  uint64
 	pools      []arrivalPool
 	turnedAway uint64
-
-	// Deadlines.
-	hDeadline, hQueueDeadline event.HandlerID
-	lastAbandoned             event.Time
 
 	// Shutdown.
 	closing bool
@@ -92,9 +90,6 @@ type Clients struct {
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
 	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
 	c.admission.c = c
-	if cfg.Overload != nil {
-		c.overload = *cfg.Overload
-	}
 	c.begins, _ = cfg.Observer.(clienthook.BeginObserver)
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey = seed.Key("clients/think")
@@ -119,9 +114,9 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	c.hOracle = loop.Handle("client.oracle", func(token uint64) { c.sessions[token>>32].router.repeatToOracle(token) })
 	c.hTimeout = loop.Handle("client.timeout", func(token uint64) { c.sessions[token>>32].router.onTimeout(token) })
 	c.hCutOff = loop.Handle("client.cut-off", c.cutOff)
-	if c.overload.Deadlines != nil {
-		c.hDeadline = loop.Handle("client.deadline", func(i uint64) { c.sessions[i].expire() })
-		c.hQueueDeadline = loop.Handle("client.queue-deadline", func(i uint64) { c.pools[i].backlog.expire() })
+	if cfg.Overload != nil {
+		c.surges = cfg.Overload.Surges
+		c.deadlines = newDeadlines(c, cfg.Overload.Deadlines)
 	}
 	if cfg.hasDriver() {
 		c.hDriverTimer = loop.Handle("client.driver-timer", func(x uint64) { c.sessions[x>>32].driver.onTimer(uint32(x)) })
@@ -227,9 +222,7 @@ func (c *Clients) requestEnded(r *RequestRecord, prog txnproto.Program) {
 		return
 	}
 	c.ended++
-	if r.Ending == EndGivenUp && r.End >= c.deadlineOf(r.Class, r.Arrival) {
-		c.lastAbandoned = r.End
-	}
+	c.deadlines.requestEnded(r)
 	c.slowest = max(c.slowest, r.End.Sub(r.Arrival))
 	if r.Ending == EndCommitted {
 		c.latencySum += r.End.Sub(r.Arrival)

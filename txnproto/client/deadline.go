@@ -20,22 +20,47 @@ import (
 // deadline. A node that executes a request knows the deadline and enforces it, so its client learns of the miss
 // one message later. Messages that are already in flight or in a node's queue are not recalled.
 
-// deadlineOf returns when a request is abandoned, or event.Never.
-func (c *Clients) deadlineOf(class txnproto.ClassID, arrival event.Time) event.Time {
-	if c.overload.Deadlines == nil || c.overload.Deadlines[class] == 0 {
+// deadlines says when the requests of a run are abandoned. Its zero value abandons none.
+type deadlines struct {
+	byClass []time.Duration // the age at which a request is abandoned, or 0 for none; nil once they are suspended
+	// The events of hRequest name a session, and those of hQueue an arrivalPool.
+	hRequest, hQueue event.HandlerID
+	lastAbandoned    event.Time
+}
+
+func newDeadlines(c *Clients, byClass []time.Duration) deadlines {
+	if byClass == nil {
+		return deadlines{}
+	}
+	return deadlines{
+		byClass:  byClass,
+		hRequest: c.loop.Handle("client.deadline", func(i uint64) { c.sessions[i].expire() }),
+		hQueue:   c.loop.Handle("client.queue-deadline", func(i uint64) { c.pools[i].backlog.expire() }),
+	}
+}
+
+// of returns when a request is abandoned, or event.Never.
+func (d *deadlines) of(class txnproto.ClassID, arrival event.Time) event.Time {
+	if d.byClass == nil || d.byClass[class] == 0 {
 		return event.Never
 	}
-	return arrival + min(event.Time(c.overload.Deadlines[class]), event.Never-arrival)
+	return arrival + min(event.Time(d.byClass[class]), event.Never-arrival)
+}
+
+func (d *deadlines) requestEnded(r *RequestRecord) {
+	if r.Ending == EndGivenUp && r.End >= d.of(r.Class, r.Arrival) {
+		d.lastAbandoned = r.End
+	}
 }
 
 // SuspendDeadlines lets all open and future requests run to their end.
-func (c *Clients) SuspendDeadlines() { c.overload.Deadlines = nil }
+func (c *Clients) SuspendDeadlines() { c.deadlines.byClass = nil }
 
 // LastAbandoned returns when a request was last given up at or after its deadline, or 0 if none was.
-func (c *Clients) LastAbandoned() event.Time { return c.lastAbandoned }
+func (c *Clients) LastAbandoned() event.Time { return c.deadlines.lastAbandoned }
 
 // expired reports whether the request has reached its deadline.
-func (r *request) expired() bool { return r.s.now() >= r.s.c.deadlineOf(r.s.tx.Class, r.arrival) }
+func (r *request) expired() bool { return r.s.now() >= r.s.c.deadlines.of(r.s.tx.Class, r.arrival) }
 
 // expire abandons those of the session's requests that have reached their deadlines.
 func (s *session) expire() {

@@ -65,8 +65,8 @@ func (r *request) open(next drawnRequest) {
 	if p := s.c.cfg.Priorities; p != nil {
 		s.tx.Priority = p.Priority(s.tx.Class)
 	}
-	if at := s.c.deadlineOf(s.tx.Class, r.arrival); at != event.Never {
-		r.expiry = s.c.loop.Schedule(at, s.c.hDeadline, uint64(s.id))
+	if at := s.c.deadlines.of(s.tx.Class, r.arrival); at != event.Never {
+		r.expiry = s.c.loop.Schedule(at, s.c.deadlines.hRequest, uint64(s.id))
 	}
 	s.state = stateAdmission
 	s.router.reset()

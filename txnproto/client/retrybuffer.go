@@ -54,7 +54,7 @@ func (o *occupancy) add(n int, now event.Time) { *o = occupancy{o.requests + n, 
 // add moves the session's request into the buffer, until its backoff ends at due.
 func (b *retryBuffer) add(due event.Time) {
 	s := b.s
-	due = min(due, s.c.deadlineOf(s.tx.Class, s.request.arrival)) // a sleeping client wakes when the buffer has room
+	due = min(due, s.c.deadlines.of(s.tx.Class, s.request.arrival)) // a sleeping client wakes when the buffer has room
 	b.waiting = append(b.waiting, bufferedRequest{s.request, s.tx, s.now(), due, s.attempt.begin, s.attempt.opsDone})
 	s.c.buffered.add(1, s.now())
 	b.opened = max(b.opened, s.request.seq)
@@ -112,7 +112,7 @@ func (b *retryBuffer) remove(i int) bufferedRequest {
 // expire abandons the buffered requests that have reached their deadlines.
 func (b *retryBuffer) expire() {
 	for i := len(b.waiting) - 1; i >= 0; i-- {
-		if w := &b.waiting[i]; b.s.now() < b.s.c.deadlineOf(w.tx.Class, w.request.arrival) {
+		if w := &b.waiting[i]; b.s.now() < b.s.c.deadlines.of(w.tx.Class, w.request.arrival) {
 			continue
 		}
 		w := b.remove(i)
