@@ -106,17 +106,8 @@ func (f *failure) commands(p *txnproto.Protocol) []string {
 	return append([]string{"To step through it, run this at the root of your module:"}, shellLines(words...)...)
 }
 
-// shellLines breaks a command between its words, with continuation marks.
-func shellLines(words ...string) []string {
-	if shell.OnWindows {
-		return []string{"  " + strings.Join(words, " ")}
-	}
-	const continued = ` \`
-	lines := layout.Fill("  ", "    ", words, reportWidth-len(continued))
-	for i := range len(lines) - 1 {
-		lines[i] += continued
-	}
-	return lines
+func shellLines(parts ...string) []string {
+	return strings.Split(shell.Wrap(parts, reportWidth, shell.OnWindows), "\n")
 }
 
 // wrap returns the lines of text, with those that are too long broken under their own indentation.

@@ -109,6 +109,12 @@ func past(v *View, before time.Duration) (all []any) {
 	return all
 }
 
+func TestCommandSpellsDurationsInASCII(t *testing.T) {
+	if got := mustShow(t, "scenario=commit&duration=1s&fsync=250µs", nil).Command; !strings.Contains(got, " --fsync 250us") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestEdits(t *testing.T) {
 	const at = 600 * time.Millisecond
 	plain := mustShow(t, "scenario=commit&duration=1s", nil)

@@ -64,7 +64,7 @@ func Command(subcommand string, fields []Field) string {
 		case at >= 0 && settings[at].Kind == spec.KindBool:
 			text += " --" + f.Name + "=" + shell.Portable(f.Value)
 		case at >= 0, f.Name == DefaultsField, isFlag(f.Name):
-			text += " --" + names.Shown(f.Name) + " " + shell.Portable(f.Value)
+			text += " " + shell.Portable("--"+names.Shown(f.Name), f.Value)
 		default: // Only spec files and links have this setting.
 			if subcommand != "run" {
 				fields = append(slices.Clone(fields), Field{commandField, subcommand})

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"interleave/internal/base/layout"
 	"interleave/internal/base/lazyregexp"
 )
 
@@ -13,36 +14,54 @@ const OnWindows = runtime.GOOS == "windows"
 
 // Portable returns words as a user types them in sh, cmd.exe or PowerShell. Double quotes are the only ones that all
 // three know. The few words that one of them would expand even so are quoted for this platform: for sh, or for PowerShell.
+// Pass a flag together with its value, so that a duration is spelled in ASCII.
 func Portable(words ...string) string {
 	quoted := make([]string, len(words))
+	previous := ""
 	for i, w := range words {
-		quoted[i] = portableWord(w, OnWindows)
+		quoted[i] = typed(previous, w)
+		previous = w
 	}
 	return strings.Join(quoted, " ")
 }
 
-// Requote converts a command, or a part of one, from the quoting of Join to that of Portable. It spells
-// durations in ASCII.
+// Requote converts a command, or a part of one, from the quoting of Join to that of Portable.
 func Requote(command string) string {
 	var b strings.Builder
-	start := 0
+	start, previous := 0, ""
 	for word, end := range words(command) {
 		text := command[start:end]
 		// Anything else is not from Join, but a placeholder or a redirection, for example.
 		if written := strings.TrimLeft(text, " "); written == Quote(word) {
-			if duration().MatchString(word) { // A batch file has a legacy encoding.
-				word = strings.ReplaceAll(word, "µs", "us")
-			}
-			text = strings.TrimSuffix(text, written) + Portable(word)
+			text = strings.TrimSuffix(text, written) + typed(previous, word)
 		}
 		b.WriteString(text)
-		start = end
+		start, previous = end, word
 	}
 	return b.String() + command[start:]
 }
 
+// typed returns a word of a printed command. A batch file has a legacy encoding, so a flag's duration is spelled in ASCII.
+// Any other word is kept, because it may be a directory that is named after a duration.
+func typed(previous, word string) string {
+	if strings.HasPrefix(previous, "--") && duration().MatchString(word) {
+		word = strings.ReplaceAll(word, "µs", "us")
+	}
+	return portableWord(word, OnWindows)
+}
+
 // duration matches a duration or a distribution of durations, but no file name.
 var duration = lazyregexp.New(`^([a-z]+:)?([\d.]+([nµm]?s)?[,*]?)+$`)
+
+// Wrap indents a command and breaks it between its parts, with backslashes so that a shell still reads one command. If
+// oneLine is set, as it must be for a reader on Windows, it only indents.
+func Wrap(parts []string, width int, oneLine bool) string {
+	const indent, continued = "  ", ` \`
+	if oneLine {
+		return indent + strings.Join(parts, " ")
+	}
+	return strings.Join(layout.Fill(indent, indent+indent, parts, width-len(continued)), continued+"\n")
+}
 
 // Executable is Portable for the first word of a command.
 func Executable(path string) string { return executable(path, OnWindows) }

@@ -60,14 +60,36 @@ func TestRequoteKeepsTheMeaning(t *testing.T) {
 	if got := Requote(Join(ordinary...) + rest); got != want+rest {
 		t.Errorf("got  %s\nwant %s", got, want+rest)
 	}
-	if got := Requote("--fsync 'lognormal:3.9µs,0.3'"); got != "--fsync lognormal:3.9us,0.3" {
-		t.Errorf("got %s", got)
-	}
 	if got := Requote(want); got != want {
 		t.Errorf("a second conversion gives %s", got)
 	}
 	if got := Split(want); !slices.Equal(got, ordinary) {
 		t.Errorf("read back as %q", got)
+	}
+}
+
+func TestOnlyPrintedDurationsAreRespelled(t *testing.T) {
+	words := []string{"5µs", "--fsync", "lognormal:3.9µs,0.3", "--sql", "5µs.sql"}
+	const stored, printed = "'5µs' --fsync 'lognormal:3.9µs,0.3' --sql '5µs.sql'", "5µs --fsync lognormal:3.9us,0.3 --sql 5µs.sql"
+	got := []string{Join(words...), Portable(words...), Requote(stored)}
+	if want := []string{stored, printed, printed}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestWrapLeavesRoomForTheBackslash(t *testing.T) {
+	parts := []string{"run", "--a 1", "--b 2"}
+	for width, want := range map[int]string{
+		19: "  run --a 1 --b 2",
+		18: "  run --a 1 \\\n    --b 2",
+		12: "  run \\\n    --a 1 \\\n    --b 2",
+	} {
+		if got := Wrap(parts, width, false); got != want {
+			t.Errorf("width %d: got %q, want %q", width, got, want)
+		}
+	}
+	if got := Wrap(parts, 12, true); got != "  run --a 1 --b 2" {
+		t.Errorf("on one line: got %q", got)
 	}
 }
 

@@ -183,7 +183,7 @@ func (s *Sweep) rejectForeignRuns() error {
 	stored := plannedIn(s.Dir)
 	for _, setting := range []string{"run-length", "extend"} {
 		if len(stored) > 0 && len(s.Runs) > 0 && stored[0].Get(setting) != s.Runs[0].Get(setting) {
-			hint = " (the stored runs use --" + setting + " " + shell.Portable(stored[0].Get(setting)) + ")"
+			hint = " (the stored runs use " + shell.Portable("--"+setting, stored[0].Get(setting)) + ")"
 		}
 	}
 	return exit.Badf("out: %s contains %s outside this sweep, such as %s: want another directory, or a sweep that includes all stored runs%s",

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strings"
 
-	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
 )
 
@@ -33,12 +32,5 @@ func (p Program) Command(stored string) string {
 
 // Wrap indents a command, and continues it with backslashes so that a shell still reads one command.
 func (p Program) Wrap(command string, width int) string {
-	out, line := "", " "
-	for i, part := range shell.BeforeFlags(command) {
-		if i > 0 && !p.OneLine && layout.Width(line+" "+part+` \`) > width {
-			out, line = out+line+" \\\n", "   "
-		}
-		line += " " + part
-	}
-	return out + line + "\n"
+	return shell.Wrap(shell.BeforeFlags(command), width, p.OneLine) + "\n"
 }
