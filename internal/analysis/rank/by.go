@@ -67,12 +67,18 @@ func (by By) For(runs []*result.Result) By {
 	case m.CountsStarved() && runset.MixedRules(runs):
 		return ByMetric(result.LateMetric.Metric).OfClass(m.Class)
 	case by == ByStarved && slices.ContainsFunc(runs, func(r *result.Result) bool {
-		return len(r.Classes) > 1 && r.StarvationRule() == result.RuleOvertaken
+		return NeedsWorstClass(len(r.Classes), r.StarvationRule())
 	}):
 		return ByWorstClass
 	default:
 		return by
 	}
+}
+
+// NeedsWorstClass reports whether a run with that many classes and that rule of starvation turns ByStarved into
+// ByWorstClass. A search asks this before it has results for For.
+func NeedsWorstClass(classes int, rule string) bool {
+	return classes > 1 && rule == result.RuleOvertaken
 }
 
 // Default reports whether the ranking is by the throughput or the goodput of all requests.

@@ -132,10 +132,9 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 	return by, nil
 }
 
-// ranksWorstClass anticipates rank.By.For, for a run that has no result yet.
 func ranksWorstClass(r spec.Run) bool {
 	w, err := r.NewWorkload()
-	return err == nil && len(w.Classes()) > 1 && r.Get("starvation-rule") == result.RuleOvertaken
+	return err == nil && rank.NeedsWorstClass(len(w.Classes()), r.Get("starvation-rule"))
 }
 
 // questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.
