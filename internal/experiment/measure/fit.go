@@ -165,18 +165,18 @@ var delayedWrite = values{"log-syncs": "1", "cpu-log": "0s"} // value: the one s
 // the mean of its distribution, so that a few requests give a precise median.
 func (p *prober) fitDelay(of *probe, setting string, delay rng.Dist, known values, warn func(string)) (delayed, error) {
 	const overheadGuess, tolerance = 100 * time.Microsecond, 1.1
-	times, misfit, err := p.solve(problem{
+	solved, err := p.solve(problem{
 		probes: []*probe{of}, metric: func(r *result.Result) float64 { return float64(r.Latency.P50NS) },
 		known: known, unknowns: []unknown{{setting, rng.Constant(delay.Mean() + overheadGuess)}},
 	})
 	if err != nil {
 		return delayed{}, err
 	}
-	if misfit > tolerance {
+	if solved.misfit > tolerance {
 		warn(fmt.Sprintf("no value of --%s matches its probe, which took %s; the predictions use the closest", setting, units.Time(of.measured.Latency.P50NS)))
 	}
 	m := of.measured.Measured
-	return delayed{delay.Scaled(float64(times[0].Mean()) / float64(delay.Mean())), m.TimerLatenessNS, m.LogWriteNS}, nil
+	return delayed{delay.Scaled(float64(solved.times[0].Mean()) / float64(delay.Mean())), m.TimerLatenessNS, m.LogWriteNS}, nil
 }
 
 // CheckFit returns an error if a stored fit does not suit the cluster or the runs.

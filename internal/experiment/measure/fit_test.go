@@ -183,6 +183,28 @@ func TestFitFollowsTheMachineDuringTheRows(t *testing.T) {
 	}
 }
 
+func TestFinalFitKeepsTheCostsOfFinishedProbes(t *testing.T) {
+	s, _ := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: 0s, fsync: 8ms")
+	s.Slices = 1
+	fit := must(s.Probe())
+	costs := fmt.Sprint(fit.Machines)
+	// The probe of the delay has one client, like only two of the machines' probes.
+	simulate, concurrent := s.Simulate, 0
+	s.Simulate = func(phase string, jobs []pool.Job) ([]*result.Result, error) {
+		if phase == "fitting" && slices.ContainsFunc(jobs, func(j pool.Job) bool { return j.Spec.Clients > 1 }) {
+			concurrent++
+		}
+		return simulate(phase, jobs)
+	}
+	s.prober.finalCosts.misfit = toleratedMisfit + 1
+	var notes string
+	s.Note = func(text string) { notes += text }
+	measureAll(s, fit)
+	if concurrent > 0 || fit.Provisional || fmt.Sprint(fit.Machines) != costs || !strings.Contains(notes, "miss a probe by a factor of 3.0") {
+		t.Errorf("%d batches of machine probes turned %s into %+v, with the notes %q", concurrent, costs, fit, notes)
+	}
+}
+
 func TestCostOfOneRowDoesNotEnterTheFit(t *testing.T) {
 	s, _ := studyOf(t, "rows: [A = to, B = occ cpu-message=1ms], cpu-op: 7us")
 	chosen, notes := newProber(s).chosenCosts(), Notes(s.Spec, s.Runs)

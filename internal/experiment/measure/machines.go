@@ -116,18 +116,30 @@ func (p *prober) fitMachines(f *Fit, warn func(string)) error {
 	q.unknowns = slices.DeleteFunc(q.unknowns, func(u unknown) bool { return slices.Contains(modelCosts, u.setting) && p.fixes(u.setting) })
 	f.Machines = implementation.with(p.chosenCosts()).with(sharing(p.Cluster.CPUPools()))
 	q.known = f.Machines
-	p.Progress("fitting", "the costs of the machines")
-	times, misfit, err := p.solve(q)
+	solved, err := p.solveMachines(q)
 	if err != nil {
 		return err
 	}
 	for i, u := range q.unknowns {
-		f.Machines[u.setting] = times[i].String()
+		f.Machines[u.setting] = solved.times[i].String()
 	}
-	if misfit > toleratedMisfit {
-		warn(fmt.Sprintf("the fitted costs miss a probe by a factor of %.1f, so expect large errors", misfit))
+	if solved.misfit > toleratedMisfit {
+		warn(fmt.Sprintf("the fitted costs miss a probe by a factor of %.1f, so expect large errors", solved.misfit))
 	}
 	return nil
+}
+
+// solveMachines solves the problem of fitMachines, unless its probes have had no slice since the last call.
+func (p *prober) solveMachines(q problem) (*solution, error) {
+	if p.finalCosts != nil {
+		return p.finalCosts, nil
+	}
+	p.Progress("fitting", "the costs of the machines")
+	solved, err := p.solve(q)
+	if !slices.ContainsFunc(q.probes, func(one *probe) bool { return !one.finished() }) {
+		p.finalCosts = solved
+	}
+	return solved, err
 }
 
 func cpuTimePer(r *result.Result, steps uint64) rng.Dist {

@@ -36,18 +36,23 @@ const maxFactor = 100
 // at returns the time for a logarithm of its factor.
 func (u unknown) at(x float64) rng.Dist { return u.guess.Scaled(math.Exp(x)) }
 
-// solve returns a time for each unknown, and the largest factor by which a probe is still missed.
-func (p *prober) solve(q problem) (times []rng.Dist, misfit float64, _ error) {
+type solution struct {
+	times  []rng.Dist // one for each unknown
+	misfit float64    // the largest factor by which a probe is still missed
+}
+
+func (p *prober) solve(q problem) (*solution, error) {
 	residuals := func(points ...[]float64) ([][]float64, error) { return p.residuals(q, points) }
-	solution, err := leastsq.Minimize(residuals, len(q.unknowns), math.Log(maxFactor))
+	best, err := leastsq.Minimize(residuals, len(q.unknowns), math.Log(maxFactor))
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
+	var times []rng.Dist
 	for i, u := range q.unknowns {
-		times = append(times, u.at(solution.X[i]))
+		times = append(times, u.at(best.X[i]))
 	}
-	errors := solution.Residuals[:len(q.probes)]
-	return times, math.Exp(max(slices.Max(errors), -slices.Min(errors))), nil
+	errors := best.Residuals[:len(q.probes)]
+	return &solution{times, math.Exp(max(slices.Max(errors), -slices.Min(errors)))}, nil
 }
 
 func (p *prober) residuals(q problem, points [][]float64) ([][]float64, error) {
