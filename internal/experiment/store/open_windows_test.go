@@ -2,33 +2,18 @@ package store
 
 import (
 	"io"
-	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
-	"interleave/internal/base/atomicfile"
+	"interleave/internal/testutil/platform"
 )
-
-// whileOpen requires that op fails while a file is open, with an error that names it.
-func whileOpen(t *testing.T, dir, name string, op func() error) {
-	t.Helper()
-	defer func(old time.Duration) { atomicfile.Patience = old }(atomicfile.Patience)
-	atomicfile.Patience = 0
-	f, err := os.Open(filepath.Join(dir, name))
-	must(t, err)
-	defer f.Close()
-	err = op()
-	wantError(t, err, f.Name()+": ")
-	wantError(t, err, atomicfile.ErrBlocked.Error())
-}
 
 func TestOpenFileLeavesASweepIntact(t *testing.T) {
 	s := newSweep(t, finished(t, "seed=1").Dir, "seed=1,2")
 	for _, name := range []string{SumsFile, SpecFile, DataFile, "figures/a.svg"} {
-		whileOpen(t, s.Dir, name, func() error { return resumeError(s) })
+		platform.WantBlocked(t, filepath.Join(s.Dir, name), func() error { return resumeError(s) })
 	}
-	whileOpen(t, s.Dir, FileName(&s.Runs[0]), func() error {
+	platform.WantBlocked(t, filepath.Join(s.Dir, FileName(&s.Runs[0])), func() error {
 		_, err := s.Resume(s.Runs, "another build")
 		return err
 	})
@@ -49,7 +34,7 @@ func TestReplaceAllRecoversFromAnOpenFile(t *testing.T) {
 			return ReplaceAll(dir, withSums(map[string]string{"a": text, "figures/" + text: text}))
 		}
 		must(t, replace("old"))
-		whileOpen(t, dir, name, func() error { return replace("new") })
+		platform.WantBlocked(t, filepath.Join(dir, name), func() error { return replace("new") })
 		wantFiles(t, dir, ".", left)
 		must(t, replace("new"))
 		wantFiles(t, dir, ".", "SHA256SUMS a figures/new")
@@ -65,7 +50,7 @@ func TestSearchWithAnOpenFileIsUnfinished(t *testing.T) {
 	}
 	must(t, finish("old"))
 	for _, name := range []string{Tuning.RequestFile(), Tuning.ReportFile(), Tuning.SumsFile(), Tuning.PendingFile()} {
-		whileOpen(t, dir, name, func() error { return finish("new") })
+		platform.WantBlocked(t, filepath.Join(dir, name), func() error { return finish("new") })
 		wantError(t, CheckFinished(dir, Tuning), "is unfinished")
 	}
 	must(t, finish("new"))

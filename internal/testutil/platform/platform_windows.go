@@ -9,8 +9,11 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/windows"
+
+	"interleave/internal/base/atomicfile"
 )
 
 const executableSuffix = ".exe"
@@ -33,6 +36,24 @@ func Symlink(t testing.TB, target, name string) {
 	if err := cmp.Or(errCreate, errRead); err != nil {
 		t.Skip("symbolic links are not available, as on Windows without Developer Mode:", err)
 	}
+}
+
+// WantBlocked requires that op fails while the file at path is open, with an error that names it. It returns that
+// error.
+func WantBlocked(t testing.TB, path string, op func() error) error {
+	t.Helper()
+	defer func(old time.Duration) { atomicfile.Patience = old }(atomicfile.Patience)
+	atomicfile.Patience = 0
+	f, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	err = op()
+	if text := fmt.Sprint(err); !strings.Contains(text, path+": ") || !strings.Contains(text, atomicfile.ErrBlocked.Error()) {
+		t.Errorf("while %s is open, the error is %v", path, err)
+	}
+	return err
 }
 
 // Neutral removes from text what differs between Windows and Unix: the path separator, the name
