@@ -4,6 +4,7 @@ import (
 	"encoding"
 	"fmt"
 	"io"
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
@@ -62,8 +63,12 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 			continue
 		}
 		kind, element := jsonType(f.Type)
+		optional := ""
+		if options != "" {
+			optional = ", optional"
+		}
 		if typ == reflect.TypeFor[runresult.Result]() && (kind == "integer" || kind == "number") {
-			metrics[kind] = append(metrics[kind], name)
+			metrics[kind+optional] = append(metrics[kind+optional], name)
 			continue
 		}
 		if kind == "object" || kind == "list of objects" {
@@ -73,19 +78,20 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 			}
 			kind = strings.TrimSuffix(strings.TrimSuffix(kind, "object"), "objects") + o.link(element)
 		}
-		if options != "" {
-			kind += ", optional"
-		}
 		description := o.describe(comments[f.Name])
 		if !slices.Contains(fieldsWithOwnValues, typ.String()+"."+f.Name) {
 			description += o.enumeration(element)
 		}
-		rows = append(rows, []string{markdownCode(name), kind, description})
+		rows = append(rows, []string{markdownCode(name), kind + optional, description})
 	}
 	table(w, "Field, Type, Description", rows)
 	if len(metrics) > 0 {
 		paragraph(w, "The other fields are [metrics](metrics.md#definitions), with `_ns` appended to the names of times.")
-		table(w, "Type, Fields", [][]string{{"integer", codeList(metrics["integer"])}, {"number", codeList(metrics["number"])}})
+		var byType [][]string
+		for _, kind := range slices.Sorted(maps.Keys(metrics)) {
+			byType = append(byType, []string{kind, codeList(metrics[kind])})
+		}
+		table(w, "Type, Fields", byType)
 	}
 	fmt.Fprint(w, nested.String())
 }
