@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"bufio"
 	"fmt"
 	"io"
-	"strings"
-	"unicode"
 	"unicode/utf16"
+	"unicode/utf8"
 )
 
 // Windows PowerShell decodes a program's output with a legacy code page before it redirects it to a file, which damages
@@ -14,26 +14,43 @@ import (
 
 // printJSON prints what write produces, with escapes in place of characters other than ASCII.
 func (e *environment) printJSON(write func(io.Writer) error) error {
-	var text strings.Builder
-	if err := write(&text); err != nil {
+	w := &jsonEscaper{out: bufio.NewWriter(e.out)}
+	if err := write(w); err != nil {
 		return err
 	}
-	_, err := io.WriteString(e.out, escapeJSON(text.String()))
-	return err
+	return w.out.Flush()
 }
 
-// escapeJSON needs no parser, because valid JSON is ASCII outside its strings.
-func escapeJSON(text string) string {
-	var b strings.Builder
-	b.Grow(len(text))
-	for _, c := range text {
-		if c <= unicode.MaxASCII {
-			b.WriteByte(byte(c))
+// printJSONText is printJSON for text that is already encoded.
+func (e *environment) printJSONText(text []byte) error {
+	return e.printJSON(func(w io.Writer) error {
+		_, err := w.Write(text)
+		return err
+	})
+}
+
+// jsonEscaper needs no parser, because valid JSON is ASCII outside its strings. Flushing out reports any write error.
+type jsonEscaper struct {
+	out     *bufio.Writer
+	partial []byte // the beginning of a character, which a later write may complete
+}
+
+func (w *jsonEscaper) Write(p []byte) (int, error) {
+	for _, b := range p {
+		if b < utf8.RuneSelf && len(w.partial) == 0 {
+			_ = w.out.WriteByte(b)
 			continue
 		}
-		for _, unit := range utf16.AppendRune(nil, c) {
-			fmt.Fprintf(&b, `\u%04x`, unit)
+		if w.partial = append(w.partial, b); !utf8.FullRune(w.partial) {
+			continue
 		}
+		c, size := utf8.DecodeRune(w.partial)
+		for _, unit := range utf16.AppendRune(nil, c) {
+			fmt.Fprintf(w.out, `\u%04x`, unit)
+		}
+		rest := w.partial[size:] // not empty only after an invalid byte
+		w.partial = nil
+		_, _ = w.Write(rest)
 	}
-	return b.String()
+	return len(p), nil
 }

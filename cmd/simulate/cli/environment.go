@@ -81,6 +81,5 @@ func (e *environment) showJSON(subject string, v any) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", subject, err)
 	}
-	_, err = fmt.Fprintf(e.out, "%s\n", escapeJSON(string(text)))
-	return err
+	return e.printJSONText(append(text, '\n'))
 }

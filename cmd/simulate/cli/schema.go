@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"interleave/sim/spec"
@@ -21,6 +19,5 @@ func newSchemaCommand(env *environment) *cobra.Command {
 }
 
 func (cmd *schemaCommand) run(*cobra.Command, []string) error {
-	_, err := io.WriteString(cmd.env.out, escapeJSON(string(spec.Schema())))
-	return err
+	return cmd.env.printJSONText(spec.Schema())
 }
