@@ -50,6 +50,14 @@ func TestFixesDoNotPoolSeeds(t *testing.T) {
 	}
 }
 
+func TestFixesDoNotChangeThePrintedSpec(t *testing.T) {
+	want := stdoutOf(t, "run", "--seed", "1..3", "--print-spec")
+	got, errs, code := command(panics, "", "run", "--seed", "1..3", "--print-spec", "--fixes")
+	if d := cmp.Diff(want, got); d != "" || code != exitOK {
+		t.Errorf("exit %d: %s%s", code, errs, d)
+	}
+}
+
 func TestPageOfAnEarlierVersionNotesItsDefaults(t *testing.T) {
 	enterReleases(t, "0.4.0")
 	wantOutput(t, "report 0.4.0/out --html "+filepath.Join(t.TempDir(), "page.html"), exitOK, "add --defaults 0.4.0 to their commands")

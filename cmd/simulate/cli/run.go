@@ -110,11 +110,7 @@ func (cmd *runCommand) checkMetrics(runs []spec.Run) error {
 
 // printSpec implements --print-spec. It refuses no flag, so that it can be added to a command that works.
 func (cmd *runCommand) printSpec(c *cobra.Command) error {
-	expand := (*spec.Spec).Expand
-	if cmd.fixes {
-		expand = expandUnpooled
-	}
-	s, all, err := cmd.settings.expand(cmd.env, expand)
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
 	if err != nil {
 		return err
 	}
