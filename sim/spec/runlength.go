@@ -41,7 +41,7 @@ func (u usage) checkRunLength() error {
 	if u.given.get(runLengthName) == lengthPooled && !anyRun(u.runs, (*Run).PoolsSeeds) {
 		const format = "pooled has no effect without an automatic window: want single " +
 			"(requests, duration, precision, faults and finite workloads all fix the window)"
-		return conflictf([]string{runLengthName, "extend", "requests", "crash", "fault", "per-client", "workload", "duration", "precision"}, format)
+		return conflictf(append([]string{runLengthName, "extend", "requests"}, preventExtension...), format)
 	}
 	return nil
 }

@@ -204,11 +204,14 @@ func (u usage) checkFixed(f *Field) error {
 		u.given.brief(f.Name), u.runs[0].Protocol, own)
 }
 
+// preventExtension names the settings that can give a run a fixed length.
+var preventExtension = []string{"crash", "fault", "per-client", "workload", "duration", "precision"}
+
 // checkExtend rejects a value of extend that applies to no run.
 func (u usage) checkExtend() error {
 	if v := u.given.get("extend"); v != "" && v != extendNone && !anyRun(u.runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
 		const format = "%s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
-		return conflictf([]string{"extend", "crash", "fault", "per-client", "workload", "duration", "precision"}, format, v)
+		return conflictf(append([]string{"extend"}, preventExtension...), format, v)
 	}
 	return nil
 }

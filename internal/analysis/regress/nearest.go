@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -23,7 +24,7 @@ func configurations(settings []string, runs []*result.Result) (groups [][]*resul
 
 // IsLength reports whether a setting only says how many requests a run measures.
 func IsLength(setting string) bool {
-	return setting == "requests" || setting == "extend" || setting == "run-length" || setting == "collapse-guard" || setting == "stopping-rule"
+	return slices.Contains(settingtable.RequestCount, setting)
 }
 
 // nearest returns the index of the first configuration that differs from r in the fewest settings.

@@ -113,6 +113,9 @@ func Default(name string) string { return Named(name).Default }
 // Timeouts names the settings that only runs with failure detection have.
 var Timeouts = []string{"election-timeout", "lease", "rpc-timeout"}
 
+// RequestCount names the settings that only say how many requests a run measures.
+var RequestCount = []string{"requests", "extend", "run-length", "stopping-rule", "collapse-guard"}
+
 // Selectors names the keys of a spec that select among the combinations of its settings.
 var Selectors = []string{"together", "rows"}
 

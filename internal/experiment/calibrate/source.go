@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/testbed"
 	"interleave/sim/spec"
@@ -22,7 +23,7 @@ const (
 
 var (
 	// lengthSettings together decide when a run ends.
-	lengthSettings = []string{requestsName, "duration", "precision", "extend", "run-length", "stopping-rule", "collapse-guard"}
+	lengthSettings = append([]string{"duration", "precision"}, settingtable.RequestCount...)
 	// outputSettings name files that a run writes.
 	outputSettings = []string{"history", "data-dir"}
 )
