@@ -82,6 +82,9 @@ func (s *Spec) Figures() []string {
 
 // disturbsOpenLoop reports whether any run is an open loop with faults, whose recovery only a time series shows.
 func (s *Spec) disturbsOpenLoop() bool {
+	if !slices.ContainsFunc([]string{"fault", "crash", rowsName, conditionalName}, s.given.has) {
+		return false // No run has faults by default, and expanding a large sweep is slow.
+	}
 	runs, _ := s.Expand() // an invalid spec has no figures
 	return slices.ContainsFunc(runs, func(r Run) bool { return r.Rate > 0 && r.HasFaults() })
 }
