@@ -5,7 +5,6 @@ import (
 	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/internal/base/quantity"
@@ -16,14 +15,8 @@ import (
 // that may have been meant differently, and warns about it.
 
 var (
-	digitGroups   = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
-	thousands     = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+$`)
-	groupedRate   = regexp.MustCompile(`^([1-9]\d{0,2}(?:,\d{3})+) ?[a-z]*/s$`)
-	thousandsList = regexp.MustCompile(`^(\d{1,3},)*[1-9]\d?,\d{3}$`) // 500,1,500,2,000
-	shortThousand = regexp.MustCompile(`\b([1-9]\d?),(\d{3})\b`)
-	paddedGroup   = regexp.MustCompile(`,(0\d\d)\b`)
-	dottedGroup   = regexp.MustCompile(`^[1-9]\d{0,2}\.\d{3}$`)
-	decimalPairs  = regexp.MustCompile(`(\d+),(\d+)`)
+	groupedRate = regexp.MustCompile(`^([1-9]\d{0,2}(?:,\d{3})+) ?[a-z]*/s$`)
+	dottedGroup = regexp.MustCompile(`^[1-9]\d{0,2}\.\d{3}$`)
 )
 
 // warnOfCommas adds a note if the commas in text could be thousands separators or decimal marks. values and err
@@ -79,56 +72,11 @@ func (n *notes) warnOfClassSweep(values []string) {
 // otherReadings returns the valid interpretations of text in which its commas are thousands separators
 // or decimal marks.
 func (f *Field) otherReadings(text string) []string {
-	if f.Kind == KindText && !f.byClass || !strings.Contains(text, ",") {
+	if f.Kind == KindText && !f.byClass {
 		return nil
 	}
-	if m := digitGroups.FindStringSubmatch(text); m != nil && quantity.LooksLikeList(strings.Split(m[1], ","), m[2]) {
-		return nil
-	}
-	var readings [2][]string
-	for part := range strings.SplitSeq(text, ", ") {
-		grouped, decimal := commaReadings(part)
-		readings[0], readings[1] = append(readings[0], grouped), append(readings[1], decimal)
-	}
-	var valid []string
-	for _, parts := range readings {
-		if reading := strings.Join(parts, ", "); reading != text {
-			if _, err := f.parseValues(reading); err == nil {
-				valid = append(valid, reading)
-			}
-		}
-	}
-	return valid
-}
-
-// commaReadings returns two rewrites of text: grouped treats its commas as thousands separators, and decimal
-// treats them as decimal marks. Where an interpretation is implausible, as both are for 100,200,400, the
-// corresponding result is text unchanged.
-func commaReadings(text string) (grouped, decimal string) {
-	m := digitGroups.FindStringSubmatch(text)
-	if m == nil {
-		return paddedGroup.ReplaceAllString(text, "$1"), text
-	}
-	digits, unit := m[1], m[2]
-	groups := strings.Split(digits, ",")
-	ascending := slices.IsSortedFunc(groups, func(a, b string) int {
-		x, _ := strconv.Atoi(a)
-		y, _ := strconv.Atoi(b)
-		return x - y
+	return slices.DeleteFunc(quantity.Readings(text), func(reading string) bool {
+		_, err := f.parseValues(reading)
+		return err != nil
 	})
-	grouped, decimal = paddedGroup.ReplaceAllString(text, "$1"), text
-	if thousands.MatchString(digits) && (len(groups) == 2 || len(groups[0]) == 1 || grouped != text) {
-		grouped = strings.Join(groups, "") + unit
-	}
-	if thousandsList.MatchString(digits) && !ascending && grouped != strings.Join(groups, "")+unit {
-		grouped = shortThousand.ReplaceAllString(text, "$1$2")
-	}
-	if groups[0] == "0" && len(groups) == 2 {
-		grouped = text
-	}
-	short := len(groups) == 2 && (len(groups[0]) == 1 && len(groups[1]) <= 3 || unit != "")
-	if len(groups)%2 == 0 && (short || !ascending && len(groups[0]) <= 2) && !strings.Contains(digits, ",000") {
-		decimal = decimalPairs.ReplaceAllString(text, "$1.$2")
-	}
-	return grouped, decimal
 }

@@ -65,6 +65,7 @@ is 1 if a run fails a check; a large error is not a failure.`,
 	c.Flags().StringArrayVar(&cmd.options.Fit, "fit", nil, "`costs` to fit, comma-separated: cpu (one factor for all CPU costs), or settings such as fsync and network; NAME=per-protocol fits one factor for each protocol")
 	c.Flags().StringArrayVar(&cmd.options.On, "on", nil, "fit only on the rows that meet this `condition`, such as clients=1 or \"clients <= 4 and protocol=2pl,occ\"; may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Metric, "metric", nil, "`metrics` to fit on, comma-separated (default: throughput; latency in an open loop)")
+	markMetricFlags(c, "metric")
 	c.Flags().StringArrayVar(&cmd.options.Ignore, "ignore", nil, "`columns` to ignore, comma-separated, by heading or number; HEADING=VALUE ignores the rows with that value; may be repeated")
 	c.Flags().StringArrayVar(&cmd.options.Column, "column", nil, "`HEADING=NAME` reads a column, given by heading or number, as that setting, metric or protocol, such as \"lat=p99 (ms)\"; may be repeated")
 	cmd.define(c)

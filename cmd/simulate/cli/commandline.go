@@ -107,6 +107,16 @@ func (l commandLine) withValue(i int, value string) commandLine {
 	return l
 }
 
+// withRepeated returns the line with its i-th flag once for each of the values.
+func (l commandLine) withRepeated(i int, values []string) commandLine {
+	var flags []flagArg
+	for _, v := range values {
+		flags = append(flags, flagArg{name: l.flags[i].name, value: v})
+	}
+	l.flags = slices.Concat(l.flags[:i], flags, l.flags[i+1:])
+	return l
+}
+
 // readsStream reports whether the line names a pipe or a device, which cannot be read a second time.
 func (l commandLine) readsStream() bool {
 	return slices.ContainsFunc(l.flags, func(f flagArg) bool {
@@ -131,12 +141,12 @@ func (l commandLine) valid() bool {
 	if c.Flags().Changed("help") {
 		return true
 	}
-	if c.ValidateArgs(c.Flags().Args()) != nil {
+	if c.ValidateArgs(c.Flags().Args()) != nil || wrongKindError(c, nil) != nil {
 		return false
 	}
 	var metrics []metric.Metric
 	for _, f := range l.flags {
-		if name := metricIn(f); name != "" {
+		for _, name := range metricsIn(c, f) {
 			m, err := reports.KnownMetrics().ParseStored(name)
 			if metrics = append(metrics, m); err != nil {
 				return false
@@ -160,12 +170,19 @@ func validSettings(c *cobra.Command, metrics []metric.Metric) bool {
 	return err == nil && scopeOfRuns(runs).check("metric", metrics...) == nil
 }
 
-// metricIn returns the metric with which the value of a flag begins, or "" if the flag takes none.
-func metricIn(f flagArg) string {
-	if !slices.Contains([]string{"metric", "minimize", "maximize", "require", "until", "subject-to"}, f.name) {
-		return ""
+// metricsIn returns the names that stand for metrics in a flag of c. They need not be known.
+func metricsIn(c *cobra.Command, f flagArg) (all []string) {
+	if flag := c.Flags().Lookup(f.name); flag == nil || flag.Annotations[metricsAnnotation] == nil || f.value == "" {
+		return nil
 	}
-	return strings.TrimSpace(f.value[:strings.IndexAny(f.value+"<", "<>=")])
+	for _, clause := range metric.Clauses(f.value) {
+		if comparison, err := metric.SplitComparison(clause); err == nil {
+			all = append(all, comparison.Name)
+		} else if !metric.HasOperator(clause) {
+			all = append(all, strings.TrimSpace(clause))
+		}
+	}
+	return all
 }
 
 func isMetric(name string) bool {

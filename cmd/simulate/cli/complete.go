@@ -22,13 +22,13 @@ func addCompletionCommand(root *cobra.Command) {
 		c.Short = "Print a shell completion script"
 		c.Long = "Print a completion script for bash, fish, powershell or zsh. The help of each\nshell says how to install its script."
 		c.Example = "  source <(simulate completion bash)\n  simulate completion zsh --help"
-		c.Args = cobra.ArbitraryArgs
-		c.RunE = func(c *cobra.Command, args []string) error {
+		c.Args = func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return badf("completion: %q is unknown: want one of bash, fish, powershell, zsh", args[0])
 			}
-			return c.Help()
+			return nil
 		}
+		c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 		for _, shell := range c.Commands() {
 			shell.Args = noArgs
 			// Some lines of Cobra's texts are wider than the help.

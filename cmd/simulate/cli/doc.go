@@ -26,7 +26,8 @@
 // Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
 // constructor returns the cobra command, and its run method does the work. To add a subcommand,
 // write such a file and add one line to subcommands in root.go. The help, the manual page and shell
-// completion are derived from that list. Then run scripts/regenerate.
+// completion are derived from that list. Then run scripts/regenerate. Validate the arguments in
+// the command's Args function, which also decides whether a command line can be suggested.
 //
 // simulate run has several modes, such as --until. runmode.go lists them, with the flags that each refuses.
 //

@@ -48,7 +48,7 @@ func listExperiment(env *environment, dir string, written []string) {
 		return
 	}
 	// The directory would refuse the runs of other settings.
-	rerun := env.program.commandLine("run", "--spec", filepath.ToSlash(filepath.Join(dir, store.SpecFile)))
+	rerun := env.program.invocation.With("run", "--spec", filepath.ToSlash(filepath.Join(dir, store.SpecFile)))
 	printer := prose.Printer{Width: env.terminal.width, Suggest: suggest.Context{Program: env.program.invocation, Rerun: rerun}}
 	fmt.Fprint(env.err, printer.RerunLine())
 }

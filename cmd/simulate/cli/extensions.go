@@ -57,9 +57,6 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 	return p
 }
 
-// commandLine returns the command that runs this program with the arguments.
-func (p program) commandLine(args ...string) string { return p.invocation.With(args...) }
-
 // applyExtensions is called before the command c runs. It reports the built-ins that extensions
 // replace, and makes completion scripts apply to this executable.
 func applyExtensions(env *environment, c *cobra.Command) {

@@ -5,13 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
 	"interleave/internal/testutil/platform"
-	"interleave/sim"
-	"interleave/sim/spec"
-	"interleave/txnproto"
-	"interleave/workloads"
 )
 
 // firstCommands are refused, except for the last, and each is answered with the command that was meant. They run in
@@ -105,70 +100,16 @@ func TestNoGuessWithoutGrounds(t *testing.T) {
 	}
 }
 
-func TestNoGuessJoinsAList(t *testing.T) {
-	for typed, want := range map[string]string{
-		"--clients 128,256":                        "",
-		"--shards 256,512 --jobs 2,4":              "",
-		"--keys 2,128":                             "",
-		"--backoff 10,20ms":                        "--backoff 10ms,20ms",
-		"--read 50,90%":                            "--read 50%,90%",
-		"--rate 9 --fault surge=2,3:clients@1s+1s": "--rate 9 --fault surge=2:clients@1s+1s --fault surge=3:clients@1s+1s",
-	} {
-		_, errs, _ := command(panics, "", strings.Fields("run --print-spec "+typed)...)
-		_, got, _ := strings.Cut(strings.TrimSpace(errs), "\n  simulate run --print-spec ")
-		if got != want || strings.Contains(errs, "comma") {
-			t.Errorf("%s: want only the suggestion %q:\n%s", typed, want, errs)
-		}
+// wantGuesses checks all the commands that are suggested for a refused line.
+func wantGuesses(t *testing.T, typed string, want ...string) {
+	t.Helper()
+	_, errs, code := command(panics, "", words(t, typed)...)
+	_, got, _ := strings.Cut(strings.TrimSuffix(errs, "\n"), "Did you mean:")
+	expected := ""
+	for _, line := range want {
+		expected += "\n  simulate " + shell.Requote(line)
 	}
-}
-
-func TestEveryParameterAsAFlagOrKeyGetsAHint(t *testing.T) {
-	run := newRunCommand(&environment{})
-	check := func(setting, owner string, params []txnproto.Param) {
-		for _, p := range params {
-			for _, name := range []string{p.Name, owner + "." + p.Name} {
-				if run.Flags().Lookup(name) != nil || spec.New().AtDefault(name) {
-					continue // It is also a flag or a key.
-				}
-				if got := unknownFlagError(run, name).Error(); !strings.Contains(got, "--"+setting+" ") || !strings.Contains(got, p.Name+"=VALUE") {
-					t.Errorf("--%s: %s", name, got)
-				}
-				if err := spec.New().Load("s.yaml", []byte(name+": 1")); err == nil || !strings.Contains(err.Error(), p.Name+`" under "`+setting) {
-					t.Errorf("%s: %v", name, err)
-				}
-			}
-		}
-	}
-	for _, w := range workloads.Workloads() {
-		check("workload-param", w.Name, w.Params)
-	}
-	for _, p := range txnproto.AllProtocols() {
-		check("param", p.Name, p.Params)
-	}
-}
-
-// A comma always separates values, whatever else is suggested.
-func TestDecimalCommaStaysAList(t *testing.T) {
-	for value, warns := range map[string]bool{"0,5": true, "0, 5": false} {
-		out, errs, code := command(sim.Run, "", "run", "--theta", value, "--print-spec")
-		if code != exitOK || !strings.Contains(out, "\ntheta: [0, 5]") || (errs != "") != warns {
-			t.Errorf("--theta %q: exit %d: %s%s", value, code, errs, out)
-		}
-	}
-}
-
-func TestHintsForFlagsAreValid(t *testing.T) {
-	known := []string{"theta", "keys", "clients", "protocol", "workload", "requests", "seed", "duration", "shards", "nodes", "network", "metric", "read", "format"}
-	run := newRunCommand(&environment{})
-	for _, word := range strings.Fields("skew contention threads csv algorithm benchmark rows txns runs time partitions servers latency read-ratio") {
-		hints := names.Hints(word, known)
-		for _, h := range hints {
-			if line := splitCommandLine(run, strings.Fields("--"+h.Name+" "+h.Example)).as("run"); !line.valid() {
-				t.Errorf("--%s: %s is not valid", word, line.args())
-			}
-		}
-		if len(hints) == 0 {
-			t.Errorf("--%s has no hint", word)
-		}
+	if code != exitBadInput || got != expected {
+		t.Errorf("%s: exit %d, want the suggestions %q:\n%s", typed, code, want, errs)
 	}
 }

@@ -13,6 +13,7 @@ import (
 // labCommand implements simulate lab.
 type labCommand struct {
 	env     *environment
+	lab     *labs.Lab // nil if there is no argument
 	details bool
 	copyTo  string
 	format  string
@@ -29,6 +30,7 @@ use --copy to get an editable copy, then pass the directory to run it.`,
 		Example: `  simulate lab write-skew --details
   simulate lab last-seat --copy my-lab`,
 		ValidArgsFunction: completeList(labs.Names()),
+		Args:              cmd.parseArgs,
 		RunE:              cmd.run,
 	}
 	c.Flags().BoolVar(&cmd.details, "details", false, "show each case step by step")
@@ -37,19 +39,24 @@ use --copy to get an editable copy, then pass the directory to run it.`,
 	return c
 }
 
-func (cmd *labCommand) run(c *cobra.Command, args []string) error {
+// parseArgs opens the lab that the argument names, if there is one.
+func (cmd *labCommand) parseArgs(_ *cobra.Command, args []string) (err error) {
 	if len(args) > 1 {
 		return badf("lab: unexpected argument %q: want one lab name or directory", args[1])
 	}
-	if len(args) == 0 {
+	if len(args) == 1 {
+		cmd.lab, err = labs.Open(args[0])
+	}
+	return err
+}
+
+func (cmd *labCommand) run(c *cobra.Command, _ []string) error {
+	l := cmd.lab
+	if l == nil {
 		if cmd.copyTo != "" {
 			cmd.env.note("nothing was copied: --copy needs the name of a lab")
 		}
 		return cmd.listLabs()
-	}
-	l, err := labs.Open(args[0])
-	if err != nil {
-		return bad(err)
 	}
 	if cmd.copyTo != "" {
 		if err := l.Copy(cmd.copyTo); err != nil {

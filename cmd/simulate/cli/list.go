@@ -54,7 +54,10 @@ func listingNames() []string {
 }
 
 // listCommand implements simulate list.
-type listCommand struct{ env *environment }
+type listCommand struct {
+	env   *environment
+	write func(io.Writer) // writes what the arguments select
+}
 
 func newListCommand(env *environment) *cobra.Command {
 	cmd := &listCommand{env: env}
@@ -67,16 +70,18 @@ fields of a JSON result. With KIND, describe each entry of that kind. With NAME,
 show one entry in full, including its parameters, ranges and defaults.`,
 		Example:   "  simulate list\n  simulate list protocols\n  simulate list protocol 2pl",
 		ValidArgs: listingNames(),
-		RunE:      cmd.run,
+		Args:      cmd.parseArgs,
+		Run:       func(*cobra.Command, []string) { cmd.write(env.out) },
 	}
 }
 
-func (cmd *listCommand) run(_ *cobra.Command, args []string) error {
+// parseArgs sets write.
+func (cmd *listCommand) parseArgs(_ *cobra.Command, args []string) error {
 	if len(args) > 2 {
 		return badf("list: unexpected argument %q: want at most a kind and a name", args[2])
 	}
 	if len(args) == 0 {
-		writeListOverview(cmd.env.out)
+		cmd.write = writeListOverview
 		return nil
 	}
 	kind := strings.ToLower(args[0])
@@ -86,17 +91,17 @@ func (cmd *listCommand) run(_ *cobra.Command, args []string) error {
 	}
 	switch l := listings[at]; {
 	case len(args) == 1:
-		writeItems(cmd.env.out, l.items())
+		cmd.write = func(w io.Writer) { writeItems(w, l.items()) }
 		return nil
 	case l.name == "metrics":
-		return cmd.describeMetric(args[1])
+		return cmd.selectMetric(args[1])
 	default:
-		return cmd.describeItem(l, args[1])
+		return cmd.selectItem(l, args[1])
 	}
 }
 
-// describeItem prints the named item of a listing in full.
-func (cmd *listCommand) describeItem(l listing, name string) error {
+// selectItem selects the named item of a listing.
+func (cmd *listCommand) selectItem(l listing, name string) error {
 	items := l.items()
 	known := itemNames(items)
 	name = input.Choice(name, known)
@@ -104,16 +109,16 @@ func (cmd *listCommand) describeItem(l listing, name string) error {
 	if at < 0 {
 		return unknownNameError("list "+l.name, name, known)
 	}
-	items[at].write(cmd.env.out)
+	cmd.write = items[at].write
 	return nil
 }
 
-// describeMetric prints a metric in full, and accepts any of its spellings. It also accepts the name of a JSON
+// selectMetric selects a metric, and accepts any of its spellings. It also accepts the name of a JSON
 // field, for compatibility with releases that lacked the command "simulate list fields".
-func (cmd *listCommand) describeMetric(name string) error {
+func (cmd *listCommand) selectMetric(name string) error {
 	m, err := reports.KnownMetrics().Parse(name)
 	if err == nil {
-		metricItem(m).write(cmd.env.out)
+		cmd.write = metricItem(m).write
 		return nil
 	}
 	field, ok := fieldNamed(name)
@@ -121,7 +126,7 @@ func (cmd *listCommand) describeMetric(name string) error {
 		return badf("list metrics: %w", err)
 	}
 	cmd.env.note(field.name + " is a JSON field, not a metric: see simulate list fields")
-	field.write(cmd.env.out)
+	cmd.write = field.write
 	return nil
 }
 

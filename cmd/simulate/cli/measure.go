@@ -189,7 +189,7 @@ func (cmd *measureCommand) listenForNodes(ctx context.Context, options realclust
 	if name, err := os.Hostname(); err == nil && address.IP.IsUnspecified() {
 		host = name
 	}
-	join := cmd.env.program.commandLine(joinName, net.JoinHostPort(host, strconv.Itoa(address.Port)), "--key", cmd.keyFile)
+	join := cmd.env.program.invocation.With(joinName, net.JoinHostPort(host, strconv.Itoa(address.Port)), "--key", cmd.keyFile)
 	fmt.Fprintf(cmd.env.err, "Waiting for %s. Start each with:\n  %s\n", plural(options.Nodes, "node"), input.Printable(join))
 	return cluster, nil
 }

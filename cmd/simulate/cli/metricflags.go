@@ -22,6 +22,17 @@ type metricFlags struct {
 func (f *metricFlags) define(c *cobra.Command) {
 	c.Flags().Var(&f.rank, "metric", "rank and tabulate protocols by this metric instead of throughput, such as p99, abort_ratio or CLASS.starved")
 	c.Flags().Var(&f.require, "require", `exit with 1 unless every run meets a threshold such as "p99 < 50ms"; repeatable`)
+	markMetricFlags(c, "metric", "require")
+}
+
+// metricsAnnotation marks a flag whose value has metrics, alone or in comparisons.
+const metricsAnnotation = "metrics"
+
+// markMetricFlags makes an unknown metric in the named flags of c get suggestions.
+func markMetricFlags(c *cobra.Command, flags ...string) {
+	for _, name := range flags {
+		_ = c.Flags().SetAnnotation(name, metricsAnnotation, []string{})
+	}
 }
 
 // deferProtocolMetrics postpones the validation of protocol-specific metrics (abort reasons and counters) until

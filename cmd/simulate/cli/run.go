@@ -53,6 +53,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	c.Flags().BoolVar(&cmd.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
 	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, CSV data, PDF figures and an HTML report in this `directory`; repeating or extending the command executes only the missing runs")
 	c.Flags().Var(&cmd.until, "until", `find the highest load before a condition such as "p99 > 50ms" is met; varies the number of clients, or the arrival rate in an open loop`)
+	markMetricFlags(c, "until")
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")
 	cmd.part.define(c, "sweep or search")
 	c.Flags().Bool("print-spec", false, "print the settings as a spec file instead of running")

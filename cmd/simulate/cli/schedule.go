@@ -79,6 +79,7 @@ func newScheduleCommand(env *environment) *cobra.Command {
 		Use:   "schedule SCHEDULE",
 		Short: "Classify a textbook schedule and run it under each protocol",
 		Long:  scheduleHelp,
+		Args:  cmd.checkArgs,
 		RunE:  cmd.run,
 	}
 	c.SetHelpFunc(printScheduleHelp)
@@ -163,20 +164,25 @@ func (cmd *scheduleCommand) suggestFile(err error) error {
 	return err
 }
 
-// readText returns the input from the arguments or from --file, with its name for error messages.
-func (cmd *scheduleCommand) readText(args []string) (file, text string, err error) {
-	file, text = "schedule", strings.Join(args, " ")
+// checkArgs requires either arguments or --file.
+func (cmd *scheduleCommand) checkArgs(_ *cobra.Command, args []string) error {
 	switch {
 	case cmd.file != "" && len(args) > 0:
-		return "", "", badf("schedule: given both as an argument and with --file: want one of them")
-	case cmd.file != "":
-		data, err := readInput(cmd.file, cmd.env.in, schedule.MaxText)
-		if err != nil {
-			return "", "", badf("file: %w", err)
-		}
-		file, text = cmd.file, string(data)
-	case len(args) == 0:
-		return "", "", badf(`schedule: missing argument: want a schedule such as "r1(x) w2(x) c1 c2", in quotes, or --file FILE`)
+		return badf("schedule: given both as an argument and with --file: want one of them")
+	case cmd.file == "" && len(args) == 0:
+		return badf(`schedule: missing argument: want a schedule such as "r1(x) w2(x) c1 c2", in quotes, or --file FILE`)
 	}
-	return file, text, nil
+	return nil
+}
+
+// readText returns the input from the arguments or from --file, with its name for error messages.
+func (cmd *scheduleCommand) readText(args []string) (file, text string, err error) {
+	if cmd.file == "" {
+		return "schedule", strings.Join(args, " "), nil
+	}
+	data, err := readInput(cmd.file, cmd.env.in, schedule.MaxText)
+	if err != nil {
+		return "", "", badf("file: %w", err)
+	}
+	return cmd.file, string(data), nil
 }

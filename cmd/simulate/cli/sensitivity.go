@@ -41,6 +41,7 @@ The exit code is 1 if a run fails a check; a reversal is not a failure.`,
 	}
 	cmd.settings.define(c)
 	textVar(c, &cmd.options.Metric, "metric", "a metric, such as p99 or long.starved", "`metric` to rank by, overall or as CLASS.METRIC (default: throughput, or goodput with a deadline)")
+	markMetricFlags(c, "metric")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "try only these `settings`, even if given: NAME,NAME or NAME=VALUES; may be repeated")
 	c.Flags().BoolVar(&cmd.options.DesignChoices, "design-choices", false, "also vary the protocols' parameters and their own optimizations, and report these separately")
 	cmd.define(c)

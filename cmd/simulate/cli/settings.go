@@ -58,6 +58,7 @@ func (s *settingsFlags) define(c *cobra.Command, own ...string) {
 			flag.NoOptDefVal = "true"
 		}
 	}
+	markMetricFlags(c, "subject-to")
 }
 
 // recordFiles makes load keep the contents of the files that flags name, for the request of a search.

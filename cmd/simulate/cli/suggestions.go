@@ -40,7 +40,7 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 	// A long command is abbreviated, to fit on one line.
 	const room = 40
 	line := splitCommandLine(c, cmd.env.args).as("sensitivity").without(outputFlags...)
-	if context.Sensitivity = cmd.env.program.commandLine(line.args()...); layout.Width(context.Sensitivity) > room {
+	if context.Sensitivity = cmd.env.program.invocation.With(line.args()...); layout.Width(context.Sensitivity) > room {
 		context.Sensitivity = suggest.SameSettings
 	}
 	return context

@@ -44,6 +44,7 @@ configuration that meets the constraints.`,
 	textVar(c, &cmd.options.Maximize, "maximize", "a metric, such as throughput", "`metric` to maximize, overall or as CLASS.METRIC (default: throughput, or goodput with a deadline)")
 	textVar(c, &cmd.options.Minimize, "minimize", "a metric, such as p99 or long.starved", "`metric` to minimize, such as p99 or long.starved")
 	c.Flags().StringArrayVar(&cmd.options.SubjectTo, "subject-to", nil, "`constraint`, absolute (\"p99 < 50ms\") or relative to the protocol's best (\"throughput >= 90%\"); may be repeated")
+	markMetricFlags(c, "maximize", "minimize", "subject-to")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
 	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "maximum number of runs of each search, not counting longer repeats of runs that prove too short")
 	cmd.define(c)

@@ -23,16 +23,19 @@ type meaning struct {
 	flag    flagArg
 	command string // if it is not a flag of run
 	word    string // the argument of that command
+	listing string // the listing that describes the flag's value, if any
 }
 
 func asFlag(what, name, value string) meaning {
 	return meaning{what: what, flag: flagArg{name: name, value: value}}
 }
 
-// namedValue is a flag whose values have names, with the listing of those names.
-type namedValue struct{ what, flag, listing string }
+func asMetric(name string) meaning {
+	return meaning{what: "a metric", flag: flagArg{name: "metric", value: name}, listing: "metrics"}
+}
 
-var namedValues = []namedValue{
+// namedValues are the flags whose values have names, with the listings of those names.
+var namedValues = []struct{ what, flag, listing string }{
 	{"a protocol", "protocol", "protocols"},
 	{"a workload", "workload", "workloads"},
 	{"a built-in experiment", "spec", "experiments"},
@@ -63,16 +66,16 @@ func meaningsOf(word string, approximate bool) (all []meaning) {
 	}
 	for _, v := range namedValues {
 		if value := matchNames(word, v.flag, namesIn(v.listing), approximate); value != "" {
-			all = append(all, asFlag(v.what, v.flag, value))
+			all = append(all, meaning{what: v.what, flag: flagArg{name: v.flag, value: value}, listing: v.listing})
 		}
 	}
 	if lab := input.Identifier(word, labs.Names()); slices.Contains(labs.Names(), lab) {
 		all = append(all, meaning{what: "a lab", command: "lab", word: lab})
 	}
 	if isMetric(word) {
-		all = append(all, asFlag("a metric", "metric", word))
+		all = append(all, asMetric(word))
 	} else if meant := reports.KnownMetrics().Meant(word); approximate && meant != nil && !strings.Contains(meant[0], "_"+word) {
-		all = append(all, asFlag("a metric", "metric", meant[0]))
+		all = append(all, asMetric(meant[0]))
 	}
 	if name, value, ok := strings.Cut(word, "="); ok && isSettingName(name) {
 		all = append(all, asFlag("a setting", name, value))
@@ -81,6 +84,14 @@ func meaningsOf(word string, approximate bool) (all []meaning) {
 		all = append(all, meaning{what: "a schedule", command: "schedule", word: word})
 	}
 	return all
+}
+
+// likelyMeanings returns the exact interpretations of a word or, if there are none, the approximate ones.
+func likelyMeanings(word string) []meaning {
+	if exact := meaningsOf(word, false); exact != nil {
+		return exact
+	}
+	return meaningsOf(word, true)
 }
 
 // matchNames returns the list of known names that word stands for, or "".
