@@ -172,16 +172,21 @@ func (e *experiment) compareResults(v *Verifier, results []*reports.Result) erro
 	if differences != nil {
 		return e.changedResults(changed, sameEvents, differences[0])
 	}
+	v.noteRedefined(redefined)
+	if valuesUnknown > 0 {
+		v.notef("written values were not compared for %s: older results have no value digest", units.Plural(valuesUnknown, "run"))
+	}
+	return nil
+}
+
+// noteRedefined names each redefinition once, oldest first.
+func (v *Verifier) noteRedefined(redefined []upgrade.Redefinition) {
 	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int {
 		return cmp.Or(semver.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
 	})
 	for _, r := range slices.Compact(redefined) {
 		v.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
 	}
-	if valuesUnknown > 0 {
-		v.notef("written values were not compared for %s: older results have no value digest", units.Plural(valuesUnknown, "run"))
-	}
-	return nil
 }
 
 // changedResults returns the error for the stored runs that were not reproduced. sameEvents of them
