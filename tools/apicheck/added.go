@@ -4,16 +4,19 @@ import (
 	"fmt"
 	"go/types"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
 )
 
-// listAdded prints the names that the module in dir exports and the snapshot does not, one per line.
-func listAdded(w io.Writer, dir, snapshot string) error {
-	data, err := os.ReadFile(snapshot)
+// listAdded prints the names that the module in dir exports and a release does not, one per line.
+func listAdded(w io.Writer, dir, released, version string) error {
+	h, err := readHistory(released)
+	if err != nil {
+		return err
+	}
+	snapshot, err := h.snapshot(version)
 	if err != nil {
 		return err
 	}
@@ -21,13 +24,13 @@ func listAdded(w io.Writer, dir, snapshot string) error {
 	if err != nil {
 		return err
 	}
-	old, err := loadSnapshot(dir, current.Path, data)
+	old, err := loadSnapshot(dir, current.Path, snapshot)
 	if err != nil {
-		return fmt.Errorf("%s: %w", snapshot, err)
+		return fmt.Errorf("release %s: %w", version, err)
 	}
-	released := exportedNames(old)
+	known := exportedNames(old)
 	for _, name := range exportedNames(current) {
-		if _, found := slices.BinarySearch(released, name); !found {
+		if _, found := slices.BinarySearch(known, name); !found {
 			fmt.Fprintln(w, name)
 		}
 	}

@@ -15,7 +15,9 @@ import (
 // moves maps moved types to the aliases that stand in their place.
 type moves map[*types.TypeName]*types.TypeName
 
-func isInternal(p *types.Package) bool { return strings.Contains(p.Path()+"/", "/internal/") }
+func isInternal(p *types.Package) bool { return isInternalPath(p.Path()) }
+
+func isInternalPath(path string) bool { return strings.Contains(path+"/", "/internal/") }
 
 // findMoves returns the exported aliases that keep accepts, given the package of the aliased type.
 func findMoves(m *apidiff.Module, keep func(alias *types.TypeName, target *types.Package) bool) moves {

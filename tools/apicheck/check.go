@@ -12,46 +12,41 @@ import (
 	"strings"
 
 	"golang.org/x/exp/apidiff"
-	"golang.org/x/mod/semver"
 )
 
 // versionChange begins the one message that every release causes.
 const versionChange = "./sim.Version: value changed "
 
-// check compares the module in dir with every snapshot in released.
+// check compares the module in dir with every release in the directory released.
 func check(w io.Writer, dir, released string) error {
-	snapshots := snapshotsIn(released)
-	if len(snapshots) == 0 {
-		return fmt.Errorf("no snapshots in %s", released)
+	h, err := readHistory(released)
+	if err != nil {
+		return err
 	}
 	current, err := loadModule(dir)
 	if err != nil {
 		return err
 	}
+	return checkReleases(w, dir, released, h, current)
+}
+
+func checkReleases(w io.Writer, dir, released string, h *history, current *apidiff.Module) error {
 	var failures []error
-	for _, name := range snapshots {
-		failures = append(failures, checkRelease(w, dir, strings.TrimSuffix(name, snapshotExt), current))
+	for _, version := range h.releases {
+		snapshot, err := h.snapshot(version)
+		if err != nil {
+			return err
+		}
+		failures = append(failures, checkRelease(w, dir, released, version, snapshot, current))
 	}
 	return errors.Join(failures...)
 }
 
-// snapshotsIn returns the paths of the snapshots in a directory, oldest release first.
-func snapshotsIn(dir string) []string {
-	paths, _ := filepath.Glob(filepath.Join(dir, "*"+snapshotExt))
-	version := func(path string) string { return "v" + strings.TrimSuffix(filepath.Base(path), snapshotExt) }
-	slices.SortFunc(paths, func(a, b string) int { return semver.Compare(version(a), version(b)) })
-	return paths
-}
-
 // checkRelease also rejects unused exceptions: one would let a restored name vanish again.
-func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) error {
-	data, err := os.ReadFile(release + snapshotExt)
+func checkRelease(w io.Writer, dir, released, version string, snapshot []byte, current *apidiff.Module) error {
+	old, err := loadSnapshot(dir, current.Path, relocate(snapshot, current))
 	if err != nil {
-		return err
-	}
-	old, err := loadSnapshot(dir, current.Path, relocate(data, current))
-	if err != nil {
-		return fmt.Errorf("%s: %w", release+snapshotExt, err)
+		return fmt.Errorf("release %s: %w", version, err)
 	}
 	moved := findMoves(current, func(alias *types.TypeName, target *types.Package) bool {
 		isNew := hasPackage(current, target) && !hasPackage(old, target)
@@ -60,7 +55,7 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 	if current, err = moved.undo(dir, current); err != nil {
 		return err
 	}
-	used, err := readExceptions(release + ".except")
+	used, err := readExceptions(filepath.Join(released, version+".except"))
 	if err != nil {
 		return err
 	}
@@ -80,7 +75,6 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 			problems = append(problems, "unused exception: "+message)
 		}
 	}
-	version := filepath.Base(release)
 	if len(problems) > 0 {
 		slices.Sort(problems)
 		return fmt.Errorf("incompatible with %s:\n\t%s", version, strings.Join(problems, "\n\t"))

@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -24,7 +23,7 @@ func Run[T any](T) {}
 	if check(io.Discard, dir, released) == nil {
 		t.Error("the check passed without snapshots")
 	}
-	if err := record(dir, filepath.Join(released, "1"+snapshotExt)); err != nil {
+	if err := record(dir, released, "1"); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ old, new, except, want string }{
@@ -63,8 +62,8 @@ func TestMovedTypes(t *testing.T) {
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
 	write(t, dir+"/nodes", "a.go", "package nodes\n"+types)
 	write(t, dir+"/user", "a.go", `package user; import "example/nodes"; func Use(*nodes.Entry) {}`)
-	for _, version := range []string{"before", "after"} {
-		if err := record(dir, filepath.Join(released, version+snapshotExt)); err != nil {
+	for _, version := range []string{"1", "2"} {
+		if err := record(dir, released, version); err != nil {
 			t.Fatal(err)
 		}
 		write(t, dir+"/nodes", "a.go", `package nodes; import "example/internal/log"; type (Kind = log.Kind; Entry = log.Entry)`)
@@ -89,8 +88,8 @@ func TestMovedPackages(t *testing.T) {
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
 	write(t, dir+"/text", "a.go", text)
 	write(t, dir+"/run", "a.go", fmt.Sprintf(run, "example/text"))
-	for _, version := range []string{"before", "after"} {
-		if err := record(dir, filepath.Join(released, version+snapshotExt)); err != nil {
+	for _, version := range []string{"1", "2"} {
+		if err := record(dir, released, version); err != nil {
 			t.Fatal(err)
 		}
 		write(t, dir+"/text", "a.go", `package text; import "example/internal/text"; type Line = text.Line`)
@@ -113,8 +112,8 @@ func TestTypesMovedToANewPackage(t *testing.T) {
 	dir, released := t.TempDir(), t.TempDir()
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
 	write(t, dir+"/reports", "a.go", "package reports\n"+types+"func Write(*Result) {}")
-	for _, version := range []string{"before", "after"} {
-		if err := record(dir, filepath.Join(released, version+snapshotExt)); err != nil {
+	for _, version := range []string{"1", "2"} {
+		if err := record(dir, released, version); err != nil {
 			t.Fatal(err)
 		}
 		write(t, dir+"/reports", "a.go", `package reports; import "example/result"; type Result = result.Result; func Write(*Result) {}`)
@@ -136,7 +135,7 @@ func TestMovedInternalPackage(t *testing.T) {
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
 	write(t, dir+"/internal/fault", "a.go", plan)
 	write(t, dir+"/sim", "a.go", `package sim; import "example/internal/fault"; func Use(fault.Plan) {}`)
-	if err := record(dir, filepath.Join(released, "1"+snapshotExt)); err != nil {
+	if err := record(dir, released, "1"); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.RemoveAll(dir + "/internal"); err != nil {
@@ -154,10 +153,10 @@ func TestMovedInternalPackage(t *testing.T) {
 }
 
 func TestListAdded(t *testing.T) {
-	dir, snapshot := t.TempDir(), filepath.Join(t.TempDir(), "1"+snapshotExt)
+	dir, released := t.TempDir(), t.TempDir()
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
 	write(t, dir+"/nodes", "a.go", "package nodes; type Entry struct{ Kind int }")
-	if err := record(dir, snapshot); err != nil {
+	if err := record(dir, released, "1"); err != nil {
 		t.Fatal(err)
 	}
 	write(t, dir+"/nodes", "a.go", `package nodes; import "example/internal/log"; type Entry = log.Entry; func hidden() {}`)
@@ -167,19 +166,7 @@ func TestListAdded(t *testing.T) {
 	write(t, dir+"/usertest", "a_test.go", "package usertest")
 	var got strings.Builder
 	const want = "nodes.Entry.Reset\nnodes.Entry.Term\nuser\nuser.Host\nuser.Host.Now\n"
-	if err := listAdded(&got, dir, snapshot); err != nil || got.String() != want {
+	if err := listAdded(&got, dir, released, "1"); err != nil || got.String() != want {
 		t.Errorf("got %q, %v; want %q", got.String(), err, want)
-	}
-}
-
-func TestSnapshotsAreInNumericOrder(t *testing.T) {
-	dir := t.TempDir()
-	var want []string
-	for _, version := range []string{"0.9.0", "0.10.0", "1.0.0"} {
-		write(t, dir, version+snapshotExt, "")
-		want = append(want, filepath.Join(dir, version+snapshotExt))
-	}
-	if got := snapshotsIn(dir); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -5,29 +5,28 @@
 //	go -C tools run ./apicheck -record 0.3.0  # record the API of a new release
 //	go -C tools run ./apicheck -since 0.3.0   # list the names exported since a release
 //
-// Each release has a snapshot, released/VERSION.txtar, so the check needs no git
-// history. released/VERSION.except lists its accepted incompatibilities.
+// released/api.txtar has the declarations of all releases, so the check needs no git
+// history. released/VERSION.except lists the accepted incompatibilities with a release.
 package main
 
 import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 )
 
 func main() {
 	module := flag.String("module", "..", "root `directory` of the module")
-	released := flag.String("released", "apicheck/released", "`directory` of the snapshots")
+	released := flag.String("released", "apicheck/released", "`directory` of the recorded releases")
 	version := flag.String("record", "", "record the module's API as this `version` instead of checking it")
 	since := flag.String("since", "", "list the names exported since this `version` instead of checking")
 	flag.Parse()
 	var err error
 	switch {
 	case *version != "":
-		err = record(*module, filepath.Join(*released, *version+snapshotExt))
+		err = record(*module, *released, *version)
 	case *since != "":
-		err = listAdded(os.Stdout, *module, filepath.Join(*released, *since+snapshotExt))
+		err = listAdded(os.Stdout, *module, *released, *since)
 	default:
 		// apidiff prints a debugging note when it has two messages for one name.
 		out := os.Stdout

@@ -33,7 +33,7 @@ var (
 // Versions returns the releases that have an archive, oldest first.
 func Versions(t testing.TB) []string {
 	t.Helper()
-	versions := versionsIn(os.DirFS(dir(t)), archiveExt)
+	versions := versionsIn(os.DirFS(dir(t)))
 	if len(versions) == 0 {
 		t.Fatalf("%s has no archives", archiveDir)
 	}
@@ -116,11 +116,11 @@ func dir(t testing.TB) string {
 	}
 }
 
-// versionsIn returns the versions for which files has a file with the extension, oldest first.
-func versionsIn(files fs.FS, ext string) []string {
-	versions, _ := fs.Glob(files, "*"+ext) // The pattern is valid.
+// versionsIn returns the versions for which files has an archive, oldest first.
+func versionsIn(files fs.FS) []string {
+	versions, _ := fs.Glob(files, "*"+archiveExt) // The pattern is valid.
 	for i, name := range versions {
-		versions[i] = strings.TrimSuffix(name, ext)
+		versions[i] = strings.TrimSuffix(name, archiveExt)
 	}
 	slices.SortFunc(versions, semver.Compare)
 	return versions
