@@ -152,6 +152,31 @@ func TestStoredMeasurements(t *testing.T) {
 	})
 }
 
+// Since 0.9.0, a measurement has slices and checksums, and one that was interrupted names the runs that it lacks.
+func TestStoredMeasurementProcedures(t *testing.T) {
+	eachRelease(t, "unfinished-measurement", func(t *testing.T, unfinished string) {
+		finished := filepath.Dir(unfinished) + "/measure"
+		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
+			t.Errorf("the slices have the windows %v, want four", windows)
+		}
+		wantOutput(t, "verify "+finished, exitOK, "regenerated")
+
+		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
+		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")
+		wantOutput(t, "verify "+unfinished, exitBadInput, "is unfinished")
+	})
+}
+
+func TestStoredSurgesAndDeadlines(t *testing.T) {
+	eachRelease(t, "results-surge.json", func(t *testing.T, path string) {
+		stored, again := fileText(t, path), stdoutOf(t, "run", "--spec", filepath.Dir(path)+"/spec-surge.yaml", "--format", "json")
+		for _, field := range []string{"goodput", "misses.", "availability.backlog.", "over_time.backlog"} {
+			wantValues(t, stored, again, ".runs[]."+field)
+		}
+		wantOutput(t, "verify "+path, exitOK, "2 runs reproduced: identical events and metrics")
+	})
+}
+
 func TestStoredConditionalSettings(t *testing.T) {
 	eachRelease(t, "spec-conditional.yaml", func(t *testing.T, path string) {
 		results := filepath.Dir(path) + "/results-conditional.json"
@@ -231,6 +256,17 @@ func TestStoredRequests(t *testing.T) {
 		dir := filepath.Dir(path)
 		wantOutput(t, "report "+dir, exitOK)
 		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "derived again from the runs: identical results")
+	})
+}
+
+// A search with the version of its release finds the stored limit again.
+func TestStoredLoadLimits(t *testing.T) {
+	eachRelease(t, "results-surge.json", func(t *testing.T, path string) { // Earlier releases have no limits in JSON.
+		release := filepath.Dir(path)
+		again := stdoutOf(t, words(t, "run --spec inputs/server.yaml --clients 2 --until 'p99 > 10ms' --format json --defaults "+release)...)
+		for _, field := range []string{"load", "too_high", "confirmed", "figures"} {
+			wantValues(t, fileText(t, release+"/limits/limits.json"), again, ".limits[]."+field)
+		}
 	})
 }
 

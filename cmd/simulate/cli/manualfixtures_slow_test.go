@@ -45,6 +45,9 @@ func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
 			want = strings.Fields(`spec.yaml results.json results.csv rc.jsonl link.txt lab nightly out measure
 				calibration limits peaks sensitivity tune`)
 		}
+		if semver.Compare(release, "0.9.0") >= 0 {
+			want = append(want, "results-surge.json", "out-surge", "unfinished-measurement")
+		}
 		for _, name := range want {
 			if _, err := os.Stat(filepath.Join(release, name)); err != nil {
 				t.Error(err)
