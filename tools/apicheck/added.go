@@ -28,8 +28,9 @@ func listAdded(w io.Writer, dir, released, version string) error {
 	if err != nil {
 		return fmt.Errorf("release %s: %w", version, err)
 	}
-	known := exportedNames(old)
-	for _, name := range exportedNames(current) {
+	// A snapshot defines an internal type at its first alias, so what aliases or embeds the type no longer names a hidden one.
+	known := exportedNames(old, func(types.Type) bool { return true })
+	for _, name := range exportedNames(current, isHidden) {
 		if _, found := slices.BinarySearch(known, name); !found {
 			fmt.Fprintln(w, name)
 		}
@@ -37,8 +38,9 @@ func listAdded(w io.Writer, dir, released, version string) error {
 	return nil
 }
 
-// exportedNames returns the importable packages of m, their names and the members of their types, sorted.
-func exportedNames(m *apidiff.Module) (names []string) {
+// exportedNames returns the importable packages of m, their names and the members of their types, sorted. An alias has
+// members only if expands accepts its type.
+func exportedNames(m *apidiff.Module, expands func(types.Type) bool) (names []string) {
 	for _, p := range importable(m).Packages {
 		path := strings.TrimPrefix(p.Path(), m.Path+"/")
 		names = append(names, path)
@@ -48,8 +50,8 @@ func exportedNames(m *apidiff.Module) (names []string) {
 				continue
 			}
 			names = append(names, path+"."+name)
-			if t, ok := obj.(*types.TypeName); ok && (!t.IsAlias() || isHidden(t.Type())) {
-				for _, member := range members(t.Type()) {
+			if t, ok := obj.(*types.TypeName); ok && (!t.IsAlias() || expands(t.Type())) {
+				for _, member := range members(t.Type(), expands, map[*types.Named]bool{}) {
 					names = append(names, path+"."+name+"."+member)
 				}
 			}
@@ -59,14 +61,19 @@ func exportedNames(m *apidiff.Module) (names []string) {
 	return slices.Compact(names)
 }
 
-// members returns the exported fields and methods of t, with those promoted from hidden types.
-func members(t types.Type) (names []string) {
+// members returns the exported fields and methods of t, with those promoted from the types that expands accepts. seen
+// ends a cycle of embedded pointers.
+func members(t types.Type, expands func(types.Type) bool, seen map[*types.Named]bool) (names []string) {
 	add := func(obj types.Object) {
 		if obj.Exported() {
 			names = append(names, obj.Name())
 		}
 	}
 	if named := namedType(t); named != nil {
+		if seen[named] {
+			return nil
+		}
+		seen[named] = true
 		t = named
 		for m := range named.Methods() {
 			add(m)
@@ -75,8 +82,8 @@ func members(t types.Type) (names []string) {
 	switch u := t.Underlying().(type) {
 	case *types.Struct:
 		for f := range u.Fields() {
-			if add(f); f.Embedded() && isHidden(f.Type()) {
-				names = append(names, members(f.Type())...)
+			if add(f); f.Embedded() && expands(f.Type()) {
+				names = append(names, members(f.Type(), expands, seen)...)
 			}
 		}
 	case *types.Interface:
@@ -84,8 +91,8 @@ func members(t types.Type) (names []string) {
 			add(m)
 		}
 		for embedded := range u.EmbeddedTypes() {
-			if isHidden(embedded) {
-				names = append(names, members(embedded)...)
+			if expands(embedded) {
+				names = append(names, members(embedded, expands, seen)...)
 			}
 		}
 	}

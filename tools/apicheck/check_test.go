@@ -170,3 +170,16 @@ func TestListAdded(t *testing.T) {
 		t.Errorf("got %q, %v; want %q", got.String(), err, want)
 	}
 }
+
+func TestMembersOfAReleasedInternalTypeAreNotAdded(t *testing.T) {
+	dir, released := t.TempDir(), t.TempDir()
+	write(t, dir, "go.mod", "module example\ngo 1.26\n")
+	write(t, dir+"/internal/log", "a.go", "package log; type Entry struct{ Term int }")
+	write(t, dir+"/nodes", "a.go", `package nodes; import "example/internal/log"; type Entry = log.Entry`)
+	write(t, dir+"/sim", "a.go", `package sim; import "example/internal/log"; type Record = log.Entry; type Batch struct{ log.Entry; *Batch }`)
+	must(t, record(dir, released, "1"))
+	var got strings.Builder
+	if err := listAdded(&got, dir, released, "1"); err != nil || got.Len() > 0 {
+		t.Errorf("got %q, %v; want nothing", got.String(), err)
+	}
+}
