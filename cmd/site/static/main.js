@@ -1,9 +1,9 @@
 // The entry point. It selects a view by the address, and loads that view when it is first needed.
 
-import {loadStart} from './lib/catalog.js'
 import {h, messageOf, render} from './lib/dom.js'
 import {Link} from './lib/link.js'
 import {sharedModule} from './lib/module.js'
+import {loadStart} from './lib/start.js'
 import {setTarget, tabs} from './lib/tabs.js'
 import {loadingStatus} from './lib/task.js'
 

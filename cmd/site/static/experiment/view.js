@@ -1,11 +1,11 @@
 // The Experiment view: connects the form, the runs and the results.
 
-import {loadStart} from '../lib/catalog.js'
 import {download, linkButton, panelShortcut, split, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
 import {Memo} from '../lib/session.js'
+import {loadStart} from '../lib/start.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Form} from './form.js'
 import {History} from './history.js'

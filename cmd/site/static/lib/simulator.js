@@ -4,7 +4,6 @@ import {catalog} from './catalog.js'
 import {messageOf} from './dom.js'
 import {sharedModule} from './module.js'
 import {startNativeWorker} from './native.js'
-import {StartError} from './task.js'
 
 /**
  * @typedef {{kind: 'ready'} | {kind: 'progress', fraction: number} | {kind: 'response', json: string}
@@ -13,6 +12,9 @@ import {StartError} from './task.js'
  * @typedef {{signal?: AbortSignal, onProgress?: (progress: Progress) => void}} CallOptions
  * @typedef {CallOptions & {request: string, resolve: (result: any) => void, reject: (error: unknown) => void}} Call
  */
+
+/** StartError says that the simulator did not start, and so nothing about the input of a call. */
+export class StartError extends Error {}
 
 /** A cancelled call gets this long to finish, because replacing its worker takes time too. */
 const gracePeriodMs = 400

@@ -3,11 +3,9 @@
 import {catalog} from './catalog.js'
 import {linkButton, sentence} from './components.js'
 import {h, messageOf} from './dom.js'
+import {StartError} from './simulator.js'
 
 /** @import {CallOptions, Progress} from './simulator.js' */
-
-/** StartError says that the simulator did not start, and so nothing about the input of a call. */
-export class StartError extends Error {}
 
 /**
  * Task holds the latest result of a computation that is repeated whenever its input changes.

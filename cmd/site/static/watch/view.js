@@ -1,10 +1,11 @@
 // The Watch view: the runs of a link side by side, as timelines with their metrics. Package webwatch is its other half.
 
-import {catalog, loadStart} from '../lib/catalog.js'
+import {catalog} from '../lib/catalog.js'
 import {toast} from '../lib/components.js'
 import {h, messageOf, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Memo} from '../lib/session.js'
+import {loadStart} from '../lib/start.js'
 import {taskStatus} from '../lib/task.js'
 import {card} from './card.js'
 import {details} from './details.js'
