@@ -112,11 +112,11 @@ type Set struct {
 	shared     string   // the leading words that all protocol names share
 
 	predictions predictions
-	optima      []*reports.Result // see optimaOf
-	facts       []string          // see sharedFacts
-	small       bool              // see Main
-	forPaper    bool              // see ForPaper
-	width       float64           // the width of a chart without panels
+	optima      map[*reports.Result]bool // see plot.Rings
+	facts       []string                 // see sharedFacts
+	small       bool                     // see Main
+	forPaper    bool                     // see ForPaper
+	width       float64                  // the width of a chart without panels
 }
 
 // Protocol is one of the compared protocols.
@@ -166,7 +166,7 @@ func newSet(o *reports.Overview, forPaper bool) *Set {
 	s.predictions = predictionsOf(s.confs)
 	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.confs)
 	if runset.Committed(runsIn(s.confs...)) > 0 {
-		s.panels, s.optima = s.panelsAlong(s.view.Axis), optimaOf(s.view)
+		s.panels, s.optima = s.panelsAlong(s.view.Axis), plot.Rings(s.view)
 	}
 	s.loadPanels = s.loadPanelsOf()
 	for i := range s.loadPanels {

@@ -32,10 +32,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	panels := panelsOf(arranged, arranged.Configurations)
 	c := comparison{newPlotter(namesIn(arranged), measuresFor(false), timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
 	c.cover(panels, slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes))
-	c.optima = map[*reports.Result]bool{}
-	for _, o := range arranged.Optima() {
-		c.optima[o.Top.Runs[0]] = o.Outcome == rank.Decided
-	}
+	c.optima = plot.Rings(arranged)
 
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/render/summary"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
@@ -37,6 +38,19 @@ func TestOnlyDecidedOptimaAreRinged(t *testing.T) {
 			if !slices.Equal(got, want) {
 				t.Errorf("%s by %s: got rings around %q, want %q", c.Title, p.Sweep.Title, got, want)
 			}
+		}
+	}
+}
+
+// The x-axis is that of ops, which has more values. A ring on each point of the page for the better mpl would mislead.
+func TestOptimaAcrossPagesAreNotRinged(t *testing.T) {
+	results := slices.Concat(sweepOf("2pl", `"mpl":2,"ops":%d`, 300, 200, 100), sweepOf("2pl", `"mpl":4,"ops":%d`, 900, 800, 700))
+	if optima := arrange(results).Optima(); len(optima) != 3 || optima[0].Outcome != rank.Decided {
+		t.Fatalf("want a decided optimum for each value of ops, got %d optima", len(optima))
+	}
+	for _, p := range comparisonView(results, nil, &timelineLinks{listed: true}).Pages {
+		if line := p.Charts[0].Lines[0]; len(line) != 3 || slices.ContainsFunc(line, func(v value) bool { return v.Optimum }) {
+			t.Errorf("want three points without rings, got %+v", line)
 		}
 	}
 }

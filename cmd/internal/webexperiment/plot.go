@@ -23,7 +23,7 @@ type plotter struct {
 	timelines *timelineLinks
 	// incomplete has the first finished run of each variant that waits for others.
 	incomplete map[*reports.Result]bool
-	optima     map[*reports.Result]bool // the first run of each variant that is ringed
+	optima     map[*reports.Result]bool // see plot.Rings
 }
 
 func newPlotter(names []seriesName, main []measure, timelines *timelineLinks) plotter {
