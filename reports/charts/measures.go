@@ -39,17 +39,27 @@ func measureOf(of plot.Measure) measure {
 	if m.Class != metric.All {
 		out.column += "_" + m.Class
 	}
+	switch of {
+	case plot.AbortRate:
+		out.unit, out.text = "% of attempts", reports.FormatShare
+	case plot.Starvation:
+		out.name, out.text = "Starved requests", reports.FormatShare
+	}
 	return out
 }
 
-// measures are the metrics that are charted for every comparison. The measure starved is charted only if some
-// request starved.
-var measures, starved = func() ([]measure, measure) {
-	aborts, starved := measureOf(plot.AbortRate), measureOf(plot.Starvation)
-	aborts.unit, aborts.text = "% of attempts", reports.FormatShare
-	starved.name, starved.text = "Starved requests", reports.FormatShare
-	return []measure{measureOf(plot.Throughput), aborts, measureOf(plot.Latency)}, starved
-}()
+// measureFor is like measureOf, with the metric that stands in for the measure's own in these runs; see rank.By.For.
+func measureFor(of plot.Measure, runs []*reports.Result) measure {
+	of.By = of.By.For(runs)
+	return measureOf(of)
+}
+
+var (
+	// measures are the metrics that are charted for every comparison.
+	measures = []measure{measureOf(plot.Throughput), measureOf(plot.AbortRate), measureOf(plot.Latency)}
+	// starved is charted only if some request starved.
+	starved = measureOf(plot.Starvation)
+)
 
 // in returns the measure for one transaction class.
 func (m measure) in(class string) measure {
@@ -96,7 +106,7 @@ func (s *Set) latencies() []measure {
 func (s *Set) starvation() []measure {
 	share := starved
 	if runs := runsIn(s.confs...); runset.MixedRules(runs) {
-		share = starvedAs(starved.By.For(runs))
+		share = measureFor(plot.Starvation, runs)
 	}
 	var out []measure
 	for _, class := range s.classes {
@@ -106,14 +116,6 @@ func (s *Set) starvation() []measure {
 		return []measure{share}
 	}
 	return out
-}
-
-// starvedAs returns the measure of starvation by a metric that may stand in for the starved share.
-func starvedAs(by rank.By) measure {
-	if by == starved.By {
-		return starved
-	}
-	return measureOf(plot.Measure{By: by, Kind: starved.Kind})
 }
 
 // estimate is like of, with the ends of the interval.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/render/plot"
+	"interleave/reports/result"
 )
 
 // smallWidth is the width of a chart of which four fit side by side on a laptop's screen.
@@ -14,9 +15,10 @@ const smallWidth = 300.0
 // legends, but a group has one if it needs it. There are no groups if nothing committed. It is part of the simulator's
 // implementation.
 func (s *Set) Main(focus int) []Group {
-	by := append(slices.Clone(measures), starvedAs(starved.By.For(runsIn(s.confs...))))
-	if s.rate().Measure == plot.Goodput {
-		by = append([]measure{*s.rate(), measureOf(plot.Missed)}, measures[1:]...)
+	runs := runsIn(s.confs...)
+	var by []measure
+	for _, m := range plot.MainFor(result.HasDeadlines(runs...)) {
+		by = append(by, measureFor(m, runs))
 	}
 	ranked := s.rankedFirst(measures)[0]
 	// The ranking's metric replaces its like, such as the p99 latency of all classes, or else the last.
