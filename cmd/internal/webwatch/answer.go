@@ -7,18 +7,16 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"
 )
 
-// metrics are those of an Outcome's readings, in order.
-var metrics = []rank.By{rank.ByThroughput, rank.ByAbortRate, rank.ByP99, rank.ByStarved}
-
 func conclude(results []*result.Result) (conclusions []*rank.Conclusion) {
-	for _, by := range metrics {
-		conclusions = append(conclusions, rank.Conclude(by, results))
+	for _, m := range plot.Main {
+		conclusions = append(conclusions, rank.Conclude(m.By, results))
 	}
 	return conclusions
 }

@@ -17,6 +17,7 @@ import (
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
@@ -37,7 +38,7 @@ type Summary struct {
 	Answer  []ranktext.Sentence `json:"answer"`
 	Caveats []string            `json:"caveats,omitempty"` // on the Answer
 	Cards   []Standing          `json:"cards"`
-	Starved string              `json:"starved"` // defines the metric
+	Metrics []Metric            `json:"metrics"` // with the exact definition of starvation in these runs
 	// Provenance says whether the runs are those of the link's digest. Differs is set if they are not.
 	Provenance string           `json:"provenance"`
 	Differs    bool             `json:"differs"`
@@ -69,8 +70,9 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 	}
 	s := &Summary{
 		Link: o.canonical().Ran(results).String(), Command: weblink.Command("run", o.settings()),
-		Starved: describeStarvation(o.runs, results), Notes: timelines.Notes(o.spec, results), Grade: gradeOf(o, results),
+		Metrics: metrics(), Notes: timelines.Notes(o.spec, results), Grade: gradeOf(o, results),
 	}
+	s.Metrics[slices.Index(plot.Main, plot.Starvation)].Meaning = describeStarvation(o.runs, results)
 	s.Notes.FoldBackground()
 	if o.isPoint {
 		s.Command = shell.Requote(results[0].Command)

@@ -3,8 +3,8 @@ package webwatch
 import (
 	"slices"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 )
 
 // A Question of the tour asks which of some runs has the highest value of a metric.
@@ -44,7 +44,7 @@ func tour() []Question {
 	}, {
 		Setup: "Now contention is extreme: most transactions access the same few hot keys.",
 		Ask:   "Which protocol has the highest abort rate?",
-		Link:  "protocol=2pl,to,occ&theta=1.2&requests=2500" + zipfian, Choices: protocolChoices("2pl", "to", "occ"), Metric: slices.Index(metrics, rank.ByAbortRate), Answer: 0,
+		Link:  "protocol=2pl,to,occ&theta=1.2&requests=2500" + zipfian, Choices: protocolChoices("2pl", "to", "occ"), Metric: slices.Index(plot.Main, plot.AbortRate), Answer: 0,
 		Explanation: "Locking avoids aborts only while waits form no cycle. Here transactions hold some hot keys while they wait " +
 			"for others, so cycles are common. Each is a deadlock, which is broken by aborting a transaction.",
 	}, {
@@ -72,7 +72,7 @@ func tour() []Question {
 			"A transaction is starved if it takes over 50 times as long as it would alone, while later ones overtake it.",
 		Ask:  "Which protocol starves the most long transactions?",
 		Link: "protocol=2pl,to,occ&theta=0.8&classes=short:9:ops%3D4%3Blong:1:ops%3D40" + zipfian, Choices: protocolChoices("2pl", "to", "occ"),
-		Metric: slices.Index(metrics, rank.ByStarved), class: "long", Answer: 2,
+		Metric: slices.Index(plot.Main, plot.Starvation), class: "long", Answer: 2,
 		Explanation: "At commit, OCC validates that the keys a transaction has read are unchanged. " +
 			"A long transaction fails validation repeatedly, because short ones overwrite its keys. " +
 			"Under locking, short ones wait for it instead.",

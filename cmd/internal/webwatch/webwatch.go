@@ -32,6 +32,7 @@ func Methods() []webapi.Method {
 type StartData struct {
 	Comparison  Comparison           `json:"comparison"`
 	Precomputed []Precomputed        `json:"precomputed"`
+	Metrics     []Metric             `json:"metrics"`
 	Protocols   map[string]Character `json:"protocols"`
 	Tour        []Question           `json:"tour"`
 	Goals       []GoalKind           `json:"goals"`
@@ -52,7 +53,7 @@ func Start(ctx context.Context) (*StartData, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &StartData{Comparison: *c, Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
+	return &StartData{Comparison: *c, Metrics: metrics(), Protocols: characters(), Tour: tour(), Goals: goalKinds(), FreeChoices: freeChoices()}, nil
 }
 
 // StaticStart is Start for the static site, which has the files of AllPrecomputed.

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/note"
 	"interleave/internal/course/conflict"
+	"interleave/internal/render/plot"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )
@@ -98,7 +99,7 @@ func TestTour(t *testing.T) {
 			if len(q.Choices) != len(c.Outcomes)+1 {
 				t.Fatalf("%d choices for %d runs", len(q.Choices), len(c.Outcomes))
 			}
-			by := metrics[q.Metric]
+			by := plot.Main[q.Metric].By
 			if q.class != "" {
 				by = by.OfClass(q.class)
 				if f := c.Outcomes[q.Answer].Findings[0]; !strings.HasPrefix(f.Text, q.class) || f.Example == 0 {

@@ -109,6 +109,12 @@ export interface Mark {
 	text: string
 }
 
+export interface Metric {
+	name: string
+	short: string
+	meaning: string
+}
+
 export interface NoteList {
 	notes?: Array<string>
 	more_notes?: Array<string>
@@ -230,6 +236,7 @@ export interface Standing {
 export interface StartData {
 	comparison: Comparison
 	precomputed: Array<Precomputed>
+	metrics: Array<Metric>
 	protocols: Record<string, Character>
 	tour: Array<Question>
 	goals: Array<GoalKind>
@@ -242,7 +249,7 @@ export interface Summary {
 	answer: Array<Array<Phrase>>
 	caveats?: Array<string>
 	cards: Array<Standing>
-	starved: string
+	metrics: Array<Metric>
 	provenance: string
 	differs: boolean
 	notes: NoteList

@@ -15,6 +15,7 @@ import {timeline} from './timeline.js'
 /**
  * @typedef {object} CardContext
  * @property {Run[]} runs
+ * @property {import('./api.js').Metric[]} metrics in the order of an outcome's readings
  * @property {import('./metrics.js').Disclosure} disclosure
  * @property {string[]} protocols those that are compared; empty if they cannot change
  * @property {(protocols: string[]) => void} onProtocols

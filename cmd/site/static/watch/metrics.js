@@ -1,24 +1,16 @@
-// The four metrics: on a card, in the table of a narrow screen, and their definitions.
+// The main metrics: on a card, in the table of a narrow screen, and their definitions.
 
 import {linkButton, marker} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 
 /** @import {Run} from './runs.js' */
 
-/** The metrics, in the order of an outcome's readings. */
-const metrics = [
-	{name: 'Throughput', short: 'txn/s', meaning: 'commits per second'},
-	{name: 'Abort rate', short: 'Aborts', meaning: 'share of attempts that abort'},
-	{name: 'p99 latency', short: 'p99', meaning: '99% of transactions are faster'},
-	{name: 'Starved', short: 'Starved', meaning: 'took very long while many others overtook it'},
-]
-
 /**
  * How the tour presents the metrics.
  * @typedef {{concealed: boolean, asked?: number}} Disclosure
  */
 
-/** @typedef {Pick<import('./card.js').CardContext, 'runs' | 'disclosure' | 'onSelect'>} Context */
+/** @typedef {Pick<import('./card.js').CardContext, 'runs' | 'metrics' | 'disclosure' | 'onSelect'>} Context */
 
 /**
  * The value of a metric. A starved share selects its worst request.
@@ -35,7 +27,7 @@ const valueOf = (run, {text, worst}, onSelect) => worst
  * @param {Run} run
  * @param {Context} context
  */
-export const readings = (run, {runs, disclosure: {concealed, asked}, onSelect}) => h('dl', {class: `metrics ${run.stale ? 'stale' : ''}`, inert: run.stale},
+export const readings = (run, {runs, metrics, disclosure: {concealed, asked}, onSelect}) => h('dl', {class: `metrics ${run.stale ? 'stale' : ''}`, inert: run.stale},
 	metrics.map(({name}, i) => {
 		const reading = concealed ? undefined : run.outcome?.readings[i]
 		const highest = Math.max(...runs.map(other => other.outcome?.readings[i].value ?? 0))
@@ -53,7 +45,7 @@ export const readings = (run, {runs, disclosure: {concealed, asked}, onSelect}) 
  * The metrics of all runs in one table, for a screen that shows only one card at a time.
  * @param {Context} context
  */
-export function scores({runs, disclosure: {concealed}, onSelect}) {
+export function scores({runs, metrics, disclosure: {concealed}, onSelect}) {
 	/** @type {(run: Run, i: number) => import('../lib/dom.js').Child} */
 	const cell = (run, i) => {
 		const reading = run.outcome?.readings[i]
@@ -71,8 +63,8 @@ export function scores({runs, disclosure: {concealed}, onSelect}) {
 	))
 }
 
-/** @param {string | undefined} starved the exact definition of starvation, which depends on the results */
-export const definitions = starved => h('ul', {class: 'terms note'},
+/** @param {Context['metrics']} metrics */
+export const definitions = metrics => h('ul', {class: 'terms note'},
 	h('li', {}, 'Over the whole run:'),
-	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${name === 'Starved' && starved ? starved : meaning}`)),
+	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${meaning}`)),
 )

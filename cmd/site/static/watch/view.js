@@ -174,6 +174,7 @@ class WatchView {
 		/** @type {import('./card.js').CardContext} */
 		const context = {
 			runs,
+			metrics: state.current?.summary?.metrics ?? this.#start.metrics,
 			disclosure: tour.disclosure,
 			protocols: tour.active ? [] : plan.protocols,
 			onProtocols: protocols => this.#setProtocols(protocols),
@@ -190,7 +191,7 @@ class WatchView {
 			scores(context),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(showsUnfinished), !tour.active),
-			definitions(state.current?.summary?.starved),
+			definitions(context.metrics),
 			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? this.#opened.href : '#view=watch'),
 			this.#dialogs(),
 		))
