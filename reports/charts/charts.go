@@ -114,9 +114,8 @@ type Set struct {
 	predictions predictions
 	optima      map[*reports.Result]bool // see plot.Rings
 	facts       []string                 // see sharedFacts
-	small       bool                     // see Main
-	forPaper    bool                     // see ForPaper
-	width       float64                  // the width of a chart without panels
+
+	format
 }
 
 // Protocol is one of the compared protocols.
@@ -139,18 +138,17 @@ func (p *Protocol) Shown() string {
 }
 
 // New divides a comparison into charts.
-func New(o *reports.Overview) *Set { return newSet(o, false) }
+func New(o *reports.Overview) *Set { return newSet(o, screenFormat) }
 
-func newSet(o *reports.Overview, forPaper bool) *Set {
+func newSet(o *reports.Overview, f format) *Set {
 	s := &Set{
 		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
 		confOf: map[*rank.Variant]*configuration{}, extents: map[string][2]*plot.Extent{},
-		confs: configurationsOf(o, forPaper), forPaper: forPaper,
+		confs: configurationsOf(o, f.forPaper), format: f,
 	}
 	if s.view == nil { // The caller has built the overview.
 		s.view = &rank.View{Comparison: rank.Compare(rank.By{}, runsIn(s.confs...))}
 	}
-	s.width = s.widthOr(draw.Width)
 	bases := map[string]string{}
 	for _, conf := range s.confs {
 		s.captions[conf.title] = conf.label

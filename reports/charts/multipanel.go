@@ -11,9 +11,6 @@ import (
 	"interleave/reports/draw"
 )
 
-// wideWidth is the usual width of a figure of several panels: two columns of a paper, with the gap between them.
-const wideWidth = 2*draw.Width + 24
-
 const panelGap = 8.0
 
 // subfigure is one panel of a figure.
@@ -111,7 +108,7 @@ func (s *Set) byRow(p *panel) (parts []subfigure) {
 // figure draws panels side by side, in rows of up to three. Its table has the given columns.
 func (s *Set) figure(parts []subfigure, columns []column) Chart {
 	const titleHeight, rowGap = 14.0, 6.0
-	out := Chart{Canvas: &draw.Canvas{}, width: s.widthOr(wideWidth), captions: s.captions}
+	out := Chart{Canvas: &draw.Canvas{}, width: s.figureWidth, captions: s.captions}
 	perRow := panelsPerRow(parts, out.width)
 	width := (out.width+panelGap)/float64(perRow) - panelGap
 	var confs []*configuration

@@ -3,17 +3,20 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
-	"interleave/reports/draw"
 )
 
 // ForPaper is like New, for charts that are exported with Chart.Figure. They have the width that the layout asks for,
 // and the names that the literature has for the protocols. It is part of the simulator's implementation.
 func ForPaper(o *reports.Overview) *Set {
-	s := newSet(o, true)
+	var layout dimension.Layout
+	if o.View != nil {
+		layout = o.View.Layout
+	}
+	s := newSet(o, paperFormat(layout))
 	s.keepProtocolColour()
 	return s
 }
@@ -30,12 +33,4 @@ func (s *Set) keepProtocolColour() {
 	for _, p := range s.Protocols {
 		s.styles[p.Name] = seriesstyle.WithColourOf(s.styles[p.Name], protocol)
 	}
-}
-
-// widthOr returns the width that the layout asks for, or else the usual one.
-func (s *Set) widthOr(usual float64) float64 {
-	if mm := s.view.Layout.WidthMM; s.forPaper && mm > 0 {
-		return mm * draw.Width / plot.ColumnMM
-	}
-	return usual
 }

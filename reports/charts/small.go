@@ -7,9 +7,6 @@ import (
 	"interleave/reports/result"
 )
 
-// smallWidth is the width of a chart of which four fit side by side on a laptop's screen.
-const smallWidth = 300.0
-
 // Main returns the four small charts of a report's first screen, for each of a sample of the panels. The first group has
 // the configuration with the index focus, and the first chart of a group has the ranking's metric. The charts have no
 // legends, but a group has one if it needs it. There are no groups if nothing committed. It is part of the simulator's
@@ -55,14 +52,6 @@ func (s *Set) smallGroups(focus int, by []measure) []Group {
 		panels = slices.Insert(panels, 0, s.panels[at])
 	}
 	small := *s
-	small.small, small.width = true, smallWidth
+	small.format = s.reduced()
 	return small.compare(panels, by)
-}
-
-// area returns the left and the lower edge of a plot. A small one has no title beside its y-axis.
-func (s *Set) area() (left, bottom float64) {
-	if s.small {
-		return 44, 164
-	}
-	return plotLeft, plotBottom
 }
