@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -52,7 +53,7 @@ func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 	} else {
 		c.addHeading(m.name)
 	}
-	if anyVariant(func(v *rank.Variant) bool { e, _ := m.estimate(v); return isOpen(e, values) }, p.confs...) {
+	if anyVariant(func(v *reports.Entry) bool { e, _ := m.estimate(v); return isOpen(e, values) }, p.confs...) {
 		c.notes = append(c.notes, arrowNote)
 	}
 	if s.view.Layout.YScale == dimension.Log && !values.Logarithmic {

@@ -134,7 +134,7 @@ func (p *cdfPlot) line(d *distribution) {
 		slower -= b.Count
 	}
 	p.canvas.Begin(p.set.class(d.variant), displayName(d.variant))
-	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.variant.ID]), path)
+	p.canvas.Path("line "+seriesstyle.Line(p.set.styles[d.variant.Name]), path)
 	if total == 1 { // The line has no length.
 		p.marker(d, d.maxLatency, plotBottom, "one commit, after "+units.Time(d.maxLatency))
 	}
@@ -147,7 +147,7 @@ func (p *cdfPlot) markers(percent float64) {
 	var marked []distribution
 	var xs []float64
 	for _, d := range p.all {
-		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.ID) {
+		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.Name) {
 			marked, xs = append(marked, d), append(xs, p.x.At(float64(ns)))
 		}
 	}
@@ -165,7 +165,7 @@ func (p *cdfPlot) markers(percent float64) {
 
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
 	p.canvas.Begin("", displayName(d.variant)+": "+tooltip)
-	p.canvas.Path(pointClass(d.variant.Serializable()), seriesstyle.ScaledMarker(p.set.styles[d.variant.ID], p.x.At(float64(ns)), y, markerScale))
+	p.canvas.Path(pointClass(d.variant.Serializable), seriesstyle.ScaledMarker(p.set.styles[d.variant.Name], p.x.At(float64(ns)), y, markerScale))
 	p.canvas.End()
 }
 

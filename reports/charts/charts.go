@@ -1,6 +1,7 @@
 // Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures. Each chart
-// comes with a table of its data. The package's input is a reports.Overview, whose scenes it converts to the
-// configurations and variants of package rank.
+// comes with a table of its data. The package's input is a reports.Overview, whose scenes and entries the caller
+// may filter, edit or build. The charts of the measures compute their values from Entry.Runs. Names, the marks for weak
+// isolation and unsteady runs, and the classes come from the other fields of an entry.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // draw charts, use the command "simulate report"; to read results, use [interleave/reports].
@@ -103,7 +104,7 @@ type Set struct {
 	order      []int          // the indexes of Protocols, in the order of a legend
 	view       *rank.View
 	confs      []*configuration
-	confOf     map[*rank.Variant]*configuration
+	confOf     map[*reports.Entry]*configuration
 	extents    map[string][2]*plot.Extent // see extentsOf
 	captions   captions
 	panels     []panel
@@ -125,7 +126,7 @@ type Protocol struct {
 	Label        string // Name for display; see reports.Entry
 }
 
-func protocolOf(v *rank.Variant) Protocol { return Protocol{v.ID, v.Serializable(), v.Name} }
+func protocolOf(v *reports.Entry) Protocol { return Protocol{v.Name, v.Serializable, v.Label} }
 
 func (p *Protocol) label() string { return cmp.Or(p.Label, p.Name) }
 
@@ -143,7 +144,7 @@ func New(o *reports.Overview) *Set { return newSet(o, screenFormat) }
 func newSet(o *reports.Overview, f format) *Set {
 	s := &Set{
 		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
-		confOf: map[*rank.Variant]*configuration{}, extents: map[string][2]*plot.Extent{},
+		confOf: map[*reports.Entry]*configuration{}, extents: map[string][2]*plot.Extent{},
 		confs: configurationsOf(o, f.forPaper), format: f,
 	}
 	if s.view == nil { // The caller has built the overview.
@@ -155,7 +156,7 @@ func newSet(o *reports.Overview, f format) *Set {
 		for _, v := range variantsIn(conf) {
 			if s.indexOf(v) < 0 {
 				s.Protocols = append(s.Protocols, protocolOf(v))
-				bases[v.ID], s.positions[v.ID] = v.Runs[0].Protocol(), runset.RowPosition(v.Runs[0])
+				bases[v.Name], s.positions[v.Name] = v.Runs[0].Protocol(), runset.RowPosition(v.Runs[0])
 			}
 			s.confOf[v] = conf
 		}
@@ -173,7 +174,7 @@ func newSet(o *reports.Overview, f format) *Set {
 	for _, p := range s.panels {
 		s.captions[p.title] = p.caption
 	}
-	for _, k := range s.confs[0].Variants[0].Classes() {
+	for _, k := range s.confs[0].Variants[0].Classes {
 		s.classes = append(s.classes, k.Name)
 	}
 	if s.positions[s.Protocols[0].Name] == math.MaxInt { // the names of rows stay whole
@@ -200,16 +201,16 @@ func sharedWords(all []Protocol) string {
 }
 
 // shortName returns the short name of a protocol, for the label of its bar.
-func (s *Set) shortName(v *rank.Variant) string { return strings.TrimPrefix(displayName(v), s.shared) }
+func (s *Set) shortName(v *reports.Entry) string { return strings.TrimPrefix(displayName(v), s.shared) }
 
 // indexOf returns the variant's index in Protocols.
-func (s *Set) indexOf(v *rank.Variant) int {
-	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == v.ID })
+func (s *Set) indexOf(v *reports.Entry) int {
+	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == v.Name })
 }
 
 // class returns the CSS classes of a protocol's shapes: its colour and its Tag.
-func (s *Set) class(v *rank.Variant) string {
-	return seriesstyle.Colour(s.styles[v.ID]) + " " + Tag(s.indexOf(v))
+func (s *Set) class(v *reports.Entry) string {
+	return seriesstyle.Colour(s.styles[v.Name]) + " " + Tag(s.indexOf(v))
 }
 
 // Class returns the CSS class of the i-th colour, followed by Tag(i). A Set does not use this function: it chooses
@@ -271,7 +272,7 @@ func (s *Set) compared() []measure {
 
 // Starvation compares the protocols by their share of starved requests. It is empty if none starved.
 func (s *Set) Starvation() []Group {
-	if !slices.ContainsFunc(runsIn(s.confs...), func(r *reports.Result) bool { return r.Starved > 0 }) {
+	if !anyVariant(func(v *reports.Entry) bool { return v.Starved.Mean > 0 }, s.confs...) {
 		return nil
 	}
 	return s.compare(s.samplePanels(s.panels), s.starvation())
@@ -282,7 +283,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	for _, p := range panels {
 		g := Group{Title: p.title}
 		for _, m := range by {
-			defined := func(v *rank.Variant) bool { _, ok := m.of(v); return ok }
+			defined := func(v *reports.Entry) bool { _, ok := m.of(v); return ok }
 			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !s.small && !anyVariant(defined, p.confs...) {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}

@@ -2,38 +2,53 @@ package charts
 
 import (
 	"cmp"
+	"slices"
 
-	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/dimension"
 	"interleave/internal/render/label"
 	"interleave/reports"
 )
 
-// configuration is a rank.Configuration with its names. Its variants are in the order of their bars.
+// configuration is a scene with its place among the swept values.
 type configuration struct {
-	rank.Configuration
-	title, label string   // its stable name, and the display form of that
-	cells        []string // its value for each of Overview.Heads
+	Values       dimension.Point
+	Variants     []reports.Entry // in the order of their bars
+	title, label string          // its stable name, and the display form of that
+	cells        []string        // its value for each of Overview.Heads
 }
 
-// configurationsOf converts the scenes, which the caller may have filtered, renamed or built. It takes only their names
-// and runs, so that every value in a chart comes from package rank.
+// configurationsOf converts the scenes. It keeps their entries, because a caller's edits of them must take effect.
 func configurationsOf(o *reports.Overview, forPaper bool) (all []*configuration) {
 	for i, scene := range o.Scenes {
-		conf := &configuration{title: scene.Title, label: scene.Label, cells: scene.Values}
+		conf := &configuration{Variants: scene.Entries, title: scene.Title, label: scene.Label, cells: scene.Values}
 		if o.View != nil && len(o.View.Configurations) == len(o.Scenes) { // A selection of the scenes has no axis.
 			conf.Values = o.View.Configurations[i].Values
 		}
-		for _, e := range scene.Entries {
-			v := rank.NewVariant(e.Name, rank.ByMetric(o.Ranking.Metric()), e.Runs)
-			v.Name = cmp.Or(e.Label, e.Name)
-			if forPaper && v.Runs[0].Row == nil { // A named row keeps the user's name.
-				v.Name = label.Series(v.Name)
-			}
-			conf.Variants = append(conf.Variants, *v)
+		if forPaper {
+			conf.Variants = withSeriesLabels(scene.Entries)
 		}
 		all = append(all, conf)
 	}
 	return all
+}
+
+// withSeriesLabels returns a copy of the entries with the names that the literature has for their protocols.
+func withSeriesLabels(entries []reports.Entry) []reports.Entry {
+	entries = slices.Clone(entries)
+	for i := range entries {
+		if e := &entries[i]; e.Runs[0].Row == nil { // A named row keeps the user's name.
+			e.Label = label.Series(cmp.Or(e.Label, e.Name))
+		}
+	}
+	return entries
+}
+
+// named returns the variant with the given Entry.Name, or nil.
+func (conf *configuration) named(name string) *reports.Entry {
+	if at := slices.IndexFunc(conf.Variants, func(v reports.Entry) bool { return v.Name == name }); at >= 0 {
+		return &conf.Variants[at]
+	}
+	return nil
 }
 
 // converted returns the configuration of one of the overview's scenes, or nil for any other.
@@ -47,14 +62,14 @@ func (s *Set) converted(scene *reports.Scene) *configuration {
 }
 
 // only returns a copy of the configuration with other variants.
-func (conf *configuration) only(variants []rank.Variant) *configuration {
+func (conf *configuration) only(variants []reports.Entry) *configuration {
 	part := *conf
 	part.Variants = variants
 	return &part
 }
 
 // variantsIn returns the variants of all the configurations.
-func variantsIn(confs ...*configuration) (all []*rank.Variant) {
+func variantsIn(confs ...*configuration) (all []*reports.Entry) {
 	for _, conf := range confs {
 		for i := range conf.Variants {
 			all = append(all, &conf.Variants[i])

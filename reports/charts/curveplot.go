@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
@@ -25,8 +24,8 @@ type curvePlot struct {
 	x, y      axis
 	canvas    *draw.Canvas
 	labels    labelPlacer
-	markers   map[*rank.Variant][]position // those drawn so far
-	hasArrows bool                         // some error bar is open
+	markers   map[*reports.Entry][]position // those drawn so far
+	hasArrows bool                          // some error bar is open
 }
 
 // pointScale is the size of a marker on a curve, relative to that of a peak.
@@ -95,7 +94,7 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	frame := linePlot{x: p.x, y: p.y, width: p.set.width}
 	p.labels.width = p.set.width
-	p.canvas, p.markers = &draw.Canvas{}, map[*rank.Variant][]position{}
+	p.canvas, p.markers = &draw.Canvas{}, map[*reports.Entry][]position{}
 	for _, v := range p.x.Marks {
 		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
 	}
@@ -150,7 +149,7 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 		p.labels.avoidLine(from, to)
 		last = path
 	}
-	style := p.set.styles[c.variant.ID]
+	style := p.set.styles[c.variant.Name]
 	p.canvas.Begin(p.set.class(c.variant), "")
 	if !thick.Empty() {
 		p.canvas.Path("line "+seriesstyle.Line(style), thick)
@@ -165,10 +164,10 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 // cover the markers of other curves, it becomes an outline around them.
 func (p *curvePlot) drawMarker(c *loadCurve, centre position, scale float64) {
 	const near, growth, largest = 3, 0.45, 2
-	if p.set.predictions.isPredicted(c.variant.ID) {
+	if p.set.predictions.isPredicted(c.variant.Name) {
 		return
 	}
-	class := pointClass(c.variant.Serializable())
+	class := pointClass(c.variant.Serializable)
 	covers := func(at position) bool { return max(math.Abs(at.x-centre.x), math.Abs(at.y-centre.y)) < near }
 	for _, other := range p.curves {
 		if other.variant != c.variant && slices.ContainsFunc(p.markers[other.variant], covers) {
@@ -176,7 +175,7 @@ func (p *curvePlot) drawMarker(c *loadCurve, centre position, scale float64) {
 		}
 	}
 	p.markers[c.variant] = append(p.markers[c.variant], centre)
-	p.canvas.Path(class, seriesstyle.ScaledMarker(p.set.styles[c.variant.ID], centre.x, centre.y, scale))
+	p.canvas.Path(class, seriesstyle.ScaledMarker(p.set.styles[c.variant.Name], centre.x, centre.y, scale))
 }
 
 // drawPoint draws a small marker, or a cross for an excluded point.

@@ -3,7 +3,6 @@ package charts
 import (
 	"slices"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
@@ -82,7 +81,7 @@ func (s *Set) faultedConfigurations() []*configuration {
 func (s *Set) Availability() Table {
 	var columns []column
 	for _, m := range reports.AvailabilityMetrics() {
-		columns = append(columns, column{Cell{m.Title, m.Name}, func(v *rank.Variant) Cell {
+		columns = append(columns, column{Cell{m.Title, m.Name}, func(v *reports.Entry) Cell {
 			_, raw := m.Mean(v.Runs)
 			return Cell{prose.Breakable(runtext.AvailabilityIntervals(v.Runs, m)[0]), raw}
 		}})

@@ -96,7 +96,7 @@ func (s *Set) caveatsIn(conf *configuration, by rank.By) caveat.List {
 	var judged, predicted rank.Configuration
 	for _, v := range variantsIn(conf) {
 		rivals := &judged
-		if s.predictions.isPredicted(v.ID) {
+		if s.predictions.isPredicted(v.Name) {
 			rivals = &predicted
 		}
 		rivals.Variants = append(rivals.Variants, *rank.NewVariant(displayName(v), by, v.Runs))
@@ -147,15 +147,15 @@ func (c *Chart) Explanations() []string {
 	return lines
 }
 
-func isWeak(v *rank.Variant) bool { return !v.Serializable() }
+func isWeak(v *reports.Entry) bool { return !v.Serializable }
 
-func isDefined(v *rank.Variant) bool { return !v.Undefined }
+func isDefined(v *reports.Entry) bool { return !v.Undefined }
 
-func isAtPeak(v *rank.Variant) bool { return v.Runs[0].Peak != nil }
+func isAtPeak(v *reports.Entry) bool { return v.Runs[0].Peak != nil }
 
 // isSearching reports whether the search for the variant's peak is in progress, so that it has no measurements yet.
-func isSearching(v *rank.Variant) bool { return isAtPeak(v) && v.Runs[0].Peak.Shape == "" }
+func isSearching(v *reports.Entry) bool { return isAtPeak(v) && v.Runs[0].Peak.Shape == "" }
 
-func anyVariant(match func(*rank.Variant) bool, confs ...*configuration) bool {
+func anyVariant(match func(*reports.Entry) bool, confs ...*configuration) bool {
 	return slices.ContainsFunc(variantsIn(confs...), match)
 }

@@ -26,7 +26,7 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 		}
 		lines = max(lines, len(name))
 		for j, place := range places {
-			v := conf.WithID(s.Protocols[place].Name)
+			v := conf.named(s.Protocols[place].Name)
 			if v == nil {
 				continue
 			}

@@ -51,7 +51,7 @@ func (s *Set) Keys() Group {
 			continue
 		}
 		own := conf.only(conf.Variants[i : i+1])
-		c := Chart{Kind: "keys", Of: v.ID, Under: out.Title, Title: keysTitle(v), Legend: out.Legend, Data: s.keysTable(own)}
+		c := Chart{Kind: "keys", Of: v.Name, Under: out.Title, Title: keysTitle(v), Legend: out.Legend, Data: s.keysTable(own)}
 		name := marked(displayName(v), s.unfairIn(own, rank.ByThroughput)[displayName(v)])
 		c.Canvas, c.Height = s.keys(v, name, keys[:min(keysShown, len(keys))], longest)
 		c.addHeading(c.Title)
@@ -63,12 +63,12 @@ func (s *Set) Keys() Group {
 	return out
 }
 
-func keysTitle(v *rank.Variant) string { return "Conflicts per commit by key, " + displayName(v) }
+func keysTitle(v *reports.Entry) string { return "Conflicts per commit by key, " + displayName(v) }
 
 // perCommit makes a count comparable between variants, whose runs differ in length. It is 0 if nothing committed.
-func perCommit(n uint64, v *rank.Variant) float64 { return stats.Ratio(n, runset.Committed(v.Runs)) }
+func perCommit(n uint64, v *reports.Entry) float64 { return stats.Ratio(n, runset.Committed(v.Runs)) }
 
-func perCommitCell(n uint64, v *rank.Variant) Cell {
+func perCommitCell(n uint64, v *reports.Entry) Cell {
 	if runset.Committed(v.Runs) == 0 {
 		return Cell{"–", ""}
 	}
@@ -77,7 +77,7 @@ func perCommitCell(n uint64, v *rank.Variant) Cell {
 
 // hottest returns the variant's most contended keys, with their waits and aborts summed over the seeds. The key with
 // the most waits and aborts is first.
-func hottest(v *rank.Variant) []reports.HotKey {
+func hottest(v *reports.Entry) []reports.HotKey {
 	var all []reports.HotKey
 	for _, r := range v.Runs {
 		for _, k := range r.HottestKeys {
@@ -93,7 +93,7 @@ func hottest(v *rank.Variant) []reports.HotKey {
 	return all
 }
 
-func (s *Set) keys(v *rank.Variant, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
+func (s *Set) keys(v *reports.Entry, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
 	var labels []string
 	for _, k := range keys {
 		labels = append(labels, "key "+strconv.FormatUint(k.Key, 10))

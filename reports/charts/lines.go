@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -99,8 +98,8 @@ type lineLook struct {
 	class string
 }
 
-func (s *Set) lookOf(v *rank.Variant) lineLook {
-	return lineLook{protocolOf(v), s.styles[v.ID], s.class(v)}
+func (s *Set) lookOf(v *reports.Entry) lineLook {
+	return lineLook{protocolOf(v), s.styles[v.Name], s.class(v)}
 }
 
 // byLayer compares two protocols by the order in which their lines are drawn.
@@ -186,7 +185,7 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
 		for i, conf := range p.confs {
-			variant := conf.WithID(protocol.Name)
+			variant := conf.named(protocol.Name)
 			v, ok := plot.Estimate{}, variant != nil
 			if ok {
 				v, ok = m.estimate(variant)
@@ -281,7 +280,7 @@ func lineLegend(lines []line, chartWidth float64) (out []Sample) {
 // and then the others by name.
 func (s *Set) placesIn(confs []*configuration) (places []int) {
 	for place, p := range s.Protocols {
-		if anyVariant(func(v *rank.Variant) bool { return v.ID == p.Name }, confs...) {
+		if anyVariant(func(v *reports.Entry) bool { return v.Name == p.Name }, confs...) {
 			places = append(places, place)
 		}
 	}

@@ -28,7 +28,7 @@ type loadPanel struct {
 
 // loadCurve is the series of one protocol.
 type loadCurve struct {
-	variant *rank.Variant
+	variant *reports.Entry
 	points  []loadPoint // in ascending order of load
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
@@ -44,7 +44,7 @@ type loadPoint struct {
 	latency    [len(curveLatencies)]plot.Estimate
 	excluded   result.LoadExclusion
 	conf       *configuration
-	variant    *rank.Variant // nil for a point of a search, whose runs are not stored
+	variant    *reports.Entry // nil for a point of a search, whose runs are not stored
 }
 
 // curveLatencies are the latencies that are plotted against throughput, each in its own chart.
@@ -101,7 +101,7 @@ func loadAxis(o *reports.Overview) (a dimension.Axis) {
 
 // searchedCurve returns the curve that the search for a protocol's peak measured. It is empty if there was no search.
 func searchedCurve(conf *configuration, protocol string) loadCurve {
-	v := conf.WithID(protocol)
+	v := conf.named(protocol)
 	if v == nil || v.Runs[0].Peak == nil {
 		return loadCurve{}
 	}
@@ -124,7 +124,7 @@ func searchedCurve(conf *configuration, protocol string) loadCurve {
 // throughput among those that are sustained in a steady state.
 func sweptCurve(p *panel, protocol string) (c loadCurve) {
 	for i, conf := range p.confs {
-		if v := conf.WithID(protocol); v != nil && !p.xs[i].ClosedLoop() {
+		if v := conf.named(protocol); v != nil && !p.xs[i].ClosedLoop() {
 			c.variant, c.points = v, append(c.points, measuredPoint(p.xs[i].Position().Magnitude, conf, v))
 		}
 	}
@@ -137,13 +137,14 @@ func sweptCurve(p *panel, protocol string) (c loadCurve) {
 }
 
 // measuredPoint returns the means of a variant's runs.
-func measuredPoint(load float64, conf *configuration, v *rank.Variant) loadPoint {
-	p := loadPoint{load: load, throughput: v.Throughput(), conf: conf, variant: v}
+func measuredPoint(load float64, conf *configuration, v *reports.Entry) loadPoint {
+	p := loadPoint{load: load, throughput: v.Throughput, conf: conf, variant: v}
 	if result.HasDeadlines(v.Runs...) {
 		p.throughput, _ = plot.Goodput.Of(v.Runs)
 	}
+	seeds := rank.Variant{Runs: v.Runs}
 	for i, l := range curveLatencies {
-		p.latency[i] = plot.Measure{By: rank.ByMetric(l.Metric)}.Ends(v.OverSeeds(l.Definition, metric.All), v.Runs)
+		p.latency[i] = plot.Measure{By: rank.ByMetric(l.Metric)}.Ends(seeds.OverSeeds(l.Definition, metric.All), v.Runs)
 	}
 	condition, _ := peakload.ParseCondition(v.Runs[0].Settings().SubjectTo) // nil if it names a metric that this build lacks
 	switch p.state = steady.Under(condition, v.Runs...); {
@@ -162,11 +163,11 @@ func (p loadPoint) plottable() bool {
 
 // unsteady reports whether the point is drawn with a mark for runs that are not in steady state. A cross implies it.
 func (p *loadPoint) unsteady() bool {
-	return p.variant != nil && p.variant.Unsteady() && p.excluded == ""
+	return p.variant != nil && p.variant.Unsteady && p.excluded == ""
 }
 
 // peaks returns the variant of each peak.
-func (p *loadPanel) peaks() (all []*rank.Variant) {
+func (p *loadPanel) peaks() (all []*reports.Entry) {
 	for _, c := range p.curves {
 		if c.peak != nil {
 			all = append(all, c.peak.variant)
@@ -241,7 +242,7 @@ func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 // Peaks returns a table of each peak's load, limit, throughput and latency. It has no rows unless a search chose a load.
 func (s *Set) Peaks() Table {
 	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !isAtPeak(&conf.Variants[0]) })
-	limit := column{plain("limit"), func(v *rank.Variant) Cell {
+	limit := column{plain("limit"), func(v *reports.Entry) Cell {
 		if !isAtPeak(v) {
 			return Cell{"–", ""}
 		}

@@ -7,7 +7,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
@@ -26,7 +25,7 @@ type measure struct {
 	ranked     bool   // it is the metric by which protocols are ranked
 	// base returns the variant by whose value that of a variant is divided, or nil if it is missing. It is nil unless the
 	// measure is a ratio.
-	base func(*rank.Variant) *rank.Variant
+	base func(*reports.Entry) *reports.Entry
 }
 
 // measureOf returns the measure with the labels of its metric.
@@ -78,7 +77,7 @@ func (s *Set) relative(m measure) measure {
 	}
 	m.name += " relative to " + s.Protocols[base].label()
 	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
-	m.base = func(v *rank.Variant) *rank.Variant { return s.confOf[v].WithID(s.view.Base) }
+	m.base = func(v *reports.Entry) *reports.Entry { return s.confOf[v].named(s.view.Base) }
 	return m
 }
 
@@ -119,7 +118,7 @@ func (s *Set) starvation() []measure {
 }
 
 // estimate is like of, with the ends of the interval.
-func (m *measure) estimate(v *rank.Variant) (plot.Estimate, bool) {
+func (m *measure) estimate(v *reports.Entry) (plot.Estimate, bool) {
 	value, ok := m.of(v)
 	if m.base != nil {
 		return plot.Symmetric(value), ok
@@ -128,7 +127,7 @@ func (m *measure) estimate(v *rank.Variant) (plot.Estimate, bool) {
 }
 
 // of returns the variant's value. ok is false if it has none. For example, latency is undefined if nothing committed.
-func (m *measure) of(v *rank.Variant) (value reports.Interval, ok bool) {
+func (m *measure) of(v *reports.Entry) (value reports.Interval, ok bool) {
 	if m.base == nil {
 		return m.Of(v.Runs)
 	}
@@ -139,12 +138,12 @@ func (m *measure) of(v *rank.Variant) (value reports.Interval, ok bool) {
 }
 
 // unsteady reports whether the variant's value rests on runs that are not in steady state.
-func (m *measure) unsteady(v *rank.Variant) bool {
-	return v.Unsteady() || m.base != nil && m.base(v) != nil && m.base(v).Unsteady()
+func (m *measure) unsteady(v *reports.Entry) bool {
+	return v.Unsteady || m.base != nil && m.base(v) != nil && m.base(v).Unsteady
 }
 
 // marksUnsteady reports whether the variant has a value to draw, and that value is unsteady.
-func (m *measure) marksUnsteady(v *rank.Variant) bool {
+func (m *measure) marksUnsteady(v *reports.Entry) bool {
 	_, ok := m.of(v)
 	return ok && m.unsteady(v)
 }
@@ -158,7 +157,7 @@ func (m *measure) halfText(half float64) string {
 }
 
 // value formats the mean.
-func (m *measure) value(v *rank.Variant) string {
+func (m *measure) value(v *reports.Entry) string {
 	value, ok := m.of(v)
 	if !ok {
 		return "–"
@@ -185,7 +184,7 @@ func (m *measure) axis(s *draw.Scale) axis {
 }
 
 // tooltip returns the tooltip of one point.
-func (m *measure) tooltip(v *rank.Variant, under string) string {
+func (m *measure) tooltip(v *reports.Entry, under string) string {
 	text := displayName(v)
 	if under != "" {
 		text += ", " + under
@@ -204,7 +203,7 @@ func (m *measure) tooltip(v *rank.Variant, under string) string {
 }
 
 // intervals returns the footnote that explains the error bars, or "" if the chart has none.
-func (m *measure) intervals(variants []*rank.Variant) string {
+func (m *measure) intervals(variants []*reports.Entry) string {
 	least, most := math.MaxInt, 0
 	samples := " seeds"
 	for _, v := range variants {
@@ -245,7 +244,7 @@ func (m *measure) extents(panels []panel, wanted dimension.Scale) (bars, lines *
 			}
 		}
 		for _, first := range variantsIn(p.confs[0]) {
-			if last := p.confs[len(p.confs)-1].WithID(first.ID); last != nil && p.hasLines() {
+			if last := p.confs[len(p.confs)-1].named(first.Name); last != nil && p.hasLines() {
 				from, _ := m.of(first)
 				to, _ := m.of(last)
 				lines.AddGrowth(p.xs, from.Mean, to.Mean)

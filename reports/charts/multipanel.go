@@ -8,6 +8,7 @@ import (
 	"interleave/internal/render/label"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/svgtext"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -91,7 +92,7 @@ func (s *Set) byRow(p *panel) (parts []subfigure) {
 		own := *p
 		own.confs, own.xs = nil, nil
 		for i, conf := range p.confs {
-			at := slices.IndexFunc(conf.Variants, func(v rank.Variant) bool { return v.ID == s.Protocols[place].Name })
+			at := slices.IndexFunc(conf.Variants, func(v reports.Entry) bool { return v.Name == s.Protocols[place].Name })
 			if at < 0 {
 				continue
 			}

@@ -1,11 +1,11 @@
 package charts
 
 import (
-	"interleave/internal/analysis/rank"
+	"interleave/reports"
 	"interleave/reports/draw"
 )
 
-func (s *Set) isOptimum(v *rank.Variant) bool { return s.optima[v.Runs[0]] }
+func (s *Set) isOptimum(v *reports.Entry) bool { return s.optima[v.Runs[0]] }
 
 const ringRadius = 8.0
 

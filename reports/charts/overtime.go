@@ -73,7 +73,7 @@ func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
 	return Cell{reports.FormatRate(float64(n) / (float64(o.StepNS) / 1e9)), strconv.FormatUint(n, 10)}
 }
 
-func hasBacklog(v *rank.Variant) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
+func hasBacklog(v *reports.Entry) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
 
 // ShowsRecovery reports whether the comparison has an open loop with faults. Its time series then have the arrivals and the
 // backlog, and are its main charts. It is part of the simulator's implementation.
@@ -192,7 +192,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 func arrivalsOf(conf *configuration) (all []point) {
 	for i := range conf.Variants {
 		r := conf.Variants[i].Runs[0]
-		sameLoad := func(v rank.Variant) bool {
+		sameLoad := func(v reports.Entry) bool {
 			other := v.Runs[0].Settings()
 			return other.Rate == r.Settings().Rate && other.Fault == r.Settings().Fault
 		}
@@ -217,7 +217,7 @@ func arrivalSample() Sample {
 func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 	variants, released := conf.inTableOrder(), []*timeSeries{commitSeries, abortSeries}
 	// cells arranges the headings or a row, given the cell for each series of each variant.
-	cells := func(settings []string, from, length Cell, of func(*rank.Variant, *timeSeries) Cell) []Cell {
+	cells := func(settings []string, from, length Cell, of func(*reports.Entry, *timeSeries) Cell) []Cell {
 		block := func(all []*timeSeries) (cells []Cell) {
 			for _, v := range variants {
 				for _, series := range all {
@@ -229,8 +229,8 @@ func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 		return slices.Concat(plainRow(settings...).Cells, []Cell{from}, block(released), []Cell{length}, block(appended))
 	}
 	t := Table{Left: len(s.Overview.Heads)}
-	t.Heads = cells(s.Overview.Heads, Cell{"interval start", "from_ns"}, Cell{"interval length", "step_ns"}, func(v *rank.Variant, series *timeSeries) Cell {
-		return Cell{displayName(v) + " " + series.head.Shown, v.ID + " " + series.head.Raw}
+	t.Heads = cells(s.Overview.Heads, Cell{"interval start", "from_ns"}, Cell{"interval length", "step_ns"}, func(v *reports.Entry, series *timeSeries) Cell {
+		return Cell{displayName(v) + " " + series.head.Shown, v.Name + " " + series.head.Raw}
 	})
 	// Runs of different lengths have steps of different lengths, and each length has its own rows.
 	byStep := map[int64][]*reports.Result{}
@@ -245,7 +245,7 @@ func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 				break
 			}
 			from := timeOrigin(runs[0]) + int64(j)*step
-			t.Rows = append(t.Rows, Row{Runs: runs, Cells: cells(conf.cells, timeCell(from), timeCell(step), func(v *rank.Variant, series *timeSeries) Cell {
+			t.Rows = append(t.Rows, Row{Runs: runs, Cells: cells(conf.cells, timeCell(from), timeCell(step), func(v *reports.Entry, series *timeSeries) Cell {
 				if !slices.Contains(runs, v.Runs[0]) {
 					return Cell{}
 				}

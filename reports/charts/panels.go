@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/names"
 	"interleave/internal/render/ranktext"
+	"interleave/reports"
 )
 
 // panel holds the configurations that one chart shows: either several along an axis, or a single one.
@@ -88,7 +88,7 @@ func (s *Set) columnOf(a dimension.Axis) []column {
 	if a.Dimension == dimension.Keys {
 		key = name
 	}
-	return []column{{plain(name), func(v *rank.Variant) Cell { return plain(v.Runs[0].Setting(key)) }}}
+	return []column{{plain(name), func(v *reports.Entry) Cell { return plain(v.Runs[0].Setting(key)) }}}
 }
 
 // axisNotes returns the footnotes that explain the rings, and say what else changes along the axis, and what does not.
@@ -103,7 +103,7 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 		}
 	}
 	for _, v := range variantsIn(p.confs[0]) {
-		if last := p.confs[len(p.confs)-1].WithID(v.ID); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
+		if last := p.confs[len(p.confs)-1].named(v.Name); last != nil && len(p.confs) > 1 && last.Runs[0] == v.Runs[0] {
 			constant = append(constant, displayName(v))
 		}
 	}

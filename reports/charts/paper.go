@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 )
@@ -25,7 +24,7 @@ func ForPaper(o *reports.Overview) *Set {
 // protocols elsewhere in a paper. It makes an exception for many variants along an x-axis, which only a legend names.
 func (s *Set) keepProtocolColour() {
 	protocol := s.confs[0].Variants[0].Runs[0].Protocol()
-	several := anyVariant(func(v *rank.Variant) bool { return v.Runs[0].Protocol() != protocol }, s.confs...)
+	several := anyVariant(func(v *reports.Entry) bool { return v.Runs[0].Protocol() != protocol }, s.confs...)
 	crowded := len(s.Protocols) > seriesstyle.MaxVariants && slices.ContainsFunc(s.panels, func(p panel) bool { return p.xs != nil })
 	if several || crowded {
 		return

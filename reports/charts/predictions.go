@@ -19,7 +19,7 @@ func predictionsOf(confs []*configuration) predictions {
 	names := map[*reports.Result]string{}
 	for _, v := range variantsIn(confs...) {
 		for _, r := range v.Runs {
-			names[r] = v.ID
+			names[r] = v.Name
 		}
 	}
 	measured, predicted := runset.Paired(runsIn(confs...))

@@ -3,7 +3,6 @@ package charts
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/label"
@@ -18,7 +17,7 @@ import (
 type segment struct {
 	name, column string
 	fill         fill
-	of           func(*rank.Variant) float64 // returns the segment's share of a variant's bar
+	of           func(*reports.Entry) float64 // returns the segment's share of a variant's bar
 }
 
 // stackedBars describes a stacked bar chart.
@@ -35,7 +34,7 @@ type stackedBars struct {
 func (k *stackedBars) columns(more ...segment) []column {
 	all := []column{k.whole}
 	for _, p := range slices.Concat(k.parts, more) {
-		all = append(all, column{Cell{p.name, p.column}, func(v *rank.Variant) Cell {
+		all = append(all, column{Cell{p.name, p.column}, func(v *reports.Entry) Cell {
 			return Cell{reports.FormatShare(p.of(v)), ftoa(p.of(v))}
 		}})
 	}
@@ -48,13 +47,13 @@ func (s *Set) Time() Group {
 	for p := range wire.NumParts {
 		parts = append(parts, segment{
 			label.Part(p), "breakdown_" + p.String(), latencyFills[p],
-			func(v *rank.Variant) float64 {
+			func(v *reports.Entry) float64 {
 				all := runset.MeanBreakdown(v.Runs)
 				return float64(all[p]) / float64(max(1, all.Sum()))
 			},
 		})
 	}
-	mean := column{Cell{"mean latency", "latency_mean_ns"}, func(v *rank.Variant) Cell {
+	mean := column{Cell{"mean latency", "latency_mean_ns"}, func(v *reports.Entry) Cell {
 		all := runset.MeanBreakdown(v.Runs)
 		if runset.Committed(v.Runs) == 0 || v.Runs[0].Measured != nil {
 			return Cell{"–", ""}
@@ -76,12 +75,11 @@ func (s *Set) Reasons() Group {
 		parts = append(parts, segment{
 			label.ReasonNamed(r), "aborts_" + r,
 			fill{},
-			func(v *rank.Variant) float64 { return runset.AbortShare(v.Runs, r) },
+			func(v *reports.Entry) float64 { return runset.AbortShare(v.Runs, r) },
 		})
 	}
-	all := column{Cell{"abort rate", "abort_ratio"}, func(v *rank.Variant) Cell {
-		mean := v.OverSeeds(&result.AbortRateMetric, metric.All).Mean
-		return Cell{reports.FormatShare(mean), ftoa(mean)}
+	all := column{Cell{"abort rate", "abort_ratio"}, func(v *reports.Entry) Cell {
+		return Cell{reports.FormatShare(v.AbortRatio.Mean), ftoa(v.AbortRatio.Mean)}
 	}}
 	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, ""})
 }

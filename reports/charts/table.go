@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/render/export"
 	"interleave/internal/render/safecsv"
@@ -78,20 +77,20 @@ func (t *Table) markAppended(n int) {
 	}
 }
 
-// tableOrder puts named rows in their order, and the other variants in that of their IDs. A script may read a table by
+// tableOrder puts named rows in their order, and the other variants in that of their names. A script may read a table by
 // position, so the order must not depend on the results.
-func tableOrder(a, b *rank.Variant) int {
-	return cmp.Or(cmp.Compare(runset.RowPosition(a.Runs[0]), runset.RowPosition(b.Runs[0])), cmp.Compare(a.ID, b.ID))
+func tableOrder(a, b *reports.Entry) int {
+	return cmp.Or(cmp.Compare(runset.RowPosition(a.Runs[0]), runset.RowPosition(b.Runs[0])), cmp.Compare(a.Name, b.Name))
 }
 
-func (conf *configuration) inTableOrder() []*rank.Variant {
+func (conf *configuration) inTableOrder() []*reports.Entry {
 	return slices.SortedFunc(slices.Values(variantsIn(conf)), tableOrder)
 }
 
 // column is a column of a table that has a row for each protocol.
 type column struct {
 	head Cell
-	of   func(*rank.Variant) Cell
+	of   func(*reports.Entry) Cell
 }
 
 // table makes a table with a row for each protocol in each configuration.
@@ -116,7 +115,7 @@ func (s *Set) table(confs []*configuration, columns []column) Table {
 }
 
 // row returns the start of a row: the cells that name its configuration and its protocol.
-func (s *Set) row(conf *configuration, v *rank.Variant) Row {
+func (s *Set) row(conf *configuration, v *reports.Entry) Row {
 	r := Row{Class: Tag(s.indexOf(v)), Runs: v.Runs, named: v.Runs[0].Row}
 	for i, value := range conf.cells {
 		if head := s.Overview.Heads[i]; head == dimension.WorkloadParam { // named rows may differ in some
@@ -124,7 +123,7 @@ func (s *Set) row(conf *configuration, v *rank.Variant) Row {
 		}
 		r.Cells = append(r.Cells, plain(value))
 	}
-	r.Cells = append(r.Cells, Cell{displayName(v), v.ID})
+	r.Cells = append(r.Cells, Cell{displayName(v), v.Name})
 	return r
 }
 
@@ -133,10 +132,10 @@ func peakColumn(confs []*configuration) []column {
 	if !anyVariant(isAtPeak, confs...) {
 		return nil
 	}
-	return []column{{plain("load"), func(v *rank.Variant) Cell { return plain(runset.Clients(v.Runs[0])) }}}
+	return []column{{plain("load"), func(v *reports.Entry) Cell { return plain(runset.Clients(v.Runs[0])) }}}
 }
 
-func displayName(v *rank.Variant) string {
+func displayName(v *reports.Entry) string {
 	p := protocolOf(v)
 	return p.Shown()
 }
@@ -169,7 +168,7 @@ func (m *measure) cells(v reports.Interval, defined bool) []Cell {
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
 	return []column{
-		{m.heads()[0], func(v *rank.Variant) Cell { return Cell{m.value(v), m.cells(m.of(v))[0].Raw} }},
-		{m.heads()[1], func(v *rank.Variant) Cell { return m.cells(m.of(v))[1] }},
+		{m.heads()[0], func(v *reports.Entry) Cell { return Cell{m.value(v), m.cells(m.of(v))[0].Raw} }},
+		{m.heads()[1], func(v *reports.Entry) Cell { return m.cells(m.of(v))[1] }},
 	}
 }

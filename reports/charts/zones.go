@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
 	"interleave/reports"
 )
 
@@ -49,7 +48,7 @@ func meanColumn(title string, m metric.Metric) column {
 	if m.Class != metric.All {
 		name = m.Class + "." + name
 	}
-	return column{Cell{title, name}, func(v *rank.Variant) Cell {
+	return column{Cell{title, name}, func(v *reports.Entry) Cell {
 		if mean, ok := metric.Mean(m, v.Runs); ok {
 			return Cell{m.Format(mean), strconv.FormatFloat(mean, 'f', -1, 64)}
 		}
