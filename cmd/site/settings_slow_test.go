@@ -41,6 +41,8 @@ func TestSettings(t *testing.T) {
 	p.Wait("document.querySelector('#form-clients').ariaInvalid === 'true'")
 	waitForFields(p, "clients=many", "nodes=2", "theta=0,0.9")
 	audit(t, p)
+	enter(p, "#form-clients", "128,256")
+	waitForFields(p, "clients=128,256")
 	enter(p, "#form-clients", "8")
 	enter(p, "#form-keys", "20,000")
 	enter(p, "#form-read", "80")

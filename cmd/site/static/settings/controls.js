@@ -72,11 +72,13 @@ export function control(field) {
 }
 
 /**
- * A single integer may be typed with thousands separators, whereas a list has a space after each comma.
+ * A comma separates values, as on the command line, so 128,256 is a list. The exception is a number such as 20,000,
+ * which cannot be meant as a list because a group begins with a zero.
  * @param {Field} field
  */
 function integerInput({setting, state, values, onChange, props}) {
-	const set = (/** @type {string} */ typed) => onChange([/^\d{1,3}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed])
+	const isOneNumber = (/** @type {string} */ typed) => /^\d{1,3}(,\d{3})+$/.test(typed) && typed.includes(',0')
+	const set = (/** @type {string} */ typed) => onChange([isOneNumber(typed) ? typed.replaceAll(',', '') : typed])
 	return textInput(listText(values), set, {placeholder: state.default, ...props}, setting.unit)
 }
 
