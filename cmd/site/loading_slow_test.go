@@ -115,3 +115,18 @@ func TestInputSurvivesAFailedDownload(t *testing.T) {
 	p.Click("#view .status.loading button")
 	p.Wait(shows(".status", "Stopped.") + " && !document.querySelector('.results')")
 }
+
+func TestSliderFollowsSettingsWhileLoading(t *testing.T) {
+	t.Parallel()
+	p, m := openMetered(t, "view=none")
+	m.holdModule(t, 0.5)
+	visit(p, "view=watch")
+	p.Wait(watchIsDone)
+	p.Click("#settings")
+	p.Wait("document.querySelector('#setting-ops')")
+	enter(p, "#setting-ops", "7") // The site has no precomputed results for this.
+	enter(p, "#setting-theta", "0.3")
+	p.Wait(shows("[for=contention]", "Contention 0.3") + " && document.querySelector('#contention').value == '0.3'")
+	choose(p, "#setting-distribution", "uniform")
+	p.Wait("document.querySelector('#contention').value == '0'")
+}

@@ -29,6 +29,16 @@ function withProtocolsOf(link, plan) {
 	return {...plan, protocols, cards}
 }
 
+/**
+ * Returns the Zipfian skew of a link, if it states a single one. Like withProtocolsOf, it stands in for the link's plan.
+ * @param {Link} link
+ */
+function skewOf(link) {
+	const distribution = link.get('distribution'), theta = link.get('theta')
+	if (distribution === 'uniform') return '0'
+	return ['zipfian', ''].includes(distribution) && /^\d*\.?\d+$/.test(theta) ? theta : undefined
+}
+
 export class ComparisonState {
 	link
 	/** @type {PartialComparison | undefined} belongs to link, and is undefined until that has a plan */
@@ -38,8 +48,6 @@ export class ComparisonState {
 	/** @type {Task<void>} */
 	task
 
-	/** @type {string | undefined} the slider's position, until the link has a plan */
-	#movedTo
 	/** Whether the link has nothing to do with previous, whose results must then not be shown. */
 	#isUnrelated = false
 	#first
@@ -79,9 +87,9 @@ export class ComparisonState {
 
 	/** @returns {Contention} */
 	get contention() {
-		const moved = this.current ? undefined : this.#movedTo
-		if (moved !== undefined) return {theta: Number(moved), label: `Contention ${moved}`, adjustable: true}
-		return this.isBlank ? {theta: Number(this.link.get('theta')) || 0, label: 'Contention', adjustable: true} : this.plan.contention
+		const {contention} = this.plan, theta = this.current ? undefined : skewOf(this.base)
+		if (theta !== undefined) return {theta: Number(theta), label: `Contention ${theta}`, adjustable: this.isBlank || contention.adjustable}
+		return this.isBlank ? {theta: 0, label: 'Contention', adjustable: true} : contention
 	}
 
 	/** Shows the default comparison, and leaves the address as it is. */
@@ -107,7 +115,7 @@ export class ComparisonState {
 	/** @param {string} theta */
 	setContention(theta) {
 		const link = this.base.without('tour').withSetting('distribution', 'zipfian').withSetting('theta', theta)
-		this.#load(link, {theta})
+		this.#load(link, {isFromSlider: true})
 	}
 
 	/**
@@ -124,12 +132,11 @@ export class ComparisonState {
 
 	/**
 	 * @param {Link} link
-	 * @param {{theta?: string, mayChart?: boolean}} options theta is set if the slider has made the link
+	 * @param {{isFromSlider?: boolean, mayChart?: boolean}} options
 	 */
-	async #load(link, {theta, mayChart}) {
+	async #load(link, {isFromSlider, mayChart}) {
 		this.link = link
 		this.current = undefined
-		this.#movedTo = theta
 		this.#router.replace(link)
 		const suits = (/** @type {Comparison} */ comparison) => !(mayChart && comparison.plan.needsChart)
 		const cached = this.#runner.cached(link)
@@ -145,7 +152,7 @@ export class ComparisonState {
 				this.#complete(finished)
 				return
 			}
-			if (theta !== undefined) await new Promise(resolve => { setTimeout(resolve, settleMs) })
+			if (isFromSlider) await new Promise(resolve => { setTimeout(resolve, settleMs) })
 			const plan = await this.#runner.plan(link, options)
 			if (plan.needsChart && (mayChart || plan.cards.length === 0)) {
 				this.#router.redirect(link.without('view').with('command', 'run'))
