@@ -73,7 +73,7 @@ func TestClusterMoveCrash(t *testing.T) {
 	p.Eval("void history.back()", nil)
 	p.Wait(shows(".answer", "and then commits"))
 	p.Open("about:blank")
-	p.Open(address)
+	p.Open(strings.Replace(address, "#view=cluster&", "#", 1) + "&view=cluster") // In this order, the link matches no saved run.
 	p.Wait(shows(".event", "Its log has no decision") + ` && !document.querySelector('[role=alert]')`)
 
 	press(p, ".node.down", "Restart now")

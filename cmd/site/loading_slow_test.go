@@ -130,3 +130,40 @@ func TestSliderFollowsSettingsWhileLoading(t *testing.T) {
 	choose(p, "#setting-distribution", "uniform")
 	p.Wait("document.querySelector('#contention').value == '0'")
 }
+
+func TestClusterAddressWhileLoading(t *testing.T) {
+	t.Parallel()
+	p, m := openMetered(t, "view=none")
+	resume := m.holdModule(t, 0.5)
+	first := shows(".answer", "and then commits") + " && !document.querySelector('.stale') && location.hash.includes('scenario=crash-after')"
+	visit(p, "view=cluster")
+	p.Wait(first)
+
+	t.Log("Pending choices are in the address, and share one entry of the history.")
+	choose(p, "[name=Scenario]", "minority")
+	choose(p, "[name='Concurrency control']", "occ")
+	waitForFields(p, "scenario=minority", "protocol=occ")
+	p.Eval("void history.back()", nil)
+	p.Wait(first)
+
+	t.Log("Stop brings back the address of the run that is shown.")
+	choose(p, "[name=Scenario]", "minority")
+	p.Wait(showsLoading("#view", 0.5))
+	p.Click("#view .status.loading button")
+	p.Wait(first)
+
+	t.Log("A reload restores the run and the cursor without the simulator.")
+	choose(p, "[name=Scenario]", "minority")
+	resume()
+	p.Wait(shows(".answer", "is cut off") + " && location.hash.includes('&at=')")
+	var atFault string
+	p.Eval("location.hash", &atFault)
+	p.Click("#next-event")
+	p.Wait("location.hash != " + quote(atFault))
+	clock := p.Text(".clock b")
+	m.override(moduleFile, http.NotFound)
+	reload(p)
+	p.Wait(shows(".answer", "is cut off") + " && " + shows(".clock b", clock))
+	choose(p, "[name=Scenario]", "commit")
+	p.Wait(shows(".status.failed", "The simulator cannot be loaded")) // It was not in the browser's cache.
+}

@@ -3,6 +3,7 @@
 import {commandBar, linkButton, toast} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
+import {SavedResults} from '../lib/results.js'
 import {Simulator} from '../lib/simulator.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Cursor} from './cursor.js'
@@ -33,6 +34,8 @@ import {second} from './time.js'
 
 /** Browsers limit how often the address can change, so it follows the cursor only once that rests. */
 const addressDelayMs = 150
+/** The number of runs that stay in memory, for the Back button. */
+const cacheSize = 10
 
 /**
  * @param {HTMLElement} root
@@ -60,10 +63,28 @@ export function createView(root, start, router) {
 	let addressTimer
 	/** @type {Request} the one that the task was last started for */
 	let requested
+	/** Whether the current entry of the history was made for a choice that has no result. The next choice replaces it. */
+	let isProvisional = false
+	/** @type {SavedResults<View>} by their own links, so that a reload does not wait for the simulator */
+	const saved = new SavedResults('cluster', cacheSize)
+
+	/** @param {Link} link */
+	const withOutcome = link => link.with('outcome', cursor.hidesOutcome ? 'hidden' : '')
 
 	/** @param {View} view */
-	const linkOf = view => new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`)
-		.with('outcome', cursor.hidesOutcome ? 'hidden' : '')
+	const linkOf = view => withOutcome(new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`))
+
+	/**
+	 * Is the inverse of linkOf. It returns undefined for any other link, or if the run has not been saved.
+	 * @param {Link} link
+	 * @returns {Promise<View | undefined>}
+	 */
+	async function restore(link) {
+		const at = link.get('at'), key = String(link.without('at', 'outcome'))
+		if (!['', 'hidden'].includes(link.get('outcome')) || !/^\d+(\.\d+)?s$/.test(at)) return undefined
+		const view = key === String(new Link(start.first.link)) ? start.first : await saved.get(key)
+		return view && {...view, cursor: Math.min(Math.round(parseFloat(at) * second), view.duration)}
+	}
 
 	/** @returns {Request} that of the run that is shown */
 	function displayed() {
@@ -80,6 +101,7 @@ export function createView(root, start, router) {
 	/** @param {Link} link */
 	async function open(link) {
 		cursor.hidesOutcome = link.get('outcome') === 'hidden'
+		isProvisional = false
 		if (String(link.without('view', 'outcome')) === '') {
 			task.set(start.first)
 			cursor.reset(start.first) // It may be shown already, at another time.
@@ -94,7 +116,14 @@ export function createView(root, start, router) {
 	function show(request) {
 		requested = request
 		cursor.pause()
-		return task.run(options => simulator.call('cluster.show', {link: String(request.link), edit: request.edit}, options))
+		return task.run(async options => {
+			const {link, edit} = request, known = edit ? undefined : await restore(link)
+			if (known) return known
+			const view = await simulator.call('cluster.show', {link: String(link), edit}, options)
+			// A warning can be about the link that was opened, which the view's own link replaces.
+			if (view.warnings.length === 0) saved.set(String(new Link(view.link)), view)
+			return view
+		})
 	}
 
 	/**
@@ -102,9 +131,19 @@ export function createView(root, start, router) {
 	 * @param {Request} request
 	 */
 	async function go(request) {
-		if (task.result && !task.stale) router.replace(linkOf(task.result))
+		const record = (/** @type {Link} */ link) => isProvisional ? router.replace(link) : router.push(link)
+		if (task.result && !task.stale) {
+			router.replace(linkOf(task.result))
+			isProvisional = false
+		}
+		// The simulator may take long to load. An edit has to wait for it, because only it can write the edit as a link.
+		if (!request.edit) {
+			record(withOutcome(request.link))
+			isProvisional = true
+		}
 		const view = await show(request)
-		if (view) router.push(linkOf(view))
+		if (view) record(linkOf(view))
+		else if (isProvisional && !isPending() && task.result) router.replace(linkOf(task.result)) // It was refused or stopped.
 		// The change can remove the button that has made it.
 		restoreFocus()
 		return view
