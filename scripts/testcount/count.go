@@ -25,7 +25,6 @@ func (c counts) String() string {
 // record is one line of `go test -json`, as `go doc test2json` describes it.
 type record struct {
 	Action, Package, ImportPath, Test, Output, FailedBuild string
-	Key, Value                                             string  // of an attribute
 	Elapsed                                                float64 // seconds
 }
 
@@ -42,7 +41,6 @@ type counter struct {
 	w        io.Writer
 	packages map[string]*tally
 	builds   map[string][]string // compiler output by import path
-	sampled  []string            // "PACKAGE TEST" for each top-level test that has run only a sample of its cases
 	skips    []string            // "PACKAGE TEST: REASON" for each skipped test
 	failures []string            // "PACKAGE TEST" for each failed test, or "PACKAGE" if no test accounts for its failure
 }
@@ -103,11 +101,6 @@ func (c *counter) add(rec record) {
 	case "run":
 		for name, ok := parent(rec.Test); ok; name, ok = parent(name) {
 			p.parents[name] = true
-		}
-	case "attr":
-		top, _, _ := strings.Cut(rec.Test, "/")
-		if test := rec.Package + " " + top; rec.Key == "size" && rec.Value == "quick" && !slices.Contains(c.sampled, test) {
-			c.sampled = append(c.sampled, test)
 		}
 	case "output":
 		p.output[rec.Test] = append(p.output[rec.Test], rec.Output)
@@ -201,6 +194,8 @@ func (c *counter) end(rec record, p *tally) {
 		fmt.Fprintf(c.w, "FAIL %s (%.1f s): %v\n", rec.Package, rec.Elapsed, p.counts)
 	case p.counts == counts{}:
 		fmt.Fprintf(c.w, "     %s has no tests\n", rec.Package)
+	case slices.Contains(p.output[""], "ok  \t"+rec.Package+"\t(cached)\n"):
+		fmt.Fprintf(c.w, "ok   %s (cached): %v\n", rec.Package, p.counts)
 	default:
 		fmt.Fprintf(c.w, "ok   %s (%.1f s): %v\n", rec.Package, rec.Elapsed, p.counts)
 	}

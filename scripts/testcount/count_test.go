@@ -28,6 +28,16 @@ func TestCount(t *testing.T) {
 			"",
 		},
 		{
+			"a cached result is marked",
+			`{"Action":"pass","Package":"p","Test":"TestA"}
+{"Action":"output","Package":"p","Output":"ok  \tp\t(cached)\n"}
+{"Action":"pass","Package":"p"}
+`,
+			counts{1, 0, 0},
+			[]string{"ok   p (cached): 1 passed, 0 failed\n"},
+			"",
+		},
+		{
 			"a failed subtest is one failure and its output is shown",
 			`{"Action":"run","Package":"p","Test":"TestA"}
 {"Action":"run","Package":"p","Test":"TestA/x"}
@@ -125,19 +135,6 @@ func TestCount(t *testing.T) {
 				t.Errorf("output has what nobody needs:\n%s", out.String())
 			}
 		})
-	}
-}
-
-func TestSampledTestsAreListedOnce(t *testing.T) {
-	c, err := count(strings.NewReader(`{"Action":"attr","Package":"p","Test":"TestA/x","Key":"size","Value":"quick"}
-{"Action":"attr","Package":"p","Test":"TestA","Key":"size","Value":"quick"}
-{"Action":"attr","Package":"p","Test":"TestB","Key":"owner","Value":"quick"}
-{"Action":"attr","Package":"q","Test":"TestA","Key":"size","Value":"quick"}
-{"Action":"pass","Package":"p"}
-{"Action":"pass","Package":"q"}
-`), io.Discard)
-	if got := strings.Join(c.sampled, ", "); err != nil || got != "p TestA, q TestA" {
-		t.Errorf("got %q (%v), want TestA of p and of q", got, err)
 	}
 }
 

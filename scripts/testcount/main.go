@@ -2,15 +2,13 @@
 // person wants of it: one line a package, the full output of what failed, and
 // at the end which tests failed, and how many passed, failed and were skipped.
 //
-//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-sampled FILE] [-skips]
+//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-skips]
 //
 // A test with subtests is not counted itself, they are; it counts when it fails
 // although none of them did. A package that fails without a failed test (it
 // does not build, or its process died) counts as one failure. With -totals,
 // `passed failed skipped` is appended to FILE, for a caller that adds up several
-// runs. With -sampled, `PACKAGE TEST` is appended to FILE for each test that has
-// more cases in the slow suite (see internal/testutil/suite). With -skips, each
-// skipped test is listed with its reason.
+// runs. With -skips, each skipped test is listed with its reason.
 // Exit status: 0 all passed, 1 something failed, 2 no test ran or the
 // input cannot be read.
 package main
@@ -19,20 +17,15 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"strings"
 )
 
 func main() {
 	totals := flag.String("totals", "", "append the three counts to this `file`")
-	sampled := flag.String("sampled", "", "append the tests that ran only a sample of their cases to this `file`")
 	skips := flag.Bool("skips", false, "list each skipped test with its reason")
 	flag.Parse()
 	c, err := count(os.Stdin, os.Stdout)
 	if err == nil && *totals != "" {
 		err = appendLine(*totals, fmt.Sprintln(c.passed, c.failed, c.skipped))
-	}
-	if err == nil && *sampled != "" && len(c.sampled) > 0 {
-		err = appendLine(*sampled, strings.Join(c.sampled, "\n")+"\n")
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "testcount:", err)

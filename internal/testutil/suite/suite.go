@@ -2,8 +2,8 @@
 // tag slow. The sample must cover the test's rule by itself, so leave out further seeds or combinations, and never the
 // only case of a behaviour.
 //
-// A test that has run a sample reports the attribute "size" with the value "quick". .ci/run repeats exactly those tests
-// under the tag.
+// A test that has run a sample says so in the output of go test -v. scripts/testsuite finds the tests that use this
+// package, and runs them in full with the slow suite.
 package suite
 
 import "testing"

@@ -1,0 +1,98 @@
+package main
+
+import (
+	"fmt"
+	"io/fs"
+	"path"
+	"regexp"
+	"slices"
+)
+
+// A suite is a set of tests, with the flags that they need.
+type suite struct {
+	name      string
+	buildFlag string
+	timeout   string // for each package; when it expires, go test names the running tests
+	has       func(*source, test) bool
+}
+
+// With the same build tags, the linters, the slow suite and the long suite share their compiled packages.
+const allTags = "slow,long"
+
+var suites = []suite{
+	{"slow", "-tags=" + allTags, "40m", isSlow},
+	{"long", "-tags=" + allTags, "90m", isLong},
+	{"race", "-race", "20m", isConcurrent},
+}
+
+func suiteNamed(name string) (suite, error) {
+	i := slices.IndexFunc(suites, func(s suite) bool { return s.name == name })
+	if i < 0 {
+		return suite{}, fmt.Errorf("suite %q is not allowed: want slow, long or race", name)
+	}
+	return suites[i], nil
+}
+
+// isSlow selects the tests that need the build tag slow, and those of which go test ./... runs only a sample.
+func isSlow(s *source, t test) bool {
+	return t.file.tier == slowTier || t.file.tier == defaultTier && s.sampled[t.name]
+}
+
+func isLong(_ *source, t test) bool { return t.file.tier == longTier }
+
+// concurrency matches Go code that starts a goroutine or synchronizes with one.
+const concurrency = `(?m)(^|[{;])\s*go [[:alpha:]_(]|\.AfterFunc\(|^(import)?\s*"(sync|sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
+
+var (
+	concurrentCode = regexp.MustCompile(concurrency)
+	concurrentTest = regexp.MustCompile(concurrency + `|\bstart\(t,|--jobs(", "| )[2-9]|NewWorker`)
+	importsSync    = regexp.MustCompile(`(?m)^(import)?\s*"sync(/atomic)?"$`)
+)
+
+// Most tests of these packages check the results of single-threaded simulations, which the race detector makes ten
+// times slower.
+var largePackages = []string{"./sim", "./cmd/simulate/cli"}
+
+// isConcurrent selects the default tests of the packages that have concurrent code. Of a large package, it selects only
+// those that are concurrent themselves, or that start processes or parallel jobs.
+func isConcurrent(s *source, t test) bool {
+	switch {
+	case t.file.tier != defaultTier:
+		return false
+	case slices.Contains(largePackages, s.dir):
+		return concurrentTest.Match(t.text) || importsSync.Match(t.file.text)
+	default:
+		return s.concurrent
+	}
+}
+
+// A selection is the tests of one package that belong to a suite.
+type selection struct {
+	dir   string
+	tests []string
+}
+
+// selectFrom returns the suite's tests in the given directories. The packages with the most tests come first, because
+// they tend to take longest, and should not be left to run alone at the end.
+func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
+	var selections []selection
+	for _, dir := range dirs {
+		src, err := readSource(files, dir)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path.Clean(dir), err)
+		}
+		var names []string
+		for _, t := range src.tests {
+			if s.has(src, t) {
+				names = append(names, t.name)
+			}
+		}
+		if len(names) > 0 {
+			// Files for different platforms may define the same test.
+			slices.Sort(names)
+			selections = append(selections, selection{dir, slices.Compact(names)})
+		}
+	}
+	slices.SortStableFunc(selections, func(a, b selection) int { return len(b.tests) - len(a.tests) })
+	return selections, nil
+}
