@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/testcache"
 )
 
 // experimentDone is true once the Experiment view shows complete results that belong to its form.
@@ -36,6 +37,7 @@ type experimentCLI struct {
 }
 
 func newExperimentCLI(t *testing.T) experimentCLI {
+	testcache.DependOnSource(t, "../..")
 	bin := t.TempDir()
 	if out, err := exec.Command("go", "build", "-o", bin, "interleave/cmd/simulate").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

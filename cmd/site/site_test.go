@@ -18,13 +18,13 @@ func TestTypeDeclarations(t *testing.T) {
 	}
 	for folder, want := range declarations {
 		path := "static/" + folder + "/api.d.ts"
-		if *rewrite {
-			if err := os.WriteFile(path, []byte(want), 0o666); err != nil {
-				t.Fatal(err)
-			}
+		if got, _ := os.ReadFile(path); string(got) == want {
+			continue
 		}
-		if got, _ := os.ReadFile(path); string(got) != want {
+		if !*rewrite {
 			t.Errorf("%s differs from the Go types: run go generate ./cmd/site", path)
+		} else if err := os.WriteFile(path, []byte(want), 0o666); err != nil {
+			t.Fatal(err)
 		}
 	}
 }

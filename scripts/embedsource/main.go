@@ -64,7 +64,11 @@ func run() error {
 		}
 	}
 	slices.Sort(lines)
-	return os.WriteFile("source_gen.go", fmt.Appendf(nil, template, strings.Join(lines, "")), 0o666)
+	text := fmt.Sprintf(template, strings.Join(lines, ""))
+	if old, _ := os.ReadFile("source_gen.go"); string(old) == text {
+		return nil // Writing it again would invalidate the cached results of the tests that read it.
+	}
+	return os.WriteFile("source_gen.go", []byte(text), 0o666)
 }
 
 // directive returns the line that embeds the source of the package in dir, and what the package itself embeds.

@@ -37,7 +37,8 @@ func main() {
 		os.Exit(2)
 	}
 	text, err := notices()
-	if err == nil {
+	// Writing the same text again would invalidate the cached results of the tests that read it.
+	if old, _ := os.ReadFile(os.Args[1]); err == nil && !bytes.Equal(old, text) {
 		err = os.WriteFile(os.Args[1], text, 0o644)
 	}
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/testcache"
 )
 
 // externalModule is a copy of the example module outside the checkout.
@@ -46,6 +47,7 @@ const shortRuns = " --requests 200 --warmup 0s --extend none --replication quoru
 
 // TestExampleModule follows docs/guides/extend.md.
 func TestExampleModule(t *testing.T) {
+	testcache.DependOnSource(t, checkout)
 	m := externalModule{t.TempDir()}
 	root, err := filepath.Abs(checkout)
 	if err := errors.Join(err, os.CopyFS(m.dir, os.DirFS(filepath.Join(root, exampleModule)))); err != nil {
