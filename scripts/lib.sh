@@ -1,4 +1,4 @@
-# Sourced by the scripts beside it: named, timed steps and the pinned tools.
+# Sourced by the scripts beside it: named, timed steps, the pinned tools and the installation of programs.
 # shellcheck shell=bash
 
 set -euo pipefail
@@ -10,30 +10,31 @@ unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
 
 step_times=()
 
-# step NAME COMMAND... runs the command, and ends the script when it fails.
-step() {
-	local name=$1 begun=$SECONDS status=0
-	shift
-	printf '== %s\n' "$name"
-	# A subshell, so that the step stops at its first failing command.
+# attempt NAME COMMAND... runs the command up to its first failure, and sets step_status and step_seconds.
+# Do not call it in a condition, where bash ignores failures.
+attempt() {
+	local begun=$SECONDS
+	printf '== %s\n' "$1"
 	set +e
 	(
-		set -euo pipefail
-		"$@"
+		set -e
+		"${@:2}"
 	)
-	status=$?
+	step_status=$?
 	set -e
-	step_times+=("$(printf '%6d s  %s' $((SECONDS - begun)) "$name")")
-	if ((status != 0)); then
+	step_seconds=$((SECONDS - begun))
+}
+
+# step NAME COMMAND... runs the command, and ends the script when it fails.
+step() {
+	attempt "$@"
+	step_times+=("$(printf '%6d s  %s' "$step_seconds" "$1")")
+	if ((step_status != 0)); then
 		print_times
-		printf '%s: FAILED at step "%s" (exit status %d)\n' "$(basename "$0")" "$name" "$status" >&2
-		on_failure
+		printf '%s: FAILED at step "%s" (exit status %d)\n' "$(basename "$0")" "$1" "$step_status" >&2
 		exit 1
 	fi
 }
-
-# on_failure is called before a failing step ends the script.
-on_failure() { :; }
 
 print_times() {
 	printf '== time\n'
@@ -43,3 +44,51 @@ print_times() {
 # tool NAME ARGS... runs a tool pinned in tools/go.mod; the go command builds it
 # once and keeps it in its cache.
 tool() { go tool -modfile=tools/go.mod "$@"; }
+
+# count FLAGS... summarizes the output of go test -json, and adds it to the file CHECK_TOTALS, if that is set.
+count() { go run ./scripts/testcount ${CHECK_TOTALS:+-totals "$CHECK_TOTALS"} "$@"; }
+
+# skip REASON reports a check that cannot run here, and counts it like a skipped test.
+skip() {
+	printf 'skipped: %s\n' "$1"
+	printf '0 0 1\n' >>"${CHECK_TOTALS:-/dev/null}"
+}
+
+# installed PACKAGE succeeds if this machine has the program for which we need that package of Debian.
+installed() {
+	case $1 in
+	binutils-mingw-w64-x86-64) command -v x86_64-w64-mingw32-ld ;;
+	chromium-driver) command -v chromedriver ;;
+	etcd-server) command -v etcd ;;
+	gcc | libc6-dev) command -v "$(go env CC)" ;;
+	iproute2) command -v ip ;;
+	mariadb-server) command -v mariadbd || command -v /usr/sbin/mariadbd ;;
+	postgresql) command -v initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' ;;
+	qemu-user-static) command -v qemu-aarch64-static ;;
+	wine64) command -v wine ;;
+	*) command -v "$1" ;;
+	esac >/dev/null
+}
+
+# need PACKAGE... installs those of Debian's packages that are missing. If it cannot, it says how to, and fails.
+need() {
+	local package log missing=()
+	for package; do
+		if ! installed "$package"; then missing+=("$package"); fi
+	done
+	if ((${#missing[@]} == 0)); then return 0; fi
+	if [[ $(id -u) != 0 || ! -f /etc/debian_version ]]; then
+		printf 'missing programs. On Debian: sudo apt-get install --no-install-recommends %s\n' "${missing[*]}" >&2
+		return 1
+	fi
+	printf 'installing %s\n' "${missing[*]}" >&2
+	# The lock is for steps that run at the same time.
+	if ! log=$(DEBIAN_FRONTEND=noninteractive flock /etc/debian_version \
+		sh -c 'apt-get update -qq && apt-get install -y -qq --no-install-recommends "$@"' sh "${missing[@]}" 2>&1); then
+		tail -n 5 <<<"$log" >&2
+		return 1
+	fi
+	go clean -testcache # It would still report the tests that lacked these programs as skipped.
+}
+
+need_wine() { need wine wine64 binutils-mingw-w64-x86-64; }
