@@ -44,6 +44,8 @@ func TestSettings(t *testing.T) {
 	enter(p, "#form-clients", "128,256")
 	waitForFields(p, "clients=128,256")
 	enter(p, "#form-clients", "8")
+	enter(p, "#form-keys", "1,500")
+	waitForFields(p, "keys=1500")
 	enter(p, "#form-keys", "20,000")
 	enter(p, "#form-read", "80")
 	waitForFields(p, "clients=8", "keys=20000", "read=80%")

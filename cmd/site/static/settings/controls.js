@@ -72,12 +72,12 @@ export function control(field) {
 }
 
 /**
- * A comma separates values, as on the command line, so 128,256 is a list. The exception is a number such as 20,000,
- * which cannot be meant as a list because a group begins with a zero.
+ * A comma separates values, as on the command line, so 128,256 is a list. The exceptions are round numbers such as
+ * 1,500, and those in which a group begins with a zero.
  * @param {Field} field
  */
 function integerInput({setting, state, values, onChange, props}) {
-	const isOneNumber = (/** @type {string} */ typed) => /^\d{1,3}(,\d{3})+$/.test(typed) && typed.includes(',0')
+	const isOneNumber = (/** @type {string} */ typed) => /^\d{1,3}(,\d{3})+$/.test(typed) && /,0|00$/.test(typed)
 	const set = (/** @type {string} */ typed) => onChange([isOneNumber(typed) ? typed.replaceAll(',', '') : typed])
 	return textInput(listText(values), set, {placeholder: state.default, ...props}, setting.unit)
 }
