@@ -1,4 +1,4 @@
-//go:build slow
+//go:build slow || long
 
 package cli
 
@@ -17,7 +17,16 @@ import (
 
 // TestDocumentedCommands runs the console blocks of the manual, and checks their exit codes, the
 // output shown below them and the pictures they write to docs/images. See CONTRIBUTING.md.
-func TestDocumentedCommands(t *testing.T) {
+// The pages with experiments are left to TestDocumentedExperiments.
+func TestDocumentedCommands(t *testing.T) { runPages(t, false) }
+
+// hasExperiments reports whether a page derives published figures, or has a command that it marks as slow.
+func hasExperiments(page, text string) bool {
+	return page == galleryPage || strings.HasPrefix(page, "docs/evidence/") || strings.Contains(text, "  # slow\n")
+}
+
+// runPages runs either the pages with experiments or the others.
+func runPages(t *testing.T, experiments bool) {
 	exe, err := os.Executable()
 	bin := t.TempDir()
 	if err := errors.Join(err, os.Symlink(exe, filepath.Join(bin, "simulate"))); err != nil {
@@ -34,6 +43,9 @@ func TestDocumentedCommands(t *testing.T) {
 			continue
 		}
 		total += len(examples)
+		if hasExperiments(page, text) != experiments {
+			continue
+		}
 		if page == galleryPage {
 			examples = append(examples, gallery)
 		}
