@@ -1,4 +1,4 @@
-# Compares the fingerprint of results with the one that scripts/check-all last saw; see doc.go.
+# Compares the fingerprint of results with the one that scripts/check-all last saw; see fingerprint_test.go.
 # shellcheck shell=bash
 
 readonly current_fingerprint=scripts/fingerprint/testdata/current.txt
