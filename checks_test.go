@@ -22,17 +22,18 @@ const (
 	checkedFingerprint = "scripts/fingerprint/testdata/checked.txt"
 	fakeSteps          = `
 ci_steps='first waiting last'
+evidence_steps=long
 all_steps="$ci_steps long"
 background_step=waiting
 step_first() { test ! -e break-first; echo 3 0 1 >>"$CHECK_TOTALS"; }
 step_waiting() { test ! -e break-waiting; echo waited; }
 step_last() { echo 4 0 0 >>"$CHECK_TOTALS"; }
-step_long() { if [[ -e edit ]]; then echo 'to 1 2' >>` + currentFingerprint + `; fi; }
+step_long() { if [[ -e skip ]]; then skip no emulator; fi; if [[ -e edit ]]; then echo 'to 1 2' >>` + currentFingerprint + `; fi; }
 `
 )
 
 func newScriptTree(t *testing.T) scriptTree {
-	for _, program := range []string{"bash", "git"} {
+	for _, program := range []string{"bash", "git", "go"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed", program)
 		}
@@ -71,7 +72,7 @@ func TestFailedStepHidesNoOther(t *testing.T) {
 	tree.write("break-first", "")
 	tree.write("break-waiting", "")
 	tree.want("bash .ci/run", 1, `first +FAILED.*waiting +FAILED.*last +ok.*\.ci/run first waiting\n4 passed, 2 failed\n$`)
-	tree.want("bash .ci/run last", 0, `^== last\n== summary\nlast +ok.*\n4 passed, 0 failed\n$`)
+	tree.want("bash .ci/run last last", 0, `^== last\n== summary\nlast +ok.*\n4 passed, 0 failed\n$`)
 	tree.want("bash .ci/run waiting", 1, `0 passed, 1 failed\n$`)
 	tree.want("bash .ci/run last lats", 2, `^\.ci/run: step "lats" is not allowed: want one of first, waiting, last, long\n$`)
 }
@@ -83,12 +84,14 @@ func TestOnlyAWholePassingRunRenewsTheEvidence(t *testing.T) {
 	tree.want("bash .ci/run", 0, stale)
 	tree.want("bash scripts/check-all long", 0, stale)
 	tree.want("touch break-first; bash scripts/check-all", 1, stale)
+	tree.want("rm break-first; touch skip; bash scripts/check-all", 1, "long has skipped a check.*"+stale)
 
+	tree.want("bash scripts/release linux", 2, `platform "linux" is not allowed`)
 	// Without changes that git can see, the release gets as far as the evidence.
-	tree.want("rm break-first; git init -q; echo '*' >.git/info/exclude; bash scripts/release", 1, stale+`.*FAILED at step "current evidence"`)
+	tree.want("rm skip; git init -q; echo '*' >.git/info/exclude; bash scripts/release", 1, stale+`.*FAILED at step "current evidence"`)
 
 	tree.want("bash scripts/check-all", 0, `Recorded the fingerprint.*in all +\d+ s\n7 passed`)
 	tree.want("cmp "+currentFingerprint+" "+checkedFingerprint, 0, "^$")
-	tree.want("touch edit; bash scripts/check-all", 1, "has changed during the checks")
+	tree.want("touch edit; bash scripts/check-all", 1, "has changed during the checks.*== summary")
 	tree.want("bash .ci/run", 0, `Runs that differ: 1, including "to"`)
 }

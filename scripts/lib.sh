@@ -88,7 +88,6 @@ need() {
 		tail -n 5 <<<"$log" >&2
 		return 1
 	fi
-	go clean -testcache # It would still report the tests that lacked these programs as skipped.
 }
 
 need_wine() { need wine wine64 binutils-mingw-w64-x86-64; }

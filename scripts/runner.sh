@@ -10,7 +10,7 @@ trap 'if [[ -n $background_job ]]; then kill -- "-$background_job" 2>/dev/null |
 
 # choose_steps DEFAULTS ARGS... sets the array steps to the steps that ARGS name, or else to the words of DEFAULTS.
 choose_steps() {
-	local name
+	local name chosen=' '
 	read -ra steps <<<"$1"
 	shift
 	for name; do
@@ -21,16 +21,18 @@ choose_steps() {
 		elif [[ $name == *' '* || " $all_steps " != *" $name "* ]]; then
 			printf '%s: step "%s" is not allowed: want one of %s\n' "$0" "$name" "${all_steps// /, }" | fold -s -w 80 >&2
 			exit 2
+		elif [[ $chosen != *" $name "* ]]; then
+			chosen+="$name "
 		fi
 	done
-	if (($# > 0)); then steps=("$@"); fi
+	if (($# > 0)); then read -ra steps <<<"$chosen"; fi
 }
 
 # run_steps runs all chosen steps, whether or not some fail, and sets failed_steps.
 run_steps() {
 	local name
 	for name in "${steps[@]}"; do
-		if [[ $name == "$background_step" && ${#steps[@]} -gt 1 && -z $background_job ]]; then
+		if [[ $name == "$background_step" && ${#steps[@]} -gt 1 ]]; then
 			set -m # The job gets its own process group, which the trap can end.
 			run_step "$name" </dev/null >"$out/background" 2>&1 &
 			background_job=$!

@@ -4,13 +4,22 @@
 
 lint_steps='format vet staticcheck lint api tidy generated'
 ci_steps="$lint_steps shellcheck javascript tests databases slow wine servers race readme"
-all_steps="$ci_steps long cross-arch"
+evidence_steps='long cross-arch'
+all_steps="$ci_steps $evidence_steps"
 
 # This step mostly waits for lock timeouts, so the later ones do not wait for it.
 background_step=databases
 
 # Less garbage collection makes the compiler, the linters and most simulations faster.
 collect_less() { export GOGC=400; }
+
+# tests_need PACKAGE... is need for tests that skip themselves. The test cache would keep a skip after an installation.
+tests_need() {
+	if ! need "$@"; then
+		GOFLAGS="$(go env GOFLAGS) -count=1"
+		export GOFLAGS
+	fi
+}
 
 # source_files PATTERN... prints the files that are or may be committed, each ended by a zero byte.
 source_files() {
@@ -95,7 +104,7 @@ suite() {
 }
 
 step_slow() {
-	need chromium chromium-driver firefox-esr iproute2 || true
+	tests_need chromium chromium-driver firefox-esr iproute2
 	if installed npm; then scripts/check-js --install || true; fi # for the accessibility audits
 	suite slow
 }
@@ -144,12 +153,13 @@ step_wine() {
 # its drivers take a minute to compile.
 step_servers() {
 	local staticcheck
-	need etcd-server postgresql || true
+	tests_need etcd-server postgresql
 	collect_less
 	staticcheck=$(tool -n staticcheck)
 	go -C tools/measure test -json -vet=all ./... | count
-	(cd tools/measure && "$staticcheck" ./...)
 	scripts/measure --help >/dev/null
+	cd tools/measure || return
+	"$staticcheck" ./...
 }
 
 # The README's first command is deterministic, has all eight runs and passes its checks.

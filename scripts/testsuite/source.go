@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/build/constraint"
@@ -68,6 +69,9 @@ func readSource(files fs.FS, dir string) (*source, error) {
 		}
 	}
 	s.markSampled(suiteImport, users)
+	if s.sampled["init"] {
+		return nil, errors.New("an init function uses package suite: use it only where a test refers to it, or the slow suite misses that test")
+	}
 	return s, nil
 }
 

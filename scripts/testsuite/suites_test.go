@@ -63,6 +63,10 @@ func TestWhole() { suite := 1; sizes := 2 }`,
 	if got, want := listed(t, "slow", sources), "[{./a [TestDirect TestFunction TestMethod TestTable]}]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
+	sources["b/b_test.go"] = "package b\nimport " + suiteImport + "\nfunc init() { cases = append(cases, suite.Samples) }"
+	if got := listed(t, "slow", sources); !strings.Contains(got, "an init function uses package suite") {
+		t.Errorf("got %s, want an error for a sample that no test refers to", got)
+	}
 	sources["b/helper.go"] = "package b\nimport " + suiteImport
 	if got := listed(t, "slow", sources); !strings.Contains(got, "b/helper.go imports package suite") {
 		t.Errorf("got %s, want an error for a helper that hides its sample", got)

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// DependOnSource makes a change to any Go source below root, other than tests, invalidate the cached result.
+// DependOnSource makes a change to any file below root, other than tests and their data, invalidate the cached result.
 // Call it in a test that builds packages which its own binary may not import.
 func DependOnSource(t testing.TB, root string) {
 	t.Helper()
@@ -22,8 +22,8 @@ func DependOnSource(t testing.TB, root string) {
 		if entry.IsDir() && path != root && (name[0] == '.' || name == "testdata" || name == "node_modules") {
 			return fs.SkipDir
 		}
-		if strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") {
-			_, err = os.Stat(path)
+		if !entry.IsDir() && !strings.HasSuffix(name, "_test.go") {
+			_, err = os.Lstat(path)
 		}
 		return err
 	})
