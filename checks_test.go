@@ -24,7 +24,7 @@ const (
 ci_steps='first waiting last'
 evidence_steps=long
 all_steps="$ci_steps long"
-background_step=waiting
+background_steps=waiting
 step_first() { test ! -e break-first; echo 3 0 1 >>"$CHECK_TOTALS"; }
 step_waiting() { test ! -e break-waiting; echo waited; }
 step_last() { echo 4 0 0 >>"$CHECK_TOTALS"; }

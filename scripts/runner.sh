@@ -32,7 +32,8 @@ choose_steps() {
 run_steps() {
 	local name
 	for name in "${steps[@]}"; do
-		if [[ $name == "$background_step" && ${#steps[@]} -gt 1 ]]; then
+		if [[ " $background_steps " == *" $name "* && ${#steps[@]} -gt 1 ]]; then
+			await_background
 			set -m # The job gets its own process group, which the trap can end.
 			run_step "$name" </dev/null >"$out/background" 2>&1 &
 			background_job=$!
@@ -41,15 +42,18 @@ run_steps() {
 			run_step "$name"
 		fi
 	done
-	if [[ -n $background_job ]]; then
-		wait "$background_job" || true
-		background_job=
-		cat "$out/background"
-	fi
+	await_background
 	failed_steps=
 	for name in "${steps[@]}"; do
 		if [[ ! -e $out/$name.passed ]]; then failed_steps+=" $name"; fi
 	done
+}
+
+await_background() {
+	if [[ -z $background_job ]]; then return 0; fi
+	wait "$background_job" || true
+	background_job=
+	cat "$out/background"
 }
 
 # run_step NAME leaves its outcome in files, so that it can run in the background.

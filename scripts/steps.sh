@@ -4,11 +4,11 @@
 
 lint_steps='format vet staticcheck lint api tidy generated'
 ci_steps="$lint_steps shellcheck javascript tests databases slow wine servers race readme"
-evidence_steps='long cross-arch'
+evidence_steps='cross-arch long'
 all_steps="$ci_steps $evidence_steps"
 
-# This step mostly waits for lock timeouts, so the later ones do not wait for it.
-background_step=databases
+# These steps mostly wait or use one CPU, so each runs beside the steps after it.
+background_steps='databases cross-arch'
 
 # Less garbage collection makes the compiler, the linters and most simulations faster.
 collect_less() { export GOGC=400; }
@@ -178,5 +178,5 @@ step_readme() {
 
 step_cross-arch() {
 	collect_less
-	scripts/cross-arch
+	CROSS_ARCH_TIMEOUT=${CROSS_ARCH_TIMEOUT:-2400} scripts/cross-arch # It shares the CPUs with the long tests.
 }

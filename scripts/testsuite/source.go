@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"go/ast"
@@ -27,8 +28,10 @@ const (
 type source struct {
 	dir        string
 	tests      []test
-	concurrent bool            // whether its code, apart from the tests, matches concurrentCode
-	sampled    map[string]bool // the names in its test files that use package suite, directly or through each other
+	concurrent bool // whether its code, apart from the tests, matches concurrentCode
+	// sampled has the names in the test files that use package suite, directly or through each other. Likewise,
+	// readsReleases has those that use package released.
+	sampled, readsReleases map[string]bool
 }
 
 type testFile struct {
@@ -43,7 +46,10 @@ type test struct {
 	file *testFile
 }
 
-const suiteImport = `"interleave/internal/testutil/suite"`
+const (
+	suiteImport    = `"interleave/internal/testutil/suite"`
+	releasedImport = `"interleave/internal/testutil/released"`
+)
 
 var testName = regexp.MustCompile(`^(Test|Fuzz|Example)($|[^a-z])`)
 
@@ -52,7 +58,7 @@ func readSource(files fs.FS, dir string) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &source{dir: dir, sampled: map[string]bool{}}
+	s := &source{dir: dir, sampled: map[string]bool{}, readsReleases: map[string]bool{}}
 	users := map[string][]string{}
 	for _, name := range names {
 		text, err := fs.ReadFile(files, name)
@@ -62,15 +68,16 @@ func readSource(files fs.FS, dir string) (*source, error) {
 		if !strings.HasSuffix(name, "_test.go") {
 			s.concurrent = s.concurrent || concurrentCode.Match(text)
 			if importsSuite.Match(text) {
-				return nil, fmt.Errorf("%s imports package suite: use it only in test files, or the slow suite misses the tests that it shortens", name)
+				return nil, fmt.Errorf("%s imports package suite: use it only in test files, or the tests that it shortens never run in full", name)
 			}
 		} else if err := s.addTests(name, text, users); err != nil {
 			return nil, err
 		}
 	}
-	s.markSampled(suiteImport, users)
+	markUsers(s.sampled, suiteImport, users)
+	markUsers(s.readsReleases, releasedImport, users)
 	if s.sampled["init"] {
-		return nil, errors.New("an init function uses package suite: use it only where a test refers to it, or the slow suite misses that test")
+		return nil, errors.New("an init function uses package suite: use it only where a test refers to it, or that test never runs in full")
 	}
 	return s, nil
 }
@@ -85,14 +92,11 @@ func (s *source) addTests(name string, text []byte, users map[string][]string) e
 		return err
 	}
 	file := &testFile{text, tierOf(text)}
-	suiteName := importedName(syntax, suiteImport)
+	imports := map[string]string{importedName(syntax, suiteImport): suiteImport, importedName(syntax, releasedImport): releasedImport}
 	addUses := func(user string, node ast.Node) {
 		ast.Inspect(node, func(n ast.Node) bool {
 			if id, ok := n.(*ast.Ident); ok {
-				used := id.Name
-				if used == suiteName {
-					used = suiteImport
-				}
+				used := cmp.Or(imports[id.Name], id.Name)
 				users[used] = append(users[used], user)
 			}
 			return true
@@ -120,13 +124,13 @@ func (s *source) addTests(name string, text []byte, users map[string][]string) e
 	return nil
 }
 
-// markSampled marks everything that uses name. It compares names and ignores scopes, so it can mark too much, but never
+// markUsers marks everything that uses name. It compares names and ignores scopes, so it can mark too much, but never
 // too little.
-func (s *source) markSampled(name string, users map[string][]string) {
+func markUsers(marked map[string]bool, name string, users map[string][]string) {
 	for _, user := range users[name] {
-		if !s.sampled[user] {
-			s.sampled[user] = true
-			s.markSampled(user, users)
+		if !marked[user] {
+			marked[user] = true
+			markUsers(marked, user, users)
 		}
 	}
 }

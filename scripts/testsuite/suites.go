@@ -33,12 +33,21 @@ func suiteNamed(name string) (suite, error) {
 	return suites[i], nil
 }
 
-// isSlow selects the tests that need the build tag slow, and those of which go test ./... runs only a sample.
-func isSlow(s *source, t test) bool {
-	return t.file.tier == slowTier || t.file.tier == defaultTier && s.sampled[t.name]
-}
+func isSlow(s *source, t test) bool { return fullTier(s, t) == slowTier }
+func isLong(s *source, t test) bool { return fullTier(s, t) == longTier }
 
-func isLong(_ *source, t test) bool { return t.file.tier == longTier }
+// fullTier returns the tier in which a test runs all its cases. A sample covers the rule of its test, so the further
+// cases can wait for the long suite. The releases are an exception, because each is a promise of its own.
+func fullTier(s *source, t test) tier {
+	switch {
+	case t.file.tier != defaultTier || !s.sampled[t.name]:
+		return t.file.tier
+	case s.readsReleases[t.name]:
+		return slowTier
+	default:
+		return longTier
+	}
+}
 
 // concurrency matches Go code that starts a goroutine or synchronizes with one.
 const concurrency = `(?m)(^|[{;])\s*go [[:alpha:]_(]|\.AfterFunc\(|^(import)?\s*"(sync|sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
@@ -66,11 +75,14 @@ func isConcurrent(s *source, t test) bool {
 	}
 }
 
-// A selection is the tests of one package that belong to a suite.
+// A selection is the tests that one go command runs, all of one package.
 type selection struct {
 	dir   string
 	tests []string
 }
+
+// A package with more tests than this runs in two halves, since its tests mostly run one after another.
+const mostTests = 50
 
 // selectFrom returns the suite's tests in the given directories. The packages with the most tests come first, because
 // they tend to take longest, and should not be left to run alone at the end.
@@ -87,10 +99,13 @@ func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 				names = append(names, t.name)
 			}
 		}
-		if len(names) > 0 {
-			// Files for different platforms may define the same test.
-			slices.Sort(names)
-			selections = append(selections, selection{dir, slices.Compact(names)})
+		slices.Sort(names)
+		names = slices.Compact(names) // Files for different platforms may define the same test.
+		if len(names) > mostTests {
+			half := len(names) / 2
+			selections = append(selections, selection{dir, names[:half]}, selection{dir, names[half:]})
+		} else if len(names) > 0 {
+			selections = append(selections, selection{dir, names})
 		}
 	}
 	slices.SortStableFunc(selections, func(a, b selection) int { return len(b.tests) - len(a.tests) })

@@ -46,7 +46,7 @@ func TestSuitesDivideTheTests(t *testing.T) {
 	}
 }
 
-func TestSlowSuiteHasTheSampledTests(t *testing.T) {
+func TestSampledTestsRunInFullOnce(t *testing.T) {
 	sources := map[string]string{
 		"a/a_test.go": `package a
 import sizes ` + suiteImport + `
@@ -59,8 +59,15 @@ func TestFunction() { seeds() }
 func TestMethod() { world{}.explore() }
 func TestTable() { table[0]() }
 func TestWhole() { suite := 1; sizes := 2 }`,
+		"a/c_test.go": `package a
+import ` + releasedImport + `
+func TestEachRelease() { released.Versions(); seeds() }
+func TestOneRelease() { released.Versions() }`,
 	}
-	if got, want := listed(t, "slow", sources), "[{./a [TestDirect TestFunction TestMethod TestTable]}]"; got != want {
+	if got, want := listed(t, "slow", sources), "[{./a [TestEachRelease]}]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if got, want := listed(t, "long", sources), "[{./a [TestDirect TestFunction TestMethod TestTable]}]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	sources["b/b_test.go"] = "package b\nimport " + suiteImport + "\nfunc init() { cases = append(cases, suite.Samples) }"
@@ -70,6 +77,18 @@ func TestWhole() { suite := 1; sizes := 2 }`,
 	sources["b/helper.go"] = "package b\nimport " + suiteImport
 	if got := listed(t, "slow", sources); !strings.Contains(got, "b/helper.go imports package suite") {
 		t.Errorf("got %s, want an error for a helper that hides its sample", got)
+	}
+}
+
+func TestLargePackageRunsInHalves(t *testing.T) {
+	text, names := "//go:build slow\n\npackage a\n", []string{}
+	for i := range mostTests + 1 {
+		names = append(names, fmt.Sprint("Test", 100+i))
+		text += "func " + names[i] + "() {}\n"
+	}
+	want := fmt.Sprint([]selection{{"./a", names[mostTests/2:]}, {"./a", names[:mostTests/2]}})
+	if got := listed(t, "slow", map[string]string{"a/a_test.go": text}); got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 

@@ -3,7 +3,7 @@
 // only case of a behaviour.
 //
 // A test that has run a sample says so in the output of go test -v. scripts/testsuite finds the tests that use this
-// package, and runs them in full with the slow suite.
+// package, and runs them in full.
 package suite
 
 import "testing"
