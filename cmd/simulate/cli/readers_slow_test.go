@@ -31,7 +31,7 @@ var readerLines = map[string][]string{
 	// verify and measure read a spec as run does. They are left out because they execute it in other processes.
 	"--spec": {
 		"run --spec FILE", "explain --spec FILE", "nightly --dir NEW --spec FILE",
-		"tune --seed 1 --vary backoff=2ms,3ms --spec FILE", "sensitivity --vary think=1ms --spec FILE",
+		"tune --seed 1 --vary backoff=2ms,3ms --spec FILE", "sensitivity --vary backoff=3ms --spec FILE",
 	},
 	"--speed": nil, // It is read like --spec.
 	// No command writes these files.
@@ -42,6 +42,7 @@ var readerLines = map[string][]string{
 var refusals = []string{
 	"measured on real servers",
 	"clients: peak cannot be used with tune",
+	"is unfinished: repeat the simulate measure command",
 	"mixes measurements with their predictions",
 	"commit cannot be used with protocol foundationdb", // A CSV file lacks the version that ignored this setting.
 	"want measurements, or the output of simulate",     // calibrate takes csv-wide, and says so for the other CSV formats.
