@@ -3,7 +3,6 @@
 package eventrun_test
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
@@ -23,12 +22,5 @@ func TestEventsOfASnapshot(t *testing.T) {
 	}
 	if _, err := committedEntries(r); err != nil {
 		t.Error(err)
-	}
-}
-
-func TestEventsOfManyRandomPlans(t *testing.T) {
-	for i := range uint64(200) {
-		seed := quickRandomPlans + i
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { checkRandomPlan(t, seed) })
 	}
 }

@@ -1,0 +1,7 @@
+//go:build long
+
+package history
+
+import "testing"
+
+func TestOnlineAgreesOnManyHistories(t *testing.T) { compareOnline(t, 1000, 5000) }
