@@ -1,10 +1,13 @@
 package event
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"runtime/debug"
 	"time"
+
+	"interleave/internal/base/userbug"
 )
 
 // Loop holds the pending events and the clock. The zero Loop is not ready; use New.
@@ -324,12 +327,17 @@ type HandlerPanic struct {
 	Arg     uint64
 	Value   any    // what the handler panicked with
 	Stack   []byte // the stack at the handler's panic
+
+	bug *userbug.Error // nil unless the panic is due to a user's code
 }
 
 // Error returns the virtual time, the handler and the value of the panic.
 func (p *HandlerPanic) Error() string {
 	return fmt.Sprintf("event: at %v handler %s(%d): %v", p.At, p.Handler, p.Arg, p.Value)
 }
+
+// As lets errors.As find out that a user's code has caused the panic.
+func (p *HandlerPanic) As(target any) bool { return p.bug != nil && errors.As(p.bug, target) }
 
 // Unwrap returns the value of the panic when it is an error, and otherwise nil.
 func (p *HandlerPanic) Unwrap() error {
@@ -345,6 +353,6 @@ func (l *Loop) annotate() {
 	case *HandlerPanic:
 		panic(v)
 	default:
-		panic(&HandlerPanic{l.now, l.HandlerName(l.handler), l.arg, v, debug.Stack()})
+		panic(&HandlerPanic{l.now, l.HandlerName(l.handler), l.arg, v, debug.Stack(), userbug.Of(v)})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/protofile"
 )
 
 // TestbedProtocols lists the names that DBx1000, Deneva and their forks have for protocols, where they differ
@@ -19,11 +20,15 @@ var TestbedProtocols = []Alias{
 	{"polaris", "SILO_PRIO"},
 }
 
-// Protocol returns the known protocol that name refers to, also as a testbed's or textbook's name, or else name. Letter
-// case does not matter, except in MVCC: in lower case it is the general term, which covers several protocols.
+// Protocol returns the known protocol that name refers to, also as a testbed's or textbook's name or as a loaded file, or
+// else name. Letter case does not matter, except in MVCC: in lower case it is the general term, which covers several
+// protocols.
 func Protocol(name string, known []string) string {
 	if choice := input.Choice(name, known); slices.Contains(known, choice) {
 		return choice
+	}
+	if f := protofile.Find(strings.TrimSpace(name)); f != nil {
+		return f.Name
 	}
 	typed := strings.ReplaceAll(strings.TrimSpace(name), "-", "_")
 	for _, a := range TestbedProtocols {

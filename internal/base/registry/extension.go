@@ -13,6 +13,9 @@ import (
 // Module is the path of the module that has the built-in parts.
 const Module = "interleave"
 
+// fileLoader is the package that registers the protocols in files, which are extensions too.
+const fileLoader = Module + "/internal/experiment/external"
+
 // Extension describes a part that another module, or a test, has registered.
 type Extension struct {
 	Kind     Kind
@@ -83,7 +86,7 @@ func registrant() (pkg string, builtin bool) {
 		frame, more := frames.Next()
 		switch p := packageOf(frame.Function); {
 		case p == "runtime":
-		case !strings.HasPrefix(p, Module+"/") || strings.HasSuffix(frame.File, "_test.go") || strings.Contains(p, "/testdata/"):
+		case isForeign(frame), p == fileLoader:
 			return p, false
 		default:
 			pkg = p
@@ -92,6 +95,18 @@ func registrant() (pkg string, builtin bool) {
 			return pkg, true
 		}
 	}
+}
+
+// isForeign reports whether a function is in a test or in another module.
+func isForeign(f runtime.Frame) bool {
+	p := packageOf(f.Function)
+	return !strings.HasPrefix(p, Module+"/") || strings.HasSuffix(f.File, "_test.go") || strings.Contains(p, "/testdata/")
+}
+
+// InExtension reports whether a function belongs to a package that has registered an extension.
+func InExtension(f runtime.Frame) bool {
+	p := packageOf(f.Function)
+	return isForeign(f) && slices.ContainsFunc(extensions, func(e Extension) bool { return e.Package == p })
 }
 
 // packageOf returns the import path in a function's symbol, such as example.org/a/b.init.0. Symbols

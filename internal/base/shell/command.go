@@ -65,6 +65,20 @@ func (c Command) With(name, value string) Command {
 	return c
 }
 
+// Edited replaces the value of a flag by a function of it, and keeps its position.
+func (c Command) Edited(name string, edit func(value string) string) Command {
+	c.Flags = slices.Clone(c.Flags)
+	for i, f := range c.Flags {
+		if f.Name != name {
+			continue
+		}
+		if value := edit(f.Value); value != f.Value {
+			c.Flags[i] = Flag{name, value, " " + Join("--"+name, value)}
+		}
+	}
+	return c
+}
+
 // Renamed gives a flag another name.
 func (c Command) Renamed(old, new string) Command {
 	c.Flags = slices.Clone(c.Flags)
