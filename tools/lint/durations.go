@@ -11,7 +11,7 @@ var (
 	// timed is the code whose times can move a result, besides package sim itself. untimed has its test suites, and the
 	// parser of schedules.
 	timed   = zone{"sim/netsim", "sim/station", "sim/clock", "nodes", "txnproto", "internal/engine", "workloads", "internal/sql/exec"}
-	untimed = zone{"txnproto/conformance", "txnproto/commit/conformance", "txnproto/controltest"}
+	untimed = zone{"txnproto/conformance", "txnproto/commit/conformance", "txnproto/controltest", "txnproto/internal/mockhost"}
 )
 
 // fixedDurations lists the declarations that may use a unit of time, as PACKAGE.NAME. docs/reference/cluster.md has

@@ -102,7 +102,7 @@ const (
 const releasedCourseNames = "sim/deprecated.go"
 
 // testSuites run protocols against the isolation checker.
-var testSuites = []string{"txnproto/controltest", "txnproto/conformance"}
+var testSuites = []string{"txnproto/controltest", "txnproto/conformance", "txnproto/internal"}
 
 // publicOnly are the protocols that are written as another module would write them.
 var publicOnly = zone{"txnproto/aria", "txnproto/bamboo", "txnproto/deterministic/detock", "txnproto/deterministic/slog", "txnproto/maat", "txnproto/none", "txnproto/polaris"}

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // Anomaly is something that a level may allow, with programs that show it in some
@@ -36,7 +36,7 @@ func Anomalies() []Anomaly {
 		},
 		{
 			"aborted read", history.G1a, "Berenson et al. 1995, A1; Adya 1999, G1a",
-			[][]txnproto.Op{ops{write(1), controltest.RollBack}, ops{read(1)}},
+			[][]txnproto.Op{ops{write(1), mockhost.RollBack}, ops{read(1)}},
 		},
 		{
 			"dirty read", history.G1b, "Berenson et al. 1995, P1",

@@ -28,6 +28,8 @@
 // that steps through it, and counts the others. Under go test -v, it also prints each failure in full. A panic of
 // the controller is a failure like any other.
 //
+// The command "simulate test" runs the same checks without go test.
+//
 // Package txnproto/commit/conformance tests executors and whole systems. To test a schedule of your own, use
 // controltest.Script. rowlocks_test.go has an example of a protocol that lists an anomaly.
 package conformance
@@ -41,8 +43,8 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // Leaker is implemented by controllers that can report leaked state.
@@ -68,40 +70,42 @@ func present() []txnproto.Key {
 var mixes = []struct {
 	name    string
 	clients int
-	program func(r *rng.Stream, client int) []txnproto.Op
+	// needsSQL is set for operations that only SQL has, which in turn needs scans.
+	needsSQL bool
+	program  func(r *rng.Stream, client int) []txnproto.Op
 }{
-	{"short, two hot rows", 8, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"short, two hot rows", 8, false, func(r *rng.Stream, _ int) []txnproto.Op {
 		return draw(r, 2, 2, txnproto.Read, txnproto.Modify, txnproto.Write)
 	}},
-	{"long and short transactions", 6, func(r *rng.Stream, client int) []txnproto.Op {
+	{"long and short transactions", 6, false, func(r *rng.Stream, client int) []txnproto.Op {
 		n := 2
 		if client == 0 {
 			n = 9
 		}
 		return draw(r, n, keys, txnproto.Read, txnproto.Modify, txnproto.ReadForUpdate)
 	}},
-	{"scans, inserts, deletes", 6, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"scans, inserts, deletes", 6, false, func(r *rng.Stream, _ int) []txnproto.Op {
 		return draw(r, 3, keys, txnproto.Scan, txnproto.Insert, txnproto.Delete, txnproto.Write, txnproto.Read)
 	}},
-	{"readers and writers", 6, func(r *rng.Stream, client int) []txnproto.Op {
+	{"readers and writers", 6, false, func(r *rng.Stream, client int) []txnproto.Op {
 		if client%2 == 0 {
 			return draw(r, 4, keys, txnproto.Read, txnproto.Scan)
 		}
 		return draw(r, 3, keys, txnproto.Modify, txnproto.Write)
 	}},
-	{"savepoints", 6, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"savepoints", 6, true, func(r *rng.Stream, _ int) []txnproto.Op {
 		ops := draw(r, 3, 6, txnproto.Modify, txnproto.Read, txnproto.Write, txnproto.Scan)
 		ops = append(ops, txnproto.Op{Kind: txnproto.RollbackTo, Value: txnproto.Value(1 + r.Uint64n(2))})
 		return append(ops, draw(r, 2, 6, txnproto.Modify, txnproto.Read)...)
 	}},
-	{"rollbacks", 6, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"rollbacks", 6, false, func(r *rng.Stream, _ int) []txnproto.Op {
 		ops := draw(r, 3, 4, txnproto.Modify, txnproto.Read, txnproto.Write, txnproto.Insert, txnproto.Delete)
 		if r.Uint64n(3) == 0 {
-			ops = append(ops, controltest.RollBack)
+			ops = append(ops, mockhost.RollBack)
 		}
 		return ops
 	}},
-	{"refused operations", 6, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"refused operations", 6, true, func(r *rng.Stream, _ int) []txnproto.Op {
 		ops := draw(r, 5, 4, txnproto.Modify, txnproto.Read, txnproto.ReadForUpdate, txnproto.Insert, txnproto.Delete)
 		for i := range ops {
 			op := &ops[i]
@@ -116,10 +120,10 @@ var mixes = []struct {
 		}
 		return ops
 	}},
-	{"everything", 8, func(r *rng.Stream, _ int) []txnproto.Op {
+	{"everything", 8, false, func(r *rng.Stream, _ int) []txnproto.Op {
 		var ops []txnproto.Op
 		for range 1 + r.Uint64n(5) {
-			ops = append(ops, controltest.RandomOp(r, keys))
+			ops = append(ops, mockhost.RandomOp(r, keys))
 		}
 		return ops
 	}},
@@ -217,48 +221,56 @@ func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
 
 // check is one subtest of the suite.
 type check struct {
-	name string
-	run  func() error
+	name     string
+	property string // its group in Properties
+	run      func() error
 	// random is set if the check runs many transactions at random, so that its failure is an excerpt of a long run.
 	random bool
 }
 
 func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 	var all []check
-	add := func(name string, run func() error) { all = append(all, check{name: name, run: run}) }
-	addRandom := func(name string, run func() error) { all = append(all, check{name: name, run: run, random: true}) }
+	add := func(property, name string, run func() error) {
+		all = append(all, check{name: name, property: property, run: run, random: property == propertyRandom})
+	}
 	for _, shards := range []int{1, 3} {
 		on := fmt.Sprintf(", %d shards", shards)
 		for i, m := range mixes {
-			addRandom(m.name+on, func() error { return mixedSeeds(p, level, shards, i, 0) })
+			if m.needsSQL && !scans(p) {
+				continue
+			}
+			add(propertyRandom, m.name+on, func() error { return mixedSeeds(p, level, shards, i, 0) })
 			if p.Draws != 0 && !p.Draws.InOrder() {
-				addRandom(m.name+on+", skewed timestamps", func() error { return mixedSeeds(p, level, shards, i, 3*time.Millisecond) })
+				add(propertyRandom, m.name+on+", skewed timestamps", func() error { return mixedSeeds(p, level, shards, i, 3*time.Millisecond) })
 			}
 		}
-		add("cancelled waiter"+on, func() error { return behind(p, shards) })
-		add("no contention"+on, func() error { return undisturbed(p, shards) })
-		add("read your writes"+on, func() error { return ownWrites(p, shards) })
+		add(propertyWakeups, "cancelled waiter"+on, func() error { return behind(p, shards) })
+		add(propertyConflicts, "no contention"+on, func() error { return undisturbed(p, shards) })
+		add(propertyAlone, "read your writes"+on, func() error { return ownWrites(p, shards) })
 	}
-	if !p.Sequenced { // else nobody is in doubt
-		add("in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
+	if !p.Sequenced && recovers(p) { // A sequenced transaction is never in doubt.
+		add(propertyRecovery, "in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
 	}
-	addRandom("reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
-	add("release at the end", func() error { return releases(p) })
-	add("oldest request", func() error { return oldestSurvives(p) })
-	addRandom("long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
+	add(propertyRandom, "reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
+	add(propertyRelease, "release at the end", func() error { return releases(p) })
+	add(propertyStarvation, "oldest request", func() error { return oldestSurvives(p) })
+	add(propertyRandom, "long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
 	for _, shards := range []int{1, 2} {
 		for _, a := range Anomalies() {
-			add(fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {
+			if a.Kind == history.G2 && !scans(p) {
+				continue
+			}
+			add(a.property(), fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {
 				return exploreAnomaly(p, level, &a, shards, e.preemptions)
 			})
 		}
 	}
 	for _, s := range scenarios {
-		add(fmt.Sprintf("interleavings of %s, %d shards", s.name, s.shards), func() error {
+		add(propertySchedules, fmt.Sprintf("interleavings of %s, %d shards", s.name, s.shards), func() error {
 			return explore(p, level, s.programs, s.shards, scenarioPreemptions, nil)
 		})
 	}
-	add("costs", func() error {
+	add(propertyCosts, "costs", func() error {
 		err := countsChecks(p)
 		if err != nil && !isBuiltin(p) {
 			return warning{err}
@@ -271,8 +283,13 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 // warning is a finding that does not fail the suite.
 type warning struct{ error }
 
+// anomalyError is a violation of isolation.
+type anomalyError struct{ title, text string }
+
+func (e anomalyError) Error() string { return e.text }
+
 // verify checks the history of a finished run.
-func verify(d *controltest.Driver, level history.Level) (*history.Result, error) {
+func verify(d *mockhost.Driver, level history.Level) (*history.Result, error) {
 	res := d.CheckLevel(level)
 	if res.OK {
 		return res, d.CheckValues()
@@ -294,7 +311,7 @@ func verify(d *controltest.Driver, level history.Level) (*history.Result, error)
 	for _, id := range a.Txns {
 		txns = append(txns, txnproto.TxnID(id))
 	}
-	return nil, errors.New(text + d.Calls(txns...))
+	return nil, anomalyError{a.Title(), text + d.Calls(txns...)}
 }
 
 func mixedSeeds(p *txnproto.Protocol, level history.Level, shards, mix int, skew time.Duration) error {
@@ -306,19 +323,23 @@ func mixedSeeds(p *txnproto.Protocol, level history.Level, shards, mix int, skew
 	return nil
 }
 
-// mixed runs one mix at random, with timestamps that are off by as much as skew, and then
-// looks at what is left.
-func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.Seed, skew time.Duration) error {
+// runMix runs one mix at random, with timestamps that are off by as much as skew.
+func runMix(p *txnproto.Protocol, shards, mix int, seed rng.Seed, skew time.Duration) (mockhost.WorldResult, error) {
 	m := mixes[mix]
 	programs := rng.Seed(uint64(seed)<<8 | uint64(mix)).Stream("programs")
-	r, err := controltest.RunWorld(controltest.WorldConfig{
-		Config: controltest.Config{
+	return mockhost.RunWorld(mockhost.WorldConfig{
+		Config: mockhost.Config{
 			Protocol: p, Shards: shards, Keys: keys, Present: present(), Seed: seed, Early: seed%2 == 1, Skew: skew,
 			DeclareReadOnly: seed%4 >= 2,
 		},
-		Clients: m.clients, Requests: 8, LeaderChanges: int(seed), MaxAttempts: 500,
-		Programs: func(client, _ int) []txnproto.Op { return m.program(programs, client) },
+		Clients: m.clients, Requests: 8, LeaderChanges: int(seed) * b2i(recovers(p)), MaxAttempts: 500,
+		Programs: func(client, _ int) []txnproto.Op { return supported(p, m.program(programs, client)) },
 	})
+}
+
+// mixed checks the history of runMix, and then looks at what is left.
+func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.Seed, skew time.Duration) error {
+	r, err := runMix(p, shards, mix, seed, skew)
 	if err != nil {
 		return err
 	}
@@ -326,7 +347,7 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 		return errors.New("no transaction committed")
 	}
 	if _, err := verify(r.Driver, level); err != nil {
-		if _, recovers := r.Shards[0].Controller().(txnproto.Recoverer); seed > 0 && !recovers {
+		if _, ok := r.Shards[0].Controller().(txnproto.Recoverer); seed > 0 && !ok {
 			return withHint(err, "leaders change in this run, and the controller has no method Recover")
 		}
 		return err
@@ -340,8 +361,8 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 // go unprotected therefore cause a lost update.
 func hotRows(p *txnproto.Protocol, level history.Level, requests int) error {
 	const shards = 3
-	r, err := controltest.RunWorld(controltest.WorldConfig{
-		Config:  controltest.Config{Protocol: p, Shards: shards, Keys: shards, Present: []txnproto.Key{0, 1, 2}, Seed: 1},
+	r, err := mockhost.RunWorld(mockhost.WorldConfig{
+		Config:  mockhost.Config{Protocol: p, Shards: shards, Keys: shards, Present: []txnproto.Key{0, 1, 2}, Seed: 1},
 		Clients: 2 * shards, Requests: requests, MaxAttempts: 10 * requests,
 		Programs: func(client, _ int) []txnproto.Op {
 			k := txnproto.Key(client % shards)
@@ -360,8 +381,8 @@ func hotRows(p *txnproto.Protocol, level history.Level, requests int) error {
 // readsBeforeFinish has one client write a row on each of two shards, while the others read both. With early,
 // many reads arrive when a write is installed but its branch has not finished; see txnproto.Controller.
 func readsBeforeFinish(p *txnproto.Protocol, level history.Level, early bool) error {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
-		Config:  controltest.Config{Protocol: p, Shards: 2, Keys: keys, Present: present(), Early: early},
+	r, err := mockhost.RunWorld(mockhost.WorldConfig{
+		Config:  mockhost.Config{Protocol: p, Shards: 2, Keys: keys, Present: present(), Early: early},
 		Clients: 5, Requests: 40,
 		Programs: func(client, _ int) []txnproto.Op {
 			if client == 0 {
@@ -377,7 +398,7 @@ func readsBeforeFinish(p *txnproto.Protocol, level history.Level, early bool) er
 }
 
 // noneLeft looks for what ended transactions have left in d.
-func noneLeft(d *controltest.Driver, newLeaders bool) error {
+func noneLeft(d *mockhost.Driver, newLeaders bool) error {
 	for i, s := range d.Shards {
 		if l, ok := s.Controller().(Leaker); ok && l.Leftover() != "" {
 			return fmt.Errorf("shard %d leaked state: %s", i, l.Leftover())
@@ -400,13 +421,14 @@ func noneLeft(d *controltest.Driver, newLeaders bool) error {
 
 // afterAll runs one operation by itself. A leader that is new may refuse the first that
 // comes, if it does not know enough to serve it, and not the next.
-func afterAll(d *controltest.Driver, newLeaders bool, op txnproto.Op) error {
-	a, err := d.Alone(1_000_000, []txnproto.Op{op})
+func afterAll(d *mockhost.Driver, newLeaders bool, op txnproto.Op) error {
+	program := supported(d.Protocol, ops{op})
+	a, err := d.Alone(1_000_000, program)
 	if err != nil && newLeaders && a.Reason == txnproto.LeaderChange {
-		_, err = d.Alone(1_000_000, []txnproto.Op{op})
+		_, err = d.Alone(1_000_000, program)
 	}
 	if err != nil {
-		return fmt.Errorf("conflict after all other transactions finished (does Finish release everything?): %w", err)
+		return fmt.Errorf("conflict after all other transactions finished (does %s release everything?): %w", finishOf(d.Protocol), err)
 	}
 	return nil
 }
@@ -424,8 +446,8 @@ func undisturbed(p *txnproto.Protocol, shards int) error {
 		clients = 1
 	}
 	programs := rng.Seed(7).Stream("programs")
-	c := controltest.WorldConfig{
-		Config:  controltest.Config{Protocol: p, Shards: shards, Keys: 6 * each, Seed: 7},
+	c := mockhost.WorldConfig{
+		Config:  mockhost.Config{Protocol: p, Shards: shards, Keys: 6 * each, Seed: 7},
 		Clients: clients, Requests: 30, Settled: true,
 		Programs: func(client, _ int) []txnproto.Op {
 			ops := draw(programs, 4, each, txnproto.Read, txnproto.ReadForUpdate, txnproto.Write, txnproto.Modify)
@@ -439,15 +461,18 @@ func undisturbed(p *txnproto.Protocol, shards int) error {
 		c.Present = append(c.Present, k)
 	}
 	alone := c
-	alone.Clients, alone.Programs, alone.Ops = 1, nil, 5
-	for _, c := range []controltest.WorldConfig{c, alone} {
-		r, err := controltest.RunWorld(c)
+	if alone.Clients = 1; scans(p) {
+		alone.Programs, alone.Ops = nil, 5
+	}
+	for _, c := range []mockhost.WorldConfig{c, alone} {
+		r, err := mockhost.RunWorld(c)
 		if err != nil {
 			return err
 		}
 		delete(r.Aborts, txnproto.Constraint)
 		if len(r.Aborts) > 0 || r.Stats().QueueCount > 0 {
-			return fmt.Errorf("unexpected conflict between transactions on disjoint rows (see Protocol.Coarse): aborts %v, %d waits", r.Aborts, r.Stats().QueueCount)
+			return fmt.Errorf("unexpected conflict between transactions on disjoint rows%s: aborts %v, %d waits",
+				mockhost.Term(p, " (see Protocol.Coarse)", ", or within one"), r.Aborts, r.Stats().QueueCount)
 		}
 	}
 	return nil
@@ -455,7 +480,7 @@ func undisturbed(p *txnproto.Protocol, shards int) error {
 
 // ownWrites runs single transactions that come back to what they have done.
 func ownWrites(p *txnproto.Protocol, shards int) error {
-	d := controltest.NewDriver(controltest.Config{Protocol: p, Shards: shards, Keys: keys, Present: present()})
+	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: shards, Keys: keys, Present: present()})
 	op := func(k txnproto.OpKind, key txnproto.Key, v txnproto.Value) txnproto.Op {
 		return txnproto.Op{Kind: k, Key: key, Value: v, End: key + 4*txnproto.Key(b2i(k == txnproto.Scan))}
 	}
@@ -474,8 +499,8 @@ func ownWrites(p *txnproto.Protocol, shards int) error {
 		{ops: []txnproto.Op{op(txnproto.Scan, 0, 0), op(txnproto.Modify, 1, 1), op(txnproto.Modify, 2, 1), op(txnproto.Read, 3, 0)}, key: 1, value: 8},
 	}
 	for i, x := range programs {
-		if _, err := d.Alone(txnproto.RequestID(i+1), x.ops); err != nil {
-			return fmt.Errorf("program %d, without concurrency: %w", i, err)
+		if a, err := d.Alone(txnproto.RequestID(i+1), supported(p, x.ops)); err != nil {
+			return fmt.Errorf("program %d, without concurrency: %w\n%s", i, err, d.Calls(a.ID))
 		}
 		if r := d.Row(x.key); r.Exists == x.gone || r.Exists && r.Value != x.value {
 			return fmt.Errorf("program %d leaves %+v, want value %d, deleted %v", i, r, x.value, x.gone)
@@ -494,15 +519,17 @@ func ownWrites(p *txnproto.Protocol, shards int) error {
 //
 //	r1(a) w1(b) w1(c) p1 | w2(a) c2 r3(a) r3(c) c3 | c1    a and b on one shard, c on another
 func inDoubt(p *txnproto.Protocol, level history.Level) error {
-	const await = controltest.AwaitPrepares
+	const await = mockhost.AwaitPrepares
 	for _, programs := range [][]ops{
 		{{read(0), write(3), write(1)}, {write(0)}, {read(0), read(1)}},
 		{{scan(0, 1), write(3), write(1)}, {write(0)}, {read(0), read(1)}},
 	} {
-		plan := []int{0, 0, 0, 0, await, controltest.NewLeader(0), 1, 1, await, 1, 2, 2, 2, await, 2, await, 2}
-		r := controltest.Follow(controltest.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
+		programs[0] = supported(p, programs[0])
+		plan := []int{0, 0, 0, 0, await, mockhost.NewLeader(0), 1, 1, await, 1, 2, 2, 2, await, 2, await, 2}
+		r := mockhost.Follow(mockhost.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
 		if _, err := verify(r.Driver, level); err != nil {
-			return fmt.Errorf("a new leader must protect prepared transactions; see txnproto.Recoverer\n%w", err)
+			return fmt.Errorf("a new leader must protect prepared transactions; %s\n%w",
+				mockhost.Term(p, "see txnproto.Recoverer", "see the method recover"), err)
 		}
 		if r.Open() > 0 {
 			return fmt.Errorf("%v blocked indefinitely after a leader change\n%s", r.Stuck(), r.Calls(r.Stuck()...))
@@ -515,7 +542,7 @@ func inDoubt(p *txnproto.Protocol, level history.Level) error {
 // the third would not wait without the second, it must not wait any longer when the second
 // gives up, by a timer or by its client's will, while the first goes on.
 func behind(p *txnproto.Protocol, shards int) error {
-	requests := ops{read(1), {Kind: txnproto.ReadForUpdate, Key: 1}, write(1), {Kind: txnproto.Modify, Key: 1}, scan(1, 3)}
+	requests := supported(p, ops{read(1), {Kind: txnproto.ReadForUpdate, Key: 1}, write(1), {Kind: txnproto.Modify, Key: 1}, scan(1, 3)})
 	for _, ages := range [][3]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
 		for i := range 2 * len(requests) * len(requests) {
 			first, second, timer := requests[i/2%len(requests)], requests[i/2/len(requests)], i%2 == 1
@@ -537,9 +564,9 @@ func behind(p *txnproto.Protocol, shards int) error {
 // forgotten reports whether the second transaction had to wait, and whether the third still waits
 // although nobody is in its way.
 func forgotten(p *txnproto.Protocol, shards int, ages [3]int, ops [3]txnproto.Op, timer bool) (queued, lost bool) {
-	start := func() (*controltest.Driver, [3]*controltest.Attempt) {
-		d := controltest.NewDriver(controltest.Config{Protocol: p, Shards: shards, Keys: keys, Present: present()})
-		var txns [3]*controltest.Attempt
+	start := func() (*mockhost.Driver, [3]*mockhost.Attempt) {
+		d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: shards, Keys: keys, Present: present()})
+		var txns [3]*mockhost.Attempt
 		for _, i := range ages {
 			txns[i] = d.Begin(txnproto.RequestID(i+1), nil)
 		}

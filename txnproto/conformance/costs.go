@@ -5,7 +5,7 @@ import (
 
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // countsChecks checks the one cost that a controller accounts for itself. The engine charges the others,
@@ -20,13 +20,13 @@ func countsChecks(p *txnproto.Protocol) error {
 	for _, k := range rows {
 		program = append(program, write(k))
 	}
-	d := controltest.NewDriver(controltest.Config{Protocol: p, Shards: 1, Keys: keys, Present: rows})
+	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: keys, Present: rows})
 	if _, err := d.Alone(1, program); err != nil {
 		return err
 	}
 	if checks := d.Shards[0].Stats().Checks; checks < uint64(len(rows)) {
-		return fmt.Errorf("%s counted %d checks for a transaction that wrote %d rows, so it runs too fast: "+
-			"add one to Host.Stats().Checks for each row, or declare the reason in Protocol.Avoids", p.Name, checks, len(rows))
+		return fmt.Errorf("%s counted %d checks for a transaction that wrote %d rows, so it runs too fast: %s", p.Name, checks, len(rows),
+			mockhost.Term(p, "add one to Host.Stats().Checks for each row, or declare the reason in Protocol.Avoids", "count one check for each row"))
 	}
 	return nil
 }

@@ -8,7 +8,9 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"interleave/txnproto/controltest"
+	"interleave/internal/base/userbug"
+	"interleave/sim/event"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // panicError is a panic during a check: a bug of the controller, or a breach of its contract with the host.
@@ -28,21 +30,33 @@ func stackOf(err error) string {
 }
 
 // runGuarded runs c and turns a panic into an error, so that a later check can still find a smaller case.
-func (c check) runGuarded() (err error) {
+func (c check) runGuarded() error { return guarded(c.run) }
+
+// isPanic reports whether guarded has made err of a panic.
+func isPanic(err error) bool {
+	return errors.As(err, new(*panicError)) || errors.As(err, new(*userbug.Error))
+}
+
+func guarded(run func() error) (err error) {
 	defer func() {
 		switch v := recover().(type) {
 		case nil:
-		case *controltest.RunError:
-			err = &controltest.RunError{Run: v.Run, Err: newPanicError(v.Err)}
+		case *mockhost.RunError:
+			err = &mockhost.RunError{Run: v.Run, Err: newPanicError(v.Err)}
+		case *event.HandlerPanic: // Its handlers are those of the mock host.
+			err = newPanicError(v.Value)
 		default:
 			err = newPanicError(v)
 		}
 	}()
-	return c.run()
+	return run()
 }
 
 // newPanicError describes the panic in progress, with the innermost line of the protocol that led to it.
 func newPanicError(value any) error {
+	if err, ok := value.(error); ok && errors.As(err, new(*userbug.Error)) {
+		return err // It has its place in the user's code already.
+	}
 	pcs := make([]uintptr, 128)
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs)])
 	where := ""
@@ -63,7 +77,7 @@ func newPanicError(value any) error {
 func isLibrary(function string) bool {
 	for _, prefix := range []string{
 		"runtime.", "internal/", "slices.", "testing.", "interleave/sim/event.", "interleave/txnproto.",
-		"interleave/txnproto/controltest.", "interleave/txnproto/keymap.", "interleave/txnproto/waitlist.",
+		"interleave/txnproto/internal/mockhost.", "interleave/txnproto/keymap.", "interleave/txnproto/waitlist.",
 	} {
 		if strings.HasPrefix(function, prefix) {
 			return true

@@ -1,8 +1,6 @@
 package conformance
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,8 +9,8 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
+	"interleave/internal/check/property"
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
 )
 
 // The report fits a terminal of 80 by 24. go test indents it by four columns, and adds four lines.
@@ -30,33 +28,14 @@ type replayError struct {
 	error
 }
 
-// failure is a check that has failed.
+// failure is a check that has failed under go test.
 type failure struct {
-	check  string
-	test   string // the name of its subtest
-	lines  []string
-	replay replay
-	random bool // see check.random
-	size   int  // the number of steps, or if they are not known, of lines
+	*property.Failure
+	test string // the name of its subtest
 }
 
 func newFailure(c check, test string, err error) failure {
-	f := failure{check: c.name, test: test, random: c.random}
-	if failed, ok := errors.AsType[*controltest.RunError](err); ok {
-		f.replay.steps = failed.Run.Notation()
-		err = failed.Err // its calls show the steps
-	} else if failed, ok := errors.AsType[*replayError](err); ok {
-		f.replay = failed.replay
-	}
-	f.lines = wrap(err.Error())
-	f.size = cmp.Or(len(strings.Fields(f.replay.steps)), len(f.lines))
-	return f
-}
-
-// compareFailures puts the failures that have a schedule first and those of random runs last, and otherwise the
-// smaller ones first.
-func compareFailures(a, b failure) int {
-	return cmp.Or(b2i(a.replay.steps == "")-b2i(b.replay.steps == ""), b2i(a.random)-b2i(b.random), a.size-b.size)
+	return failure{describeFailure(c, err), test}
 }
 
 // report returns the smallest of the failures and the number of the others, or "" if there are none.
@@ -64,13 +43,13 @@ func report(p *txnproto.Protocol, failures []failure, checks int) string {
 	if len(failures) == 0 {
 		return ""
 	}
-	f := slices.MinFunc(failures, compareFailures)
-	head := wrap(fmt.Sprintf("Check %q failed:", f.check))
+	f := slices.MinFunc(failures, func(a, b failure) int { return property.Compare(a.Failure, b.Failure) })
+	head := wrap(fmt.Sprintf("Check %q failed:", f.Check))
 	tail := f.commands(p)
 	if others := len(failures) - 1; others > 0 {
 		tail = append(tail, fmt.Sprintf("%d more of the %d checks failed; go test -v prints them all.", others, checks))
 	}
-	body := f.lines
+	body := strings.Split(f.Text, "\n")
 	if room := reportLines - len(head) - len(tail); len(body) > room {
 		// The description is at the start, and the call that went wrong is usually near the end.
 		const last = 5
@@ -83,7 +62,7 @@ func report(p *txnproto.Protocol, failures []failure, checks int) string {
 // commands returns the lines that say how to look at f more closely.
 func (f *failure) commands(p *txnproto.Protocol) []string {
 	registered, ok := txnproto.ProtocolNamed(p.Name)
-	if !ok || f.replay.steps == "" {
+	if !ok || f.Schedule == "" {
 		levels := strings.Split(regexp.QuoteMeta(f.test), "/")
 		pattern := shell.Portable(strings.Join(levels, "$/") + "$")
 		return append([]string{"To run only this check, with all its output:"}, shellLines("go test ./... -v -run", pattern)...)
@@ -99,10 +78,10 @@ func (f *failure) commands(p *txnproto.Protocol) []string {
 			words = append(words, shell.Portable("--param", param.Name+"="+param.Default))
 		}
 	}
-	if f.replay.retry {
+	if f.Retry {
 		words = append(words, "--retry")
 	}
-	words = append(words, shell.Portable(f.replay.steps))
+	words = append(words, shell.Portable(f.Schedule))
 	return append([]string{"To step through it, run this at the root of your module:"}, shellLines(words...)...)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
+	"interleave/internal/check/property"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -37,7 +38,7 @@ type rangeLock struct {
 	exclusive, pending bool
 }
 
-// waitDie is the protocol of the guide "Write a protocol", with one bug.
+// waitDie is the protocol of the guide "Extend Interleave in Go", with one bug.
 type waitDie struct {
 	bug   bug
 	host  txnproto.Host
@@ -274,8 +275,8 @@ func TestRandomRunsComeLast(t *testing.T) {
 // TestLongFailureIsShortened: a failure without a schedule keeps its start and its end, and names its subtest.
 func TestLongFailureIsShortened(t *testing.T) {
 	lines := slices.Concat([]string{"first"}, slices.Repeat([]string{"call"}, 50), []string{"last"})
-	long := failure{check: "long", test: "TestIt/a_(b)", lines: lines, size: len(lines)}
-	text := report(waitDieWith(noBug), []failure{{size: 100}, long}, 9)
+	long := failure{&property.Failure{Check: "long", Text: strings.Join(lines, "\n"), Size: len(lines)}, "TestIt/a_(b)"}
+	text := report(waitDieWith(noBug), []failure{{Failure: &property.Failure{Size: 100}}, long}, 9)
 	checkFits(t, text)
 	for _, want := range []string{"\nfirst\n", "(37 lines omitted", "\nlast\n", shell.Portable("-run", `TestIt$/a_\(b\)$`), "1 more of the 9 checks"} {
 		if !strings.Contains(text, want) {
@@ -287,7 +288,7 @@ func TestLongFailureIsShortened(t *testing.T) {
 // TestLeakedLockHasASchedule: without waits, only this check has a small case of the leak.
 func TestLeakedLockHasASchedule(t *testing.T) {
 	f := newFailure(check{}, "", releases(waitDieWith(keepsOnAbort)))
-	if want := "w1(k1) r2(k5) a1 w2(k1) c2"; f.replay.steps != want || !slices.Contains(f.lines, "  (does Finish(aborted) release everything?)") {
+	if want := "w1(k1) r2(k5) a1 w2(k1) c2"; f.Schedule != want || !strings.Contains(f.Text, "\n  (does Finish(aborted) release everything?)") {
 		t.Errorf("got %+v, want the schedule %s", f, want)
 	}
 }

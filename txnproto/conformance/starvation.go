@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // starvationRounds is how many younger requests in a row must abort the oldest before that counts as starvation. It
@@ -42,7 +42,7 @@ func oldestSurvives(p *txnproto.Protocol) error {
 
 // run repeats the conflict with a new younger request each time, and fails if the oldest request always loses.
 func (c ageConflict) run(p *txnproto.Protocol) error {
-	d := controltest.NewDriver(controltest.Config{Protocol: p, Shards: 1, Keys: keys, Present: present()})
+	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: keys, Present: present()})
 	oldest := d.Begin(1, nil)
 	var firstRound string
 	for round := range starvationRounds {
@@ -70,7 +70,7 @@ func (c ageConflict) run(p *txnproto.Protocol) error {
 	}
 	advice := "Is the comparison of timestamps reversed? The smaller one is older."
 	if c.retried {
-		advice = "A retry must keep its age: compare Txn.FirstTS, not Txn.TS or Txn.ID."
+		advice = "A retry must keep its age: compare " + mockhost.Term(p, "Txn.FirstTS, not Txn.TS or Txn.ID.", "first_ts, not ts or id.")
 	}
 	return fmt.Errorf("starvation: %d younger requests in a row aborted the oldest one, although the reason %q says that the other transaction is older.\n%s\n%s",
 		starvationRounds, oldest.Reason, advice, firstRound)

@@ -1,4 +1,4 @@
-package controltest
+package mockhost
 
 import (
 	"fmt"
@@ -115,7 +115,7 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 			lines = append(lines, fmt.Sprintf("  %v %v", c.shard, c))
 		case c.kind == callInstall && d.finishFollows(i):
 		case slices.Contains(txns, c.txn):
-			lines = append(lines, fmt.Sprintf("  %v %v %v", c.shard, c.txn, c))
+			lines = append(lines, "  "+d.describeCall(c))
 			last = len(lines)
 		}
 	}
@@ -126,12 +126,16 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	return fmt.Sprintf("calls of %s:\n%s", d.describeAttempts(txns), strings.Join(lines, "\n"))
 }
 
+func (d *Driver) describeCall(c *loggedCall) string {
+	return fmt.Sprintf("%v %v %s", c.shard, c.txn, Term(d.Protocol, c.String(), c.inFile()))
+}
+
 // describeAttempts names the given transactions, with the fields of txnproto.Info by which controllers order them.
 func (d *Driver) describeAttempts(txns []txnproto.TxnID) string {
 	var names []string
 	for _, a := range d.all {
 		if slices.Contains(txns, a.ID) {
-			names = append(names, fmt.Sprintf("%v (Attempt=%d TS=%d FirstTS=%d)", a.ID, a.Number, a.TS, a.First))
+			names = append(names, fmt.Sprintf(Term(d.Protocol, "%v (Attempt=%d TS=%d FirstTS=%d)", "%v (attempt=%d ts=%d first_ts=%d)"), a.ID, a.Number, a.TS, a.First))
 		}
 	}
 	return strings.Join(names, ", ")

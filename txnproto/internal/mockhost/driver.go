@@ -1,10 +1,11 @@
-package controltest
+package mockhost
 
 import (
 	"fmt"
 	"slices"
 	"time"
 
+	"interleave/internal/base/protofile"
 	"interleave/internal/engine/commitpath"
 	"interleave/sim/event"
 	"interleave/sim/rng"
@@ -62,6 +63,7 @@ type Driver struct {
 	lastTxn txnproto.TxnID
 	skews   *rng.Stream
 	settled bool // the clocks
+	inFile  bool // the protocol
 	calls   []func()
 	callLog []loggedCall
 	run     event.HandlerID
@@ -77,6 +79,7 @@ func NewDriver(c Config) *Driver {
 	c.Protocol = c.Protocol.Under(p)
 	d := &Driver{Config: c, Loop: event.New(), params: p, arrived: map[[2]txnproto.ShardID]event.Time{}}
 	d.callLog = make([]loggedCall, 0, 24) // enough for most runs of Explore
+	d.inFile = protofile.Named(c.Protocol.Name) != nil
 	d.skews = c.Seed.Stream("skews")
 	d.run = d.Loop.Handle("controltest.call", func(arg uint64) {
 		f := d.calls[arg]
@@ -354,6 +357,9 @@ func (s *Shard) enter(call func()) {
 		panic("controltest: re-entrant controller call")
 	}
 	s.inCall = true
+	if s.d.inFile {
+		defer s.d.traceBug()
+	}
 	call()
 	s.inCall = false
 	for len(s.todo) > 0 {

@@ -1,4 +1,4 @@
-package controltest
+package mockhost
 
 import (
 	"errors"
@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/userbug"
 	"interleave/txnproto"
 )
 
@@ -39,9 +40,19 @@ func (e *RunError) Unwrap() error { return e.Err }
 // end; its error, or that of a run in which programs wait for ever, ends the exploration. It
 // returns the number of runs. The error is a *RunError, and so is the value of a panic during a run.
 func Explore(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, error) {
+	return explore(c, programs, false, visit)
+}
+
+// ExploreSchedules is Explore without steps between a prepare and its commit, which Run.Notation cannot express.
+func ExploreSchedules(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, error) {
+	return explore(c, programs, true, visit)
+}
+
+func explore(c Config, programs [][]txnproto.Op, commitsAtOnce bool, visit func(Run) error) (int, error) {
 	var choices []choice
 	for runs := 1; ; runs++ {
 		e := newExplorer(c, programs)
+		e.commitsAtOnce = commitsAtOnce
 		e.run(&choices)
 		r := e.result()
 		err := visit(r)
@@ -130,6 +141,8 @@ type explorer struct {
 	runners []*runner
 	taken   []move
 	moves   []move // reused by awaitMoves
+
+	commitsAtOnce bool // see ExploreSchedules
 }
 
 func newExplorer(c Config, programs [][]txnproto.Op) *explorer {
@@ -192,7 +205,13 @@ func (e *explorer) annotatePanic() {
 			txns = append(txns, r.a.ID)
 		}
 	}
-	panic(&RunError{Run: e.result(), Err: e.d.withCalls(fmt.Errorf("%v", v), txns...)})
+	err, ok := v.(error)
+	if traced, isTraced := errors.AsType[*tracedBug](err); isTraced {
+		err = traced.bug // All calls follow.
+	} else if !ok {
+		err = fmt.Errorf("%v", v)
+	}
+	panic(&RunError{Run: e.result(), Err: e.d.withCalls(err, txns...)})
 }
 
 // run follows choices, and extends them with the first option wherever they end.
@@ -209,10 +228,16 @@ func (e *explorer) run(choices *[]choice) {
 		if runnable && e.d.MaxPreemptions > 0 && preemptions == e.d.MaxPreemptions {
 			moves = slices.DeleteFunc(moves, func(m move) bool { return m.program != last })
 		}
+		if finish := (move{program: last, kind: moveFinish}); e.commitsAtOnce && slices.Contains(moves, finish) {
+			moves = append(moves[:0], finish)
+		}
 		m := moves[0]
 		if len(moves) > 1 {
 			if depth == len(*choices) {
 				*choices = append(*choices, choice{0, len(moves)})
+			}
+			if (*choices)[depth].taken >= len(moves) {
+				panic(userbug.Nondeterministic("the same steps got other answers than before."))
 			}
 			m = moves[(*choices)[depth].taken]
 			depth++

@@ -1,4 +1,4 @@
-package controltest
+package mockhost
 
 import (
 	"fmt"

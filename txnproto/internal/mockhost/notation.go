@@ -1,4 +1,4 @@
-package controltest
+package mockhost
 
 import (
 	"fmt"
@@ -30,7 +30,10 @@ func (r Run) Notation() string {
 			steps = append(steps, step)
 		case movePrepare:
 			// The transaction's next move can only be its finish.
-			if slices.IndexFunc(r.moves[i+1:], func(n move) bool { return n.program == m.program }) > 0 {
+			next := slices.IndexFunc(r.moves[i+1:], func(n move) bool { return n.program == m.program })
+			// A panic can end the run before that move.
+			unfinished := next < 0 && i+1 < len(r.moves) && r.Attempts[m.program].branches[m.shard].stage == prepared
+			if next > 0 || unfinished {
 				return ""
 			}
 			steps = append(steps, fmt.Sprintf("c%d", txn))

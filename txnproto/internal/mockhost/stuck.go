@@ -1,4 +1,4 @@
-package controltest
+package mockhost
 
 import (
 	"fmt"
@@ -29,7 +29,7 @@ func (d *Driver) explainStuck(err error) error {
 	all := append(orphans, others...)
 	var involved []txnproto.TxnID
 	for _, w := range all[:min(most, len(all))] {
-		err = fmt.Errorf("%w\n  %v", err, w)
+		err = fmt.Errorf("%w\n  %s", err, w.describe(d.Protocol))
 		involved = slices.Concat(involved, []txnproto.TxnID{w.txn}, w.live, w.ended)
 	}
 	if len(all) > most {
@@ -57,7 +57,7 @@ func (s *Shard) stuck(b *branch) stuckBranch {
 	return w
 }
 
-func (w stuckBranch) String() string {
+func (w stuckBranch) describe(p *txnproto.Protocol) string {
 	switch {
 	case len(w.live) > 0:
 		return fmt.Sprintf("%v waits for key %d, blocked by %s", w.txn, w.key, strings.Trim(fmt.Sprint(w.live), "[]"))
@@ -65,6 +65,6 @@ func (w stuckBranch) String() string {
 		return fmt.Sprintf("%v waits for key %d, blocked by %v, which has already ended\n"+
 			"  (does Finish release everything, and call Host.Resolve for waiters?)", w.txn, w.key, w.ended[0])
 	default:
-		return fmt.Sprintf("%v waits, and the controller has not called Host.Blocked", w.txn)
+		return w.txn.String() + " waits, " + Term(p, "and the controller has not called Host.Blocked", "but names no blocker, and nothing wakes it")
 	}
 }

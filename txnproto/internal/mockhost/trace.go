@@ -1,0 +1,45 @@
+package mockhost
+
+import (
+	"slices"
+
+	"interleave/internal/base/userbug"
+	"interleave/txnproto"
+)
+
+// tracedBug is the failure of a protocol in a file, with the calls that have led to it.
+type tracedBug struct {
+	bug   *userbug.Error
+	calls string
+}
+
+func (e *tracedBug) Error() string { return e.bug.Text + "\n" + e.calls }
+
+func (e *tracedBug) Unwrap() error { return e.bug }
+
+// traceBug, if deferred, adds calls to a panic with a *userbug.Error.
+func (d *Driver) traceBug() {
+	v := recover()
+	if bug, ok := v.(*userbug.Error); ok && len(d.callLog) > 0 {
+		panic(&tracedBug{bug, d.Calls(d.suspects()...)})
+	} else if v != nil {
+		panic(v)
+	}
+}
+
+// suspects returns the transaction of the latest call, and those that have accessed its latest key most recently.
+func (d *Driver) suspects() []txnproto.TxnID {
+	const most = 3
+	txns := []txnproto.TxnID{d.callLog[len(d.callLog)-1].txn}
+	var latest *loggedCall
+	for _, c := range slices.Backward(d.callLog) {
+		switch {
+		case c.kind != callAccess || len(txns) == most:
+		case latest == nil && c.txn == txns[0]:
+			latest = &c
+		case latest != nil && c.key == latest.key && !slices.Contains(txns, c.txn):
+			txns = append(txns, c.txn)
+		}
+	}
+	return txns
+}
