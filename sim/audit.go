@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/base/userbug"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
@@ -123,6 +124,9 @@ func explainPanic(l *audit.Ledger) {
 	f := l.Findings()
 	if why := cmp.Or(f.Writes, f.ExactlyOnce, f.Atomicity, f.Reads); why != "" {
 		if p := recover(); p != nil {
+			if bug := userbug.Of(p); bug != nil {
+				panic(userbug.Errorf("%v\nafter a failed data check: %s", bug, why))
+			}
 			panic(fmt.Sprintf("%v, after a failed data check: %s", p, why))
 		}
 	}

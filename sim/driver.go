@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"interleave/internal/base/userbug"
 	"interleave/sim/event"
 	"interleave/txnproto/client"
 )
@@ -83,6 +84,7 @@ func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool 
 			d.end(stopZeroTimeLoop)
 			return false
 		}
+		userbug.Beat()
 		if n%pollEvery == 0 && d.interrupted() {
 			d.interrupt()
 			return false

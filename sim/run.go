@@ -12,10 +12,12 @@ import (
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
+	"interleave/internal/base/protofile"
 	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/sim/vtime"
 )
@@ -177,6 +179,9 @@ func (r *run) describe() error {
 	r.result.Command = r.spec.Command()
 	r.result.FixedSettings = r.spec.FixedSettings()
 	r.result.Version = Version
+	if f := protofile.Named(r.spec.Protocol); f != nil {
+		r.result.ProtocolFile = &result.ProtocolFile{Name: f.Base(), SHA256: f.Hash}
+	}
 	r.result.Execution = r.execution()
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"os"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -247,7 +248,7 @@ func TestFaultyControllerEndsTheRun(t *testing.T) {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
 	}
 	plan.Protocol = "faulty-panics"
-	if _, err := c.Run(plan, config); err == nil || !strings.Contains(err.Error(), "panic: a bug in the controller") {
+	if _, err := c.Run(plan, config); err == nil || !regexp.MustCompile(`panic in .*\(cluster_test.go:\d+\):\s+a bug in the controller$`).MatchString(err.Error()) {
 		t.Errorf("got %v", err)
 	}
 }

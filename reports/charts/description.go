@@ -101,7 +101,9 @@ func (s *subject) commands() (all []string) {
 		if !slices.Contains(all, rest) {
 			all = append(all, rest)
 		}
-		if command.Has("protocol") {
+		if file := v.Runs[0].ProtocolFile; file != nil {
+			protocols[rest] = append(protocols[rest], "./"+file.Name)
+		} else if command.Has("protocol") {
 			protocols[rest] = append(protocols[rest], v.Runs[0].Protocol())
 		}
 	}

@@ -59,6 +59,8 @@ type Result struct {
 	Command string          `json:"command"`           // the command line that repeats the run
 	Version string          `json:"version,omitempty"` // the release of Interleave; "" for 0.1.0
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
+	// ProtocolFile is nil unless the protocol was loaded from a file.
+	ProtocolFile *ProtocolFile `json:"protocol_file,omitempty"`
 	// Row is the named row of the experiment that the run belongs to. It is nil if there is none, and in a run's own file.
 	Row *Row `json:"row,omitempty"`
 	// ConditionalSettings names the settings and parameters that the experiment derives from its others. Like Row, it is
@@ -184,6 +186,12 @@ type Result struct {
 	fromFile bool             // see Printable
 	commit   string           // see Commit
 	decoded  *decodedSettings // see Settings
+}
+
+// ProtocolFile identifies the code of a protocol in a file.
+type ProtocolFile struct {
+	Name   string `json:"name"`   // the name of the file, without its directory
+	SHA256 string `json:"sha256"` // the hash of the file and of the user's modules that it imports, in hexadecimal
 }
 
 // Row is an entry of the spec key rows.

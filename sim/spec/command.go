@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/names"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 )
 
@@ -76,6 +77,9 @@ func (c *commandLine) text(subcommand string, nameOf func(string) string) string
 	var b strings.Builder
 	b.WriteString("simulate " + subcommand)
 	for _, f := range c.flags {
+		if f.name == "protocol" {
+			f.value = protofile.StoredPaths(f.value)
+		}
 		if f.boolean {
 			b.WriteString(" --" + nameOf(f.name) + "=" + f.value)
 		} else {

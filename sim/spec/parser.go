@@ -121,6 +121,7 @@ func (p *parser) appendValues(values []string, f *Field, text string) ([]string,
 		return nil, f.tooManyValues()
 	}
 	p.notes.warnOfDots(f, text)
+	p.notes.warnOfOtherCode(f, text)
 	if err == nil && f.takesDists() {
 		p.notes.warnOfConstants(f, text, parsed)
 	}

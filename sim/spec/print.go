@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"interleave/internal/base/names"
+	"interleave/internal/base/protofile"
 	"interleave/txnproto"
 )
 
@@ -162,6 +163,9 @@ func (p printer) list(f *Field, prefix string, values []string) string {
 		// A name or a file's contents can resemble a duration.
 		if plain := strings.ReplaceAll(v, "µs", "us"); p.ascii && plain != v && readsAs(f, prefix+plain, prefix+v) {
 			v = plain
+		}
+		if f.Name == "protocol" {
+			v = protofile.WithHashes(v)
 		}
 		texts[i] = p.scalar(v, f.Kind)
 	}

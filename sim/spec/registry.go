@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/protofile"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -75,6 +76,9 @@ func unknownName(field, name string, known []string) error {
 			"want to-thomas or to-strict%[2]v", names.CommitBitRules,
 			message.CommandLineOnly(`, or use simulate schedule "w1(x) r2(x)" --protocol `+names.CommitBitRules))
 	}
+	if _, hash := protofile.CutHash(name); field == "protocol" && (hash != "" || protofile.IsPath(name)) {
+		return notLoadedError(name)
+	}
 	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
 		return message.ErrorIn("protocol", "%q is unknown: want %v", name, known)
 	}
@@ -82,7 +86,11 @@ func unknownName(field, name string, known []string) error {
 	if full := names.Unsimulated(name); full != "" && field == "protocol" {
 		hint = " (" + full + " is not built in)"
 	}
-	return message.ErrorIn(field, "%q is unknown%s: want one of %s", name, hint, strings.Join(known, ", "))
+	want := message.Text(strings.Join(known, ", "))
+	if field == "protocol" && hint == "" {
+		want = message.Sprintf("%v%v", want, message.CommandLineOnly(", or a protocol that --"+protofile.Flag+" supplies"))
+	}
+	return message.ErrorIn(field, "%q is unknown%s: want one of %v", name, hint, want)
 }
 
 // protocolHints maps common names of systems and algorithms to the protocols to suggest for them.

@@ -202,6 +202,9 @@ func (rep *Report) count(pairs []pair) bool {
 	_, new := sides(pairs)
 	different := 0
 	for _, p := range pairs[:len(new)] { // crossed pairs begin with one for each new run
+		if was, is := p.old.ProtocolFile, p.new.ProtocolFile; was != nil && is != nil && was.SHA256 != is.SHA256 {
+			rep.OtherCode = true
+		}
 		switch {
 		case p.old.Digest != p.new.Digest, !sameMeasurements(p.old, p.new):
 			different++

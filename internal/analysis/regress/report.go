@@ -25,6 +25,7 @@ type Report struct {
 	Unchanged   [][]*result.Result     // the new runs of each of the other configurations
 	Tests       int                    // the number of hypothesis tests in the family
 	Power       []Power                // of the test of each changed configuration
+	OtherCode   bool                   // the file of a protocol has changed
 	Unjudged    bool                   // a metric has changed, but cannot be tested with a single seed
 	Independent bool                   // the sides of some configuration have no seed in common, so its tests are unpaired
 

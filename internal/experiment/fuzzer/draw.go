@@ -34,6 +34,8 @@ type Space struct {
 	// Parts restricts commit, write-path or read-path to the values of a comma-separated list. Every
 	// protocol must accept one combination of them; see Compatible.
 	Parts map[string]string
+	// MaxRequests, unless it is 0, shortens the cases.
+	MaxRequests int
 }
 
 var (
@@ -74,6 +76,9 @@ func (s Space) Case(n int) (c Case, err error) {
 			odds = max(odds, 2)
 		}
 		s.Kinds = slices.DeleteFunc(slices.Clone(s.Kinds), func(k *fault.Kind) bool { return k == fault.Surge })
+	}
+	if !recovers(protocol.Name) {
+		s.Kinds = nil
 	}
 	every := faultFreeEvery
 	if s.testsCommit() {
@@ -414,7 +419,7 @@ func (d *drawer) drawLoad() {
 	if d.testsCommit() {
 		budget = slices.Max(requestBudgets)
 	}
-	requests := cmp.Or(d.run.FiniteRequests(), budget)
+	requests := cmp.Or(d.run.FiniteRequests(), d.shortened(budget))
 	d.pace(d.run.Duration / time.Duration(requests))
 }
 
@@ -430,3 +435,6 @@ func (d *drawer) pace(gap time.Duration) {
 func intn(r *rng.Stream, n int) int { return int(r.Uint64n(uint64(n))) }
 
 func pick[T any](r *rng.Stream, from []T) T { return from[intn(r, len(from))] }
+
+// shortened applies MaxRequests.
+func (s Space) shortened(requests int) int { return min(requests, cmp.Or(s.MaxRequests, requests)) }

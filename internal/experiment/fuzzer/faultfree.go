@@ -68,7 +68,7 @@ var relativeCosts = map[string]int{"raft": 5, "tpcc": 15, "sql": 4, "queue": 4}
 // drawBusyLoad sets the number of requests. Most cases keep all clients busy.
 func (d *drawer) drawBusyLoad() {
 	cost := cmp.Or(relativeCosts[d.run.Replication], 1) * cmp.Or(relativeCosts[d.run.Workload], 1)
-	requests := fmt.Sprint(faultFreeRequests / cost)
+	requests := fmt.Sprint(d.shortened(faultFreeRequests / cost))
 	if registry.Is(registry.Workload, d.run.Workload, "queue") {
 		d.try(setting{"keys", requests, true}) // each is a job
 	}

@@ -58,6 +58,8 @@ type Search struct {
 	Deadline          time.Time // after which no case starts; zero: none
 	// KeepGoing collects all failures instead of shrinking the first.
 	KeepGoing bool
+	// NoShrinking reports the first failure as it was drawn.
+	NoShrinking bool
 
 	Parallel    int
 	NewExecutor func() pool.Executor
@@ -92,7 +94,7 @@ func (s Search) Run(ctx context.Context) (*Report, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.closed = true
-	if r := q.report; q.err == nil && !s.KeepGoing && len(r.Failures) > 0 && r.Failures[0].Kind != kindHang {
+	if r := q.report; q.err == nil && !s.KeepGoing && !s.NoShrinking && len(r.Failures) > 0 && r.Failures[0].Kind != kindHang {
 		s.shrink(ctx, r)
 	}
 	return q.report, q.err

@@ -2,27 +2,45 @@ package fuzzer
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"interleave/internal/base/parts"
+	"interleave/internal/base/protofile"
 	"interleave/internal/engine/fault"
 	"interleave/sim/spec"
 )
 
 // Compatible returns s without the protocols that refuse all its Parts, and notes on what is
-// skipped. It fails if a part is unknown or no protocol remains.
+// skipped. It fails if a part is unknown, if no protocol remains, or if one cannot have any of the faults.
 func (s Space) Compatible() (_ Space, notes []string, err error) {
-	if len(s.Parts) == 0 {
-		return s, nil, nil
+	failures := slices.ContainsFunc(s.Kinds, func(k *fault.Kind) bool { return k != fault.Surge })
+	for _, name := range s.Protocols {
+		switch {
+		case !failures || recovers(name):
+		case !s.FaultFree:
+			return s, nil, fmt.Errorf("fault-kinds: %s has no method recover, which a new leader needs: want none", name)
+		default:
+			notes = append(notes, fmt.Sprintf("%s has no method recover, so its cases have no failures", name))
+		}
 	}
-	runs, notes, err := s.combinations(s.Protocols)
+	if len(s.Parts) == 0 {
+		return s, notes, nil
+	}
+	runs, skipped, err := s.combinations(s.Protocols)
 	s.Protocols = slices.DeleteFunc(slices.Clone(s.Protocols), func(name string) bool {
 		return !slices.ContainsFunc(runs, func(r spec.Run) bool { return strings.EqualFold(r.Protocol, name) })
 	})
-	return s, notes, err
+	return s, append(notes, skipped...), err
+}
+
+// recovers reports whether a protocol can run under failures.
+func recovers(protocol string) bool {
+	file := protofile.Named(protocol)
+	return file == nil || file.Recovers
 }
 
 // combinations returns a run for each protocol and each combination of Parts that it accepts.

@@ -12,7 +12,7 @@ import (
 func (s *Study) describe(r *result.Result, i int) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
 	r.Measured.Procedure.Fitted = s.fitted(s.fit, run).names()
-	r.Spec, r.Execution = predicted.Spec, predicted.Execution
+	r.Spec, r.Execution, r.ProtocolFile = predicted.Spec, predicted.Execution, predicted.ProtocolFile
 	s.Rename(i, r)
 	r.Version, r.Command = predicted.Version, commandOf(run)
 	probed := conditions{s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()], s.fit.OtherCPU}

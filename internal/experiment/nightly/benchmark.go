@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -26,6 +28,7 @@ var timePrograms = programs.Time
 type workload struct {
 	arguments []string // of simulate run
 	settings  string   // the same run, as flags for the reader
+	files     []string // the flags that supply the protocols in files
 }
 
 // benchmark compares the CPU time of the baseline's executable and tonight's.
@@ -51,7 +54,7 @@ func (n *night) benchmark(ctx context.Context, base *entry) error {
 		return err
 	}
 	w, speed, err := slowest(workloads, n.job.Pairs, func(w workload, pairs int) (reports.Speed, error) {
-		speed, _, err := timePrograms(ctx, old, new, w.arguments, pairs, func(int) {})
+		speed, _, err := timePrograms(ctx, old, new, slices.Concat(w.arguments, w.files), pairs, func(int) {})
 		return speed, err
 	})
 	command := n.job.command("simulate run " + w.settings)
@@ -79,7 +82,7 @@ func (n *night) benchmark(ctx context.Context, base *entry) error {
 // counts the configurations that came later, which the baseline's executable may be unable to run.
 func (n *night) workloads() (all []workload, untimed int, err error) {
 	if given := n.job.Benchmark; given != nil {
-		return []workload{{given, shell.Join(given...)}}, 0, nil
+		return []workload{{given, shell.Join(given...), protofile.Args(protofile.Loaded()...)}}, 0, nil
 	}
 	for i, m := range match(n.baseline.own, n.results) {
 		run := m.Old[0].Runs[0]
@@ -87,7 +90,7 @@ func (n *night) workloads() (all []workload, untimed int, err error) {
 		if err := os.WriteFile(file, run.Spec, 0o666); err != nil {
 			return nil, 0, err
 		}
-		w := workload{[]string{"--spec", file}, runset.Arguments(run.Command)}
+		w := workload{[]string{"--spec", file}, runset.Arguments(run.Command), protofile.Args(protofile.Named(run.Protocol()))}
 		// A shorter run could end before its faults.
 		if run.Settings().Requests > maxTimedRequests && !run.Faulted() {
 			limit := strconv.Itoa(maxTimedRequests)

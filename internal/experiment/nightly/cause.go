@@ -49,6 +49,7 @@ const (
 	byExecutable
 	byEither
 	byNeither
+	byProtocolFile
 )
 
 var causeTexts = map[cause]string{
@@ -56,11 +57,15 @@ var causeTexts = map[cause]string{
 	byExecutable: "The settings are unchanged, so the new executable caused these changes.",
 	byEither:     "The executable has changed too, so either it or the edit may be the cause.",
 	byNeither:    "The settings and the executable are unchanged, so these runs do not repeat.",
+
+	byProtocolFile: "The file of a protocol has changed, which may be the cause.",
 }
 
 func causeOf(rep *regress.Report, executable fileState) cause {
 	edited := rep.Settings != nil
 	switch {
+	case rep.Different > 0 && rep.OtherCode:
+		return byProtocolFile
 	case rep.Different == 0, executable == unknown:
 		return noCause
 	case edited && executable == changed:

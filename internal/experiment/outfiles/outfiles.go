@@ -5,9 +5,11 @@ package outfiles
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/exit"
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -45,8 +47,23 @@ func derive(files map[string]string, s *spec.Spec, results []*reports.Result, pi
 		return nil, fmt.Errorf("%s: %w", store.ReportFile, err)
 	}
 	files[store.DataFile], files[store.ReportFile] = data.String(), report.String()
+	addSources(files, func(protocol string) bool {
+		return slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Protocol() == protocol })
+	})
 	files[store.SumsFile] = store.Checksums(files)
 	return files, nil
+}
+
+// addSources adds the source of each protocol in a file that has run.
+func addSources(files map[string]string, hasRun func(protocol string) bool) {
+	for _, f := range protofile.Loaded() {
+		if !hasRun(f.Name) {
+			continue
+		}
+		for name, text := range f.Sources { // order: into a map
+			files[path.Join(store.ProtocolsDir, f.Name, name)] = text
+		}
+	}
 }
 
 // rankingOf returns the ranking and the layout that a spec has for its results.

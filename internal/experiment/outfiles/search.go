@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"path"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/reportjson"
@@ -59,6 +60,9 @@ func Search(kind store.Kind, s *spec.Spec, r Report) (map[string]string, error) 
 	if s != nil {
 		files[kind.Name+"-spec.yaml"] = s.YAML()
 	}
+	addSources(files, func(protocol string) bool {
+		return s == nil || s.Texts("protocol") == nil || slices.Contains(s.Texts("protocol"), protocol)
+	})
 	var charts []figures.File
 	var report, page strings.Builder
 	var errs [3]error

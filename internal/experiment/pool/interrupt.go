@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
+	"interleave/internal/base/userbug"
 )
 
 // Grace is how long runs have to return a partial result after their context ends.
@@ -15,9 +16,16 @@ const Grace = 900 * time.Millisecond
 
 // CatchPanic carries out f, and makes an error of a panic. The exit code of a panic is that
 // of bad input, which git bisect run, for one, takes for a commit that cannot be judged.
+// The error is a *userbug.Error if the user's code is at fault.
 func CatchPanic(f func() error) (err error) {
 	defer func() {
-		if v := recover(); v != nil {
+		v := recover()
+		if v == nil {
+			return
+		}
+		if bug := userbug.Of(v); bug != nil {
+			err = bug
+		} else {
 			err = panicError(fmt.Sprintf("%v\n\n%s", v, debug.Stack()))
 		}
 	}()

@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"interleave/internal/base/atomicfile"
-	"interleave/internal/base/shell"
+	"interleave/internal/base/userbug"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
@@ -71,8 +72,14 @@ func (e *JobError) Unwrap() error { return e.err }
 
 // withCommand returns the JobError for an error of the run that command repeats.
 func withCommand(err error, command string) *JobError {
-	return &JobError{err.Error(), fmt.Errorf("%w (%s)", err, shell.Requote(command))}
+	if bug, ok := errors.AsType[*userbug.Error](err); ok {
+		return &JobError{bug.Text, fmt.Errorf("%w\nTo repeat the run:\n  %s", bug, typed(command))}
+	}
+	return &JobError{err.Error(), fmt.Errorf("%w (%s)", err, typed(command))}
 }
+
+// typed returns a stored command as the user types it.
+func typed(command string) string { return suggest.Program{GivenPaths: true}.Command(command) }
 
 // Execute implements Executor. A panic becomes an error.
 func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (*reports.Result, error) {
@@ -88,7 +95,10 @@ func (e Engine) executeCatching(ctx context.Context, j Job, progress func(done, 
 		return nil
 	})
 	if p, ok := errors.AsType[panicError](broken); ok {
-		return nil, &JobError{string(p), fmt.Errorf("%s: %w", shell.Requote(j.Spec.Command()), p)}
+		return nil, &JobError{string(p), fmt.Errorf("%s: %w", typed(j.Spec.Command()), p)}
+	}
+	if broken != nil {
+		return nil, withCommand(broken, j.Spec.Command())
 	}
 	return r, err
 }

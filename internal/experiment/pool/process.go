@@ -7,11 +7,16 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/protofile"
 )
 
 // A Process is a copy of this executable that runs WorkerCommand. It receives JSON on its standard input, answers with
@@ -33,7 +38,7 @@ func StartProcess(environment []string, args ...string) (*Process, error) {
 	life, stop := context.WithCancel(context.Background())
 	cmd := exec.CommandContext(life, exe)
 	p := &Process{cmd: cmd, stop: stop}
-	cmd.Args = append([]string{"simulate", WorkerCommand}, args...)
+	cmd.Args = slices.Concat([]string{"simulate", WorkerCommand}, args, protofile.InheritedArgs())
 	cmd.Env = append(os.Environ(), environment...)
 	cmd.Stderr = crashLog{&p.stderr, cmd}
 	stdin, errIn := cmd.StdinPipe()
@@ -55,12 +60,16 @@ func StartProcess(environment []string, args ...string) (*Process, error) {
 func (p *Process) Send(value []byte) { _, _ = p.stdin.Write(append(value, '\n')) }
 
 // Receive returns the next line of the process's output that is a T in JSON. ok is false once the output has ended.
+// Any other line was printed by a protocol that is being debugged, and goes to standard error.
 func Receive[T any](p *Process) (value T, ok bool) {
 	for {
 		line, err := p.stdout.ReadBytes('\n')
 		var decoded T
 		if len(line) > 0 && json.Unmarshal(line, &decoded) == nil {
 			return decoded, true
+		}
+		if len(bytes.TrimSpace(line)) > 0 && bytes.HasSuffix(line, []byte("\n")) { // A killed worker leaves part of a report.
+			_, _ = os.Stderr.Write(line)
 		}
 		if err != nil {
 			return value, false
@@ -95,6 +104,9 @@ func (p *Process) Wait() error {
 func (p *Process) Failure(exited error) error {
 	if shortage := workerShortage(p.stderr.String()); shortage != nil {
 		return shortage
+	}
+	if stderr := p.stderr.String(); p.cmd.ProcessState.ExitCode() == exit.Failed && strings.HasPrefix(stderr, "simulate: ") {
+		return errors.New(firstLines(stderr)) // It has reported an error.
 	}
 	return fmt.Errorf("worker process crashed: %w: %s", cmp.Or(exited, errNoResult), firstLines(p.stderr.String()))
 }

@@ -7,11 +7,16 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/protofile"
+	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
+	"interleave/internal/base/userbug"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -108,12 +113,49 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 		return replayed, err
 	}
 	field, err := firstDifference(r, replayed)
+	if field != "" && len(registry.Selected(s.Get)) > 0 {
+		// The user's code is the likelier cause, which is proved if either execution does not repeat.
+		if err := e.checkRepeats(ctx, s, sim.Options{RaftModel: opt.RaftModel}, r); err != nil {
+			return nil, err
+		}
+		if err := e.checkRepeats(ctx, other, sim.Options{RaftModel: s.Replication == "raft"}, replayed); err != nil {
+			return nil, err
+		}
+	}
 	if field != "" {
 		r.Verdict = result.VerdictModelDiffers
 		r.Why = r.Messages().Add(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
 			field, message.Use("replication", "raft"), shell.Requote(s.CommandOf("verify"))))
 	}
 	return r, err
+}
+
+// repetitions is how often checkRepeats executes a run. Two executions of a short run can agree by chance.
+const repetitions = 2
+
+// checkRepeats returns an error if an execution of s, which uses an extension, differs from the earlier one.
+func (e Engine) checkRepeats(ctx context.Context, s spec.Run, opt sim.Options, earlier *reports.Result) error {
+	s.DataDir, s.History = "", ""
+	for range repetitions {
+		again, err := e(ctx, s, opt)
+		if err != nil {
+			return err
+		}
+		if field, err := firstDifference(earlier, again); err != nil || field != "" {
+			return cmp.Or(err, nondeterminism(&s))
+		}
+	}
+	return nil
+}
+
+// nondeterminism returns the error for a run that uses an extension, and has given different results.
+func nondeterminism(s *spec.Run) error {
+	var suspects []string
+	for _, e := range registry.Selected(s.Get) {
+		suspects = append(suspects, protofile.GivenPaths(e.Name))
+	}
+	return userbug.Nondeterministic(fmt.Sprintf("%s is not deterministic: the same run gave different results.\n"+
+		"For the first call that differs, run simulate test %s", strings.Join(suspects, " or "), shell.Portable(protofile.GivenPaths(s.Protocol))))
 }
 
 // firstDifference names a JSON field in which two results of a run differ, or returns "". It prefers the digest.

@@ -92,7 +92,7 @@ func removeChecksums(dir, sumsFile string, keep map[string]string) error {
 	var stale []string
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := ParseChecksum(line)
-		if _, kept := keep[name]; !ok || kept || filepath.Dir(name) != "figures" {
+		if _, kept := keep[name]; !ok || kept || filepath.Dir(name) != FiguresDir {
 			continue
 		}
 		text, err := ReadBytes(filepath.Join(dir, name))

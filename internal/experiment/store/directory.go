@@ -33,6 +33,9 @@ const ProbesDir = "probes"
 // FiguresDir is the subdirectory of an --out directory that has the figures.
 const FiguresDir = "figures"
 
+// ProtocolsDir is the subdirectory with the source of the protocols in files, each in a directory of its name.
+const ProtocolsDir = "protocols"
+
 // RequestedRun returns the run that a spec has for a stored result. If a search chose its load, the run asks for its peak.
 func RequestedRun(r *result.Result) (spec.Run, error) {
 	run, err := spec.StoredRun(r.Spec, r.Version)

@@ -61,6 +61,8 @@ func (v *Verifier) verifyExperiment(ctx context.Context, path string, searches [
 	e, err := v.readExperiment(path, searches)
 	if err == nil {
 		err = e.reproduce(ctx, v)
+	} else {
+		err = cmp.Or(checkRunFiles(path), err)
 	}
 	if mismatch, ok := errors.AsType[mismatchError](err); ok {
 		v.Show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(mismatch)) + "\n")
@@ -76,9 +78,13 @@ func (v *Verifier) verifyExperiment(ctx context.Context, path string, searches [
 // reproduce returns a mismatchError or an otherReleaseError for the first difference, or prints a summary if there
 // is none.
 func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
+	if err := checkProtocolFiles(e.dir, e.stored); err != nil {
+		return err
+	}
 	if err := e.identifySource(v); err != nil {
 		return err
 	}
+	e.noteOtherCode(v)
 	if e.files != nil && e.otherSource {
 		corrected, err := e.checkData()
 		if err != nil {
@@ -217,7 +223,7 @@ func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Re
 		ignoreBuildDifferences(r, repeated)
 	}
 	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
-	r.ConditionalSettings = nil
+	r.ConditionalSettings, r.ProtocolFile = nil, repeated.ProtocolFile
 	r.ValueDigest = cmp.Or(r.ValueDigest, repeated.ValueDigest)
 	return r, redefined, nil
 }

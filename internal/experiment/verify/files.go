@@ -66,6 +66,7 @@ func unlistedError(sumsFile, name string) error {
 // compared the contents of its data.csv.
 func (e *experiment) compareFiles(sumsFile string, files, rendered map[string]string) (changed []string, err error) {
 	rendered = compressedAsStored(sumsFile, files, rendered)
+	e.otherSource = e.otherSource || !sameSources(files, rendered)
 	for _, name := range slices.Sorted(maps.Keys(rendered)) {
 		stored, listed := files[name]
 		switch {

@@ -72,6 +72,9 @@ func (e *experiment) restoreRuns() error {
 	if len(e.stored) == 0 {
 		return exit.Badf("%s: no runs found: want the output of simulate run --format json", input.Printable(e.dir))
 	}
+	if err := checkProtocolFiles(e.dir, e.stored); err != nil {
+		return err
+	}
 	for i, stored := range e.stored {
 		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)

@@ -3,11 +3,11 @@ package load
 import (
 	"context"
 	"fmt"
-	"runtime/debug"
 	"sync"
 	"time"
 
 	"interleave/internal/analysis/collect"
+	"interleave/internal/base/userbug"
 	"interleave/internal/engine/clienthook"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -100,7 +100,7 @@ func (l *Loop) start(name string, d Driver, run func() error) {
 		defer l.mu.Unlock()
 		defer func() {
 			if p := recover(); p != nil {
-				d.Fail(fmt.Errorf("%s: panic: %v\n\n%s", name, p, debug.Stack()))
+				d.Fail(fmt.Errorf("%s: %s", name, userbug.Describe(p)))
 			}
 		}()
 		if err := run(); err != nil {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"runtime/debug"
 	"sync"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
+	"interleave/internal/base/userbug"
 	"interleave/internal/realcluster/machine"
 	"interleave/internal/realcluster/shard"
 	"interleave/internal/realcluster/transport"
@@ -139,9 +139,10 @@ func (r *replica) handle(step func()) {
 	defer r.mu.Unlock()
 	defer func() {
 		if p := recover(); p != nil {
-			r.server.fail(fmt.Errorf("shard %v: panic: %v\n\n%s", r.shard, p, debug.Stack()))
+			r.server.fail(fmt.Errorf("shard %v: %s", r.shard, userbug.Describe(p)))
 		}
 	}()
+	userbug.Beat()
 	if r.leader != nil {
 		r.leader.Advance(event.Time(time.Since(r.elected)))
 	}

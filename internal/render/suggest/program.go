@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 )
 
@@ -13,6 +14,8 @@ type Program struct {
 	Invocation string
 	// OneLine is set on Windows, where cmd.exe and PowerShell continue a line in different ways.
 	OneLine bool
+	// GivenPaths is set if the reader is in the directory of the command line, which names the files of protocols.
+	GivenPaths bool
 }
 
 // With returns the command that runs the program with the arguments.
@@ -23,6 +26,9 @@ func (p Program) With(args ...string) string {
 // Command returns a stored command as the reader types it. Results store it with the name simulate, so that they do not
 // depend on how the program was started.
 func (p Program) Command(stored string) string {
+	if p.GivenPaths {
+		stored = shell.ParseCommand(stored).Edited("protocol", protofile.GivenPaths).String()
+	}
 	command := shell.Requote(stored)
 	if arguments, ok := strings.CutPrefix(command, "simulate run "); ok {
 		return p.With("run") + " " + arguments

@@ -3,6 +3,8 @@ package host
 import (
 	"fmt"
 
+	"interleave/internal/base/registry"
+	"interleave/internal/base/userbug"
 	"interleave/txnproto"
 )
 
@@ -62,6 +64,16 @@ func (q *effectQueue) drain() {
 	}
 }
 
+// breach returns the value of the panic for a controller that has broken its contract in an earlier call, so that the
+// stack does not show whose fault it is.
+func (h *Host) breach(what string) error {
+	name := h.c.cfg.Protocol.Name
+	if _, own := registry.Extended(registry.Protocol, name); own {
+		return userbug.Errorf("%s, on shard %v at %v: %s", name, h.shard, h.Now(), what)
+	}
+	return fmt.Errorf("nodes: at %v: shard %v: %s", h.Now(), h.shard, what)
+}
+
 // applyAll applies the effects in order, including those that they cause in turn. A blocked branch takes a kill as
 // its answer.
 func (q *effectQueue) applyAll() {
@@ -90,7 +102,7 @@ func (q *effectQueue) applyAll() {
 			h.branches.kill(e.b, reason)
 		case e.b.state == branchDead:
 		default:
-			panic(fmt.Sprintf("nodes: at %v: shard %v: Resolve called for %v, which is not waiting", h.Now(), h.shard, e.txn))
+			panic(h.breach(fmt.Sprintf("Resolve called for %v, which is not waiting", e.txn)))
 		}
 	}
 	q.queue, q.next, q.applying = q.queue[:0], 0, false

@@ -310,7 +310,11 @@ func (x *interactive) onControl(m *wire.Message) {
 }
 
 func (x *interactive) receiveControl(m *wire.Message) {
-	x.h.ctl.(txnproto.Messenger).Receive(m.From, &m.Control)
+	receiver, ok := x.h.ctl.(txnproto.Messenger)
+	if !ok {
+		panic(x.h.breach("a controller has called Host.Send, but lacks the method Receive or PeerReset"))
+	}
+	receiver.Receive(m.From, &m.Control)
 }
 
 func (x *interactive) sendControl(to txnproto.ShardID, m *wire.Message) {

@@ -24,7 +24,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	h.router, h.tracer = router{h}, tracer{h: h}
 	storage.SetPurgeLog(h.machine.Store, &c.Purges)
 	h.since = c.loop.Now()
-	h.timers.init(h, "controller.timer", event.KindTimer, func(arg uint64) { h.ctl.(txnproto.Timed).Timer(arg) })
+	h.timers.init(h, "controller.timer", event.KindTimer, func(arg uint64) { h.timed().Timer(arg) })
 	h.sessions = sessionTable{h: h}
 	h.branches = branchTable{h: h}
 	h.effects = effectQueue{h: h}

@@ -51,7 +51,7 @@ func (t *timers) set(d time.Duration, arg uint64) event.Timer {
 func (t *timers) describe(arg uint64) {
 	switch h := t.h; t {
 	case &h.timers:
-		h.c.Recorder.Timer(h.ctl.(txnproto.Timed), arg)
+		h.c.Recorder.Timer(h.timed(), arg)
 	case &h.env.timers:
 		h.c.Recorder.Timer(h.role.(txnproto.Timed), arg)
 	}
@@ -82,4 +82,13 @@ func (t *timers) onExpiry(arg uint64) {
 		t.expire(arg)
 		h.effects.drain()
 	}
+}
+
+// timed returns the controller, which has set a timer.
+func (h *Host) timed() txnproto.Timed {
+	timed, ok := h.ctl.(txnproto.Timed)
+	if !ok {
+		panic(h.breach("the controller has called Host.After, but has no method Timer"))
+	}
+	return timed
 }
