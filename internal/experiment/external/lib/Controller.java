@@ -1,0 +1,439 @@
+// Write a concurrency control protocol for Interleave: extend Controller.
+//
+// simulate compiles your class with its own copy of this library. A copy beside
+// your protocol only serves you and your editor.
+
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The concurrency control of one shard. Each shard has its own instance, so keep no state in
+ * static fields. Keys are unsigned.
+ */
+public abstract class Controller {
+    /** One attempt of a transaction, on this shard. A retry is another Txn. */
+    static final class Txn {
+        /** The same on all shards. */
+        final long id;
+        /** When this attempt began, and when the first one did. A smaller timestamp is older. */
+        final long ts, firstTs;
+        /** Counts from 1. */
+        final long attempt;
+        /** Set before finish, under Versions.BY_COMMIT. */
+        long commitTs;
+        /** The keys passed to access or recover, whether granted or not. */
+        final Set<Long> keys = new TreeSet<>();
+        /** The keys of its granted reads, and of its granted writes. */
+        final Set<Long> reads = new TreeSet<>(), writes = new TreeSet<>();
+
+        private Txn(long id, long ts, long firstTs, long attempt) {
+            this.id = id;
+            this.ts = ts;
+            this.firstTs = firstTs;
+            this.attempt = attempt;
+        }
+
+        // The default hash code would give a HashSet another order in each run.
+        @Override public int hashCode() { return Long.hashCode(id); }
+        @Override public boolean equals(Object other) { return this == other; }
+        @Override public String toString() { return "T" + id; }
+    }
+
+    /** The kinds of operation. RMW and INSERT both read and write. */
+    enum Kind { READ, READ_FOR_UPDATE, UPDATE, RMW, INSERT, DELETE }
+
+    /** An operation on one key. */
+    record Op(Kind kind, long key) {
+        boolean reads() { return kind != Kind.UPDATE && kind != Kind.DELETE; }
+        boolean writes() { return kind != Kind.READ && kind != Kind.READ_FOR_UPDATE; }
+        /** Whether it writes, or announces a write. */
+        boolean exclusive() { return kind != Kind.READ; }
+    }
+
+    /** The keys from start up to but not including end. There can be very many. */
+    record Range(long start, long end) {
+        boolean contains(long key) {
+            return Long.compareUnsigned(start, key) <= 0 && Long.compareUnsigned(key, end) < 0;
+        }
+    }
+
+    /** What access, scan and prepare return: GRANTED, waitFor(...) or abort(...). */
+    static final class Answer {
+        private final String line;
+
+        private Answer(String line) { this.line = line; }
+
+        @Override public String toString() { return line; }
+    }
+
+    /** A callback that after has scheduled. */
+    interface Timer {
+        /** Cancels the callback, unless it has run. */
+        void cancel();
+    }
+
+    /** An optional declaration. The guide explains them. */
+    interface Declaration {}
+    enum Isolation implements Declaration { SERIALIZABLE, SNAPSHOT, REPEATABLE_READ, READ_COMMITTED, NONE }
+    enum Timestamps implements Declaration { NONE, PER_REQUEST, PER_ATTEMPT }
+    enum Versions implements Declaration { LATEST, BY_START, BY_COMMIT }
+    enum Reads implements Declaration { ASKED, LOCKED, FINAL, VALIDATED }
+    enum Writes implements Declaration { IMMEDIATE, DEFERRABLE, AT_PREPARE }
+
+    static final Answer GRANTED = new Answer("granted");
+
+    /** Waits. The call is repeated when any of the blockers finishes, or on wake. */
+    static Answer waitFor(Collection<Txn> blockers) {
+        StringBuilder line = new StringBuilder("wait");
+        for (Txn blocker : blockers) line.append(' ').append(blocker.id);
+        return new Answer(line.toString());
+    }
+
+    static Answer waitFor(Txn... blockers) { return waitFor(List.of(blockers)); }
+
+    /** Aborts the attempt, for a reason such as "wait-die". finish follows. */
+    static Answer abort(String reason) { return new Answer("abort " + reason); }
+
+    // Methods to override.
+
+    /** Decides whether tx may execute op now. */
+    abstract Answer access(Txn tx, Op op);
+
+    /** Releases all that tx holds or waits for. It has committed or aborted. */
+    abstract void finish(Txn tx, boolean committed);
+
+    /**
+     * Optional: validates tx at its commit. After GRANTED, tx can still abort on another shard,
+     * and others may read its writes at any time, even before finish.
+     */
+    Answer prepare(Txn tx) { return GRANTED; }
+
+    /** Optional: decides whether tx may read all keys of a range. */
+    Answer scan(Txn tx, Range keys) { throw new UnsupportedOperationException(); }
+
+    /** Optional: on a new leader, protects tx.writes of a prepared tx again. */
+    void recover(Txn tx) {}
+
+    /** Optional: handles a message from send. Those of one shard are in order. */
+    void receive(int shard, long[] numbers) {}
+
+    /** Optional: another shard has a new leader, which has lost all state. */
+    void reset(int shard) {}
+
+    // Fields to read and methods to call.
+
+    private final Wire.Setup setup = Wire.setup;
+    /** This shard, from 0, and the number of shards. */
+    final int shard = setup.shard, shards = setup.shards;
+    /** Timestamps up to this one were drawn under an earlier leader. */
+    final long horizon = setup.horizon;
+    /** Random numbers that follow from the seed of the run. */
+    final Random random = new Random(setup.seed);
+    /** The transactions that are open on this shard, by id. */
+    final Map<Long, Txn> transactions = new TreeMap<>();
+
+    private final Map<Long, Runnable> timers = new HashMap<>();
+    private long lastTimer;
+
+    /** Returns the virtual time. */
+    static Duration now() { return Duration.ofNanos(Wire.now); }
+
+    /** Aborts a transaction, whose finish follows this call. Returns false if it has prepared or finished. */
+    static boolean kill(Txn tx, String reason) { return Wire.ask("kill " + tx.id + " " + reason) == 1; }
+
+    /** Has the call of a waiting transaction repeated, after this one. */
+    static void wake(Txn tx) { Wire.effect("wake " + tx.id); }
+
+    /** Calls callback after a delay in virtual time. */
+    final Timer after(Duration delay, Runnable callback) {
+        long id = ++lastTimer;
+        timers.put(id, callback);
+        Wire.effect("after " + id + " " + delay.toNanos());
+        return () -> {
+            if (timers.remove(id) != null) Wire.effect("cancel " + id);
+        };
+    }
+
+    /** Sends numbers to the controller of another shard. */
+    static void send(int shard, long... numbers) {
+        StringBuilder line = new StringBuilder("send " + shard);
+        for (long n : numbers) line.append(' ').append(Long.toUnsignedString(n));
+        Wire.effect(line.toString());
+    }
+
+    /**
+     * Returns the latest committed version of a key, or 0 for its initial state. It counts the
+     * writes, or is the writer's timestamp if you declare Versions.
+     */
+    static long version(long key) { return Wire.ask("version " + Long.toUnsignedString(key)); }
+
+    /** Returns the oldest timestamp that a running transaction may have. */
+    static long oldestTs() { return Wire.ask("oldest"); }
+
+    /** Charges CPU time for work, instead of the default cost of this call. */
+    static void count(long checks, long steps) { Wire.effect("work " + checks + " " + steps); }
+
+    /** In the constructor, makes declarations. */
+    static void declare(Declaration... declarations) {
+        for (Declaration d : declarations) {
+            String line = d.getClass().getSimpleName() + " " + d;
+            Wire.declare(line.toLowerCase(Locale.ROOT).replace('_', '-'));
+        }
+    }
+
+    /** In the constructor, declares an abort reason of your own. */
+    static void declareReason(String name, String definition) { Wire.declare("reason " + name + " " + definition); }
+
+    /** In a field's initializer, declares a parameter for --param, and returns its value. */
+    final int param(String name, int byDefault, int lowest, int highest) {
+        return Integer.parseInt(valueOf(name, "int", byDefault, " " + lowest + " " + highest));
+    }
+
+    final double param(String name, double byDefault, double lowest, double highest) {
+        return Double.parseDouble(valueOf(name, "float", byDefault, " " + lowest + " " + highest));
+    }
+
+    final boolean param(String name, boolean byDefault) {
+        return Boolean.parseBoolean(valueOf(name, "bool", byDefault, ""));
+    }
+
+    final String param(String name, String byDefault, String... choices) {
+        return valueOf(name, "choice", byDefault, " " + String.join(" ", choices));
+    }
+
+    // The rest of this file speaks the line protocol, and is of no concern to a protocol.
+
+    private String valueOf(String name, String kind, Object byDefault, String allowed) {
+        Wire.declare("param " + name + " " + kind + " " + byDefault + allowed);
+        String value = Wire.declaring ? byDefault.toString() : setup.params.get(name);
+        if (value == null) throw new IllegalStateException("parameter " + name + " must be declared by the constructor");
+        return value;
+    }
+
+    /** Serves the class that the argument names. */
+    public static void main(String[] args) throws IOException {
+        System.setOut(System.err);
+        System.setIn(InputStream.nullInputStream());
+        Wire.watch(Thread.currentThread());
+        try {
+            Wire.write("interleave 1");
+            Wire.serve(Wire.describe(args[0]));
+        } catch (InvocationTargetException | ExceptionInInitializerError e) {
+            Wire.fail("error " + e.getCause(), e.getCause().getStackTrace());
+        } catch (Throwable e) {
+            Wire.fail("error " + e, e.getStackTrace());
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static final class Wire {
+        record Setup(int shard, int shards, long horizon, long seed, Map<String, String> params) {}
+
+        static final BufferedReader requests = new BufferedReader(
+            new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
+        static final OutputStream replies = new FileOutputStream(FileDescriptor.out);
+        static final StringBuilder effects = new StringBuilder();
+        static final Map<String, Kind> kinds = new HashMap<>();
+        static Setup setup = new Setup(0, 1, 0, 0, Map.of());
+        static boolean declaring = true;
+        static long now;
+        /** The request in progress, or null while simulate has its turn. */
+        static volatile String[] request;
+
+        static void effect(String line) {
+            if (!declaring) effects.append(line).append('\n');
+        }
+
+        static void declare(String line) {
+            if (declaring) effects.append(line).append('\n');
+        }
+
+        static void write(String last) throws IOException {
+            replies.write(effects.append(last).append('\n').toString().getBytes(StandardCharsets.UTF_8));
+            effects.setLength(0);
+        }
+
+        static long ask(String question) {
+            if (declaring) return 0;
+            String[] current = request;
+            try {
+                request = null;
+                write(question);
+                return Long.parseUnsignedLong(requests.readLine());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } finally {
+                request = current;
+            }
+        }
+
+        static Constructor<? extends Controller> describe(String name) throws Exception {
+            Class<? extends Controller> protocol;
+            try {
+                protocol = Class.forName(name).asSubclass(Controller.class);
+            } catch (ClassNotFoundException | ClassCastException e) {
+                throw new IllegalArgumentException("want a class " + name + " that extends Controller, in no package");
+            }
+            Constructor<? extends Controller> constructor = protocol.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            constructor.newInstance();
+            for (Class<?> c = protocol; c != Controller.class; c = c.getSuperclass()) {
+                for (Field field : c.getDeclaredFields()) rejectStatic(field);
+                for (Method method : c.getDeclaredMethods()) {
+                    boolean optional = Set.of("prepare", "scan", "recover", "receive", "reset").contains(method.getName());
+                    if (optional && overrides(method)) declare("method " + method.getName());
+                }
+            }
+            write("ready");
+            declaring = false;
+            return constructor;
+        }
+
+        static boolean overrides(Method method) {
+            return Arrays.stream(Controller.class.getDeclaredMethods()).anyMatch(
+                m -> m.getName().equals(method.getName()) && Arrays.equals(m.getParameterTypes(), method.getParameterTypes()));
+        }
+
+        /** Allows constants, but no variable and no collection that is still to be filled. */
+        static void rejectStatic(Field field) throws IllegalAccessException {
+            if (!Modifier.isStatic(field.getModifiers()) || field.isSynthetic()) return;
+            field.setAccessible(true);
+            Object value = field.get(null);
+            boolean empty = value instanceof Map<?, ?> m && m.isEmpty() || value instanceof Collection<?> c && c.isEmpty();
+            if (empty || !Modifier.isFinal(field.getModifiers())) {
+                throw new IllegalStateException("all shards would share the field " + field.getName() + ": remove static");
+            }
+        }
+
+        static void serve(Constructor<? extends Controller> constructor) throws Exception {
+            for (Kind kind : Kind.values()) kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);
+            Map<String, Controller> controllers = new HashMap<>();
+            for (String line; (line = requests.readLine()) != null; request = null) {
+                String[] words = line.split(" ");
+                request = words;
+                switch (words[0]) {
+                    case "drop" -> controllers.remove(words[1]);
+                    case "begin" -> {
+                        long[] n = numbers(words, 2);
+                        controllers.get(words[1]).transactions.put(n[0], new Txn(n[0], n[1], n[2], n[3]));
+                    }
+                    case "new" -> {
+                        Map<String, String> params = new HashMap<>();
+                        for (int i = 7; i < words.length; i += 2) params.put(words[i], words[i + 1]);
+                        long[] n = numbers(Arrays.copyOf(words, 7), 2);
+                        now = n[0];
+                        setup = new Setup((int) n[1], (int) n[2], n[3], n[4], params);
+                        controllers.put(words[1], constructor.newInstance());
+                        write("ok");
+                    }
+                    default -> write(call(controllers.get(words[1]), words));
+                }
+            }
+        }
+
+        /** Makes a call, and returns the last line of its reply. */
+        static String call(Controller c, String[] words) {
+            now = Long.parseLong(words[2]);
+            long number = Long.parseLong(words[3]);
+            Txn tx = c.transactions.get(number);
+            switch (words[0]) {
+                case "access" -> {
+                    Op op = new Op(kinds.get(words[4]), Long.parseUnsignedLong(words[5]));
+                    tx.keys.add(op.key);
+                    Answer answer = c.access(tx, op);
+                    if (answer == GRANTED && op.reads()) tx.reads.add(op.key);
+                    if (answer == GRANTED && op.writes()) tx.writes.add(op.key);
+                    return lineOf(answer);
+                }
+                case "scan" -> {
+                    long[] bounds = numbers(words, 4);
+                    return lineOf(c.scan(tx, new Range(bounds[0], bounds[1])));
+                }
+                case "prepare" -> {
+                    return lineOf(c.prepare(withWrites(tx, numbers(words, 4))));
+                }
+                case "finish" -> {
+                    c.transactions.remove(number).commitTs = Long.parseLong(words[5]);
+                    c.finish(withWrites(tx, numbers(words, 6)), words[4].equals("committed"));
+                }
+                case "recover" -> {
+                    tx.keys.addAll(withWrites(tx, numbers(words, 4)).writes);
+                    c.recover(tx);
+                }
+                case "timer" -> c.timers.remove(number).run();
+                case "receive" -> c.receive((int) number, numbers(words, 4));
+                default -> c.reset((int) number);
+            }
+            return "ok";
+        }
+
+        static long[] numbers(String[] words, int first) {
+            long[] numbers = new long[words.length - first];
+            for (int i = 0; i < numbers.length; i++) numbers[i] = Long.parseUnsignedLong(words[first + i]);
+            return numbers;
+        }
+
+        static Txn withWrites(Txn tx, long[] keys) {
+            tx.writes.clear();
+            for (long key : keys) tx.writes.add(key);
+            return tx;
+        }
+
+        static String lineOf(Answer answer) {
+            if (answer == null) throw new NullPointerException("it returned null: want GRANTED, waitFor(...) or abort(...)");
+            return answer.line;
+        }
+
+        /** Starts a thread that reports a call that does not return. */
+        static void watch(Thread main) {
+            Thread watcher = new Thread(() -> {
+                String[] seen = null;
+                for (int seconds = 0; seconds < 5; seen = request) {
+                    LockSupport.parkNanos(1_000_000_000L);
+                    seconds = seen != null && seen == request ? seconds + 1 : 0;
+                }
+                fail("hang it has not returned for 5s: is this loop endless?", main.getStackTrace());
+            });
+            watcher.setDaemon(true);
+            watcher.start();
+        }
+
+        /** Reports an error with the innermost lines of the user's code, and exits. */
+        static void fail(String text, StackTraceElement[] stack) {
+            StringBuilder report = new StringBuilder(text);
+            Arrays.stream(stack).filter(f -> f.getModuleName() == null && !"Controller.java".equals(f.getFileName())).limit(3)
+                .forEach(f -> report.append('\n').append(f.getFileName() + ":" + f.getLineNumber() + " in " + f.getMethodName()));
+            try {
+                replies.write(report.append('\n').toString().getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                // simulate has exited.
+            }
+            Runtime.getRuntime().halt(1);
+        }
+    }
+}

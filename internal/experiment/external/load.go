@@ -1,0 +1,222 @@
+package external
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/names"
+	"interleave/internal/base/protofile"
+	"interleave/internal/base/userbug"
+	"interleave/txnproto"
+)
+
+// description is what a process learns by executing a file. It passes that on to its workers.
+type description struct {
+	Name, Path  string
+	Built       string   // the temporary directory with the output of a compiler, or ""
+	Declaration []string // the lines that the child has written first
+	Hash        string
+}
+
+// programs are those that this process has registered. The list changes only before the first run.
+var programs []*program
+
+// Load executes the files and registers their protocols, and returns notes for the user. What the files print goes to
+// output, which may be nil. An error that is due to a file's code wraps a *userbug.Error. The caller must call Close.
+func Load(paths []string, output *os.File) (notes []string, err error) {
+	paths, err = distinctFiles(paths)
+	if err != nil {
+		return nil, exit.Bad(err)
+	}
+	for _, path := range paths {
+		p := newProgram(description{Name: nameAmong(path, paths), Path: path}, output)
+		if err := p.load(); err != nil {
+			return nil, exit.Bad(err)
+		}
+		if p.Name != protofile.PlainName(path) {
+			notes = append(notes, fmt.Sprintf("%s is called %s, because another protocol has its name", path, p.Name))
+		}
+		if source, newer := cppSource(path); newer {
+			notes = append(notes, fmt.Sprintf("%s is newer than %s: to use your changes, build it again with %s", source, path, buildCommand(source)))
+		}
+	}
+	return notes, nil
+}
+
+// distinctFiles returns the paths without repetitions, or an error for one that cannot be a protocol.
+func distinctFiles(paths []string) (files []string, _ error) {
+	for _, path := range paths {
+		if !protofile.IsPath(path) {
+			path = "./" + path
+		}
+		path, err := languageOf(path).locate(path)
+		if err != nil {
+			return nil, err
+		}
+		if err := checkFileName(path); err != nil {
+			return nil, fmt.Errorf("protocol: %w", err)
+		}
+		i := slices.IndexFunc(files, func(other string) bool { return protofile.QualifiedName(other) == protofile.QualifiedName(path) })
+		if i < 0 {
+			files = append(files, path)
+		} else if !sameFile(files[i], path) {
+			return nil, fmt.Errorf("protocol: %s and %s would have the same name: want files with different names", files[i], path)
+		}
+	}
+	return files, nil
+}
+
+func checkFileName(path string) error {
+	if protofile.PlainName(path) == "" || strings.Contains(filepath.Base(path), ",") {
+		return fmt.Errorf("%q cannot name a protocol: want a file name with a letter or a digit, and no comma", path)
+	}
+	return nil
+}
+
+func sameFile(a, b string) bool {
+	x, errX := os.Stat(a)
+	y, errY := os.Stat(b)
+	return errX == nil && errY == nil && os.SameFile(x, y)
+}
+
+// nameAmong returns the name of a file's protocol. It never replaces another, with which the user may want to compare it.
+func nameAmong(path string, all []string) string {
+	name := protofile.PlainName(path)
+	if slices.ContainsFunc(all, func(other string) bool { return other != path && protofile.PlainName(other) == name }) {
+		name = protofile.QualifiedName(path)
+	}
+	for isTaken(name) {
+		name = "my-" + name
+	}
+	return name
+}
+
+func isTaken(name string) bool {
+	_, registered := txnproto.ProtocolNamed(name)
+	return registered || name == "all" || names.MeansCommitBitRules(name)
+}
+
+// load builds and starts the program, and registers what it declares.
+func (p *program) load() (err error) {
+	if p.Built, err = p.language.build(p.Path); err != nil {
+		return err
+	}
+	if p.Declaration, err = p.start(); err != nil {
+		return err
+	}
+	return p.register()
+}
+
+// Inherit registers the protocols of the parent process, which are values of protofile.InheritedFlag. It executes
+// nothing. The caller must call Close.
+func Inherit(inherited []string, output *os.File) error {
+	for _, text := range inherited {
+		var d description
+		if err := json.Unmarshal([]byte(text), &d); err != nil {
+			return exit.Badf("%s: %w", protofile.InheritedFlag, err)
+		}
+		p := newProgram(d, output)
+		p.inherited = true
+		if err := p.register(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// register reads the declaration and the code, and makes the protocol available.
+func (p *program) register() (err error) {
+	if p.declared, err = parseDeclaration(p.Declaration); err != nil {
+		return userbug.Errorf("%s: %v", p.Path, err)
+	}
+	sources, err := p.readCode()
+	if err != nil {
+		return err
+	}
+	inherited, err := json.Marshal(p.description)
+	if err != nil {
+		return err
+	}
+	protofile.Add(&protofile.File{
+		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources, Inherited: string(inherited),
+		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover),
+	})
+	protocol := p.declared.protocol
+	protocol.Name, protocol.Family, protocol.Help = p.Name, "from a file", "the protocol in "+filepath.Base(p.Path)
+	protocol.Source, protocol.New = filepath.Base(p.Path), p.newController
+	txnproto.Register(&protocol)
+	return nil
+}
+
+// readCode returns the source of the program by relative path, and sets its hash. If that is set already, readCode
+// fails unless it is still right, because results would otherwise be credited to the wrong code.
+func (p *program) readCode() (sources map[string]string, _ error) {
+	main, err := os.ReadFile(p.Path)
+	if err != nil {
+		return nil, fmt.Errorf("protocol: %w", err)
+	}
+	sources, sum := map[string]string{}, sha256.New()
+	for _, name := range slices.Concat(p.declared.sources, javaSources(p.Path, p.Built)) {
+		text, err := os.ReadFile(filepath.Join(filepath.Dir(p.Path), name))
+		if err != nil {
+			return nil, userbug.Errorf("%s: source: %v", p.Path, err)
+		}
+		sources[name] = withoutCarriageReturns(text)
+	}
+	code := string(main)
+	isText := p.language.interpreters != nil || strings.HasPrefix(code, "#!")
+	if isText {
+		code = withoutCarriageReturns(main)
+	}
+	fmt.Fprint(sum, code)
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		fmt.Fprint(sum, "\x00", name, "\x00", sources[name])
+	}
+	hash := fmt.Sprintf("%x", sum.Sum(nil))
+	if p.Hash = cmp.Or(p.Hash, hash); p.Hash != hash {
+		return nil, userbug.Errorf("%s has changed since this command started: start the command again", p.Path)
+	}
+	if isText {
+		sources[filepath.Base(p.Path)] = code
+	} else if source, newer := cppSource(p.Path); source != "" && !newer {
+		if text, err := os.ReadFile(source); err == nil { // It is kept for the reader, and does not run.
+			sources[filepath.Base(source)] = withoutCarriageReturns(text)
+		}
+	}
+	return sources, nil
+}
+
+// withoutCarriageReturns gives a file the same hash wherever git has checked it out.
+func withoutCarriageReturns(text []byte) string {
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+// StartAll starts the children now, for a process that is about to lose the right to do so.
+func StartAll() error {
+	var errs []error
+	for _, p := range programs {
+		p.mu.Lock()
+		errs = append(errs, p.ensureChild())
+		p.mu.Unlock()
+	}
+	return errors.Join(errs...)
+}
+
+// Close ends all children, even during a call, and removes what was compiled. The process must exit afterwards.
+func Close() {
+	stopSupervising()
+	for _, p := range programs {
+		if !p.inherited && p.Built != "" {
+			_ = os.RemoveAll(p.Built) // It is a temporary directory.
+		}
+	}
+}

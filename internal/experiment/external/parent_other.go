@@ -1,0 +1,8 @@
+//go:build unix && !linux
+
+package external
+
+import "syscall"
+
+// dieWithParent has no means on this system. If this process is killed, a child exits at the end of its input.
+func dieWithParent(*syscall.SysProcAttr) {}

@@ -1,0 +1,130 @@
+package external
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
+
+	"interleave/internal/base/process"
+	"interleave/internal/base/userbug"
+	"interleave/txnproto"
+)
+
+// maxDeclarations bounds the lines before "ready".
+const maxDeclarations = 200
+
+// program is a loaded file, with the child that serves its controllers in this process.
+type program struct {
+	description
+	language  *language
+	declared  *declaration
+	inherited bool     // from the parent process, which then usually has a worker on every CPU
+	output    *os.File // receives what the child prints; nil discards it
+
+	mu     sync.Mutex // held during a call, because a real cluster calls each shard's controller on another goroutine
+	child  *child     // nil before the first controller
+	lastID uint64
+
+	droppedMu sync.Mutex
+	dropped   []uint64 // the controllers that have been garbage collected, but that the child still has
+}
+
+func newProgram(d description, output *os.File) *program {
+	p := &program{description: d, language: languageOf(d.Path), output: output}
+	programs = append(programs, p)
+	startSupervising()
+	return p
+}
+
+// start starts a child, and returns its declaration. REQUIRES: p.mu is held, or no run has started.
+func (p *program) start() (lines []string, _ error) {
+	cmd, err := p.language.command(p.Path, p.Built)
+	if err != nil {
+		return nil, err
+	}
+	if p.output != nil {
+		cmd.Stderr = p.output
+	}
+	if p.child, err = startChild(cmd, !p.inherited); errors.Is(err, process.Refusal) {
+		return nil, userbug.Errorf("%s has stopped: reload the page", p.Path)
+	} else if err != nil {
+		return nil, fmt.Errorf("protocol: cannot execute %s: %w: want a .py or .java file, or an executable for this system; "+
+			"a script needs a first line with #! and chmod +x", p.Path, err)
+	}
+	p.child.firstID = p.lastID + 1
+	if lines, err = p.child.readDeclaration(); err != nil {
+		return nil, p.child.fail(p.Path+" did not start:", err)
+	}
+	return lines, nil
+}
+
+// readDeclaration returns the lines between the greeting and "ready".
+func (c *child) readDeclaration() (lines []string, _ error) {
+	defer c.await(startLimit)()
+	line, err := c.readLine()
+	switch first := string(line); {
+	case err != nil:
+		return nil, err
+	case strings.HasPrefix(first, "interleave ") && first != greeting:
+		return nil, fmt.Errorf("it begins with %.40q, and this release understands only %q", first, greeting)
+	case first != greeting:
+		return nil, strayOutput(line)
+	}
+	for len(lines) < maxDeclarations {
+		if line, err = c.readLine(); err != nil || string(line) == "ready" {
+			return lines, err
+		}
+		lines = append(lines, string(line))
+	}
+	return nil, fmt.Errorf("it wrote %d lines without \"ready\"", maxDeclarations)
+}
+
+// ensureChild starts a child unless one is running. REQUIRES: p.mu is held.
+func (p *program) ensureChild() error {
+	if p.child != nil && p.child.failure == nil {
+		return nil
+	}
+	if _, err := p.start(); err != nil {
+		return err
+	}
+	if _, err := p.readCode(); err != nil { // The child has read the file by now.
+		return p.child.fail(p.Path+" did not start:", err)
+	}
+	return nil
+}
+
+// newController is the protocol's constructor.
+func (p *program) newController(h txnproto.Host, params txnproto.Params) txnproto.Controller {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if err := p.ensureChild(); err != nil {
+		panic(&userbug.Error{Text: err.Error()})
+	}
+	p.lastID++
+	c := newController(p, h)
+	p.sendDropped()
+	c.construct(params)
+	runtime.AddCleanup(c, p.drop, c.id) // No host tells a controller that it has ended.
+	return c
+}
+
+func (p *program) drop(id uint64) {
+	p.droppedMu.Lock()
+	defer p.droppedMu.Unlock()
+	p.dropped = append(p.dropped, id)
+}
+
+func (p *program) sendDropped() {
+	p.droppedMu.Lock()
+	defer p.droppedMu.Unlock()
+	for _, id := range p.dropped {
+		if id >= p.child.firstID {
+			p.child.pending = append(strconv.AppendUint(append(p.child.pending, "drop "...), id, 10), '\n')
+		}
+	}
+	p.dropped = p.dropped[:0]
+}

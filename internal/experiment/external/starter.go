@@ -1,0 +1,49 @@
+package external
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"interleave/internal/base/lazyregexp"
+)
+
+// Starter is a small protocol that passes the tests, for the user to edit.
+type Starter struct {
+	Text string
+	// LibraryPath is the place of Library, where the compiler or the editor finds it.
+	LibraryPath, Library string
+	// Build is the command that builds the protocol, or "" if it needs none.
+	Build string
+	// Protocol is the value of --protocol that runs it.
+	Protocol string
+}
+
+var javaIdentifier = lazyregexp.New(`^[A-Za-z_][A-Za-z0-9_]*$`)
+
+// NewStarter returns the starter for a path, in the language of its extension.
+func NewStarter(path string) (*Starter, error) {
+	l, name := languageOf(path), stem(filepath.Base(path))
+	switch {
+	case l == executable:
+		return nil, fmt.Errorf("%q is not allowed: want a name that ends in .py, .java or .cpp, such as my2pl.py", path)
+	case strings.EqualFold(filepath.Base(path), l.libraryName):
+		return nil, fmt.Errorf("%q is the name of the library: want another, such as my2pl%s", path, filepath.Ext(path))
+	case l == java && !javaIdentifier().MatchString(name):
+		return nil, fmt.Errorf("%q cannot name a Java class: want a letter and then letters or digits, such as My2pl.java", path)
+	}
+	if err := checkFileName(path); err != nil {
+		return nil, err
+	}
+	s := &Starter{Text: l.starter, LibraryPath: filepath.Join(filepath.Dir(path), l.libraryName), Library: l.library, Protocol: path}
+	if filepath.Base(path) == path {
+		s.Protocol = "./" + path
+	}
+	switch l {
+	case java:
+		s.Text = strings.ReplaceAll(s.Text, "Starter", name)
+	case cpp:
+		s.Build, s.Protocol = buildCommand(path), executableOf(path)
+	}
+	return s, nil
+}
