@@ -59,6 +59,7 @@ import "embed"
 //go:embed internal/base/param/*[^_]????.go internal/base/param/*[^t].go
 //go:embed internal/base/parts/*[^_]????.go internal/base/parts/*[^t].go
 //go:embed internal/base/process/*[^_]????.go internal/base/process/*[^t].go
+//go:embed internal/base/protofile/*[^_]????.go internal/base/protofile/*[^t].go
 //go:embed internal/base/quantity/*[^_]????.go internal/base/quantity/*[^t].go internal/base/quantity/list.go
 //go:embed internal/base/registry/*[^_]????.go internal/base/registry/*[^t].go
 //go:embed internal/base/reportjson/*[^_]????.go internal/base/reportjson/*[^t].go
@@ -69,6 +70,7 @@ import "embed"
 //go:embed internal/base/shell/*[^_]????.go internal/base/shell/*[^t].go
 //go:embed internal/base/surge/*[^_]????.go internal/base/surge/*[^t].go
 //go:embed internal/base/units/*[^_]????.go internal/base/units/*[^t].go
+//go:embed internal/base/userbug/*[^_]????.go internal/base/userbug/*[^t].go
 //go:embed internal/base/vary/*[^t].go
 //go:embed internal/base/zones/*[^_]????.go internal/base/zones/*[^t].go internal/base/zones/list.go
 //go:embed internal/check/audit/*[^_]????.go internal/check/audit/*[^t].go

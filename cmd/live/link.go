@@ -12,6 +12,7 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/sim"
@@ -85,6 +86,11 @@ func ParseLink(address string) (Link, error) {
 // String writes the link as it stands behind the #.
 func (l Link) String() string {
 	fields := l.settingFields()
+	for i := range fields {
+		if f := &fields[i]; f.Name == "protocol" {
+			f.Value = protofile.WithHashes(f.Value)
+		}
+	}
 	add := func(name, value string) { fields = append(fields, weblink.Field{Name: name, Value: value}) }
 	add("point", l.point)
 	add("goal", l.Goal)

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
@@ -48,7 +49,7 @@ var nativeBuild = sync.OnceValue(func() string {
 	}
 	parts := [][]byte{[]byte(executable)}
 	for _, p := range txnproto.AllProtocols() {
-		parts = append(parts, []byte(p.Name))
+		parts = append(parts, []byte(protofile.WithHashes(p.Name)))
 	}
 	for _, w := range workloads.Workloads() {
 		parts = append(parts, []byte(w.Name))

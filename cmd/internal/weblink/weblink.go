@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 	"interleave/sim/spec"
 )
@@ -60,6 +61,9 @@ func Command(subcommand string, fields []Field) string {
 	text, settings := "simulate "+subcommand, spec.Fields()
 	for _, f := range fields {
 		at := slices.IndexFunc(settings, func(s spec.Field) bool { return s.Name == f.Name })
+		if f.Name == "protocol" {
+			f.Value = protofile.GivenPaths(f.Value)
+		}
 		switch {
 		case at >= 0 && settings[at].Kind == spec.KindBool:
 			text += " --" + f.Name + "=" + shell.Portable(f.Value)

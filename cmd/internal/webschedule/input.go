@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 	"interleave/internal/course"
 	"interleave/txnproto"
@@ -90,7 +91,7 @@ func checkSize(steps, lanes int) error {
 func (d *document) command(s settings, hasRuns bool) string {
 	var flags []string
 	if hasRuns {
-		flags = append(flags, "--protocol", s.protocol)
+		flags = append(flags, "--protocol", protofile.GivenPaths(s.protocol))
 		for _, name := range slices.Sorted(maps.Keys(s.params)) {
 			flags = append(flags, "--param", name+"="+s.params[name])
 		}

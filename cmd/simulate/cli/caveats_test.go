@@ -91,6 +91,7 @@ func caveatOutputs() []caveatOutput {
 // command that stored its input, and JSON has the results from which the caveats follow.
 var withoutComparison = []string{
 	"report", "run --format json", "calibrate", "explain", "fuzz", "list", "serve", "verify", "check", "lab", "schedule", "join", "schema", "man", "version", "worker",
+	"new", "test",
 }
 
 // In the default suite, each output gets one kind.

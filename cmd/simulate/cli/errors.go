@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -25,6 +26,14 @@ func bad(err error) error { return exit.Bad(err) }
 
 // badf formats an error for bad input.
 func badf(format string, args ...any) error { return exit.Badf(format, args...) }
+
+// causeOf returns the error that bad has marked, or else err.
+func causeOf(err error) error {
+	if marked, ok := errors.AsType[exit.InputError](err); ok {
+		return marked.Cause()
+	}
+	return err
+}
 
 // unknownNameError reports that name is not a known value of subject, and suggests the nearest one.
 func unknownNameError(subject, name string, known []string) error {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -48,7 +49,7 @@ func listExperiment(env *environment, dir string, written []string) {
 		return
 	}
 	// The directory would refuse the runs of other settings.
-	rerun := env.program.invocation.With("run", "--spec", filepath.ToSlash(filepath.Join(dir, store.SpecFile)))
+	rerun := env.program.invocation.With(append([]string{"run", "--spec", filepath.ToSlash(filepath.Join(dir, store.SpecFile))}, protofile.Args(protofile.Loaded()...)...)...)
 	printer := prose.Printer{Width: env.terminal.width, Suggest: suggest.Context{Program: env.program.invocation, Rerun: rerun}}
 	fmt.Fprint(env.err, printer.RerunLine())
 }

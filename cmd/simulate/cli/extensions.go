@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/pool"
@@ -35,7 +36,7 @@ func isCustom(info *debug.BuildInfo) bool {
 func thisProgram() program {
 	info, _ := debug.ReadBuildInfo()
 	p := programOf(info, os.Args[0])
-	p.invocation.OneLine = shell.OnWindows
+	p.invocation.OneLine, p.invocation.GivenPaths = shell.OnWindows, true
 	return p
 }
 
@@ -77,7 +78,7 @@ func applyExtensions(env *environment, c *cobra.Command) {
 
 // writePackage names the package that registered a protocol or workload, unless it is built in.
 func writePackage(w io.Writer, kind registry.Kind, name string) {
-	if e, ok := registry.Extended(kind, name); ok {
+	if e, ok := registry.Extended(kind, name); ok && protofile.Named(name) == nil {
 		describe(w, "%s: ", "package", e.Package)
 	}
 }
@@ -100,6 +101,10 @@ func checkExtensionsForStaticSite(env *environment) error {
 // noteExtensionsInLink warns that the static web UI cannot open a link to runs that use an extension.
 func noteExtensionsInLink(env *environment, runs []spec.Run) {
 	for i := range runs {
+		if f := protofile.Named(runs[i].Protocol); f != nil {
+			env.note(fmt.Sprintf("%s: open this link with --link or with serve, and add --%s %s", webUILimit, protofile.Flag, f.Path))
+			return
+		}
 		if used := registry.Selected(runs[i].Get); len(used) > 0 {
 			env.note(fmt.Sprintf("%s: open this link with --link, or with serve except on Windows, in a program that has %s", webUILimit, used[0].Package))
 			return

@@ -30,7 +30,6 @@ var firstCommands = []struct{ typed, meant string }{
 	{"plot", "run --figures figures"},
 	{"chart stored", "report stored --figures figures"},
 	{"bench tpcc", "run --workload tpcc"},
-	{"test occ", "verify --protocol occ"},
 	{"diff", "compare --help"},
 	{"diff stored stored", "compare stored stored"},
 	{"diff 2pl occ", "run --protocol 2pl,occ"},

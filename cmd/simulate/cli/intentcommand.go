@@ -22,7 +22,6 @@ var verbs = []struct {
 	{"html", []string{"report --html report.html", "run --html report.html"}},
 	{"export csv", []string{"report --format csv", "run --format csv"}},
 	{"bench benchmark sim simulate start exec execute sweep measure rank demo", []string{"run"}},
-	{"test", []string{"verify"}},
 	{"diff cmp regress", []string{"compare", "compare --help"}},
 	{"show view print results summary analyze analyse stats", []string{"list", "report"}},
 	{"ls info describe", []string{"list"}},
@@ -63,9 +62,6 @@ func guessCommand(c *cobra.Command, line commandLine) (g guess) {
 		if slices.ContainsFunc(g.lines, commandLine.valid) {
 			break
 		}
-	}
-	if verb == "test" && len(rest) == 0 { // It may mean any of the three.
-		g.lines = slices.Concat([]commandLine{line.as("run")}, g.lines, []commandLine{line.as("fuzz").with(flagArg{name: "runs", value: "100"})})
 	}
 	return g
 }

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"time"
 
+	"interleave/internal/base/userbug"
 	"interleave/internal/experiment/pool"
 )
 
@@ -16,6 +17,8 @@ const (
 	workerGrace = pool.Grace * 2 / 3
 	// reportGrace is longer than the pool's grace period, so that the finished runs can be printed.
 	reportGrace = pool.Grace * 2
+	// hangLimit is how long a method of a user's protocol in Go may take.
+	hangLimit = 30 * time.Second
 )
 
 // signalContext returns a context that is cancelled by the first SIGINT, SIGTERM or SIGHUP.
@@ -47,6 +50,6 @@ func signalContext() (context.Context, context.CancelFunc) {
 // results.
 func runInterruptibly(ctx context.Context, env *environment, run func() error) error {
 	done := make(chan error, 1)
-	go func() { done <- pool.CatchPanic(run) }()
+	go func() { done <- userbug.Watch(hangLimit, func() error { return pool.CatchPanic(run) }) }()
 	return pool.AwaitEnd(ctx, done, func() time.Duration { return time.Duration(env.grace.Load()) })
 }

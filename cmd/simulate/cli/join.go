@@ -59,6 +59,7 @@ if the measurement fails.`,
 	textVar(c, &cmd.options.Advertise, "advertise", hostValues, "tell the other nodes to connect to this `host`; for a name or a forwarded address, the node listens on all interfaces")
 	countVar(c, &cmd.options.Port, "port", 0, 65535, "listen for the other nodes on this `port`; 0 = any free one")
 	countVar(c, &cmd.seconds, "wait", 0, 86400, "keep trying for this many `seconds` if the measurement has not started yet")
+	inheritedVar(c)
 	return c
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/protofile"
 	"interleave/reports"
 )
 
@@ -67,15 +69,29 @@ func newListCommand(env *environment) *cobra.Command {
 		Long: `List protocols, commit protocols (commits), workloads, distributions, networks,
 faults, durations, experiments, the metrics that --metric accepts, and the
 fields of a JSON result. With KIND, describe each entry of that kind. With NAME,
-show one entry in full, including its parameters, ranges and defaults.`,
+show one entry in full, including its parameters, ranges and defaults. The name
+of a protocol can be its file, which then runs with your rights.`,
 		Example:   "  simulate list\n  simulate list protocols\n  simulate list protocol 2pl",
 		ValidArgs: listingNames(),
 		Args:      cmd.parseArgs,
-		Run:       func(*cobra.Command, []string) { cmd.write(env.out) },
+		RunE:      cmd.run,
 	}
 }
 
-// parseArgs sets write.
+func (cmd *listCommand) run(_ *cobra.Command, args []string) error {
+	if cmd.write == nil { // Only executing the file tells what it declares.
+		if err := loadProtocols(cmd.env, args[1:], os.Stderr); err != nil {
+			return err
+		}
+		if err := cmd.selectItem(listings[0], protofile.Find(args[1]).Name); err != nil {
+			return err
+		}
+	}
+	cmd.write(cmd.env.out)
+	return nil
+}
+
+// parseArgs sets write, unless the arguments name a protocol in a file.
 func (cmd *listCommand) parseArgs(_ *cobra.Command, args []string) error {
 	if len(args) > 2 {
 		return badf("list: unexpected argument %q: want at most a kind and a name", args[2])
@@ -92,6 +108,8 @@ func (cmd *listCommand) parseArgs(_ *cobra.Command, args []string) error {
 	switch l := listings[at]; {
 	case len(args) == 1:
 		cmd.write = func(w io.Writer) { writeItems(w, l.items()) }
+		return nil
+	case l.name == "protocols" && isProtocolFile(args[1]):
 		return nil
 	case l.name == "metrics":
 		return cmd.selectMetric(args[1])

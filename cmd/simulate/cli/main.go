@@ -13,8 +13,10 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/userbug"
 	"interleave/internal/course/schedule"
 	"interleave/internal/experiment/calibrate"
+	"interleave/internal/experiment/external"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
 	"interleave/workloads/sql"
@@ -34,7 +36,9 @@ func runProcess(engine pool.Engine) {
 	ctx, stop := signalContext()
 	defer stop()
 	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: os.Stdout, err: os.Stderr}
-	os.Exit(execute(ctx, env, os.Args[1:]))
+	code := execute(ctx, env, os.Args[1:])
+	external.Close()
+	os.Exit(code)
 }
 
 // execute runs a command line, reports any error on standard error, and returns the exit code.
@@ -55,6 +59,9 @@ func execute(ctx context.Context, env *environment, args []string) int {
 	defer env.workers.Close()
 	err := runInterruptibly(ctx, env, func() error {
 		c, err := root.ExecuteContextC(ctx)
+		if errors.As(causeOf(err), new(*userbug.Error)) {
+			return err
+		}
 		if errors.As(err, new(exit.InputError)) || errors.As(err, new(*schedule.SyntaxError)) {
 			return withIntent(env, c, cmp.Or(wrongKindError(c, stdin.head), flagInSpecError(c, err), err))
 		}
@@ -87,6 +94,8 @@ func describeError(err error) (message string, code int) {
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &refusals): // The message is a list.
 		return refusals.Error(), exitBadInput
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), new(*calibrate.ColumnsError)): // Likewise.
+		return input.PrintableLines(err.Error()), exitBadInput
+	case errors.As(err, &badInput) && errors.As(badInput.Cause(), new(*userbug.Error)): // It may quote a compiler.
 		return input.PrintableLines(err.Error()), exitBadInput
 	case errors.As(err, &badInput):
 		return oneLine(err.Error()), exitBadInput

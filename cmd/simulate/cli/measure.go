@@ -15,6 +15,7 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/measure"
 	"interleave/internal/experiment/outfiles"
@@ -130,6 +131,9 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	if cmd.keyFile != "" && cmd.listen == "" {
 		return nil, badf("key: nodes on this machine get a random key: want --listen too, or no --key")
 	}
+	if files := protofile.Loaded(); len(files) > 0 && cmd.listen != "" {
+		return nil, badf("listen: %s is a protocol in a file, which other machines would not execute: want no --listen", files[0].Path)
+	}
 	if err := cmp.Or(cmd.output.resolve(), checkDataDir(cmd.dataDir)); err != nil {
 		return nil, err
 	}
@@ -163,7 +167,8 @@ func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcl
 	}
 	cmd.env.setGracePeriod(stopGrace)
 	return realcluster.Start(ctx, options, cmd.dataDir, func(address, dir string) *exec.Cmd {
-		return &exec.Cmd{Path: executable, Args: []string{"simulate", joinName, address, "--key", "-", "--wait", "0", "--data-dir", dir}}
+		args := []string{"simulate", joinName, address, "--key", "-", "--wait", "0", "--data-dir", dir}
+		return &exec.Cmd{Path: executable, Args: append(args, protofile.InheritedArgs()...)}
 	})
 }
 

@@ -68,6 +68,7 @@ much worse but the results cannot confirm it.`,
 	countVar(c, &cmd.pairs, "pairs", 1, maxProcesses, "number of paired timings of the baseline's executable and this one")
 	countVar(c, &cmd.budget, "budget", 1, 1_000_000, fmt.Sprintf("lengthen runs up to this many million operations a night (default: the baseline's budget, or %d)", nightly.DefaultBudget))
 	cmd.define(c)
+	protocolFileVar(c)
 	jobsVar(c, &cmd.jobs, "runs")
 	c.Flags().BoolVar(&cmd.git, "git", false, "list suspect commits and bisection commands; the working directory must be a clone of the program's source")
 	return c

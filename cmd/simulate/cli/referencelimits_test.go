@@ -32,6 +32,12 @@ var limitSections = []struct {
 		"internal/experiment/measure/slices.go MaxSlices",
 		"internal/realcluster/transport/transport.go MaxMessageBytes",
 	}},
+	{"Protocols in files", []string{
+		"internal/experiment/external/child.go callLimit startLimit maxLineBytes",
+		"internal/experiment/external/reply.go maxEffects",
+		"internal/experiment/external/controller.go maxCallsInARow",
+		"internal/experiment/external/declaration.go maxOwnReasons",
+	}},
 	{"Bounds on effort", []string{
 		"internal/experiment/loadsearch/loadsearch.go MaxLoad",
 		"cmd/internal/sqlfix/example.go maxInterleavings",

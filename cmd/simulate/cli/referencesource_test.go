@@ -133,8 +133,8 @@ func (s source) number(e ast.Expr) int64 {
 			return int64(x)
 		}
 	case *ast.SelectorExpr:
-		if e.Sel.Name == "Hour" {
-			return int64(time.Hour)
+		if unit, ok := map[string]time.Duration{"Second": time.Second, "Minute": time.Minute, "Hour": time.Hour}[e.Sel.Name]; ok {
+			return int64(unit)
 		}
 	case *ast.BinaryExpr:
 		if e.Op == token.SHL {

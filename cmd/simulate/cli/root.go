@@ -26,6 +26,8 @@ func subcommands() []subcommand {
 		{"Simulation", newListCommand},
 		{"Simulation", newServeCommand},
 		{"Simulation", newMeasureCommand},
+		{"Simulation", newNewCommand},
+		{"Simulation", newTestCommand},
 		{"Analysis", newReportCommand},
 		{"Analysis", newCompareCommand},
 		{"Analysis", newNightlyCommand},
@@ -53,9 +55,10 @@ func newRootCommand(env *environment) *cobra.Command {
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		Args:          rejectUnknownCommand,
-		PersistentPreRun: func(c *cobra.Command, _ []string) {
+		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
 			noteRepeatedFlags(env, c)
 			applyExtensions(env, c)
+			return loadProtocolFiles(env, c)
 		},
 	}
 	root.SetOut(env.out) // The completion command captures its writer when it is created.

@@ -88,7 +88,7 @@ var commonFlags = []struct {
 // withDefault appends a flag's default to its help. It omits a default that says nothing: an empty one, that of a
 // switch that is off, and the value "default", whose meaning the help has to explain.
 func withDefault(help, value string) string {
-	if slices.Contains([]string{"", "false", "default"}, value) {
+	if slices.Contains([]string{"", "[]", "false", "default"}, value) {
 		return help
 	}
 	return help + " (default " + value + ")"

@@ -13,17 +13,21 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/nativeworker"
+	"interleave/cmd/internal/weblink"
 	"interleave/cmd/site"
 	"interleave/internal/base/console"
 	"interleave/internal/base/process"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/experiment/pool"
+	"interleave/sim/spec"
 )
 
 // defaultWebAddress is the default address of simulate serve, and of the links that --print-link prints.
@@ -50,12 +54,17 @@ func newServeCommand(env *environment) *cobra.Command {
 		RunE: cmd.run,
 	}
 	c.Flags().StringVar(&cmd.listen, "listen", defaultWebAddress, "`address` to listen on; 0.0.0.0:2357 accepts remote connections")
+	c.Flags().StringSlice("protocol", nil, "add the protocols in these `files`, which run with your rights")
+	protocolFileVar(c)
 	outputVar(c, &cmd.out, "out", directoryOutput, "write the static files to this `directory` and exit")
 	return c
 }
 
 func (cmd *serveCommand) run(c *cobra.Command, _ []string) error {
 	cmd.env.setGracePeriod(pool.Grace) // An interrupted build must remove its temporary files.
+	if err := cmd.checkProtocolFiles(c); err != nil {
+		return err
+	}
 	if cmd.out != "" {
 		if c.Flags().Changed("listen") {
 			return badf("listen: cannot be combined with --out")
@@ -63,6 +72,25 @@ func (cmd *serveCommand) run(c *cobra.Command, _ []string) error {
 		return cmd.writeSite(c.Context())
 	}
 	return cmd.serve(c.Context())
+}
+
+// checkProtocolFiles rejects files that the web UI could not run.
+func (cmd *serveCommand) checkProtocolFiles(c *cobra.Command) error {
+	for _, name := range protocolsGiven(c) {
+		if _, err := spec.ProtocolNamed(name); err != nil {
+			return bad(err)
+		}
+	}
+	switch files := protofile.Loaded(); {
+	case len(files) == 0:
+		return nil
+	case cmd.out != "":
+		return badf("protocol: %s cannot run in a browser, and %s: want no --out", files[0].Path, webUILimit)
+	case !process.CanConfine:
+		return badf("protocol: %s", noWorkersNote(process.CanConfine, registry.Extensions()))
+	default:
+		return nil
+	}
 }
 
 // buildSite returns the static files of the web UI, by name. It calls building if the executable does not contain
@@ -176,7 +204,7 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	static := &staticSite{}
 	defer static.wait()
 	defer cancel()
-	url := "http://" + listener.Addr().String() + "/"
+	url := "http://" + listener.Addr().String() + "/" + firstView()
 	open := sync.OnceFunc(func() {
 		if cmd.interactive() {
 			openBrowser(url)
@@ -227,6 +255,20 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	case err := <-stopped:
 		return fmt.Errorf("serve: %w", err)
 	}
+}
+
+// firstView returns the link that shows the protocols in files beside built-in ones, or "" if there are none.
+func firstView() string {
+	if protofile.Loaded() == nil {
+		return ""
+	}
+	var protocols []string
+	for _, f := range protofile.Loaded() {
+		protocols = append(protocols, f.Name)
+	}
+	fields, _ := weblink.Parse(weblink.DefaultWatch) // It is a valid constant, which begins with the protocols.
+	fields[0].Value = strings.Join(append(protocols, "2pl", "occ"), ",")
+	return "#" + weblink.Format(fields)
 }
 
 // canStartWorkers reports whether a confined worker can run on this system. If not, it tells the user what to do.

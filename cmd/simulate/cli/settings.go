@@ -15,6 +15,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/testbed"
 	"interleave/sim/spec"
 )
@@ -58,6 +59,7 @@ func (s *settingsFlags) define(c *cobra.Command, own ...string) {
 			flag.NoOptDefVal = "true"
 		}
 	}
+	protocolFileVar(c)
 	markMetricFlags(c, "subject-to")
 }
 
@@ -84,6 +86,9 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 		}
 		noteOtherReadings(env, s.command, merged.Ambiguities())
 		noteUniformKeys(env, s.command, merged, runs)
+		if s.command.Flags().Changed(protofile.Flag) {
+			noteUnusedFiles(env, runs)
+		}
 	}
 	return merged, runs, nil
 }

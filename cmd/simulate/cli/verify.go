@@ -2,10 +2,12 @@ package cli
 
 import (
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/verify"
 	"interleave/reports"
@@ -65,7 +67,11 @@ the files and the predictions can be verified.`,
 
 func (cmd *verifyCommand) run(c *cobra.Command, args []string) error {
 	if len(args) == 1 {
-		if cmd.settings.file != "" || len(cmd.settings.given) > 0 || c.Flags().Changed("runs") {
+		// With stored results, --protocol can only supply files.
+		isOther := func(s setting) bool { return s.name != "protocol" }
+		isName := func(item string) bool { return !protofile.IsPath(item) }
+		hasSettings := slices.ContainsFunc(cmd.settings.given, isOther) || slices.ContainsFunc(protocolsGiven(c), isName)
+		if cmd.settings.file != "" || hasSettings || c.Flags().Changed("runs") {
 			return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with stored results", args[0])
 		}
 		if info, err := os.Stat(args[0]); err == nil && !info.IsDir() && strings.HasSuffix(args[0], ".zip") {

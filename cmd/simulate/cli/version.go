@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/pool"
 	"interleave/sim"
 )
@@ -76,10 +77,15 @@ func commitOf(info *debug.BuildInfo) string {
 
 // buildID identifies this executable, and is stored with each run under --out. It includes a hash of
 // the executable, because the source may have changed since the commit, and go run records no commit.
+// It has those of the protocols in files too, so that an edit is never answered from stored runs.
 var buildID = sync.OnceValues(func() (string, error) {
 	hash, err := pool.ExecutableHash()
 	if err != nil {
 		return "", err
 	}
-	return version() + ", program " + hash, nil
+	id := version() + ", program " + hash
+	for _, f := range protofile.Loaded() {
+		id += ", " + protofile.WithHashes(f.Name)
+	}
+	return id, nil
 })

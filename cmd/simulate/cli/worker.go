@@ -8,6 +8,7 @@ import (
 
 	"interleave/cmd/internal/nativeworker"
 	"interleave/cmd/site"
+	"interleave/internal/experiment/external"
 	"interleave/internal/experiment/pool"
 )
 
@@ -21,12 +22,16 @@ func newWorkerCommand(env *environment) *cobra.Command {
 	cmd := &workerCommand{env: env}
 	c := &cobra.Command{Use: pool.WorkerCommand, Hidden: true, Args: noArgs, RunE: cmd.run}
 	c.Flags().BoolVar(&cmd.web, nativeworker.Flag, false, "answer the calls of the web UI")
+	inheritedVar(c)
 	return c
 }
 
 func (cmd *workerCommand) run(c *cobra.Command, _ []string) error {
 	env := cmd.env
 	if cmd.web {
+		if err := external.StartAll(); err != nil {
+			return err
+		}
 		return site.Work(c.Context(), env.in, env.out)
 	}
 	// A closed pipe must not terminate the process before it has removed its temporary files.

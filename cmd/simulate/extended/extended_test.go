@@ -1,6 +1,6 @@
 //go:build slow
 
-// Package extended_test tests the command as a program with a protocol of its own. The test binary
+// Package extended_test tests the command as a program with protocols of its own, in Go or in files. The test binary
 // is that program, so that the registrations do not reach the tests of package cli.
 package extended_test
 
@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	for name := range strings.FieldsSeq(linked) {
-		map[string]func(){"turns": registerTurns, "other": registerOther}[name]()
+		map[string]func(){"turns": registerTurns, "other": registerOther, "buggy": registerBuggy}[name]()
 	}
 	cli.Main()
 }
@@ -87,17 +87,33 @@ type program struct {
 // has the wanted phrases.
 func (p program) run(code int, args []string, want ...string) string {
 	p.t.Helper()
+	_, out := p.output(code, args, want...)
+	return out
+}
+
+func (p program) command(args []string) *exec.Cmd {
+	p.t.Helper()
 	self, err := os.Executable()
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	c := exec.Command(self, args...)
 	c.Dir, c.Env = p.dir, append(os.Environ(), linkedVariable+"="+p.linked)
+	return c
+}
+
+// anyCode accepts every exit code.
+const anyCode = -2
+
+// output is like run, but first returns both output streams.
+func (p program) output(code int, args []string, want ...string) (all, standard string) {
+	p.t.Helper()
+	c := p.command(args)
 	var notes strings.Builder
 	c.Stderr = &notes
 	out, _ := c.Output()
-	all := string(out) + notes.String()
-	if c.ProcessState.ExitCode() != code {
+	all = string(out) + notes.String()
+	if code != anyCode && c.ProcessState.ExitCode() != code {
 		p.t.Fatalf("%v: exit code %d, want %d:\n%s", args, c.ProcessState.ExitCode(), code, all)
 	}
 	for _, phrase := range want {
@@ -105,7 +121,7 @@ func (p program) run(code int, args []string, want ...string) string {
 			p.t.Errorf("%v: want %q in\n%s", args, phrase, all)
 		}
 	}
-	return string(out)
+	return all, string(out)
 }
 
 func (p program) write(name, text string) {

@@ -2,6 +2,17 @@
 
 import {catalog} from './catalog.js'
 
+/**
+ * Removes the hash from the name of each protocol in a file that this server has. The link's digest tells whether its
+ * code still does the same. Any other protocol keeps its hash, so that the simulator can say how to supply the file.
+ * @param {[name: string, value: string]} field
+ * @returns {[name: string, value: string]}
+ */
+function withoutHashes([name, value]) {
+	const known = (/** @type {string} */ protocol) => catalog.protocols.some(other => other.name === protocol)
+	return [name, name === 'protocol' ? value.replace(/([^,@]+)@[\da-f]{12}/g, (whole, protocol) => known(protocol) ? protocol : whole) : value]
+}
+
 /** Link is an immutable list of fields. A name can occur several times. */
 export class Link {
 	/** @readonly */
@@ -9,7 +20,7 @@ export class Link {
 
 	/** @param {string | [name: string, value: string][]} source a whole address, the part after its #, or fields */
 	constructor(source = []) {
-		this.fields = typeof source === 'string' ? [...new URLSearchParams(source.replace(/^[^#]*#/, '').replaceAll('&amp;', '&'))] : source
+		this.fields = typeof source === 'string' ? [...new URLSearchParams(source.replace(/^[^#]*#/, '').replaceAll('&amp;', '&'))].map(withoutHashes) : source
 	}
 
 	/** @param {string} name */

@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/internal/base/userbug"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/prototest"
+	"interleave/sim/spec"
+)
+
+// testCommand implements simulate test.
+type testCommand struct {
+	env    *environment
+	params []string
+	only   string
+	format string
+}
+
+func newTestCommand(env *environment) *cobra.Command {
+	cmd := &testCommand{env: env, format: "text"}
+	c := &cobra.Command{
+		Use:   "test FILE | PROTOCOL",
+		Short: "Find the bugs of a protocol, and the schedules that show them",
+		Long: `Test a protocol in a file, which runs with your rights, or a registered one. The
+test tries every interleaving of the textbook anomalies, random transactions and
+leader changes, checks that the protocol is deterministic, and runs a short
+fuzz. It prints a line for each property, and then the shortest failure with a
+command that replays it. What a file prints is shown only with --only.
+
+The exit code is 1 if a property fails or the code does not load, and 2 if the
+test cannot be run. A skipped property does not fail.`,
+		Example: `  simulate test ./my2pl.py
+  simulate test ./my2pl.py --format json
+  simulate test 2pl --param detect=probe`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return badf("protocol: found %s: want one file, such as ./my2pl.py, or the name of a protocol", plural(len(args), "argument"))
+			}
+			if isProtocolFile(args[0]) {
+				return nil
+			}
+			_, err := spec.ProtocolNamed(args[0])
+			return cmp.Or(checkNotAFile(args[0]), err)
+		},
+		RunE: cmd.run,
+	}
+	c.Flags().StringArrayVar(&cmd.params, "param", nil, "a parameter of the protocol, as `name=value`; may be repeated")
+	textVar(c, &cmd.only, "only", "the name of a property", "check only this `property`")
+	choiceVar(c, &cmd.format, "format", []string{"text", "json"}, "output `format`: text or json")
+	return c
+}
+
+func (cmd *testCommand) run(c *cobra.Command, args []string) error {
+	report, err := cmd.test(c, args[0])
+	if err != nil {
+		return err
+	}
+	if !report.Passed {
+		cmd.env.fail()
+	}
+	if cmd.format == "json" {
+		return cmd.env.showJSON("test", report)
+	}
+	cmd.env.show(report.Conclusion(styler))
+	return nil
+}
+
+func (cmd *testCommand) test(c *cobra.Command, name string) (*prototest.Report, error) {
+	env := cmd.env
+	if isProtocolFile(name) {
+		var output *os.File // The suite makes many thousands of calls.
+		if cmd.only != "" {
+			output = os.Stderr
+		}
+		err := loadProtocols(env, []string{name}, output)
+		if bug, ok := errors.AsType[*userbug.Error](causeOf(err)); ok {
+			return prototest.NotLoaded(name, bug, env.program.invocation), nil
+		} else if err != nil {
+			return nil, err
+		}
+	} else if file := fileNamed(name); file != "" {
+		env.note("this tests the registered protocol " + name + ": for your file, name " + file)
+	}
+	protocol, err := spec.ProtocolNamed(name)
+	if err != nil {
+		return nil, bad(err)
+	}
+	status := pool.NewStatus(env.err)
+	defer status.Stop()
+	test := prototest.Test{
+		Protocol: protocol, Params: map[string]string{}, Only: cmd.only,
+		Engine: env.engine, Program: env.program.invocation, Progress: status.Show,
+	}
+	for _, text := range cmd.params {
+		key, value, ok := strings.Cut(text, "=")
+		if !ok {
+			return nil, badf("param: %q is not allowed: want name=value", text)
+		}
+		test.Params[strings.TrimPrefix(key, protocol.Name+".")] = value
+	}
+	return test.Run(c.Context(), func(r prototest.Result) {
+		if cmd.format == "text" {
+			_, _ = status.Write(nil) // It erases the progress.
+			env.show(r.Line(styler))
+		}
+	})
+}

@@ -1,0 +1,71 @@
+//go:build slow
+
+package extended_test
+
+import (
+	"bufio"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"interleave/internal/testutil/webclient"
+)
+
+// The child is in a loop that ignores its input, and that keeps the library from running.
+func TestNoChildOutlivesTheCommand(t *testing.T) {
+	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGKILL} {
+		p := withStarter(t, "        if not blockers:", `        import os
+        open(f"pid-{os.getpid()}", "w").close()
+        sum(range(10**14))
+        if not blockers:`)
+		c := p.command(words("run --protocol ./mine.py --distribution uniform"))
+		if err := c.Start(); err != nil {
+			t.Fatal(err)
+		}
+		var marks []string
+		eventually(t, "a call", func() bool { marks, _ = filepath.Glob(filepath.Join(p.dir, "pid-*")); return marks != nil })
+		_ = c.Process.Signal(signal)
+		_ = c.Wait()
+		eventually(t, "the end of the child after "+signal.String(), func() bool {
+			status, err := os.ReadFile("/proc/" + strings.TrimPrefix(filepath.Base(marks[0]), "pid-") + "/status")
+			return err != nil || strings.Contains(string(status), "zombie")
+		})
+	}
+}
+
+func TestServe(t *testing.T) {
+	p := withStarter(t, "        if not blockers:", "        assert tx.id < 3\n        if not blockers:")
+	c := p.command(words("serve --protocol ./mine.py --listen 127.0.0.1:0"))
+	out, _ := c.StdoutPipe()
+	if err := c.Start(); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _, _ = c.Process.Signal(syscall.SIGTERM), c.Wait() }()
+	line, _ := bufio.NewReader(out).ReadString('\n')
+	address, view, _ := strings.Cut(strings.Fields(strings.TrimPrefix(line, "Serving the web UI at"))[0], "#")
+	if !strings.HasPrefix(view, "protocol=mine,2pl,occ&") {
+		t.Errorf("the first view is %q", view)
+	}
+	for _, c := range []struct{ protocol, schedule, want string }{
+		{"mine", "w1(x) w2(x)", "--protocol ./mine.py"},
+		{"./other.py", "w1(x)", "only the command line can name code to execute"},
+		{"mine", "w1(x) w2(y) w3(z)", "mine.py:28 in access"},
+	} {
+		result, problem := webclient.Connect(t, address).Call("schedule.run", map[string]any{"text": c.schedule, "protocol": c.protocol})
+		if got := string(result) + problem; !strings.Contains(got, c.want) || strings.Contains(got, "goroutine") {
+			t.Errorf("%s under %s: got %.300s, want %q", c.schedule, c.protocol, got, c.want)
+		}
+	}
+}
+
+func eventually(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("still waiting for %s", what)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package prototest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/layout"
+	"interleave/internal/base/protofile"
+	"interleave/internal/check/property"
+	"interleave/reports/result"
+	"interleave/sim"
+)
+
+// Status is the outcome of one property.
+type Status string
+
+// The statuses. Only Failed fails the test.
+const (
+	Passed  Status = "passed"
+	Failed  Status = "failed"
+	Skipped Status = "skipped"
+	Warning Status = "warning"
+)
+
+// Result is the outcome of one property.
+type Result struct {
+	Name     string `json:"name"`
+	Status   Status `json:"status"`
+	Detail   string `json:"detail"`             // what holds, what has gone wrong, or why it was skipped
+	Schedule string `json:"schedule,omitempty"` // the steps of a failure, if simulate schedule can show them
+	Replay   string `json:"replay,omitempty"`   // the command that shows a failure again
+
+	failure *property.Failure
+}
+
+// Report is the outcome of a test.
+type Report struct {
+	FormatVersion int                  `json:"format_version"`
+	Version       string               `json:"version"`
+	Protocol      string               `json:"protocol"`
+	File          *result.ProtocolFile `json:"protocol_file,omitempty"`
+	Isolation     string               `json:"isolation,omitempty"` // the level that the protocol guarantees
+	Passed        bool                 `json:"passed"`
+	Properties    []Result             `json:"properties"`
+}
+
+func newReport(protocol string) *Report {
+	r := &Report{FormatVersion: 1, Version: sim.Version, Protocol: protocol, Passed: true}
+	if f := protofile.Named(protocol); f != nil {
+		r.File = &result.ProtocolFile{Name: f.Base(), SHA256: f.Hash}
+	}
+	return r
+}
+
+func (r *Report) add(result Result) {
+	r.Properties, r.Passed = append(r.Properties, result), r.Passed && result.Status != Failed
+}
+
+func (r *Report) with(status Status) []Result {
+	return slices.DeleteFunc(slices.Clone(r.Properties), func(p Result) bool { return p.Status != status })
+}
+
+const statusWidth, nameWidth = 9, 20
+
+// Line returns the line of a property.
+func (r Result) Line(style layout.Styler) string {
+	status := map[Status]string{Passed: style.Good("ok"), Failed: style.Bad("FAILED"), Skipped: style.Faint("skipped"), Warning: style.Wait("WARNING")}
+	lead := layout.Pad(status[r.Status], statusWidth) + layout.Pad(r.Name, nameWidth)
+	detail, _, _ := strings.Cut(r.Detail, "\n")
+	if r.failure != nil && r.failure.Summary != "" {
+		detail = r.failure.Summary
+	}
+	room := layout.ScreenWidth - statusWidth - nameWidth
+	if text := []rune(strings.TrimSuffix(detail, ":")); len(text) > room {
+		return lead + strings.TrimSpace(string(text[:room-1])) + "…\n"
+	}
+	return lead + strings.TrimSuffix(detail, ":") + "\n"
+}
+
+// Conclusion returns what follows the lines of the properties: the verdict, and the shortest failure.
+func (r *Report) Conclusion(style layout.Styler) string {
+	var t layout.Text
+	t.Line("")
+	failures := r.with(Failed)
+	checked := len(r.Properties) - len(r.with(Skipped))
+	for _, w := range r.with(Warning) {
+		t.Lines("", w.Detail+"\n")
+	}
+	if len(failures) == 0 {
+		t.Wrap(style.Good("PASSED")+"  ", fmt.Sprintf("%s passes %s, at the isolation level %s.", r.Protocol, properties(checked), r.Isolation))
+		return t.String()
+	}
+	// If the protocol does not repeat itself, neither do its other failures.
+	shown := slices.MinFunc(failures, func(a, b Result) int { return property.Compare(a.failure, b.failure) })
+	if i := slices.IndexFunc(failures, func(f Result) bool { return f.failure.Unrepeatable }); i >= 0 {
+		shown = failures[i]
+	}
+	if shown.Name == propertyLoad {
+		return style.Bad("FAILED") + "  " + shown.Detail + "\n"
+	}
+	t.Wrap(style.Bad("FAILED")+"  ", fmt.Sprintf("%s fails %d of %s. Begin with %s:", r.Protocol, len(failures), properties(checked), shown.Name))
+	t.Line("")
+	if shown.Schedule != "" {
+		t.Wrap("  schedule: ", shown.Schedule)
+	}
+	t.Lines("  ", shown.Detail)
+	t.Line("")
+	t.Line("To replay it:")
+	t.Line("  " + shown.Replay)
+	return t.String()
+}
+
+func properties(n int) string {
+	if n == 1 {
+		return "1 property"
+	}
+	return fmt.Sprint(n, " properties")
+}
