@@ -59,6 +59,7 @@ installed() {
 	case $1 in
 	binutils-mingw-w64-x86-64) command -v x86_64-w64-mingw32-ld ;;
 	chromium-driver) command -v chromedriver ;;
+	default-jdk-headless) command -v javac ;;
 	etcd-server) command -v etcd ;;
 	gcc | libc6-dev) command -v "$(go env CC)" ;;
 	iproute2) command -v ip ;;

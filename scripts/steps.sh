@@ -3,7 +3,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # runner.sh reads the lists, and sets out.
 
 lint_steps='format vet staticcheck lint api tidy generated'
-ci_steps="$lint_steps shellcheck javascript tests databases slow wine servers race readme"
+ci_steps="$lint_steps shellcheck javascript libraries tests databases slow wine servers race readme"
 evidence_steps='cross-arch long'
 all_steps="$ci_steps $evidence_steps"
 
@@ -95,6 +95,8 @@ step_javascript() {
 	if installed npm; then scripts/check-js; else skip 'npm is not installed'; fi
 }
 
+step_libraries() { scripts/check-libraries; }
+
 # The README's test command.
 step_tests() { go test ./... -json | count; }
 
@@ -104,7 +106,7 @@ suite() {
 }
 
 step_slow() {
-	tests_need chromium chromium-driver firefox-esr iproute2
+	tests_need chromium chromium-driver firefox-esr iproute2 python3 default-jdk-headless g++
 	if installed npm; then scripts/check-js --install || true; fi # for the accessibility audits
 	suite slow
 }

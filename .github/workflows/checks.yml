@@ -38,6 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update && apt-get install -y --no-install-recommends python3-venv
       - uses: actions/setup-node@v5
         with:
           node-version: 22
