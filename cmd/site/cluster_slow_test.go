@@ -134,7 +134,7 @@ func TestClusterHidesOutcome(t *testing.T) {
 	p.Click("#hide-outcome")
 	p.Wait(hidden)
 	chooseFromMenu(p, "Scenario", "unreplicated")
-	p.Wait(hidden + ` && /unreplicated.*outcome=hidden/.test(location.hash)`)
+	p.Wait(hidden + ` && /unreplicated.*outcome=hidden/.test(location.hash) && !document.querySelector('.stale')`)
 	audit(t, p)
 
 	press(p, ".answer", "Show the outcome")
