@@ -1,6 +1,7 @@
 package external
 
 import (
+	"context"
 	_ "embed" // for the libraries
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"time"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
@@ -132,6 +134,8 @@ func (l *language) find(path string, programs ...string) (string, error) {
 	return "", fmt.Errorf("protocol: %s needs %s, but %s is not on the PATH: install it", path, l.requirement, programs[0])
 }
 
+const compileLimit = 2 * time.Minute
+
 // build compiles a Java file with the library, and returns the temporary directory of the classes, even with an error.
 // Other languages have none.
 func (l *language) build(path string) (dir string, _ error) {
@@ -149,11 +153,17 @@ func (l *language) build(path string) (dir string, _ error) {
 	if err := os.WriteFile(library, []byte(l.library), 0o600); err != nil {
 		return dir, fmt.Errorf("protocol: compile %s: %w", path, err)
 	}
-	output, err := exec.Command(javac, "-J-XX:TieredStopAtLevel=1", "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "3",
-		"-d", dir, "-classpath", dir, "-sourcepath", filepath.Dir(path), library, asOperand(path)).CombinedOutput()
+	ctx, cancel := context.WithTimeout(context.Background(), compileLimit)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, javac, "-J-XX:TieredStopAtLevel=1", "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "3",
+		"-d", dir, "-classpath", dir, "-sourcepath", filepath.Dir(path), library, asOperand(path))
+	cmd.WaitDelay = time.Second // A process that it has started may keep its output open.
+	output, err := cmd.CombinedOutput()
 	switch text := input.PrintableLines(strings.TrimSpace(string(output))); {
-	case err == nil:
+	case err == nil, errors.Is(err, exec.ErrWaitDelay):
 		return dir, nil
+	case ctx.Err() != nil:
+		return dir, fmt.Errorf("protocol: %s has not compiled %s within %v", javac, path, compileLimit)
 	case strings.Contains(text, library): // An older compiler cannot read the library.
 		return dir, fmt.Errorf("protocol: %s needs %s: %s", path, l.requirement, text)
 	default:
