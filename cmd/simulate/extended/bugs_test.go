@@ -1,4 +1,4 @@
-//go:build slow
+//go:build slow || long
 
 package extended_test
 

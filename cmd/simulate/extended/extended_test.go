@@ -1,4 +1,4 @@
-//go:build slow
+//go:build slow || long
 
 // Package extended_test tests the command as a program with protocols of its own, in Go or in files. The test binary
 // is that program, so that the registrations do not reach the tests of package cli.

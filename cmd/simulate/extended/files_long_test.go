@@ -1,4 +1,4 @@
-//go:build slow && long
+//go:build long
 
 package extended_test
 
