@@ -51,12 +51,12 @@ func TestServe(t *testing.T) {
 	}
 	for _, c := range []struct{ protocol, schedule, want string }{
 		{"mine", "w1(x) w2(x)", "--protocol ./mine.py"},
-		{"./other.py", "w1(x)", "only the command line can name code to execute"},
+		{"./other.py", "w1(x)", "--protocol 2pl"}, // The view shows its default for any unknown protocol.
 		{"mine", "w1(x) w2(y) w3(z)", "mine.py:28 in access"},
 	} {
 		result, problem := webclient.Connect(t, address).Call("schedule.run", map[string]any{"text": c.schedule, "protocol": c.protocol})
 		if got := string(result) + problem; !strings.Contains(got, c.want) || strings.Contains(got, "goroutine") {
-			t.Errorf("%s under %s: got %.300s, want %q", c.schedule, c.protocol, got, c.want)
+			t.Errorf("%s under %s: got …%s, want %q", c.schedule, c.protocol, got[max(0, len(got)-400):], c.want)
 		}
 	}
 }

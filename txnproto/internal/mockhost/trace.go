@@ -31,13 +31,11 @@ func (d *Driver) traceBug() {
 func (d *Driver) suspects() []txnproto.TxnID {
 	const most = 3
 	txns := []txnproto.TxnID{d.callLog[len(d.callLog)-1].txn}
-	var latest *loggedCall
-	for _, c := range slices.Backward(d.callLog) {
-		switch {
-		case c.kind != callAccess || len(txns) == most:
-		case latest == nil && c.txn == txns[0]:
-			latest = &c
-		case latest != nil && c.key == latest.key && !slices.Contains(txns, c.txn):
+	accesses := slices.DeleteFunc(slices.Clone(d.callLog), func(c loggedCall) bool { return c.kind != callAccess })
+	slices.Reverse(accesses)
+	latest := slices.IndexFunc(accesses, func(c loggedCall) bool { return c.txn == txns[0] })
+	for _, c := range accesses {
+		if latest >= 0 && len(txns) < most && c.key == accesses[latest].key && !slices.Contains(txns, c.txn) {
 			txns = append(txns, c.txn)
 		}
 	}
