@@ -86,7 +86,7 @@ func stopSupervising() {
 	for _, c := range s.children {
 		c.process.end()
 	}
-	s.children, s.stopped = nil, len(programs) > 0
+	s.children, s.stopped = nil, true
 }
 
 // processTree is a child with the processes that it starts, as a wrapper script does.
