@@ -111,8 +111,10 @@ func (l *language) locate(path string) (string, error) {
 		return "", fmt.Errorf("protocol: %s does not exist yet: build it with %s", path, buildCommand(stem(path)+".cpp"))
 	}
 	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return "", fmt.Errorf("protocol: %s does not exist: want a file such as simulate new writes", path)
 	case err != nil:
-		return "", fmt.Errorf("protocol: %s: %w: want a file such as simulate new writes", path, errors.Unwrap(err))
+		return "", fmt.Errorf("protocol: %w", err)
 	case !info.Mode().IsRegular():
 		return "", fmt.Errorf("protocol: %s is not a regular file: want a .py or .java file, or an executable", path)
 	case l == cpp:

@@ -11,7 +11,6 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
-	"interleave/internal/testutil/platform"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 )
@@ -77,10 +76,10 @@ func TestFilesThatCannotRun(t *testing.T) {
 		writeFile(t, dir, "d.exe", "text"):     "cannot execute",
 		writeFile(t, dir, "interleave.py", ""): "is the library",
 		writeFile(t, dir, "a,b.py", ""):        "no comma",
-		filepath.Join(dir, "missing.py"):       "no such file",
+		filepath.Join(dir, "missing.py"):       "missing.py does not exist",
 		dir + "/.":                             "not a regular file",
 	} {
-		if _, err := Load([]string{path}, nil); !errors.As(err, new(exit.InputError)) || !platform.Contains(err.Error(), want) {
+		if _, err := Load([]string{path}, nil); !errors.As(err, new(exit.InputError)) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want bad input with %q", path, err, want)
 		}
 	}
